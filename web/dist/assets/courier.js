@@ -21,7 +21,7 @@ var learnTime = (date, asked, came) => {
 };
 // node_modules/preact/dist/preact.mjs
 var n$1;
-var t$10;
+var t$13;
 var r$2;
 var i$2;
 var f$3;
@@ -59,7 +59,7 @@ function m$3(r, i, f, u, o) {
 		__e: null,
 		__c: null,
 		constructor: h$3,
-		__v: o || ++t$10,
+		__v: o || ++t$13,
 		__i: -1,
 		__u: 0
 	};
@@ -311,7 +311,7 @@ n$1 = { __e: function(n, t, r, i) {
 		}
 	}
 	throw u$2 = 0, n;
-} }, t$10 = 0, r$2 = function(n) {
+} }, t$13 = 0, r$2 = function(n) {
 	return null != n && n.constructor === h$3;
 }, x$2.prototype.setState = function(n, t) {
 	var r = this.__s;
@@ -322,7 +322,7 @@ n$1 = { __e: function(n, t, r, i) {
 	return n.__v.__b - t.__v.__b;
 }, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$2 = 0, a$4 = {}, s$1 = 0;
 // node_modules/preact/hooks/dist/hooks.mjs
-var t$9;
+var t$12;
 var r$1;
 var u$1;
 var o$2 = Object.is;
@@ -335,7 +335,7 @@ var v$2 = e$1.diffed;
 var l$1 = e$1.__c;
 var h$2 = e$1.unmount;
 function m$2(n) {
-	var u = t$9++;
+	var u = t$12++;
 	e$1.__h && e$1.__h(r$1, u, i$1 || n), i$1 = 0;
 	var o = r$1.__H || (r$1.__H = {
 		__: [],
@@ -401,7 +401,7 @@ e$1.__k = x$1, e$1.__r = function(n) {
 	var u = n.__c, o = u.__H;
 	o && (r$1 == u ? u.__h = [] : (o.__h.some(z), o.__h.some(B)), o.__h = [], o.__.some(function(n) {
 		n.__N && (n.__ = n.__N), n.u = n.__N = void 0;
-	})), r$1 = u, t$9 = 0;
+	})), r$1 = u, t$12 = 0;
 }, e$1.diffed = function(n) {
 	v$2 && v$2(n);
 	var t = n.__c;
@@ -460,7 +460,7 @@ function C(n, t) {
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
 var i = Symbol.for("preact-signals");
-function t$8() {
+function t$11() {
 	if (!(v$1 > 1)) {
 		var i, t = !1;
 		(function() {
@@ -505,7 +505,7 @@ function r(i) {
 	try {
 		return i();
 	} finally {
-		t$8();
+		t$11();
 	}
 }
 var n;
@@ -661,7 +661,7 @@ Object.defineProperty(l.prototype, "value", {
 			try {
 				for (var r = this.t; void 0 !== r; r = r.x) r.t.N();
 			} finally {
-				t$8();
+				t$11();
 			}
 		}
 	}
@@ -789,7 +789,7 @@ function p$1(i) {
 			throw t;
 		} finally {
 			o$1 = n;
-			t$8();
+			t$11();
 		}
 	}
 }
@@ -807,7 +807,7 @@ function S(i) {
 	try {
 		if (8 & this.f) g$1(this);
 	} finally {
-		t$8();
+		t$11();
 	}
 }
 function m$1(i, t) {
@@ -1607,12 +1607,12 @@ var pauseFor = (ms, signal) => new Promise((resolve, reject) => {
 });
 // src/core/codes.ts
 var NAME$5 = "code";
-var KEEP_MS$1 = 9e5;
+var KEEP_MS$2 = 9e5;
 var awaited = y$1();
 var awaitedCode = awaited;
 var recallCode = () => {
 	const kept = small.read(NAME$5);
-	if (kept && kept.sent_at > now() - KEEP_MS$1) awaited.value = kept;
+	if (kept && kept.sent_at > now() - KEEP_MS$2) awaited.value = kept;
 	else forgetCode();
 	return awaited.peek() !== void 0;
 };
@@ -1655,7 +1655,7 @@ var untilAnswered = async (ask, signal) => {
 	}
 };
 // src/core/store.ts
-var KEEP_MS = 12096e5;
+var KEEP_MS$1 = 12096e5;
 var RECALL_MS = 50;
 var Content = class {
 	#name;
@@ -1760,7 +1760,7 @@ var forgetContent = async () => {
 var revision = y$1(0);
 var contentRevision = revision;
 var forgetOldContent = async () => {
-	const old = (await large.all("content", "").catch(() => [])).filter(({ at }) => at < now() - KEEP_MS);
+	const old = (await large.all("content", "").catch(() => [])).filter(({ at }) => at < now() - KEEP_MS$1);
 	await Promise.all(old.map(({ name }) => large.forget("content", name))).catch(() => void 0);
 };
 // src/core/tokens.ts
@@ -1855,6 +1855,7 @@ var startSession = () => {
 	});
 };
 var askForCode = () => void askLogin("needed");
+var logInAgain = () => askLogin("fresh");
 var onForget = (clear, ...names) => {
 	clearers.add(clear);
 	personal.push(...names);
@@ -1966,6 +1967,7 @@ var time = (at, timeZone) => times("clock", {
 	minute: "2-digit"
 }, timeZone).format(new Date(at));
 var span = (from, to, timeZone) => [...new Set([time(from, timeZone), time(to, timeZone)])].join(" – ");
+var date = (at, timeZone) => times("date", { dateStyle: "long" }, timeZone).format(new Date(at));
 var day = (at) => {
 	const days = dayNumber(at) - dayNumber(now());
 	if (Math.abs(days) <= 1) {
@@ -2059,11 +2061,13 @@ var loadTexts = async (script) => {
 	await scripts.get(script);
 };
 // src/core/texts/courier/index.ts
-var t$7 = speakLoaded("courier");
+var t$10 = speakLoaded("courier");
+// src/core/texts/payouts/index.ts
+var t$9 = speakLoaded("payouts");
 // src/core/texts/shared/index.ts
 var shared = speakLoaded("shared");
 // src/core/texts/tracker/index.ts
-var t$6 = speakLoaded("tracker");
+var t$8 = speakLoaded("tracker");
 // src/map/tiles.ts
 var UNITS = 4096;
 var MOST_TILES = 96;
@@ -2210,7 +2214,7 @@ var follow$1 = (map) => {
 	});
 };
 // src/core/texts/cities/index.ts
-var t$5 = speakLoaded("cities");
+var t$7 = speakLoaded("cities");
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
 var f = Symbol.for("pv");
 var o = 0;
@@ -2251,6 +2255,7 @@ var LINES = {
 	clock: "M12 3.800a8.2 8.2 0 1 0 0 16.4 8.2 8.2 0 0 0 0-16.400M12 7.800v4.400l3 1.9",
 	close: "M6 6l12 12M18 6L6 18",
 	down: "M5.5 9.5 12 16l6.5-6.5",
+	download: "M12 3.5V15M8 11.5l4 3.5 4-3.5M5 20h14",
 	edit: "M5 19l.8-4L15.5 5.300l3.2 3.200L9 18.200zM13.5 7.300l3.2 3.2",
 	erase: "M9 5.5h11.5v13H9L3.5 12zM11.8 9.5l5 5M16.8 9.5l-5 5",
 	flame: "M12 3.500c.5 3.5 5.5 5.5 5.5 10.500a5.5 5.5 0 0 1-11 0c0-2.5 1.5-4 2.5-5 .3 1.5 1 2.3 1.8 2.500C10.5 9 11 6 12 3.5",
@@ -2690,8 +2695,8 @@ var CityList = () => {
 	const last = findCity(small.read("last-city"));
 	const back = last && { back: { href: startIn(last.slug) } };
 	return a$1(Shell, {
-		title: t$5("choose"),
-		app: t$5("choose"),
+		title: t$7("choose"),
+		app: t$7("choose"),
 		menu: "none",
 		connection: "on",
 		...back,
@@ -2700,16 +2705,16 @@ var CityList = () => {
 			children: [
 				Boolean(linkedCity(location.href)) && a$1("p", {
 					role: "alert",
-					children: t$5("unknown")
+					children: t$7("unknown")
 				}),
 				a$1(Button, {
 					icon: "map",
 					onPress: locate,
-					children: t$5("locate")
+					children: t$7("locate")
 				}),
 				isLost.value && a$1("p", {
 					role: "alert",
-					children: t$5("not_located")
+					children: t$7("not_located")
 				}),
 				a$1(Rows, { children: cities.value.toSorted((a, b) => a.name.localeCompare(b.name)).map((city) => a$1(Row$1, {
 					picture: a$1(Icon, { name: "city" }),
@@ -2727,7 +2732,7 @@ var CitySwitch = ({ href = startIn() }) => {
 		children: a$1(ButtonLink, {
 			icon: "city",
 			href,
-			label: t$5("change", { city }),
+			label: t$7("change", { city }),
 			children: [a$1("bdi", { children: city }), a$1(Icon, { name: "down" })]
 		})
 	}) : null;
@@ -3357,7 +3362,7 @@ var enter = async (entered) => {
 	loginAsked.value?.answer(true);
 };
 // src/core/texts/account/index.ts
-var t$4 = speakLoaded("account");
+var t$6 = speakLoaded("account");
 // src/ui/choice.tsx
 var OneOf = (props) => a$1(Options, {
 	...props,
@@ -3618,11 +3623,11 @@ var AccountForm = ({ action, onSend, children }) => {
 	});
 };
 // src/core/texts/push/index.ts
-var t$3 = speakLoaded("push");
+var t$5 = speakLoaded("push");
 // src/start/push/card.tsx
 var DISMISSED = "push-dismissed";
 var DISMISSED_MS = 2592e6;
-var textOf = (error) => error instanceof CallError ? explain(error).text : t$3("failed");
+var textOf = (error) => error instanceof CallError ? explain(error).text : t$5("failed");
 var PushCard = ({ state = pushState(), first }) => {
 	const outcome = useSignal(first);
 	const run = (act) => async () => {
@@ -3637,7 +3642,7 @@ var PushCard = ({ state = pushState(), first }) => {
 	const test = async () => {
 		const { sent, reason } = await sendPushTest();
 		outcome.value = {
-			text: t$3(sent ? "test_sent" : "test_failed"),
+			text: t$5(sent ? "test_sent" : "test_failed"),
 			isBad: !sent,
 			reason
 		};
@@ -3650,35 +3655,35 @@ var PushCard = ({ state = pushState(), first }) => {
 				class: "side wrap",
 				children: [a$1("h2", {
 					class: "grow",
-					children: t$3("title")
+					children: t$5("title")
 				}), state === "on" ? a$1(Badge, {
 					kind: "good",
 					icon: "check",
-					children: t$3("on")
+					children: t$5("on")
 				}) : a$1(Badge, {
 					kind: state === "blocked" ? "warm" : "plain",
-					children: t$3(state === "blocked" ? "blocked" : "off")
+					children: t$5(state === "blocked" ? "blocked" : "off")
 				})]
 			}),
 			a$1("p", {
 				class: "soft",
-				children: t$3(`${state}_about`)
+				children: t$5(`${state}_about`)
 			}),
 			state === "off" && a$1(Button, {
 				icon: "bell",
 				onPress: run(turnPushOn),
-				children: t$3("turn_on")
+				children: t$5("turn_on")
 			}),
 			state === "on" && a$1("div", {
 				class: "side wrap",
 				children: [a$1(Button, {
 					icon: "bell",
 					onPress: run(test),
-					children: t$3("test")
+					children: t$5("test")
 				}), a$1(Button, {
 					kind: "quiet",
 					onPress: run(turnPushOff),
-					children: t$3("turn_off")
+					children: t$5("turn_off")
 				})]
 			}),
 			text && a$1("div", {
@@ -3701,11 +3706,11 @@ var turnOn = async () => {
 		await turnPushOn();
 		const state = pushState();
 		if (state === "on") toast({
-			text: t$3("on_about"),
+			text: t$5("on_about"),
 			kind: "good"
 		});
 		if (state === "blocked") toast({
-			text: t$3("blocked_about"),
+			text: t$5("blocked_about"),
 			kind: "bad"
 		});
 	} catch (error) {
@@ -3721,18 +3726,18 @@ var Invitation = ({ app, state, onDismiss }) => a$1("div", {
 		class: "side",
 		children: [a$1("p", {
 			class: "grow strong",
-			children: t$3(`why_${app}`)
+			children: t$5(`why_${app}`)
 		}), a$1(Button, {
 			kind: "quiet",
 			icon: "close",
-			label: t$3("not_now"),
+			label: t$5("not_now"),
 			onPress: onDismiss
 		})]
 	}), state === "off" ? a$1(Button, {
 		icon: "bell",
 		onPress: turnOn,
-		children: t$3("turn_on")
-	}) : a$1("p", { children: t$3("needs_install_about") })]
+		children: t$5("turn_on")
+	}) : a$1("p", { children: t$5("needs_install_about") })]
 });
 var PushInvitation = ({ app }) => {
 	const dismissed = useSignal(small.read(DISMISSED) ?? 0);
@@ -3831,14 +3836,14 @@ var Person = () => {
 					})]
 				}), a$1(Button, {
 					icon: "edit",
-					label: t$4("change_name"),
+					label: t$6("change_name"),
 					onPress: show("name")
 				})]
 			}),
 			a$1(Button, {
 				icon: "lock",
 				onPress: hasPassword ? show("password") : setByCode,
-				children: hasPassword ? t$4("change_password") : shared("set_password")
+				children: hasPassword ? t$6("change_password") : shared("set_password")
 			}),
 			open.value === "name" && a$1(NameSheet, { onClose: show() }),
 			open.value === "password" && a$1(PasswordSheet, {
@@ -3859,10 +3864,10 @@ var NameSheet = ({ onClose }) => {
 		onClose();
 	};
 	return a$1(Sheet, {
-		title: t$4("change_name"),
+		title: t$6("change_name"),
 		onClose,
 		children: a$1(AccountForm, {
-			action: t$4("save"),
+			action: t$6("save"),
 			onSend: save,
 			children: (problems) => a$1(Field, {
 				label: shared("your_name"),
@@ -3882,7 +3887,7 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		try {
 			await changePassword(old.value, password.value);
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "/old": t$4("old_wrong") };
+			if (isRefused(error, "credentials_wrong")) return { "/old": t$6("old_wrong") };
 			throw error;
 		}
 		toast({
@@ -3892,13 +3897,13 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		onClose();
 	};
 	return a$1(Sheet, {
-		title: t$4("change_password"),
+		title: t$6("change_password"),
 		onClose,
 		children: [a$1(AccountForm, {
 			action: shared("save_password"),
 			onSend: save,
 			children: (problems) => a$1($, { children: [a$1(Field, {
-				label: t$4("old_password"),
+				label: t$6("old_password"),
 				type: "password",
 				autocomplete: "current-password",
 				value: old,
@@ -3955,7 +3960,7 @@ var Rejection = ({ reason }) => a$1($, { children: [
 var NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
 var spacedPhone = (text) => text.replace(NUMBER, (_, country, rest) => `+${country} ${rest.replace(/\d{3}(?=\d\d)/g, "$& ")}`);
 // src/core/texts/company/index.ts
-var t$2 = speakLoaded("company");
+var t$4 = speakLoaded("company");
 // src/start/company.tsx
 var company = () => city().value?.company;
 var hasSupport = () => Boolean(company()?.support_phone || company()?.support_email);
@@ -3965,7 +3970,7 @@ var SupportContact = () => {
 	return a$1("p", {
 		class: "company-links support-contact",
 		children: [
-			a$1("b", { children: t$2("support") }),
+			a$1("b", { children: t$4("support") }),
 			phone && a$1("a", {
 				href: `tel:${phone}`,
 				children: [a$1(Icon, { name: "phone" }), a$1("bdi", { children: spacedPhone(phone) })]
@@ -4003,7 +4008,7 @@ var LegalLink = ({ page, version }) => {
 		href: pathOf("GET /legal/{page}", { page }, query),
 		target: "_blank",
 		rel: "noopener",
-		children: t$2(page)
+		children: t$4(page)
 	});
 };
 var LegalLinks = () => {
@@ -4019,7 +4024,7 @@ var LegalConsent = () => {
 	if (pages.length === 0) return null;
 	return a$1("p", {
 		class: "soft small",
-		children: pages.map((page) => [t$2.parts(`consent_${page}`, { link: a$1(LegalLink, { page }) }), " "])
+		children: pages.map((page) => [t$4.parts(`consent_${page}`, { link: a$1(LegalLink, { page }) }), " "])
 	});
 };
 // src/core/router.ts
@@ -4103,6 +4108,7 @@ var linkOf = (event, base) => {
 var pages = router("/courier/", {
 	shift: "",
 	pay: "pay",
+	payouts: "pay/payouts",
 	messages: "messages",
 	me: "me",
 	tracker: "me/tracker",
@@ -4895,7 +4901,7 @@ var nextFullHour = (at, zone) => {
 	return at - at % MINUTE_MS + (60 - minute) * MINUTE_MS;
 };
 // src/core/texts/shifts/index.ts
-var t$1 = speakLoaded("shifts");
+var t$3 = speakLoaded("shifts");
 // src/start/shift-times.tsx
 var USUAL_MS = 4 * HOUR_MS;
 var AHEAD_MS = 14 * DAY_MS$1;
@@ -4906,13 +4912,13 @@ var setEnd = (id, until) => call("PUT /v1/delivery/{id}/shift/end", {
 	body: { until }
 });
 var EndLine = ({ of: { shift_until: at }, onPress }) => a$1(TimeLine, {
-	name: t$1("end"),
-	text: at ? `${day(at)}, ${time(at)}` : t$1("no_end"),
+	name: t$3("end"),
+	text: at ? `${day(at)}, ${time(at)}` : t$3("no_end"),
 	onPress
 });
 var NextLine = ({ of: { next_shift: next }, onPress }) => a$1(TimeLine, {
-	name: t$1("next"),
-	text: next ? period(next) : t$1("not_announced"),
+	name: t$3("next"),
+	text: next ? period(next) : t$3("not_announced"),
 	onPress
 });
 var TimeLine = ({ name, text, onPress }) => {
@@ -4959,7 +4965,7 @@ var Form$1 = ({ of, title, hint, save, removal, remove, onSaved, onClose, childr
 			kind: "main",
 			wide: true,
 			onPress: send(save),
-			children: t$1("save")
+			children: t$3("save")
 		}),
 		children: [
 			of.name && a$1("bdi", {
@@ -4985,10 +4991,10 @@ var Form$1 = ({ of, title, hint, save, removal, remove, onSaved, onClose, childr
 };
 var Until = ({ value, from }) => a$1(Field, {
 	type: "time",
-	label: t$1("until"),
+	label: t$3("until"),
 	value,
-	hint: value.value && value.value <= from ? t$1("next_day") : void 0,
-	invalid: value.value ? void 0 : t$1("enter_time")
+	hint: value.value && value.value <= from ? t$3("next_day") : void 0,
+	invalid: value.value ? void 0 : t$3("enter_time")
 });
 var EndSheet = (dialog) => {
 	const { courier_id: id, shift_until } = dialog.of;
@@ -4996,10 +5002,10 @@ var EndSheet = (dialog) => {
 	const until = useSignal(localOf(shift_until ?? iso(nextFullHour(now(), zone) + USUAL_MS), zone)[1]);
 	return a$1(Form$1, {
 		...dialog,
-		title: t$1("end"),
-		hint: t$1("end_hint"),
+		title: t$3("end"),
+		hint: t$3("end_hint"),
 		save: () => setEnd(id, firstAfter(now(), until.value, zone)),
-		removal: shift_until ? t$1("no_end") : void 0,
+		removal: shift_until ? t$3("no_end") : void 0,
 		remove: () => call("DELETE /v1/delivery/{id}/shift/end", { path: { id } }),
 		children: a$1(Until, {
 			value: until,
@@ -5022,7 +5028,7 @@ var NextSheet = (dialog) => {
 	const ahead = Date.parse(date.value) - Date.parse(localOf(iso(now()), zone)[0]);
 	const isDay = ahead >= 0 && ahead < AHEAD_MS;
 	const start = isDay && from.value ? Date.parse(momentOf(date.value, from.value, zone)) : now();
-	const passed = start <= now() - JUST_PASSED_MS ? t$1("has_passed") : void 0;
+	const passed = start <= now() - JUST_PASSED_MS ? t$3("has_passed") : void 0;
 	const save = () => {
 		const body = {
 			from: iso(start),
@@ -5035,24 +5041,24 @@ var NextSheet = (dialog) => {
 	};
 	return a$1(Form$1, {
 		...dialog,
-		title: t$1("next"),
-		hint: t$1("next_hint"),
+		title: t$3("next"),
+		hint: t$3("next_hint"),
 		save,
-		removal: next_shift ? t$1("withdraw") : void 0,
+		removal: next_shift ? t$3("withdraw") : void 0,
 		remove: () => call("DELETE /v1/delivery/{id}/shift/next", { path: { id } }),
 		children: [a$1(Field, {
 			type: "date",
-			label: t$1("day"),
+			label: t$3("day"),
 			value: date,
 			hint: day(start),
-			invalid: isDay ? void 0 : t$1("bad_day")
+			invalid: isDay ? void 0 : t$3("bad_day")
 		}), a$1("div", {
 			class: "shift-span",
 			children: [a$1(Field, {
 				type: "time",
-				label: t$1("from"),
+				label: t$3("from"),
 				value: from,
-				invalid: from.value ? passed : t$1("enter_time")
+				invalid: from.value ? passed : t$3("enter_time")
 			}), a$1(Until, {
 				value: until,
 				from: from.value
@@ -5340,8 +5346,8 @@ var watchShift = () => {
 		if (end) ringOnce();
 		const work = assignments().value;
 		if (wasNear && work && !work.online) {
-			const rest = work.deliveries.length > 0 ? ` ${t$1("finish_work")}` : "";
-			toast({ text: t$1("has_ended") + rest });
+			const rest = work.deliveries.length > 0 ? ` ${t$3("finish_work")}` : "";
+			toast({ text: t$3("has_ended") + rest });
 		}
 		wasNear = end !== void 0;
 	});
@@ -5366,16 +5372,16 @@ var EndWarning = ({ end = nearEnd.value }) => {
 		class: "refusals shift-ends",
 		children: [a$1("b", {
 			role: "alert",
-			children: t$1("ends_soon", { time: time(end) })
+			children: t$3("ends_soon", { time: time(end) })
 		}), a$1("div", {
 			class: "side",
 			children: [EXTENSIONS_MINUTES.map((more) => a$1(Button, {
-				label: t$1("extend_by", { time: minutes(more) }),
+				label: t$3("extend_by", { time: minutes(more) }),
 				onPress: () => workUntil(Date.parse(end) + more * MINUTE_MS),
 				children: ["+", minutes(more)]
 			}, more)), a$1(Button, {
 				onPress: confirm,
-				children: t$1("keep_end")
+				children: t$3("keep_end")
 			})]
 		})]
 	});
@@ -5402,16 +5408,16 @@ var ShiftTimes = ({ of: times, isOn }) => {
 			isOn && !of.shift_until && a$1("fieldset", { children: [
 				a$1("legend", {
 					class: "strong",
-					children: t$1("until_when")
+					children: t$3("until_when")
 				}),
 				SUGGESTED.map((hours) => first + hours * 36e5).map((end) => a$1(Button, {
-					label: t$1("until_time", { time: time(end) }),
+					label: t$3("until_time", { time: time(end) }),
 					onPress: () => workUntil(end),
 					children: time(end)
 				}, end)),
 				a$1(Button, {
 					onPress: open("end"),
-					children: t$1("other_time")
+					children: t$3("other_time")
 				})
 			] }),
 			a$1(NextLine, {
@@ -5421,7 +5427,7 @@ var ShiftTimes = ({ of: times, isOn }) => {
 			!isOn && next && Date.parse(next.from) <= at && a$1("p", {
 				role: "status",
 				class: "strong",
-				children: t$1("is_due")
+				children: t$3("is_due")
 			}),
 			sheet.value === "end" && a$1(EndSheet, {
 				of,
@@ -5439,7 +5445,7 @@ var ShiftTimes = ({ of: times, isOn }) => {
 // src/courier/sound-test.ts
 var trySound = () => {
 	testSound();
-	toast({ text: t$7("test_sound_hint") });
+	toast({ text: t$10("test_sound_hint") });
 };
 // src/courier/stage.tsx
 var Stage = ({ map, ways, foot, children }) => a$1("div", {
@@ -5512,7 +5518,7 @@ var Ways = ({ ways }) => a$1("div", {
 	})
 });
 var navigationTo = (stop) => ({
-	text: t$7("navigate"),
+	text: t$10("navigate"),
 	icon: "way",
 	href: wayTo(stop, navigator.userAgent)
 });
@@ -5575,7 +5581,7 @@ var Shift = (shift) => {
 	const me = {
 		name: "me",
 		at,
-		label: t$7("you_are_here"),
+		label: t$10("you_are_here"),
 		icon: "bike",
 		kind: "warm"
 	};
@@ -5602,7 +5608,7 @@ var Shift = (shift) => {
 			isOn && a$1("p", {
 				class: "looking",
 				role: "status",
-				children: t$7("waiting")
+				children: t$10("waiting")
 			}),
 			isOn && shift.waiting,
 			a$1("a", {
@@ -5613,7 +5619,7 @@ var Shift = (shift) => {
 						class: "grow",
 						children: [a$1("span", {
 							class: "soft",
-							children: t$7("today")
+							children: t$10("today")
 						}), a$1("b", {
 							class: "number",
 							children: today ? money(today.earned) : "–"
@@ -5621,7 +5627,7 @@ var Shift = (shift) => {
 					}),
 					a$1("span", {
 						class: "number",
-						children: today && t$7("deliveries", { count: today.deliveries })
+						children: today && t$10("deliveries", { count: today.deliveries })
 					}),
 					a$1(Icon, { name: "next" })
 				]
@@ -5629,23 +5635,23 @@ var Shift = (shift) => {
 			trouble && a$1(Hint, {
 				icon: "place",
 				isBad: true,
-				title: t$7(`place_${trouble}`, { city: city.name }),
-				children: t$7(`place_${trouble}_detail`)
+				title: t$10(`place_${trouble}`, { city: city.name }),
+				children: t$10(`place_${trouble}_detail`)
 			}),
 			a$1("div", {
 				"aria-live": "polite",
 				children: waitAt && a$1(Hint, {
 					icon: "place",
-					title: t$7("wait_near", { name: waitAt.label }),
+					title: t$10("wait_near", { name: waitAt.label }),
 					children: [here && a$1("span", {
 						class: "number",
 						"aria-live": "off",
 						children: [
-							t$7("from_here", { distance: distance(metresBetween(here, waitAt.point)) }),
+							t$10("from_here", { distance: distance(metresBetween(here, waitAt.point)) }),
 							".",
 							" "
 						]
-					}), t$7("wait_near_detail")]
+					}), t$10("wait_near_detail")]
 				})
 			}),
 			shift.times && a$1(ShiftTimes, {
@@ -5656,11 +5662,11 @@ var Shift = (shift) => {
 			a$1(Hints, { ...shift }),
 			!isOn && vehicle && a$1(OneOf, {
 				chips: true,
-				label: t$7("vehicle"),
+				label: t$10("vehicle"),
 				value: vehicle,
 				options: VEHICLES.map((value) => ({
 					value,
-					text: t$7(value)
+					text: t$10(value)
 				})),
 				onChange: onVehicle
 			}),
@@ -5669,7 +5675,7 @@ var Shift = (shift) => {
 				kind: "quiet",
 				icon: "sound",
 				onPress: trySound,
-				children: t$7("test_sound")
+				children: t$10("test_sound")
 			})
 		]
 	});
@@ -5681,21 +5687,21 @@ var Hints = ({ isOn, trouble, isAwake, needsTap, isSilent, phone, tracker }) => 
 	}),
 	!isOn && phone && a$1(Hint, {
 		icon: "phone",
-		children: [phone.number && `${t$7("own_phone_seen")} `, a$1("a", {
+		children: [phone.number && `${t$10("own_phone_seen")} `, a$1("a", {
 			href: phone.href,
-			children: a$1("bdi", { children: phone.number ?? t$7("own_phone_missing") })
+			children: a$1("bdi", { children: phone.number ?? t$10("own_phone_missing") })
 		})]
 	}),
 	isOn && isSilent && a$1(Hint, {
 		icon: "bell",
-		children: t$7("is_silent")
+		children: t$10("is_silent")
 	}),
 	isOn && !trouble && a$1(Hint, {
 		icon: "sun",
 		children: [
-			t$7(isAwake ? "stays_on" : "goes_dark"),
+			t$10(isAwake ? "stays_on" : "goes_dark"),
 			" ",
-			needsTap && t$7("tap_for_screen")
+			needsTap && t$10("tap_for_screen")
 		]
 	})
 ] });
@@ -5703,11 +5709,11 @@ var TrackerHint = ({ isOn, app, href }) => {
 	if (app !== "traccar") {
 		const invitation = a$1("a", {
 			href,
-			children: t$6("invite")
+			children: t$8("invite")
 		});
 		return a$1(Hint, {
 			icon: "place",
-			children: app ? t$6("owntracks_modes") : invitation
+			children: app ? t$8("owntracks_modes") : invitation
 		});
 	}
 	const step = isOn ? "start" : "stop";
@@ -5716,10 +5722,10 @@ var TrackerHint = ({ isOn, app, href }) => {
 		children: [a$1(ButtonLink, {
 			icon: isOn ? "play" : "pause",
 			href: isOn ? TRACCAR_START : TRACCAR_STOP,
-			children: t$6(step)
+			children: t$8(step)
 		}), a$1("p", {
 			class: "tracker-hint soft small",
-			children: t$6(`${step}_about`)
+			children: t$8(`${step}_about`)
 		})]
 	});
 };
@@ -5737,7 +5743,7 @@ var ShiftSwitch = ({ isOn, onTurn }) => {
 			turned.value = void 0;
 		});
 	};
-	const busy = turned.value === void 0 ? void 0 : t$7(turned.value ? "starting" : "ending");
+	const busy = turned.value === void 0 ? void 0 : t$10(turned.value ? "starting" : "ending");
 	return a$1("button", {
 		type: "button",
 		role: "switch",
@@ -5747,7 +5753,7 @@ var ShiftSwitch = ({ isOn, onTurn }) => {
 		onClick: turn,
 		children: [a$1("span", {
 			class: "grow",
-			children: [a$1("b", { children: busy ?? t$7(isOn ? "on_shift" : "off_shift") }), a$1("span", { children: t$7(isOn ? "on_detail" : "off_detail") })]
+			children: [a$1("b", { children: busy ?? t$10(isOn ? "on_shift" : "off_shift") }), a$1("span", { children: t$10(isOn ? "on_detail" : "off_detail") })]
 		}), a$1("span", {
 			class: "track",
 			children: busy ? a$1("span", { class: "busy" }) : null
@@ -5766,7 +5772,7 @@ var Welcome = ({ city, centre, applyHref, onLogIn }) => a$1(Stage, {
 		large: true,
 		wide: true,
 		href: applyHref,
-		children: t$7("apply")
+		children: t$10("apply")
 	}),
 	foot: a$1(Button, {
 		kind: "main",
@@ -5777,18 +5783,18 @@ var Welcome = ({ city, centre, applyHref, onLogIn }) => a$1(Stage, {
 	}),
 	children: a$1("div", {
 		class: "welcome",
-		children: [a$1("h2", { children: city ? t$7("welcome", { city }) : t$7("app") }), a$1("ul", { children: [
+		children: [a$1("h2", { children: city ? t$10("welcome", { city }) : t$10("app") }), a$1("ul", { children: [
 			a$1(Point, {
 				icon: "map",
-				text: t$7("promise_pay")
+				text: t$10("promise_pay")
 			}),
 			a$1(Point, {
 				icon: "heart",
-				text: t$7("promise_no")
+				text: t$10("promise_no")
 			}),
 			a$1(Point, {
 				icon: "wifi_off",
-				text: t$7("promise_offline")
+				text: t$10("promise_offline")
 			})
 		] })]
 	})
@@ -5801,10 +5807,10 @@ var InReview = () => a$1(Stage, { children: a$1("div", {
 			class: "sign",
 			children: a$1(Icon, { name: "clock" })
 		}),
-		a$1("h2", { children: t$7("in_review") }),
+		a$1("h2", { children: t$10("in_review") }),
 		a$1("p", {
 			class: "soft",
-			children: t$7("in_review_detail")
+			children: t$10("in_review_detail")
 		})
 	]
 }) });
@@ -6413,7 +6419,7 @@ var put = async (about, what) => {
 		return (await outbox.add(owner.peek() ?? "", said)).key;
 	} catch {
 		toast({
-			text: t$7("nothing_kept"),
+			text: t$10("nothing_kept"),
 			kind: "bad"
 		});
 		return;
@@ -6577,10 +6583,10 @@ var Apply = () => {
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$7("apply_detail")
+				children: t$10("apply_detail")
 			}),
 			a$1(Form, {
-				action: t$7("send_application"),
+				action: t$10("send_application"),
 				onSend: apply$1
 			}),
 			account.value ? a$1(AccountSettings, {}) : a$1("p", {
@@ -6611,11 +6617,11 @@ var Form = ({ first, action, onSend }) => {
 	}));
 	return a$1($, { children: [
 		a$1(OneOf, {
-			label: t$7("vehicle"),
+			label: t$10("vehicle"),
 			value: vehicle.value,
 			options: VEHICLES.map((value) => ({
 				value,
-				text: t$7(value)
+				text: t$10(value)
 			})),
 			onChange: (value) => {
 				vehicle.value = value;
@@ -6832,7 +6838,7 @@ var arrivedAt = ({ order, memory }) => {
 };
 var isCooking = ({ order }) => order !== void 0 && ["accepted", "preparing"].includes(order.state);
 var callTo = (phone) => phone ? [{
-	text: t$7("call"),
+	text: t$10("call"),
 	icon: "phone",
 	href: `tel:${phone}`
 }] : [];
@@ -6855,7 +6861,7 @@ var ProblemSheet = ({ task, says, onClose, first }) => {
 	};
 	const [kitchen] = signOf(kitchenOf(task), task.order);
 	return a$1(Sheet, {
-		title: t$7("what_is_wrong"),
+		title: t$10("what_is_wrong"),
 		onClose,
 		foot: a$1("div", {
 			class: "report",
@@ -6868,16 +6874,16 @@ var ProblemSheet = ({ task, says, onClose, first }) => {
 				wide: true,
 				disabled: !reason.value,
 				onPress: report,
-				children: t$7("report")
+				children: t$10("report")
 			})]
 		}),
 		children: [a$1(Calls, { task }), a$1(OneOf, {
 			bare: true,
-			label: t$7("what_is_wrong"),
+			label: t$10("what_is_wrong"),
 			value: reason.value,
 			options: REASONS.map((value) => ({
 				value,
-				text: value === "vehicle" ? t$7("vehicle_broken") : t$7(value)
+				text: value === "vehicle" ? t$10("vehicle_broken") : t$10(value)
 			})),
 			onChange: (value) => {
 				reason.value = value;
@@ -6889,7 +6895,7 @@ var Calls = ({ task: { memory } }) => a$1($, { children: [memory.kitchen_phone &
 	wide: true,
 	icon: "phone",
 	href: `tel:${memory.kitchen_phone}`,
-	children: t$7("call_kitchen")
+	children: t$10("call_kitchen")
 }), a$1(SupportContact, {})] });
 var Then = ({ reason, kitchen }) => {
 	const isTheirs = reason === "refused" || reason === "wrong_address";
@@ -6897,25 +6903,25 @@ var Then = ({ reason, kitchen }) => {
 		class: "then",
 		role: "status",
 		children: [
-			isTheirs && a$1("p", { children: t$7("paid_and_back", { kitchen }) }),
-			reason === "unsafe" && a$1("p", { children: t$7("then_unsafe") }),
+			isTheirs && a$1("p", { children: t$10("paid_and_back", { kitchen }) }),
+			reason === "unsafe" && a$1("p", { children: t$10("then_unsafe") }),
 			reason === "accident" && a$1("p", {
 				class: "side wrap",
 				children: [a$1("span", {
 					class: "grow",
-					children: t$7("then_accident")
+					children: t$10("then_accident")
 				}), a$1("a", {
 					class: "button bad large",
 					href: "tel:112",
-					children: [a$1(Icon, { name: "phone" }), t$7("call_emergency")]
+					children: [a$1(Icon, { name: "phone" }), t$10("call_emergency")]
 				})]
 			}),
-			!isTheirs && reason !== "unsafe" && a$1("p", { children: t$7("then_unpaid") })
+			!isTheirs && reason !== "unsafe" && a$1("p", { children: t$10("then_unpaid") })
 		]
 	});
 };
 var GiveBack = (props) => a$1(Sheet, {
-	title: t$7("problem"),
+	title: t$10("problem"),
 	onClose: props.onClose,
 	foot: a$1($, { children: [a$1(Button, {
 		large: true,
@@ -6927,12 +6933,12 @@ var GiveBack = (props) => a$1(Sheet, {
 		large: true,
 		wide: true,
 		onPress: props.onGiveBack,
-		children: t$7("give_back")
+		children: t$10("give_back")
 	})] }),
 	children: [
 		a$1(SupportContact, {}),
-		a$1("h3", { children: t$7("give_back") }),
-		a$1("p", { children: t$7("give_back_detail") }),
+		a$1("h3", { children: t$10("give_back") }),
+		a$1("p", { children: t$10("give_back_detail") }),
 		isOnShift() && a$1($, { children: [a$1("p", {
 			class: "soft",
 			children: w("end_shift_detail")
@@ -7083,7 +7089,7 @@ var WayMap = ({ label, stops, here, line = [] }) => {
 	if (here) pins.push({
 		name: "me",
 		at: here,
-		label: t$7("you_are_here"),
+		label: t$10("you_are_here"),
 		icon: "bike",
 		kind: "warm"
 	});
@@ -7101,7 +7107,7 @@ var ROOM = {
 	bottom: 76,
 	left: 40
 };
-var visitText = ({ kind, number }) => t$7(`visit_${kind}`, { number });
+var visitText = ({ kind, number }) => t$10(`visit_${kind}`, { number });
 var RouteMap = ({ label, task: { guide, here } }) => {
 	return a$1(WayMap, {
 		label,
@@ -7141,12 +7147,12 @@ var NextTurn = ({ task: { guide, here } }) => {
 	const progress = guide?.progress;
 	if (!progress?.turn) return here ? a$1("p", {
 		class: "soft small",
-		children: t$7("straight_line")
+		children: t$10("straight_line")
 	}) : null;
 	const { turn, isOff } = progress;
 	return a$1("section", {
 		class: isOff ? "next-turn off" : "next-turn",
-		"aria-label": t$7("next_turn"),
+		"aria-label": t$10("next_turn"),
 		children: [
 			!isOff && a$1(Arrow, { turn }),
 			a$1("p", {
@@ -7156,12 +7162,12 @@ var NextTurn = ({ task: { guide, here } }) => {
 					children: distance(metresToTurn(progress))
 				}), a$1("span", {
 					"aria-live": isSpeaking.value ? "off" : "polite",
-					children: isOff ? t$7("off_route") : a$1("bdi", { children: turn.instruction })
+					children: isOff ? t$10("off_route") : a$1("bdi", { children: turn.instruction })
 				})]
 			}),
 			canSpeak() && a$1(Button, {
 				icon: "sound",
-				label: t$7("speak_turns"),
+				label: t$10("speak_turns"),
 				pressed: isSpeaking.value,
 				onPress: () => chooseVoice(!isSpeaking.value)
 			})
@@ -7173,7 +7179,7 @@ var LaterStops = ({ task: { guide, delivery } }) => {
 	if (later.every(({ order_id }) => order_id === delivery.order_id)) return null;
 	return a$1("ol", {
 		class: "later-stops",
-		"aria-label": t$7("later_stops"),
+		"aria-label": t$10("later_stops"),
 		start: 2,
 		children: later.map((visit, at) => a$1("li", {
 			class: "side",
@@ -7219,15 +7225,15 @@ var BackWays = ({ task }) => {
 		...stop ? [navigationTo(stop)] : [],
 		...callTo(doorOf(task)?.phone).map((way) => ({
 			...way,
-			text: t$7("customer")
+			text: t$10("customer")
 		})),
 		{
-			text: t$7("problem"),
+			text: t$10("problem"),
 			icon: "help",
 			onPress: open(true)
 		}
 	] }), isOpen.value && a$1(Sheet, {
-		title: t$7("problem"),
+		title: t$10("problem"),
 		onClose: open(false),
 		children: a$1(Calls, { task })
 	})] });
@@ -7238,23 +7244,23 @@ var Failed = ({ task, says }) => {
 	const [name, address] = signOf(stop, order);
 	return a$1(Stage, {
 		map: a$1(RouteMap, {
-			label: t$7("bring_back"),
+			label: t$10("bring_back"),
 			task
 		}),
 		ways: a$1(BackWays, { task }),
 		foot: a$1(NextStep, {
-			text: t$7("riding_back"),
+			text: t$10("riding_back"),
 			onPress: () => says.step("returning")
 		}),
 		children: [
 			a$1(NextTurn, { task }),
 			a$1(StopHead, {
-				what: t$7("bring_back"),
+				what: t$10("bring_back"),
 				far: metresTo(stop, task),
 				name: name || (order?.restaurant_name ?? ""),
 				address
 			}),
-			a$1("p", { children: t$7("bring_back_detail") }),
+			a$1("p", { children: t$10("bring_back_detail") }),
 			a$1(LaterStops, { task })
 		]
 	});
@@ -7271,7 +7277,7 @@ var Returning = ({ task, says }) => {
 	return a$1(Stage, {
 		ways: a$1(BackWays, { task }),
 		foot: a$1(NextStep, {
-			text: t$7("has_given_back"),
+			text: t$10("has_given_back"),
 			icon: "check",
 			disabled: code.value.length < 4,
 			onPress: give
@@ -7280,13 +7286,13 @@ var Returning = ({ task, says }) => {
 			task.guide?.progress && a$1(NextTurn, { task }),
 			a$1(StopHead, {
 				small: true,
-				what: t$7("bring_back"),
+				what: t$10("bring_back"),
 				name,
 				address
 			}),
-			a$1("p", { children: t$7("ask_return_number") }),
+			a$1("p", { children: t$10("ask_return_number") }),
 			a$1(PinPad, {
-				label: t$7("kitchen_number"),
+				label: t$10("kitchen_number"),
 				value: code.value,
 				problem: problem.value,
 				onChange: (value) => {
@@ -7308,39 +7314,39 @@ var ToDoor = ({ task, says }) => {
 	};
 	return a$1(Stage, {
 		map: a$1(RouteMap, {
-			label: t$7("bring_to"),
+			label: t$10("bring_to"),
 			task
 		}),
 		ways: a$1(Ways, { ways: [
 			...stop ? [navigationTo(stop)] : [],
 			...callTo(stop?.phone),
 			{
-				text: t$7("problem"),
+				text: t$10("problem"),
 				icon: "help",
 				onPress: open(true)
 			}
 		] }),
 		foot: a$1(NextStep, {
-			text: t$7("at_door"),
+			text: t$10("at_door"),
 			onPress: () => says.step("at_door")
 		}),
 		children: [
 			a$1(NextTurn, { task }),
 			a$1(StopHead, {
-				what: t$7("bring_to"),
+				what: t$10("bring_to"),
 				far: metresTo(stop, task),
 				aside: order && a$1("span", {
 					class: "number",
-					children: t$7("promised", { span: span(order.promised.from, order.promised.to) })
+					children: t$10("promised", { span: span(order.promised.from, order.promised.to) })
 				}),
-				name: stop?.label ?? t$7("customer"),
+				name: stop?.label ?? t$10("customer"),
 				bell: stop?.recipient,
 				note: stop?.door_note
 			}),
 			cash && a$1("p", { children: a$1(Badge, {
 				kind: "warm",
 				icon: "card",
-				children: t$7("take_cash", { amount: money(cash) })
+				children: t$10("take_cash", { amount: money(cash) })
 			}) }),
 			a$1(LaterStops, { task }),
 			isWrong.value && a$1(ProblemSheet, {
@@ -7458,7 +7464,7 @@ var NobodySheet = (props) => {
 		onClose();
 	};
 	return a$1(Sheet, {
-		title: t$7("nobody_opens"),
+		title: t$10("nobody_opens"),
 		onClose,
 		foot: a$1(Button, {
 			kind: "main",
@@ -7466,25 +7472,25 @@ var NobodySheet = (props) => {
 			wide: true,
 			disabled: !isPossible,
 			onPress: report,
-			children: t$7("nobody_came")
+			children: t$10("nobody_came")
 		}),
 		children: [a$1("ol", {
 			class: "nobody",
 			children: [
 				a$1(Part, {
 					isDone: attempts.length >= ATTEMPTS,
-					title: t$7("try_twice"),
+					title: t$10("try_twice"),
 					children: [
 						a$1("p", {
 							class: "soft",
-							children: t$7("attempt_tells")
+							children: t$10("attempt_tells")
 						}),
 						attempts.length > 0 && a$1("p", {
 							class: "soft number",
-							children: t$7("tried_at", { times: list(attempts.map((at) => time(at))) })
+							children: t$10("tried_at", { times: list(attempts.map((at) => time(at))) })
 						}),
 						a$1(Ways, { ways: [...callTo(doorOf(task)?.phone), {
-							text: t$7("tried"),
+							text: t$10("tried"),
 							icon: "bell",
 							onPress: () => void says.attempt()
 						}] })
@@ -7492,7 +7498,7 @@ var NobodySheet = (props) => {
 				}),
 				a$1(Part, {
 					isDone: isOver.value,
-					title: t$7("wait_until", { time: time(until) }),
+					title: t$10("wait_until", { time: time(until) }),
 					children: !isOver.value && a$1(Countdown, {
 						until,
 						urgent_s: 0,
@@ -7502,13 +7508,13 @@ var NobodySheet = (props) => {
 					})
 				}),
 				a$1(Part, {
-					title: t$7("what_then"),
-					children: a$1("p", { children: t$7("paid_and_back", { kitchen }) })
+					title: t$10("what_then"),
+					children: a$1("p", { children: t$10("paid_and_back", { kitchen }) })
 				})
 			]
 		}), !isPossible && a$1("p", {
 			class: "soft small",
-			children: t$7("not_yet")
+			children: t$10("not_yet")
 		})]
 	});
 };
@@ -7546,11 +7552,11 @@ var SignatureField = (props) => {
 			width: WIDTH,
 			height: HEIGHT,
 			role: "img",
-			"aria-label": t$7("sign_field")
+			"aria-label": t$10("sign_field")
 		}), a$1(Button, {
 			kind: "quiet",
 			onPress: clear,
-			children: t$7("clear")
+			children: t$10("clear")
 		})]
 	});
 };
@@ -7625,11 +7631,11 @@ var HandOver = ({ task, says }) => {
 	return a$1(AtDoor, {
 		...step,
 		foot: a$1(NextStep, {
-			text: t$7("delivered"),
+			text: t$10("delivered"),
 			icon: "check",
 			onPress: () => go()
 		}),
-		children: a$1("h2", { children: t$7("hand_over") })
+		children: a$1("h2", { children: t$10("hand_over") })
 	});
 };
 var AtDoor = (props) => {
@@ -7648,12 +7654,12 @@ var AtDoor = (props) => {
 		ways: a$1(Ways, { ways: [
 			...callTo(stop?.phone),
 			{
-				text: t$7("nobody_opens"),
+				text: t$10("nobody_opens"),
 				icon: "bell",
 				onPress: turn("nobody")
 			},
 			{
-				text: t$7("problem"),
+				text: t$10("problem"),
 				icon: "help",
 				onPress: turn("problem")
 			}
@@ -7662,7 +7668,7 @@ var AtDoor = (props) => {
 		children: [
 			a$1(StopHead, {
 				small: true,
-				name: stop?.label ?? t$7("customer"),
+				name: stop?.label ?? t$10("customer"),
 				bell: stop?.recipient,
 				note: stop?.door_note
 			}),
@@ -7680,16 +7686,16 @@ var Cash = (step) => {
 	return a$1(AtDoor, {
 		...step,
 		foot: a$1(NextStep, {
-			text: t$7("has_cash"),
+			text: t$10("has_cash"),
 			icon: "check",
 			onPress: () => step.onDone()
 		}),
 		children: [a$1("h2", {
 			class: "amount",
-			children: cash && t$7("take_cash", { amount: money(cash) })
+			children: cash && t$10("take_cash", { amount: money(cash) })
 		}), a$1("p", {
 			class: "soft",
-			children: t$7("take_cash_detail")
+			children: t$10("take_cash_detail")
 		})]
 	});
 };
@@ -7703,14 +7709,14 @@ var Age = (step) => {
 		foot: a$1($, { children: [a$1(Button, {
 			large: true,
 			onPress: open(true),
-			children: t$7("is_too_young")
+			children: t$10("is_too_young")
 		}), a$1(NextStep, {
-			text: t$7("is_old_enough"),
+			text: t$10("is_old_enough"),
 			onPress: () => step.onDone()
 		})] }),
 		children: [
-			a$1("h2", { children: t$7("check_age") }),
-			a$1("p", { children: t$7("check_age_detail") }),
+			a$1("h2", { children: t$10("check_age") }),
+			a$1("p", { children: t$10("check_age_detail") }),
 			isRefused.value && a$1(ProblemSheet, {
 				...step,
 				first: "refused",
@@ -7731,19 +7737,19 @@ var Pin = ({ problem, ...step }) => {
 	return a$1(AtDoor, {
 		...step,
 		foot: a$1(NextStep, {
-			text: t$7("delivered"),
+			text: t$10("delivered"),
 			icon: "check",
 			disabled: !isFull,
 			onPress: send
 		}),
 		children: [
-			a$1("h2", { children: t$7("ask_pin") }),
+			a$1("h2", { children: t$10("ask_pin") }),
 			a$1("p", {
 				class: "soft aside",
-				children: t$7("ask_pin_detail")
+				children: t$10("ask_pin_detail")
 			}),
 			a$1(PinPad, {
-				label: t$7("ask_pin"),
+				label: t$10("ask_pin"),
 				value: pin.value,
 				problem: isNew.value ? void 0 : problem,
 				onChange: (value) => {
@@ -7760,12 +7766,12 @@ var Signature = (step) => {
 	return a$1(AtDoor, {
 		...step,
 		foot: a$1(NextStep, {
-			text: t$7("delivered"),
+			text: t$10("delivered"),
 			icon: "check",
 			disabled: !image.value,
 			onPress: send
 		}),
-		children: [a$1("h2", { children: t$7("let_sign") }), a$1(SignatureField, { onChange: (signature) => {
+		children: [a$1("h2", { children: t$10("let_sign") }), a$1(SignatureField, { onChange: (signature) => {
 			image.value = signature;
 		} })]
 	});
@@ -7777,7 +7783,7 @@ var Photo = (step) => {
 	const isAsked = delivery.proof?.includes("photo");
 	const asked = step.task.order?.payment_state === "cash_due" ? "photo_in_person" : "photo_at_door";
 	const why = isForSupport ? "photo_for_support" : isAsked ? asked : "photo_far";
-	const text = t$7(isForSupport ? "send_photo" : "delivered");
+	const text = t$10(isForSupport ? "send_photo" : "delivered");
 	const send = () => step.onDone(void 0, image.value);
 	return a$1(AtDoor, {
 		...step,
@@ -7788,11 +7794,11 @@ var Photo = (step) => {
 			onPress: send
 		}),
 		children: [
-			a$1("h2", { children: t$7("take_photo") }),
-			a$1("p", { children: t$7(why) }),
+			a$1("h2", { children: t$10("take_photo") }),
+			a$1("p", { children: t$10(why) }),
 			a$1(PhotoInput, {
 				camera: true,
-				label: t$7("take_photo"),
+				label: t$10("take_photo"),
 				value: image.value,
 				onChange: (photo) => {
 					image.value = photo;
@@ -7804,8 +7810,8 @@ var Photo = (step) => {
 var WithSupport = (step) => a$1(AtDoor, {
 	...step,
 	children: [
-		a$1("h2", { children: t$7("with_support") }),
-		a$1("p", { children: t$7("with_support_detail") }),
+		a$1("h2", { children: t$10("with_support") }),
+		a$1("p", { children: t$10("with_support_detail") }),
 		a$1(SupportContact, {})
 	]
 });
@@ -7817,11 +7823,11 @@ var phoneAt = (task) => {
 var Readiness = ({ task }) => task.order && !isCooking(task) ? a$1(Badge, {
 	kind: "good",
 	icon: "check",
-	children: t$7("ready")
+	children: t$10("ready")
 }) : a$1(Badge, {
 	kind: "warm",
 	icon: "clock",
-	children: t$7("ready_at", { time: time(task.delivery.ready_at) })
+	children: t$10("ready_at", { time: time(task.delivery.ready_at) })
 });
 var ToKitchen = ({ task, says }) => {
 	const { order } = task;
@@ -7834,26 +7840,26 @@ var ToKitchen = ({ task, says }) => {
 	const far = metresTo(stop, task);
 	return a$1(Stage, {
 		map: a$1(RouteMap, {
-			label: t$7("pick_up"),
+			label: t$10("pick_up"),
 			task
 		}),
 		ways: a$1(Ways, { ways: [
 			...stop ? [navigationTo(stop)] : [],
 			...callTo(phoneAt(task)),
 			{
-				text: t$7("problem"),
+				text: t$10("problem"),
 				icon: "help",
 				onPress: open(true)
 			}
 		] }),
 		foot: a$1(NextStep, {
-			text: stop?.from_courier ? meeting("arrived") : t$7("at_kitchen"),
+			text: stop?.from_courier ? meeting("arrived") : t$10("at_kitchen"),
 			onPress: () => says.step("at_store")
 		}),
 		children: [
 			a$1(NextTurn, { task }),
 			a$1(StopHead, {
-				what: t$7("pick_up"),
+				what: t$10("pick_up"),
 				far,
 				aside: a$1(Readiness, { task }),
 				name,
@@ -7892,12 +7898,12 @@ var AtKitchen = ({ task, says }) => {
 	};
 	return a$1(Stage, {
 		ways: a$1(Ways, { ways: [...callTo(phoneAt(task)), {
-			text: t$7("problem"),
+			text: t$10("problem"),
 			icon: "help",
 			onPress: open(true)
 		}] }),
 		foot: a$1(NextStep, {
-			text: t$7("has_food"),
+			text: t$10("has_food"),
 			icon: "bag",
 			onPress: take
 		}),
@@ -7909,7 +7915,7 @@ var AtKitchen = ({ task, says }) => {
 						class: "side",
 						children: [a$1("span", {
 							class: "grow",
-							children: t$7("ask_for")
+							children: t$10("ask_for")
 						}), a$1(Readiness, { task })]
 					}),
 					a$1("p", {
@@ -7935,7 +7941,7 @@ var AtKitchen = ({ task, says }) => {
 };
 var Bag = ({ order }) => a$1("section", {
 	class: "bag",
-	children: [a$1("h2", { children: t$7("check_bag") }), a$1("ul", { children: order.receipt.lines.map(({ quantity, title, options }, at) => a$1("li", { children: [a$1("b", {
+	children: [a$1("h2", { children: t$10("check_bag") }), a$1("ul", { children: order.receipt.lines.map(({ quantity, title, options }, at) => a$1("li", { children: [a$1("b", {
 		class: "number",
 		children: [count$1(quantity), "×"]
 	}), a$1("span", { children: [a$1("bdi", { children: title }), options.length > 0 && a$1("span", {
@@ -7957,18 +7963,18 @@ var TakeEarly = ({ says, onBack }) => {
 			onPress: onBack,
 			children: shared("back")
 		}), a$1(NextStep, {
-			text: t$7("has_food"),
+			text: t$10("has_food"),
 			disabled: code.value.length < 4,
 			onPress: take
 		})] }),
 		children: [
-			a$1("h2", { children: t$7("ask_kitchen_number") }),
+			a$1("h2", { children: t$10("ask_kitchen_number") }),
 			a$1("p", {
 				class: "soft",
-				children: t$7("ask_kitchen_number_detail")
+				children: t$10("ask_kitchen_number_detail")
 			}),
 			a$1(PinPad, {
-				label: t$7("kitchen_number"),
+				label: t$10("kitchen_number"),
 				value: code.value,
 				problem: problem.value,
 				onChange: (value) => {
@@ -7981,7 +7987,7 @@ var TakeEarly = ({ says, onBack }) => {
 				large: true,
 				wide: true,
 				onPress: () => says.step("picked_up"),
-				children: t$7("is_ready_there")
+				children: t$10("is_ready_there")
 			})
 		]
 	});
@@ -8011,7 +8017,7 @@ var Frame = ({ login: Login, over, children, ...shell }) => {
 	});
 };
 // src/core/texts/visits/index.ts
-var t = speakLoaded("visits");
+var t$2 = speakLoaded("visits");
 // src/start/login/code.tsx
 var useCodeSteps = ({ contact, purpose }) => {
 	const step = useSignal("code");
@@ -8160,21 +8166,21 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 		try {
 			await link(isByCode.value ? { code } : { password: secret.value });
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "": t("link_wrong", { city }) };
+			if (isRefused(error, "credentials_wrong")) return { "": t$2("link_wrong", { city }) };
 			throw error;
 		}
 		asked.answer(true);
 	};
 	return a$1(Sheet, {
-		title: t("link_title"),
+		title: t$2("link_title"),
 		onClose: () => asked.answer(false),
 		children: [
-			a$1("p", { children: t("link_why", {
+			a$1("p", { children: t$2("link_why", {
 				city,
 				contact
 			}) }),
 			a$1(AccountForm, {
-				action: t("link"),
+				action: t$2("link"),
 				onSend: send,
 				children: (problems) => isByCode.value ? a$1(Field, {
 					label: shared("code", { contact }),
@@ -8184,7 +8190,7 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 					autocomplete: "one-time-code",
 					problem: problems["/code"]
 				}) : a$1(Field, {
-					label: t("link_password", { city }),
+					label: t$2("link_password", { city }),
 					type: "password",
 					value: secret,
 					autocomplete: "current-password",
@@ -8209,7 +8215,7 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 			a$1(Button, {
 				kind: "quiet",
 				onPress: onOther,
-				children: t("link_not")
+				children: t$2("link_not")
 			})
 		]
 	});
@@ -8247,7 +8253,7 @@ var LoginSheet = ({ asked, first }) => {
 		first: isSilent ? void 0 : first,
 		children: (isSilent || error !== void 0 && !isLoginRefused(error)) && a$1($, { children: [a$1("p", {
 			role: "alert",
-			children: isSilent ? t("home_silent") : explain(error).text
+			children: isSilent ? t$2("home_silent") : explain(error).text
 		}), a$1(Button, {
 			onPress: tryVisit,
 			children: shared("try_again")
@@ -8257,7 +8263,8 @@ var LoginSheet = ({ asked, first }) => {
 var LoginSteps = ({ asked, first, children }) => {
 	const awaited = awaitedCode.value;
 	const way = useSignal(awaited?.purpose ?? first ?? "login");
-	const contact = useText(awaited?.contact ?? guest.peek()?.me?.contact ?? "");
+	const known = asked.why === "fresh" ? me.peek() : guest.peek()?.me;
+	const contact = useText(awaited?.contact ?? known?.contact ?? "");
 	const channels = useChannels();
 	const link = (to, text) => a$1(Button, {
 		kind: "quiet",
@@ -8275,11 +8282,12 @@ var LoginSteps = ({ asked, first, children }) => {
 				class: "soft",
 				children: shared("login_ended")
 			}),
+			asked.why === "fresh" && a$1("p", { children: t$2("login_fresh") }),
 			!awaited && children,
 			awaited ? a$1(CodeSteps, {
 				awaited,
 				isTest: channels.test_mode,
-				children: !account.value && link(way.value, shared("other_contact"))
+				children: (!account.value || asked.why === "fresh") && link(way.value, shared("other_contact"))
 			}) : way.value === "password" ? a$1($, { children: [
 				a$1(PasswordStep, { contact }),
 				link("reset", shared("forgot_password")),
@@ -8360,17 +8368,19 @@ var SIGNS = {
 };
 var newsText = ({ kind, number = "", other = "", amount, until }) => {
 	switch (kind) {
-		case "tipped": return t$7("news_tipped", {
+		case "tipped": return t$10("news_tipped", {
 			number,
 			amount: amount ? money(amount) : ""
 		});
-		case "paid_out": return t$7("news_paid_out", { amount: amount ? money(amount) : "" });
-		case "delayed": return t$7("news_delayed", {
+		case "paid_out":
+			if (!amount || amount.amount <= 0) return t$10("news_settled");
+			return t$10("news_paid_out", { amount: money(amount) });
+		case "delayed": return t$10("news_delayed", {
 			number,
 			time: until ? time(until) : ""
 		});
 		case "joined":
-		case "swapped": return t$7(`news_${kind}`, {
+		case "swapped": return t$10(`news_${kind}`, {
 			number,
 			other
 		});
@@ -8380,14 +8390,14 @@ var newsText = ({ kind, number = "", other = "", amount, until }) => {
 		case "approved":
 		case "banned":
 		case "unbanned":
-		case "measured": return t$7(`news_${kind}`);
-		default: return t$7(`news_${kind}`, { number });
+		case "measured": return t$10(`news_${kind}`);
+		default: return t$10(`news_${kind}`, { number });
 	}
 };
 var Messages = ({ items }) => items.length === 0 ? a$1(Empty, {
 	icon: "bell",
-	title: t$7("no_messages"),
-	children: t$7("no_messages_detail")
+	title: t$10("no_messages"),
+	children: t$10("no_messages_detail")
 }) : a$1(Rows, { children: items.map((item) => a$1(Row$1, {
 	picture: a$1(Icon, { name: SIGNS[item.kind] }),
 	title: newsText(item),
@@ -8418,7 +8428,7 @@ var Giving = () => {
 				large: true,
 				wide: true,
 				onPress: markRead,
-				children: t$7("ok")
+				children: t$10("ok")
 			})]
 		}, item.id))
 	});
@@ -8508,7 +8518,7 @@ var LossCard = ({ loss }) => a$1("div", {
 	children: a$1("section", {
 		class: "card stack",
 		children: [
-			a$1("h2", { children: t$7("news_unassigned", { number: loss.number }) }),
+			a$1("h2", { children: t$10("news_unassigned", { number: loss.number }) }),
 			a$1("p", { children: w(loss.reason) }),
 			a$1("div", {
 				class: "side",
@@ -8519,7 +8529,7 @@ var LossCard = ({ loss }) => a$1("div", {
 					children: w("take_back")
 				}), a$1(Button, {
 					onPress: () => dismissLoss(loss),
-					children: t$7("ok")
+					children: t$10("ok")
 				})]
 			})
 		]
@@ -8536,25 +8546,25 @@ var Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }) => {
 	const isReady = Date.parse(ready_at) <= now();
 	const stops = [{
 		point: pickup.point,
-		label: t$7("kitchen"),
+		label: t$10("kitchen"),
 		isDoor: false
 	}, {
 		point: drop.point,
-		label: t$7("customer"),
+		label: t$10("customer"),
 		isDoor: true
 	}];
 	return a$1(Stage, {
 		map: a$1(WayMap, {
-			label: t$7("new_delivery"),
+			label: t$10("new_delivery"),
 			stops,
 			here
 		}),
 		foot: a$1($, { children: [a$1(Button, {
 			large: true,
 			onPress: onDecline,
-			children: t$7("decline")
+			children: t$10("decline")
 		}), a$1(NextStep, {
-			text: t$7("take"),
+			text: t$10("take"),
 			onPress: onTake
 		})] }),
 		children: a$1("div", {
@@ -8564,7 +8574,7 @@ var Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }) => {
 					class: "small",
 					role: "status",
 					children: [
-						a$1("b", { children: t$7("news_unassigned", { number: loss.number }) }),
+						a$1("b", { children: t$10("news_unassigned", { number: loss.number }) }),
 						" ",
 						w(loss.reason)
 					]
@@ -8576,7 +8586,7 @@ var Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }) => {
 						children: a$1(Badge, {
 							kind: "warm",
 							icon: "bell",
-							children: t$7("new_delivery")
+							children: t$10("new_delivery")
 						})
 					}), a$1(Countdown, {
 						until: expires_at,
@@ -8591,7 +8601,7 @@ var Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }) => {
 						children: money(pay)
 					}), a$1("span", {
 						class: "facts",
-						children: [a$1("b", { children: t$7("in_all", { distance: distance(wholeWay(offer, here)) }) }), a$1("span", { children: isReady ? t$7("ready") : t$7("ready_at", { time: time(ready_at) }) })]
+						children: [a$1("b", { children: t$10("in_all", { distance: distance(wholeWay(offer, here)) }) }), a$1("span", { children: isReady ? t$10("ready") : t$10("ready_at", { time: time(ready_at) }) })]
 					})]
 				}),
 				a$1("p", {
@@ -8599,7 +8609,7 @@ var Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }) => {
 					children: [a$1(OrderSize, { size: offer.size }), offer.cash && a$1(Badge, {
 						kind: "warm",
 						icon: "card",
-						children: t$7("take_cash", { amount: money(offer.cash) })
+						children: t$10("take_cash", { amount: money(offer.cash) })
 					})]
 				}),
 				a$1("ol", {
@@ -8608,11 +8618,11 @@ var Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }) => {
 						icon: "pot",
 						name,
 						more: address,
-						children: toKitchen === void 0 ? void 0 : t$7("from_here", { distance: distance(toKitchen) })
+						children: toKitchen === void 0 ? void 0 : t$10("from_here", { distance: distance(toKitchen) })
 					}), a$1(Leg, {
 						icon: "home",
-						name: t$7("customer"),
-						children: t$7("further", { distance: distance(wayToDoor(offer)) })
+						name: t$10("customer"),
+						children: t$10("further", { distance: distance(wayToDoor(offer)) })
 					})]
 				}),
 				a$1(Carried, {
@@ -8628,13 +8638,13 @@ var Carried = ({ offer, carried }) => {
 	if (together.length > 0) return a$1("p", { children: a$1(Badge, {
 		kind: "good",
 		icon: "bag",
-		children: t$7("same_kitchen", { numbers: list(together.map(({ number }) => number)) })
+		children: t$10("same_kitchen", { numbers: list(together.map(({ number }) => number)) })
 	}) });
 	const count = carried.length;
 	if (count === 0) return null;
 	return a$1("p", {
 		class: "soft",
-		children: count === 1 ? t$7("you_carry_one") : t$7("you_carry_some", { count })
+		children: count === 1 ? t$10("you_carry_one") : t$10("you_carry_some", { count })
 	});
 };
 var Leg = ({ icon, name, more, children }) => a$1("li", {
@@ -8685,7 +8695,7 @@ var reply = async (offer, status) => {
 			within_ms
 		});
 	} catch (error) {
-		const text = isRefused(error, "offer_closed", "not_offerable") ? t$7("offer_gone") : explain(error).text;
+		const text = isRefused(error, "offer_closed", "not_offerable") ? t$10("offer_gone") : explain(error).text;
 		if (status === "accepted") toast({
 			text,
 			kind: "bad"
@@ -8704,9 +8714,9 @@ var ringForOffers = () => {
 			const offer = offered.peek();
 			if (!offer) return;
 			const { pay, expires_at } = offer;
-			announce(t$7("offer_heard", {
+			announce(t$10("offer_heard", {
 				pay: pay ? money(pay) : "",
-				distance: t$7("in_all", { distance: distance(wholeWay(offer, here.peek())) })
+				distance: t$10("in_all", { distance: distance(wholeWay(offer, here.peek())) })
 			}));
 			ring((Date.parse(expires_at) - now()) / 1e3, stop.signal);
 		});
@@ -8746,12 +8756,12 @@ var Refused = ({ entries, onAgain, onDismiss }) => {
 							large: true,
 							wide: true,
 							onPress: () => onAgain(order_id),
-							children: t$7("send_again")
+							children: t$10("send_again")
 						}), a$1(Button, {
 							large: true,
 							wide: true,
 							onPress: () => onDismiss(order_id),
-							children: t$7("ok")
+							children: t$10("ok")
 						})]
 					})
 				]
@@ -8760,9 +8770,9 @@ var Refused = ({ entries, onAgain, onDismiss }) => {
 	});
 };
 var titleOf$1 = (said) => {
-	if (said.kind !== "step") return t$7(said.kind === "picture" ? "step_picture" : "step_attempt");
+	if (said.kind !== "step") return t$10(said.kind === "picture" ? "step_picture" : "step_attempt");
 	const { status } = said;
-	return status === "accepted" || status === "declined" ? status : t$7(`step_${status}`);
+	return status === "accepted" || status === "declined" ? status : t$10(`step_${status}`);
 };
 var adviceFor = (problem, { number, order_id }) => {
 	const { code, errors = [] } = problem;
@@ -8771,14 +8781,14 @@ var adviceFor = (problem, { number, order_id }) => {
 		text,
 		canRepeat: false
 	});
-	if (code === "not_yours" && fateOf(order_id)) return once(t$7("news_unassigned", { number }));
-	if (code === "not_yours" || code === "order_unknown") return once(t$7("do_bring_back"));
-	if (code === "proof_missing") return once(t$7("do_show"));
-	if (code === "pin_wrong") return once(t$7("do_pin"));
-	if (isAbout("/reason")) return once(t$7("do_wait"));
-	if (isAbout("/occurred_at")) return once(t$7("do_support", { number }));
+	if (code === "not_yours" && fateOf(order_id)) return once(t$10("news_unassigned", { number }));
+	if (code === "not_yours" || code === "order_unknown") return once(t$10("do_bring_back"));
+	if (code === "proof_missing") return once(t$10("do_show"));
+	if (code === "pin_wrong") return once(t$10("do_pin"));
+	if (isAbout("/reason")) return once(t$10("do_wait"));
+	if (isAbout("/occurred_at")) return once(t$10("do_support", { number }));
 	if (code === "out_of_order" && problem.state !== "delivered") return {
-		text: t$7("do_ask_kitchen"),
+		text: t$10("do_ask_kitchen"),
 		canRepeat: true
 	};
 	return {
@@ -8799,7 +8809,7 @@ var Pending = () => {
 			class: "refusals",
 			children: [a$1("p", {
 				class: "refusal",
-				children: t$7("steps_wait_login")
+				children: t$10("steps_wait_login")
 			}), a$1(Button, {
 				kind: "main",
 				large: true,
@@ -8821,27 +8831,27 @@ var Screen = ({ children, ...screen }) => {
 	const { name } = pages.now.value;
 	const ways = [
 		{
-			text: t$7("shift"),
+			text: t$10("shift"),
 			href: pages.to("shift"),
 			icon: "bike",
 			open: name === "shift",
 			count: work.value?.deliveries.length
 		},
 		{
-			text: t$7("pay"),
+			text: t$10("pay"),
 			href: pages.to("pay"),
 			icon: "card",
-			open: name === "pay"
+			open: name === "pay" || name === "payouts"
 		},
 		{
-			text: t$7("messages"),
+			text: t$10("messages"),
 			href: pages.to("messages"),
 			icon: "bell",
 			open: name === "messages",
 			count: unread()
 		},
 		{
-			text: t$7("me"),
+			text: t$10("me"),
 			href: pages.to("me"),
 			icon: "person",
 			open: name === "me" || name === "tracker"
@@ -8850,9 +8860,9 @@ var Screen = ({ children, ...screen }) => {
 	const waiting = outbox.waiting.value.filter((entry) => entry.owner === owner.value).length;
 	return a$1(Frame, {
 		login: LoginSheet,
-		app: city().value?.name ?? t$7("app"),
+		app: city().value?.name ?? t$10("app"),
 		ways,
-		connectionDetail: waiting > 0 ? t$7("steps_wait", { count: waiting }) : void 0,
+		connectionDetail: waiting > 0 ? t$10("steps_wait", { count: waiting }) : void 0,
 		...screen,
 		children: [
 			a$1(Pending, {}),
@@ -8894,7 +8904,7 @@ var Delivery = ({ task, says, all, onChoose }) => {
 	return a$1(Screen, {
 		full: true,
 		menu: "none",
-		title: `${nameOf(task)} · ${t$7(title)}`,
+		title: `${nameOf(task)} · ${t$10(title)}`,
 		head: a$1(Numbers, {
 			all,
 			open: order_id,
@@ -8902,7 +8912,7 @@ var Delivery = ({ task, says, all, onChoose }) => {
 		}),
 		tools: a$1(ButtonLink, {
 			icon: "list",
-			label: t$7("menu"),
+			label: t$10("menu"),
 			href: pages.to("messages")
 		}),
 		children: a$1(Page, {
@@ -8931,7 +8941,7 @@ var PARTS = [
 	"tip",
 	"call_out"
 ];
-var isPayout = ({ what }) => what === "paid_out";
+var isPayout = ({ what }) => what === "paid_out" || what === "payout_failed";
 var earnedIn = ({ data, balance: { currency } }) => {
 	const pay = data.filter((row) => !isPayout(row));
 	const sums = new Map();
@@ -9055,7 +9065,7 @@ var followLeg = (signal) => {
 		const [place, before] = [here.value, progress.peek()];
 		const now = place && progressOn(own, place, before);
 		progress.value = now;
-		if (now?.isOff && !before?.isOff) speak(t$7("off_route"));
+		if (now?.isOff && !before?.isOff) speak(t$10("off_route"));
 	});
 	const tell = x(() => {
 		const due = isSpeaking.value && progress.value && callOf(progress.value);
@@ -9252,9 +9262,9 @@ var Row = ({ offer, here }) => {
 				children: [
 					a$1("bdi", { children: address }),
 					a$1("br", {}),
-					t$7("in_all", { distance: distance(wholeWay(offer, here)) }),
+					t$10("in_all", { distance: distance(wholeWay(offer, here)) }),
 					" · ",
-					Date.parse(ready_at) <= now() ? t$7("ready") : t$7("ready_at", { time: time(ready_at) })
+					Date.parse(ready_at) <= now() ? t$10("ready") : t$10("ready_at", { time: time(ready_at) })
 				]
 			}),
 			a$1("p", {
@@ -9262,7 +9272,7 @@ var Row = ({ offer, here }) => {
 				children: [a$1(OrderSize, { size }), cash && a$1(Badge, {
 					kind: "warm",
 					icon: "card",
-					children: t$7("take_cash", { amount: money(cash) })
+					children: t$10("take_cash", { amount: money(cash) })
 				})]
 			}),
 			a$1(Button, {
@@ -9281,7 +9291,7 @@ var says = (delivery) => {
 		const isOver = !work.peek()?.deliveries.some((one) => one.order_id === order_id);
 		const number = delivery.number ?? numberOf(order_id);
 		if (status === "delivered" && isOver) toast({
-			text: t$7("was_delivered", { number }),
+			text: t$10("was_delivered", { number }),
 			kind: "good"
 		});
 	};
@@ -9304,7 +9314,7 @@ var OfferPage = () => {
 	const offer = offered.value;
 	if (!offer) return null;
 	return a$1(Screen, {
-		title: t$7("new_delivery"),
+		title: t$10("new_delivery"),
 		full: true,
 		menu: "none",
 		children: a$1(Offer, {
@@ -9322,7 +9332,7 @@ var AtWork = () => {
 	const deliveries = work.value?.deliveries ?? [];
 	const { next } = itinerary.value;
 	if (!next) return a$1(Screen, {
-		title: t$7("shift"),
+		title: t$10("shift"),
 		full: true,
 		children: a$1(OnOrOff, {})
 	});
@@ -9473,12 +9483,12 @@ var OwnPhone = () => {
 			phone.value = (await call("PATCH /v1/me", { body: { phone: phone.value } })).phone ?? "";
 			await readMe();
 			toast({
-				text: t$7("saved"),
+				text: t$10("saved"),
 				kind: "good"
 			});
 		} catch (error) {
 			const { text, fields } = explain(error);
-			problem.value = fields["/phone"] ? t$7("own_phone_wrong") : text;
+			problem.value = fields["/phone"] ? t$10("own_phone_wrong") : text;
 		} finally {
 			isBusy.value = false;
 		}
@@ -9487,16 +9497,16 @@ var OwnPhone = () => {
 		class: "card stack",
 		onSubmit: save,
 		children: [a$1(Field, {
-			label: t$7("own_phone"),
+			label: t$10("own_phone"),
 			type: "tel",
 			autocomplete: "tel",
 			value: phone,
-			hint: t$7("own_phone_seen"),
+			hint: t$10("own_phone_seen"),
 			problem: problem.value
 		}), a$1(Submit, {
 			kind: "plain",
 			busy: isBusy.value,
-			children: t$7("save_phone")
+			children: t$10("save_phone")
 		})]
 	});
 };
@@ -9514,12 +9524,12 @@ var Me = (props) => {
 					a$1(Riding, { ...props }),
 					a$1(Rows, { children: [a$1(Row$1, {
 						picture: a$1(Icon, { name: "place" }),
-						title: t$6("title"),
-						detail: t$6("invite"),
+						title: t$8("title"),
+						detail: t$8("invite"),
 						href: pages.to("tracker")
 					}), a$1(Row$1, {
 						picture: a$1(Icon, { name: "sound" }),
-						title: t$7("test_sound"),
+						title: t$10("test_sound"),
 						onPress: trySound
 					})] }),
 					notifications && a$1(Reach, {
@@ -9529,11 +9539,11 @@ var Me = (props) => {
 					a$1("section", {
 						class: "card",
 						children: a$1(OneOf, {
-							label: t$7("look"),
+							label: t$10("look"),
 							value: look.value,
 							options: LOOKS.map((value) => ({
 								value,
-								text: t$7(`look_${value}`)
+								text: t$10(`look_${value}`)
 							})),
 							onChange: chooseLook
 						})
@@ -9543,7 +9553,7 @@ var Me = (props) => {
 			a$1(Button, {
 				kind: "quiet",
 				onPress: () => onLogOut("everywhere"),
-				children: t$7("log_out_everywhere")
+				children: t$10("log_out_everywhere")
 			}),
 			a$1(SupportContact, {}),
 			a$1(LegalLinks, {})
@@ -9561,8 +9571,8 @@ var Riding = ({ autoAccept, onAutoAccept }) => {
 		class: "card stack",
 		children: [
 			a$1(Switch, {
-				label: t$7("auto_accept"),
-				detail: t$7("auto_accept_detail"),
+				label: t$10("auto_accept"),
+				detail: t$10("auto_accept_detail"),
 				on: autoAccept ?? false,
 				disabled: autoAccept === void 0,
 				onChange: (isOn) => isSending.value || change(isOn)
@@ -9573,7 +9583,7 @@ var Riding = ({ autoAccept, onAutoAccept }) => {
 				children: shared("sending")
 			}),
 			canSpeak() && a$1(Switch, {
-				label: t$7("speak_turns"),
+				label: t$10("speak_turns"),
 				on: isSpeaking.value,
 				onChange: chooseVoice
 			})
@@ -9586,11 +9596,11 @@ var LOST = [
 	"late",
 	"stars"
 ];
-var lostText = (part) => t$7(`lost_${LOST.find((known) => known === part) ?? "other"}`);
+var lostText = (part) => t$10(`lost_${LOST.find((known) => known === part) ?? "other"}`);
 var Score = ({ of: { score, window_days, parts, measure } }) => a$1("section", {
 	class: "card score",
 	children: [
-		a$1("h2", { children: t$7("quality") }),
+		a$1("h2", { children: t$10("quality") }),
 		typeof score === "number" ? a$1($, { children: [
 			a$1("p", {
 				class: "points number",
@@ -9598,7 +9608,7 @@ var Score = ({ of: { score, window_days, parts, measure } }) => a$1("section", {
 			}),
 			a$1("p", {
 				class: "soft",
-				children: t$7("quality_detail", { count: window_days })
+				children: t$10("quality_detail", { count: window_days })
 			}),
 			a$1("ul", { children: parts.filter(({ lost }) => lost > 0).map(({ part, lost }) => a$1("li", {
 				class: "side",
@@ -9607,12 +9617,12 @@ var Score = ({ of: { score, window_days, parts, measure } }) => a$1("section", {
 					children: lostText(part)
 				}), a$1("b", {
 					class: "number",
-					children: t$7("points", { count: lost })
+					children: t$10("points", { count: lost })
 				})]
 			}, part)) })
 		] }) : a$1("p", {
 			class: "soft",
-			children: t$7("quality_none")
+			children: t$10("quality_none")
 		}),
 		measure && a$1(Holds, { measure })
 	]
@@ -9626,9 +9636,9 @@ var MEASURES = [
 var Holds = ({ measure: { action, until, reason } }) => a$1("div", {
 	class: "measure",
 	children: [a$1(Icon, { name: "alert" }), a$1("p", { children: [
-		a$1("b", { children: t$7(`measure_${MEASURES.find((known) => known === action) ?? "warn"}`) }),
+		a$1("b", { children: t$10(`measure_${MEASURES.find((known) => known === action) ?? "warn"}`) }),
 		" ",
-		until && t$7("measure_until", { time: `${day(until)} ${time(until)}` }),
+		until && t$10("measure_until", { time: `${day(until)} ${time(until)}` }),
 		reason && a$1("span", {
 			class: "detail",
 			children: a$1("bdi", { children: reason })
@@ -9661,14 +9671,45 @@ var Reach = (props) => {
 	return a$1("section", {
 		class: "card",
 		children: a$1(AnyOf, {
-			label: t$7("reach_me"),
+			label: t$10("reach_me"),
 			values: chosen.value,
 			options: CHANNELS.map((value) => ({
 				value,
-				text: t$7(value)
+				text: t$10(value)
 			})),
 			onChange: change
 		})
+	});
+};
+// src/core/save.ts
+var KEEP_MS = 6e4;
+var BYTE_ORDER_MARK = "﻿";
+var saveFile = (name, content) => {
+	const mark = typeof content === "string" && name.endsWith(".csv") ? BYTE_ORDER_MARK : "";
+	const file = content instanceof Blob ? content : new Blob([mark, content]);
+	const link = document.createElement("a");
+	link.href = URL.createObjectURL(file);
+	link.download = name;
+	link.click();
+	setTimeout(URL.revokeObjectURL, KEEP_MS, link.href);
+};
+// src/start/money/download.tsx
+var Download = ({ name, read, ...look }) => {
+	const save = async () => {
+		try {
+			const content = await read();
+			saveFile(name, content instanceof Blob ? content : String(content));
+		} catch (error) {
+			toast({
+				text: explain(error).text,
+				kind: "bad"
+			});
+		}
+	};
+	return a$1(Button, {
+		icon: "download",
+		...look,
+		onPress: save
 	});
 };
 // src/ui/money.tsx
@@ -9687,10 +9728,10 @@ var Receipt = ({ lines }) => a$1("dl", {
 	}, at))
 });
 // src/courier/pay.tsx
-var Pay = ({ earnings, onSave }) => {
+var Pay = ({ earnings, lacksAccount, table }) => {
 	const { total, deliveries, parts, rows } = earnedIn(earnings);
 	const lines = parts.map(({ name, amount }) => ({
-		text: t$7(`part_${name}`),
+		text: t$10(`part_${name}`),
 		amount
 	}));
 	return a$1("div", {
@@ -9703,35 +9744,41 @@ var Pay = ({ earnings, onSave }) => {
 					children: money(total)
 				}), a$1("span", {
 					class: "number",
-					children: t$7("deliveries", { count: deliveries })
+					children: t$10("deliveries", { count: deliveries })
 				})]
 			}),
 			rows.length === 0 ? a$1(Empty, {
 				icon: "bike",
-				title: t$7("nothing_earned"),
-				children: t$7("nothing_earned_detail")
+				title: t$10("nothing_earned"),
+				children: t$10("nothing_earned_detail")
 			}) : a$1("section", {
 				class: "card",
 				children: a$1(Receipt, { lines })
 			}),
 			a$1(Next, { earnings }),
+			a$1(Rows, { children: a$1(Row$1, {
+				picture: a$1(Icon, { name: lacksAccount ? "alert" : "card" }),
+				title: t$9("payouts_and_account"),
+				detail: lacksAccount && t$9("no_account"),
+				href: pages.to("payouts")
+			}) }),
 			rows.length > 0 && a$1($, { children: [a$1(Rows, { children: rows.map((row, at) => a$1(Row$1, {
 				title: titleOf(row),
 				detail: `${day(row.at)} ${time(row.at)}`,
 				end: a$1(Money, { of: row.amount })
-			}, at)) }), a$1(Button, {
+			}, at)) }), a$1(Download, {
 				large: true,
 				wide: true,
-				icon: "list",
-				onPress: onSave,
-				children: t$7("save_table")
+				...table,
+				children: t$10("save_table")
 			})] })
 		]
 	});
 };
 var titleOf = ({ what, order_id }) => {
-	if (what === "paid_out") return t$7("row_payout");
-	return order_id ? t$7("row_order", { number: numberOf(order_id) }) : t$7("row_other");
+	if (what === "paid_out") return t$10("row_payout");
+	if (what === "payout_failed") return t$10("row_payout_failed");
+	return order_id ? t$10("row_order", { number: numberOf(order_id) }) : t$10("row_other");
 };
 var Next = ({ earnings }) => {
 	const next = payoutOf(earnings);
@@ -9743,7 +9790,7 @@ var Next = ({ earnings }) => {
 				class: "side",
 				children: [a$1("b", {
 					class: "grow",
-					children: t$7("next_payout")
+					children: t$10("next_payout")
 				}), a$1("b", { children: a$1(Money, { of: {
 					...next,
 					amount: Math.max(next.amount, 0)
@@ -9753,13 +9800,13 @@ var Next = ({ earnings }) => {
 				class: "side",
 				children: [a$1("span", {
 					class: "grow",
-					children: [t$7("cash_in_hand"), a$1("span", {
+					children: [t$10("cash_in_hand"), a$1("span", {
 						class: "soft small detail",
-						children: t$7("cash_detail")
+						children: t$10("cash_detail")
 					})]
 				}), a$1(Money, { of: cash })]
 			}),
-			next.amount < 0 && a$1("p", { children: t$7("you_owe", { amount: money({
+			next.amount < 0 && a$1("p", { children: t$10("you_owe", { amount: money({
 				...next,
 				amount: -next.amount
 			}) }) })
@@ -9774,14 +9821,14 @@ var PeriodBar = ({ unit, back, name, onTurn }) => a$1("div", {
 		children: ["day", "week"].map((one) => a$1(Button, {
 			pressed: one === unit,
 			onPress: () => onTurn(one, 0),
-			children: t$7(one)
+			children: t$10(one)
 		}, one))
 	}), a$1("div", {
 		class: "side",
 		children: [
 			a$1(Button, {
 				icon: "back",
-				label: t$7("earlier"),
+				label: t$10("earlier"),
 				onPress: () => onTurn(unit, back + 1)
 			}),
 			a$1("b", {
@@ -9791,11 +9838,386 @@ var PeriodBar = ({ unit, back, name, onTurn }) => a$1("div", {
 			}),
 			a$1(Button, {
 				icon: "next",
-				label: t$7("later"),
+				label: t$10("later"),
 				disabled: back === 0,
 				onPress: () => onTurn(unit, back - 1)
 			})
 		]
+	})]
+});
+// src/core/iban.ts
+var LENGTHS = new Map(Object.entries({
+	15: "NO",
+	16: "BE",
+	18: "DK FI NL",
+	19: "MK SI",
+	20: "AT EE LT LU",
+	21: "CH HR LI LV",
+	22: "BG DE GB IE ME RS VA",
+	23: "GI",
+	24: "AD CZ ES MD RO SE SK",
+	25: "PT",
+	26: "IS",
+	27: "FR GR IT MC SM",
+	28: "AL CY HU PL",
+	31: "MT"
+}).flatMap(([length, countries]) => countries.split(" ").map((it) => [it, Number(length)])));
+var compact = (text) => text.replace(/[\s\p{Cf}\p{Pd}]/gu, "").toUpperCase();
+var ibanFault = (text) => {
+	const iban = compact(text).replace(/^IBAN:?/, "");
+	if (!/^[A-Z]{2}\d\d[A-Z\d]*$/.test(iban)) return { fault: "shape" };
+	const country = iban.slice(0, 2);
+	const wanted = LENGTHS.get(country) ?? iban.length;
+	if (wanted !== iban.length) return {
+		fault: "length",
+		country,
+		wanted,
+		typed: iban.length
+	};
+	const digits = [...iban.slice(4), ...iban.slice(0, 4)].map((it) => Number.parseInt(it, 36));
+	return BigInt(digits.join("")) % 97n === 1n ? void 0 : { fault: "check" };
+};
+// src/start/money/bank-account.tsx
+var HOLDER_LETTERS = 70;
+var withFreshLogin = async (send) => {
+	const before = account.peek();
+	try {
+		return await send();
+	} catch (error) {
+		if (!(isRefused(error, "login_not_fresh") && await logInAgain()) || account.peek() !== before) throw error;
+		return send();
+	}
+};
+var explainAccount = (error) => {
+	const code = error instanceof CallError ? error.code : void 0;
+	return code === "login_not_fresh" || code === "gateway_silent" ? t$9(code) : explain(error).text;
+};
+var ibanProblem = (iban) => {
+	const found = ibanFault(iban);
+	if (found?.fault === "length") return t$9("iban_length", found);
+	return found && t$9(`iban_${found.fault}`);
+};
+var REFUSED = {
+	"/holder": "holder_refused",
+	"/iban": "iban_refused",
+	"/bic": "bic_wrong"
+};
+var BankSheet = ({ of, title = t$9("account"), save, onClose }) => {
+	const [holder, iban, bic] = [
+		useText(of.bank?.holder),
+		useText(),
+		useText()
+	];
+	const send = async () => {
+		const body = {
+			holder: holder.value.trim(),
+			iban: compact(iban.value),
+			bic: compact(bic.value) || void 0
+		};
+		const typed = {
+			"/holder": body.holder ? void 0 : t$9("holder_missing"),
+			"/iban": ibanProblem(body.iban)
+		};
+		if (Object.values(typed).some(Boolean)) return typed;
+		try {
+			await withFreshLogin(() => save(body));
+		} catch (error) {
+			const { fields } = explain(error);
+			const found = Object.entries(REFUSED).find(([pointer]) => pointer in fields);
+			return found ? { [found[0]]: t$9(found[1]) } : { "": explainAccount(error) };
+		}
+		toast({
+			text: t$9("saved"),
+			kind: "good"
+		});
+		onClose();
+	};
+	return a$1(Sheet, {
+		title,
+		onClose,
+		children: a$1(AccountForm, {
+			action: t$9("save"),
+			onSend: send,
+			children: (problems) => a$1($, { children: [
+				a$1(Field, {
+					label: t$9("holder"),
+					value: holder,
+					hint: t$9("holder_hint"),
+					maxLength: HOLDER_LETTERS,
+					problem: problems["/holder"]
+				}),
+				a$1(Field, {
+					label: "IBAN",
+					value: iban,
+					autocomplete: "off",
+					problem: problems["/iban"]
+				}),
+				a$1(Field, {
+					optional: true,
+					label: "BIC",
+					value: bic,
+					autocomplete: "off",
+					hint: t$9("bic_hint"),
+					problem: problems["/bic"]
+				}),
+				of.way && of.owner !== "company" && a$1("p", {
+					class: "money-note",
+					children: t$9("will_hold")
+				})
+			] })
+		})
+	});
+};
+var BankCard = ({ of, title = t$9("account"), save, children }) => {
+	const isOpen = useSignal(false);
+	const show = (on) => () => {
+		isOpen.value = on;
+	};
+	const { way, bank, held_until: held } = of;
+	return a$1("section", {
+		class: "card stack",
+		children: [
+			a$1("h2", { children: title }),
+			way === "connect" ? a$1("p", { children: t$9("connected") }) : bank ? a$1("p", { children: [a$1("bdi", {
+				class: "strong money-below",
+				children: bank.holder
+			}), a$1("bdi", {
+				class: "number",
+				children: bank.iban
+			})] }) : a$1("p", {
+				class: "soft",
+				children: t$9("no_account")
+			}),
+			held && a$1("p", {
+				class: "money-note",
+				children: t$9("held", {
+					date: date(held),
+					time: time(held)
+				})
+			}),
+			save && a$1(Button, {
+				wide: true,
+				icon: way ? "edit" : "add",
+				onPress: show(true),
+				children: t$9(bank && way !== "connect" ? "change_account" : "add_account")
+			}),
+			children,
+			save && isOpen.value && a$1(BankSheet, {
+				of,
+				title,
+				save,
+				onClose: show(false)
+			})
+		]
+	});
+};
+// src/core/periods.ts
+var CALENDAR = {
+	long: { dateStyle: "long" },
+	weekday: {
+		weekday: "short",
+		day: "numeric",
+		month: "short"
+	},
+	short: {
+		day: "numeric",
+		month: "short"
+	},
+	month: {
+		month: "short",
+		year: "numeric"
+	}
+};
+var calendar = (from, style = "long", to = from) => times(`calendar ${style}`, CALENDAR[style], "UTC").formatRange(new Date(from), new Date(to));
+// src/core/texts/paged/index.ts
+var t$1 = speakLoaded("paged");
+// src/start/paged.tsx
+var EMPTY_PAGES = 20;
+var Paged = ({ name, read, children }) => {
+	const more = useSignal([]);
+	const cursor = useSignal();
+	const readFilled = async (from, left = EMPTY_PAGES) => {
+		const page = await read(from);
+		const { data, next_cursor: next } = page.value;
+		return data.length === 0 && next && left > 0 ? readFilled(next, left - 1) : page;
+	};
+	return a$1(Shown, {
+		name,
+		read: () => readFilled(),
+		children: (first) => {
+			const next = cursor.value ?? first.next_cursor ?? "";
+			const rows = [...first.data, ...more.value];
+			const load = async () => {
+				try {
+					const { value } = await readFilled(next);
+					more.value = [...more.value, ...value.data];
+					cursor.value = value.next_cursor ?? "";
+				} catch (error) {
+					toast({
+						text: explain(error).text,
+						kind: "bad"
+					});
+				}
+			};
+			return a$1($, { children: [(rows.length > 0 || !next) && children(rows, first), next && a$1(Button, {
+				onPress: load,
+				children: t$1("show_more")
+			})] });
+		}
+	}, name);
+};
+speakLoaded("papers");
+// src/start/money/papers.tsx
+var readPdf = (id) => () => call("GET /v1/papers/{id}/pdf", {
+	path: { id },
+	slow: true
+});
+// src/start/money/parts.ts
+var negative = ({ amount, currency }) => ({
+	amount: 0 - amount,
+	currency
+});
+var lineOf = ({ kind, amount }) => ({
+	text: t$9.find(`part_${kind}`) ?? kind,
+	amount
+});
+var linesOf = (parts) => parts.toSorted(({ amount: { amount: a } }, { amount: { amount: b } }) => a < 0 && b < 0 ? a - b : b - a).map(lineOf);
+// src/start/money/payouts.tsx
+var wayOf = (way) => t$9.find(`way_${way ?? "by_hand"}`) ?? `${way}`;
+var PayoutState = ({ of }) => {
+	const state = of.state ?? "paid";
+	return a$1(Badge, {
+		kind: state === "paid" ? "good" : state === "failed" ? "bad" : "warm",
+		children: t$9.find(state) ?? state
+	});
+};
+var periodOf = ({ through }, style) => through && t$9("through", { date: calendar(through, style) });
+var Statement = ({ of }) => of.statement_id ? a$1(Download, {
+	wide: true,
+	name: `statement-${of.made_at.slice(0, 10)}.pdf`,
+	read: readPdf(of.statement_id),
+	children: t$9("get_statement")
+}) : null;
+var PayoutSheet = ({ of, onClose, title, children }) => {
+	const { parts = [], other, cash, amount, state, reason } = of;
+	const lines = [
+		...linesOf(parts),
+		{
+			text: t$9("carried"),
+			amount: other ?? {
+				...amount,
+				amount: 0
+			}
+		},
+		{
+			text: t$9("cash_kept"),
+			amount: negative(cash)
+		}
+	].filter((line) => line.amount.amount !== 0);
+	return a$1(Sheet, {
+		title: title ?? t$9("payout_of", { date: date(of.made_at) }),
+		onClose,
+		children: [
+			a$1("p", { children: [
+				a$1(PayoutState, { of }),
+				" ",
+				wayOf(of.way),
+				a$1("span", {
+					class: "soft money-below",
+					children: periodOf(of)
+				}),
+				a$1("bdi", {
+					class: "soft money-below",
+					children: reason
+				})
+			] }),
+			state === "failed" && a$1("p", {
+				class: "money-note",
+				children: [
+					t$9("failed_about"),
+					" ",
+					of.problem && a$1("bdi", {
+						class: "money-below",
+						children: [
+							"(",
+							of.problem,
+							")"
+						]
+					})
+				]
+			}),
+			a$1(Receipt, { lines: [...lines, {
+				text: t$9("payout"),
+				amount,
+				total: true
+			}] }),
+			a$1(Statement, { of }),
+			(state === "in_transit" || state === "refused") && a$1("p", {
+				class: "soft small",
+				children: t$9("statement_later")
+			}),
+			children
+		]
+	});
+};
+var Payouts = ({ payee, read }) => {
+	const opened = useSignal();
+	const open = (id) => () => {
+		opened.value = id;
+	};
+	return a$1("section", {
+		class: "stack",
+		children: [a$1("h2", { children: t$9("payouts") }), a$1(Paged, {
+			name: `payouts/${payee}`,
+			read,
+			children: (rows) => {
+				if (rows.length === 0) return a$1("p", {
+					class: "soft",
+					children: t$9("no_payouts")
+				});
+				const shown = rows.find(({ payout_id }) => payout_id === opened.value);
+				return a$1($, { children: [a$1(Rows, { children: rows.map((payout) => a$1(Row$1, {
+					title: date(payout.made_at),
+					detail: periodOf(payout, "short"),
+					end: a$1("span", {
+						class: "money-end",
+						children: [a$1("b", {
+							class: "number",
+							children: money(payout.amount)
+						}), a$1(PayoutState, { of: payout })]
+					}),
+					onPress: open(payout.payout_id)
+				}, payout.payout_id)) }), shown && a$1(PayoutSheet, {
+					of: shown,
+					onClose: open()
+				})] });
+			}
+		}, payee)]
+	});
+};
+// src/courier/payouts.tsx
+var path$1 = { id: "me" };
+var ACCOUNT = "payout-account";
+var readAccount = () => answer("GET /v1/delivery/{id}/payout-account", { path: path$1 });
+var save = async (body) => contentOf(ACCOUNT).set(await call("PUT /v1/delivery/{id}/payout-account", {
+	path: path$1,
+	body
+}));
+var PayoutsPage = () => a$1("div", {
+	class: "money-page",
+	children: [a$1(Shown, {
+		name: ACCOUNT,
+		read: readAccount,
+		children: (account) => a$1(BankCard, {
+			of: account,
+			save
+		})
+	}), a$1(Payouts, {
+		payee: "me",
+		read: (cursor) => answer("GET /v1/delivery/{id}/payouts", {
+			path: path$1,
+			query: { cursor }
+		})
 	})]
 });
 // src/courier/other-pages.tsx
@@ -9816,19 +10238,16 @@ var PayPage = () => {
 		query
 	});
 	y$2(() => void contentOf(name).load(read), [assigned.value]);
-	const save = async () => {
-		const table = await call("GET /v1/delivery/{id}/earnings", {
+	const account = useContent(ACCOUNT, readAccount).value;
+	const table = {
+		name: `earnings-${localOf(query.from, zone)[0]}.csv`,
+		read: () => call("GET /v1/delivery/{id}/earnings", {
 			path,
 			query: {
 				...query,
 				format: "csv"
 			}
-		});
-		const link = document.createElement("a");
-		link.href = URL.createObjectURL(new Blob([String(table)], { type: "text/csv" }));
-		link.download = `${query.from.slice(0, 10)}.csv`;
-		link.click();
-		URL.revokeObjectURL(link.href);
+		})
 	};
 	return a$1($, { children: [a$1(PeriodBar, {
 		unit: unit.value,
@@ -9843,7 +10262,8 @@ var PayPage = () => {
 		read,
 		children: (earnings) => a$1(Pay, {
 			earnings,
-			onSave: () => save().catch(complain$1)
+			lacksAccount: account && !account.way,
+			table
 		})
 	}, name)] });
 };
@@ -9863,7 +10283,7 @@ var MePage = () => {
 			await call("PUT /v1/me/notifications", { body: next });
 			contentOf("notifications").set(next);
 			toast({
-				text: t$7("saved"),
+				text: t$10("saved"),
 				kind: "good"
 			});
 		} catch (error) {
@@ -9879,7 +10299,7 @@ var MePage = () => {
 			});
 			await courier.refresh(readCourier);
 			toast({
-				text: t$7("saved"),
+				text: t$10("saved"),
 				kind: "good"
 			});
 		} catch (error) {
@@ -9947,10 +10367,10 @@ var TrackerPage = () => {
 var TrackerSetup = ({ tracker, app, secret, onMake, onEnd }) => a$1("div", {
 	class: "tracker-page stack",
 	children: [
-		a$1("p", { children: t$6("about") }),
+		a$1("p", { children: t$8("about") }),
 		a$1("p", {
 			class: "soft",
-			children: t$6("off_shift")
+			children: t$8("off_shift")
 		}),
 		tracker.active && !secret && a$1(Heard, {
 			of: tracker,
@@ -9959,15 +10379,15 @@ var TrackerSetup = ({ tracker, app, secret, onMake, onEnd }) => a$1("div", {
 		a$1("section", {
 			class: "card stack",
 			children: [
-				a$1("h2", { children: t$6("install") }),
+				a$1("h2", { children: t$8("install") }),
 				a$1(OneOf, {
 					bare: true,
-					label: t$6("which"),
+					label: t$8("which"),
 					value: app,
 					options: APPS.map((value) => ({
 						value,
 						text: TRACKERS[value].name,
-						detail: t$6(`${value}_about`)
+						detail: t$8(`${value}_about`)
 					})),
 					onChange: chooseTrackerApp
 				}),
@@ -9985,39 +10405,39 @@ var TrackerSetup = ({ tracker, app, secret, onMake, onEnd }) => a$1("div", {
 		}),
 		a$1("section", {
 			class: "card stack",
-			children: [a$1("h2", { children: t$6("connect") }), secret ? a$1(Connect, {
+			children: [a$1("h2", { children: t$8("connect") }), secret ? a$1(Connect, {
 				app,
 				secret
 			}) : a$1($, { children: [a$1("p", {
 				class: "soft",
-				children: t$6(tracker.active ? "replaces" : "key_about")
+				children: t$8(tracker.active ? "replaces" : "key_about")
 			}), a$1(Button, {
 				kind: tracker.active ? "plain" : "main",
 				icon: "lock",
 				onPress: onMake,
-				children: t$6(tracker.active ? "make_new" : "make")
+				children: t$8(tracker.active ? "make_new" : "make")
 			})] })]
 		}),
 		a$1("section", {
 			class: "card stack",
 			children: [
-				a$1("h2", { children: t$6("run") }),
+				a$1("h2", { children: t$8("run") }),
 				a$1("p", {
 					class: "soft",
-					children: t$6("allow")
+					children: t$8("allow")
 				}),
 				app === "owntracks" && a$1("p", {
 					class: "soft",
-					children: t$6("owntracks_modes")
+					children: t$8("owntracks_modes")
 				}),
 				app === "traccar" && tracker.active && a$1("div", {
 					class: "pair",
 					children: [a$1(ButtonLink, {
 						href: "org.traccar.client://action/start",
-						children: t$6("start")
+						children: t$8("start")
 					}), a$1(ButtonLink, {
 						href: "org.traccar.client://action/stop",
-						children: t$6("stop")
+						children: t$8("stop")
 					})]
 				})
 			]
@@ -10035,54 +10455,54 @@ var Heard = ({ of: { heard_at }, onEnd }) => a$1("section", {
 			class: "side wrap",
 			children: [a$1("h2", {
 				class: "grow",
-				children: t$6("yours")
+				children: t$8("yours")
 			}), a$1(Badge, {
 				kind: "good",
 				icon: "check",
-				children: t$6("active")
+				children: t$8("active")
 			})]
 		}),
-		a$1("p", { children: heard_at ? t$6("heard", {
+		a$1("p", { children: heard_at ? t$8("heard", {
 			day: day(heard_at),
 			time: time(heard_at)
-		}) : t$6("not_heard") }),
+		}) : t$8("not_heard") }),
 		a$1(Button, {
 			onPress: onEnd,
-			children: t$6("end")
+			children: t$8("end")
 		})
 	]
 });
 var Connect = ({ app, secret }) => {
 	const url = serverOf(app, location.origin, city().value?.slug ?? "");
 	return a$1($, { children: [
-		app === "owntracks" && a$1("p", { children: t$6("owntracks_links") }),
+		app === "owntracks" && a$1("p", { children: t$8("owntracks_links") }),
 		a$1(ButtonLink, {
 			kind: "main",
 			href: setupLink(app, url, secret),
-			children: t$6("set_up", { app: TRACKERS[app].name })
+			children: t$8("set_up", { app: TRACKERS[app].name })
 		}),
 		a$1("p", {
 			class: "soft",
-			children: t$6("key_once")
+			children: t$8("key_once")
 		}),
-		a$1("details", { children: [a$1("summary", { children: t$6("by_hand") }), a$1("div", {
+		a$1("details", { children: [a$1("summary", { children: t$8("by_hand") }), a$1("div", {
 			class: "stack",
 			children: [
 				a$1(Value, {
-					name: t$6("server"),
+					name: t$8("server"),
 					text: url
 				}),
 				app === "owntracks" && a$1(Value, {
-					name: t$6("user"),
+					name: t$8("user"),
 					text: "courier"
 				}),
 				a$1(Value, {
-					name: t$6(app === "traccar" ? "identifier" : "password"),
+					name: t$8(app === "traccar" ? "identifier" : "password"),
 					text: secret
 				}),
 				a$1("p", {
 					class: "soft",
-					children: t$6(`${app}_settings`)
+					children: t$8(`${app}_settings`)
 				})
 			]
 		})] })
@@ -10090,7 +10510,7 @@ var Connect = ({ app, secret }) => {
 };
 var Value = ({ name, text }) => {
 	const shown = _$1(null);
-	const copy = async () => toast({ text: t$6(await copyFrom(shown.current) ? "copied" : "selected") });
+	const copy = async () => toast({ text: t$8(await copyFrom(shown.current) ? "copied" : "selected") });
 	return a$1("div", {
 		class: "side",
 		children: [a$1("p", {
@@ -10104,9 +10524,9 @@ var Value = ({ name, text }) => {
 				children: text
 			})]
 		}), a$1(Button, {
-			label: `${t$6("copy")}: ${name}`,
+			label: `${t$8("copy")}: ${name}`,
 			onPress: copy,
-			children: t$6("copy")
+			children: t$8("copy")
 		})]
 	});
 };
@@ -10116,7 +10536,7 @@ var Stranger = () => {
 	if (!(pages.now.value.name === "apply" || account.value !== void 0)) {
 		const { name = "", centre } = city().value ?? {};
 		return a$1(Screen, {
-			title: t$7("app"),
+			title: t$10("app"),
 			full: true,
 			menu: "none",
 			tools: a$1(CitySwitch, {}),
@@ -10130,7 +10550,7 @@ var Stranger = () => {
 	}
 	const back = account.value ? void 0 : { href: pages.to("shift") };
 	return a$1(Screen, {
-		title: t$7("apply"),
+		title: t$10("apply"),
 		menu: "none",
 		back,
 		tools: a$1(CitySwitch, {}),
@@ -10142,7 +10562,7 @@ var Page = () => {
 	const isCourier = me.value?.courier_id || work.value;
 	const isApplying = pages.now.value.name === "apply";
 	if (account.value && !me.value && !isCourier && !isApplying) return a$1(Screen, {
-		title: t$7("app"),
+		title: t$10("app"),
 		menu: "none",
 		children: a$1(Skeleton, {})
 	});
@@ -10150,19 +10570,24 @@ var Page = () => {
 	if (offered.value) return a$1(OfferPage, {});
 	switch (pages.now.value.name) {
 		case "pay": return a$1(Screen, {
-			title: t$7("pay"),
+			title: t$10("pay"),
 			children: a$1(PayPage, {})
 		});
+		case "payouts": return a$1(Screen, {
+			title: t$9("payouts"),
+			back: { href: pages.to("pay") },
+			children: a$1(PayoutsPage, {})
+		});
 		case "messages": return a$1(Screen, {
-			title: t$7("messages"),
+			title: t$10("messages"),
 			children: a$1(MessagesPage, {})
 		});
 		case "me": return a$1(Screen, {
-			title: t$7("me"),
+			title: t$10("me"),
 			children: a$1(MePage, {})
 		});
 		case "tracker": return a$1(Screen, {
-			title: t$6("title"),
+			title: t$8("title"),
 			back: { href: pages.to("me") },
 			children: a$1(TrackerPage, {})
 		});

@@ -11,7 +11,8 @@ export default {
 		"orders_need_login": "{city} zeigt Ihre Bestellungen, wenn Sie sich dort anmelden.",
 		"export_missing": "Die Datei ist unvollständig. Nicht enthalten: {cities}. Laden Sie sie später noch einmal herunter.",
 		"erasure_pending": "Noch nicht bestätigt: {cities}. Die Daten dort werden automatisch gelöscht, sobald die Stadt antwortet und offene Bestellungen beendet sind.",
-		"in_all_cities": "Das gilt für alle Städte."
+		"in_all_cities": "Das gilt für alle Städte.",
+		"login_fresh": "Melden Sie sich zu Ihrer Sicherheit erneut an. Ihre Eingaben bleiben erhalten."
 	},
 	"customer-menu": {
 		"about": "Über das Restaurant",
@@ -456,7 +457,7 @@ export default {
 		"refund_pending": "In Bearbeitung",
 		"refund_done": "Abgeschlossen",
 		"refund_failed": "Fehlgeschlagen",
-		"refund_by_hand": "In bar",
+		"refund_by_hand": "Zurückgezahlt",
 		"something_wrong": "Problem melden",
 		"claims_made": "Status Ihrer Beschwerde ansehen",
 		"promised": "Zugesagte Zeit: {window}",
@@ -518,7 +519,10 @@ export default {
 		"collect_at": "Abholen bei",
 		"directions": "Route",
 		"tax_number": "USt-IdNr.: {id}",
-		"food_from": "Restaurant"
+		"food_from": "Restaurant",
+		"refund_owed": "Steht noch aus",
+		"refund_owed_how": "Sie haben bar bezahlt. Wir geben das Geld daher persönlich oder per Überweisung zurück. Sprechen Sie das mit unserem Support ab.",
+		"cash_only": "Hier ist nur Barzahlung möglich."
 	},
 	"account": {
 		"change_name": "Namen ändern",
@@ -565,10 +569,21 @@ export default {
 	"paged": {
 		"show_more": "Mehr anzeigen"
 	},
-	"rescued": {
-		"changes_courier": "Ihr Kurier kann nicht weiterfahren. Wir schicken einen anderen zu Ihrem Essen.",
-		"new_meal": "Unterwegs ist etwas schiefgegangen. Sie erhalten ohne Aufpreis ein frisches Essen.",
-		"cook_again": "Bitte neu zubereiten: Das erste Essen kam nicht an. Beide werden bezahlt."
+	"papers": {
+		"papers": "Belege",
+		"kind": "Belegart",
+		"all_kinds": "Alle Belege",
+		"receipt": "Kaufbeleg",
+		"credit_note": "Korrekturbeleg",
+		"commission_invoice": "Provisionsrechnung",
+		"statement": "Abrechnung",
+		"download": "{name} herunterladen",
+		"get_receipt": "Beleg als PDF",
+		"corrects": "korrigiert {number}",
+		"no_invoice": "keine Steuerrechnung",
+		"details_missing": "Einige davon sind keine Steuerrechnungen, weil Firmenname, Anschrift oder USt-IdNr. des Unternehmens oder des Restaurants fehlten. Tragen Sie sie für künftige Belege ein.",
+		"nothing": "Keine Belege gefunden",
+		"nothing_more": "Jede Bestellung, Erstattung und Auszahlung erhält automatisch einen. Provisionsrechnungen folgen nach dem Monatsende."
 	},
 	"checkout": {
 		"contact": "Kontakt für diese Bestellung",
@@ -590,6 +605,19 @@ export default {
 		"coupon_later": "Wir prüfen den Gutschein, sobald wir die Summe berechnen.",
 		"coupon_first": "Ihr Gutschein war noch nicht eingelöst. Prüfen Sie die Summe und bestellen Sie dann.",
 		"apply_offer": "{code} einlösen",
-		"order_for": "Zahlungspflichtig bestellen · {total}"
+		"order_for": "Zahlungspflichtig bestellen · {total}",
+		"method_off": "Diese Zahlungsart ist nicht mehr verfügbar. Wählen Sie eine andere.",
+		"no_way_to_pay": "Zurzeit ist keine Zahlungsart verfügbar.",
+		"cash_only_at_door": "Hier ist nur Barzahlung möglich. Sie müssen die Bestellung daher persönlich annehmen.",
+		"buyer": "Name auf dem Beleg",
+		"buyer_about": "Zum Beispiel für Ihre Firma. Der Beleg behält diese Angaben, auch wenn Sie Ihr Konto löschen.",
+		"buyer_name": "Person oder Firma",
+		"buyer_address": "Rechnungsanschrift",
+		"buyer_missing": "Geben Sie einen Namen ein oder leeren Sie die beiden anderen Felder."
+	},
+	"rescued": {
+		"changes_courier": "Ihr Kurier kann nicht weiterfahren. Wir schicken einen anderen zu Ihrem Essen.",
+		"new_meal": "Unterwegs ist etwas schiefgegangen. Sie erhalten ohne Aufpreis ein frisches Essen.",
+		"cook_again": "Bitte neu zubereiten: Das erste Essen kam nicht an. Beide werden bezahlt."
 	}
 };

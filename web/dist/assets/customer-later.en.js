@@ -11,7 +11,8 @@ export default {
 		"orders_need_login": "{city} shows your orders after you log in there.",
 		"export_missing": "The file is incomplete. Missing: {cities}. Download it again later.",
 		"erasure_pending": "Not confirmed yet: {cities}. The data there is deleted automatically, once the city answers and its open orders have ended.",
-		"in_all_cities": "This applies to all cities."
+		"in_all_cities": "This applies to all cities.",
+		"login_fresh": "For your safety, log in again. What you have entered is kept."
 	},
 	"customer-menu": {
 		"about": "About the restaurant",
@@ -456,7 +457,7 @@ export default {
 		"refund_pending": "In progress",
 		"refund_done": "Completed",
 		"refund_failed": "Failed",
-		"refund_by_hand": "In cash",
+		"refund_by_hand": "Paid back",
 		"something_wrong": "Report a problem",
 		"claims_made": "See the status of your complaint",
 		"promised": "Promised time: {window}",
@@ -518,7 +519,10 @@ export default {
 		"collect_at": "Pick up at",
 		"directions": "Directions",
 		"tax_number": "Tax number: {id}",
-		"food_from": "Restaurant"
+		"food_from": "Restaurant",
+		"refund_owed": "Still to be paid to you",
+		"refund_owed_how": "You paid in cash, so we return the money in person or by bank transfer. Contact our support to arrange it.",
+		"cash_only": "Only cash is accepted here."
 	},
 	"account": {
 		"change_name": "Edit your name",
@@ -565,10 +569,21 @@ export default {
 	"paged": {
 		"show_more": "Show more"
 	},
-	"rescued": {
-		"changes_courier": "Your courier cannot go on. We are sending another one for your food.",
-		"new_meal": "Something went wrong on the way. You get a fresh meal at no extra cost.",
-		"cook_again": "Please cook again: the first meal did not arrive. You are paid for both."
+	"papers": {
+		"papers": "Documents",
+		"kind": "Kind of document",
+		"all_kinds": "All documents",
+		"receipt": "Receipt",
+		"credit_note": "Credit note",
+		"commission_invoice": "Commission invoice",
+		"statement": "Statement",
+		"download": "Download {name}",
+		"get_receipt": "Receipt as PDF",
+		"corrects": "corrects {number}",
+		"no_invoice": "no tax invoice",
+		"details_missing": "Some of these are no tax invoices, because the legal name, address or VAT ID of the company or the restaurant was missing. Enter them for future documents.",
+		"nothing": "No documents found",
+		"nothing_more": "Each order, refund and payout gets one by itself. Commission invoices follow after the end of a month."
 	},
 	"checkout": {
 		"contact": "Contact for this order",
@@ -590,6 +605,19 @@ export default {
 		"coupon_later": "We check the coupon when we calculate your total.",
 		"coupon_first": "Your coupon was not applied yet. Check the total, then order.",
 		"apply_offer": "Apply {code}",
-		"order_for": "Order and pay · {total}"
+		"order_for": "Order and pay · {total}",
+		"method_off": "This way to pay is not available any more. Choose another one.",
+		"no_way_to_pay": "No way to pay is available at the moment.",
+		"cash_only_at_door": "Only cash is accepted here, so you must take the order in person.",
+		"buyer": "Name on the receipt",
+		"buyer_about": "For example for your business. The receipt keeps these details, even if you delete your account.",
+		"buyer_name": "Person or company",
+		"buyer_address": "Billing address",
+		"buyer_missing": "Enter a name, or empty the other two fields."
+	},
+	"rescued": {
+		"changes_courier": "Your courier cannot go on. We are sending another one for your food.",
+		"new_meal": "Something went wrong on the way. You get a fresh meal at no extra cost.",
+		"cook_again": "Please cook again: the first meal did not arrive. You are paid for both."
 	}
 };

@@ -11,7 +11,8 @@ export default {
 		"orders_need_login": "{city} mostrará sus pedidos cuando inicie sesión allí.",
 		"export_missing": "El archivo está incompleto. No incluye: {cities}. Descárguelo de nuevo más tarde.",
 		"erasure_pending": "Aún sin confirmar: {cities}. Los datos de allí se borrarán automáticamente cuando la ciudad responda y terminen los pedidos en curso.",
-		"in_all_cities": "Se aplica a todas las ciudades."
+		"in_all_cities": "Se aplica a todas las ciudades.",
+		"login_fresh": "Por su seguridad, vuelva a entrar. Lo que ha escrito se conserva."
 	},
 	"customer-menu": {
 		"about": "Sobre el restaurante",
@@ -456,7 +457,7 @@ export default {
 		"refund_pending": "En curso",
 		"refund_done": "Completado",
 		"refund_failed": "Fallido",
-		"refund_by_hand": "En efectivo",
+		"refund_by_hand": "Devuelto",
 		"something_wrong": "Informar de un problema",
 		"claims_made": "Ver el estado de su reclamación",
 		"promised": "Hora prometida: {window}",
@@ -518,7 +519,10 @@ export default {
 		"collect_at": "Recoger en",
 		"directions": "Cómo llegar",
 		"tax_number": "NIF: {id}",
-		"food_from": "Restaurante"
+		"food_from": "Restaurante",
+		"refund_owed": "Pendiente de entrega",
+		"refund_owed_how": "Pagó en efectivo, así que le devolvemos el dinero en persona o por transferencia. Contacte con nuestro soporte para acordarlo.",
+		"cash_only": "Aquí solo se acepta efectivo."
 	},
 	"account": {
 		"change_name": "Cambiar su nombre",
@@ -565,10 +569,21 @@ export default {
 	"paged": {
 		"show_more": "Mostrar más"
 	},
-	"rescued": {
-		"changes_courier": "Su repartidor no puede continuar. Enviamos a otro a por su comida.",
-		"new_meal": "Algo ha fallado por el camino. Recibirá una comida nueva sin coste adicional.",
-		"cook_again": "Prepárelo de nuevo: la primera comida no llegó. Cobrará las dos."
+	"papers": {
+		"papers": "Documentos",
+		"kind": "Tipo de documento",
+		"all_kinds": "Todos los documentos",
+		"receipt": "Recibo",
+		"credit_note": "Nota de abono",
+		"commission_invoice": "Factura de comisión",
+		"statement": "Extracto",
+		"download": "Descargar {name}",
+		"get_receipt": "Recibo en PDF",
+		"corrects": "corrige {number}",
+		"no_invoice": "no es factura",
+		"details_missing": "Algunos no son facturas porque faltaba la razón social, la dirección o el NIF de la empresa o del restaurante. Añádalos para los próximos documentos.",
+		"nothing": "No se han encontrado documentos",
+		"nothing_more": "Cada pedido, reembolso y liquidación recibe uno automáticamente. Las facturas de comisión llegan tras el fin de mes."
 	},
 	"checkout": {
 		"contact": "Contacto para este pedido",
@@ -590,6 +605,19 @@ export default {
 		"coupon_later": "Comprobamos el cupón al calcular el total.",
 		"coupon_first": "Faltaba aplicar su cupón. Revise el total y haga el pedido.",
 		"apply_offer": "Aplicar {code}",
-		"order_for": "Pedir y pagar · {total}"
+		"order_for": "Pedir y pagar · {total}",
+		"method_off": "Esta forma de pago ya no está disponible. Elija otra.",
+		"no_way_to_pay": "Ahora no hay ninguna forma de pago disponible.",
+		"cash_only_at_door": "Aquí solo se acepta efectivo, así que debe recibir el pedido en persona.",
+		"buyer": "Nombre en el recibo",
+		"buyer_about": "Por ejemplo, para su empresa. El recibo conserva estos datos aunque elimine su cuenta.",
+		"buyer_name": "Persona o empresa",
+		"buyer_address": "Dirección de facturación",
+		"buyer_missing": "Escriba un nombre o vacíe los otros dos campos."
+	},
+	"rescued": {
+		"changes_courier": "Su repartidor no puede continuar. Enviamos a otro a por su comida.",
+		"new_meal": "Algo ha fallado por el camino. Recibirá una comida nueva sin coste adicional.",
+		"cook_again": "Prepárelo de nuevo: la primera comida no llegó. Cobrará las dos."
 	}
 };

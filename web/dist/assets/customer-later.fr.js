@@ -11,7 +11,8 @@ export default {
 		"orders_need_login": "{city} affichera vos commandes après votre connexion dans cette ville.",
 		"export_missing": "Le fichier est incomplet. Il manque : {cities}. Téléchargez-le à nouveau plus tard.",
 		"erasure_pending": "Pas encore confirmé : {cities}. Les données y seront supprimées automatiquement dès que la ville répondra et que les commandes en cours seront terminées.",
-		"in_all_cities": "Cela vaut pour toutes les villes."
+		"in_all_cities": "Cela vaut pour toutes les villes.",
+		"login_fresh": "Pour votre sécurité, reconnectez-vous. Votre saisie est conservée."
 	},
 	"customer-menu": {
 		"about": "À propos du restaurant",
@@ -456,7 +457,7 @@ export default {
 		"refund_pending": "En cours",
 		"refund_done": "Effectué",
 		"refund_failed": "Échoué",
-		"refund_by_hand": "En espèces",
+		"refund_by_hand": "Rendu",
 		"something_wrong": "Signaler un problème",
 		"claims_made": "Voir le statut de votre réclamation",
 		"promised": "Heure promise : {window}",
@@ -518,7 +519,10 @@ export default {
 		"collect_at": "À retirer chez",
 		"directions": "Itinéraire",
 		"tax_number": "N° de TVA : {id}",
-		"food_from": "Restaurant"
+		"food_from": "Restaurant",
+		"refund_owed": "Reste à vous remettre",
+		"refund_owed_how": "Vous avez payé en espèces : nous rendons donc l’argent en personne ou par virement. Contactez notre assistance pour en convenir.",
+		"cash_only": "Seules les espèces sont acceptées ici."
 	},
 	"account": {
 		"change_name": "Modifier votre nom",
@@ -565,10 +569,21 @@ export default {
 	"paged": {
 		"show_more": "Afficher plus"
 	},
-	"rescued": {
-		"changes_courier": "Votre livreur ne peut pas continuer. Nous en envoyons un autre chercher votre repas.",
-		"new_meal": "Un problème est survenu en route. Vous recevrez un nouveau repas sans supplément.",
-		"cook_again": "À refaire : le premier repas n’est pas arrivé. Les deux vous sont payés."
+	"papers": {
+		"papers": "Documents",
+		"kind": "Type de document",
+		"all_kinds": "Tous les documents",
+		"receipt": "Reçu",
+		"credit_note": "Avoir",
+		"commission_invoice": "Facture de commission",
+		"statement": "Relevé",
+		"download": "Télécharger {name}",
+		"get_receipt": "Reçu en PDF",
+		"corrects": "corrige {number}",
+		"no_invoice": "pas une facture",
+		"details_missing": "Certains ne sont pas des factures, car il manquait la raison sociale, l’adresse ou le numéro de TVA de l’entreprise ou du restaurant. Saisissez-les pour les prochains documents.",
+		"nothing": "Aucun document trouvé",
+		"nothing_more": "Chaque commande, remboursement et versement en reçoit un automatiquement. Les factures de commission suivent après la fin du mois."
 	},
 	"checkout": {
 		"contact": "Contact pour cette commande",
@@ -590,6 +605,19 @@ export default {
 		"coupon_later": "Nous vérifions le bon lors du calcul du total.",
 		"coupon_first": "Votre bon n’était pas encore appliqué. Vérifiez le total, puis commandez.",
 		"apply_offer": "Appliquer {code}",
-		"order_for": "Commander et payer · {total}"
+		"order_for": "Commander et payer · {total}",
+		"method_off": "Ce moyen de paiement n’est plus disponible. Choisissez-en un autre.",
+		"no_way_to_pay": "Aucun moyen de paiement n’est disponible pour le moment.",
+		"cash_only_at_door": "Seules les espèces sont acceptées ici : vous devez recevoir la commande en personne.",
+		"buyer": "Nom sur le reçu",
+		"buyer_about": "Par exemple pour votre entreprise. Le reçu conserve ces données, même si vous supprimez votre compte.",
+		"buyer_name": "Personne ou entreprise",
+		"buyer_address": "Adresse de facturation",
+		"buyer_missing": "Saisissez un nom, ou videz les deux autres champs."
+	},
+	"rescued": {
+		"changes_courier": "Votre livreur ne peut pas continuer. Nous en envoyons un autre chercher votre repas.",
+		"new_meal": "Un problème est survenu en route. Vous recevrez un nouveau repas sans supplément.",
+		"cook_again": "À refaire : le premier repas n’est pas arrivé. Les deux vous sont payés."
 	}
 };

@@ -1,4 +1,4 @@
-import { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, CitySwitch, Count, Cover, Doors, Empty, Facts as Facts$1, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, O, OTHER_CITY_MS, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS as STEPS$1, SheetEnd, Shown, Skeleton, Stars, Submit, SupportContact, Switch, T, Trip, UNITS, _, a, account, addressOf, ago, alone, amountOf, announce, answer, applyCoupon, askForCode, atMost, avoid, avoided, awaitedCode, blocksSamples, call, changesAt, checkoutOf, choose, chooseLanguage, chosen, cities, city, cityName, cityOfId, clearFilters, closeByBack, conditionsOf, contentOf, count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, d, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, elsewhere, endedAt, explain, explainProblem, f, favourites, findCity, forget, forgetCode, ground, guest, happeningOf, hasCities, hasFailed, header, inCity, inCurrency, isCancellable, isCarried, isFiltered, isOrderable, isOver, isRefused, j, keep, keptAs, lacksCourier, language, learnMe, leaveNode, linesOf as linesOf$1, list, loadFavourites, loadOrders, login, loginAsked, loginIn, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onForget, onlyOrderable, openCity, openOrders, openPlaced, openStream, openUntil, opening, orderAgain, otherCity, otherDecimals, ownOrders, pages, pathOf, pauseFor, personal, photoOf, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, recallElsewhere, refresh, registerWorker, renewed, restaurantName, restaurantOf, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t as t$12, t$1 as t$11, taxRate, time, timeZone, toast, untilAnswered, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, x, y, y$1 } from "./customer.js";
+import { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, CitySwitch, Count, Cover, Doors, Empty, Facts as Facts$1, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, O, OTHER_CITY_MS, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS as STEPS$1, SheetEnd, Shown, Skeleton, Stars, Submit, SupportContact, Switch, T, Trip, UNITS, _, a, account, addressOf, ago, alone, amountOf, announce, answer, applyCoupon, askForCode, atMost, avoid, avoided, awaitedCode, blocksSamples, call, changesAt, checkoutOf, choose, chooseLanguage, chosen, cities, city, cityName, cityOfId, clearFilters, closeByBack, conditionsOf, contentOf, count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, d, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, elsewhere, endedAt, explain, explainProblem, f, favourites, findCity, forget, forgetCode, ground, guest, happeningOf, hasCities, hasFailed, header, inCity, inCurrency, isCancellable, isCarried, isFiltered, isOrderable, isOver, isRefused, j, keep, keptAs, lacksCourier, language, learnMe, leaveNode, linesOf as linesOf$1, list, loadCity, loadFavourites, loadOrders, login, loginAsked, loginIn, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onForget, onlyOrderable, openCity, openOrders, openPlaced, openStream, openUntil, opening, orderAgain, otherCity, otherDecimals, ownOrders, pages, pathOf, pauseFor, personal, photoOf, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, recallElsewhere, refresh, registerWorker, renewed, restaurantName, restaurantOf, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t as t$13, t$1 as t$12, taxRate, time, timeZone, times, toast, untilAnswered, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, x, y, y$1 } from "./customer.js";
 // src/core/visits.ts
 var MOST_OFFERS = 3;
 var EXCHANGE_MS = 8e3;
@@ -181,7 +181,7 @@ var enter = async (entered) => {
 	loginAsked.value?.answer(true);
 };
 // src/core/texts/visits/index.ts
-var t$10 = speakLoaded("visits");
+var t$11 = speakLoaded("visits");
 // src/ui/sheet.tsx
 var FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file], [type=date])";
 var Sheet = ({ title, onClose, children, foot, head, aside }) => {
@@ -446,21 +446,21 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 		try {
 			await link(isByCode.value ? { code } : { password: secret.value });
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "": t$10("link_wrong", { city }) };
+			if (isRefused(error, "credentials_wrong")) return { "": t$11("link_wrong", { city }) };
 			throw error;
 		}
 		asked.answer(true);
 	};
 	return a(Sheet, {
-		title: t$10("link_title"),
+		title: t$11("link_title"),
 		onClose: () => asked.answer(false),
 		children: [
-			a("p", { children: t$10("link_why", {
+			a("p", { children: t$11("link_why", {
 				city,
 				contact
 			}) }),
 			a(AccountForm, {
-				action: t$10("link"),
+				action: t$11("link"),
 				onSend: send,
 				children: (problems) => isByCode.value ? a(Field, {
 					label: shared("code", { contact }),
@@ -470,7 +470,7 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 					autocomplete: "one-time-code",
 					problem: problems["/code"]
 				}) : a(Field, {
-					label: t$10("link_password", { city }),
+					label: t$11("link_password", { city }),
 					type: "password",
 					value: secret,
 					autocomplete: "current-password",
@@ -495,7 +495,7 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 			a(Button, {
 				kind: "quiet",
 				onPress: onOther,
-				children: t$10("link_not")
+				children: t$11("link_not")
 			})
 		]
 	});
@@ -533,7 +533,7 @@ var LoginSheet = ({ asked, first }) => {
 		first: isSilent ? void 0 : first,
 		children: (isSilent || error !== void 0 && !isLoginRefused(error)) && a($, { children: [a("p", {
 			role: "alert",
-			children: isSilent ? t$10("home_silent") : explain(error).text
+			children: isSilent ? t$11("home_silent") : explain(error).text
 		}), a(Button, {
 			onPress: tryVisit,
 			children: shared("try_again")
@@ -543,7 +543,8 @@ var LoginSheet = ({ asked, first }) => {
 var LoginSteps = ({ asked, first, children }) => {
 	const awaited = awaitedCode.value;
 	const way = useSignal(awaited?.purpose ?? first ?? "login");
-	const contact = useText(awaited?.contact ?? guest.peek()?.me?.contact ?? "");
+	const known = asked.why === "fresh" ? me.peek() : guest.peek()?.me;
+	const contact = useText(awaited?.contact ?? known?.contact ?? "");
 	const channels = useChannels();
 	const link = (to, text) => a(Button, {
 		kind: "quiet",
@@ -562,11 +563,12 @@ var LoginSteps = ({ asked, first, children }) => {
 				class: "soft",
 				children: shared("login_ended")
 			}),
+			asked.why === "fresh" && a("p", { children: t$11("login_fresh") }),
 			!awaited && children,
 			awaited ? a(CodeSteps, {
 				awaited,
 				isTest: channels.test_mode,
-				children: !account.value && link(way.value, shared("other_contact"))
+				children: (!account.value || asked.why === "fresh") && link(way.value, shared("other_contact"))
 			}) : way.value === "password" ? a($, { children: [
 				a(PasswordStep, { contact }),
 				link("reset", shared("forgot_password")),
@@ -847,7 +849,7 @@ var contentsOf = (...parts) => {
 var foundIn = ({ declared, named }, allergens) => [...declared, ...named].filter((one) => allergens.includes(one));
 var isFreeOf = (contents, allergens) => allergens.length === 0 || contents.isStated && foundIn(contents, allergens).length === 0;
 // src/core/texts/customer-menu/index.ts
-var t$9 = speakLoaded("customer-menu");
+var t$10 = speakLoaded("customer-menu");
 // src/customer/menu/allergens.ts
 var DIETS = [
 	"vegan",
@@ -857,7 +859,7 @@ var DIETS = [
 	"gluten_free",
 	"lactose_free"
 ];
-var allergenWords = (names) => names.map((name) => t$9.find(`has_${name}`) ?? name.replaceAll("_", " "));
+var allergenWords = (names) => names.map((name) => t$10.find(`has_${name}`) ?? name.replaceAll("_", " "));
 // src/customer/find/filter-sheet.tsx
 var SORTS = [
 	"distance",
@@ -890,7 +892,7 @@ var Limit = ({ label, field, values, textOf }) => a(OneOf, {
 	value: `${chosen.value[field] ?? ANY}`,
 	options: [{
 		value: ANY,
-		text: t$9("any")
+		text: t$10("any")
 	}, ...values.map((value) => ({
 		value: `${value}`,
 		text: textOf(value)
@@ -906,7 +908,7 @@ var PriceLimit = () => {
 		if (limit === void 0 && read(typed.peek())) typed.value = "";
 	});
 	return a(Field, {
-		label: t$9("price_limit", { currency }),
+		label: t$10("price_limit", { currency }),
 		inputMode: "decimal",
 		autocomplete: "off",
 		value: typed,
@@ -918,11 +920,11 @@ var Sort = ({ isSearch }) => {
 	const sorts = isSearch ? ["match", ...SORTS] : SORTS;
 	return a(OneOf, {
 		chips: true,
-		label: t$9("sort"),
+		label: t$10("sort"),
 		value: chosen.value.sort ?? usual,
 		options: sorts.map((value) => ({
 			value,
-			text: t$9(`sort_${value}`)
+			text: t$10(`sort_${value}`)
 		})),
 		onChange: (value) => choose({ sort: value === usual ? void 0 : value })
 	});
@@ -931,16 +933,16 @@ var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
 	const { open = false, free = false, levels = [], diets = [] } = chosen.value;
 	const { offers = false } = chosen.value;
 	return a(Sheet, {
-		title: t$11("filters"),
+		title: t$12("filters"),
 		onClose,
 		foot: a($, { children: [a(Button, {
 			onPress: clearFilters,
-			children: t$11("no_filters")
+			children: t$12("no_filters")
 		}), a(Button, {
 			kind: "main",
 			wide: true,
 			onPress: onClose,
-			children: t$9("show_results")
+			children: t$10("show_results")
 		})] }),
 		children: a("div", {
 			class: "filter-sheet stack",
@@ -948,63 +950,63 @@ var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
 				a(Sort, { isSearch }),
 				a("div", { children: [
 					a(Switch, {
-						label: t$9("only_open"),
+						label: t$10("only_open"),
 						on: open,
 						onChange: (on) => choose({ open: on })
 					}),
 					(free || wish().door && wish().fulfilment === "delivery") && a(Switch, {
-						label: t$11("free_delivery"),
+						label: t$12("free_delivery"),
 						on: free,
 						onChange: (on) => choose({ free: on })
 					}),
 					(offers || withOffers > 0) && a(Switch, {
-						label: t$9("only_offers", { count: withOffers }),
+						label: t$10("only_offers", { count: withOffers }),
 						on: offers,
 						onChange: (on) => choose({ offers: on })
 					})
 				] }),
 				a(PriceLimit, {}),
 				a(Limit, {
-					label: t$9("within"),
+					label: t$10("within"),
 					field: "max_minutes",
 					values: MINUTES,
 					textOf: minutes
 				}),
 				a(Limit, {
-					label: t$9("least_stars"),
+					label: t$10("least_stars"),
 					field: "min_rating",
 					values: STARS,
 					textOf: (stars) => `★ ${count(stars, 1)}`
 				}),
 				(hasLevels || levels.length > 0) && a(AnyOf, {
 					chips: true,
-					label: t$9("price_level"),
+					label: t$10("price_level"),
 					values: levels,
 					options: LEVELS.map((value) => ({
 						value,
-						text: t$9(`level_${value}`)
+						text: t$10(`level_${value}`)
 					})),
 					onChange: (values) => choose({ levels: values })
 				}),
 				a(AnyOf, {
 					chips: true,
-					label: t$9("i_eat"),
-					hint: t$9("diet_hint"),
+					label: t$10("i_eat"),
+					hint: t$10("diet_hint"),
 					values: diets,
 					options: DIETS.map((value) => ({
 						value,
-						text: t$9(value)
+						text: t$10(value)
 					})),
 					onChange: (values) => choose({ diets: values })
 				}),
 				a(AnyOf, {
 					chips: true,
-					label: t$9("without"),
-					hint: t$9("without_hint"),
+					label: t$10("without"),
+					hint: t$10("without_hint"),
 					values: avoided().allergens,
 					options: ALLERGENS.map((value) => ({
 						value,
-						text: t$9(`has_${value}`)
+						text: t$10(`has_${value}`)
 					})),
 					onChange: (values) => avoid({ allergens: values })
 				})
@@ -1013,7 +1015,7 @@ var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
 	});
 };
 // src/core/texts/storefront/index.ts
-var t$8 = speakLoaded("storefront");
+var t$9 = speakLoaded("storefront");
 // src/ui/dishes.ts
 var KINDS$3 = `pizza: *pizza margherita
 burger: *burger ^hamburguer ^hamburguesa
@@ -1145,7 +1147,7 @@ var usePolling = (isWanted, load) => {
 	}, [isWanted]);
 };
 // src/core/texts/availability/index.ts
-var t$7 = speakLoaded("availability");
+var t$8 = speakLoaded("availability");
 // src/customer/slots.ts
 var useSlots = (id, isWanted, days) => {
 	const { door, fulfilment } = wish();
@@ -1168,7 +1170,7 @@ var useSlots = (id, isWanted, days) => {
 };
 // src/customer/shortage.tsx
 var DAYS$1 = 3;
-var shortageWords = ({ why }) => why === "nobody" && wish().at ? t$7("nobody_then") : t$7.find(why) ?? t$7("nobody");
+var shortageWords = ({ why }) => why === "nobody" && wish().at ? t$8("nobody_then") : t$8.find(why) ?? t$8("nobody");
 var ShortageNotice = ({ id, shortage, hasPickup, slots }) => {
 	const { why, refused } = shortage;
 	const isLaterBetter = !slots && why !== "busy" && why !== "too_large";
@@ -1186,16 +1188,16 @@ var ShortageNotice = ({ id, shortage, hasPickup, slots }) => {
 					shortageWords(shortage)
 				]
 			}),
-			why === "too_large" && a("p", { children: t$7("split") }),
-			why !== "busy" && a("p", { children: t$7(refused ? "updates" : "may_wait") }),
+			why === "too_large" && a("p", { children: t$8("split") }),
+			why !== "busy" && a("p", { children: t$8(refused ? "updates" : "may_wait") }),
 			a("div", {
 				class: "side wrap",
 				children: [hasPickup && a(Button, {
 					onPress: () => wishFor({ fulfilment: "pickup" }),
-					children: t$11("pick_up")
+					children: t$12("pick_up")
 				}), later && a(Button, {
 					onPress: () => wishFor({ at: later }),
-					children: t$7("deliver_at", {
+					children: t$8("deliver_at", {
 						day: day(later),
 						time: time(later)
 					})
@@ -1219,12 +1221,12 @@ var ListShortage = ({ of, name, read }) => {
 // src/customer/find/no-match.tsx
 var NoMatch = () => a(Empty, {
 	icon: "settings",
-	title: t$11("nobody_like_this"),
+	title: t$12("nobody_like_this"),
 	action: isFiltered() && a(Button, {
 		onPress: clearFilters,
-		children: t$11("no_filters")
+		children: t$12("no_filters")
 	}),
-	children: avoided().allergens.length > 0 && t$11("only_stated")
+	children: avoided().allergens.length > 0 && t$12("only_stated")
 });
 // src/customer/find/found.tsx
 var LIMIT$1 = 20;
@@ -1270,7 +1272,7 @@ var Samples = ({ words, point, otherwise }) => {
 	const found = useContent(`search/${JSON.stringify(query)}`, read).value;
 	if (!found?.restaurants.length) return a($, { children: otherwise });
 	return a(RestaurantList, {
-		title: t$11("no_orders_yet"),
+		title: t$12("no_orders_yet"),
 		of: found.restaurants
 	});
 };
@@ -1279,7 +1281,7 @@ var keepAllergens = ({ without = [] }) => {
 	const added = without.filter((one) => !allergens.includes(one));
 	if (added.length === 0) return;
 	avoid({ allergens: [...allergens, ...added] });
-	toast({ text: t$8("allergens_kept", { allergens: list(allergenWords(added)) }) });
+	toast({ text: t$9("allergens_kept", { allergens: list(allergenWords(added)) }) });
 };
 var Results = ({ words, point, found, next }) => {
 	const more = useSignal([]);
@@ -1303,24 +1305,24 @@ var Results = ({ words, point, found, next }) => {
 			class: dishes.length > 0 ? "shelf" : void 0,
 			hidden: restaurants.length === 0,
 			children: a(RestaurantList, {
-				title: t$9("restaurants"),
+				title: t$10("restaurants"),
 				of: restaurants,
 				onOpen
 			})
 		}),
 		a(Dishes$1, {
-			title: t$9("dishes"),
+			title: t$10("dishes"),
 			of: dishes,
 			onOpen
 		}),
 		a(Dishes$1, {
-			title: t$9("similar_dishes"),
+			title: t$10("similar_dishes"),
 			of: all.flatMap((page) => page.similar_dishes ?? []),
 			onOpen
 		}),
 		cursor && a(Button, {
 			onPress: () => load(cursor),
-			children: t$9("more_results")
+			children: t$10("more_results")
 		}),
 		blocksSamples() ? a(Samples, {
 			words,
@@ -1332,21 +1334,21 @@ var Results = ({ words, point, found, next }) => {
 var Hints = ({ found }) => {
 	const { did_you_mean: other, understood, cuisine, left_out: left } = found;
 	return a($, { children: [
-		other && a("p", { children: t$9.parts("did_you_mean", { words: a("a", {
+		other && a("p", { children: t$10.parts("did_you_mean", { words: a("a", {
 			href: pages.to("find", {}, { q: other }),
 			children: a("bdi", { children: other })
 		}) }) }),
 		understood && a("p", {
 			class: "soft",
-			children: t$9("understood", { words: understood })
+			children: t$10("understood", { words: understood })
 		}),
 		cuisine && a("p", {
 			class: "soft",
-			children: t$9("only_cuisine", { cuisine: cuisineName(cuisine) })
+			children: t$10("only_cuisine", { cuisine: cuisineName(cuisine) })
 		}),
 		!cuisine && left.length > 0 && a("p", {
 			class: "soft",
-			children: t$9("left_out", { words: left.join(" ") })
+			children: t$10("left_out", { words: left.join(" ") })
 		})
 	] });
 };
@@ -1356,27 +1358,27 @@ var Nothing = ({ words, elsewhere, hasWishes }) => {
 		const pickUp = () => wishFor({ fulfilment: "pickup" });
 		const action = a(Button, {
 			onPress: pickUp,
-			children: t$11("pick_up")
+			children: t$12("pick_up")
 		});
 		return a(Empty, {
 			icon: "map",
-			title: t$9("nothing_found", { words }),
+			title: t$10("nothing_found", { words }),
 			action,
-			children: t$9("elsewhere", { names: list(elsewhere.map(({ name }) => name)) })
+			children: t$10("elsewhere", { names: list(elsewhere.map(({ name }) => name)) })
 		});
 	}
 	const action = a(Button, {
 		onPress: () => pages.go(pages.to("find")),
-		children: t$9("show_all")
+		children: t$10("show_all")
 	});
 	return a(Empty, {
 		icon: "search",
-		title: t$9("nothing_found", { words }),
+		title: t$10("nothing_found", { words }),
 		action,
 		children: [
-			t$9("nothing_found_hint"),
+			t$10("nothing_found_hint"),
 			" ",
-			hasWishes && t$11("only_stated")
+			hasWishes && t$12("only_stated")
 		]
 	});
 };
@@ -1403,7 +1405,7 @@ var Dishes$1 = ({ title: heading, of, onOpen }) => of.length === 0 ? null : a("s
 					" ",
 					more > 0 && a("span", {
 						class: "soft small",
-						children: t$9("more_dishes", { count: more })
+						children: t$10("more_dishes", { count: more })
 					}),
 					a("bdi", {
 						class: "said soft",
@@ -1440,8 +1442,8 @@ var Liked = ({ point }) => {
 	const ids = known.restaurant_ids.slice(-20).reverse();
 	if (ids.length === 0) return a(Empty, {
 		icon: "heart",
-		title: t$11("none_liked"),
-		children: t$11("none_liked_hint")
+		title: t$12("none_liked"),
+		children: t$12("none_liked_hint")
 	});
 	return a(Shown, {
 		name: `liked/${point.lat},${point.lng}/${ids.join()}`,
@@ -1472,42 +1474,42 @@ var AllClosed = ({ of }) => {
 		role: "status",
 		children: [a("p", {
 			class: "strong",
-			children: t$8("all_closed")
-		}), a("p", { children: Number.isFinite(at) ? t$8("all_closed_hint", {
+			children: t$9("all_closed")
+		}), a("p", { children: Number.isFinite(at) ? t$9("all_closed_hint", {
 			day: day(at),
 			time: time(at)
-		}) : t$8("come_back") })]
+		}) : t$9("come_back") })]
 	});
 };
 var OutOfReach = () => {
 	const { door, fulfilment } = wish();
 	if (!door) return a(Empty, {
 		icon: "place",
-		title: t$8("address_first")
+		title: t$9("address_first")
 	});
 	if (fulfilment === "pickup") return a(Empty, {
 		icon: "map",
-		title: t$8("no_pickup_here")
+		title: t$9("no_pickup_here")
 	});
 	const pickUp = a(Button, {
 		onPress: () => wishFor({ fulfilment: "pickup" }),
-		children: t$11("pick_up")
+		children: t$12("pick_up")
 	});
 	return a(Empty, {
 		icon: "map",
-		title: t$11("nobody_here"),
+		title: t$12("nobody_here"),
 		action: pickUp,
-		children: t$11("nobody_here_hint")
+		children: t$12("nobody_here_hint")
 	});
 };
 var NoRestaurants = () => a(Empty, {
 	icon: "pot",
-	title: t$8("no_restaurants"),
+	title: t$9("no_restaurants"),
 	action: a("a", {
 		href: inCity("/kitchen/"),
-		children: t$8("register")
+		children: t$9("register")
 	}),
-	children: t$8("come_back")
+	children: t$9("come_back")
 });
 // src/customer/find/times.tsx
 var Times = ({ possible, value, onChange }) => {
@@ -1521,7 +1523,7 @@ var Times = ({ possible, value, onChange }) => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$11("day"),
+			label: t$12("day"),
 			value: chosenDay,
 			options: [...days].map(([value, first]) => ({
 				value,
@@ -1533,7 +1535,7 @@ var Times = ({ possible, value, onChange }) => {
 			children: [a("label", {
 				class: "name",
 				for: id,
-				children: t$11("time")
+				children: t$12("time")
 			}), a("div", {
 				class: "box",
 				children: [a(Icon, { name: "clock" }), a("select", {
@@ -1564,14 +1566,14 @@ var When = () => {
 		class: "stack",
 		children: [a(OneOf, {
 			chips: true,
-			label: t$11("when"),
+			label: t$12("when"),
 			value: at ? "later" : "soon",
 			options: [{
 				value: "soon",
-				text: t$11("soon")
+				text: t$12("soon")
 			}, {
 				value: "later",
-				text: t$11("later")
+				text: t$12("later")
 			}],
 			onChange: (value) => wishFor({ at: value === "soon" ? void 0 : possible[0] })
 		}), at && a(Times, {
@@ -1587,7 +1589,7 @@ var Where = ({ done, onClose }) => {
 		onClose();
 	};
 	return a(Sheet, {
-		title: t$11("where_and_when"),
+		title: t$12("where_and_when"),
 		onClose,
 		foot: a(Button, {
 			kind: "main",
@@ -1600,14 +1602,14 @@ var Where = ({ done, onClose }) => {
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$11("way"),
+				label: t$12("way"),
 				value: wish().fulfilment,
 				options: [{
 					value: "delivery",
-					text: t$11("delivery")
+					text: t$12("delivery")
 				}, {
 					value: "pickup",
-					text: t$11("pickup")
+					text: t$12("pickup")
 				}],
 				onChange: (fulfilment) => wishFor({ fulfilment })
 			}),
@@ -1626,18 +1628,18 @@ var WithoutMap = ({ street, onChoose }) => {
 		street,
 		point,
 		lacksNumber: !/\d/.test(street),
-		note: t$8("no_position_note")
+		note: t$9("no_position_note")
 	};
 	return a($, { children: [a(Button, {
 		onPress: () => onChoose(door),
-		children: t$8("no_position")
+		children: t$9("no_position")
 	}), a("p", {
 		class: "soft small",
-		children: t$8("no_position_hint")
+		children: t$9("no_position_hint")
 	})] });
 };
 // src/core/texts/customer-me/index.ts
-var t$6 = speakLoaded("customer-me");
+var t$7 = speakLoaded("customer-me");
 // src/customer/me/addresses.tsx
 var NAME$5 = "addresses";
 var read$1 = () => answer("GET /v1/me/addresses");
@@ -1653,7 +1655,7 @@ var AddressesPage = () => {
 		onPress: () => {
 			open.value = "new";
 		},
-		children: t$6("add_address")
+		children: t$7("add_address")
 	});
 	return a("div", {
 		class: "column stack",
@@ -1662,9 +1664,9 @@ var AddressesPage = () => {
 			read: read$1,
 			children: ({ addresses }) => addresses.length === 0 ? a(Empty, {
 				icon: "home",
-				title: t$6("no_addresses"),
+				title: t$7("no_addresses"),
 				action: add,
-				children: t$6("no_addresses_hint")
+				children: t$7("no_addresses_hint")
 			}) : a($, { children: [a(Rows, { children: addresses.map(doorOf).map((door) => a(Row, {
 				picture: a(Icon, { name: "home" }),
 				title: a("bdi", { children: door.label ?? door.street }),
@@ -1700,7 +1702,7 @@ var Place = ({ of, unit }) => {
 		}), a(Button, {
 			kind: "quiet",
 			onPress: () => choose(void 0),
-			children: t$6("change")
+			children: t$7("change")
 		})]
 	});
 };
@@ -1739,18 +1741,18 @@ var Edit = ({ door, onClose }) => {
 		}
 	};
 	return a(Sheet, {
-		title: door ? t$6("change_address") : t$6("add_address"),
+		title: door ? t$7("change_address") : t$7("add_address"),
 		onClose,
 		foot: a($, { children: [id && a(Button, {
 			kind: "bad",
 			onPress: () => finish(call("DELETE /v1/me/addresses/{id}", { path: { id } })),
-			children: t$6("delete")
+			children: t$7("delete")
 		}), a(Button, {
 			kind: "main",
 			wide: true,
 			disabled: !isWhole,
 			onPress: save,
-			children: t$6("save")
+			children: t$7("save")
 		})] }),
 		children: [
 			a(Place, {
@@ -1758,20 +1760,20 @@ var Edit = ({ door, onClose }) => {
 				unit
 			}),
 			value && !value.address_id && a(Field, {
-				label: value.lacksNumber ? t$6("number_and_floor") : t$6("floor"),
+				label: value.lacksNumber ? t$7("number_and_floor") : t$7("floor"),
 				optional: !value.lacksNumber,
 				value: unit,
 				problem: problem.value?.fields["/lines"]
 			}),
 			a(Field, {
-				label: t$6("address_name"),
+				label: t$7("address_name"),
 				optional: true,
-				placeholder: t$6("address_names"),
+				placeholder: t$7("address_names"),
 				value: label,
 				problem: problem.value?.fields["/label"]
 			}),
 			a(Field, {
-				label: t$6("door_note"),
+				label: t$7("door_note"),
 				optional: true,
 				value: note,
 				problem: problem.value?.fields["/door_note"],
@@ -1786,7 +1788,7 @@ var Edit = ({ door, onClose }) => {
 	});
 };
 // src/core/texts/customer-order/index.ts
-var t$5 = speakLoaded("customer-order");
+var t$6 = speakLoaded("customer-order");
 // src/customer/cards.ts
 var NAME$4 = "cards";
 var names = () => {
@@ -1945,17 +1947,19 @@ var confirmPayment = async (key, url) => {
 var cards = () => contentOf("cards");
 var loadCards = () => cards().refresh(() => answer("GET /v1/me/payment-methods"));
 var cardName = ({ brand, last_four: four, method }) => {
-	const name = brand ? brand.slice(0, 1).toUpperCase() + brand.slice(1) : t$5(method ?? "card");
+	const name = brand ? brand.slice(0, 1).toUpperCase() + brand.slice(1) : t$6(method ?? "card");
 	return four ? `${name} ·· ${four}` : name;
 };
-var usable = ({ named }) => (cards().value?.payment_methods ?? []).filter((card) => !named || paymentOf({
+var takesCards = () => city().value?.payment.gateway !== "none";
+var usable = ({ named }) => (cards().value?.payment_methods ?? []).filter((card) => takesCards() && (!named || paymentOf({
 	kind: "saved",
 	card
-}) !== void 0);
+}) !== void 0));
 var choiceOf = (wallet) => {
 	const saved = usable(wallet);
 	const own = saved.find((card) => card.default) ?? saved[0];
 	if (wallet.choice.value) return wallet.choice.value;
+	if (!takesCards()) return "cash";
 	if (own) return `saved:${own.payment_method_id}`;
 	return city().value?.payment.gateway === "stripe" ? "card" : "test:accepted";
 };
@@ -1967,13 +1971,13 @@ var readMeans = async (wallet) => {
 	if (choice === "card") {
 		const form = wallet.form.current;
 		const key = city().value?.payment.public_key ?? "";
-		const card = form ? await readCard(key, form) : t$5("card_form_missing");
+		const card = form ? await readCard(key, form) : t$6("card_form_missing");
 		if (typeof card !== "string") return {
 			kind: "new",
 			card,
 			keep
 		};
-		wallet.problem.value = card || t$5("card_form_missing");
+		wallet.problem.value = card || t$6("card_form_missing");
 		return;
 	}
 	const [kind, name = ""] = choice.split(":");
@@ -2017,34 +2021,35 @@ var optionsOf = (wallet) => {
 	}));
 	if (gateway === "stripe") options.push({
 		value: "card",
-		text: t$5(options.length > 0 ? "new_card" : "card")
+		text: t$6(options.length > 0 ? "new_card" : "card")
 	});
-	else for (const name of testCardsOf(gateway)) options.push({
+	else if (takesCards()) for (const name of testCardsOf(gateway)) options.push({
 		value: `test:${name}`,
-		text: t$5(`test_${name}`),
+		text: t$6(`test_${name}`),
 		detail: cardName(TEST_CARDS[name])
 	});
-	if (wallet.cash) options.push({
+	if (wallet.cash && !city().value?.payment.no_cash) options.push({
 		value: "cash",
-		text: t$5("cash")
+		text: t$6("cash")
 	});
 	return options;
 };
+var hasNoWay = (wallet) => optionsOf(wallet).length === 0;
 var isChoiceGone = (wallet) => Boolean(city().value && cards().value) && !optionsOf(wallet).some(({ value }) => value === choiceOf(wallet));
 var Ways = ({ wallet }) => {
 	const gateway = city().value?.payment.gateway;
 	const choice = choiceOf(wallet);
-	const isNew = choice === "card" || choice.startsWith("test:");
+	const isNew = takesCards() && (choice === "card" || choice.startsWith("test:"));
 	return a("div", {
 		class: "stack",
 		children: [
 			gateway !== "stripe" && a("p", {
 				class: "soft small",
-				children: t$5("test_city")
+				children: t$6(takesCards() ? "test_city" : "cash_only")
 			}),
 			a(OneOf, {
 				bare: true,
-				label: t$5("pay_with"),
+				label: t$6("pay_with"),
 				value: choice,
 				options: optionsOf(wallet),
 				onChange: (value) => {
@@ -2052,9 +2057,9 @@ var Ways = ({ wallet }) => {
 					wallet.problem.value = void 0;
 				}
 			}),
-			choice === "card" && a(CardForm, { wallet }),
+			isNew && choice === "card" && a(CardForm, { wallet }),
 			isNew && a(Switch, {
-				label: t$5("keep_card"),
+				label: t$6("keep_card"),
 				on: wallet.keep.value,
 				onChange: (on) => {
 					wallet.keep.value = on;
@@ -2084,7 +2089,7 @@ var CardForm = ({ wallet }) => {
 			});
 		};
 		show().catch(() => {
-			wallet.problem.value = t$5("card_form_missing");
+			wallet.problem.value = t$6("card_form_missing");
 		});
 		return () => {
 			isGone = true;
@@ -2107,13 +2112,13 @@ var CardsPage = () => {
 			read: () => answer("GET /v1/me/payment-methods"),
 			children: ({ payment_methods: all }) => all.length === 0 ? a(Empty, {
 				icon: "card",
-				title: t$6("no_cards"),
-				children: t$6("no_cards_hint")
+				title: t$7("no_cards"),
+				children: t$7("no_cards_hint")
 			}) : a(Rows, { children: all.map((card) => a(Row, {
 				title: cardName(card),
 				end: card.default ? a(Badge, {
 					kind: "good",
-					children: t$6("used_first")
+					children: t$7("used_first")
 				}) : void 0,
 				onPress: () => {
 					open.value = card;
@@ -2146,22 +2151,34 @@ var CardSheet = ({ card, onClose }) => {
 			kind: "bad",
 			wide: true,
 			onPress: () => change(call("DELETE /v1/me/payment-methods/{id}", { path })),
-			children: t$6("delete")
+			children: t$7("delete")
 		}), !card.default && a(Button, {
 			kind: "main",
 			wide: true,
 			onPress: () => change(call("PUT /v1/me/payment-methods/{id}/default", { path })),
-			children: t$6("use_first")
+			children: t$7("use_first")
 		})] }),
 		children: [a("p", {
 			class: "soft",
-			children: t$6("card_hint")
+			children: t$7("card_hint")
 		}), problem.value && a("p", {
 			class: "problem",
 			role: "alert",
 			children: problem.value
 		})]
 	});
+};
+// src/core/save.ts
+var KEEP_MS = 6e4;
+var BYTE_ORDER_MARK = "﻿";
+var saveFile = (name, content) => {
+	const mark = typeof content === "string" && name.endsWith(".csv") ? BYTE_ORDER_MARK : "";
+	const file = content instanceof Blob ? content : new Blob([mark, content]);
+	const link = document.createElement("a");
+	link.href = URL.createObjectURL(file);
+	link.download = name;
+	link.click();
+	setTimeout(URL.revokeObjectURL, KEEP_MS, link.href);
 };
 // src/start/city-names.ts
 var cityNames = (cities) => list(cities.map(({ number }) => cityName(number)));
@@ -2244,14 +2261,6 @@ var useAllOrders = () => {
 	};
 };
 // src/customer/me/data.tsx
-var download = (name, content) => {
-	const file = new Blob([JSON.stringify(content, null, 2)], { type: "application/json" });
-	const link = document.createElement("a");
-	link.href = URL.createObjectURL(file);
-	link.download = name;
-	link.click();
-	URL.revokeObjectURL(link.href);
-};
 var pendingIn = y("");
 var DataPage = () => {
 	const isLeaving = useSignal(false);
@@ -2261,16 +2270,16 @@ var DataPage = () => {
 		problem.value = void 0;
 		try {
 			const archive = await call("POST /v1/me/export", { city: guest.value?.city });
-			download("my-data.json", archive);
-			if (archive.missing?.length) problem.value = t$10("export_missing", { cities: cityNames(archive.missing) });
+			saveFile("my-data.json", JSON.stringify(archive, null, 2));
+			if (archive.missing?.length) problem.value = t$11("export_missing", { cities: cityNames(archive.missing) });
 		} catch (error) {
 			problem.value = explain(error).text;
 		}
 	};
 	if (pendingIn.value && !user()) return a(Empty, {
 		icon: "clock",
-		title: t$6("left"),
-		children: t$10("erasure_pending", { cities: pendingIn.value })
+		title: t$7("left"),
+		children: t$11("erasure_pending", { cities: pendingIn.value })
 	});
 	return a("div", {
 		class: "column stack",
@@ -2278,15 +2287,15 @@ var DataPage = () => {
 			a("section", {
 				class: "card stack",
 				children: [
-					a("h2", { children: t$6("export") }),
+					a("h2", { children: t$7("export") }),
 					a("p", {
 						class: "soft",
-						children: t$6("export_hint")
+						children: t$7("export_hint")
 					}),
 					a(Button, {
 						icon: "receipt",
 						onPress: take,
-						children: t$6("download")
+						children: t$7("download")
 					}),
 					problem.value && a("p", {
 						class: "problem",
@@ -2298,17 +2307,17 @@ var DataPage = () => {
 			a("section", {
 				class: "card stack",
 				children: [
-					a("h2", { children: t$6("leave") }),
+					a("h2", { children: t$7("leave") }),
 					a("p", {
 						class: "soft",
-						children: t$6("leave_hint")
+						children: t$7("leave_hint")
 					}),
 					a(Button, {
 						kind: "bad",
 						onPress: () => {
 							isLeaving.value = true;
 						},
-						children: t$6("leave")
+						children: t$7("leave")
 					})
 				]
 			}),
@@ -2330,7 +2339,7 @@ var useLeaving = () => {
 		try {
 			await act();
 		} catch (error) {
-			problem$1.value = isRefused(error, "credentials_wrong") ? t$6("password_wrong") : explain(error).text;
+			problem$1.value = isRefused(error, "credentials_wrong") ? t$7("password_wrong") : explain(error).text;
 		}
 	};
 	const sendIt = () => attempt(async () => {
@@ -2359,7 +2368,7 @@ var useLeaving = () => {
 		const { pending = [] } = await leaveForGood(drawn.current ?? secret.value);
 		pendingIn.value = cityNames(pending);
 		if (pendingIn.value) return;
-		toast({ text: t$6("left") });
+		toast({ text: t$7("left") });
 		pages.go(pages.to("find"));
 	});
 	return {
@@ -2376,7 +2385,7 @@ var Leave = ({ onClose }) => {
 	const { contact, isByCode, secret, problem, sendIt, forgot, leave } = useLeaving();
 	const hasPassword = userHasPassword();
 	return a(Sheet, {
-		title: t$6("leave"),
+		title: t$7("leave"),
 		onClose,
 		foot: a(Button, {
 			kind: "bad",
@@ -2384,27 +2393,27 @@ var Leave = ({ onClose }) => {
 			large: true,
 			disabled: !secret.value,
 			onPress: leave,
-			children: t$6("leave_now")
+			children: t$7("leave_now")
 		}),
 		children: [
 			a("p", { children: [
 				a(Icon, { name: "alert" }),
 				" ",
-				t$6("leave_what"),
+				t$7("leave_what"),
 				" ",
-				hasCities() && t$10("in_all_cities")
+				hasCities() && t$11("in_all_cities")
 			] }),
 			isByCode ? a(Field, {
-				label: t$6("code_sent", { contact }),
+				label: t$7("code_sent", { contact }),
 				inputMode: "numeric",
 				autocomplete: "one-time-code",
 				value: secret
 			}, "code") : hasPassword ? a(Field, {
-				label: t$6("password"),
+				label: t$7("password"),
 				type: "password",
 				autocomplete: "current-password",
 				value: secret
-			}, "password") : a("p", { children: t$6("leave_code", { contact }) }),
+			}, "password") : a("p", { children: t$7("leave_code", { contact }) }),
 			hasPassword && !isByCode ? a(Button, {
 				kind: "quiet",
 				onPress: forgot,
@@ -2460,7 +2469,7 @@ var LoginsPage = () => a("div", {
 		kind: "bad",
 		wide: true,
 		onPress: () => logOut("everywhere").catch(complain$1),
-		children: t$6("log_out_everywhere")
+		children: t$7("log_out_everywhere")
 	})]
 });
 var Login = ({ session }) => {
@@ -2473,25 +2482,25 @@ var Login = ({ session }) => {
 	};
 	const isHere = session.this_login;
 	return a(Row, {
-		title: a("bdi", { children: session.device ? deviceName(session.device) : t$6("some_device") }),
-		detail: t$6("seen", { ago: ago(session.seen_at ?? session.opened_at) }),
+		title: a("bdi", { children: session.device ? deviceName(session.device) : t$7("some_device") }),
+		detail: t$7("seen", { ago: ago(session.seen_at ?? session.opened_at) }),
 		end: isHere ? a(Badge, {
 			kind: "good",
-			children: t$6("this_device")
+			children: t$7("this_device")
 		}) : a(Button, {
 			onPress: () => end().catch(complain$1),
-			children: t$6("log_out")
+			children: t$7("log_out")
 		})
 	});
 };
 // src/core/texts/account/index.ts
-var t$4 = speakLoaded("account");
+var t$5 = speakLoaded("account");
 // src/core/texts/push/index.ts
-var t$3 = speakLoaded("push");
+var t$4 = speakLoaded("push");
 // src/start/push/card.tsx
 var DISMISSED = "push-dismissed";
 var DISMISSED_MS = 2592e6;
-var textOf = (error) => error instanceof CallError ? explain(error).text : t$3("failed");
+var textOf = (error) => error instanceof CallError ? explain(error).text : t$4("failed");
 var PushCard = ({ state = pushState(), first }) => {
 	const outcome = useSignal(first);
 	const run = (act) => async () => {
@@ -2506,7 +2515,7 @@ var PushCard = ({ state = pushState(), first }) => {
 	const test = async () => {
 		const { sent, reason } = await sendPushTest();
 		outcome.value = {
-			text: t$3(sent ? "test_sent" : "test_failed"),
+			text: t$4(sent ? "test_sent" : "test_failed"),
 			isBad: !sent,
 			reason
 		};
@@ -2519,35 +2528,35 @@ var PushCard = ({ state = pushState(), first }) => {
 				class: "side wrap",
 				children: [a("h2", {
 					class: "grow",
-					children: t$3("title")
+					children: t$4("title")
 				}), state === "on" ? a(Badge, {
 					kind: "good",
 					icon: "check",
-					children: t$3("on")
+					children: t$4("on")
 				}) : a(Badge, {
 					kind: state === "blocked" ? "warm" : "plain",
-					children: t$3(state === "blocked" ? "blocked" : "off")
+					children: t$4(state === "blocked" ? "blocked" : "off")
 				})]
 			}),
 			a("p", {
 				class: "soft",
-				children: t$3(`${state}_about`)
+				children: t$4(`${state}_about`)
 			}),
 			state === "off" && a(Button, {
 				icon: "bell",
 				onPress: run(turnPushOn),
-				children: t$3("turn_on")
+				children: t$4("turn_on")
 			}),
 			state === "on" && a("div", {
 				class: "side wrap",
 				children: [a(Button, {
 					icon: "bell",
 					onPress: run(test),
-					children: t$3("test")
+					children: t$4("test")
 				}), a(Button, {
 					kind: "quiet",
 					onPress: run(turnPushOff),
-					children: t$3("turn_off")
+					children: t$4("turn_off")
 				})]
 			}),
 			text && a("div", {
@@ -2570,11 +2579,11 @@ var turnOn = async () => {
 		await turnPushOn();
 		const state = pushState();
 		if (state === "on") toast({
-			text: t$3("on_about"),
+			text: t$4("on_about"),
 			kind: "good"
 		});
 		if (state === "blocked") toast({
-			text: t$3("blocked_about"),
+			text: t$4("blocked_about"),
 			kind: "bad"
 		});
 	} catch (error) {
@@ -2590,18 +2599,18 @@ var Invitation = ({ app, state, onDismiss }) => a("div", {
 		class: "side",
 		children: [a("p", {
 			class: "grow strong",
-			children: t$3(`why_${app}`)
+			children: t$4(`why_${app}`)
 		}), a(Button, {
 			kind: "quiet",
 			icon: "close",
-			label: t$3("not_now"),
+			label: t$4("not_now"),
 			onPress: onDismiss
 		})]
 	}), state === "off" ? a(Button, {
 		icon: "bell",
 		onPress: turnOn,
-		children: t$3("turn_on")
-	}) : a("p", { children: t$3("needs_install_about") })]
+		children: t$4("turn_on")
+	}) : a("p", { children: t$4("needs_install_about") })]
 });
 var PushInvitation = ({ app }) => {
 	const dismissed = useSignal(small.read(DISMISSED) ?? 0);
@@ -2700,14 +2709,14 @@ var Person = () => {
 					})]
 				}), a(Button, {
 					icon: "edit",
-					label: t$4("change_name"),
+					label: t$5("change_name"),
 					onPress: show("name")
 				})]
 			}),
 			a(Button, {
 				icon: "lock",
 				onPress: hasPassword ? show("password") : setByCode,
-				children: hasPassword ? t$4("change_password") : shared("set_password")
+				children: hasPassword ? t$5("change_password") : shared("set_password")
 			}),
 			open.value === "name" && a(NameSheet, { onClose: show() }),
 			open.value === "password" && a(PasswordSheet, {
@@ -2728,10 +2737,10 @@ var NameSheet = ({ onClose }) => {
 		onClose();
 	};
 	return a(Sheet, {
-		title: t$4("change_name"),
+		title: t$5("change_name"),
 		onClose,
 		children: a(AccountForm, {
-			action: t$4("save"),
+			action: t$5("save"),
 			onSend: save,
 			children: (problems) => a(Field, {
 				label: shared("your_name"),
@@ -2751,7 +2760,7 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		try {
 			await changePassword(old.value, password.value);
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "/old": t$4("old_wrong") };
+			if (isRefused(error, "credentials_wrong")) return { "/old": t$5("old_wrong") };
 			throw error;
 		}
 		toast({
@@ -2761,13 +2770,13 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		onClose();
 	};
 	return a(Sheet, {
-		title: t$4("change_password"),
+		title: t$5("change_password"),
 		onClose,
 		children: [a(AccountForm, {
 			action: shared("save_password"),
 			onSend: save,
 			children: (problems) => a($, { children: [a(Field, {
-				label: t$4("old_password"),
+				label: t$5("old_password"),
 				type: "password",
 				autocomplete: "current-password",
 				value: old,
@@ -2922,18 +2931,18 @@ var LikeDish = (dish) => {
 		kind: "quiet",
 		icon: "heart",
 		onPress: () => likeDish(dish, !isOn),
-		children: t$6(isOn ? "unlike_dish" : "like_dish")
+		children: t$7(isOn ? "unlike_dish" : "like_dish")
 	});
 };
 var LikedDishes = ({ onClose }) => a(Sheet, {
-	title: t$6("liked_dishes"),
+	title: t$7("liked_dishes"),
 	onClose,
 	children: a(Shown, {
 		name: "favourites",
 		read: () => answer("GET /v1/me/favourites"),
 		children: ({ dishes }) => dishes.length === 0 ? a("p", {
 			class: "soft",
-			children: t$6("liked_dishes_hint")
+			children: t$7("liked_dishes_hint")
 		}) : a("ul", {
 			class: "stack",
 			children: dishes.map((dish) => a(LikedDish, { ...dish }, dish.dish_id))
@@ -2953,14 +2962,14 @@ var LikedDish = (liked) => {
 			href: pages.to("menu", { id }, { dish: liked.dish_id }),
 			children: [a("bdi", {
 				class: "strong",
-				children: dish ? inWords(dish.title) : menu.value ? t$6("dish_gone") : unread
+				children: dish ? inWords(dish.title) : menu.value ? t$7("dish_gone") : unread
 			}), a("bdi", {
 				class: "soft small detail",
 				children: restaurant?.name
 			})]
 		}), a(Button, {
 			icon: "close",
-			label: t$6("unlike_dish"),
+			label: t$7("unlike_dish"),
 			onPress: () => likeDish(liked, false)
 		})]
 	});
@@ -2977,10 +2986,10 @@ var MePage = () => a("div", {
 var LoggedOut = () => a("section", {
 	class: "card stack",
 	children: [
-		a("h2", { children: t$6("nobody") }),
+		a("h2", { children: t$7("nobody") }),
 		a("p", {
 			class: "soft",
-			children: t$6("nobody_hint")
+			children: t$7("nobody_hint")
 		}),
 		a(Button, {
 			kind: "main",
@@ -2988,7 +2997,7 @@ var LoggedOut = () => a("section", {
 			large: true,
 			icon: "person",
 			onPress: needLogin,
-			children: t$6("log_in")
+			children: t$7("log_in")
 		})
 	]
 });
@@ -3000,32 +3009,32 @@ var Links = () => {
 	return a($, { children: [a(Rows, { children: [
 		a(Row, {
 			picture: a(Icon, { name: "home" }),
-			title: t$6("addresses"),
+			title: t$7("addresses"),
 			href: pages.to("addresses")
 		}),
-		a(Row, {
+		takesCards() && a(Row, {
 			picture: a(Icon, { name: "card" }),
-			title: t$6("cards"),
+			title: t$7("cards"),
 			href: pages.to("cards")
 		}),
 		a(Row, {
 			picture: a(Icon, { name: "heart" }),
-			title: t$6("liked_dishes"),
+			title: t$7("liked_dishes"),
 			onPress: () => void needLogin().then((isIn) => show(isIn)())
 		}),
 		a(Row, {
 			picture: a(Icon, { name: "bell" }),
-			title: t$6("messages"),
+			title: t$7("messages"),
 			href: pages.to("messages")
 		}),
 		a(Row, {
 			picture: a(Icon, { name: "lock" }),
-			title: t$6("logins"),
+			title: t$7("logins"),
 			href: pages.to("logins")
 		}),
 		a(Row, {
 			picture: a(Icon, { name: "shield" }),
-			title: t$6("my_data"),
+			title: t$7("my_data"),
 			href: pages.to("data")
 		})
 	] }), isOpen.value && a(LikedDishes, { onClose: show(false) })] });
@@ -3064,7 +3073,7 @@ var Messages = ({ known }) => {
 			};
 			contentOf(NAME$2).set(await call("PUT /v1/me/notifications", { body }));
 			toast({
-				text: t$6("saved"),
+				text: t$7("saved"),
 				kind: "good"
 			});
 		} catch (error) {
@@ -3076,8 +3085,8 @@ var Messages = ({ known }) => {
 		[topic]: channels
 	} });
 	const quiet = known.quiet_hours;
-	const missing = (text) => text ? void 0 : t$6("time_missing");
-	const wrongEnd = () => missing(to.value) ?? (to.value === from.value ? t$6("same_time") : void 0);
+	const missing = (text) => text ? void 0 : t$7("time_missing");
+	const wrongEnd = () => missing(to.value) ?? (to.value === from.value ? t$7("same_time") : void 0);
 	const setQuiet = async () => {
 		if (from.value && !wrongEnd()) await save({ quiet_hours: {
 			from: from.value,
@@ -3091,7 +3100,7 @@ var Messages = ({ known }) => {
 	};
 	const options = CHANNELS.map((value) => ({
 		value,
-		text: t$6(`by_${value}`)
+		text: t$7(`by_${value}`)
 	}));
 	const hasOffers = (channelsOf(known, "offers") ?? []).length > 0;
 	return a("div", {
@@ -3101,8 +3110,8 @@ var Messages = ({ known }) => {
 			a("section", {
 				class: "card",
 				children: a(AnyOf, {
-					label: t$6("about_orders"),
-					hint: t$6("about_orders_hint"),
+					label: t$7("about_orders"),
+					hint: t$7("about_orders_hint"),
 					values: channelsOf(known, "orders") ?? USUAL,
 					options,
 					onChange: (values) => choose("orders", values)
@@ -3111,8 +3120,8 @@ var Messages = ({ known }) => {
 			a("section", {
 				class: "card",
 				children: a(Switch, {
-					label: t$6("about_offers"),
-					detail: t$6("about_offers_hint"),
+					label: t$7("about_offers"),
+					detail: t$7("about_offers_hint"),
 					on: hasOffers,
 					onChange: (on) => choose("offers", on ? ["email"] : [])
 				})
@@ -3120,8 +3129,8 @@ var Messages = ({ known }) => {
 			a("section", {
 				class: "card stack",
 				children: [a(Switch, {
-					label: t$6("quiet_hours"),
-					detail: t$6("quiet_hint"),
+					label: t$7("quiet_hours"),
+					detail: t$7("quiet_hint"),
 					on: quiet != null,
 					onChange: (on) => on ? setQuiet() : endQuiet()
 				}), quiet && a("div", {
@@ -3129,12 +3138,12 @@ var Messages = ({ known }) => {
 					onChange: setQuiet,
 					children: [a(Field, {
 						type: "time",
-						label: t$6("from"),
+						label: t$7("from"),
 						value: from,
 						invalid: missing(from.value)
 					}), a(Field, {
 						type: "time",
-						label: t$6("to"),
+						label: t$7("to"),
 						value: to,
 						invalid: wrongEnd()
 					})]
@@ -3157,13 +3166,13 @@ var OrdersPage = () => {
 	if (!isLoggedIn()) {
 		const log = a(Button, {
 			onPress: needLogin,
-			children: t$6("log_in")
+			children: t$7("log_in")
 		});
 		return a(Empty, {
 			icon: "bag",
-			title: t$6("orders_of_whom"),
+			title: t$7("orders_of_whom"),
 			action: log,
-			children: t$6("orders_hint")
+			children: t$7("orders_hint")
 		});
 	}
 	return a(AllOrders, {});
@@ -3206,16 +3215,16 @@ var AllOrders = () => {
 };
 var MissingCity = ({ city: number, error, needsLogin }) => {
 	const city = cityName(number);
-	const why = isRefused(error) ? `${city}: ${explain(error).text}` : t$10("orders_silent", { city });
+	const why = isRefused(error) ? `${city}: ${explain(error).text}` : t$11("orders_silent", { city });
 	return a("section", {
 		class: "card stack",
 		role: "status",
-		children: [a("p", { children: needsLogin ? t$10("orders_need_login", { city }) : why }), needsLogin ? a(ButtonLink, {
+		children: [a("p", { children: needsLogin ? t$11("orders_need_login", { city }) : why }), needsLogin ? a(ButtonLink, {
 			href: pages.to("orders", {}, {
 				city: findCity(number)?.slug ?? "",
 				login: "1"
 			}),
-			children: t$6("log_in")
+			children: t$7("log_in")
 		}) : a(Button, {
 			onPress: () => otherCity(number) ? loadOrdersIn(number) : loadOrders(),
 			children: shared("try_again")
@@ -3227,13 +3236,13 @@ var Orders = ({ all, onOlder }) => {
 		const find = a(ButtonLink, {
 			kind: "main",
 			href: pages.to("find"),
-			children: t$6("find_something")
+			children: t$7("find_something")
 		});
 		return a(Empty, {
 			icon: "bag",
-			title: t$6("no_orders"),
+			title: t$7("no_orders"),
 			action: find,
-			children: t$6("orders_hint")
+			children: t$7("orders_hint")
 		});
 	}
 	const open = all.filter((order) => !isOver(order));
@@ -3243,21 +3252,21 @@ var Orders = ({ all, onOlder }) => {
 		children: [
 			open.length > 0 && a("section", {
 				class: "stack",
-				children: [a("h2", { children: t$6("under_way") }), a("ul", {
+				children: [a("h2", { children: t$7("under_way") }), a("ul", {
 					class: "stack",
 					children: open.map((order) => a(OrderCard, { order }, order.order_id))
 				})]
 			}),
 			ended.length > 0 && a("section", {
 				class: "stack",
-				children: [a("h2", { children: t$6("earlier") }), a("ul", {
+				children: [a("h2", { children: t$7("earlier") }), a("ul", {
 					class: "stack",
 					children: ended.map((order) => a(OrderCard, { order }, order.order_id))
 				})]
 			}),
 			onOlder && a(Button, {
 				onPress: onOlder,
-				children: t$6("older_orders")
+				children: t$7("older_orders")
 			})
 		]
 	});
@@ -3290,7 +3299,7 @@ var OrderCard = ({ order }) => {
 					a("span", {
 						class: "small number",
 						children: [
-							isEnded ? date(order.placed_at, zone) : t$11("promised", { span: span(order.promised.from, order.promised.to, zone) }),
+							isEnded ? date(order.placed_at, zone) : t$12("promised", { span: span(order.promised.from, order.promised.to, zone) }),
 							" ",
 							"· ",
 							money(order.receipt.total)
@@ -3311,15 +3320,15 @@ var OrderCard = ({ order }) => {
 					city && a(Badge, { children: cityName(city) })
 				]
 			}), isEnded && !otherCity(city) && a(Button, {
-				label: t$6("order_again_at", { name: order.restaurant_name ?? "" }),
+				label: t$7("order_again_at", { name: order.restaurant_name ?? "" }),
 				onPress: () => orderAgain(order),
-				children: t$6("order_again")
+				children: t$7("order_again")
 			})]
 		})]
 	});
 };
 // src/core/texts/recommended/index.ts
-var t$2 = speakLoaded("recommended");
+var t$3 = speakLoaded("recommended");
 // src/ui/stepper.tsx
 var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a("div", {
 	class: "stepper",
@@ -3349,11 +3358,11 @@ var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a("div", {
 // src/customer/menu/contents-note.tsx
 var isRisky = (contents) => !isFreeOf(contents, avoided().allergens);
 var wordsOf = ({ declared, named, isStated, age }, isOption = false) => [
-	declared.length > 0 && t$9("contains", { allergens: list(allergenWords(declared)) }),
-	!isStated && t$9(declared.length > 0 ? "partly_stated" : "not_stated"),
-	named.length > 0 && t$9("text_names", { allergens: list(allergenWords(named)) }),
-	isStated && declared.length + named.length === 0 && t$9(isOption ? "adds_nothing" : "contains_nothing"),
-	age > 0 && t$9("from_age", { age })
+	declared.length > 0 && t$10("contains", { allergens: list(allergenWords(declared)) }),
+	!isStated && t$10(declared.length > 0 ? "partly_stated" : "not_stated"),
+	named.length > 0 && t$10("text_names", { allergens: list(allergenWords(named)) }),
+	isStated && declared.length + named.length === 0 && t$10(isOption ? "adds_nothing" : "contains_nothing"),
+	age > 0 && t$10("from_age", { age })
 ].filter(Boolean).join(" ");
 var Caution = ({ text }) => a("span", {
 	class: "caution small detail",
@@ -3373,7 +3382,7 @@ var RiskWarning = ({ of }) => {
 	return a("p", {
 		class: "problem",
 		role: "alert",
-		children: [a(Icon, { name: "alert" }), found.length > 0 ? t$9("risk_found", { allergens: list(allergenWords(found)) }) : t$9("risk_not_stated")]
+		children: [a(Icon, { name: "alert" }), found.length > 0 ? t$10("risk_found", { allergens: list(allergenWords(found)) }) : t$10("risk_not_stated")]
 	});
 };
 // src/customer/menu/fit.ts
@@ -3398,13 +3407,13 @@ var isAnswered = (group, chosen) => {
 	return units >= group.min && units <= group.max;
 };
 var hintOf = ({ min, max, free = 0 }) => {
-	const given = free > 0 ? ` ${t$9("free_options", { count: free })}` : "";
-	if (min === max) return t$9("choose_exactly", { count: min }) + given;
-	if (min > 0) return t$9("choose_range", {
+	const given = free > 0 ? ` ${t$10("free_options", { count: free })}` : "";
+	if (min === max) return t$10("choose_exactly", { count: min }) + given;
+	if (min > 0) return t$10("choose_range", {
 		min,
 		max
 	}) + given;
-	return t$9("choose_up_to", { count: max }) + given;
+	return t$10("choose_up_to", { count: max }) + given;
 };
 var shown = (option) => {
 	const isGone = !isThere(option.stock);
@@ -3412,7 +3421,7 @@ var shown = (option) => {
 	return {
 		value: option.option_id,
 		text: a("bdi", { children: inWords(option.title) }),
-		detail: isGone ? t$9("sold_out") : a(ContentsNote, {
+		detail: isGone ? t$10("sold_out") : a(ContentsNote, {
 			isOption: true,
 			of: contentsOf(option)
 		}),
@@ -3436,7 +3445,7 @@ var Question = ({ group, chosen, isAsked, onChange }) => {
 	}))]);
 	const refusal = group.min === 0 ? [{
 		value: NONE,
-		text: t$9("none_of_these")
+		text: t$10("none_of_these")
 	}] : [];
 	const isCounted = group.options.some((option) => (option.max_quantity ?? 1) > 1);
 	return a("div", {
@@ -3519,38 +3528,38 @@ var Facts = ({ dish, contents }) => a($, { children: [
 	}),
 	a("p", {
 		class: "small",
-		children: [a(ContentsNote, { of: contents }), dish.calories ? t$9("calories", { count: dish.calories }) : null]
+		children: [a(ContentsNote, { of: contents }), dish.calories ? t$10("calories", { count: dish.calories }) : null]
 	}),
 	a("p", {
 		class: "side wrap badges",
 		children: dietsOf(dish, contents).map((name) => a(Badge, {
 			kind: "good",
-			children: t$9.find(name) ?? name
+			children: t$10.find(name) ?? name
 		}, name))
 	})
 ] });
 var Wishes = ({ note, instead }) => a($, { children: [a(Field, {
-	label: t$9("note"),
+	label: t$10("note"),
 	optional: true,
 	lines: 2,
 	value: note,
 	maxLength: NOTE_LETTERS,
-	placeholder: t$9("note_example")
+	placeholder: t$10("note_example")
 }), a(OneOf, {
-	label: t$9("if_unavailable"),
+	label: t$10("if_unavailable"),
 	value: instead.value,
 	options: [
 		{
 			value: "remove",
-			text: t$9("if_remove")
+			text: t$10("if_remove")
 		},
 		{
 			value: "substitute",
-			text: t$9("if_substitute")
+			text: t$10("if_substitute")
 		},
 		{
 			value: "cancel_order",
-			text: t$9("if_cancel")
+			text: t$10("if_cancel")
 		}
 	],
 	onChange: (value) => {
@@ -3597,7 +3606,7 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 		onClose();
 	};
 	const restaurant = restaurantOf(menu.restaurant_id).value;
-	const refusal = isOrderable(restaurant) ? why && t$9(why) : t$8("sample_blocked");
+	const refusal = isOrderable(restaurant) ? why && t$10(why) : t$9("sample_blocked");
 	const foot = refusal ? a("p", {
 		class: "strong grow",
 		children: refusal
@@ -3618,7 +3627,7 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 				wide: true,
 				large: true,
 				onPress: add,
-				children: t$9(line ? "change_for" : adding, { price })
+				children: t$10(line ? "change_for" : adding, { price })
 			})]
 		})]
 	});
@@ -3636,7 +3645,7 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 			children: [
 				restaurant?.sample && a("p", {
 					class: "card notice small",
-					children: t$8("sample_hint")
+					children: t$9("sample_hint")
 				}),
 				a(Facts, {
 					dish,
@@ -3692,7 +3701,7 @@ var hintsOf = ({ restaurant_id, dish_id }) => {
 var Card = ({ dish, onOpen, onAdd, namesRestaurants }) => {
 	const title = inWords(dish.title);
 	const count = countOf(linesOf$1(dish.restaurant_id).filter((one) => one.dish_id === dish.dish_id));
-	const label = t$2("to_basket", { dish: title });
+	const label = t$3("to_basket", { dish: title });
 	return a("li", { children: [a("button", {
 		type: "button",
 		class: "shelf-card",
@@ -3719,9 +3728,9 @@ var Card = ({ dish, onOpen, onAdd, namesRestaurants }) => {
 			}),
 			dish.reason === "order_again" && a(Badge, {
 				kind: "good",
-				children: t$2("order_again")
+				children: t$3("order_again")
 			}),
-			dish.reason === "popular" && a(Badge, { children: t$2("popular") })
+			dish.reason === "popular" && a(Badge, { children: t$3("popular") })
 		]
 	}), a("button", {
 		type: "button",
@@ -3746,7 +3755,7 @@ var addAtOnce = (menu, { dish_id, restaurant_name }) => {
 		dish_id,
 		quantity: 1
 	});
-	announce(t$9("added", { dish: inWords(dish.title) }));
+	announce(t$10("added", { dish: inWords(dish.title) }));
 	return true;
 };
 var has = (dishes, reason) => dishes.some((dish) => dish.reason === reason);
@@ -3763,7 +3772,7 @@ var HomeShelf = ({ dishes }) => {
 		if (menu && addAtOnce(menu, dish)) pages.go(pages.to("menu", { id }));
 		else open(dish);
 	};
-	const title = t$2(has(dishes, "order_again") ? "for_you" : "popular_near");
+	const title = t$3(has(dishes, "order_again") ? "for_you" : "popular_near");
 	return a(Shelf, {
 		title,
 		dishes,
@@ -3796,16 +3805,16 @@ var useRecommended = (menu, basket) => {
 };
 var selection = (menu, all, forBasket) => {
 	if (forBasket) return {
-		title: t$2(all[0]?.reason === "goes_well" ? "goes_well" : "anything_else"),
+		title: t$3(all[0]?.reason === "goes_well" ? "goes_well" : "anything_else"),
 		dishes: all
 	};
 	const dishes = all.filter((dish) => dish.reason !== "from_menu");
 	if (dishes.length > 0) return {
-		title: t$2(has(dishes, "order_again") ? "for_you" : "popular_here"),
+		title: t$3(has(dishes, "order_again") ? "for_you" : "popular_here"),
 		dishes
 	};
 	return {
-		title: t$2("from_menu"),
+		title: t$3("from_menu"),
 		dishes: menu.dishes.length > SHORT_MENU ? all : []
 	};
 };
@@ -3837,7 +3846,7 @@ var Recommended = ({ menu, forBasket = false }) => {
 	})] });
 };
 // src/core/texts/paged/index.ts
-var t$1 = speakLoaded("paged");
+var t$2 = speakLoaded("paged");
 // src/start/paged.tsx
 var EMPTY_PAGES = 20;
 var Paged = ({ name, read, children }) => {
@@ -3868,7 +3877,7 @@ var Paged = ({ name, read, children }) => {
 			};
 			return a($, { children: [(rows.length > 0 || !next) && children(rows, first), next && a(Button, {
 				onPress: load,
-				children: t$1("show_more")
+				children: t$2("show_more")
 			})] });
 		}
 	}, name);
@@ -3880,7 +3889,7 @@ var HoursTable = ({ hours }) => a("dl", {
 	class: "hours",
 	children: DAYS.map((name, at) => a("div", { children: [a("dt", { children: weekday(MONDAY + at * DAY_MS) }), a("dd", {
 		class: "number",
-		children: (hours[name] ?? []).join(", ") || t$9("closed")
+		children: (hours[name] ?? []).join(", ") || t$10("closed")
 	})] }, name))
 });
 var AboutSheet = ({ of, onClose }) => a(Sheet, {
@@ -3913,10 +3922,10 @@ var AboutSheet = ({ of, onClose }) => a(Sheet, {
 		a("section", {
 			class: "stack",
 			children: [
-				a("h3", { children: t$9("hours") }),
+				a("h3", { children: t$10("hours") }),
 				of.sample_hours && a("p", {
 					class: "soft",
-					children: t$8("hours_guessed")
+					children: t$9("hours_guessed")
 				}),
 				a(HoursTable, { hours: of.hours }),
 				(of.closings ?? []).map(({ closing_id: id, from, to, reason }) => a("p", {
@@ -3925,7 +3934,7 @@ var AboutSheet = ({ of, onClose }) => a(Sheet, {
 						a(Badge, {
 							icon: "alert",
 							kind: "warm",
-							children: t$9("closed_from_to", {
+							children: t$10("closed_from_to", {
 								from: date(`${from}T12:00Z`),
 								to: date(`${to}T12:00Z`)
 							})
@@ -3937,16 +3946,16 @@ var AboutSheet = ({ of, onClose }) => a(Sheet, {
 			]
 		}),
 		(of.legal_name || of.vat_id) && a("section", { children: [
-			a("h3", { children: t$8("run_by") }),
+			a("h3", { children: t$9("run_by") }),
 			a("p", { children: a("bdi", { children: of.legal_name }) }),
-			of.vat_id && a("p", { children: t$8("vat_id", { id: of.vat_id }) })
+			of.vat_id && a("p", { children: t$9("vat_id", { id: of.vat_id }) })
 		] }),
 		a(ReviewList, { id: of.restaurant_id })
 	]
 });
 var ReviewList = ({ id }) => a("section", {
 	class: "stack",
-	children: [a("h3", { children: t$9("reviews") }), a(Paged, {
+	children: [a("h3", { children: t$10("reviews") }), a(Paged, {
 		name: `reviews/${id}`,
 		read: (cursor) => answer("GET /v1/restaurants/{id}/reviews", {
 			path: { id },
@@ -3959,7 +3968,7 @@ var ReviewList = ({ id }) => a("section", {
 			class: "stack",
 			children: [data.length === 0 && a("li", {
 				class: "soft",
-				children: t$9("no_reviews")
+				children: t$10("no_reviews")
 			}), data.map((review) => a(Said, { review }, review.rating_id))]
 		})
 	})]
@@ -3988,7 +3997,7 @@ var Said = ({ review: { stars, rated_at: at, text, reply } }) => a("li", {
 		reply && a("p", {
 			class: "reply soft",
 			children: [
-				a("b", { children: t$9("answer") }),
+				a("b", { children: t$10("answer") }),
 				" ",
 				a("bdi", { children: reply })
 			]
@@ -4007,37 +4016,37 @@ var Avoid = () => {
 		icon: "shield",
 		pressed: count > 0,
 		onPress: open(true),
-		children: count > 0 ? t$9("avoid_chosen", { count }) : t$9("allergens")
+		children: count > 0 ? t$10("avoid_chosen", { count }) : t$10("allergens")
 	}), isOpen.value && a(Sheet, {
-		title: t$9("avoid"),
+		title: t$10("avoid"),
 		onClose: open(false),
 		foot: a(Button, {
 			kind: "main",
 			wide: true,
 			large: true,
 			onPress: open(false),
-			children: t$9("show_menu")
+			children: t$10("show_menu")
 		}),
 		children: [
 			a("p", {
 				class: "soft",
-				children: t$9("avoid_hint")
+				children: t$10("avoid_hint")
 			}),
 			a(AnyOf, {
-				label: t$9("i_eat"),
+				label: t$10("i_eat"),
 				values: diets,
 				options: DIETS.map((value) => ({
 					value,
-					text: t$9(value)
+					text: t$10(value)
 				})),
 				onChange: (values) => avoid({ diets: values })
 			}),
 			a(AnyOf, {
-				label: t$9("without"),
+				label: t$10("without"),
 				values: allergens,
 				options: ALLERGENS.map((value) => ({
 					value,
-					text: t$9(`has_${value}`)
+					text: t$10(`has_${value}`)
 				})),
 				onChange: (values) => avoid({ allergens: values })
 			})
@@ -4050,7 +4059,7 @@ var Offers$1 = ({ of }) => a("div", {
 	children: offersOf(of).map((offer) => {
 		const { code, until } = offer;
 		const isOn = couponOf(of.restaurant_id).toUpperCase() === code.toUpperCase();
-		const end = until ? [t$8("offer_until", { date: date(Date.parse(until) - 1) })] : [];
+		const end = until ? [t$9("offer_until", { date: date(Date.parse(until) - 1) })] : [];
 		return a("button", {
 			type: "button",
 			class: "side",
@@ -4071,7 +4080,7 @@ var Offers$1 = ({ of }) => a("div", {
 				isOn && a(Icon, { name: "check" }),
 				a("b", {
 					class: "small",
-					children: t$8(isOn ? "offer_kept" : "offer_use")
+					children: t$9(isOn ? "offer_kept" : "offer_use")
 				})
 			]
 		}, code);
@@ -4087,14 +4096,14 @@ var share = async ({ restaurant_id: id, name: title }) => {
 			url
 		});
 		await navigator.clipboard.writeText(url);
-		toast({ text: t$8("link_copied") });
+		toast({ text: t$9("link_copied") });
 	} catch (error) {
-		if (!(error instanceof DOMException && error.name === "AbortError")) toast({ text: t$8("link_not_copied") });
+		if (!(error instanceof DOMException && error.name === "AbortError")) toast({ text: t$9("link_not_copied") });
 	}
 };
 var ShareButton = ({ of }) => a(Button, {
 	icon: "share",
-	label: t$8("share"),
+	label: t$9("share"),
 	onPress: () => void share(of)
 });
 // src/customer/menu/about.tsx
@@ -4111,7 +4120,7 @@ var About = ({ restaurant: of }) => {
 	usePolling(Boolean(shortage), () => restaurantOf(id).load(readRestaurant(id)));
 	return a("section", {
 		class: "about stack",
-		"aria-label": t$9("about"),
+		"aria-label": t$10("about"),
 		children: [
 			a(Cover, {
 				of,
@@ -4129,7 +4138,7 @@ var About = ({ restaurant: of }) => {
 						class: "strong",
 						children: cuisineNames(of.cuisines)
 					}),
-					of.sample_hours && a(Badge, { children: t$11("sample_hours") })
+					of.sample_hours && a(Badge, { children: t$12("sample_hours") })
 				]
 			}),
 			of.description && a("p", {
@@ -4151,18 +4160,18 @@ var About = ({ restaurant: of }) => {
 				class: "side wrap actions",
 				children: [a(Avoid, {}), a(Button, {
 					onPress: show("about"),
-					children: t$8("info")
+					children: t$9("info")
 				})]
 			}),
 			of.sample && a("div", {
 				class: "card notice",
 				children: [a("p", {
 					class: "strong",
-					children: t$11("sample")
+					children: t$12("sample")
 				}), a("p", { children: [
-					t$8("sample_hint"),
+					t$9("sample_hint"),
 					" ",
-					!takesOrders && t$8("sample_blocked")
+					!takesOrders && t$9("sample_blocked")
 				] })]
 			}),
 			takesOrders && !at && !state.open && a(Closed, {
@@ -4180,7 +4189,7 @@ var About = ({ restaurant: of }) => {
 				onClose: show()
 			}),
 			sheet.value === "where" && a(Where, {
-				done: t$9("show_menu"),
+				done: t$10("show_menu"),
 				onClose: show()
 			})
 		]
@@ -4188,8 +4197,8 @@ var About = ({ restaurant: of }) => {
 };
 var whereAndWhen = () => {
 	const { door, fulfilment, at } = wish();
-	const address = door ? door.street || t$11("here") : t$8("fee_unknown");
-	const where = fulfilment === "pickup" ? t$11("pickup") : address;
+	const address = door ? door.street || t$12("here") : t$9("fee_unknown");
+	const where = fulfilment === "pickup" ? t$12("pickup") : address;
 	return at ? `${where} · ${day(at)} ${time(at)}` : where;
 };
 var Terms = ({ of }) => {
@@ -4201,11 +4210,11 @@ var Terms = ({ of }) => {
 			a(Trip, { of }),
 			freeFrom && a("span", {
 				class: "soft",
-				children: t$8("free_from", { amount: money(freeFrom) })
+				children: t$9("free_from", { amount: money(freeFrom) })
 			}),
 			of.minimum.amount > 0 && a("span", {
 				class: "soft",
-				children: t$9("minimum", { amount: money(of.minimum) })
+				children: t$10("minimum", { amount: money(of.minimum) })
 			})
 		]
 	});
@@ -4222,16 +4231,16 @@ var Closed = ({ of, state }) => {
 			children: [
 				a(Icon, { name: "clock" }),
 				" ",
-				state.reason === "off" ? t$9(`no_${fulfilment}`) : opening(state.next_open)
+				state.reason === "off" ? t$10(`no_${fulfilment}`) : opening(state.next_open)
 			]
 		}), a("div", {
 			class: "side wrap",
 			children: [isOtherOpen && a(Button, {
 				onPress: () => wishFor({ fulfilment: other }),
-				children: t$9(`take_${other}`)
+				children: t$10(`take_${other}`)
 			}), state.next_open && a(Button, {
 				onPress: () => wishFor({ at: state.next_open ?? void 0 }),
-				children: t$9("order_for_later")
+				children: t$10("order_for_later")
 			})]
 		})]
 	});
@@ -4248,17 +4257,17 @@ var BasketBar = ({ id }) => {
 	const lacking = fulfilment === "delivery" && sum < least ? least - sum : 0;
 	const count = countOf(lines);
 	const href = pages.to("pay", { id });
-	const lack = lacking > 0 && t$9("lacking", { amount: money(inCurrency(lacking)) });
+	const lack = lacking > 0 && t$10("lacking", { amount: money(inCurrency(lacking)) });
 	return a("aside", {
 		class: count > 0 ? "basket" : "basket bare",
-		"aria-label": t$9("basket"),
+		"aria-label": t$10("basket"),
 		children: [a("div", {
 			class: "whole card stack",
 			children: [
-				a("h2", { children: t$9("basket") }),
+				a("h2", { children: t$10("basket") }),
 				count === 0 && a("p", {
 					class: "soft",
-					children: t$9("basket_empty")
+					children: t$10("basket_empty")
 				}),
 				a("ul", {
 					class: "stack",
@@ -4267,7 +4276,7 @@ var BasketBar = ({ id }) => {
 						children: [a("span", {
 							class: "grow",
 							children: [
-								a("bdi", { children: title || t$9("gone") }),
+								a("bdi", { children: title || t$10("gone") }),
 								options && a("bdi", {
 									class: "soft small detail",
 									children: options
@@ -4295,7 +4304,7 @@ var BasketBar = ({ id }) => {
 					large: true,
 					wide: true,
 					href,
-					children: t$9("to_pay", { amount: money(inCurrency(sum)) })
+					children: t$10("to_pay", { amount: money(inCurrency(sum)) })
 				})
 			]
 		}), count > 0 && a("a", {
@@ -4305,7 +4314,7 @@ var BasketBar = ({ id }) => {
 				a(Count, { value: count }),
 				a("span", {
 					class: "grow",
-					children: [t$9("view_basket"), lack && a("span", {
+					children: [t$10("view_basket"), lack && a("span", {
 						class: "small detail",
 						children: lack
 					})]
@@ -4358,7 +4367,7 @@ var CategoryBar = ({ sections }) => {
 	};
 	return a("nav", {
 		class: "categories",
-		"aria-label": t$9("categories"),
+		"aria-label": t$10("categories"),
 		children: a("div", {
 			ref: bar,
 			class: "bar",
@@ -4389,7 +4398,7 @@ var DishRow = ({ menu, dish, name, onOpen }) => {
 			dish_id: dish.dish_id,
 			quantity: 1
 		});
-		announce(t$9("added", { dish: title }));
+		announce(t$10("added", { dish: title }));
 	};
 	return a("li", {
 		id: `dish-${dish.dish_id}`,
@@ -4410,7 +4419,7 @@ var DishRow = ({ menu, dish, name, onOpen }) => {
 						children: words
 					}),
 					a(ContentsNote, { of: contents }),
-					!isRisky(contents) && hasRiskyOptions(menu, dish, avoided().allergens) && a(Caution, { text: t$9("risky_options") }),
+					!isRisky(contents) && hasRiskyOptions(menu, dish, avoided().allergens) && a(Caution, { text: t$10("risky_options") }),
 					a("span", {
 						class: "facts",
 						children: [
@@ -4420,11 +4429,11 @@ var DishRow = ({ menu, dish, name, onOpen }) => {
 							}),
 							why && a(Badge, {
 								icon: "clock",
-								children: t$9(why)
+								children: t$10(why)
 							}),
 							!why && mark && a(Badge, {
 								kind: "good",
-								children: t$9(mark)
+								children: t$10(mark)
 							})
 						]
 					})
@@ -4439,10 +4448,10 @@ var DishRow = ({ menu, dish, name, onOpen }) => {
 		}), !why && isOrderable(restaurantOf(menu.restaurant_id).value) && a("button", {
 			type: "button",
 			class: "add",
-			"aria-label": count > 0 ? t$9("add_another", {
+			"aria-label": count > 0 ? t$10("add_another", {
 				dish: title,
 				count
-			}) : t$9("add_dish", { dish: title }),
+			}) : t$10("add_dish", { dish: title }),
 			onClick: add,
 			children: count > 0 ? a(Count, { value: count }) : a(Icon, { name: "add" })
 		})]
@@ -4475,7 +4484,7 @@ var sectionsOf = (menu) => {
 	}));
 	sections.push({
 		id: "more",
-		title: t$9("more_to_eat"),
+		title: t$10("more_to_eat"),
 		dishes: others
 	});
 	return sections.filter(({ dishes }) => dishes.length > 0);
@@ -4499,7 +4508,7 @@ var Dishes = ({ menu }) => {
 	}, []);
 	if (all.length === 0) return a(Empty, {
 		icon: "list",
-		title: t$9("menu_empty")
+		title: t$10("menu_empty")
 	});
 	return a($, { children: [
 		isOrderable(restaurantOf(menu.restaurant_id).value) && a(Recommended, { menu }),
@@ -4509,16 +4518,16 @@ var Dishes = ({ menu }) => {
 			role: "status",
 			children: [a("span", {
 				class: "grow",
-				children: [t$9("dishes_left_out", { count: hidden }), lacksStatements && a("span", {
+				children: [t$10("dishes_left_out", { count: hidden }), lacksStatements && a("span", {
 					class: "small detail",
-					children: t$9("not_stated_left_out")
+					children: t$10("not_stated_left_out")
 				})]
 			}), a(Button, {
 				kind: "quiet",
 				onPress: () => {
 					showAll.value = !showAll.value;
 				},
-				children: showAll.value ? t$9("hide_again") : t$9("show_all")
+				children: showAll.value ? t$10("hide_again") : t$10("show_all")
 			})]
 		}),
 		sections.map((section) => a("section", {
@@ -4644,11 +4653,11 @@ var askedFor = ({ receipt }, lines) => lines.reduce((sum, { line, quantity }) =>
 }, 0);
 // src/customer/order/delay.tsx
 var moment = (at) => day(at) === day(Date.now()) ? time(at) : `${time(at)} (${day(at)})`;
-var FreeFrom = ({ at }) => a("p", { children: t$7("free_from", { time: moment(at) }) });
-var freeNow = ({ promised }) => t$5(now() > Date.parse(promised.to) ? "cancel_late" : "cancel_free");
+var FreeFrom = ({ at }) => a("p", { children: t$8("free_from", { time: moment(at) }) });
+var freeNow = ({ promised }) => t$6(now() > Date.parse(promised.to) ? "cancel_late" : "cancel_free");
 var Delay = ({ order, status, onCancel }) => {
 	const { arrival, overdue, overdue_at: at } = status;
-	const cause = t$7.find(`waits_for_${arrival?.waits_for}`);
+	const cause = t$8.find(`waits_for_${arrival?.waits_for}`);
 	if (!(cause || overdue)) return null;
 	return a("div", {
 		class: "card stack notice",
@@ -4658,7 +4667,7 @@ var Delay = ({ order, status, onCancel }) => {
 			children: cause
 		}), overdue ? a($, { children: [a("p", { children: freeNow(order) }), a(Button, {
 			onPress: onCancel,
-			children: t$7("cancel_free")
+			children: t$8("cancel_free")
 		})] }) : at && a(FreeFrom, { at })]
 	});
 };
@@ -4704,26 +4713,26 @@ var Cancel = ({ order, status, onClose, onChange }) => {
 		}
 	};
 	const pays = cost.value?.customer_pays;
-	const free = (cost.value?.fault ?? "customer") !== "customer" ? freeNow(order) : t$5("cancel_free");
+	const free = (cost.value?.fault ?? "customer") !== "customer" ? freeNow(order) : t$6("cancel_free");
 	return a(Sheet, {
-		title: t$5("cancel_order"),
+		title: t$6("cancel_order"),
 		onClose,
 		foot: a($, { children: [a(Button, {
 			wide: true,
 			onPress: onClose,
-			children: t$5("keep_order")
+			children: t$6("keep_order")
 		}), a(Button, {
 			kind: "bad",
 			wide: true,
 			disabled: !pays,
 			onPress: cancel,
-			children: t$5("cancel_order")
+			children: t$6("cancel_order")
 		})] }),
 		children: [
 			pays && a("p", {
 				class: "strong",
 				role: "status",
-				children: pays.amount === 0 ? free : t$5("cancel_costs", { amount: money(pays) })
+				children: pays.amount === 0 ? free : t$6("cancel_costs", { amount: money(pays) })
 			}),
 			pays && pays.amount > 0 && status?.overdue_at && a(FreeFrom, { at: status.overdue_at }),
 			!pays && !problem.value && a(Skeleton, {
@@ -4736,11 +4745,11 @@ var Cancel = ({ order, status, onClose, onChange }) => {
 				children: problem.value
 			}),
 			a(OneOf, {
-				label: t$5("cancel_why"),
+				label: t$6("cancel_why"),
 				value: reason.value,
 				options: REASONS.map((value) => ({
 					value,
-					text: t$5(`because_${value}`)
+					text: t$6(`because_${value}`)
 				})),
 				onChange: (value) => {
 					reason.value = value;
@@ -4757,13 +4766,13 @@ var KINDS$1 = {
 	refused: "bad"
 };
 var standing = ({ state, answer_by: until, asked, amount }) => {
-	if (state === "open" && until) return t$5("claim_open", {
+	if (state === "open" && until) return t$6("claim_open", {
 		day: day(until),
 		time: time(until),
 		amount: money(asked)
 	});
-	if (state === "settled" && amount) return t$5("claim_settled", { amount: money(amount) });
-	return state === "refused" ? t$5("claim_refused") : t$5("claim_contested");
+	if (state === "settled" && amount) return t$6("claim_settled", { amount: money(amount) });
+	return state === "refused" ? t$6("claim_refused") : t$6("claim_contested");
 };
 var ClaimCard = ({ claim, order }) => {
 	const { state, kind, lines, answer, decision } = claim;
@@ -4775,10 +4784,10 @@ var ClaimCard = ({ claim, order }) => {
 				class: "side",
 				children: [a("h2", {
 					class: "grow",
-					children: t$5.find(`wrong_${kind}`) ?? kind
+					children: t$6.find(`wrong_${kind}`) ?? kind
 				}), a(Badge, {
 					kind: KINDS$1[state] ?? "plain",
-					children: t$5.find(`claim_is_${state}`) ?? state
+					children: t$6.find(`claim_is_${state}`) ?? state
 				})]
 			}),
 			dishes && a("p", {
@@ -4971,10 +4980,10 @@ var useLiveOrder = (id) => {
 // src/customer/order/contact.tsx
 var Contacts = ({ order, status }) => {
 	const calls = [{
-		title: t$5("call_courier"),
+		title: t$6("call_courier"),
 		phone: status?.courier_phone
 	}, {
-		title: t$5("call_restaurant"),
+		title: t$6("call_restaurant"),
 		phone: useRestaurantOf(order)?.phone
 	}].filter(({ phone }) => phone);
 	return a($, { children: [
@@ -4987,7 +4996,7 @@ var Contacts = ({ order, status }) => {
 		a(SupportContact, {}),
 		a("p", {
 			class: "soft small",
-			children: t$5("name_the_order", { number: order.number })
+			children: t$6("name_the_order", { number: order.number })
 		})
 	] });
 };
@@ -4996,7 +5005,7 @@ var PickupPlace = ({ order }) => {
 	if (!restaurant) return null;
 	const { name, address, position: point, phone } = restaurant;
 	return a($, { children: [a("p", { children: [
-		t$5("collect_at"),
+		t$6("collect_at"),
 		" ",
 		a("bdi", {
 			class: "strong",
@@ -5012,11 +5021,11 @@ var PickupPlace = ({ order }) => {
 				point,
 				label: name
 			}, navigator.userAgent),
-			children: t$5("directions")
+			children: t$6("directions")
 		}), phone && a(ButtonLink, {
 			icon: "phone",
 			href: `tel:${phone}`,
-			children: t$5("call_restaurant")
+			children: t$6("call_restaurant")
 		})]
 	})] });
 };
@@ -5048,11 +5057,11 @@ var WhileItIsOpen = ({ order, live }) => {
 			a("section", {
 				class: "card stack",
 				children: [
-					a("h2", { children: t$5(`now_${happeningOf(order)}`) }),
-					a("p", { children: t$5("promised", { window: `${day(order.promised.from)}, ${span(order.promised.from, order.promised.to)}` }) }),
+					a("h2", { children: t$6(`now_${happeningOf(order)}`) }),
+					a("p", { children: t$6("promised", { window: `${day(order.promised.from)}, ${span(order.promised.from, order.promised.to)}` }) }),
 					order.fulfilment === "delivery" && a("p", {
 						class: "soft",
-						children: t$5("late_rule")
+						children: t$6("late_rule")
 					})
 				]
 			}),
@@ -5063,19 +5072,19 @@ var WhileItIsOpen = ({ order, live }) => {
 			a(Rows, { children: [
 				["confirm", "declined"].includes(happeningOf(order)) && a(Row, {
 					picture: a(Icon, { name: "card" }),
-					title: t$5("finish_paying"),
+					title: t$6("finish_paying"),
 					href: pages.to("order", { id: order.order_id })
 				}),
 				(isCancellable(order) || status?.overdue) && a(Row, {
 					picture: a(Icon, { name: "close" }),
-					title: t$5("cancel_order"),
-					detail: t$5("cancel_hint"),
+					title: t$6("cancel_order"),
+					detail: t$6("cancel_hint"),
 					onPress: open(true)
 				}),
 				a(Row, {
 					picture: a(Icon, { name: "bag" }),
-					title: t$5("after_it_came"),
-					detail: t$5("after_hint")
+					title: t$6("after_it_came"),
+					detail: t$6("after_hint")
 				})
 			] }),
 			isCancelling.value && a(Cancel, {
@@ -5107,11 +5116,11 @@ var Complain = ({ order }) => {
 			isInTime && isCharged && a(Form, { order }, claims.length),
 			!isInTime && isCharged && a("p", {
 				class: "card soft",
-				children: t$5("claims_over")
+				children: t$6("claims_over")
 			}),
 			!isCharged && a("p", {
 				class: "card",
-				children: t$5("pays_nothing")
+				children: t$6("pays_nothing")
 			}),
 			a(Contacts, { order })
 		]
@@ -5144,7 +5153,7 @@ var useClaim = (order) => {
 			await loadClaims(order.order_id);
 		} catch (error) {
 			const { text, fields } = explain(error);
-			problem.value = fields["/lines"] ? t$5("claimed_before") : text;
+			problem.value = fields["/lines"] ? t$6("claimed_before") : text;
 		} finally {
 			isBusy.value = false;
 		}
@@ -5169,8 +5178,8 @@ var Form = ({ order }) => {
 	const needsLines = chosen !== void 0 && isAboutLines(chosen);
 	const submit = (event) => {
 		event.preventDefault();
-		if (!chosen) problem.value = t$5("choose_kind");
-		else if (needsLines && lines.length === 0) problem.value = t$5("choose_lines");
+		if (!chosen) problem.value = t$6("choose_kind");
+		else if (needsLines && lines.length === 0) problem.value = t$6("choose_lines");
 		else send(chosen, needsLines ? lines : [], text.value, photo.value);
 	};
 	return a("form", {
@@ -5178,11 +5187,11 @@ var Form = ({ order }) => {
 		onSubmit: submit,
 		children: [
 			a(OneOf, {
-				label: t$5("what_is_wrong"),
+				label: t$6("what_is_wrong"),
 				value: chosen,
 				options: kindsFor(order).map((value) => ({
 					value,
-					text: t$5(`wrong_${value}`)
+					text: t$6(`wrong_${value}`)
 				})),
 				onChange: (value) => {
 					kind.value = value;
@@ -5191,7 +5200,7 @@ var Form = ({ order }) => {
 			}),
 			chosen === "allergy" && a("p", {
 				class: "problem",
-				children: t$5("allergy_hint")
+				children: t$6("allergy_hint")
 			}),
 			needsLines && a(Which, {
 				order,
@@ -5199,7 +5208,7 @@ var Form = ({ order }) => {
 			}),
 			chosen && a($, { children: [
 				a(Field, {
-					label: t$5("in_your_words"),
+					label: t$6("in_your_words"),
 					optional: true,
 					lines: 3,
 					value: text,
@@ -5213,7 +5222,7 @@ var Form = ({ order }) => {
 				}),
 				a("p", {
 					class: "soft small",
-					children: needsLines && lines.length > 0 ? t$5("claim_next_amount", { amount: money(inCurrency(askedFor(order, lines))) }) : t$5("claim_next")
+					children: needsLines && lines.length > 0 ? t$6("claim_next_amount", { amount: money(inCurrency(askedFor(order, lines))) }) : t$6("claim_next")
 				})
 			] }),
 			problem.value && a("p", {
@@ -5225,7 +5234,7 @@ var Form = ({ order }) => {
 				large: true,
 				wide: true,
 				busy: isBusy.value,
-				children: t$5("send")
+				children: t$6("send")
 			})
 		]
 	});
@@ -5234,7 +5243,7 @@ var Which = ({ order, counts }) => a("fieldset", {
 	class: "options",
 	children: [a("legend", {
 		class: "strong",
-		children: t$5("which_dishes")
+		children: t$6("which_dishes")
 	}), order.receipt.lines.map(({ title, quantity }, line) => a("div", {
 		class: "option",
 		children: [a("span", {
@@ -5293,15 +5302,15 @@ var minus = ({ amount, currency }) => ({
 var feesOf = (bill, tip = 0) => {
 	const { currency } = bill.total;
 	const lines = [
-		[t$5("dishes"), bill.dishes],
-		[t$5("coupon"), minus(bill.discount)],
-		[t$5("delivery"), bill.delivery_fee],
-		[t$5("delivery_discount"), minus(bill.delivery_discount)],
-		[t$5("service_fee"), bill.service_fee],
-		[t$5("small_order_fee"), bill.small_order_fee],
-		[t$5("bag_fee"), bill.bag_fee],
-		[t$5("tax_added"), bill.tax_added],
-		[t$5("tip"), {
+		[t$6("dishes"), bill.dishes],
+		[t$6("coupon"), minus(bill.discount)],
+		[t$6("delivery"), bill.delivery_fee],
+		[t$6("delivery_discount"), minus(bill.delivery_discount)],
+		[t$6("service_fee"), bill.service_fee],
+		[t$6("small_order_fee"), bill.small_order_fee],
+		[t$6("bag_fee"), bill.bag_fee],
+		[t$6("tax_added"), bill.tax_added],
+		[t$6("tip"), {
 			amount: bill.tip.amount + tip,
 			currency
 		}]
@@ -5310,7 +5319,7 @@ var feesOf = (bill, tip = 0) => {
 		amount
 	}));
 	lines.push({
-		text: t$5("total"),
+		text: t$6("total"),
 		amount: {
 			amount: bill.total.amount + tip,
 			currency
@@ -5319,15 +5328,117 @@ var feesOf = (bill, tip = 0) => {
 	});
 	return lines;
 };
-var belowDishes = (bill) => feesOf(bill).filter(({ text }) => text !== t$5("dishes"));
+var belowDishes = (bill) => feesOf(bill).filter(({ text }) => text !== t$6("dishes"));
 var taxesOf = (bill) => bill.taxes.filter(({ tax }) => tax.amount !== 0).map(({ millionths, tax }) => ({
-	text: t$5("tax", { rate: taxRate(millionths) }),
+	text: t$6("tax", { rate: taxRate(millionths) }),
 	amount: tax
 }));
 var costOf = (order) => {
 	if (!isOver(order) || order.state === "completed") return void 0;
 	const pays = order.bill?.customer_pays;
-	return !pays || pays.amount === 0 ? t$5("pays_nothing") : t$5("pays", { amount: money(pays) });
+	return !pays || pays.amount === 0 ? t$6("pays_nothing") : t$6("pays", { amount: money(pays) });
+};
+// src/core/texts/papers/index.ts
+var t$1 = speakLoaded("papers");
+// src/start/money/download.tsx
+var Download = ({ name, read, ...look }) => {
+	const save = async () => {
+		try {
+			const content = await read();
+			saveFile(name, content instanceof Blob ? content : String(content));
+		} catch (error) {
+			toast({
+				text: explain(error).text,
+				kind: "bad"
+			});
+		}
+	};
+	return a(Button, {
+		icon: "download",
+		...look,
+		onPress: save
+	});
+};
+// src/core/periods.ts
+var CALENDAR = {
+	long: { dateStyle: "long" },
+	weekday: {
+		weekday: "short",
+		day: "numeric",
+		month: "short"
+	},
+	short: {
+		day: "numeric",
+		month: "short"
+	},
+	month: {
+		month: "short",
+		year: "numeric"
+	}
+};
+var calendar = (from, style = "long", to = from) => times(`calendar ${style}`, CALENDAR[style], "UTC").formatRange(new Date(from), new Date(to));
+// src/start/money/papers.tsx
+var readPdf = (id) => () => call("GET /v1/papers/{id}/pdf", {
+	path: { id },
+	slow: true
+});
+var titleOf = ({ kind, number }) => `${t$1.find(kind) ?? kind} ${number}`;
+var detailsOf = ({ date, month, corrects, no_invoice }) => [
+	month ? calendar(month, "month") : calendar(date),
+	corrects && t$1("corrects", { number: corrects }),
+	no_invoice && t$1("no_invoice")
+].filter(Boolean);
+var PaperList = ({ of, partyOf = ({ issuer }) => issuer }) => a("ul", {
+	class: "paper-list",
+	children: of.map((paper) => a("li", {
+		class: "side",
+		children: [a("span", {
+			class: "grow",
+			children: [a("span", {
+				class: "paper-title",
+				children: [a("b", { children: [
+					t$1.find(paper.kind) ?? paper.kind,
+					" ",
+					a("span", {
+						class: "paper-number",
+						children: paper.number
+					})
+				] }), a("span", {
+					class: "number",
+					children: money(paper.total)
+				})]
+			}), a("span", {
+				class: "soft small",
+				children: [partyOf(paper) && a($, { children: [
+					a("bdi", { children: partyOf(paper) }),
+					" ·",
+					" "
+				] }), detailsOf(paper).join(" · ")]
+			})]
+		}), a(Download, {
+			label: t$1("download", { name: titleOf(paper) }),
+			name: `${paper.number}.pdf`,
+			read: readPdf(paper.paper_id)
+		})]
+	}, paper.paper_id))
+});
+// src/customer/order/papers.tsx
+var Papers = ({ order }) => {
+	const { order_id, number, state, refunds = [] } = order;
+	const path = { order_id };
+	const name = `papers/${order_id}/${refunds.map((refund) => refund.state)}`;
+	const read = () => answer("GET /v1/order/{order_id}/papers", { path });
+	const papers = useContent(name, read).value?.data ?? [];
+	const notes = papers.filter(({ kind }) => kind === "credit_note");
+	return a($, { children: [(state === "completed" || papers.length > 0) && a(Download, {
+		kind: "quiet",
+		name: `receipt-${number}.pdf`,
+		read: () => call("GET /v1/order/{order_id}/receipt.pdf", {
+			path,
+			slow: true
+		}),
+		children: t$1("get_receipt")
+	}), notes.length > 0 && a(PaperList, { of: notes })] });
 };
 // src/core/refunds.ts
 var refundsOfReceipt = ({ refunds = [], payments = [] }) => refunds.filter(({ state, payment_id: id }) => state !== "failed" && !payments.some((one) => one.tip_for && one.payment_id === id));
@@ -5336,12 +5447,12 @@ var details = ({ legal_name, brand, address, vat_id, legal, version }) => {
 	const lines = [
 		legal_name || brand,
 		address,
-		vat_id && `${t$12("vat_id")}: ${vat_id}`
+		vat_id && `${t$13("vat_id")}: ${vat_id}`
 	];
 	return a("div", {
 		class: "small",
 		children: [
-			lines.some(Boolean) && a("b", { children: t$12("seller") }),
+			lines.some(Boolean) && a("b", { children: t$13("seller") }),
 			a("p", {
 				class: "company-address",
 				children: lines.filter(Boolean).join("\n")
@@ -5371,11 +5482,11 @@ var Seller = ({ version }) => {
 var Business = ({ of }) => a("p", {
 	class: "soft small",
 	children: [
-		a("b", { children: t$5("food_from") }),
+		a("b", { children: t$6("food_from") }),
 		a("br", {}),
 		a("bdi", { children: [of.legal_name || of.name, of.address].filter(Boolean).join(", ") }),
 		a("br", {}),
-		of.vat_id && t$5("tax_number", { id: of.vat_id })
+		of.vat_id && t$6("tax_number", { id: of.vat_id })
 	]
 });
 var ReceiptSheet = ({ order, onClose }) => {
@@ -5392,20 +5503,20 @@ var ReceiptSheet = ({ order, onClose }) => {
 		amount: total
 	}));
 	const back = refundsOfReceipt(order).map(({ amount }) => ({
-		text: t$5("refunded"),
+		text: t$6("refunded"),
 		amount: {
 			...amount,
 			amount: -amount.amount
 		}
 	}));
 	return a(Sheet, {
-		title: t$5("receipt"),
+		title: t$6("receipt"),
 		onClose,
 		foot: a(Button, {
 			wide: true,
 			icon: "print",
 			onPress: () => print(),
-			children: t$5("print")
+			children: t$6("print")
 		}),
 		children: [
 			a("p", {
@@ -5416,7 +5527,7 @@ var ReceiptSheet = ({ order, onClose }) => {
 					date(at),
 					", ",
 					time(at),
-					order.number && ` · ${t$5("order_number", { number: order.number })}`,
+					order.number && ` · ${t$6("order_number", { number: order.number })}`,
 					address && a($, { children: [a("br", {}), a("bdi", { children: address.lines })] })
 				]
 			}),
@@ -5424,7 +5535,7 @@ var ReceiptSheet = ({ order, onClose }) => {
 			cost && a("p", {
 				class: "strong",
 				children: [
-					t$5(`now_${happeningOf(order)}`),
+					t$6(`now_${happeningOf(order)}`),
 					a("br", {}),
 					cost
 				]
@@ -5439,11 +5550,13 @@ var ReceiptSheet = ({ order, onClose }) => {
 		]
 	});
 };
+// src/core/texts/checkout/index.ts
+var t = speakLoaded("checkout");
 // src/customer/order/pay-again.tsx
 var PayAgain = ({ order, payment, onChange }) => {
 	if (payment?.state === "action_required" && payment.action_url) return a(Confirm, {
 		url: payment.action_url,
-		hint: t$5("confirm_hint"),
+		hint: t$6("confirm_hint"),
 		onChange
 	});
 	if (payment?.state !== "failed") return null;
@@ -5453,7 +5566,7 @@ var PayAgain = ({ order, payment, onChange }) => {
 		onChange
 	});
 };
-var declineOf = ({ decline }) => t$5.find(`decline_${decline}`) ?? t$5("decline_card_declined");
+var declineOf = ({ decline }) => t$6.find(`decline_${decline}`) ?? t$6("decline_card_declined");
 var Confirm = ({ url, hint, waits = false, onChange }) => {
 	const problem = useSignal();
 	const isBegun = _(waits);
@@ -5461,7 +5574,7 @@ var Confirm = ({ url, hint, waits = false, onChange }) => {
 	const confirm = async () => {
 		const key = city().value?.payment.public_key ?? "";
 		problem.value = void 0;
-		problem.value = await confirmPayment(key, url).catch(() => t$5("card_form_missing"));
+		problem.value = await confirmPayment(key, url).catch(() => t$6("card_form_missing"));
 		await onChange();
 	};
 	y$1(() => {
@@ -5471,9 +5584,9 @@ var Confirm = ({ url, hint, waits = false, onChange }) => {
 	}, [isHere]);
 	return a("section", {
 		class: "card stack attention",
-		"aria-label": t$5("confirm_title"),
+		"aria-label": t$6("confirm_title"),
 		children: [
-			a("h2", { children: t$5("confirm_title") }),
+			a("h2", { children: t$6("confirm_title") }),
 			a("p", {
 				class: "soft",
 				children: hint
@@ -5487,13 +5600,13 @@ var Confirm = ({ url, hint, waits = false, onChange }) => {
 				kind: "main",
 				wide: true,
 				onPress: confirm,
-				children: t$5("confirm")
+				children: t$6("confirm")
 			}) : a("a", {
 				class: "button main wide",
 				href: url,
 				target: "_blank",
 				rel: "noopener",
-				children: [a(Icon, { name: "lock" }), t$5("confirm")]
+				children: [a(Icon, { name: "lock" }), t$6("confirm")]
 			})
 		]
 	});
@@ -5521,15 +5634,17 @@ var AnotherCard = ({ order, payment, onChange }) => {
 			key.current = drawKey();
 			await onChange();
 		} catch (error) {
-			problem.value = explain(error).text;
+			const isOff = isRefused(error, "method_off");
+			problem.value = isOff ? t("method_off") : explain(error).text;
+			if (isOff) await loadCity();
 			await onChange();
 		}
 	};
 	return a("section", {
 		class: "card stack attention",
-		"aria-label": t$5("declined_title"),
+		"aria-label": t$6("declined_title"),
 		children: [
-			a("h2", { children: t$5("declined_title") }),
+			a("h2", { children: t$6("declined_title") }),
 			a("p", { children: declineOf(payment) }),
 			a(Ways, { wallet }),
 			problem.value && a("p", {
@@ -5541,8 +5656,9 @@ var AnotherCard = ({ order, payment, onChange }) => {
 				kind: "main",
 				large: true,
 				wide: true,
+				disabled: hasNoWay(wallet),
 				onPress: pay,
-				children: t$5("pay_amount", { amount: money(payment.amount) })
+				children: t$6("pay_amount", { amount: money(payment.amount) })
 			})
 		]
 	});
@@ -5567,11 +5683,12 @@ var STAGES = {
 };
 var stageOf = ({ state }) => STAGES[state] ?? "paying";
 var reload = ({ order_id }) => orderOf(order_id).refresh(() => answer("GET /v1/order/{order_id}", { path: { order_id } }));
+var mayTip = (order) => takesCards() && openUntil(order).tips(now());
 var explainTip = (error) => {
 	if (error instanceof CallError && error.failure.kind === "refused") {
 		const { minimum, errors } = error.failure.problem;
-		if (typeof minimum === "number") return t$5("tip_at_least", { amount: money(inCurrency(minimum)) });
-		if (errors?.[0]?.pointer === "/tips") return t$5("tips_used_up");
+		if (typeof minimum === "number") return t$6("tip_at_least", { amount: money(inCurrency(minimum)) });
+		if (errors?.[0]?.pointer === "/tips") return t$6("tips_used_up");
 	}
 	return explain(error).text;
 };
@@ -5618,7 +5735,7 @@ var Tips = ({ order }) => {
 	if (tips.length === 0) return null;
 	return a("ul", {
 		class: "card stack",
-		"aria-label": t$5("tips"),
+		"aria-label": t$6("tips"),
 		children: tips.map((tip) => a(Tip, {
 			order,
 			tip,
@@ -5639,19 +5756,19 @@ var Tip = ({ order, tip, isLast }) => {
 				role: "status",
 				children: [a("span", {
 					class: "grow",
-					children: t$5("tip_of", { amount: money(tip.amount) })
+					children: t$6("tip_of", { amount: money(tip.amount) })
 				}), a(Badge, {
 					kind: KINDS[stage],
-					children: t$5(`tip_${stage}`)
+					children: t$6(`tip_${stage}`)
 				})]
 			}),
 			stage === "confirm" && tip.action_url && a(Confirm, {
 				url: tip.action_url,
-				hint: t$5("tip_confirm_hint"),
+				hint: t$6("tip_confirm_hint"),
 				waits: !isLast,
 				onChange: () => reload(order)
 			}),
-			stage === "unpaid" && isLast && openUntil(order).tips(now()) && a(TipAgain, {
+			stage === "unpaid" && isLast && mayTip(order) && a(TipAgain, {
 				order,
 				tip
 			})
@@ -5678,7 +5795,7 @@ var TipAgain = ({ order, tip }) => {
 		a(Button, {
 			wide: true,
 			onPress: pay,
-			children: t$5("pay_amount", { amount: money(tip.amount) })
+			children: t$6("pay_amount", { amount: money(tip.amount) })
 		})
 	] });
 };
@@ -5687,7 +5804,7 @@ var SIGNS = {
 	completed: "check",
 	no_show: "alert"
 };
-var reasonOf = ({ reject_reason: rejected, cancel_reason: cancelled }) => (rejected && t$5.find(`rejected_${rejected}`)) ?? (cancelled && t$5.find(`cancelled_${cancelled}`)) ?? void 0;
+var reasonOf = ({ reject_reason: rejected, cancel_reason: cancelled }) => (rejected && t$6.find(`rejected_${rejected}`)) ?? (cancelled && t$6.find(`cancelled_${cancelled}`)) ?? void 0;
 var IN_VAIN = [
 	"closing_early",
 	"busy",
@@ -5701,7 +5818,7 @@ var Next = ({ order }) => {
 	const why = order.reject_reason ?? order.cancel_reason ?? "";
 	const isTooFar = why === "too_far";
 	const isInVain = order.state === "expired" || IN_VAIN.includes(why) || isTooFar;
-	const canRate = can.rating(now()) || can.tips(now());
+	const canRate = can.rating(now()) || mayTip(order);
 	const isDone = isRated(order.order_id);
 	const isFirst = !isInVain && !(canRate && !isDone);
 	const pickUp = () => {
@@ -5715,7 +5832,7 @@ var Next = ({ order }) => {
 			wide: true,
 			icon: "star",
 			href: pages.to("rate", { id: order.order_id }),
-			children: isDone ? t$5("other_stars") : t$5("how_was_it")
+			children: isDone ? t$6("other_stars") : t$6("how_was_it")
 		}),
 		isInVain && a(ButtonLink, {
 			kind: "main",
@@ -5723,21 +5840,21 @@ var Next = ({ order }) => {
 			wide: true,
 			icon: "search",
 			href: pages.to("find"),
-			children: t$5("other_restaurants")
+			children: t$6("other_restaurants")
 		}),
 		isTooFar ? a(Button, {
 			large: true,
 			wide: true,
 			icon: "bag",
 			onPress: pickUp,
-			children: t$5("take_pickup")
+			children: t$6("take_pickup")
 		}) : a(Button, {
 			kind: isFirst ? "main" : "plain",
 			large: true,
 			wide: true,
 			icon: "turn",
 			onPress: () => orderAgain(order),
-			children: t$5("same_again")
+			children: t$6("same_again")
 		})
 	] });
 };
@@ -5754,13 +5871,13 @@ var Ended = ({ order }) => {
 		children: [
 			a("section", {
 				class: "stack outcome",
-				"aria-label": t$5("state"),
+				"aria-label": t$6("state"),
 				children: [
 					a("span", {
 						class: isGood ? "sign good" : "sign",
 						children: a(Icon, { name: SIGNS[order.state] ?? "close" })
 					}),
-					a("h2", { children: t$5(`now_${happening}`) }),
+					a("h2", { children: t$6(`now_${happening}`) }),
 					a("p", {
 						class: "soft",
 						children: [a("bdi", { children: order.restaurant_name }), ended && ` · ${date(ended)}, ${time(ended)}`]
@@ -5776,7 +5893,7 @@ var Ended = ({ order }) => {
 			a(Next, { order }),
 			a("section", {
 				class: "card",
-				"aria-label": t$5("receipt"),
+				"aria-label": t$6("receipt"),
 				children: [
 					a(Receipt, { lines: [...linesOf(order), ...isGood ? belowDishes(order.receipt) : []] }),
 					a(Refunds, { order }),
@@ -5786,14 +5903,15 @@ var Ended = ({ order }) => {
 						onPress: () => {
 							isOpen.value = true;
 						},
-						children: t$5(isGood ? "whole_receipt" : "receipt")
-					})
+						children: t$6(isGood ? "whole_receipt" : "receipt")
+					}),
+					a(Papers, { order })
 				]
 			}),
 			a(Rows, { children: a(Row, {
 				picture: a(Icon, { name: "help" }),
-				title: t$5("something_wrong"),
-				detail: order.claim_ids?.length ? t$5("claims_made") : void 0,
+				title: t$6("something_wrong"),
+				detail: order.claim_ids?.length ? t$6("claims_made") : void 0,
 				href: pages.to("help", path)
 			}) }),
 			isOpen.value && a(ReceiptSheet, {
@@ -5815,16 +5933,19 @@ var linesOf = ({ receipt }) => receipt.lines.map(({ title, quantity, total }) =>
 }));
 var Refunds = ({ order: { refunds = [] } }) => a("ul", {
 	class: "stack refunds",
-	children: refunds.map(({ refund_id: id, amount, state }) => a("li", {
-		class: "side",
-		children: [a("span", {
-			class: "grow",
-			children: t$5("refund", { amount: money(amount) })
-		}), a(Badge, {
-			kind: state === "done" ? "good" : state === "failed" ? "bad" : "warm",
-			children: t$5.find(`refund_${state}`) ?? state
+	children: [refunds.map(({ refund_id: id, amount, state, owed }) => a("li", {
+		class: "side wrap refund",
+		children: [a("span", { children: t$6("refund", { amount: money(amount) }) }), a(Badge, {
+			kind: state === "failed" ? "bad" : owed || state === "pending" ? "warm" : "good",
+			children: t$6.find(`refund_${owed ? "owed" : state}`) ?? state
 		})]
-	}, id))
+	}, id)), refunds.some(({ owed }) => owed) && a("li", {
+		class: "stack",
+		children: [a("p", {
+			class: "soft small",
+			children: t$6("refund_owed_how")
+		}), a(SupportContact, {})]
+	})]
 });
 // src/core/rescued.ts
 var isRemade = ({ state, timeline }) => [
@@ -5850,13 +5971,13 @@ var Ago = ({ since }) => {
 		}, TICK_MS);
 		return () => clearInterval(timer);
 	}, [tick]);
-	return a("span", { children: t$5("seen_ago", { ago: ago(since) }) }, tick.value);
+	return a("span", { children: t$6("seen_ago", { ago: ago(since) }) }, tick.value);
 };
 var sentenceOf = (happening, status) => {
-	if (happening === "ready" && status?.arrival?.waits_for) return t$7("ready");
+	if (happening === "ready" && status?.arrival?.waits_for) return t$8("ready");
 	const name = status?.courier?.first_name;
-	if (name && (happening === "on_the_way" || happening === "at_door" || happening === "at_kitchen")) return t$5(`named_${happening}`, { name });
-	return t$5(`now_${happening}`);
+	if (name && (happening === "on_the_way" || happening === "at_door" || happening === "at_kitchen")) return t$6(`named_${happening}`, { name });
+	return t$6(`now_${happening}`);
 };
 var Now = ({ order, status, seen }) => {
 	const happening = happeningOf(order);
@@ -5872,11 +5993,11 @@ var Now = ({ order, status, seen }) => {
 	const isLater = day(window.from) !== day(Date.now());
 	return a("section", {
 		class: "now stack",
-		"aria-label": t$5("state"),
+		"aria-label": t$6("state"),
 		children: [
 			a("p", {
 				class: "soft small",
-				children: [order.number && `${t$5("order_number", { number: order.number })} · `, a("bdi", { children: order.restaurant_name })]
+				children: [order.number && `${t$6("order_number", { number: order.number })} · `, a("bdi", { children: order.restaurant_name })]
 			}),
 			!hasFailed(happening) && a("p", {
 				class: "window number",
@@ -5885,14 +6006,14 @@ var Now = ({ order, status, seen }) => {
 						class: "day",
 						children: [day(window.from), " "]
 					}),
-					happening === "at_door" ? t$5("step_door") : span(window.from, window.to),
+					happening === "at_door" ? t$6("step_door") : span(window.from, window.to),
 					isGuess && a("span", {
 						class: "left soft",
-						children: [" ", t$7("uncertain")]
+						children: [" ", t$8("uncertain")]
 					}),
 					left && a("span", {
 						class: "left soft",
-						children: [" ", t$5("in_about", { minutes: minutes(left) })]
+						children: [" ", t$6("in_about", { minutes: minutes(left) })]
 					})
 				]
 			}),
@@ -5923,11 +6044,11 @@ var Steps = ({ order, happening }) => {
 			return a("li", {
 				class: isDone ? "done" : isNow ? "under-way" : void 0,
 				"aria-current": isNow ? "step" : void 0,
-				children: [t$5(`step_${step}`), isDone && a("span", {
+				children: [t$6(`step_${step}`), isDone && a("span", {
 					class: "heard",
 					children: [
 						" (",
-						t$5("done"),
+						t$6("done"),
 						")"
 					]
 				})]
@@ -6664,13 +6785,13 @@ var OrderMap = ({ order, courier, seen }) => {
 		pins.push({
 			name: "door",
 			at,
-			label: t$5("your_door"),
+			label: t$6("your_door"),
 			icon: "home",
 			kind: "good"
 		});
 	}
 	if (seen) {
-		const label = courier ?? t$5("courier");
+		const label = courier ?? t$6("courier");
 		pins.push({
 			name: "courier",
 			at: seen.at,
@@ -6680,7 +6801,7 @@ var OrderMap = ({ order, courier, seen }) => {
 		});
 	}
 	return a(MapView, {
-		label: t$5("map"),
+		label: t$6("map"),
 		pins,
 		room: ROOM
 	});
@@ -6745,13 +6866,13 @@ var Proposal = ({ order, proposal, onChange }) => {
 	const isFewer = instead?.dish_id === before?.dish_id;
 	return a("section", {
 		class: "card stack attention",
-		"aria-label": t$5("proposal"),
+		"aria-label": t$6("proposal"),
 		children: [
 			a("div", {
 				class: "side",
 				children: [a("h2", {
 					class: "grow",
-					children: t$5("proposal_title", { dish })
+					children: t$6("proposal_title", { dish })
 				}), a(Countdown, {
 					until,
 					urgent_s: 60,
@@ -6759,7 +6880,7 @@ var Proposal = ({ order, proposal, onChange }) => {
 				})]
 			}),
 			instead && a("p", { children: [
-				isFewer ? t$5("proposal_fewer") : t$5("proposal_instead"),
+				isFewer ? t$6("proposal_fewer") : t$6("proposal_instead"),
 				" ",
 				a("b", { children: [
 					instead.quantity,
@@ -6777,7 +6898,7 @@ var Proposal = ({ order, proposal, onChange }) => {
 			] }),
 			allergens.length > 0 && a("p", {
 				class: "problem",
-				children: [a(Icon, { name: "alert" }), t$5("new_allergens", { allergens: list(allergenWords(allergens)) })]
+				children: [a(Icon, { name: "alert" }), t$6("new_allergens", { allergens: list(allergenWords(allergens)) })]
 			}),
 			contents && a(RiskWarning, { of: [contents] }),
 			problem.value && a("p", {
@@ -6792,19 +6913,19 @@ var Proposal = ({ order, proposal, onChange }) => {
 						kind: isAdvised ? "main" : "plain",
 						wide: true,
 						onPress: answer("accept"),
-						children: t$5("take_it")
+						children: t$6("take_it")
 					}),
 					a(Button, {
 						kind: isAdvised ? "plain" : "main",
 						wide: true,
 						onPress: answer("cancel_line"),
-						children: t$5("leave_it_out", { amount: before ? money(before.total) : "" })
+						children: t$6("leave_it_out", { amount: before ? money(before.total) : "" })
 					}),
 					a(Button, {
 						kind: "quiet",
 						wide: true,
 						onPress: answer("cancel_order"),
-						children: t$5("cancel_all")
+						children: t$6("cancel_all")
 					})
 				]
 			})
@@ -6880,7 +7001,7 @@ var UnderWay = ({ order, status, live }) => {
 				a(Pin, { order }),
 				order.payment_state === "cash_due" && !hasFailed(happening) && a("p", {
 					class: "pin-card strong",
-					children: t$5("cash_ready", { amount: money(order.receipt.total) })
+					children: t$6("cash_ready", { amount: money(order.receipt.total) })
 				}),
 				order.fulfilment === "pickup" && a(PickupPlace, { order }),
 				!(isPaying || hasFailed(happening)) && a(PushInvitation, { app: "customer" }),
@@ -6890,24 +7011,24 @@ var UnderWay = ({ order, status, live }) => {
 						status?.courier_phone && a(ButtonLink, {
 							icon: "phone",
 							href: `tel:${status.courier_phone}`,
-							children: t$5("call_courier")
+							children: t$6("call_courier")
 						}),
 						a(ButtonLink, {
 							icon: "help",
 							href: pages.to("help", { id: order.order_id }),
-							children: t$5("something_wrong")
+							children: t$6("something_wrong")
 						}),
 						a(Button, {
 							icon: "receipt",
 							onPress: () => {
 								sheet.value = "receipt";
 							},
-							children: t$5("receipt")
+							children: t$6("receipt")
 						}),
 						isCancellable(order) && (isPaying || !status?.overdue) && a(Button, {
 							kind: "quiet",
 							onPress: cancel,
-							children: t$5("cancel_order")
+							children: t$6("cancel_order")
 						})
 					]
 				}),
@@ -6933,7 +7054,7 @@ var Pin = ({ order: { door_pin: door, pickup_pin: counter } }) => {
 		children: [
 			a("span", {
 				class: "small",
-				children: door ? t$5("say_at_door") : t$5("say_at_counter")
+				children: door ? t$6("say_at_door") : t$6("say_at_counter")
 			}),
 			a("b", {
 				class: "number",
@@ -6947,8 +7068,6 @@ var Pin = ({ order: { door_pin: door, pickup_pin: counter } }) => {
 		]
 	});
 };
-// src/core/texts/checkout/index.ts
-var t = speakLoaded("checkout");
 // src/customer/tips.ts
 var STEP = 50;
 var SHARES = [
@@ -7025,15 +7144,15 @@ var CouponPart = ({ id, quote, answer, problem }) => {
 	const text = entryOf(id, "typedCoupon");
 	const applied = couponOf(id);
 	const isOurs = answer?.about === "coupon";
-	const why = isOurs && answer.why ? t$5.find(`coupon_${answer.why}`) : void 0;
+	const why = isOurs && answer.why ? t$6.find(`coupon_${answer.why}`) : void 0;
 	const used = quote?.receipt.coupon;
 	const take = (code) => applyCoupon(id, code);
 	return a(Part, {
-		title: t$5("coupon"),
+		title: t$6("coupon"),
 		problem: isOurs ? why ?? problem : void 0,
 		answers: a(Button, {
 			onPress: () => take(""),
-			children: t$5("without_coupon")
+			children: t$6("without_coupon")
 		}),
 		children: [
 			a("form", {
@@ -7046,23 +7165,23 @@ var CouponPart = ({ id, quote, answer, problem }) => {
 					class: "grow",
 					children: a(Field, {
 						bare: true,
-						label: t$5("coupon"),
-						placeholder: t$5("coupon_code"),
+						label: t$6("coupon"),
+						placeholder: t$6("coupon_code"),
 						value: text
 					})
 				}), applied && !isOurs && [applied, ""].includes(text.value.trim()) ? a(Button, {
 					onPress: () => take(""),
-					children: t$5("remove")
+					children: t$6("remove")
 				}) : a(Button, {
 					disabled: !text.value.trim(),
 					onPress: () => take(text.value),
-					children: t$5("use")
+					children: t$6("use")
 				})]
 			}),
 			used && !isOurs && a("p", {
 				class: "gain small",
 				role: "status",
-				children: t$5("coupon_saves", { amount: money(used.amount) })
+				children: t$6("coupon_saves", { amount: money(used.amount) })
 			}),
 			applied && !quote && !isOurs && a("p", {
 				class: "soft small",
@@ -7090,7 +7209,7 @@ var Offers = ({ id }) => {
 		}), a(Button, {
 			label: t("apply_offer", { code: offer.code }),
 			onPress: () => applyCoupon(id, offer.code),
-			children: t$5("use")
+			children: t$6("use")
 		})]
 	}, offer.code)) });
 };
@@ -7108,12 +7227,12 @@ var TipChoice = ({ tip, typed, dishes }) => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$5("tip"),
+			label: t$6("tip"),
 			value,
 			options: [
 				{
 					value: "0",
-					text: t$5("no_tip")
+					text: t$6("no_tip")
 				},
 				...offered.map((amount) => ({
 					value: `${amount}`,
@@ -7121,7 +7240,7 @@ var TipChoice = ({ tip, typed, dishes }) => {
 				})),
 				{
 					value: "other",
-					text: t$5("other_amount")
+					text: t$6("other_amount")
 				}
 			],
 			onChange: (chosen) => {
@@ -7129,10 +7248,10 @@ var TipChoice = ({ tip, typed, dishes }) => {
 				tip.value = chosen === "other" ? 0 : Number(chosen);
 			}
 		}), isOther && a(Field, {
-			label: t$5("other_amount"),
+			label: t$6("other_amount"),
 			value: { value: other.value ?? "" },
 			inputMode: decimalsOf(currency) > 0 ? "decimal" : "numeric",
-			invalid: other.value?.trim() && !amountOf(other.value, currency) ? t$5("amount_unreadable") : void 0,
+			invalid: other.value?.trim() && !amountOf(other.value, currency) ? t$6("amount_unreadable") : void 0,
 			onInput: (text) => {
 				other.value = text;
 				tip.value = amountOf(text, currency)?.amount ?? 0;
@@ -7158,19 +7277,19 @@ var useTipQuestion = () => {
 	return {
 		isMeant,
 		sheet: asked.value && a(Sheet, {
-			title: t$5("tip_question", { amount: asked.value.amount }),
+			title: t$6("tip_question", { amount: asked.value.amount }),
 			onClose: answer(false),
 			foot: a($, { children: [a(Button, {
 				wide: true,
 				onPress: answer(true),
-				children: t$5("tip_meant")
+				children: t$6("tip_meant")
 			}), a(Button, {
 				kind: "main",
 				wide: true,
 				onPress: answer(false),
-				children: t$5("tip_change")
+				children: t$6("tip_change")
 			})] }),
-			children: a("p", { children: t$5("tip_above_order", { total: asked.value.total }) })
+			children: a("p", { children: t$6("tip_above_order", { total: asked.value.total }) })
 		})
 	};
 };
@@ -7214,7 +7333,7 @@ var useRating = (order) => {
 	const { isMeant, sheet } = useTipQuestion();
 	const needsKitchen = !restaurant.value && (text.value.trim() || hasThumbs(dishes));
 	const send = async () => {
-		problem.value = needsKitchen ? t$5("stars_first") : void 0;
+		problem.value = needsKitchen ? t$6("stars_first") : void 0;
 		if (needsKitchen) return;
 		const { total, tip: before } = order.receipt;
 		if (!await isMeant(tip.value, total.amount - before.amount)) return;
@@ -7226,7 +7345,7 @@ var useRating = (order) => {
 				text: text.value
 			});
 			if (tip.value === 0) toast({
-				text: t$5("thanks"),
+				text: t$6("thanks"),
 				kind: "good"
 			});
 			else if (!await sendTip(tip.value)) return;
@@ -7264,7 +7383,7 @@ var Rate = ({ order }) => {
 				class: "card stack",
 				children: [
 					a(Given, {
-						label: order.restaurant_name ?? t$5("restaurant"),
+						label: order.restaurant_name ?? t$6("restaurant"),
 						stars: restaurant
 					}),
 					a(Thumbs, {
@@ -7272,7 +7391,7 @@ var Rate = ({ order }) => {
 						dishes
 					}),
 					a(Field, {
-						label: t$5("your_review"),
+						label: t$6("your_review"),
 						optional: true,
 						lines: 3,
 						value: text,
@@ -7283,15 +7402,15 @@ var Rate = ({ order }) => {
 			order.courier_id && a("section", {
 				class: "card stack",
 				children: a(Given, {
-					label: t$5("courier"),
+					label: t$6("courier"),
 					stars: courier
 				})
 			}),
-			openUntil(order).tips(now()) && a("section", {
+			mayTip(order) && a("section", {
 				class: "card stack",
-				"aria-label": t$5("tip"),
+				"aria-label": t$6("tip"),
 				children: [
-					a("h2", { children: t$5("tip") }),
+					a("h2", { children: t$6("tip") }),
 					a(TipChoice, {
 						tip,
 						dishes: order.receipt.dishes.amount
@@ -7309,7 +7428,7 @@ var Rate = ({ order }) => {
 				large: true,
 				wide: true,
 				onPress: send,
-				children: tip.value > 0 ? t$5("send_with_tip", { amount: money(inCurrency(tip.value)) }) : t$5("send")
+				children: tip.value > 0 ? t$6("send_with_tip", { amount: money(inCurrency(tip.value)) }) : t$6("send")
 			}),
 			sheet
 		]
@@ -7337,13 +7456,13 @@ var Thumbs = ({ order, dishes }) => a("ul", {
 				a(Button, {
 					icon: "like",
 					pressed: given === UP,
-					label: t$5("liked_it", { dish: title }),
+					label: t$6("liked_it", { dish: title }),
 					onPress: give(UP)
 				}),
 				a(Button, {
 					icon: "dislike",
 					pressed: given === DOWN,
-					label: t$5("not_liked", { dish: title }),
+					label: t$6("not_liked", { dish: title }),
 					onPress: give(DOWN)
 				})
 			]
@@ -7395,6 +7514,10 @@ var ofField = (problem) => {
 	};
 	if (pointer.startsWith("/tip")) return { about: "tip" };
 	if (pointer.startsWith("/note")) return { about: "note" };
+	if (pointer.startsWith("/invoice_to")) return {
+		about: "buyer",
+		field: pointer.split("/")[2] ?? "name"
+	};
 	return { about: "nothing" };
 };
 var BY_CODE = {
@@ -7445,6 +7568,7 @@ var BY_CODE = {
 		about: "means",
 		cashIsBarred: true
 	}),
+	method_off: () => ({ about: "means" }),
 	payment_method_unknown: () => ({ about: "means" }),
 	quote_used: ({ order_id: id }) => typeof id === "string" ? {
 		about: "placed",
@@ -7529,13 +7653,87 @@ var repeat = async (attempt) => {
 		}
 	}
 };
+// src/customer/pay/buyer.tsx
+var LETTERS = {
+	name: 200,
+	address: 300,
+	vat_id: 60
+};
+var typed = (id) => ({
+	name: "",
+	address: "",
+	vat_id: "",
+	...checkoutOf(id).buyer
+});
+var buyerOf = (id) => {
+	const { name, address, vat_id } = typed(id);
+	if (!name.trim()) return void 0;
+	return {
+		name: name.trim(),
+		address: address.trim(),
+		vat_id: vat_id.trim()
+	};
+};
+var BuyerPart = ({ id, refused, onCorrect }) => {
+	const buyer = typed(id);
+	const isUsed = Object.values(buyer).some((text) => text.trim());
+	const wasUsed = useSignal(isUsed);
+	const field = (name) => ({
+		value: { value: buyer[name] },
+		maxLength: LETTERS[name],
+		problem: refused?.field === name ? refused.text : void 0,
+		onInput: (text) => {
+			putCheckout(id, { buyer: {
+				...typed(id),
+				[name]: text
+			} });
+			wasUsed.value = true;
+			if (refused) onCorrect();
+		}
+	});
+	return a("details", {
+		class: refused ? "part card asks buyer" : "part card buyer",
+		open: wasUsed.value,
+		children: [a("summary", {
+			class: "strong",
+			children: t("buyer")
+		}), a("div", {
+			class: "stack",
+			children: [
+				a("p", {
+					class: "soft small",
+					children: t("buyer_about")
+				}),
+				a(Field, {
+					...field("name"),
+					label: t("buyer_name"),
+					invalid: isUsed && !buyer.name.trim() ? t("buyer_missing") : void 0
+				}),
+				a(Field, {
+					...field("address"),
+					optional: true,
+					label: t("buyer_address"),
+					lines: 2
+				}),
+				a(Field, {
+					...field("vat_id"),
+					optional: true,
+					label: t$13("vat_id"),
+					autocomplete: "off"
+				})
+			]
+		})]
+	});
+};
 // src/customer/pay/conflicts.ts
 var conflictsOf = (id, wallet, contents) => {
-	const { contactless, means } = checkoutOf(id);
+	const { contactless } = checkoutOf(id);
 	const isLeft = contactless && wish().fulfilment === "delivery";
-	const cash = isLeft && means === "cash" ? t("cash_at_door") : void 0;
+	const isCash = choiceOf(wallet) === "cash";
+	const cash = isLeft && isCash ? t(takesCards() ? "cash_at_door" : "cash_only_at_door") : void 0;
 	const age = isLeft && contents.some((line) => line.age > 0) ? t("age_at_door") : void 0;
-	const card = isChoiceGone(wallet) ? t("card_gone") : void 0;
+	const gone = isCash || !takesCards() ? "method_off" : "card_gone";
+	const card = isChoiceGone(wallet) ? t(hasNoWay(wallet) ? "no_way_to_pay" : gone) : void 0;
 	return {
 		cash,
 		age,
@@ -7626,22 +7824,22 @@ var DoorPart = (props) => {
 	const isOurs = answer?.about === "door" || answer?.about === "fulfilment";
 	const other = fulfilment === "pickup" ? "delivery" : "pickup";
 	return a(Part, {
-		title: fulfilment === "pickup" ? t$5("pick_up_at") : t$5("bring_to"),
+		title: fulfilment === "pickup" ? t$6("pick_up_at") : t$6("bring_to"),
 		tools: a(Button, {
 			kind: "quiet",
 			onPress: open(true),
-			children: t$5("change")
+			children: t$6("change")
 		}),
 		problem: isOurs ? problem : props.conflict,
 		answers: !isOurs ? a(InPerson, { id }) : a($, { children: [a(Button, {
 			onPress: () => wishFor({ fulfilment: other }),
-			children: t$5(`take_${other}`)
+			children: t$6(`take_${other}`)
 		}), answer?.about === "door" && a($, { children: [a(Button, {
 			onPress: open(true),
-			children: t$5("other_address")
+			children: t$6("other_address")
 		}), a(ButtonLink, {
 			href: pages.to("find"),
-			children: t$5("other_restaurants")
+			children: t$6("other_restaurants")
 		})] })] }),
 		children: [fulfilment === "pickup" ? a("p", { children: [
 			a(Icon, { name: "place" }),
@@ -7661,7 +7859,7 @@ var DoorPart = (props) => {
 };
 var InPerson = ({ id }) => a(Button, {
 	onPress: () => putCheckout(id, { contactless: false }),
-	children: t$5("into_my_hands")
+	children: t$6("into_my_hands")
 });
 var Choose = () => {
 	const choose = (door) => wishFor({ door });
@@ -7678,7 +7876,7 @@ var Spot = ({ door }) => {
 	return a("div", {
 		class: "spot",
 		children: [a(MapView, {
-			label: t$5("your_door"),
+			label: t$6("your_door"),
 			pins: [],
 			fit: [first],
 			onMove: (point) => wishFor({ door: {
@@ -7693,7 +7891,7 @@ var Spot = ({ door }) => {
 			})
 		}), a("p", {
 			class: "soft small",
-			children: t$5("move_map")
+			children: t$6("move_map")
 		})]
 	});
 };
@@ -7719,39 +7917,39 @@ var DoorFields = ({ id, door, asked }) => {
 			] }),
 			door.lacksNumber && a(Spot, { door }),
 			a(Field, {
-				label: !door.lacksNumber ? t$5("floor") : door.street ? t$5("number_and_floor") : t$5("whole_address"),
+				label: !door.lacksNumber ? t$6("floor") : door.street ? t$6("number_and_floor") : t$6("whole_address"),
 				optional: !door.lacksNumber,
 				value: { value: door.unit ?? "" },
-				invalid: asked.value > 0 && isLacking ? t$5("number_missing") : void 0,
+				invalid: asked.value > 0 && isLacking ? t$6("number_missing") : void 0,
 				onInput: (value) => change({ unit: value })
 			}),
 			a(Field, {
-				label: t$5("door_note"),
+				label: t$6("door_note"),
 				optional: true,
 				value: { value: door.note ?? "" },
 				maxLength: 300,
-				placeholder: t$5("door_note_example"),
+				placeholder: t$6("door_note_example"),
 				onInput: (value) => change({ note: value })
 			}),
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$5("handing_over"),
+				label: t$6("handing_over"),
 				value: contactless.value ? "door" : "hand",
 				options: [{
 					value: "hand",
-					text: t$5("into_my_hands")
+					text: t$6("into_my_hands")
 				}, {
 					value: "door",
-					text: t$5("at_the_door")
+					text: t$6("at_the_door")
 				}],
 				onChange: (value) => {
 					contactless.value = value === "door";
 				}
 			}),
 			!contactless.value && a(Switch, {
-				label: t$5("for_a_pin"),
-				detail: t$5("for_a_pin_hint"),
+				label: t$6("for_a_pin"),
+				detail: t$6("for_a_pin_hint"),
 				on: pin.value,
 				onChange: (on) => {
 					pin.value = on;
@@ -7762,10 +7960,10 @@ var DoorFields = ({ id, door, asked }) => {
 };
 // src/customer/pay/lines.tsx
 var troubleOf = (menu, { line }, trouble) => {
-	if (trouble !== "wrong") return t$5(trouble);
+	if (trouble !== "wrong") return t$6(trouble);
 	const dish = menu.dishes.find(({ dish_id }) => dish_id === line.dish_id);
-	if (!dish) return t$5("line_gone");
-	return whyNot(menu, dish, wantedAt()) === "not_then" ? t$5("line_not_then") : t$5("line_options");
+	if (!dish) return t$6("line_gone");
+	return whyNot(menu, dish, wantedAt()) === "not_then" ? t$6("line_not_then") : t$6("line_options");
 };
 var Lines = ({ id, answer, problem, priced, contents }) => {
 	const open = useSignal();
@@ -7781,18 +7979,18 @@ var Lines = ({ id, answer, problem, priced, contents }) => {
 		kind: "quiet",
 		icon: "add",
 		href: pages.to("menu", { id }),
-		children: t$5("add_more")
+		children: t$6("add_more")
 	});
 	const hasTroubles = Object.keys(troubles).length > 0;
 	const line = open.value === void 0 ? void 0 : lines[open.value];
 	const dish = menu.dishes.find(({ dish_id }) => dish_id === line?.dish_id);
 	return a(Part, {
-		title: t$5("basket"),
+		title: t$6("basket"),
 		tools: more,
 		problem: isOurs ? problem : void 0,
 		answers: hasTroubles && a(Button, {
 			onPress: keepOthers,
-			children: t$5("without_these")
+			children: t$6("without_these")
 		}),
 		children: [
 			a(Changes, { id }),
@@ -7837,7 +8035,7 @@ var Line = ({ shown, contents, trouble, total, onQuantity, onOpen }) => {
 				children: [
 					a("bdi", {
 						class: "strong",
-						children: title || t$5("line_gone")
+						children: title || t$6("line_gone")
 					}),
 					options && a("bdi", {
 						class: "soft small detail",
@@ -7882,18 +8080,18 @@ var Changes = ({ id }) => {
 			children: [
 				a(Icon, { name: "alert" }),
 				" ",
-				added.length > 0 && t$9("new_since", {
+				added.length > 0 && t$10("new_since", {
 					dish,
 					allergens: list(allergenWords(added))
 				}),
 				" ",
-				!isStated && t$9("not_stated_now", { dish })
+				!isStated && t$10("not_stated_now", { dish })
 			]
-		}, place)), changes.map(({ dish_id, title, what, was, now }) => a("li", { children: what === "price" && now ? t$5("price_was", {
+		}, place)), changes.map(({ dish_id, title, what, was, now }) => a("li", { children: what === "price" && now ? t$6("price_was", {
 			dish: title,
 			was: money(was),
 			now: money(now)
-		}) : t$5("left_out_dish", { dish: title }) }, dish_id))]
+		}) : t$6("left_out_dish", { dish: title }) }, dish_id))]
 	});
 };
 // src/customer/pay/pricing.ts
@@ -7988,6 +8186,7 @@ var bodyOf = (id, pricing) => {
 		recipient: said.recipient.trim(),
 		contactless: isPutDown || void 0,
 		pin_at_door: isDelivery && !isPutDown && said.pin || void 0,
+		invoice_to: buyerOf(id),
 		expected_total: (quote?.receipt.total.amount ?? 0) + tip
 	};
 };
@@ -8008,6 +8207,7 @@ var follow = async (id, pricing, placed) => {
 			openPlaced(id, answer.order_id);
 			return false;
 		}
+		if (problem.code === "method_off") await loadCity();
 		const isOld = answer.about === "price";
 		if (!isOld) pricing.refused.value = problem;
 		await pricing.refresh();
@@ -8046,11 +8246,11 @@ var firstLines = (id) => {
 	const { fulfilment } = wish();
 	const fee = fulfilment === "delivery" ? restaurantOf(id).value?.delivery_fee.amount ?? 0 : 0;
 	const lines = [{
-		text: t$5("dishes"),
+		text: t$6("dishes"),
 		amount: inCurrency(dishesSum(id))
 	}];
 	if (fee > 0) lines.push({
-		text: t$5("delivery"),
+		text: t$6("delivery"),
 		amount: inCurrency(fee)
 	});
 	return lines;
@@ -8072,13 +8272,13 @@ var nextOf = ({ isMissingDoor, isRefused, isLost, hasTotal }) => {
 };
 var labelOf = (next, total = "", shortage) => {
 	if (next === "order_for") return t(next, { total });
-	return next === "look_above" && shortage?.refused ? t$7("other_ways") : t$5(next);
+	return next === "look_above" && shortage?.refused ? t$8("other_ways") : t$6(next);
 };
 var Wait = ({ shortage, quote }) => {
 	const promised = shortage.why === "busy" && quote?.promised;
 	return a("p", {
 		class: "changed strong small",
-		children: promised ? t$7("arrives", { window: span(promised.from, promised.to) }) : shortageWords(shortage)
+		children: promised ? t$8("arrives", { window: span(promised.from, promised.to) }) : shortageWords(shortage)
 	});
 };
 var Summary = (props) => {
@@ -8096,13 +8296,13 @@ var Summary = (props) => {
 	});
 	return a("aside", {
 		class: "summary",
-		"aria-label": t$5("total"),
+		"aria-label": t$6("total"),
 		children: [
 			a("div", {
 				class: "fees card",
 				children: [a(Receipt, { lines: quote ? feesOf(quote.receipt, tip) : firstLines(id) }), !account.value && a("p", {
 					class: "soft small",
-					children: t$5("total_later")
+					children: t$6("total_later")
 				})]
 			}),
 			a(LegalConsent, {}),
@@ -8117,7 +8317,7 @@ var Summary = (props) => {
 					was && quote && a("p", {
 						class: "changed strong",
 						role: "status",
-						children: [a(Icon, { name: "alert" }), t$5("price_changed", {
+						children: [a(Icon, { name: "alert" }), t$6("price_changed", {
 							was: money(was),
 							now: money(quote.receipt.total)
 						})]
@@ -8169,17 +8369,17 @@ var TimePart = ({ id, quote, answer, problem }) => {
 	};
 	const canBeSoon = restaurantOf(id).value?.[wish().fulfilment].open !== false;
 	return a(Part, {
-		title: t$5("when"),
+		title: t$6("when"),
 		problem: gone ?? (isOurs ? problem : void 0),
 		answers: a($, { children: [(isOurs ? offered : next ? [next] : []).map((from) => a(Button, {
 			onPress: () => choose(from),
-			children: t$5("at_time", {
+			children: t$6("at_time", {
 				day: day(from),
 				time: time(from)
 			})
 		}, from)), at && canBeSoon && a(Button, {
 			onPress: () => choose(void 0),
-			children: t$5("as_soon_as_possible")
+			children: t$6("as_soon_as_possible")
 		})] }),
 		children: [
 			quote && !gone && !lacksCourier(quote) && a("p", {
@@ -8192,14 +8392,14 @@ var TimePart = ({ id, quote, answer, problem }) => {
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$5("when"),
+				label: t$6("when"),
 				value: at || isChoosing.value ? "later" : "soon",
 				options: [{
 					value: "soon",
-					text: t$5("as_soon_as_possible")
+					text: t$6("as_soon_as_possible")
 				}, {
 					value: "later",
-					text: t$5("later")
+					text: t$6("later")
 				}],
 				onChange: (value) => {
 					isChoosing.value = value === "later";
@@ -8213,7 +8413,7 @@ var TimePart = ({ id, quote, answer, problem }) => {
 			}),
 			(at || isChoosing.value) && slots?.length === 0 && a("p", {
 				class: "soft",
-				children: t$5("no_slots")
+				children: t$6("no_slots")
 			})
 		]
 	});
@@ -8268,7 +8468,7 @@ var Pay = ({ id, menu }) => {
 	const largeTip = useTipQuestion();
 	const problem = pricing.refused.value;
 	const answer = problem && answerTo(problem, linesOf$1(id));
-	const words = problem && explainProblem(problem).text;
+	const words = problem && (t.find(problem.code) ?? explainProblem(problem).text);
 	const quote = pricing.quote.value;
 	const shortage = useShortage(id, pricing, answer);
 	const isMissingDoor = fulfilment === "delivery" && !hasDoor(door);
@@ -8335,7 +8535,7 @@ var Pay = ({ id, menu }) => {
 							onCorrect
 						}),
 						a(Part, {
-							title: t$5("pay_with"),
+							title: t$6("pay_with"),
 							problem: conflicts.cash ?? conflicts.card ?? about("means"),
 							answers: conflicts.cash && a(InPerson, { id }),
 							children: a(Ways, { wallet })
@@ -8349,6 +8549,14 @@ var Pay = ({ id, menu }) => {
 					a(NotePart, {
 						id,
 						problem: about("note")
+					}),
+					a(BuyerPart, {
+						id,
+						refused: answer?.about === "buyer" ? {
+							field: answer.field,
+							text: words
+						} : void 0,
+						onCorrect
 					})
 				]
 			}),
@@ -8395,7 +8603,7 @@ var TipPart = ({ id, quote, problem }) => {
 	}) : null;
 	const dishes = quote?.receipt.dishes.amount ?? dishesSum(id);
 	return a(Part, {
-		title: t$5("tip"),
+		title: t$6("tip"),
 		problem,
 		children: a(TipChoice, {
 			tip,
@@ -8405,17 +8613,17 @@ var TipPart = ({ id, quote, problem }) => {
 	});
 };
 var NotePart = ({ id, problem }) => a(Part, {
-	title: t$5("for_kitchen"),
+	title: t$6("for_kitchen"),
 	problem,
 	children: a(Field, {
 		bare: true,
-		label: t$5("for_kitchen"),
-		placeholder: t$5("kitchen_example"),
+		label: t$6("for_kitchen"),
+		placeholder: t$6("kitchen_example"),
 		value: entryOf(id, "note")
 	})
 });
 var Who = () => a(Part, {
-	title: t$5("who"),
+	title: t$6("who"),
 	children: [a("p", {
 		class: "soft",
 		children: t("who_hint")
@@ -8430,10 +8638,10 @@ var Checking = () => a("div", {
 	role: "status",
 	children: [
 		a("span", { class: "busy" }),
-		a("h2", { children: t$5("checking") }),
+		a("h2", { children: t$6("checking") }),
 		a("p", {
 			class: "soft",
-			children: t$5("checking_hint")
+			children: t$6("checking_hint")
 		})
 	]
 });
@@ -8441,11 +8649,11 @@ var NothingThere = ({ id }) => {
 	const name = restaurantOf(id).value?.name ?? "";
 	return a(Empty, {
 		icon: "bag",
-		title: t$5("basket_empty"),
+		title: t$6("basket_empty"),
 		action: a(ButtonLink, {
 			kind: "main",
 			href: pages.to("menu", { id }),
-			children: t$5("to_menu", { name })
+			children: t$6("to_menu", { name })
 		})
 	});
 };

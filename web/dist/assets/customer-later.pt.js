@@ -11,7 +11,8 @@ export default {
 		"orders_need_login": "{city} mostra as suas encomendas depois de lá iniciar sessão.",
 		"export_missing": "O ficheiro está incompleto. Em falta: {cities}. Descarregue-o novamente mais tarde.",
 		"erasure_pending": "Ainda por confirmar: {cities}. Esses dados são apagados automaticamente assim que a cidade responder e as encomendas em curso terminarem.",
-		"in_all_cities": "Aplica-se a todas as cidades."
+		"in_all_cities": "Aplica-se a todas as cidades.",
+		"login_fresh": "Para sua segurança, entre de novo. O que escreveu é mantido."
 	},
 	"customer-menu": {
 		"about": "Sobre o restaurante",
@@ -456,7 +457,7 @@ export default {
 		"refund_pending": "Em curso",
 		"refund_done": "Concluído",
 		"refund_failed": "Falhou",
-		"refund_by_hand": "Em dinheiro",
+		"refund_by_hand": "Devolvido",
 		"something_wrong": "Comunicar um problema",
 		"claims_made": "Ver o estado da sua reclamação",
 		"promised": "Hora prometida: {window}",
@@ -518,7 +519,10 @@ export default {
 		"collect_at": "Levantar em",
 		"directions": "Como chegar",
 		"tax_number": "NIF: {id}",
-		"food_from": "Restaurante"
+		"food_from": "Restaurante",
+		"refund_owed": "Ainda por entregar",
+		"refund_owed_how": "Pagou em dinheiro, por isso devolvemos o valor em mão ou por transferência. Contacte o nosso apoio para combinar.",
+		"cash_only": "Aqui só se aceita dinheiro."
 	},
 	"account": {
 		"change_name": "Alterar o seu nome",
@@ -565,10 +569,21 @@ export default {
 	"paged": {
 		"show_more": "Mostrar mais"
 	},
-	"rescued": {
-		"changes_courier": "O seu estafeta não pode continuar. Vamos enviar outro para buscar a sua comida.",
-		"new_meal": "Algo correu mal no caminho. Vai receber uma nova refeição sem custo adicional.",
-		"cook_again": "Prepare de novo: a primeira refeição não chegou. Recebe pelas duas."
+	"papers": {
+		"papers": "Documentos",
+		"kind": "Tipo de documento",
+		"all_kinds": "Todos os documentos",
+		"receipt": "Recibo",
+		"credit_note": "Nota de crédito",
+		"commission_invoice": "Fatura de comissão",
+		"statement": "Extrato",
+		"download": "Descarregar {name}",
+		"get_receipt": "Recibo em PDF",
+		"corrects": "corrige {number}",
+		"no_invoice": "não é fatura",
+		"details_missing": "Alguns não são faturas, porque faltava a denominação, a morada ou o NIF da empresa ou do restaurante. Indique-os para os próximos documentos.",
+		"nothing": "Nenhum documento encontrado",
+		"nothing_more": "Cada encomenda, reembolso e pagamento recebe um automaticamente. As faturas de comissão seguem após o fim do mês."
 	},
 	"checkout": {
 		"contact": "Contacto para esta encomenda",
@@ -590,6 +605,19 @@ export default {
 		"coupon_later": "Verificamos o cupão ao calcular o total.",
 		"coupon_first": "Faltava aplicar o seu cupão. Verifique o total e encomende.",
 		"apply_offer": "Aplicar {code}",
-		"order_for": "Encomendar e pagar · {total}"
+		"order_for": "Encomendar e pagar · {total}",
+		"method_off": "Esta forma de pagamento já não está disponível. Escolha outra.",
+		"no_way_to_pay": "De momento não há nenhuma forma de pagamento.",
+		"cash_only_at_door": "Aqui só se aceita dinheiro, por isso tem de receber a encomenda em mão.",
+		"buyer": "Nome no recibo",
+		"buyer_about": "Por exemplo, para a sua empresa. O recibo mantém estes dados, mesmo que elimine a sua conta.",
+		"buyer_name": "Pessoa ou empresa",
+		"buyer_address": "Morada de faturação",
+		"buyer_missing": "Escreva um nome ou esvazie os outros dois campos."
+	},
+	"rescued": {
+		"changes_courier": "O seu estafeta não pode continuar. Vamos enviar outro para buscar a sua comida.",
+		"new_meal": "Algo correu mal no caminho. Vai receber uma nova refeição sem custo adicional.",
+		"cook_again": "Prepare de novo: a primeira refeição não chegou. Recebe pelas duas."
 	}
 };

@@ -194,7 +194,7 @@ export default {
 		"consent_terms": "Wenn Sie fortfahren, akzeptieren Sie unsere {link}.",
 		"consent_privacy": "Bitte lesen Sie unsere {link}.",
 		"support": "Unser Support",
-		"seller": "Verkäufer",
+		"seller": "Bestellt über",
 		"vat_id": "USt-IdNr."
 	},
 	"problems": {

@@ -194,7 +194,7 @@ export default {
 		"consent_terms": "By continuing you accept our {link}.",
 		"consent_privacy": "Please read our {link}.",
 		"support": "Our support",
-		"seller": "Seller",
+		"seller": "Ordered through",
 		"vat_id": "VAT ID"
 	},
 	"problems": {

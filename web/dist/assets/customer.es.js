@@ -194,7 +194,7 @@ export default {
 		"consent_terms": "Al continuar acepta nuestros {link}.",
 		"consent_privacy": "Lea nuestra {link}.",
 		"support": "Nuestro soporte",
-		"seller": "Vendedor",
+		"seller": "Pedido a través de",
 		"vat_id": "NIF"
 	},
 	"problems": {

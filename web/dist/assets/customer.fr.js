@@ -194,7 +194,7 @@ export default {
 		"consent_terms": "En continuant, vous acceptez nos {link}.",
 		"consent_privacy": "Lisez notre {link}.",
 		"support": "Notre assistance",
-		"seller": "Vendeur",
+		"seller": "Commandé via",
 		"vat_id": "N° de TVA"
 	},
 	"problems": {

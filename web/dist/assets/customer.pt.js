@@ -194,7 +194,7 @@ export default {
 		"consent_terms": "Ao continuar, aceita os nossos {link}.",
 		"consent_privacy": "Leia a nossa {link}.",
 		"support": "O nosso apoio",
-		"seller": "Vendedor",
+		"seller": "Encomendado através de",
 		"vat_id": "NIF"
 	},
 	"problems": {

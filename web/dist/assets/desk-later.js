@@ -1,6 +1,6 @@
-import { $, A, AccountForm, AnyOf, Badge, Button, ButtonLink, CallError, Cards, Choose as Choose$1, CitySwitch, Decide as Decide$2, Deed, Empty, Facts, Field, Icon, LANGUAGES, Later, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, OrdersOf, Parts, PersonContact, PushCard, Reason as Reason$1, Row, Rows, SIGNS, Sheet, ShowContact, Shown, Skeleton, Submit, Switch, Tabled, Until as Until$1, _, a, account, addressOf, ago, answer, askForCode, beginningOf, call, callIn, changePassword, checklist, chooseLanguage, cities, city, cityName, closeOver, contentOf as contentOf$2, count, countdown, courierName, couriers, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, guest, hasCities, healthOf, inCity, inCurrency, isHomeSilent, isIn, isLoggedIn, isLoginRefused, isOptional, isRefused, j, language, lastDayOf, learnHome, like, list, load as load$1, localOf, logOut, may, mayJudge, metresBetween, minutes, momentOf, money, nameOf as nameOf$4, now, numberIn, openOver, openingPage, otherCity, pageOf, pages, placeOf, problem, readApplications, readChecklist, readCouriers, readMe, readUser, restaurant, restaurants, said, say as say$1, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t as t$14, t$1 as t$12, t$2 as t$13, taxRate, time, timeZone, toast, typedOf, unitOf, untilAnswered, useChannels, useComputed, useContent, useNow, usePeople, useRestaurants, useRows, useSignal, useText, useTold, user, userHasPassword, whyNoCode, y as y$1, y$1 as y } from "./desk.js";
+import { $, A, AccountForm, AnyOf, Badge, Button, ButtonLink, CallError, Cards, Choose as Choose$1, CitySwitch, Decide as Decide$2, Deed, Empty, Facts, Field, Icon, LANGUAGES, Later, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, OrdersOf, PERIODS as PERIODS$1, Parts, PersonContact, PushCard, Reason as Reason$1, Receipt, Row, Rows, SIGNS, Sheet, ShowContact, Shown, Skeleton, Submit, Switch, Table, Tabled, Until as Until$1, _, a, account, addressOf, ago, answer, askForCode, beginningOf, calendar, call, callIn, changePassword, checklist, chooseLanguage, cities, city, cityName, closeOver, contentOf as contentOf$2, count, countOwed, countdown, courierName, couriers, date, day, dayOf, daysBefore, daysOf, distance, drawKey, endOf, explain, faultOfDay, guest, hasCities, healthOf, inCity, inCurrency, instantsOf, isDay, isHomeSilent, isIn, isLoggedIn, isLoginRefused, isOptional, isRefused, j as j$1, j$1 as j, knownRestaurants, language, lastDayOf, learnHome, lengthOf, like, list, load as load$1, localOf, logInAgain, logOut, may, mayJudge, metresBetween, minutes, momentOf, money, nameOf as nameOf$5, now, numberIn, openOver, openingPage, otherCity, owedCount, pageOf as pageOf$1, pages, percent, placeOf, plusDays, problem, readApplications, readChecklist, readCouriers, readMe, readOwed, readUser, restaurant, restaurants, said, say as say$1, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t as t$20, t$1 as t$18, t$2 as t$19, taxRate, time, timeZone, toast, today, typedOf, unitOf, untilAnswered, useChannels, useComputed, useContent, useNow, usePeople, useRestaurants, useRows, useSignal, useText, useTold, user, userHasPassword, whyNoCode, y as y$1, y$1 as y } from "./desk.js";
 // src/core/texts/account/index.ts
-var t$11 = speakLoaded("account");
+var t$17 = speakLoaded("account");
 // src/start/account.tsx
 var AccountSettings = ({ onLogOut = () => logOut(), children }) => a("div", {
 	class: "stack",
@@ -18,7 +18,7 @@ var AccountSettings = ({ onLogOut = () => logOut(), children }) => a("div", {
 					value,
 					text: a("span", {
 						lang: value,
-						children: NAMES$4[value]
+						children: NAMES$6[value]
 					})
 				})),
 				onChange: speak
@@ -31,7 +31,7 @@ var AccountSettings = ({ onLogOut = () => logOut(), children }) => a("div", {
 		})
 	]
 });
-var NAMES$4 = {
+var NAMES$6 = {
 	en: "English",
 	de: "Deutsch",
 	es: "Español",
@@ -84,14 +84,14 @@ var Person$1 = () => {
 					})]
 				}), a(Button, {
 					icon: "edit",
-					label: t$11("change_name"),
+					label: t$17("change_name"),
 					onPress: show("name")
 				})]
 			}),
 			a(Button, {
 				icon: "lock",
 				onPress: hasPassword ? show("password") : setByCode,
-				children: hasPassword ? t$11("change_password") : shared("set_password")
+				children: hasPassword ? t$17("change_password") : shared("set_password")
 			}),
 			open.value === "name" && a(NameSheet, { onClose: show() }),
 			open.value === "password" && a(PasswordSheet, {
@@ -112,10 +112,10 @@ var NameSheet = ({ onClose }) => {
 		onClose();
 	};
 	return a(Sheet, {
-		title: t$11("change_name"),
+		title: t$17("change_name"),
 		onClose,
 		children: a(AccountForm, {
-			action: t$11("save"),
+			action: t$17("save"),
 			onSend: save,
 			children: (problems) => a(Field, {
 				label: shared("your_name"),
@@ -135,7 +135,7 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		try {
 			await changePassword(old.value, password.value);
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "/old": t$11("old_wrong") };
+			if (isRefused(error, "credentials_wrong")) return { "/old": t$17("old_wrong") };
 			throw error;
 		}
 		toast({
@@ -145,13 +145,13 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		onClose();
 	};
 	return a(Sheet, {
-		title: t$11("change_password"),
+		title: t$17("change_password"),
 		onClose,
 		children: [a(AccountForm, {
 			action: shared("save_password"),
 			onSend: save,
 			children: (problems) => a($, { children: [a(Field, {
-				label: t$11("old_password"),
+				label: t$17("old_password"),
 				type: "password",
 				autocomplete: "current-password",
 				value: old,
@@ -172,9 +172,9 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 	});
 };
 // src/core/texts/desk-city/index.ts
-var t$10 = speakLoaded("desk-city", "desk");
+var t$16 = speakLoaded("desk-city", "desk");
 // src/core/texts/integrations/index.ts
-var t$9 = speakLoaded("integrations");
+var t$15 = speakLoaded("integrations");
 // src/ui/copy.ts
 var copyFrom = async (element) => {
 	if (!element) return false;
@@ -189,7 +189,7 @@ var copyFrom = async (element) => {
 // src/start/integrations/action.tsx
 var textOf = (error) => {
 	const { text, fields } = explain(error);
-	return t$9.find(`wrong_${Object.keys(fields)[0]?.split("/")[1]}`) ?? text;
+	return t$15.find(`wrong_${Object.keys(fields)[0]?.split("/")[1]}`) ?? text;
 };
 var Action = ({ title, show, bad, waits, onDo, onDone, children }) => {
 	const problem = useSignal("");
@@ -240,19 +240,19 @@ var Secret = ({ text }) => {
 	const shown = _(null);
 	if (text === null) return a("p", {
 		role: "alert",
-		children: t$9("secret_lost")
+		children: t$15("secret_lost")
 	});
 	const copy = async () => {
 		isCopied.value = await copyFrom(shown.current);
 		if (!isCopied.value) toast({
-			text: t$9("copy_by_hand"),
+			text: t$15("copy_by_hand"),
 			kind: "bad"
 		});
 	};
 	return a($, { children: [
 		a("p", {
 			role: "status",
-			children: t$9("secret_once")
+			children: t$15("secret_once")
 		}),
 		a("code", {
 			ref: shown,
@@ -262,7 +262,7 @@ var Secret = ({ text }) => {
 		a(Button, {
 			kind: "main",
 			onPress: copy,
-			children: t$9(isCopied.value ? "copied" : "copy")
+			children: t$15(isCopied.value ? "copied" : "copy")
 		})
 	] });
 };
@@ -291,20 +291,20 @@ var Keys = ({ restaurant_id, show }) => {
 	const revoke = ({ key_id: id, label }) => show(a(Action, {
 		...dialog,
 		bad: true,
-		title: t$9("revoke"),
+		title: t$15("revoke"),
 		onDo: () => call("DELETE /v1/keys/{id}", {
 			path: { id },
 			query
 		}),
-		children: a("p", { children: t$9("revoke_what", { label }) })
+		children: a("p", { children: t$15("revoke_what", { label }) })
 	}));
 	return a("section", {
 		class: "stack",
 		children: [
-			a("h2", { children: t$9("keys") }),
+			a("h2", { children: t$15("keys") }),
 			a("p", {
 				class: "soft",
-				children: t$9("keys_about")
+				children: t$15("keys_about")
 			}),
 			a(Shown, {
 				name,
@@ -313,23 +313,23 @@ var Keys = ({ restaurant_id, show }) => {
 					class: "card stack",
 					children: [
 						a("h3", { children: a("bdi", { children: key.label }) }),
-						a("p", { children: list(rightsOf(key).map((right) => t$9(`may_${right}`))) }),
+						a("p", { children: list(rightsOf(key).map((right) => t$15(`may_${right}`))) }),
 						a("p", {
 							class: "soft small",
-							children: key.expires_at ? t$9("ends", {
+							children: key.expires_at ? t$15("ends", {
 								date: date(key.expires_at),
 								time: time(key.expires_at)
-							}) : t$9("made", { date: date(key.made_at) })
+							}) : t$15("made", { date: date(key.made_at) })
 						}),
 						a("div", {
 							class: "side wrap",
 							children: [a(Button, {
 								onPress: () => make(key),
-								children: t$9("renew")
+								children: t$15("renew")
 							}), a(Button, {
 								kind: "bad",
 								onPress: () => revoke(key),
-								children: t$9("revoke")
+								children: t$15("revoke")
 							})]
 						})
 					]
@@ -338,7 +338,7 @@ var Keys = ({ restaurant_id, show }) => {
 			a("div", { children: a(Button, {
 				icon: "add",
 				onPress: () => make(),
-				children: t$9("add_key")
+				children: t$15("add_key")
 			}) })
 		]
 	});
@@ -362,23 +362,23 @@ var NewKey = ({ restaurant_id, old, ...dialog }) => {
 	const offered = restaurant_id ? SCOPES : [...SCOPES, "fleet"];
 	return a(Action, {
 		...dialog,
-		title: t$9(old ? "renew" : "add_key"),
+		title: t$15(old ? "renew" : "add_key"),
 		waits: !label.value.trim() || rights.value.length === 0,
 		onDo: make,
 		children: [
-			old && a("p", { children: t$9("renew_what") }),
+			old && a("p", { children: t$15("renew_what") }),
 			a(Field, {
-				label: t$9("label"),
+				label: t$15("label"),
 				value: label,
 				maxLength: 100,
 				autocomplete: "off"
 			}),
 			a(AnyOf, {
-				label: t$9("rights"),
+				label: t$15("rights"),
 				values: rights.value,
 				options: offered.map((value) => ({
 					value,
-					text: t$9(`may_${value}`)
+					text: t$15(`may_${value}`)
 				})),
 				onChange: (values) => {
 					rights.value = values;
@@ -389,9 +389,9 @@ var NewKey = ({ restaurant_id, old, ...dialog }) => {
 };
 // src/start/integrations/attempts.tsx
 var resultOf = ({ taken, status, problem }) => {
-	if (taken) return t$9("taken");
-	if (status) return t$9("refused", { status });
-	return t$9(problem === "address_refused" ? "wrong_url" : "no_answer");
+	if (taken) return t$15("taken");
+	if (status) return t$15("refused", { status });
+	return t$15(problem === "address_refused" ? "wrong_url" : "no_answer");
 };
 var Attempts = ({ id, show }) => {
 	const path = { id };
@@ -404,17 +404,17 @@ var Attempts = ({ id, show }) => {
 	const replay = (event) => report(call("POST /v1/webhooks/{id}/replay", {
 		path,
 		body: { event }
-	}).then(() => t$9("queued")));
+	}).then(() => t$15("queued")));
 	const foot = a($, { children: [a("p", {
 		class: "grow",
 		role: "status",
 		children: result.value
 	}), a(Button, {
 		onPress: test,
-		children: t$9("test")
+		children: t$15("test")
 	})] });
 	return a(Sheet, {
-		title: t$9("attempts"),
+		title: t$15("attempts"),
 		onClose: () => show(null),
 		foot,
 		children: a(Shown, {
@@ -422,13 +422,13 @@ var Attempts = ({ id, show }) => {
 			read: () => answer("GET /v1/webhooks/{id}/attempts", { path }),
 			children: ({ data }) => data.length === 0 ? a("p", {
 				class: "soft",
-				children: t$9("no_attempts")
+				children: t$15("no_attempts")
 			}) : a(Rows, { children: data.map((one) => a(Row, {
 				title: resultOf(one),
 				detail: `${day(one.at)}, ${time(one.at)}`,
 				end: one.event && a(Button, {
 					onPress: () => replay(one.event),
-					children: t$9("replay")
+					children: t$15("replay")
 				})
 			}, one.at + one.event)) })
 		})
@@ -446,15 +446,15 @@ var Webhooks = (owned) => {
 	return a("section", {
 		class: "stack",
 		children: [
-			a("h2", { children: t$9("webhooks") }),
+			a("h2", { children: t$15("webhooks") }),
 			a("p", {
 				class: "soft",
-				children: t$9("webhooks_about")
+				children: t$15("webhooks_about")
 			}),
 			a(Shown, {
 				name,
 				read,
-				children: ({ data }) => data.map((hook) => a(Card, {
+				children: ({ data }) => data.map((hook) => a(Card$1, {
 					...edited,
 					hook
 				}, hook.webhook_id))
@@ -462,12 +462,12 @@ var Webhooks = (owned) => {
 			a("div", { children: a(Button, {
 				icon: "add",
 				onPress: () => show(a(Form$2, { ...edited })),
-				children: t$9("add_webhook")
+				children: t$15("add_webhook")
 			}) })
 		]
 	});
 };
-var Card = ({ hook, ...edited }) => {
+var Card$1 = ({ hook, ...edited }) => {
 	const { url, types, state, off, failing, delivered, failed } = hook;
 	const { show } = edited;
 	const path = { id: hook.webhook_id };
@@ -475,15 +475,15 @@ var Card = ({ hook, ...edited }) => {
 		const bad = name === "remove";
 		const sheet = a(Action, {
 			...edited,
-			title: t$9(name),
+			title: t$15(name),
 			bad,
 			onDo,
-			children: a("p", { children: t$9(`${name}_what`) })
+			children: a("p", { children: t$15(`${name}_what`) })
 		});
 		return a(Button, {
 			kind: bad ? "bad" : "plain",
 			onPress: () => show(sheet),
-			children: t$9(name)
+			children: t$15(name)
 		});
 	};
 	const isOn = state === "on";
@@ -503,17 +503,17 @@ var Card = ({ hook, ...edited }) => {
 			a("p", { children: [
 				a(Badge, {
 					kind: health === "on" ? "good" : "warm",
-					children: t$9(`is_${health}`)
+					children: t$15(`is_${health}`)
 				}),
 				" ",
-				off && t$9.find(`off_${off.why}`)
+				off && t$15.find(`off_${off.why}`)
 			] }),
 			a("p", {
 				class: "soft small",
 				children: [
-					types.join(", ") || t$9("all_events"),
+					types.join(", ") || t$15("all_events"),
 					" · ",
-					t$9("counts", {
+					t$15("counts", {
 						delivered,
 						failed
 					})
@@ -527,14 +527,14 @@ var Card = ({ hook, ...edited }) => {
 							id: path.id,
 							show
 						})),
-						children: t$9("attempts")
+						children: t$15("attempts")
 					}),
 					a(Button, {
 						onPress: () => show(a(Form$2, {
 							...edited,
 							old: hook
 						})),
-						children: t$9("edit")
+						children: t$15("edit")
 					}),
 					button(isOn ? "pause" : "resume", turn),
 					button("renew", renew),
@@ -568,18 +568,18 @@ var Form$2 = ({ restaurant_id, old, ...dialog }) => {
 	};
 	return a(Action, {
 		...dialog,
-		title: t$9(old ? "save" : "add_webhook"),
+		title: t$15(old ? "save" : "add_webhook"),
 		waits: !url.value.trim(),
 		onDo: save,
 		children: [a(Field, {
-			label: t$9("url"),
+			label: t$15("url"),
 			value: url,
 			placeholder: "https://",
 			autocomplete: "off"
 		}), a(Field, {
-			label: t$9("types"),
+			label: t$15("types"),
 			value: types,
-			hint: t$9("types_hint"),
+			hint: t$15("types_hint"),
 			autocomplete: "off"
 		})]
 	});
@@ -595,7 +595,7 @@ var Integrations = ({ restaurantId }) => {
 		children: [
 			a("p", {
 				class: "soft",
-				children: t$9("about")
+				children: t$15("about")
 			}),
 			a(Keys, {
 				restaurant_id: restaurantId,
@@ -610,26 +610,25 @@ var Integrations = ({ restaurantId }) => {
 	});
 };
 // src/core/texts/desk-opening/index.ts
-var t$8 = speakLoaded("desk-opening");
+var t$14 = speakLoaded("desk-opening");
 // src/core/texts/desk-channels/index.ts
-var t$7 = speakLoaded("desk-channels");
-// src/desk/opening/fresh.tsx
-var Fresh = ({ read, every_ms, children }) => {
+var t$13 = speakLoaded("desk-channels");
+// src/desk/parts/fresh.tsx
+var Fresh = ({ read, every_ms, revision, children }) => {
 	const state = useSignal({});
+	const turn = _(0);
 	const load = async () => {
-		try {
-			state.value = {
-				value: await read(),
-				at: now()
-			};
-		} catch (error) {
-			state.value = {
-				...state.peek(),
-				problem: explain(error).text
-			};
-		}
+		const own = ++turn.current;
+		const next = await read().then((value) => ({
+			value,
+			at: now()
+		}), (error) => ({
+			...state.peek(),
+			problem: explain(error).text
+		}));
+		if (own === turn.current) state.value = next;
 	};
-	y(() => void load(), []);
+	y(() => void load(), [revision]);
 	y(() => {
 		const timer = every_ms && setTimeout(load, every_ms);
 		return () => clearTimeout(timer);
@@ -645,10 +644,10 @@ var Fresh = ({ read, every_ms, children }) => {
 };
 // src/desk/opening/channels.tsx
 var LOOK_MS$9 = 1e4;
-var providerName = (provider) => t$7.find(`by_${provider}`) ?? provider;
+var providerName = (provider) => t$13.find(`by_${provider}`) ?? provider;
 var ChannelsLink = () => a("a", {
 	href: openingPage("channels"),
-	children: t$7("link")
+	children: t$13("link")
 });
 var ChannelsPage = () => a(Fresh, {
 	read: () => call("GET /v1/admin/notices/channels"),
@@ -659,14 +658,14 @@ var ChannelList = ({ of: { channels, twilio } }) => a($, { children: [
 	a("section", {
 		class: "card stack",
 		children: [
-			a("h2", { children: t$7("title") }),
+			a("h2", { children: t$13("title") }),
 			a("p", {
 				class: "soft",
-				children: t$7("about")
+				children: t$13("about")
 			}),
 			a("a", {
 				href: openingPage("messages"),
-				children: t$7("configure")
+				children: t$13("configure")
 			})
 		]
 	}),
@@ -675,7 +674,7 @@ var ChannelList = ({ of: { channels, twilio } }) => a($, { children: [
 		class: "card stack",
 		children: [
 			a("h3", { children: "Twilio" }),
-			a("label", { children: [t$7("sent_today", {
+			a("label", { children: [t$13("sent_today", {
 				sent: twilio.sent_today,
 				limit: twilio.daily_limit
 			}), a("progress", {
@@ -684,30 +683,30 @@ var ChannelList = ({ of: { channels, twilio } }) => a($, { children: [
 			})] }),
 			twilio.sent_today >= twilio.daily_limit && a("p", {
 				class: "problem",
-				children: t$7("limit_reached")
+				children: t$13("limit_reached")
 			}),
 			twilio.countries.length > 0 && a("p", {
 				class: "soft",
-				children: t$7("countries", { countries: list(twilio.countries) })
+				children: t$13("countries", { countries: list(twilio.countries) })
 			})
 		]
 	})
 ] });
 var State$1 = ({ of: { providers, problem } }) => {
-	if (providers.length === 0) return a(Badge, { children: t$7("off") });
+	if (providers.length === 0) return a(Badge, { children: t$13("off") });
 	if (problem) return a(Badge, {
 		kind: "bad",
 		icon: "alert",
-		children: t$7("fails")
+		children: t$13("fails")
 	});
 	return providers.every((provider) => provider === "unsent") ? a(Badge, {
 		kind: "warm",
 		icon: "alert",
-		children: t$7("stored_only")
+		children: t$13("stored_only")
 	}) : a(Badge, {
 		kind: "good",
 		icon: "check",
-		children: t$7("on")
+		children: t$13("on")
 	});
 };
 var Reason = ({ text }) => text ? a("pre", {
@@ -717,7 +716,7 @@ var Reason = ({ text }) => text ? a("pre", {
 }) : null;
 var ChannelCard = ({ of }) => {
 	const { channel, providers, problem } = of;
-	const name = t$7.find(channel) ?? channel;
+	const name = t$13.find(channel) ?? channel;
 	return a("section", {
 		class: "card stack",
 		"aria-label": name,
@@ -731,7 +730,7 @@ var ChannelCard = ({ of }) => {
 			}),
 			a("p", {
 				class: "soft",
-				children: providers.length > 0 ? t$7("provider", { names: list(providers.map(providerName)) }) : t$7("off_about")
+				children: providers.length > 0 ? t$13("provider", { names: list(providers.map(providerName)) }) : t$13("off_about")
 			}),
 			a(Reason, { text: problem }),
 			providers.length > 0 && may("operator") && a(TestForm, { channel })
@@ -749,7 +748,7 @@ var TestForm = ({ channel }) => {
 			channel,
 			to: to.value.trim()
 		};
-		result.value = body.to === "" ? { field: t$7("to_missing") } : {};
+		result.value = body.to === "" ? { field: t$13("to_missing") } : {};
 		if (body.to === "") return;
 		isBusy.value = true;
 		try {
@@ -760,7 +759,7 @@ var TestForm = ({ channel }) => {
 		} catch (error) {
 			const { text, fields } = explain(error);
 			const isField = fields["/to"] && channel !== "push";
-			result.value = isField ? { field: t$7(`${channel === "email" ? "email" : "phone"}_wrong`) } : { refusal: text };
+			result.value = isField ? { field: t$13(`${channel === "email" ? "email" : "phone"}_wrong`) } : { refusal: text };
 		} finally {
 			isBusy.value = false;
 		}
@@ -771,11 +770,11 @@ var TestForm = ({ channel }) => {
 		noValidate: true,
 		onSubmit: send,
 		children: [
-			channel === "push" ? a("p", { children: t$7.parts("to_own", { account: a("a", {
+			channel === "push" ? a("p", { children: t$13.parts("to_own", { account: a("a", {
 				href: pages.to("account"),
-				children: t$7("account")
+				children: t$13("account")
 			}) }) }) : a(Field, {
-				label: t$7(channel === "email" ? "to_email" : "to_phone"),
+				label: t$13(channel === "email" ? "to_email" : "to_phone"),
 				type: channel === "email" ? "email" : "tel",
 				value: to,
 				problem: field
@@ -783,7 +782,7 @@ var TestForm = ({ channel }) => {
 			a("div", { children: a(Submit, {
 				kind: "plain",
 				busy: isBusy.value,
-				children: t$7("send")
+				children: t$13("send")
 			}) }),
 			refusal && a("p", {
 				class: "problem",
@@ -799,26 +798,26 @@ var TestResult = ({ of: { sent, provider, reason } }) => a("div", {
 	role: sent ? "status" : "alert",
 	children: [provider === "unsent" ? a("a", {
 		href: openingPage("codes"),
-		children: t$7("was_stored")
+		children: t$13("was_stored")
 	}) : a("p", {
 		class: sent ? "strong" : "problem",
-		children: t$7(sent ? "was_sent" : "not_sent", { name: providerName(provider) })
+		children: t$13(sent ? "was_sent" : "not_sent", { name: providerName(provider) })
 	}), a(Reason, { text: reason })]
 });
 // src/desk/opening/codes.tsx
 var LOOK_MS$8 = 3e3;
 var Codes = () => a($, { children: [
-	a("h2", { children: t$8("codes") }),
+	a("h2", { children: t$14("codes") }),
 	a("p", {
 		class: "soft",
-		children: t$8("codes_about")
+		children: t$14("codes_about")
 	}),
 	a(Fresh, {
 		read: () => call("GET /v1/admin/notices/unsent"),
 		every_ms: LOOK_MS$8,
 		children: ({ messages }) => a("ul", {
 			class: "stack",
-			children: [messages.length === 0 && a("li", { children: t$8("no_codes") }), messages.map(({ at, hint, title, text }) => a("li", {
+			children: [messages.length === 0 && a("li", { children: t$14("no_codes") }), messages.map(({ at, hint, title, text }) => a("li", {
 				class: "opening-message",
 				children: [a("b", { children: [
 					time(at),
@@ -831,7 +830,7 @@ var Codes = () => a($, { children: [
 ] });
 var CodesLink = ({ steps = checklist().value?.steps }) => may("operator") && steps?.some(({ step, test_only }) => step === "messages" && test_only) ? a("a", {
 	href: openingPage("codes"),
-	children: t$8("codes")
+	children: t$14("codes")
 }) : null;
 // src/desk/opening/copyable.tsx
 var appLink = (publicUrl, app) => inCity(`${publicUrl}/${app}/`);
@@ -839,11 +838,11 @@ var Copyable = ({ text }) => {
 	const shown = _(null);
 	const copy = async () => {
 		if (await copyFrom(shown.current)) toast({
-			text: t$8("copied"),
+			text: t$14("copied"),
 			kind: "good"
 		});
 		else toast({
-			text: t$8("copy_by_hand"),
+			text: t$14("copy_by_hand"),
 			kind: "bad"
 		});
 	};
@@ -856,12 +855,455 @@ var Copyable = ({ text }) => {
 			children: text
 		}), a(Button, {
 			onPress: copy,
-			children: t$8("copy")
+			children: t$14("copy")
 		})]
 	});
 };
+// src/core/texts/desk-money/index.ts
+var t$12 = speakLoaded("desk-money");
+// src/core/texts/desk-terms/index.ts
+var say = sayWith(speakLoaded("desk-terms", "desk-words"));
+// src/desk/parts/merge.ts
+var isMembers = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
+var same = (a, b) => {
+	if (a === b || (a ?? null) === (b ?? null)) return true;
+	if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((one, at) => same(one, b[at]));
+	if (!(isMembers(a) && isMembers(b))) return false;
+	return [...new Set([...Object.keys(a), ...Object.keys(b)])].every((name) => same(a[name], b[name]));
+};
+var idOf = (value) => {
+	const id = isMembers(value) ? value.zone_id ?? value.signal ?? value.name : void 0;
+	return typeof id === "string" ? `${id}${isMembers(value) ? value.at_least ?? "" : ""}` : void 0;
+};
+var byId = (list) => {
+	if (!Array.isArray(list)) return void 0;
+	const named = new Map(list.map((one) => [idOf(one) ?? "", one]));
+	return named.size === list.length && !named.has("") ? named : void 0;
+};
+var merge = (base, ours, theirs) => {
+	const changes = [];
+	const each = (was, own, is, path) => {
+		if (same(was, is)) return own;
+		if (isMembers(own) && isMembers(is) && isMembers(was)) {
+			const parts = [...new Set([...Object.keys(is), ...Object.keys(own)])].map((name) => [name, each(was[name], own[name], is[name], [...path, name])]);
+			return Object.fromEntries(parts.filter(([, value]) => value !== void 0));
+		}
+		const lists = [
+			byId(was),
+			byId(own),
+			byId(is)
+		];
+		if (lists[0] && lists[1] && lists[2]) {
+			const [before, mine, other] = lists;
+			return [...new Set([...mine.keys(), ...other.keys()])].flatMap((id) => {
+				const there = other.get(id) ?? before.get(id) ?? mine.get(id);
+				const name = typeof there.name === "string" ? there.name : id;
+				const one = each(before.get(id), mine.get(id), other.get(id), [...path, name]);
+				return one === void 0 ? [] : [one];
+			});
+		}
+		const isOurs = !same(was, own);
+		if (!same(own, is)) changes.push({
+			path,
+			was,
+			is,
+			isOurs
+		});
+		return isOurs ? own : is;
+	};
+	return {
+		merged: each(base, ours, theirs, []),
+		changes
+	};
+};
+// src/desk/parts/draft.ts
+var Draft = class {
+	value;
+	others = y$1([]);
+	resets = y$1(0);
+	version;
+	#base;
+	constructor(value, version) {
+		this.value = y$1(value);
+		this.#base = y$1(value);
+		this.version = version;
+	}
+	get base() {
+		return this.#base.value;
+	}
+	get isChanged() {
+		return !same(this.#base.value, this.value.value);
+	}
+	arrive(theirs, version) {
+		this.version = version;
+		if (same(this.#base.peek(), theirs)) return false;
+		const { merged, changes } = merge(this.#base.peek(), this.value.peek(), theirs);
+		if (!same(this.#base.peek(), this.value.peek())) this.others.value = [...this.others.peek(), ...changes];
+		this.#base.value = theirs;
+		this.value.value = merged;
+		return changes.length > 0;
+	}
+	reset() {
+		this.value.value = this.#base.peek();
+		this.others.value = [];
+		this.resets.value++;
+	}
+	set(members) {
+		this.value.value = {
+			...this.value.peek(),
+			...members
+		};
+	}
+};
+// src/desk/parts/fields.tsx
+var SETTING_WORDS = {
+	name: (field) => say.find("field", field),
+	number: (field, value) => {
+		const { currency } = inCurrency(0);
+		const unit = unitOf(field);
+		const sign = unit === "money" ? currency : SIGNS[unit] ?? "";
+		return `${typedOf(value, unit, currency)} ${sign}`.trim();
+	}
+};
+var Fields = ({ of, names, onChange, disabled }) => a($, { children: names.map((name) => a(NumberField, {
+	label: say("field", name),
+	unit: unitOf(name),
+	value: of[name] ?? (isOptional(name) ? null : 0),
+	empty: isOptional(name) ? say.find("empty", name) ?? t$16("none") : void 0,
+	hint: say.find("hint", name),
+	disabled,
+	onChange: (value) => onChange({ [name]: value ?? void 0 })
+}, name)) });
+// src/desk/city/others.tsx
+var shown = (value, field = "") => {
+	if (value === void 0 || value === null) return "–";
+	if (typeof value === "number") return SETTING_WORDS.number(field, value);
+	if (typeof value === "boolean") return value ? "✓" : "–";
+	if (typeof value !== "object") return `${value}`;
+	const { name } = value;
+	return typeof name === "string" ? name : "…";
+};
+var Others = ({ of }) => of.length === 0 ? null : a("section", {
+	class: "others",
+	role: "alert",
+	children: [a("h2", {
+		class: "side",
+		children: [
+			a(Icon, { name: "alert" }),
+			" ",
+			t$16("others_changed")
+		]
+	}), a("ul", { children: of.map(({ path, was, is, isOurs }) => a("li", { children: [
+		a("bdi", { children: path.map((name) => say("field", name)).join(" › ") }),
+		":",
+		" ",
+		shown(was, path.at(-1)),
+		" → ",
+		a("b", { children: shown(is, path.at(-1)) }),
+		" ",
+		isOurs && a("span", {
+			class: "soft",
+			children: [
+				"(",
+				t$16("yours_stays"),
+				")"
+			]
+		})
+	] }, path.join())) })]
+});
+// src/desk/city/terms.tsx
+var contentOf$1 = ({ now, next }) => {
+	const { effective_from: _, ...content } = next ?? now;
+	return content;
+};
+var Terms = ({ read, put, about, children }) => {
+	const section = useSignal(void 0);
+	const problem = useSignal(void 0);
+	const draft = useSignal(void 0);
+	const load = async () => {
+		try {
+			const found = await read();
+			section.value = found;
+			if (draft.value) draft.value.arrive(contentOf$1(found), found.version);
+			else draft.value = new Draft(contentOf$1(found), found.version);
+			problem.value = void 0;
+		} catch (error) {
+			problem.value = said(error);
+		}
+	};
+	y(() => void load(), []);
+	useTold({ types: ["city.terms_changed"] }, load);
+	if (!(draft.value && section.value)) {
+		if (!problem.value) return a(Skeleton, {
+			plain: true,
+			rows: 6
+		});
+		const retry = a(Button, {
+			onPress: load,
+			children: shared("try_again")
+		});
+		return a(Empty, {
+			icon: "alert",
+			title: problem.value,
+			action: retry
+		});
+	}
+	const isFixed = !may("operator");
+	const from = section.value.next?.effective_from;
+	return a("div", {
+		class: "terms",
+		children: [
+			about && a("p", {
+				class: "soft",
+				children: about
+			}),
+			from && a("p", {
+				class: "note",
+				children: t$16("planned_from", {
+					date: date(from),
+					time: time(from)
+				})
+			}),
+			isFixed && a("p", {
+				class: "note",
+				children: t$16("only_operators")
+			}),
+			a(Others, { of: draft.value.others.value }),
+			children(draft.value, isFixed),
+			!isFixed && a(Foot, {
+				draft: draft.value,
+				put,
+				onOld: load,
+				planned: from
+			})
+		]
+	}, draft.value.resets.value);
+};
+var ask = async ({ draft, put, onOld }, from, dry_run) => {
+	const headers = { "If-Match": `"${draft.version}"` };
+	const body = {
+		...draft.value.peek(),
+		effective_from: from
+	};
+	try {
+		return await put({
+			body,
+			headers,
+			query: { dry_run }
+		});
+	} catch (error) {
+		if (isRefused(error, "version_changed")) await onOld();
+		throw error;
+	}
+};
+var Foot = (props) => {
+	const { draft } = props;
+	const tried = useSignal(void 0);
+	A(() => {
+		tried.value = void 0;
+	}, [draft.value.value]);
+	if (!draft.isChanged) return null;
+	const test = async () => {
+		try {
+			tried.value = (await ask(props, void 0, true)).dry_run ?? void 0;
+		} catch (error) {
+			tried.value = said(error, SETTING_WORDS);
+		}
+	};
+	const { value } = tried;
+	return a("footer", {
+		class: "foot side wrap",
+		children: [
+			a("div", {
+				class: "grow",
+				role: "status",
+				children: typeof value === "string" ? a("p", {
+					class: "problem",
+					children: value
+				}) : value ? a(Effect, { of: value }) : a("p", { children: t$16("not_saved") })
+			}),
+			a(Button, {
+				kind: "quiet",
+				onPress: () => draft.reset(),
+				children: t$16("take_back")
+			}),
+			a(Button, {
+				saves: true,
+				onPress: test,
+				children: t$16("try_out")
+			}),
+			a(Button, {
+				kind: "main",
+				onPress: () => openOver(a(PutDeed, { ...props })),
+				children: t$16("put_in_force")
+			})
+		]
+	});
+};
+var Effect = ({ of }) => of.orders === 0 ? a("p", { children: t$16("put_what") }) : a("p", { children: [
+	t$16("would_have", {
+		count: of.orders,
+		dearer: count(of.dearer),
+		cheaper: count(of.cheaper)
+	}),
+	" ",
+	of.not_deliverable > 0 && a("b", { children: [t$16("would_not_deliver", { count: of.not_deliverable }), " "] }),
+	t$16("totals", {
+		before: money(of.before),
+		after: money(of.after)
+	})
+] });
+var PutDeed = (props) => {
+	const from = useText(dayOf(props.planned));
+	const effect = useSignal(void 0);
+	y(() => {
+		ask(props, void 0, true).then(({ dry_run }) => {
+			effect.value = dry_run ?? void 0;
+		}, () => void 0);
+	}, []);
+	const save = async () => {
+		await ask(props, beginningOf(from.value));
+		await props.onOld();
+		props.draft.reset();
+	};
+	return a(Deed, {
+		title: t$16("put_in_force"),
+		what: effect.value ? a(Effect, { of: effect.value }) : t$16("put_what"),
+		act: t$16("put_in_force"),
+		done: t$16("in_force"),
+		words: SETTING_WORDS,
+		onDo: save,
+		children: a(Until$1, {
+			value: from,
+			label: t$16("from_day"),
+			hint: t$16("at_once")
+		})
+	});
+};
+// src/desk/city/selling.tsx
+var SELLERS = ["restaurant", "platform"];
+var INVOICES = {
+	auto: void 0,
+	true: true,
+	false: false
+};
+var read$2 = () => call("GET /v1/admin/selling");
+var SellerFields = ({ of, onChange, disabled }) => {
+	const taxes = useContent("taxes", () => answer("GET /v1/admin/taxes")).value?.now;
+	return a($, { children: [a(OneOf, {
+		label: say("field", "seller"),
+		hint: t$12(of.seller ? "seller_hint" : "seller_open"),
+		value: of.seller ?? void 0,
+		options: SELLERS.map((value) => ({
+			value,
+			text: t$12.find(`seller_${value}`),
+			detail: t$12.find(`seller_${value}_about`),
+			disabled
+		})),
+		onChange: (seller) => onChange({ seller })
+	}), of.seller === "restaurant" && taxes && a(OneOf, {
+		label: say("field", "commission_class"),
+		hint: t$12("class_hint"),
+		value: of.commission_class ?? "standard",
+		options: Object.entries(taxes.classes).map(([value, rate]) => ({
+			value,
+			text: value === "standard" ? t$14("standard_rate") : value,
+			end: taxRate(rate),
+			disabled
+		})),
+		onChange: (name) => onChange({ commission_class: name === "standard" ? void 0 : name })
+	})] });
+};
+var SellingFields = (edits) => {
+	const { of, onChange, disabled } = edits;
+	const lacksCards = city().value?.payment.gateway === "none";
+	return a("div", {
+		class: "money-pair",
+		children: [a("div", {
+			class: "card stack apart",
+			children: a(SellerFields, { ...edits })
+		}), a("div", {
+			class: "card stack apart",
+			children: [a(Switch, {
+				label: say("field", "cash"),
+				detail: lacksCards ? t$12("no_cards") : void 0,
+				on: of.cash,
+				disabled: disabled || lacksCards && of.cash,
+				onChange: (cash) => onChange({ cash })
+			}), a(OneOf, {
+				label: say("field", "tax_invoices"),
+				value: `${of.tax_invoices ?? "auto"}`,
+				options: [
+					"auto",
+					"true",
+					"false"
+				].map((value) => ({
+					value,
+					text: t$12(`invoices_${value}`),
+					detail: t$12.find(`invoices_${value}_about`),
+					disabled
+				})),
+				onChange: (value) => onChange({ tax_invoices: INVOICES[value] })
+			})]
+		})]
+	});
+};
+var SellingPage = () => a(Terms, {
+	read: read$2,
+	put: async (asked) => (await answer("PUT /v1/admin/selling", asked)).value,
+	children: (draft, isFixed) => a(SellingFields, {
+		of: draft.value.value,
+		disabled: isFixed,
+		onChange: (members) => draft.set(members)
+	})
+});
+var SellerStep = () => {
+	const chosen = useSignal({});
+	const merged = ({ effective_from: _, ...now }) => ({
+		...now,
+		seller: now.seller ?? "restaurant",
+		...chosen.value
+	});
+	const save = async () => {
+		try {
+			const { version, now } = await read$2();
+			const headers = { "If-Match": `"${version}"` };
+			await call("PUT /v1/admin/selling", {
+				body: merged(now),
+				headers
+			});
+			await checklist().refresh(readChecklist);
+			pages.go(openingPage());
+		} catch (error) {
+			toast({
+				text: said(error),
+				kind: "bad"
+			});
+		}
+	};
+	return a(Fresh, {
+		read: read$2,
+		children: ({ now }) => a("div", {
+			class: "stack apart",
+			children: [a(SellerFields, {
+				of: may("operator") ? merged(now) : now,
+				disabled: !may("operator"),
+				onChange: (members) => {
+					chosen.value = {
+						...chosen.value,
+						...members
+					};
+				}
+			}), may("operator") && a("div", { children: a(Button, {
+				kind: "main",
+				onPress: save,
+				children: t$14("save")
+			}) })]
+		})
+	});
+};
 // src/desk/opening/availability.tsx
-var CHOICES = ["refuse", "accept"];
+var CHOICES$1 = ["refuse", "accept"];
 var putSetting = async (refuse_without_courier) => {
 	let { version, now, next } = await call("GET /v1/admin/dispatch");
 	if (now.refuse_without_courier === refuse_without_courier) return;
@@ -895,12 +1337,12 @@ var Choose = ({ first }) => {
 		class: "stack",
 		children: [a(OneOf, {
 			bare: true,
-			label: t$8("availability"),
+			label: t$14("availability"),
 			value: choice.value,
-			options: CHOICES.map((value) => ({
+			options: CHOICES$1.map((value) => ({
 				value,
-				text: t$8(value),
-				detail: t$8(`${value}_about`)
+				text: t$14(value),
+				detail: t$14(`${value}_about`)
 			})),
 			onChange: (value) => {
 				choice.value = value;
@@ -908,7 +1350,7 @@ var Choose = ({ first }) => {
 		}), a(Button, {
 			kind: "main",
 			onPress: save,
-			children: t$8("save")
+			children: t$14("save")
 		})]
 	});
 };
@@ -917,7 +1359,7 @@ var AvailabilityStep = ({ step }) => may("operator") ? a(Fresh, {
 	children: ({ now }) => a(Choose, { first: step.done && !now.refuse_without_courier ? "accept" : "refuse" })
 }) : a("p", {
 	class: "soft",
-	children: t$8("only_operators")
+	children: t$14("only_operators")
 });
 // src/desk/opening/draft.ts
 var savedText = ({ company, legal }, pointer) => {
@@ -979,7 +1421,7 @@ var openDraft = async () => {
 	drafts.set(key, draft);
 	return draft;
 };
-var rebase = (draft, newer) => Object.fromEntries(draft.rebase(newer).map(([pointer, theirs]) => [pointer, t$8("theirs", { text: theirs.slice(0, QUOTED) })]));
+var rebase = (draft, newer) => Object.fromEntries(draft.rebase(newer).map(([pointer, theirs]) => [pointer, t$14("theirs", { text: theirs.slice(0, QUOTED) })]));
 var save = async (draft) => {
 	const headers = { "If-Match": `"${draft.version}"` };
 	const { company } = await call("PATCH /v1/admin/company", {
@@ -994,7 +1436,7 @@ var save = async (draft) => {
 	});
 	await checklist().refresh(readChecklist);
 	toast({
-		text: t$8("saved"),
+		text: t$14("saved"),
 		kind: "good"
 	});
 	pages.go(openingPage());
@@ -1006,7 +1448,7 @@ var markFields = async (draft, error) => {
 		if (newer) Object.assign(fields, rebase(draft, newer));
 	}
 	draft.problems.value = fields;
-	return fields["/legal"] ? t$8("all_too_long") : text;
+	return fields["/legal"] ? t$14("all_too_long") : text;
 };
 var Form$1 = ({ draft, children }) => {
 	const isBusy = useSignal(false);
@@ -1035,10 +1477,10 @@ var Form$1 = ({ draft, children }) => {
 			}),
 			may("operator") ? a(Submit, {
 				busy: isBusy.value,
-				children: t$8("save")
+				children: t$14("save")
 			}) : a("p", {
 				class: "soft",
-				children: t$8("only_operators")
+				children: t$14("only_operators")
 			})
 		]
 	});
@@ -1056,7 +1498,7 @@ var DraftField = ({ draft, at, most = 300, ...field }) => {
 	const clear = () => {
 		if (problem) draft.problems.value = others;
 	};
-	const invalid = [...value.value].length > most ? t$8("too_long", { most }) : field.invalid;
+	const invalid = [...value.value].length > most ? t$14("too_long", { most }) : field.invalid;
 	return a(Field, {
 		...field,
 		value,
@@ -1171,7 +1613,7 @@ var LogoField = ({ hash }) => {
 		children: shared("sending")
 	});
 	if (!hash.value) return a(PhotoInput, {
-		label: t$8("choose_logo"),
+		label: t$14("choose_logo"),
 		value: void 0,
 		onChange: choose
 	});
@@ -1180,10 +1622,10 @@ var LogoField = ({ hash }) => {
 		children: [a("img", {
 			class: "opening-logo",
 			src: addressOf(`/img/${hash.value}-320.jpg`),
-			alt: t$8("logo")
+			alt: t$14("logo")
 		}), a(Button, {
 			onPress: () => choose(),
-			children: t$8("remove_logo")
+			children: t$14("remove_logo")
 		})]
 	});
 };
@@ -1201,10 +1643,10 @@ var ColourField = ({ draft }) => {
 	return a($, { children: [a(DraftField, {
 		draft,
 		at: "/colour",
-		label: t$8("colour"),
-		hint: t$8("colour_hint"),
+		label: t$14("colour"),
+		hint: t$14("colour_hint"),
 		placeholder: USUAL_COLOUR,
-		invalid: typed && !isColour ? t$8("colour_invalid") : void 0,
+		invalid: typed && !isColour ? t$14("colour_invalid") : void 0,
 		optional: true
 	}), a("label", {
 		class: "side",
@@ -1214,31 +1656,31 @@ var ColourField = ({ draft }) => {
 			onInput: ({ currentTarget }) => {
 				colour.value = currentTarget.value;
 			}
-		}), t$8("pick_colour")]
+		}), t$14("pick_colour")]
 	})] });
 };
 var CompanyStep = () => a(CompanyForm, { children: (draft) => a($, { children: [
 	a(DraftField, {
 		draft,
 		at: "/brand",
-		label: t$8("brand"),
+		label: t$14("brand"),
 		most: 60
 	}),
 	a(DraftField, {
 		draft,
 		at: "/legal_name",
-		label: t$8("legal_name")
+		label: t$14("legal_name")
 	}),
 	a(DraftField, {
 		draft,
 		at: "/address",
-		label: t$8("address"),
+		label: t$14("address"),
 		lines: 3
 	}),
 	a(DraftField, {
 		draft,
 		at: "/vat_id",
-		label: t$12("vat_id"),
+		label: t$18("vat_id"),
 		most: 60
 	}),
 	a(ColourField, { draft }),
@@ -1247,12 +1689,12 @@ var CompanyStep = () => a(CompanyForm, { children: (draft) => a($, { children: [
 var SupportStep = () => a(CompanyForm, { children: (draft) => a($, { children: [a(DraftField, {
 	draft,
 	at: "/support_phone",
-	label: t$8("support_phone"),
+	label: t$14("support_phone"),
 	type: "tel"
 }), a(DraftField, {
 	draft,
 	at: "/support_email",
-	label: t$8("support_email"),
+	label: t$14("support_email"),
 	type: "email"
 })] }) });
 var LegalFields = ({ draft }) => {
@@ -1268,20 +1710,20 @@ var LegalFields = ({ draft }) => {
 	});
 	return a($, { children: [
 		a(Choose$1, {
-			label: t$8("language"),
+			label: t$14("language"),
 			value: chosen,
 			options
 		}),
 		a("p", {
 			class: "soft small",
-			children: t$8("legal_hint")
+			children: t$14("legal_hint")
 		}),
 		PAGES.map((page) => {
 			const at = `/legal/${page}/${chosen.value}`;
 			return a(DraftField, {
 				draft,
 				at,
-				label: t$12(page),
+				label: t$18(page),
 				lines: 8,
 				most: 1e5
 			}, at);
@@ -1351,20 +1793,21 @@ var ConfigurationStep = ({ step: { step, test_only }, publicUrl }) => {
 	const known = city().value;
 	const recipe = known && recipes(known, publicUrl)[step];
 	if (!recipe) return null;
-	const how = t$8.find(`${step}_how`);
+	const how = t$14.find(`${step}_how`);
 	return a($, { children: [
 		step === "messages" && test_only && may("operator") && a("a", {
 			href: openingPage("codes"),
-			children: t$8("codes")
+			children: t$14("codes")
 		}),
 		step === "messages" && a(ChannelsLink, {}),
 		how && a("p", { children: how }),
 		recipe.first && a(Copyable, { text: recipe.first.join("\n") }),
-		a("p", { children: t$8("configure") }),
+		a("p", { children: t$14("configure") }),
 		a(Copyable, { text: recipe.lines.join("\n") }),
+		step === "payments" && a($, { children: [a("p", { children: t$14("without_cards") }), a(Copyable, { text: "[payments]\ngateway = \"none\"" })] }),
 		a("p", {
 			class: "soft small",
-			children: t$8("manual", { page: `docs/operate/${recipe.manual}.md` })
+			children: t$14("manual", { page: `docs/operate/${recipe.manual}.md` })
 		})
 	] });
 };
@@ -1372,17 +1815,17 @@ var ConfigurationStep = ({ step: { step, test_only }, publicUrl }) => {
 var JoiningStep = ({ step, publicUrl }) => {
 	const isCourier = step.step === "courier";
 	return a($, { children: [
-		a("p", { children: t$8(isCourier ? "courier_how" : "restaurant_how") }),
+		a("p", { children: t$14(isCourier ? "courier_how" : "restaurant_how") }),
 		a(Copyable, { text: appLink(publicUrl, isCourier ? "courier" : "kitchen") }),
 		a("div", {
 			class: "side wrap",
 			children: [a(ButtonLink, {
 				kind: "main",
 				href: pages.to("queue", { part: "approvals" }),
-				children: t$8("applications")
+				children: t$14("applications")
 			}), !isCourier && a(ButtonLink, {
 				href: pages.to("list", { part: "restaurants" }),
-				children: t$8("add_yourself")
+				children: t$14("add_yourself")
 			})]
 		})
 	] });
@@ -1406,7 +1849,7 @@ var Decide$1 = ({ step, links }) => {
 		children: [!step.done && a(Button, {
 			kind: "main",
 			onPress: keep,
-			children: t$8("keep")
+			children: t$14("keep")
 		}), Object.entries(links).map(([part, text]) => a(ButtonLink, {
 			href: pages.to("part", { part }),
 			children: text
@@ -1418,31 +1861,31 @@ var TaxesStep = ({ step }) => a(Fresh, {
 	children: ({ now }) => a("div", {
 		class: "stack",
 		children: [
-			a(Facts, { of: Object.entries(now.classes).map(([name, rate]) => [name === "standard" ? t$8("standard_rate") : name, taxRate(rate)]) }),
-			a("p", { children: t$8(now.included ? "tax_included" : "tax_added") }),
+			a(Facts, { of: Object.entries(now.classes).map(([name, rate]) => [name === "standard" ? t$14("standard_rate") : name, taxRate(rate)]) }),
+			a("p", { children: t$14(now.included ? "tax_included" : "tax_added") }),
 			a(Decide$1, {
 				step,
-				links: { taxes: t$8("change_taxes") }
+				links: { taxes: t$14("change_taxes") }
 			})
 		]
 	})
 });
-var amount$1 = (value) => money(inCurrency(value ?? 0));
+var amount$2 = (value) => money(inCurrency(value ?? 0));
 var plusShare = (millionths) => millionths ? ` + ${taxRate(millionths)}` : "";
 var FeesStep = ({ step }) => a(Fresh, {
 	read: () => Promise.all([call("GET /v1/admin/fees"), call("GET /v1/admin/settings")]),
 	children: ([{ now: fees }, { now: rules }]) => a("div", {
 		class: "stack",
 		children: [a(Facts, { of: [
-			[t$8("delivery_fee"), fees.delivery?.base == null ? t$8("by_restaurant") : amount$1(fees.delivery.base)],
-			[t$8("service_fee"), amount$1(fees.service) + plusShare(fees.service_millionths)],
-			[t$8("commission"), taxRate(rules.commission_millionths ?? 0)],
-			[t$8("courier_pay"), `${amount$1(rules.courier_base)} + ${amount$1(rules.courier_per_km)}/km`]
+			[t$14("delivery_fee"), fees.delivery?.base == null ? t$14("by_restaurant") : amount$2(fees.delivery.base)],
+			[t$14("service_fee"), amount$2(fees.service) + plusShare(fees.service_millionths)],
+			[t$14("commission"), taxRate(rules.commission_millionths ?? 0)],
+			[t$14("courier_pay"), `${amount$2(rules.courier_base)} + ${amount$2(rules.courier_per_km)}/km`]
 		] }), a(Decide$1, {
 			step,
 			links: {
-				fees: t$8("change_fees"),
-				settings: t$8("change_pay")
+				fees: t$14("change_fees"),
+				settings: t$14("change_pay")
 			}
 		})]
 	})
@@ -1453,6 +1896,8 @@ var STEPS = {
 	support: SupportStep,
 	legal: LegalStep,
 	taxes: TaxesStep,
+	seller: SellerStep,
+	cash: SellingPage,
 	fees: FeesStep,
 	availability: AvailabilityStep,
 	payments: ConfigurationStep,
@@ -1465,23 +1910,23 @@ var STEPS = {
 };
 // src/desk/opening/page.tsx
 var LOOK_MS$7 = 1e4;
-var nameOf$3 = (name) => t$8.find(name) ?? t$12.find(name) ?? name;
-var aboutOf = ({ step, advice }) => t$8.find(`${step}_about`) ?? advice;
+var nameOf$4 = (name) => t$14.find(name) ?? t$18.find(name) ?? name;
+var aboutOf = ({ step, advice }) => t$14.find(`${step}_about`) ?? advice;
 var State = ({ step }) => {
 	if (step.test_only) return a(Badge, {
 		kind: "warm",
 		icon: "alert",
-		children: t$8("test_only")
+		children: t$14("test_only")
 	});
 	return step.done ? a(Badge, {
 		kind: "good",
 		icon: "check",
-		children: t$8("done")
-	}) : a(Badge, { children: t$8("to_do") });
+		children: t$14("done")
+	}) : a(Badge, { children: t$14("to_do") });
 };
 var StepRow = ({ step, number }) => {
-	const parts = step.lacks.map(nameOf$3).join(", ");
-	const left = parts ? t$8("lacks", { parts }) : aboutOf(step);
+	const parts = step.lacks.map(nameOf$4).join(", ");
+	const left = parts ? t$14("lacks", { parts }) : aboutOf(step);
 	return a(Row, {
 		href: openingPage(step.step),
 		picture: a("span", {
@@ -1490,21 +1935,21 @@ var StepRow = ({ step, number }) => {
 			children: step.done ? a(Icon, { name: "check" }) : number
 		}),
 		title: a($, { children: [
-			nameOf$3(step.step),
+			nameOf$4(step.step),
 			" ",
 			step.test_only && a(State, { step })
 		] }),
-		detail: step.done ? t$8("done") : left
+		detail: step.done ? t$14("done") : left
 	});
 };
-var Steps = ({ steps, public_url }) => {
+var Steps$1 = ({ steps, public_url }) => {
 	const done = steps.filter((step) => step.done).length;
 	return a($, { children: [
 		a("section", {
 			class: "card stack",
 			children: [
-				a("h2", { children: t$8(done === steps.length ? "all_done" : "title") }),
-				a("label", { children: [t$8("progress", {
+				a("h2", { children: t$14(done === steps.length ? "all_done" : "title") }),
+				a("label", { children: [t$14("progress", {
 					done,
 					all: steps.length
 				}), a("progress", {
@@ -1513,7 +1958,7 @@ var Steps = ({ steps, public_url }) => {
 				})] }),
 				steps.some((step) => step.test_only) && a("p", {
 					class: "soft",
-					children: t$8("still_testing")
+					children: t$14("still_testing")
 				}),
 				a(CodesLink, { steps }),
 				a(ChannelsLink, {})
@@ -1525,7 +1970,7 @@ var Steps = ({ steps, public_url }) => {
 		}, step.step)) }),
 		a("section", {
 			class: "card stack",
-			children: [a("h2", { children: t$8("customers_link") }), a(Copyable, { text: appLink(public_url, "app") })]
+			children: [a("h2", { children: t$14("customers_link") }), a(Copyable, { text: appLink(public_url, "app") })]
 		})
 	] });
 };
@@ -1533,22 +1978,22 @@ var Back = () => a("div", { children: a(ButtonLink, {
 	kind: "quiet",
 	icon: "back",
 	href: openingPage(),
-	children: t$8("all_steps")
+	children: t$14("all_steps")
 }) });
 var Detail = ({ children }) => a($, { children: [a(Back, {}), a("section", {
 	class: "card stack",
 	children
 })] });
-var contentOf$1 = (list, open) => {
+var contentOf = (list, open) => {
 	if (open === "codes") return a(Detail, { children: a(Codes, {}) });
 	if (open === "channels") return a($, { children: [a(Back, {}), a(ChannelsPage, {})] });
 	const step = list.steps.find((it) => it.step === open);
-	if (!step) return a(Steps, { ...list });
+	if (!step) return a(Steps$1, { ...list });
 	const Screen = STEPS[step.step];
 	return a(Detail, { children: [
 		a("div", {
 			class: "side wrap",
-			children: [a("h2", { children: nameOf$3(step.step) }), a(State, { step })]
+			children: [a("h2", { children: nameOf$4(step.step) }), a(State, { step })]
 		}),
 		!step.done && a("p", {
 			class: "soft",
@@ -1562,7 +2007,7 @@ var contentOf$1 = (list, open) => {
 };
 var OpeningView = ({ list, open }) => a("div", {
 	class: "opening stack",
-	children: contentOf$1(list, open)
+	children: contentOf(list, open)
 });
 var OpeningPage = () => {
 	const open = pages.now.value.query.get("step");
@@ -1737,20 +2182,36 @@ var en$1 = {
 	admit_visitor: "Visitor: admit",
 	exchange_token: "Login: take from another city",
 	release_contact: "Contact: return to its owner",
-	show_contact: "Contact: view"
+	show_contact: "Contact: view",
+	confirm_connect_account: "Stripe account: confirm",
+	set_connect_account: "Stripe account: connect",
+	set_bank_account: "Bank account: change",
+	set_commission: "Restaurant: set commission",
+	count_past: "Reports: count earlier orders",
+	issue_invoices: "Commission invoices: issue",
+	hand_in_cash: "Cash: hand in",
+	hand_over_refund: "Cash refund: mark as paid",
+	pay_tax: "Tax: record a payment",
+	make_payout_run: "Payout run: create",
+	release_payout_run: "Payout run: release",
+	download_payout_file: "Payout run: download file",
+	settle_payout_run: "Payout run: close",
+	settle_payout: "Payout: close",
+	record_transfer: "Payout: answer of the gateway",
+	retry_transfer: "Payout: try again"
 };
 // src/core/texts/desk-actions/index.ts
-var t$6 = speakLoaded("desk-actions");
+var t$11 = speakLoaded("desk-actions");
 // src/desk/city/audit.tsx
 var VERDICTS = ["yes", "repeat"];
 var OTHER = "other";
 var linkOf = (id, team) => {
 	const name = team.find((one) => one.account_id === id)?.name ?? restaurant(id)?.name;
-	const page = pageOf(id);
+	const page = pageOf$1(id);
 	return page ? a("a", {
 		href: page,
 		children: [name ?? shortOf(id), " "]
-	}, id) : t$10.find(`actor_${id}`) ?? a("code", { children: [id, " "] }, id);
+	}, id) : t$16.find(`actor_${id}`) ?? a("code", { children: [id, " "] }, id);
 };
 var orderCalled = async (number, to) => {
 	for (let cursor;;) {
@@ -1801,7 +2262,7 @@ var Filters = ({ team, onFind }) => {
 	};
 	const all = {
 		value: "",
-		text: t$10("only_all")
+		text: t$16("only_all")
 	};
 	const actors = [...team.map(({ account_id: value, name }) => ({
 		value,
@@ -1812,7 +2273,7 @@ var Filters = ({ team, onFind }) => {
 		OTHER
 	].map((value) => ({
 		value,
-		text: t$10(`actor_${value}`)
+		text: t$16(`actor_${value}`)
 	}))];
 	const commands = Object.keys(en$1).map((value) => ({
 		value,
@@ -1824,7 +2285,7 @@ var Filters = ({ team, onFind }) => {
 		children: [
 			a(Until$1, {
 				value: from,
-				label: t$10("period_from"),
+				label: t$16("period_from"),
 				least: ""
 			}),
 			a(Until$1, {
@@ -1832,44 +2293,44 @@ var Filters = ({ team, onFind }) => {
 				least: from.value
 			}),
 			a(Choose$1, {
-				label: t$10("actor"),
+				label: t$16("actor"),
 				value: actor,
 				options: [all, ...actors]
 			}),
 			actor.value === OTHER && a(Field, {
-				label: t$10("id"),
+				label: t$16("id"),
 				value: other,
 				placeholder: "acc_…"
 			}),
 			a(Choose$1, {
-				label: t$10("command"),
+				label: t$16("command"),
 				value: command,
 				options: [all, ...commands]
 			}),
 			a(Field, {
-				label: t$10("number_or_id"),
+				label: t$16("number_or_id"),
 				value: subject,
 				autocomplete: "off"
 			}),
 			a(Submit, {
 				kind: "plain",
 				icon: "search",
-				children: t$10("find")
+				children: t$16("find")
 			})
 		]
 	});
 };
-var commandName = (name) => t$6.find(name) ?? name.replaceAll("_", " ");
+var commandName = (name) => t$11.find(name) ?? name.replaceAll("_", " ");
 var verdictOf = ({ verdict }) => {
 	const known = VERDICTS.find((one) => one === verdict);
 	if (known) return a(Badge, {
 		kind: known === "yes" ? "good" : "plain",
-		children: t$10(`verdict_${known}`)
+		children: t$16(`verdict_${known}`)
 	});
 	return a($, { children: [
 		a(Badge, {
 			kind: "bad",
-			children: t$10("verdict_no")
+			children: t$16("verdict_no")
 		}),
 		" ",
 		a("code", { children: verdict })
@@ -1898,11 +2359,11 @@ var Audit = () => {
 				children: ({ index, at, hash }) => a("details", {
 					class: "card",
 					children: [
-						a("summary", { children: t$10("last_entry") }),
-						a(Facts, { of: [[t$10("entry"), `${index} · ${date(at)}, ${time(at)}`], [t$10("seal"), a("code", { children: hash }, "seal")]] }),
+						a("summary", { children: t$16("last_entry") }),
+						a(Facts, { of: [[t$16("entry"), `${index} · ${date(at)}, ${time(at)}`], [t$16("seal"), a("code", { children: hash }, "seal")]] }),
 						a("p", {
 							class: "soft small",
-							children: t$10("audit_more")
+							children: t$16("audit_more")
 						})
 					]
 				})
@@ -1912,44 +2373,44 @@ var Audit = () => {
 				onFind: find
 			}),
 			a(Tabled, {
-				label: t$10("audit"),
+				label: t$16("audit"),
 				of: rows,
 				keyOf: ({ index }) => `${index}`,
 				empty: {
 					icon: "shield",
-					title: t$10("no_entries"),
-					text: t$10("widen_search")
+					title: t$16("no_entries"),
+					text: t$16("widen_search")
 				},
 				columns: [
 					{
-						text: t$10("command"),
+						text: t$16("command"),
 						width: 1.8,
 						show: ({ command }) => a("b", { children: commandName(command) })
 					},
 					{
-						text: t$10("when"),
+						text: t$16("when"),
 						width: 1.6,
 						show: ({ at }) => `${date(at)}, ${time(at)}`
 					},
 					{
-						text: t$10("actor"),
+						text: t$16("actor"),
 						show: ({ actor }) => linkOf(actor, team)
 					},
 					{
-						text: t$10("subject"),
+						text: t$16("subject"),
 						show: ({ subject }) => subject?.split(" ").map((id) => linkOf(id, team))
 					},
 					{
-						text: t$10("reason"),
+						text: t$16("reason"),
 						width: 1.5,
 						show: ({ reason }) => reason && a("bdi", { children: reason })
 					},
 					{
-						text: t$10("verdict"),
+						text: t$16("verdict"),
 						show: verdictOf
 					},
 					{
-						text: t$10("entry"),
+						text: t$16("entry"),
 						width: "6rem",
 						number: true,
 						show: ({ index }) => index
@@ -1959,494 +2420,6 @@ var Audit = () => {
 		]
 	});
 };
-// src/core/texts/desk-terms/index.ts
-var say = sayWith(speakLoaded("desk-terms", "desk-words"));
-// src/desk/parts/save.ts
-var saveFile = (name, text, type) => {
-	const link = document.createElement("a");
-	link.href = URL.createObjectURL(new Blob([text], { type }));
-	link.download = name;
-	link.click();
-	URL.revokeObjectURL(link.href);
-};
-// src/desk/city/payable.ts
-var CASH = "cash:";
-var payables = (rows) => {
-	const amounts = new Map(rows.map(({ holder, amount }) => [holder, amount.amount]));
-	const found = new Map();
-	for (const { holder, amount } of rows) {
-		const payee = holder.replace(CASH, "");
-		if (!/^(res|cou)_/.test(payee) || found.has(payee)) continue;
-		const { currency } = amount;
-		const earned = -(amounts.get(payee) ?? 0);
-		const cash = amounts.get(CASH + payee) ?? 0;
-		if (earned === cash) continue;
-		found.set(payee, {
-			payee,
-			earned: {
-				amount: earned,
-				currency
-			},
-			cash: {
-				amount: cash,
-				currency
-			},
-			left: {
-				amount: earned - cash,
-				currency
-			}
-		});
-	}
-	return found;
-};
-// src/desk/city/money.tsx
-var readBalances = async () => {
-	const data = [];
-	for (let cursor;;) {
-		const page = await call("GET /v1/admin/balances", { query: {
-			cursor,
-			limit: 100
-		} });
-		data.push(...page.data);
-		if (!page.next_cursor) return { data };
-		cursor = page.next_cursor;
-	}
-};
-var OWN = [
-	"platform",
-	"gateway",
-	"till",
-	"bank",
-	"tax",
-	"disputed"
-];
-var MoneyPage = () => {
-	const balances = useRows("balances", readBalances);
-	const paid = useRows("payouts", (cursor) => call("GET /v1/admin/payouts", { query: {
-		cursor,
-		limit: 100
-	} }));
-	useRestaurants();
-	const again = () => Promise.all([balances.again(), paid.again()]);
-	useTold({ types: ["payout."] }, again);
-	const all = balances.all ?? [];
-	return a("div", {
-		class: "stack apart",
-		children: [
-			a("section", {
-				class: "card",
-				hidden: all.length === 0,
-				children: a(Facts, { of: all.filter(({ holder }) => OWN.includes(holder)).map(({ holder, amount }) => [say("holder", holder), money(amount)]) })
-			}),
-			a("h2", { children: t$10("to_pay") }),
-			a(ToPay, {
-				balances,
-				onDone: again
-			}),
-			a("h2", { children: t$10("payouts") }),
-			a(Tabled, {
-				label: t$10("payouts"),
-				of: paid,
-				keyOf: ({ payout_id }) => payout_id,
-				empty: {
-					icon: "card",
-					title: t$10("no_payouts")
-				},
-				columns: [
-					{
-						text: t$10("recipient"),
-						width: 2,
-						show: ({ payee }) => a("bdi", { children: nameOf$4(payee) })
-					},
-					{
-						text: t$10("when"),
-						show: ({ made_at: at }) => date(at)
-					},
-					{
-						text: t$10("reason"),
-						width: 2,
-						show: ({ reason }) => a("bdi", { children: reason })
-					},
-					{
-						text: t$10("amount"),
-						number: true,
-						show: ({ amount }) => money(amount)
-					}
-				]
-			})
-		]
-	});
-};
-var ToPay = ({ balances, onDone }) => {
-	const columns = [
-		{
-			text: t$10("recipient"),
-			width: 2,
-			show: ({ holder }) => a("bdi", { children: nameOf$4(holder) })
-		},
-		{
-			text: t$10("entries"),
-			number: true,
-			show: ({ entries }) => count(entries)
-		},
-		{
-			text: t$10("earned"),
-			number: true,
-			show: (row) => money(found(row).earned)
-		},
-		{
-			text: t$10("cash_kept"),
-			number: true,
-			show: (row) => money(found(row).cash)
-		},
-		{
-			text: t$10("to_pay"),
-			number: true,
-			show: (row) => a("b", { children: money(found(row).left) })
-		},
-		{
-			text: t$10("pay"),
-			acts: true,
-			show: (row) => {
-				const own = {
-					restaurant_id: row.holder,
-					courier_id: row.holder
-				};
-				const open = () => openOver(a(PayDeed, {
-					of: found(row),
-					onDone
-				}));
-				return mayJudge("operator", own) && a(Button, {
-					label: `${t$10("pay")}: ${nameOf$4(row.holder)}`,
-					onPress: open,
-					children: t$10("pay")
-				});
-			}
-		}
-	];
-	const open = payables(balances.all ?? []);
-	const found = ({ holder }) => open.get(holder);
-	return a(Tabled, {
-		label: t$10("to_pay"),
-		of: balances,
-		columns,
-		keyOf: ({ holder }) => holder,
-		href: ({ holder }) => pageOf(holder) ?? pages.to("part", { part: "books" }),
-		where: ({ holder }) => open.has(holder),
-		empty: {
-			icon: "check",
-			title: t$10("nothing_to_pay"),
-			text: t$10("nothing_to_pay_more")
-		}
-	});
-};
-var PayDeed = ({ of, onDone }) => {
-	const reason = useText();
-	const pay = async (key) => {
-		const body = {
-			payee: of.payee,
-			amount: of.left.amount,
-			reason: reason.value
-		};
-		await call("POST /v1/admin/payouts", {
-			body,
-			key
-		});
-		await onDone();
-	};
-	const amount = money(of.left);
-	return a(Deed, {
-		title: nameOf$4(of.payee),
-		what: of.left.amount < 0 ? t$10("pay_in_what", { amount }) : t$10("pay_what", { amount }),
-		act: t$10("book"),
-		done: t$10("booked"),
-		onDo: pay,
-		children: a(Reason$1, {
-			value: reason,
-			hint: t$10("on_statement")
-		})
-	});
-};
-// src/desk/city/books.tsx
-var about$1 = (text) => {
-	if (text === "") return {};
-	return text.startsWith("ord_") ? { order_id: text } : { holder: text };
-};
-var holderOf = (holder) => {
-	const page = pageOf(holder.replace("cash:", ""));
-	return page ? a("a", {
-		href: page,
-		children: nameOf$4(holder.replace("cash:", ""))
-	}) : say("holder", holder);
-};
-var Books = () => {
-	const [typed, account, id] = [
-		useText(),
-		useText(),
-		useText()
-	];
-	const wanted = useComputed(() => account.value || id.value);
-	const accounts = OWN.map((value) => ({
-		value,
-		text: say("holder", value)
-	}));
-	const rows = useRows(wanted.value, (cursor) => call("GET /v1/admin/ledger", { query: {
-		...about$1(wanted.value),
-		cursor,
-		limit: 100
-	} }));
-	const save = async () => {
-		try {
-			const query = {
-				...about$1(wanted.value),
-				format: "csv"
-			};
-			saveFile("books.csv", `${await call("GET /v1/admin/ledger", {
-				query,
-				within_ms: 6e4
-			})}`, "text/csv");
-		} catch (error) {
-			toast({
-				text: said(error),
-				kind: "bad"
-			});
-		}
-	};
-	return a("div", {
-		class: "stack",
-		children: [a("form", {
-			class: "side wrap end",
-			onSubmit: (event) => {
-				event.preventDefault();
-				id.value = typed.value.trim();
-				account.value = "";
-			},
-			children: [
-				a(Choose$1, {
-					label: t$10("account"),
-					value: account,
-					options: [{
-						value: "",
-						text: t$10("only_all")
-					}, ...accounts]
-				}),
-				a("div", {
-					class: "grow",
-					children: a(Field, {
-						label: t$10("books_of"),
-						value: typed,
-						placeholder: "ord_…, res_…, cou_…",
-						autocomplete: "off"
-					})
-				}),
-				a(Button, {
-					onPress: save,
-					children: t$10("as_table")
-				})
-			]
-		}), a(Tabled, {
-			label: t$10("books"),
-			of: rows,
-			keyOf: ({ place }) => place,
-			empty: {
-				icon: "list",
-				title: t$10("no_entries"),
-				text: t$10("books_empty")
-			},
-			columns: [
-				{
-					text: t$10("when"),
-					show: ({ at }) => `${day(at)}, ${time(at)}`
-				},
-				{
-					text: t$10("what"),
-					width: 1.3,
-					show: ({ what }) => say("ledger", what)
-				},
-				{
-					text: t$10("order"),
-					width: "4.5rem",
-					show: ({ order_id: id }) => id && a("a", {
-						href: pageOf(id),
-						children: shortOf(id)
-					})
-				},
-				{
-					text: t$10("postings"),
-					width: 3,
-					show: ({ postings }) => a("ul", {
-						class: "postings",
-						children: postings.map(({ holder, kind, amount }) => a("li", {
-							class: "side",
-							children: [a("span", {
-								class: "grow",
-								children: [
-									holderOf(holder),
-									" ",
-									a("span", {
-										class: "soft",
-										children: say("posting", kind)
-									})
-								]
-							}), a("span", {
-								class: "number",
-								children: money(amount)
-							})]
-						}, `${holder}${kind}${amount.amount}`))
-					})
-				}
-			]
-		})]
-	});
-};
-// src/desk/parts/merge.ts
-var isMembers = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
-var same = (a, b) => {
-	if (a === b || (a ?? null) === (b ?? null)) return true;
-	if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((one, at) => same(one, b[at]));
-	if (!(isMembers(a) && isMembers(b))) return false;
-	return [...new Set([...Object.keys(a), ...Object.keys(b)])].every((name) => same(a[name], b[name]));
-};
-var idOf = (value) => {
-	const id = isMembers(value) ? value.zone_id ?? value.signal ?? value.name : void 0;
-	return typeof id === "string" ? `${id}${isMembers(value) ? value.at_least ?? "" : ""}` : void 0;
-};
-var byId = (list) => {
-	if (!Array.isArray(list)) return void 0;
-	const named = new Map(list.map((one) => [idOf(one) ?? "", one]));
-	return named.size === list.length && !named.has("") ? named : void 0;
-};
-var merge = (base, ours, theirs) => {
-	const changes = [];
-	const each = (was, own, is, path) => {
-		if (same(was, is)) return own;
-		if (isMembers(own) && isMembers(is) && isMembers(was)) {
-			const parts = [...new Set([...Object.keys(is), ...Object.keys(own)])].map((name) => [name, each(was[name], own[name], is[name], [...path, name])]);
-			return Object.fromEntries(parts.filter(([, value]) => value !== void 0));
-		}
-		const lists = [
-			byId(was),
-			byId(own),
-			byId(is)
-		];
-		if (lists[0] && lists[1] && lists[2]) {
-			const [before, mine, other] = lists;
-			return [...new Set([...mine.keys(), ...other.keys()])].flatMap((id) => {
-				const there = other.get(id) ?? before.get(id) ?? mine.get(id);
-				const name = typeof there.name === "string" ? there.name : id;
-				const one = each(before.get(id), mine.get(id), other.get(id), [...path, name]);
-				return one === void 0 ? [] : [one];
-			});
-		}
-		const isOurs = !same(was, own);
-		if (!same(own, is)) changes.push({
-			path,
-			was,
-			is,
-			isOurs
-		});
-		return isOurs ? own : is;
-	};
-	return {
-		merged: each(base, ours, theirs, []),
-		changes
-	};
-};
-// src/desk/parts/draft.ts
-var Draft = class {
-	value;
-	others = y$1([]);
-	resets = y$1(0);
-	version;
-	#base;
-	constructor(value, version) {
-		this.value = y$1(value);
-		this.#base = y$1(value);
-		this.version = version;
-	}
-	get base() {
-		return this.#base.value;
-	}
-	get isChanged() {
-		return !same(this.#base.value, this.value.value);
-	}
-	arrive(theirs, version) {
-		this.version = version;
-		if (same(this.#base.peek(), theirs)) return false;
-		const { merged, changes } = merge(this.#base.peek(), this.value.peek(), theirs);
-		if (!same(this.#base.peek(), this.value.peek())) this.others.value = [...this.others.peek(), ...changes];
-		this.#base.value = theirs;
-		this.value.value = merged;
-		return changes.length > 0;
-	}
-	reset() {
-		this.value.value = this.#base.peek();
-		this.others.value = [];
-		this.resets.value++;
-	}
-	set(members) {
-		this.value.value = {
-			...this.value.peek(),
-			...members
-		};
-	}
-};
-// src/desk/parts/fields.tsx
-var SETTING_WORDS = {
-	name: (field) => say.find("field", field),
-	number: (field, value) => {
-		const { currency } = inCurrency(0);
-		const unit = unitOf(field);
-		const sign = unit === "money" ? currency : SIGNS[unit] ?? "";
-		return `${typedOf(value, unit, currency)} ${sign}`.trim();
-	}
-};
-var Fields = ({ of, names, onChange, disabled }) => a($, { children: names.map((name) => a(NumberField, {
-	label: say("field", name),
-	unit: unitOf(name),
-	value: of[name] ?? (isOptional(name) ? null : 0),
-	empty: isOptional(name) ? say.find("empty", name) ?? t$10("none") : void 0,
-	hint: say.find("hint", name),
-	disabled,
-	onChange: (value) => onChange({ [name]: value ?? void 0 })
-}, name)) });
-// src/desk/city/others.tsx
-var shown = (value, field = "") => {
-	if (value === void 0 || value === null) return "–";
-	if (typeof value === "number") return SETTING_WORDS.number(field, value);
-	if (typeof value === "boolean") return value ? "✓" : "–";
-	if (typeof value !== "object") return `${value}`;
-	const { name } = value;
-	return typeof name === "string" ? name : "…";
-};
-var Others = ({ of }) => of.length === 0 ? null : a("section", {
-	class: "others",
-	role: "alert",
-	children: [a("h2", {
-		class: "side",
-		children: [
-			a(Icon, { name: "alert" }),
-			" ",
-			t$10("others_changed")
-		]
-	}), a("ul", { children: of.map(({ path, was, is, isOurs }) => a("li", { children: [
-		a("bdi", { children: path.map((name) => say("field", name)).join(" › ") }),
-		":",
-		" ",
-		shown(was, path.at(-1)),
-		" → ",
-		a("b", { children: shown(is, path.at(-1)) }),
-		" ",
-		isOurs && a("span", {
-			class: "soft",
-			children: [
-				"(",
-				t$10("yours_stays"),
-				")"
-			]
-		})
-	] }, path.join())) })]
-});
 // src/desk/city/restaurant-choice.tsx
 var OFFERED = 12;
 var RestaurantChoice = ({ chosen, ...group }) => {
@@ -2456,7 +2429,7 @@ var RestaurantChoice = ({ chosen, ...group }) => {
 		of: rows,
 		empty: {
 			icon: "pot",
-			title: t$13("no_restaurants"),
+			title: t$19("no_restaurants"),
 			text: group.problem
 		},
 		children: (all) => {
@@ -2469,20 +2442,20 @@ var RestaurantChoice = ({ chosen, ...group }) => {
 			}));
 			return a($, { children: [
 				all.length > OFFERED && a(Field, {
-					label: t$13("find_restaurant"),
+					label: t$19("find_restaurant"),
 					icon: "search",
 					type: "search",
 					value: words
 				}),
 				a(AnyOf, {
 					...group,
-					label: t$13("restaurants"),
+					label: t$19("restaurants"),
 					values: chosen,
 					options
 				}),
 				found.length === 0 && a("p", {
 					class: "soft",
-					children: t$13("nothing_found", { text: words.value })
+					children: t$19("nothing_found", { text: words.value })
 				})
 			] });
 		}
@@ -2539,9 +2512,9 @@ var CouponDeed = ({ coupon, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: coupon ? coupon.code : t$10("add_coupon"),
-		act: coupon ? t$10("change") : t$10("add_coupon"),
-		done: t$10("coupon_saved"),
+		title: coupon ? coupon.code : t$16("add_coupon"),
+		act: coupon ? t$16("change") : t$16("add_coupon"),
+		done: t$16("coupon_saved"),
 		words: SETTING_WORDS,
 		waits: draft.value.value.code.length < 3 || lacksPayer(draft.value.value),
 		onDo: save,
@@ -2573,16 +2546,16 @@ var Named = ({ draft }) => {
 	const read = () => draft.set({ code: code.value.trim() });
 	return a($, { children: [
 		a(Field, {
-			label: t$10("code"),
+			label: t$16("code"),
 			value: code,
-			hint: t$10("code_hint"),
+			hint: t$16("code_hint"),
 			maxLength: 40,
-			invalid: /[^\p{L}\p{N}_-]/u.test(code.value.trim()) ? t$10("code_hint") : void 0,
+			invalid: /[^\p{L}\p{N}_-]/u.test(code.value.trim()) ? t$16("code_hint") : void 0,
 			onInput: read
 		}),
 		a(OneOf, {
 			chips: true,
-			label: t$10("gives"),
+			label: t$16("gives"),
 			value: kindOf$1(terms),
 			options: [
 				"percent",
@@ -2600,7 +2573,7 @@ var Named = ({ draft }) => {
 		}),
 		a(Until$1, {
 			value: from,
-			label: t$10("from_day"),
+			label: t$16("from_day"),
 			least: "",
 			onInput: () => draft.set({ from: beginningOf(from.value) })
 		}),
@@ -2615,18 +2588,18 @@ var Bounds = ({ draft, isOld }) => {
 	const { first_order: isFirst, payer, disabled: isOff } = draft.value.value;
 	return a($, { children: [
 		a(Switch, {
-			label: t$10("first_order"),
+			label: t$16("first_order"),
 			on: isFirst ?? false,
 			onChange: (first_order) => draft.set({ first_order })
 		}),
 		a(Switch, {
-			label: t$10("public_coupon"),
+			label: t$16("public_coupon"),
 			on: draft.value.value.public ?? false,
 			onChange: (on) => draft.set({ public: on })
 		}),
 		a(OneOf, {
 			chips: true,
-			label: t$10("payer"),
+			label: t$16("payer"),
 			value: payer ?? "platform",
 			options: ["platform", "restaurant"].map((value) => ({
 				value,
@@ -2636,12 +2609,12 @@ var Bounds = ({ draft, isOld }) => {
 		}),
 		a(RestaurantChoice, {
 			chosen: draft.value.value.restaurants ?? [],
-			hint: t$10(payer === "restaurant" ? "paying_restaurants" : "any_restaurant"),
-			problem: lacksPayer(draft.value.value) ? t$10("paying_restaurants") : void 0,
+			hint: t$16(payer === "restaurant" ? "paying_restaurants" : "any_restaurant"),
+			problem: lacksPayer(draft.value.value) ? t$16("paying_restaurants") : void 0,
 			onChange: (restaurants) => draft.set({ restaurants })
 		}),
 		isOld && a(Switch, {
-			label: t$10("switched_off"),
+			label: t$16("switched_off"),
 			on: isOff ?? false,
 			onChange: (disabled) => draft.set({ disabled })
 		})
@@ -2664,34 +2637,34 @@ var Worth = ({ terms: { gives }, onChange }) => {
 	});
 };
 // src/desk/city/coupons.tsx
-var amount = (value) => money({
+var amount$1 = (value) => money({
 	amount: value,
 	currency: city().value?.currency ?? "EUR"
 });
 var givesOf = ({ gives }) => {
-	if (gives === "free_delivery") return t$10("free_delivery");
-	if ("fixed" in gives) return amount(gives.fixed.amount);
+	if (gives === "free_delivery") return t$16("free_delivery");
+	if ("fixed" in gives) return amount$1(gives.fixed.amount);
 	const { millionths, up_to: most } = gives.percent;
 	const share = taxRate(millionths);
-	return most ? t$10("up_to", {
+	return most ? t$16("up_to", {
 		share,
-		amount: amount(most)
+		amount: amount$1(most)
 	}) : share;
 };
 var stateOf$2 = ({ disabled, until, from }) => {
 	const now = Date.now();
-	if (disabled) return a(Badge, { children: t$10("is_off") });
-	if (until && Date.parse(until) < now) return a(Badge, { children: t$10("is_over") });
+	if (disabled) return a(Badge, { children: t$16("is_off") });
+	if (until && Date.parse(until) < now) return a(Badge, { children: t$16("is_over") });
 	if (from && Date.parse(from) > now) return a(Badge, {
 		kind: "warm",
 		children: date(from)
 	});
 	return a(Badge, {
 		kind: "good",
-		children: t$10("is_good")
+		children: t$16("is_good")
 	});
 };
-var placesOf = ({ restaurants: ids = [] }) => ids.length > 3 ? count(ids.length) : ids.map((id) => nameOf$4(id)).join(", ") || t$10("only_all");
+var placesOf = ({ restaurants: ids = [] }) => ids.length > 3 ? count(ids.length) : ids.map((id) => nameOf$5(id)).join(", ") || t$16("only_all");
 var Coupons = () => {
 	useRestaurants();
 	const rows = useRows("coupons", (cursor) => call("GET /v1/admin/coupons", { query: {
@@ -2702,241 +2675,72 @@ var Coupons = () => {
 	useTold({ types: ["coupon.put"] }, again);
 	const columns = [
 		{
-			text: t$10("code"),
+			text: t$16("code"),
 			show: ({ code }) => a("b", { children: code })
 		},
 		{
-			text: t$10("gives"),
+			text: t$16("gives"),
 			width: 1.5,
 			show: givesOf
 		},
 		{
-			text: t$10("restaurants"),
+			text: t$16("restaurants"),
 			width: 1.5,
 			show: placesOf
 		},
 		{
-			text: t$10("payer"),
+			text: t$16("payer"),
 			show: ({ payer }) => say("fault", payer ?? "platform")
 		},
 		{
-			text: t$10("state"),
+			text: t$16("state"),
 			show: stateOf$2
 		},
 		{
-			text: t$10("used"),
+			text: t$16("used"),
 			number: true,
 			show: ({ used, total }) => total ? `${count(used)} / ${count(total)}` : count(used)
 		},
 		{
-			text: t$10("cost"),
+			text: t$16("cost"),
 			number: true,
 			show: ({ spent }) => money(spent)
 		}
 	];
 	if (may("operator")) columns.push({
-		text: t$10("change"),
+		text: t$16("change"),
 		acts: true,
 		show: (coupon) => a(Button, {
-			label: `${t$10("change")}: ${coupon.code}`,
+			label: `${t$16("change")}: ${coupon.code}`,
 			onPress: () => openOver(a(CouponDeed, {
 				coupon,
 				onDone: again
 			})),
-			children: t$10("change")
+			children: t$16("change")
 		})
 	});
 	const add = may("operator") && a(Button, {
 		icon: "add",
 		onPress: () => openOver(a(CouponDeed, { onDone: again })),
-		children: t$10("add_coupon")
+		children: t$16("add_coupon")
 	});
 	return a("div", {
 		class: "stack",
 		children: [add && a("div", { children: add }), a(Tabled, {
-			label: t$10("coupons"),
+			label: t$16("coupons"),
 			of: rows,
 			columns,
 			keyOf: ({ coupon_id }) => coupon_id,
 			empty: {
 				icon: "receipt",
-				title: t$10("no_coupons"),
-				text: t$10("no_coupons_more")
+				title: t$16("no_coupons"),
+				text: t$16("no_coupons_more")
 			}
 		})]
 	});
 };
 // src/core/texts/vehicles/index.ts
 var v = speakLoaded("vehicles");
-// src/desk/city/terms.tsx
-var contentOf = ({ now, next }) => {
-	const { effective_from: _, ...content } = next ?? now;
-	return content;
-};
-var Terms = ({ read, put, about, children }) => {
-	const section = useSignal(void 0);
-	const problem = useSignal(void 0);
-	const draft = useSignal(void 0);
-	const load = async () => {
-		try {
-			const found = await read();
-			section.value = found;
-			if (draft.value) draft.value.arrive(contentOf(found), found.version);
-			else draft.value = new Draft(contentOf(found), found.version);
-			problem.value = void 0;
-		} catch (error) {
-			problem.value = said(error);
-		}
-	};
-	y(() => void load(), []);
-	useTold({ types: ["city.terms_changed"] }, load);
-	if (!(draft.value && section.value)) {
-		if (!problem.value) return a(Skeleton, {
-			plain: true,
-			rows: 6
-		});
-		const retry = a(Button, {
-			onPress: load,
-			children: shared("try_again")
-		});
-		return a(Empty, {
-			icon: "alert",
-			title: problem.value,
-			action: retry
-		});
-	}
-	const isFixed = !may("operator");
-	const from = section.value.next?.effective_from;
-	return a("div", {
-		class: "terms",
-		children: [
-			about && a("p", {
-				class: "soft",
-				children: about
-			}),
-			from && a("p", {
-				class: "note",
-				children: t$10("planned_from", {
-					date: date(from),
-					time: time(from)
-				})
-			}),
-			isFixed && a("p", {
-				class: "note",
-				children: t$10("only_operators")
-			}),
-			a(Others, { of: draft.value.others.value }),
-			children(draft.value, isFixed),
-			!isFixed && a(Foot, {
-				draft: draft.value,
-				put,
-				onOld: load,
-				planned: from
-			})
-		]
-	}, draft.value.resets.value);
-};
-var ask = async ({ draft, put, onOld }, from, dry_run) => {
-	const headers = { "If-Match": `"${draft.version}"` };
-	const body = {
-		...draft.value.peek(),
-		effective_from: from
-	};
-	try {
-		return await put({
-			body,
-			headers,
-			query: { dry_run }
-		});
-	} catch (error) {
-		if (isRefused(error, "version_changed")) await onOld();
-		throw error;
-	}
-};
-var Foot = (props) => {
-	const { draft } = props;
-	const tried = useSignal(void 0);
-	A(() => {
-		tried.value = void 0;
-	}, [draft.value.value]);
-	if (!draft.isChanged) return null;
-	const test = async () => {
-		try {
-			tried.value = (await ask(props, void 0, true)).dry_run ?? void 0;
-		} catch (error) {
-			tried.value = said(error, SETTING_WORDS);
-		}
-	};
-	const { value } = tried;
-	return a("footer", {
-		class: "foot side wrap",
-		children: [
-			a("div", {
-				class: "grow",
-				role: "status",
-				children: typeof value === "string" ? a("p", {
-					class: "problem",
-					children: value
-				}) : value ? a(Effect, { of: value }) : a("p", { children: t$10("not_saved") })
-			}),
-			a(Button, {
-				kind: "quiet",
-				onPress: () => draft.reset(),
-				children: t$10("take_back")
-			}),
-			a(Button, {
-				saves: true,
-				onPress: test,
-				children: t$10("try_out")
-			}),
-			a(Button, {
-				kind: "main",
-				onPress: () => openOver(a(PutDeed, { ...props })),
-				children: t$10("put_in_force")
-			})
-		]
-	});
-};
-var Effect = ({ of }) => of.orders === 0 ? a("p", { children: t$10("put_what") }) : a("p", { children: [
-	t$10("would_have", {
-		count: of.orders,
-		dearer: count(of.dearer),
-		cheaper: count(of.cheaper)
-	}),
-	" ",
-	of.not_deliverable > 0 && a("b", { children: [t$10("would_not_deliver", { count: of.not_deliverable }), " "] }),
-	t$10("totals", {
-		before: money(of.before),
-		after: money(of.after)
-	})
-] });
-var PutDeed = (props) => {
-	const from = useText(dayOf(props.planned));
-	const effect = useSignal(void 0);
-	y(() => {
-		ask(props, void 0, true).then(({ dry_run }) => {
-			effect.value = dry_run ?? void 0;
-		}, () => void 0);
-	}, []);
-	const save = async () => {
-		await ask(props, beginningOf(from.value));
-		await props.onOld();
-		props.draft.reset();
-	};
-	return a(Deed, {
-		title: t$10("put_in_force"),
-		what: effect.value ? a(Effect, { of: effect.value }) : t$10("put_what"),
-		act: t$10("put_in_force"),
-		done: t$10("in_force"),
-		words: SETTING_WORDS,
-		onDo: save,
-		children: a(Until$1, {
-			value: from,
-			label: t$10("from_day"),
-			hint: t$10("at_once")
-		})
-	});
-};
 // src/desk/city/dispatch.tsx
 var SWITCHES = ["refuse_without_courier", "road_fees"];
 var VEHICLES = [
@@ -3057,7 +2861,7 @@ var Day = ({ name, ranges, onChange }) => {
 		value: typed,
 		placeholder: "18:00-22:00",
 		autocomplete: "off",
-		invalid: !isValid(typed.value) ? t$10("no_hours") : void 0,
+		invalid: !isValid(typed.value) ? t$16("no_hours") : void 0,
 		onInput: (text) => {
 			if (isValid(text)) onChange(rangesIn(text));
 		}
@@ -3071,7 +2875,7 @@ var WAY = [
 	"free_from"
 ];
 var FeesPage = () => a(Terms, {
-	about: t$10("fees_about"),
+	about: t$16("fees_about"),
 	read: () => call("GET /v1/admin/fees"),
 	put: async (asked) => (await answer("PUT /v1/admin/fees", asked)).value,
 	children: (draft, isFixed) => {
@@ -3079,10 +2883,10 @@ var FeesPage = () => a(Terms, {
 		return a("div", {
 			class: "card fields",
 			children: [
-				a("h3", { children: t$10("way_fee") }),
+				a("h3", { children: t$16("way_fee") }),
 				a("p", {
 					class: "all soft small",
-					children: t$10("zones_have_fees")
+					children: t$16("zones_have_fees")
 				}),
 				a(Fields, {
 					of: delivery,
@@ -3093,7 +2897,7 @@ var FeesPage = () => a(Terms, {
 						...members
 					} })
 				}),
-				a("h3", { children: t$10("platform_fee") }),
+				a("h3", { children: t$16("platform_fee") }),
 				a(Fields, {
 					of: fees,
 					names: [
@@ -3107,7 +2911,7 @@ var FeesPage = () => a(Terms, {
 					disabled: isFixed,
 					onChange: (members) => draft.set(members)
 				}),
-				a("h3", { children: t$10("peaks") }),
+				a("h3", { children: t$16("peaks") }),
 				a(Peaks, {
 					peaks,
 					isFixed,
@@ -3130,7 +2934,7 @@ var Peaks = ({ peaks, isFixed, onChange }) => {
 		children: [
 			a("legend", {
 				class: "heard",
-				children: t$10("peaks")
+				children: t$16("peaks")
 			}),
 			a(NumberField, {
 				label: say("field", "factor_millionths"),
@@ -3151,7 +2955,7 @@ var Peaks = ({ peaks, isFixed, onChange }) => {
 			!isFixed && a(Button, {
 				kind: "quiet",
 				onPress: () => remove(at),
-				children: t$10("remove")
+				children: t$16("remove")
 			})
 		]
 	}, keys[at])), !isFixed && a(Button, {
@@ -3160,7 +2964,7 @@ var Peaks = ({ peaks, isFixed, onChange }) => {
 			hours: {},
 			factor_millionths: 125e4
 		}]),
-		children: t$10("add_peak")
+		children: t$16("add_peak")
 	})] });
 };
 // src/desk/city/holidays.tsx
@@ -3172,14 +2976,14 @@ var HolidaysPage = () => a(Terms, {
 		const put = (days) => draft.set({ holidays: [...new Set(days)].sort((a, b) => a.localeCompare(b)) });
 		return a($, { children: [!isFixed && a(Add, { onAdd: (day) => put([...holidays, day]) }), holidays.length === 0 ? a("p", {
 			class: "soft",
-			children: t$10("no_holidays")
+			children: t$16("no_holidays")
 		}) : a(Rows, { children: holidays.map((day) => a(Row, {
 			title: date(beginningOf(day) ?? day),
 			end: !isFixed && a(Button, {
 				kind: "quiet",
-				label: `${t$10("remove")}: ${day}`,
+				label: `${t$16("remove")}: ${day}`,
 				onPress: () => put(holidays.filter((one) => one !== day)),
-				children: t$10("remove")
+				children: t$16("remove")
 			})
 		}, day)) })] });
 	}
@@ -3193,7 +2997,7 @@ var Add = ({ onAdd }) => {
 	return a("div", {
 		class: "side wrap end",
 		children: [a(Field, {
-			label: t$10("day"),
+			label: t$16("day"),
 			type: "date",
 			value: day,
 			invalid: faultOfDay(day.value)
@@ -3202,12 +3006,12 @@ var Add = ({ onAdd }) => {
 			icon: "add",
 			onPress: add,
 			disabled: !day.value,
-			children: t$10("add")
+			children: t$16("add")
 		})]
 	});
 };
 // src/core/texts/desk-cities/index.ts
-var t$5 = speakLoaded("desk-cities");
+var t$10 = speakLoaded("desk-cities");
 // src/desk/parts/server-text.tsx
 var ServerText = ({ of }) => {
 	const lines = of.flatMap((text) => text ? a("p", {
@@ -3215,7 +3019,7 @@ var ServerText = ({ of }) => {
 		children: text
 	}, text) : []);
 	if (lines.length === 0 || language.value === "en") return a($, { children: lines });
-	return a("details", { children: [a("summary", { children: t$13("server_text") }), lines] });
+	return a("details", { children: [a("summary", { children: t$19("server_text") }), lines] });
 };
 // src/desk/city/nodes.tsx
 var LOOK_MS$6 = 5e3;
@@ -3285,13 +3089,13 @@ var NodesView = ({ of, onDone }) => {
 			children: [a("div", {
 				class: "grow",
 				children: [
-					a("h2", { children: t$10("level", { level: `${level.level}` }) }),
+					a("h2", { children: t$16("level", { level: `${level.level}` }) }),
 					a("p", {
 						class: "soft",
-						children: [level.held && `${t$10("held")} `, level.rises_at ? t$10("rises_at", {
+						children: [level.held && `${t$16("held")} `, level.rises_at ? t$16("rises_at", {
 							date: date(level.rises_at),
 							time: time(level.rises_at)
-						}) : level.waits_for && t$10("waits_for")]
+						}) : level.waits_for && t$16("waits_for")]
 					}),
 					a(ServerText, { of: [level.waits_for] })
 				]
@@ -3300,13 +3104,13 @@ var NodesView = ({ of, onDone }) => {
 					hold: !level.held,
 					onDone
 				})),
-				children: t$10(level.held ? "release" : "hold")
+				children: t$16(level.held ? "release" : "hold")
 			}), a(Button, {
 				onPress: () => openOver(a(LeadDeed, {
 					nodes,
 					onDone
 				})),
-				children: t$10("transfer")
+				children: t$16("transfer")
 			})] })]
 		}), a("ul", {
 			class: "columns",
@@ -3318,19 +3122,19 @@ var missingAt = (health) => health?.standby && health.missing?.length === 1 ? []
 var stateOf$1 = ({ own, health, level }) => {
 	if (!own && !health && !level?.answers) return a(Badge, {
 		kind: "bad",
-		children: t$10("no_answer")
+		children: t$16("no_answer")
 	});
 	if (health && !health.ready && (!health.standby || missingAt(health).length > 0)) return a(Badge, {
 		kind: "bad",
-		children: t$10("not_ready")
+		children: t$16("not_ready")
 	});
 	if (health?.warnings?.length) return a(Badge, {
 		kind: "warm",
-		children: t$10("ready_but")
+		children: t$16("ready_but")
 	});
 	return a(Badge, {
 		kind: "good",
-		children: t$10("ready")
+		children: t$16("ready")
 	});
 };
 var Node = ({ of }) => {
@@ -3344,42 +3148,42 @@ var Node = ({ of }) => {
 				children: [
 					a("h3", {
 						class: "grow",
-						children: t$10("node", { id: `${id}` })
+						children: t$16("node", { id: `${id}` })
 					}),
 					a(Badge, {
 						kind: role === "leader" ? "good" : "plain",
-						children: role === "learner" ? t$5("standby") : say("node", role)
+						children: role === "learner" ? t$10("standby") : say("node", role)
 					}),
 					stateOf$1(of)
 				]
 			}),
 			role === "learner" && a("p", {
 				class: "soft",
-				children: t$5("standby_hint")
+				children: t$10("standby_hint")
 			}),
 			complaints.length > 0 && a("div", {
 				class: "note",
 				children: a(ServerText, { of: complaints })
 			}),
 			a(Facts, { of: [
-				[t$10("address"), address],
-				[t$5("region"), region],
-				[t$5("round_trip"), region && trip != null && `${count(trip)} ms`],
-				[t$10("release_name"), level?.release],
-				[t$10("supports"), level?.supported_level],
-				[t$10("lag"), lag != null && count(lag)],
-				[t$10("applied"), own && count(own.applied)],
-				[t$10("index_at"), own && count(own.derived)],
-				[t$10("test_only"), health?.test_only?.[0] && a(ServerText, { of: health.test_only }, "tests")]
+				[t$16("address"), address],
+				[t$10("region"), region],
+				[t$10("round_trip"), region && trip != null && `${count(trip)} ms`],
+				[t$16("release_name"), level?.release],
+				[t$16("supports"), level?.supported_level],
+				[t$16("lag"), lag != null && count(lag)],
+				[t$16("applied"), own && count(own.applied)],
+				[t$16("index_at"), own && count(own.derived)],
+				[t$16("test_only"), health?.test_only?.[0] && a(ServerText, { of: health.test_only }, "tests")]
 			] })
 		]
 	});
 };
 var HoldDeed = ({ hold, onDone }) => a(Deed, {
-	title: t$10(hold ? "hold" : "release"),
-	what: t$10(hold ? "hold_what" : "release_what"),
-	act: t$10(hold ? "hold" : "release"),
-	done: t$10("decided"),
+	title: t$16(hold ? "hold" : "release"),
+	what: t$16(hold ? "hold_what" : "release_what"),
+	act: t$16(hold ? "hold" : "release"),
+	done: t$16("decided"),
 	onDo: async () => {
 		await call("PUT /v1/admin/cluster/level/hold", { body: { hold } });
 		await onDone();
@@ -3388,10 +3192,10 @@ var HoldDeed = ({ hold, onDone }) => a(Deed, {
 var LeadDeed = ({ nodes, onDone }) => {
 	const next = nodes.filter(({ role, own }) => role === "follower" && own).toSorted((a, b) => (a.lag ?? 0) - (b.lag ?? 0))[0];
 	return a(Deed, {
-		title: t$10("transfer"),
-		what: next ? t$10("transfer_what", { id: `${next.id}` }) : t$10("transfer_none"),
-		act: t$10("transfer"),
-		done: t$10("decided"),
+		title: t$16("transfer"),
+		what: next ? t$16("transfer_what", { id: `${next.id}` }) : t$16("transfer_none"),
+		act: t$16("transfer"),
+		done: t$16("decided"),
 		waits: !next,
 		onDo: async () => {
 			await call("POST /v1/admin/cluster/transfer", { body: { to: next?.id } });
@@ -3400,7 +3204,7 @@ var LeadDeed = ({ nodes, onDone }) => {
 	});
 };
 // src/desk/city/policy.tsx
-var NAMES$3 = [
+var NAMES$5 = [
 	"late_cancel_ms",
 	"no_courier_cancel_ms",
 	"commission_back_millionths",
@@ -3414,14 +3218,14 @@ var PolicyPage = () => a(Terms, {
 		class: "card fields",
 		children: a(Fields, {
 			of: draft.value.value,
-			names: NAMES$3,
+			names: NAMES$5,
 			disabled: isFixed,
 			onChange: (members) => draft.set(members)
 		})
 	})
 });
 // src/desk/city/ranking.tsx
-var NAMES$2 = [
+var NAMES$4 = [
 	"rating_millionths",
 	"half_score_m",
 	"name_millionths",
@@ -3436,14 +3240,14 @@ var NAMES$2 = [
 	"two_typos_millionths"
 ];
 var RankingPage = () => a(Terms, {
-	about: t$10("ranking_about"),
+	about: t$16("ranking_about"),
 	read: () => call("GET /v1/admin/search/weights"),
 	put: (asked) => call("PUT /v1/admin/search/weights", asked),
 	children: (draft, isFixed) => a("div", {
 		class: "card fields",
 		children: a(Fields, {
 			of: draft.value.value,
-			names: NAMES$2,
+			names: NAMES$4,
 			disabled: isFixed,
 			onChange: (members) => draft.set(members)
 		})
@@ -3489,7 +3293,7 @@ var RulesView = ({ draft, onOld }) => {
 				class: "card fields",
 				children: [
 					a(OneOf, {
-						label: t$10("mode"),
+						label: t$16("mode"),
 						value: set.mode,
 						options: ["shadow", "enforce"].map((value) => ({
 							value,
@@ -3500,7 +3304,7 @@ var RulesView = ({ draft, onOld }) => {
 						onChange: (mode) => draft.set({ mode })
 					}),
 					a(OneOf, {
-						label: t$10("unreviewed"),
+						label: t$16("unreviewed"),
 						value: set.unreviewed,
 						options: ["cancel", "release"].map((value) => ({
 							value,
@@ -3527,12 +3331,12 @@ var RulesView = ({ draft, onOld }) => {
 				children: [
 					a("p", {
 						class: "grow",
-						children: t$10("not_saved")
+						children: t$16("not_saved")
 					}),
 					a(Button, {
 						kind: "quiet",
 						onPress: () => draft.reset(),
-						children: t$10("take_back")
+						children: t$16("take_back")
 					}),
 					a(Button, {
 						kind: "main",
@@ -3540,7 +3344,7 @@ var RulesView = ({ draft, onOld }) => {
 							draft,
 							onOld
 						})),
-						children: t$10("put_in_force")
+						children: t$16("put_in_force")
 					})
 				]
 			})
@@ -3582,7 +3386,7 @@ var RuleList = ({ rules, isFixed, onChange }) => {
 };
 var RulesDeed = ({ draft, onOld }) => {
 	const reason = useText();
-	const effect = useSignal(t$10("put_what"));
+	const effect = useSignal(t$16("put_what"));
 	const ask = async (dry_run) => {
 		const headers = { "If-Match": `"${draft.version}"` };
 		const query = {
@@ -3605,7 +3409,7 @@ var RulesDeed = ({ draft, onOld }) => {
 		ask(true).then(({ dry_run: tried }) => {
 			if (!tried) return;
 			const { orders, now, then } = tried;
-			effect.value = t$10("rules_would", {
+			effect.value = t$16("rules_would", {
 				count: orders,
 				review: count(now.review),
 				deny: count(now.deny),
@@ -3617,10 +3421,10 @@ var RulesDeed = ({ draft, onOld }) => {
 		});
 	}, []);
 	return a(Deed, {
-		title: t$10("put_in_force"),
+		title: t$16("put_in_force"),
 		what: effect.value,
-		act: t$10("put_in_force"),
-		done: t$10("in_force"),
+		act: t$16("put_in_force"),
+		done: t$16("in_force"),
 		words: SETTING_WORDS,
 		waits: !reason.value.trim(),
 		onDo: async () => {
@@ -3675,10 +3479,10 @@ var SettingsPage = () => a(Terms, {
 });
 // src/desk/city/taxes.tsx
 var STANDARD = "standard";
-var ALL = 1e6;
-var nameOf$2 = (name) => name === STANDARD ? t$10("standard_class") : name;
+var ALL$1 = 1e6;
+var nameOf$3 = (name) => name === STANDARD ? t$16("standard_class") : name;
 var TaxesPage = () => a(Terms, {
-	about: t$10("taxes_about"),
+	about: t$16("taxes_about"),
 	read: () => call("GET /v1/admin/taxes"),
 	put: async (asked) => (await answer("PUT /v1/admin/taxes", asked)).value,
 	children: (draft, isFixed) => {
@@ -3701,8 +3505,8 @@ var TaxesPage = () => a(Terms, {
 				a("div", {
 					class: "all",
 					children: a(Switch, {
-						label: t$10("tax_included"),
-						detail: t$10("tax_included_more"),
+						label: t$16("tax_included"),
+						detail: t$16("tax_included_more"),
 						on: included,
 						disabled: isFixed,
 						onChange: (on) => draft.set({ included: on })
@@ -3713,9 +3517,9 @@ var TaxesPage = () => a(Terms, {
 					children: [a("div", {
 						class: "grow",
 						children: a(NumberField, {
-							label: nameOf$2(name),
-							most: ALL,
-							hint: t$10(name === STANDARD ? "standard_hint" : "class_hint"),
+							label: nameOf$3(name),
+							most: ALL$1,
+							hint: t$16(name === STANDARD ? "standard_hint" : "class_hint"),
 							unit: "percent",
 							value: classes[name],
 							disabled: isFixed,
@@ -3723,7 +3527,7 @@ var TaxesPage = () => a(Terms, {
 						})
 					}), !isFixed && name !== STANDARD && a(Button, {
 						icon: "close",
-						label: `${t$10("remove")}: ${name}`,
+						label: `${t$16("remove")}: ${name}`,
 						onPress: () => remove(name)
 					})]
 				}, name)),
@@ -3735,19 +3539,19 @@ var TaxesPage = () => a(Terms, {
 							taken: names,
 							onAdd: setRate
 						})),
-						children: t$10("new_class")
+						children: t$16("new_class")
 					})
 				}),
 				a("div", {
 					class: "all",
 					children: a(OneOf, {
 						chips: true,
-						label: t$10("fees_class"),
-						hint: t$10("fees_class_hint"),
+						label: t$16("fees_class"),
+						hint: t$16("fees_class_hint"),
 						value: ofFees,
 						options: names.map((name) => ({
 							value: name,
-							text: `${nameOf$2(name)} · ${taxRate(classes[name] ?? 0)}`,
+							text: `${nameOf$3(name)} · ${taxRate(classes[name] ?? 0)}`,
 							disabled: isFixed
 						})),
 						onChange: (name) => draft.set({ fees_class: name })
@@ -3758,26 +3562,26 @@ var TaxesPage = () => a(Terms, {
 	}
 });
 var AddRate = ({ taken, onAdd }) => {
-	const name = useText(taken.length === 1 ? t$10("drinks") : "");
+	const name = useText(taken.length === 1 ? t$16("drinks") : "");
 	const rate = useSignal(null);
 	const isTaken = taken.some((one) => one.toLowerCase() === name.value.trim().toLowerCase());
 	return a(Deed, {
-		title: t$10("new_class"),
-		act: t$10("add"),
+		title: t$16("new_class"),
+		act: t$16("add"),
 		waits: !name.value.trim() || rate.value === null,
 		onDo: async () => onAdd(name.value.trim(), rate.value ?? 0),
 		children: [a(Field, {
-			label: t$10("name"),
+			label: t$16("name"),
 			value: name,
-			hint: t$10("class_hint"),
-			invalid: isTaken ? t$10("own_name") : void 0,
+			hint: t$16("class_hint"),
+			invalid: isTaken ? t$16("own_name") : void 0,
 			maxLength: 40,
 			autocomplete: "off"
 		}), a(NumberField, {
-			label: t$10("tax"),
+			label: t$16("tax"),
 			unit: "percent",
 			value: rate.value,
-			most: ALL,
+			most: ALL$1,
 			onChange: (value) => {
 				rate.value = value;
 			}
@@ -3840,7 +3644,7 @@ var LEAST = 3;
 var ZonesPage = () => {
 	const chosen = useSignal(0);
 	return a(Terms, {
-		about: t$10("zones_about"),
+		about: t$16("zones_about"),
 		read: () => call("GET /v1/admin/zones"),
 		put: async (asked) => (await answer("PUT /v1/admin/zones", asked)).value,
 		children: (draft, isFixed) => a(Editor$1, {
@@ -3858,7 +3662,7 @@ var Editor$1 = ({ draft, chosen, isFixed }) => {
 	const fees = useContent("fees", () => answer("GET /v1/admin/fees"));
 	const add = () => {
 		const area = square(centreOf(zones));
-		const name = [t$10("new_zone"), ...zones.map((_, place) => `${t$10("new_zone")} ${place + 2}`)].find((free) => zones.every((one) => one.name !== free)) ?? "";
+		const name = [t$16("new_zone"), ...zones.map((_, place) => `${t$16("new_zone")} ${place + 2}`)].find((free) => zones.every((one) => one.name !== free)) ?? "";
 		draft.set({ zones: [...zones, {
 			name,
 			area,
@@ -3897,13 +3701,13 @@ var Editor$1 = ({ draft, chosen, isFixed }) => {
 				}),
 				zones.length === 0 && a("p", {
 					class: "soft",
-					children: t$10("no_zones")
+					children: t$16("no_zones")
 				}),
 				!isFixed && a(Button, {
 					saves: true,
 					icon: "add",
 					onPress: add,
-					children: t$10("add_zone")
+					children: t$16("add_zone")
 				}),
 				zone && a("section", {
 					class: "card stack",
@@ -3915,7 +3719,7 @@ var Editor$1 = ({ draft, chosen, isFixed }) => {
 					}), !isFixed && a(Button, {
 						kind: "bad",
 						onPress: () => put(),
-						children: t$10("remove_zone")
+						children: t$16("remove_zone")
 					})]
 				}, `${at}of${zones.length}`)
 			]
@@ -3951,7 +3755,7 @@ var ZoneMap = ({ zones, at, isFixed, onChoose, onChange }) => {
 	const pins = area.map((place, number) => ({
 		name: `${number}`,
 		at: place,
-		label: t$10("corner", { number: `${number + 1}` }),
+		label: t$16("corner", { number: `${number + 1}` }),
 		kind: number === corner.value ? "bad" : "dot",
 		onPress: () => {
 			corner.value = number;
@@ -3970,14 +3774,14 @@ var ZoneMap = ({ zones, at, isFixed, onChoose, onChange }) => {
 			class: "side",
 			children: [a(Button, {
 				onPress: () => shape(withMiddle(area)),
-				children: t$10("add_corner")
+				children: t$16("add_corner")
 			}), a(Button, {
 				disabled: !mayRemove,
 				onPress: remove,
-				children: t$10("remove_corner")
+				children: t$16("remove_corner")
 			})]
 		}), a(MapView, {
-			label: t$10("zones"),
+			label: t$16("zones"),
 			fit: fit.value,
 			areas,
 			onPlace: press,
@@ -3988,11 +3792,11 @@ var ZoneMap = ({ zones, at, isFixed, onChoose, onChange }) => {
 var ZoneFields = ({ zone, taken, isFixed, onChange }) => {
 	const name = useSignal(zone.name);
 	return a($, { children: [a(Field, {
-		label: t$10("name"),
+		label: t$16("name"),
 		value: name,
 		disabled: isFixed,
 		maxLength: 80,
-		invalid: ["", ...taken].includes(name.value.trim()) ? t$10("own_name") : void 0,
+		invalid: ["", ...taken].includes(name.value.trim()) ? t$16("own_name") : void 0,
 		onInput: (text) => onChange({
 			...zone,
 			name: text.trim()
@@ -4011,7 +3815,7 @@ var ZoneFields = ({ zone, taken, isFixed, onChange }) => {
 	})] });
 };
 // src/desk/city/page.tsx
-var PARTS = {
+var PARTS$1 = {
 	opening: OpeningPage,
 	zones: ZonesPage,
 	fees: FeesPage,
@@ -4019,38 +3823,37 @@ var PARTS = {
 	dispatch: DispatchPage,
 	policy: PolicyPage,
 	taxes: TaxesPage,
+	selling: SellingPage,
 	holidays: HolidaysPage,
 	coupons: Coupons,
 	rules: Rules,
 	ranking: RankingPage,
-	payouts: MoneyPage,
-	books: Books,
 	audit: Audit,
 	integrations: () => may("operator") ? a(Integrations, {}) : a("p", {
 		class: "note",
-		children: t$10("only_operators")
+		children: t$16("only_operators")
 	}),
 	nodes: Nodes
 };
-var NAMES$1 = Object.keys(PARTS);
+var NAMES$3 = Object.keys(PARTS$1);
 var CityPage = ({ part = "zones" }) => {
-	const open = NAMES$1.find((name) => name === part);
+	const open = NAMES$3.find((name) => name === part);
 	if (!open) return a(Lost, { start: pages.to("city") });
-	const Page = PARTS[open];
-	const parts = NAMES$1.map((name) => ({
+	const Page = PARTS$1[open];
+	const parts = NAMES$3.map((name) => ({
 		name,
-		text: t$10(name),
+		text: t$16(name),
 		href: pages.to("part", { part: name })
 	}));
 	return a(Parts, {
-		label: t$10("city"),
+		label: t$16("city"),
 		parts,
 		open,
 		children: a(Page, {}, open)
 	});
 };
 // src/core/texts/desk-hours/index.ts
-var t$4 = speakLoaded("desk-hours");
+var t$9 = speakLoaded("desk-hours");
 // src/core/shifts.ts
 var MINUTE_MS = 6e4;
 var HOUR_MS = 60 * MINUTE_MS;
@@ -4067,7 +3870,7 @@ var nextFullHour = (at, zone) => {
 	return at - at % MINUTE_MS + (60 - minute) * MINUTE_MS;
 };
 // src/core/texts/shifts/index.ts
-var t$3 = speakLoaded("shifts");
+var t$8 = speakLoaded("shifts");
 // src/start/shift-times.tsx
 var USUAL_MS = 4 * HOUR_MS;
 var AHEAD_MS = 14 * DAY_MS;
@@ -4078,13 +3881,13 @@ var setEnd = (id, until) => call("PUT /v1/delivery/{id}/shift/end", {
 	body: { until }
 });
 var EndLine = ({ of: { shift_until: at }, onPress }) => a(TimeLine, {
-	name: t$3("end"),
-	text: at ? `${day(at)}, ${time(at)}` : t$3("no_end"),
+	name: t$8("end"),
+	text: at ? `${day(at)}, ${time(at)}` : t$8("no_end"),
 	onPress
 });
 var NextLine = ({ of: { next_shift: next }, onPress }) => a(TimeLine, {
-	name: t$3("next"),
-	text: next ? period(next) : t$3("not_announced"),
+	name: t$8("next"),
+	text: next ? period(next) : t$8("not_announced"),
 	onPress
 });
 var TimeLine = ({ name, text, onPress }) => {
@@ -4128,7 +3931,7 @@ var Form = ({ of, title, hint, save, removal, remove, onSaved, onClose, children
 		kind: "main",
 		wide: true,
 		onPress: send(save),
-		children: t$3("save")
+		children: t$8("save")
 	});
 	return a(Sheet, {
 		title,
@@ -4158,10 +3961,10 @@ var Form = ({ of, title, hint, save, removal, remove, onSaved, onClose, children
 };
 var Until = ({ value, from }) => a(Field, {
 	type: "time",
-	label: t$3("until"),
+	label: t$8("until"),
 	value,
-	hint: value.value && value.value <= from ? t$3("next_day") : void 0,
-	invalid: value.value ? void 0 : t$3("enter_time")
+	hint: value.value && value.value <= from ? t$8("next_day") : void 0,
+	invalid: value.value ? void 0 : t$8("enter_time")
 });
 var EndSheet = (dialog) => {
 	const { courier_id: id, shift_until } = dialog.of;
@@ -4169,10 +3972,10 @@ var EndSheet = (dialog) => {
 	const until = useSignal(localOf(shift_until ?? iso(nextFullHour(now(), zone) + USUAL_MS), zone)[1]);
 	return a(Form, {
 		...dialog,
-		title: t$3("end"),
-		hint: t$3("end_hint"),
+		title: t$8("end"),
+		hint: t$8("end_hint"),
 		save: () => setEnd(id, firstAfter(now(), until.value, zone)),
-		removal: shift_until ? t$3("no_end") : void 0,
+		removal: shift_until ? t$8("no_end") : void 0,
 		remove: () => call("DELETE /v1/delivery/{id}/shift/end", { path: { id } }),
 		children: a(Until, {
 			value: until,
@@ -4195,7 +3998,7 @@ var NextSheet = (dialog) => {
 	const ahead = Date.parse(date.value) - Date.parse(localOf(iso(now()), zone)[0]);
 	const isDay = ahead >= 0 && ahead < AHEAD_MS;
 	const start = isDay && from.value ? Date.parse(momentOf(date.value, from.value, zone)) : now();
-	const passed = start <= now() - JUST_PASSED_MS ? t$3("has_passed") : void 0;
+	const passed = start <= now() - JUST_PASSED_MS ? t$8("has_passed") : void 0;
 	const save = () => {
 		const body = {
 			from: iso(start),
@@ -4208,24 +4011,24 @@ var NextSheet = (dialog) => {
 	};
 	return a(Form, {
 		...dialog,
-		title: t$3("next"),
-		hint: t$3("next_hint"),
+		title: t$8("next"),
+		hint: t$8("next_hint"),
 		save,
-		removal: next_shift ? t$3("withdraw") : void 0,
+		removal: next_shift ? t$8("withdraw") : void 0,
 		remove: () => call("DELETE /v1/delivery/{id}/shift/next", { path: { id } }),
 		children: [a(Field, {
 			type: "date",
-			label: t$3("day"),
+			label: t$8("day"),
 			value: date,
 			hint: day(start),
-			invalid: isDay ? void 0 : t$3("bad_day")
+			invalid: isDay ? void 0 : t$8("bad_day")
 		}), a("div", {
 			class: "shift-span",
 			children: [a(Field, {
 				type: "time",
-				label: t$3("from"),
+				label: t$8("from"),
 				value: from,
-				invalid: from.value ? passed : t$3("enter_time")
+				invalid: from.value ? passed : t$8("enter_time")
 			}), a(Until, {
 				value: until,
 				from: from.value
@@ -4247,7 +4050,7 @@ var ShiftLines = (dialog) => {
 		onPress: open(NextSheet)
 	})] });
 };
-var KINDS$2 = {
+var KINDS$3 = {
 	working: "good",
 	absent: "bad",
 	silent: "warm"
@@ -4264,7 +4067,7 @@ var CourierCard = ({ of, ...editing }) => {
 				class: "side wrap",
 				children: [
 					a("h3", { children: a("a", {
-						href: pageOf(courier_id),
+						href: pageOf$1(courier_id),
 						children: a("bdi", { children: name })
 					}) }),
 					a("span", {
@@ -4272,14 +4075,14 @@ var CourierCard = ({ of, ...editing }) => {
 						children: say$1("vehicle", of.vehicle)
 					}),
 					a(Badge, {
-						kind: KINDS$2[state],
-						children: t$4.find(`is_${state}`) ?? state
+						kind: KINDS$3[state],
+						children: t$9.find(`is_${state}`) ?? state
 					})
 				]
 			}),
 			isLeftOut && a("p", {
 				class: "soft small",
-				children: t$4("not_counted")
+				children: t$9("not_counted")
 			}),
 			a(ShiftLines, {
 				of: {
@@ -4293,7 +4096,7 @@ var CourierCard = ({ of, ...editing }) => {
 	});
 };
 // src/core/texts/desk-plans/index.ts
-var t$2 = speakLoaded("desk-plans");
+var t$7 = speakLoaded("desk-plans");
 // src/ui/stop-pins.ts
 var stopPins = (stops) => {
 	const isNumbered = stops.filter(({ isDoor }) => isDoor).length > 1 || stops.length > 2;
@@ -4333,11 +4136,11 @@ var PlansPage = () => {
 	const { available = true, note, planned_at, unplanned = [] } = summary.value ?? {};
 	const empty = available ? {
 		icon: "map",
-		title: t$2("no_plans"),
-		text: t$2("no_plans_detail")
+		title: t$7("no_plans"),
+		text: t$7("no_plans_detail")
 	} : {
 		icon: "alert",
-		title: t$2("unavailable"),
+		title: t$7("unavailable"),
 		action: a(ServerText, { of: [note] })
 	};
 	return a("div", {
@@ -4346,10 +4149,10 @@ var PlansPage = () => {
 			class: "side wrap",
 			children: [planned_at && a("span", {
 				class: "soft",
-				children: t$2("planned_ago", { ago: ago(planned_at) })
+				children: t$7("planned_ago", { ago: ago(planned_at) })
 			}), unplanned.length > 0 && a("a", {
 				href: pages.to("orders"),
-				children: t$2("unplanned", { count: unplanned.length })
+				children: t$7("unplanned", { count: unplanned.length })
 			})]
 		}), a(Listed, {
 			of: rows,
@@ -4358,7 +4161,7 @@ var PlansPage = () => {
 		})]
 	});
 };
-var stopText = ({ kind, number }) => t$2(`stop_${kind}`, { number });
+var stopText = ({ kind, number }) => t$7(`stop_${kind}`, { number });
 var PlansView = ({ plans }) => {
 	const chosen = useSignal();
 	const shown = plans.find(({ courier_id }) => courier_id === chosen.value) ?? plans[0];
@@ -4402,7 +4205,7 @@ var PlanMap = ({ plan: { courier_id, position, stops, wait_at } }) => {
 		wait_at?.point ?? []
 	].flat();
 	return a(MapView, {
-		label: t$2("map_of_plan", { name }),
+		label: t$7("map_of_plan", { name }),
 		pins,
 		line
 	});
@@ -4421,7 +4224,7 @@ var PlanCard = ({ plan: { courier_id, vehicle, stops, wait_at }, isShown, onShow
 				class: "side",
 				children: [
 					a("h2", { children: a("a", {
-						href: pageOf(courier_id),
+						href: pageOf$1(courier_id),
 						children: name
 					}) }),
 					a("span", {
@@ -4430,7 +4233,7 @@ var PlanCard = ({ plan: { courier_id, vehicle, stops, wait_at }, isShown, onShow
 					}),
 					a(Button, {
 						icon: "map",
-						label: t$2("show_plan", { name }),
+						label: t$7("show_plan", { name }),
 						pressed: isShown,
 						onPress: onShow
 					})
@@ -4451,23 +4254,23 @@ var PlanCard = ({ plan: { courier_id, vehicle, stops, wait_at }, isShown, onShow
 						class: "grow",
 						children: [
 							a("a", {
-								href: pageOf(stop.order_id),
+								href: pageOf$1(stop.order_id),
 								children: stopText(stop)
 							}),
 							" ",
 							stop.kind === "pickup" && a("bdi", {
 								class: "soft",
-								children: nameOf$4(stop.restaurant_id)
+								children: nameOf$5(stop.restaurant_id)
 							})
 						]
 					}),
 					a(Badge, {
 						kind: COMMITMENTS[stop.commitment],
-						children: t$2.find(`is_${stop.commitment}`) ?? stop.commitment
+						children: t$7.find(`is_${stop.commitment}`) ?? stop.commitment
 					})
 				]
 			}, `${stop.delivery_id} ${stop.kind}`)) }),
-			wait_at && a("p", { children: t$2.parts("waits_at", {
+			wait_at && a("p", { children: t$7.parts("waits_at", {
 				name: a("bdi", { children: wait_at.label }),
 				time: time(wait_at.until)
 			}) })
@@ -4493,24 +4296,24 @@ var Bar = ({ kind, share }) => share > 0 ? a("span", {
 	class: kind,
 	style: { width: `${share * 100}%` }
 }) : null;
-var Chart = ({ hours }) => {
+var Chart$1 = ({ hours }) => {
 	const orders = Math.max(4, ...hours.map((it) => it.orders_expected));
 	const couriers = Math.max(3, ...hours.flatMap((it) => [it.couriers_needed, it.couriers_there]));
 	return a("table", {
 		class: "hours-chart",
-		"aria-label": t$4("hours"),
+		"aria-label": t$9("hours"),
 		children: [a("thead", { children: a("tr", { children: [
 			a("th", {
 				scope: "col",
-				children: t$4("hour")
+				children: t$9("hour")
 			}),
 			a("th", {
 				scope: "col",
-				children: t$4("orders")
+				children: t$9("orders")
 			}),
 			a("th", {
 				scope: "col",
-				children: t$4("couriers")
+				children: t$9("couriers")
 			})
 		] }) }), a("tbody", { children: hours.map((hour, at) => {
 			const { from, orders_expected: expected, orders_scheduled: scheduled } = hour;
@@ -4532,14 +4335,14 @@ var Chart = ({ hours }) => {
 					a("td", {
 						title: list(hour.busiest.map(({ name }) => name)),
 						children: [
-							isUnknown ? a("small", { children: t$4("unknown") }) : a("b", {
+							isUnknown ? a("small", { children: t$9("unknown") }) : a("b", {
 								class: "number",
 								children: count(expected)
 							}),
 							" ",
 							scheduled > 0 && a("small", { children: [
 								"(",
-								t$4("scheduled", { count: scheduled }),
+								t$9("scheduled", { count: scheduled }),
 								")"
 							] }),
 							a("div", {
@@ -4564,7 +4367,7 @@ var Chart = ({ hours }) => {
 							]
 						}),
 						" ",
-						missing > 0 && a("strong", { children: t$4("missing", { count: missing }) }),
+						missing > 0 && a("strong", { children: t$9("missing", { count: missing }) }),
 						a("div", {
 							class: "hour-bars",
 							children: [a(Bar, {
@@ -4593,15 +4396,15 @@ var NAME = "couriers/hours";
 var PlanTabs = ({ open }) => {
 	const parts = [{
 		name: "plans",
-		text: t$4("stops"),
+		text: t$9("stops"),
 		href: pages.to("plans")
 	}, {
 		name: "hours",
-		text: t$4("hours"),
+		text: t$9("hours"),
 		href: pages.to("hours")
 	}];
 	return a(Parts, {
-		label: t$13("plans"),
+		label: t$19("plans"),
 		parts,
 		open,
 		children: open === "hours" ? a(HoursPage, {}) : a(PlansPage, {})
@@ -4620,7 +4423,7 @@ var HoursPage = () => {
 };
 var gapText = (gap) => {
 	const { from, until, missing } = gap;
-	return t$4("gap", {
+	return t$9("gap", {
 		when: Date.parse(until) - Date.parse(from) > 432e5 ? [from, until].map((at) => `${day(at)}, ${time(at)}`).join(" – ") : period(gap),
 		count: missing
 	});
@@ -4633,8 +4436,8 @@ var HoursView = ({ of }) => {
 	const shown = useSignal(`${PERIODS[0]}`);
 	const hours = of.hours.slice(0, Number(shown.value));
 	const gaps = gapsOf(hours);
-	const bases = [...new Set(hours.map(({ basis }) => t$4.find(`basis_${basis}`)))];
-	const pace = t$4(of.deliveries_measured > 0 ? "measured" : "assumed", { time: minutes(of.delivery_minutes) });
+	const bases = [...new Set(hours.map(({ basis }) => t$9.find(`basis_${basis}`)))];
+	const pace = t$9(of.deliveries_measured > 0 ? "measured" : "assumed", { time: minutes(of.delivery_minutes) });
 	const isAway = ({ state }) => state === "off" || state === "absent";
 	const cards = (couriers, nobody) => couriers.length === 0 ? a("p", {
 		class: "soft",
@@ -4652,11 +4455,11 @@ var HoursView = ({ of }) => {
 				a(OneOf, {
 					chips: true,
 					bare: true,
-					label: t$4("period"),
+					label: t$9("period"),
 					value: shown.value,
 					options: PERIODS.map((count) => ({
 						value: `${count}`,
-						text: t$4("next_hours", { count })
+						text: t$9("next_hours", { count })
 					})),
 					onChange: (value) => {
 						shown.value = value;
@@ -4668,31 +4471,2599 @@ var HoursView = ({ of }) => {
 				}, gap.from)),
 				gaps.length === 0 && hours.some((hour) => hour.couriers_needed > 0) && a("p", {
 					class: "side staffing",
-					children: [a(Icon, { name: "check" }), a("b", { children: t$4("no_gap") })]
+					children: [a(Icon, { name: "check" }), a("b", { children: t$9("no_gap") })]
 				}),
-				a(Chart, { hours }),
+				a(Chart$1, { hours }),
 				a("p", {
 					class: "soft small",
 					children: [
 						...bases,
 						pace,
-						t$4("counting")
+						t$9("counting")
 					].join(" ")
 				})
 			]
 		}), a("section", {
 			class: "stack",
 			children: [
-				a("h2", { children: t$4("who_works") }),
-				cards(of.couriers.filter((it) => !isAway(it)), t$4("nobody_works")),
-				a("h2", { children: t$4("whom_to_call") }),
-				cards(of.couriers.filter(isAway), t$4("nobody_to_call")),
+				a("h2", { children: t$9("who_works") }),
+				cards(of.couriers.filter((it) => !isAway(it)), t$9("nobody_works")),
+				a("h2", { children: t$9("whom_to_call") }),
+				cards(of.couriers.filter(isAway), t$9("nobody_to_call")),
 				of.more_couriers > 0 && a("a", {
 					href: pages.to("list", { part: "couriers" }),
-					children: t$4("more", { count: of.more_couriers })
+					children: t$9("more", { count: of.more_couriers })
 				})
 			]
 		})]
+	});
+};
+// src/core/texts/papers/index.ts
+var t$6 = speakLoaded("papers");
+// src/core/iban.ts
+var LENGTHS = new Map(Object.entries({
+	15: "NO",
+	16: "BE",
+	18: "DK FI NL",
+	19: "MK SI",
+	20: "AT EE LT LU",
+	21: "CH HR LI LV",
+	22: "BG DE GB IE ME RS VA",
+	23: "GI",
+	24: "AD CZ ES MD RO SE SK",
+	25: "PT",
+	26: "IS",
+	27: "FR GR IT MC SM",
+	28: "AL CY HU PL",
+	31: "MT"
+}).flatMap(([length, countries]) => countries.split(" ").map((it) => [it, Number(length)])));
+var compact = (text) => text.replace(/[\s\p{Cf}\p{Pd}]/gu, "").toUpperCase();
+var ibanFault = (text) => {
+	const iban = compact(text).replace(/^IBAN:?/, "");
+	if (!/^[A-Z]{2}\d\d[A-Z\d]*$/.test(iban)) return { fault: "shape" };
+	const country = iban.slice(0, 2);
+	const wanted = LENGTHS.get(country) ?? iban.length;
+	if (wanted !== iban.length) return {
+		fault: "length",
+		country,
+		wanted,
+		typed: iban.length
+	};
+	const digits = [...iban.slice(4), ...iban.slice(0, 4)].map((it) => Number.parseInt(it, 36));
+	return BigInt(digits.join("")) % 97n === 1n ? void 0 : { fault: "check" };
+};
+// src/core/texts/payouts/index.ts
+var t$5 = speakLoaded("payouts");
+// src/start/money/bank-account.tsx
+var HOLDER_LETTERS = 70;
+var withFreshLogin = async (send) => {
+	const before = account.peek();
+	try {
+		return await send();
+	} catch (error) {
+		if (!(isRefused(error, "login_not_fresh") && await logInAgain()) || account.peek() !== before) throw error;
+		return send();
+	}
+};
+var explainAccount = (error) => {
+	const code = error instanceof CallError ? error.code : void 0;
+	return code === "login_not_fresh" || code === "gateway_silent" ? t$5(code) : explain(error).text;
+};
+var ibanProblem = (iban) => {
+	const found = ibanFault(iban);
+	if (found?.fault === "length") return t$5("iban_length", found);
+	return found && t$5(`iban_${found.fault}`);
+};
+var REFUSED = {
+	"/holder": "holder_refused",
+	"/iban": "iban_refused",
+	"/bic": "bic_wrong"
+};
+var BankSheet = ({ of, title = t$5("account"), save, onClose }) => {
+	const [holder, iban, bic] = [
+		useText(of.bank?.holder),
+		useText(),
+		useText()
+	];
+	const send = async () => {
+		const body = {
+			holder: holder.value.trim(),
+			iban: compact(iban.value),
+			bic: compact(bic.value) || void 0
+		};
+		const typed = {
+			"/holder": body.holder ? void 0 : t$5("holder_missing"),
+			"/iban": ibanProblem(body.iban)
+		};
+		if (Object.values(typed).some(Boolean)) return typed;
+		try {
+			await withFreshLogin(() => save(body));
+		} catch (error) {
+			const { fields } = explain(error);
+			const found = Object.entries(REFUSED).find(([pointer]) => pointer in fields);
+			return found ? { [found[0]]: t$5(found[1]) } : { "": explainAccount(error) };
+		}
+		toast({
+			text: t$5("saved"),
+			kind: "good"
+		});
+		onClose();
+	};
+	return a(Sheet, {
+		title,
+		onClose,
+		children: a(AccountForm, {
+			action: t$5("save"),
+			onSend: send,
+			children: (problems) => a($, { children: [
+				a(Field, {
+					label: t$5("holder"),
+					value: holder,
+					hint: t$5("holder_hint"),
+					maxLength: HOLDER_LETTERS,
+					problem: problems["/holder"]
+				}),
+				a(Field, {
+					label: "IBAN",
+					value: iban,
+					autocomplete: "off",
+					problem: problems["/iban"]
+				}),
+				a(Field, {
+					optional: true,
+					label: "BIC",
+					value: bic,
+					autocomplete: "off",
+					hint: t$5("bic_hint"),
+					problem: problems["/bic"]
+				}),
+				of.way && of.owner !== "company" && a("p", {
+					class: "money-note",
+					children: t$5("will_hold")
+				})
+			] })
+		})
+	});
+};
+var BankCard = ({ of, title = t$5("account"), save, children }) => {
+	const isOpen = useSignal(false);
+	const show = (on) => () => {
+		isOpen.value = on;
+	};
+	const { way, bank, held_until: held } = of;
+	return a("section", {
+		class: "card stack",
+		children: [
+			a("h2", { children: title }),
+			way === "connect" ? a("p", { children: t$5("connected") }) : bank ? a("p", { children: [a("bdi", {
+				class: "strong money-below",
+				children: bank.holder
+			}), a("bdi", {
+				class: "number",
+				children: bank.iban
+			})] }) : a("p", {
+				class: "soft",
+				children: t$5("no_account")
+			}),
+			held && a("p", {
+				class: "money-note",
+				children: t$5("held", {
+					date: date(held),
+					time: time(held)
+				})
+			}),
+			save && a(Button, {
+				wide: true,
+				icon: way ? "edit" : "add",
+				onPress: show(true),
+				children: t$5(bank && way !== "connect" ? "change_account" : "add_account")
+			}),
+			children,
+			save && isOpen.value && a(BankSheet, {
+				of,
+				title,
+				save,
+				onClose: show(false)
+			})
+		]
+	});
+};
+// src/core/save.ts
+var KEEP_MS = 6e4;
+var BYTE_ORDER_MARK = "﻿";
+var saveFile = (name, content) => {
+	const mark = typeof content === "string" && name.endsWith(".csv") ? BYTE_ORDER_MARK : "";
+	const file = content instanceof Blob ? content : new Blob([mark, content]);
+	const link = document.createElement("a");
+	link.href = URL.createObjectURL(file);
+	link.download = name;
+	link.click();
+	setTimeout(URL.revokeObjectURL, KEEP_MS, link.href);
+};
+// src/start/money/download.tsx
+var Download = ({ name, read, ...look }) => {
+	const save = async () => {
+		try {
+			const content = await read();
+			saveFile(name, content instanceof Blob ? content : String(content));
+		} catch (error) {
+			toast({
+				text: explain(error).text,
+				kind: "bad"
+			});
+		}
+	};
+	return a(Button, {
+		icon: "download",
+		...look,
+		onPress: save
+	});
+};
+// src/start/money/papers.tsx
+var readPdf = (id) => () => call("GET /v1/papers/{id}/pdf", {
+	path: { id },
+	slow: true
+});
+var titleOf$1 = ({ kind, number }) => `${t$6.find(kind) ?? kind} ${number}`;
+var detailsOf = ({ date, month, corrects, no_invoice }) => [
+	month ? calendar(month, "month") : calendar(date),
+	corrects && t$6("corrects", { number: corrects }),
+	no_invoice && t$6("no_invoice")
+].filter(Boolean);
+var PaperList = ({ of, partyOf = ({ issuer }) => issuer }) => a("ul", {
+	class: "paper-list",
+	children: of.map((paper) => a("li", {
+		class: "side",
+		children: [a("span", {
+			class: "grow",
+			children: [a("span", {
+				class: "paper-title",
+				children: [a("b", { children: [
+					t$6.find(paper.kind) ?? paper.kind,
+					" ",
+					a("span", {
+						class: "paper-number",
+						children: paper.number
+					})
+				] }), a("span", {
+					class: "number",
+					children: money(paper.total)
+				})]
+			}), a("span", {
+				class: "soft small",
+				children: [partyOf(paper) && a($, { children: [
+					a("bdi", { children: partyOf(paper) }),
+					" ·",
+					" "
+				] }), detailsOf(paper).join(" · ")]
+			})]
+		}), a(Download, {
+			label: t$6("download", { name: titleOf$1(paper) }),
+			name: `${paper.number}.pdf`,
+			read: readPdf(paper.paper_id)
+		})]
+	}, paper.paper_id))
+});
+// src/start/money/parts.ts
+var negative = ({ amount, currency }) => ({
+	amount: 0 - amount,
+	currency
+});
+var lineOf = ({ kind, amount }) => ({
+	text: t$5.find(`part_${kind}`) ?? kind,
+	amount
+});
+var linesOf = (parts) => parts.toSorted(({ amount: { amount: a } }, { amount: { amount: b } }) => a < 0 && b < 0 ? a - b : b - a).map(lineOf);
+// src/core/texts/paged/index.ts
+var t$4 = speakLoaded("paged");
+// src/start/paged.tsx
+var EMPTY_PAGES = 20;
+var Paged = ({ name, read, children }) => {
+	const more = useSignal([]);
+	const cursor = useSignal();
+	const readFilled = async (from, left = EMPTY_PAGES) => {
+		const page = await read(from);
+		const { data, next_cursor: next } = page.value;
+		return data.length === 0 && next && left > 0 ? readFilled(next, left - 1) : page;
+	};
+	return a(Shown, {
+		name,
+		read: () => readFilled(),
+		children: (first) => {
+			const next = cursor.value ?? first.next_cursor ?? "";
+			const rows = [...first.data, ...more.value];
+			const load = async () => {
+				try {
+					const { value } = await readFilled(next);
+					more.value = [...more.value, ...value.data];
+					cursor.value = value.next_cursor ?? "";
+				} catch (error) {
+					toast({
+						text: explain(error).text,
+						kind: "bad"
+					});
+				}
+			};
+			return a($, { children: [(rows.length > 0 || !next) && children(rows, first), next && a(Button, {
+				onPress: load,
+				children: t$4("show_more")
+			})] });
+		}
+	}, name);
+};
+// src/start/money/payouts.tsx
+var wayOf = (way) => t$5.find(`way_${way ?? "by_hand"}`) ?? `${way}`;
+var PayoutState = ({ of }) => {
+	const state = of.state ?? "paid";
+	return a(Badge, {
+		kind: state === "paid" ? "good" : state === "failed" ? "bad" : "warm",
+		children: t$5.find(state) ?? state
+	});
+};
+var periodOf$2 = ({ through }, style) => through && t$5("through", { date: calendar(through, style) });
+var Statement = ({ of }) => of.statement_id ? a(Download, {
+	wide: true,
+	name: `statement-${of.made_at.slice(0, 10)}.pdf`,
+	read: readPdf(of.statement_id),
+	children: t$5("get_statement")
+}) : null;
+var PayoutSheet = ({ of, onClose, title, children }) => {
+	const { parts = [], other, cash, amount, state, reason } = of;
+	const lines = [
+		...linesOf(parts),
+		{
+			text: t$5("carried"),
+			amount: other ?? {
+				...amount,
+				amount: 0
+			}
+		},
+		{
+			text: t$5("cash_kept"),
+			amount: negative(cash)
+		}
+	].filter((line) => line.amount.amount !== 0);
+	return a(Sheet, {
+		title: title ?? t$5("payout_of", { date: date(of.made_at) }),
+		onClose,
+		children: [
+			a("p", { children: [
+				a(PayoutState, { of }),
+				" ",
+				wayOf(of.way),
+				a("span", {
+					class: "soft money-below",
+					children: periodOf$2(of)
+				}),
+				a("bdi", {
+					class: "soft money-below",
+					children: reason
+				})
+			] }),
+			state === "failed" && a("p", {
+				class: "money-note",
+				children: [
+					t$5("failed_about"),
+					" ",
+					of.problem && a("bdi", {
+						class: "money-below",
+						children: [
+							"(",
+							of.problem,
+							")"
+						]
+					})
+				]
+			}),
+			a(Receipt, { lines: [...lines, {
+				text: t$5("payout"),
+				amount,
+				total: true
+			}] }),
+			a(Statement, { of }),
+			(state === "in_transit" || state === "refused") && a("p", {
+				class: "soft small",
+				children: t$5("statement_later")
+			}),
+			children
+		]
+	});
+};
+var Payouts = ({ payee, read }) => {
+	const opened = useSignal();
+	const open = (id) => () => {
+		opened.value = id;
+	};
+	return a("section", {
+		class: "stack",
+		children: [a("h2", { children: t$5("payouts") }), a(Paged, {
+			name: `payouts/${payee}`,
+			read,
+			children: (rows) => {
+				if (rows.length === 0) return a("p", {
+					class: "soft",
+					children: t$5("no_payouts")
+				});
+				const shown = rows.find(({ payout_id }) => payout_id === opened.value);
+				return a($, { children: [a(Rows, { children: rows.map((payout) => a(Row, {
+					title: date(payout.made_at),
+					detail: periodOf$2(payout, "short"),
+					end: a("span", {
+						class: "money-end",
+						children: [a("b", {
+							class: "number",
+							children: money(payout.amount)
+						}), a(PayoutState, { of: payout })]
+					}),
+					onPress: open(payout.payout_id)
+				}, payout.payout_id)) }), shown && a(PayoutSheet, {
+					of: shown,
+					onClose: open()
+				})] });
+			}
+		}, payee)]
+	});
+};
+// src/desk/money/accounts.ts
+var accountOf = (owner) => {
+	const [name, path] = [`payout-account/${owner}`, { owner }];
+	const kept = contentOf$2(name);
+	return {
+		name,
+		kept,
+		read: () => answer("GET /v1/admin/payout-accounts/{owner}", { path }),
+		save: async (body) => kept.set(await call("PUT /v1/admin/payout-accounts/{owner}", {
+			path,
+			body
+		}))
+	};
+};
+// src/desk/money/payable.ts
+var CASH = "cash:";
+var OWN = [
+	"platform",
+	"tax",
+	"gateway",
+	"till",
+	"bank",
+	"in_transit",
+	"refunds_owed",
+	"disputed"
+];
+var payeeOf = (holder) => holder.replace(CASH, "");
+var readBalances = async (kind) => {
+	const rows = [];
+	for (let cursor;;) {
+		const page = await call("GET /v1/admin/balances", { query: {
+			kind,
+			cursor,
+			limit: 100
+		} });
+		rows.push(...page.data);
+		if (!page.next_cursor) return rows;
+		cursor = page.next_cursor;
+	}
+};
+var payables = (rows) => {
+	const amounts = new Map(rows.map(({ holder, amount }) => [holder, amount.amount]));
+	const found = new Map();
+	for (const { holder, amount, name } of rows) {
+		const payee = payeeOf(holder);
+		if (!/^(res|cou)_/.test(payee) || found.has(payee)) continue;
+		const { currency } = amount;
+		const earned = -(amounts.get(payee) ?? 0);
+		const cash = amounts.get(CASH + payee) ?? 0;
+		if (earned === cash) continue;
+		found.set(payee, {
+			payee,
+			...name ? { name } : {},
+			earned: {
+				amount: earned,
+				currency
+			},
+			cash: {
+				amount: cash,
+				currency
+			},
+			left: {
+				amount: earned - cash,
+				currency
+			}
+		});
+	}
+	return found;
+};
+// src/desk/money/cash.tsx
+var nameIn$1 = ({ name, holder }) => name ?? nameOf$5(payeeOf(holder));
+var CashPage = () => {
+	const owed = useRows("owed", readOwed);
+	const held = useRows("cash", async () => ({ data: (await readBalances("cash")).filter(({ amount }) => amount.amount > 0) }));
+	useRestaurants();
+	useTold({ types: ["refund."] }, () => owed.again());
+	useTold({ types: ["payout."] }, () => held.again());
+	return a("div", {
+		class: "money-page",
+		children: [
+			a("h2", { children: t$12("owed") }),
+			!owed.isEmpty && a("p", {
+				class: "soft",
+				children: t$12("owed_about")
+			}),
+			a(Tabled, {
+				label: t$12("owed"),
+				of: owed,
+				keyOf: ({ refund_id }) => refund_id,
+				href: ({ order_id }) => pageOf$1(order_id),
+				empty: {
+					icon: "check",
+					title: t$12("nothing_owed")
+				},
+				columns: [
+					{
+						text: t$19("order"),
+						width: 1.5,
+						show: ({ order_id, restaurant_id }) => a($, { children: [
+							shortOf(order_id),
+							" · ",
+							a("bdi", { children: nameOf$5(restaurant_id) })
+						] })
+					},
+					{
+						text: t$19("when"),
+						show: ({ made_at: at }) => `${day(at)}, ${time(at)}`
+					},
+					{
+						text: t$19("reason"),
+						width: 1.5,
+						show: ({ reason }) => a("bdi", { children: reason })
+					},
+					{
+						text: t$12("amount"),
+						number: true,
+						show: ({ amount }) => a("b", { children: money(amount) })
+					},
+					{
+						text: t$12("actions"),
+						acts: true,
+						width: "16rem",
+						show: (refund) => mayJudge("support", { account_id: refund.customer_id }) && a(OwedButton, {
+							of: refund,
+							number: shortOf(refund.order_id),
+							onDone: () => owed.again()
+						})
+					}
+				]
+			}),
+			a("h2", { children: t$12("held") }),
+			a(Tabled, {
+				label: t$12("held"),
+				of: held,
+				keyOf: ({ holder }) => holder,
+				href: ({ holder }) => pageOf$1(payeeOf(holder)),
+				empty: {
+					icon: "check",
+					title: t$12("nothing_held")
+				},
+				columns: [
+					{
+						text: t$19("courier"),
+						width: 4,
+						show: (row) => a("bdi", { children: nameIn$1(row) })
+					},
+					{
+						text: t$12("amount"),
+						number: true,
+						show: ({ amount }) => a("b", { children: money(amount) })
+					},
+					{
+						text: t$12("actions"),
+						acts: true,
+						width: "16rem",
+						show: (row) => a(HandInButton, {
+							id: payeeOf(row.holder),
+							name: nameIn$1(row),
+							held: row.amount,
+							onDone: () => held.again()
+						})
+					}
+				]
+			})
+		]
+	});
+};
+var OwedButton = (owed) => a(Button, {
+	label: `${t$12("mark_paid")}: ${owed.number}`,
+	onPress: () => openOver(a(OwedDeed, { ...owed })),
+	children: t$12("mark_paid")
+});
+var OwedDeed = ({ of, number, onDone }) => {
+	const way = useSignal("from_till");
+	const markPaid = async () => {
+		const body = { by_bank: way.value === "by_bank" };
+		await call("POST /v1/admin/refunds/{id}/paid", {
+			path: { id: of.refund_id },
+			body
+		});
+		await Promise.all([onDone(), countOwed()]);
+	};
+	return a(Deed, {
+		title: t$19("refund_of", { number }),
+		what: t$12("owed_what", { amount: money(of.amount) }),
+		act: t$12("mark_paid"),
+		done: t$12("booked"),
+		onDo: markPaid,
+		children: a(OneOf, {
+			bare: true,
+			label: t$12("way"),
+			value: way.value,
+			options: ["from_till", "by_bank"].map((value) => ({
+				value,
+				text: t$12(value)
+			})),
+			onChange: (value) => {
+				way.value = value;
+			}
+		})
+	});
+};
+var HandInButton = (cash) => mayJudge("support", { courier_id: cash.id }) ? a(Button, {
+	label: `${t$12("hand_in")}: ${cash.name}`,
+	onPress: () => openOver(a(HandInDeed, { ...cash })),
+	children: t$12("hand_in")
+}) : null;
+var HandInDeed = ({ id, name, held, onDone }) => {
+	const amount = useSignal(held.amount);
+	const book = async (key) => {
+		const asked = {
+			path: { id },
+			body: { amount: amount.value },
+			key
+		};
+		const { left } = await call("POST /v1/admin/courier/{id}/cash", asked);
+		await onDone();
+		return t$12("handed_in", { amount: money(left) });
+	};
+	return a(Deed, {
+		title: name,
+		what: t$12("hand_in_what", { amount: money(held) }),
+		act: t$12("hand_in"),
+		onDo: book,
+		children: a(NumberField, {
+			label: t$12("amount"),
+			unit: "money",
+			value: amount.value,
+			least: 1,
+			most: held.amount,
+			onChange: (value) => {
+				amount.value = value ?? 0;
+			}
+		})
+	});
+};
+// src/desk/money/cards.tsx
+var FIRST_PAYOUTS = 5;
+var ALL = 1e6;
+var PayeeMoney = ({ id }) => {
+	const { name, kept, read, save } = accountOf(id);
+	useTold({
+		types: ["payout.", "restaurant.commission"],
+		id
+	}, () => kept.refresh(read));
+	const isCourier = id.startsWith("cou_");
+	return a("div", {
+		class: "columns",
+		children: [a(Shown, {
+			name,
+			read,
+			children: (account) => a($, { children: [isCourier ? a(CourierCash, { id }) : a(Commission, { of: account }), a(BankCard, {
+				of: account,
+				save: may("operator") ? save : void 0
+			})] })
+		}), a(Payouts, {
+			payee: id,
+			read: (cursor) => answer("GET /v1/admin/payouts", { query: {
+				payee: id,
+				cursor,
+				limit: FIRST_PAYOUTS
+			} })
+		})]
+	});
+};
+var CourierCash = ({ id }) => {
+	const revision = useSignal(0);
+	const again = () => void revision.value++;
+	useTold({
+		types: ["payout.", "delivery.delivered"],
+		id
+	}, again);
+	const read = async () => {
+		const rows = await Promise.all([readBalances("couriers"), readBalances("cash")]);
+		const of = (holder) => rows.flat().find((row) => row.holder === holder)?.amount;
+		return {
+			earned: negative(of(id) ?? inCurrency(0)),
+			cash: of(`cash:${id}`) ?? inCurrency(0)
+		};
+	};
+	return a("section", {
+		class: "card stack",
+		children: [a("h2", { children: t$12("balances") }), a(Fresh, {
+			revision: revision.value,
+			read,
+			children: ({ earned, cash }) => a($, { children: [a(Receipt, { lines: [{
+				text: t$12("earned"),
+				amount: earned
+			}, {
+				text: t$12("cash_held"),
+				amount: cash
+			}] }), cash.amount > 0 && a(HandInButton, {
+				id,
+				name: nameOf$5(id),
+				held: cash,
+				onDone: again
+			})] })
+		})]
+	});
+};
+var Commission = ({ of }) => {
+	const { owner: restaurant, has_own_commission: isOwn, commission_millionths: rate } = of;
+	return a("section", {
+		class: "card stack",
+		children: [
+			a("h2", { children: t$12("commission") }),
+			a("p", { children: t$12(isOwn ? "commission_own" : "commission_city", { rate: taxRate(rate ?? 0) }) }),
+			mayJudge("operator", { restaurant_id: restaurant }) && a(Button, {
+				icon: "edit",
+				onPress: () => openOver(a(CommissionDeed, { of })),
+				children: t$12("change_commission")
+			}),
+			a("div", {
+				class: "side wrap",
+				children: [a(ButtonLink, {
+					kind: "quiet",
+					icon: "chart",
+					href: pages.to("money", {}, { restaurant }),
+					children: t$12("reports")
+				}), a(ButtonLink, {
+					kind: "quiet",
+					icon: "receipt",
+					href: pages.to("finance", { part: "papers" }, { restaurant }),
+					children: t$6("papers")
+				})]
+			})
+		]
+	});
+};
+var CommissionDeed = ({ of }) => {
+	const rate = useSignal(of.has_own_commission ? of.commission_millionths : null);
+	const change = async () => {
+		const asked = {
+			path: { id: of.owner },
+			body: { commission_millionths: rate.value }
+		};
+		accountOf(of.owner).kept.set(await call("PUT /v1/admin/restaurant/{id}/commission", asked));
+	};
+	return a(Deed, {
+		title: nameOf$5(of.owner),
+		what: t$12("commission_what"),
+		act: t$12("change_commission"),
+		onDo: change,
+		children: a(NumberField, {
+			label: t$12("commission"),
+			unit: "percent",
+			value: rate.value,
+			most: ALL,
+			empty: t$12("commission_empty"),
+			hint: t$12("commission_empty"),
+			onChange: (value) => {
+				rate.value = value;
+			}
+		})
+	});
+};
+var OrderPapers = ({ order }) => {
+	const { order_id, number, state, refunds = [] } = order;
+	const path = { order_id };
+	const name = `papers/${order_id}/${state}/${refunds.map((refund) => refund.state)}`;
+	const read = () => answer("GET /v1/order/{order_id}/papers", { path });
+	const papers = useContent(name, read).value?.data;
+	if (!papers || papers.length === 0 && state !== "completed") return null;
+	return a("section", {
+		class: "card stack",
+		children: [a("h2", { children: t$6("papers") }), papers.length > 0 ? a(PaperList, { of: papers }) : a(Download, {
+			name: `receipt-${number}.pdf`,
+			read: () => call("GET /v1/order/{order_id}/receipt.pdf", {
+				path,
+				slow: true
+			}),
+			children: t$6("get_receipt")
+		})]
+	});
+};
+// src/core/texts/reports/index.ts
+var t$3 = speakLoaded("reports");
+// src/core/texts/periods/index.ts
+var t$2 = speakLoaded("periods");
+// src/ui/select.tsx
+var Select = ({ label, value, options, onChange }) => {
+	const id = j();
+	return a("div", {
+		class: "field",
+		children: [a("label", {
+			for: id,
+			class: "name",
+			children: label
+		}), a("div", {
+			class: "box",
+			children: a("select", {
+				id,
+				value,
+				onChange: ({ currentTarget }) => onChange(currentTarget.value),
+				children: options.map((option) => a("option", {
+					value: option.value,
+					children: option.text
+				}, option.value))
+			})
+		})]
+	});
+};
+// src/start/money/period.tsx
+var CHOICES = [
+	"always",
+	...PERIODS$1,
+	"other"
+];
+var MOST_DAYS$1 = 1100;
+var filtersOf = (pages) => ({
+	get: (name) => pages.now.value.query.get(name) || void 0,
+	set: (values) => {
+		const address = new URL(location.href);
+		for (const [name, value] of Object.entries(values)) if (value) address.searchParams.set(name, value);
+		else address.searchParams.delete(name);
+		pages.go(address.pathname + address.search, "replace");
+	}
+});
+var faultOf = (days) => {
+	if (days.to < days.from) return t$2("reversed");
+	return lengthOf(days) > MOST_DAYS$1 ? t$2("too_long", { count: MOST_DAYS$1 }) : void 0;
+};
+var isUsable = (days) => isDay(days.from) && isDay(days.to) && !faultOf(days);
+var periodOf$1 = (filters, usual) => {
+	const own = {
+		from: filters.get("from") ?? "",
+		to: filters.get("to") ?? ""
+	};
+	const named = PERIODS$1.find((name) => name === filters.get("period")) ?? usual;
+	const choice = isUsable(own) ? "other" : named;
+	return {
+		filters,
+		usual,
+		choice,
+		days: choice === "always" ? void 0 : choice === "other" ? own : daysOf(choice)
+	};
+};
+var fileDays = (days) => days ? [...new Set([days.from, days.to])].join("_") : "all";
+var PeriodChoice = ({ of: { filters, usual, choice, days } }) => {
+	const choose = (next) => filters.set(next === "other" ? {
+		period: "",
+		...days ?? daysOf("month")
+	} : {
+		period: next === usual ? "" : next,
+		from: "",
+		to: ""
+	});
+	const options = CHOICES.filter((value) => value !== "always" || usual === "always").map((value) => ({
+		value,
+		text: t$2(value)
+	}));
+	const both = {
+		label: t$2("period"),
+		value: choice,
+		options,
+		onChange: choose
+	};
+	return a($, { children: [a("div", {
+		class: "period-choice",
+		children: [a(OneOf, {
+			chips: true,
+			bare: true,
+			...both
+		}), a(Select, { ...both })]
+	}), choice === "other" && days && a(OwnDays, {
+		days,
+		onChange: filters.set
+	})] });
+};
+var OwnDays = ({ days, onChange }) => {
+	const [from, to] = [useSignal(days.from), useSignal(days.to)];
+	const typed = () => ({
+		from: from.value,
+		to: to.value
+	});
+	const take = () => isUsable(typed()) && onChange(typed());
+	const fault = isDay(from.value) && isDay(to.value) ? faultOf(typed()) : void 0;
+	return a("div", {
+		class: "money-filters",
+		children: [a(Field, {
+			type: "date",
+			label: t$2("from"),
+			value: from,
+			onInput: take
+		}), a(Field, {
+			type: "date",
+			label: t$2("to"),
+			value: to,
+			onInput: take,
+			invalid: fault
+		})]
+	});
+};
+// src/start/money/paper-search.tsx
+var KINDS$2 = [
+	"receipt",
+	"credit_note",
+	"commission_invoice",
+	"statement"
+];
+var PAGE = 50;
+var PaperSearch = ({ subject, filters, read, partyOf, children }) => {
+	const period = periodOf$1(filters, "always");
+	const kind = KINDS$2.find((one) => one === filters.get("kind"));
+	const query = {
+		...period.days,
+		kind
+	};
+	const name = `papers/${subject}/${kind}/${fileDays(period.days)}`;
+	const kinds = KINDS$2.map((value) => ({
+		value,
+		text: t$6(value)
+	}));
+	return a("div", {
+		class: "money-page",
+		children: [
+			a(PeriodChoice, { of: period }),
+			a("div", {
+				class: "money-filters",
+				children: [
+					a(Select, {
+						label: t$6("kind"),
+						value: kind ?? "",
+						options: [{
+							value: "",
+							text: t$6("all_kinds")
+						}, ...kinds],
+						onChange: (value) => filters.set({ kind: value })
+					}),
+					children,
+					a(Download, {
+						name: `${kind ?? "documents"}-${fileDays(period.days)}.csv`,
+						read: async () => (await read({
+							...query,
+							format: "csv"
+						})).value,
+						children: t$2("csv")
+					})
+				]
+			}),
+			a(Paged, {
+				name,
+				read: (cursor) => read({
+					...query,
+					cursor,
+					limit: PAGE
+				}),
+				children: (rows) => rows.length === 0 ? a(Empty, {
+					icon: "receipt",
+					title: t$6("nothing"),
+					children: t$6("nothing_more")
+				}) : a($, { children: [rows.some(({ no_invoice }) => no_invoice === "details_missing") && a("p", {
+					class: "money-note",
+					children: t$6("details_missing")
+				}), a("div", {
+					class: "card",
+					children: a(PaperList, {
+						of: rows,
+						partyOf
+					})
+				})] })
+			}, name)
+		]
+	});
+};
+// src/ui/figures.tsx
+var KeyFigures = ({ of }) => a("dl", {
+	class: "key-figures",
+	children: of.map(({ name, value, about, isBad }) => a("div", {
+		class: "card",
+		children: [
+			a("dt", {
+				class: "soft",
+				children: name
+			}),
+			a("dd", {
+				class: isBad ? "number value is-bad" : "number value",
+				children: value
+			}),
+			about && a("dd", {
+				class: "soft small",
+				children: about
+			})
+		]
+	}, name))
+});
+var cellsOf$2 = ([name, ...numbers], key = 0) => a("tr", { children: [a("th", {
+	scope: "row",
+	children: name
+}), numbers.map((number, at) => a("td", { children: number }, at))] }, key);
+var FigureTable = ({ label, heads, rows, sum }) => a("section", {
+	class: "figure-table",
+	"aria-label": label,
+	tabIndex: 0,
+	children: a("table", {
+		class: "number",
+		children: [
+			a("thead", { children: a("tr", { children: heads.map((head) => a("th", {
+				scope: "col",
+				children: head
+			}, head)) }) }),
+			a("tbody", { children: rows.map(cellsOf$2) }),
+			sum && a("tfoot", { children: cellsOf$2(sum) })
+		]
+	})
+});
+// src/ui/chart.tsx
+var [TOP, BOTTOM] = [8, 88];
+var NAMES$2 = 4;
+var SHORT_NAMES = 7;
+var stepFor = (range) => {
+	const power = 10 ** Math.floor(Math.log10(Math.max(range / 4, 1)));
+	return power * ([
+		1,
+		2,
+		5
+	].find((factor) => factor * power * 4 >= range) ?? 10);
+};
+var BarChart = ({ label, bars, show }) => {
+	const values = bars.map(({ value }) => value);
+	const [least, most] = [Math.min(0, ...values), Math.max(1, ...values)];
+	const step = stepFor(most - least);
+	const [low, high] = [Math.floor(least / step) * step, Math.ceil(most / step) * step];
+	const lines = Array.from({ length: (high - low) / step + 1 }, (_, at) => low + at * step);
+	const y = (value) => TOP + (high - value) / (high - low) * (BOTTOM - TOP);
+	const slot = 100 / bars.length;
+	const width = Math.min(slot * .7, 14);
+	const isShort = bars.every(({ name }) => name.length <= 5);
+	const every = Math.ceil(bars.length / (isShort ? SHORT_NAMES : NAMES$2));
+	const margin = `${Math.max(...lines.map((value) => show(value).length)) + 1}ch`;
+	return a("div", {
+		class: "bar-chart",
+		style: { "--scale": margin },
+		children: a("svg", {
+			role: "img",
+			"aria-label": label,
+			children: [lines.map((value) => a("g", { children: [a("line", {
+				class: value === 0 ? "zero" : void 0,
+				x2: "100%",
+				y1: `${y(value)}%`,
+				y2: `${y(value)}%`
+			}), a("text", {
+				x: "-6",
+				y: `${y(value)}%`,
+				dy: "0.35em",
+				"text-anchor": "end",
+				children: show(value)
+			})] }, value)), bars.map(({ name, value }, at) => a("g", { children: [a("rect", {
+				class: value < 0 ? "below" : void 0,
+				x: `${(at + .5) * slot - width / 2}%`,
+				width: `${width}%`,
+				y: `${y(Math.max(value, 0))}%`,
+				height: `${Math.abs(y(value) - y(0))}%`,
+				rx: "2",
+				children: a("title", { children: `${name}: ${show(value)}` })
+			}), at % every === Math.floor((every - 1) / 2) && a("text", {
+				x: `${(at + .5) * slot}%`,
+				y: "97%",
+				"text-anchor": "middle",
+				children: name
+			})] }, at))]
+		})
+	});
+};
+// src/start/money/report-cards.tsx
+var MOST_DAYS = 62;
+var FIRST_ROWS = 6;
+var Card = ({ title, tools, children }) => a("section", {
+	class: "card stack",
+	children: [a("div", {
+		class: "money-head",
+		children: [a("h3", { children: title }), tools]
+	}), children]
+});
+var amount = (value) => money(inCurrency(value));
+var sumOf$1 = (all, of) => all.reduce((sum, it) => sum + of(it), 0);
+var Chart = ({ name, bars, show }) => {
+	const top = bars.reduce((best, bar) => bar.value > best.value ? bar : best);
+	const label = t$3("chart", {
+		name,
+		value: show(top.value),
+		at: top.name
+	});
+	return a(BarChart, {
+		label,
+		bars,
+		show
+	});
+};
+var MEASURES = {
+	orders: ({ orders }) => orders,
+	sales: ({ sales }) => sales.amount,
+	refunds: ({ refunds }) => refunds.amount,
+	commission: ({ commission }) => commission.amount,
+	earned: ({ restaurant_earnings }) => restaurant_earnings.amount,
+	profit: ({ platform }) => platform?.margin.amount ?? 0
+};
+var formatOf = (measure) => measure === "orders" ? (it) => count(it) : amount;
+var cellsOf$1 = (measures, figures) => measures.map((measure) => formatOf(measure)(sumOf$1(figures, MEASURES[measure])));
+var ByDay = ({ of: { days, total }, tools }) => {
+	const chosen = useSignal("sales");
+	const measures = [
+		"sales",
+		total.platform ? "profit" : "earned",
+		"orders",
+		"refunds"
+	];
+	const unit = days.length > MOST_DAYS ? "month" : "day";
+	const groups = new Map();
+	for (const { date, figures } of days) {
+		const first = unit === "day" ? date : `${date.slice(0, 8)}01`;
+		groups.set(first, [...groups.get(first) ?? [], figures]);
+	}
+	const bars = [...groups].map(([date, figures]) => ({
+		name: calendar(date, unit === "day" ? "short" : "month"),
+		value: sumOf$1(figures, MEASURES[chosen.value])
+	}));
+	return a(Card, {
+		title: t$3(`by_${unit}`),
+		tools,
+		children: a("div", {
+			class: "money-pair",
+			children: [bars.length > 1 && a("div", {
+				class: "stack",
+				children: [a(OneOf, {
+					chips: true,
+					bare: true,
+					label: t$3("measure"),
+					value: chosen.value,
+					options: measures.filter((value) => value !== "refunds").map((value) => ({
+						value,
+						text: t$3(value)
+					})),
+					onChange: (value) => {
+						chosen.value = value;
+					}
+				}), a(Chart, {
+					name: t$3(chosen.value),
+					bars,
+					show: formatOf(chosen.value)
+				})]
+			}), a(FigureTable, {
+				label: t$3(`by_${unit}`),
+				heads: [t$3(unit), ...measures.map((measure) => t$3(measure))],
+				rows: [...groups].map(([date, figures]) => [calendar(date, unit === "day" ? "weekday" : "month"), ...cellsOf$1(measures, figures)]),
+				sum: bars.length > 1 ? [t$3("sum"), ...cellsOf$1(measures, [total])] : void 0
+			})]
+		})
+	});
+};
+var Ranking = ({ tools, ...table }) => {
+	const isWhole = useSignal(false);
+	const { label, rows } = table;
+	const showAll = () => {
+		isWhole.value = true;
+	};
+	return a(Card, {
+		title: label,
+		tools,
+		children: [a(FigureTable, {
+			...table,
+			rows: isWhole.value ? rows : rows.slice(0, FIRST_ROWS)
+		}), !isWhole.value && rows.length > FIRST_ROWS && a(Button, {
+			kind: "quiet",
+			onPress: showAll,
+			children: t$3("show_all", { count: rows.length })
+		})]
+	});
+};
+var Restaurants$1 = ({ of, tools, pageOf }) => {
+	const measures = [
+		"sales",
+		"profit",
+		"orders",
+		"refunds",
+		"commission",
+		"earned"
+	];
+	return a(Ranking, {
+		label: t$3("restaurants"),
+		tools,
+		heads: [t$3("restaurant"), ...measures.map((measure) => t$3(measure))],
+		rows: of.restaurants.map(({ restaurant_id: id, name, figures }) => [a("a", {
+			href: pageOf?.(id),
+			children: a("bdi", { children: name })
+		}, id), ...cellsOf$1(measures, [figures])])
+	});
+};
+var Dishes$1 = ({ of: { dishes, restaurants }, tools }) => dishes.length === 0 ? null : a(Ranking, {
+	label: t$3("dishes"),
+	tools,
+	heads: [
+		t$3("dish"),
+		t$3("portions"),
+		t$3("sales")
+	],
+	rows: dishes.map(({ title, restaurant, portions, sales }) => [
+		a($, { children: [a("bdi", { children: title }), restaurants.length > 1 && a("bdi", {
+			class: "soft small money-below",
+			children: restaurant
+		})] }),
+		count(portions),
+		money(sales)
+	])
+});
+var taxCells = (rows) => [
+	"net",
+	"tax",
+	"gross"
+].map((name) => amount(sumOf$1(rows, (row) => row[name].amount)));
+var Taxes = ({ of: { taxes }, tools }) => taxes.length === 0 ? null : a(Card, {
+	title: t$3("taxes"),
+	tools,
+	children: [["platform", "restaurant"].map((seller) => {
+		const rows = taxes.filter((row) => row.seller === seller);
+		return rows.length > 0 && a("div", { children: [a("h4", { children: t$3(`owed_${seller}`) }), a(FigureTable, {
+			label: t$3(`owed_${seller}`),
+			heads: [
+				t$3("sold"),
+				t$3("net"),
+				t$3("tax"),
+				t$3("gross")
+			],
+			rows: rows.map((row) => [`${t$3.find(`item_${row.item}`) ?? row.item}, ${taxRate(row.millionths)}`, ...taxCells([row])]),
+			sum: rows.length > 1 ? [t$3("sum"), ...taxCells(rows)] : void 0
+		})] }, seller);
+	}), a("p", {
+		class: "soft small",
+		children: t$3("taxes_about")
+	})]
+});
+var Ways = ({ of: { total } }) => a(Card, {
+	title: t$3("ways"),
+	children: a(FigureTable, {
+		label: t$3("ways"),
+		heads: [
+			t$3("way"),
+			t$3("orders"),
+			t$3("sales")
+		],
+		rows: [[
+			t$3("card"),
+			count(total.orders - total.cash_orders),
+			amount(total.sales.amount - total.cash_sales.amount)
+		], [
+			t$3("cash"),
+			count(total.cash_orders),
+			money(total.cash_sales)
+		]]
+	})
+});
+var Profit = ({ of: { total } }) => {
+	if (!total.platform) return null;
+	const { fees, courier_pay, disputes, tips, margin } = total.platform;
+	const known = [
+		{
+			text: t$3("commission_net"),
+			amount: total.commission
+		},
+		{
+			text: t$3("fees"),
+			amount: fees
+		},
+		{
+			text: t$3("courier_pay"),
+			amount: negative(courier_pay)
+		},
+		{
+			text: t$3("disputes"),
+			amount: negative(disputes)
+		}
+	];
+	const rest = inCurrency(margin.amount - sumOf$1(known, (line) => line.amount.amount));
+	const lines = [...known, {
+		text: t$3("rest"),
+		amount: rest
+	}].filter((it) => it.amount.amount !== 0);
+	const sum = {
+		text: t$3(margin.amount < 0 ? "loss" : "profit"),
+		amount: margin,
+		total: true
+	};
+	return a(Card, {
+		title: t$3("platform"),
+		children: [a(Receipt, { lines: [...lines, sum] }), tips.amount > 0 && a("p", {
+			class: "soft small",
+			children: t$3("tips", { amount: money(tips) })
+		})]
+	});
+};
+var Earned = ({ of: { total, earnings } }) => {
+	const { platform, discounts, restaurant_earnings: earned } = total;
+	return a(Card, {
+		title: t$3(platform ? "earnings_all" : "earned"),
+		children: [a(Receipt, { lines: [...linesOf(earnings), {
+			text: t$3("sum"),
+			amount: earned,
+			total: true
+		}] }), discounts.amount > 0 && a("p", {
+			class: "soft small",
+			children: t$3("discounts", { amount: money(discounts) })
+		})]
+	});
+};
+var rangeOf = ({ from_minutes: from, to_minutes: to }) => to == null ? `${from}+` : `${from}–${to}`;
+var Times = ({ of: { total, delivery_times: all } }) => {
+	const isUsed = ({ deliveries }) => deliveries > 0;
+	if (!all.some(isUsed)) return null;
+	const bars = all.slice(all.findIndex(isUsed), all.findLastIndex(isUsed) + 1).map((range) => ({
+		name: rangeOf(range),
+		value: range.deliveries
+	}));
+	const { average_delivery_s: average, late, delivered } = total;
+	return a(Card, {
+		title: t$3("times"),
+		children: [a("p", { children: [
+			average != null && t$3("times_about", { time: minutes(average / 60) }),
+			" ",
+			t$3("late", {
+				late,
+				all: delivered
+			})
+		] }), a("div", {
+			class: "money-pair",
+			children: [bars.length > 1 && a(Chart, {
+				name: t$3("times"),
+				bars,
+				show: formatOf("orders")
+			}), a(FigureTable, {
+				label: t$3("times"),
+				heads: [t$3("minutes"), t$3("deliveries")],
+				rows: bars.map(({ name, value }) => [name, count(value)])
+			})]
+		})]
+	});
+};
+// src/start/money/report.tsx
+var nameOf$2 = (subject, days) => `report/${subject}/${fileDays(days)}`;
+var reader$1 = (read, days) => () => read(days);
+var SalesReport = (props) => {
+	const { subject, days, read, pageOf } = props;
+	const name = nameOf$2(subject, days);
+	const csv = (table, title) => a(Download, {
+		kind: "quiet",
+		label: `${t$2("csv")}: ${title}`,
+		name: `sales-${table}-${fileDays(days)}.csv`,
+		read: async () => (await read({
+			...days,
+			format: "csv",
+			table
+		})).value,
+		children: "CSV"
+	});
+	return a(Shown, {
+		name,
+		read: reader$1(read, days),
+		children: (report) => a($, { children: [
+			a("h2", { children: calendar(report.from, "long", report.to) }),
+			!report.is_complete && a("p", {
+				class: "money-note",
+				children: t$3("incomplete")
+			}),
+			isEmpty(report) ? a(Empty, {
+				icon: "chart",
+				title: t$3("nothing"),
+				children: t$3("counted")
+			}) : a($, { children: [
+				a(KeyFigures, { of: keyFiguresOf(report.total, props) }),
+				a(ByDay, {
+					of: report,
+					tools: csv("days", t$3("by_day"))
+				}),
+				report.restaurants.length > 0 && a(Restaurants$1, {
+					of: report,
+					pageOf,
+					tools: csv("restaurants", t$3("restaurants"))
+				}),
+				a("div", {
+					class: "money-pair",
+					children: [a("div", {
+						class: "money-page",
+						children: [
+							a(Profit, { of: report }),
+							a(Earned, { of: report }),
+							a(Ways, { of: report })
+						]
+					}), a("div", {
+						class: "money-page",
+						children: [a(Taxes, {
+							of: report,
+							tools: csv("taxes", t$3("taxes"))
+						}), a(Dishes$1, {
+							of: report,
+							tools: csv("dishes", t$3("dishes"))
+						})]
+					})]
+				}),
+				a(Times, { of: report }),
+				a("p", {
+					class: "soft small",
+					children: t$3("counted")
+				})
+			] })
+		] })
+	}, name);
+};
+var isEmpty = ({ total, taxes }) => taxes.length === 0 && [
+	total.orders,
+	total.cancelled,
+	total.restaurant_earnings.amount,
+	total.platform?.margin.amount
+].map(Boolean).every((isSet) => !isSet);
+var Change = ({ subject, days, read, sales }) => {
+	const earlier = useContent(nameOf$2(subject, days), reader$1(read, days)).value;
+	const before = earlier?.is_complete ? earlier.total.sales.amount : 0;
+	if (before <= 0) return null;
+	const change = `${sales < before ? "−" : "+"}${percent(Math.abs(sales / before - 1))}`;
+	const style = days.from === days.to ? "weekday" : lengthOf(days) > 31 ? "long" : "short";
+	const period = calendar(days.from, style, days.to);
+	return a("span", {
+		class: "money-below",
+		children: t$3("change", {
+			change,
+			period
+		})
+	});
+};
+var keyFiguresOf = (total, asked) => {
+	const { sales, orders, cancelled, refunds, platform } = total;
+	const before = daysBefore(asked.days);
+	const isLoss = platform != null && platform.margin.amount < 0;
+	return [
+		{
+			name: t$3("sales"),
+			value: money(sales),
+			about: a($, { children: [t$3("sales_about"), before && a(Change, {
+				...asked,
+				days: before,
+				sales: sales.amount
+			})] })
+		},
+		platform ? {
+			name: t$3(isLoss ? "loss" : "profit"),
+			value: money(isLoss ? negative(platform.margin) : platform.margin),
+			about: t$3("profit_about"),
+			isBad: isLoss
+		} : {
+			name: t$3("earned"),
+			value: money(total.restaurant_earnings),
+			about: t$3("earned_about")
+		},
+		{
+			name: t$3("orders"),
+			value: count(orders),
+			about: cancelled > 0 && t$3("cancelled", { count: cancelled })
+		},
+		{
+			name: t$3("average"),
+			value: orders > 0 ? money({
+				...sales,
+				amount: Math.round(sales.amount / orders)
+			}) : "–"
+		},
+		{
+			name: t$3("refunds"),
+			value: money(refunds),
+			about: t$3("refunds_about")
+		}
+	];
+};
+// src/desk/money/payout.tsx
+var isOpen = ({ state }) => state === "in_transit" || state === "refused";
+var isManual = ({ way }) => way === "sepa" || way === "by_hand";
+var causeOf = ({ problem, state }) => {
+	if (!problem) return void 0;
+	return state === "refused" && problem === "balance_insufficient" ? t$12("balance_insufficient") : t$12("cause", { cause: problem });
+};
+var payoutColumns = (onChange) => [
+	{
+		text: t$12("recipient"),
+		width: 2,
+		show: ({ name }) => a("bdi", {
+			class: "strong",
+			children: name
+		})
+	},
+	{
+		text: t$12("way"),
+		width: 1.3,
+		show: ({ way }) => wayOf(way)
+	},
+	{
+		text: t$12("state"),
+		width: 2,
+		show: (payout) => a($, { children: [a(PayoutState, { of: payout }), a("span", {
+			class: "soft small money-below",
+			children: causeOf(payout)
+		})] })
+	},
+	{
+		text: t$12("amount"),
+		number: true,
+		show: ({ amount }) => a("b", { children: money(amount) })
+	},
+	{
+		text: t$12("actions"),
+		acts: true,
+		width: "7rem",
+		show: (payout) => a(Button, {
+			label: `${t$12("details")}: ${payout.name}`,
+			onPress: () => openOver(a(PayoutDetails, {
+				of: payout,
+				onChange
+			})),
+			children: t$12("details")
+		})
+	}
+];
+var PayoutDetails = ({ of, onChange }) => {
+	const { payout_id: id, run_id, payee, name = payee, state } = of;
+	const [path, amount] = [{ id }, money(of.amount)];
+	const isManaged = run_id != null && isManual(of);
+	const canFail = state === "refused" || isManaged && state !== "failed";
+	const failing = t$12(state === "paid" ? "returned" : "mark_failed");
+	const markPaid = async () => {
+		await call("POST /v1/admin/payouts/{id}/paid", { path });
+		await onChange();
+	};
+	const confirm = () => openOver(a(Deed, {
+		title: name,
+		what: t$12("paid_what", { amount }),
+		act: t$12("mark_paid"),
+		done: t$12("booked"),
+		onDo: markPaid
+	}));
+	const fail = () => openOver(a(FailDeed, {
+		title: failing,
+		amount,
+		send: (body) => call("POST /v1/admin/payouts/{id}/fail", {
+			path,
+			body
+		}),
+		onDone: onChange
+	}));
+	const retry = async () => {
+		try {
+			await call("POST /v1/admin/payouts/{id}/retry", { path });
+			closeOver();
+		} catch (error) {
+			toast({
+				text: said(error),
+				kind: "bad"
+			});
+		}
+		await onChange();
+	};
+	return a(PayoutSheet, {
+		of,
+		title: name,
+		onClose: closeOver,
+		children: [state === "refused" && a("p", {
+			class: "money-note",
+			children: causeOf(of)
+		}), a("div", {
+			class: "side wrap",
+			children: [
+				state === "refused" && may("operator") && a(Button, {
+					onPress: retry,
+					children: t$12("retry")
+				}),
+				isManaged && isOpen(of) && may("operator") && a(Button, {
+					onPress: confirm,
+					children: t$12("mark_paid")
+				}),
+				canFail && mayJudge("operator", {
+					restaurant_id: payee,
+					courier_id: payee
+				}) && a(Button, {
+					onPress: fail,
+					children: failing
+				}),
+				a(ButtonLink, {
+					kind: "quiet",
+					href: pageOf$1(payee) ?? "",
+					children: t$12("recipient")
+				}),
+				run_id && pages.now.value.name !== "run" && a(ButtonLink, {
+					kind: "quiet",
+					href: pages.to("run", { id: run_id }),
+					children: t$12("run")
+				})
+			]
+		})]
+	});
+};
+var FailDeed = ({ title, amount, send, onDone }) => {
+	const reason = useText();
+	const fail = async () => {
+		await send({ reason: reason.value.trim() });
+		await onDone();
+	};
+	return a(Deed, {
+		bad: true,
+		title,
+		what: t$12("fail_what", { amount }),
+		act: title,
+		waits: !reason.value.trim(),
+		onDo: fail,
+		children: a(Reason$1, {
+			value: reason,
+			hint: t$12("fail_hint")
+		})
+	});
+};
+// src/desk/money/balances.tsx
+var CREDITS = [
+	"platform",
+	"tax",
+	"bank",
+	"in_transit",
+	"refunds_owed"
+];
+var ALWAYS = ["platform", "tax"];
+var amountOf = (rows, holder) => {
+	const amount = rows.find((row) => row.holder === holder)?.amount ?? inCurrency(0);
+	return CREDITS.includes(holder) ? negative(amount) : amount;
+};
+var figuresOf$1 = (rows) => OWN.flatMap((holder) => {
+	const amount = amountOf(rows, holder);
+	if (holder === "platform" && amount.amount < 0) return {
+		name: t$12("own_loss"),
+		value: money(negative(amount)),
+		isBad: true
+	};
+	const name = t$12.find(`own_${holder}`) ?? say("holder", holder);
+	return amount.amount !== 0 || ALWAYS.includes(holder) ? {
+		name,
+		value: money(amount)
+	} : [];
+});
+var readPayables = async () => {
+	return { data: [...payables((await Promise.all([
+		"restaurants",
+		"couriers",
+		"cash"
+	].map(readBalances))).flat()).values()] };
+};
+var nameIn = ({ name, payee }) => name ?? nameOf$5(payee);
+var Balances = () => {
+	const revision = useSignal(0);
+	const open = useRows("payables", readPayables);
+	const paid = useRows("payouts", (cursor) => call("GET /v1/admin/payouts", { query: { cursor } }));
+	const again = () => {
+		revision.value++;
+		return Promise.all([open.again(), paid.again()]);
+	};
+	useTold({ types: ["payout."] }, again);
+	const single = (of) => mayJudge("operator", {
+		restaurant_id: of.payee,
+		courier_id: of.payee
+	}) && a(Button, {
+		label: `${t$12("single")}: ${nameIn(of)}`,
+		onPress: () => openOver(a(PayDeed, {
+			of,
+			onDone: again
+		})),
+		children: t$12("single")
+	});
+	return a("div", {
+		class: "money-page",
+		children: [
+			a(Fresh, {
+				revision: revision.value,
+				read: () => readBalances("own"),
+				children: (rows) => a($, { children: [a(KeyFigures, { of: figuresOf$1(rows) }), may("operator") && a("div", { children: a(Button, {
+					onPress: () => openOver(a(TaxDeed, {
+						owed: amountOf(rows, "tax"),
+						onDone: again
+					})),
+					children: t$12("pay_tax")
+				}) })] })
+			}),
+			a("div", { children: [a("h2", { children: t$12("open_balances") }), a("p", {
+				class: "soft",
+				children: t$12("open_about")
+			})] }),
+			a(Tabled, {
+				label: t$12("open_balances"),
+				of: open,
+				keyOf: ({ payee }) => payee,
+				href: ({ payee }) => pageOf$1(payee),
+				empty: {
+					icon: "check",
+					title: t$12("all_settled")
+				},
+				columns: [
+					{
+						text: t$12("recipient"),
+						width: 2,
+						show: (row) => a("bdi", { children: nameIn(row) })
+					},
+					{
+						text: t$12("earned"),
+						number: true,
+						show: ({ earned }) => money(earned)
+					},
+					{
+						text: t$12("cash_held"),
+						number: true,
+						show: ({ cash }) => cash.amount !== 0 && money(cash)
+					},
+					{
+						text: t$12("to_pay"),
+						number: true,
+						show: ({ left }) => a("b", { children: money(left) })
+					},
+					{
+						text: t$12("actions"),
+						acts: true,
+						width: "13rem",
+						show: single
+					}
+				]
+			}),
+			a("h2", { children: t$12("all_payouts") }),
+			a(Tabled, {
+				label: t$12("all_payouts"),
+				of: paid,
+				keyOf: ({ payout_id }) => payout_id,
+				empty: {
+					icon: "card",
+					title: t$5("no_payouts")
+				},
+				columns: payoutColumns(again).toSpliced(1, 0, {
+					text: t$19("when"),
+					show: ({ made_at }) => day(made_at)
+				})
+			})
+		]
+	});
+};
+var PayDeed = ({ of, onDone }) => {
+	const reason = useText();
+	const pay = async (key) => {
+		const body = {
+			payee: of.payee,
+			amount: of.left.amount,
+			reason: reason.value
+		};
+		await call("POST /v1/admin/payouts", {
+			body,
+			key
+		});
+		await onDone();
+	};
+	const isDebt = of.left.amount < 0;
+	const amount = money(isDebt ? negative(of.left) : of.left);
+	return a(Deed, {
+		title: nameIn(of),
+		what: t$12(isDebt ? "pay_in_what" : "pay_what", { amount }),
+		act: t$12("book"),
+		done: t$12("booked"),
+		onDo: pay,
+		children: a(Reason$1, {
+			value: reason,
+			hint: t$12("on_statement")
+		})
+	});
+};
+var TaxDeed = ({ owed, onDone }) => {
+	const amount = useSignal(Math.abs(owed.amount));
+	const isBack = useSignal(owed.amount < 0);
+	const reason = useText();
+	const book = async (key) => {
+		const body = {
+			amount: isBack.value ? -amount.value : amount.value,
+			reason: reason.value
+		};
+		const { left } = await call("POST /v1/admin/tax-payments", {
+			body,
+			key
+		});
+		await onDone();
+		return t$12("tax_paid", { amount: money(left) });
+	};
+	return a(Deed, {
+		title: t$12("pay_tax"),
+		what: t$12("pay_tax_what"),
+		act: t$12("book"),
+		waits: amount.value === 0,
+		onDo: book,
+		children: [
+			a(NumberField, {
+				label: t$12("amount"),
+				unit: "money",
+				value: amount.value,
+				least: 1,
+				onChange: (value) => {
+					amount.value = value ?? 0;
+				}
+			}),
+			a(Switch, {
+				label: t$12("tax_back"),
+				on: isBack.value,
+				onChange: (on) => {
+					isBack.value = on;
+				}
+			}),
+			a(Field, {
+				optional: true,
+				label: t$12("reference"),
+				value: reason
+			})
+		]
+	});
+};
+// src/desk/money/books.tsx
+var about$1 = (text) => {
+	if (text === "") return {};
+	return text.startsWith("ord_") ? { order_id: text } : { holder: text };
+};
+var holderOf = (holder) => {
+	const page = pageOf$1(holder.replace("cash:", ""));
+	return page ? a("a", {
+		href: page,
+		children: nameOf$5(holder.replace("cash:", ""))
+	}) : say("holder", holder);
+};
+var Books = () => {
+	const [typed, account, id] = [
+		useText(),
+		useText(),
+		useText()
+	];
+	const wanted = useComputed(() => account.value || id.value);
+	const accounts = OWN.map((value) => ({
+		value,
+		text: say("holder", value)
+	}));
+	useRestaurants();
+	const period = periodOf$1(filtersOf(pages), "today");
+	const subject = about$1(wanted.value);
+	const query = subject.order_id ? subject : {
+		...subject,
+		...instantsOf(period.days)
+	};
+	const rows = useRows(JSON.stringify(query), (cursor) => call("GET /v1/admin/ledger", { query: {
+		...query,
+		cursor,
+		limit: 100
+	} }));
+	const readTable = () => call("GET /v1/admin/ledger", {
+		query: {
+			...query,
+			format: "csv"
+		},
+		slow: true
+	});
+	return a("div", {
+		class: "money-page",
+		children: [
+			!subject.order_id && a(PeriodChoice, { of: period }),
+			a("form", {
+				class: "side wrap end",
+				onSubmit: (event) => {
+					event.preventDefault();
+					id.value = typed.value.trim();
+					account.value = "";
+				},
+				children: [
+					a(Choose$1, {
+						label: t$16("account"),
+						value: account,
+						options: [{
+							value: "",
+							text: t$16("only_all")
+						}, ...accounts]
+					}),
+					a("div", {
+						class: "grow",
+						children: a(Field, {
+							label: t$16("books_of"),
+							value: typed,
+							placeholder: "ord_…, res_…, cou_…",
+							autocomplete: "off"
+						})
+					}),
+					a(Download, {
+						name: `ledger-${fileDays(period.days)}.csv`,
+						read: readTable,
+						children: t$2("csv")
+					})
+				]
+			}),
+			a(Tabled, {
+				label: t$16("books"),
+				of: rows,
+				keyOf: ({ place }) => place,
+				empty: {
+					icon: "list",
+					title: t$16("no_entries"),
+					text: t$16("books_empty")
+				},
+				columns: [
+					{
+						text: t$16("when"),
+						show: ({ at }) => `${day(at)}, ${time(at)}`
+					},
+					{
+						text: t$16("what"),
+						width: 1.3,
+						show: ({ what }) => say("ledger", what)
+					},
+					{
+						text: t$16("order"),
+						width: "4.5rem",
+						show: ({ order_id: id }) => id && a("a", {
+							href: pageOf$1(id),
+							children: shortOf(id)
+						})
+					},
+					{
+						text: t$16("postings"),
+						width: 3,
+						show: ({ postings }) => a("ul", {
+							class: "postings",
+							children: postings.map(({ holder, kind, amount }) => a("li", {
+								class: "side",
+								children: [a("span", {
+									class: "grow",
+									children: [
+										holderOf(holder),
+										" ",
+										a("span", {
+											class: "soft",
+											children: say("posting", kind)
+										})
+									]
+								}), a("span", {
+									class: "number",
+									children: money(amount)
+								})]
+							}, `${holder}${kind}${amount.amount}`))
+						})
+					}
+				]
+			})
+		]
+	});
+};
+// src/desk/money/preview.tsx
+var REFERENCE_LETTERS = 100;
+var WAYS = [
+	"connect",
+	"sepa",
+	"by_hand",
+	"set_off"
+];
+var filters$1 = filtersOf(pages);
+var NextRun = () => {
+	const typed = useText(filters$1.get("through") ?? today());
+	const revision = useSignal(0);
+	const isChanged = useSignal(false);
+	const again = () => void revision.value++;
+	useTold({ types: ["payout."] }, again);
+	const isUsable = isDay(typed.value) && typed.value <= today();
+	const choices = {
+		keep_cash: !!filters$1.get("keep_cash"),
+		by_hand: !!filters$1.get("by_hand")
+	};
+	const query = {
+		through: typed.value,
+		...choices
+	};
+	const choose = (through) => {
+		typed.value = through;
+		filters$1.set({ through });
+	};
+	const sunday = daysOf("last_week").to;
+	const days = new Map([
+		[sunday, t$12("last_sunday")],
+		[plusDays(today(), -1), t$2("yesterday")],
+		[today(), t$2("today")]
+	]);
+	const onOld = () => {
+		isChanged.value = true;
+		again();
+	};
+	return a("section", {
+		class: "card stack apart",
+		children: [
+			a("h2", { children: t$12("next_run") }),
+			a("div", {
+				class: "money-pair",
+				children: [a("div", {
+					class: "stack",
+					children: [a(Field, {
+						type: "date",
+						label: t$12("through"),
+						value: typed,
+						onInput: choose,
+						invalid: isUsable ? void 0 : t$12("through_future")
+					}), a(OneOf, {
+						chips: true,
+						bare: true,
+						label: t$2("to"),
+						value: typed.value,
+						options: [...days].map(([value, text]) => ({
+							value,
+							text
+						})),
+						onChange: choose
+					})]
+				}), a("div", {
+					class: "stack",
+					children: ["keep_cash", "by_hand"].map((name) => a(Switch, {
+						label: t$12(name),
+						detail: t$12(`${name}_about`),
+						on: choices[name],
+						onChange: (on) => filters$1.set({ [name]: on ? "true" : "" })
+					}, name))
+				})]
+			}),
+			isChanged.value && a("p", {
+				class: "money-note",
+				role: "alert",
+				children: t$12("changed")
+			}),
+			isUsable && a(Fresh, {
+				revision: revision.value,
+				read: () => call("GET /v1/admin/payout-preview", {
+					query,
+					slow: true
+				}),
+				children: (preview) => a(Preview, {
+					of: preview,
+					choices,
+					onOld,
+					onMended: again
+				})
+			}, JSON.stringify(query))
+		]
+	});
+};
+var paidOf = ({ lines }) => lines.filter(({ obstacle }) => !obstacle);
+var Payee = ({ of, children }) => a($, { children: [a("a", {
+	href: pageOf$1(of.payee),
+	children: a("bdi", { children: of.name })
+}), a("span", {
+	class: "soft small money-below",
+	children
+})] });
+var Preview = ({ onMended, ...run }) => {
+	const { lines, total, follows_restore } = run.of;
+	const paid = paidOf(run.of);
+	const obstacles = [...new Set(lines.flatMap(({ obstacle }) => obstacle ?? []))];
+	return a($, { children: [
+		follows_restore && a("p", {
+			class: "money-note",
+			children: t$12("follows_restore")
+		}),
+		lines.length === 0 && a("p", {
+			class: "soft",
+			children: t$12("nothing_to_pay")
+		}),
+		paid.length > 0 && a(FigureTable, {
+			label: t$12("next_run"),
+			heads: [t$12("recipient"), t$5("payout")],
+			rows: paid.map(cellsOf),
+			sum: [t$12("recipients", { count: paid.length }), money(total)]
+		}),
+		paid.length > 0 && may("operator") && a("div", {
+			class: "side ends",
+			children: a(Button, {
+				kind: "main",
+				large: true,
+				onPress: () => openOver(a(RunDeed, { ...run })),
+				children: t$12("pay_out", { amount: money(total) })
+			})
+		}),
+		obstacles.length > 0 && a("div", { children: [a("h3", { children: t$12("left_out") }), a("p", {
+			class: "soft small",
+			children: t$12("left_out_about")
+		})] }),
+		obstacles.map((obstacle) => a("div", { children: [a("div", {
+			class: "money-note side wrap",
+			children: [a("p", {
+				class: "grow",
+				children: t$12.find(obstacle) ?? obstacle
+			}), may("operator") && a(Mend, {
+				obstacle,
+				onDone: onMended
+			})]
+		}), a(Receipt, { lines: lines.filter((line) => line.obstacle === obstacle).map(leftOut) })] }, obstacle))
+	] });
+};
+var cellsOf = (line) => {
+	const { way, earned, cash, amount } = line;
+	const less = cash.amount > 0 && t$12("less_cash", {
+		earned: money(earned),
+		cash: money(cash)
+	});
+	return [a(Payee, {
+		of: line,
+		children: [wayOf(way), less].filter(Boolean).join(" · ")
+	}, "name"), a("b", { children: money(amount) }, "amount")];
+};
+var leftOut = (line) => {
+	const { held_until: until, amount } = line;
+	const wait = until && t$12("waits_until", {
+		date: date(until),
+		time: time(until)
+	});
+	return {
+		text: a(Payee, {
+			of: line,
+			children: wait
+		}),
+		amount
+	};
+};
+var Mend = ({ obstacle, onDone }) => {
+	if (obstacle === "no_account" || obstacle === "not_euro") return a(Button, {
+		onPress: () => filters$1.set({ by_hand: "true" }),
+		children: t$12("pay_myself")
+	});
+	if (obstacle === "negative") return a(ButtonLink, {
+		href: pages.to("finance", { part: "balances" }),
+		children: t$12("balances")
+	});
+	const { kept, save } = accountOf("company");
+	const account = kept.value;
+	if (obstacle !== "no_company_account" || !account) return null;
+	const open = () => openOver(a(BankSheet, {
+		of: account,
+		title: t$12("company_account"),
+		save: (body) => save(body).then(onDone),
+		onClose: closeOver
+	}));
+	return a(Button, {
+		onPress: open,
+		children: t$12("add_company_account")
+	});
+};
+var RunDeed = ({ of, choices, onOld }) => {
+	const reason = useText();
+	const { through, upto, total, follows_restore } = of;
+	const make = async (key) => {
+		const body = {
+			through,
+			upto,
+			total: total.amount,
+			...choices,
+			reason: reason.value.trim()
+		};
+		try {
+			const { run_id: id } = await call("POST /v1/admin/payout-runs", {
+				body,
+				key,
+				slow: true
+			});
+			pages.go(pages.to("run", { id }));
+		} catch (error) {
+			if (!isRefused(error, "version_changed")) throw error;
+			onOld();
+		}
+	};
+	const ways = WAYS.flatMap((way) => {
+		const lines = paidOf(of).filter((line) => line.way === way);
+		const amount = inCurrency(lines.reduce((sum, line) => sum + line.amount.amount, 0));
+		const text = `${wayOf(way)} · ${t$12("recipients", { count: lines.length })}`;
+		const detail = a("span", {
+			class: "money-below",
+			children: t$12(`then_${way}`)
+		});
+		return lines.length > 0 ? [{
+			text,
+			detail,
+			amount
+		}] : [];
+	});
+	return a(Deed, {
+		title: t$5("through", { date: calendar(through) }),
+		what: follows_restore && t$12("follows_restore"),
+		act: t$12("pay_out", { amount: money(total) }),
+		onDo: make,
+		children: [a(Receipt, { lines: ways }), a(Field, {
+			optional: true,
+			label: t$12("reference"),
+			value: reason,
+			hint: t$12("on_statement"),
+			maxLength: REFERENCE_LETTERS
+		})]
+	});
+};
+// src/desk/money/run.tsx
+var sumOf = (payouts) => money(inCurrency(payouts.reduce((sum, { amount }) => sum + amount.amount, 0)));
+var fileOf = ({ through, run_id }) => `payouts-${through}-${shortOf(run_id)}`;
+var RunState = ({ of: { open, failed, count } }) => a($, { children: [
+	open > 0 && a(Badge, {
+		kind: "warm",
+		children: t$12("open", { count: open })
+	}),
+	open === 0 && failed < count && a(Badge, {
+		kind: "good",
+		children: t$5("paid")
+	}),
+	failed > 0 && a($, { children: [" ", a(Badge, {
+		kind: "bad",
+		children: t$12("some_failed", { count: failed })
+	})] })
+] });
+var RunPage = ({ id }) => {
+	const name = `run/${id}`;
+	const read = () => answer("GET /v1/admin/payout-runs/{id}", { path: { id } });
+	const again = () => contentOf$2(name).refresh(read);
+	useTold({ types: ["payout."] }, again);
+	return a(Shown, {
+		name,
+		read,
+		children: (run) => a(Run, {
+			of: run,
+			onChange: again
+		})
+	});
+};
+var Run = ({ of, onChange }) => {
+	const path = { id: of.run_id };
+	const cancellable = of.payouts.filter((it) => it.state === "refused" || isWaiting(it));
+	const cancel = () => openOver(a(FailDeed, {
+		title: t$12("cancel_run"),
+		amount: sumOf(cancellable),
+		send: (body) => call("POST /v1/admin/payout-runs/{id}/cancel", {
+			path,
+			body
+		}),
+		onDone: onChange
+	}));
+	return a("div", {
+		class: "money-page",
+		children: [
+			a("header", {
+				class: "money-head",
+				children: [a("div", { children: [a("h2", { children: [
+					t$5("through", { date: calendar(of.through) }),
+					" · ",
+					money(of.total)
+				] }), a("p", {
+					class: "soft",
+					children: [
+						a(RunState, { of }),
+						" ",
+						date(of.made_at),
+						", ",
+						time(of.made_at),
+						of.reason && " · ",
+						a("bdi", { children: of.reason })
+					]
+				})] }), a(Download, {
+					name: `${fileOf(of)}.csv`,
+					read: () => call("GET /v1/admin/payout-runs/{id}", {
+						path,
+						query: { format: "csv" }
+					}),
+					children: t$2("csv")
+				})]
+			}),
+			of.open > 0 && !of.is_released && a("p", {
+				class: "money-note",
+				role: "status",
+				children: t$12("not_released")
+			}),
+			of.payouts.some(isWaiting) && a(Steps, {
+				of,
+				onChange
+			}),
+			of.payouts.some((it) => it.way === "connect" && isOpen(it)) && a("p", { children: t$12("transfers_open") }),
+			a(Table, {
+				label: t$5("payouts"),
+				rows: of.payouts,
+				keyOf: ({ payout_id }) => payout_id,
+				columns: payoutColumns(onChange)
+			}),
+			may("operator") && a("div", {
+				class: "side wrap ends",
+				children: [of.has_file && !of.payouts.some(isWaiting) && !isOutdated(of) && a(FileButton, {
+					of,
+					onChange
+				}), cancellable.length > 0 && a(Button, {
+					onPress: cancel,
+					children: t$12("cancel_run")
+				})]
+			})
+		]
+	});
+};
+var isWaiting = (payout) => isManual(payout) && isOpen(payout);
+var isOutdated = ({ payouts }) => payouts.some(({ way, state }) => way === "sepa" && state === "failed");
+var Steps = ({ of, onChange }) => {
+	const waiting = of.payouts.filter(isWaiting);
+	const byHand = waiting.filter(({ way }) => way === "by_hand");
+	const needsFile = byHand.length < waiting.length;
+	const isFileNext = needsFile && of.downloads === 0;
+	const at = of.downloaded_at;
+	const markPaid = async () => {
+		await call("POST /v1/admin/payout-runs/{id}/paid", {
+			path: { id: of.run_id },
+			slow: true
+		});
+		await onChange();
+	};
+	const confirm = () => openOver(a(Deed, {
+		title: t$12("mark_paid"),
+		what: t$12("paid_what", { amount: sumOf(waiting) }),
+		act: t$12("mark_paid"),
+		done: t$12("booked"),
+		onDo: markPaid,
+		children: isFileNext && a("p", {
+			class: "money-note",
+			children: t$12("never_downloaded")
+		})
+	}));
+	return a("ol", {
+		class: "card run-steps",
+		children: [
+			needsFile && a("li", { children: [a("p", { children: [t$12(isOutdated(of) ? "file_outdated" : "step_file"), at && a("span", {
+				class: "soft small money-below",
+				children: t$12("downloaded", {
+					date: date(at),
+					time: time(at)
+				})
+			})] }), may("operator") && !isOutdated(of) && a(FileButton, {
+				of,
+				onChange
+			})] }),
+			byHand.length > 0 && a("li", { children: a("p", { children: t$12("step_by_hand", { amount: sumOf(byHand) }) }) }),
+			a("li", { children: [a("p", { children: t$12("step_paid") }), may("operator") && a(Button, {
+				kind: isFileNext ? "plain" : "main",
+				icon: "check",
+				disabled: !of.is_released,
+				onPress: confirm,
+				children: t$12("mark_paid")
+			})] })
+		]
+	});
+};
+var FileButton = ({ of, onChange }) => {
+	const first = _(drawKey());
+	const download = async (key, again) => {
+		const asked = {
+			path: { id: of.run_id },
+			body: { again },
+			key,
+			slow: true
+		};
+		saveFile(`${fileOf(of)}.xml`, await call("POST /v1/admin/payout-runs/{id}/file", asked));
+		first.current = drawKey();
+		await onChange();
+	};
+	const press = () => download(first.current, false).catch((error) => {
+		if (!isRefused(error, "file_downloaded")) return toast({
+			text: said(error),
+			kind: "bad"
+		});
+		return openOver(a(Deed, {
+			bad: true,
+			title: t$12("get_file"),
+			what: t$12("again_what"),
+			act: t$12("again"),
+			onDo: (key) => download(key, true)
+		}));
+	});
+	return a(Button, {
+		kind: of.downloads === 0 && of.open > 0 ? "main" : "plain",
+		icon: "download",
+		disabled: !of.is_released,
+		onPress: press,
+		children: t$12("get_file")
+	});
+};
+// src/desk/money/payouts.tsx
+var pageOf = ({ run_id: id }) => pages.to("run", { id });
+var periodOf = ({ through }) => t$5("through", { date: calendar(through, "weekday") });
+var PayoutsPage = () => {
+	const runs = useRows("runs", (cursor) => call("GET /v1/admin/payout-runs", { query: { cursor } }));
+	useTold({ types: ["payout."] }, () => runs.again());
+	const unfinished = (runs.all ?? []).filter(({ open }) => open > 0);
+	const company = accountOf("company");
+	return a("div", {
+		class: "money-page",
+		children: [
+			unfinished.length > 0 && a(Rows, { children: unfinished.map((run) => a(Row, {
+				href: pageOf(run),
+				picture: a(Icon, { name: "alert" }),
+				title: t$12("unfinished"),
+				detail: `${periodOf(run)} · ${money(run.total)} · ${t$12("open", { count: run.open })}`
+			}, run.run_id)) }),
+			a(NextRun, {}),
+			a("div", {
+				class: "cards",
+				children: a(Shown, {
+					name: company.name,
+					read: company.read,
+					children: (account) => a(BankCard, {
+						of: account,
+						title: t$12("company_account"),
+						save: may("operator") ? company.save : void 0
+					})
+				})
+			}),
+			a("h2", { children: t$12("runs") }),
+			a(Tabled, {
+				label: t$12("runs"),
+				of: runs,
+				keyOf: ({ run_id }) => run_id,
+				href: pageOf,
+				empty: {
+					icon: "card",
+					title: t$12("no_runs")
+				},
+				columns: [
+					{
+						text: t$12("run"),
+						width: 2,
+						show: periodOf
+					},
+					{
+						text: t$12("made"),
+						width: 1.3,
+						show: ({ made_at }) => date(made_at)
+					},
+					{
+						text: t$12("reference"),
+						width: 1.5,
+						show: ({ reason }) => reason && a("bdi", { children: reason })
+					},
+					{
+						text: t$12("state"),
+						width: 1.2,
+						show: (run) => a(RunState, { of: run })
+					},
+					{
+						text: t$5("payouts"),
+						number: true,
+						show: (run) => count(run.count)
+					},
+					{
+						text: t$12("amount"),
+						number: true,
+						show: ({ total }) => a("b", { children: money(total) })
+					}
+				]
+			})
+		]
+	});
+};
+// src/desk/money/page.tsx
+var filters = filtersOf(pages);
+var RestaurantFilter = () => {
+	useRestaurants();
+	const all = knownRestaurants().map(({ restaurant_id: value, name: text }) => ({
+		value,
+		text
+	}));
+	return a(Select, {
+		label: t$3("restaurant"),
+		value: filters.get("restaurant") ?? "",
+		options: [{
+			value: "",
+			text: t$3("all_restaurants")
+		}, ...all],
+		onChange: (restaurant) => filters.set({ restaurant })
+	});
+};
+var Reports = () => {
+	const period = periodOf$1(filters, "week");
+	const restaurant_id = filters.get("restaurant");
+	const kept = Object.fromEntries(pages.now.value.query);
+	return a("div", {
+		class: "money-page",
+		children: [
+			a(PeriodChoice, { of: period }),
+			a("div", {
+				class: "money-filters",
+				children: a(RestaurantFilter, {})
+			}),
+			a(SalesReport, {
+				subject: restaurant_id ?? "city",
+				days: period.days,
+				read: (query) => answer("GET /v1/admin/report", { query: {
+					...query,
+					restaurant_id
+				} }),
+				pageOf: (restaurant) => pages.to("money", {}, {
+					...kept,
+					restaurant
+				})
+			})
+		]
+	});
+};
+var partyOf = ({ issuer, seller, restaurant_id: id }) => [issuer, id && (seller === "platform" || !issuer) && nameOf$5(id)].filter(Boolean).join(" · ");
+var Papers = () => {
+	const restaurant_id = filters.get("restaurant");
+	return a(PaperSearch, {
+		subject: restaurant_id ?? "city",
+		filters,
+		partyOf,
+		read: (query) => answer("GET /v1/admin/papers", {
+			query: {
+				...query,
+				restaurant_id
+			},
+			slow: true
+		}),
+		children: a(RestaurantFilter, {})
+	});
+};
+var PARTS = {
+	reports: {
+		page: Reports,
+		text: () => t$12("reports")
+	},
+	payouts: {
+		page: PayoutsPage,
+		text: () => t$5("payouts")
+	},
+	cash: {
+		page: CashPage,
+		text: () => t$12("cash")
+	},
+	papers: {
+		page: Papers,
+		text: () => t$6("papers")
+	},
+	balances: {
+		page: Balances,
+		text: () => t$12("balances")
+	},
+	books: {
+		page: Books,
+		text: () => t$16("books")
+	}
+};
+var NAMES$1 = Object.keys(PARTS);
+var MoneyPage = ({ part = "reports" }) => {
+	const open = NAMES$1.find((name) => name === part);
+	if (!open) return a(Lost, { start: pages.to("money") });
+	const Page = PARTS[open].page;
+	const parts = NAMES$1.map((name) => ({
+		name,
+		text: PARTS[name].text(),
+		href: pages.to("finance", { part: name }),
+		count: name === "cash" ? owedCount.value : void 0
+	}));
+	return a(Parts, {
+		label: t$16("money"),
+		parts,
+		open,
+		children: a(Page, {}, open)
 	});
 };
 // src/desk/now/cities.tsx
@@ -4715,21 +7086,21 @@ var AskedCity = ({ city }) => {
 	});
 };
 var reasonOf = (error) => {
-	if (isRefused(error, "forbidden")) return t$5("no_role");
-	if (isHomeSilent(error)) return t$5("home_silent");
-	if (isRefused(error, "link_needed") || isLoginRefused(error)) return t$5("log_in_there");
-	return isRefused(error) ? said(error) : t$5("silent");
+	if (isRefused(error, "forbidden")) return t$10("no_role");
+	if (isHomeSilent(error)) return t$10("home_silent");
+	if (isRefused(error, "link_needed") || isLoginRefused(error)) return t$10("log_in_there");
+	return isRefused(error) ? said(error) : t$10("silent");
 };
 var figuresOf = ({ counts: of }) => {
 	const free = of.couriers_free - (of.couriers_free_unreachable ?? 0);
 	return [
-		`${count(of.open_orders)} ${t$13("under_way", { count: of.open_orders })}`,
-		`${count(of.late_orders)} ${t$13("late")}`,
-		`${count(of.couriers_online)} ${t$13("couriers_free", {
+		`${count(of.open_orders)} ${t$19("under_way", { count: of.open_orders })}`,
+		`${count(of.late_orders)} ${t$19("late")}`,
+		`${count(of.couriers_online)} ${t$19("couriers_free", {
 			count: of.couriers_online,
 			free
 		})}`,
-		`${count(of.restaurants_open)} ${t$13("kitchens_open", { count: of.restaurants_open })}`
+		`${count(of.restaurants_open)} ${t$19("kitchens_open", { count: of.restaurants_open })}`
 	].join(" · ");
 };
 var CityRow = ({ city, overview, error }) => a(Row, {
@@ -4739,17 +7110,17 @@ var CityRow = ({ city, overview, error }) => a(Row, {
 		class: "side wrap",
 		children: [
 			a("bdi", { children: city.name }),
-			!otherCity(city.number) && a(Badge, { children: t$5("this_city") }),
+			!otherCity(city.number) && a(Badge, { children: t$10("this_city") }),
 			overview?.needs[0] && a(Badge, {
 				kind: "warm",
-				children: t$5("needs", { count: overview.needs.length })
+				children: t$10("needs", { count: overview.needs.length })
 			})
 		]
 	}),
 	detail: overview ? figuresOf(overview) : error ? a("span", {
 		class: "problem",
 		children: reasonOf(error)
-	}) : t$5("asking")
+	}) : t$10("asking")
 });
 // src/desk/people/ban.tsx
 var KINDS$1 = {
@@ -4784,20 +7155,20 @@ var BanDeed = ({ subject, onDone }) => {
 	};
 	return a(Deed, {
 		bad: true,
-		title: t$13("ban_title", { who: /^(cou|res)_/.test(subject) ? nameOf$4(subject) : `${say$1("kind", kind)} ${shortOf(subject)}` }),
-		what: person?.home_city && !everywhere.value ? t$5("ban_here") : say$1("banned", kind),
-		act: t$13("ban"),
-		done: t$13("banned"),
+		title: t$19("ban_title", { who: /^(cou|res)_/.test(subject) ? nameOf$5(subject) : `${say$1("kind", kind)} ${shortOf(subject)}` }),
+		what: person?.home_city && !everywhere.value ? t$10("ban_here") : say$1("banned", kind),
+		act: t$19("ban"),
+		done: t$19("banned"),
 		waits: !reason.value.trim(),
 		onDo: ban,
 		children: [
 			a(Reason$1, { value: reason }),
 			a(Until$1, {
 				value: until,
-				hint: t$13("for_good")
+				hint: t$19("for_good")
 			}),
 			(kind === "account" || kind === "restaurant") && a(Switch, {
-				label: t$13("cancel_open"),
+				label: t$19("cancel_open"),
 				on: cancel_open.value,
 				onChange: (on) => {
 					cancel_open.value = on;
@@ -4805,10 +7176,10 @@ var BanDeed = ({ subject, onDone }) => {
 			}),
 			kind === "account" && hasCities() && (person && !person.home_city ? a("p", {
 				class: "soft",
-				children: t$5("ban_at_home")
+				children: t$10("ban_at_home")
 			}) : a(Switch, {
-				label: t$5("ban_everywhere"),
-				detail: t$5("ban_everywhere_hint"),
+				label: t$10("ban_everywhere"),
+				detail: t$10("ban_everywhere_hint"),
 				on: everywhere.value,
 				onChange: (on) => {
 					everywhere.value = on;
@@ -4829,10 +7200,10 @@ var UnbanDeed = ({ subject, home, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t$13("unban"),
-		what: home ? t$5("unban_everywhere", { city: cityName(home) }) : t$13("unban_what"),
-		act: t$13("unban"),
-		done: t$13("unbanned"),
+		title: t$19("unban"),
+		what: home ? t$10("unban_everywhere", { city: cityName(home) }) : t$19("unban_what"),
+		act: t$19("unban"),
+		done: t$19("unbanned"),
 		waits: !reason.value.trim(),
 		onDo: lift,
 		children: a(Reason$1, { value: reason })
@@ -4848,15 +7219,15 @@ var AppealDeed = ({ subject, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t$13("appeal"),
-		what: t$13("appeal_note"),
-		act: t$13("write_down"),
-		done: t$13("written"),
+		title: t$19("appeal"),
+		what: t$19("appeal_note"),
+		act: t$19("write_down"),
+		done: t$19("written"),
 		waits: !note.value.trim(),
 		onDo: write,
 		children: a(Reason$1, {
 			value: note,
-			hint: t$13("last_note")
+			hint: t$19("last_note")
 		})
 	});
 };
@@ -4891,14 +7262,14 @@ var BanState = ({ subject }) => {
 		return a(Button, {
 			kind: "bad",
 			onPress: open,
-			children: t$13("ban")
+			children: t$19("ban")
 		});
 	}
 	return a($, { children: [a(Badge, {
 		kind: "bad",
 		icon: "lock",
 		children: [
-			value.expires_at ? t$13("banned_until", { date: date(value.expires_at) }) : t$13("banned"),
+			value.expires_at ? t$19("banned_until", { date: date(value.expires_at) }) : t$19("banned"),
 			":",
 			" ",
 			a("bdi", { children: value.reason })
@@ -4913,14 +7284,14 @@ var BanActs = ({ ban: { subject, home_city }, onDone }) => a($, { children: [may
 		subject,
 		onDone
 	})),
-	children: t$13("appeal")
+	children: t$19("appeal")
 }), may("operator") && a(Button, {
 	onPress: () => openOver(a(UnbanDeed, {
 		subject,
 		home: home_city,
 		onDone
 	})),
-	children: t$13("unban")
+	children: t$19("unban")
 })] });
 // src/desk/people/bans.tsx
 var KINDS = [
@@ -4947,31 +7318,31 @@ var Bans = () => {
 	const columns = [
 		{
 			text: say$1("kind", kind.value),
-			show: ({ subject }) => nameOf$4(subject)
+			show: ({ subject }) => nameOf$5(subject)
 		},
 		{
-			text: t$13("reason"),
+			text: t$19("reason"),
 			width: 2.5,
 			show: ({ reason }) => a("bdi", { children: reason })
 		},
 		{
-			text: t$13("since_when"),
+			text: t$19("since_when"),
 			width: "9.5rem",
 			show: ({ banned_at: at }) => date(at)
 		},
 		{
-			text: t$13("until"),
+			text: t$19("until"),
 			width: "9.5rem",
-			show: ({ expires_at: at }) => at ? date(at) : t$13("for_good_short")
+			show: ({ expires_at: at }) => at ? date(at) : t$19("for_good_short")
 		},
 		{
-			text: t$13("appeal"),
+			text: t$19("appeal"),
 			width: 2,
 			show: ({ appeal }) => appeal && a("bdi", { children: appeal })
 		}
 	];
 	if (may("support")) columns.push({
-		text: t$13("decide"),
+		text: t$19("decide"),
 		width: "19rem",
 		acts: true,
 		show: (ban) => a(BanActs, {
@@ -4984,7 +7355,7 @@ var Bans = () => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$13("which"),
+			label: t$19("which"),
 			value: kind.value,
 			options: KINDS.map((value) => ({
 				value,
@@ -4994,15 +7365,15 @@ var Bans = () => {
 				kind.value = value;
 			}
 		}), a(Tabled, {
-			label: t$13("bans"),
+			label: t$19("bans"),
 			of: rows,
 			columns,
 			keyOf: ({ subject }) => subject,
-			href: ({ subject }) => pageOf(subject),
+			href: ({ subject }) => pageOf$1(subject),
 			empty: {
 				icon: "shield",
-				title: t$13("nobody_banned"),
-				text: t$13("nobody_banned_more")
+				title: t$19("nobody_banned"),
+				text: t$19("nobody_banned_more")
 			}
 		})]
 	});
@@ -5015,10 +7386,10 @@ var Restaurants = () => {
 	const state = ({ restaurant_id: id, open, sample }) => {
 		const applied = applications?.find(({ restaurant_id }) => restaurant_id === id);
 		if (applied) return a(Unapproved, { rejection: applied.rejection });
-		if (sample) return a(Badge, { children: j("invented") });
+		if (sample) return a(Badge, { children: j$1("invented") });
 		return a(Badge, {
 			kind: open ? "good" : "plain",
-			children: t$13(open ? "is_open" : "is_closed")
+			children: t$19(open ? "is_open" : "is_closed")
 		});
 	};
 	return a("div", {
@@ -5029,44 +7400,44 @@ var Restaurants = () => {
 				children: a(Button, {
 					icon: "add",
 					onPress: () => openOver(a(Later, { page: "NewRestaurantSheet" })),
-					children: j("new_restaurant")
+					children: j$1("new_restaurant")
 				})
 			}),
 			a(Field, {
 				bare: true,
 				icon: "search",
-				label: t$13("narrow"),
-				placeholder: t$13("narrow"),
+				label: t$19("narrow"),
+				placeholder: t$19("narrow"),
 				value: words
 			}),
 			a(Tabled, {
-				label: t$13("restaurants"),
+				label: t$19("restaurants"),
 				of: rows,
 				where: ({ name, address }) => like(`${name} ${address}`, words.value),
 				empty: {
 					icon: "pot",
-					title: t$13("no_restaurants")
+					title: t$19("no_restaurants")
 				},
 				keyOf: ({ restaurant_id }) => restaurant_id,
-				href: ({ restaurant_id: id }) => pageOf(id),
+				href: ({ restaurant_id: id }) => pageOf$1(id),
 				columns: [
 					{
-						text: t$13("name"),
+						text: t$19("name"),
 						width: 2,
 						show: ({ name }) => a("bdi", { children: name })
 					},
 					{
-						text: t$13("address"),
+						text: t$19("address"),
 						width: 2,
 						show: ({ address }) => a("bdi", { children: address })
 					},
 					{
-						text: t$13("state"),
+						text: t$19("state"),
 						width: 1.5,
 						show: state
 					},
 					{
-						text: t$13("stars"),
+						text: t$19("stars"),
 						width: "7rem",
 						number: true,
 						show: ({ rating, rating_count: of }) => rating ? `${count(rating, 1)} (${count(of)})` : "–"
@@ -5078,31 +7449,31 @@ var Restaurants = () => {
 };
 var Unapproved = ({ rejection }) => rejection == null ? a(Badge, {
 	kind: "warm",
-	children: t$13("is_new")
+	children: t$19("is_new")
 }) : a(Badge, {
 	kind: "bad",
-	children: j("rejected")
+	children: j$1("rejected")
 });
 var stateOf = (of) => {
 	const { approved, awaits_approval, rejection, online, carrying, offered } = of;
 	if (awaits_approval || rejection != null) return a(Unapproved, { rejection });
-	if (!approved) return a(Badge, { children: j("erased") });
+	if (!approved) return a(Badge, { children: j$1("erased") });
 	if (of.quarantined) return a(Badge, {
 		kind: "bad",
-		children: t$13("quarantined")
+		children: t$19("quarantined")
 	});
-	if (!online) return a(Badge, { children: t$13("off_shift") });
+	if (!online) return a(Badge, { children: t$19("off_shift") });
 	if ((of.age_ms ?? 18e4) >= 18e4) return a(Badge, {
 		kind: "bad",
-		children: t$13("unreachable")
+		children: t$19("unreachable")
 	});
 	if (carrying.length > 0) return a(Badge, {
 		kind: "warm",
-		children: t$13("carries", { count: carrying.length })
+		children: t$19("carries", { count: carrying.length })
 	});
 	return a(Badge, {
 		kind: "good",
-		children: t$13(offered ? "is_asked" : "free")
+		children: t$19(offered ? "is_asked" : "free")
 	});
 };
 var read = async () => {
@@ -5118,31 +7489,31 @@ var Couriers = () => {
 		children: [a(Field, {
 			bare: true,
 			icon: "search",
-			label: t$13("narrow"),
-			placeholder: t$13("narrow"),
+			label: t$19("narrow"),
+			placeholder: t$19("narrow"),
 			value: words
 		}), a(Tabled, {
-			label: t$13("couriers"),
+			label: t$19("couriers"),
 			of: rows,
 			where: ({ courier_id: id, name, vehicle }) => like(`${name ?? ""} ${id} ${say$1("vehicle", vehicle)}`, words.value),
 			empty: {
 				icon: "bike",
-				title: t$13("no_couriers")
+				title: t$19("no_couriers")
 			},
 			keyOf: ({ courier_id }) => courier_id,
-			href: ({ courier_id: id }) => pageOf(id),
+			href: ({ courier_id: id }) => pageOf$1(id),
 			columns: [
 				{
-					text: t$13("courier"),
+					text: t$19("courier"),
 					width: 2,
 					show: ({ courier_id: id, name }) => a("bdi", { children: name ?? courierName(id) })
 				},
 				{
-					text: t$13("vehicle"),
+					text: t$19("vehicle"),
 					show: ({ vehicle }) => say$1("vehicle", vehicle)
 				},
 				{
-					text: t$13("state"),
+					text: t$19("state"),
 					width: 1.5,
 					show: stateOf
 				}
@@ -5163,7 +7534,7 @@ var Score = ({ of }) => {
 };
 var Held = ({ of: { measure } }) => measure ? a(Badge, {
 	kind: "bad",
-	children: [say$1("measure", measure.action), measure.until && `, ${t$13("until")} ${date(measure.until)}`]
+	children: [say$1("measure", measure.action), measure.until && `, ${t$19("until")} ${date(measure.until)}`]
 }) : null;
 var worst = ({ parts }) => parts.filter(({ lost }) => lost > 0).toSorted((a, b) => b.lost - a.lost).map(({ part, lost }) => `${say$1("flaw", part)} −${lost}`).join(", ");
 var QualityList = () => {
@@ -5179,47 +7550,47 @@ var QualityList = () => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$13("which"),
+			label: t$19("which"),
 			value: kind.value,
 			options: ["restaurant", "courier"].map((value) => ({
 				value,
-				text: t$13(`${value}s`)
+				text: t$19(`${value}s`)
 			})),
 			onChange: (value) => {
 				kind.value = value;
 			}
 		}), a(Tabled, {
-			label: t$13("quality"),
+			label: t$19("quality"),
 			of: rows,
 			empty: {
 				icon: "chart",
-				title: t$13("no_quality"),
-				text: t$13("no_score")
+				title: t$19("no_quality"),
+				text: t$19("no_score")
 			},
 			keyOf: ({ subject }) => subject,
-			href: ({ subject }) => pageOf(subject),
+			href: ({ subject }) => pageOf$1(subject),
 			columns: [
 				{
-					text: t$13("name"),
+					text: t$19("name"),
 					width: 1.5,
-					show: ({ subject }) => a("bdi", { children: nameOf$4(subject) })
+					show: ({ subject }) => a("bdi", { children: nameOf$5(subject) })
 				},
 				{
-					text: t$13("score"),
+					text: t$19("score"),
 					width: "5rem",
 					show: ({ score }) => a(Score, { of: score })
 				},
 				{
-					text: t$13("lost_for"),
+					text: t$19("lost_for"),
 					width: 2.5,
 					show: worst
 				},
 				{
-					text: t$13("measure"),
+					text: t$19("measure"),
 					show: (of) => a(Held, { of })
 				},
 				{
-					text: t$13("orders"),
+					text: t$19("orders"),
 					width: "5rem",
 					number: true,
 					show: ({ orders }) => count(orders)
@@ -5243,7 +7614,7 @@ var QualityCard = ({ of, onDone }) => {
 					a("h2", {
 						class: "grow",
 						children: [
-							t$13("quality"),
+							t$19("quality"),
 							" ",
 							a(Score, { of: score })
 						]
@@ -5254,14 +7625,14 @@ var QualityCard = ({ of, onDone }) => {
 							of,
 							onDone
 						})),
-						children: t$13("take_measure")
+						children: t$19("take_measure")
 					})
 				]
 			}),
 			measure?.reason && a("bdi", { children: measure.reason }),
 			a("p", {
 				class: "soft small",
-				children: score == null ? t$13("no_score") : t$13("orders_in_days", {
+				children: score == null ? t$19("no_score") : t$19("orders_in_days", {
 					count: orders,
 					days
 				})
@@ -5321,17 +7692,17 @@ var MeasureDeed = ({ of, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t$13("take_measure"),
-		what: value ? say$1(isCourier ? "courier" : "kitchen", value) : t$13("measure_what"),
-		act: value ? say$1("do", value) : t$13("take_measure"),
+		title: t$19("take_measure"),
+		what: value ? say$1(isCourier ? "courier" : "kitchen", value) : t$19("measure_what"),
+		act: value ? say$1("do", value) : t$19("take_measure"),
 		bad: value === "pause" || value === "hide",
-		done: t$13("decided"),
+		done: t$19("decided"),
 		waits: !(value && reason.value.trim()),
 		onDo: act,
 		children: [
 			a(OneOf, {
 				chips: true,
-				label: t$13("measure"),
+				label: t$19("measure"),
 				value,
 				options: options.map((one) => ({
 					value: one,
@@ -5343,11 +7714,11 @@ var MeasureDeed = ({ of, onDone }) => {
 			}),
 			value !== "clear" && a(Until$1, {
 				value: until,
-				hint: t$13("until_taken_back")
+				hint: t$19("until_taken_back")
 			}),
 			a(Reason$1, {
 				value: reason,
-				hint: t$13("reason_for_them")
+				hint: t$19("reason_for_them")
 			})
 		]
 	});
@@ -5363,31 +7734,31 @@ var FindColleague = ({ onFound }) => {
 	};
 	const link = a("code", { children: location.origin + pages.to("now") });
 	return a(Sheet, {
-		title: t$13("add_colleague"),
+		title: t$19("add_colleague"),
 		onClose: closeOver,
 		children: [
-			a("p", { children: t$13.parts("colleague_steps", { link }) }),
+			a("p", { children: t$19.parts("colleague_steps", { link }) }),
 			a("form", {
 				class: "stack",
 				onSubmit: find,
 				children: [a(Field, {
-					label: t$13("colleague_contact"),
+					label: t$19("colleague_contact"),
 					value: typed,
 					autocomplete: "off"
 				}), a(Submit, {
 					icon: "search",
-					children: t$13("find")
+					children: t$19("find")
 				})]
 			}),
 			asked.value && a(Listed, {
 				of: people,
 				empty: {
 					icon: "person",
-					title: t$13("nothing_found", { text: asked.value })
+					title: t$19("nothing_found", { text: asked.value })
 				},
 				children: (found) => a(Rows, { children: found.map((one) => a(Row, {
 					title: a("bdi", { children: one.name }),
-					detail: t$13("compare_id", { id: shortOf(one.account_id) }),
+					detail: t$19("compare_id", { id: shortOf(one.account_id) }),
 					onPress: () => onFound(one)
 				}, one.account_id)) })
 			})
@@ -5413,42 +7784,42 @@ var Roles = () => {
 	const nameOf = (id) => rows.all?.find((one) => one.account_id === id)?.name ?? shortOf(id);
 	const columns = [
 		{
-			text: t$13("name"),
+			text: t$19("name"),
 			width: 1.5,
 			show: ({ account_id: id }) => a("bdi", { children: nameOf(id) })
 		},
 		{
-			text: t$13("role"),
+			text: t$19("role"),
 			width: 1.5,
 			show: ({ role, holds }) => a($, { children: [
 				say$1("role", role),
 				" ",
 				!holds && a(Badge, {
 					kind: "warm",
-					children: t$13("second_missing")
+					children: t$19("second_missing")
 				})
 			] })
 		},
 		{
-			text: t$13("reason"),
+			text: t$19("reason"),
 			width: 2,
-			show: ({ reason }) => a("bdi", { children: reason === FOUNDED ? t$13("founded") : reason })
+			show: ({ reason }) => a("bdi", { children: reason === FOUNDED ? t$19("founded") : reason })
 		},
 		{
-			text: t$13("given_by"),
+			text: t$19("given_by"),
 			show: ({ by }) => a("a", {
-				href: pageOf(by),
+				href: pageOf$1(by),
 				children: nameOf(by)
 			})
 		},
 		{
-			text: t$13("until"),
+			text: t$19("until"),
 			width: "9.5rem",
-			show: ({ until }) => until ? date(until) : t$13("for_good_short")
+			show: ({ until }) => until ? date(until) : t$19("for_good_short")
 		}
 	];
 	if (may("operator")) columns.push({
-		text: t$13("decide"),
+		text: t$19("decide"),
 		width: "18rem",
 		acts: true,
 		show: (role) => a(RoleActs, {
@@ -5461,16 +7832,16 @@ var Roles = () => {
 		children: [may("operator") && a("div", { children: a(Button, {
 			icon: "add",
 			onPress: () => openOver(a(FindColleague, { onFound: give })),
-			children: t$13("add_colleague")
+			children: t$19("add_colleague")
 		}) }), a(Tabled, {
-			label: t$13("roles"),
+			label: t$19("roles"),
 			of: rows,
 			columns,
 			keyOf: ({ account_id, holds }) => `${account_id}${holds}`,
-			href: ({ account_id: id }) => pageOf(id),
+			href: ({ account_id: id }) => pageOf$1(id),
 			empty: {
 				icon: "people",
-				title: t$13("no_roles")
+				title: t$19("no_roles")
 			}
 		})]
 	});
@@ -5484,7 +7855,7 @@ var RoleActs = ({ of, onDone }) => {
 			asked: of,
 			onDone
 		})),
-		children: t$13("agree")
+		children: t$19("agree")
 	}), a(Button, {
 		kind: "bad",
 		onPress: () => openOver(a(EndRoleDeed, {
@@ -5492,12 +7863,12 @@ var RoleActs = ({ of, onDone }) => {
 			name,
 			onDone
 		})),
-		children: t$13("end_role")
+		children: t$19("end_role")
 	})] });
 };
 var RoleDeed = ({ id, name, asked, onDone }) => {
 	const role = useSignal(asked?.role);
-	const reason = useText(asked?.reason ?? t$13("joins_team"));
+	const reason = useText(asked?.reason ?? t$19("joins_team"));
 	const until = useText(lastDayOf(asked?.until));
 	const give = async () => {
 		const end = until.value === lastDayOf(asked?.until) ? asked?.until : endOf(until.value);
@@ -5511,17 +7882,17 @@ var RoleDeed = ({ id, name, asked, onDone }) => {
 			body
 		});
 		await onDone();
-		return holds ? void 0 : t$13("second_needed");
+		return holds ? void 0 : t$19("second_needed");
 	};
 	return a(Deed, {
-		title: t$13("role_of", { who: name ?? shortOf(id) }),
-		act: t$13("give_role"),
-		done: t$13("role_given"),
+		title: t$19("role_of", { who: name ?? shortOf(id) }),
+		act: t$19("give_role"),
+		done: t$19("role_given"),
 		waits: !(role.value && reason.value.trim()),
 		onDo: give,
 		children: [
 			a(OneOf, {
-				label: t$13("role"),
+				label: t$19("role"),
 				value: role.value,
 				options: ROLES$1.map((value) => ({
 					value,
@@ -5534,7 +7905,7 @@ var RoleDeed = ({ id, name, asked, onDone }) => {
 			}),
 			a(Until$1, {
 				value: until,
-				hint: t$13("until_taken_back")
+				hint: t$19("until_taken_back")
 			}),
 			a(Reason$1, { value: reason })
 		]
@@ -5552,10 +7923,10 @@ var EndRoleDeed = ({ id, name, onDone }) => {
 	};
 	return a(Deed, {
 		bad: true,
-		title: t$13("role_of", { who: name ?? shortOf(id) }),
-		what: t$13("end_role_what"),
-		act: t$13("end_role"),
-		done: t$13("role_ended"),
+		title: t$19("role_of", { who: name ?? shortOf(id) }),
+		what: t$19("end_role_what"),
+		act: t$19("end_role"),
+		done: t$19("role_ended"),
 		waits: !reason.value.trim(),
 		onDo: end,
 		children: a(Reason$1, { value: reason })
@@ -5575,17 +7946,17 @@ var PeoplePage = ({ part = "restaurants" }) => {
 	if (!open) return a(Lost, { start: pages.to("people") });
 	const parts = NAMES.map((name) => ({
 		name,
-		text: t$13(name),
+		text: t$19(name),
 		href: pages.to("list", { part: name })
 	}));
 	const Page = LISTS[open];
 	return a(Parts, {
-		label: t$13("people"),
+		label: t$19("people"),
 		parts,
 		open,
 		children: [a("p", {
 			class: "soft hint",
-			children: t$13("find_people")
+			children: t$19("find_people")
 		}), a(Page, {})]
 	});
 };
@@ -5600,8 +7971,8 @@ var Person = ({ id }) => a(Shown, {
 		of: found
 	}) : a(Empty, {
 		icon: "person",
-		title: t$13("person_gone"),
-		children: t$13("person_gone_more")
+		title: t$19("person_gone"),
+		children: t$19("person_gone_more")
 	})
 });
 var PersonView = ({ id, of }) => {
@@ -5624,16 +7995,16 @@ var PersonView = ({ id, of }) => {
 				class: "card side wrap top",
 				children: [
 					a(Facts, { of: [
-						[t$13("since_when"), date(since)],
-						[t$5("home"), home ? cityName(home) : void 0],
-						[t$13("id"), a("code", { children: id }, "id")],
-						[t$13("role"), role && say$1("role", role.role)],
-						[t$13("courier"), rider && a("a", {
-							href: pageOf(rider.courier_id),
+						[t$19("since_when"), date(since)],
+						[t$10("home"), home ? cityName(home) : void 0],
+						[t$19("id"), a("code", { children: id }, "id")],
+						[t$19("role"), role && say$1("role", role.role)],
+						[t$19("courier"), rider && a("a", {
+							href: pageOf$1(rider.courier_id),
 							children: courierName(rider.courier_id)
 						})],
-						[t$13("charged_orders"), owed && count(owed.charged_orders)],
-						[t$13("debt"), owed && money(owed.debt)]
+						[t$19("charged_orders"), owed && count(owed.charged_orders)],
+						[t$19("debt"), owed && money(owed.debt)]
 					] }),
 					a(ShowContact, { account: id }),
 					a("div", {
@@ -5644,14 +8015,14 @@ var PersonView = ({ id, of }) => {
 									of: owed,
 									onDone: () => tab.again()
 								})),
-								children: t$13("clear_debt")
+								children: t$19("clear_debt")
 							}),
 							may("operator") && a(Button, {
 								onPress: () => openOver(a(RoleDeed, {
 									id,
 									onDone: () => roles.again()
 								})),
-								children: t$13("give_role")
+								children: t$19("give_role")
 							}),
 							may("operator") && role && a(Button, {
 								kind: "bad",
@@ -5659,7 +8030,7 @@ var PersonView = ({ id, of }) => {
 									id,
 									onDone: () => roles.again()
 								})),
-								children: t$13("end_role")
+								children: t$19("end_role")
 							}),
 							may("operator") && a(Data, {
 								id,
@@ -5670,7 +8041,7 @@ var PersonView = ({ id, of }) => {
 					})
 				]
 			}),
-			a("h2", { children: t$13("orders") }),
+			a("h2", { children: t$19("orders") }),
 			a(OrdersOf, { account_id: id })
 		]
 	});
@@ -5692,16 +8063,16 @@ var DebtDeed = ({ of, onDone }) => {
 	};
 	const amount = money(of.debt);
 	return a(Deed, {
-		title: t$13("clear_debt"),
-		what: how.value === "paid" ? t$13("debt_paid_what", { amount }) : t$13("debt_gone_what", { amount }),
-		act: t$13("clear_debt"),
-		done: t$13("debt_cleared"),
+		title: t$19("clear_debt"),
+		what: how.value === "paid" ? t$19("debt_paid_what", { amount }) : t$19("debt_gone_what", { amount }),
+		act: t$19("clear_debt"),
+		done: t$19("debt_cleared"),
 		waits: !reason.value.trim(),
 		onDo: clear,
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$13("clear_debt"),
+			label: t$19("clear_debt"),
 			value: how.value,
 			options: ["paid", "forgiven"].map((value) => ({
 				value,
@@ -5715,14 +8086,14 @@ var DebtDeed = ({ of, onDone }) => {
 };
 var Data = ({ id, name }) => a($, { children: [a(Button, {
 	onPress: () => openOver(a(ExportDeed, { id })),
-	children: t$13("export")
+	children: t$19("export")
 }), a(Button, {
 	kind: "bad",
 	onPress: () => openOver(a(EraseDeed, {
 		id,
 		name
 	})),
-	children: t$13("erase")
+	children: t$19("erase")
 })] });
 var Unfinished = ({ title, text }) => a(Sheet, {
 	title,
@@ -5740,23 +8111,23 @@ var ExportDeed = ({ id }) => {
 			path: { account_id: id },
 			body
 		});
-		saveFile(`${id}.json`, JSON.stringify(archive, null, 2), "application/json");
+		saveFile(`${id}.json`, JSON.stringify(archive, null, 2));
 		if (!archive.missing?.length) return void 0;
 		return a(Unfinished, {
-			title: t$13("export"),
-			text: t$14("export_missing", { cities: cityNames(archive.missing) })
+			title: t$19("export"),
+			text: t$20("export_missing", { cities: cityNames(archive.missing) })
 		});
 	};
 	return a(Deed, {
-		title: t$13("export"),
-		what: t$13("export_what"),
-		act: t$13("export_act"),
-		done: t$13("exported"),
+		title: t$19("export"),
+		what: t$19("export_what"),
+		act: t$19("export_act"),
+		done: t$19("exported"),
 		waits: !reason.value.trim(),
 		onDo: read,
 		children: a(Reason$1, {
 			value: reason,
-			hint: t$13("letter")
+			hint: t$19("letter")
 		})
 	});
 };
@@ -5770,31 +8141,31 @@ var EraseDeed = ({ id, name }) => {
 			path: { account_id: id },
 			body
 		});
-		const done = t$13("erased", { index: `${index}` });
+		const done = t$19("erased", { index: `${index}` });
 		if (!pending?.length) return done;
-		const rest = t$14("erasure_pending", { cities: cityNames(pending) });
+		const rest = t$20("erasure_pending", { cities: cityNames(pending) });
 		return a(Unfinished, {
-			title: t$13("erase"),
+			title: t$19("erase"),
 			text: `${done} ${rest}`
 		});
 	};
 	return a(Deed, {
 		bad: true,
-		title: t$13("erase_title", { name }),
+		title: t$19("erase_title", { name }),
 		what: a($, { children: [
-			t$13("erase_what"),
+			t$19("erase_what"),
 			" ",
-			hasCities() && t$14("in_all_cities")
+			hasCities() && t$20("in_all_cities")
 		] }),
-		act: t$13("erase_act"),
-		done: t$13("decided"),
+		act: t$19("erase_act"),
+		done: t$19("decided"),
 		waits: !reason.value.trim() || again.value.trim().toUpperCase() !== end,
 		onDo: erase,
 		children: [a(Reason$1, {
 			value: reason,
-			hint: t$13("letter")
+			hint: t$19("letter")
 		}), a(Field, {
-			label: t$13("type_again", { end }),
+			label: t$19("type_again", { end }),
 			value: again,
 			autocomplete: "off",
 			maxLength: 4
@@ -6924,24 +9295,24 @@ var NewRestaurantSheet = () => {
 		pages.go(pages.to("work", { id }));
 	};
 	return a(Sheet, {
-		title: j("new_restaurant"),
+		title: j$1("new_restaurant"),
 		onClose: closeOver,
 		children: [a("p", {
 			class: "soft",
-			children: j("new_hint")
+			children: j$1("new_hint")
 		}), a(NewRestaurant, {
-			action: j("create"),
+			action: j$1("create"),
 			onDone: created
 		})]
 	});
 };
 var Missing = () => a(Badge, {
 	kind: "warm",
-	children: j("missing")
+	children: j$1("missing")
 });
 var Invented = () => a(Badge, {
 	kind: "warm",
-	children: j("invented")
+	children: j$1("invented")
 });
 var given = (text) => text ? a("bdi", { children: text }) : a(Missing, {});
 var RestaurantCards = ({ place, onChange }) => a("div", {
@@ -6965,7 +9336,7 @@ var ProfileCard = ({ place, onChange }) => {
 		closeOver();
 	};
 	const edit = () => openOver(a(Sheet, {
-		title: j("edit_profile"),
+		title: j$1("edit_profile"),
 		onClose: closeOver,
 		children: a(ProfileEditor, {
 			id,
@@ -6986,7 +9357,7 @@ var ProfileCard = ({ place, onChange }) => {
 			}),
 			a(MapView, {
 				still: true,
-				label: t$13("address"),
+				label: t$19("address"),
 				pins: [{
 					name: id,
 					at: place.position,
@@ -6995,9 +9366,9 @@ var ProfileCard = ({ place, onChange }) => {
 				}]
 			}),
 			a(Facts, { of: [
-				[t$13("state"), t$13(place.open ? "is_open" : "is_closed")],
-				[t$13("why"), place.delivery.reason && say$1("closed", place.delivery.reason)],
-				[t$13("address"), given(place.address)],
+				[t$19("state"), t$19(place.open ? "is_open" : "is_closed")],
+				[t$19("why"), place.delivery.reason && say$1("closed", place.delivery.reason)],
+				[t$19("address"), given(place.address)],
 				[r("cuisines"), given(cuisineNames(place.cuisines))],
 				[r("phone"), place.phone ? a("a", {
 					href: `tel:${place.phone}`,
@@ -7009,12 +9380,12 @@ var ProfileCard = ({ place, onChange }) => {
 				[r("delivery_fee"), money(place.delivery_fee)],
 				[r("delivery_radius_m"), distance(place.delivery_radius_m)],
 				[r("preparation_minutes"), place.preparation_minutes],
-				[t$13("id"), a("code", { children: id }, "id")]
+				[t$19("id"), a("code", { children: id }, "id")]
 			] }),
 			may("operator") && a(Button, {
 				icon: "edit",
 				onPress: edit,
-				children: j("edit_profile")
+				children: j$1("edit_profile")
 			})
 		]
 	});
@@ -7030,21 +9401,21 @@ var StaffCard = ({ id }) => a("section", {
 var HoursCard = ({ place: { hours, sample_hours } }) => a("section", {
 	class: "card stack",
 	children: [a("h2", { children: [
-		j("hours"),
+		j$1("hours"),
 		" ",
 		sample_hours && a(Invented, {})
-	] }), DAYS.some((day) => hours[day]?.length) ? a(Facts, { of: DAYS.map((day) => [dayName(day, language.value), hours[day]?.join(", ") || t$13("is_closed")]) }) : a("p", { children: a(Missing, {}) })]
+	] }), DAYS.some((day) => hours[day]?.length) ? a(Facts, { of: DAYS.map((day) => [dayName(day, language.value), hours[day]?.join(", ") || t$19("is_closed")]) }) : a("p", { children: a(Missing, {}) })]
 });
 var MenuCard = ({ place }) => a("section", {
 	class: "card stack",
 	children: [a("h2", { children: [
-		t$13("menu"),
+		t$19("menu"),
 		" ",
 		place.sample && a(Invented, {})
 	] }), place.dish_count > 0 && may("support") ? a("details", {
 		open: !place.approved,
-		children: [a("summary", { children: t$13("dishes", { count: place.dish_count }) }), a(Dishes, { id: place.restaurant_id }, place.menu_version)]
-	}) : a("p", { children: place.dish_count > 0 ? t$13("dishes", { count: place.dish_count }) : a(Missing, {}) })]
+		children: [a("summary", { children: t$19("dishes", { count: place.dish_count }) }), a(Dishes, { id: place.restaurant_id }, place.menu_version)]
+	}) : a("p", { children: place.dish_count > 0 ? t$19("dishes", { count: place.dish_count }) : a(Missing, {}) })]
 });
 var named = (words) => words[language.value] ?? Object.values(words)[0];
 var Dishes = ({ id }) => {
@@ -7141,8 +9512,9 @@ var RestaurantPage = ({ id }) => {
 					place,
 					onChange: again
 				}),
+				place.approved && a(PayeeMoney, { id }),
 				place.approved && a(Marks, { id }),
-				a("h2", { children: t$13("orders") }),
+				a("h2", { children: t$19("orders") }),
 				a(OrdersOf, { restaurant_id: id })
 			]
 		})
@@ -7159,48 +9531,52 @@ var CourierPage = ({ id }) => {
 		read: readCouriers,
 		children: ({ data }) => {
 			const courier = data.find(({ courier_id }) => courier_id === id);
-			if (!courier) return a("p", { children: t$13("courier_gone") });
+			if (!courier) return a("p", { children: t$19("courier_gone") });
 			const { online, position, vehicle, carrying } = courier;
 			return a("div", {
 				class: "stack apart",
-				children: [a("header", {
-					class: "side wrap ends",
-					children: [(courier.awaits_approval || courier.rejection != null) && a(Decide$2, {
-						id,
-						name: courierName(id),
-						rejection: courier.rejection,
-						onDone: again
-					}), a(BanState, { subject: id })]
-				}), a("div", {
-					class: "columns",
-					children: [a("section", {
-						class: "card stack",
-						children: [
-							a(PersonContact, { of: courier }),
-							position && a(MapView, {
-								still: true,
-								label: t$13("courier"),
-								pins: [{
-									name: id,
-									at: position,
-									label: t$13("courier"),
-									icon: "bike"
-								}]
-							}),
-							a(Facts, { of: [
-								[t$13("state"), t$13(online ? "on_shift" : "off_shift")],
-								[t$13("vehicle"), say$1("vehicle", vehicle)],
-								[t$13("carries_now"), carrying.length],
-								[t$13("id"), a("code", { children: id }, "id")]
-							] }),
-							courier.approved && a(Later, {
-								page: "ShiftLines",
-								of: courier,
-								onSaved: again
-							})
-						]
-					}), a(Marks, { id })]
-				})]
+				children: [
+					a("header", {
+						class: "side wrap ends",
+						children: [(courier.awaits_approval || courier.rejection != null) && a(Decide$2, {
+							id,
+							name: courierName(id),
+							rejection: courier.rejection,
+							onDone: again
+						}), a(BanState, { subject: id })]
+					}),
+					a("div", {
+						class: "columns",
+						children: [a("section", {
+							class: "card stack",
+							children: [
+								a(PersonContact, { of: courier }),
+								position && a(MapView, {
+									still: true,
+									label: t$19("courier"),
+									pins: [{
+										name: id,
+										at: position,
+										label: t$19("courier"),
+										icon: "bike"
+									}]
+								}),
+								a(Facts, { of: [
+									[t$19("state"), t$19(online ? "on_shift" : "off_shift")],
+									[t$19("vehicle"), say$1("vehicle", vehicle)],
+									[t$19("carries_now"), carrying.length],
+									[t$19("id"), a("code", { children: id }, "id")]
+								] }),
+								courier.approved && a(Later, {
+									page: "ShiftLines",
+									of: courier,
+									onSaved: again
+								})
+							]
+						}), a(Marks, { id })]
+					}),
+					a(PayeeMoney, { id })
+				]
 			});
 		}
 	});
@@ -7215,7 +9591,7 @@ var Why = ({ deliveryId: id }) => {
 	useNow(LOOK_MS$1, () => reasons.value?.state === "unassigned" && reasons.load(read));
 	return a("section", {
 		class: "card stack why",
-		children: [a("h2", { children: t$2("why") }), a(Shown, {
+		children: [a("h2", { children: t$7("why") }), a(Shown, {
 			name,
 			read,
 			children: (of) => a(Reasons, { of })
@@ -7240,7 +9616,7 @@ var Reasons = ({ of }) => {
 	return a("div", {
 		class: "stack",
 		children: [
-			(known || state !== "unassigned" || others.length === 0) && a("p", { children: known && at ? t$2(`from_${known}`, { time: time(at) }) : t$2(WITHOUT[state] ?? "no_reasons") }),
+			(known || state !== "unassigned" || others.length === 0) && a("p", { children: known && at ? t$7(`from_${known}`, { time: time(at) }) : t$7(WITHOUT[state] ?? "no_reasons") }),
 			size && a("p", {
 				class: "strong",
 				children: v("size", { portions: v("portions", { count: size }) })
@@ -7253,7 +9629,7 @@ var Unfit = ({ of: { courier_id, vehicle, reason, limits } }) => a("li", { child
 	class: "side wrap",
 	children: [a("a", {
 		class: "grow strong",
-		href: pageOf(courier_id),
+		href: pageOf$1(courier_id),
 		children: courierName(courier_id)
 	}), a("span", { children: say$1("vehicle", vehicle) })]
 }), a("p", {
@@ -7272,16 +9648,16 @@ var Unfit = ({ of: { courier_id, vehicle, reason, limits } }) => a("li", { child
 })] });
 var Candidate = ({ of }) => {
 	const { courier_id, door_at, verdict, dearer_by_s: seconds } = of;
-	const reason = verdict === "dearer" ? t$2("verdict_dearer", { time: `${countdown(seconds ?? 0)}\u00a0min` }) : t$2.find(`verdict_${verdict}`) ?? verdict;
+	const reason = verdict === "dearer" ? t$7("verdict_dearer", { time: `${countdown(seconds ?? 0)}\u00a0min` }) : t$7.find(`verdict_${verdict}`) ?? verdict;
 	return a("li", { children: [a("p", {
 		class: "side wrap",
 		children: [a("a", {
 			class: "grow strong",
-			href: pageOf(courier_id),
+			href: pageOf$1(courier_id),
 			children: courierName(courier_id)
 		}), a("span", {
 			class: "number",
-			children: t$2("at_door", { time: time(door_at) })
+			children: t$7("at_door", { time: time(door_at) })
 		})]
 	}), verdict === "chosen" ? a(Badge, {
 		kind: "good",
@@ -7330,7 +9706,7 @@ var Fraud = () => {
 			children: [a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$10("which"),
+				label: t$16("which"),
 				value: state.value,
 				options: [
 					"open",
@@ -7348,14 +9724,14 @@ var Fraud = () => {
 				kind: "quiet",
 				icon: "settings",
 				href: pages.to("part", { part: "rules" }),
-				children: t$10("rules")
+				children: t$16("rules")
 			})]
 		}), a(Cards, {
 			of: rows,
 			empty: {
 				icon: "shield",
-				title: t$10("no_fraud"),
-				text: t$10("no_fraud_more")
+				title: t$16("no_fraud"),
+				text: t$16("no_fraud_more")
 			},
 			children: (one) => a(FraudCase, {
 				of: one,
@@ -7394,7 +9770,7 @@ var FraudCase = ({ of, onDone }) => {
 					}),
 					a(Badge, {
 						kind: points >= 80 ? "bad" : "warm",
-						children: t$10("points", { count: points })
+						children: t$16("points", { count: points })
 					})
 				]
 			}),
@@ -7421,7 +9797,7 @@ var FraudCase = ({ of, onDone }) => {
 			state === "open" && decide_by && a("p", {
 				class: "soft",
 				children: [
-					t$10("decide_by"),
+					t$16("decide_by"),
 					" ",
 					a(Countdown, {
 						until: decide_by,
@@ -7432,7 +9808,7 @@ var FraudCase = ({ of, onDone }) => {
 			reason && a("p", { children: [
 				a("span", {
 					class: "soft",
-					children: [t$10("reason"), ":"]
+					children: [t$16("reason"), ":"]
 				}),
 				" ",
 				a("bdi", { children: reason })
@@ -7450,12 +9826,12 @@ var FraudCase = ({ of, onDone }) => {
 						onDone
 					})] }),
 					state !== "denied" && a("a", {
-						href: pageOf(order_id),
-						children: t$10("order")
+						href: pageOf$1(order_id),
+						children: t$16("order")
 					}),
 					a("a", {
-						href: pageOf(account_id),
-						children: t$10("customer")
+						href: pageOf$1(account_id),
+						children: t$16("customer")
 					}),
 					may("operator") && [device, card].map((mark) => mark && a("button", {
 						type: "button",
@@ -7464,7 +9840,7 @@ var FraudCase = ({ of, onDone }) => {
 							subject: mark,
 							onDone
 						})),
-						children: t$10(mark === device ? "ban_device" : "ban_card")
+						children: t$16(mark === device ? "ban_device" : "ban_card")
 					}, mark))
 				]
 			})
@@ -7500,10 +9876,10 @@ var DecideDeed = ({ of, decision, onDone }) => {
 	const isOver = of.state === "denied";
 	return a(Deed, {
 		title: `${say("fraud", decision)}: ${shortOf(of.order_id)}`,
-		what: t$10(decision === "deny" ? "deny_what" : isOver ? "appeal_what" : "allow_what"),
+		what: t$16(decision === "deny" ? "deny_what" : isOver ? "appeal_what" : "allow_what"),
 		act: say("fraud", decision),
 		bad: decision === "deny",
-		done: t$10("decided"),
+		done: t$16("decided"),
 		waits: !reason.value.trim(),
 		onDo: decide,
 		children: a(Reason$1, { value: reason })
@@ -7528,51 +9904,51 @@ var Messages = () => {
 	};
 	const columns = [
 		{
-			text: t$13("message"),
+			text: t$19("message"),
 			width: 1.4,
 			show: ({ kind }) => nameOf(kind)
 		},
 		{
-			text: t$13("by_way"),
+			text: t$19("by_way"),
 			show: ({ channel }) => say("channel", channel)
 		},
 		{
-			text: t$13("recipient"),
+			text: t$19("recipient"),
 			show: ({ recipient }) => a("a", {
-				href: pageOf(recipient),
+				href: pageOf$1(recipient),
 				children: shortOf(recipient)
 			})
 		},
 		{
-			text: t$13("order"),
+			text: t$19("order"),
 			show: ({ order_id: id }) => id && a("a", {
-				href: pageOf(id),
+				href: pageOf$1(id),
 				children: shortOf(id)
 			})
 		},
 		{
-			text: t$13("when"),
+			text: t$19("when"),
 			show: ({ at }) => ago(at)
 		},
 		{
-			text: t$13("tries"),
+			text: t$19("tries"),
 			width: "5rem",
 			number: true,
 			show: ({ tries }) => count(tries)
 		},
 		{
-			text: t$13("problem"),
+			text: t$19("problem"),
 			width: 2,
 			show: ({ error }) => a(ServerText, { of: [error] })
 		}
 	];
 	if (may("support")) columns.push({
-		text: t$13("send_again"),
+		text: t$19("send_again"),
 		width: "10rem",
 		acts: true,
 		show: ({ notice_id: id }) => a(Button, {
 			onPress: () => retry(id),
-			children: t$13("send_again")
+			children: t$19("send_again")
 		})
 	});
 	return a("div", {
@@ -7582,7 +9958,7 @@ var Messages = () => {
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$13("which"),
+				label: t$19("which"),
 				value: state.value,
 				options: ["failed", "waiting"].map((value) => ({
 					value,
@@ -7593,14 +9969,14 @@ var Messages = () => {
 				}
 			}),
 			a(Tabled, {
-				label: t$13("messages"),
+				label: t$19("messages"),
 				columns,
 				keyOf: ({ notice_id }) => notice_id,
 				of: rows,
 				empty: {
 					icon: "check",
-					title: t$13("no_messages"),
-					text: t$13("no_messages_more")
+					title: t$19("no_messages"),
+					text: t$19("no_messages_more")
 				}
 			})
 		]
@@ -7683,7 +10059,7 @@ var titleOf = ({ name, courier_id, vehicle }) => `${name ?? shortOf(courier_id)}
 var detailOf = ({ fit, passed, age_ms: age }) => [
 	t.find(`fit_${fit}`),
 	passed && t("passed"),
-	age && age >= 18e4 && t$13("courier_seen", { ago: ago(now() - age) })
+	age && age >= 18e4 && t$19("courier_seen", { ago: ago(now() - age) })
 ].filter(Boolean).join(" · ");
 var CallList = ({ of }) => a($, { children: of.map((courier) => a("div", {
 	class: "to-call",
@@ -7699,16 +10075,16 @@ var CourierChoice = (props) => {
 	const { of, value, orAnybody } = props;
 	if (of.length === 0) return a("p", {
 		class: "problem",
-		children: t$13("nobody_free")
+		children: t$19("nobody_free")
 	});
 	const options = of.map((courier) => ({
 		value: courier.courier_id,
 		text: titleOf(courier),
 		detail: detailOf(courier),
-		end: courier.distance_m == null ? t$13("no_position") : distance(courier.distance_m)
+		end: courier.distance_m == null ? t$19("no_position") : distance(courier.distance_m)
 	}));
 	return a(OneOf, {
-		label: t$13("couriers"),
+		label: t$19("couriers"),
 		value: value.value,
 		options: orAnybody ? [{
 			value: "",
@@ -7796,15 +10172,15 @@ var Rescue = (props) => {
 };
 var wordsOf = (action) => {
 	if (action === "offer" || action === "unassign") return {
-		text: t$13(action),
-		detail: t$13(`${action}_what`),
-		done: t$13(`${action}ed`)
+		text: t$19(action),
+		detail: t$19(`${action}_what`),
+		done: t$19(`${action}ed`)
 	};
 	const detail = t(`${action}_what`);
 	return action === "cancel" || action === "lost" ? {
 		text: t("cancel"),
 		detail,
-		done: t$13("cancelled"),
+		done: t$19("cancelled"),
 		bad: true
 	} : {
 		text: t(action),
@@ -7845,8 +10221,8 @@ var RescueDeed = (props) => {
 	const others = known.data.filter((one) => !isInvolved(one));
 	const lacks = action === "offer" ? !to.value : action === "hand_over" && !(place.value ?? last);
 	return a(Deed, {
-		title: action === "offer" || action === "unassign" ? t$13(`${action}_title`) : t("title"),
-		act: words?.text ?? t$13("decide"),
+		title: action === "offer" || action === "unassign" ? t$19(`${action}_title`) : t("title"),
+		act: words?.text ?? t$19("decide"),
 		done: words?.done,
 		bad: words?.bad,
 		waits: !action || lacks,
@@ -7858,7 +10234,7 @@ var RescueDeed = (props) => {
 			}),
 			a(CallList, { of: known.data.filter(isInvolved) }),
 			a(OneOf, {
-				label: t$13("what_now"),
+				label: t$19("what_now"),
 				value: action,
 				options: actions.map((value) => ({
 					value,
@@ -7901,4 +10277,4 @@ var RescueDeed = (props) => {
 		]
 	});
 };
-export { AccountSettings, CitiesPage, CityPage, Fraud, Messages, NewRestaurantSheet, PeoplePage, Person, PlanTabs, Rescue, RestaurantCards, ShiftLines, Why, Work };
+export { AccountSettings, CitiesPage, CityPage, Fraud, Messages, MoneyPage, NewRestaurantSheet, OrderPapers, OwedButton, PeoplePage, Person, PlanTabs, Rescue, RestaurantCards, RunPage, ShiftLines, Why, Work };

@@ -166,7 +166,7 @@ export default {
 		"decision": "Entscheidung",
 		"to_order": "Bestellung {number}",
 		"refuse": "Ablehnen",
-		"settle_what": "Der Kunde möchte {amount}. Der Betrag, den Sie eingeben, wird sofort erstattet.",
+		"settle_what": "Der Kunde möchte {amount}. Was Sie eingeben, geht sofort auf seine Karte zurück. Nach einer Barzahlung zahlen Sie es selbst zurück.",
 		"settle_no": "Der Kunde bekommt keine Erstattung und kann Ihren Grund lesen.",
 		"zero_refuses": "Geben Sie 0 ein, um die Beschwerde abzulehnen.",
 		"no_fraud": "Keine verdächtigen Bestellungen",
@@ -311,7 +311,17 @@ export default {
 		"reopen": "Stadt wieder öffnen",
 		"reopen_what": "Tragen Sie zuerst Auszahlungen, Sperren und entzogene Zugänge nach, die die Wiederherstellung zurückgenommen hat. Offene Bestellungen laufen dann weiter; überfällige werden storniert und erstattet.",
 		"founded": "Hat die Stadt gegründet",
-		"quarantined": "Keine Angebote: Positionen wirken gefälscht"
+		"quarantined": "Keine Angebote: Positionen wirken gefälscht",
+		"money": "Finanzen",
+		"refunds_owed": {
+			"one": "Barerstattung offen",
+			"other": "Barerstattungen offen"
+		},
+		"refund_cash_what": "Die Bestellung wurde bar bezahlt. Sie müssen das Geld daher selbst zurückgeben. Höchstens {most} können noch erstattet werden.",
+		"refund_cash_done": "Die Erstattung ist offen. Sie steht unter Finanzen, bis Sie sie als bezahlt markieren.",
+		"refund_is_owed": "Noch zurückzuzahlen",
+		"problem_payout_moved_on": "Die Auszahlung hat sich inzwischen geändert und erlaubt das nicht mehr.",
+		"problem_run_not_released": "Die Sicherung enthält diesen Lauf noch nicht. Versuchen Sie es gleich erneut."
 	},
 	"shared": {
 		"back": "Zurück",
@@ -394,7 +404,7 @@ export default {
 		"consent_terms": "Wenn Sie fortfahren, akzeptieren Sie unsere {link}.",
 		"consent_privacy": "Bitte lesen Sie unsere {link}.",
 		"support": "Unser Support",
-		"seller": "Verkäufer",
+		"seller": "Bestellt über",
 		"vat_id": "USt-IdNr."
 	},
 	"problems": {
@@ -489,7 +499,8 @@ export default {
 		"orders_need_login": "{city} zeigt Ihre Bestellungen, wenn Sie sich dort anmelden.",
 		"export_missing": "Die Datei ist unvollständig. Nicht enthalten: {cities}. Laden Sie sie später noch einmal herunter.",
 		"erasure_pending": "Noch nicht bestätigt: {cities}. Die Daten dort werden automatisch gelöscht, sobald die Stadt antwortet und offene Bestellungen beendet sind.",
-		"in_all_cities": "Das gilt für alle Städte."
+		"in_all_cities": "Das gilt für alle Städte.",
+		"login_fresh": "Melden Sie sich zu Ihrer Sicherheit erneut an. Ihre Eingaben bleiben erhalten."
 	},
 	"desk-words": {
 		"customer": "Kunde",
@@ -586,7 +597,7 @@ export default {
 		"refund_pending": "Erstattung läuft",
 		"refund_done": "Erstattet",
 		"refund_failed": "Erstattung fehlgeschlagen",
-		"refund_by_hand": "Bar zu erstatten",
+		"refund_by_hand": "Zurückgezahlt",
 		"refunded_partially_refunded": "Teilweise erstattet",
 		"refunded_refunded": "Vollständig erstattet",
 		"tip_courier": "Trinkgeld für den Kurier",

@@ -166,7 +166,7 @@ export default {
 		"decision": "Decision",
 		"to_order": "Order {number}",
 		"refuse": "Reject",
-		"settle_what": "The customer asks for {amount}. The amount that you enter is refunded at once.",
+		"settle_what": "The customer asks for {amount}. What you enter goes back to their card at once. After a cash order you pay it back yourself.",
 		"settle_no": "The customer gets no refund and can read your reason.",
 		"zero_refuses": "Enter 0 to reject the complaint.",
 		"no_fraud": "No suspicious orders",
@@ -311,7 +311,17 @@ export default {
 		"reopen": "Reopen the city",
 		"reopen_what": "First record again the payouts, bans and removed access that the restore has undone. Open orders then go on; overdue ones are cancelled and refunded.",
 		"founded": "Founded the city",
-		"quarantined": "No offers: positions seem faked"
+		"quarantined": "No offers: positions seem faked",
+		"money": "Finances",
+		"refunds_owed": {
+			"one": "cash refund to pay",
+			"other": "cash refunds to pay"
+		},
+		"refund_cash_what": "The order was paid in cash, so you must hand the money back yourself. At most {most} can still be refunded.",
+		"refund_cash_done": "The refund is owed. It is listed under Finances until you mark it as paid.",
+		"refund_is_owed": "Still to be paid back",
+		"problem_payout_moved_on": "The payout has changed meanwhile, and does not allow this any more.",
+		"problem_run_not_released": "The backup does not have this run yet. Try again in a moment."
 	},
 	"shared": {
 		"back": "Back",
@@ -394,7 +404,7 @@ export default {
 		"consent_terms": "By continuing you accept our {link}.",
 		"consent_privacy": "Please read our {link}.",
 		"support": "Our support",
-		"seller": "Seller",
+		"seller": "Ordered through",
 		"vat_id": "VAT ID"
 	},
 	"problems": {
@@ -489,7 +499,8 @@ export default {
 		"orders_need_login": "{city} shows your orders after you log in there.",
 		"export_missing": "The file is incomplete. Missing: {cities}. Download it again later.",
 		"erasure_pending": "Not confirmed yet: {cities}. The data there is deleted automatically, once the city answers and its open orders have ended.",
-		"in_all_cities": "This applies to all cities."
+		"in_all_cities": "This applies to all cities.",
+		"login_fresh": "For your safety, log in again. What you have entered is kept."
 	},
 	"desk-words": {
 		"customer": "customer",
@@ -586,7 +597,7 @@ export default {
 		"refund_pending": "Refund in progress",
 		"refund_done": "Refunded",
 		"refund_failed": "Refund failed",
-		"refund_by_hand": "To refund in cash",
+		"refund_by_hand": "Paid back",
 		"refunded_partially_refunded": "Partly refunded",
 		"refunded_refunded": "Fully refunded",
 		"tip_courier": "tip for the courier",

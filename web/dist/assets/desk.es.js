@@ -166,7 +166,7 @@ export default {
 		"decision": "Decisión",
 		"to_order": "Pedido {number}",
 		"refuse": "Rechazar",
-		"settle_what": "El cliente pide {amount}. El importe que indique se reembolsa al momento.",
+		"settle_what": "El cliente pide {amount}. Lo que indique vuelve a su tarjeta al momento. Si pagó en efectivo, lo devuelve usted.",
 		"settle_no": "El cliente no recibe reembolso y puede leer su motivo.",
 		"zero_refuses": "Escriba 0 para rechazar la queja.",
 		"no_fraud": "No hay pedidos sospechosos",
@@ -311,7 +311,17 @@ export default {
 		"reopen": "Reabrir la ciudad",
 		"reopen_what": "Registre antes las liquidaciones, bloqueos y accesos retirados que la restauración deshizo. Los pedidos abiertos continúan; los vencidos se cancelan y reembolsan.",
 		"founded": "Fundó la ciudad",
-		"quarantined": "Sin ofertas: las posiciones parecen falsas"
+		"quarantined": "Sin ofertas: las posiciones parecen falsas",
+		"money": "Finanzas",
+		"refunds_owed": {
+			"one": "reembolso en efectivo pendiente",
+			"other": "reembolsos en efectivo pendientes"
+		},
+		"refund_cash_what": "El pedido se pagó en efectivo, así que debe devolver el dinero usted. Aún se pueden reembolsar como máximo {most}.",
+		"refund_cash_done": "El reembolso queda pendiente. Figura en Finanzas hasta que lo marque como pagado.",
+		"refund_is_owed": "Pendiente de devolver",
+		"problem_payout_moved_on": "La liquidación ha cambiado y ya no lo permite.",
+		"problem_run_not_released": "La copia de seguridad aún no tiene esta remesa. Inténtelo en un momento."
 	},
 	"shared": {
 		"back": "Atrás",
@@ -394,7 +404,7 @@ export default {
 		"consent_terms": "Al continuar acepta nuestros {link}.",
 		"consent_privacy": "Lea nuestra {link}.",
 		"support": "Nuestro soporte",
-		"seller": "Vendedor",
+		"seller": "Pedido a través de",
 		"vat_id": "NIF"
 	},
 	"problems": {
@@ -489,7 +499,8 @@ export default {
 		"orders_need_login": "{city} mostrará sus pedidos cuando inicie sesión allí.",
 		"export_missing": "El archivo está incompleto. No incluye: {cities}. Descárguelo de nuevo más tarde.",
 		"erasure_pending": "Aún sin confirmar: {cities}. Los datos de allí se borrarán automáticamente cuando la ciudad responda y terminen los pedidos en curso.",
-		"in_all_cities": "Se aplica a todas las ciudades."
+		"in_all_cities": "Se aplica a todas las ciudades.",
+		"login_fresh": "Por su seguridad, vuelva a entrar. Lo que ha escrito se conserva."
 	},
 	"desk-words": {
 		"customer": "cliente",
@@ -586,7 +597,7 @@ export default {
 		"refund_pending": "Reembolso en curso",
 		"refund_done": "Reembolsado",
 		"refund_failed": "Reembolso fallido",
-		"refund_by_hand": "Por reembolsar en efectivo",
+		"refund_by_hand": "Devuelto",
 		"refunded_partially_refunded": "Reembolsado en parte",
 		"refunded_refunded": "Reembolsado por completo",
 		"tip_courier": "propina para el repartidor",

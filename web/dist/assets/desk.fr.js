@@ -166,7 +166,7 @@ export default {
 		"decision": "Décision",
 		"to_order": "Commande {number}",
 		"refuse": "Refuser",
-		"settle_what": "Le client demande {amount}. Le montant que vous saisissez est remboursé aussitôt.",
+		"settle_what": "Le client demande {amount}. Ce que vous saisissez retourne aussitôt sur sa carte. S’il a payé en espèces, vous le rendez vous-même.",
 		"settle_no": "Le client n’est pas remboursé et peut lire votre motif.",
 		"zero_refuses": "Saisissez 0 pour refuser la réclamation.",
 		"no_fraud": "Aucune commande suspecte",
@@ -311,7 +311,17 @@ export default {
 		"reopen": "Rouvrir la ville",
 		"reopen_what": "Ressaisissez d’abord les versements, blocages et retraits d’accès annulés par la restauration. Les commandes en cours reprennent ; celles hors délai sont annulées et remboursées.",
 		"founded": "A fondé la ville",
-		"quarantined": "Pas d’offres : positions suspectes"
+		"quarantined": "Pas d’offres : positions suspectes",
+		"money": "Finances",
+		"refunds_owed": {
+			"one": "remboursement en espèces à faire",
+			"other": "remboursements en espèces à faire"
+		},
+		"refund_cash_what": "La commande a été payée en espèces : vous devez rendre l’argent vous-même. Au plus {most} peuvent encore être remboursés.",
+		"refund_cash_done": "Le remboursement est dû. Il figure dans Finances jusqu’à ce que vous le marquiez comme payé.",
+		"refund_is_owed": "Reste à rendre",
+		"problem_payout_moved_on": "Le versement a changé entre-temps et ne le permet plus.",
+		"problem_run_not_released": "La sauvegarde ne contient pas encore ce lot. Réessayez dans un instant."
 	},
 	"shared": {
 		"back": "Retour",
@@ -394,7 +404,7 @@ export default {
 		"consent_terms": "En continuant, vous acceptez nos {link}.",
 		"consent_privacy": "Lisez notre {link}.",
 		"support": "Notre assistance",
-		"seller": "Vendeur",
+		"seller": "Commandé via",
 		"vat_id": "N° de TVA"
 	},
 	"problems": {
@@ -489,7 +499,8 @@ export default {
 		"orders_need_login": "{city} affichera vos commandes après votre connexion dans cette ville.",
 		"export_missing": "Le fichier est incomplet. Il manque : {cities}. Téléchargez-le à nouveau plus tard.",
 		"erasure_pending": "Pas encore confirmé : {cities}. Les données y seront supprimées automatiquement dès que la ville répondra et que les commandes en cours seront terminées.",
-		"in_all_cities": "Cela vaut pour toutes les villes."
+		"in_all_cities": "Cela vaut pour toutes les villes.",
+		"login_fresh": "Pour votre sécurité, reconnectez-vous. Votre saisie est conservée."
 	},
 	"desk-words": {
 		"customer": "client",
@@ -586,7 +597,7 @@ export default {
 		"refund_pending": "Remboursement en cours",
 		"refund_done": "Remboursé",
 		"refund_failed": "Remboursement échoué",
-		"refund_by_hand": "À rembourser en espèces",
+		"refund_by_hand": "Rendu",
 		"refunded_partially_refunded": "Remboursée en partie",
 		"refunded_refunded": "Entièrement remboursée",
 		"tip_courier": "pourboire du livreur",

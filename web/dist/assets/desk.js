@@ -1872,6 +1872,7 @@ var startSession = () => {
 	});
 };
 var askForCode = () => void askLogin("needed");
+var logInAgain = () => askLogin("fresh");
 var onForget = (clear, ...names) => {
 	clearers.add(clear);
 	personal.push(...names);
@@ -2158,6 +2159,7 @@ var amountOf = (text, currency) => {
 	};
 };
 var count$1 = (value, digits = 0) => once((tag) => new Intl.NumberFormat(tag, { maximumFractionDigits: digits }), "count", `${digits}`).format(value);
+var percent = (share) => once((tag) => new Intl.NumberFormat(tag, { style: "percent" }), "percent").format(share);
 var taxRate = (millionths) => once((tag) => new Intl.NumberFormat(tag, {
 	style: "percent",
 	maximumFractionDigits: 4
@@ -2455,6 +2457,7 @@ var LINES = {
 	clock: "M12 3.800a8.2 8.2 0 1 0 0 16.4 8.2 8.2 0 0 0 0-16.400M12 7.800v4.400l3 1.9",
 	close: "M6 6l12 12M18 6L6 18",
 	down: "M5.5 9.5 12 16l6.5-6.5",
+	download: "M12 3.5V15M8 11.5l4 3.5 4-3.5M5 20h14",
 	edit: "M5 19l.8-4L15.5 5.300l3.2 3.200L9 18.200zM13.5 7.300l3.2 3.2",
 	erase: "M9 5.5h11.5v13H9L3.5 12zM11.8 9.5l5 5M16.8 9.5l-5 5",
 	flame: "M12 3.500c.5 3.5 5.5 5.5 5.5 10.500a5.5 5.5 0 0 1-11 0c0-2.5 1.5-4 2.5-5 .3 1.5 1 2.3 1.8 2.500C10.5 9 11 6 12 3.5",
@@ -3553,7 +3556,8 @@ var LoginSheet = ({ asked, first }) => {
 var LoginSteps = ({ asked, first, children }) => {
 	const awaited = awaitedCode.value;
 	const way = useSignal(awaited?.purpose ?? first ?? "login");
-	const contact = useText(awaited?.contact ?? guest.peek()?.me?.contact ?? "");
+	const known = asked.why === "fresh" ? me.peek() : guest.peek()?.me;
+	const contact = useText(awaited?.contact ?? known?.contact ?? "");
 	const channels = useChannels();
 	const link = (to, text) => a(Button, {
 		kind: "quiet",
@@ -3571,11 +3575,12 @@ var LoginSteps = ({ asked, first, children }) => {
 				class: "soft",
 				children: shared("login_ended")
 			}),
+			asked.why === "fresh" && a("p", { children: t$4("login_fresh") }),
 			!awaited && children,
 			awaited ? a(CodeSteps, {
 				awaited,
 				isTest: channels.test_mode,
-				children: !account.value && link(way.value, shared("other_contact"))
+				children: (!account.value || asked.why === "fresh") && link(way.value, shared("other_contact"))
 			}) : way.value === "password" ? a($, { children: [
 				a(PasswordStep, { contact }),
 				link("reset", shared("forgot_password")),
@@ -4016,6 +4021,9 @@ var pages = router("/desk/", {
 	list: "people/:part",
 	person: "people/account/:id",
 	work: "people/work/:id",
+	money: "money",
+	finance: "money/:part",
+	run: "money/runs/:id",
 	cities: "cities",
 	city: "city",
 	part: "city/:part"
@@ -4078,6 +4086,102 @@ var FindField = ({ text }) => {
 		}), a("kbd", { children: "Ctrl K" })]
 	});
 };
+// src/core/local.ts
+var ahead = (at, timeZone) => {
+	const shown = new Intl.DateTimeFormat("en-CA", {
+		timeZone,
+		hourCycle: "h23",
+		dateStyle: "short",
+		timeStyle: "medium"
+	}).format(at).replace(", ", "T");
+	return Date.parse(`${shown}Z`) - Math.floor(at / 1e3) * 1e3;
+};
+var momentOf = (date, time, timeZone) => {
+	const wanted = Date.parse(`${date}T${time}:00Z`);
+	const near = wanted - ahead(wanted, timeZone);
+	return new Date(wanted - ahead(near, timeZone)).toISOString();
+};
+var localOf = (at, timeZone) => {
+	const moment = Date.parse(at);
+	const shown = new Date(moment + ahead(moment, timeZone)).toISOString();
+	return [shown.slice(0, 10), shown.slice(11, 16)];
+};
+// src/core/periods.ts
+var PERIODS = [
+	"today",
+	"yesterday",
+	"week",
+	"last_week",
+	"month",
+	"last_month"
+];
+var DAY_MS$1 = 864e5;
+var isDay = (date) => /^2\d{3}-\d\d-\d\d$/.test(date) && !Number.isNaN(Date.parse(date));
+var today = () => localOf(new Date(now()).toISOString(), timeZone())[0];
+var plusDays = (date, days) => new Date(Date.parse(date) + days * DAY_MS$1).toISOString().slice(0, 10);
+var lengthOf = ({ from, to }) => (Date.parse(to) - Date.parse(from)) / DAY_MS$1 + 1;
+var firstOfMonth = (date) => `${date.slice(0, 8)}01`;
+var daysOf = (name, day = today()) => {
+	const monday = plusDays(day, -((new Date(day).getUTCDay() + 6) % 7));
+	const endOfLastMonth = plusDays(firstOfMonth(day), -1);
+	return {
+		today: {
+			from: day,
+			to: day
+		},
+		yesterday: {
+			from: plusDays(day, -1),
+			to: plusDays(day, -1)
+		},
+		week: {
+			from: monday,
+			to: day
+		},
+		last_week: {
+			from: plusDays(monday, -7),
+			to: plusDays(monday, -1)
+		},
+		month: {
+			from: firstOfMonth(day),
+			to: day
+		},
+		last_month: {
+			from: firstOfMonth(endOfLastMonth),
+			to: endOfLastMonth
+		}
+	}[name];
+};
+var daysBefore = (days, day = today()) => {
+	const { from, to } = days;
+	if (to >= day) return void 0;
+	if (from === firstOfMonth(to) && plusDays(to, 1).endsWith("-01")) return daysOf("last_month", to);
+	const back = -Math.max(lengthOf(days), 7);
+	return {
+		from: plusDays(from, back),
+		to: plusDays(to, back)
+	};
+};
+var instantsOf = ({ from, to }, zone = timeZone()) => ({
+	from: momentOf(from, "00:00", zone),
+	to: momentOf(plusDays(to, 1), "00:00", zone)
+});
+var CALENDAR = {
+	long: { dateStyle: "long" },
+	weekday: {
+		weekday: "short",
+		day: "numeric",
+		month: "short"
+	},
+	short: {
+		day: "numeric",
+		month: "short"
+	},
+	month: {
+		month: "short",
+		year: "numeric"
+	}
+};
+var calendar = (from, style = "long", to = from) => times(`calendar ${style}`, CALENDAR[style], "UTC").formatRange(new Date(from), new Date(to));
 // src/core/texts/desk-words/say.ts
 var sayWith = (words) => {
 	const find = (kind, word) => words.find(`${kind}_${word}`);
@@ -4476,37 +4580,6 @@ var useTold = (about, look) => {
 		};
 	}, [types.join(), id]);
 };
-// src/core/local.ts
-var ahead = (at, timeZone) => {
-	const shown = new Intl.DateTimeFormat("en-CA", {
-		timeZone,
-		hourCycle: "h23",
-		dateStyle: "short",
-		timeStyle: "medium"
-	}).format(at).replace(", ", "T");
-	return Date.parse(`${shown}Z`) - Math.floor(at / 1e3) * 1e3;
-};
-var momentOf = (date, time, timeZone) => {
-	const wanted = Date.parse(`${date}T${time}:00Z`);
-	const near = wanted - ahead(wanted, timeZone);
-	return new Date(wanted - ahead(near, timeZone)).toISOString();
-};
-var localOf = (at, timeZone) => {
-	const moment = Date.parse(at);
-	const shown = new Date(moment + ahead(moment, timeZone)).toISOString();
-	return [shown.slice(0, 10), shown.slice(11, 16)];
-};
-// src/desk/parts/local.ts
-var DAY_MS = 864e5;
-var zone = () => city().value?.time_zone ?? "UTC";
-var isDay = (date) => /^2\d{3}-\d\d-\d\d$/.test(date);
-var endOf = (date) => {
-	if (!isDay(date)) return void 0;
-	return momentOf(new Date(Date.parse(`${date}T00:00:00Z`) + DAY_MS).toISOString().slice(0, 10), "00:00", zone());
-};
-var beginningOf = (date) => isDay(date) ? momentOf(date, "00:00", zone()) : void 0;
-var dayOf = (at) => at ? localOf(at, zone())[0] : "";
-var lastDayOf = (end) => end ? dayOf(new Date(Date.parse(end) - 1).toISOString()) : "";
 // src/desk/parts/said.ts
 var PLAIN = {
 	name: (field) => t$6.find(field),
@@ -4531,6 +4604,8 @@ var ruleOf = (rule, show) => {
 var said = (error, words = PLAIN) => {
 	const { text, fields } = explain(error);
 	if (!(error instanceof CallError && error.failure.kind === "refused")) return text;
+	const own = t$6.find(`problem_${error.code}`);
+	if (own) return own;
 	const rules = (error.failure.problem.errors ?? []).map(({ pointer, detail }) => {
 		const field = pointer.split("/").findLast((part) => !/^\d*$/.test(part)) ?? "";
 		if (field === "q") return t$6("find_help");
@@ -4614,6 +4689,16 @@ var useRows = (name, ask) => {
 	y$2(() => void rows.again(), [rows]);
 	return rows;
 };
+// src/desk/parts/local.ts
+var DAY_MS = 864e5;
+var zone = () => city().value?.time_zone ?? "UTC";
+var endOf = (date) => {
+	if (!isDay(date)) return void 0;
+	return momentOf(new Date(Date.parse(`${date}T00:00:00Z`) + DAY_MS).toISOString().slice(0, 10), "00:00", zone());
+};
+var beginningOf = (date) => isDay(date) ? momentOf(date, "00:00", zone()) : void 0;
+var dayOf = (at) => at ? localOf(at, zone())[0] : "";
+var lastDayOf = (end) => end ? dayOf(new Date(Date.parse(end) - 1).toISOString()) : "";
 // src/desk/parts/until.tsx
 var faultOfDay = (day, least = "") => {
 	if (day === "") return void 0;
@@ -4693,11 +4778,11 @@ var ENDED = [
 	"cancelled",
 	"no_show"
 ];
-var isOver = ({ state }) => ENDED.includes(state);
+var isOver$1 = ({ state }) => ENDED.includes(state);
 var isLate$1 = (order, now) => {
 	const { state, fulfilment, promised } = order;
 	const waitsAtCounter = fulfilment === "pickup" && state === "ready";
-	return !isOver(order) && state !== "pending" && !waitsAtCounter && now > Date.parse(promised.to);
+	return !isOver$1(order) && state !== "pending" && !waitsAtCounter && now > Date.parse(promised.to);
 };
 // src/desk/order/orders.tsx
 var UNDER_WAY = [
@@ -4714,7 +4799,7 @@ var OrderState = ({ of }) => {
 	return a("span", {
 		class: "side wrap tight",
 		children: [a(Badge, {
-			kind: late || isStuck ? "bad" : isOver(of) ? "plain" : "good",
+			kind: late || isStuck ? "bad" : isOver$1(of) ? "plain" : "good",
 			children: isStuck ? say("delivery", "failed") : say("order", of.state)
 		}), late && a(Badge, {
 			kind: "bad",
@@ -4906,6 +4991,7 @@ var restaurants = async (fresh) => {
 	if (content.value === void 0) throw content.error;
 	return content.value;
 };
+var knownRestaurants = () => kept().value ?? [];
 var restaurant = (id) => kept().value?.find(({ restaurant_id }) => restaurant_id === id);
 var useRestaurants = () => y$2(() => void restaurants().catch(() => void 0), []);
 var nameOf$2 = (id) => {
@@ -4957,7 +5043,7 @@ var Found = ({ text }) => {
 		people.all?.map(({ account_id }) => account_id) ?? [],
 		kitchens.all?.map(({ restaurant_id }) => restaurant_id) ?? []
 	].flat();
-	const only = pageOf(lists.every(({ all }) => all) && (!orders.hasMore || !orders.all?.every((one) => isOver(one))) && first && !second ? first : id);
+	const only = pageOf(lists.every(({ all }) => all) && (!orders.hasMore || !orders.all?.every((one) => isOver$1(one))) && first && !second ? first : id);
 	y$2(() => {
 		if (only) pages.go(only, "replace");
 	}, [only]);
@@ -5006,6 +5092,21 @@ var Hits = ({ title, of, children }) => of.isEmpty ? null : a("section", {
 		children
 	})]
 });
+// src/desk/money/owed.ts
+var owedCount = y$1(0);
+var readOwed = (cursor) => call("GET /v1/admin/refunds/owed", { query: {
+	cursor,
+	limit: 100
+} });
+var countOwed = async () => {
+	const page = await readOwed().catch(() => void 0);
+	if (page) owedCount.value = page.data.length;
+};
+var useOwedCount = (isWanted) => {
+	const count = () => isWanted && countOwed();
+	y$2(() => void count(), [isWanted]);
+	useTold({ types: ["refund."] }, count);
+};
 // src/desk/now/attention.ts
 var LOOK_MS$1 = 1e4;
 var BEEP_S = .5;
@@ -6574,6 +6675,16 @@ var Strip = ({ of }) => {
 			true
 		]);
 	}
+	const owed = owedCount.value;
+	if (owed > 0) {
+		const href = pages.to("finance", { part: "cash" });
+		figures.push([
+			owed,
+			t$6("refunds_owed", { count: owed }),
+			href,
+			true
+		]);
+	}
 	return a("ul", {
 		class: "strip",
 		children: [figures.map(([count, text, href, isBad]) => a("li", { children: a("a", {
@@ -7299,7 +7410,7 @@ var BAD = [
 	"disputed",
 	"lost"
 ];
-var Paid = ({ order }) => {
+var Paid = ({ order, onChange }) => {
 	const { payments = [], refunds = [], payment_state: state } = order;
 	return a("section", {
 		class: "card stack",
@@ -7338,15 +7449,15 @@ var Paid = ({ order }) => {
 						onPress: () => openOver(a(PaymentSheet, { id })),
 						children: t$6("look")
 					})]
-				}, id)), refunds.map(({ refund_id: id, amount, state: how, fault, tip, made_at: at }) => a("li", { children: [
+				}, id)), refunds.map(({ refund_id: id, amount, state: how, fault, tip, made_at: at, owed }) => a("li", { children: [
 					a("b", {
 						class: "number",
 						children: ["−", money(amount)]
 					}),
 					" ",
 					a(Badge, {
-						kind: how === "failed" ? "bad" : "good",
-						children: say("refund", how)
+						kind: owed ? "warm" : how === "failed" ? "bad" : "good",
+						children: owed ? t$6("refund_is_owed") : say("refund", how)
 					}),
 					" ",
 					a("small", {
@@ -7357,7 +7468,16 @@ var Paid = ({ order }) => {
 							" ",
 							tip?.amount === amount.amount ? t$6("tip") : t$6("borne_by", { who: say("fault", fault) })
 						]
-					})
+					}),
+					owed && mayJudge("support", order) && a("p", { children: a(Later, {
+						page: "OwedButton",
+						of: {
+							refund_id: id,
+							amount
+						},
+						number: order.number,
+						onDone: onChange
+					}) })
 				] }, id))]
 			})
 		]
@@ -7423,6 +7543,7 @@ var RefundDeed = ({ order, onDone }) => {
 	};
 	const isTooMuch = amount.amount > most.amount;
 	const who = isTip ? "customer" : fault.value;
+	const isCash = order.payment_state.startsWith("cash_") && !isTip;
 	const give = async (key) => {
 		const body = {
 			...isByLines ? { lines } : {
@@ -7442,9 +7563,9 @@ var RefundDeed = ({ order, onDone }) => {
 	return a(Deed, {
 		title: t$6("refund_of", { number }),
 		act: amount.amount > 0 ? t$6("refund_amount", { amount: money(amount) }) : t$6("refund"),
-		done: t$6("refund_done"),
+		done: t$6(isCash ? "refund_cash_done" : "refund_done"),
 		waits: amount.amount === 0 || isTooMuch || !who || !reason.value.trim(),
-		what: t$6("refund_what", { most: money(most) }),
+		what: t$6(isCash ? "refund_cash_what" : "refund_what", { most: money(most) }),
 		onDo: give,
 		children: [
 			a(OneOf, {
@@ -7617,7 +7738,7 @@ var Link = ({ to, note }) => {
 var useCourier = (order) => {
 	const told = useSignal(void 0);
 	const { order_id: id, courier_id: courier } = order;
-	const isRiding = Boolean(courier) && !isOver(order);
+	const isRiding = Boolean(courier) && !isOver$1(order);
 	y$2(() => {
 		if (!isRiding) return;
 		couriers().load(readCouriers);
@@ -7756,6 +7877,14 @@ var Carrying = ({ order, onDone }) => {
 	}), rescue(t$6("rescue"))] });
 };
 // src/desk/order/page.tsx
+var ENDS = [
+	"completed",
+	"cancelled",
+	"rejected",
+	"expired",
+	"no_show"
+];
+var isOver = ({ state }) => ENDS.includes(state);
 var nameOf = (id) => `order/${id}`;
 var read$1 = (id) => () => answer("GET /v1/order/{order_id}", { path: { order_id: id } });
 var orderTitle = (id) => {
@@ -7815,7 +7944,14 @@ var OrderView = ({ order, onChange }) => {
 					class: "stack apart",
 					children: [
 						a(Priced, { order }),
-						a(Paid, { order }),
+						a(Paid, {
+							order,
+							onChange
+						}),
+						isOver(order) && a(Later, {
+							page: "OrderPapers",
+							order
+						}),
 						order.claim_ids && order.claim_ids.length > 0 && a(Claims, { order })
 					]
 				}),
@@ -8446,6 +8582,7 @@ var wayOf = ({ name }) => {
 	if (name === "order") return "orders";
 	if (name === "hours") return "plans";
 	if (name === "queue") return "queues";
+	if (name === "finance" || name === "run") return "money";
 	if (name === "part") return "city";
 	return name === "list" || name === "person" || name === "work" ? "people" : name;
 };
@@ -8460,6 +8597,7 @@ var titleOf = (place, ways) => {
 };
 var backOf = ({ name, values }) => {
 	if (name === "order") return { href: pages.to("orders") };
+	if (name === "run") return { href: pages.to("finance", { part: "payouts" }) };
 	if (name === "person") return { href: pages.to("people") };
 	if (name !== "work") return void 0;
 	const part = values.id.startsWith("cou_") ? "couriers" : "restaurants";
@@ -8497,6 +8635,15 @@ var Content = ({ place }) => {
 		}, place.values.id);
 		case "work": return a(Later, {
 			page: "Work",
+			id: place.values.id
+		}, place.values.id);
+		case "money": return a(Later, { page: "MoneyPage" });
+		case "finance": return a(Later, {
+			page: "MoneyPage",
+			part: place.values.part
+		});
+		case "run": return a(Later, {
+			page: "RunPage",
 			id: place.values.id
 		}, place.values.id);
 		case "cities": return hasCities() ? a(Later, { page: "CitiesPage" }) : a(Lost, { start: pages.to("now") });
@@ -8559,6 +8706,7 @@ var Page = () => {
 	useCounts(isAtWork && place.name !== "now");
 	useCourierNames(isAtWork);
 	useAttention(isAtWork);
+	useOwedCount(isAtWork);
 	useTold({ types: ["role."] }, () => readMe().catch(() => void 0));
 	y$2(closeOver, [place]);
 	const opening = useOpening();
@@ -8583,6 +8731,10 @@ var Page = () => {
 			count: waiting(counts)
 		},
 		way("people", "people"),
+		{
+			...way("money", "chart"),
+			count: owedCount.value
+		},
 		{
 			...way("city", "city"),
 			...opening
@@ -8619,4 +8771,4 @@ startApp({
 	page: Page,
 	onStart
 });
-export { $, A$1 as A, AccountForm, AnyOf, Badge, Button, ButtonLink, CallError, Cards, Choose, CitySwitch, Decide$1 as Decide, Deed, Empty, Facts, Field, Icon, LANGUAGES, Later, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, OrdersOf, Parts, PersonContact, PushCard, Reason, Row, Rows$1 as Rows, SIGNS, SILENT_MS, Sheet, ShowContact, Shown, Skeleton, Submit, Switch, Tabled, Until, _$1 as _, a, account, addressOf$1 as addressOf, ago, answer, askForCode, beginningOf, call, callIn, changePassword, checklist, chooseLanguage, cities, city, cityName, closeOver, contentOf, count$1 as count, countdown, courierName, couriers, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, guest, hasCities, healthOf, inCity, inCurrency, isHomeSilent, isIn, isLoggedIn, isLoginRefused, isOptional, isRefused, j, language, lastDayOf, learnHome, like, list, load, localOf, logOut, may, mayJudge, metresBetween, minutes, momentOf, money, nameOf$2 as nameOf, now, numberIn, openOver, openingPage, otherCity, pageOf, pages, placeOf$1 as placeOf, problem, readApplications, readChecklist, readCouriers, readMe, readUser, restaurant, restaurants, said, say, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t$4 as t, t$5 as t$1, t$6 as t$2, taxRate, time, timeZone, toast, typedOf, unitOf, untilAnswered, useChannels, useComputed, useContent, useNow, usePeople, useRestaurants, useRows, useSignal, useText, useTold, user, userHasPassword, whyNoCode, y$1 as y, y$2 as y$1 };
+export { $, A$1 as A, AccountForm, AnyOf, Badge, Button, ButtonLink, CallError, Cards, Choose, CitySwitch, Decide$1 as Decide, Deed, Empty, Facts, Field, Icon, LANGUAGES, Later, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, OrdersOf, PERIODS, Parts, PersonContact, PushCard, Reason, Receipt, Row, Rows$1 as Rows, SIGNS, SILENT_MS, Sheet, ShowContact, Shown, Skeleton, Submit, Switch, Table, Tabled, Until, _$1 as _, a, account, addressOf$1 as addressOf, ago, answer, askForCode, beginningOf, calendar, call, callIn, changePassword, checklist, chooseLanguage, cities, city, cityName, closeOver, contentOf, count$1 as count, countOwed, countdown, courierName, couriers, date, day, dayOf, daysBefore, daysOf, distance, drawKey, endOf, explain, faultOfDay, guest, hasCities, healthOf, inCity, inCurrency, instantsOf, isDay, isHomeSilent, isIn, isLoggedIn, isLoginRefused, isOptional, isRefused, j, j$2 as j$1, knownRestaurants, language, lastDayOf, learnHome, lengthOf, like, list, load, localOf, logInAgain, logOut, may, mayJudge, metresBetween, minutes, momentOf, money, nameOf$2 as nameOf, now, numberIn, openOver, openingPage, otherCity, owedCount, pageOf, pages, percent, placeOf$1 as placeOf, plusDays, problem, readApplications, readChecklist, readCouriers, readMe, readOwed, readUser, restaurant, restaurants, said, say, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t$4 as t, t$5 as t$1, t$6 as t$2, taxRate, time, timeZone, toast, today, typedOf, unitOf, untilAnswered, useChannels, useComputed, useContent, useNow, usePeople, useRestaurants, useRows, useSignal, useText, useTold, user, userHasPassword, whyNoCode, y$1 as y, y$2 as y$1 };

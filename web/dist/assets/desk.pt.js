@@ -166,7 +166,7 @@ export default {
 		"decision": "Decisão",
 		"to_order": "Encomenda {number}",
 		"refuse": "Recusar",
-		"settle_what": "O cliente pede {amount}. O valor que indicar é reembolsado de imediato.",
+		"settle_what": "O cliente pede {amount}. O que indicar volta de imediato ao cartão. Se pagou em dinheiro, cabe-lhe devolvê-lo.",
 		"settle_no": "O cliente não recebe reembolso e pode ler o seu motivo.",
 		"zero_refuses": "Escreva 0 para recusar a reclamação.",
 		"no_fraud": "Sem encomendas suspeitas",
@@ -311,7 +311,17 @@ export default {
 		"reopen": "Reabrir a cidade",
 		"reopen_what": "Registe primeiro os pagamentos, bloqueios e acessos retirados que o restauro desfez. As encomendas abertas continuam; as expiradas são canceladas e reembolsadas.",
 		"founded": "Fundou a cidade",
-		"quarantined": "Sem ofertas: as posições parecem falsas"
+		"quarantined": "Sem ofertas: as posições parecem falsas",
+		"money": "Finanças",
+		"refunds_owed": {
+			"one": "reembolso em dinheiro por pagar",
+			"other": "reembolsos em dinheiro por pagar"
+		},
+		"refund_cash_what": "A encomenda foi paga em dinheiro, por isso tem de devolver o valor. Ainda podem ser reembolsados no máximo {most}.",
+		"refund_cash_done": "O reembolso fica em dívida. Consta em Finanças até o marcar como pago.",
+		"refund_is_owed": "Ainda por devolver",
+		"problem_payout_moved_on": "O pagamento mudou entretanto e já não o permite.",
+		"problem_run_not_released": "A cópia de segurança ainda não tem este lote. Tente dentro de momentos."
 	},
 	"shared": {
 		"back": "Voltar",
@@ -394,7 +404,7 @@ export default {
 		"consent_terms": "Ao continuar, aceita os nossos {link}.",
 		"consent_privacy": "Leia a nossa {link}.",
 		"support": "O nosso apoio",
-		"seller": "Vendedor",
+		"seller": "Encomendado através de",
 		"vat_id": "NIF"
 	},
 	"problems": {
@@ -489,7 +499,8 @@ export default {
 		"orders_need_login": "{city} mostra as suas encomendas depois de lá iniciar sessão.",
 		"export_missing": "O ficheiro está incompleto. Em falta: {cities}. Descarregue-o novamente mais tarde.",
 		"erasure_pending": "Ainda por confirmar: {cities}. Esses dados são apagados automaticamente assim que a cidade responder e as encomendas em curso terminarem.",
-		"in_all_cities": "Aplica-se a todas as cidades."
+		"in_all_cities": "Aplica-se a todas as cidades.",
+		"login_fresh": "Para sua segurança, entre de novo. O que escreveu é mantido."
 	},
 	"desk-words": {
 		"customer": "cliente",
@@ -586,7 +597,7 @@ export default {
 		"refund_pending": "Reembolso em curso",
 		"refund_done": "Reembolsado",
 		"refund_failed": "Reembolso falhado",
-		"refund_by_hand": "A reembolsar em dinheiro",
+		"refund_by_hand": "Devolvido",
 		"refunded_partially_refunded": "Reembolsada em parte",
 		"refunded_refunded": "Totalmente reembolsada",
 		"tip_courier": "gorjeta para o estafeta",

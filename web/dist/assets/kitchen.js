@@ -1,6 +1,6 @@
 // node_modules/preact/dist/preact.mjs
 var n$1;
-var t$13;
+var t$17;
 var r$4;
 var i$2;
 var f$3;
@@ -38,7 +38,7 @@ function m$4(r, i, f, u, o) {
 		__e: null,
 		__c: null,
 		constructor: h$3,
-		__v: o || ++t$13,
+		__v: o || ++t$17,
 		__i: -1,
 		__u: 0
 	};
@@ -290,7 +290,7 @@ n$1 = { __e: function(n, t, r, i) {
 		}
 	}
 	throw u$2 = 0, n;
-} }, t$13 = 0, r$4 = function(n) {
+} }, t$17 = 0, r$4 = function(n) {
 	return null != n && n.constructor === h$3;
 }, x$2.prototype.setState = function(n, t) {
 	var r = this.__s;
@@ -301,7 +301,7 @@ n$1 = { __e: function(n, t, r, i) {
 	return n.__v.__b - t.__v.__b;
 }, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$3 = 0, a$4 = {}, s$3 = 0;
 // node_modules/preact/hooks/dist/hooks.mjs
-var t$12;
+var t$16;
 var r$3;
 var u$1;
 var o$2 = Object.is;
@@ -314,7 +314,7 @@ var v$1 = e$1.diffed;
 var l$1 = e$1.__c;
 var h$2 = e$1.unmount;
 function m$3(n) {
-	var u = t$12++;
+	var u = t$16++;
 	e$1.__h && e$1.__h(r$3, u, i$1 || n), i$1 = 0;
 	var o = r$3.__H || (r$3.__H = {
 		__: [],
@@ -401,7 +401,7 @@ e$1.__k = x$1, e$1.__r = function(n) {
 	var u = n.__c, o = u.__H;
 	o && (r$3 == u ? u.__h = [] : (o.__h.some(z), o.__h.some(B)), o.__h = [], o.__.some(function(n) {
 		n.__N && (n.__ = n.__N), n.u = n.__N = void 0;
-	})), r$3 = u, t$12 = 0;
+	})), r$3 = u, t$16 = 0;
 }, e$1.diffed = function(n) {
 	v$1 && v$1(n);
 	var t = n.__c;
@@ -463,7 +463,7 @@ function D(n, t) {
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
 var i = Symbol.for("preact-signals");
-function t$11() {
+function t$15() {
 	if (!(v > 1)) {
 		var i, t = !1;
 		(function() {
@@ -508,7 +508,7 @@ function r$2(i) {
 	try {
 		return i();
 	} finally {
-		t$11();
+		t$15();
 	}
 }
 var n;
@@ -664,7 +664,7 @@ Object.defineProperty(l.prototype, "value", {
 			try {
 				for (var r = this.t; void 0 !== r; r = r.x) r.t.N();
 			} finally {
-				t$11();
+				t$15();
 			}
 		}
 	}
@@ -792,7 +792,7 @@ function p$1(i) {
 			throw t;
 		} finally {
 			o$1 = n;
-			t$11();
+			t$15();
 		}
 	}
 }
@@ -810,7 +810,7 @@ function S(i) {
 	try {
 		if (8 & this.f) g$1(this);
 	} finally {
-		t$11();
+		t$15();
 	}
 }
 function m$2(i, t) {
@@ -1646,12 +1646,12 @@ var pauseFor = (ms, signal) => new Promise((resolve, reject) => {
 });
 // src/core/codes.ts
 var NAME = "code";
-var KEEP_MS$1 = 9e5;
+var KEEP_MS$2 = 9e5;
 var awaited = y$1();
 var awaitedCode = awaited;
 var recallCode = () => {
 	const kept = small.read(NAME);
-	if (kept && kept.sent_at > now() - KEEP_MS$1) awaited.value = kept;
+	if (kept && kept.sent_at > now() - KEEP_MS$2) awaited.value = kept;
 	else forgetCode();
 	return awaited.peek() !== void 0;
 };
@@ -1694,7 +1694,7 @@ var untilAnswered = async (ask, signal) => {
 	}
 };
 // src/core/store.ts
-var KEEP_MS = 12096e5;
+var KEEP_MS$1 = 12096e5;
 var RECALL_MS = 50;
 var Content = class {
 	#name;
@@ -1799,7 +1799,7 @@ var forgetContent = async () => {
 var revision = y$1(0);
 var contentRevision = revision;
 var forgetOldContent = async () => {
-	const old = (await large.all("content", "").catch(() => [])).filter(({ at }) => at < now() - KEEP_MS);
+	const old = (await large.all("content", "").catch(() => [])).filter(({ at }) => at < now() - KEEP_MS$1);
 	await Promise.all(old.map(({ name }) => large.forget("content", name))).catch(() => void 0);
 };
 // src/core/tokens.ts
@@ -1894,6 +1894,7 @@ var startSession = () => {
 	});
 };
 var askForCode = () => void askLogin("needed");
+var logInAgain = () => askLogin("fresh");
 var onForget = (clear, ...names) => {
 	clearers.add(clear);
 	personal.push(...names);
@@ -2126,7 +2127,7 @@ var loadTexts = async (script) => {
 	await scripts.get(script);
 };
 // src/core/texts/kitchen/index.ts
-var t$10 = speakLoaded("kitchen");
+var t$14 = speakLoaded("kitchen");
 // src/core/visits.ts
 var MOST_OFFERS = 3;
 var EXCHANGE_MS = 8e3;
@@ -2580,7 +2581,7 @@ var startPush = (name, path, open) => {
 // src/core/texts/shared/index.ts
 var shared = speakLoaded("shared");
 // src/core/texts/cities/index.ts
-var t$9 = speakLoaded("cities");
+var t$13 = speakLoaded("cities");
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
 var f = Symbol.for("pv");
 var o = 0;
@@ -2621,6 +2622,7 @@ var LINES = {
 	clock: "M12 3.800a8.2 8.2 0 1 0 0 16.4 8.2 8.2 0 0 0 0-16.400M12 7.800v4.400l3 1.9",
 	close: "M6 6l12 12M18 6L6 18",
 	down: "M5.5 9.5 12 16l6.5-6.5",
+	download: "M12 3.5V15M8 11.5l4 3.5 4-3.5M5 20h14",
 	edit: "M5 19l.8-4L15.5 5.300l3.2 3.200L9 18.200zM13.5 7.300l3.2 3.2",
 	erase: "M9 5.5h11.5v13H9L3.5 12zM11.8 9.5l5 5M16.8 9.5l-5 5",
 	flame: "M12 3.500c.5 3.5 5.5 5.5 5.5 10.500a5.5 5.5 0 0 1-11 0c0-2.5 1.5-4 2.5-5 .3 1.5 1 2.3 1.8 2.500C10.5 9 11 6 12 3.5",
@@ -2733,7 +2735,7 @@ var ButtonLink = (props) => a$1("a", {
 	children: [props.icon && a$1(Icon, { name: props.icon }), props.children]
 });
 // src/ui/row.tsx
-var Rows$1 = ({ children, apart }) => a$1("ul", {
+var Rows = ({ children, apart }) => a$1("ul", {
 	class: apart ? "rows apart" : "rows card",
 	children
 });
@@ -3060,8 +3062,8 @@ var CityList = () => {
 	const last = findCity(small.read("last-city"));
 	const back = last && { back: { href: startIn(last.slug) } };
 	return a$1(Shell, {
-		title: t$9("choose"),
-		app: t$9("choose"),
+		title: t$13("choose"),
+		app: t$13("choose"),
 		menu: "none",
 		connection: "on",
 		...back,
@@ -3070,18 +3072,18 @@ var CityList = () => {
 			children: [
 				Boolean(linkedCity(location.href)) && a$1("p", {
 					role: "alert",
-					children: t$9("unknown")
+					children: t$13("unknown")
 				}),
 				a$1(Button, {
 					icon: "map",
 					onPress: locate,
-					children: t$9("locate")
+					children: t$13("locate")
 				}),
 				isLost.value && a$1("p", {
 					role: "alert",
-					children: t$9("not_located")
+					children: t$13("not_located")
 				}),
-				a$1(Rows$1, { children: cities.value.toSorted((a, b) => a.name.localeCompare(b.name)).map((city) => a$1(Row, {
+				a$1(Rows, { children: cities.value.toSorted((a, b) => a.name.localeCompare(b.name)).map((city) => a$1(Row, {
 					picture: a$1(Icon, { name: "city" }),
 					title: a$1("bdi", { children: city.name }),
 					href: addressIn(city)
@@ -3097,7 +3099,7 @@ var CitySwitch = ({ href = startIn() }) => {
 		children: a$1(ButtonLink, {
 			icon: "city",
 			href,
-			label: t$9("change", { city }),
+			label: t$13("change", { city }),
 			children: [a$1("bdi", { children: city }), a$1(Icon, { name: "down" })]
 		})
 	}) : null;
@@ -3504,7 +3506,7 @@ var STATES$3 = [
 	"ready",
 	"handed_off"
 ];
-var PAGE$4 = 100;
+var PAGE$5 = 100;
 var PAGES_MOST = 5;
 var MINUTE_MS$1 = 6e4;
 var answered = new Map();
@@ -3520,7 +3522,7 @@ var readAll$1 = async () => {
 	for (let page = 1;; page++) {
 		const query = {
 			state: STATES$3,
-			limit: PAGE$4,
+			limit: PAGE$5,
 			cursor
 		};
 		const done = await answer("GET /v1/restaurant/{id}/orders", {
@@ -3618,18 +3620,18 @@ var isRemade = ({ state, timeline }) => [
 // src/core/texts/rescued/index.ts
 var rescued = speakLoaded("rescued");
 // src/core/texts/kitchen-courier/index.ts
-var t$8 = speakLoaded("kitchen-courier");
+var t$12 = speakLoaded("kitchen-courier");
 // src/kitchen/board/courier-note.tsx
 var CourierNote = ({ order }) => {
 	const { lacks_courier, courier_expected_at: at } = order;
 	if (at) return a$1("p", {
 		class: "soft",
-		children: t$8("expected", { time: time$1(at) })
+		children: t$12("expected", { time: time$1(at) })
 	});
 	if (!lacks_courier) return null;
 	return a$1("p", {
 		class: "said",
-		children: [a$1(Icon, { name: "bike" }), t$8("nobody")]
+		children: [a$1(Icon, { name: "bike" }), t$12("nobody")]
 	});
 };
 // src/kitchen/board/ticket.tsx
@@ -3640,7 +3642,7 @@ var Ticket = ({ order, way, end, look, place, onTouch, onOpen, children }) => {
 	const age = ageToCheck(order);
 	return a$1("article", {
 		class: `ticket ${look ?? ""}`,
-		"aria-label": t$10("order", { number }),
+		"aria-label": t$14("order", { number }),
 		"data-moved": place % 4,
 		onPointerDown: onTouch,
 		children: a$1("div", {
@@ -3658,7 +3660,7 @@ var Ticket = ({ order, way, end, look, place, onTouch, onOpen, children }) => {
 							}),
 							a$1("span", {
 								class: "heard",
-								children: t$10("details")
+								children: t$14("details")
 							}),
 							a$1(Icon, { name: "next" })
 						]
@@ -3683,11 +3685,11 @@ var Ticket = ({ order, way, end, look, place, onTouch, onOpen, children }) => {
 							text: rescued("cook_again")
 						}),
 						isUrgent && a$1(Note, { text: note }),
-						a$1(Dishes$1, { lines: order.receipt.lines }),
+						a$1(Dishes$2, { lines: order.receipt.lines }),
 						note && !isUrgent && a$1(Note, { text: note }),
 						age > 0 && a$1(Note, {
 							urgent: false,
-							text: t$10("check_age", { age })
+							text: t$14("check_age", { age })
 						}),
 						a$1(CourierNote, { order })
 					]
@@ -3697,7 +3699,7 @@ var Ticket = ({ order, way, end, look, place, onTouch, onOpen, children }) => {
 		})
 	});
 };
-var Dishes$1 = ({ lines }) => a$1("ul", {
+var Dishes$2 = ({ lines }) => a$1("ul", {
 	class: "dishes",
 	children: lines.map((line, place) => a$1("li", { children: [a$1("b", {
 		class: line.quantity > 1 ? "times many" : "times",
@@ -3721,7 +3723,7 @@ var Note = ({ text, urgent }) => {
 	const isUrgent = urgent ?? isAllergy(text);
 	return a$1("p", {
 		class: isUrgent ? "said allergy" : "said",
-		children: [a$1(Icon, { name: isUrgent ? "alert" : "note" }), a$1("span", { children: [isUrgent && a$1("b", { children: [t$10("allergy"), " "] }), a$1("bdi", { children: text })] })]
+		children: [a$1(Icon, { name: isUrgent ? "alert" : "note" }), a$1("span", { children: [isUrgent && a$1("b", { children: [t$14("allergy"), " "] }), a$1("bdi", { children: text })] })]
 	});
 };
 var Due = ({ at }) => {
@@ -3731,7 +3733,7 @@ var Due = ({ at }) => {
 		class: isLate ? "due late" : "due",
 		children: [a$1("bdi", {
 			class: "left number",
-			children: left.value === 0 ? t$10("now") : isLate ? `+${minutes(-left.value)}` : minutes(left.value)
+			children: left.value === 0 ? t$14("now") : isLate ? `+${minutes(-left.value)}` : minutes(left.value)
 		}), a$1("time", {
 			class: "number",
 			dateTime: at,
@@ -3762,11 +3764,11 @@ var Columns = ({ places, onOpen }) => {
 		class: "board",
 		children: [
 			a$1(Column, {
-				name: t$10("new"),
+				name: t$14("new"),
 				icon: "bell",
 				class: "fresh",
 				count: fresh.length,
-				empty: t$10("no_new"),
+				empty: t$14("no_new"),
 				children: fresh.map((order, place) => a$1(Fresh, {
 					order,
 					place,
@@ -3774,11 +3776,11 @@ var Columns = ({ places, onOpen }) => {
 				}, order.order_id))
 			}),
 			a$1(Column, {
-				name: t$10("cooking"),
+				name: t$14("cooking"),
 				icon: "pot",
 				class: "cooking",
 				count: cooking.length,
-				empty: t$10("no_cooking"),
+				empty: t$14("no_cooking"),
 				children: [cooking.map((order, place) => a$1(Cooking, {
 					order,
 					place,
@@ -3789,11 +3791,11 @@ var Columns = ({ places, onOpen }) => {
 				})]
 			}),
 			a$1(Column, {
-				name: t$10("ready"),
+				name: t$14("ready"),
 				icon: "bag",
 				class: "ready",
 				count: ready.length + returning.length,
-				empty: t$10("no_ready"),
+				empty: t$14("no_ready"),
 				children: [returning.map((order, place) => a$1(Returning, {
 					order,
 					place
@@ -3831,19 +3833,19 @@ var Fresh = ({ order, place, onOpen }) => {
 			children: [a$1("p", {
 				class: "grow soft",
 				"aria-hidden": "true",
-				children: !slot && t$10("ready_in")
+				children: !slot && t$14("ready_in")
 			}), a$1("button", {
 				type: "button",
 				class: "cannot",
 				onClick: () => onOpen("reject", order),
-				children: t$10("cannot")
+				children: t$14("cannot")
 			})]
 		}), slot ? a$1(Button, {
 			kind: "main",
 			large: true,
 			wide: true,
 			onPress: () => take(),
-			children: t$10("accept_for", {
+			children: t$14("accept_for", {
 				day: day(slot),
 				time: time$1(slot)
 			})
@@ -3852,7 +3854,7 @@ var Fresh = ({ order, place, onOpen }) => {
 			disabled: isSending.value,
 			children: [a$1("legend", {
 				class: "heard",
-				children: t$10("ready_in")
+				children: t$14("ready_in")
 			}), READY_IN.map((answer) => a$1(Button, {
 				large: true,
 				kind: answer === own ? "main" : "plain",
@@ -3886,7 +3888,7 @@ var Cooking = ({ order, place, onOpen }) => {
 			role: "status",
 			children: [a$1("span", {
 				class: "grow",
-				children: t$10("asked")
+				children: t$14("asked")
 			}), a$1(Countdown, {
 				until: substitution.answer_by,
 				urgent_s: 0
@@ -3898,20 +3900,20 @@ var Cooking = ({ order, place, onOpen }) => {
 				large: true,
 				icon: "pot",
 				onPress: () => told$1(say(order, { status: "preparing" })),
-				children: t$10("start")
+				children: t$14("start")
 			}), a$1(Button, {
 				kind: isWaiting ? "plain" : "main",
 				large: true,
 				icon: "check",
 				onPress: () => told$1(say(order, { status: "ready" })),
-				children: t$10("is_ready")
+				children: t$14("is_ready")
 			})]
 		})
 	});
 };
 var Later = ({ orders, onOpen }) => a$1("section", {
 	class: "later",
-	children: [a$1("h3", { children: t$10("later") }), a$1("ul", { children: orders.map((order) => a$1("li", { children: a$1("button", {
+	children: [a$1("h3", { children: t$14("later") }), a$1("ul", { children: orders.map((order) => a$1("li", { children: a$1("button", {
 		type: "button",
 		onClick: () => onOpen("details", order),
 		children: [
@@ -3946,25 +3948,25 @@ var Ready = ({ order, place, onOpen }) => a$1(Ticket, {
 		large: true,
 		wide: true,
 		onPress: () => onOpen("hand_over", order),
-		children: t$10("hand_over")
+		children: t$14("hand_over")
 	})
 });
 var Waits = ({ since }) => {
 	return a$1("bdi", {
 		class: "waits number",
-		children: t$10("waits", { minutes: minutes(useComputed(() => Math.max(0, -minutesTo(since, second.value))).value) })
+		children: t$14("waits", { minutes: minutes(useComputed(() => Math.max(0, -minutesTo(since, second.value))).value) })
 	});
 };
 var Returning = ({ order, place }) => a$1(Ticket, {
 	order,
 	place,
 	look: "late",
-	way: t$10("comes_back"),
+	way: t$14("comes_back"),
 	end: null,
 	children: order.handover_code && a$1("p", {
 		class: "code",
 		children: [
-			t$10("say_code"),
+			t$14("say_code"),
 			" ",
 			a$1("b", {
 				class: "number",
@@ -3974,13 +3976,13 @@ var Returning = ({ order, place }) => a$1(Ticket, {
 	})
 });
 var Way = ({ order }) => {
-	if (order.fulfilment === "pickup") return a$1($, { children: t$10("pickup") });
-	if (order.state === "placed") return a$1($, { children: t$10("delivery") });
+	if (order.fulfilment === "pickup") return a$1($, { children: t$14("pickup") });
+	if (order.state === "placed") return a$1($, { children: t$14("delivery") });
 	if (order.delivery_state === "at_store") return a$1("b", {
 		class: "is-here",
-		children: [a$1(Icon, { name: "bike" }), t$10("courier_here")]
+		children: [a$1(Icon, { name: "bike" }), t$14("courier_here")]
 	});
-	return a$1($, { children: t$10(order.delivery_state === "assigned" ? "courier_coming" : "courier_sought") });
+	return a$1($, { children: t$14(order.delivery_state === "assigned" ? "courier_coming" : "courier_sought") });
 };
 // src/core/phone.ts
 var NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
@@ -4066,9 +4068,9 @@ var Paper = ({ order }) => {
 			children: [when !== "asap" && a$1("small", { children: day(ready) }), time$1(ready)]
 		})] }),
 		a$1("p", { children: [
-			t$10(order.fulfilment === "pickup" ? "pickup" : "delivery"),
+			t$14(order.fulfilment === "pickup" ? "pickup" : "delivery"),
 			" · ",
-			t$10("placed_at"),
+			t$14("placed_at"),
 			" ",
 			time$1(order.placed_at)
 		] }),
@@ -4077,12 +4079,12 @@ var Paper = ({ order }) => {
 		a$1("ul", { children: receipt.lines.map((line, at) => a$1(Line$1, { line }, at)) }),
 		age > 0 && a$1("p", {
 			class: "framed",
-			children: t$10("check_age", { age })
+			children: t$14("check_age", { age })
 		}),
 		isCash && a$1("p", {
 			class: "cash",
 			children: [
-				t$10("to_pay"),
+				t$14("to_pay"),
 				" ",
 				a$1("b", { children: money(receipt.total) })
 			]
@@ -4100,7 +4102,7 @@ var Line$1 = ({ line }) => a$1("li", { children: [a$1("b", { children: [line.qua
 ] })] });
 var Said = ({ text }) => a$1("p", {
 	class: isAllergy(text) ? "framed warning" : "framed",
-	children: [isAllergy(text) && a$1("b", { children: [t$10("allergy"), " "] }), text]
+	children: [isAllergy(text) && a$1("b", { children: [t$14("allergy"), " "] }), text]
 });
 // src/kitchen/print/print.tsx
 var PATIENCE_MS$1 = 6e4;
@@ -4171,26 +4173,26 @@ var DetailSheet = ({ order, onReject, onReplace, onClose }) => {
 	const { note, promised, substitution, handover_code: code } = order;
 	return a$1(Sheet, {
 		aside: true,
-		title: t$10("order", { number: numberOf$1(order) }),
+		title: t$14("order", { number: numberOf$1(order) }),
 		onClose,
 		children: [
 			a$1("dl", {
 				class: "facts",
 				children: [
 					a$1(Fact, {
-						name: t$10("promised"),
+						name: t$14("promised"),
 						children: [order.when === "asap" ? "" : `${day(promised.from)}, `, span(promised.from, promised.to)]
 					}),
 					order.ready_at && a$1(Fact, {
-						name: t$10("ready_at"),
+						name: t$14("ready_at"),
 						children: time$1(order.ready_at)
 					}),
 					a$1(Fact, {
-						name: t$10("total"),
+						name: t$14("total"),
 						children: money(order.receipt.total)
 					}),
 					code && order.fulfilment === "delivery" && a$1(Fact, {
-						name: t$10("courier_code"),
+						name: t$14("courier_code"),
 						children: code
 					})
 				]
@@ -4205,31 +4207,31 @@ var DetailSheet = ({ order, onReject, onReplace, onClose }) => {
 				})]
 			}),
 			note && a$1(Note, { text: note }),
-			a$1(Dishes$1, { lines: order.receipt.lines }),
+			a$1(Dishes$2, { lines: order.receipt.lines }),
 			substitution && a$1("p", {
 				class: "asked",
-				children: t$10("asked")
+				children: t$14("asked")
 			}),
 			isCooking && !substitution && a$1($, { children: [a$1(Delay, { order }), a$1(Button, {
 				large: true,
 				wide: true,
 				icon: "turn",
 				onPress: onReplace,
-				children: t$10("something_missing")
+				children: t$14("something_missing")
 			})] }),
 			a$1(Button, {
 				large: true,
 				wide: true,
 				icon: "print",
 				onPress: () => printTicket(order),
-				children: t$10("print")
+				children: t$14("print")
 			}),
 			a$1(Button, {
 				kind: "bad",
 				large: true,
 				wide: true,
 				onPress: onReject,
-				children: t$10(order.state === "placed" ? "cannot" : "cancel_this")
+				children: t$14(order.state === "placed" ? "cannot" : "cancel_this")
 			})
 		]
 	});
@@ -4249,7 +4251,7 @@ var Delay = ({ order }) => {
 	return a$1("fieldset", {
 		class: "longer",
 		children: [
-			a$1("legend", { children: t$10("needs_longer") }),
+			a$1("legend", { children: t$14("needs_longer") }),
 			LONGER$1.map((more) => a$1(Button, {
 				large: true,
 				onPress: () => needLonger(more),
@@ -4436,20 +4438,20 @@ var HandOverSheet = ({ order, onClose }) => {
 		if (!problem.value) onClose();
 	};
 	return a$1(Sheet, {
-		title: t$10("hand_over_order", { number: numberOf$1(order) }),
+		title: t$14("hand_over_order", { number: numberOf$1(order) }),
 		onClose,
 		foot: a$1(Button, {
 			kind: "quiet",
 			wide: true,
 			onPress: () => close("no_show"),
-			children: t$10("nobody_came")
+			children: t$14("nobody_came")
 		}),
 		children: [
-			a$1(Dishes$1, { lines: order.receipt.lines }),
+			a$1(Dishes$2, { lines: order.receipt.lines }),
 			order.payment_state === "cash_due" && a$1("p", {
 				class: "asked",
 				children: [
-					t$10("to_pay"),
+					t$14("to_pay"),
 					" ",
 					a$1("b", {
 						class: "number",
@@ -4458,16 +4460,16 @@ var HandOverSheet = ({ order, onClose }) => {
 				]
 			}),
 			age > 0 && a$1(Switch, {
-				label: t$10("age_checked", { age }),
-				detail: t$10("age_hint"),
+				label: t$14("age_checked", { age }),
+				detail: t$14("age_hint"),
 				on: isAgeChecked.value,
 				onChange: into(isAgeChecked)
 			}),
 			age > 0 && !isAgeChecked.value ? a$1(Problem, { text: problem.value }) : a$1($, { children: [a$1("p", {
 				class: "strong",
-				children: t$10("ask_for_pin")
+				children: t$14("ask_for_pin")
 			}), a$1(PinPad, {
-				label: t$10("ask_for_pin"),
+				label: t$14("ask_for_pin"),
 				length: DIGITS,
 				value: pin.value,
 				problem: problem.value,
@@ -4570,11 +4572,11 @@ var RejectSheet = ({ order, onClose }) => {
 		await end("out_of_stock");
 		if (!problem.value) await takeOff(missing.value ?? []);
 	};
-	const title = t$10(isNew ? "reject" : "cancel_order", { number: numberOf$1(order) });
+	const title = t$14(isNew ? "reject" : "cancel_order", { number: numberOf$1(order) });
 	if (missing.value) {
 		const dishes = new Map(order.receipt.lines.map(({ dish_id: id, title }) => [id, title]));
 		return a$1(Sheet, {
-			title: t$10("what_is_out"),
+			title: t$14("what_is_out"),
 			onClose,
 			foot: a$1(Button, {
 				kind: "bad",
@@ -4587,7 +4589,7 @@ var RejectSheet = ({ order, onClose }) => {
 				a$1(Problem, { text: problem.value }),
 				a$1(AnyOf, {
 					bare: true,
-					label: t$10("what_is_out"),
+					label: t$14("what_is_out"),
 					values: missing.value,
 					options: [...dishes].map(([value, text]) => ({
 						value,
@@ -4597,7 +4599,7 @@ var RejectSheet = ({ order, onClose }) => {
 				}),
 				a$1("p", {
 					class: "soft",
-					children: t$10("out_until_morning")
+					children: t$14("out_until_morning")
 				})
 			]
 		});
@@ -4608,14 +4610,14 @@ var RejectSheet = ({ order, onClose }) => {
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$10(isNew ? "reject_hint" : "cancel_hint")
+				children: t$14(isNew ? "reject_hint" : "cancel_hint")
 			}),
 			a$1(Problem, { text: problem.value }),
 			(isNew ? REJECT : CANCEL).map((reason) => a$1(Button, {
 				large: true,
 				wide: true,
 				onPress: () => choose(reason),
-				children: t$10(`because_${reason}`)
+				children: t$14(`because_${reason}`)
 			}, reason))
 		]
 	});
@@ -4702,13 +4704,13 @@ var useText = (first = "") => useSignal(first);
 // src/core/texts/kitchen-manage/index.ts
 var m = speakLoaded("kitchen-manage");
 // src/kitchen/menu/allergens.ts
-var allergen = (name) => t$10.find(`allergen_${name}`) ?? name;
+var allergen = (name) => t$14.find(`allergen_${name}`) ?? name;
 var contentsWords = ({ declared, named, isStated, age }) => [
-	declared.length > 0 && t$10("contains", { allergens: list(declared.map(allergen)) }),
-	!isStated && t$10(declared.length > 0 ? "partly_stated" : "not_stated"),
-	named.length > 0 && t$10("text_names", { allergens: list(named.map(allergen)) }),
-	isStated && declared.length + named.length === 0 && t$10("contains_nothing"),
-	age > 0 && t$10("from_age", { age })
+	declared.length > 0 && t$14("contains", { allergens: list(declared.map(allergen)) }),
+	!isStated && t$14(declared.length > 0 ? "partly_stated" : "not_stated"),
+	named.length > 0 && t$14("text_names", { allergens: list(named.map(allergen)) }),
+	isStated && declared.length + named.length === 0 && t$14("contains_nothing"),
+	age > 0 && t$14("from_age", { age })
 ].filter(Boolean).join(" ");
 var DIETS = [
 	"vegan",
@@ -4750,13 +4752,13 @@ var ReplaceSheet = ({ order, onClose }) => {
 	};
 	y$2(() => void sold.refresh(), []);
 	return a$1(Sheet, {
-		title: line ? t$10("instead_of", { dish: line.title }) : t$10("what_is_missing"),
+		title: line ? t$14("instead_of", { dish: line.title }) : t$14("what_is_missing"),
 		onClose,
 		children: [a$1(Problem, { text: problem.value }), line ? a$1(Proposals, {
 			line,
 			isOnly: lines.length === 1,
 			onOffer: offer
-		}) : a$1(Rows$1, { children: lines.map((one, at) => a$1(Row, {
+		}) : a$1(Rows, { children: lines.map((one, at) => a$1(Row, {
 			title: a$1("bdi", { children: `${one.quantity}× ${one.title}` }),
 			onPress: () => {
 				place.value = at;
@@ -4777,19 +4779,19 @@ var Proposals = ({ line, isOnly, onOffer }) => {
 	return a$1($, { children: [
 		a$1("p", {
 			class: "soft",
-			children: t$10("propose_hint")
+			children: t$14("propose_hint")
 		}),
 		fewer.map((quantity) => a$1(Button, {
 			large: true,
 			wide: true,
 			onPress: () => onOffer({ fewer: { quantity } }),
-			children: t$10("only_so_many", { count: quantity })
+			children: t$14("only_so_many", { count: quantity })
 		}, quantity)),
 		!isOnly && a$1(Button, {
 			large: true,
 			wide: true,
 			onPress: () => onOffer("remove"),
-			children: t$10("leave_out")
+			children: t$14("leave_out")
 		}),
 		a$1(Loaded, {
 			value: menu.value,
@@ -4810,20 +4812,20 @@ var Substitutes = (props) => {
 	return a$1("section", {
 		class: "stack",
 		children: [
-			a$1("h3", { children: t$10("another_dish") }),
+			a$1("h3", { children: t$14("another_dish") }),
 			props.dishes.length > FEW && a$1(Field, {
 				bare: true,
 				type: "search",
 				icon: "search",
-				label: t$10("find_dish"),
-				placeholder: t$10("find_dish"),
+				label: t$14("find_dish"),
+				placeholder: t$14("find_dish"),
 				value: wanted
 			}),
 			found.length === 0 && a$1("p", {
 				class: "soft",
-				children: t$10("no_substitute")
+				children: t$14("no_substitute")
 			}),
-			a$1(Rows$1, { children: found.map((dish) => a$1(Row, {
+			a$1(Rows, { children: found.map((dish) => a$1(Row, {
 				title: a$1("bdi", { children: named(dish.title) }),
 				detail: contentsWords(contentsOf(dish)),
 				end: a$1("span", {
@@ -4856,7 +4858,7 @@ var Chosen = ({ menu, line, dish, onOffer }) => {
 		}),
 		added.length > 0 && a$1(Note, {
 			urgent: true,
-			text: t$10("contains_new", { allergens: list(added.map(allergen)) })
+			text: t$14("contains_new", { allergens: list(added.map(allergen)) })
 		}),
 		asked.map(({ option_group_id: id, title, max, options }) => a$1(AnyOf, {
 			label: named(title),
@@ -4878,11 +4880,11 @@ var Chosen = ({ menu, line, dish, onOffer }) => {
 			large: true,
 			wide: true,
 			onPress: () => onOffer({ replace }),
-			children: t$10("propose")
+			children: t$14("propose")
 		}),
 		a$1("p", {
 			class: "soft small",
-			children: t$10("propose_hint")
+			children: t$14("propose_hint")
 		})
 	] });
 };
@@ -4954,7 +4956,7 @@ var readAccess = async () => {
 };
 var useAccess = () => useLooking(readAccess, !workplace(), `${account.value} ${me.value?.verified}`);
 // src/core/texts/company/index.ts
-var t$7 = speakLoaded("company");
+var t$11 = speakLoaded("company");
 // src/start/company.tsx
 var company = () => city().value?.company;
 var hasSupport = () => Boolean(company()?.support_phone || company()?.support_email);
@@ -4976,7 +4978,7 @@ var SupportContact = () => {
 	return a$1("p", {
 		class: "company-links support-contact",
 		children: [
-			a$1("b", { children: t$7("support") }),
+			a$1("b", { children: t$11("support") }),
 			phone && a$1("a", {
 				href: `tel:${phone}`,
 				children: [a$1(Icon, { name: "phone" }), a$1("bdi", { children: spacedPhone(phone) })]
@@ -5014,7 +5016,7 @@ var LegalLink = ({ page, version }) => {
 		href: pathOf("GET /legal/{page}", { page }, query),
 		target: "_blank",
 		rel: "noopener",
-		children: t$7(page)
+		children: t$11(page)
 	});
 };
 var LegalLinks = () => {
@@ -5030,7 +5032,7 @@ var LegalConsent = () => {
 	if (pages.length === 0) return null;
 	return a$1("p", {
 		class: "soft small",
-		children: pages.map((page) => [t$7.parts(`consent_${page}`, { link: a$1(LegalLink, { page }) }), " "])
+		children: pages.map((page) => [t$11.parts(`consent_${page}`, { link: a$1(LegalLink, { page }) }), " "])
 	});
 };
 // src/start/frame.tsx
@@ -5126,7 +5128,7 @@ var enter = async (entered) => {
 	loginAsked.value?.answer(true);
 };
 // src/core/texts/visits/index.ts
-var t$6 = speakLoaded("visits");
+var t$10 = speakLoaded("visits");
 // src/start/login/channels.ts
 var useChannels = () => useContent("login-channels", () => answer("GET /v1/login/channels", { anonymous: true })).value ?? {
 	sms: true,
@@ -5326,21 +5328,21 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 		try {
 			await link$1(isByCode.value ? { code } : { password: secret.value });
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "": t$6("link_wrong", { city }) };
+			if (isRefused(error, "credentials_wrong")) return { "": t$10("link_wrong", { city }) };
 			throw error;
 		}
 		asked.answer(true);
 	};
 	return a$1(Sheet, {
-		title: t$6("link_title"),
+		title: t$10("link_title"),
 		onClose: () => asked.answer(false),
 		children: [
-			a$1("p", { children: t$6("link_why", {
+			a$1("p", { children: t$10("link_why", {
 				city,
 				contact
 			}) }),
 			a$1(AccountForm, {
-				action: t$6("link"),
+				action: t$10("link"),
 				onSend: send,
 				children: (problems) => isByCode.value ? a$1(Field, {
 					label: shared("code", { contact }),
@@ -5350,7 +5352,7 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 					autocomplete: "one-time-code",
 					problem: problems["/code"]
 				}) : a$1(Field, {
-					label: t$6("link_password", { city }),
+					label: t$10("link_password", { city }),
 					type: "password",
 					value: secret,
 					autocomplete: "current-password",
@@ -5375,7 +5377,7 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 			a$1(Button, {
 				kind: "quiet",
 				onPress: onOther,
-				children: t$6("link_not")
+				children: t$10("link_not")
 			})
 		]
 	});
@@ -5413,7 +5415,7 @@ var LoginSheet = ({ asked, first }) => {
 		first: isSilent ? void 0 : first,
 		children: (isSilent || error !== void 0 && !isLoginRefused(error)) && a$1($, { children: [a$1("p", {
 			role: "alert",
-			children: isSilent ? t$6("home_silent") : explain(error).text
+			children: isSilent ? t$10("home_silent") : explain(error).text
 		}), a$1(Button, {
 			onPress: tryVisit,
 			children: shared("try_again")
@@ -5423,7 +5425,8 @@ var LoginSheet = ({ asked, first }) => {
 var LoginSteps = ({ asked, first, children }) => {
 	const awaited = awaitedCode.value;
 	const way = useSignal(awaited?.purpose ?? first ?? "login");
-	const contact = useText(awaited?.contact ?? guest.peek()?.me?.contact ?? "");
+	const known = asked.why === "fresh" ? me.peek() : guest.peek()?.me;
+	const contact = useText(awaited?.contact ?? known?.contact ?? "");
 	const channels = useChannels();
 	const link = (to, text) => a$1(Button, {
 		kind: "quiet",
@@ -5441,11 +5444,12 @@ var LoginSteps = ({ asked, first, children }) => {
 				class: "soft",
 				children: shared("login_ended")
 			}),
+			asked.why === "fresh" && a$1("p", { children: t$10("login_fresh") }),
 			!awaited && children,
 			awaited ? a$1(CodeSteps, {
 				awaited,
 				isTest: channels.test_mode,
-				children: !account.value && link(way.value, shared("other_contact"))
+				children: (!account.value || asked.why === "fresh") && link(way.value, shared("other_contact"))
 			}) : way.value === "password" ? a$1($, { children: [
 				a$1(PasswordStep, { contact }),
 				link("reset", shared("forgot_password")),
@@ -5596,7 +5600,10 @@ var pages = router("/kitchen/", {
 	hours: "hours",
 	claims: "claims",
 	reviews: "reviews",
+	sales: "sales",
 	earnings: "earnings",
+	payouts: "payouts",
+	papers: "papers",
 	quality: "quality",
 	people: "people",
 	integrations: "integrations",
@@ -5639,11 +5646,11 @@ var stayAwake = (signal) => {
 	hold();
 };
 // src/kitchen/board/ended.ts
-var PAGE$3 = 100;
+var PAGE$4 = 100;
 var cancellations = followed(() => `cancellations/${here().id}`, async () => {
 	const done = await answer("GET /v1/restaurant/{id}/cancellations", {
 		path: here(),
-		query: { limit: PAGE$3 }
+		query: { limit: PAGE$4 }
 	});
 	return {
 		...done,
@@ -5660,11 +5667,11 @@ var confirmEnds = async (ended) => {
 	} });
 	await cancellations.refresh();
 };
-var endingOf = ({ state }) => t$10.find(`ended_${state}`) ?? state;
+var endingOf = ({ state }) => t$14.find(`ended_${state}`) ?? state;
 var whyEnded = ({ state, cancel_reason, reject_reason, bill }) => {
 	if (state === "completed" || state === "handed_off") return "";
 	const reason = cancel_reason ?? reject_reason;
-	return [reason && `${t$10.find(`because_${reason}`) ?? t$10("because_operator")}.`, bill && t$10(bill.restaurant_paid ? "you_are_paid" : "you_are_not_paid")].filter(Boolean).join(" ");
+	return [reason && `${t$14.find(`because_${reason}`) ?? t$14("because_operator")}.`, bill && t$14(bill.restaurant_paid ? "you_are_paid" : "you_are_not_paid")].filter(Boolean).join(" ");
 };
 var dishLine = ({ receipt }) => receipt.lines.map(({ quantity, title }) => `${quantity}× ${title}`).join(", ");
 // src/kitchen/board/cancellations.tsx
@@ -5683,7 +5690,7 @@ var Cancellations = () => {
 				class: "grow",
 				children: [
 					a$1("p", { children: [
-						t$10("order", { number: numberOf$1(order) }),
+						t$14("order", { number: numberOf$1(order) }),
 						" · ",
 						endingOf(order)
 					] }),
@@ -5694,7 +5701,7 @@ var Cancellations = () => {
 					a$1("p", {
 						class: "small",
 						children: [
-							t$10("stop_order"),
+							t$14("stop_order"),
 							" ",
 							whyEnded(order)
 						]
@@ -5702,11 +5709,11 @@ var Cancellations = () => {
 				]
 			}), a$1(Button, {
 				onPress: () => confirm([order]),
-				children: t$10("got_it")
+				children: t$14("got_it")
 			})]
 		}, order.order_id)), ended.length > 1 && a$1(Button, {
 			onPress: () => confirm(ended),
-			children: t$10("confirm_all")
+			children: t$14("confirm_all")
 		})]
 	});
 };
@@ -6070,7 +6077,7 @@ var hide = ({ currentTarget }) => {
 	currentTarget.hidden = true;
 };
 // src/core/texts/numbers/index.ts
-var t$5 = speakLoaded("numbers");
+var t$9 = speakLoaded("numbers");
 // src/start/number.ts
 var SCALES = {
 	percent: {
@@ -6150,9 +6157,9 @@ var NumberField = (props) => {
 	const faultOf = (text) => {
 		if (text.trim() === "" && empty !== void 0) return void 0;
 		const number = numberOf(text, unit, currency);
-		if (number === void 0) return t$5("no_number", { example: shown(numberOf("12.5", unit, currency)) || "12" });
-		if (least !== void 0 && number < least) return t$5("at_least", { number: shown(least) });
-		return most !== void 0 && number > most ? t$5("at_most", { number: shown(most) }) : void 0;
+		if (number === void 0) return t$9("no_number", { example: shown(numberOf("12.5", unit, currency)) || "12" });
+		if (least !== void 0 && number < least) return t$9("at_least", { number: shown(least) });
+		return most !== void 0 && number > most ? t$9("at_most", { number: shown(most) }) : void 0;
 	};
 	const read = (text) => {
 		isEdited.value = true;
@@ -6325,7 +6332,7 @@ var en = {
 	wine_bar: "Wine bar"
 };
 // src/core/texts/cuisines/index.ts
-var t$4 = speakLoaded("cuisines");
+var t$8 = speakLoaded("cuisines");
 // src/core/cuisines.ts
 var CUISINES = Object.keys(en);
 var MAIN_KEYS = new Map(`african west_african nigerian senegalese ghanaian south_african
@@ -6393,9 +6400,9 @@ wine_bar wine`.split("\n").flatMap((line) => {
 var spaced = (cuisine) => cuisine.replace(/[\s_]+/g, " ").trim();
 var cuisineKey = (cuisine) => {
 	const key = spaced(cuisine).toLowerCase().normalize("NFD").replace(/[\u0300-\u036f]/g, "").replace(/[ -]/g, "_");
-	return [key, key.replace(/s$/, "")].map((form) => MAIN_KEYS.get(form) ?? form).find((form) => t$4.find(form)) ?? key;
+	return [key, key.replace(/s$/, "")].map((form) => MAIN_KEYS.get(form) ?? form).find((form) => t$8.find(form)) ?? key;
 };
-var cuisineName = (cuisine) => t$4.find(cuisineKey(cuisine)) ?? spaced(cuisine).replace(/^./u, (first) => first.toUpperCase());
+var cuisineName = (cuisine) => t$8.find(cuisineKey(cuisine)) ?? spaced(cuisine).replace(/^./u, (first) => first.toUpperCase());
 // src/start/restaurant/cuisine-field.tsx
 var COMMON = [
 	"regional",
@@ -7235,7 +7242,7 @@ var PlaceField = ({ address, position, isChecked, problem, onChange }) => {
 				onChange({ address: text.trim() });
 			}
 		}),
-		suggestions.length > 0 && a$1(Rows$1, { children: suggestions.map((place) => a$1(Row, {
+		suggestions.length > 0 && a$1(Rows, { children: suggestions.map((place) => a$1(Row, {
 			title: a$1("bdi", { children: place.label }),
 			detail: a$1("bdi", { children: place.detail }),
 			onPress: () => choose(place)
@@ -7607,7 +7614,7 @@ var Setup = ({ always }) => {
 	});
 	if (!(place && (always || isUnfinished(place)))) return null;
 	if (!manages()) return isWaiting ? a$1("p", { children: j("not_approved") }) : null;
-	return a$1(Steps, { place });
+	return a$1(Steps$1, { place });
 };
 var reapply = async () => {
 	await call("POST /v1/restaurant/{id}/reapply", { path: here() }).catch((error) => toast({
@@ -7616,7 +7623,7 @@ var reapply = async () => {
 	}));
 	await setup.refresh();
 };
-var Steps = ({ place }) => {
+var Steps$1 = ({ place }) => {
 	const steps = stepsOf$1(place);
 	const isDone = steps.every(({ task }) => !task);
 	const reason = place.approved ? void 0 : setup.content().value?.rejection;
@@ -7636,7 +7643,7 @@ var Steps = ({ place }) => {
 				]
 			}),
 			!place.approved && a$1(ConfirmContact, {}),
-			a$1(Rows$1, { children: steps.map(({ page, icon, task }) => a$1(Row, {
+			a$1(Rows, { children: steps.map(({ page, icon, task }) => a$1(Row, {
 				href: pages.to(page),
 				picture: a$1(Icon, { name: icon }),
 				title: m(`way_${page}`),
@@ -7696,11 +7703,11 @@ var choose = (restaurant_id) => {
 	if (!isOnShift()) change();
 	else {
 		const action = {
-			text: t$10("switch_to"),
+			text: t$14("switch_to"),
 			onPress: change
 		};
 		toast({
-			text: t$10("about_other", { name: place.name }),
+			text: t$14("about_other", { name: place.name }),
 			action
 		});
 	}
@@ -8335,7 +8342,7 @@ var runShift = (restaurant) => {
 var waitingBefore = 0;
 var tell = () => {
 	const count = known().filter(({ state }) => state === "placed").length;
-	if (count > waitingBefore) announce(t$10("orders_wait", { count }));
+	if (count > waitingBefore) announce(t$14("orders_wait", { count }));
 	waitingBefore = count;
 };
 var ringsAlone = () => small.read("rings_alone") ?? false;
@@ -8396,7 +8403,7 @@ var Muted = () => a$1("button", {
 	onClick: unlockSound,
 	children: [a$1(Icon, { name: "bell" }), a$1("span", {
 		class: "grow",
-		children: t$10(hasNoSound.value ? "no_sound" : "muted")
+		children: t$14(hasNoSound.value ? "no_sound" : "muted")
 	})]
 });
 var GoesDark = () => a$1("button", {
@@ -8404,16 +8411,16 @@ var GoesDark = () => a$1("button", {
 	class: "bar warm",
 	children: [a$1(Icon, { name: "sun" }), a$1("span", {
 		class: "grow",
-		children: t$10("may_go_dark")
+		children: t$14("may_go_dark")
 	})]
 });
 var Silent = ({ since }) => a$1(Bar, {
 	look: "bad",
 	icon: "wifi_off",
-	text: t$10("silent", { time: time$1(since) }),
+	text: t$14("silent", { time: time$1(since) }),
 	action: isAlarming() && a$1(Button, {
 		onPress: noteSilence,
-		children: t$10("quiet")
+		children: t$14("quiet")
 	})
 });
 var HowItIs = () => {
@@ -8429,10 +8436,10 @@ var HowItIs = () => {
 	if (paused) return a$1(Bar, {
 		look: "warm",
 		icon: "pause",
-		text: t$10("paused_until", { time: time$1(paused) }),
+		text: t$14("paused_until", { time: time$1(paused) }),
 		action: a$1(Button, {
 			onPress: open,
-			children: t$10("open_again")
+			children: t$14("open_again")
 		})
 	});
 	if (!more) return null;
@@ -8440,13 +8447,13 @@ var HowItIs = () => {
 	return a$1(Bar, {
 		look: "warm",
 		icon: "clock",
-		text: until ? t$10("busy_until", {
+		text: until ? t$14("busy_until", {
 			longer,
 			time: time$1(until)
-		}) : t$10("busy", { longer }),
+		}) : t$14("busy", { longer }),
 		action: a$1(Button, {
 			onPress: open,
-			children: t$10("as_usual")
+			children: t$14("as_usual")
 		})
 	});
 };
@@ -8455,12 +8462,12 @@ var Waiting = () => {
 	if (count === 0) return null;
 	const action = a$1(ButtonLink, {
 		href: pages.to("board"),
-		children: t$10("to_board")
+		children: t$14("to_board")
 	});
 	return a$1(Bar, {
 		look: "warm",
 		icon: "bell",
-		text: t$10("orders_wait", { count }),
+		text: t$14("orders_wait", { count }),
 		action
 	});
 };
@@ -8503,21 +8510,21 @@ var BusySheet = ({ onClose }) => {
 	const lasts = useSignal("60");
 	const until = () => lasts.value ? inMinutes(Number(lasts.value)) : void 0;
 	return a$1(Sheet, {
-		title: t$10("busy_title"),
+		title: t$14("busy_title"),
 		onClose,
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$10("busy_hint")
+				children: t$14("busy_hint")
 			}),
 			a$1(Problem, { text: problem.value }),
 			a$1(OneOf, {
 				chips: true,
-				label: t$10("for_how_long"),
+				label: t$14("for_how_long"),
 				value: lasts.value,
 				options: BUSY_FOR.map((value) => ({
 					value,
-					text: value ? minutes(Number(value)) : t$10("rest_of_day")
+					text: value ? minutes(Number(value)) : t$14("rest_of_day")
 				})),
 				onChange: into(lasts)
 			}),
@@ -8529,7 +8536,7 @@ var BusySheet = ({ onClose }) => {
 					extra_minutes: more,
 					until: until()
 				}),
-				children: t$10("longer_by", { longer: minutes(more) })
+				children: t$14("longer_by", { longer: minutes(more) })
 			}, more))
 		]
 	});
@@ -8537,12 +8544,12 @@ var BusySheet = ({ onClose }) => {
 var PauseSheet = ({ onClose }) => {
 	const { problem, say } = useSaying(onClose);
 	return a$1(Sheet, {
-		title: t$10("pause_title"),
+		title: t$14("pause_title"),
 		onClose,
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$10("pause_hint")
+				children: t$14("pause_hint")
 			}),
 			a$1(Problem, { text: problem.value }),
 			PAUSES.map((count) => a$1(Button, {
@@ -8552,7 +8559,7 @@ var PauseSheet = ({ onClose }) => {
 					mode: "paused",
 					until: inMinutes(count)
 				}),
-				children: t$10("pause_until", {
+				children: t$14("pause_until", {
 					minutes: minutes(count),
 					time: time$1(inMinutes(count))
 				})
@@ -8561,7 +8568,7 @@ var PauseSheet = ({ onClose }) => {
 				large: true,
 				wide: true,
 				onPress: () => say({ mode: "paused" }),
-				children: t$10("rest_of_day")
+				children: t$14("rest_of_day")
 			})
 		]
 	});
@@ -8570,7 +8577,7 @@ var PauseSheet = ({ onClose }) => {
 var Quiet = ({ title, children }) => a$1(Frame, {
 	login: LoginSheet,
 	title,
-	app: t$10("app"),
+	app: t$14("app"),
 	menu: "none",
 	tools: a$1($, { children: [a$1(CitySwitch, {}), a$1(ButtonLink, {
 		icon: "person",
@@ -8598,33 +8605,33 @@ var OnBoard = ({ children }) => {
 	return a$1(Frame, {
 		login: LoginSheet,
 		full: true,
-		title: t$10("board"),
-		app: workplace()?.name ?? t$10("app"),
+		title: t$14("board"),
+		app: workplace()?.name ?? t$14("app"),
 		menu: "none",
 		head: a$1(House, {}),
 		tools: a$1("nav", {
 			class: "tools",
-			"aria-label": t$10("tools"),
+			"aria-label": t$14("tools"),
 			children: [
 				a$1(Button, {
 					icon: "clock",
 					onPress: open("busy"),
-					children: t$10("busy_button")
+					children: t$14("busy_button")
 				}),
 				a$1(Button, {
 					icon: "pause",
 					onPress: open("pause"),
-					children: t$10("pause")
+					children: t$14("pause")
 				}),
 				a$1(ButtonLink, {
 					icon: "pot",
 					href: pages.to("stock"),
-					children: [t$10("sold_out"), out > 0 && a$1(Count, { value: out })]
+					children: [t$14("sold_out"), out > 0 && a$1(Count, { value: out })]
 				}),
 				a$1(ButtonLink, {
 					icon: "settings",
 					href: pages.to("manage"),
-					label: t$10("manage")
+					label: t$14("manage")
 				})
 			]
 		}),
@@ -8642,7 +8649,7 @@ var OnBoard = ({ children }) => {
 var Managed = ({ title, ways, up, children }) => a$1(Frame, {
 	login: LoginSheet,
 	title,
-	app: workplace()?.name ?? t$10("app"),
+	app: workplace()?.name ?? t$14("app"),
 	menu: ways ? "side" : "none",
 	ways,
 	back: ways ? void 0 : { href: up },
@@ -8675,16 +8682,16 @@ var House = () => {
 	});
 };
 var hours = (isOpen, change) => {
-	if (!change) return t$10(isOpen ? "open" : "closed");
+	if (!change) return t$14(isOpen ? "open" : "closed");
 	const at = {
 		day: day(change),
 		time: time$1(change)
 	};
-	if (at.day === day(now())) return t$10(isOpen ? "open_until" : "closed_until", at);
-	return t$10(isOpen ? "open_until_day" : "closed_until_day", at);
+	if (at.day === day(now())) return t$14(isOpen ? "open_until" : "closed_until", at);
+	return t$14(isOpen ? "open_until_day" : "closed_until_day", at);
 };
 // src/core/texts/integrations/index.ts
-var t$3 = speakLoaded("integrations");
+var t$7 = speakLoaded("integrations");
 // src/ui/copy.ts
 var copyFrom = async (element) => {
 	if (!element) return false;
@@ -8699,7 +8706,7 @@ var copyFrom = async (element) => {
 // src/start/integrations/action.tsx
 var textOf$2 = (error) => {
 	const { text, fields } = explain(error);
-	return t$3.find(`wrong_${Object.keys(fields)[0]?.split("/")[1]}`) ?? text;
+	return t$7.find(`wrong_${Object.keys(fields)[0]?.split("/")[1]}`) ?? text;
 };
 var Action = ({ title, show, bad, waits, onDo, onDone, children }) => {
 	const problem = useSignal("");
@@ -8750,19 +8757,19 @@ var Secret = ({ text }) => {
 	const shown = _$1(null);
 	if (text === null) return a$1("p", {
 		role: "alert",
-		children: t$3("secret_lost")
+		children: t$7("secret_lost")
 	});
 	const copy = async () => {
 		isCopied.value = await copyFrom(shown.current);
 		if (!isCopied.value) toast({
-			text: t$3("copy_by_hand"),
+			text: t$7("copy_by_hand"),
 			kind: "bad"
 		});
 	};
 	return a$1($, { children: [
 		a$1("p", {
 			role: "status",
-			children: t$3("secret_once")
+			children: t$7("secret_once")
 		}),
 		a$1("code", {
 			ref: shown,
@@ -8772,7 +8779,7 @@ var Secret = ({ text }) => {
 		a$1(Button, {
 			kind: "main",
 			onPress: copy,
-			children: t$3(isCopied.value ? "copied" : "copy")
+			children: t$7(isCopied.value ? "copied" : "copy")
 		})
 	] });
 };
@@ -8801,20 +8808,20 @@ var Keys = ({ restaurant_id, show }) => {
 	const revoke = ({ key_id: id, label }) => show(a$1(Action, {
 		...dialog,
 		bad: true,
-		title: t$3("revoke"),
+		title: t$7("revoke"),
 		onDo: () => call("DELETE /v1/keys/{id}", {
 			path: { id },
 			query
 		}),
-		children: a$1("p", { children: t$3("revoke_what", { label }) })
+		children: a$1("p", { children: t$7("revoke_what", { label }) })
 	}));
 	return a$1("section", {
 		class: "stack",
 		children: [
-			a$1("h2", { children: t$3("keys") }),
+			a$1("h2", { children: t$7("keys") }),
 			a$1("p", {
 				class: "soft",
-				children: t$3("keys_about")
+				children: t$7("keys_about")
 			}),
 			a$1(Shown, {
 				name,
@@ -8823,23 +8830,23 @@ var Keys = ({ restaurant_id, show }) => {
 					class: "card stack",
 					children: [
 						a$1("h3", { children: a$1("bdi", { children: key.label }) }),
-						a$1("p", { children: list(rightsOf(key).map((right) => t$3(`may_${right}`))) }),
+						a$1("p", { children: list(rightsOf(key).map((right) => t$7(`may_${right}`))) }),
 						a$1("p", {
 							class: "soft small",
-							children: key.expires_at ? t$3("ends", {
+							children: key.expires_at ? t$7("ends", {
 								date: date(key.expires_at),
 								time: time$1(key.expires_at)
-							}) : t$3("made", { date: date(key.made_at) })
+							}) : t$7("made", { date: date(key.made_at) })
 						}),
 						a$1("div", {
 							class: "side wrap",
 							children: [a$1(Button, {
 								onPress: () => make(key),
-								children: t$3("renew")
+								children: t$7("renew")
 							}), a$1(Button, {
 								kind: "bad",
 								onPress: () => revoke(key),
-								children: t$3("revoke")
+								children: t$7("revoke")
 							})]
 						})
 					]
@@ -8848,7 +8855,7 @@ var Keys = ({ restaurant_id, show }) => {
 			a$1("div", { children: a$1(Button, {
 				icon: "add",
 				onPress: () => make(),
-				children: t$3("add_key")
+				children: t$7("add_key")
 			}) })
 		]
 	});
@@ -8871,23 +8878,23 @@ var NewKey = ({ restaurant_id, old, ...dialog }) => {
 	const offered = restaurant_id ? SCOPES : [...SCOPES, "fleet"];
 	return a$1(Action, {
 		...dialog,
-		title: t$3(old ? "renew" : "add_key"),
+		title: t$7(old ? "renew" : "add_key"),
 		waits: !label.value.trim() || rights.value.length === 0,
 		onDo: make,
 		children: [
-			old && a$1("p", { children: t$3("renew_what") }),
+			old && a$1("p", { children: t$7("renew_what") }),
 			a$1(Field, {
-				label: t$3("label"),
+				label: t$7("label"),
 				value: label,
 				maxLength: 100,
 				autocomplete: "off"
 			}),
 			a$1(AnyOf, {
-				label: t$3("rights"),
+				label: t$7("rights"),
 				values: rights.value,
 				options: offered.map((value) => ({
 					value,
-					text: t$3(`may_${value}`)
+					text: t$7(`may_${value}`)
 				})),
 				onChange: (values) => {
 					rights.value = values;
@@ -8898,9 +8905,9 @@ var NewKey = ({ restaurant_id, old, ...dialog }) => {
 };
 // src/start/integrations/attempts.tsx
 var resultOf = ({ taken, status, problem }) => {
-	if (taken) return t$3("taken");
-	if (status) return t$3("refused", { status });
-	return t$3(problem === "address_refused" ? "wrong_url" : "no_answer");
+	if (taken) return t$7("taken");
+	if (status) return t$7("refused", { status });
+	return t$7(problem === "address_refused" ? "wrong_url" : "no_answer");
 };
 var Attempts = ({ id, show }) => {
 	const path = { id };
@@ -8913,17 +8920,17 @@ var Attempts = ({ id, show }) => {
 	const replay = (event) => report(call("POST /v1/webhooks/{id}/replay", {
 		path,
 		body: { event }
-	}).then(() => t$3("queued")));
+	}).then(() => t$7("queued")));
 	const foot = a$1($, { children: [a$1("p", {
 		class: "grow",
 		role: "status",
 		children: result.value
 	}), a$1(Button, {
 		onPress: test,
-		children: t$3("test")
+		children: t$7("test")
 	})] });
 	return a$1(Sheet, {
-		title: t$3("attempts"),
+		title: t$7("attempts"),
 		onClose: () => show(null),
 		foot,
 		children: a$1(Shown, {
@@ -8931,13 +8938,13 @@ var Attempts = ({ id, show }) => {
 			read: () => answer("GET /v1/webhooks/{id}/attempts", { path }),
 			children: ({ data }) => data.length === 0 ? a$1("p", {
 				class: "soft",
-				children: t$3("no_attempts")
-			}) : a$1(Rows$1, { children: data.map((one) => a$1(Row, {
+				children: t$7("no_attempts")
+			}) : a$1(Rows, { children: data.map((one) => a$1(Row, {
 				title: resultOf(one),
 				detail: `${day(one.at)}, ${time$1(one.at)}`,
 				end: one.event && a$1(Button, {
 					onPress: () => replay(one.event),
-					children: t$3("replay")
+					children: t$7("replay")
 				})
 			}, one.at + one.event)) })
 		})
@@ -8955,15 +8962,15 @@ var Webhooks = (owned) => {
 	return a$1("section", {
 		class: "stack",
 		children: [
-			a$1("h2", { children: t$3("webhooks") }),
+			a$1("h2", { children: t$7("webhooks") }),
 			a$1("p", {
 				class: "soft",
-				children: t$3("webhooks_about")
+				children: t$7("webhooks_about")
 			}),
 			a$1(Shown, {
 				name,
 				read,
-				children: ({ data }) => data.map((hook) => a$1(Card, {
+				children: ({ data }) => data.map((hook) => a$1(Card$1, {
 					...edited,
 					hook
 				}, hook.webhook_id))
@@ -8971,12 +8978,12 @@ var Webhooks = (owned) => {
 			a$1("div", { children: a$1(Button, {
 				icon: "add",
 				onPress: () => show(a$1(Form, { ...edited })),
-				children: t$3("add_webhook")
+				children: t$7("add_webhook")
 			}) })
 		]
 	});
 };
-var Card = ({ hook, ...edited }) => {
+var Card$1 = ({ hook, ...edited }) => {
 	const { url, types, state, off, failing, delivered, failed } = hook;
 	const { show } = edited;
 	const path = { id: hook.webhook_id };
@@ -8984,15 +8991,15 @@ var Card = ({ hook, ...edited }) => {
 		const bad = name === "remove";
 		const sheet = a$1(Action, {
 			...edited,
-			title: t$3(name),
+			title: t$7(name),
 			bad,
 			onDo,
-			children: a$1("p", { children: t$3(`${name}_what`) })
+			children: a$1("p", { children: t$7(`${name}_what`) })
 		});
 		return a$1(Button, {
 			kind: bad ? "bad" : "plain",
 			onPress: () => show(sheet),
-			children: t$3(name)
+			children: t$7(name)
 		});
 	};
 	const isOn = state === "on";
@@ -9012,17 +9019,17 @@ var Card = ({ hook, ...edited }) => {
 			a$1("p", { children: [
 				a$1(Badge, {
 					kind: health === "on" ? "good" : "warm",
-					children: t$3(`is_${health}`)
+					children: t$7(`is_${health}`)
 				}),
 				" ",
-				off && t$3.find(`off_${off.why}`)
+				off && t$7.find(`off_${off.why}`)
 			] }),
 			a$1("p", {
 				class: "soft small",
 				children: [
-					types.join(", ") || t$3("all_events"),
+					types.join(", ") || t$7("all_events"),
 					" · ",
-					t$3("counts", {
+					t$7("counts", {
 						delivered,
 						failed
 					})
@@ -9036,14 +9043,14 @@ var Card = ({ hook, ...edited }) => {
 							id: path.id,
 							show
 						})),
-						children: t$3("attempts")
+						children: t$7("attempts")
 					}),
 					a$1(Button, {
 						onPress: () => show(a$1(Form, {
 							...edited,
 							old: hook
 						})),
-						children: t$3("edit")
+						children: t$7("edit")
 					}),
 					button(isOn ? "pause" : "resume", turn),
 					button("renew", renew),
@@ -9077,18 +9084,18 @@ var Form = ({ restaurant_id, old, ...dialog }) => {
 	};
 	return a$1(Action, {
 		...dialog,
-		title: t$3(old ? "save" : "add_webhook"),
+		title: t$7(old ? "save" : "add_webhook"),
 		waits: !url.value.trim(),
 		onDo: save,
 		children: [a$1(Field, {
-			label: t$3("url"),
+			label: t$7("url"),
 			value: url,
 			placeholder: "https://",
 			autocomplete: "off"
 		}), a$1(Field, {
-			label: t$3("types"),
+			label: t$7("types"),
 			value: types,
-			hint: t$3("types_hint"),
+			hint: t$7("types_hint"),
 			autocomplete: "off"
 		})]
 	});
@@ -9104,7 +9111,7 @@ var Integrations = ({ restaurantId }) => {
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$3("about")
+				children: t$7("about")
 			}),
 			a$1(Keys, {
 				restaurant_id: restaurantId,
@@ -9143,14 +9150,6 @@ var read$3 = (text) => {
 };
 var priceFault = (text) => read$3(text) === void 0 ? m("price_wrong", { example: typed(1250) }) : void 0;
 // src/kitchen/manage/period.ts
-var PERIODS = [
-	"today",
-	"yesterday",
-	"week",
-	"month",
-	"last_month"
-];
-var DAY_MS = 864e5;
 var aheadAt = (at, zone) => {
 	const format = new Intl.DateTimeFormat("en-US", {
 		timeZone: zone,
@@ -9168,29 +9167,6 @@ var aheadAt = (at, zone) => {
 var midnight = (year, month, day, zone) => {
 	const plain = Date.UTC(year, month, day);
 	return plain - aheadAt(plain - aheadAt(plain, zone), zone);
-};
-var boundsOf = (period, now, zone) => {
-	const local = new Date(now + aheadAt(now, zone));
-	const [year, month, day] = [
-		local.getUTCFullYear(),
-		local.getUTCMonth(),
-		local.getUTCDate()
-	];
-	const at = (m, d) => new Date(midnight(year, m, d, zone)).toISOString();
-	const sinceMonday = (Math.floor(local.getTime() / DAY_MS) + 3) % 7;
-	return {
-		today: { from: at(month, day) },
-		yesterday: {
-			from: at(month, day - 1),
-			to: at(month, day)
-		},
-		week: { from: at(month, day - sinceMonday) },
-		month: { from: at(month, 1) },
-		last_month: {
-			from: at(month - 1, 1),
-			to: at(month, 1)
-		}
-	}[period];
 };
 var dateAt = (at, zone) => new Date(at + aheadAt(at, zone)).toISOString().slice(0, 10);
 var boundsOfDate = (date, zone) => {
@@ -9239,7 +9215,7 @@ var saveCoupon = async (body, known) => {
 var whyNotSaved = (error) => isRefused(error, "limit_reached") ? c("too_many", { most: `${coupons.content().value?.running_limit}` }) : explain(error).text;
 // src/kitchen/coupons/coupon-sheet.tsx
 var CODE = /^[\p{L}\p{N}_-]{3,40}$/u;
-var KINDS$1 = [
+var KINDS$2 = [
 	"percent",
 	"fixed",
 	"free_delivery"
@@ -9353,7 +9329,7 @@ var Discount = (props) => {
 				chips: true,
 				label: c("kind"),
 				value: percent ? "percent" : fixed ? "fixed" : "free_delivery",
-				options: KINDS$1.map((value) => ({
+				options: KINDS$2.map((value) => ({
 					value,
 					text: c(value)
 				})),
@@ -9468,13 +9444,13 @@ var Coupons = ({ all }) => {
 		})]
 	});
 };
-var amount = (value) => money(inCurrency(value));
+var amount$1 = (value) => money(inCurrency(value));
 var discountOf = ({ gives }) => {
 	if (gives === "free_delivery") return c("free_delivery");
-	if ("fixed" in gives) return c("off", { amount: amount(gives.fixed.amount) });
+	if ("fixed" in gives) return c("off", { amount: amount$1(gives.fixed.amount) });
 	const { millionths, up_to: most } = gives.percent;
 	const share = c("off", { amount: taxRate(millionths) });
-	return most ? `${share}, ${c("at_most", { amount: amount(most) })}` : share;
+	return most ? `${share}, ${c("at_most", { amount: amount$1(most) })}` : share;
 };
 var stateOf$1 = ({ locked, disabled, from, until, used, total, spent, budget, gives }) => {
 	if (locked) return "locked";
@@ -9504,7 +9480,7 @@ var CouponCard = ({ coupon, onChange }) => {
 					children: c(state)
 				})]
 			}),
-			a$1("p", { children: [a$1("b", { children: discountOf(coupon) }), minimum ? `, ${c("from_amount", { amount: amount(minimum) })}` : ""] }),
+			a$1("p", { children: [a$1("b", { children: discountOf(coupon) }), minimum ? `, ${c("from_amount", { amount: amount$1(minimum) })}` : ""] }),
 			a$1("p", {
 				class: "soft",
 				children: c(coupon.public ? "is_public" : "by_code")
@@ -9518,7 +9494,7 @@ var CouponCard = ({ coupon, onChange }) => {
 					}),
 					a$1(Fact, {
 						name: c("cost"),
-						children: budget ? `${money(spent)} / ${amount(budget)}` : money(spent)
+						children: budget ? `${money(spent)} / ${amount$1(budget)}` : money(spent)
 					}),
 					from && a$1(Fact, {
 						name: m("first_day"),
@@ -9601,7 +9577,7 @@ var NoRestaurant = () => pages.now.value.name === "register" ? a$1(RegisterPage,
 		]
 	})
 });
-// src/kitchen/manage/select.tsx
+// src/ui/select.tsx
 var Select = ({ label, value, options, onChange }) => {
 	const id = j$2();
 	return a$1("div", {
@@ -9826,7 +9802,7 @@ var Preview = ({ found, onTake }) => {
 				onPress: onTake,
 				children: problems.length > 0 ? m("file_take_rest", { count }) : m("file_take", { count })
 			}),
-			a$1(Dishes, { all: dishes })
+			a$1(Dishes$1, { all: dishes })
 		]
 	});
 };
@@ -9868,7 +9844,7 @@ var Remarks = ({ all }) => a$1("ul", { children: all.map(({ cell, text }, at) =>
 	class: "number",
 	children: cell
 }), a$1("bdi", { children: text })] }, at)) });
-var Dishes = ({ all }) => a$1("div", {
+var Dishes$1 = ({ all }) => a$1("div", {
 	class: "scrolls",
 	children: [a$1("table", { children: [a$1("thead", { children: a$1("tr", { children: [
 		a$1("th", {
@@ -9931,7 +9907,7 @@ var Dishes = ({ all }) => a$1("div", {
 	})]
 });
 // src/ui/dishes.ts
-var KINDS = `pizza: *pizza margherita
+var KINDS$1 = `pizza: *pizza margherita
 burger: *burger ^hamburguer ^hamburguesa
 francesinha: francesinha
 hotdog: hot_?dog ^cachorro ^cachorrinho ^perrito
@@ -10017,7 +9993,7 @@ var finder = (table) => {
 	return (words) => rows.find(({ pattern }) => pattern.test(words))?.name;
 };
 var [kindOf, foodOf, misleading] = [
-	finder(KINDS),
+	finder(KINDS$1),
 	finder(FOODS),
 	patternOf(MISLEADING)
 ];
@@ -11020,7 +10996,7 @@ var Section = ({ category, dishes, isSorting, onOpen, onDish }) => {
 				class: "soft",
 				children: m("category_empty")
 			}),
-			a$1(Rows$1, { children: dishes.map((dish) => a$1(DishRow, {
+			a$1(Rows, { children: dishes.map((dish) => a$1(DishRow, {
 				dish,
 				isSorting,
 				onOpen: () => onDish(dish)
@@ -11113,7 +11089,7 @@ var Questions = ({ menu: known }) => {
 				children: add
 			}),
 			a$1(Review, { menu: known }),
-			a$1(Rows$1, { children: groups.map((group) => a$1(Row, {
+			a$1(Rows, { children: groups.map((group) => a$1(Row, {
 				title: a$1($, { children: [
 					a$1("bdi", { children: named(group.title) }),
 					" ",
@@ -11136,6 +11112,1572 @@ var Questions = ({ menu: known }) => {
 	});
 };
 var dishesWith = (known, { option_group_id: id }) => known.dishes.filter(({ option_group_ids: ids }) => ids.includes(id)).length;
+// src/core/texts/papers/index.ts
+var t$6 = speakLoaded("papers");
+// src/core/texts/payouts/index.ts
+var t$5 = speakLoaded("payouts");
+// src/core/texts/reports/index.ts
+var t$4 = speakLoaded("reports");
+// src/core/texts/periods/index.ts
+var t$3 = speakLoaded("periods");
+// src/core/texts/paged/index.ts
+var t$2 = speakLoaded("paged");
+// src/start/paged.tsx
+var EMPTY_PAGES = 20;
+var Paged = ({ name, read, children }) => {
+	const more = useSignal([]);
+	const cursor = useSignal();
+	const readFilled = async (from, left = EMPTY_PAGES) => {
+		const page = await read(from);
+		const { data, next_cursor: next } = page.value;
+		return data.length === 0 && next && left > 0 ? readFilled(next, left - 1) : page;
+	};
+	return a$1(Shown, {
+		name,
+		read: () => readFilled(),
+		children: (first) => {
+			const next = cursor.value ?? first.next_cursor ?? "";
+			const rows = [...first.data, ...more.value];
+			const load = async () => {
+				try {
+					const { value } = await readFilled(next);
+					more.value = [...more.value, ...value.data];
+					cursor.value = value.next_cursor ?? "";
+				} catch (error) {
+					toast({
+						text: explain(error).text,
+						kind: "bad"
+					});
+				}
+			};
+			return a$1($, { children: [(rows.length > 0 || !next) && children(rows, first), next && a$1(Button, {
+				onPress: load,
+				children: t$2("show_more")
+			})] });
+		}
+	}, name);
+};
+// src/core/save.ts
+var KEEP_MS = 6e4;
+var BYTE_ORDER_MARK = "﻿";
+var saveFile = (name, content) => {
+	const mark = typeof content === "string" && name.endsWith(".csv") ? BYTE_ORDER_MARK : "";
+	const file = content instanceof Blob ? content : new Blob([mark, content]);
+	const link = document.createElement("a");
+	link.href = URL.createObjectURL(file);
+	link.download = name;
+	link.click();
+	setTimeout(URL.revokeObjectURL, KEEP_MS, link.href);
+};
+// src/start/money/download.tsx
+var Download = ({ name, read, ...look }) => {
+	const save = async () => {
+		try {
+			const content = await read();
+			saveFile(name, content instanceof Blob ? content : String(content));
+		} catch (error) {
+			toast({
+				text: explain(error).text,
+				kind: "bad"
+			});
+		}
+	};
+	return a$1(Button, {
+		icon: "download",
+		...look,
+		onPress: save
+	});
+};
+// src/core/local.ts
+var ahead = (at, timeZone) => {
+	const shown = new Intl.DateTimeFormat("en-CA", {
+		timeZone,
+		hourCycle: "h23",
+		dateStyle: "short",
+		timeStyle: "medium"
+	}).format(at).replace(", ", "T");
+	return Date.parse(`${shown}Z`) - Math.floor(at / 1e3) * 1e3;
+};
+var momentOf = (date, time, timeZone) => {
+	const wanted = Date.parse(`${date}T${time}:00Z`);
+	const near = wanted - ahead(wanted, timeZone);
+	return new Date(wanted - ahead(near, timeZone)).toISOString();
+};
+var localOf = (at, timeZone) => {
+	const moment = Date.parse(at);
+	const shown = new Date(moment + ahead(moment, timeZone)).toISOString();
+	return [shown.slice(0, 10), shown.slice(11, 16)];
+};
+// src/core/periods.ts
+var PERIODS = [
+	"today",
+	"yesterday",
+	"week",
+	"last_week",
+	"month",
+	"last_month"
+];
+var DAY_MS = 864e5;
+var isDay = (date) => /^2\d{3}-\d\d-\d\d$/.test(date) && !Number.isNaN(Date.parse(date));
+var today = () => localOf(new Date(now()).toISOString(), timeZone())[0];
+var plusDays = (date, days) => new Date(Date.parse(date) + days * DAY_MS).toISOString().slice(0, 10);
+var lengthOf = ({ from, to }) => (Date.parse(to) - Date.parse(from)) / DAY_MS + 1;
+var firstOfMonth = (date) => `${date.slice(0, 8)}01`;
+var daysOf = (name, day = today()) => {
+	const monday = plusDays(day, -((new Date(day).getUTCDay() + 6) % 7));
+	const endOfLastMonth = plusDays(firstOfMonth(day), -1);
+	return {
+		today: {
+			from: day,
+			to: day
+		},
+		yesterday: {
+			from: plusDays(day, -1),
+			to: plusDays(day, -1)
+		},
+		week: {
+			from: monday,
+			to: day
+		},
+		last_week: {
+			from: plusDays(monday, -7),
+			to: plusDays(monday, -1)
+		},
+		month: {
+			from: firstOfMonth(day),
+			to: day
+		},
+		last_month: {
+			from: firstOfMonth(endOfLastMonth),
+			to: endOfLastMonth
+		}
+	}[name];
+};
+var daysBefore = (days, day = today()) => {
+	const { from, to } = days;
+	if (to >= day) return void 0;
+	if (from === firstOfMonth(to) && plusDays(to, 1).endsWith("-01")) return daysOf("last_month", to);
+	const back = -Math.max(lengthOf(days), 7);
+	return {
+		from: plusDays(from, back),
+		to: plusDays(to, back)
+	};
+};
+var instantsOf = ({ from, to }, zone = timeZone()) => ({
+	from: momentOf(from, "00:00", zone),
+	to: momentOf(plusDays(to, 1), "00:00", zone)
+});
+var CALENDAR = {
+	long: { dateStyle: "long" },
+	weekday: {
+		weekday: "short",
+		day: "numeric",
+		month: "short"
+	},
+	short: {
+		day: "numeric",
+		month: "short"
+	},
+	month: {
+		month: "short",
+		year: "numeric"
+	}
+};
+var calendar = (from, style = "long", to = from) => times(`calendar ${style}`, CALENDAR[style], "UTC").formatRange(new Date(from), new Date(to));
+// src/start/money/papers.tsx
+var readPdf = (id) => () => call("GET /v1/papers/{id}/pdf", {
+	path: { id },
+	slow: true
+});
+var titleOf = ({ kind, number }) => `${t$6.find(kind) ?? kind} ${number}`;
+var detailsOf = ({ date, month, corrects, no_invoice }) => [
+	month ? calendar(month, "month") : calendar(date),
+	corrects && t$6("corrects", { number: corrects }),
+	no_invoice && t$6("no_invoice")
+].filter(Boolean);
+var PaperList = ({ of, partyOf = ({ issuer }) => issuer }) => a$1("ul", {
+	class: "paper-list",
+	children: of.map((paper) => a$1("li", {
+		class: "side",
+		children: [a$1("span", {
+			class: "grow",
+			children: [a$1("span", {
+				class: "paper-title",
+				children: [a$1("b", { children: [
+					t$6.find(paper.kind) ?? paper.kind,
+					" ",
+					a$1("span", {
+						class: "paper-number",
+						children: paper.number
+					})
+				] }), a$1("span", {
+					class: "number",
+					children: money(paper.total)
+				})]
+			}), a$1("span", {
+				class: "soft small",
+				children: [partyOf(paper) && a$1($, { children: [
+					a$1("bdi", { children: partyOf(paper) }),
+					" ·",
+					" "
+				] }), detailsOf(paper).join(" · ")]
+			})]
+		}), a$1(Download, {
+			label: t$6("download", { name: titleOf(paper) }),
+			name: `${paper.number}.pdf`,
+			read: readPdf(paper.paper_id)
+		})]
+	}, paper.paper_id))
+});
+// src/start/money/period.tsx
+var CHOICES = [
+	"always",
+	...PERIODS,
+	"other"
+];
+var MOST_DAYS$1 = 1100;
+var filtersOf = (pages) => ({
+	get: (name) => pages.now.value.query.get(name) || void 0,
+	set: (values) => {
+		const address = new URL(location.href);
+		for (const [name, value] of Object.entries(values)) if (value) address.searchParams.set(name, value);
+		else address.searchParams.delete(name);
+		pages.go(address.pathname + address.search, "replace");
+	}
+});
+var faultOf$1 = (days) => {
+	if (days.to < days.from) return t$3("reversed");
+	return lengthOf(days) > MOST_DAYS$1 ? t$3("too_long", { count: MOST_DAYS$1 }) : void 0;
+};
+var isUsable = (days) => isDay(days.from) && isDay(days.to) && !faultOf$1(days);
+var periodOf$1 = (filters, usual) => {
+	const own = {
+		from: filters.get("from") ?? "",
+		to: filters.get("to") ?? ""
+	};
+	const named = PERIODS.find((name) => name === filters.get("period")) ?? usual;
+	const choice = isUsable(own) ? "other" : named;
+	return {
+		filters,
+		usual,
+		choice,
+		days: choice === "always" ? void 0 : choice === "other" ? own : daysOf(choice)
+	};
+};
+var fileDays = (days) => days ? [...new Set([days.from, days.to])].join("_") : "all";
+var PeriodChoice = ({ of: { filters, usual, choice, days } }) => {
+	const choose = (next) => filters.set(next === "other" ? {
+		period: "",
+		...days ?? daysOf("month")
+	} : {
+		period: next === usual ? "" : next,
+		from: "",
+		to: ""
+	});
+	const options = CHOICES.filter((value) => value !== "always" || usual === "always").map((value) => ({
+		value,
+		text: t$3(value)
+	}));
+	const both = {
+		label: t$3("period"),
+		value: choice,
+		options,
+		onChange: choose
+	};
+	return a$1($, { children: [a$1("div", {
+		class: "period-choice",
+		children: [a$1(OneOf, {
+			chips: true,
+			bare: true,
+			...both
+		}), a$1(Select, { ...both })]
+	}), choice === "other" && days && a$1(OwnDays, {
+		days,
+		onChange: filters.set
+	})] });
+};
+var OwnDays = ({ days, onChange }) => {
+	const [from, to] = [useSignal(days.from), useSignal(days.to)];
+	const typed = () => ({
+		from: from.value,
+		to: to.value
+	});
+	const take = () => isUsable(typed()) && onChange(typed());
+	const fault = isDay(from.value) && isDay(to.value) ? faultOf$1(typed()) : void 0;
+	return a$1("div", {
+		class: "money-filters",
+		children: [a$1(Field, {
+			type: "date",
+			label: t$3("from"),
+			value: from,
+			onInput: take
+		}), a$1(Field, {
+			type: "date",
+			label: t$3("to"),
+			value: to,
+			onInput: take,
+			invalid: fault
+		})]
+	});
+};
+// src/start/money/paper-search.tsx
+var KINDS = [
+	"receipt",
+	"credit_note",
+	"commission_invoice",
+	"statement"
+];
+var PAGE$3 = 50;
+var PaperSearch = ({ subject, filters, read, partyOf, children }) => {
+	const period = periodOf$1(filters, "always");
+	const kind = KINDS.find((one) => one === filters.get("kind"));
+	const query = {
+		...period.days,
+		kind
+	};
+	const name = `papers/${subject}/${kind}/${fileDays(period.days)}`;
+	const kinds = KINDS.map((value) => ({
+		value,
+		text: t$6(value)
+	}));
+	return a$1("div", {
+		class: "money-page",
+		children: [
+			a$1(PeriodChoice, { of: period }),
+			a$1("div", {
+				class: "money-filters",
+				children: [
+					a$1(Select, {
+						label: t$6("kind"),
+						value: kind ?? "",
+						options: [{
+							value: "",
+							text: t$6("all_kinds")
+						}, ...kinds],
+						onChange: (value) => filters.set({ kind: value })
+					}),
+					children,
+					a$1(Download, {
+						name: `${kind ?? "documents"}-${fileDays(period.days)}.csv`,
+						read: async () => (await read({
+							...query,
+							format: "csv"
+						})).value,
+						children: t$3("csv")
+					})
+				]
+			}),
+			a$1(Paged, {
+				name,
+				read: (cursor) => read({
+					...query,
+					cursor,
+					limit: PAGE$3
+				}),
+				children: (rows) => rows.length === 0 ? a$1(Empty, {
+					icon: "receipt",
+					title: t$6("nothing"),
+					children: t$6("nothing_more")
+				}) : a$1($, { children: [rows.some(({ no_invoice }) => no_invoice === "details_missing") && a$1("p", {
+					class: "money-note",
+					children: t$6("details_missing")
+				}), a$1("div", {
+					class: "card",
+					children: a$1(PaperList, {
+						of: rows,
+						partyOf
+					})
+				})] })
+			}, name)
+		]
+	});
+};
+// src/ui/figures.tsx
+var KeyFigures = ({ of }) => a$1("dl", {
+	class: "key-figures",
+	children: of.map(({ name, value, about, isBad }) => a$1("div", {
+		class: "card",
+		children: [
+			a$1("dt", {
+				class: "soft",
+				children: name
+			}),
+			a$1("dd", {
+				class: isBad ? "number value is-bad" : "number value",
+				children: value
+			}),
+			about && a$1("dd", {
+				class: "soft small",
+				children: about
+			})
+		]
+	}, name))
+});
+var cellsOf$1 = ([name, ...numbers], key = 0) => a$1("tr", { children: [a$1("th", {
+	scope: "row",
+	children: name
+}), numbers.map((number, at) => a$1("td", { children: number }, at))] }, key);
+var FigureTable = ({ label, heads, rows, sum }) => a$1("section", {
+	class: "figure-table",
+	"aria-label": label,
+	tabIndex: 0,
+	children: a$1("table", {
+		class: "number",
+		children: [
+			a$1("thead", { children: a$1("tr", { children: heads.map((head) => a$1("th", {
+				scope: "col",
+				children: head
+			}, head)) }) }),
+			a$1("tbody", { children: rows.map(cellsOf$1) }),
+			sum && a$1("tfoot", { children: cellsOf$1(sum) })
+		]
+	})
+});
+// src/start/money/parts.ts
+var negative = ({ amount, currency }) => ({
+	amount: 0 - amount,
+	currency
+});
+var lineOf = ({ kind, amount }) => ({
+	text: t$5.find(`part_${kind}`) ?? kind,
+	amount
+});
+var linesOf = (parts) => parts.toSorted(({ amount: { amount: a } }, { amount: { amount: b } }) => a < 0 && b < 0 ? a - b : b - a).map(lineOf);
+// src/ui/chart.tsx
+var [TOP, BOTTOM] = [8, 88];
+var NAMES$1 = 4;
+var SHORT_NAMES = 7;
+var stepFor = (range) => {
+	const power = 10 ** Math.floor(Math.log10(Math.max(range / 4, 1)));
+	return power * ([
+		1,
+		2,
+		5
+	].find((factor) => factor * power * 4 >= range) ?? 10);
+};
+var BarChart = ({ label, bars, show }) => {
+	const values = bars.map(({ value }) => value);
+	const [least, most] = [Math.min(0, ...values), Math.max(1, ...values)];
+	const step = stepFor(most - least);
+	const [low, high] = [Math.floor(least / step) * step, Math.ceil(most / step) * step];
+	const lines = Array.from({ length: (high - low) / step + 1 }, (_, at) => low + at * step);
+	const y = (value) => TOP + (high - value) / (high - low) * (BOTTOM - TOP);
+	const slot = 100 / bars.length;
+	const width = Math.min(slot * .7, 14);
+	const isShort = bars.every(({ name }) => name.length <= 5);
+	const every = Math.ceil(bars.length / (isShort ? SHORT_NAMES : NAMES$1));
+	return a$1("div", {
+		class: "bar-chart",
+		style: { "--scale": `${Math.max(...lines.map((value) => show(value).length)) + 1}ch` },
+		children: a$1("svg", {
+			role: "img",
+			"aria-label": label,
+			children: [lines.map((value) => a$1("g", { children: [a$1("line", {
+				class: value === 0 ? "zero" : void 0,
+				x2: "100%",
+				y1: `${y(value)}%`,
+				y2: `${y(value)}%`
+			}), a$1("text", {
+				x: "-6",
+				y: `${y(value)}%`,
+				dy: "0.35em",
+				"text-anchor": "end",
+				children: show(value)
+			})] }, value)), bars.map(({ name, value }, at) => a$1("g", { children: [a$1("rect", {
+				class: value < 0 ? "below" : void 0,
+				x: `${(at + .5) * slot - width / 2}%`,
+				width: `${width}%`,
+				y: `${y(Math.max(value, 0))}%`,
+				height: `${Math.abs(y(value) - y(0))}%`,
+				rx: "2",
+				children: a$1("title", { children: `${name}: ${show(value)}` })
+			}), at % every === Math.floor((every - 1) / 2) && a$1("text", {
+				x: `${(at + .5) * slot}%`,
+				y: "97%",
+				"text-anchor": "middle",
+				children: name
+			})] }, at))]
+		})
+	});
+};
+// src/ui/money.tsx
+var Money = ({ of }) => a$1("span", {
+	class: "number money",
+	children: money(of)
+});
+var Receipt = ({ lines }) => a$1("dl", {
+	class: "receipt",
+	children: lines.map(({ text, detail, amount, total }, at) => a$1("div", {
+		class: total ? "total" : void 0,
+		children: [a$1("dt", { children: [text, detail && a$1("span", {
+			class: "soft small detail",
+			children: detail
+		})] }), a$1("dd", { children: a$1(Money, { of: amount }) })]
+	}, at))
+});
+// src/start/money/report-cards.tsx
+var MOST_DAYS = 62;
+var FIRST_ROWS = 6;
+var Card = ({ title, tools, children }) => a$1("section", {
+	class: "card stack",
+	children: [a$1("div", {
+		class: "money-head",
+		children: [a$1("h3", { children: title }), tools]
+	}), children]
+});
+var amount = (value) => money(inCurrency(value));
+var sumOf = (all, of) => all.reduce((sum, it) => sum + of(it), 0);
+var Chart = ({ name, bars, show }) => {
+	const top = bars.reduce((best, bar) => bar.value > best.value ? bar : best);
+	return a$1(BarChart, {
+		label: t$4("chart", {
+			name,
+			value: show(top.value),
+			at: top.name
+		}),
+		bars,
+		show
+	});
+};
+var MEASURES = {
+	orders: ({ orders }) => orders,
+	sales: ({ sales }) => sales.amount,
+	refunds: ({ refunds }) => refunds.amount,
+	commission: ({ commission }) => commission.amount,
+	earned: ({ restaurant_earnings }) => restaurant_earnings.amount,
+	profit: ({ platform }) => platform?.margin.amount ?? 0
+};
+var formatOf = (measure) => measure === "orders" ? (it) => count$1(it) : amount;
+var cellsOf = (measures, figures) => measures.map((measure) => formatOf(measure)(sumOf(figures, MEASURES[measure])));
+var ByDay = ({ of: { days, total }, tools }) => {
+	const chosen = useSignal("sales");
+	const measures = [
+		"sales",
+		total.platform ? "profit" : "earned",
+		"orders",
+		"refunds"
+	];
+	const unit = days.length > MOST_DAYS ? "month" : "day";
+	const groups = new Map();
+	for (const { date, figures } of days) {
+		const first = unit === "day" ? date : `${date.slice(0, 8)}01`;
+		groups.set(first, [...groups.get(first) ?? [], figures]);
+	}
+	const bars = [...groups].map(([date, figures]) => ({
+		name: calendar(date, unit === "day" ? "short" : "month"),
+		value: sumOf(figures, MEASURES[chosen.value])
+	}));
+	return a$1(Card, {
+		title: t$4(`by_${unit}`),
+		tools,
+		children: a$1("div", {
+			class: "money-pair",
+			children: [bars.length > 1 && a$1("div", {
+				class: "stack",
+				children: [a$1(OneOf, {
+					chips: true,
+					bare: true,
+					label: t$4("measure"),
+					value: chosen.value,
+					options: measures.filter((value) => value !== "refunds").map((value) => ({
+						value,
+						text: t$4(value)
+					})),
+					onChange: (value) => {
+						chosen.value = value;
+					}
+				}), a$1(Chart, {
+					name: t$4(chosen.value),
+					bars,
+					show: formatOf(chosen.value)
+				})]
+			}), a$1(FigureTable, {
+				label: t$4(`by_${unit}`),
+				heads: [t$4(unit), ...measures.map((measure) => t$4(measure))],
+				rows: [...groups].map(([date, figures]) => [calendar(date, unit === "day" ? "weekday" : "month"), ...cellsOf(measures, figures)]),
+				sum: bars.length > 1 ? [t$4("sum"), ...cellsOf(measures, [total])] : void 0
+			})]
+		})
+	});
+};
+var Ranking = ({ tools, ...table }) => {
+	const isWhole = useSignal(false);
+	const { label, rows } = table;
+	const showAll = () => {
+		isWhole.value = true;
+	};
+	return a$1(Card, {
+		title: label,
+		tools,
+		children: [a$1(FigureTable, {
+			...table,
+			rows: isWhole.value ? rows : rows.slice(0, FIRST_ROWS)
+		}), !isWhole.value && rows.length > FIRST_ROWS && a$1(Button, {
+			kind: "quiet",
+			onPress: showAll,
+			children: t$4("show_all", { count: rows.length })
+		})]
+	});
+};
+var Restaurants = ({ of, tools, pageOf }) => {
+	const measures = [
+		"sales",
+		"profit",
+		"orders",
+		"refunds",
+		"commission",
+		"earned"
+	];
+	return a$1(Ranking, {
+		label: t$4("restaurants"),
+		tools,
+		heads: [t$4("restaurant"), ...measures.map((measure) => t$4(measure))],
+		rows: of.restaurants.map(({ restaurant_id: id, name, figures }) => [a$1("a", {
+			href: pageOf?.(id),
+			children: a$1("bdi", { children: name })
+		}, id), ...cellsOf(measures, [figures])])
+	});
+};
+var Dishes = ({ of: { dishes, restaurants }, tools }) => dishes.length === 0 ? null : a$1(Ranking, {
+	label: t$4("dishes"),
+	tools,
+	heads: [
+		t$4("dish"),
+		t$4("portions"),
+		t$4("sales")
+	],
+	rows: dishes.map(({ title, restaurant, portions, sales }) => [
+		a$1($, { children: [a$1("bdi", { children: title }), restaurants.length > 1 && a$1("bdi", {
+			class: "soft small money-below",
+			children: restaurant
+		})] }),
+		count$1(portions),
+		money(sales)
+	])
+});
+var taxCells = (rows) => [
+	"net",
+	"tax",
+	"gross"
+].map((name) => amount(sumOf(rows, (row) => row[name].amount)));
+var Taxes = ({ of: { taxes }, tools }) => taxes.length === 0 ? null : a$1(Card, {
+	title: t$4("taxes"),
+	tools,
+	children: [["platform", "restaurant"].map((seller) => {
+		const rows = taxes.filter((row) => row.seller === seller);
+		return rows.length > 0 && a$1("div", { children: [a$1("h4", { children: t$4(`owed_${seller}`) }), a$1(FigureTable, {
+			label: t$4(`owed_${seller}`),
+			heads: [
+				t$4("sold"),
+				t$4("net"),
+				t$4("tax"),
+				t$4("gross")
+			],
+			rows: rows.map((row) => [`${t$4.find(`item_${row.item}`) ?? row.item}, ${taxRate(row.millionths)}`, ...taxCells([row])]),
+			sum: rows.length > 1 ? [t$4("sum"), ...taxCells(rows)] : void 0
+		})] }, seller);
+	}), a$1("p", {
+		class: "soft small",
+		children: t$4("taxes_about")
+	})]
+});
+var Ways = ({ of: { total } }) => a$1(Card, {
+	title: t$4("ways"),
+	children: a$1(FigureTable, {
+		label: t$4("ways"),
+		heads: [
+			t$4("way"),
+			t$4("orders"),
+			t$4("sales")
+		],
+		rows: [[
+			t$4("card"),
+			count$1(total.orders - total.cash_orders),
+			amount(total.sales.amount - total.cash_sales.amount)
+		], [
+			t$4("cash"),
+			count$1(total.cash_orders),
+			money(total.cash_sales)
+		]]
+	})
+});
+var Profit = ({ of: { total } }) => {
+	if (!total.platform) return null;
+	const { fees, courier_pay, disputes, tips, margin } = total.platform;
+	const known = [
+		{
+			text: t$4("commission_net"),
+			amount: total.commission
+		},
+		{
+			text: t$4("fees"),
+			amount: fees
+		},
+		{
+			text: t$4("courier_pay"),
+			amount: negative(courier_pay)
+		},
+		{
+			text: t$4("disputes"),
+			amount: negative(disputes)
+		}
+	];
+	const rest = inCurrency(margin.amount - sumOf(known, (line) => line.amount.amount));
+	const lines = [...known, {
+		text: t$4("rest"),
+		amount: rest
+	}].filter((it) => it.amount.amount !== 0);
+	const sum = {
+		text: t$4(margin.amount < 0 ? "loss" : "profit"),
+		amount: margin,
+		total: true
+	};
+	return a$1(Card, {
+		title: t$4("platform"),
+		children: [a$1(Receipt, { lines: [...lines, sum] }), tips.amount > 0 && a$1("p", {
+			class: "soft small",
+			children: t$4("tips", { amount: money(tips) })
+		})]
+	});
+};
+var Earned = ({ of: { total, earnings } }) => {
+	const { platform, discounts, restaurant_earnings: earned } = total;
+	return a$1(Card, {
+		title: t$4(platform ? "earnings_all" : "earned"),
+		children: [a$1(Receipt, { lines: [...linesOf(earnings), {
+			text: t$4("sum"),
+			amount: earned,
+			total: true
+		}] }), discounts.amount > 0 && a$1("p", {
+			class: "soft small",
+			children: t$4("discounts", { amount: money(discounts) })
+		})]
+	});
+};
+var rangeOf$1 = ({ from_minutes: from, to_minutes: to }) => to == null ? `${from}+` : `${from}–${to}`;
+var Times = ({ of: { total, delivery_times: all } }) => {
+	const isUsed = ({ deliveries }) => deliveries > 0;
+	if (!all.some(isUsed)) return null;
+	const bars = all.slice(all.findIndex(isUsed), all.findLastIndex(isUsed) + 1).map((range) => ({
+		name: rangeOf$1(range),
+		value: range.deliveries
+	}));
+	const { average_delivery_s: average, late, delivered } = total;
+	return a$1(Card, {
+		title: t$4("times"),
+		children: [a$1("p", { children: [
+			average != null && t$4("times_about", { time: minutes(average / 60) }),
+			" ",
+			t$4("late", {
+				late,
+				all: delivered
+			})
+		] }), a$1("div", {
+			class: "money-pair",
+			children: [bars.length > 1 && a$1(Chart, {
+				name: t$4("times"),
+				bars,
+				show: formatOf("orders")
+			}), a$1(FigureTable, {
+				label: t$4("times"),
+				heads: [t$4("minutes"), t$4("deliveries")],
+				rows: bars.map(({ name, value }) => [name, count$1(value)])
+			})]
+		})]
+	});
+};
+// src/start/money/report.tsx
+var nameOf$1 = (subject, days) => `report/${subject}/${fileDays(days)}`;
+var reader$1 = (read, days) => () => read(days);
+var SalesReport = (props) => {
+	const { subject, days, read, pageOf } = props;
+	const name = nameOf$1(subject, days);
+	const csv = (table, title) => a$1(Download, {
+		kind: "quiet",
+		label: `${t$3("csv")}: ${title}`,
+		name: `sales-${table}-${fileDays(days)}.csv`,
+		read: async () => (await read({
+			...days,
+			format: "csv",
+			table
+		})).value,
+		children: "CSV"
+	});
+	return a$1(Shown, {
+		name,
+		read: reader$1(read, days),
+		children: (report) => a$1($, { children: [
+			a$1("h2", { children: calendar(report.from, "long", report.to) }),
+			!report.is_complete && a$1("p", {
+				class: "money-note",
+				children: t$4("incomplete")
+			}),
+			isEmpty(report) ? a$1(Empty, {
+				icon: "chart",
+				title: t$4("nothing"),
+				children: t$4("counted")
+			}) : a$1($, { children: [
+				a$1(KeyFigures, { of: keyFiguresOf(report.total, props) }),
+				a$1(ByDay, {
+					of: report,
+					tools: csv("days", t$4("by_day"))
+				}),
+				report.restaurants.length > 0 && a$1(Restaurants, {
+					of: report,
+					pageOf,
+					tools: csv("restaurants", t$4("restaurants"))
+				}),
+				a$1("div", {
+					class: "money-pair",
+					children: [a$1("div", {
+						class: "money-page",
+						children: [
+							a$1(Profit, { of: report }),
+							a$1(Earned, { of: report }),
+							a$1(Ways, { of: report })
+						]
+					}), a$1("div", {
+						class: "money-page",
+						children: [a$1(Taxes, {
+							of: report,
+							tools: csv("taxes", t$4("taxes"))
+						}), a$1(Dishes, {
+							of: report,
+							tools: csv("dishes", t$4("dishes"))
+						})]
+					})]
+				}),
+				a$1(Times, { of: report }),
+				a$1("p", {
+					class: "soft small",
+					children: t$4("counted")
+				})
+			] })
+		] })
+	}, name);
+};
+var isEmpty = ({ total, taxes }) => taxes.length === 0 && [
+	total.orders,
+	total.cancelled,
+	total.restaurant_earnings.amount,
+	total.platform?.margin.amount
+].map(Boolean).every((isSet) => !isSet);
+var Change = ({ subject, days, read, sales }) => {
+	const earlier = useContent(nameOf$1(subject, days), reader$1(read, days)).value;
+	const before = earlier?.is_complete ? earlier.total.sales.amount : 0;
+	if (before <= 0) return null;
+	const change = `${sales < before ? "−" : "+"}${percent(Math.abs(sales / before - 1))}`;
+	const style = days.from === days.to ? "weekday" : lengthOf(days) > 31 ? "long" : "short";
+	return a$1("span", {
+		class: "money-below",
+		children: t$4("change", {
+			change,
+			period: calendar(days.from, style, days.to)
+		})
+	});
+};
+var keyFiguresOf = (total, asked) => {
+	const { sales, orders, cancelled, refunds, platform } = total;
+	const before = daysBefore(asked.days);
+	const isLoss = platform != null && platform.margin.amount < 0;
+	return [
+		{
+			name: t$4("sales"),
+			value: money(sales),
+			about: a$1($, { children: [t$4("sales_about"), before && a$1(Change, {
+				...asked,
+				days: before,
+				sales: sales.amount
+			})] })
+		},
+		platform ? {
+			name: t$4(isLoss ? "loss" : "profit"),
+			value: money(isLoss ? negative(platform.margin) : platform.margin),
+			about: t$4("profit_about"),
+			isBad: isLoss
+		} : {
+			name: t$4("earned"),
+			value: money(total.restaurant_earnings),
+			about: t$4("earned_about")
+		},
+		{
+			name: t$4("orders"),
+			value: count$1(orders),
+			about: cancelled > 0 && t$4("cancelled", { count: cancelled })
+		},
+		{
+			name: t$4("average"),
+			value: orders > 0 ? money({
+				...sales,
+				amount: Math.round(sales.amount / orders)
+			}) : "–"
+		},
+		{
+			name: t$4("refunds"),
+			value: money(refunds),
+			about: t$4("refunds_about")
+		}
+	];
+};
+// src/ui/tabs.tsx
+var Tabs = ({ label, tabs, open, onOpen, children }) => {
+	const id = j$2();
+	const bar = _$1(null);
+	const move = (event) => {
+		const isTurned = getComputedStyle(event.currentTarget).direction === "rtl";
+		const steps = {
+			ArrowRight: isTurned ? -1 : 1,
+			ArrowLeft: isTurned ? 1 : -1
+		};
+		const at = tabs.findIndex(({ name }) => name === open);
+		const next = tabs[(({
+			Home: 0,
+			End: tabs.length - 1
+		}[event.key] ?? at + (steps[event.key] ?? 0)) + tabs.length) % tabs.length];
+		if (!next || next.name === open) return;
+		event.preventDefault();
+		onOpen(next.name);
+		bar.current?.querySelector(`[data-name="${next.name}"]`)?.focus();
+	};
+	return a$1("div", {
+		class: "tabs",
+		children: [a$1("div", {
+			ref: bar,
+			class: "tab-bar",
+			role: "tablist",
+			"aria-label": label,
+			onKeyDown: move,
+			children: tabs.map(({ name, text, count }) => a$1("button", {
+				type: "button",
+				role: "tab",
+				id: `${id}-${name}`,
+				"data-name": name,
+				"aria-selected": name === open,
+				"aria-controls": `${id}-open`,
+				tabIndex: name === open ? 0 : -1,
+				onClick: () => onOpen(name),
+				children: [
+					text,
+					" ",
+					count ? a$1(Count, { value: count }) : null
+				]
+			}, name))
+		}), a$1("div", {
+			role: "tabpanel",
+			id: `${id}-open`,
+			"aria-labelledby": `${id}-${open}`,
+			children
+		})]
+	});
+};
+// src/start/money/payouts.tsx
+var wayOf = (way) => t$5.find(`way_${way ?? "by_hand"}`) ?? `${way}`;
+var PayoutState = ({ of }) => {
+	const state = of.state ?? "paid";
+	return a$1(Badge, {
+		kind: state === "paid" ? "good" : state === "failed" ? "bad" : "warm",
+		children: t$5.find(state) ?? state
+	});
+};
+var periodOf = ({ through }, style) => through && t$5("through", { date: calendar(through, style) });
+var Statement = ({ of }) => of.statement_id ? a$1(Download, {
+	wide: true,
+	name: `statement-${of.made_at.slice(0, 10)}.pdf`,
+	read: readPdf(of.statement_id),
+	children: t$5("get_statement")
+}) : null;
+var PayoutSheet = ({ of, onClose, title, children }) => {
+	const { parts = [], other, cash, amount, state, reason } = of;
+	const lines = [
+		...linesOf(parts),
+		{
+			text: t$5("carried"),
+			amount: other ?? {
+				...amount,
+				amount: 0
+			}
+		},
+		{
+			text: t$5("cash_kept"),
+			amount: negative(cash)
+		}
+	].filter((line) => line.amount.amount !== 0);
+	return a$1(Sheet, {
+		title: title ?? t$5("payout_of", { date: date(of.made_at) }),
+		onClose,
+		children: [
+			a$1("p", { children: [
+				a$1(PayoutState, { of }),
+				" ",
+				wayOf(of.way),
+				a$1("span", {
+					class: "soft money-below",
+					children: periodOf(of)
+				}),
+				a$1("bdi", {
+					class: "soft money-below",
+					children: reason
+				})
+			] }),
+			state === "failed" && a$1("p", {
+				class: "money-note",
+				children: [
+					t$5("failed_about"),
+					" ",
+					of.problem && a$1("bdi", {
+						class: "money-below",
+						children: [
+							"(",
+							of.problem,
+							")"
+						]
+					})
+				]
+			}),
+			a$1(Receipt, { lines: [...lines, {
+				text: t$5("payout"),
+				amount,
+				total: true
+			}] }),
+			a$1(Statement, { of }),
+			(state === "in_transit" || state === "refused") && a$1("p", {
+				class: "soft small",
+				children: t$5("statement_later")
+			}),
+			children
+		]
+	});
+};
+var Payouts = ({ payee, read }) => {
+	const opened = useSignal();
+	const open = (id) => () => {
+		opened.value = id;
+	};
+	return a$1("section", {
+		class: "stack",
+		children: [a$1("h2", { children: t$5("payouts") }), a$1(Paged, {
+			name: `payouts/${payee}`,
+			read,
+			children: (rows) => {
+				if (rows.length === 0) return a$1("p", {
+					class: "soft",
+					children: t$5("no_payouts")
+				});
+				const shown = rows.find(({ payout_id }) => payout_id === opened.value);
+				return a$1($, { children: [a$1(Rows, { children: rows.map((payout) => a$1(Row, {
+					title: date(payout.made_at),
+					detail: periodOf(payout, "short"),
+					end: a$1("span", {
+						class: "money-end",
+						children: [a$1("b", {
+							class: "number",
+							children: money(payout.amount)
+						}), a$1(PayoutState, { of: payout })]
+					}),
+					onPress: open(payout.payout_id)
+				}, payout.payout_id)) }), shown && a$1(PayoutSheet, {
+					of: shown,
+					onClose: open()
+				})] });
+			}
+		}, payee)]
+	});
+};
+// src/kitchen/money/steps.ts
+var LAST = [
+	"refund",
+	"commission",
+	"commission_tax"
+];
+var arranged = (steps) => {
+	const isRefunded = steps.some(({ step }) => step === "refund");
+	const tax = steps.find(({ step }) => isRefunded && step === "tax");
+	const withTax = ({ step, amount }) => ({
+		step,
+		amount: {
+			...amount,
+			amount: amount.amount + (tax?.amount.amount ?? 0)
+		}
+	});
+	return steps.filter((one) => one !== tax).map((one) => one.step === "refund" ? withTax(one) : one).sort((one, other) => LAST.indexOf(one.step) - LAST.indexOf(other.step));
+};
+// src/kitchen/money/order-earnings.tsx
+var entryName = (what) => m.find(`entry_${what}`) ?? what;
+var OrderEarningsSheet = ({ id, onClose }) => {
+	const path = {
+		...here(),
+		order_id: id
+	};
+	return a$1(Sheet, {
+		aside: true,
+		title: t$14("order", { number: numberOf$1(path) }),
+		onClose,
+		children: a$1(Shown, {
+			name: `order-earnings/${id}`,
+			read: () => answer("GET /v1/restaurant/{id}/earnings/{order_id}", { path }),
+			children: (found) => a$1(Steps, { of: found })
+		})
+	});
+};
+var Steps = ({ of }) => {
+	const dishes = of.receipt.lines.map(({ quantity, title }) => `${quantity} × ${title}`);
+	const first = {
+		text: m("menu_price"),
+		detail: a$1("bdi", {
+			class: "money-below",
+			children: dishes.join(", ")
+		}),
+		amount: of.menu_price
+	};
+	const steps = arranged(of.steps).map(({ step, amount }) => lineOf({
+		kind: step,
+		amount
+	}));
+	return a$1($, { children: [
+		a$1("h3", { children: m("to_payout") }),
+		a$1(Receipt, { lines: [
+			first,
+			...steps,
+			{
+				text: m("you_get"),
+				amount: of.earned,
+				total: true
+			}
+		] }),
+		a$1("p", {
+			class: "soft small",
+			children: m.find(`sells_${of.seller}`)
+		}),
+		of.entries.length > 0 && a$1("h3", { children: t$5("payout") }),
+		of.entries.map((entry, at) => a$1(Entry, {
+			of: entry,
+			number: numberOf$1(of),
+			isLastOfPayout: entry.payout?.payout_id !== of.entries[at + 1]?.payout?.payout_id
+		}, at)),
+		of.papers.length > 0 && a$1($, { children: [a$1("h3", { children: t$6("papers") }), a$1(PaperList, { of: of.papers })] })
+	] });
+};
+var Entry = ({ of: { entry, payout }, number, isLastOfPayout }) => a$1($, { children: [a$1("div", { children: [a$1("p", {
+	class: "side",
+	children: [a$1("span", {
+		class: "grow",
+		children: [
+			entryName(entry.what),
+			" ",
+			number,
+			" ",
+			a$1("span", {
+				class: "soft small",
+				children: [
+					day(entry.at),
+					", ",
+					time$1(entry.at)
+				]
+			})
+		]
+	}), a$1(Money, { of: entry.amount })]
+}), payout ? a$1("p", {
+	class: "soft small",
+	children: [
+		a$1(PayoutState, { of: payout }),
+		" ",
+		t$5("payout_of", { date: date(payout.made_at) }),
+		" ·",
+		" ",
+		money(payout.amount)
+	]
+}) : a$1("p", {
+	class: "soft small",
+	children: m("next_payout")
+})] }), payout && isLastOfPayout && a$1(Statement, { of: payout })] });
+// src/kitchen/money/earnings-page.tsx
+var ROUTE = "GET /v1/restaurant/{id}/earnings";
+var EarningsPage = () => {
+	const period = periodOf$1(filtersOf(pages), "week");
+	const opened = useSignal();
+	const open = into(opened);
+	const [path, query] = [here(), instantsOf(period.days)];
+	const name = `earnings/${path.id}/${fileDays(period.days)}`;
+	const rowOf = ({ at, what, order_id, amount }, place) => a$1(Row, {
+		title: `${entryName(what)} ${order_id ? numberOf$1({ order_id }) : ""}`,
+		detail: `${day(at)}, ${time$1(at)}`,
+		end: a$1(Money, { of: amount }),
+		onPress: order_id ? () => open(order_id) : void 0
+	}, place);
+	return a$1("div", {
+		class: "money-page",
+		children: [
+			a$1(PeriodChoice, { of: period }),
+			a$1(Paged, {
+				name,
+				read: (cursor) => answer(ROUTE, {
+					path,
+					query: {
+						...query,
+						cursor
+					}
+				}),
+				children: (rows) => rows.length === 0 ? a$1(Empty, {
+					icon: "chart",
+					title: m("no_earnings")
+				}) : a$1($, { children: [a$1("div", {
+					class: "money-head",
+					children: [a$1("p", {
+						class: "soft",
+						children: m("tap_order")
+					}), a$1(Download, {
+						name: `earnings-${fileDays(period.days)}.csv`,
+						read: () => call(ROUTE, {
+							path,
+							query: {
+								...query,
+								format: "csv"
+							},
+							slow: true
+						}),
+						children: t$3("csv")
+					})]
+				}), a$1(Rows, { children: rows.toReversed().map(rowOf) })] })
+			}, name),
+			opened.value && a$1(OrderEarningsSheet, {
+				id: opened.value,
+				onClose: () => open(void 0)
+			})
+		]
+	});
+};
+// src/core/iban.ts
+var LENGTHS = new Map(Object.entries({
+	15: "NO",
+	16: "BE",
+	18: "DK FI NL",
+	19: "MK SI",
+	20: "AT EE LT LU",
+	21: "CH HR LI LV",
+	22: "BG DE GB IE ME RS VA",
+	23: "GI",
+	24: "AD CZ ES MD RO SE SK",
+	25: "PT",
+	26: "IS",
+	27: "FR GR IT MC SM",
+	28: "AL CY HU PL",
+	31: "MT"
+}).flatMap(([length, countries]) => countries.split(" ").map((it) => [it, Number(length)])));
+var compact = (text) => text.replace(/[\s\p{Cf}\p{Pd}]/gu, "").toUpperCase();
+var ibanFault = (text) => {
+	const iban = compact(text).replace(/^IBAN:?/, "");
+	if (!/^[A-Z]{2}\d\d[A-Z\d]*$/.test(iban)) return { fault: "shape" };
+	const country = iban.slice(0, 2);
+	const wanted = LENGTHS.get(country) ?? iban.length;
+	if (wanted !== iban.length) return {
+		fault: "length",
+		country,
+		wanted,
+		typed: iban.length
+	};
+	const digits = [...iban.slice(4), ...iban.slice(0, 4)].map((it) => Number.parseInt(it, 36));
+	return BigInt(digits.join("")) % 97n === 1n ? void 0 : { fault: "check" };
+};
+// src/start/money/bank-account.tsx
+var HOLDER_LETTERS = 70;
+var withFreshLogin = async (send) => {
+	const before = account.peek();
+	try {
+		return await send();
+	} catch (error) {
+		if (!(isRefused(error, "login_not_fresh") && await logInAgain()) || account.peek() !== before) throw error;
+		return send();
+	}
+};
+var explainAccount = (error) => {
+	const code = error instanceof CallError ? error.code : void 0;
+	return code === "login_not_fresh" || code === "gateway_silent" ? t$5(code) : explain(error).text;
+};
+var ibanProblem = (iban) => {
+	const found = ibanFault(iban);
+	if (found?.fault === "length") return t$5("iban_length", found);
+	return found && t$5(`iban_${found.fault}`);
+};
+var REFUSED = {
+	"/holder": "holder_refused",
+	"/iban": "iban_refused",
+	"/bic": "bic_wrong"
+};
+var BankSheet = ({ of, title = t$5("account"), save, onClose }) => {
+	const [holder, iban, bic] = [
+		useText(of.bank?.holder),
+		useText(),
+		useText()
+	];
+	const send = async () => {
+		const body = {
+			holder: holder.value.trim(),
+			iban: compact(iban.value),
+			bic: compact(bic.value) || void 0
+		};
+		const typed = {
+			"/holder": body.holder ? void 0 : t$5("holder_missing"),
+			"/iban": ibanProblem(body.iban)
+		};
+		if (Object.values(typed).some(Boolean)) return typed;
+		try {
+			await withFreshLogin(() => save(body));
+		} catch (error) {
+			const { fields } = explain(error);
+			const found = Object.entries(REFUSED).find(([pointer]) => pointer in fields);
+			return found ? { [found[0]]: t$5(found[1]) } : { "": explainAccount(error) };
+		}
+		toast({
+			text: t$5("saved"),
+			kind: "good"
+		});
+		onClose();
+	};
+	return a$1(Sheet, {
+		title,
+		onClose,
+		children: a$1(AccountForm, {
+			action: t$5("save"),
+			onSend: send,
+			children: (problems) => a$1($, { children: [
+				a$1(Field, {
+					label: t$5("holder"),
+					value: holder,
+					hint: t$5("holder_hint"),
+					maxLength: HOLDER_LETTERS,
+					problem: problems["/holder"]
+				}),
+				a$1(Field, {
+					label: "IBAN",
+					value: iban,
+					autocomplete: "off",
+					problem: problems["/iban"]
+				}),
+				a$1(Field, {
+					optional: true,
+					label: "BIC",
+					value: bic,
+					autocomplete: "off",
+					hint: t$5("bic_hint"),
+					problem: problems["/bic"]
+				}),
+				of.way && of.owner !== "company" && a$1("p", {
+					class: "money-note",
+					children: t$5("will_hold")
+				})
+			] })
+		})
+	});
+};
+var BankCard = ({ of, title = t$5("account"), save, children }) => {
+	const isOpen = useSignal(false);
+	const show = (on) => () => {
+		isOpen.value = on;
+	};
+	const { way, bank, held_until: held } = of;
+	return a$1("section", {
+		class: "card stack",
+		children: [
+			a$1("h2", { children: title }),
+			way === "connect" ? a$1("p", { children: t$5("connected") }) : bank ? a$1("p", { children: [a$1("bdi", {
+				class: "strong money-below",
+				children: bank.holder
+			}), a$1("bdi", {
+				class: "number",
+				children: bank.iban
+			})] }) : a$1("p", {
+				class: "soft",
+				children: t$5("no_account")
+			}),
+			held && a$1("p", {
+				class: "money-note",
+				children: t$5("held", {
+					date: date(held),
+					time: time$1(held)
+				})
+			}),
+			save && a$1(Button, {
+				wide: true,
+				icon: way ? "edit" : "add",
+				onPress: show(true),
+				children: t$5(bank && way !== "connect" ? "change_account" : "add_account")
+			}),
+			children,
+			save && isOpen.value && a$1(BankSheet, {
+				of,
+				title,
+				save,
+				onClose: show(false)
+			})
+		]
+	});
+};
+// src/kitchen/money/payouts-page.tsx
+var accountName = () => `payout-account/${here().id}`;
+var readAccount = () => answer("GET /v1/restaurant/{id}/payout-account", { path: here() });
+var kept = () => contentOf(accountName());
+var useBalance = () => useContent(`earnings-now/${here().id}`, () => answer("GET /v1/restaurant/{id}/earnings", {
+	path: here(),
+	query: { from: new Date(now()).toISOString() }
+})).value?.balance;
+var save = async (body) => kept().set(await call("PUT /v1/restaurant/{id}/payout-account", {
+	path: here(),
+	body
+}));
+var PayoutsPage = () => {
+	const balance = useBalance();
+	const isOwner = workplace()?.role === "owner";
+	const rate = kept().value?.commission_millionths;
+	const isDebt = balance !== void 0 && balance.amount < 0;
+	return a$1("div", {
+		class: "money-pair",
+		children: [a$1("div", {
+			class: "money-page",
+			children: [a$1(KeyFigures, { of: [{
+				name: m(isDebt ? "you_owe" : "owed_to_you"),
+				value: balance ? money(isDebt ? negative(balance) : balance) : "–",
+				about: rate != null && m("your_commission", { rate: taxRate(rate) })
+			}] }), a$1(Shown, {
+				name: accountName(),
+				read: readAccount,
+				children: (account) => a$1(BankCard, {
+					of: account,
+					save: isOwner ? save : void 0,
+					children: isOwner ? account.can_connect && a$1(Connect, { of: account }) : a$1("p", {
+						class: "soft small",
+						children: t$5("only_owners")
+					})
+				})
+			})]
+		}), a$1(Payouts, {
+			payee: here().id,
+			read: (cursor) => answer("GET /v1/restaurant/{id}/payouts", {
+				path: here(),
+				query: { cursor }
+			})
+		})]
+	});
+};
+var Connect = ({ of }) => {
+	const problem = useSignal();
+	const attempt = (act) => async () => {
+		problem.value = void 0;
+		await act().catch((error) => {
+			problem.value = explainAccount(error);
+		});
+	};
+	const asked = {
+		path: here(),
+		slow: true
+	};
+	const check = attempt(async () => {
+		await call("POST /v1/restaurant/{id}/payout-account/connect/check", asked);
+		await kept().refresh(readAccount);
+	});
+	const connect = attempt(async () => {
+		const { url, account } = await withFreshLogin(() => call("POST /v1/restaurant/{id}/payout-account/connect", asked));
+		kept().set(account);
+		if (url) location.assign(url);
+	});
+	const filters = filtersOf(pages);
+	const back = filters.get("connect");
+	y$2(() => {
+		if (!back) return;
+		if (back === "done") check();
+		else problem.value = t$5("connect_expired");
+		filters.set({ connect: "" });
+	}, [back]);
+	if (of.way === "connect") return null;
+	const isBegun = of.connect_ready === false;
+	return a$1($, { children: [
+		isBegun && a$1("p", {
+			class: "money-note",
+			children: t$5("connect_open")
+		}),
+		problem.value && a$1("p", {
+			class: "problem",
+			role: "alert",
+			children: problem.value
+		}),
+		a$1(Button, {
+			wide: true,
+			kind: of.way ? "plain" : "main",
+			icon: "lock",
+			onPress: connect,
+			children: t$5(isBegun ? "connect_on" : "connect")
+		}),
+		isBegun && a$1(Button, {
+			kind: "quiet",
+			onPress: check,
+			children: t$5("connect_check")
+		}),
+		of.way && a$1("p", {
+			class: "soft small",
+			children: t$5("will_hold")
+		})
+	] });
+};
+// src/kitchen/money/finances.tsx
+var SalesPage = () => {
+	const period = periodOf$1(filtersOf(pages), "week");
+	return a$1("div", {
+		class: "money-page",
+		children: [a$1(PeriodChoice, { of: period }), a$1(SalesReport, {
+			subject: here().id,
+			days: period.days,
+			read: (query) => answer("GET /v1/restaurant/{id}/report", {
+				path: here(),
+				query
+			})
+		})]
+	});
+};
+var PapersPage = () => a$1(PaperSearch, {
+	subject: here().id,
+	filters: filtersOf(pages),
+	read: (query) => answer("GET /v1/restaurant/{id}/papers", {
+		path: here(),
+		query,
+		slow: true
+	})
+});
+var TABS = {
+	sales: {
+		page: SalesPage,
+		text: () => t$4("sales")
+	},
+	earnings: {
+		page: EarningsPage,
+		text: () => m("way_earnings")
+	},
+	payouts: {
+		page: PayoutsPage,
+		text: () => t$5("payouts")
+	},
+	papers: {
+		page: PapersPage,
+		text: () => t$6("papers")
+	}
+};
+var isFinances = (page) => Object.hasOwn(TABS, page);
+var Finances = () => {
+	const { name } = pages.now.value;
+	const open = isFinances(name) ? name : "sales";
+	const Page = TABS[open].page;
+	return a$1("div", {
+		class: "finances",
+		children: a$1(Tabs, {
+			label: m("way_sales"),
+			tabs: Object.keys(TABS).map((tab) => ({
+				name: tab,
+				text: TABS[tab].text()
+			})),
+			open,
+			onOpen: (tab) => pages.go(pages.to(tab), "replace"),
+			children: a$1(Page, {})
+		})
+	});
+};
 // src/kitchen/stock/stock-page.tsx
 var StockPage = () => {
 	const { value, at, error } = stock.content();
@@ -11146,8 +12688,8 @@ var StockPage = () => {
 		onRetry: stock.refresh,
 		children: (lines) => lines.length === 0 ? a$1(Empty, {
 			icon: "pot",
-			title: t$10("no_dishes"),
-			children: t$10("no_dishes_hint")
+			title: t$14("no_dishes"),
+			children: t$14("no_dishes_hint")
 		}) : a$1(Lines$1, { lines })
 	});
 };
@@ -11164,13 +12706,13 @@ var Lines$1 = ({ lines }) => {
 				bare: true,
 				type: "search",
 				icon: "search",
-				label: t$10("find_dish"),
-				placeholder: t$10("find_dish"),
+				label: t$14("find_dish"),
+				placeholder: t$14("find_dish"),
 				value: wanted
 			}),
 			a$1("p", {
 				class: "soft",
-				children: t$10(found.length === 0 ? "none_found" : "touch_to_take_off")
+				children: t$14(found.length === 0 ? "none_found" : "touch_to_take_off")
 			}),
 			a$1("ul", { children: found.map((line) => a$1(Line, {
 				line,
@@ -11224,19 +12766,19 @@ var Line = ({ line, onCount }) => {
 				})]
 			}), isSending.value ? a$1("span", { class: "busy" }) : a$1(Icon, { name: out ? "close" : "check" })]
 		}), a$1(Button, {
-			label: t$10("count_dish", { dish: name }),
+			label: t$14("count_dish", { dish: name }),
 			onPress: onCount,
-			children: t$10("count")
+			children: t$14("count")
 		})]
 	});
 };
 var stateOf = (line) => {
 	const { until, left } = line;
-	if (isOut(line)) return until ? t$10("out_until", {
+	if (isOut(line)) return until ? t$14("out_until", {
 		day: day(until),
 		time: time$1(until)
-	}) : t$10("sold_out");
-	return left == null ? t$10("there") : t$10("portions_left", { count: left });
+	}) : t$14("sold_out");
+	return left == null ? t$14("there") : t$14("portions_left", { count: left });
 };
 var CountSheet = ({ line, onClose }) => {
 	const count = useSignal(line.left ?? 5);
@@ -11259,12 +12801,12 @@ var CountSheet = ({ line, onClose }) => {
 			large: true,
 			wide: true,
 			onPress: () => change("quantity"),
-			children: t$10("sell_so_many", { count: count.value })
+			children: t$14("sell_so_many", { count: count.value })
 		}),
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$10("count_hint")
+				children: t$14("count_hint")
 			}),
 			a$1(Problem, { text: problem.value }),
 			a$1("div", {
@@ -11293,19 +12835,19 @@ var CountSheet = ({ line, onClose }) => {
 				large: true,
 				wide: true,
 				onPress: () => change("in_stock"),
-				children: t$10("do_not_count")
+				children: t$14("do_not_count")
 			})
 		]
 	});
 };
 // src/core/texts/account/index.ts
-var t$2 = speakLoaded("account");
+var t$1 = speakLoaded("account");
 // src/core/texts/push/index.ts
-var t$1 = speakLoaded("push");
+var t = speakLoaded("push");
 // src/start/push/card.tsx
 var DISMISSED = "push-dismissed";
 var DISMISSED_MS = 2592e6;
-var textOf$1 = (error) => error instanceof CallError ? explain(error).text : t$1("failed");
+var textOf$1 = (error) => error instanceof CallError ? explain(error).text : t("failed");
 var PushCard = ({ state = pushState(), first }) => {
 	const outcome = useSignal(first);
 	const run = (act) => async () => {
@@ -11320,7 +12862,7 @@ var PushCard = ({ state = pushState(), first }) => {
 	const test = async () => {
 		const { sent, reason } = await sendPushTest();
 		outcome.value = {
-			text: t$1(sent ? "test_sent" : "test_failed"),
+			text: t(sent ? "test_sent" : "test_failed"),
 			isBad: !sent,
 			reason
 		};
@@ -11333,35 +12875,35 @@ var PushCard = ({ state = pushState(), first }) => {
 				class: "side wrap",
 				children: [a$1("h2", {
 					class: "grow",
-					children: t$1("title")
+					children: t("title")
 				}), state === "on" ? a$1(Badge, {
 					kind: "good",
 					icon: "check",
-					children: t$1("on")
+					children: t("on")
 				}) : a$1(Badge, {
 					kind: state === "blocked" ? "warm" : "plain",
-					children: t$1(state === "blocked" ? "blocked" : "off")
+					children: t(state === "blocked" ? "blocked" : "off")
 				})]
 			}),
 			a$1("p", {
 				class: "soft",
-				children: t$1(`${state}_about`)
+				children: t(`${state}_about`)
 			}),
 			state === "off" && a$1(Button, {
 				icon: "bell",
 				onPress: run(turnPushOn),
-				children: t$1("turn_on")
+				children: t("turn_on")
 			}),
 			state === "on" && a$1("div", {
 				class: "side wrap",
 				children: [a$1(Button, {
 					icon: "bell",
 					onPress: run(test),
-					children: t$1("test")
+					children: t("test")
 				}), a$1(Button, {
 					kind: "quiet",
 					onPress: run(turnPushOff),
-					children: t$1("turn_off")
+					children: t("turn_off")
 				})]
 			}),
 			text && a$1("div", {
@@ -11384,11 +12926,11 @@ var turnOn = async () => {
 		await turnPushOn();
 		const state = pushState();
 		if (state === "on") toast({
-			text: t$1("on_about"),
+			text: t("on_about"),
 			kind: "good"
 		});
 		if (state === "blocked") toast({
-			text: t$1("blocked_about"),
+			text: t("blocked_about"),
 			kind: "bad"
 		});
 	} catch (error) {
@@ -11404,18 +12946,18 @@ var Invitation = ({ app, state, onDismiss }) => a$1("div", {
 		class: "side",
 		children: [a$1("p", {
 			class: "grow strong",
-			children: t$1(`why_${app}`)
+			children: t(`why_${app}`)
 		}), a$1(Button, {
 			kind: "quiet",
 			icon: "close",
-			label: t$1("not_now"),
+			label: t("not_now"),
 			onPress: onDismiss
 		})]
 	}), state === "off" ? a$1(Button, {
 		icon: "bell",
 		onPress: turnOn,
-		children: t$1("turn_on")
-	}) : a$1("p", { children: t$1("needs_install_about") })]
+		children: t("turn_on")
+	}) : a$1("p", { children: t("needs_install_about") })]
 });
 var PushInvitation = ({ app }) => {
 	const dismissed = useSignal(small.read(DISMISSED) ?? 0);
@@ -11514,14 +13056,14 @@ var Person = () => {
 					})]
 				}), a$1(Button, {
 					icon: "edit",
-					label: t$2("change_name"),
+					label: t$1("change_name"),
 					onPress: show("name")
 				})]
 			}),
 			a$1(Button, {
 				icon: "lock",
 				onPress: hasPassword ? show("password") : setByCode,
-				children: hasPassword ? t$2("change_password") : shared("set_password")
+				children: hasPassword ? t$1("change_password") : shared("set_password")
 			}),
 			open.value === "name" && a$1(NameSheet, { onClose: show() }),
 			open.value === "password" && a$1(PasswordSheet, {
@@ -11542,10 +13084,10 @@ var NameSheet = ({ onClose }) => {
 		onClose();
 	};
 	return a$1(Sheet, {
-		title: t$2("change_name"),
+		title: t$1("change_name"),
 		onClose,
 		children: a$1(AccountForm, {
-			action: t$2("save"),
+			action: t$1("save"),
 			onSend: save,
 			children: (problems) => a$1(Field, {
 				label: shared("your_name"),
@@ -11565,7 +13107,7 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		try {
 			await changePassword(old.value, password.value);
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "/old": t$2("old_wrong") };
+			if (isRefused(error, "credentials_wrong")) return { "/old": t$1("old_wrong") };
 			throw error;
 		}
 		toast({
@@ -11575,13 +13117,13 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		onClose();
 	};
 	return a$1(Sheet, {
-		title: t$2("change_password"),
+		title: t$1("change_password"),
 		onClose,
 		children: [a$1(AccountForm, {
 			action: shared("save_password"),
 			onSend: save,
 			children: (problems) => a$1($, { children: [a$1(Field, {
-				label: t$2("old_password"),
+				label: t$1("old_password"),
 				type: "password",
 				autocomplete: "current-password",
 				value: old,
@@ -11615,43 +13157,6 @@ var AccountPage = () => a$1("div", {
 		a$1(LegalLinks, {})
 	]
 });
-// src/core/texts/paged/index.ts
-var t = speakLoaded("paged");
-// src/start/paged.tsx
-var EMPTY_PAGES = 20;
-var Paged = ({ name, read, children }) => {
-	const more = useSignal([]);
-	const cursor = useSignal();
-	const readFilled = async (from, left = EMPTY_PAGES) => {
-		const page = await read(from);
-		const { data, next_cursor: next } = page.value;
-		return data.length === 0 && next && left > 0 ? readFilled(next, left - 1) : page;
-	};
-	return a$1(Shown, {
-		name,
-		read: () => readFilled(),
-		children: (first) => {
-			const next = cursor.value ?? first.next_cursor ?? "";
-			const rows = [...first.data, ...more.value];
-			const load = async () => {
-				try {
-					const { value } = await readFilled(next);
-					more.value = [...more.value, ...value.data];
-					cursor.value = value.next_cursor ?? "";
-				} catch (error) {
-					toast({
-						text: explain(error).text,
-						kind: "bad"
-					});
-				}
-			};
-			return a$1($, { children: [(rows.length > 0 || !next) && children(rows, first), next && a$1(Button, {
-				onPress: load,
-				children: t("show_more")
-			})] });
-		}
-	}, name);
-};
 // src/kitchen/manage/claims-page.tsx
 var PAGE$2 = 30;
 var read$2 = (cursor) => answer("GET /v1/restaurant/{id}/claims", {
@@ -11815,138 +13320,6 @@ var ContestSheet = ({ claim, onClose }) => {
 		})
 	});
 };
-// src/ui/money.tsx
-var Money = ({ of }) => a$1("span", {
-	class: "number money",
-	children: money(of)
-});
-var Receipt = ({ lines }) => a$1("dl", {
-	class: "receipt",
-	children: lines.map(({ text, detail, amount, total }, at) => a$1("div", {
-		class: total ? "total" : void 0,
-		children: [a$1("dt", { children: [text, detail && a$1("span", {
-			class: "soft small detail",
-			children: detail
-		})] }), a$1("dd", { children: a$1(Money, { of: amount }) })]
-	}, at))
-});
-// src/kitchen/manage/earnings-page.tsx
-var bounds = (period) => boundsOf(period, now(), city().value?.time_zone ?? "UTC");
-var EarningsPage = () => {
-	const period = useSignal("today");
-	const read = (cursor) => answer("GET /v1/restaurant/{id}/earnings", {
-		path: here(),
-		query: {
-			...bounds(period.value),
-			cursor
-		}
-	});
-	return a$1("div", {
-		class: "earnings",
-		children: [a$1(OneOf, {
-			chips: true,
-			bare: true,
-			label: m("period"),
-			value: period.value,
-			options: PERIODS.map((value) => ({
-				value,
-				text: m(`period_${value}`)
-			})),
-			onChange: into(period)
-		}), a$1(Paged, {
-			name: `earnings/${here().id}/${period.value}`,
-			read,
-			children: (rows, { balance }) => a$1($, { children: [
-				a$1("section", {
-					class: "card owed",
-					children: [a$1("h2", {
-						class: "soft",
-						children: m("owed_to_you")
-					}), a$1("p", {
-						class: "number",
-						children: money(balance)
-					})]
-				}),
-				rows.length === 0 ? a$1("p", {
-					class: "soft",
-					children: m("no_earnings")
-				}) : a$1(Totals, { rows }),
-				rows.length > 0 && a$1($, { children: [a$1(Button, {
-					icon: "list",
-					onPress: () => save(period.value),
-					children: m("as_table")
-				}), a$1(Rows, { rows })] })
-			] })
-		}, period.value)]
-	});
-};
-var Totals = ({ rows }) => {
-	const sums = new Map();
-	for (const { kind, amount } of rows.flatMap(({ parts }) => parts)) sums.set(kind, (sums.get(kind) ?? 0) + amount.amount);
-	const currency = rows[0]?.amount.currency ?? "";
-	const all = [...sums.values()].reduce((sum, amount) => sum + amount, 0);
-	return a$1("section", {
-		class: "card",
-		children: a$1(Receipt, { lines: [...[...sums].map(([kind, amount]) => ({
-			text: m.find(`part_${kind}`) ?? kind,
-			amount: {
-				amount,
-				currency
-			}
-		})), {
-			text: m("sum"),
-			amount: {
-				amount: all,
-				currency
-			},
-			total: true
-		}] })
-	});
-};
-var Rows = ({ rows }) => a$1("ul", {
-	class: "card ledger",
-	children: rows.toReversed().map(({ at, what, order_id: order, amount }, place) => a$1("li", { children: [
-		a$1("span", {
-			class: "number soft",
-			children: [
-				day(at),
-				" ",
-				time$1(at)
-			]
-		}),
-		a$1("span", {
-			class: "grow",
-			children: [m.find(`entry_${what}`) ?? what, order && a$1("b", {
-				class: "number",
-				children: [" ", numberOf$1({ order_id: order })]
-			})]
-		}),
-		a$1(Money, { of: amount })
-	] }, place))
-});
-var save = async (period) => {
-	try {
-		const query = {
-			...bounds(period),
-			format: "csv"
-		};
-		const table = await call("GET /v1/restaurant/{id}/earnings", {
-			path: here(),
-			query
-		});
-		const address = URL.createObjectURL(new Blob([String(table)], { type: "text/csv" }));
-		const link = document.createElement("a");
-		link.href = address;
-		link.download = `${period}.csv`;
-		link.click();
-		URL.revokeObjectURL(address);
-	} catch (error) {
-		toast({
-			text: explain(error).text,
-			kind: "bad"
-		});
-	}
-};
 // src/kitchen/manage/ranges.tsx
 var USUAL = {
 	from: "12:00",
@@ -12087,7 +13460,7 @@ var Closings = ({ closings, onChange }) => {
 				class: "soft",
 				children: m("no_closings")
 			}),
-			a$1(Rows$1, { children: closings.map((closing) => a$1(Row, {
+			a$1(Rows, { children: closings.map((closing) => a$1(Row, {
 				title: datesOf(closing),
 				detail: a$1("bdi", { children: [closing.ranges.join(", ") || m("closed_all_day"), closing.reason].filter(Boolean).join(" · ") }),
 				end: a$1(Button, {
@@ -12394,8 +13767,8 @@ var Overview = ({ parts }) => a$1("div", {
 	class: "stack",
 	children: [!isOnShift() && a$1("p", {
 		class: "soft",
-		children: t$10("off_shift")
-	}), a$1(Rows$1, { children: parts.map(({ name, icon, text, href }) => {
+		children: t$14("off_shift")
+	}), a$1(Rows, { children: parts.map(({ name, icon, text, href }) => {
 		const State = STATES$1[name];
 		return a$1(Row, {
 			picture: a$1(Icon, { name: icon }),
@@ -12422,12 +13795,8 @@ var Claims = () => {
 	});
 };
 var Owed = () => {
-	const { id } = here();
-	const { value } = useContent(`earnings-now/${id}`, () => answer("GET /v1/restaurant/{id}/earnings", {
-		path: { id },
-		query: { from: new Date().toISOString() }
-	}));
-	return value ? m("owed", { amount: money(value.balance) }) : null;
+	const balance = useBalance();
+	return balance ? m("owed", { amount: money(balance) }) : null;
 };
 var Score = () => {
 	const { id } = here();
@@ -12446,7 +13815,7 @@ var STATES$1 = {
 		stars: count$1(rating, 1),
 		count: people
 	})),
-	earnings: Owed,
+	sales: Owed,
 	quality: Score
 };
 // src/kitchen/manage/past-page.tsx
@@ -12479,8 +13848,8 @@ var PastPage = () => {
 			read: read$1,
 			children: (orders) => orders.length === 0 ? a$1(Empty, {
 				icon: "receipt",
-				title: t$10("no_past")
-			}) : a$1(Rows$1, { children: orders.map((order) => a$1(Row, {
+				title: t$14("no_past")
+			}) : a$1(Rows, { children: orders.map((order) => a$1(Row, {
 				title: a$1($, { children: [
 					numberOf$1(order),
 					" ",
@@ -12509,23 +13878,25 @@ var Ending = ({ order }) => a$1(Badge, {
 });
 var PastSheet = ({ order, onClose }) => {
 	const { receipt, note, state, timeline } = order;
+	const isFollowed = useSignal(false);
+	const follow = into(isFollowed);
 	const last = timeline.findLast(({ what }) => what === `order.${state}`);
 	return a$1(Sheet, {
 		aside: true,
-		title: t$10("order", { number: numberOf$1(order) }),
+		title: t$14("order", { number: numberOf$1(order) }),
 		onClose,
 		children: [
 			a$1("p", { children: [
 				a$1(Ending, { order }),
 				" ",
-				a$1(Badge, { children: t$10(order.fulfilment) })
+				a$1(Badge, { children: t$14(order.fulfilment) })
 			] }),
 			!wasServed(order) && a$1("p", { children: whyEnded(order) }),
 			a$1("dl", {
 				class: "facts",
 				children: [
 					a$1(Fact, {
-						name: t$10("ordered"),
+						name: t$14("ordered"),
 						children: placedAt(order)
 					}),
 					last && a$1(Fact, {
@@ -12541,22 +13912,32 @@ var PastSheet = ({ order, onClose }) => {
 						children: money(receipt.dishes)
 					}),
 					receipt.coupon && a$1(Fact, {
-						name: t$10("discount"),
+						name: t$14("discount"),
 						children: money(receipt.coupon.amount)
 					}),
 					a$1(Fact, {
-						name: t$10("total"),
+						name: t$14("total"),
 						children: money(receipt.total)
 					})
 				]
 			}),
 			note && a$1(Note, { text: note }),
-			a$1(Dishes$1, { lines: receipt.lines }),
+			a$1(Dishes$2, { lines: receipt.lines }),
 			wasServed(order) && a$1(Button, {
 				wide: true,
 				icon: "print",
 				onPress: () => printTicket(order),
-				children: t$10("print")
+				children: t$14("print")
+			}),
+			manages() && state !== "handed_off" && a$1(Button, {
+				wide: true,
+				icon: "chart",
+				onPress: () => follow(true),
+				children: m("to_payout")
+			}),
+			isFollowed.value && a$1(OrderEarningsSheet, {
+				id: order.order_id,
+				onClose: () => follow(false)
 			})
 		]
 	});
@@ -13136,7 +14517,7 @@ var TabletPage = () => {
 			a$1("section", {
 				class: "card stack",
 				children: [a$1(Switch, {
-					label: t$10("prints"),
+					label: t$14("prints"),
 					detail: m("prints_hint"),
 					on: tablet.value?.prints ?? false,
 					onChange: (prints) => changeTablet({ prints })
@@ -13180,7 +14561,7 @@ var ICONS = {
 	coupons: "card",
 	claims: "alert",
 	reviews: "star",
-	earnings: "chart",
+	sales: "chart",
 	quality: "shield",
 	people: "people",
 	integrations: "print",
@@ -13201,7 +14582,7 @@ var SCREENS = {
 	setup: SetupPage,
 	claims: ClaimsPage,
 	reviews: ReviewsPage,
-	earnings: EarningsPage,
+	sales: Finances,
 	quality: QualityPage,
 	people: PeoplePage,
 	integrations: () => a$1(Integrations, { restaurantId: here().id }),
@@ -13224,7 +14605,8 @@ var parts = () => Object.keys(ICONS).filter((name) => manages() || FOR_ALL.inclu
 	href: pages.to(name)
 }));
 var Manage = () => {
-	const { name } = pages.now.value;
+	const page = pages.now.value.name;
+	const name = isFinances(page) ? "sales" : page;
 	if (name === "board" || name === "lost") return a$1(Managed, {
 		title: shared("page_unknown"),
 		up: pages.to("board"),
@@ -13233,7 +14615,7 @@ var Manage = () => {
 	const Screen = SCREENS[name];
 	const open = BELOW[name] ?? name;
 	const ways = [{
-		text: t$10("board"),
+		text: t$14("board"),
 		href: pages.to("board"),
 		icon: "bell"
 	}, ...parts().map((part) => ({
@@ -13242,7 +14624,7 @@ var Manage = () => {
 	}))];
 	const above = BELOW[name] ?? (!workplace() || name === "manage" || name === "stock" && isOnShift() ? "board" : "manage");
 	return a$1(Managed, {
-		title: name === "manage" ? t$10("manage") : m(`way_${name}`),
+		title: name === "manage" ? t$14("manage") : m(`way_${name}`),
 		ways: isWide.value && workplace() ? ways : void 0,
 		up: pages.to(above),
 		children: a$1(Screen, {}, name)
@@ -13265,14 +14647,14 @@ var runOffShift = () => {
 var Start = () => {
 	if (!account.value) return a$1(Empty, {
 		icon: "pot",
-		title: t$10("start_title"),
+		title: t$14("start_title"),
 		action: a$1($, { children: [a$1(Button, {
 			kind: "main",
 			large: true,
 			onPress: needLogin,
 			children: shared("log_in")
 		}), a$1(RegisterButton, {})] }),
-		children: t$10("log_in_hint")
+		children: t$14("log_in_hint")
 	});
 	const places = me.value?.restaurants;
 	if (!places) return a$1(Skeleton, {});
@@ -13285,9 +14667,9 @@ var Choose = ({ places }) => {
 		await startShift(id, prints.value);
 		if (!canRing.value) return;
 		toast({
-			text: t$10("heard"),
+			text: t$14("heard"),
 			action: {
-				text: t$10("once_more"),
+				text: t$14("once_more"),
 				onPress: () => ringOnce("order")
 			}
 		});
@@ -13295,9 +14677,9 @@ var Choose = ({ places }) => {
 	return a$1("section", {
 		class: "start-shift card",
 		children: [
-			a$1("h2", { children: places.length === 1 ? a$1("bdi", { children: places[0]?.name }) : t$10("start_title") }),
+			a$1("h2", { children: places.length === 1 ? a$1("bdi", { children: places[0]?.name }) : t$14("start_title") }),
 			places.length > 1 && a$1(OneOf, {
-				label: t$10("where"),
+				label: t$14("where"),
 				value: id,
 				options: places.map(({ restaurant_id: value, name }) => ({
 					value,
@@ -13308,8 +14690,8 @@ var Choose = ({ places }) => {
 			a$1(Setup, {}),
 			!lacksApproval() && a$1($, { children: [
 				a$1(Switch, {
-					label: t$10("prints"),
-					detail: t$10("prints_hint"),
+					label: t$14("prints"),
+					detail: t$14("prints_hint"),
 					on: prints.value,
 					onChange: into(prints)
 				}),
@@ -13319,15 +14701,15 @@ var Choose = ({ places }) => {
 					wide: true,
 					icon: "bell",
 					onPress: start,
-					children: t$10("start_shift")
+					children: t$14("start_shift")
 				}),
 				a$1("p", {
 					class: "soft",
-					children: t$10("start_hint")
+					children: t$14("start_hint")
 				}),
 				!canStayAwake() && a$1("p", {
 					class: "soft",
-					children: t$10("screen_hint")
+					children: t$14("screen_hint")
 				}),
 				a$1(PushInvitation, { app: "kitchen" }),
 				a$1(Phone, { id }, id)
@@ -13337,7 +14719,7 @@ var Choose = ({ places }) => {
 				wide: true,
 				icon: "settings",
 				href: pages.to("manage"),
-				children: t$10("manage")
+				children: t$14("manage")
 			}),
 			a$1(RegisterButton, {})
 		]
@@ -13349,7 +14731,7 @@ var Phone = ({ id }) => {
 	if (!value) return null;
 	return a$1("p", {
 		class: "soft side",
-		children: [a$1(Icon, { name: "phone" }), value.phone_ends ? t$10("we_call", { digits: value.phone_ends }) : t$10("we_call_owners")]
+		children: [a$1(Icon, { name: "phone" }), value.phone_ends ? t$14("we_call", { digits: value.phone_ends }) : t$14("we_call_owners")]
 	});
 };
 // src/kitchen/main.tsx
@@ -13368,7 +14750,7 @@ var Page = () => {
 		account.value
 	]);
 	if (restaurant ? !isOn && name === "board" : name !== "account") return a$1(Quiet, {
-		title: t$10("app"),
+		title: t$14("app"),
 		children: a$1(Start, {})
 	});
 	if (name !== "board") return a$1(Manage, {}, restaurant);

@@ -113,13 +113,19 @@ const PAGES = {
 		kitchen_paused: "quality",
 		kitchen_freed: "quality",
 		kitchen_rejected: "setup",
+		kitchen_account_set: "payouts",
 		webhook_off: "integrations",
 		webhook_ended: "integrations"
 	},
-	courier: { courier_measured: "me" },
+	courier: {
+		courier_measured: "me",
+		courier_account_set: "pay/payouts"
+	},
 	desk: {
 		operators_review: "queues/fraud",
 		operators_difference: "queues/unsettled",
+		operators_account_set: "money/payouts",
+		operators_payout: "money/payouts",
 		webhook_off: "city/integrations",
 		webhook_ended: "city/integrations"
 	}
