@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Values that are tried for each argument, in this order. `STRANGER` is a placeholder for a
 /// `host:port`.
-const SAMPLES: [&str; 18] = [
+const SAMPLES: [&str; 19] = [
     "http://STRANGER/",
     "STRANGER",
     "STRANGER.ndjson",
@@ -30,6 +30,7 @@ const SAMPLES: [&str; 18] = [
     "next_reset",
     "platform",
     "res_00000000000000000000000000",
+    "run_00000000000000000000000000",
     "0000000000000000000000000000000000000000000000000000000000000000",
 ];
 

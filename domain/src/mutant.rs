@@ -40,10 +40,14 @@ pub enum Mutant {
     EarlyTimer,
     /// A home drops the outbox record of a revocation if the visited city does not answer.
     OutboxDropped,
+    /// Each request for a transfer has a new idempotency key, and none looks for earlier ones.
+    TransferTwice,
+    /// A payout run does not check that the balances still hold its amounts.
+    RunUnchecked,
 }
 
 impl Mutant {
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 16] = [
         Self::AckBeforeFsync,
         Self::VoteNotSynced,
         Self::StaleRead,
@@ -58,6 +62,8 @@ impl Mutant {
         Self::KeyIgnored,
         Self::EarlyTimer,
         Self::OutboxDropped,
+        Self::TransferTwice,
+        Self::RunUnchecked,
     ];
 
     /// Name on the command line.
@@ -77,6 +83,8 @@ impl Mutant {
             Self::KeyIgnored => "key_ignored",
             Self::EarlyTimer => "early_timer",
             Self::OutboxDropped => "outbox_dropped",
+            Self::TransferTwice => "transfer_twice",
+            Self::RunUnchecked => "run_unchecked",
         }
     }
 }

@@ -104,6 +104,32 @@ pub struct FeedRead {
 pub struct Balances {
     /// Holder and amount in minor units. A holder may have several accounts.
     pub accounts: Vec<(String, i64)>,
+    #[serde(default)]
+    pub payouts: Vec<PayoutEvidence>,
+    /// Restaurants, each with its balance right after one of its payouts.
+    #[serde(default)]
+    pub after_payouts: Vec<(String, i64)>,
+    /// Series and place in it of each paper.
+    #[serde(default)]
+    pub papers: Vec<(String, u64)>,
+}
+
+/// A payout, as the city shows it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PayoutEvidence {
+    pub payout_id: String,
+    pub run_id: String,
+    pub way: String,
+    pub state: String,
+    pub amount: i64,
+}
+
+/// A transfer in the gateway's journal.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TransferEvidence {
+    /// The city's id of the payout.
+    pub reference: String,
+    pub amount: i64,
 }
 
 /// Journal of the payment gateway.
@@ -111,6 +137,9 @@ pub struct Balances {
 pub struct Journal {
     /// All charges.
     pub charges: Vec<Charge>,
+    /// All transfers to connected accounts.
+    #[serde(default)]
+    pub transfers: Vec<TransferEvidence>,
 }
 
 /// A charge in the gateway's journal.

@@ -2,7 +2,7 @@
 //! and be killed.
 
 use crate::cluster::{Cluster, GATEWAY_SECRET_FILE, READY_WITHIN, until};
-use crate::evidence::Charge;
+use crate::evidence::{Charge, TransferEvidence};
 use crate::process::Process;
 use crate::programs::built;
 use anyhow::{Context, Result, ensure};
@@ -134,6 +134,15 @@ impl Gateway {
                 return Ok(keys);
             }
         }
+    }
+
+    /// All transfers that the gateway has made. No errors are injected into this request.
+    ///
+    /// # Errors
+    /// If the gateway does not answer.
+    pub async fn transfers(&self) -> Result<Vec<TransferEvidence>> {
+        let asked = self.http.get(format!("{}/transfers", self.url)).send().await?;
+        Ok(asked.error_for_status()?.json().await?)
     }
 
     /// Whole journal of the gateway. No errors are injected into this request.

@@ -23,6 +23,7 @@
 //! The simulation starts no processes. It needs the feature `simulation`.
 
 #[cfg(feature = "processes")]
+pub mod books;
 pub mod buyers;
 pub mod check;
 #[cfg(feature = "processes")]

@@ -18,6 +18,7 @@ use crate::ledger::{
 };
 use crate::limits::{REFERENCE_LETTERS, RUN_PAYOUTS};
 use crate::money::Money;
+use crate::mutant::{Mutant, is_planted};
 use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
 use crate::rejection::Rejection;
 use crate::sealed::{Digest, Sealed};
@@ -159,7 +160,8 @@ pub(crate) fn make_run(
     }
     let books = Books::of(city)?;
     let outdated = || Rejection::VersionChanged { version: books.payout_index };
-    if books.payout_index > seen {
+    let is_checked = !is_planted(Mutant::RunUnchecked);
+    if is_checked && books.payout_index > seen {
         return Err(outdated().into());
     }
     let mut run = PayoutRun {
@@ -181,7 +183,7 @@ pub(crate) fn make_run(
     let mut total = Money::ZERO;
     for line in lines {
         let route = route_of(city, stamp, actor, &line, by_hand)?.map_err(|_| outdated())?;
-        if !is_covered(city, &line)? {
+        if is_checked && !is_covered(city, &line)? {
             return Err(outdated().into());
         }
         if matches!(route, PayoutRoute::Sepa(_)) && run.debtor.is_none() {

@@ -6,7 +6,8 @@ use crate::account::{ClearDebt, DebtSettlement};
 use crate::area::Polygon;
 use crate::calendar::WeeklyHours;
 use crate::city::{
-    DeliveryFee, Fees, Peak, Policy, Rules, STANDARD, SetTerms, Taxes, TermsSection, Zone,
+    DeliveryFee, Fees, Peak, Policy, Rules, STANDARD, Seller, Selling, SetTerms, Taxes,
+    TermsSection, Zone,
 };
 use crate::coupon::{CouponDiscount, CouponTerms, Payer, PutCoupon};
 use crate::ids::{CouponId, ZoneId};
@@ -126,6 +127,13 @@ impl Script {
                 let accept_ms = words.number("accept").unwrap_or(300_000);
                 TermsSection::Rules(Rules { accept_ms, ..Rules::default() })
             }
+            "selling" => TermsSection::Selling(Selling {
+                seller: words
+                    .choose(&[("restaurant", Seller::Restaurant), ("platform", Seller::Platform)]),
+                commission_class: words.get("class").map(str::to_owned),
+                refuses_cash: words.has("no_cash"),
+                tax_invoices: words.has("invoices").then_some(true),
+            }),
             "policy" => TermsSection::Policy(policy(words)),
             _ => words.wrong("section"),
         }

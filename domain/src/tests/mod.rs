@@ -4,6 +4,7 @@ mod accounts;
 mod after_random;
 mod alerts;
 mod belongings;
+mod books;
 mod calendar;
 mod claims;
 mod codes;

@@ -1,10 +1,11 @@
 //! Checks I6: the ledger sums to zero, refunds never exceed captures, each delivered order was
-//! captured once, and the gateway's journal agrees to the cent.
+//! captured once, nobody is paid twice, and the gateway's journal agrees to the cent.
 
 use super::charges::{self, EndedOrder};
 use super::verdict::{Example, Verdict};
-use super::{ParsedHistory, ledger};
-use crate::evidence::{Charge, Evidence};
+use super::{ParsedHistory, ledger, payouts};
+use crate::evidence::{Balances, Charge, Evidence};
+use crate::history::LineKind;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -12,14 +13,21 @@ pub(super) fn verdict(case: &ParsedHistory<'_>) -> Verdict {
     let at_rest = || case.evidence.iter().filter(|shown| shown.at_rest);
     let journal = at_rest().find_map(|shown| {
         let Evidence::Journal(journal) = &shown.evidence else { return None };
-        Some(journal.charges.as_slice())
+        Some(journal)
     });
+    let transfers = journal.map_or(&[][..], |journal| &journal.transfers);
+    let journal = journal.map(|journal| journal.charges.as_slice());
     let (mut wrong, mut checked) = (Vec::new(), 0);
     for shown in at_rest() {
         let Evidence::Balances(balances) = &shown.evidence else { continue };
         checked += balances.accounts.len();
         let node = shown.node.map(|node| format!("node {node}: ")).unwrap_or_default();
-        for violation in ledger::check(&balances.accounts, journal) {
+        checked += balances.payouts.len() + balances.papers.len();
+        let sent = transfers.iter().map(|transfer| transfer.amount).sum();
+        let unbalanced = ledger::check(&balances.accounts, journal, sent);
+        let unbalanced = unbalanced.iter().map(ToString::to_string);
+        let lost = lost_runs(case, balances);
+        for violation in unbalanced.chain(payouts::check(balances, transfers)).chain(lost) {
             wrong.push(Example::at(format!("{node}{violation}"), [shown.line.i]));
         }
     }
@@ -30,6 +38,14 @@ pub(super) fn verdict(case: &ParsedHistory<'_>) -> Verdict {
         wrong.extend(journal.iter().filter_map(overdrawn));
     }
     Verdict::of(checked, wrong, "nobody read the books or the gateway's journal")
+}
+
+/// Reports the acknowledged payout runs that the books lack.
+fn lost_runs(case: &ParsedHistory<'_>, books: &Balances) -> Vec<String> {
+    let acknowledged = case.lines.iter().filter(|line| line.kind == LineKind::Ok);
+    let runs = acknowledged.filter_map(|line| line.value["run_id"].as_str());
+    let lost = runs.filter(|id| books.payouts.iter().all(|payout| payout.run_id != *id));
+    lost.map(|id| format!("{id} was acknowledged, and has no payouts")).collect()
 }
 
 /// Reports a charge whose refunds exceed its capture.

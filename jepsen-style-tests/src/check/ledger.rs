@@ -33,8 +33,8 @@ impl fmt::Display for Violation {
 }
 
 /// Checks that the balances (holder and amount) sum to zero. With a journal, also compares the
-/// gateway's balance with it.
-pub fn check(balances: &[(String, i64)], journal: Option<&[Charge]>) -> Vec<Violation> {
+/// gateway's balance with it. `sent` is the sum of the gateway's transfers.
+pub fn check(balances: &[(String, i64)], journal: Option<&[Charge]>, sent: i64) -> Vec<Violation> {
     let mut violations = Vec::new();
     let sum = balances.iter().map(|(_, amount)| amount).sum();
     if sum != 0 {
@@ -43,7 +43,8 @@ pub fn check(balances: &[(String, i64)], journal: Option<&[Charge]>) -> Vec<Viol
     let Some(journal) = journal else { return violations };
     let gateway = balances.iter().filter(|(holder, _)| holder == "gateway");
     let ours: i64 = gateway.map(|(_, amount)| amount).sum();
-    let theirs = journal.iter().map(|charge| charge.captured - charge.refunded()).sum();
+    let theirs =
+        journal.iter().map(|charge| charge.captured - charge.refunded()).sum::<i64>() - sent;
     if ours != theirs {
         violations.push(Violation::Gateway { ours, theirs });
     }
@@ -72,7 +73,7 @@ mod tests {
     fn unbalanced_books_are_reported() {
         let books = |accounts: &[(&str, i64)]| {
             let accounts = accounts.iter().map(|(holder, amount)| ((*holder).to_owned(), *amount));
-            check(&accounts.collect::<Vec<_>>(), Some(&journal()))
+            check(&accounts.collect::<Vec<_>>(), Some(&journal()), 0)
         };
         assert_eq!(books(&[("gateway", 1_200), ("restaurant", -900), ("platform", -300)]), []);
         let short = [Violation::Sum { sum: 1 }, Violation::Gateway { ours: 1_201, theirs: 1_200 }];

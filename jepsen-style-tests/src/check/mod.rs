@@ -23,6 +23,7 @@ pub mod linearizable;
 mod liveness;
 pub mod notifications;
 pub mod operations;
+pub mod payouts;
 pub mod replicas;
 pub mod revocations;
 mod search_results;

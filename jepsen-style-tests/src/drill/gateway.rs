@@ -59,10 +59,18 @@ impl GatewayRun {
     /// # Errors
     /// If a process does not start.
     pub async fn begin(name: &'static str, root: &Path, messages: bool) -> Result<Self> {
+        Self::begin_as(name, root, ClusterSetup { messages, ..ClusterSetup::default() }).await
+    }
+
+    /// Starts a run like [`Self::begin`], with these settings.
+    ///
+    /// # Errors
+    /// If a process does not start.
+    pub async fn begin_as(name: &'static str, root: &Path, setup: ClusterSetup) -> Result<Self> {
         let place = TestFolder::take(name, root).await?;
         let mut random = Random::new(place.seed);
         let port = free_port()?;
-        let setup = ClusterSetup { gateway_port: Some(port), messages, ..ClusterSetup::default() };
+        let setup = ClusterSetup { gateway_port: Some(port), ..setup };
         let mut cluster = Cluster::start(&place.dir, setup).await?;
         let seed = random.below(usize::MAX) as u64;
         let gateway = Gateway::start(&place.dir, port, seed, &cluster).await?;

@@ -163,8 +163,8 @@ impl Run {
             self.recorder.evidence(Some(node), &Evidence::Balances(balances));
         }
         let gateway = self.world.gateway.as_ref().context("money has a gateway")?;
-        let charges = gateway.journal().await?;
-        self.recorder.evidence(None, &Evidence::Journal(Journal { charges }));
+        let (charges, transfers) = (gateway.journal().await?, gateway.transfers().await?);
+        self.recorder.evidence(None, &Evidence::Journal(Journal { charges, transfers }));
         Ok(())
     }
 }
@@ -333,19 +333,6 @@ impl EvidenceReader<'_> {
     }
 
     async fn balances(&self) -> Result<Balances> {
-        let (mut accounts, mut cursor) = (Vec::new(), String::new());
-        loop {
-            let path = format!("/v1/admin/balances?limit=100&after={}{cursor}", self.after);
-            let page = self.get(path, self.operator()).await?;
-            for row in page["data"].as_array().context("a page has rows")? {
-                let holder = row["holder"].as_str().context("a balance has a holder")?;
-                let amount = row.pointer("/amount/amount").and_then(Value::as_i64);
-                accounts.push((holder.to_owned(), amount.context("a balance has an amount")?));
-            }
-            match page["next_cursor"].as_str() {
-                Some(next) => cursor = format!("&cursor={next}"),
-                None => return Ok(Balances { accounts }),
-            }
-        }
+        crate::books::read(&async |path| self.get(path, self.operator()).await, self.after).await
     }
 }

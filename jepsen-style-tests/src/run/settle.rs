@@ -40,6 +40,9 @@ pub(crate) async fn settle(
         seen = json!({"open": open, "report": report});
         let empty = |name: &str| report[name] == json!([]);
         let quiet = empty("repaired") && empty("let_go") && report["left"] == 0;
+        let payouts = any(Request::get("/v1/admin/payouts?limit=199", operator)).await?;
+        let is_open = |it: &Value| it["way"] == "connect" && it["state"] == "in_transit";
+        let quiet = quiet && !payouts["data"].as_array()?.iter().any(is_open);
         (open["data"] == json!([]) && quiet && report["complete"] == true).then_some(report)
     });
     let report = at_rest.await.with_context(|| format!("{seen}"))?;

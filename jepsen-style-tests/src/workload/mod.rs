@@ -106,7 +106,7 @@ impl Workload {
             Self::Register => "read, write and compare-and-set of coupons, by version",
             Self::Transactions => "orders appended to the lists of restaurants and customers",
             Self::Orders => "orders from placing to delivery, with cancellations and limited stock",
-            Self::Money => "payments, refunds, tips and cancellations, each sent one to five times",
+            Self::Money => "payments, refunds, tips, cancellations and payout runs, each repeated",
             Self::Feed => "subscribers of events at all nodes, and edited and searched menus",
             Self::Sessions => "logins, token refreshes and revocations at all nodes",
             Self::Dinner => "all workloads above at once",

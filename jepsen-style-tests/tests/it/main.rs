@@ -7,6 +7,7 @@ mod folders;
 mod messages;
 mod money;
 mod nemesis;
+mod payouts;
 mod upgrade;
 
 use anyhow::{Context, Result};

@@ -161,6 +161,28 @@ impl FakeStripe {
         self.desk().outage = part.map(str::to_owned);
     }
 
+    /// Lets all connected accounts receive transfers, as if their owners had entered their details.
+    pub(crate) fn activate_accounts(&self) {
+        for account in &mut self.desk().books.accounts {
+            account["capabilities"]["transfers"] = json!("active");
+        }
+    }
+
+    /// Refuses transfers with this error code. `None` makes them again.
+    pub(crate) fn refuse_transfers(&self, code: Option<&'static str>) {
+        self.desk().books.transfer_refusal = code;
+    }
+
+    /// Forgets all idempotency keys, as Stripe may after a day.
+    pub(crate) fn forget_keys(&self) {
+        self.desk().kept.clear();
+    }
+
+    /// Amounts of all transfers.
+    pub(crate) fn transfers(&self) -> Vec<i64> {
+        self.desk().books.transfers.iter().map(|it| it["amount"].as_i64().unwrap()).collect()
+    }
+
     /// Amounts of all refunds.
     pub(crate) fn refunds(&self) -> Vec<i64> {
         let desk = self.desk();
@@ -263,7 +285,8 @@ impl FakeState {
                 failed()
             }
         };
-        if ![400, 404].contains(&reply.status) {
+        // Invalid requests are not stored, but a transfer is refused only after it has begun.
+        if ![400, 404].contains(&reply.status) || asked.path == "/v1/transfers" {
             self.kept.insert(key.to_owned(), (asked, reply.clone()));
         }
         reply

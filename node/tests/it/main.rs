@@ -4,6 +4,7 @@
 
 mod accounts;
 mod admin;
+mod books;
 mod catch_up;
 mod cities;
 mod city;

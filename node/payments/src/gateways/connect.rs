@@ -25,7 +25,7 @@ pub enum AccountState {
 
 /// One attempt of a transfer.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Transfer<'a> {
+pub(super) struct TransferAttempt<'a> {
     pub(super) payout_id: PayoutId,
     pub(super) attempt: u32,
     /// Id of the connected account.
@@ -33,7 +33,7 @@ pub(super) struct Transfer<'a> {
     pub(super) amount: Money,
 }
 
-impl Transfer<'_> {
+impl TransferAttempt<'_> {
     /// Idempotency key without the city's tag.
     pub(super) fn key(&self) -> String {
         format!("{}-transfer-{}", self.payout_id, self.attempt)
@@ -110,10 +110,11 @@ impl Gateway {
             }
         }
         let (payout_id, amount) = (payout.id, payout.amount);
-        let transfer = Transfer { payout_id, attempt: details.attempt, destination, amount };
+        let transfer = TransferAttempt { payout_id, attempt: details.attempt, destination, amount };
         match self {
             Self::None => Ok(TransferAnswer::Refused("no_gateway".to_owned())),
-            Self::Embedded(_) | Self::Sandbox(_) => Ok(TransferAnswer::Made),
+            Self::Embedded(_) => Ok(TransferAnswer::Made),
+            Self::Sandbox(sandbox) => sandbox.transfer(transfer).await,
             Self::Stripe(stripe) => stripe.transfer(transfer).await,
         }
     }
@@ -121,7 +122,8 @@ impl Gateway {
     /// Lists the payouts of this city's transfers at the gateway.
     async fn transfers(&self, filter: TransferFilter<'_>) -> Result<Vec<PayoutId>, NoAnswer> {
         match self {
-            Self::None | Self::Embedded(_) | Self::Sandbox(_) => Ok(Vec::new()),
+            Self::None | Self::Embedded(_) => Ok(Vec::new()),
+            Self::Sandbox(sandbox) => sandbox.transfers(filter).await,
             Self::Stripe(stripe) => stripe.transfers(filter).await,
         }
     }

@@ -1,6 +1,7 @@
 //! Client for `fdsandbox`, a payment gateway for tests in a process of its own.
 
-use super::city_tag::CityTag;
+use super::city_tag::{CityTag, tagged};
+use super::connect::{TransferAttempt, TransferFilter};
 use super::remote::{
     DisputeStage, InboundEvent, PaymentPage, RemoteDispute, RemotePayment, RemoteRefund,
     RemoteState,
@@ -9,10 +10,11 @@ use super::{CALL_WITHIN, GatewayJob, InboundError, NoAnswer, call, declined, htt
 use crate::sandbox::wire::*;
 use crate::signature;
 use axum::http::HeaderMap;
-use domain::ids::PaymentId;
+use domain::ids::{PaymentId, PayoutId};
 use domain::money::Money;
 use domain::mutant::{Mutant, is_planted};
 use domain::payment::{GatewayAnswer, GatewayFact, Work};
+use domain::payout::TransferAnswer;
 use domain::time::Timestamp;
 use reqwest::RequestBuilder;
 use serde::de::DeserializeOwned;
@@ -93,6 +95,42 @@ impl SandboxClient {
         match call(self.post(&path, &format!("{gateway_ref}-void"))).await? {
             // The charge is missing or already closed, so nothing is left to void.
             (200 | 404 | 409, _) => Ok(()),
+            (status, _) => Err(NoAnswer::Status(status)),
+        }
+    }
+
+    pub(super) async fn transfers(
+        &self,
+        filter: TransferFilter<'_>,
+    ) -> Result<Vec<PayoutId>, NoAnswer> {
+        let query = match filter {
+            TransferFilter::Payout(_) if is_planted(Mutant::TransferTwice) => return Ok(Vec::new()),
+            TransferFilter::Payout(id) => ("reference", id.to_string()),
+            TransferFilter::Destination(account) => ("destination", account.to_owned()),
+        };
+        let asked = self.request(self.http.get(self.at("/v1/transfers"))).query(&[query]);
+        let (found, tag): (Vec<Transfer>, _) = (got(asked).await?, self.tag.text()?);
+        let own = found.iter().filter(|transfer| transfer.mark == tag);
+        Ok(own.filter_map(|transfer| transfer.reference.parse().ok()).collect())
+    }
+
+    pub(super) async fn transfer(
+        &self,
+        attempt: TransferAttempt<'_>,
+    ) -> Result<TransferAnswer, NoAnswer> {
+        let tag = self.tag.text()?;
+        let mut key = tagged(Some(tag), attempt.key());
+        if is_planted(Mutant::TransferTwice) {
+            key = format!("{key}-{}", node_process::clock::now().0);
+        }
+        let wish = Transfer {
+            reference: attempt.payout_id.to_string(),
+            destination: attempt.destination.to_owned(),
+            amount: attempt.amount.0,
+            mark: tag.to_owned(),
+        };
+        match call(self.post("/v1/transfers", &key).json(&wish)).await? {
+            (201, _) => Ok(TransferAnswer::Made),
             (status, _) => Err(NoAnswer::Status(status)),
         }
     }

@@ -24,6 +24,8 @@ pub(super) struct Bank {
     references: BTreeMap<String, BTreeSet<String>>,
     answers: BTreeMap<String, StoredAnswer>,
     messages: Vec<Message>,
+    /// Transfers, oldest first.
+    pub(super) transfers: Vec<Transfer>,
     message_keys: BTreeMap<String, usize>,
     /// Charges that still wait for a delayed approval, by the time at which they are approved.
     late: BTreeSet<(i64, String)>,
@@ -226,6 +228,23 @@ impl Bank {
         Some(self.decide(at, None, judged))
     }
 
+    /// Makes a transfer to a connected account. Every account exists, and the balance is unlimited.
+    pub(super) fn transfer(&mut self, key: &str, wish: Transfer) -> Decision {
+        let answer = said(201, &wish);
+        let request = format!("transfer {}", answer.body);
+        match self.answers.get(key) {
+            Some(before) if before.request == request => return answer,
+            Some(_) => return refused(409, "this key was used for another request"),
+            None if self.transfers.len() >= MOST => return refused(507, "the sandbox is full"),
+            None => {}
+        }
+        let (key, status, body) = (key.to_owned(), answer.status, answer.body.clone());
+        let (n, stored) = (self.lines + 1, Some(StoredAnswer { key, request, status, body }));
+        let line = JournalLine { n, transfer: Some(wish), answer: stored, ..Default::default() };
+        self.take(line.clone());
+        Decision { line: Some(line), ..answer }
+    }
+
     /// Stores a message to a person. If its key was used before, the message must have the same
     /// content.
     pub(super) fn message(&mut self, message: Message) -> Decision {
@@ -237,8 +256,7 @@ impl Bank {
             return refused(507, "the sandbox is full: start another one");
         }
         let n = self.lines + 1;
-        let line =
-            JournalLine { n, charge: None, event: None, message: Some(message), answer: None };
+        let line = JournalLine { n, message: Some(message), ..JournalLine::default() };
         self.take(line.clone());
         Decision { line: Some(line), ..said(200, &self.messages[self.messages.len() - 1]) }
     }
@@ -315,7 +333,7 @@ impl Bank {
                 let Some((key, request)) = asked.filter(|_| status == 402) else { return no };
                 let body = no.body.clone();
                 let answer = Some(StoredAnswer { key, request, status, body });
-                let line = JournalLine { n, charge: None, event: None, message: None, answer };
+                let line = JournalLine { n, answer, ..JournalLine::default() };
                 self.take(line.clone());
                 return Decision { line: Some(line), ..no };
             }
@@ -330,7 +348,13 @@ impl Bank {
             let body = answer.body.clone();
             StoredAnswer { key, request, status, body }
         });
-        let line = JournalLine { n, charge: Some(charge), event, message: None, answer: answered };
+        let line = JournalLine {
+            n,
+            charge: Some(charge),
+            event,
+            answer: answered,
+            ..JournalLine::default()
+        };
         self.take(line.clone());
         Decision { line: Some(line), ..answer }
     }
@@ -353,6 +377,7 @@ impl Bank {
             self.message_keys.insert(message.key.clone(), self.messages.len());
             self.messages.push(message);
         }
+        self.transfers.extend(line.transfer);
         if let Some(answer) = line.answer {
             self.answers.insert(answer.key.clone(), answer);
         }

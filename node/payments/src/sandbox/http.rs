@@ -37,6 +37,7 @@ struct Settings {
 #[serde(default)]
 struct ListQuery {
     reference: Option<String>,
+    destination: Option<String>,
     after: u64,
     since_ms: i64,
 }
@@ -48,6 +49,7 @@ pub(super) fn router(parts: SandboxState) -> Router {
         .route("/v1/charges/{id}/capture", post(capture))
         .route("/v1/charges/{id}/void", post(void))
         .route("/v1/charges/{id}/refunds", post(refund))
+        .route("/v1/transfers", post(transfer).get(transfers))
         .route("/messages", post(message))
         .layer(from_fn_with_state(parts.clone(), misbehave))
         .layer(from_fn_with_state(parts.clone(), known_caller));
@@ -57,6 +59,7 @@ pub(super) fn router(parts: SandboxState) -> Router {
         .route("/v1/charges/{id}/dispute", post(dispute))
         .route("/v1/charges/{id}/dispute/close", post(close_dispute))
         .route("/journal", get(list))
+        .route("/transfers", get(transfers))
         .route("/messages", get(messages))
         .route("/settings", put(settings))
         .route("/misdeeds", get(misdeeds))
@@ -280,6 +283,25 @@ async fn close_dispute(
     Json(wish): Json<DecisionBody>,
 ) -> Response {
     change(&parts, |bank| bank.close_dispute(now(), &id, wish)).await
+}
+
+async fn transfer(
+    State(parts): State<SandboxState>,
+    headers: HeaderMap,
+    Json(wish): Json<Transfer>,
+) -> Response {
+    match key(&headers) {
+        Ok(key) => change(&parts, |bank| bank.transfer(&key, wish)).await,
+        Err(no) => *no,
+    }
+}
+
+async fn transfers(State(parts): State<SandboxState>, Query(asked): Query<ListQuery>) -> Response {
+    let is_asked = |it: &&Transfer| {
+        asked.reference.as_ref().is_none_or(|reference| it.reference == *reference)
+            && asked.destination.as_ref().is_none_or(|account| it.destination == *account)
+    };
+    read(&parts, |bank| Some(Vec::from_iter(bank.transfers.iter().filter(is_asked).cloned()))).await
 }
 
 async fn message(State(parts): State<SandboxState>, Json(message): Json<Message>) -> Response {

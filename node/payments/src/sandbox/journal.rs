@@ -4,7 +4,7 @@
 //! While the disk is busy, new lines are collected and then written together. Every answer waits
 //! until all changes that it shows are on disk. So a crash never takes back what a caller was told.
 
-use super::wire::{Charge, Event, Message};
+use super::wire::{Charge, Event, Message, Transfer};
 use anyhow::Context;
 use serde::{Deserialize, Serialize};
 use std::fs::File;
@@ -17,7 +17,7 @@ use tokio::sync::watch;
 const QUEUE: usize = 4_096;
 
 /// One line of the journal: a change with its webhook event and answer, or a received message.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct JournalLine {
     /// Number of the line, beginning with 1.
     pub n: u64,
@@ -30,6 +30,9 @@ pub(super) struct JournalLine {
     /// A received message. `None` for changes of a charge.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<Message>,
+    /// A transfer that was made.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub transfer: Option<Transfer>,
     /// The answer to the request, which is repeated if the request comes again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub answer: Option<StoredAnswer>,
@@ -144,7 +147,7 @@ mod tests {
             title: None,
             text: text("text"),
         };
-        JournalLine { n, charge: None, event: None, message: Some(message), answer: None }
+        JournalLine { n, message: Some(message), ..JournalLine::default() }
     }
 
     #[test]

@@ -117,6 +117,18 @@ pub struct Authorize {
     pub mark: Option<String>,
 }
 
+/// A transfer to a connected account, and the body of `POST /v1/transfers`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Transfer {
+    /// The caller's id of the payout.
+    pub reference: String,
+    pub destination: String,
+    pub amount: i64,
+    /// Tag of the city that has made the transfer.
+    pub mark: String,
+}
+
 /// Body of `POST /v1/charges/{id}/capture`. The amount must not exceed the authorized one, and what
 /// remains of that is released.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]

@@ -4,7 +4,6 @@ use super::Bank;
 use axum::http::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use std::time::{SystemTime, UNIX_EPOCH};
 
 /// Minimum amount of a card payment, in cents.
 const SMALLEST: i64 = 50;
@@ -20,6 +19,11 @@ pub(super) struct StripeObjects {
     pub(super) refunds: Vec<Value>,
     disputes: Vec<Value>,
     pub(super) refuses: bool,
+    /// Connected accounts.
+    pub(super) accounts: Vec<Value>,
+    pub(super) transfers: Vec<Value>,
+    /// Error code for all transfers. `None` if they are made.
+    pub(super) transfer_refusal: Option<&'static str>,
 }
 
 pub(super) struct Card {
@@ -129,8 +133,43 @@ impl StripeObjects {
             ("GET", ["refunds"]) => Ok(self.list(&self.refunds, asked)),
             ("POST", ["refunds"]) => self.refund(asked),
             ("GET", ["disputes"]) => Ok(self.list(&self.disputes, asked)),
+            ("POST", ["accounts"]) => {
+                assert_eq!(asked.field("capabilities[transfers][requested]"), "true");
+                let account = json!({"id": self.name("acct"), "object": "account",
+                    "capabilities": {"transfers": "inactive"}, "metadata": asked.metadata()});
+                self.accounts.push(account.clone());
+                Ok(account)
+            }
+            ("GET", ["accounts", id]) => self.account(id),
+            ("POST", ["account_links"]) => {
+                assert_eq!(asked.field("type"), "account_onboarding");
+                self.account(asked.field("account"))?;
+                let back = [asked.field("return_url"), asked.field("refresh_url")];
+                assert!(back.iter().all(|url| url.starts_with("http")), "{back:?}");
+                Ok(json!({"url": format!("https://connect.example/{}", self.name("link"))}))
+            }
+            ("GET", ["transfers"]) => Ok(self.list(&self.transfers, asked)),
+            ("POST", ["transfers"]) => self.transfer(asked),
             _ => Err(StripeResponse { status: 404, ..refused("", "", "Unrecognized request URL") }),
         }
+    }
+
+    fn account(&self, id: &str) -> StripeResult {
+        self.accounts.iter().find(|account| account["id"] == id).cloned().ok_or_else(missing)
+    }
+
+    fn transfer(&mut self, asked: &StripeRequest) -> StripeResult {
+        let (destination, group) = (asked.field("destination"), asked.field("transfer_group"));
+        let is_ready = self.account(destination)?["capabilities"]["transfers"] == "active";
+        let unready = (!is_ready).then_some("insufficient_capabilities_for_transfer");
+        if let Some(code) = self.transfer_refusal.or(unready) {
+            return Err(refused(code, "", "The transfer cannot be made"));
+        }
+        let transfer = json!({"id": self.name("tr"), "object": "transfer", "created": now(),
+            "amount": asked.number("amount")?, "currency": asked.field("currency"),
+            "destination": destination, "transfer_group": group, "metadata": asked.metadata()});
+        self.transfers.push(transfer.clone());
+        Ok(transfer)
     }
 
     fn name(&mut self, kind: &str) -> String {
@@ -151,6 +190,8 @@ impl StripeObjects {
         let wanted = |one: &&Value| {
             has(one, "payment_intent")
                 && has(one, "customer")
+                && has(one, "destination")
+                && has(one, "transfer_group")
                 && period.contains(&one["created"].as_i64().unwrap())
         };
         let mut data: Vec<_> = objects.iter().rev().filter(wanted).collect();
@@ -353,5 +394,5 @@ fn missing() -> StripeResponse {
 }
 
 fn now() -> u64 {
-    SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_secs()
+    node_process::clock::now().0.unsigned_abs() / 1_000
 }

@@ -5,6 +5,7 @@
 //! the data. `docs/develop/compatibility.md` explains what to do if this test fails.
 
 mod backup;
+mod books;
 mod folder;
 mod level_three;
 mod level_two;

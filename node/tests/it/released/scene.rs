@@ -65,6 +65,11 @@ impl<'a> Scene<'a> {
     pub(super) fn send(&mut self, by: &str, command: Command, expected: &str) {
         // Any line will do: only its sender is used.
         let (actor, _) = self.script.commands(&format!("0:00 logout - by {by}")).1.remove(0);
+        self.send_as(actor, command, expected);
+    }
+
+    #[track_caller]
+    pub(super) fn send_as(&mut self, actor: Actor, command: Command, expected: &str) {
         let name = command.name();
         self.script.propose(self.at, actor, command);
         self.check(name, expected);

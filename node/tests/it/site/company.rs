@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 const MARKUP: &str = "Zé's \"<b>\" & </title>";
 const ESCAPED: &str = "Zé&#x27;s &quot;&lt;b&gt;&quot; &amp; &lt;/title&gt;";
 
-pub(super) async fn change(api: &Api, seen: u64, body: Value) -> HttpResponse {
+pub(crate) async fn change(api: &Api, seen: u64, body: Value) -> HttpResponse {
     let request = api.request(Method::PATCH, "/v1/admin/company");
     send(request.header("If-Match", format!("\"{seen}\"")).json(&body)).await
 }

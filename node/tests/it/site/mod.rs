@@ -3,7 +3,7 @@
 mod apps;
 pub(crate) mod apps_api;
 pub(crate) mod browser;
-mod company;
+pub(crate) mod company;
 mod launch;
 mod map;
 mod openapi;

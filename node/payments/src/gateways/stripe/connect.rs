@@ -1,7 +1,7 @@
 //! Stripe Connect: Express accounts for restaurants, and transfers from the platform's balance.
 
 use super::super::city_tag::tagged;
-use super::super::connect::{Transfer, TransferFilter};
+use super::super::connect::{TransferAttempt, TransferFilter};
 use super::super::{AccountState, NoAnswer};
 use super::convert::text;
 use super::customers::is_name;
@@ -95,7 +95,7 @@ impl Stripe {
 
     pub(in super::super) async fn transfer(
         &self,
-        transfer: Transfer<'_>,
+        transfer: TransferAttempt<'_>,
     ) -> Result<TransferAnswer, NoAnswer> {
         let (tag, group) = (self.tag.text()?, transfer.payout_id.to_string());
         let amounts = self.amounts(transfer.amount);

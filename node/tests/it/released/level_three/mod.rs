@@ -1,5 +1,6 @@
 //! Commands, fields and rules that began with level 3, by subject.
 
+mod books;
 mod company;
 mod contact;
 mod distances;
@@ -39,5 +40,6 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     offers::tell(scene);
     visits::tell(scene);
     revocations::tell(scene);
+    books::tell(scene);
     keys::tell(scene);
 }

@@ -1,0 +1,113 @@
+//! Tests transfers to connected accounts, with a fake of Stripe.
+
+use super::{Business, IBANS, Restaurant, text};
+use crate::city::{CitySetup, TestCity, until};
+use crate::cluster::backup::{fdnode, make_base, place, shipped};
+use crate::fake_stripe::{FakeStripe, StripeFault};
+use api::codes::Code;
+use serde_json::json;
+use std::time::Duration;
+
+/// A city that owes a restaurant with a connected account 17.16.
+async fn owing(stripe: &FakeStripe, mut setup: CitySetup) -> (TestCity, Business, Restaurant) {
+    setup.tables += &stripe.tables();
+    setup.files = stripe.files();
+    let (city, business, casa) = Business::start(&setup).await;
+    business.connect(&casa, || stripe.activate_accounts()).await;
+    business.sell(&casa, &[("meal", 2)], json!({})).await;
+    (city, business, casa)
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn lost_answer_killed_leader_and_a_retry_after_25_hours_give_one_transfer() {
+    let (stripe, setup) = (FakeStripe::start().await, CitySetup::default());
+    let (mut city, business, _) = owing(&stripe, setup.clone()).await;
+    city.make_leader(2, &city.founder().await).await;
+    stripe.trouble("transfers", &[StripeFault::Done]);
+    let run = business.run("keep_cash=true").await;
+    until("the transfer is made", async || (stripe.transfers() == [1_716]).then_some(())).await;
+    stripe.set_outage(Some("/v1/transfers"));
+    city.kill_node(2).await;
+    let payout = business.payout_is(&run, "in_transit").await;
+    let give_up = format!("/v1/admin/payouts/{}/fail", text(&payout["payout_id"]));
+    let refused = business.desk.post(&give_up, json!({"reason": "too slow"})).await;
+    assert_eq!(refused.code(), Code::PayoutMovedOn);
+    setup.clock.forward(Duration::from_secs(25 * 3_600));
+    stripe.forget_keys();
+    stripe.set_outage(None);
+    assert!(business.payout_is(&run, "paid").await["statement_id"].is_string());
+    assert_eq!((stripe.transfers(), business.balance("gateway").await), (vec![1_716], -1_716));
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn refused_transfer_waits_or_fails_and_only_a_new_attempt_has_a_new_key() {
+    let (stripe, setup) = (FakeStripe::start().await, CitySetup::default());
+    let (city, business, casa) = owing(&stripe, setup.clone()).await;
+    stripe.refuse_transfers(Some("account_closed"));
+    let run = business.run("keep_cash=true").await;
+    assert_eq!(business.payout_is(&run, "failed").await["problem"], "account_closed");
+    assert_eq!(business.balance(&casa.kitchen.id).await, -1_716);
+
+    stripe.refuse_transfers(Some("balance_insufficient"));
+    let run = business.run("keep_cash=true").await;
+    assert_eq!(business.payout_is(&run, "refused").await["problem"], "balance_insufficient");
+    until("operators are told of both", async || {
+        let sent = business.get("/v1/admin/notices").await.to_string();
+        (sent.matches("\"operators_payout\"").count() == 2).then_some(())
+    })
+    .await;
+    // Marking the run as paid leaves transfers alone.
+    business.desk.post(&format!("{run}/paid"), json!({})).await.ok(200);
+    stripe.refuse_transfers(None);
+    setup.clock.forward(Duration::from_secs(10 * 60));
+    let payout = business.payout_is(&run, "paid").await;
+    assert_eq!((stripe.transfers(), &payout["other"]["amount"]), (vec![1_716], &json!(0)));
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn nothing_leaves_before_the_backup_has_the_run() {
+    let (stripe, (_place, mut setup)) = (FakeStripe::start().await, place());
+    setup.tables = setup.tables.replace("every_s = 1", "every_s = 3600");
+    let (city, business, _) = owing(&stripe, setup).await;
+    for (owner, iban) in [("company", IBANS[0]), (&business.courier.courier_id, IBANS[1])] {
+        business.set_bank(owner, "Holder", iban).await.ok(200);
+    }
+    let run = business.run("keep_cash=true").await;
+    // The request waits for some seconds, in which the leader looks at the run several times.
+    assert_eq!(business.file(&run, "early", false).await.code(), Code::RunNotReleased);
+    assert_eq!(
+        (stripe.requests("/v1/transfers"), &business.get(&run).await["open"]),
+        (vec![], &json!(2))
+    );
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn city_that_is_restored_to_before_a_run_does_not_transfer_again() {
+    let (stripe, (_place, setup)) = (FakeStripe::start().await, place());
+    let (mut city, mut business, casa) = owing(&stripe, setup).await;
+    let founder = city.founder().await;
+    make_base(&city, 1, &founder).await;
+    let before = business.desk.get("/v1/admin/payouts").await.index();
+    let run = business.run("keep_cash=true").await;
+    business.payout_is(&run, "paid").await;
+    shipped(&city, &founder, business.desk.get(&run).await.index()).await;
+    city.stop_all().await;
+    city.lose_everything();
+
+    let report = fdnode(city.config(1), &["restore", "--index", &before.to_string()]).unwrap();
+    assert!(report.contains(&format!("17.16 EUR to {}", casa.kitchen.id)), "{report}");
+    city.start_all().await;
+    business.desk = city.by(1, &city.founder().await);
+    business.desk.post("/v1/admin/cluster/open", json!({})).await.ok(200);
+    assert_eq!(business.get("/v1/admin/payout-preview").await["follows_restore"], true);
+    let run = business.run("keep_cash=true").await;
+    let payout = business.payout_is(&run, "refused").await;
+    assert_eq!(payout["problem"], "unknown_transfer");
+    let paid = format!("/v1/admin/payouts/{}/paid", text(&payout["payout_id"]));
+    business.desk.post(&paid, json!({})).await.ok(200);
+    assert_eq!((stripe.transfers(), business.balance("in_transit").await), (vec![1_716], 0));
+    city.end().await;
+}

@@ -1,0 +1,89 @@
+//! Tests the city's documents with programs of other projects: Poppler, qpdf and the SEPA schema.
+
+use super::{Business, IBANS, rows, text};
+use crate::city::CitySetup;
+use serde_json::json;
+use std::path::Path;
+use std::process::Command;
+
+/// A name that is a formula in spreadsheets, markup in XML, and an unclosed string in PDF.
+const NAME: &str = "=1+1 <Łódź> & \"Söhne\" (a\\";
+
+/// Runs a program on a file with these bytes, and returns its output.
+fn output(program: &Path, before: &[&str], bytes: &[u8], after: &[&str]) -> String {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, bytes).unwrap();
+    let ended = Command::new(program).args(before).arg(file.path()).args(after).output().unwrap();
+    assert!(ended.status.success(), "{}", String::from_utf8_lossy(&ended.stderr));
+    String::from_utf8(ended.stdout).unwrap()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn papers_are_equal_on_all_nodes_and_names_stay_text_in_pdf_csv_and_xml() {
+    let programs = ["pdftotext", "qpdf"].map(test_needs::program);
+    let python = test_needs::python_program("sepaxml", "python");
+    let ([Some(pdftotext), Some(qpdf)], Some(python)) = (programs, python) else { return };
+    let read = |pdf: &[u8]| {
+        output(&qpdf, &["--check"], pdf, &[]);
+        output(&pdftotext, &["-raw"], pdf, &["-"]).split_whitespace().collect::<Vec<_>>().join(" ")
+    };
+    let (city, business, _) = Business::start(&CitySetup::default()).await;
+    let (founder, desk) = (city.founder().await, &business.desk);
+    let odd = business.restaurant(&city, &founder, NAME).await;
+    let receipt = |id: &str| format!("/v1/order/{id}/receipt.pdf");
+    let early = receipt(&business.sell(&odd, &[("meal", 1)], json!({})).await);
+    let before = desk.get(&early).await.body;
+    assert_eq!(
+        read(&before).to_lowercase().matches("no es una factura").count(),
+        2,
+        "{}",
+        read(&before)
+    );
+
+    let company = json!({"brand": "Reparto", "legal_name": "Reparto S.L.", "vat_id": "ESB00000000",
+        "address": "Piotrkowska 1\nŁódź"});
+    crate::site::company::change(desk, 0, company).await.ok(200);
+    let buyer = json!({"invoice_to": {"name": "Zoë Nowak", "address": "Calle Mayor 3"}});
+    let id = business.sell(&odd, &[("meal", 2), ("wine", 1)], buyer).await;
+    business.refund(&id, json!({"amount": 500, "fault": "restaurant"})).await;
+    let pdf = business.by(&business.customer).get(&receipt(&id)).await.body;
+    let words = read(&pdf);
+    for part in [NAME, "Łódź", "Zoë Nowak", "ESB12345674", "ESB00000000", "34,10", "3,99", "000002"]
+    {
+        assert!(words.contains(part), "{part} is not in {words}");
+    }
+    assert!(!words.to_lowercase().contains("no es una factura"), "{words}");
+    let erase = format!("/v1/admin/people/{}/erase", business.customer.account_id);
+    desk.post(&erase, json!({"reason": "asked for"})).await.ok(200);
+    for node in 1..=3 {
+        assert_eq!(city.by(node, &founder).get(&receipt(&id)).await.body, pdf);
+        assert_eq!(city.by(node, &founder).get(&early).await.body, before);
+    }
+
+    let payees = [("company", 0), (&odd.kitchen.id, 1), (&business.courier.courier_id, 2)];
+    for (owner, iban) in payees {
+        business.set_bank(owner, NAME, IBANS[iban]).await.ok(200);
+    }
+    let run = business.run("keep_cash=true").await;
+    let check = include_str!("../../../../papers/tests/check_sepa.py");
+    let lines = output(&python, &["-c", check], &business.file(&run, "a", false).await.body, &[]);
+    let paid = desk.post(&format!("{run}/paid"), json!({})).await.ok(200);
+    assert_eq!(lines.lines().count(), 2);
+    for ((line, payout), iban) in lines.lines().zip(rows(&paid["payouts"])).zip(&IBANS[1..]) {
+        let (id, cents) =
+            (text(&payout["payout_id"]).replace('_', "-"), super::cents(&payout["amount"]));
+        let start = format!("{id}|{}.{:02}|{iban}|", cents / 100, cents % 100);
+        assert!(line.starts_with(&start) && line.contains("Lodz"), "{line}");
+    }
+    for paper in rows(&business.get("/v1/admin/papers").await["data"]) {
+        let pdf = desk.get(&format!("/v1/papers/{}/pdf", text(&paper["paper_id"]))).await.body;
+        assert!(read(&pdf).contains(text(&paper["number"])), "{paper}");
+    }
+    let cell = format!("\"'{}\"", NAME.replace('"', "\"\""));
+    for path in ["report?table=restaurants&", "report?table=dishes&", "papers?"] {
+        let table = desk.get(&format!("/v1/admin/{path}format=csv")).await.text();
+        assert!(table.contains(&cell), "{table}");
+    }
+    assert!(desk.get(&format!("{run}?format=csv")).await.text().contains(&cell));
+    city.end().await;
+}
