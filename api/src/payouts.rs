@@ -308,7 +308,7 @@ pub struct OrderEarnings {
     pub papers: Vec<PaperRow>,
 }
 
-/// Step from the menu price of an order to the restaurant's earnings, besides the purposes of the ledger.
+/// Step from an order's menu price to the restaurant's earnings, besides the ledger's purposes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum StepName {

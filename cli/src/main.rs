@@ -110,7 +110,7 @@ enum Noun {
     Payments(payments::Command),
     #[command(subcommand)]
     Ledger(ledger::Command),
-    /// Show sales, refunds, margin, tax and delivery times; of the last 7 days if no period is given
+    /// Show sales, refunds, margin, tax and delivery times, by default of the last 7 days
     Report(books::report::ReportArgs),
     /// Pay restaurants and couriers in runs, and set their bank accounts
     #[command(subcommand)]

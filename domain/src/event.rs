@@ -434,7 +434,7 @@ events! {
     RefundPending = "refund.pending" of refund_id by order_id to [customer] {
         refund_id: RefundId, order_id: OrderId, amount: Money, fault: Fault
     }
-    /// The order was paid in cash, so somebody must hand the money back. `refund.done` follows then.
+    /// The order was paid in cash, so somebody must hand the money back. `refund.done` follows.
     RefundByHand = "refund.by_hand" of refund_id by order_id to [customer] {
         refund_id: RefundId, order_id: OrderId, amount: Money, fault: Fault
     }

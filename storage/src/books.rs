@@ -5,9 +5,12 @@ use crate::error::Error;
 use crate::query::{CityView, ListPosition, PAGE};
 use crate::record::{Record, paper, payout, sales};
 use crate::row::RowKey;
+use domain::calendar::LocalDate;
 use domain::ledger::Payee;
 use domain::paper::PaperKind;
 use domain::records::*;
+use domain::sales::{SoldDishes, Sums, add_dishes};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// A page of a list that is ordered newest first.
@@ -98,12 +101,45 @@ impl CityView {
         self.starting_with(sales::of_restaurants(KeyKind::PeriodSums, period))
     }
 
-    /// Returns the sold dishes of all restaurants in a period.
-    pub fn restaurant_dishes(
+    /// Adds up the sums of the days from `first` to `last`, for one restaurant or for each.
+    pub fn sums_by_restaurant(
         &self,
-        period: Period,
-    ) -> impl Iterator<Item = Result<Arc<PeriodDishes>, Error>> {
-        self.starting_with(sales::of_restaurants(KeyKind::PeriodDishes, period))
+        (first, last): (LocalDate, LocalDate),
+        only: Option<RestaurantId>,
+    ) -> Result<BTreeMap<RestaurantId, Sums>, Error> {
+        let mut all = BTreeMap::<RestaurantId, Sums>::new();
+        for period in Period::covering(first, last) {
+            let stored = match only {
+                Some(id) => self.period_sums(period, Some(id))?.into_iter().collect(),
+                None => self.restaurant_sums(period).collect::<Result<Vec<_>, _>>()?,
+            };
+            for it in stored {
+                if let Some(id) = it.restaurant_id {
+                    all.entry(id).or_default().add(&it.sums);
+                }
+            }
+        }
+        Ok(all)
+    }
+
+    /// Adds up the sold dishes of the days from `first` to `last`, for one restaurant or for each.
+    pub fn dishes_by_restaurant(
+        &self,
+        (first, last): (LocalDate, LocalDate),
+        only: Option<RestaurantId>,
+    ) -> Result<BTreeMap<RestaurantId, SoldDishes>, Error> {
+        let mut all = BTreeMap::<RestaurantId, SoldDishes>::new();
+        for period in Period::covering(first, last) {
+            let of_all = sales::of_restaurants(KeyKind::PeriodDishes, period);
+            let stored = match only {
+                Some(id) => self.period_dishes(period, id)?.into_iter().collect(),
+                None => self.starting_with(of_all).collect::<Result<Vec<_>, _>>()?,
+            };
+            for it in stored {
+                add_dishes(all.entry(it.restaurant_id).or_default(), &it.dishes);
+            }
+        }
+        Ok(all)
     }
 
     /// Returns all accounts for payouts.

@@ -35,7 +35,8 @@ pub(crate) enum Command {
 #[derive(Debug, clap::Args)]
 #[group(required = true, multiple = true)]
 pub(crate) struct SetArgs {
-    /// restaurant: it owes the tax on the food, and pays tax on the commission. platform: it resells
+    /// restaurant: it owes the tax on the food, and pays tax on the commission. platform: it
+    /// resells
     /// the food and owes all tax
     #[arg(long, value_parser = crate::word::word::<Seller>)]
     seller: Option<Seller>,

@@ -119,8 +119,8 @@ impl Paper {
         })
     }
 
-    /// Names the series, such as `R1-2026`, or `R1-K7P2XQ-2026` for a restaurant's receipts. After a
-    /// restore, the second of that restore follows in hexadecimal digits.
+    /// Names the series, such as `R1-2026`, or `R1-K7P2XQ-2026` for a restaurant's receipts. After
+    /// a restore, the second of that restore follows in hexadecimal digits.
     fn series_name(&self, city: &City) -> String {
         let mut name = format!("{}{}", char::from(self.kind.letter()), city.number);
         if let (Seller::Restaurant, Some(Payee::Restaurant(id))) = (self.seller, self.payee) {

@@ -1,6 +1,6 @@
 //! Records of the bookkeeping: its progress, payout runs, accounts for payouts, and bookings by
-//! hand. Key: kind, and the id or holder. Runs are in lists, newest first: of the city, and of those
-//! that wait for the backup.
+//! hand. Key: kind, and the id or holder. Runs are in lists, newest first: of the city, and of
+//! those that wait for the backup.
 
 use super::{IndexRow, Record, ledger};
 use crate::column::{Column, KeyKind};

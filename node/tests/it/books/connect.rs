@@ -1,6 +1,6 @@
 //! Tests transfers to connected accounts, with a fake of Stripe.
 
-use super::{Business, IBANS, Restaurant, text};
+use super::{Business, IBANS, Restaurant, messages, text};
 use crate::city::{CitySetup, TestCity, until};
 use crate::cluster::backup::{fdnode, make_base, place, shipped};
 use crate::fake_stripe::{FakeStripe, StripeFault};
@@ -53,8 +53,7 @@ async fn refused_transfer_waits_or_fails_and_only_a_new_attempt_has_a_new_key() 
     let run = business.run("keep_cash=true").await;
     assert_eq!(business.payout_is(&run, "refused").await["problem"], "balance_insufficient");
     until("operators are told of both", async || {
-        let sent = business.get("/v1/admin/notices").await.to_string();
-        (sent.matches("\"operators_payout\"").count() == 2).then_some(())
+        (messages(&city, "was not made").await == 2).then_some(())
     })
     .await;
     // Marking the run as paid leaves transfers alone.

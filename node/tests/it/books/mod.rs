@@ -33,6 +33,17 @@ fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_else(|| panic!("no text: {value}"))
 }
 
+/// Counts the notices with these words that any node has sent.
+async fn messages(city: &TestCity, words: &str) -> usize {
+    let (founder, mut found) = (city.founder().await, std::collections::BTreeSet::new());
+    for node in 1..=3 {
+        let outbox = city.by(node, &founder).get("/v1/admin/notices/outbox").await.ok(200);
+        let sent = rows(&outbox["messages"]).iter().filter(|it| text(&it["text"]).contains(words));
+        found.extend(sent.map(|it| it["notice_id"].to_string()));
+    }
+    found.len()
+}
+
 /// A restaurant whose staff member is its owner.
 struct Restaurant {
     kitchen: TestKitchen,

@@ -1,6 +1,6 @@
 //! Tests bank accounts, runs by SEPA file, and what an owner sees of them.
 
-use super::{Business, IBANS, RUNS, cents, rows, text};
+use super::{Business, IBANS, RUNS, cents, messages, rows, text};
 use crate::city::{CitySetup, until};
 use crate::cluster::backup::{fdnode, make_base, place, shipped};
 use api::codes::Code;
@@ -39,8 +39,7 @@ async fn bank_account_is_checked_needs_a_fresh_login_and_holds_payouts_if_it_is_
     assert!(owner.put(&path, bank(IBANS[2])).await.ok(200)["held_until"].is_string());
     assert_eq!(obstacle().await, "on_hold");
     until("the owner is told twice", async || {
-        let sent = business.get("/v1/admin/notices").await;
-        (sent.to_string().matches("\"kitchen_account_set\"").count() == 2).then_some(())
+        (messages(&city, "Not you?").await == 2).then_some(())
     })
     .await;
     setup.clock.forward(Duration::from_secs(2 * 24 * 3_600));

@@ -23,13 +23,15 @@ async fn checklist_follows_the_city_and_operators_read_the_codes_of_every_node()
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let operator = city.by(1, &founder);
-    let all = "company support legal taxes fees availability payments! messages! backup \
-        restaurant courier";
+    let all = "company support legal taxes seller fees availability payments! messages! \
+        backup restaurant courier";
     assert_eq!(steps_left(&city).await, all);
     change(&operator, 0, company()).await.ok(200);
     for step in ["taxes", "fees", "availability"] {
         operator.post("/v1/admin/opening/confirm", json!({"step": step})).await.ok(200);
     }
+    let selling = json!({"seller": "restaurant", "cash": true});
+    crate::orders::prices::put(&operator, "selling", selling).await.ok(200);
     city.kitchen(&founder, "Casa").await;
     let courier = city.courier(&founder).await;
     assert_eq!(steps_left(&city).await, "payments! messages! backup");

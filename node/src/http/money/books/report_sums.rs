@@ -14,12 +14,11 @@ use domain::ledger::PostingKind;
 use domain::money::Money;
 use domain::pricing::in_language;
 use domain::sales::{
-    DELIVERY_LAST_MINUTES, DELIVERY_STEP_MINUTES, Figure, PastCursor, Period, SoldDishes, SoldItem,
-    Sums, TaxSum, add_dishes,
+    DELIVERY_LAST_MINUTES, DELIVERY_STEP_MINUTES, Figure, PastCursor, Period, SoldItem, Sums,
+    TaxSum,
 };
 use node_process::facts::CityFacts;
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 use storage::CityView;
 
 /// Period and reader of a report.
@@ -84,18 +83,7 @@ impl ReportScope<'_> {
 
     /// Returns the figures of each restaurant in the scope, those with the most sales first.
     pub(super) fn restaurants(&self) -> ApiResult<Vec<ReportRestaurant>> {
-        let mut all = BTreeMap::<RestaurantId, Sums>::new();
-        for period in Period::covering(self.from, self.to) {
-            let stored = match self.restaurant_id {
-                Some(id) => self.view.period_sums(period, Some(id))?.into_iter().collect(),
-                None => self.view.restaurant_sums(period).collect::<Result<Vec<_>, _>>()?,
-            };
-            for it in stored {
-                if let Some(id) = it.restaurant_id {
-                    all.entry(id).or_default().add(&it.sums);
-                }
-            }
-        }
+        let all = self.view.sums_by_restaurant((self.from, self.to), self.restaurant_id)?;
         let mut rows = Vec::new();
         for (restaurant_id, sums) in all {
             let (name, figures) = (self.name(restaurant_id)?, self.figures(&sums));
@@ -107,16 +95,7 @@ impl ReportScope<'_> {
 
     /// Returns the dishes with the most portions.
     pub(super) fn dishes(&self) -> ApiResult<Vec<ReportDish>> {
-        let mut all = BTreeMap::<RestaurantId, SoldDishes>::new();
-        for period in Period::covering(self.from, self.to) {
-            let stored = match self.restaurant_id {
-                Some(id) => self.view.period_dishes(period, id)?.into_iter().collect(),
-                None => self.view.restaurant_dishes(period).collect::<Result<Vec<_>, _>>()?,
-            };
-            for it in stored {
-                add_dishes(all.entry(it.restaurant_id).or_default(), &it.dishes);
-            }
-        }
+        let all = self.view.dishes_by_restaurant((self.from, self.to), self.restaurant_id)?;
         let of_each = all.iter().flat_map(|(id, sold)| sold.iter().map(move |it| (*id, it)));
         let mut best: Vec<_> = of_each.collect();
         best.sort_by_key(|(_, (_, sold))| Reverse(**sold));
