@@ -219,6 +219,12 @@ pub struct Archive {
     /// Orders that the fraud rules held or refused, newest first.
     #[serde(default)]
     pub reviews: Vec<ArchivedReview>,
+    /// A courier's bank account for payouts; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bank_account: Option<crate::payouts::BankAccountRequest>,
+    /// Buyers that the person has had named on receipts; absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub invoice_to: Vec<crate::papers::InvoiceTo>,
     /// A visitor's account in their home city; absent if that is this city.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "acc_0004hnq5w1k60vy4q8d3j2m7zc")]

@@ -87,7 +87,9 @@ fn report(c: &mut Criterion) {
             let verdict = Verdict::Yes { changed: true, index };
             let outcome = Outcome { verdict, writes: writes.to_vec(), events: Vec::new() };
             let mut batch = writer.begin();
-            batch.record(&Stamp::newest(index, Timestamp(0)), b"built", &proposal, outcome).unwrap();
+            batch
+                .record(&Stamp::newest(index, Timestamp(0)), b"built", &proposal, outcome)
+                .unwrap();
             batch.commit().unwrap();
         }
         writer.flush().unwrap();

@@ -288,5 +288,20 @@ fn run_text(run: &RunView) -> String {
         };
         known.push(("next", next));
     }
+    for payout in
+        run.payouts.iter().filter(|it| it.state == Some(api::payouts::PayoutStatus::Refused))
+    {
+        let advice = match payout.problem.as_deref() {
+            Some(domain::payout::UNKNOWN_TRANSFER) => {
+                "Stripe has a transfer that the restore has lost. Settle any difference in Stripe's \
+                dashboard, then `fdctl payout paid`"
+            }
+            Some(domain::payout::RESTORED) => {
+                "it is from before the restore. Check your bank, then `fdctl payout paid` or `retry`"
+            }
+            problem => problem.unwrap_or_default(),
+        };
+        known.push(("refused", format!("{}: {advice}", payout.payout_id)));
+    }
     format!("{}\n\n{}", PAYOUT.table(&run.payouts), facts(known))
 }

@@ -120,14 +120,18 @@ impl Paper {
     }
 
     /// Names the series, such as `R1-2026`, or `R1-K7P2XQ-2026` for a restaurant's receipts. After
-    /// a restore, the second of that restore follows in hexadecimal digits.
+    /// a restore, the second of that restore follows in hexadecimal digits, or its log index if it
+    /// went back to below level 3.
     fn series_name(&self, city: &City) -> String {
         let mut name = format!("{}{}", char::from(self.kind.letter()), city.number);
         if let (Seller::Restaurant, Some(Payee::Restaurant(id))) = (self.seller, self.payee) {
             let id = id.to_string().to_ascii_uppercase();
             name = format!("{name}-{}", &id[id.len() - ISSUER_LETTERS..]);
         }
-        let restore = city.restored.and_then(|it| it.at).map(|at| format!("-{:X}", at.0 / 1_000));
+        let restore = city.restored.map(|it| match it.at {
+            Some(at) => format!("-{:X}", at.0 / 1_000),
+            None => format!("-{:X}", it.from),
+        });
         format!("{name}-{}{}", self.date.year(), restore.unwrap_or_default())
     }
 }

@@ -23,7 +23,7 @@ pub use account::{
 pub use file::{DownloadFile, FileDownload, ReleaseRun};
 pub use run::{MakeRun, Obstacle, PayoutRun, RunLine, route_of};
 pub use settle::{SettlePayout, SettleRun};
-pub use transfer::{RecordTransfer, RetryTransfer, TransferAnswer};
+pub use transfer::{RESTORED, RecordTransfer, RetryTransfer, TransferAnswer, UNKNOWN_TRANSFER};
 
 use crate::calendar::LocalDate;
 use crate::ids::RunId;
@@ -40,7 +40,7 @@ pub struct PayoutDetails {
     pub run_id: Option<RunId>,
     /// Log index up to which earnings are included.
     pub upto: u64,
-    /// Last day of the payee's previous payout. `None` if that is unknown.
+    /// Last whole day of the payee's previous payout. `None` if that is unknown.
     pub since: Option<LocalDate>,
     /// Last day whose earnings are included.
     pub through: LocalDate,

@@ -70,8 +70,6 @@ pub struct PayoutRun {
     pub debtor: Option<Sealed>,
     /// True once the backup has the run, so that money may leave.
     pub is_released: bool,
-    /// True for the first run after a restore, which may have lost earlier ones.
-    pub follows_restore: bool,
     /// Last download of the SEPA file.
     pub download: Option<FileDownload>,
     pub made_by: AccountId,
@@ -171,7 +169,6 @@ pub(crate) fn make_run(
         payouts: Vec::new(),
         debtor: None,
         is_released: false,
-        follows_restore: founded(city)?.restored.is_some_and(|it| it.from > books.run_index),
         download: None,
         made_by,
         made_at: stamp.at,

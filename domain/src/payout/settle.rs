@@ -1,8 +1,9 @@
 //! Ends the payouts of a run as paid or failed.
 
-use super::{PayoutDetails, PayoutRoute, PayoutState};
+use super::{PayoutDetails, PayoutRoute, PayoutRun, PayoutState, UNKNOWN_TRANSFER};
 use crate::account::OperatorRole;
 use crate::authority::{require_operator, require_other_judge};
+use crate::books::founded;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -15,8 +16,8 @@ use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Ends the open payouts of a run. Of its transfers, only refused ones fail with it, and none is
-/// paid. Allowed for operators only.
+/// Ends the open payouts of a run. Of its transfers, only refused and unsent ones fail with it, and
+/// none is paid. Allowed for operators only.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SettleRun {
     pub run_id: RunId,
@@ -93,14 +94,21 @@ impl RunPayout {
     }
 
     /// Returns whether an operator may end the payout like this. Only the gateway can end a
-    /// transfer, unless it has refused the last attempt.
-    fn may_end(&self, fails: bool) -> bool {
+    /// transfer, unless it has refused the last attempt or none was sent.
+    fn may_end(&self, fails: bool, is_unsent: bool) -> bool {
         match (&self.details.route, &self.details.state) {
             (PayoutRoute::SetOff, _) | (_, PayoutState::Failed(_)) => false,
-            (PayoutRoute::Connect(_), state) => matches!(state, PayoutState::Refused(_)),
+            (PayoutRoute::Connect(_), state) => {
+                is_unsent || matches!(state, PayoutState::Refused(_))
+            }
             (PayoutRoute::Sepa(_) | PayoutRoute::ByHand(_), _) => fails || self.details.is_open(),
         }
     }
+}
+
+/// Returns whether no money of a run can have left. A restore may have lost its release.
+fn is_unsent(city: &impl View, run: &PayoutRun) -> Result<bool, Unreadable> {
+    Ok(!run.is_released && founded(city)?.restored.is_none_or(|it| it.from < run.made_index))
 }
 
 pub(crate) fn settle_run(
@@ -111,12 +119,12 @@ pub(crate) fn settle_run(
 ) -> Result<Outcome, Stop> {
     require_operator(city, actor, OperatorRole::Operator)?;
     let run = city.payout_run(run_id)?.ok_or(Rejection::PayoutUnknown)?;
-    let (mut open, mut revision) = (Vec::new(), run.revision);
+    let (mut open, mut revision, is_unsent) = (Vec::new(), run.revision, is_unsent(city, &run)?);
     for id in &run.payouts {
         let payout = RunPayout::load(city, *id)?;
         revision = revision.max(payout.details.revision);
         let is_meant = failure.is_some() || !payout.details.is_transfer();
-        if is_meant && payout.details.is_open() && payout.may_end(failure.is_some()) {
+        if is_meant && payout.details.is_open() && payout.may_end(failure.is_some(), is_unsent) {
             open.push(payout);
         }
     }
@@ -138,7 +146,8 @@ pub(crate) fn settle_payout(
     if !details.is_open() && details.has_failed() == failure.is_some() {
         return Ok(Outcome::unchanged(details.revision));
     }
-    if !payout.may_end(failure.is_some()) {
+    let run = city.payout_run(payout.run_id)?.ok_or(Rejection::PayoutUnknown)?;
+    if !payout.may_end(failure.is_some(), is_unsent(city, &run)?) {
         let is_with_gateway = details.is_transfer() && details.is_open();
         let why = if is_with_gateway { PayoutProblem::AtGateway } else { PayoutProblem::Ended };
         return Err(why.into());
@@ -155,9 +164,13 @@ fn end(
 ) -> Result<Outcome, Stop> {
     let mut changes = Changes::new(stamp);
     let Some(reason) = failure else {
-        for payout in payouts {
+        for mut payout in payouts {
             if !city.payout_run(payout.run_id)?.is_some_and(|run| run.is_released) {
                 return Err(Rejection::RunNotReleased.into());
+            }
+            if matches!(&payout.details.state, PayoutState::Refused(it) if it != UNKNOWN_TRANSFER) {
+                // The gateway has sent nothing, so the money came from the bank.
+                payout.details.route = PayoutRoute::ByHand(None);
             }
             payout.pay(city, &mut changes)?;
         }

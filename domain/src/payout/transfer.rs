@@ -17,6 +17,12 @@ use crate::rejection::{PayoutProblem, Rejection};
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 
+/// Code of a transfer that waits because the gateway has one that a restored city does not know.
+pub const UNKNOWN_TRANSFER: &str = "unknown_transfer";
+/// Code of a transfer from before a restore. It waits for an operator, who may have paid it in
+/// another way.
+pub const RESTORED: &str = "restored";
+
 /// Records the gateway's answer to an attempt. Proposed by the leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordTransfer {

@@ -65,9 +65,7 @@ pub(crate) fn count_past(
         changes.write(Write::Payout(Arc::new(payout)));
     }
     books.past = to;
-    if to == PastCursor::Done {
-        books.next_invoices = Some(LocalDate::of_entry(stamp.at, time_zone).month_start());
-    }
+    books.next_invoices.get_or_insert(LocalDate::of_entry(stamp.at, time_zone).month_start());
     changes.write(Write::Books(Arc::new(books)));
     Ok(changes.yes())
 }

@@ -24,7 +24,7 @@ fn run(script: &mut Script, lines: &str) {
 /// A city with tax of 10 % on food and fees, and of 21 % in the class `services`.
 fn city(selling: &str, tax: &str, price: i64) -> Script {
     let mut script = Script::new();
-    run(&mut script, "open r1; courier carl; online carl car; terms fees service 179");
+    run(&mut script, "open r1; courier carl; online carl car; terms fees base 250 service 179");
     run(&mut script, &format!("terms taxes {tax}: standard 100000, services 210000"));
     run(&mut script, &format!("menu r1: meal {price}; terms selling {selling}"));
     script

@@ -50,20 +50,20 @@ fn courier_owes_the_cash_they_collected() {
     check_after(
         &setting,
         expect![[r#"
-        12:30 ledger o1                                 => OrderEnded: platform Commission -491, platform DeliveryFee -272, platform Fees -90, platform DeliveryBase +300, platform Distance +72, tax Tax -281, alice Dishes +2455, alice DeliveryFee +272, alice Fees +90, alice Tax +281, r1 Dishes -2455, r1 Commission +491, carl DeliveryBase -300, carl Distance -72
-                                                           CashCollected: alice Cash -3098, cash of carl Cash +3098
-        12:31 refund o1 as ref1 amount 500              => yes RefundByHand ref1 o1 amount=500 fault=Platform
-        12:31 ledger o1                                 => OrderEnded: platform Commission -491, platform DeliveryFee -272, platform Fees -90, platform DeliveryBase +300, platform Distance +72, tax Tax -281, alice Dishes +2455, alice DeliveryFee +272, alice Fees +90, alice Tax +281, r1 Dishes -2455, r1 Commission +491, carl DeliveryBase -300, carl Distance -72
-                                                           CashCollected: alice Cash -3098, cash of carl Cash +3098
-                                                           RefundedByHand: till Refund -500, platform Refund +455, tax Refund +45
-        12:32 books  -                                  => till -500, platform -26, tax -236, r1 -1964, carl -372, cash of carl +3098
-        12:33 payout carl courier as po1 amount -2726   => yes CourierPaidOut po1 carl amount=-2726
-        12:33 again                                     => yes (unchanged)
-        12:33 payout carl courier as po1 amount -2725   => no  IdReused
-        12:33 payout carl courier as po2 amount 0       => no  FieldInvalid /amount: something to pay
-        12:33 payout carl courier as po2 amount 0 by r1 => no  Forbidden
-        12:33 books  -                                  => till +2226, platform -26, tax -236, r1 -1964
-    "#]],
+            12:30 ledger o1                                 => OrderEnded: platform Commission -491, platform DeliveryFee -272, platform Fees -90, platform DeliveryBase +300, platform Distance +72, tax Tax -281, alice Dishes +2455, alice DeliveryFee +272, alice Fees +90, alice Tax +281, r1 Dishes -2455, r1 Commission +491, carl DeliveryBase -300, carl Distance -72
+                                                               CashCollected: alice Cash -3098, cash of carl Cash +3098
+            12:31 refund o1 as ref1 amount 500              => yes RefundByHand ref1 o1 amount=500 fault=Platform
+            12:31 ledger o1                                 => OrderEnded: platform Commission -491, platform DeliveryFee -272, platform Fees -90, platform DeliveryBase +300, platform Distance +72, tax Tax -281, alice Dishes +2455, alice DeliveryFee +272, alice Fees +90, alice Tax +281, r1 Dishes -2455, r1 Commission +491, carl DeliveryBase -300, carl Distance -72
+                                                               CashCollected: alice Cash -3098, cash of carl Cash +3098
+                                                               RefundedByHand: platform Refund +455, tax Refund +45, refunds_owed Refund -500
+            12:32 books  -                                  => platform -26, tax -236, r1 -1964, carl -372, cash of carl +3098, refunds_owed -500
+            12:33 payout carl courier as po1 amount -2726   => yes CourierPaidOut po1 carl amount=-2726
+            12:33 again                                     => yes (unchanged)
+            12:33 payout carl courier as po1 amount -2725   => no  IdReused
+            12:33 payout carl courier as po2 amount 0       => no  FieldInvalid /amount: something to pay
+            12:33 payout carl courier as po2 amount 0 by r1 => no  Forbidden
+            12:33 books  -                                  => till +2726, platform -26, tax -236, r1 -1964, refunds_owed -500
+        "#]],
     );
 }
 

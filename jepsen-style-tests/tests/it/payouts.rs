@@ -75,6 +75,10 @@ async fn checked_books(run: &GatewayRun) -> Result<Balances> {
     until(READY_WITHIN, "all money to come to rest", async || {
         let open = get(run, "/v1/admin/payments/unsettled").await.ok()?;
         let payouts = get(run, "/v1/admin/payouts").await.ok()?;
+        for stopped in payouts["data"].as_array()?.iter().filter(|it| it["problem"] == "restored") {
+            let path = format!("/v1/admin/payouts/{}/retry", stopped["payout_id"].as_str()?);
+            post(run, &path, "retry", json!({})).await.ok()?;
+        }
         let is_paid = payouts["data"].as_array()?.iter().all(|it| it["state"] == "paid");
         (is_paid && open["data"] == json!([])).then_some(())
     })

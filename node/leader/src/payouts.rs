@@ -7,7 +7,7 @@ use domain::books::BooksCommand;
 use domain::ids::PayoutId;
 use domain::ledger::{Holder, Payout};
 use domain::payout::{
-    ConfirmConnectAccount, PayoutState, RecordTransfer, ReleaseRun, RetryTransfer,
+    ConfirmConnectAccount, PayoutState, RESTORED, RecordTransfer, ReleaseRun, RetryTransfer,
 };
 use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
 use futures_util::{StreamExt, stream};
@@ -68,7 +68,9 @@ async fn propose(desk: &LeaderContext, command: BooksCommand) {
 /// Returns whether the backup has a log entry. A city without a backup has nothing to wait for.
 fn is_backed_up(desk: &LeaderContext, index: u64) -> bool {
     let backup = desk.backup.known();
-    !backup.configured || backup.shipped >= Some(index)
+    // The log is of no use without a full backup before it. One is requested after a gap.
+    let is_whole = backup.base.is_some() && !backup.is_making();
+    !backup.configured || (is_whole && backup.shipped >= Some(index))
 }
 
 async fn release_runs(desk: &LeaderContext) -> Result<(), storage::Error> {
@@ -122,11 +124,17 @@ async fn step(desk: &LeaderContext, payout_id: PayoutId) -> Result<bool, storage
     let Some(payout) = desk.reader.view().payout(payout_id)? else { return Ok(true) };
     let Some(details) = &payout.details else { return Ok(true) };
     let attempt = details.attempt;
-    let command = match details.state {
-        PayoutState::Refused(_) if desk.clock.now().ms_since(details.changed_at) >= RETRY_MS => {
+    let run = details.run_id.map(|id| desk.reader.view().payout_run(id)).transpose()?.flatten();
+    let is_released = run.is_some_and(|run| run.is_released);
+    let restored = desk.reader.view().city()?.and_then(|city| city.restored);
+    // A restore may have lost an operator's decision about an older refusal.
+    let is_retry_due = desk.clock.now().ms_since(details.changed_at) >= RETRY_MS
+        && restored.is_none_or(|it| it.from < details.revision);
+    let command = match &details.state {
+        PayoutState::Refused(code) if is_retry_due && code != RESTORED => {
             BooksCommand::RetryTransfer(RetryTransfer { payout_id, refused: attempt })
         }
-        PayoutState::InTransit if is_backed_up(desk, details.revision) => {
+        PayoutState::InTransit if is_released && is_backed_up(desk, details.revision) => {
             match desk.gateway.transfer(&desk.reader, &payout).await {
                 Ok(answer) => {
                     BooksCommand::RecordTransfer(RecordTransfer { payout_id, attempt, answer })

@@ -114,7 +114,7 @@ fn facts(paper: &Paper, locale: Locale) -> Vec<(Phrase, String)> {
             facts.push((words::PERIOD, period(*month, month.month_end())));
         }
         PaperSubject::Payout { payout_id, since, through, reason } => {
-            // `since` belongs to the previous payout, unless both are of the same day.
+            // `since` belongs to the previous payout.
             let days = match since.and_then(|since| since.plus_days(1)) {
                 Some(first) if first < *through => period(first, *through),
                 Some(_) => locale.date(*through),

@@ -3,15 +3,18 @@
 //! A gateway forgets idempotency keys after a day. So each request for a transfer begins with a
 //! look at the transfers that the gateway has for the payout.
 
+use super::city_tag::unreadable;
 use super::{Gateway, NoAnswer};
 use domain::ids::{PayoutId, RestaurantId};
 use domain::ledger::Payout;
 use domain::money::Money;
-use domain::payout::{PayoutRoute, TransferAnswer};
-use storage::Reader;
+use domain::payout::{PayoutRoute, PayoutState, RESTORED, TransferAnswer, UNKNOWN_TRANSFER};
+use storage::{CityView, Reader};
 
-/// Code of a transfer that waits because the gateway has one that a restored city does not know.
-const UNKNOWN_TRANSFER: &str = "unknown_transfer";
+/// Start of the ids of connected accounts at the test gateways.
+const TEST_ACCOUNT: &str = "test_";
+/// Number of a payee's newest payouts that are searched for a transfer since the last restore.
+const PAYOUTS_SEARCHED: usize = 20;
 
 /// State of a connected account at the gateway.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,13 +55,21 @@ fn no_gateway() -> NoAnswer {
     NoAnswer::Refused { status: 404, code: "no_gateway".to_owned() }
 }
 
+/// Returns whether a transfer to a payout's payee was begun after a log index, and is paid.
+fn is_paid_since(view: &CityView, payout: &Payout, index: u64) -> Result<bool, storage::Error> {
+    let newest = view.newest_payouts(Some(payout.payee), None, PAYOUTS_SEARCHED)?.records;
+    let later = newest.iter().filter(|it| it.made_index > index);
+    let mut details = later.filter_map(|it| it.details.as_deref());
+    Ok(details.any(|it| it.is_transfer() && it.state == PayoutState::Paid))
+}
+
 /// Each request fails if the gateway gives no definite answer.
 impl Gateway {
     /// Creates a connected account for a restaurant, and returns its id.
     pub async fn open_account(&self, restaurant_id: RestaurantId) -> Result<String, NoAnswer> {
         match self {
             Self::None => Err(no_gateway()),
-            Self::Embedded(_) | Self::Sandbox(_) => Ok(format!("test_{restaurant_id}")),
+            Self::Embedded(_) | Self::Sandbox(_) => Ok(format!("{TEST_ACCOUNT}{restaurant_id}")),
             Self::Stripe(stripe) => stripe.open_account(restaurant_id).await,
         }
     }
@@ -100,21 +111,27 @@ impl Gateway {
         if !self.transfers(TransferFilter::Payout(payout.id)).await?.is_empty() {
             return Ok(TransferAnswer::Made);
         }
-        let run = details.run_id.map(|id| reader.view().payout_run(id)).transpose();
-        if run.map_err(super::city_tag::unreadable)?.flatten().is_some_and(|it| it.follows_restore)
-        {
-            for id in self.transfers(TransferFilter::Destination(destination)).await? {
-                if reader.view().payout(id).map_err(super::city_tag::unreadable)?.is_none() {
-                    return Ok(TransferAnswer::Refused(UNKNOWN_TRANSFER.to_owned()));
+        let restored = reader.view().city().map_err(unreadable)?.and_then(|city| city.restored);
+        if let Some(restored) = restored {
+            if details.revision < restored.from {
+                return Ok(TransferAnswer::Refused(RESTORED.to_owned()));
+            }
+            if !is_paid_since(&reader.view(), payout, restored.from).map_err(unreadable)? {
+                for id in self.transfers(TransferFilter::Destination(destination)).await? {
+                    if reader.view().payout(id).map_err(unreadable)?.is_none() {
+                        return Ok(TransferAnswer::Refused(UNKNOWN_TRANSFER.to_owned()));
+                    }
                 }
             }
         }
         let (payout_id, amount) = (payout.id, payout.amount);
         let transfer = TransferAttempt { payout_id, attempt: details.attempt, destination, amount };
+        let is_test = destination.starts_with(TEST_ACCOUNT);
         match self {
-            Self::None => Ok(TransferAnswer::Refused("no_gateway".to_owned())),
-            Self::Embedded(_) => Ok(TransferAnswer::Made),
-            Self::Sandbox(sandbox) => sandbox.transfer(transfer).await,
+            Self::Embedded(_) if is_test => Ok(TransferAnswer::Made),
+            Self::Sandbox(sandbox) if is_test => sandbox.transfer(transfer).await,
+            // Only the gateway that the city had before knows whether it has made the transfer.
+            Self::None | Self::Embedded(_) | Self::Sandbox(_) => Err(no_gateway()),
             Self::Stripe(stripe) => stripe.transfer(transfer).await,
         }
     }

@@ -4,6 +4,7 @@ use super::login::LoginContext;
 use super::{addresses, favourites, notices, profile, sessions};
 use crate::http::cities::revocations::{self, CityLinks, erasure};
 use crate::http::joining::rejection;
+use crate::http::money::books::sealing;
 use crate::http::money::payment_methods;
 use crate::http::orders::claims;
 use crate::http::orders::render::{self, OrderAudience};
@@ -44,8 +45,9 @@ const PAGES: usize = 100;
 ///
 /// Destroys the encryption key of your personal data on a majority of the nodes before the answer,
 /// and on the others before they answer requests again. What remains in logs and snapshots can then
-/// never be read. Amounts, dates and ids are kept for accounting. Refused while you have an open
-/// order. If you log in with codes, set a password first with a code for `reset`.
+/// never be read. Amounts, dates and ids are kept for accounting, and so are the names on receipts
+/// and statements, and the bank accounts of past payouts. Refused while you have an open order. If
+/// you log in with codes, set a password first with a code for `reset`.
 ///
 /// With several cities, your home and every city that you have visited erase you. `pending` lists
 /// those that follow later.
@@ -266,6 +268,8 @@ impl ExportContext {
             claims: self.claims_of(view, id)?,
             sessions: sessions::all_shown(vault, view, &account, None)?,
             reviews: reviews_of(facts, view, id)?,
+            bank_account: sealing::exported_bank(vault, view, account.courier)?,
+            invoice_to: sealing::exported_buyers(vault, &orders)?,
             home_account_id: account.home.as_ref().map(|home| home.account_id),
             cities: Vec::new(),
             missing: Vec::new(),

@@ -80,6 +80,8 @@ async fn nothing_leaves_before_the_backup_has_the_run() {
         (stripe.requests("/v1/transfers"), &business.get(&run).await["open"]),
         (vec![], &json!(2))
     );
+    business.desk.post(&format!("{run}/cancel"), json!({"reason": "later"})).await.ok(200);
+    assert_eq!(business.balance("in_transit").await, 0);
     city.end().await;
 }
 
@@ -102,11 +104,48 @@ async fn city_that_is_restored_to_before_a_run_does_not_transfer_again() {
     business.desk = city.by(1, &city.founder().await);
     business.desk.post("/v1/admin/cluster/open", json!({})).await.ok(200);
     assert_eq!(business.get("/v1/admin/payout-preview").await["follows_restore"], true);
+    // The guard holds for later runs, too.
+    let run = business.run("keep_cash=true").await;
+    business.payout_is(&run, "refused").await;
+    business.desk.post(&format!("{run}/cancel"), json!({"reason": "odd"})).await.ok(200);
     let run = business.run("keep_cash=true").await;
     let payout = business.payout_is(&run, "refused").await;
     assert_eq!(payout["problem"], "unknown_transfer");
     let paid = format!("/v1/admin/payouts/{}/paid", text(&payout["payout_id"]));
     business.desk.post(&paid, json!({})).await.ok(200);
     assert_eq!((stripe.transfers(), business.balance("in_transit").await), (vec![1_716], 0));
+    business.sell(&casa, &[("meal", 1)], json!({})).await;
+    business.payout_is(&business.run("keep_cash=true").await, "paid").await;
+    assert_eq!(stripe.transfers(), [1_716, 858]);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn refused_transfer_that_was_paid_by_bank_is_not_sent_after_a_restore() {
+    let (stripe, (_place, setup)) = (FakeStripe::start().await, place());
+    let (mut city, mut business, _) = owing(&stripe, setup).await;
+    let founder = city.founder().await;
+    make_base(&city, 1, &founder).await;
+    stripe.refuse_transfers(Some("balance_insufficient"));
+    let body = business.confirmation("keep_cash=true").await;
+    let made = business.desk.post_keyed(super::RUNS, "run", &body).await;
+    let run = format!("{}/{}", super::RUNS, text(&made.json()["run_id"]));
+    let payout = business.payout_is(&run, "refused").await;
+    let paid = format!("/v1/admin/payouts/{}/paid", text(&payout["payout_id"]));
+    let last = business.desk.post(&paid, json!({})).await.index();
+    assert_eq!((business.balance("bank").await, business.balance("gateway").await), (-1_716, 0));
+    shipped(&city, &founder, last).await;
+    city.stop_all().await;
+    city.lose_everything();
+
+    stripe.refuse_transfers(None);
+    stripe.forget_keys();
+    fdnode(city.config(1), &["restore", "--index", &made.index().to_string()]).unwrap();
+    city.start_all().await;
+    business.desk = city.by(1, &city.founder().await);
+    business.desk.post("/v1/admin/cluster/open", json!({})).await.ok(200);
+    assert_eq!(business.payout_is(&run, "refused").await["problem"], "restored");
+    assert_eq!(business.desk.post(&paid, json!({})).await.ok(200)["way"], "by_hand");
+    assert_eq!(stripe.transfers(), [0; 0]);
     city.end().await;
 }

@@ -53,6 +53,8 @@ async fn papers_are_equal_on_all_nodes_and_names_stay_text_in_pdf_csv_and_xml() 
         assert!(words.contains(part), "{part} is not in {words}");
     }
     assert!(!words.to_lowercase().contains("no es una factura"), "{words}");
+    let export = business.by(&business.customer).get("/v1/me/export").await.ok(200);
+    assert_eq!(export["invoice_to"][0]["name"], "Zoë Nowak");
     let erase = format!("/v1/admin/people/{}/erase", business.customer.account_id);
     desk.post(&erase, json!({"reason": "asked for"})).await.ok(200);
     for node in 1..=3 {
@@ -64,6 +66,8 @@ async fn papers_are_equal_on_all_nodes_and_names_stay_text_in_pdf_csv_and_xml() 
     for (owner, iban) in payees {
         business.set_bank(owner, NAME, IBANS[iban]).await.ok(200);
     }
+    let export = business.by(&business.courier.person).get("/v1/me/export").await.ok(200);
+    assert_eq!(export["bank_account"]["iban"], IBANS[2]);
     let run = business.run("keep_cash=true").await;
     let check = include_str!("../../../../papers/tests/check_sepa.py");
     let lines = output(&python, &["-c", check], &business.file(&run, "a", false).await.body, &[]);

@@ -137,7 +137,7 @@ impl Business {
             self.desk.patch(&counter, json!({"status": status})).await.ok(200);
         }
         let order = customer.get(&format!("/v1/order/{id}")).await.ok(200);
-        if let Some(delivery) = order["delivery_id"].as_str() {
+        if let Some(delivery) = self.get(&format!("/v1/order/{id}")).await["delivery_id"].as_str() {
             let courier = self.by(&self.courier.person);
             courier.put("/v1/delivery/me/online", json!({"online": true})).await.ok(200);
             let offer = json!({"courier_id": self.courier.courier_id});

@@ -3,7 +3,6 @@
 use super::folder::Folder;
 use crate::city::until;
 use crate::http::Api;
-use api::codes::Code;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -41,7 +40,7 @@ async fn released_cities_get_sums_and_receipts_for_their_past() {
     for folder in Folder::all() {
         let opened = folder.open().await;
         let desk = opened.by(&json!("founder"));
-        assert_eq!(desk.get(REPORT).await.code(), Code::FeatureWaits);
+        assert_eq!(desk.get(REPORT).await.ok(200)["is_complete"], false);
         desk.post("/v1/admin/cluster/level/raise", json!({"to": 3})).await.ok(200);
         let report = until("the past is counted", async || {
             Some(desk.get(REPORT).await.ok(200)).filter(|report| report["is_complete"] == true)

@@ -23,7 +23,7 @@ async fn checklist_follows_the_city_and_operators_read_the_codes_of_every_node()
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let operator = city.by(1, &founder);
-    let all = "company support legal taxes seller fees availability payments! messages! \
+    let all = "company support legal seller taxes fees availability payments! messages! \
         backup restaurant courier";
     assert_eq!(steps_left(&city).await, all);
     change(&operator, 0, company()).await.ok(200);

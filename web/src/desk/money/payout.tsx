@@ -19,10 +19,12 @@ export const isOpen = ({ state }: PayoutShown) => state === "in_transit" || stat
 /** Whether only an operator can tell that a payout was made. */
 export const isManual = ({ way }: PayoutShown) => way === "sepa" || way === "by_hand";
 
+const CAUSES = ["balance_insufficient", "unknown_transfer", "restored"] as const;
+
 const causeOf = ({ problem, state }: PayoutShown) => {
   if (!problem) return undefined;
-  const isShort = state === "refused" && problem === "balance_insufficient";
-  return isShort ? t("balance_insufficient") : t("cause", { cause: problem });
+  const known = state === "refused" && CAUSES.find((cause) => cause === problem);
+  return known ? t(known) : t("cause", { cause: problem });
 };
 
 export const payoutColumns = (onChange: () => unknown): Column<PayoutShown>[] => [
@@ -97,7 +99,7 @@ export const PayoutDetails = ({ of, onChange }: { of: PayoutShown; onChange: () 
       {state === "refused" && <p class="money-note">{causeOf(of)}</p>}
       <div class="side wrap">
         {state === "refused" && may("operator") && <Button onPress={retry}>{t("retry")}</Button>}
-        {isManaged && isOpen(of) && may("operator") && (
+        {(isManaged || state === "refused") && isOpen(of) && may("operator") && (
           <Button onPress={confirm}>{t("mark_paid")}</Button>
         )}
         {canFail && mayJudge("operator", { restaurant_id: payee, courier_id: payee }) && (

@@ -60,7 +60,9 @@ export const RunPage = ({ id }: { id: string }) => {
 
 export const Run = ({ of, onChange }: Shows) => {
   const path = { id: of.run_id };
-  const cancellable = of.payouts.filter((it) => it.state === "refused" || isWaiting(it));
+  const cancellable = of.payouts.filter(
+    (it) => it.state === "refused" || isWaiting(it) || (!of.is_released && isOpen(it)),
+  );
   const cancel = () =>
     openOver(
       <FailDeed

@@ -200,7 +200,9 @@ pub(super) async fn connect(
     let wish = SetConnectAccount { restaurant_id, id: id.clone() };
     context.write(actor, BooksCommand::SetConnectAccount(wish)).await?;
     let back = |how| {
-        context.facts.link(&format!("/kitchen/payouts?restaurant={restaurant_id}&connect={how}"))
+        let page = context.facts.link(&format!("{}/kitchen/payouts", context.facts.public_url()));
+        let joiner = if page.contains('?') { '&' } else { '?' };
+        format!("{page}{joiner}restaurant={restaurant_id}&connect={how}")
     };
     let url = match confirm(&context, &gateway, restaurant_id, &id).await? {
         AccountState::Ready => None,

@@ -25,6 +25,9 @@ use serde::Deserialize;
 use std::sync::Arc;
 use storage::{CityView, HolderGroup, PAGE};
 
+/// Largest age in days of a run's last day. It limits the ledger entries that are read.
+const OLDEST_DAYS: i64 = 92;
+
 #[derive(Debug, Default, Deserialize)]
 pub(super) struct PreviewQuery {
     through: Option<String>,
@@ -93,9 +96,11 @@ pub(super) fn last_index(
     code: Code,
 ) -> ApiResult<u64> {
     let end = through.plus_days(1).and_then(|next| next.begins(&context.facts.time_zone));
-    let Some(end) = end.filter(|_| through <= context.today()) else {
+    let is_recent = through.plus_days(OLDEST_DAYS) >= Some(context.today());
+    let Some(end) = end.filter(|_| is_recent && through <= context.today()) else {
         let name = if code == Code::ParamInvalid { "through" } else { "/through" };
-        return Err(ApiError::field(code, name, "must be today or an earlier day"));
+        let rule = format!("must be today or one of the {OLDEST_DAYS} days before");
+        return Err(ApiError::field(code, name, rule));
     };
     Ok(read.view.ledger_from(end)?.map_or(read.index, |first| first.index - 1))
 }
@@ -113,7 +118,8 @@ pub(super) fn plan(
 ) -> ApiResult<Vec<PlannedLine>> {
     let stamp = Stamp::newest(*index, context.clock.now());
     let next = view.ledger(Some((choices.upto, u32::MAX)), 1)?.pop();
-    let cut = LedgerCut { view, upto: choices.upto, next_at: next.map(|entry| entry.at) };
+    let (time_zone, next_at) = (&*context.facts.time_zone, next.map(|entry| entry.at));
+    let cut = LedgerCut { view, time_zone, upto: choices.upto, next_at };
     let groups = [HolderGroup::Restaurants, HolderGroup::Couriers].into_iter();
     let (mut planned, mut payouts) = (Vec::new(), 0);
     for balance in groups.flat_map(|group| view.balances_of(group, None)) {
@@ -130,6 +136,10 @@ pub(super) fn plan(
             route_of(view, &stamp, &choices.actor, &line, choices.by_hand)
                 .map_err(|error| ApiError::internal("planning a payout", &error))?
         };
+        let route = route.and_then(|route| match route {
+            PayoutRoute::Connect(_) if !context.facts.takes_cards => Err(Obstacle::NoAccount),
+            usable => Ok(usable),
+        });
         payouts += usize::from(route.is_ok());
         let fits = |route| if payouts <= RUN_PAYOUTS { Ok(route) } else { Err(Obstacle::RunFull) };
         planned.push((line, route.and_then(fits)));
@@ -140,6 +150,7 @@ pub(super) fn plan(
 /// The ledger, divided at a log index.
 struct LedgerCut<'a> {
     view: &'a CityView,
+    time_zone: &'a str,
     upto: u64,
     /// Time of the first entry after `upto`. `None` if there is none.
     next_at: Option<Timestamp>,
@@ -155,6 +166,7 @@ impl LedgerCut<'_> {
         keep_cash: bool,
     ) -> ApiResult<RunLine> {
         let previous = last_payout(self.view, payee)?;
+        let made_on = previous.as_ref().map(|it| LocalDate::of_entry(it.made_at, self.time_zone));
         let previous = previous.as_ref().and_then(|payout| payout.details.as_deref());
         // Entries that an earlier payout has included must not be taken out of the balance.
         let upto = previous.map_or(0, |it| it.upto).max(self.upto);
@@ -174,7 +186,8 @@ impl LedgerCut<'_> {
         Ok(RunLine {
             payee,
             upto,
-            since: previous.map(|it| it.through),
+            // The rest of the day on which that payout was made belongs to this one.
+            since: previous.map(|it| it.through).min(made_on.and_then(|day| day.plus_days(-1))),
             earned: Money(earned),
             earnings,
             cash: Money(cash),

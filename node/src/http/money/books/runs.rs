@@ -140,7 +140,7 @@ pub(super) async fn runs(
 
 /// Get a payout run with its payouts
 ///
-/// For payouts by hand, the CSV shows full operators the bank account once the run is released.
+/// The CSV of a released run shows full operators the bank accounts of open payouts by hand.
 #[utoipa::path(get, path = "/payout-runs/{id}", tag = "admin",
     security(("bearer" = [])),
     params(
@@ -170,7 +170,8 @@ pub(super) async fn run(
     for payout in payouts_of(&view, &run)? {
         let row = payouts::shown(&context, &view, &payout)?;
         let (mut holder, mut iban) = Default::default();
-        if let Some(PayoutRoute::ByHand(Some(sealed))) = route(&payout).filter(|_| sees_accounts) {
+        let is_shown = sees_accounts && payout.details.as_ref().is_some_and(|it| it.is_open());
+        if let Some(PayoutRoute::ByHand(Some(sealed))) = route(&payout).filter(|_| is_shown) {
             let bank = open_bank(&context.vault, sealed)?;
             (holder, iban) = (bank.holder, bank.iban);
         }

@@ -4,7 +4,10 @@
 use crate::http::request::error::{ApiError, ApiResult};
 use api::codes::Code;
 use api::papers::InvoiceTo;
-use domain::ids::AccountId;
+use api::payouts::BankAccountRequest;
+use domain::ids::{AccountId, CourierId};
+use domain::ledger::Holder;
+use domain::order::Order;
 use domain::paper::PaperParty;
 use domain::payout::BankAccount;
 use domain::sealed::Sealed;
@@ -12,6 +15,9 @@ use node_people::vault::Vault;
 use papers::BankDetails;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use storage::CityView;
 
 /// Labels that tie a ciphertext to its purpose.
 const BANK: AccountId = AccountId(*b"bank accounts\0\0\0");
@@ -53,6 +59,28 @@ pub(super) fn seal_bank(vault: &Vault, details: &BankDetails) -> ApiResult<BankA
 
 pub(super) fn open_bank(vault: &Vault, sealed: &Sealed) -> ApiResult<BankDetails> {
     open(vault, BANK, sealed)
+}
+
+/// Decrypts a courier's bank account for their export.
+pub(crate) fn exported_bank(
+    vault: &Vault,
+    view: &CityView,
+    courier: Option<CourierId>,
+) -> ApiResult<Option<BankAccountRequest>> {
+    let terms = courier.map(|id| view.payee(Holder::Courier(id))).transpose()?.flatten();
+    let Some(bank) = terms.as_ref().and_then(|it| it.bank.as_ref()) else { return Ok(None) };
+    let BankDetails { holder, iban, bic } = open_bank(vault, &bank.sealed)?;
+    Ok(Some(BankAccountRequest { holder, iban, bic }))
+}
+
+/// Decrypts the buyers of a customer's orders for their export, each once.
+pub(crate) fn exported_buyers(vault: &Vault, orders: &[Arc<Order>]) -> ApiResult<Vec<InvoiceTo>> {
+    let mut all = BTreeSet::new();
+    for sealed in orders.iter().filter_map(|order| order.buyer.as_ref()) {
+        let PaperParty { name, address, vat_id } = open_party(vault, sealed)?;
+        all.insert((name, address, vat_id));
+    }
+    Ok(all.into_iter().map(|(name, address, vat_id)| InvoiceTo { name, address, vat_id }).collect())
 }
 
 fn json(value: &impl Serialize) -> ApiResult<String> {

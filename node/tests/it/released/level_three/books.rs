@@ -39,15 +39,11 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     invoices(scene);
 }
 
+/// The story's city is founded at level 3, so it has no past to count.
 fn count_past(scene: &mut Scene<'_>) {
-    let from = scene.script.city.books.as_ref().map(|books| books.past).unwrap_or_default();
-    let zone = scene.script.city.city.as_ref().unwrap().time_zone.clone();
-    let old = scene.script.city.ledger.values().filter(|entry| !entry.counted).take(3);
-    let tallies = old.map(|entry| sales::DayTally::of_past_entry(entry, None, &zone)).collect();
-    let payouts = scene.script.city.payouts.keys().copied().collect();
-    let count = CountPast(sales::CountPast { from, to: PastCursor::Done, tallies, payouts });
+    let (from, to) = (PastCursor::default(), PastCursor::Done);
+    let count = CountPast(sales::CountPast { from, to, tallies: Vec::new(), payouts: Vec::new() });
     send(scene, "op", count.clone(), "Forbidden");
-    send(scene, "system", count.clone(), YES);
     send(scene, "system", count, "NotDue");
 }
 
@@ -201,13 +197,14 @@ fn by_transfer(scene: &mut Scene<'_>) {
     for (name, last) in
         [("first", TransferAnswer::Impossible(code())), ("second", TransferAnswer::Made)]
     {
-        let (wish, _, payout_id) = run(scene, name, payee, 0);
+        let (wish, run_id, payout_id) = run(scene, name, payee, 0);
         let answer =
             |attempt, answer| RecordTransfer(payout::RecordTransfer { payout_id, attempt, answer });
         let retry = RetryTransfer(payout::RetryTransfer { payout_id, refused: 1 });
         let give_up = SettlePayout(payout::SettlePayout { payout_id, failure: Some(code()) });
         for (by, command, expected) in [
             ("op", wish, YES),
+            ("system", ReleaseRun(payout::ReleaseRun { run_id }), YES),
             ("op", give_up, "PayoutMovedOn"),
             ("system", answer(1, TransferAnswer::Refused(code())), YES),
             ("op", retry.clone(), YES),

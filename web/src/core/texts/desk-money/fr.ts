@@ -107,6 +107,10 @@ export const fr: Translation<typeof en> = {
   mark_failed: "Marquer comme échoué",
   returned: "La banque l’a retourné",
   retry: "Réessayer maintenant",
+  unknown_transfer:
+    "Stripe a un virement vers ce destinataire que la restauration a perdu. Comparez les montants chez Stripe, réglez-y la différence et marquez celui-ci comme payé.",
+  restored:
+    "Ce virement précède la restauration. Vérifiez si vous l’avez payé autrement. Marquez-le ensuite comme payé, ou réessayez.",
   balance_insufficient:
     "Votre solde chez Stripe est insuffisant. Ajoutez-y des fonds. Le virement est retenté automatiquement.",
   cause: "Cause\u00a0: {cause}",

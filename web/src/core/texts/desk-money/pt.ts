@@ -104,6 +104,10 @@ export const pt: Translation<typeof en> = {
   mark_failed: "Marcar como falhado",
   returned: "O banco devolveu-o",
   retry: "Tentar de novo agora",
+  unknown_transfer:
+    "A Stripe tem uma transferência para este destinatário que se perdeu no restauro. Compare os valores na Stripe, acerte lá a diferença e marque esta como paga.",
+  restored:
+    "Esta transferência é anterior ao restauro. Verifique se a pagou de outra forma. Depois marque-a como paga ou tente de novo.",
   balance_insufficient:
     "O seu saldo na Stripe não chega. Adicione fundos. A transferência é repetida automaticamente.",
   cause: "Causa: {cause}",
