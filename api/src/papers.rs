@@ -34,6 +34,10 @@ pub struct PaperRow {
     /// Legal name of that party.
     #[schema(example = "Marisol Reparto S.L.")]
     pub issuer: String,
+    /// Name of the buyer or payee; absent if the paper names none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Nowak Design")]
+    pub recipient: Option<String>,
     /// Restaurant of the order, invoice or statement.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "res_0004hnq5w1k60vy4q8d3j2m7zc")]

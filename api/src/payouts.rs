@@ -149,6 +149,10 @@ pub struct PreviewLine {
     /// End of the obstacle `on_hold`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub held_until: Option<Time>,
+    /// Reason why the payee's last payout failed, if their account has not changed since.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "the account is closed")]
+    pub failed_before: Option<String>,
 }
 
 /// Request body of `POST /v1/admin/payout-runs`: the confirmation of a preview.
@@ -235,7 +239,7 @@ pub struct FailureRequest {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CashRequest {
-    /// Cash that the courier hands in, in minor units (cents).
+    /// Cash that the courier hands in, in minor units (cents). Negative to correct a hand-in.
     #[schema(example = 1000)]
     pub amount: i64,
 }

@@ -10,6 +10,7 @@ use domain::calendar::{LocalDate, local_minute};
 use domain::time::{MINUTE_MS, Timestamp};
 use serde::Deserialize;
 use std::sync::OnceLock;
+use std::time::{SystemTime, UNIX_EPOCH};
 
 /// Length of a time in UTC, as nodes write it.
 const UTC_BYTES: usize = "2026-03-01T18:30:00.000Z".len();
@@ -41,6 +42,13 @@ pub(crate) fn zone() -> Option<&'static str> {
         Some(answer.ok()?.value.time_zone)
     };
     ZONE.get_or_init(|| std::thread::spawn(ask).join().ok()?).as_deref()
+}
+
+/// Returns today's date in the city, or in UTC if its time zone is not known.
+pub(crate) fn today() -> LocalDate {
+    let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+    let now = Timestamp(i64::try_from(since.as_millis()).unwrap_or_default());
+    LocalDate::of_entry(now, zone().unwrap_or("UTC"))
 }
 
 /// Formats a time for people. It stays in UTC, with a `Z`, if the time zone is not known.

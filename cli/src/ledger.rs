@@ -64,10 +64,10 @@ pub(crate) enum Command {
     Cash {
         /// Id of the courier, cou_..
         courier: CourierId,
-        /// Cash that you have received, such as 10.00
-        #[arg(long, value_parser = crate::amount::positive)]
+        /// Cash that you have received, such as 10.00; negative to correct a hand-in
+        #[arg(long, allow_hyphen_values = true, value_parser = crate::amount::any)]
         amount: TypedAmount,
-        /// Any unique text, so that repeating the command with it does not record the cash twice
+        /// Any unique text, to record the same amount again on the same day
         #[arg(long)]
         key: Option<String>,
     },
@@ -98,7 +98,7 @@ pub(crate) struct PayArgs {
     /// Reference on the bank statement
     #[arg(long, default_value = "")]
     reason: String,
-    /// Any unique text, so that repeating the command with it does not record the payout twice
+    /// Any unique text, to record the same amount for the same reason again
     #[arg(long)]
     key: Option<String>,
 }
@@ -129,7 +129,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         Command::Cash { courier, amount, key } => {
             let body = CashRequest { amount: amount.minor(&city.currency().await?)? };
             let path = format!("/v1/admin/courier/{courier}/cash");
-            book(&city, global, ApiCall::post(&path, &body), key, "cash left").await
+            book(&city, global, (&path, &body), key, "cash left").await
         }
         Command::Owed { listing } => {
             listing.print(&city, global.output(), "/v1/admin/refunds/owed", &[], &OWED).await
@@ -142,8 +142,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         }
         Command::Pay(PayArgs { payee, amount, reason, key }) if payee == "tax" => {
             let body = TaxPaymentRequest { amount: amount.minor(&city.currency().await?)?, reason };
-            let call = ApiCall::post("/v1/admin/tax-payments", &body);
-            book(&city, global, call, key, "tax left").await
+            book(&city, global, ("/v1/admin/tax-payments", &body), key, "tax left").await
         }
         Command::Pay(PayArgs { payee, amount, reason, key }) => {
             let amount = amount.minor(&city.currency().await?)?;
@@ -157,19 +156,17 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
     }
 }
 
-/// Sends a booking. Its key is not derived from the request, since the same amount may come twice.
+/// Sends a booking. Its key includes the day, since the same amount may come every week.
 async fn book(
     city: &CityClient,
     global: &GlobalOptions,
-    call: ApiCall<'_, impl serde::Serialize>,
+    (path, body): (&str, &impl serde::Serialize),
     key: Option<String>,
     left: &str,
 ) -> anyhow::Result<Exit> {
-    let call = match key {
-        Some(key) => call.key(key),
-        None => call.drawn_key(),
-    };
-    let booked: Booked = city.send(call).await?;
+    let key =
+        key.map_or_else(|| request_key::derived(path, crate::city_time::today(), body), Ok)?;
+    let booked: Booked = city.send(ApiCall::post(path, body).key(key)).await?;
     global.output().value(&booked, || facts(vec![(left, amount(&booked.left))]))?;
     Ok(Exit::Yes)
 }
@@ -201,9 +198,12 @@ fn entry(row: &LedgerRow, posting: &PostingView) -> [String; 7] {
     ]
 }
 
-const BALANCE: Columns<BalanceRow, 3> = Columns {
-    names: ["holder", "amount", "entries"],
-    lines: |row| vec![[row.holder.clone(), amount(&row.amount), row.entries.to_string()]],
+const BALANCE: Columns<BalanceRow, 4> = Columns {
+    names: ["holder", "amount", "entries", "name"],
+    lines: |row| {
+        let name = row.name.clone().unwrap_or_default();
+        vec![[row.holder.clone(), amount(&row.amount), row.entries.to_string(), name]]
+    },
 };
 
 pub(crate) const PAYOUT: Columns<PayoutView, 9> = Columns {

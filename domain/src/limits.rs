@@ -32,8 +32,8 @@ pub const CUISINES: usize = 12;
 pub const RANGES_PER_DAY: usize = 6;
 /// The highest price, fee, tip or total, in minor units. Sums of a basket cannot overflow.
 pub const AMOUNT: i64 = 100_000_000;
-/// Highest payment of tax in minor units.
-pub const TAX_PAYMENT: i64 = 1_000_000_000_000;
+/// Largest amount of a tax payment or of a hand-in of cash.
+pub const BOOKED_AMOUNT: i64 = 1_000_000_000_000;
 /// Payouts in one run.
 pub const RUN_PAYOUTS: usize = 2_000;
 /// Length of a payout run's reason, which banks show to the recipients.

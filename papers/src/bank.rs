@@ -12,6 +12,9 @@ const SEPA_COUNTRIES: &[&str] = &[
     "CH", "GB", "GI", "MC", "MD", "ME", "MK", "RS", "SM", "VA",
 ];
 
+/// Number of the countries of the European Economic Area among them.
+const EEA_COUNTRIES: usize = 30;
+
 /// Number of characters that a masked IBAN shows at its end.
 const SHOWN_LETTERS: usize = 4;
 
@@ -57,6 +60,12 @@ impl BankDetails {
             return "…".to_owned();
         }
         letters[..2].iter().chain(&['…']).chain(&letters[letters.len() - SHOWN_LETTERS..]).collect()
+    }
+
+    /// Whether a SEPA transfer needs a BIC that is missing, as outside the European Economic Area.
+    pub fn lacks_bic(&self) -> bool {
+        let mut others = SEPA_COUNTRIES[EEA_COUNTRIES..].iter();
+        self.bic.is_none() && others.any(|country| self.iban.starts_with(country))
     }
 
     /// Whether the IBAN's country takes part in SEPA.

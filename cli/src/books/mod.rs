@@ -70,7 +70,7 @@ async fn save(
     }
     saved?;
     let name = out.display().to_string();
-    global.output().value(&serde_json::json!({ "file": name }), || format!("saved {name}"))?;
+    global.output().value(&serde_json::json!({ "file": name }), || format!("saved {name}\n"))?;
     Ok(Exit::Yes)
 }
 

@@ -71,8 +71,8 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
     save(&city, global, ApiCall::get(&path), &out).await
 }
 
-const COLUMNS: Columns<PaperRow, 7> = Columns {
-    names: ["paper", "number", "date", "kind", "issuer", "total", "no tax invoice"],
+const COLUMNS: Columns<PaperRow, 8> = Columns {
+    names: ["paper", "number", "date", "kind", "issuer", "recipient", "total", "no tax invoice"],
     lines: |row| {
         vec![[
             row.paper_id.to_string(),
@@ -80,6 +80,7 @@ const COLUMNS: Columns<PaperRow, 7> = Columns {
             row.date.to_string(),
             name(&row.kind),
             row.issuer.clone(),
+            or_dash(row.recipient.as_ref()),
             amount(&row.total),
             or_dash(row.no_invoice.map(|why| name(&why))),
         ]]

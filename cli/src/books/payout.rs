@@ -151,6 +151,12 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             let RunPreview { through, upto, total: now, .. } = preview(&city, &choices).await?;
             let (total, Choices { keep_cash, by_hand, .. }) =
                 (total.minor(&now.currency)?, choices);
+            anyhow::ensure!(
+                total == now.amount,
+                "nothing was paid, because the total is {} now. Give the options of your preview; \
+                `fdctl payout list` shows whether the run exists already",
+                amount(&now)
+            );
             let body = RunRequest { through, upto, total, keep_cash, by_hand, reason };
             let run: RunView = city.send(ApiCall::post(RUNS, &body).drawn_key()).await?;
             output.value(&run, || run_text(&run))?;
@@ -169,6 +175,13 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         }
         Command::Paid { id } => change(&city, global, id, "paid", &()).await?,
         Command::Fail { id, reason } => {
+            if let Target::Run(run) = id
+                && city.get::<RunView>(&format!("{RUNS}/{run}"), &[]).await?.open == 0
+            {
+                eprintln!(
+                    "the run has no open payouts: for one that was returned, give its pot_.."
+                );
+            }
             let step = if matches!(id, Target::Run(_)) { "cancel" } else { "fail" };
             change(&city, global, id, step, &FailureRequest { reason }).await?;
         }
@@ -243,7 +256,10 @@ fn preview_text(preview: &RunPreview) -> String {
 
 /// Names the way of a payout, or its obstacle and the remedy.
 fn way(line: &PreviewLine) -> String {
-    let Some(obstacle) = line.obstacle else { return or_dash(line.way.map(|way| name(&way))) };
+    let Some(obstacle) = line.obstacle else {
+        let failed = line.failed_before.as_ref().map(|why| format!("; the last one failed: {why}"));
+        return or_dash(line.way.map(|way| name(&way))) + &failed.unwrap_or_default();
+    };
     let why = match obstacle {
         Obstacle::NoAccount => "no account; use `payout account` or --by-hand",
         Obstacle::NoCompanyAccount => "use `payout account company` or --by-hand",
@@ -293,11 +309,11 @@ fn run_text(run: &RunView) -> String {
     {
         let advice = match payout.problem.as_deref() {
             Some(domain::payout::UNKNOWN_TRANSFER) => {
-                "Stripe has a transfer that the restore has lost. Settle any difference in Stripe's \
-                dashboard, then `fdctl payout paid`"
+                "Stripe has a transfer that the restore has lost. Settle any difference at Stripe, \
+                then `fdctl payout paid`"
             }
             Some(domain::payout::RESTORED) => {
-                "it is from before the restore. Check your bank, then `fdctl payout paid` or `retry`"
+                "it is older than the restore. Check your bank, then `fdctl payout paid` or `retry`"
             }
             problem => problem.unwrap_or_default(),
         };

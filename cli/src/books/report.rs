@@ -48,19 +48,23 @@ fn totals(report: &Report) -> String {
         ("orders", format!("{} completed, {} cancelled", total.orders, total.cancelled)),
         ("sales", format!("{}, {} in cash", amount(&total.sales), amount(&total.cash_sales))),
         ("refunds", amount(&total.refunds)),
-        ("tax in sales", amount(&total.tax)),
+        ("all tax", amount(&total.tax)),
         ("commission", amount(&total.commission)),
-        ("tax on commission", amount(&total.commission_tax)),
-        ("restaurants earn", amount(&total.restaurant_earnings)),
+        ("its tax", amount(&total.commission_tax)),
+        ("restaurants", amount(&total.restaurant_earnings)),
     ];
     if let Some(own) = &total.platform {
-        let amounts = [("couriers earn", &own.courier_pay), ("tips", &own.tips)];
+        let amounts = [("couriers", &own.courier_pay), ("tips", &own.tips)];
         let amounts =
             amounts.into_iter().chain([("disputes", &own.disputes), ("margin", &own.margin)]);
         known.extend(amounts.map(|(name, money)| (name, amount(money))));
+        let owed = report.taxes.iter().filter(|row| row.seller == domain::city::Seller::Platform);
+        let mut tax = own.margin.clone();
+        tax.amount = owed.map(|row| row.tax.amount).sum();
+        known.push(("your tax", amount(&tax)));
     }
     known.push(("deliveries", format!("{}, {} late", total.delivered, total.late)));
-    known.push(("average time", or_dash(minutes)));
+    known.push(("on average", or_dash(minutes)));
     facts(known)
 }
 

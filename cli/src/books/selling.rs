@@ -81,18 +81,24 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         }
     }
     let section: TermsSection<Selling> = city.get(SELLING, &[]).await?;
-    global.output().value(&section, || shown(&section.now))?;
+    let taxes: TermsSection<api::terms::Taxes> = city.get("/v1/admin/taxes", &[]).await?;
+    global.output().value(&section, || shown(&section.now, &taxes.now))?;
     Ok(Exit::Yes)
 }
 
-fn shown(selling: &Selling) -> String {
+fn shown(selling: &Selling, taxes: &api::terms::Taxes) -> String {
+    let class = selling.commission_class.as_deref().unwrap_or("standard");
+    let rate = taxes.classes.get(class).or(taxes.classes.get("standard")).copied().unwrap_or(0);
     let yes_or_no = |yes| if yes { "yes" } else { "no" };
     let by_zone = "yes, except in Portugal, Spain and Italy";
     facts(vec![
         ("seller", selling.seller.map_or("platform, until you choose".to_owned(), |it| name(&it))),
-        ("commission class", selling.commission_class.as_deref().unwrap_or("standard").to_owned()),
+        (
+            "commission",
+            format!("taxed with {} (class {class}) if restaurants sell", super::percent(rate)),
+        ),
         ("cash", yes_or_no(selling.cash).to_owned()),
-        ("tax invoices", selling.tax_invoices.map_or(by_zone, yes_or_no).to_owned()),
+        ("invoices", selling.tax_invoices.map_or(by_zone, yes_or_no).to_owned()),
     ])
 }
 

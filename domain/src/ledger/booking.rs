@@ -7,7 +7,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{BookingId, CourierId};
-use crate::limits::{TAX_PAYMENT, TEXT_LETTERS};
+use crate::limits::{BOOKED_AMOUNT, TEXT_LETTERS};
 use crate::money::Money;
 use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
 use crate::rejection::Rejection;
@@ -22,6 +22,7 @@ pub struct HandInCash {
     /// Derived from the operator and the request's idempotency key.
     pub booking_id: BookingId,
     pub courier_id: CourierId,
+    /// Negative to give cash back, or to correct a hand-in.
     pub amount: Money,
     pub request: Digest,
 }
@@ -61,12 +62,7 @@ pub(crate) fn hand_in_cash(
     }
     city.courier(courier_id)?.ok_or(Rejection::CourierUnknown)?;
     let held = balance_of(city, holder)?.amount;
-    if !(Money(1)..=held).contains(&amount) {
-        let currency = city.city()?.ok_or(Rejection::CityUnknown)?.currency;
-        let held = format!("{} {}", held.in_units(currency.as_str()), currency.as_str());
-        let rule = format!("more than 0, and at most the {held} that the courier holds");
-        return Err(field::invalid("/amount", rule).into());
-    }
+    require_amount(city, amount, held, "the courier holds")?;
     let mut draft = LedgerDraft::new(LedgerKind::CashHandedIn);
     draft.owe(Holder::Till, holder, PostingKind::Cash, amount);
     let booking = Booking { id: booking_id, holder, made_index: stamp.index, request };
@@ -88,16 +84,25 @@ pub(crate) fn pay_tax(
         return repeated(made.holder == holder && made.request == request, made.made_index);
     }
     field::letters("/reason", &reason, 0..=TEXT_LETTERS)?;
-    field::number("/amount", amount.0, -TAX_PAYMENT..=TAX_PAYMENT)?;
-    if amount.is_zero() {
-        return Err(field::invalid("/amount", "something to pay").into());
-    }
+    require_amount(city, amount, Money(-balance_of(city, holder)?.amount.0), "you owe")?;
     let mut draft = LedgerDraft::new(LedgerKind::TaxPaid);
     draft.owe(holder, Holder::Bank, PostingKind::Payout, amount);
     let booking = Booking { id: booking_id, holder, made_index: stamp.index, request };
     let mut changes = booked(city, stamp, draft, booking)?;
     changes.event(Event::TaxPaid { booking_id, amount });
     Ok(changes.yes())
+}
+
+/// Checks that an amount is not 0, and at most what is open. A negative one goes the other way.
+fn require_amount(city: &impl View, amount: Money, open: Money, who: &str) -> Result<(), Stop> {
+    field::number("/amount", amount.0, -BOOKED_AMOUNT..=BOOKED_AMOUNT)?;
+    let open = open.max(Money::ZERO);
+    if !amount.is_zero() && amount <= open {
+        return Ok(());
+    }
+    let currency = city.city()?.ok_or(Rejection::CityUnknown)?.currency;
+    let open = format!("{} {}", open.in_units(currency.as_str()), currency.as_str());
+    Err(field::invalid("/amount", format!("not 0, and at most the {open} that {who}")).into())
 }
 
 fn booked(

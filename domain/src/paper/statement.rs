@@ -1,8 +1,10 @@
-//! Issues the statement of a payout, once it is paid.
+//! Issues the statement of a payout, once it is paid, and its reversal if the bank returns it.
 
 use super::issue::Business;
-use super::{LineItem, Paper, PaperKind, PaperLine, PaperParty, PaperSubject, Recipient};
-use crate::ids::PaperId;
+use super::{
+    LineItem, Paper, PaperKind, PaperLine, PaperParty, PaperReference, PaperSubject, Recipient,
+};
+use crate::ids::{PaperId, PayoutId};
 use crate::ledger::{Payee, Payout};
 use crate::money::Money;
 use crate::outcome::Changes;
@@ -25,6 +27,33 @@ impl Payout {
 }
 
 impl Changes {
+    /// Issues a statement that cancels the one of a payout.
+    pub(crate) fn reverse_statement(
+        &mut self,
+        city: &impl View,
+        payout_id: PayoutId,
+        why: &str,
+    ) -> Result<(), Unreadable> {
+        let Some(original) = city.paper(PaperId::of_statement(payout_id))? else { return Ok(()) };
+        let mut subject = original.subject.clone();
+        if let PaperSubject::Payout { reason, .. } = &mut subject {
+            why.clone_into(reason);
+        }
+        let id = PaperId::derive(payout_id.city(), &[b"returned", &payout_id.0]);
+        let reversed = |line: &PaperLine| PaperLine::untaxed(line.item.clone(), Money(-line.net.0));
+        let paper = Paper {
+            recipient: original.recipient.clone(),
+            payee: original.payee,
+            corrects: original
+                .number()
+                .map(|number| PaperReference { number, date: original.date }),
+            lines: original.lines.iter().map(reversed).collect(),
+            no_invoice: None,
+            ..Paper::begin(city, (id, PaperKind::Statement), self.stamp().at, subject)?
+        };
+        self.issue(city, paper)
+    }
+
     pub(crate) fn issue_statement(
         &mut self,
         city: &impl View,

@@ -82,12 +82,13 @@ impl RunPayout {
         let source = if is_open { Holder::InTransit } else { Holder::Bank };
         draft.owe(source, payee.holder(), PostingKind::Payout, amount);
         changes.book(city, draft)?;
-        if is_open {
-            // No statement has shown these amounts, so the next one does.
-            let unpaid = &mut changes.balance_mut(city, payee.holder())?.unpaid;
-            self.details.earnings.iter().for_each(|(kind, it)| add_earning(unpaid, *kind, it.0));
-            add_earning(unpaid, PostingKind::Cash, -self.payout.cash.0);
+        if !is_open {
+            changes.reverse_statement(city, payout_id, &reason)?;
         }
+        // The next statement shows these amounts.
+        let unpaid = &mut changes.balance_mut(city, payee.holder())?.unpaid;
+        self.details.earnings.iter().for_each(|(kind, it)| add_earning(unpaid, *kind, it.0));
+        add_earning(unpaid, PostingKind::Cash, -self.payout.cash.0);
         changes.event(Event::PayoutFailed { payout_id, run_id: self.run_id, amount });
         self.store(changes, PayoutState::Failed(reason));
         Ok(())

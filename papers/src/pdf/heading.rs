@@ -97,7 +97,8 @@ fn facts(paper: &Paper, locale: Locale) -> Vec<(Phrase, String)> {
         (words::DATE, locale.date(paper.date)),
     ];
     if let Some(original) = &paper.corrects {
-        let label = if is_cancellation(paper) { words::CANCELS } else { words::CORRECTS };
+        let cancels = is_cancellation(paper) || paper.kind == PaperKind::Statement;
+        let label = if cancels { words::CANCELS } else { words::CORRECTS };
         let date = locale.fill(words::DATED, &[&locale.date(original.date)]);
         facts.push((label, format!("{}\n{date}", original.number)));
     }

@@ -152,7 +152,8 @@ mod tests {
             7f
             \01\01\84\a4past\81\a6orders\c0\adnext_invoices\c0\acpayout_index\00\a9run_index\00
 
-        "#]].assert_eq(&all.concat());
+        "#]]
+        .assert_eq(&all.concat());
     }
 
     #[test]
@@ -230,6 +231,7 @@ mod tests {
             ssion\d1\ff8\a3taxd\a4cash\d1\fa\ed\a6refund\d0\a5\aecommission_tax\ec
             \01\01\82\a3now\84\a6seller\aarestaurant\b0commission_class\c0\acrefuses_cash\c2\ac
             tax_invoices\c0\a4next\c0
-        "#]].assert_eq(&all.concat());
+        "#]]
+        .assert_eq(&all.concat());
     }
 }

@@ -431,6 +431,8 @@ export default {
 		"mark_failed": "Als gescheitert markieren",
 		"returned": "Von der Bank zurückgebucht",
 		"retry": "Jetzt erneut versuchen",
+		"unknown_transfer": "Stripe kennt eine Überweisung an diesen Empfänger, die bei der Wiederherstellung verloren ging. Vergleichen Sie die Beträge bei Stripe, gleichen Sie dort aus und markieren Sie diese als bezahlt.",
+		"restored": "Diese Überweisung ist älter als die Wiederherstellung. Prüfen Sie, ob Sie anders bezahlt haben. Markieren Sie sie dann als bezahlt oder versuchen Sie es erneut.",
 		"balance_insufficient": "Ihr Guthaben bei Stripe reicht nicht. Laden Sie es dort auf. Die Überweisung wird automatisch wiederholt.",
 		"cause": "Grund: {cause}",
 		"details": "Details",
@@ -465,6 +467,7 @@ export default {
 		"book": "Zahlung buchen",
 		"booked": "Die Zahlung ist gebucht.",
 		"all_payouts": "Alle Auszahlungen",
+		"failed_before": "Die letzte Auszahlung schlug fehl: {cause}. Prüfen Sie das Konto.",
 		"less_cash": "{earned} verdient, abzüglich {cash} Bargeld"
 	},
 	"desk-terms": {

@@ -431,6 +431,8 @@ export default {
 		"mark_failed": "Mark as failed",
 		"returned": "The bank has returned it",
 		"retry": "Try again now",
+		"unknown_transfer": "Stripe has a transfer to them that the restore has lost. Compare the amounts in Stripe's dashboard, settle any difference there, and mark this one as paid.",
+		"restored": "This transfer is from before the restore. Check whether you have paid it in another way. Then mark it as paid, or try again.",
 		"balance_insufficient": "Your balance at Stripe is too low. Add funds there. The transfer is tried again by itself.",
 		"cause": "Cause: {cause}",
 		"details": "Details",
@@ -465,6 +467,7 @@ export default {
 		"book": "Record the payment",
 		"booked": "The payment was recorded.",
 		"all_payouts": "All payouts",
+		"failed_before": "The last payout failed: {cause}. Check the account.",
 		"less_cash": "{earned} earned, less {cash} in cash"
 	},
 	"desk-terms": {

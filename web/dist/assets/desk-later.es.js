@@ -431,6 +431,8 @@ export default {
 		"mark_failed": "Marcar como fallida",
 		"returned": "El banco la ha devuelto",
 		"retry": "Reintentar ahora",
+		"unknown_transfer": "Stripe tiene una transferencia a este destinatario que se perdió en la restauración. Compare los importes en Stripe, salde allí la diferencia y marque esta como pagada.",
+		"restored": "Esta transferencia es anterior a la restauración. Compruebe si la pagó de otro modo. Después márquela como pagada o reinténtela.",
 		"balance_insufficient": "Su saldo en Stripe no alcanza. Añada fondos allí. La transferencia se reintenta sola.",
 		"cause": "Causa: {cause}",
 		"details": "Detalles",
@@ -465,6 +467,7 @@ export default {
 		"book": "Anotar el pago",
 		"booked": "El pago está anotado.",
 		"all_payouts": "Todas las liquidaciones",
+		"failed_before": "El último pago falló: {cause}. Compruebe la cuenta.",
 		"less_cash": "{earned} ganados, menos {cash} en efectivo"
 	},
 	"desk-terms": {

@@ -431,6 +431,8 @@ export default {
 		"mark_failed": "Marquer comme échoué",
 		"returned": "La banque l’a retourné",
 		"retry": "Réessayer maintenant",
+		"unknown_transfer": "Stripe a un virement vers ce destinataire que la restauration a perdu. Comparez les montants chez Stripe, réglez-y la différence et marquez celui-ci comme payé.",
+		"restored": "Ce virement précède la restauration. Vérifiez si vous l’avez payé autrement. Marquez-le ensuite comme payé, ou réessayez.",
 		"balance_insufficient": "Votre solde chez Stripe est insuffisant. Ajoutez-y des fonds. Le virement est retenté automatiquement.",
 		"cause": "Cause : {cause}",
 		"details": "Détails",
@@ -465,6 +467,7 @@ export default {
 		"book": "Enregistrer le paiement",
 		"booked": "Le paiement est enregistré.",
 		"all_payouts": "Tous les versements",
+		"failed_before": "Le dernier versement a échoué : {cause}. Vérifiez le compte.",
 		"less_cash": "{earned} gagnés, moins {cash} en espèces"
 	},
 	"desk-terms": {

@@ -4951,7 +4951,7 @@ var payables = (rows) => {
 		const payee = payeeOf(holder);
 		if (!/^(res|cou)_/.test(payee) || found.has(payee)) continue;
 		const { currency } = amount;
-		const earned = -(amounts.get(payee) ?? 0);
+		const earned = 0 - (amounts.get(payee) ?? 0);
 		const cash = amounts.get(CASH + payee) ?? 0;
 		if (earned === cash) continue;
 		found.set(payee, {
@@ -5977,9 +5977,15 @@ var keyFiguresOf = (total, asked) => {
 // src/desk/money/payout.tsx
 var isOpen = ({ state }) => state === "in_transit" || state === "refused";
 var isManual = ({ way }) => way === "sepa" || way === "by_hand";
+var CAUSES = [
+	"balance_insufficient",
+	"unknown_transfer",
+	"restored"
+];
 var causeOf = ({ problem, state }) => {
 	if (!problem) return void 0;
-	return state === "refused" && problem === "balance_insufficient" ? t$12("balance_insufficient") : t$12("cause", { cause: problem });
+	const known = state === "refused" && CAUSES.find((cause) => cause === problem);
+	return known ? t$12(known) : t$12("cause", { cause: problem });
 };
 var payoutColumns = (onChange) => [
 	{
@@ -6074,7 +6080,7 @@ var PayoutDetails = ({ of, onChange }) => {
 					onPress: retry,
 					children: t$12("retry")
 				}),
-				isManaged && isOpen(of) && may("operator") && a(Button, {
+				(isManaged || state === "refused") && isOpen(of) && may("operator") && a(Button, {
 					onPress: confirm,
 					children: t$12("mark_paid")
 				}),
@@ -6601,14 +6607,18 @@ var Preview = ({ onMended, ...run }) => {
 	] });
 };
 var cellsOf = (line) => {
-	const { way, earned, cash, amount } = line;
+	const { way, earned, cash, amount, failed_before: cause } = line;
 	const less = cash.amount > 0 && t$12("less_cash", {
 		earned: money(earned),
 		cash: money(cash)
 	});
 	return [a(Payee, {
 		of: line,
-		children: [wayOf(way), less].filter(Boolean).join(" · ")
+		children: [
+			wayOf(way),
+			less,
+			cause && t$12("failed_before", { cause })
+		].filter(Boolean).join(" · ")
 	}, "name"), a("b", { children: money(amount) }, "amount")];
 };
 var leftOut = (line) => {
@@ -6732,7 +6742,7 @@ var RunPage = ({ id }) => {
 };
 var Run = ({ of, onChange }) => {
 	const path = { id: of.run_id };
-	const cancellable = of.payouts.filter((it) => it.state === "refused" || isWaiting(it));
+	const cancellable = of.payouts.filter((it) => it.state === "refused" || isWaiting(it) || !of.is_released && isOpen(it));
 	const cancel = () => openOver(a(FailDeed, {
 		title: t$12("cancel_run"),
 		amount: sumOf(cancellable),
@@ -7005,7 +7015,10 @@ var Reports = () => {
 		]
 	});
 };
-var partyOf = ({ issuer, seller, restaurant_id: id }) => [issuer, id && (seller === "platform" || !issuer) && nameOf$5(id)].filter(Boolean).join(" · ");
+var partyOf = ({ issuer, recipient, seller, restaurant_id: id }) => {
+	const restaurant = id && (seller === "platform" || !issuer) && nameOf$5(id);
+	return [issuer, recipient || restaurant].filter(Boolean).join(" · ");
+};
 var Papers = () => {
 	const restaurant_id = filters.get("restaurant");
 	return a(PaperSearch, {

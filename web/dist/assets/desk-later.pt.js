@@ -431,6 +431,8 @@ export default {
 		"mark_failed": "Marcar como falhado",
 		"returned": "O banco devolveu-o",
 		"retry": "Tentar de novo agora",
+		"unknown_transfer": "A Stripe tem uma transferência para este destinatário que se perdeu no restauro. Compare os valores na Stripe, acerte lá a diferença e marque esta como paga.",
+		"restored": "Esta transferência é anterior ao restauro. Verifique se a pagou de outra forma. Depois marque-a como paga ou tente de novo.",
 		"balance_insufficient": "O seu saldo na Stripe não chega. Adicione fundos. A transferência é repetida automaticamente.",
 		"cause": "Causa: {cause}",
 		"details": "Detalhes",
@@ -465,6 +467,7 @@ export default {
 		"book": "Registar o pagamento",
 		"booked": "O pagamento foi registado.",
 		"all_payouts": "Todos os pagamentos",
+		"failed_before": "O último pagamento falhou: {cause}. Verifique a conta.",
 		"less_cash": "{earned} ganhos, menos {cash} em dinheiro"
 	},
 	"desk-terms": {

@@ -65,6 +65,7 @@ export type Archive = {
   account: Me;
   addresses?: SavedAddress[];
   ban?: ArchivedBan | null;
+  bank_account?: BankAccountRequest | null;
   charged_orders: number;
   cities?: ArchivePart[];
   claims: Claim[];
@@ -75,6 +76,7 @@ export type Archive = {
   format: number;
   home_account_id?: string | null;
   index: number;
+  invoice_to?: InvoiceTo[];
   made_at: Time;
   missing?: OtherCity[];
   next_shift?: NextShift | null;
@@ -2523,6 +2525,7 @@ export type PaperRow = {
   order_id?: string | null;
   paper_id: string;
   payout_id?: string | null;
+  recipient?: string | null;
   restaurant_id?: string | null;
   seller: Seller;
   sequence: number;
@@ -2733,6 +2736,7 @@ export type PreviewLine = {
   amount: Money;
   cash: Money;
   earned: Money;
+  failed_before?: string | null;
   held_until?: Time | null;
   name: string;
   obstacle?: PayoutObstacle | null;

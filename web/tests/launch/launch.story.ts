@@ -313,10 +313,10 @@ describe("a company opens an empty city", { skip }, () => {
   story("order is cooked and delivered, and its people can call each other", deliver);
   story("guest rates the order and finds the sellers on the receipt", rate);
   const people = () => ({ desk, owner, courier, guest });
-  story("guest gets a PDF, and the operator reads the sales", () =>
+  story("everybody enters an IBAN, a mistyped one first", () => enterAccounts(people()));
+  story("guest gets a PDF, and operator and owner read yesterday's sales", () =>
     readSales(people(), RESTAURANT),
   );
-  story("owner and courier enter their IBANs, a mistyped one first", () => enterAccounts(people()));
   story("operator pays out the week with a SEPA file", () => payOut(people()));
   story("owner follows the order from menu price to payout", () => followOrder(people(), DISH));
   story("owner of another restaurant sees none of this", async () => {

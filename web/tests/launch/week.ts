@@ -1,6 +1,8 @@
 /** End of the story: people read the sales of the order, and get their money and papers. */
 
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { connect } from "node:net";
 import type { Phone } from "./phone.ts";
 import {
   managing,
@@ -45,15 +47,27 @@ const openFinances = async (owner: Phone, query = "") => {
 const choosePeriod = ({ page }: Phone, name: string) =>
   page.getByRole("combobox", { name: periods("period") }).selectOption(name);
 
-/** Opens the report of the order's day. That is yesterday if midnight has passed meanwhile. */
-const chooseDay = async (person: Phone) => {
-  const figures = person.page.locator(".key-figures");
-  for (const day of ["yesterday", "today"] as const) {
-    await choosePeriod(person, day);
-    await figures.or(person.page.getByText(reports("nothing"))).waitFor();
-    if (await figures.isVisible()) return;
+/** Moves the city's clock a day ahead, and the time that these people's apps read from answers. */
+const passNight = async (...people: Phone[]) => {
+  await once(connect(Number(process.env.FD_NIGHT_PORT), "127.0.0.1").resume(), "close");
+  for (const { page } of people) {
+    await page.addInitScript(`{
+      const get = Headers.prototype.get;
+      Headers.prototype.get = function (name) {
+        const value = get.call(this, name);
+        const isDate = value && name.toLowerCase() === "date";
+        return isDate ? new Date(Date.parse(value) + 86400000).toUTCString() : value;
+      };
+    }`);
+    await page.reload();
   }
-  assert.fail("neither yesterday nor today has sales");
+};
+
+const readYesterday = async (person: Phone) => {
+  await choosePeriod(person, "today");
+  await person.sees(reports("nothing"));
+  await choosePeriod(person, "yesterday");
+  await person.page.locator(".key-figures").waitFor();
 };
 
 const enterAccount = async (person: Phone, holder: string, iban: string) => {
@@ -62,12 +76,17 @@ const enterAccount = async (person: Phone, holder: string, iban: string) => {
   await person.sees(`…${iban.slice(-4)}`);
 };
 
-export const readSales = async ({ desk, guest }: People, restaurant: string) => {
+export const readSales = async ({ desk, owner, guest }: People, restaurant: string) => {
   await guest.page.goBack();
   assertPdf(await guest.download(papers("get_receipt")));
   await guest.sees(order("same_again"));
-  await desk.open(operating("money"));
-  await chooseDay(desk);
+  await passNight(desk, owner);
+  await openFinances(owner);
+  await readYesterday(owner);
+  await seesAmounts(owner, MENU_PRICE, EARNED);
+  assert.equal(await owner.page.getByText(reports("profit_about")).count(), 0);
+  await openPart(desk, paying("reports"));
+  await readYesterday(desk);
   await desk.page.getByRole("link", { name: restaurant }).waitFor();
   await desk.sees(reports("owed_restaurant"), reports("owed_platform"));
   await seesAmounts(desk, EARNED, COMMISSION);
@@ -75,11 +94,8 @@ export const readSales = async ({ desk, guest }: People, restaurant: string) => 
   assert.ok(table.includes(EARNED), table);
 };
 
-export const enterAccounts = async ({ owner, courier }: People) => {
+export const enterAccounts = async ({ desk, owner, courier }: People) => {
   await openFinances(owner);
-  await chooseDay(owner);
-  await seesAmounts(owner, MENU_PRICE, EARNED);
-  assert.equal(await owner.page.getByText(reports("profit_about")).count(), 0);
   await openTab(owner, payouts("payouts"));
   await owner.press(payouts("add_account"));
   await owner.fill({ IBAN: IBANS.owner.replace("154", "145") });
@@ -92,12 +108,14 @@ export const enterAccounts = async ({ owner, courier }: People) => {
   await courier.open(payouts("payouts_and_account"));
   await courier.press(payouts("add_account"));
   await enterAccount(courier, "João Araújo", IBANS.courier);
+  await desk.open(operating("money"));
+  await openPart(desk, payouts("payouts"));
+  await desk.press(paying("add_company_account"));
+  await enterAccount(desk, "Já Vai, Lda.", IBANS.company);
 };
 
 export const payOut = async ({ desk }: People) => {
   await openPart(desk, payouts("payouts"));
-  await desk.press(paying("add_company_account"));
-  await enterAccount(desk, "Já Vai, Lda.", IBANS.company);
   await desk.sees(paying("recipients", { count: 2 }));
   const [start = ""] = paying("pay_out", { amount: "|" }).split("|").filter(Boolean);
   await desk.tap(desk.page.locator("button.main", { hasText: start }));

@@ -269,7 +269,7 @@ impl ExportContext {
             sessions: sessions::all_shown(vault, view, &account, None)?,
             reviews: reviews_of(facts, view, id)?,
             bank_account: sealing::exported_bank(vault, view, account.courier)?,
-            invoice_to: sealing::exported_buyers(vault, &orders)?,
+            invoice_to: sealing::exported_buyers(vault, view, &orders)?,
             home_account_id: account.home.as_ref().map(|home| home.account_id),
             cities: Vec::new(),
             missing: Vec::new(),

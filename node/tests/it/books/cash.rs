@@ -22,6 +22,13 @@ async fn cash_is_handed_in_once_for_each_key_and_cash_refunds_are_owed_until_pai
     assert_eq!((business.balance(courier).await, business.balance("till").await), (pay, 1_000));
     let too_much = desk.post_keyed(&path, "two", &json!({"amount": 1_630})).await;
     assert!(too_much.text().contains("16.29 EUR"), "{}", too_much.text());
+    for (key, amount, left) in [("typo", 1_600, 29), ("undo", -1_600, 1_629)] {
+        let booked = desk.post_keyed(&path, key, &json!({"amount": amount})).await.ok(201);
+        assert_eq!(cents(&booked["left"]), left);
+    }
+    let tax = json!({"amount": 15_300, "reason": "March"});
+    let too_much = desk.post_keyed("/v1/admin/tax-payments", "tax", &tax).await;
+    assert!(too_much.text().contains("1.53 EUR that you owe"), "{}", too_much.text());
     let cash = business.get("/v1/admin/balances?kind=cash").await;
     assert_eq!((rows(&cash["data"]).len(), &cash["data"][0]["name"]), (1, &json!("Ana")));
 

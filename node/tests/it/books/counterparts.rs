@@ -34,7 +34,7 @@ async fn papers_are_equal_on_all_nodes_and_names_stay_text_in_pdf_csv_and_xml() 
     let early = receipt(&business.sell(&odd, &[("meal", 1)], json!({})).await);
     let before = desk.get(&early).await.body;
     assert_eq!(
-        read(&before).to_lowercase().matches("no es una factura").count(),
+        read(&before).to_lowercase().matches("not a tax invoice").count(),
         2,
         "{}",
         read(&before)
@@ -48,11 +48,11 @@ async fn papers_are_equal_on_all_nodes_and_names_stay_text_in_pdf_csv_and_xml() 
     business.refund(&id, json!({"amount": 500, "fault": "restaurant"})).await;
     let pdf = business.by(&business.customer).get(&receipt(&id)).await.body;
     let words = read(&pdf);
-    for part in [NAME, "Łódź", "Zoë Nowak", "ESB12345674", "ESB00000000", "34,10", "3,99", "000002"]
+    for part in [NAME, "Łódź", "Zoë Nowak", "ESB12345674", "ESB00000000", "34.10", "3.99", "000002"]
     {
         assert!(words.contains(part), "{part} is not in {words}");
     }
-    assert!(!words.to_lowercase().contains("no es una factura"), "{words}");
+    assert!(!words.to_lowercase().contains("not a tax invoice"), "{words}");
     let export = business.by(&business.customer).get("/v1/me/export").await.ok(200);
     assert_eq!(export["invoice_to"][0]["name"], "Zoë Nowak");
     let erase = format!("/v1/admin/people/{}/erase", business.customer.account_id);
@@ -88,6 +88,8 @@ async fn papers_are_equal_on_all_nodes_and_names_stay_text_in_pdf_csv_and_xml() 
         let table = desk.get(&format!("/v1/admin/{path}format=csv")).await.text();
         assert!(table.contains(&cell), "{table}");
     }
+    let papers = desk.get("/v1/admin/papers?format=csv").await.text();
+    assert!(papers.contains(",Zoë Nowak,Calle Mayor 3,"), "{papers}");
     assert!(desk.get(&format!("{run}?format=csv")).await.text().contains(&cell));
     city.end().await;
 }

@@ -25,6 +25,8 @@ async fn bank_account_is_checked_needs_a_fresh_login_and_holds_payouts_if_it_is_
         assert_eq!(refused.json()["errors"][0]["pointer"], "/iban");
         assert!(refused.text().contains(cause), "{}", refused.text());
     }
+    let swiss = owner.put(&path, bank("CH9300762011623852957")).await;
+    assert_eq!(swiss.json()["errors"][0]["pointer"], "/bic");
     let first = owner.put(&path, bank(" de89 3704 0044 0532 0130 00")).await.ok(200);
     assert_eq!((&first["bank"]["iban"], &first["held_until"]), (&json!("DE…3000"), &Value::Null));
     let obstacle =
@@ -109,7 +111,18 @@ async fn runs_at_once_pay_once_and_an_owner_follows_an_order_to_its_payout() {
         (-1_716, 0)
     );
     assert_eq!(business.file(&run, "fourth", true).await.code(), Code::PayoutMovedOn);
+    let statements = owner.get(&format!("{own}/papers?kind=statement")).await.ok(200);
+    let statements = rows(&statements["data"]);
+    assert_eq!(
+        statements.iter().map(|it| cents(&it["total"])).collect::<Vec<_>>(),
+        [-1_716, 1_716]
+    );
+    assert_eq!(statements[0]["corrects"], statements[1]["number"]);
+    let preview = business.get("/v1/admin/payout-preview").await;
+    let line = rows(&preview["lines"]).iter().find(|line| line["payee"] == *casa.kitchen.id);
+    assert_eq!(line.unwrap()["failed_before"], "the account is closed");
     let next = business.get(&business.run("by_hand=true").await).await;
+    assert!(rows(&next["payouts"]).iter().all(|it| cents(&it["other"]) == 0), "{next}");
     let ways: Vec<_> = rows(&next["payouts"]).iter().map(|it| text(&it["way"])).collect();
     assert_eq!((ways.len(), ways.iter().filter(|way| **way == "by_hand").count()), (3, 2));
     let newest = business.get(&format!("/v1/admin/payouts?payee={}", casa.kitchen.id)).await;

@@ -38,10 +38,12 @@ fn earned(entries: &[Value]) -> BTreeMap<&str, i64> {
 #[tokio::test(flavor = "multi_thread")]
 async fn released_cities_get_sums_and_receipts_for_their_past() {
     for folder in Folder::all() {
-        let opened = folder.open().await;
+        let dir = folder.unpack();
+        let config = dir.path().join("node.toml");
+        let text = std::fs::read_to_string(&config).unwrap();
+        std::fs::write(config, text + "\n[upgrade]\nsoak_s = 0\n").unwrap();
+        let opened = folder.start_in(dir).await;
         let desk = opened.by(&json!("founder"));
-        assert_eq!(desk.get(REPORT).await.ok(200)["is_complete"], false);
-        desk.post("/v1/admin/cluster/level/raise", json!({"to": 3})).await.ok(200);
         let report = until("the past is counted", async || {
             Some(desk.get(REPORT).await.ok(200)).filter(|report| report["is_complete"] == true)
         })

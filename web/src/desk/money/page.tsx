@@ -56,9 +56,11 @@ const Reports = () => {
   );
 };
 
-/** Names the issuer of a paper, and the restaurant that it concerns if that is another party. */
-const partyOf = ({ issuer, seller, restaurant_id: id }: PaperRow) =>
-  [issuer, id && (seller === "platform" || !issuer) && nameOf(id)].filter(Boolean).join(" · ");
+/** Names the issuer of a paper, and its recipient or else the restaurant that it concerns. */
+const partyOf = ({ issuer, recipient, seller, restaurant_id: id }: PaperRow) => {
+  const restaurant = id && (seller === "platform" || !issuer) && nameOf(id);
+  return [issuer, recipient || restaurant].filter(Boolean).join(" · ");
+};
 
 const Papers = () => {
   const restaurant_id = filters.get("restaurant");

@@ -47,7 +47,8 @@ export const payables = (rows: BalanceRow[]): Map<string, Payable> => {
     if (!/^(res|cou)_/.test(payee) || found.has(payee)) continue;
     const { currency } = amount;
     // A negative balance means that the city owes this amount.
-    const earned = -(amounts.get(payee) ?? 0);
+    // Subtracted, since a negative zero would be shown with its sign.
+    const earned = 0 - (amounts.get(payee) ?? 0);
     const cash = amounts.get(CASH + payee) ?? 0;
     if (earned === cash) continue;
     found.set(payee, {

@@ -163,11 +163,11 @@ const Preview = ({ onMended, ...run }: Confirmed & { onMended: () => void }) => 
 };
 
 const cellsOf = (line: PreviewLine) => {
-  const { way, earned, cash, amount } = line;
+  const { way, earned, cash, amount, failed_before: cause } = line;
   const less = cash.amount > 0 && t("less_cash", { earned: money(earned), cash: money(cash) });
   return [
     <Payee key="name" of={line}>
-      {[wayOf(way), less].filter(Boolean).join(" · ")}
+      {[wayOf(way), less, cause && t("failed_before", { cause })].filter(Boolean).join(" · ")}
     </Payee>,
     <b key="amount">{money(amount)}</b>,
   ];

@@ -281,6 +281,10 @@ async fn set_bank(
         let rule = "belongs to a country outside of SEPA: enter an account within it";
         return Err(ApiError::field(Code::FieldInvalid, "/iban", rule));
     }
+    if context.facts.currency == "EUR" && details.lacks_bic() {
+        let rule = "is needed for a bank outside of the European Economic Area";
+        return Err(ApiError::field(Code::FieldInvalid, "/bic", rule));
+    }
     let wish = SetBankAccount { owner, bank: seal_bank(&context.vault, &details)? };
     let (done, view) = context.write(actor, BooksCommand::SetBankAccount(wish)).await?;
     Ok((done, axum::Json(shown(context, &view, owner)?)).into_response())

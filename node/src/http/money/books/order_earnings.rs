@@ -76,7 +76,7 @@ pub(super) async fn order_earnings(
         steps: steps.map(step).collect(),
         earned: facts.money(earned.values().copied().chain([sold]).sum()),
         entries,
-        papers: own.map(|paper| papers::row(facts, &paper)).collect(),
+        papers: own.map(|paper| papers::row(facts, &context.vault, &paper)).collect(),
     };
     Ok((FdIndex(index), axum::Json(answer)))
 }

@@ -23,7 +23,8 @@ use domain::ids::{OrderId, PaperId};
 use domain::ledger::Payee;
 use domain::money::Money;
 use domain::order::Order;
-use domain::paper::{Paper, PaperKind, PaperSubject, Recipient, unnumbered_receipt};
+use domain::paper::{Paper, PaperKind, PaperParty, PaperSubject, Recipient, unnumbered_receipt};
+use node_people::vault::Vault;
 use node_process::facts::CityFacts;
 use serde::Deserialize;
 use std::sync::Arc;
@@ -124,7 +125,10 @@ pub(super) async fn order_papers(
     let ReadSnapshot { view, index, .. } = context.reads.current().await?;
     let order = own_order(&view, &person.account, &order_id)?;
     let all = NewestPage { records: of_order(&view, &order)?, next: None };
-    Ok((FdIndex(index), axum::Json(page(&all, |paper| Ok(row(&context.facts, paper)))?)))
+    Ok((
+        FdIndex(index),
+        axum::Json(page(&all, |paper| Ok(row(&context.facts, &context.vault, paper)))?),
+    ))
 }
 
 /// List the city's papers, newest first
@@ -226,7 +230,7 @@ impl PaperFilter {
 }
 
 fn list(
-    BooksContext { facts, reads, .. }: BooksContext,
+    BooksContext { facts, reads, vault, .. }: BooksContext,
     ReadSnapshot { view, index, .. }: ReadSnapshot,
     filter: PaperFilter,
     paging: &Paging,
@@ -236,25 +240,28 @@ fn list(
     let mut before = position(paging)?.or_else(|| filter.start(&facts.time_zone));
     if !wants_csv(asked.format.as_deref(), headers)? {
         let found = filter.read(&view, before, paging.limit()?)?;
-        let found = page(&found, |paper| Ok(row(&facts, paper)))?;
+        let found = page(&found, |paper| Ok(row(&facts, &vault, paper)))?;
         return Ok((FdIndex(index), axum::Json(found)).into_response());
     }
     let table = CsvChunk::new(&HEAD).followed_by(move |table| {
         let found = filter.read(&reads.here(), before, PAGE)?;
-        found.records.iter().for_each(|paper| add(table, &facts, paper));
+        found.records.iter().for_each(|paper| add(table, &facts, &vault, paper));
         before = found.next;
         Ok(before.is_some())
     });
     Ok((FdIndex(index), table).into_response())
 }
 
-const HEAD: [&str; 16] = [
+const HEAD: [&str; 19] = [
     "number",
     "kind",
     "date",
     "seller",
     "issuer",
     "issuer_vat_id",
+    "recipient",
+    "recipient_address",
+    "recipient_vat_id",
     "restaurant_id",
     "order_id",
     "corrects",
@@ -268,8 +275,9 @@ const HEAD: [&str; 16] = [
 ];
 
 /// Adds a line for each rate. The first one has the tip.
-fn add(table: &mut CsvChunk, facts: &CityFacts, paper: &Paper) {
-    let shown = row(facts, paper);
+fn add(table: &mut CsvChunk, facts: &CityFacts, vault: &Vault, paper: &Paper) {
+    let (shown, to) =
+        (row(facts, vault, paper), listed_recipient(vault, paper).unwrap_or_default());
     let mut taxes = paper.taxes();
     if taxes.is_empty() {
         taxes.insert(None, Default::default());
@@ -283,6 +291,9 @@ fn add(table: &mut CsvChunk, facts: &CityFacts, paper: &Paper) {
             CsvChunk::word(&paper.seller),
             paper.issuer.name.clone(),
             paper.issuer.vat_id.clone(),
+            to.name.clone(),
+            to.address.replace('\n', ", "),
+            to.vat_id.clone(),
             shown.restaurant_id.map(|id| id.to_string()).unwrap_or_default(),
             shown.order_id.map(|id| id.to_string()).unwrap_or_default(),
             shown.corrects.clone().unwrap_or_default(),
@@ -327,12 +338,7 @@ async fn draw(
     let work = move |context: &BooksContext, read: ReadSnapshot| {
         let mut sheets = Vec::new();
         for paper in &all {
-            let recipient = match &paper.recipient {
-                Some(Recipient::Business(party)) => Some(party.clone()),
-                Some(Recipient::Person(sealed)) => Some(open_party(&context.vault, sealed)?),
-                None => None,
-            };
-            sheets.push(papers::Sheet { paper, recipient });
+            sheets.push(papers::Sheet { paper, recipient: recipient(&context.vault, paper)? });
         }
         let bytes = papers::pdf(&sheets).map_err(|it| ApiError::internal("drawing a PDF", &it))?;
         Ok((FdIndex(read.index), file("application/pdf", &name, bytes)).into_response())
@@ -340,7 +346,20 @@ async fn draw(
     context.long(read, work).await
 }
 
-pub(super) fn row(facts: &CityFacts, paper: &Paper) -> PaperRow {
+fn recipient(vault: &Vault, paper: &Paper) -> ApiResult<Option<PaperParty>> {
+    match &paper.recipient {
+        Some(Recipient::Business(party)) => Ok(Some(party.clone())),
+        Some(Recipient::Person(sealed)) => open_party(vault, sealed).map(Some),
+        None => Ok(None),
+    }
+}
+
+/// Returns the recipient for a list. One that cannot be decrypted must not hide the other papers.
+fn listed_recipient(vault: &Vault, paper: &Paper) -> Option<PaperParty> {
+    recipient(vault, paper).ok().flatten()
+}
+
+pub(super) fn row(facts: &CityFacts, vault: &Vault, paper: &Paper) -> PaperRow {
     let tax = |(millionths, (net, tax))| PaperTax {
         millionths,
         net: facts.money(net),
@@ -356,6 +375,7 @@ pub(super) fn row(facts: &CityFacts, paper: &Paper) -> PaperRow {
         date: paper.date,
         seller: paper.seller,
         issuer: paper.issuer.name.clone(),
+        recipient: listed_recipient(vault, paper).map(|party| party.name),
         restaurant_id: None,
         order_id: None,
         payout_id: None,

@@ -18,7 +18,7 @@ use domain::calendar::LocalDate;
 use domain::ledger::{Earnings, Holder, Payee, Payout, add_earning};
 use domain::limits::RUN_PAYOUTS;
 use domain::money::Money;
-use domain::payout::{Obstacle, PayoutRoute, RunLine, route_of};
+use domain::payout::{Obstacle, PayoutRoute, PayoutState, RunLine, route_of};
 use domain::time::Timestamp;
 use domain::{Actor, Stamp};
 use serde::Deserialize;
@@ -136,10 +136,9 @@ pub(super) fn plan(
             route_of(view, &stamp, &choices.actor, &line, choices.by_hand)
                 .map_err(|error| ApiError::internal("planning a payout", &error))?
         };
-        let route = route.and_then(|route| match route {
-            PayoutRoute::Connect(_) if !context.facts.takes_cards => Err(Obstacle::NoAccount),
-            usable => Ok(usable),
-        });
+        let lacks_gateway =
+            matches!(route, Ok(PayoutRoute::Connect(_))) && !context.facts.takes_cards;
+        let route = if lacks_gateway { Err(Obstacle::NoAccount) } else { route };
         payouts += usize::from(route.is_ok());
         let fits = |route| if payouts <= RUN_PAYOUTS { Ok(route) } else { Err(Obstacle::RunFull) };
         planned.push((line, route.and_then(fits)));
@@ -234,7 +233,14 @@ fn shown(
     (line, route): &PlannedLine,
 ) -> ApiResult<PreviewLine> {
     let obstacle = route.as_ref().err().copied();
-    let held_until = view.payee(line.payee.holder())?.and_then(|terms| terms.held_until);
+    let terms = view.payee(line.payee.holder())?;
+    let (held_until, revision) = terms.map_or((None, 0), |it| (it.held_until, it.revision));
+    let last = view.newest_payouts(Some(line.payee), None, 1)?.records.pop();
+    let last = last.and_then(|payout| payout.details.clone()).filter(|it| it.revision > revision);
+    let failed_before = match last.map(|details| details.state) {
+        Some(PayoutState::Failed(reason)) => Some(reason),
+        Some(PayoutState::InTransit | PayoutState::Refused(_) | PayoutState::Paid) | None => None,
+    };
     Ok(PreviewLine {
         payee: line.payee.holder().to_string(),
         name: name_of(view, &context.vault, line.payee)?,
@@ -243,6 +249,7 @@ fn shown(
         amount: context.facts.money(line.amount),
         way: route.as_ref().ok().map(way_of),
         obstacle,
+        failed_before,
         held_until: held_until.filter(|_| obstacle == Some(Obstacle::OnHold)).map(Time),
     })
 }

@@ -5,10 +5,11 @@ use crate::http::request::error::{ApiError, ApiResult};
 use api::codes::Code;
 use api::papers::InvoiceTo;
 use api::payouts::BankAccountRequest;
-use domain::ids::{AccountId, CourierId};
+use domain::city::Seller;
+use domain::ids::{AccountId, CourierId, PaperId};
 use domain::ledger::Holder;
 use domain::order::Order;
-use domain::paper::PaperParty;
+use domain::paper::{PaperParty, Recipient};
 use domain::payout::BankAccount;
 use domain::sealed::Sealed;
 use node_people::vault::Vault;
@@ -74,10 +75,23 @@ pub(crate) fn exported_bank(
 }
 
 /// Decrypts the buyers of a customer's orders for their export, each once.
-pub(crate) fn exported_buyers(vault: &Vault, orders: &[Arc<Order>]) -> ApiResult<Vec<InvoiceTo>> {
+pub(crate) fn exported_buyers(
+    vault: &Vault,
+    view: &CityView,
+    orders: &[Arc<Order>],
+) -> ApiResult<Vec<InvoiceTo>> {
     let mut all = BTreeSet::new();
-    for sealed in orders.iter().filter_map(|order| order.buyer.as_ref()) {
-        let PaperParty { name, address, vat_id } = open_party(vault, sealed)?;
+    for order in orders {
+        // The buyer moves to the receipts when the order ends.
+        let mut buyer = order.buyer.clone();
+        for seller in [Seller::Restaurant, Seller::Platform] {
+            let receipt = view.paper(PaperId::of_receipt(order.id, seller))?;
+            if let Some(Recipient::Person(sealed)) = receipt.and_then(|it| it.recipient.clone()) {
+                buyer = Some(sealed);
+            }
+        }
+        let Some(buyer) = buyer else { continue };
+        let PaperParty { name, address, vat_id } = open_party(vault, &buyer)?;
         all.insert((name, address, vat_id));
     }
     Ok(all.into_iter().map(|(name, address, vat_id)| InvoiceTo { name, address, vat_id }).collect())

@@ -9,7 +9,7 @@ use domain::ledger::{self, Holder, Payee};
 use domain::limits::{FRESH_LOGIN_MS, PAYOUT_HOLD_MS};
 use domain::money::Money;
 use domain::payout::{self, BankAccount, RunLine, TransferAnswer};
-use domain::sales::{self, PastCursor};
+use domain::sales::{self, PastCursor, Period};
 use domain::script::{NUMBER, digest};
 use domain::sealed::Sealed;
 use domain::time::DAY_MS;
@@ -21,9 +21,10 @@ fn send(scene: &mut Scene<'_>, by: &str, command: BooksCommand, expected: &str) 
     scene.send(by, Command::Books(Box::new(command)), expected);
 }
 
-/// Sends a command of the operator, with the login `s-bo`.
+/// Sends a command of the operator, with the login `s-sum`.
 fn send_logged_in(scene: &mut Scene<'_>, command: BooksCommand, expected: &str) {
-    let (account_id, session_id) = (scene.script.account_id("op"), scene.script.session_id("s-bo"));
+    let (account_id, session_id) =
+        (scene.script.account_id("op"), scene.script.session_id("s-sum"));
     let epoch = scene.script.city.accounts[&account_id].epoch;
     let actor = Actor::Account { account_id, session_id: Some(session_id), epoch };
     scene.send_as(actor, Command::Books(Box::new(command)), expected);
@@ -48,44 +49,44 @@ fn count_past(scene: &mut Scene<'_>) {
 }
 
 fn deliver(scene: &mut Scene<'_>, order: &str, how: &str) {
-    scene.line(&format!("place {order} at r1-bo by ann-{order} {how}: 2 ramen"), YES);
+    scene.line(&format!("place {order} at r1-sum by ann-{order} {how}: 2 ramen"), YES);
     if !how.contains("cash") {
         scene.line(&format!("pay {order}"), YES);
     }
-    for step in ["accept # by r1-bo", "ready # by r1-bo", "offer # to carl-bo"] {
+    for step in ["accept # by r1-sum", "ready # by r1-sum", "offer # to carl-sum"] {
         scene.line(&step.replace('#', order), YES);
     }
     for step in ["take", "pick_up", "deliver"] {
-        scene.line(&format!("{step} {order} by carl-bo"), YES);
+        scene.line(&format!("{step} {order} by carl-sum"), YES);
     }
 }
 
 fn sell(scene: &mut Scene<'_>) {
-    scene.lines(&["open r1-bo", "courier carl-bo", "terms selling restaurant no_cash"]);
+    scene.lines(&["open r1-sum", "courier carl-sum", "terms selling restaurant no_cash"]);
     scene.line("terms selling restaurant class unknown", INVALID);
-    scene.line("place o0-bo at r1-bo by ann-bo cash: 1 ramen", "CashOff");
+    scene.line("place o0-sum at r1-sum by ann-sum cash: 1 ramen", "CashOff");
     scene.line("terms selling restaurant class standard invoices", YES);
-    let restaurant_id = scene.script.restaurant_id("r1-bo");
+    let restaurant_id = scene.script.restaurant_id("r1-sum");
     let own = |rate| SetCommission(payout::SetCommission { restaurant_id, millionths: Some(rate) });
     for (rate, expected) in
         [(1_000_001, INVALID), (1_000_000, YES), (150_000, YES), (150_000, SAME)]
     {
         send(scene, "op", own(rate), expected);
     }
-    deliver(scene, "o1-bo", "buyer Nowak tip 100");
-    scene.lines(&["pay o1-bo", "refund o1-bo as f1-bo restaurant: 1 of 0", "pay o1-bo"]);
-    scene.line("calls o1-bo event e1-bo unrefunded f1-bo", YES);
+    deliver(scene, "o1-sum", "buyer Nowak tip 100");
+    scene.lines(&["pay o1-sum", "refund o1-sum as f1-sum restaurant: 1 of 0", "pay o1-sum"]);
+    scene.line("calls o1-sum event e1-sum unrefunded f1-sum", YES);
 }
 
 fn cash(scene: &mut Scene<'_>) {
-    deliver(scene, "o2-bo", "cash");
-    scene.line("refund o2-bo as f2-bo amount 100 platform", YES);
-    for (refund, expected) in [("f1-bo", "RefundUnknown"), ("f2-bo", YES), ("f2-bo", SAME)] {
+    deliver(scene, "o2-sum", "cash");
+    scene.line("refund o2-sum as f2-sum amount 100 platform", YES);
+    for (refund, expected) in [("f1-sum", "RefundUnknown"), ("f2-sum", YES), ("f2-sum", SAME)] {
         let refund_id = scene.script.refund_id(refund);
         let paid = HandOverRefund(refund::HandOverRefund { refund_id, by_bank: false });
         send(scene, "op", paid, expected);
     }
-    let courier_id = scene.script.courier_id("carl-bo");
+    let courier_id = scene.script.courier_id("carl-sum");
     let held = scene.script.city.balances[&Holder::CourierCash(courier_id)].amount.0;
     let named = |key: &str, amount: i64| {
         (BookingId::derive(NUMBER, &[key.as_bytes()]), Money(amount), digest(&amount.to_string()))
@@ -115,11 +116,11 @@ fn bank(owner: Holder, iban: &str) -> BooksCommand {
 }
 
 fn accounts(scene: &mut Scene<'_>) {
-    let restaurant_id = scene.script.restaurant_id("r1-bo");
-    let courier = Holder::Courier(scene.script.courier_id("carl-bo"));
-    send(scene, "ann-bo", bank(courier, "a"), "Forbidden");
+    let restaurant_id = scene.script.restaurant_id("r1-sum");
+    let courier = Holder::Courier(scene.script.courier_id("carl-sum"));
+    send(scene, "ann-sum", bank(courier, "a"), "Forbidden");
     send(scene, "op", bank(courier, "a"), "LoginNotFresh");
-    scene.line("login op session s-bo token t-bo", YES);
+    scene.line("login op session s-sum token t-sum", YES);
     scene.wait(FRESH_LOGIN_MS);
     for (owner, iban, expected) in
         [(courier, "a", YES), (courier, "a", SAME), (courier, "b", YES), (Holder::Bank, "c", YES)]
@@ -154,7 +155,7 @@ fn run(scene: &Scene<'_>, name: &str, payee: Payee, more: i64) -> (BooksCommand,
 }
 
 fn by_file(scene: &mut Scene<'_>) {
-    let payee = Payee::Courier(scene.script.courier_id("carl-bo"));
+    let payee = Payee::Courier(scene.script.courier_id("carl-sum"));
     let (wish, run_id, payout_id) = run(scene, "week", payee, 0);
     let (rival, too_much) = (run(scene, "rival", payee, 0).0, run(scene, "more", payee, 1).0);
     scene.wait(PAYOUT_HOLD_MS - 2);
@@ -167,7 +168,7 @@ fn by_file(scene: &mut Scene<'_>) {
     };
     for (by, command, expected) in [
         ("op", too_much, "VersionChanged"),
-        ("carl-bo", wish.clone(), "Forbidden"),
+        ("carl-sum", wish.clone(), "Forbidden"),
         ("op", wish.clone(), YES),
         ("op", wish, SAME),
         ("op", rival, "VersionChanged"),
@@ -192,7 +193,7 @@ fn by_file(scene: &mut Scene<'_>) {
 }
 
 fn by_transfer(scene: &mut Scene<'_>) {
-    let payee = Payee::Restaurant(scene.script.restaurant_id("r1-bo"));
+    let payee = Payee::Restaurant(scene.script.restaurant_id("r1-sum"));
     let code = || "no".to_owned();
     for (name, last) in
         [("first", TransferAnswer::Impossible(code())), ("second", TransferAnswer::Made)]
@@ -219,12 +220,21 @@ fn by_transfer(scene: &mut Scene<'_>) {
 }
 
 fn invoices(scene: &mut Scene<'_>) {
-    let month = scene.script.city.books.as_ref().unwrap().next_invoices.unwrap();
-    let restaurants = [scene.script.restaurant_id("r1-bo")];
+    let mut month = scene.script.city.books.as_ref().unwrap().next_invoices.unwrap();
+    let restaurants = [scene.script.restaurant_id("r1-sum")];
     let issue = |month, is_last| {
         IssueInvoices(paper::IssueInvoices { month, restaurants: restaurants.into(), is_last })
     };
-    send(scene, "system", issue(month.plus_days(62).unwrap().month_start(), true), "NotDue");
+    let sold = |(period, id): &(Period, _)| match period {
+        Period::Month(month) if *id == Some(restaurants[0]) => Some(*month),
+        Period::Month(_) | Period::Day(_) => None,
+    };
+    let sold_in = scene.script.city.period_sums.keys().find_map(sold).unwrap();
+    send(scene, "system", issue(sold_in, true), "NotDue");
+    while month < sold_in {
+        send(scene, "system", issue(month, true), YES);
+        month = month.month_end().plus_days(1).unwrap();
+    }
     scene.wait(32 * DAY_MS);
     for (is_last, expected) in [(false, YES), (false, SAME), (true, YES), (true, "NotDue")] {
         send(scene, "system", issue(month, is_last), expected);

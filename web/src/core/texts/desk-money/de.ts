@@ -148,5 +148,6 @@ export const de: Translation<typeof en> = {
   book: "Zahlung buchen",
   booked: "Die Zahlung ist gebucht.",
   all_payouts: "Alle Auszahlungen",
+  failed_before: "Die letzte Auszahlung schlug fehl: {cause}. Prüfen Sie das Konto.",
   less_cash: "{earned} verdient, abzüglich {cash} Bargeld",
 };

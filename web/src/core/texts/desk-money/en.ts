@@ -144,5 +144,6 @@ export const en = {
   book: "Record the payment",
   booked: "The payment was recorded.",
   all_payouts: "All payouts",
+  failed_before: "The last payout failed: {cause}. Check the account.",
   less_cash: "{earned} earned, less {cash} in cash",
 } as const;

@@ -142,5 +142,6 @@ export const es: Translation<typeof en> = {
   book: "Anotar el pago",
   booked: "El pago está anotado.",
   all_payouts: "Todas las liquidaciones",
+  failed_before: "El último pago falló: {cause}. Compruebe la cuenta.",
   less_cash: "{earned} ganados, menos {cash} en efectivo",
 };

@@ -149,5 +149,6 @@ export const fr: Translation<typeof en> = {
   book: "Enregistrer le paiement",
   booked: "Le paiement est enregistré.",
   all_payouts: "Tous les versements",
+  failed_before: "Le dernier versement a échoué : {cause}. Vérifiez le compte.",
   less_cash: "{earned} gagnés, moins {cash} en espèces",
 };

@@ -146,5 +146,6 @@ export const pt: Translation<typeof en> = {
   book: "Registar o pagamento",
   booked: "O pagamento foi registado.",
   all_payouts: "Todos os pagamentos",
+  failed_before: "O último pagamento falhou: {cause}. Verifique a conta.",
   less_cash: "{earned} ganhos, menos {cash} em dinheiro",
 };
