@@ -62,13 +62,13 @@ impl BankDetails {
         letters[..2].iter().chain(&['…']).chain(&letters[letters.len() - SHOWN_LETTERS..]).collect()
     }
 
-    /// Whether a SEPA transfer needs a BIC that is missing, as outside the European Economic Area.
+    /// Returns whether the BIC is missing for a SEPA country outside the European Economic Area.
     pub fn lacks_bic(&self) -> bool {
         let mut others = SEPA_COUNTRIES[EEA_COUNTRIES..].iter();
         self.bic.is_none() && others.any(|country| self.iban.starts_with(country))
     }
 
-    /// Whether the IBAN's country takes part in SEPA.
+    /// Returns whether the IBAN's country takes part in SEPA.
     pub fn is_sepa(&self) -> bool {
         SEPA_COUNTRIES.iter().any(|country| self.iban.starts_with(country))
     }

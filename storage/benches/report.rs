@@ -18,7 +18,7 @@ use rand_pcg::rand_core::{Rng, SeedableRng};
 use std::collections::BTreeMap;
 use storage::{Reader, Settings};
 
-/// The same allocator as in the node.
+/// Allocator that the node uses, so that the times apply to it.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

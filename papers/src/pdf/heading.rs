@@ -21,7 +21,7 @@ pub(super) fn name(paper: &Paper, locale: Locale) -> String {
     paper.number().map_or_else(|| title.to_owned(), |number| format!("{title} {number}"))
 }
 
-/// Whether a paper cancels a credit note. One for a tip alone has no lines.
+/// Returns whether a paper cancels a credit note. One for a tip alone has no lines.
 pub(super) fn is_cancellation(paper: &Paper) -> bool {
     paper.kind == PaperKind::CreditNote && paper.total().0 + paper.tip.0 > 0
 }
