@@ -211,7 +211,11 @@ impl Follower {
     /// to continue.
     fn rebuild(&mut self) -> Result<Cursor, storage::Error> {
         // Read before the view is taken. Events in between are processed twice, which is harmless.
-        let from = self.city.applied();
+        build_until_current(|at_least| self.build(self.city.applied().max(at_least)))
+    }
+
+    /// Builds all derived data from a state that includes the log entry `from`.
+    fn build(&mut self, from: u64) -> Result<Cursor, storage::Error> {
         let view = self.reader.view();
         self.kitchens.put_terms(view.terms()?);
         self.weigh();
@@ -341,5 +345,40 @@ impl Follower {
         self.metrics.derived_at(index);
         self.indexing.hand_over(std::mem::take(&mut self.changed), index);
         raise(&self.reached, index);
+    }
+}
+
+/// Runs `build` again whenever a snapshot has replaced the state meanwhile, and the feed no longer
+/// reaches back. `build` gets a log index that the state includes.
+fn build_until_current(
+    mut build: impl FnMut(u64) -> Result<Cursor, storage::Error>,
+) -> Result<Cursor, storage::Error> {
+    let mut at_least = 0;
+    loop {
+        match build(at_least) {
+            Err(storage::Error::BehindRetention { oldest }) if oldest.index > at_least => {
+                at_least = oldest.index;
+            }
+            built => return built,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn build_begins_again_if_snapshots_arrive_meanwhile() {
+        let (mut starts, mut snapshots) = (Vec::new(), [40, 4_294_967_295].into_iter());
+        let built = build_until_current(|from| {
+            starts.push(from);
+            match snapshots.next().map(Cursor::after_entry) {
+                Some(oldest) => Err(storage::Error::BehindRetention { oldest }),
+                None => Ok(Cursor::after_entry(from)),
+            }
+        });
+        assert_eq!(built.unwrap(), Cursor::after_entry(4_294_967_295));
+        assert_eq!(starts, [0, 40, 4_294_967_295]);
     }
 }

@@ -62,7 +62,9 @@ impl ActiveIds {
                 break;
             }
         }
-        Ok(Self { cursor: Cursor::after_entry(index), couriers, orders, has_news: true })
+        // A snapshot may have replaced the state since the caller read `index`.
+        let cursor = Cursor::after_entry(index).max(view.feed_oldest()?);
+        Ok(Self { cursor, couriers, orders, has_news: true })
     }
 
     /// Reads at most these pages of new events. Returns whether that were all.
