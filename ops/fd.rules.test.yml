@@ -668,6 +668,44 @@ tests:
       - eval_time: 87300s
         alertname: FdBackupLost
         exp_alerts: []
+  - name: FdColdStorageFails
+    interval: 60s
+    input_series:
+      - series: 'fd_cold_failures_total{city="a",instance="n1"}'
+        values: '0+1x40 40x12'
+    alert_rule_test:
+      - eval_time: 2100s
+        alertname: FdColdStorageFails
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              severity: 'ticket'
+            exp_annotations:
+              summary: 'a cannot use its cold storage'
+              description: >-
+                New orders go on. `fdctl cold status` names the problem.
+      - eval_time: 3000s
+        alertname: FdColdStorageFails
+        exp_alerts: []
+  - name: FdColdStorageFails by age
+    interval: 60s
+    input_series:
+      - series: 'fd_cold_due_age_seconds{city="a",instance="n1"}'
+        values: '200000x40 0x12'
+    alert_rule_test:
+      - eval_time: 2100s
+        alertname: FdColdStorageFails
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              severity: 'ticket'
+            exp_annotations:
+              summary: 'a cannot use its cold storage'
+              description: >-
+                New orders go on. `fdctl cold status` names the problem.
+      - eval_time: 3000s
+        alertname: FdColdStorageFails
+        exp_alerts: []
   - name: FdPeopleWithoutKey
     interval: 60s
     input_series:

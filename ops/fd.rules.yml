@@ -325,6 +325,17 @@ groups:
           description: >-
             Nodes write new ones. Find out what deletes them, and run `fdctl backup verify
             --full`.
+      - alert: FdColdStorageFails
+        expr: >-
+          sum by (city) (increase(fd_cold_failures_total[5m])) > 0
+          or max by (city) (fd_cold_due_age_seconds) > 2 * 86400
+        for: 30m
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $labels.city }} cannot use its cold storage'
+          description: >-
+            New orders go on. `fdctl cold status` names the problem.
       - alert: FdPeopleWithoutKey
         expr: 'max by (city) (fd_people_without_key) > 0'
         for: 5m

@@ -354,6 +354,9 @@ pub struct Health {
     /// True if a voter is too far away for this node's timers. `warnings` names the values to set.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub timers_too_short: bool,
+    /// Number of places to which old records move. Absent if none do.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cold_places: Option<usize>,
     /// True if `cities.directories` is set, so that logins can travel to and from other cities.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_directories: bool,

@@ -227,6 +227,9 @@ codes! {
     MethodOff "method_off" 409 false
         "The city does not take this way to pay"
         "Choose another one. `payment` of `GET /v1/city` says which it takes.";
+    ColdOff "cold_off" 409 false
+        "This city does not write to cold storage"
+        "`detail` names the setting. Change it on each node, and restart them.";
     PayoutMovedOn "payout_moved_on" 409 false
         "The payout's current state does not allow this"
         "Read the run again. `detail` names the cause.";
@@ -400,6 +403,13 @@ codes! {
     HomeUnreachable "home_unreachable" 503 true
         "The city where the person signed up does not answer"
         "Repeat the request later. Verified people who were here before can log in with a code.";
+    HistoryAway "history_away" 503 true
+        "Older records cannot be read at the moment"
+        "Nothing is lost or changed. Repeat the request later; operators see the cause in \
+            `fdctl cold status`.";
+    HistoryDamaged "history_damaged" 503 false
+        "A file with older records is missing or damaged"
+        "Tell the operators: `fdctl cold verify --full` mends it from the second place.";
     GatewaySilent "gateway_silent" 503 false
         "The payment gateway has not done this"
         "`detail` says whether to try again or to check the account at the gateway.";

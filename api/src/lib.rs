@@ -20,6 +20,7 @@ pub mod claims;
 pub mod client;
 pub mod code_login;
 pub mod codes;
+pub mod cold;
 pub mod commands;
 pub mod company;
 pub mod coupons;

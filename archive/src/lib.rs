@@ -1,5 +1,5 @@
-//! Backups of a city: their objects, their encryption, and the places where they are stored. Only
-//! this crate uses object stores.
+//! Backups and [cold storage](cold) of a city: their objects, their encryption, and the places where
+//! they are stored. Only this crate uses object stores and Parquet.
 //!
 //! A backup is the same tree of objects in a folder, in an S3 bucket or in one `.tar`:
 //!
@@ -22,6 +22,7 @@
 
 mod archive;
 mod base;
+pub mod cold;
 mod copy;
 mod credentials;
 mod error;

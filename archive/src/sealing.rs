@@ -59,8 +59,17 @@ impl Keys {
 
     /// Derives a backup key from the city's key.
     pub fn of_city(city_key: &[u8; 32]) -> [u8; 32] {
-        let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, city_key), b"fd backup 1");
-        tag.as_ref().try_into().expect("SHA-256 has 32 bytes")
+        derived(city_key, b"fd backup 1")
+    }
+
+    /// Derives a key for cold storage from the city's key.
+    pub fn cold_of_city(city_key: &[u8; 32]) -> [u8; 32] {
+        derived(city_key, b"fd cold 1")
+    }
+
+    /// Public id of the key that encrypts.
+    pub fn first_id(&self) -> [u8; 8] {
+        self.keys[0].1
     }
 
     /// Encrypts the object of this name.
@@ -104,6 +113,11 @@ impl Keys {
         let secret: [u8; 32] = secret.try_into().map_err(|_| damaged())?;
         opened(&key(&secret), ONLY_NONCE, name, body.to_vec()).ok_or_else(damaged)
     }
+}
+
+fn derived(city_key: &[u8; 32], purpose: &[u8]) -> [u8; 32] {
+    let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, city_key), purpose);
+    tag.as_ref().try_into().expect("SHA-256 has 32 bytes")
 }
 
 fn key(secret: &[u8; 32]) -> LessSafeKey {

@@ -16,6 +16,7 @@ use object_store::{
 use std::fmt;
 use std::fs::{self, DirBuilder};
 use std::io::ErrorKind;
+use std::ops::Range;
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -196,6 +197,35 @@ impl BackupStore {
         };
         match found {
             Ok(bytes) => Ok(Some(bytes)),
+            Err(object_store::Error::NotFound { .. }) => Ok(None),
+            Err(error) => Err(Error::io("read", name)(error)),
+        }
+    }
+
+    /// Reads a part of an object. `None` if it does not exist. A shorter object gives fewer bytes.
+    pub(crate) async fn read_range(
+        &self,
+        name: &str,
+        range: Range<u64>,
+    ) -> Result<Option<Bytes>, Error> {
+        self.check()?;
+        let store = self.store().ok_or_else(|| Error::io("read", name)("it is in a .tar"))?;
+        match store.get_range(&ObjectPath::from(name), range.clone()).await {
+            Ok(bytes) => Ok(Some(bytes)),
+            Err(object_store::Error::NotFound { .. }) => Ok(None),
+            Err(error) => match self.size(name).await {
+                Ok(Some(size)) if size < range.end => Ok(Some(Bytes::new())),
+                Ok(_) | Err(_) => Err(Error::io("read", name)(error)),
+            },
+        }
+    }
+
+    /// Returns the length of an object. `None` if it does not exist.
+    pub(crate) async fn size(&self, name: &str) -> Result<Option<u64>, Error> {
+        self.check()?;
+        let store = self.store().ok_or_else(|| Error::io("read", name)("it is in a .tar"))?;
+        match store.head(&ObjectPath::from(name)).await {
+            Ok(found) => Ok(Some(found.size)),
             Err(object_store::Error::NotFound { .. }) => Ok(None),
             Err(error) => Err(Error::io("read", name)(error)),
         }

@@ -212,6 +212,14 @@ async fn of_city(chain: &mut Chain, city: &CityClient) -> anyhow::Result<()> {
     let (mut pages, bar) = (Pages { city, next: chain.from }, bar());
     loop {
         let page = pages.next(PAGE).await?;
+        if let Some(first) = page.first().filter(|it| chain.from == 0 && it.prev != hex(&GENESIS))
+            && chain.entries == 0
+        {
+            // The oldest entries are missing by right if cold storage has forgotten them.
+            let cold = city.get::<api::cold::ColdStatus>(crate::cold::STATUS, &[]).await;
+            let forgotten = cold.map_or(0, |status| status.audit_forgotten);
+            chain.from = if (1..first.index).contains(&forgotten) { forgotten + 1 } else { 0 };
+        }
         if page.is_empty() || !page.iter().all(|entry| chain.add(entry)) {
             break;
         }

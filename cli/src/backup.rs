@@ -226,7 +226,7 @@ async fn fdnode(
 }
 
 /// Path of the `fdnode` that was installed together with this program.
-fn beside_this() -> Option<PathBuf> {
+pub(crate) fn beside_this() -> Option<PathBuf> {
     let found = std::env::current_exe().ok()?.with_file_name("fdnode");
     found.is_file().then_some(found)
 }

@@ -243,6 +243,17 @@ fn check_nodes(nodes: &[NodeHealth], findings: &mut Findings) {
         Some(leader) => findings.good("city", format!("node {leader} leads")),
         None => findings.wrong("city", "no leader: start more nodes, until a majority runs"),
     }
+    match healths().filter_map(|health| health.cold_places).min() {
+        Some(1) => findings.0.push(CheckResult {
+            city: None,
+            good: true,
+            to_do: true,
+            about: "cold storage".to_owned(),
+            what: "backups lack its files, and it has no second place: set `cold.copy`".to_owned(),
+        }),
+        Some(_) => findings.good("cold storage", "has two places"),
+        None => {}
+    }
     for finding in crate::node::layout::findings(nodes) {
         match finding {
             Ok(what) => findings.good("city", what),

@@ -12,13 +12,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Values that are tried for each argument, in this order. `STRANGER` is a placeholder for a
 /// `host:port`.
-const SAMPLES: [&str; 19] = [
+const SAMPLES: [&str; 20] = [
     "http://STRANGER/",
     "STRANGER",
     "STRANGER.ndjson",
     "1",
     "3600",
     "7.0",
+    "1d",
     "2027-01-01T00:00:00Z",
     "2027-01-01",
     "10:00-14:00",

@@ -15,6 +15,7 @@ mod cities;
 mod city;
 mod city_time;
 mod claim;
+mod cold;
 mod command_tree;
 mod company;
 mod config;
@@ -98,6 +99,8 @@ enum Noun {
     Node(node::Command),
     #[command(subcommand)]
     Backup(backup::Command),
+    #[command(subcommand)]
+    Cold(cold::Command),
     #[command(subcommand)]
     Order(order::Command),
     #[command(subcommand)]
@@ -223,6 +226,7 @@ async fn obey(noun: Noun, global: &GlobalOptions) -> anyhow::Result<Exit> {
         Noun::Company(command) => company::run(command, global).await,
         Noun::Node(command) => node::run(command, global).await,
         Noun::Backup(command) => backup::run(command, global).await,
+        Noun::Cold(command) => cold::run(command, global).await,
         Noun::Order(command) => order::run(command, global).await,
         Noun::Claim(command) => claim::run(command, global).await,
         Noun::Review(command) => review::run(command, global).await,
@@ -306,6 +310,8 @@ mod tests {
             "city level release",
             "city open",
             "backup status",
+            "cold run --older-than 90d",
+            "cold sql --for spark --at s3://a/b --at /mnt/c",
             "backup create --to city.tar --config node1.toml",
             "backup verify --config node1.toml --full",
             "backup restore --config node1.toml --at 2026-03-02T11:30:00Z",

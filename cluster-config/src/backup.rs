@@ -50,7 +50,7 @@ pub struct BackupLocation {
 }
 
 impl BackupLocation {
-    fn read(s: &mut TableReader<'_, '_>) -> Self {
+    pub(crate) fn read(s: &mut TableReader<'_, '_>) -> Self {
         let place = Self {
             to: s.optional("to"),
             endpoint: s.optional("endpoint"),
@@ -78,11 +78,11 @@ impl BackupLocation {
         self.to.as_deref().is_some_and(|to| to.starts_with(BUCKET))
     }
 
-    fn is_nowhere(&self) -> bool {
+    pub(crate) fn is_nowhere(&self) -> bool {
         self.to.is_none()
     }
 
-    fn root(&mut self, base_dir: &Path) {
+    pub(crate) fn root(&mut self, base_dir: &Path) {
         if let Some(to) = self.to.as_mut().filter(|to| !to.starts_with(BUCKET)) {
             *to = base_dir.join(&*to).display().to_string();
         }

@@ -3,6 +3,7 @@
 use crate::backup::Backup;
 use crate::checks::is_loopback;
 use crate::cities::Cities;
+use crate::cold::{Cold, Pictures};
 use crate::dispatch::Dispatch;
 use crate::http::Http;
 use crate::limits::Limits;
@@ -38,6 +39,12 @@ pub struct Config {
     // Left out if it has the defaults, for the same reason.
     #[serde(skip_serializing_if = "Backup::is_default")]
     pub backup: Backup,
+    // Left out if it has the defaults, for the same reason.
+    #[serde(skip_serializing_if = "Cold::is_default")]
+    pub cold: Cold,
+    // Left out if it has the defaults, for the same reason.
+    #[serde(skip_serializing_if = "Pictures::is_default")]
+    pub pictures: Pictures,
     // Left out if it has the defaults, for the same reason.
     #[serde(skip_serializing_if = "Dispatch::is_default")]
     pub dispatch: Dispatch,
@@ -123,6 +130,8 @@ impl Config {
             ("map.roads", self.map.roads.as_deref()),
             ("backup.credentials_file", self.backup.place.credentials_file.as_deref()),
             ("backup.vault.credentials_file", self.backup.vault.credentials_file.as_deref()),
+            ("cold.credentials_file", self.cold.place.credentials_file.as_deref()),
+            ("cold.copy.credentials_file", self.cold.copy.credentials_file.as_deref()),
         ]
         .into_iter()
         .chain(keys)
@@ -146,6 +155,8 @@ impl Config {
         let feed = s.section("feed", Feed::read);
         let upgrade = s.section("upgrade", Upgrade::read);
         let backup = s.section("backup", Backup::read);
+        let cold = s.section("cold", Cold::read);
+        let pictures = s.section("pictures", Pictures::read);
         let dispatch = s.section("dispatch", Dispatch::read);
         let tracking = s.section("tracking", Tracking::read);
         let cities = s.section("cities", Cities::read);
@@ -163,6 +174,7 @@ impl Config {
         }
         if let (Some(node), Some(backup)) = (&node, &backup) {
             backup.check_apart(document, node);
+            cold.iter().for_each(|cold| cold.check_apart(document, node, backup));
         }
         if let Some(raft) = &raft {
             check_raft(document, raft, node.as_ref());
@@ -187,6 +199,8 @@ impl Config {
             feed: feed?,
             upgrade: upgrade?,
             backup: backup?,
+            cold: cold?,
+            pictures: pictures?,
             dispatch: dispatch?,
             tracking: tracking?,
             cities: cities?,
@@ -209,6 +223,7 @@ impl Config {
         self.secrets.root(base_dir);
         self.cities.ca.iter_mut().for_each(root);
         self.backup.root(base_dir);
+        self.cold.root(base_dir);
         self.sinks.nats.credentials_file.iter_mut().for_each(root);
         self.map.file.iter_mut().for_each(root);
         self.map.roads.iter_mut().for_each(root);
@@ -261,6 +276,8 @@ defaults! {
     Feed "feed"
     Upgrade "upgrade"
     Backup "backup"
+    Cold "cold"
+    Pictures "pictures"
     Dispatch "dispatch"
     Tracking "tracking"
     Cities "cities"

@@ -19,6 +19,9 @@ pub struct Secrets {
     /// Keys for backups. The first one encrypts. All of them can decrypt.
     #[serde(skip_serializing_if = "is_city_alone")]
     pub backup_keys: Vec<KeySource>,
+    /// Keys for cold storage. The first one encrypts. All of them can decrypt.
+    #[serde(skip_serializing_if = "is_city_alone")]
+    pub cold_keys: Vec<KeySource>,
     /// Login of the first operator.
     pub founder_login: String,
     /// File with the first operator's password, on one line.
@@ -35,6 +38,7 @@ impl Secrets {
         let vault_keys = s.checked("vault_keys", some, "at least one key is required");
         let token_keys = s.checked("token_keys", some, "at least one key is required");
         let backup_keys = s.checked("backup_keys", some, "at least one key is required");
+        let cold_keys = s.checked("cold_keys", some, "at least one key is required");
         let founder_login = s.text("founder_login", checks::is_name, "must be 1 to 200 letters");
         let founder_password_file = s.required("founder_password_file");
         Some(Self {
@@ -42,6 +46,7 @@ impl Secrets {
             vault_keys: vault_keys?,
             token_keys: token_keys?,
             backup_keys: backup_keys?,
+            cold_keys: cold_keys?,
             founder_login: founder_login?,
             founder_password_file: founder_password_file?,
         })
@@ -52,14 +57,18 @@ impl Secrets {
         let vault = self.vault_keys.iter().map(|key| ("secrets.vault_keys", key));
         let token = self.token_keys.iter().map(|key| ("secrets.token_keys", key));
         let backup = self.backup_keys.iter().map(|key| ("secrets.backup_keys", key));
+        let cold = self.cold_keys.iter().map(|key| ("secrets.cold_keys", key));
         let city = std::iter::once(("secrets.city_key", &self.city_key));
-        city.chain(vault).chain(token).chain(backup)
+        city.chain(vault).chain(token).chain(backup).chain(cold)
     }
 
     /// Makes the paths of files absolute, starting from `base_dir`.
     pub(crate) fn root(&mut self, base_dir: &std::path::Path) {
         let lists = self.vault_keys.iter_mut().chain(&mut self.token_keys);
-        lists.chain(&mut self.backup_keys).for_each(|key| key.root(base_dir));
+        lists
+            .chain(&mut self.backup_keys)
+            .chain(&mut self.cold_keys)
+            .for_each(|key| key.root(base_dir));
         self.city_key.root(base_dir);
         self.founder_password_file = base_dir.join(&self.founder_password_file);
     }

@@ -20,6 +20,8 @@ use crate::city::trim_feed::trim_feed;
 use crate::claim::answer::answer_claim;
 use crate::claim::make::make_claim;
 use crate::claim::settle::settle_claim;
+use crate::cold::pictures::{may_show_pictures, note_shown};
+use crate::cold::{MovedAway, apply_cold};
 use crate::company::apply_company;
 use crate::coupon::put::put_coupon;
 use crate::courier::approve::approve_courier;
@@ -84,7 +86,10 @@ pub fn apply(city: &impl View, stamp: &Stamp, proposal: Proposal) -> Result<Outc
         Ok(outcome) => with_outbox(city, stamp, outcome),
         Err(Stop::Rejected(why)) => Ok(Outcome::rejected(why)),
         Err(Stop::Repeated(index)) => Ok(Outcome::unchanged(index)),
-        Err(Stop::Unreadable(error)) => Err(error),
+        Err(Stop::Unreadable(error)) => match error.0.downcast_ref() {
+            Some(MovedAway(id)) => Ok(Outcome::rejected(Rejection::Cold { id: *id })),
+            None => Err(error),
+        },
     }
 }
 
@@ -98,7 +103,11 @@ fn check_and_decide(city: &impl View, stamp: &Stamp, proposal: Proposal) -> Resu
     require_open(city, stamp, &actor, &command)?;
     let bytes = command.bytes();
     standing(city, stamp, &actor, &command)?;
-    let outcome = decide(city, stamp, &actor, command)?;
+    let shows_pictures = may_show_pictures(&command);
+    let mut outcome = decide(city, stamp, &actor, command)?;
+    if shows_pictures {
+        note_shown(city, stamp, &mut outcome)?;
+    }
     counted(city, stamp, &actor, bytes, outcome)
 }
 
@@ -154,6 +163,7 @@ decide! {
     Command::TipOrder(wish) => tip_order(city, stamp, actor, wish),
     Command::MakePayout(wish) => make_payout(city, stamp, actor, wish),
     Command::Books(wish) => apply_books(city, stamp, actor, *wish),
+    Command::Cold(wish) => apply_cold(city, stamp, actor, *wish),
     Command::OfferDelivery(wish) => offer_delivery(city, stamp, actor, wish),
     Command::TakeOffer(wish) => take_offer(city, stamp, actor, wish),
     Command::DeclineOffer(wish) => decline_offer(city, stamp, actor, wish),

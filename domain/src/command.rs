@@ -5,6 +5,7 @@ use crate::account::*;
 use crate::books::BooksCommand;
 use crate::city::{Certificates, FoundCity, Operate, RestoreCommand, SetTerms, TrimFeed};
 use crate::claim::{AnswerClaim, MakeClaim, SettleClaim};
+use crate::cold::ColdCommand;
 use crate::company::CompanyCommand;
 use crate::coupon::PutCoupon;
 use crate::courier::*;
@@ -107,6 +108,7 @@ pub enum Command {
     Company(CompanyCommand),
     StoreCertificates(Box<Certificates>),
     Books(Box<BooksCommand>),
+    Cold(Box<ColdCommand>),
 }
 
 /// Generates the code that returns the name of each command, from one row per command. A plain
@@ -191,7 +193,7 @@ names! {
     RaiseLevel "raise_level";
     StoreCertificates "store_certificates";
     [Own Attempt Access Hours Webhook Notice Moderation Fraud Operate Restore Dispatch Tracking
-        Company Books]
+        Company Books Cold]
 }
 
 /// Generates a pattern that matches any of these commands, whatever their data.
@@ -273,6 +275,7 @@ impl Command {
             Self::Dispatch(c) => c.subject(),
             Self::Tracking(c) => c.subject(),
             Self::Books(c) => return c.subject(),
+            Self::Cold(c) => return c.subject(),
             any_of!(Company StoreCertificates) => return None,
         })
     }
@@ -308,7 +311,7 @@ impl Command {
                 SetTerms TrimFeed SetAvailability Hours SetCapacity SetStock PutCoupon PutImage
                 Webhook Notice SeenOrder HandOverOrder NoShowOrder ProposeSubstitution
                 AnswerSubstitution MakeClaim AnswerClaim ReplyRating LogContact AttachProof
-                FireDeadline RaiseLevel Operate Tracking Company StoreCertificates
+                FireDeadline RaiseLevel Operate Tracking Company StoreCertificates Cold
             } => None,
         }
     }

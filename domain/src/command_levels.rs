@@ -65,7 +65,7 @@ since! {
             NoShowOrder AnswerSubstitution MakeClaim AnswerClaim
             SettleClaim ReplyRating LogContact AttachProof DirectDelivery;
         TWO: Operate;
-        THREE: Company StoreCertificates Books;
+        THREE: Company StoreCertificates Books Cold;
         [Own Attempt Access Hours Webhook Notice Moderation Fraud FireDeadline RaiseLevel Restore
             RetryPayment TipOrder Dispatch SetCourierOnline Tracking
             OpenSession RecordDifference PutRestaurant SetTerms PutCoupon MakeQuote PlaceOrder

@@ -69,6 +69,7 @@
 //! | `payment/fact.rs` | reports of the payment gateway |
 //! | [`ledger`] | balances of customers, restaurants, couriers and the platform |
 //! | [`sales`], [`paper`], [`payout`] | daily sums, numbered papers and payout runs |
+//! | [`cold`] | old records that move to files, and come back |
 //! | [`deadline`] | moments at which the leader must act |
 //! | [`payment::Work`] | tasks for the payment gateway |
 
@@ -84,6 +85,7 @@ pub mod bulk;
 pub mod calendar;
 pub mod city;
 pub mod claim;
+pub mod cold;
 mod command;
 mod command_levels;
 pub mod company;

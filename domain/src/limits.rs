@@ -373,3 +373,16 @@ pub const RATED_DISHES: usize = 100;
 pub const TRAIL_BYTES: usize = 1_024;
 /// Time after the end of an order at which its trail is deleted.
 pub const TRAIL_KEPT_MS: i64 = 30 * DAY_MS;
+
+/// Maximum number of blocks in a batch of cold storage.
+pub const COLD_BLOCKS: usize = 1_024;
+/// Maximum number of ids, ledger entries and their owners that one block names.
+pub const COLD_BLOCK_KEYS: usize = 20_000;
+/// Maximum number of orders that one command puts on the waiting list of cold storage.
+pub const COLD_WAITING: usize = 10_000;
+/// Shortest time for which a batch of cold storage is kept, whatever the configuration says.
+pub const COLD_KEPT_MS: i64 = 365 * crate::time::DAY_MS;
+/// Maximum number of pictures that one command dates or deletes.
+pub const PICTURES_AT_ONCE: usize = 16;
+/// Number of a person's newest orders that are searched for one that needs a picture.
+pub const PICTURE_ORDERS: usize = 1_000;

@@ -44,10 +44,12 @@ pub enum Mutant {
     TransferTwice,
     /// A payout run does not check that the balances still hold its amounts.
     RunUnchecked,
+    /// An order moves to cold storage although it has changed since it was written there.
+    RevisionIgnored,
 }
 
 impl Mutant {
-    pub const ALL: [Self; 16] = [
+    pub const ALL: [Self; 17] = [
         Self::AckBeforeFsync,
         Self::VoteNotSynced,
         Self::StaleRead,
@@ -64,6 +66,7 @@ impl Mutant {
         Self::OutboxDropped,
         Self::TransferTwice,
         Self::RunUnchecked,
+        Self::RevisionIgnored,
     ];
 
     /// Name on the command line.
@@ -85,6 +88,7 @@ impl Mutant {
             Self::OutboxDropped => "outbox_dropped",
             Self::TransferTwice => "transfer_twice",
             Self::RunUnchecked => "run_unchecked",
+            Self::RevisionIgnored => "revision_ignored",
         }
     }
 }

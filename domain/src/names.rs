@@ -6,6 +6,7 @@ use crate::account::visit::{RevocationCommand, VisitCommand};
 use crate::account::{AttemptCommand, BelongingsChange, ChangeBelongings, OwnCommand};
 use crate::books::BooksCommand;
 use crate::city::{Operate, RestoreCommand};
+use crate::cold::ColdCommand;
 use crate::command::Command;
 use crate::company::CompanyCommand;
 use crate::delivery::DispatchCommand;
@@ -138,6 +139,19 @@ names! {
         HandOverRefund "hand_over_refund";
         CountPast "count_past";
         IssueInvoices "issue_invoices";
+    }
+    ColdCommand {
+        Request "request_cold_run";
+        Begin "begin_cold_batch";
+        Record "record_cold_batch";
+        Move "move_cold_block";
+        Abandon "abandon_cold_batch";
+        Pass "pass_cold_window";
+        Recall "recall_cold_record";
+        Forget "forget_cold_block";
+        DatePictures "date_pictures";
+        DropPictures "drop_pictures";
+        Note "note_cold_storage";
     }
     CompanyCommand { Set "set_company"; Confirm "confirm_opening_step"; }
     FraudCommand { PutRules "put_fraud_rules"; Decide "decide_fraud_case"; }

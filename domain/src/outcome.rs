@@ -1,5 +1,6 @@
 //! The outcome of a command: its answer, the records to write, and the events.
 
+use crate::cold::LedgerOwner;
 use crate::deadline::Deadline;
 use crate::entry::Stamp;
 use crate::event::Event;
@@ -141,6 +142,24 @@ pub enum Write {
     DropWork(WorkId),
     /// Deletes from the event feed the events of all log entries up to and including this index.
     TrimFeed(u64),
+    ColdProgress(Arc<ColdProgress>),
+    ColdBatch(Arc<ColdBatch>),
+    ColdStub(Arc<ColdStub>),
+    DropColdStub(ColdId),
+    ColdWaiting(Arc<ColdWaiting>),
+    DropColdWaiting(ColdId),
+    /// Deletes an order that has moved to cold storage. So do the next five with their records.
+    DropOrder(OrderId),
+    DropPayment(PaymentId),
+    DropDelivery(DeliveryId),
+    DropRefund(RefundId),
+    DropPaper(PaperId),
+    DropLedger((u64, u32)),
+    /// Notes that the moved block of the ledger that ends at this log index has entries of an owner.
+    LedgerBlock(LedgerOwner, u64),
+    DropLedgerBlock(LedgerOwner, u64),
+    /// Deletes the audit entries from the first log index up to, but without, the second.
+    CutAudit(u64, u64),
 }
 
 /// Reason to stop deciding a command. Functions return it with `?`, and `apply` turns it into an

@@ -6,6 +6,7 @@ pub use crate::account::{Account, Attempts, Belongings, Session, Tab};
 pub use crate::books::Books;
 pub use crate::city::{Certificates, City, CityTerms};
 pub use crate::claim::Claim;
+pub use crate::cold::{ColdBatch, ColdId, ColdProgress, ColdStub, ColdWaiting};
 pub use crate::company::{Company, CompanyVersion, ConfirmedSteps};
 pub use crate::coupon::{Coupon, CouponUse, CouponsOf};
 pub use crate::courier::Courier;
@@ -72,11 +73,13 @@ macro_rules! records {
             /// A basket with a guaranteed price.
             quotes: quote(id: QuoteId) -> Quote = id, [Quote(it) = it.id, DropQuote(id)];
             /// An order.
-            orders: order(id: OrderId) -> Order = id, [Order(it) = it.id];
+            orders: order(id: OrderId) -> Order = id, [Order(it) = it.id, DropOrder(id)];
             /// A payment.
-            payments: payment(id: PaymentId) -> Payment = id, [Payment(it) = it.id];
+            payments: payment(id: PaymentId) -> Payment = id,
+                [Payment(it) = it.id, DropPayment(id)];
             /// A delivery.
-            deliveries: delivery(id: DeliveryId) -> Delivery = id, [Delivery(it) = it.id];
+            deliveries: delivery(id: DeliveryId) -> Delivery = id,
+                [Delivery(it) = it.id, DropDelivery(id)];
             /// Rating of an order.
             ratings: rating(id: RatingId) -> Rating = id, [Rating(it) = it.id];
             /// A request to the payment gateway that has not been answered yet.
@@ -109,7 +112,7 @@ macro_rules! records {
             /// A claim about an order.
             claims: claim(id: ClaimId) -> Claim = id, [Claim(it) = it.id];
             /// A refund to a customer.
-            refunds: refund(id: RefundId) -> Refund = id, [Refund(it) = it.id];
+            refunds: refund(id: RefundId) -> Refund = id, [Refund(it) = it.id, DropRefund(id)];
             /// Recent wrong passwords and one-time codes of a login, for rate limits.
             attempts: attempts(login: Digest) -> Attempts = login,
                 [Attempts(it) = it.login, DropAttempts(login)];
@@ -135,7 +138,7 @@ macro_rules! records {
             /// Progress of the bookkeeping. `None` below feature level 3.
             books: books() -> Books = (), [Books(it) = ()];
             /// A receipt, credit note, invoice or statement.
-            papers: paper(id: PaperId) -> Paper = id, [Paper(it) = it.id];
+            papers: paper(id: PaperId) -> Paper = id, [Paper(it) = it.id, DropPaper(id)];
             /// Counter of a series of papers. `None` before its first paper.
             paper_series: paper_series(id: PaperId) -> PaperSeries = id, [PaperSeries(it) = it.id];
             /// Sums of a restaurant or of the whole city. `None` if nothing happened in the period.
@@ -194,6 +197,16 @@ macro_rules! records {
             revocations: revocation(reader: CityNumber, account: AccountId) -> Revocation
                 = (reader, account),
                 [Revocation(it) = (it.city, it.account_id), DropRevocation(reader, account)];
+            /// Progress of cold storage. `None` until the city uses it or deletes old pictures.
+            cold: cold() -> ColdProgress = (), [ColdProgress(it) = ()];
+            /// A batch in cold storage, also a forgotten one.
+            cold_batches: cold_batch(id: u64) -> ColdBatch = id, [ColdBatch(it) = it.id];
+            /// Stub of a record in cold storage.
+            cold_stubs: cold_stub(id: ColdId) -> ColdStub = id,
+                [ColdStub(it) = it.id, DropColdStub(id)];
+            /// An old order or paper that waits to be moved.
+            cold_waiting: cold_waiting(id: ColdId) -> ColdWaiting = id,
+                [ColdWaiting(it) = it.id, DropColdWaiting(id)];
         }
     };
 }

@@ -340,6 +340,10 @@ pub enum Rejection {
     /// `at` is the last download. `None` if none is known, as after a restore.
     #[error("your bank may have this file already: check there, since sending it again pays twice")]
     FileDownloaded { at: Option<Timestamp> },
+
+    /// The command needs a record that has moved. Nodes recall it, and repeat the command.
+    #[error("this is in cold storage, which cannot be read now: try again later")]
+    Cold { id: crate::cold::ColdId },
 }
 
 /// Reason why a payout or run does not allow a step.

@@ -1,5 +1,6 @@
 //! Read access of `apply` to the state before the current entry.
 
+use crate::cold::ListedStub;
 use crate::records::*;
 use std::sync::Arc;
 
@@ -25,6 +26,19 @@ impl OrderOwner {
             Self::Customer(id) => order.customer_id == id,
             Self::Restaurant(id) => order.restaurant_id == id,
         }
+    }
+
+    /// Returns time and id of a moved order, if it belongs to this owner.
+    pub fn place_of(self, stub: &ColdStub) -> Option<(Timestamp, OrderId)> {
+        let (
+            ColdId::Order(id),
+            Some(ListedStub::Order { customer_id, restaurant_id, placed_at, .. }),
+        ) = (stub.id, &stub.listed)
+        else {
+            return None;
+        };
+        let owners = [Self::Customer(*customer_id), Self::Restaurant(*restaurant_id)];
+        owners.contains(&self).then_some((*placed_at, id))
     }
 }
 

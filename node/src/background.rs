@@ -2,6 +2,7 @@
 
 use crate::backup::Backup;
 use crate::certificates::PlainPort;
+use crate::cold::{ColdStorage, ColdTask};
 use crate::http::{AppState, NodeParts};
 use crate::{backup, founding, peers, settings};
 use api::server::Https;
@@ -51,7 +52,7 @@ pub(crate) fn follow(
         live: parts.live.clone(),
     };
     let context = FollowerContext {
-        reader,
+        reader: &reader.recent(),
         city,
         kitchens: &parts.kitchens,
         eta: &parts.eta,
@@ -97,6 +98,25 @@ pub(crate) fn keep_https(
     spawn(tasks, certificates.clone().follow(sources, https, stop.clone()));
     let (certificates, city, reader) = (certificates.clone(), city.clone(), reader.clone());
     spawn(tasks, PlainPort { certificates, city, reader }.serve(listener, stop.clone()));
+}
+
+/// Starts the tasks of cold storage. Returns what the node needs to end them.
+pub(crate) fn keep_cold(
+    parts: &AppState,
+    tasks: &TaskTracker,
+    stop: &CancellationToken,
+) -> (ColdStorage, storage::Reader) {
+    let task = ColdTask {
+        cold: parts.cold.clone(),
+        city: parts.city.clone(),
+        reader: parts.reader.clone(),
+        facts: Arc::clone(&parts.facts),
+        clock: parts.clock.clone(),
+        metrics: parts.metrics.clone(),
+        long_reads: parts.long_reads.clone(),
+    };
+    spawn(tasks, task.run(stop.clone()));
+    (parts.cold.clone(), parts.reader.clone())
 }
 
 /// Starts the task that loads the roads and learns their speeds, if roads are configured.

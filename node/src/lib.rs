@@ -9,6 +9,7 @@ mod background;
 pub mod backup;
 mod catch_up;
 mod certificates;
+mod cold;
 pub mod contract;
 mod founding;
 mod http;

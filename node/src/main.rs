@@ -5,7 +5,7 @@ use anyhow::Context;
 use api::version::VERSION;
 use clap::{Parser, Subcommand};
 use cluster_config::Config;
-use node::backup::BackupCommand;
+use node::backup::{BackupCommand, ColdPrune};
 use node::node::Node;
 use node::restoring::Restore;
 use raft::{StartError, WallClock};
@@ -43,6 +43,8 @@ struct Args {
 enum Command {
     Restore(Restore),
     Backup(BackupCommand),
+    #[command(hide = true)]
+    ColdPrune(ColdPrune),
 }
 
 #[tokio::main]
@@ -71,6 +73,7 @@ async fn run() -> anyhow::Result<()> {
     match args.command {
         Some(Command::Restore(restore)) => return restore.run().await,
         Some(Command::Backup(backup)) => return backup.run().await,
+        Some(Command::ColdPrune(prune)) => return prune.run().await,
         None => {}
     }
     let file = args.config.context("--config is missing")?;

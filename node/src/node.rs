@@ -3,8 +3,9 @@
 
 pub use crate::progress::DerivedProgress;
 
-use crate::background::{back_up, desk, follow, found_and_lead, keep_https};
+use crate::background::{back_up, desk, follow, found_and_lead, keep_cold, keep_https};
 use crate::certificates::OrderedCertificates;
+use crate::cold::ColdStorage;
 use crate::http::{AppState, BriefReads, Limits, NodeParts, SavedStateHash, UploadQuota};
 use crate::{backup, catch_up, founding, http, settings};
 use anyhow::Context;
@@ -59,6 +60,7 @@ pub struct Node {
     /// Threads for the city's log, and threads for long reads.
     threads: [Threads; 2],
     progress: DerivedProgress,
+    cold: (ColdStorage, Reader),
 }
 
 impl Node {
@@ -88,13 +90,15 @@ impl Node {
         let (writer, reader, vault) = open_data(&config, &keys)?;
         let (tokens, metrics) = (settings::tokens(&config, &keys)?, Metrics::new());
         let cities = OtherCities::of(&config, &tokens, &metrics)?;
+        let cold = ColdStorage::open(&config, &city_key, &reader, &metrics)?;
         let ((port, plain), stop) = (bind(&config)?, CancellationToken::new());
         let (facts, reached) = (Arc::new(settings::facts(&config)?), watch::Sender::new(0));
         let (threads, city) = start_log(&config, &keys, &clock, writer).await?;
         let (couriers, kitchens, tracking) = maps(&config)?;
         let (menus, indexer) = MenuIndexer::new(reader.clone(), &kitchens, &config.city.language)?;
         let (clock, speed) = (Clock::of(&city, clock), config.dispatch.simulated_speed);
-        let eta = Arc::new(Eta::new((&kitchens, &couriers, &roads), &reader, &clock, speed));
+        let eta =
+            Arc::new(Eta::new((&kitchens, &couriers, &roads), &reader.recent(), &clock, speed));
         let parts = AppState::new(NodeParts {
             pings: Pings::new(Arc::clone(&couriers), metrics.clone(), tracking.clone()),
             tracking,
@@ -105,8 +109,8 @@ impl Node {
             about: settings::describe_city(&config, city.clone())?,
             tokens,
             names: Names::new(reader.clone(), vault.clone()),
-            outlook: Arc::new(CityOutlook::new(&reader, &kitchens, &stop)),
-            histories: Arc::new(OrderHistories::new(reader.clone())),
+            outlook: Arc::new(CityOutlook::new(&reader.recent(), &kitchens, &stop)),
+            histories: Arc::new(OrderHistories::new(reader.recent())),
             vault,
             contacts: Contacts::of(config.city.country()),
             passwords,
@@ -135,15 +139,17 @@ impl Node {
             brief_reads: BriefReads::new(),
             hosting: Arc::new(settings::hosting(&config)),
             backup: BackupState::default(),
+            cold,
         });
         let (desk, backup) = (desk(&parts, &config), back_up(&parts, &config, &city_key)?);
         let (router, http) = (router(&parts, &config)?, port.address()?);
         let (tasks, progress) = (TaskTracker::new(), DerivedProgress::of(&parts));
+        let cold = keep_cold(&parts, &tasks, &stop);
         keep_https(&parts, (https.clone(), plain), &tasks, &stop);
         follow(parts, &config, indexer, reached, &tasks, &stop);
         found_and_lead(&config, found, desk, backup, &tasks, &stop);
         let server = move |listener, stop| serve(listener, https, router, room, stop);
-        Self { city, http, stop, tasks, threads, progress }.open(port, server, ended).await
+        Self { city, http, stop, tasks, threads, progress, cold }.open(port, server, ended).await
     }
 
     /// Opens the HTTP port and starts the server. A node with data first waits for the writes
@@ -197,10 +203,12 @@ impl Node {
     /// Stops the node: hands leadership over to another node, waits for running requests and closes
     /// the database.
     pub async fn stop(self) {
-        let Self { city, stop, tasks, threads: [log, long_reads], .. } = self;
+        let Self { city, stop, tasks, threads: [log, long_reads], cold: (cold, reader), .. } = self;
         stop.cancel();
         // Another node becomes the leader while requests end.
         city.shutdown().await;
+        cold.end_compaction(&reader);
+        drop(reader);
         tasks.close();
         if tokio::time::timeout(DRAIN, tasks.wait()).await.is_err() {
             tracing::warn!("some tasks did not stop in time");

@@ -221,7 +221,7 @@ impl CityHandle {
         proposal: &'a domain::Proposal,
         deadline: Duration,
     ) -> BoxFuture<'a, Result<AppliedProposal, ProposeError>> {
-        Box::pin(self.node.propose(proposal, deadline))
+        Box::pin(self.node.propose_with_recalls(proposal, deadline))
     }
 
     /// Waits until this replica contains every write that was acknowledged by any node before the

@@ -6,9 +6,14 @@ use crate::error::Error;
 use crate::query::{CityView, PAGE};
 use crate::record::audit;
 use domain::audit::{AuditEntry, ChainBroken, GENESIS};
+use domain::cold::ColdKind;
 use domain::sealed::Digest;
 use domain::time::Timestamp;
 use std::ops::Range;
+use std::sync::Arc;
+
+/// Largest number of log indexes that a search from new to old reads at once.
+const LONGEST_STEP: u64 = 1_600;
 
 /// Result of a successful check of the chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,7 +31,10 @@ impl CityView {
     /// The database could not be read.
     pub fn audit(&self, index: u64) -> Result<Option<AuditEntry>, Error> {
         let found = self.get(Column::Audit, audit::row(index).as_ref())?;
-        found.map(|bytes| codec::decode_up_to(audit::SCHEMA, &bytes)).transpose()
+        match found {
+            Some(bytes) => codec::decode_up_to(audit::SCHEMA, &bytes).map(Some),
+            None => self.audit_entries(index, Some(index)).next().transpose(),
+        }
     }
 
     /// Returns up to `limit` audit entries (at most [`PAGE`]) from index `from` on.
@@ -63,7 +71,11 @@ impl CityView {
     /// # Errors
     /// The database could not be read.
     pub fn audit_index_at(&self, at: Timestamp, end: u64) -> Result<u64, Error> {
-        let (mut low, mut high) = (0, end);
+        let moved = self.cold_progress()?.audit_upto;
+        if let Some(index) = self.cold_audit_at(at, moved)? {
+            return Ok(index.min(end));
+        }
+        let (mut low, mut high) = (if moved > 0 { (moved + 1).min(end) } else { 0 }, end);
         while low < high {
             let middle = low + (high - low) / 2;
             match self.audit_entries(middle, Some(high - 1)).next().transpose()? {
@@ -88,13 +100,36 @@ impl CityView {
         &self,
         indexes: Range<u64>,
     ) -> impl Iterator<Item = Result<AuditEntry, Error>> {
-        let start = indexes.start;
-        indexes.rev().step_by(PAGE).flat_map(move |last| {
-            let first = last.saturating_sub(PAGE as u64 - 1).max(start);
-            let mut page: Vec<_> = self.audit_entries(first, Some(last)).take(PAGE).collect();
+        let (Range { start, mut end }, mut step) = (indexes, PAGE as u64);
+        let pages = std::iter::from_fn(move || {
+            let first = end.saturating_sub(step).max(start);
+            let mut page: Vec<_> =
+                (first < end).then(|| self.audit_forwards(first..end))?.collect();
             page.reverse();
-            page
-        })
+            (end, step) = (first, (2 * step).min(LONGEST_STEP));
+            if page.is_empty() {
+                match self.audit_end(start..end) {
+                    Ok(before_gap) => end = before_gap,
+                    Err(error) => page.push(Err(error)),
+                }
+            }
+            Some(page)
+        });
+        pages.flatten()
+    }
+
+    /// Returns the log index after the last audit entry in a range, or else the range's start. Log
+    /// indexes jump by billions at a restore.
+    fn audit_end(&self, indexes: Range<u64>) -> Result<u64, Error> {
+        let Range { start: mut low, end: mut high } = indexes;
+        while low < high {
+            let middle = low + (high - low) / 2;
+            match self.audit_forwards(middle..high).next().transpose()? {
+                Some(entry) => low = entry.index + 1,
+                None => high = middle,
+            }
+        }
+        Ok(low)
     }
 
     /// Returns the hash of the chain's last entry. It is equal on replicas that have applied the
@@ -130,7 +165,31 @@ impl CityView {
         Ok(Ok(checked))
     }
 
+    /// Returns the entries with the log indexes `from..=to`: the moved ones, then the others.
     fn audit_entries(
+        &self,
+        from: u64,
+        to: Option<u64>,
+    ) -> impl Iterator<Item = Result<AuditEntry, Error>> {
+        let (moved, failure) = match self.cold() {
+            Ok(progress) => (progress.map_or(0, |it| it.audit_upto), None),
+            Err(error) => (0, Some(Err(error))),
+        };
+        let indexes = from.max(1)..=to.unwrap_or(u64::MAX).min(moved);
+        let blocks = self.blocks_between(ColdKind::Audit, indexes.clone().into_inner());
+        let cold = self.read_in_order(blocks).flat_map(move |rows| match rows {
+            Ok(rows) => {
+                let entries = Arc::unwrap_or_clone(rows).audit.into_iter();
+                entries.filter(|entry| indexes.contains(&entry.index)).map(Ok).collect()
+            }
+            Err(error) => vec![Err(error)],
+        });
+        let from = if moved > 0 { from.max(moved + 1) } else { from };
+        let hot = to.is_none_or(|to| from <= to).then(|| self.hot_audit_entries(from, to));
+        failure.into_iter().chain(cold).chain(hot.into_iter().flatten())
+    }
+
+    fn hot_audit_entries(
         &self,
         from: u64,
         to: Option<u64>,

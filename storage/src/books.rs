@@ -67,8 +67,11 @@ impl CityView {
 
     /// Returns the oldest ledger entry from a time on. `None` if all are older.
     pub fn ledger_from(&self, at: Timestamp) -> Result<Option<Arc<LedgerEntry>>, Error> {
+        if let Some(moved) = self.cold_ledger_from(at)?.pop() {
+            return Ok(Some(moved));
+        }
         // Times never decrease along the ledger, so the range of log indexes can be halved.
-        let (mut low, mut high, mut found) = (0, u64::MAX, None);
+        let (mut low, mut high, mut found) = (self.ledger_moved()?, u64::MAX, None);
         while low < high {
             let middle = low + (high - low) / 2;
             match self.ledger(Some((middle, u32::MAX)), 1)?.pop() {
@@ -158,6 +161,11 @@ impl CityView {
         self.scan(Order::COLUMN, from, all.behind()).take(limit.min(PAGE)).collect()
     }
 
+    /// Returns whether a paper exists, without reading cold storage.
+    pub fn has_paper(&self, id: PaperId) -> Result<bool, Error> {
+        Ok(self.hot_record::<Paper>(id)?.is_some() || self.stub(ColdId::Paper(id))?.is_some())
+    }
+
     /// Returns papers of some kinds: those of a payee, or with `None` all of them.
     pub fn papers(
         &self,
@@ -166,7 +174,11 @@ impl CityView {
         before: Option<ListPosition>,
         limit: usize,
     ) -> Result<NewestPage<Paper>, Error> {
-        self.newest(kinds.iter().map(|kind| paper::list(payee, *kind)), before, limit, PaperId)
+        let lists = kinds.iter().map(|kind| paper::list(payee, *kind));
+        let (places, next) = self.newest_first(lists, before, limit)?;
+        let ids = places.iter().map(|place| PaperId(place.id));
+        self.fetch_papers(ids.clone())?;
+        Ok(NewestPage { records: self.all_of("a paper of a list", ids)?, next })
     }
 
     /// Returns the payouts of a payee, or with `None` all. Those without details are missing.

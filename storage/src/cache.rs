@@ -146,6 +146,10 @@ hot! {
     roster: Roster, 1;
     trails: Trail, 0;
     level: CityLevel, 1;
+    cold: ColdProgress, 1;
+    cold_batches: ColdBatch, 0;
+    cold_stubs: ColdStub, 0;
+    cold_waiting: ColdWaiting, 0;
 }
 
 impl std::fmt::Debug for RecordCache {

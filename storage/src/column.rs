@@ -5,6 +5,7 @@
 //! | `orders` | kind, id | order, payment, delivery, rating, claim, refund, notice, trail |
 //! | | | webhook call of the gateway, difference from its records, payout |
 //! | | | payout run, booking by hand, paper |
+//! | | kind, kind, id | stub of a record in cold storage; record that waits to move there |
 //! | | kind, log index, number; kind, holder | ledger entry; balance |
 //! | `accounts` | kind, id, (id) | account, session, courier, coupon and its uses, tab |
 //! | | | notification settings, saved items |
@@ -19,6 +20,7 @@
 //! | | kind; kind, holder; kind, id | books; accounts for payouts; counter of a series of papers |
 //! | | kind, scope, day, (id) | sums or sold dishes of a day or month |
 //! | | kind, id; kind, city, id | visitor; request to a city to read a person again |
+//! | | kind; kind, number | progress of cold storage; one of its batches |
 //! | `menus` | kind, restaurant, (id) | restaurant, menu, dish, option group, stock, slot, score |
 //! | `quotes` | id | quote; separate, since quotes are many and soon deleted |
 //! | `images` | kind, hash | image; separate, since compactions would copy its large data |
@@ -106,6 +108,8 @@ pub(crate) enum KeyKind {
     PayoutRun = 123,
     Booking = 124,
     Paper = 125,
+    ColdStub = 139,
+    ColdWaiting = 140,
     // accounts
     Account = 16,
     Session = 17,
@@ -142,6 +146,8 @@ pub(crate) enum KeyKind {
     PaperSeries = 128,
     PeriodSums = 129,
     PeriodDishes = 130,
+    ColdProgress = 141,
+    ColdBatch = 142,
     // menus
     Restaurant = 32,
     Menu = 33,
@@ -184,6 +190,10 @@ pub(crate) enum KeyKind {
     RunOfCity = 136,
     UnreleasedRun = 137,
     OwedRefund = 138,
+    ColdBatchOfKind = 143,
+    BlockOfHolder = 144,
+    BlockOfOrder = 145,
+    PictureByAge = 146,
     // queues
     Deadline = 80,
     Work = 81,

@@ -11,11 +11,12 @@ use crate::live_state::LiveState;
 use crate::recent_events::RecentEvents;
 use crate::record::audit::AuditedProposal;
 use crate::record::event::EventToStore;
-use crate::record::{IndexRow, Record, audit, deadline, event};
+use crate::record::{IndexRow, Record, audit, cold, deadline, event};
 use crate::row::RowKey;
 use crate::state::State;
 use crate::view::{BatchRecords, Overlay, Visit};
 use domain::account::Account;
+use domain::cold::LedgerOwner;
 use domain::deadline::Deadline;
 use domain::sealed::Digest;
 use domain::{Cursor, Event, Outcome, Proposal, Stamp, Verdict, Write};
@@ -191,6 +192,26 @@ impl Batch {
         Ok(())
     }
 
+    /// Deletes the audit entries with the log indexes `first..end`.
+    fn cut_audit(&mut self, first: u64, end: u64) -> Result<(), Error> {
+        // Earlier entries of this batch must be written first, since the deletion may include them.
+        self.encode_pending()?;
+        self.store.rows.delete_range(Column::Audit, audit::row(first), audit::row(end));
+        self.store.decided.key(audit::row(first).number(end), false);
+        Ok(())
+    }
+
+    /// Adds a moved block of the ledger to the list of an owner, or removes it.
+    fn ledger_block(&mut self, owner: LedgerOwner, last_index: u64, is_added: bool) {
+        let row = cold::ledger_blocks(owner).number(last_index);
+        self.store.decided.key(row, is_added);
+        if is_added {
+            self.store.rows.put(Column::Index, row, b"");
+        } else {
+            self.store.rows.delete(Column::Index, row);
+        }
+    }
+
     /// Returns the last log entry whose events are deleted, including deletions by this batch.
     pub(crate) fn trimmed(&self) -> Result<u64, Error> {
         match self.trimmed {
@@ -276,6 +297,10 @@ macro_rules! writes {
                     }
                     Write::DropWork(id) => drop(kept.works.put(state, decided, id, None)?),
                     Write::TrimFeed(upto) => self.trim_feed(upto)?,
+                    Write::DropLedger(place) => drop(kept.ledger.put(state, decided, place, None)?),
+                    Write::LedgerBlock(owner, last) => self.ledger_block(owner, last, true),
+                    Write::DropLedgerBlock(owner, last) => self.ledger_block(owner, last, false),
+                    Write::CutAudit(first, end) => self.cut_audit(first, end)?,
                 }
                 Ok(())
             }

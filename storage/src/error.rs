@@ -64,6 +64,9 @@ pub enum Error {
         /// The first cursor that can still be used.
         oldest: domain::Cursor,
     },
+    /// A record is in cold storage, which cannot be read. Only this read fails.
+    #[error(transparent)]
+    Cold(#[from] crate::ColdFailure),
     /// A record of the domain cannot be encoded. This is a bug, and the node stops.
     #[error("a {what} cannot be encoded: {detail}")]
     Unencodable {

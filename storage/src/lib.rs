@@ -22,9 +22,11 @@ mod books;
 mod cache;
 mod checkpoint;
 pub mod codec;
+mod cold;
 mod column;
 mod commit;
 mod committed;
+mod compaction;
 mod decided;
 mod engine;
 mod error;
@@ -50,7 +52,9 @@ mod view;
 
 pub use audit::ChainChecked;
 pub use books::{HolderGroup, NewestPage};
+pub use cold::{BatchBlock, BlockSource, ColdFailure, ColdRows, DatedPicture, PictureClass};
 pub use commit::Batch;
+pub use compaction::CompactionStep;
 pub use domain::Cursor;
 #[cfg(feature = "memory")]
 pub use engine::memory::{MemoryDisk, SyncFault};
@@ -129,7 +133,7 @@ fn open_on(disk: Disk, dir: &Path, settings: &Settings) -> Result<(Writer, Reade
     private_folder(dir).map_err(Error::io("make the data directory"))?;
     let log = LogDb::open(&disk, &dir.join("raft-log"), &dir.join("raft-log.mark"))?;
     let live = Arc::new(LiveState::open(dir, disk, settings.cached_records)?);
-    let reader = Reader { live };
+    let reader = Reader { live, cold: Some(Arc::default()) };
     Ok((Writer { log, reader: reader.clone() }, reader))
 }
 
@@ -223,13 +227,28 @@ impl Writer {
 #[derive(Clone, Debug)]
 pub struct Reader {
     live: Arc<LiveState>,
+    /// `None` if its views are only [recent](CityView::recent).
+    cold: Option<Arc<cold::ColdBlocks>>,
 }
 
 impl Reader {
     /// Returns a consistent view of the current state. Take one for each request, after any read
     /// barrier.
     pub fn view(&self) -> CityView {
-        CityView::new(self.live.committed())
+        CityView { committed: self.live.committed(), cold: self.cold.clone() }
+    }
+
+    /// Returns a reader whose views are [recent](CityView::recent), and never wait for cold storage.
+    #[must_use]
+    pub fn recent(&self) -> Self {
+        Self { live: Arc::clone(&self.live), cold: None }
+    }
+
+    /// Lets all readers of this store read cold storage. Only the first call has an effect.
+    pub fn attach_cold(&self, source: BlockSource) {
+        if let Some(cold) = &self.cold {
+            cold.attach(source);
+        }
     }
 
     /// Returns the last applied position in the log, in raft's own encoding.

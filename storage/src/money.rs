@@ -6,6 +6,7 @@ use crate::error::Error;
 use crate::query::{CityView, PAGE, corrupt_row};
 use crate::record::{Record, balance, difference, ledger, payout, work};
 use crate::row::RowKey;
+use domain::cold::LedgerOwner;
 use domain::ids::{OrderId, PayoutId};
 use domain::ledger::{Balance, Holder, LedgerEntry, Payout};
 use domain::payment::{Difference, Payment, Work, WorkId};
@@ -59,8 +60,14 @@ impl CityView {
         after: Option<LedgerPlace>,
         limit: usize,
     ) -> Result<Vec<Arc<LedgerEntry>>, Error> {
-        let from = after.map_or(ledger::all(), |after| LedgerEntry::row(after).byte(0));
-        self.decoded(from, ledger::all(), limit)
+        let limit = limit.clamp(1, PAGE);
+        let mut found = self.cold_ledger(after, limit)?;
+        if found.len() < limit {
+            let after = after.unwrap_or_default().max((self.ledger_moved()?, u32::MAX));
+            let from = LedgerEntry::row(after).byte(0);
+            found.extend(self.decoded(from, ledger::all(), limit - found.len())?);
+        }
+        Ok(found)
     }
 
     /// Returns up to `limit` ledger entries (at most [`PAGE`]) of this holder, from a time on and
@@ -82,7 +89,12 @@ impl CityView {
             }
             None => list.time(since),
         };
-        self.entries(from, list, limit)
+        let (limit, after) = (limit.clamp(1, PAGE), after.map(|it| (it.index, it.number)));
+        let mut found = self.cold_ledger_of(LedgerOwner::Holder(holder), (since, after), limit)?;
+        if found.len() < limit {
+            found.extend(self.entries(from, list, limit - found.len())?);
+        }
+        Ok(found)
     }
 
     /// Returns the ledger entries of an order, oldest first. Returns at most [`PAGE`].
@@ -90,7 +102,11 @@ impl CityView {
     /// # Errors
     /// The database could not be read, or an entry is missing.
     pub fn ledger_of_order(&self, id: OrderId) -> Result<Vec<Arc<LedgerEntry>>, Error> {
-        self.entries(ledger::of_order(id), ledger::of_order(id), PAGE)
+        let all = (Timestamp(i64::MIN), None);
+        let mut found = self.cold_ledger_of(LedgerOwner::Order(id), all, PAGE)?;
+        found.extend(self.entries(ledger::of_order(id), ledger::of_order(id), PAGE)?);
+        found.truncate(PAGE);
+        Ok(found)
     }
 
     /// Returns one ledger entry. `None` if there is none at that position.
@@ -98,7 +114,10 @@ impl CityView {
     /// # Errors
     /// The database could not be read.
     pub fn ledger_entry(&self, place: LedgerPlace) -> Result<Option<Arc<LedgerEntry>>, Error> {
-        self.record::<LedgerEntry>(place)
+        match self.record::<LedgerEntry>(place)? {
+            None => Ok(self.cold_ledger_entry(place)?.pop()),
+            found => Ok(found),
+        }
     }
 
     /// Returns up to `limit` balances (at most [`PAGE`]) after `after`, ordered by holder.

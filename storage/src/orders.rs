@@ -8,10 +8,12 @@ use crate::query::{CityView, ListPosition, OrderCursor, OrderPage, PAGE, corrupt
 use crate::record::{order, tail};
 use crate::row::RowKey;
 use domain::OrderOwner;
+use domain::cold::ColdId;
 use domain::ids::{AccountId, OrderId, RestaurantId};
 use domain::order::{Order, OrderState};
 use domain::time::Timestamp;
 use std::cmp::Reverse;
+use std::sync::Arc;
 
 /// Returns at most `most` orders of a customer or restaurant, newest first. `rows` reads the index.
 pub(crate) fn newest<'a>(
@@ -84,6 +86,51 @@ impl OrderFilter {
 }
 
 impl CityView {
+    /// Returns a page of merged lists. If cold storage fails, the page ends before its first moved
+    /// order, so that the newer ones are still seen.
+    pub(crate) fn order_page(
+        &self,
+        lists: impl Iterator<Item = RowKey>,
+        before: Option<OrderCursor>,
+        limit: usize,
+    ) -> Result<OrderPage, Error> {
+        let before = before.map(|cursor| ListPosition { at: cursor.placed_at, id: cursor.id.0 });
+        let (places, next) = self.newest_first(lists, before, limit)?;
+        let next = next.map(|place| OrderCursor { placed_at: place.at, id: OrderId(place.id) });
+        let (mut hot, mut stubs) = (Vec::new(), Vec::new());
+        for id in places.iter().map(|place| OrderId(place.id)) {
+            let order = self.hot_record::<Order>(id)?;
+            if order.is_none() {
+                let detail = format!("{id:?} is missing");
+                let missing = Error::Corrupt { what: "an order of a list", detail };
+                stubs.push(self.cold_stub(ColdId::Order(id))?.ok_or(missing)?);
+            }
+            hot.push(order);
+        }
+        if stubs.is_empty() || self.cold.is_none() {
+            let orders = hot.into_iter().flatten().collect();
+            return Ok(OrderPage { orders, next: next.filter(|_| stubs.is_empty()) });
+        }
+        let (blocks, mut stubs) = (self.blocks_of(&stubs)?, stubs.iter());
+        let mut orders: Vec<Arc<Order>> = Vec::new();
+        for order in hot {
+            if let Some(order) = order {
+                orders.push(order);
+                continue;
+            }
+            let stub = stubs.next().expect("each order that is not in the state has a stub");
+            match (&blocks[&stub.place], orders.last()) {
+                (Ok(rows), _) => orders.push(Arc::new(self.case_in(rows, stub.id)?.order)),
+                (Err(failure), None) => return Err(failure.clone().into()),
+                (Err(_), Some(last)) => {
+                    let next = Some(OrderCursor { placed_at: last.placed_at, id: last.id });
+                    return Ok(OrderPage { orders, next });
+                }
+            }
+        }
+        Ok(OrderPage { orders, next })
+    }
+
     /// Returns time and id of up to `most` orders that were placed in a period, newest first. Reads
     /// only keys.
     ///
@@ -134,7 +181,13 @@ impl CityView {
         }
         let (mut orders, mut looked) = (Vec::new(), 0);
         loop {
-            let page = self.order_page(wanted.lists().into_iter(), before, limit - orders.len())?;
+            let page =
+                match self.order_page(wanted.lists().into_iter(), before, limit - orders.len()) {
+                    Err(Error::Cold(_)) if !orders.is_empty() => {
+                        return Ok(OrderPage { orders, next: before });
+                    }
+                    page => page?,
+                };
             looked += page.orders.len();
             let is_older = |order: &Order| wanted.from.is_some_and(|from| order.placed_at < from);
             let ends = page.orders.last().is_some_and(|order| is_older(order));

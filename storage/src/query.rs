@@ -1,5 +1,6 @@
 //! Reads for request handlers and for the leader's tasks. Each request uses one consistent view.
 
+use crate::cold::ColdBlocks;
 use crate::column::Column;
 use crate::committed::CommittedState;
 use crate::engine::{EngineSnapshot, Rows};
@@ -22,6 +23,8 @@ pub const PAGE: usize = 200;
 #[derive(Debug)]
 pub struct CityView {
     pub(crate) committed: Arc<CommittedState>,
+    /// `None` if the view is only [recent](Self::recent).
+    pub(crate) cold: Option<Arc<ColdBlocks>>,
 }
 
 /// Position after a page of orders. They are ordered by time, newest first, then by id.
@@ -70,15 +73,19 @@ pub struct Assignments {
 }
 
 impl CityView {
-    pub(crate) fn new(committed: Arc<CommittedState>) -> Self {
-        Self { committed }
-    }
-
     pub(crate) fn moment(&self) -> &EngineSnapshot<'_> {
         self.committed.moment()
     }
 
+    /// Returns a record from the state, or else from cold storage.
     pub(crate) fn record<T: Record>(&self, key: T::Key) -> Result<Option<Arc<T>>, Error> {
+        match self.hot_record(key)? {
+            None => Ok(T::moved(self, key)?.map(Arc::new)),
+            found => Ok(found),
+        }
+    }
+
+    pub(crate) fn hot_record<T: Record>(&self, key: T::Key) -> Result<Option<Arc<T>>, Error> {
         let cache = T::shelf(&self.committed.state().hot);
         if let Some(cached) = cache.as_of(key, self.committed.version) {
             return Ok(cached);
@@ -257,20 +264,6 @@ impl CityView {
     ) -> Result<OrderPage, Error> {
         let lists = or_all(states).iter().map(|state| record::order::of_city(*state));
         self.order_page(lists, before, limit)
-    }
-
-    pub(crate) fn order_page(
-        &self,
-        lists: impl Iterator<Item = RowKey>,
-        before: Option<OrderCursor>,
-        limit: usize,
-    ) -> Result<OrderPage, Error> {
-        let before = before.map(|cursor| ListPosition { at: cursor.placed_at, id: cursor.id.0 });
-        let (places, next) = self.newest_first(lists, before, limit)?;
-        let ids = places.into_iter().map(|place| OrderId(place.id));
-        let orders = self.all_of("an order of a list", ids)?;
-        let next = next.map(|place| OrderCursor { placed_at: place.at, id: OrderId(place.id) });
-        Ok(OrderPage { orders, next })
     }
 
     /// Merges lists that are each ordered newest first. Returns a page of positions after `before`,

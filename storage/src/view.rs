@@ -81,6 +81,18 @@ impl<T: Record> BatchRecords<T> {
         now.filter(|record| wanted(record)).collect()
     }
 
+    /// Returns what `part` takes from each stored record that this batch has deleted.
+    pub(crate) fn removed<P>(&self, part: impl Fn(&T) -> Option<P>) -> Vec<P> {
+        let all = self.seen.borrow();
+        let removed = all.values().filter(|seen| seen.now.is_none());
+        removed.filter_map(|seen| part(seen.before.as_deref()?)).collect()
+    }
+
+    /// Returns true if this batch has read or written the record, and it exists.
+    pub(crate) fn has(&self, key: T::Key) -> bool {
+        self.seen.borrow().get(&key).is_some_and(|seen| seen.now.is_some())
+    }
+
     pub(crate) fn changed(&mut self) -> impl Iterator<Item = (T::Key, &BatchRecord<T>)> {
         let all = self.seen.get_mut().iter();
         all.filter(|(_, seen)| seen.changed).map(|(key, seen)| (*key, seen))
@@ -120,7 +132,11 @@ macro_rules! reads {
     ($($(#[$doc:meta])* $field:ident: $name:ident($($arg:ident: $of:ty),*) -> $kind:ty = $key:expr,
         $write:tt;)*) => {
         $(fn $name(&self, $($arg: $of),*) -> RecordResult<$kind> {
-            Ok(self.overlay.$field.get(&self.state, $key)?)
+            let found = self.overlay.$field.get(&self.state, $key)?;
+            if let Some(id) = domain::cold_id!($name, $key).filter(|_| found.is_none()) {
+                domain::cold::require_unmoved(self, id)?;
+            }
+            Ok(found)
         })*
     };
 }
@@ -157,7 +173,17 @@ impl View for Batch {
     fn newest_orders(&self, of: OrderOwner, most: usize) -> Result<Vec<OrderId>, Unreadable> {
         let moment = self.state.engine().moment();
         let rows = |from: RowKey, end| moment.rows(Column::Index, from.as_ref(), end);
-        let mut found = orders::newest(of, most, rows)?;
+        // Orders that this batch has forgotten are still in the stored index.
+        let Overlay { orders: hot, cold_stubs: cold, .. } = &self.overlay;
+        let mut forgotten = cold.removed(|stub| of.place_of(stub));
+        forgotten.extend(hot.removed(|order| of.has(order).then_some((order.placed_at, order.id))));
+        let is_gone =
+            |(_, id): &(Timestamp, OrderId)| !hot.has(*id) && !cold.has(ColdId::Order(*id));
+        let forgotten: Vec<_> = forgotten.into_iter().filter(is_gone).collect();
+        let mut found = orders::newest(of, most + forgotten.len(), rows)?;
+        found.retain(|(Reverse(at), id)| !forgotten.contains(&(*at, *id)));
+        let moved = cold.newest(|_| true);
+        found.extend(moved.iter().filter_map(|it| of.place_of(it)).map(|it| (Reverse(it.0), it.1)));
         let of_batch = self.overlay.orders.newest(|order| of.has(order));
         found.extend(of_batch.into_iter().map(|order| (Reverse(order.placed_at), order.id)));
         found.sort_unstable();

@@ -1,6 +1,6 @@
 //! External programs that tests and benchmarks use: a fake of Stripe, the reference for webhook
 //! signatures, an API fuzzer, a mail server, a message broker, a packet filter, a file system tool,
-//! a browser, a fake of S3, a push service, Twilio's library, a certificate authority, readers of
+//! a browser, an S3 server, DuckDB, a push service, Twilio's library, a certificate authority, readers of
 //! PDF, the schema of SEPA files, two search engines, etcd and Redis. They are not part of fd, and
 //! the quick tests run without them.
 //!
@@ -23,7 +23,7 @@ const PYTHON: &[(&str, &[&str])] = &[
     ("localstripe", &["localstripe==1.15.10", "aiohttp==3.14.5", "python-dateutil==2.9.0.post0"]),
     ("standardwebhooks", &["standardwebhooks==1.1.0"]),
     ("aiosmtpd", &["aiosmtpd==1.4.6", "atpublic==9.0.0", "attrs==26.1.0"]),
-    ("moto", &["moto[s3]==5.2.7", "flask==3.1.3", "flask-cors==6.0.5"]),
+    ("duckdb", &["duckdb==2.0.1"]),
     ("twilio", &["twilio==9.14.1"]),
     ("sepaxml", &["sepaxml==2.7.0", "xmlschema==4.3.2", "elementpath==5.1.4"]),
 ];
@@ -60,6 +60,9 @@ const INSTALLED: &[(&str, &str)] = &[
 /// package in the conda-forge channel.
 const MEILISEARCH: (&str, &str) = ("meilisearch", "meilisearch=1.5.1");
 
+/// Name of each conda-forge environment of the slow tests, and its packages.
+const CONDA_FORGE: &[(&str, &[&str])] = &[("minio", &["minio-server=2025.01.20.14.49.07"])];
+
 /// Programs that can install conda-forge packages. All accept the same options.
 const CONDA: &[&str] = &["micromamba", "mamba", "conda"];
 
@@ -95,6 +98,7 @@ fn install_with(environments: &[(&str, &[&str])]) -> Result<()> {
     eprintln!("xtask: setting up what is missing of these; no service is enabled or started");
     eprintln!("  Python environments in {}: {}", folder.display(), names(environments));
     eprintln!("  npm packages there: {}", names(NPM));
+    eprintln!("  conda-forge packages there: {}", names(CONDA_FORGE));
     eprintln!("  Debian's programs, unpacked there: {}", names(UNPACKED));
     eprintln!("  Debian's programs, installed if you are root: {}", names(INSTALLED));
     eprintln!("  packages of the web apps, in web/node_modules");
@@ -103,6 +107,9 @@ fn install_with(environments: &[(&str, &[&str])]) -> Result<()> {
     }
     for (name, packages) in NPM {
         report(name, npm(name, packages));
+    }
+    for (name, packages) in CONDA_FORGE {
+        report(name, conda(name, packages));
     }
     for (program, package) in UNPACKED {
         report(program, unpack(program, package));
@@ -154,15 +161,7 @@ pub(crate) fn search_path() -> Result<OsString> {
 /// that are missing.
 pub(crate) fn install_search_engines() {
     let (name, package) = MEILISEARCH;
-    let installed = in_peers(name, &[package], |folder, packages| {
-        let conda = CONDA.iter().find(|program| run::works(program, &["--version"]));
-        let conda = conda.with_context(|| format!("needs one of {}", CONDA.join(", ")))?;
-        let mut create = Command::new(conda);
-        create.args(["create", "--yes", "--quiet", "--override-channels"]);
-        create.args(["--channel", "conda-forge", "--prefix"]).arg(folder).args(packages);
-        run::check(&mut create)
-    });
-    report(name, installed);
+    report(name, conda(name, &[package]));
     let mut versions = fs::read_dir(POSTGIS.0).into_iter().flatten().flatten();
     if versions.any(|version| version.path().join(POSTGIS.1).is_file()) {
         return;
@@ -195,6 +194,17 @@ fn python(name: &str, packages: &[&str]) -> Result<()> {
         let mut pip = Command::new(folder.join("bin/pip"));
         pip.args(["install", "--quiet", "--disable-pip-version-check"]).args(packages);
         run::check(&mut pip)
+    })
+}
+
+fn conda(name: &str, packages: &[&str]) -> Result<()> {
+    in_peers(name, packages, |folder, packages| {
+        let conda = CONDA.iter().find(|program| run::works(program, &["--version"]));
+        let conda = conda.with_context(|| format!("needs one of {}", CONDA.join(", ")))?;
+        let mut create = Command::new(conda);
+        create.args(["create", "--yes", "--quiet", "--override-channels"]);
+        create.args(["--channel", "conda-forge", "--prefix"]).arg(folder).args(packages);
+        run::check(&mut create)
     })
 }
 

@@ -5,6 +5,7 @@ use anyhow::{Result, ensure};
 use crate::run;
 
 const NO_EXTRACT: &str = "extracts of OpenStreetMap are too large for the repository";
+const MEASURES: &str = "it lets a city live for years, to give the figures in the manual";
 
 /// Checks and test functions that CI cannot run, each with the reason.
 const EXPECTED_IN_CI: &[(&str, &str)] = &[
@@ -17,6 +18,8 @@ const EXPECTED_IN_CI: &[(&str, &str)] = &[
         "its tables are not in the repository",
     ),
     ("data_folder_of_this_release_is_written", "it writes a release"),
+    ("state_of_400_days_grows_by_at_most_500_bytes_an_order", MEASURES),
+    ("node_with_ten_times_its_history_in_cold_storage_is_measured", MEASURES),
     ("cargo deny", "it takes minutes to compile; run it before a release"),
     ("security advisories", "their database needs the internet"),
 ];

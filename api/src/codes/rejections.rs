@@ -83,6 +83,7 @@ decided! {
     Rejection::RefundUnknown => RefundUnknown,
     Rejection::PayoutUnknown => PayoutUnknown,
     Rejection::PayoutMovedOn { .. } => PayoutMovedOn,
+    Rejection::Cold { .. } => HistoryAway,
     Rejection::RunNotReleased => RunNotReleased,
     Rejection::FileDownloaded { .. } => FileDownloaded,
     Rejection::CashBarred { .. } => CashBarred,

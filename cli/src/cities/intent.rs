@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 /// Last words of commands that change nothing unless they take an id. Every other command counts as
 /// a change, so that a new one cannot reach a city that nobody named.
 const READING: &str = "applications balances doctor explain export find hash head hours level list \
-    outbox overview payouts plans show stats status tail unsettled verify";
+    outbox overview payouts plans show sql stats status tail unsettled verify";
 /// Arguments with free text. An id in them says nothing about the city.
 const FREE_TEXT: [&str; 4] = ["key", "name", "note", "reason"];
 /// Commands that take the id of a visitor's home account for their account in the named city.

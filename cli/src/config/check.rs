@@ -87,10 +87,21 @@ fn problems_of(file: &Path) -> anyhow::Result<Vec<String>> {
 fn wrong_contents(config: &Config) -> Vec<Problem> {
     let problem = |key: &str, what: String| Problem { line: None, key: key.to_owned(), what };
     let mut problems = Vec::new();
-    let Secrets { city_key, vault_keys, token_keys, backup_keys, founder_password_file, .. } =
-        &config.secrets;
-    let lists =
-        [("vault_keys", vault_keys), ("token_keys", token_keys), ("backup_keys", backup_keys)];
+    let Secrets {
+        city_key,
+        vault_keys,
+        token_keys,
+        backup_keys,
+        cold_keys,
+        founder_password_file,
+        ..
+    } = &config.secrets;
+    let lists = [
+        ("vault_keys", vault_keys),
+        ("token_keys", token_keys),
+        ("backup_keys", backup_keys),
+        ("cold_keys", cold_keys),
+    ];
     let keys = lists.into_iter().flat_map(|(name, keys)| keys.iter().map(move |key| (name, key)));
     for (name, key) in std::iter::once(("city_key", city_key)).chain(keys) {
         if let Some(path) = key.file().filter(|path| !is_key(path)) {

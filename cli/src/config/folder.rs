@@ -19,6 +19,9 @@ pub(super) const CITY_KEY_BYTES: usize = 32;
 const PASSWORD_LETTERS: usize = 20;
 
 pub(super) const CITY_KEY: &str = "secrets/city-key";
+/// Keys for the vault, tokens, backups and cold storage. A leaked city key opens none of these.
+pub(super) const OTHER_KEYS: [&str; 4] =
+    ["secrets/vault-key", "secrets/token-key", "secrets/backup-key", "secrets/cold-key"];
 pub(super) const PASSWORD: &str = "secrets/founder-password";
 pub(super) const CA: &str = "tls/ca.pem";
 pub(super) const CA_KEY: &str = "tls/ca-key.pem";
@@ -108,7 +111,9 @@ impl Folder {
     }
 
     pub(super) fn secrets(&mut self) -> anyhow::Result<()> {
-        self.secret(CITY_KEY, &format!("{}\n", STANDARD.encode(random::<CITY_KEY_BYTES>()?)));
+        for file in [CITY_KEY].into_iter().chain(OTHER_KEYS) {
+            self.secret(file, &format!("{}\n", STANDARD.encode(random::<CITY_KEY_BYTES>()?)));
+        }
         const LETTERS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
         let password = random::<PASSWORD_LETTERS>()?.map(|byte| LETTERS[usize::from(byte & 31)]);
         self.secret(PASSWORD, &format!("{}\n", String::from_utf8_lossy(&password)));

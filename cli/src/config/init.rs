@@ -3,7 +3,7 @@
 
 use super::authority::Authority;
 use super::directory_file::{DirectoryFile, empty_directory};
-use super::folder::{CA, CA_KEY, CITY_KEY, Folder, PASSWORD, addresses, header};
+use super::folder::{CA, CA_KEY, CITY_KEY, Folder, OTHER_KEYS, PASSWORD, addresses, header};
 use super::place::{CityOptions, Founding};
 use super::{next_steps, public, regions, vacancy};
 use crate::exit::Exit;
@@ -280,8 +280,13 @@ fn newest_config(root: &Path) -> anyhow::Result<Config> {
     Config::parse(&text, Path::new("")).with_context(|| path.display().to_string())
 }
 
+/// Days for which a new city keeps private pictures. Disputes are looked for during 180.
+const KEEP_PRIVATE_DAYS: u32 = 200;
+
 /// Settings shared by all nodes of a new city; each node gets its own addresses and certificates.
 fn new_config(city: CityConfig, founder_login: String) -> Config {
+    let [vault_keys, token_keys, backup_keys, cold_keys] =
+        OTHER_KEYS.map(|file| vec![KeySource::File(file.into())]);
     let nowhere = SocketAddr::from((Ipv4Addr::LOCALHOST, 0));
     Config {
         city,
@@ -299,9 +304,10 @@ fn new_config(city: CityConfig, founder_login: String) -> Config {
         tls: Tls { ca: None, certificate: None, key: None, plain_on_loopback: true },
         secrets: Secrets {
             city_key: KeySource::File(CITY_KEY.into()),
-            vault_keys: vec![KeySource::City],
-            token_keys: vec![KeySource::City],
-            backup_keys: vec![KeySource::City],
+            vault_keys,
+            token_keys,
+            backup_keys,
+            cold_keys,
             founder_password_file: PASSWORD.into(),
             founder_login,
         },
@@ -313,6 +319,8 @@ fn new_config(city: CityConfig, founder_login: String) -> Config {
         tracking: cluster_config::Tracking::default(),
         cities: cluster_config::Cities::default(),
         backup: Backup::default(),
+        cold: cluster_config::Cold::default(),
+        pictures: cluster_config::Pictures { keep_private_days: Some(KEEP_PRIVATE_DAYS) },
         payments: Payments::default(),
         notices: Notices::default(),
         webhooks: Webhooks::default(),

@@ -8,18 +8,22 @@ use super::attempts::{may_use_password, since_from};
 use super::visit::{Home, SeenAtHome};
 use super::{Account, Erasure, NO_REQUEST, OperatorRole};
 use crate::authority::{is_operator, person};
+use crate::cold::{ColdId, ListedStub, hot_order, stub_of};
 use crate::courier::online::end_shift;
 use crate::deadline::{Deadline, Due};
+use crate::delivery::Delivery;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::fraud::{TraceKey, Traces};
 use crate::ids::{AccountId, RatingId};
+use crate::image::ImageHash;
 use crate::level::Level;
 use crate::limits::{OWN_ORDERS_LOOKED_AT, TEXT_LETTERS};
 use crate::moderation::Ban;
 use crate::notice::Preferences;
 use crate::notice::phone::drop_phone_of;
+use crate::order::Order;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::position::Position;
 use crate::rejection::Rejection;
@@ -133,7 +137,7 @@ pub(crate) fn erase(
 pub fn is_erasable(city: &impl View, account: &Account) -> Result<bool, Unreadable> {
     let mut eats = false;
     for id in city.newest_orders(OrderOwner::Customer(account.id), OWN_ORDERS_LOOKED_AT)? {
-        eats |= city.order(id)?.is_some_and(|order| !order.status.state().is_terminal());
+        eats |= hot_order(city, id)?.is_some_and(|order| !order.status.state().is_terminal());
     }
     let courier = match account.courier {
         Some(id) => city.courier(id)?,
@@ -180,8 +184,7 @@ fn remove_personal_texts(
         changes.write(Write::Deadline(Deadline { due_at: stamp.at, due }));
     }
     for id in orders.into_iter().skip(from) {
-        let Some(order) = city.order(id)? else { continue };
-        if let Some(rating) = city.rating(RatingId::of(order.id))?
+        if let Some(rating) = city.rating(RatingId::of(id))?
             && rating.words != Sealed::default()
         {
             let mut rating = Arc::unwrap_or_clone(rating);
@@ -189,40 +192,66 @@ fn remove_personal_texts(
             rating.revision = stamp.index;
             changes.write(Write::Rating(Arc::new(rating)));
         }
-        let delivery = match order.delivery_id {
-            Some(delivery_id) => city.delivery(delivery_id)?,
-            None => None,
-        };
-        if let Some(delivery) = delivery {
-            // A trail ends at the customer's door.
-            delete_trail(city, changes, id)?;
-            let mut delivery = Arc::unwrap_or_clone(delivery);
-            delivery.drop = square(delivery.drop);
-            let proven = &mut delivery.proven;
-            for hash in [proven.photo.take(), proven.signature.take()].into_iter().flatten() {
-                // An image encrypted with the courier's key may also show somebody else's door.
-                if city.image(hash)?.is_some_and(|image| image.keyed_to() == account_id) {
-                    changes.write(Write::DropImage(hash));
-                }
+        // A trail ends at the customer's door.
+        delete_trail(city, changes, id)?;
+        if let Some(stub) = stub_of(city, ColdId::Order(id))? {
+            // The file has a rounded door, and its texts cannot be read without the person's key.
+            if let Some(ListedStub::Order { proofs, .. }) = &stub.listed {
+                drop_proofs(city, changes, account_id, proofs.iter().copied())?;
             }
+            continue;
+        }
+        let Some(order) = city.order(id)? else { continue };
+        if let Some(delivery) = order.delivery_id.map(|id| city.delivery(id)).transpose()?.flatten()
+        {
+            let mut delivery = Arc::unwrap_or_clone(delivery);
+            drop_proofs(city, changes, account_id, delivery.proven.pictures())?;
+            clear_delivery(&mut delivery);
             delivery.revision = stamp.index;
             changes.write(Write::Delivery(Arc::new(delivery)));
         }
         let mut order = Arc::unwrap_or_clone(order);
-        if let Some(destination) = &mut order.destination {
-            destination.position = square(destination.position);
-            destination.address = Sealed::default();
-        }
-        order.note = Sealed::default();
-        order.contact = None;
+        clear_order(&mut order);
         order.revision = stamp.index;
         changes.write(Write::Order(Arc::new(order)));
     }
     Ok(())
 }
 
+/// Deletes the pictures of a delivery to an erased customer.
+pub(crate) fn drop_proofs(
+    city: &impl View,
+    changes: &mut Changes,
+    customer_id: AccountId,
+    pictures: impl IntoIterator<Item = ImageHash>,
+) -> Result<(), Unreadable> {
+    for hash in pictures {
+        // An image encrypted with the courier's key may also show somebody else's door.
+        if city.image(hash)?.is_some_and(|image| image.keyed_to() == customer_id) {
+            changes.write(Write::DropImage(hash));
+        }
+    }
+    Ok(())
+}
+
+/// Removes the customer's personal data from an order.
+pub(crate) fn clear_order(order: &mut Order) {
+    if let Some(destination) = &mut order.destination {
+        destination.position = square(destination.position);
+        destination.address = Sealed::default();
+    }
+    order.note = Sealed::default();
+    order.contact = None;
+}
+
+/// Removes the customer's personal data from a delivery.
+pub(crate) fn clear_delivery(delivery: &mut Delivery) {
+    delivery.drop = square(delivery.drop);
+    (delivery.proven.photo, delivery.proven.signature) = (None, None);
+}
+
 /// Rounds a position to about a square kilometre.
-fn square(at: Position) -> Position {
+pub(crate) fn square(at: Position) -> Position {
     const COARSE_E7: i32 = 100_000;
     let coarse = |e7: i32| e7 - e7.rem_euclid(COARSE_E7);
     Position { lat_e7: coarse(at.lat_e7), lng_e7: coarse(at.lng_e7) }

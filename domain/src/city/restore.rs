@@ -151,6 +151,9 @@ pub(crate) fn require_open(
         !matches!(**attempt, AttemptCommand::SendCode(_))
     } else if let Command::Access(access) = command {
         matches!(&**access, AccessCommand::Visit(visit) if visit.is_needed_while_closed())
+    } else if let Command::Cold(cold) = command {
+        // Operators may change old orders.
+        matches!(**cold, crate::cold::ColdCommand::Recall(_))
     } else {
         matches!(
             command,

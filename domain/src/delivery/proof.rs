@@ -70,6 +70,13 @@ pub enum ProofNeeded {
     Code,
 }
 
+impl StoredProof {
+    /// The photo and the signature, as far as there are any.
+    pub(crate) fn pictures(&self) -> impl Iterator<Item = ImageHash> + use<> {
+        [self.photo, self.signature].into_iter().flatten()
+    }
+}
+
 pub(crate) fn attach_proof(
     city: &impl View,
     stamp: &Stamp,

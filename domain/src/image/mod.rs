@@ -4,7 +4,9 @@ pub(crate) mod put;
 
 pub use put::PutImage;
 
+use crate::cold::BlockPlace;
 use crate::ids::AccountId;
+use crate::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
@@ -69,8 +71,14 @@ pub struct Image {
     /// encrypted with the customer's key, so that it is erased with the customer.
     #[serde(default)]
     pub closed_for: Option<AccountId>,
-    /// Sizes of the image, smallest first.
+    /// Sizes of the image, smallest first. Empty if they are in cold storage.
     pub variants: Vec<Variant>,
+    /// Time of the upload. `None` below feature level 3.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stored_at: Option<Timestamp>,
+    /// Block of cold storage that has the sizes. `None` while they are in the state.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cold: Option<BlockPlace>,
     /// Index of the log entry that stored the image.
     pub revision: u64,
 }

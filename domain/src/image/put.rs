@@ -58,7 +58,8 @@ pub(crate) fn put_image(
     let mut changes = Changes::new(stamp);
     trace.save(&mut changes);
     let revision = stamp.index;
-    let image = Image { hash, owner, private, closed_for, variants, revision };
+    let (stored_at, cold) = ((stamp.level >= Level::THREE).then_some(stamp.at), None);
+    let image = Image { hash, owner, private, closed_for, variants, stored_at, cold, revision };
     changes.write(Write::Image(Arc::new(image)));
     changes.event(Event::ImagePut { hash });
     Ok(changes.yes())

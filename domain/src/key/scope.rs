@@ -105,7 +105,7 @@ impl Scope {
             Command::Moderation(_) | Command::Fraud(_) | Command::Company(_) => None,
             Command::FireDeadline(_) | Command::RaiseLevel(_) | Command::Tracking(_) => None,
             Command::Operate(_) | Command::Restore(_) | Command::Dispatch(_) => None,
-            Command::StoreCertificates(_) | Command::Books(_) => None,
+            Command::StoreCertificates(_) | Command::Books(_) | Command::Cold(_) => None,
         }
     }
 }

@@ -3,6 +3,7 @@
 //! Each step reads the current state, not the original command. So if somebody is unbanned a moment
 //! later, their ratings count again, and a repeated step finds nothing to do.
 
+use crate::cold::{ColdId, hot_order, stub_of};
 use crate::deadline::{Deadline, Due};
 use crate::entry::Stamp;
 use crate::ids::{OrderId, RatingId};
@@ -27,8 +28,10 @@ pub(crate) fn follow_orders(
 ) -> Result<(), Unreadable> {
     let due_at = changes.stamp().at;
     for order_id in city.newest_orders(of, BAN_ORDERS)? {
-        let Some(order) = city.order(order_id)? else { continue };
-        let open = match order.status.state() {
+        // An order in cold storage has ended.
+        let state =
+            hot_order(city, order_id)?.map_or(OrderState::Completed, |it| it.status.state());
+        let open = match state {
             OrderState::Pending | OrderState::Placed => {
                 cancel_open || matches!(of, OrderOwner::Restaurant(_))
             }
@@ -56,21 +59,25 @@ pub(crate) fn apply_ban_to_order(
     deadline: Deadline,
     order_id: OrderId,
 ) -> Result<Outcome, Stop> {
+    let mut changes = Changes::new(stamp);
+    changes.write(Write::DropDeadline(deadline));
+    if let Some(rating) = city.rating(RatingId::of(order_id))? {
+        let customer = city.account(rating.customer_id)?.ok_or(Rejection::NotDue)?;
+        let out = customer.is_banned_at(stamp.at);
+        if needs_recount(&rating, out) {
+            recount(city, &mut changes, Arc::unwrap_or_clone(rating), out)?;
+        }
+        return Ok(changes.yes());
+    }
+    if stub_of(city, ColdId::Order(order_id))?.is_some() {
+        return Ok(changes.yes());
+    }
     let order = city.order(order_id)?.ok_or(Rejection::NotDue)?;
     let (Some(customer), Some(restaurant)) =
         (city.account(order.customer_id)?, city.restaurant(order.restaurant_id)?)
     else {
         return Err(Rejection::NotDue.into());
     };
-    if let Some(rating) = city.rating(RatingId::of(order_id))? {
-        let out = customer.is_banned_at(stamp.at);
-        let mut changes = Changes::new(stamp);
-        changes.write(Write::DropDeadline(deadline));
-        if needs_recount(&rating, out) {
-            recount(city, &mut changes, Arc::unwrap_or_clone(rating), out)?;
-        }
-        return Ok(changes.yes());
-    }
     let mut case = OrderCase::load(city, stamp, order_id)?.ok_or(Rejection::NotDue)?;
     case.write(Write::DropDeadline(deadline));
     let of_kitchen = restaurant.ban.as_ref().filter(|ban| ban.holds_at(stamp.at));

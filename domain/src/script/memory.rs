@@ -78,6 +78,10 @@ pub struct MemoryCity {
     pub qualities: BTreeMap<QualitySubject, Arc<Quality>>,
     pub trails: BTreeMap<OrderId, Arc<Trail>>,
     pub level: Option<Arc<CityLevel>>,
+    pub cold: Option<Arc<ColdProgress>>,
+    pub cold_batches: BTreeMap<u64, Arc<ColdBatch>>,
+    pub cold_stubs: BTreeMap<ColdId, Arc<ColdStub>>,
+    pub cold_waiting: BTreeMap<ColdId, Arc<ColdWaiting>>,
     pub deadlines: BTreeSet<Deadline>,
     pub works: BTreeMap<WorkId, Arc<Work>>,
     /// Log index of the last entry whose events were deleted from the feed.
@@ -172,6 +176,9 @@ macro_rules! writes {
                     Write::DropDeadline(it) => drop(self.deadlines.remove(&it)),
                     Write::Work(id, it) => self.works.put(id, Arc::new(it)),
                     Write::DropWork(id) => drop(self.works.remove(&id)),
+                    Write::DropLedger(place) => drop(self.ledger.remove(&place)),
+                    // This state has neither an audit chain nor lists of ledger entries.
+                    Write::CutAudit(..) | Write::LedgerBlock(..) | Write::DropLedgerBlock(..) => {}
                     Write::TrimFeed(upto) => {
                         self.feed_trimmed = upto;
                         self.feed.retain(|((index, _), _)| *index > upto);
@@ -188,7 +195,11 @@ macro_rules! reads {
     ($($(#[$doc:meta])* $field:ident: $name:ident($($arg:ident: $of:ty),*) -> $kind:ty = $key:expr,
         $write:tt;)*) => {
         $(fn $name(&self, $($arg: $of),*) -> RecordResult<$kind> {
-            Ok(self.$field.read($key))
+            let found = self.$field.read($key);
+            if let Some(id) = crate::cold_id!($name, $key).filter(|_| found.is_none()) {
+                crate::cold::require_unmoved(self, id)?;
+            }
+            Ok(found)
         })*
     };
 }
@@ -206,9 +217,12 @@ impl View for MemoryCity {
     }
 
     fn newest_orders(&self, of: OrderOwner, most: usize) -> Result<Vec<OrderId>, Unreadable> {
-        let mut orders: Vec<_> = self.orders.values().filter(|order| of.has(order)).collect();
-        orders.sort_by_key(|order| (std::cmp::Reverse(order.placed_at), order.id));
-        Ok(orders.into_iter().take(most).map(|order| order.id).collect())
+        let hot =
+            self.orders.values().filter(|order| of.has(order)).map(|it| (it.placed_at, it.id));
+        let cold = self.cold_stubs.values().filter_map(|stub| of.place_of(stub));
+        let mut orders: Vec<_> = hot.chain(cold).collect();
+        orders.sort_by_key(|(placed_at, id)| (std::cmp::Reverse(*placed_at), *id));
+        Ok(orders.into_iter().take(most).map(|(_, id)| id).collect())
     }
 
     fn feed_trimmed(&self) -> Result<u64, Unreadable> {

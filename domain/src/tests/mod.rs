@@ -8,6 +8,7 @@ mod books;
 mod calendar;
 mod claims;
 mod codes;
+mod cold;
 mod coupons;
 mod deliveries;
 mod dispatch;

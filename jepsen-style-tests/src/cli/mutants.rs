@@ -73,8 +73,8 @@ struct MutantTrigger {
     only: Option<&'static str>,
 }
 
-/// Workload and fault that expose a bug. `None` if only the simulation can inject the fault at the
-/// right moment.
+/// Workload and fault that expose a bug. `None` if only the simulation or a test can inject the
+/// fault at the right moment.
 fn hunting_ground(mutant: Mutant) -> Option<MutantTrigger> {
     let (workload, kind, only) = match mutant {
         // Entries that a majority has synced survive a power loss of the other nodes, so all nodes
@@ -94,7 +94,7 @@ fn hunting_ground(mutant: Mutant) -> Option<MutantTrigger> {
         Mutant::EarlyTimer => (Workload::Orders, FaultKind::Pause, None),
         Mutant::ChecksumIgnored => (Workload::Register, FaultKind::Corruption, Some("Wal")),
         Mutant::OutboxDropped => (Workload::Travel, FaultKind::CityDown, None),
-        Mutant::VoteNotSynced => return None,
+        Mutant::VoteNotSynced | Mutant::RevisionIgnored => return None,
     };
     Some(MutantTrigger { workload, kind, only })
 }
@@ -112,6 +112,9 @@ pub(super) async fn mutants(options: Options, fdnode: Option<&Path>) -> Result<u
     for mutant in wanted {
         match hunting_ground(mutant) {
             Some(ground) => hunts.push(hunt(mutant, ground, &options, fdnode).await?),
+            None if mutant == Mutant::RevisionIgnored => {
+                say(&format!("{mutant}: a test detects it (cargo xtask test -p domain cold)"));
+            }
             None => say(&format!(
                 "{mutant}: only simulated cities can detect it (cargo xtask simulate)"
             )),

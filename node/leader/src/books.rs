@@ -80,7 +80,7 @@ fn invoices(view: &CityView, month: LocalDate) -> Result<BooksCommand, storage::
         let Some(id) = stored.restaurant_id else { continue };
         let has_commission = stored.sums.earnings.contains_key(&PostingKind::Commission)
             || stored.sums.taxes.iter().any(|row| row.item == SoldItem::Commission);
-        if has_commission && view.paper(PaperId::of_invoice(id, month))?.is_none() {
+        if has_commission && !view.has_paper(PaperId::of_invoice(id, month))? {
             restaurants.insert(id);
         }
         if restaurants.len() == INVOICES_AT_ONCE {

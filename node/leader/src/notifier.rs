@@ -190,7 +190,8 @@ impl Notifier {
 
     /// Plans the messages about these events, until there are enough for one log entry.
     fn plan(&self, events: &[FeedEvent]) -> Result<Batch, Unreadable> {
-        let view = self.desk.reader.view();
+        // Messages must not wait for cold storage. Events about moved orders plan none.
+        let view = self.desk.reader.view().recent();
         let people = self.people(&view);
         let offered = self.desk.providers.offered();
         let mut batch = Batch { to: Cursor::START, messages: Vec::new(), facts: 0 };

@@ -117,17 +117,11 @@ impl Pictures {
             PictureAudience::Customer(customer, _) => Some(customer),
         };
         let hash = name(vault, owner, &upload, seen_by);
-        let turn = tokio::time::timeout(TURN_WITHIN, Arc::clone(&self.turns).acquire_owned());
-        let Ok(Ok(turn)) = turn.await else {
-            return Err(PictureError::Busy);
-        };
-        let ready = tokio::task::spawn_blocking(move || {
-            let ready = make_ready(&upload);
-            // Released only after the work, even if the request was cancelled.
-            drop(turn);
-            ready
-        });
-        let ready = ready.await.map_err(PictureError::Failed)??;
+        let mut ready = self.convert(upload).await?;
+        if closed_for.is_some() {
+            // Private pictures are many and rarely seen, so narrower files are made on request.
+            ready.drain(..ready.len().saturating_sub(1));
+        }
         let variant = |ready: ScaledJpeg| {
             let bytes = match closed_for {
                 Some(whom) => vault.seal_bytes(whom, &ready.bytes)?,
@@ -139,6 +133,42 @@ impl Pictures {
         let private = closed_for.is_some();
         let closed_for = closed_for.filter(|whom| *whom != owner);
         Ok(PutImage { hash, private, closed_for, variants })
+    }
+
+    /// Returns the file that fits a wanted width, like [`file`]. Makes a narrower one of a picture
+    /// that is stored in one width.
+    ///
+    /// # Errors
+    /// If too many pictures are being converted.
+    pub async fn fitting(
+        &self,
+        vault: &Vault,
+        image: &Image,
+        width: u32,
+    ) -> Result<Option<Vec<u8>>, PictureError> {
+        let Some(stored) = file(vault, image, width) else { return Ok(None) };
+        let narrowest = api::images::WIDTHS[0];
+        if image.variants.iter().any(|variant| variant.width <= width.max(narrowest)) {
+            return Ok(Some(stored));
+        }
+        let mut made = self.convert(stored.into()).await?;
+        made.retain(|it| it.width <= width.max(narrowest));
+        Ok(made.pop().map(|it| it.bytes))
+    }
+
+    /// Makes the files of all widths, as soon as it is this picture's turn.
+    async fn convert(&self, upload: bytes::Bytes) -> Result<Vec<ScaledJpeg>, PictureError> {
+        let turn = tokio::time::timeout(TURN_WITHIN, Arc::clone(&self.turns).acquire_owned());
+        let Ok(Ok(turn)) = turn.await else {
+            return Err(PictureError::Busy);
+        };
+        let ready = tokio::task::spawn_blocking(move || {
+            let ready = make_ready(&upload);
+            // Released only after the work, even if the request was cancelled.
+            drop(turn);
+            ready
+        });
+        ready.await.map_err(PictureError::Failed)?
     }
 }
 
@@ -424,6 +454,8 @@ mod tests {
             pictures.wish(&vault, alice, upload.clone(), PictureAudience::Owner).await.unwrap();
         assert_eq!(again.hash, closed.hash, "the same upload is the same picture");
         let kept = |wish: PutImage, owner| Image {
+            stored_at: None,
+            cold: None,
             hash: wish.hash,
             owner,
             private: wish.private,

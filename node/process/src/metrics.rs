@@ -3,6 +3,7 @@
 mod backup;
 mod catalog;
 mod cities;
+mod cold;
 mod dispatch;
 mod machine;
 mod positions;
@@ -62,6 +63,7 @@ struct MetricFamilies {
     feed_index: Gauge,
     streams: Gauge,
     backup: Backup,
+    cold: cold::Cold,
     reach: reach::ReachMetrics,
     cities: cities::CityMetrics,
     revocations: revocations::RevocationMetrics,
@@ -232,6 +234,7 @@ impl Metrics {
             money: Money::new(&mut registry),
             outside: OutboundMetrics::new(&mut registry),
             backup: Backup::new(&mut registry),
+            cold: cold::Cold::new(&mut registry),
             reach: reach::ReachMetrics::new(&mut registry),
             cities: cities::CityMetrics::new(&mut registry),
             revocations: revocations::RevocationMetrics::new(&mut registry),

@@ -6,6 +6,7 @@
 //! | program | requests, connections, tasks of the leader | normal |
 //! | long reads | searches, lists, exports, the search index | lower |
 //! | passwords | hashes | idle time only |
+//! | cold storage | reads of old records from files | normal |
 //!
 //! A search uses a thread for some milliseconds. Sixteen searches at once on the threads of the log
 //! would delay the leader's heartbeats, and the city would elect another leader.
@@ -41,6 +42,8 @@ const LOWER: u8 = 35;
 const LONG_READS: usize = 512;
 /// Maximum number of long reads that occupy a whole thread each, such as exports of all data.
 const BLOCKING: usize = 16;
+/// Maximum number of requests that wait for cold storage. Each occupies a thread meanwhile.
+pub const COLD_WAITERS: usize = 32;
 /// Maximum time to wait for the end of the threads when the node stops.
 const END_WITHIN: Duration = Duration::from_secs(5);
 
@@ -84,9 +87,19 @@ impl Threads {
         let mut threads = Builder::new_multi_thread();
         threads
             .worker_threads(cores().saturating_sub(1).max(1))
-            .max_blocking_threads(BLOCKING)
+            .max_blocking_threads(BLOCKING + COLD_WAITERS)
             .thread_name("long-reads")
             .on_thread_start(|| set_nice(LOWER));
+        Ok(Self { runtime: Some(threads.enable_all().build()?) })
+    }
+
+    /// Creates the thread that reads cold storage while other threads wait for it.
+    ///
+    /// # Errors
+    /// If the system provides no threads.
+    pub fn of_cold_storage() -> io::Result<Self> {
+        let mut threads = Builder::new_multi_thread();
+        threads.worker_threads(1).max_blocking_threads(2 * COLD_WAITERS).thread_name("cold");
         Ok(Self { runtime: Some(threads.enable_all().build()?) })
     }
 

@@ -101,6 +101,8 @@ pub(super) async fn run(
     if let Some(problem) = census.problem().filter(|_| config.backup.vault.to.is_some()) {
         bail!("{problem}. `fdctl backup create` uploads all keys of a running city again");
     }
+    let missing = crate::cold::missing_files(config, replay.reader().view()).await?;
+    ensure!(missing.is_empty(), "the city could not show its history: {}", missing.join("; "));
     let (seconds, people_without_key) = (began.elapsed().as_secs(), census.missing.len());
     Ok(DrillReport {
         from_index: first,

@@ -2,6 +2,7 @@
 //! changes, which it undoes and lists.
 
 use super::replay;
+use crate::cold::{Places, attach_reader};
 use archive::Archive;
 use domain::audit::{AuditEntry, AuditVerdict};
 use domain::ids::AccountId;
@@ -9,6 +10,7 @@ use domain::time::Timestamp;
 use raft::{Replay, ReplayLimit};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
+use std::sync::Arc;
 use storage::{CityView, PAGE};
 
 /// Commands that are listed one by one, under their headings. All others are counted.
@@ -99,6 +101,8 @@ pub(super) struct RestoredMoment<'a> {
     pub(super) state: &'a Replay,
     pub(super) incarnation: u64,
     pub(super) currency: &'a str,
+    /// Places of cold storage, which may have a part of the later audit chain.
+    pub(super) cold: Option<Arc<Places>>,
     /// Temporary folder for one later state.
     pub(super) scratch: &'a Path,
 }
@@ -111,12 +115,18 @@ impl LaterChanges {
         let compared = Box::pin(async {
             let (_, last) = replay::before(archive, &[of], ReplayLimit::End, then.scratch).await?;
             let replayed = replay::go_on(archive, of, &last, ReplayLimit::End).await;
+            if let Some(places) = &then.cold {
+                attach_reader(places, &last.reader(), None)?;
+            }
             let (later, restored) = (last.reader().view(), then.state.reader().view());
             // An earlier restore has undone and listed the rest of older incarnations.
             let is_undone = of >= then.incarnation;
             self.compare_people(&restored, &later, is_undone)?;
             if is_undone {
-                self.read_commands(&later, first_difference(&restored, &later)?, then.currency)?;
+                let from = first_difference(&restored, &later, then.state.applied())?;
+                if let Err(error) = self.read_commands(&later, from, then.currency) {
+                    self.unread.push(format!("Later changes cannot all be listed: {error:#}"));
+                }
             }
             reached = Some(Timestamp(last.at_ms()?));
             replayed
@@ -224,8 +234,14 @@ impl LaterChanges {
 
 /// Returns the log index from which the audit chain of `later` has entries that `restored` lacks.
 /// Each entry contains the hash of the one before, so all entries before an equal one are equal.
-fn first_difference(restored: &CityView, later: &CityView) -> anyhow::Result<u64> {
-    let (mut low, mut high) = (0, u64::MAX);
+/// `restored` ends at the log index `end`. Entries in cold storage count as equal.
+fn first_difference(restored: &CityView, later: &CityView, end: u64) -> anyhow::Result<u64> {
+    let moved = later.cold_progress()?.audit_upto;
+    if moved > end {
+        return Ok(end + 1);
+    }
+    let moved = moved.max(restored.cold_progress()?.audit_upto);
+    let (mut low, mut high) = (if moved > 0 { moved + 1 } else { 0 }, u64::MAX);
     while low < high {
         let middle = u64::midpoint(low, high);
         match later.audit_range(middle, 1)?.first() {

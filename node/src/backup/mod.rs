@@ -3,6 +3,7 @@
 //! (keys.rs). Requests never wait for any of it. restore.rs restores a city.
 
 mod base;
+mod cold_prune;
 mod commands;
 mod drill;
 mod from_node;
@@ -16,6 +17,7 @@ mod replay;
 mod restore;
 mod verify;
 
+pub use cold_prune::ColdPrune;
 pub use commands::BackupCommand;
 pub(crate) use from_node::from_node;
 pub(crate) use from_snapshot::from_snapshot;

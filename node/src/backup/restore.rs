@@ -126,7 +126,11 @@ impl FromBackup {
         let (index, at) = (replay.applied(), Timestamp(replay.at_ms()?));
         let hash = (until != ReplayLimit::End).then(|| replay::hash(&replay)).transpose()?;
         let (scratch, currency) = (&dir.join("restore-newest.part"), config.city.currency.as_str());
-        let then = RestoredMoment { state: &replay, incarnation: of, currency, scratch };
+        // A restore needs no cold storage, so settings that cannot be read only shorten its notes.
+        let cold =
+            secrets::of_city(config).and_then(|(key, _)| crate::cold::Places::of(config, &key));
+        let cold = cold.ok().flatten();
+        let then = RestoredMoment { state: &replay, incarnation: of, currency, cold, scratch };
         let (later, opened) = self.later(config, &archive, opened, &then).await?;
         let mut notes = later.in_words();
         match read_vault(config, &opened, &mut people).await {

@@ -65,6 +65,9 @@ impl Verification {
         if !opened.is_empty() {
             found.problems.extend(read_vault(config, &opened, &mut keys).await?);
         }
+        if let Some(state) = &state {
+            found.problems.extend(crate::cold::missing_files(config, state.reader().view()).await?);
+        }
         let census = state.map(|state| KeyCensus::of(&state, &keys)).transpose()?;
         let has_vault = config.backup.vault.to.is_some();
         found.problems.extend(census.as_ref().and_then(KeyCensus::problem).filter(|_| has_vault));

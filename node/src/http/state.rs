@@ -116,5 +116,6 @@ node_parts! {
     pub brief_reads: BriefReads,
     pub hosting: Arc<Hosting>,
     pub backup: BackupState,
+    pub cold: crate::cold::ColdStorage,
     pub certificates: OrderedCertificates,
 }

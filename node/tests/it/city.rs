@@ -157,6 +157,11 @@ impl TestCity {
         self.nodes.iter().flatten().map(|it| it.node.city().applied()).max().unwrap()
     }
 
+    /// The log of a running node, for tests that propose commands without HTTP.
+    pub(crate) fn log(&self, node: usize) -> &raft::CityHandle {
+        self.nodes[node - 1].as_ref().unwrap().node.city()
+    }
+
     /// Numbers of the running nodes.
     pub(crate) fn running(&self) -> Vec<usize> {
         (1..=self.nodes.len()).filter(|node| self.nodes[node - 1].is_some()).collect()

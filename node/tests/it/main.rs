@@ -9,6 +9,7 @@ mod catch_up;
 mod cities;
 mod city;
 mod cluster;
+mod cold;
 mod couriers;
 mod events;
 mod fake_stripe;

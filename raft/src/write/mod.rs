@@ -5,3 +5,4 @@ pub(crate) mod forward;
 pub(crate) mod gate;
 mod gather;
 pub(crate) mod propose;
+mod recall;

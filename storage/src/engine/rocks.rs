@@ -192,6 +192,34 @@ impl RocksEngine {
         })
     }
 
+    /// Returns the size of all files with rows, in bytes.
+    pub(crate) fn file_bytes(&self) -> u64 {
+        self.db.live_files().unwrap_or_default().iter().map(|file| file.size as u64).sum()
+    }
+
+    /// Returns the first keys of the files in a column's deepest level, in order.
+    pub(crate) fn file_starts(&self, column: Column) -> Vec<Vec<u8>> {
+        let mut files = self.db.live_files().unwrap_or_default();
+        files.retain(|file| file.column_family_name == column.name() && file.level > 0);
+        let deepest = files.iter().map(|file| file.level).max();
+        let files = files.into_iter().filter(|file| Some(file.level) == deepest);
+        let mut starts: Vec<_> = files.filter_map(|file| file.start_key).collect();
+        starts.sort_unstable();
+        starts
+    }
+
+    /// Compacts a range of a column, beside the automatic compactions.
+    pub(crate) fn compact(&self, column: Column, from: Option<&[u8]>, to: Option<&[u8]>) {
+        let mut options = rocksdb::CompactOptions::default();
+        options.set_exclusive_manual_compaction(false);
+        options.set_bottommost_level_compaction(rocksdb::BottommostLevelCompaction::ForceOptimized);
+        self.db.compact_range_cf_opt(self.family(column), from, to, &options);
+    }
+
+    pub(crate) fn end_background_work(&self) {
+        self.db.cancel_all_background_work(false);
+    }
+
     /// Creates hard links to the SST files. Never use `create_checkpoint_with_log_size(> 0)`:
     /// without a WAL, it would omit writes.
     pub(crate) fn checkpoint(&self, to: &Path) -> Result<(), Error> {

@@ -297,6 +297,7 @@ fn told(error: Error) -> io::Error {
         | Error::UnknownColumn { .. }
         | Error::LogStopped
         | Error::BehindRetention { .. }
+        | Error::Cold(_)
         | Error::Unencodable { .. } => io::Error::other(error),
     }
 }

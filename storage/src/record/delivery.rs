@@ -3,7 +3,10 @@
 
 use super::{IndexRow, Record};
 use crate::column::{Column, KeyKind};
+use crate::error::Error;
+use crate::query::CityView;
 use crate::row::{KeyReader, RowKey};
+use domain::cold::ColdId;
 use domain::delivery::{Delivery, DeliveryState};
 use domain::ids::DeliveryId;
 
@@ -22,6 +25,10 @@ impl Record for Delivery {
                 RowKey::new(KeyKind::UnassignedDelivery).time(self.ready_at).bytes(&self.id.0);
             into.push(IndexRow::new(Column::Queues, row));
         }
+    }
+
+    fn moved(view: &CityView, id: DeliveryId) -> Result<Option<Self>, Error> {
+        Ok(view.cold_case(ColdId::Delivery(id))?.and_then(|case| case.delivery))
     }
 }
 

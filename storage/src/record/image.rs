@@ -1,17 +1,46 @@
 //! Images in all their widths. Key: kind, hash. They have their own column, since they are
-//! megabytes large and never change.
+//! megabytes large. Those with a date are in one list, oldest first: kind, class, padding, time,
+//! hash.
 
-use super::Record;
+use super::{IndexRow, Record};
+use crate::cold::{DatedPicture, PictureClass};
 use crate::column::{Column, KeyKind};
-use crate::row::RowKey;
+use crate::row::{KeyReader, RowKey};
 use domain::image::{Image, ImageHash};
+
+/// Returns the start of a list of pictures. The numbers must never change.
+pub(crate) fn list(class: PictureClass) -> RowKey {
+    let class = match class {
+        PictureClass::Public => 1,
+        PictureClass::Private => 2,
+        PictureClass::Moved => 3,
+    };
+    RowKey::new(KeyKind::PictureByAge).byte(class).bytes(&[0; 15])
+}
+
+/// Returns the time and the hash in a key of a list.
+pub(crate) fn dated(row: &[u8]) -> Option<DatedPicture> {
+    let mut parts = KeyReader(row.get(1 + 16..)?);
+    Some((parts.time()?, ImageHash(parts.array()?)))
+}
 
 impl Record for Image {
     type Key = ImageHash;
     const COLUMN: Column = Column::Images;
+    const INDEXED: bool = true;
 
     fn row(key: ImageHash) -> RowKey {
         RowKey::new(KeyKind::Image).bytes(&key.0)
+    }
+
+    fn index(&self, into: &mut Vec<IndexRow>) {
+        let class = match (self.private, self.cold) {
+            (false, _) => PictureClass::Public,
+            (true, None) => PictureClass::Private,
+            (true, Some(_)) => PictureClass::Moved,
+        };
+        let row = self.stored_at.map(|at| list(class).time(at).bytes(&self.hash.0));
+        into.extend(row.map(|row| IndexRow::new(Column::Index, row)));
     }
 }
 

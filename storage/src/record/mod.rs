@@ -12,6 +12,7 @@ mod books;
 mod certificates;
 mod city;
 pub(crate) mod claim;
+pub(crate) mod cold;
 mod company;
 pub(crate) mod coupon;
 mod coupon_use;
@@ -26,7 +27,7 @@ pub(crate) mod event;
 pub(crate) mod fraud_case;
 mod fraud_rules;
 mod gateway_event;
-mod image;
+pub(crate) mod image;
 pub(crate) mod ledger;
 mod level;
 #[cfg(test)]
@@ -67,6 +68,7 @@ use crate::cache::HasCache;
 use crate::codec;
 use crate::column::Column;
 use crate::error::Error;
+use crate::query::CityView;
 use crate::row::{KeyReader, RowKey};
 use domain::time::Timestamp;
 use serde::{Serialize, de::DeserializeOwned};
@@ -110,6 +112,14 @@ pub(crate) trait Record:
     /// Adds the index keys that refer to the record in its current state. A commit writes only the
     /// difference to the old ones.
     fn index(&self, _into: &mut Vec<IndexRow>) {}
+
+    /// Reads a record that the state lacks from cold storage. `None` if it is not there.
+    ///
+    /// # Errors
+    /// The database or cold storage could not be read.
+    fn moved(_view: &CityView, _key: Self::Key) -> Result<Option<Self>, Error> {
+        Ok(None)
+    }
 }
 
 /// A key that refers to a record.

@@ -9,7 +9,10 @@
 
 use super::{IndexRow, Record};
 use crate::column::{Column, KeyKind};
+use crate::error::Error;
+use crate::query::CityView;
 use crate::row::RowKey;
+use domain::cold::ColdId;
 use domain::ids::{AccountId, OrderId, RestaurantId};
 use domain::order::{Order, OrderState};
 
@@ -26,6 +29,15 @@ pub(crate) fn of_customer(id: AccountId) -> RowKey {
 /// Returns the start of the keys of the city's orders in one state.
 pub(crate) fn of_city(state: OrderState) -> RowKey {
     RowKey::new(KeyKind::OrderOfCity).byte(state_byte(state)).bytes(&[0; 15])
+}
+
+/// Returns the starts of the lists that each order is in.
+pub(super) fn lists(
+    customer: AccountId,
+    restaurant: RestaurantId,
+    state: OrderState,
+) -> [RowKey; 3] {
+    [of_restaurant(restaurant, state), of_customer(customer), of_city(state)]
 }
 
 /// Returns the start of the keys of orders that the restaurant does not answer.
@@ -65,12 +77,7 @@ impl Record for Order {
     }
 
     fn index(&self, into: &mut Vec<IndexRow>) {
-        let state = self.status.state();
-        for list in [
-            of_restaurant(self.restaurant_id, state),
-            of_customer(self.customer_id),
-            of_city(state),
-        ] {
+        for list in lists(self.customer_id, self.restaurant_id, self.status.state()) {
             let row = list.time_backwards(self.placed_at).bytes(&self.id.0);
             into.push(IndexRow::new(Column::Index, row));
         }
@@ -82,6 +89,10 @@ impl Record for Order {
             let row = unanswered().time_backwards(self.placed_at).bytes(&self.id.0);
             into.push(IndexRow::new(Column::Index, row));
         }
+    }
+
+    fn moved(view: &CityView, id: OrderId) -> Result<Option<Self>, Error> {
+        Ok(view.cold_case(ColdId::Order(id))?.map(|case| case.order))
     }
 }
 

@@ -5,7 +5,10 @@
 
 use super::{IndexRow, Record};
 use crate::column::{Column, KeyKind};
+use crate::error::Error;
+use crate::query::CityView;
 use crate::row::RowKey;
+use domain::cold::ColdId;
 use domain::ids::PaperId;
 use domain::ledger::Payee;
 use domain::paper::{Paper, PaperKind, PaperSeries};
@@ -19,6 +22,11 @@ pub(crate) fn list(payee: Option<Payee>, kind: PaperKind) -> RowKey {
     owner.byte(kind.letter())
 }
 
+/// Returns the starts of the lists that a paper is in.
+pub(super) fn lists(payee: Option<Payee>, kind: PaperKind) -> impl Iterator<Item = RowKey> {
+    [None].into_iter().chain(payee.map(Some)).map(move |payee| list(payee, kind))
+}
+
 impl Record for Paper {
     type Key = PaperId;
     const COLUMN: Column = Column::Orders;
@@ -29,9 +37,12 @@ impl Record for Paper {
     }
 
     fn index(&self, into: &mut Vec<IndexRow>) {
-        for payee in [None].into_iter().chain(self.payee.map(Some)) {
-            into.push(IndexRow::listed(list(payee, self.kind), self.issued_at, self.id.0));
-        }
+        let lists = lists(self.payee, self.kind);
+        into.extend(lists.map(|list| IndexRow::listed(list, self.issued_at, self.id.0)));
+    }
+
+    fn moved(view: &CityView, id: PaperId) -> Result<Option<Self>, Error> {
+        view.block_with(ColdId::Paper(id))?.map(|rows| rows.paper(id).cloned()).transpose()
     }
 }
 

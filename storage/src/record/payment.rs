@@ -2,7 +2,10 @@
 
 use super::Record;
 use crate::column::{Column, KeyKind};
+use crate::error::Error;
+use crate::query::CityView;
 use crate::row::RowKey;
+use domain::cold::ColdId;
 use domain::ids::PaymentId;
 use domain::payment::Payment;
 
@@ -12,6 +15,11 @@ impl Record for Payment {
 
     fn row(key: PaymentId) -> RowKey {
         RowKey::new(KeyKind::Payment).bytes(&key.0)
+    }
+
+    fn moved(view: &CityView, id: PaymentId) -> Result<Option<Self>, Error> {
+        let case = view.cold_case(ColdId::Payment(id))?;
+        Ok(case.and_then(|case| case.payments.into_iter().find(|it| it.id == id)))
     }
 }
 

@@ -3,7 +3,10 @@
 
 use super::{IndexRow, Record};
 use crate::column::{Column, KeyKind};
+use crate::error::Error;
+use crate::query::CityView;
 use crate::row::RowKey;
+use domain::cold::ColdId;
 use domain::ids::RefundId;
 use domain::refund::Refund;
 
@@ -20,6 +23,11 @@ impl Record for Refund {
         if self.is_owed {
             into.push(IndexRow::listed(RowKey::new(KeyKind::OwedRefund), self.made_at, self.id.0));
         }
+    }
+
+    fn moved(view: &CityView, id: RefundId) -> Result<Option<Self>, Error> {
+        let case = view.cold_case(ColdId::Refund(id))?;
+        Ok(case.and_then(|case| case.refunds.into_iter().find(|it| it.id == id)))
     }
 }
 

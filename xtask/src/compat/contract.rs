@@ -20,6 +20,8 @@ pub(crate) struct Contract {
     pub(crate) metrics: Value,
     pub(crate) codes: Value,
     pub(crate) events: Value,
+    /// Columns of the open tables in cold storage, each with its type.
+    pub(crate) columns: Value,
     /// Full text of the reference configuration file of a node.
     pub(crate) node: String,
     /// Full text of the reference configuration file of the directory service, which lists the
@@ -43,6 +45,7 @@ impl Contract {
             metrics: json("metrics.json")?,
             codes: json("error-codes.json")?,
             events: json("events.json")?,
+            columns: json("cold-columns.json")?,
             node: text("node.toml")?,
             directory: text("directory.toml")?,
             tour: text("tour.md")?,
@@ -64,6 +67,7 @@ impl Contract {
             metrics: metrics::read(&format!("{of_node}{of_directory}")),
             codes: lists::codes(&text("api/src/codes.rs")?),
             events: lists::events(&text("domain/src/event.rs")?),
+            columns: lists::columns(&text("api/src/cold/tables.txt")?),
             node: text("cluster-config/reference.toml")?,
             directory: text("cluster-config/directory.toml")?,
             tour: text("docs/api/tour.md")?,
@@ -78,6 +82,7 @@ impl Contract {
             ("metrics.json", json::text(&self.metrics)),
             ("error-codes.json", json::text(&self.codes)),
             ("events.json", json::text(&self.events)),
+            ("cold-columns.json", json::text(&self.columns)),
             ("node.toml", self.node.clone()),
             ("directory.toml", self.directory.clone()),
             ("tour.md", self.tour.clone()),

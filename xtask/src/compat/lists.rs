@@ -1,5 +1,5 @@
-//! Compares error codes and types of events, which are read from their tables in the source.
-//! Entries can be added, but not removed.
+//! Compares error codes, types of events and columns of cold storage, which are read from their
+//! tables in the source. Entries can be added, but not removed.
 
 use serde_json::{Map, Value, json};
 
@@ -41,6 +41,28 @@ pub(crate) fn events(source: &str) -> Value {
         Some((name.to_owned(), json!({ "told": told, "data": fields })))
     };
     Value::Object(table.split('}').map_while(row).collect())
+}
+
+/// Reads the columns from `api/src/cold/tables.txt`, each as `table.column` with its type.
+pub(crate) fn columns(source: &str) -> Value {
+    let (mut table, mut all) = ("", Map::new());
+    for line in source.lines().filter(|line| !line.starts_with('#')) {
+        match *line.split_whitespace().collect::<Vec<_>>() {
+            [name] => table = name,
+            [name, kind] => drop(all.insert(format!("{table}.{name}"), kind.into())),
+            _ => {}
+        }
+    }
+    Value::Object(all)
+}
+
+pub(crate) fn breaks_in_columns(released: &Value, today: &Value) -> Vec<Break> {
+    let changed = |name: &str, before: &Value, now: &Value| {
+        let what = format!("has type {now}, was {before}");
+        let found = Break::new(format!("column {name}"), what, "keep it, and add a new column");
+        Vec::from_iter((now != before).then_some(found))
+    };
+    grown("column", released, today, changed)
 }
 
 fn words(list: &str) -> impl Iterator<Item = &str> {
@@ -108,6 +130,16 @@ fn grown(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn column_may_be_added_but_not_removed_or_changed() {
+        let released = columns("# note\norders\n  total number\n  tip number\nrefunds\n  id text");
+        let today = columns("orders\n  total text\n  new flag\nrefunds\n  id text");
+        let found = breaks_in_columns(&released, &today);
+        let found: Vec<_> = found.iter().map(|it| it.place.as_str()).collect();
+        assert_eq!(found.len(), 2);
+        assert!(found.contains(&"column orders.total") && found.contains(&"column orders.tip"));
+    }
 
     fn keys(found: &[Break]) -> Vec<String> {
         found.iter().map(Break::key).collect()

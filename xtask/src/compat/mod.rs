@@ -63,6 +63,7 @@ fn found(released: &Contract, today: &Contract, programs: &Programs) -> Result<S
     found.extend(metrics::breaks(&released.metrics, &today.metrics));
     found.extend(lists::breaks_in_codes(&released.codes, &today.codes));
     found.extend(lists::breaks_in_events(&released.events, &today.events));
+    found.extend(lists::breaks_in_columns(&released.columns, &today.columns));
     Ok(AllowedBreaks::parse(&text(ALLOWED)?)?.sort(found))
 }
 

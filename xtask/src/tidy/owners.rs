@@ -54,6 +54,7 @@ const OWNERS: &[(&str, &[&str])] = &[
     ("async-nats", &["node", "node-outbound"]),
     ("jsonwebtoken", &["node-people"]),
     ("object_store", &["archive"]),
+    ("parquet", &["archive"]),
     ("tar", &["archive"]),
     (
         "ring",

@@ -1,6 +1,10 @@
 //! Finds programs and files that a test needs from outside the repository, and skips the test if
 //! one is missing. Only tests use this crate.
 
+mod s3;
+
+pub use s3::S3Server;
+
 use std::fmt::Display;
 use std::io::Write;
 use std::path::PathBuf;
@@ -30,7 +34,7 @@ pub fn python_program(environment: &str, name: &str) -> Option<PathBuf> {
     installed_file(environment, &format!("bin/{name}"))
 }
 
-/// Finds a file among the Python or npm packages of `cargo xtask peers`. Skips the test and returns
+/// Finds a file among the Python, npm or conda packages of `cargo xtask peers`. Skips the test and returns
 /// `None` if they are missing or incomplete.
 pub fn installed_file(environment: &str, path: &str) -> Option<PathBuf> {
     let folder = peers().map(|peers| peers.join(environment));

@@ -148,7 +148,7 @@ impl Recommender<'_> {
     fn own_dishes(&self) -> Result<Vec<(RestaurantId, DishId)>, storage::Error> {
         let Some(customer) = self.customer else { return Ok(Vec::new()) };
         let (mut dishes, mut seen) = (Vec::new(), BTreeSet::new());
-        for order in self.view.orders_of_customer(customer, None, OWN_ORDERS)?.orders {
+        for order in self.view.recent().orders_of_customer(customer, None, OWN_ORDERS)?.orders {
             let new = history::chosen_dishes(&order).filter(|id| seen.insert(*id));
             dishes.extend(new.map(|id| (order.restaurant_id, id)));
         }

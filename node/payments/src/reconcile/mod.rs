@@ -257,7 +257,13 @@ impl Reconciler {
         look: ReconcileOptions,
         report: &mut Report,
     ) -> Result<(), LookError> {
-        let Some(LocalPayment { payment, .. }) = self.ours(*payment_id)? else { return Ok(()) };
+        let ours = self.ours(*payment_id);
+        // An old payment that cannot be read must not hide newer disputes.
+        if matches!(ours, Err(storage::Error::Cold(_))) {
+            report.left += 1;
+            return Ok(());
+        }
+        let Some(LocalPayment { payment, .. }) = ours? else { return Ok(()) };
         let name = dispute.dispute_id.clone();
         for (number, finding) in compare::disputed(&payment, dispute).into_iter().enumerate() {
             match finding {

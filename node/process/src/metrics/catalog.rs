@@ -86,6 +86,7 @@ impl Metrics {
             planning: _,
             positions: _,
             tracking: _,
+            cold: _,
         } = &*metrics.parts;
         requests.answered("GET", "", 200, Duration::ZERO);
         drop(calls.get_or_create(&CallLabels { work: "", result: "" }));

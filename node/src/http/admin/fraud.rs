@@ -177,7 +177,7 @@ fn dry_run(view: &CityView, set: &RuleSet) -> ApiResult<shape::RulesTried> {
     };
     let (mut cursor, mut looked): (Option<OrderCursor>, usize) = (None, 0);
     loop {
-        let page = view.orders(&[], cursor, PAGE)?;
+        let page = view.recent().orders(&[], cursor, PAGE)?;
         for order in &page.orders {
             if order.placed_at < since {
                 return Ok(tried);

@@ -211,7 +211,7 @@ fn try_out(
     let mut sum = DryRunTotals::default();
     let mut cursor = None;
     while sum.orders < DRY_RUN_ORDERS {
-        let page = view.orders(&[], cursor, DRY_RUN_PAGE)?;
+        let page = view.recent().orders(&[], cursor, DRY_RUN_PAGE)?;
         for order in &page.orders {
             sum.add(order, again(facts, view, &terms, (moment, level), order)?);
         }

@@ -73,12 +73,14 @@ fn health(parts: &NodeParts) -> shape::Health {
         warnings: [
             status.warnings(),
             backup.warnings(),
+            parts.cold.warnings(&parts.reader.view()),
             Vec::from_iter(vault.people().warning()),
             failing,
             certificates.warnings(),
         ]
         .concat(),
         without_backup: backup.uncovered().map(str::to_owned),
+        cold_places: parts.cold.writable().map(|places| places.all.len()),
         members: status.members.iter().map(address).collect(),
         city: Some(facts.slug.clone()),
         city_number: Some(facts.city_number.0),
@@ -125,6 +127,11 @@ pub(super) async fn metrics(
     let NodeParts { metrics, city, couriers, vault, providers, .. } = &*parts;
     if let Ok(levels) = city.levels() {
         metrics.levels(levels.city.0, levels.supported.0);
+    }
+    let view = parts.reader.view();
+    let due = parts.cold.oldest_due(&view, parts.clock.now()).ok().flatten();
+    if let Ok(progress) = view.cold_progress() {
+        metrics.cold_storage(due.map_or(0, |(_, age_s)| age_s), progress.bytes, progress.recalls);
     }
     metrics.people_without_key(vault.people().without_key());
     metrics.providers_failing(&Vec::from_iter(providers.problems().iter().map(|it| it.channel)));

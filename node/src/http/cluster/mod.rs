@@ -1,6 +1,7 @@
 //! Routes about the nodes of the city: health, members, hashes, levels and backups.
 
 mod backups;
+mod cold;
 pub(crate) mod hashes;
 mod health;
 mod levels;

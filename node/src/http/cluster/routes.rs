@@ -1,6 +1,6 @@
 //! Lists the routes for probes and for managing the nodes.
 
-use super::{backups, hashes, health, levels, lost_keys};
+use super::{backups, cold, hashes, health, levels, lost_keys};
 use crate::http::route_macro::routes;
 use crate::http::subject::SubjectRoutes;
 use utoipa_axum::router::OpenApiRouter;
@@ -17,6 +17,10 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(health::snapshot))
             .routes(routes!(backups::show, backups::make))
             .routes(routes!(backups::open))
+            .routes(routes!(cold::show))
+            .routes(routes!(cold::run))
+            .routes(routes!(cold::batches))
+            .routes(routes!(cold::verify))
             .routes(routes!(lost_keys::replace))
             .routes(routes!(levels::show))
             .routes(routes!(levels::raise))

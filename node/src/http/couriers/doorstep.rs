@@ -21,7 +21,6 @@ use domain::delivery::{AttachProof, LogContact, StoredProof};
 use domain::ids::{DeliveryId, OrderId};
 use domain::image::ImageHash;
 use node_people::pictures::{self, PictureAudience, Pictures};
-use node_people::vault::Vault;
 use serde::Deserialize;
 
 /// Query of an upload of a proof of delivery: its kind, such as photo or signature, and the number
@@ -120,7 +119,7 @@ pub(super) async fn proof(
         description = "The picture"),
         (status = "default", body = Problem, description = "Not found, or you may not see it")))]
 pub(super) async fn shown(
-    State(vault): State<Vault>,
+    State(parts): State<crate::http::AppState>,
     person: Person,
     reads: Reads,
     Path((order_id, kind)): Path<(String, String)>,
@@ -140,7 +139,7 @@ pub(super) async fn shown(
     let delivery = view.delivery(DeliveryId::of(order.id))?;
     let hash = delivery.and_then(|delivery| named(&kind, &delivery.proven));
     let image = hash.map(|hash| view.image(hash)).transpose()?.flatten();
-    images::closed(&vault, image.as_deref(), asked.width)
+    images::closed(&parts, image, asked.width).await
 }
 
 fn named(kind: &str, proven: &StoredProof) -> Option<ImageHash> {

@@ -21,6 +21,7 @@ use node_process::facts::CityFacts;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 use storage::{CityView, PAGE};
 
 /// Query of a list of earnings: the period, the cursor of the page, and the format (JSON or CSV).
@@ -148,6 +149,9 @@ fn answer(
     Ok((FdIndex(index), axum::Json(answer)).into_response())
 }
 
+/// Time after which a response ends early. Entries in cold storage can each need a read.
+const GATHER_WITHIN: Duration = Duration::from_secs(3);
+
 /// Returns the ledger entries of a period, as many as fit into one response, and whether there are
 /// more.
 fn gather(
@@ -158,7 +162,7 @@ fn gather(
     let from = period.from.map_or(Timestamp(i64::MIN), |from| from.0);
     let to = period.to.map_or(Timestamp(i64::MAX), |to| to.0);
     let mut after = period.after(view)?;
-    let mut found: Vec<Arc<LedgerEntry>> = Vec::new();
+    let (mut found, began) = (Vec::new(), Instant::now());
     loop {
         let page = view.ledger_of(holder, from, after.as_deref(), PAGE)?;
         let full = page.len() == PAGE;
@@ -172,8 +176,8 @@ fn gather(
             }
             found.push(entry);
         }
-        if !full {
-            return Ok((found, false));
+        if !full || began.elapsed() >= GATHER_WITHIN {
+            return Ok((found, full));
         }
     }
 }

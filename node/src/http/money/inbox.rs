@@ -72,8 +72,8 @@ pub(super) async fn take(
         Ok(done) if done.changed => "taken",
         Ok(_) => "repeated",
         Err(Rejection::PaymentUnknown) => "unknown",
-        // The gateway sends it again until the city is open.
-        Err(why @ Rejection::CityClosed) => return Err(why.into()),
+        // The gateway sends it again until the city is open, or cold storage answers.
+        Err(why @ (Rejection::CityClosed | Rejection::Cold { .. })) => return Err(why.into()),
         Err(why) => {
             // Every retry of this event will fail too. The reconciliation with the gateway will
             // find what it reported.

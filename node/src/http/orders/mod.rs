@@ -36,6 +36,7 @@ use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use domain::account::Account;
+use domain::cold::{ColdId, ListedStub};
 use domain::delivery::Delivery;
 use domain::ids::OrderId;
 use domain::order::{Order, OrderState};
@@ -138,7 +139,8 @@ pub(super) fn tracked(
     order_id: &str,
 ) -> ApiResult<(Arc<Order>, OrderAudience)> {
     let id: OrderId = params::id(order_id, Code::OrderUnknown)?;
-    if read.stale && read.view.order(id)?.is_none() {
+    if read.stale && read.view.stub(ColdId::Order(id))?.is_none() && read.view.order(id)?.is_none()
+    {
         return Err(ApiError::new(Code::Behind));
     }
     visible(&read.view, account, order_id)
@@ -254,6 +256,16 @@ pub(super) fn visible(
 ) -> ApiResult<(Arc<Order>, OrderAudience)> {
     let unknown = || ApiError::new(Code::OrderUnknown);
     let id: OrderId = params::id(order_id, Code::OrderUnknown)?;
+    // Strangers must not learn of an order from the time or the failure of reading it.
+    if let Some(stub) = view.stub(ColdId::Order(id))?
+        && let Some(ListedStub::Order { customer_id, restaurant_id, .. }) = &stub.listed
+        && *customer_id != account.id
+        && !account.staff.contains_key(restaurant_id)
+        && account.operator.is_none()
+        && account.courier.is_none()
+    {
+        return Err(unknown());
+    }
     let order = view.order(id)?.ok_or_else(unknown)?;
     if order.customer_id == account.id {
         return Ok((order, OrderAudience::Customer));

@@ -318,7 +318,7 @@ fn newest_carried(
     customer: AccountId,
     courier_id: CourierId,
 ) -> ApiResult<Option<OrderId>> {
-    for order in view.orders_of_customer(customer, None, PAGE)?.orders {
+    for order in view.recent().orders_of_customer(customer, None, PAGE)?.orders {
         let ended = order.status.state().is_terminal();
         if ended && carrier(view, &order)? == Some(courier_id) {
             return Ok(Some(order.id));
@@ -332,7 +332,7 @@ fn newest_unrated(
     customer: AccountId,
     restaurant: RestaurantId,
 ) -> ApiResult<Option<OrderId>> {
-    let page = view.orders_of_customer(customer, None, PAGE)?;
+    let page = view.recent().orders_of_customer(customer, None, PAGE)?;
     for order in page.orders {
         let ended = order.restaurant_id == restaurant
             && matches!(order.status.state(), OrderState::Completed | OrderState::NoShow);

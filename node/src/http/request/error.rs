@@ -11,6 +11,10 @@ use domain::Rejection;
 use node_live::hub::TooManyStreams;
 use raft::{MembershipError, ProposeError, ReadError, Refusal};
 use serde_json::{Map, Value, json};
+use storage::ColdFailure;
+
+/// Delay in milliseconds after which a client may ask for records in cold storage again.
+const HISTORY_AGAIN_MS: u64 = 3_000;
 
 /// Reason why a request was rejected.
 #[derive(Clone, Debug)]
@@ -73,7 +77,18 @@ impl ApiError {
     }
 
     /// Creates an internal error. The cause is logged and not sent to the client.
-    pub(crate) fn internal(doing: &'static str, error: &dyn std::error::Error) -> Self {
+    /// A failure of cold storage among the causes is none.
+    pub(crate) fn internal(doing: &'static str, error: &(dyn std::error::Error + 'static)) -> Self {
+        let mut causes = std::iter::successors(Some(error), |error| error.source());
+        match causes.find_map(|cause| cause.downcast_ref()) {
+            Some(storage::Error::Cold(ColdFailure::Away(why))) => {
+                return Self::because(Code::HistoryAway, why).retry_after_ms(HISTORY_AGAIN_MS);
+            }
+            Some(storage::Error::Cold(ColdFailure::Damaged(why))) => {
+                return Self::because(Code::HistoryDamaged, why);
+            }
+            Some(_) | None => {}
+        }
         tracing::error!(doing, %error, "a request failed with an internal error");
         Self::new(Code::Internal)
     }
@@ -200,6 +215,7 @@ impl From<Rejection> for ApiError {
             Rejection::FileDownloaded { at } => {
                 fail.with("downloaded_at", json!(at.map(|at| at.to_string())))
             }
+            Rejection::Cold { .. } => fail.retry_after_ms(HISTORY_AGAIN_MS),
             Rejection::PayoutMovedOn { problem } => fail.with("why", json!(problem)),
             Rejection::TooEarly { from } => fail.with("from", json!(from.to_string())),
             Rejection::PinWrong { tries_left } => fail.with("tries_left", json!(tries_left)),

@@ -79,7 +79,8 @@ impl From<PictureError> for ApiError {
 /// JPEG, PNG or WebP in the body, up to 8 MiB and 25 million pixels. It is turned upright, its
 /// metadata is removed, and it is stored in widths of 320, 640 and 1280 pixels, at most 1280
 /// high. The same picture gets the same name. A private picture belongs to a claim and is shown
-/// only to the people involved, never under `/img`. Upload a proof of delivery with `POST
+/// only to the people involved, never under `/img`. A city may delete private and unused pictures
+/// after some months. Upload a proof of delivery with `POST
 /// /v1/delivery/{id}/order/{order_id}/proof` instead.
 #[utoipa::path(post, path = "/images", tag = "images", security(("bearer" = [])),
     params(("private" = Option<bool>, Query,
@@ -171,7 +172,7 @@ pub(crate) struct WidthQuery {
         description = "The picture"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn show_to_owner(
-    State(vault): State<Vault>,
+    State(parts): State<AppState>,
     person: Person,
     reads: Reads,
     Params(asked): Params<WidthQuery>,
@@ -181,7 +182,7 @@ pub(super) async fn show_to_owner(
     let operator = person.account.operator >= Some(OperatorRole::Support);
     let image = found(&reads, hash).await?;
     let image = image.filter(|image| operator || is_own(&person.caller, image));
-    closed(&vault, image.as_deref(), asked.width)
+    closed(&parts, image, asked.width).await
 }
 
 fn is_own(caller: &Caller, image: &Image) -> bool {
@@ -192,14 +193,15 @@ fn is_own(caller: &Caller, image: &Image) -> bool {
 ///
 /// # Errors
 /// `image_unknown` if there is no picture, or if it cannot be decrypted.
-pub(crate) fn closed(
-    vault: &Vault,
-    image: Option<&Image>,
+pub(crate) async fn closed(
+    parts: &AppState,
+    image: Option<Arc<Image>>,
     width: Option<u32>,
 ) -> ApiResult<Response> {
-    let width = width.unwrap_or(u32::MAX);
-    let file = image.and_then(|image| pictures::file(vault, image, width));
-    let mut response = jpeg(file.ok_or_else(|| ApiError::new(Code::ImageUnknown))?);
+    let unknown = || ApiError::new(Code::ImageUnknown);
+    let image = parts.reader.view().with_files(image.ok_or_else(unknown)?)?;
+    let file = parts.pictures.fitting(&parts.vault, &image, width.unwrap_or(u32::MAX)).await?;
+    let mut response = jpeg(file.ok_or_else(unknown)?);
     let never = HeaderValue::from_static("private, no-store");
     response.headers_mut().insert(header::CACHE_CONTROL, never);
     Ok(response)

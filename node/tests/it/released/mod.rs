@@ -6,6 +6,7 @@
 
 mod backup;
 mod books;
+mod cold;
 mod folder;
 mod level_three;
 mod level_two;

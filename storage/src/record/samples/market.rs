@@ -262,6 +262,8 @@ pub(crate) fn dish_score() -> DishScore {
 
 pub(crate) fn image() -> Image {
     Image {
+        stored_at: None,
+        cold: None,
         hash: picture(),
         owner: AccountId(id(b'a')),
         private: true,

@@ -5,7 +5,7 @@ import { useEffect } from "preact/hooks";
 import { hasCities } from "../../core/cities.ts";
 import { count, date, time } from "../../core/format.ts";
 import { call, healthOf } from "../../core/nodes.ts";
-import type { CityLevel, ClusterStatus, Health } from "../../core/schema.ts";
+import type { CityLevel, ClusterStatus, ColdStatus, Health } from "../../core/schema.ts";
 import { t as cityText } from "../../core/texts/desk-cities/index.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
@@ -21,6 +21,7 @@ import { openOver } from "../parts/over.ts";
 import { said } from "../parts/said.ts";
 import { ServerText } from "../parts/server-text.tsx";
 import { may } from "../rights.ts";
+import { ColdStorage } from "./cold.tsx";
 
 const LOOK_MS = 5_000;
 
@@ -39,7 +40,7 @@ export type Seen = {
   health?: Health;
   level?: CityLevel["members"][number];
 };
-export type City = { nodes: Seen[]; level: CityLevel };
+export type City = { nodes: Seen[]; level: CityLevel; cold?: ColdStatus };
 
 const settled = <T,>(promise: Promise<T>): Promise<T | undefined> => promise.catch(() => undefined);
 
@@ -73,7 +74,7 @@ const look = async (): Promise<City> => {
       level: level.members.find(({ id }) => id === member.id),
     };
   });
-  return { nodes, level };
+  return { nodes, level, cold: await settled(call("GET /v1/admin/cold")) };
 };
 
 export const Nodes = () => {
@@ -101,7 +102,7 @@ export const Nodes = () => {
 };
 
 export const NodesView = ({ of, onDone }: { of: City; onDone: () => unknown }) => {
-  const { nodes, level } = of;
+  const { nodes, level, cold } = of;
   return (
     <div class="stack apart">
       <section class="card side wrap">
@@ -133,6 +134,7 @@ export const NodesView = ({ of, onDone }: { of: City; onDone: () => unknown }) =
           </li>
         ))}
       </ul>
+      {cold && <ColdStorage of={cold} />}
     </div>
   );
 };

@@ -158,6 +158,20 @@ export const cityTerms = (onChange: (version: number) => void): Part => {
         supported_level: 2,
       };
     },
+    "GET /v1/admin/cold": () => ({
+      city: "marisol",
+      incarnation: 0,
+      places: ["s3://fd-history/marisol"],
+      read_only: false,
+      after_days: 45,
+      keep_years: 10,
+      stored: { orders: 1200, papers: 1200, ledger_entries: 2400, audit_entries: 9, pictures: 90 },
+      bytes: 12_300_000,
+      waiting: 0,
+      running: false,
+      audit_forgotten: 0,
+      problem: "cold.to: the bucket is full",
+    }),
     "GET /v1/admin/cluster/level": () => ({
       level: 1,
       supported_level: 2,

@@ -84,8 +84,12 @@ impl Stripe {
         account_id: AccountId,
     ) -> Result<(), NoAnswer> {
         let mut customers = self.customers_of(account_id).await?;
-        let orders = self.reader.view().orders_of_customer(account_id, None, 1);
-        let may_have_paid = !orders.is_ok_and(|page| page.orders.is_empty());
+        let orders = domain::View::newest_orders(
+            &self.reader.view(),
+            domain::OrderOwner::Customer(account_id),
+            1,
+        );
+        let may_have_paid = !orders.is_ok_and(|orders| orders.is_empty());
         // Search may not find the customer of a recent first payment, and perhaps only another node
         // has cached the id. The idempotency key of the creation returns it.
         if customers.is_empty() && may_have_paid {

@@ -285,6 +285,8 @@ pub(super) fn shown(
         through: details.map(|details| details.through),
         parts,
         other: Some(facts.money(Money(payout.amount.0 + payout.cash.0 - known))),
-        statement_id: view.paper(PaperId::of_statement(payout.id))?.map(|paper| paper.id),
+        statement_id: view
+            .has_paper(PaperId::of_statement(payout.id))?
+            .then(|| PaperId::of_statement(payout.id)),
     })
 }

@@ -80,12 +80,15 @@ pub(crate) fn exported_buyers(
     view: &CityView,
     orders: &[Arc<Order>],
 ) -> ApiResult<Vec<InvoiceTo>> {
+    let receipts =
+        |id| [Seller::Restaurant, Seller::Platform].map(|it| PaperId::of_receipt(id, it));
+    view.fetch_papers(orders.iter().flat_map(|order| receipts(order.id)))?;
     let mut all = BTreeSet::new();
     for order in orders {
         // The buyer moves to the receipts when the order ends.
         let mut buyer = order.buyer.clone();
-        for seller in [Seller::Restaurant, Seller::Platform] {
-            let receipt = view.paper(PaperId::of_receipt(order.id, seller))?;
+        for id in receipts(order.id) {
+            let receipt = view.paper(id)?;
             if let Some(Recipient::Person(sealed)) = receipt.and_then(|it| it.recipient.clone()) {
                 buyer = Some(sealed);
             }

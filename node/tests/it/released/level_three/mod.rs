@@ -1,6 +1,7 @@
 //! Commands, fields and rules that began with level 3, by subject.
 
 mod books;
+mod cold;
 mod company;
 mod contact;
 mod distances;
@@ -41,5 +42,6 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     visits::tell(scene);
     revocations::tell(scene);
     books::tell(scene);
+    cold::tell(scene);
     keys::tell(scene);
 }

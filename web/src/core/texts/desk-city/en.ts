@@ -103,6 +103,11 @@ export const en = {
   // Nodes.
   level: "Level {level}",
   held: "An operator keeps the city at this level.",
+  cold: "Cold storage",
+  cold_none: "Not set up. All history stays on the nodes.",
+  cold_holds: "Orders move there after {days} days. Moved so far: {orders}, in {size} MB.",
+  cold_moved_at: "Last move: {date}.",
+  cold_fails: "Fails",
   rises_at: "Moves to the next level automatically on {date} at {time}.",
   waits_for: "The next level is not possible yet.",
   hold: "Stay at this level",

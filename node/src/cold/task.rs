@@ -1,0 +1,165 @@
+//! Runs the work of cold storage when it is due. Every node notes its mark, and gives back
+//! space. The leader moves records every hour, and when an operator asks.
+
+use super::mover::Mover;
+use super::{ColdStorage, pictures, space};
+use anyhow::{Context, bail};
+use domain::cold::{ColdCommand, ColdNote, ColdProgress};
+use domain::limits::TEXT_LETTERS;
+use domain::sales::PastCursor;
+use domain::time::{DAY_MS, HOUR_MS, MINUTE_MS, Timestamp};
+use domain::{Actor, Command, Level, Proposal, Verdict};
+use node_process::clock::Clock;
+use node_process::facts::CityFacts;
+use node_process::metrics::Metrics;
+use node_process::threads::LongReads;
+use raft::CityHandle;
+use std::sync::Arc;
+use std::time::Duration;
+use storage::{CityView, Reader};
+use tokio_util::sync::CancellationToken;
+
+/// Interval for looking for work.
+pub(super) const LOOK_EVERY: Duration = Duration::from_millis(500);
+/// Timeout for the result of a command.
+const VERDICT_WITHIN: Duration = Duration::from_secs(10);
+/// Pauses between two runs, in milliseconds: after one that has succeeded, and one that has failed.
+const RUN_AFTER_MS: [i64; 2] = [HOUR_MS, MINUTE_MS];
+
+/// Parts of the node that the tasks use.
+#[derive(Clone)]
+pub(crate) struct ColdTask {
+    pub(crate) cold: ColdStorage,
+    pub(crate) city: CityHandle,
+    pub(crate) reader: Reader,
+    pub(crate) facts: Arc<CityFacts>,
+    pub(crate) clock: Clock,
+    pub(crate) metrics: Metrics,
+    pub(crate) long_reads: LongReads,
+}
+
+/// Times of the leader's next work. They begin again with each leader.
+#[derive(Debug, Default)]
+struct Schedule {
+    run_at: Timestamp,
+    unused_at: Timestamp,
+    /// Log index of the last request for which a run has begun.
+    request: Option<u64>,
+}
+
+impl ColdTask {
+    /// Runs the tasks until `stop`. A node without the settings has none.
+    pub(crate) async fn run(self, stop: CancellationToken) {
+        if self.cold.places.is_none() && self.cold.keep_private_days.is_none() {
+            return;
+        }
+        let long_reads = self.long_reads.clone();
+        let tasks = Box::pin(async move {
+            tokio::join!(self.lead(), self.note_marks(), space::run(&self));
+        });
+        stop.run_until_cancelled(long_reads.run(tasks)).await;
+    }
+
+    pub(super) fn progress(&self) -> Result<Arc<ColdProgress>, storage::Error> {
+        self.reader.view().cold_progress()
+    }
+
+    /// Runs slow work with a view of the city, on a thread that may block.
+    pub(super) async fn read<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(CityView) -> anyhow::Result<T> + Send + 'static,
+    ) -> anyhow::Result<T> {
+        let view = self.reader.view();
+        self.long_reads.block(move || work(view)).await.context("this node is stopping")?
+    }
+
+    /// Proposes a command, and waits until this node has applied it. Returns its log index.
+    pub(super) async fn propose(&self, command: ColdCommand) -> anyhow::Result<u64> {
+        let (name, command) = (command.name(), Command::Cold(Box::new(command)));
+        let proposal = Proposal { actor: Actor::System, request_id: "cold".to_owned(), command };
+        let applied = self.city.propose(&proposal, VERDICT_WITHIN).await.context(name)?;
+        if let Verdict::No(why) = applied.verdict {
+            bail!("{name} was refused: {why}");
+        }
+        self.city.wait_applied(applied.index, VERDICT_WITHIN).await.context(name)?;
+        Ok(applied.index)
+    }
+
+    /// Returns whether the city accepts the commands of cold storage.
+    pub(super) fn may_work(&self) -> Result<bool, storage::Error> {
+        let view = self.reader.view();
+        Ok(view.level()?.is_some_and(|raised| raised.level >= Level::THREE)
+            && view.city()?.is_some_and(|city| !city.is_closed())
+            && view.books()?.is_some_and(|books| books.past == PastCursor::Done))
+    }
+
+    /// Does the leader's work whenever this node leads. Never returns.
+    async fn lead(&self) {
+        let (mut pacer, mut schedule) = (self.clock.pacer(), Schedule::default());
+        let mut leadership = self.city.leadership();
+        loop {
+            pacer.pause(LOOK_EVERY).await;
+            if !leadership.borrow().leads || !self.may_work().unwrap_or(false) {
+                schedule = Schedule::default();
+                continue;
+            }
+            let has_ended = async { drop(leadership.wait_for(|now| !now.leads).await) };
+            tokio::select! {
+                () = self.run_if_due(&mut schedule) => {}
+                () = has_ended => {}
+            }
+        }
+    }
+
+    async fn run_if_due(&self, schedule: &mut Schedule) {
+        let Ok(progress) = self.progress() else { return };
+        let request = progress.request;
+        let is_asked = request.is_some_and(|it| Some(it.index) != schedule.request);
+        if !is_asked && self.clock.now() < schedule.run_at {
+            return;
+        }
+        schedule.request = request.map(|it| it.index);
+        let done = Box::pin(self.run_once(request.and_then(|it| it.before), schedule)).await;
+        let problem = done.err().map(|error| {
+            tracing::error!(
+                "old records cannot be moved or deleted: {error:#}. This is tried again"
+            );
+            self.metrics.cold_failed();
+            format!("{error:#}").chars().take(TEXT_LETTERS).collect()
+        });
+        let has_failed = problem.is_some();
+        // A request clears the stored problem, so it is read again.
+        let is_news = self.progress().is_ok_and(|now| now.problem.is_some() != has_failed);
+        let finished = request.filter(|_| !has_failed).map(|it| ColdNote::Finished(it.index));
+        let mut is_noted = true;
+        for note in is_news.then_some(ColdNote::Problem(problem)).into_iter().chain(finished) {
+            is_noted &= self.propose(ColdCommand::Note(note)).await.is_ok();
+        }
+        schedule.run_at =
+            self.clock.now().plus_ms(RUN_AFTER_MS[usize::from(has_failed || !is_noted)]);
+    }
+
+    async fn run_once(
+        &self,
+        asked: Option<Timestamp>,
+        schedule: &mut Schedule,
+    ) -> anyhow::Result<()> {
+        // A new leader may not have applied all entries of the last one.
+        self.city.read_barrier(VERDICT_WITHIN).await?;
+        pictures::date(self).await?;
+        if let Some(days) = self.cold.keep_private_days {
+            let now = self.clock.now();
+            let before = self.cold.days_before(now, days);
+            pictures::drop_private(self, before).await?;
+            if now >= schedule.unused_at {
+                pictures::drop_unused(self, before).await?;
+                schedule.unused_at = now.plus_ms(DAY_MS);
+            }
+        }
+        match self.cold.writable() {
+            Some(places) => Mover::new(self, places).run(asked).await,
+            None if asked.is_some() => bail!("the leader has no `cold.to` that it may write to"),
+            None => Ok(()),
+        }
+    }
+}

@@ -1,0 +1,148 @@
+//! Tests that a move loses nothing when its leader dies, or its place misbehaves.
+
+use super::bucket::{Bucket, Fault};
+use super::crowd::Crowd;
+use super::{COLD, Shop, folders, move_all, run_ends, start_run};
+use crate::city::{CitySetup, PATIENCE, until};
+use api::codes::Code;
+use serde_json::{Value, json};
+use std::time::Duration;
+
+/// Last request of an order batch, but for a look at the mark.
+const LAST_READ: &str = "GET /history/tables/deliveries/day=2";
+/// A request of the ledger, which moves last.
+const LEDGER_READ: &str = "GET /history/tables/postings/day=2";
+
+/// Lets a held batch go on, and kills the leader after this many further log entries.
+async fn kill_leader(shop: &mut Shop, bucket: &Bucket, entries: u64, next: Fault) -> usize {
+    bucket.holds().await;
+    let (leader, applied) = (shop.city.leader().await, shop.city.applied());
+    if entries > 0 {
+        bucket.set(Fault::None);
+        shop.city.log(leader).wait_applied(applied + entries, PATIENCE).await.unwrap();
+    }
+    shop.city.log(leader).halt().await;
+    bucket.set(next);
+    shop.city.kill_node(leader).await;
+    leader
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn leader_that_is_killed_after_each_step_loses_and_doubles_nothing() {
+    let (bucket, setup) = Bucket::start().await;
+    let mut shop = Shop::open(setup, 3).await;
+    Crowd::gather(&shop, [1, 20, 10], 100).await.orders(&shop, 160).await;
+    let before = shop.history().await;
+    // The steps: chosen, uploaded, read back and recorded, partly moved, and moved without a catalog.
+    let steps = [
+        (Fault::Holds("PUT /history/tables/orders/day=2"), 0),
+        (Fault::Holds(LAST_READ), 0),
+        (Fault::Holds("GET /history/tables/payments/day=2"), 1),
+        (Fault::Holds("GET /history/tables/order_steps/day=2"), 3),
+    ];
+    bucket.set(steps[0].0);
+    start_run(&shop.desk()).await;
+    for (number, (_, entries)) in steps.into_iter().enumerate() {
+        let next = steps.get(number + 1).map_or(Fault::Holds(LEDGER_READ), |step| step.0);
+        let killed = kill_leader(&mut shop, &bucket, entries, next).await;
+        shop.city.start_node(killed).await;
+    }
+    bucket.holds().await;
+    bucket.set(Fault::Holds("PUT /history/catalog"));
+    let killed = kill_leader(&mut shop, &bucket, 0, Fault::None).await;
+    shop.city.start_node(killed).await;
+    let status = run_ends(&shop.desk()).await;
+    assert_eq!(status["problem"], Value::Null);
+    let stored = ["orders", "papers", "ledger_entries", "pictures"].map(|it| &status["stored"][it]);
+    assert_eq!(stored, [160, 160, 320, 16], "{status}");
+    assert_eq!(shop.history().await, before);
+    shop.fdctl(&["audit", "verify"]).await.unwrap();
+    shop.hashes_agree().await;
+    shop.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn full_or_lying_place_stops_the_move_and_a_lost_batch_is_written_again() {
+    let (bucket, setup) = Bucket::start().await;
+    let mut shop = Shop::open(setup, 1).await;
+    Crowd::gather(&shop, [1, 20, 10], 100).await.orders(&shop, 100).await;
+    let before = shop.history().await;
+    for (fault, words) in [
+        (Fault::Full, "the bucket is full"),
+        (Fault::ChangesByte("PUT /history/pictures"), "is not read back as it was written"),
+        (Fault::ChangesByte("PUT /history/tables/payments/day=2"), "is not read back"),
+    ] {
+        bucket.set(fault);
+        let refused = shop.fdctl(&["cold", "run", "--older-than", "0s"]).await.unwrap_err();
+        assert!(refused.contains(words) && refused.contains("cold.to"), "{refused}");
+        assert_eq!(shop.desk().get(COLD).await.ok(200)["stored"]["orders"], 0);
+        assert!(shop.fdctl(&["doctor"]).await.unwrap_err().contains("cannot be moved"));
+    }
+
+    bucket.set(Fault::Holds(LAST_READ));
+    start_run(&shop.desk()).await;
+    kill_leader(&mut shop, &bucket, 2, Fault::None).await;
+    let known = bucket.paths().into_iter().filter(|path| !path.contains("/order_lines/day=2"));
+    bucket.lose_all_but(&Vec::from_iter(known));
+    shop.city.start_node(1).await;
+    let status = run_ends(&shop.desk()).await;
+    assert_eq!((&status["problem"], &status["waiting"]), (&Value::Null, &json!(0)));
+    assert!(status["stored"]["orders"].as_u64() > Some(100), "the rest has moved again: {status}");
+    assert_eq!(shop.history().await, before);
+    shop.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn nothing_moves_without_a_place_or_to_a_folder_of_one_node_or_of_another_city() {
+    let mut shop = Shop::open(CitySetup::default(), 3).await;
+    shop.deliver(&shop.ana, "a", &shop.order_body()).await;
+    assert_eq!(shop.desk().post(&format!("{COLD}/run"), json!({})).await.code(), Code::ColdOff);
+    assert!(shop.fdctl(&["cold", "status"]).await.unwrap_err().contains("cold.to"));
+    let (places, setup) = folders();
+    shop.city.stop_all().await;
+    shop.city.configure(|config| {
+        let own = places.path().join(config.node.id.to_string());
+        std::fs::create_dir(&own).unwrap();
+        config.cold.place.to = Some(own.display().to_string());
+    });
+    shop.city.start_all().await;
+    start_run(&shop.desk()).await;
+    let status = run_ends(&shop.desk()).await;
+    assert!(
+        status["problem"].to_string().contains("a folder must be one that they share"),
+        "{status}"
+    );
+    assert_eq!(status["bytes"], 0);
+
+    let mut other = Shop::open(setup, 1).await;
+    move_all(&other.desk()).await;
+    other.city.stop_all().await;
+    shop.city.stop_all().await;
+    shop.city.configure(|config| {
+        config.cold = other.city.config(1).cold.clone();
+        config.secrets.cold_keys = vec![cluster_config::KeySource::File(places.path().join("key"))];
+    });
+    std::fs::write(places.path().join("key"), "B".repeat(42) + "A=").unwrap();
+    shop.city.start_all().await;
+    start_run(&shop.desk()).await;
+    let status = run_ends(&shop.desk()).await;
+    assert!(status["problem"].to_string().contains("belongs to another city"), "{status}");
+    assert_eq!(status["bytes"], 0);
+    shop.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn leader_with_an_age_of_its_own_deletes_no_picture() {
+    let tables = "[pictures]\nkeep_private_days = 200\n".to_owned();
+    let setup = CitySetup { tables, ..CitySetup::default() };
+    let mut shop = Shop::open(setup.clone(), 3).await;
+    let id = shop.deliver(&shop.ana, "a", &shop.order_body()).await;
+    shop.city.stop_all().await;
+    shop.city.configure(|config| config.pictures.keep_private_days = Some(config.node.id as u32));
+    setup.clock.forward(Duration::from_secs(5 * 86_400));
+    shop.city.start_all().await;
+    let status = async || shop.desk().get(COLD).await.ok(200)["problem"].as_str().map(String::from);
+    assert!(until("the leader gives up", status).await.contains("do not agree"));
+    assert_eq!(shop.desk().get(&format!("/v1/order/{id}/proof/photo")).await.status, 200);
+    shop.city.end().await;
+}
