@@ -1,5 +1,5 @@
-//! Backups and [cold storage](cold) of a city: their objects, their encryption, and the places where
-//! they are stored. Only this crate uses object stores and Parquet.
+//! Backups and [cold storage](cold) of a city: their objects, their encryption, and the places
+//! where they are stored. Only this crate uses object stores and Parquet.
 //!
 //! A backup is the same tree of objects in a folder, in an S3 bucket or in one `.tar`:
 //!

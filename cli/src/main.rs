@@ -311,7 +311,7 @@ mod tests {
             "city open",
             "backup status",
             "cold run --older-than 90d",
-            "cold sql --for spark --at s3://a/b --at /mnt/c",
+            "cold sql --for spark --at s3://a/b --at /srv/c",
             "backup create --to city.tar --config node1.toml",
             "backup verify --config node1.toml --full",
             "backup restore --config node1.toml --at 2026-03-02T11:30:00Z",

@@ -86,16 +86,22 @@ impl Event {
     /// Finds the recipients. `order` is the record of [`Event::order_id`], as it is at the event or
     /// later.
     pub fn audience(&self, order: Option<&Order>) -> Audience {
+        let kitchen = order.filter(|it| it.came_to_the_kitchen()).map(|it| it.restaurant_id);
+        self.audience_with(order.map(|order| order.customer_id), kitchen)
+    }
+
+    /// Finds the recipients from the customer of the order, and its restaurant if that has got it.
+    pub fn audience_with(
+        &self,
+        customer: Option<AccountId>,
+        kitchen: Option<RestaurantId>,
+    ) -> Audience {
         let (order_id, deciders_only) = (self.order_id(), self.is_for_deciders());
         let mut audience = Audience { order: order_id, deciders_only, ..Audience::default() };
         for party in self.recipients() {
             match party {
-                Party::Customer => audience.customer = order.map(|order| order.customer_id),
-                Party::Restaurant => {
-                    let of_order = order.filter(|order| order.came_to_the_kitchen());
-                    let of_order = of_order.map(|order| order.restaurant_id);
-                    audience.restaurant = self.restaurant_id().or(of_order);
-                }
+                Party::Customer => audience.customer = customer,
+                Party::Restaurant => audience.restaurant = self.restaurant_id().or(kitchen),
                 Party::Courier => audience.courier = self.courier_id(),
                 Party::Account => audience.account = self.account_id(),
             }

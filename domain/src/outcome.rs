@@ -155,7 +155,7 @@ pub enum Write {
     DropRefund(RefundId),
     DropPaper(PaperId),
     DropLedger((u64, u32)),
-    /// Notes that the moved block of the ledger that ends at this log index has entries of an owner.
+    /// Notes that the moved ledger block that ends at this log index has entries of an owner.
     LedgerBlock(LedgerOwner, u64),
     DropLedgerBlock(LedgerOwner, u64),
     /// Deletes the audit entries from the first log index up to, but without, the second.

@@ -127,7 +127,7 @@ fn load_roads(parts: &AppState, config: &Config, tasks: &TaskTracker, stop: &Can
 }
 
 /// Creates the tasks that write the backup. `None` if no place is configured.
-pub(crate) fn back_up(
+fn back_up(
     parts: &AppState,
     config: &Config,
     city_key: &[u8; 32],
@@ -145,7 +145,7 @@ pub(crate) fn back_up(
 }
 
 /// Collects everything that the leader's tasks need.
-pub(crate) fn desk(parts: &AppState, config: &Config) -> LeaderContext {
+fn desk(parts: &AppState, config: &Config) -> LeaderContext {
     LeaderContext {
         city: parts.city.clone(),
         reader: parts.reader.clone(),
@@ -173,18 +173,19 @@ pub(crate) fn desk(parts: &AppState, config: &Config) -> LeaderContext {
 
 /// Starts the tasks that found the city, and those that work while this node is the leader.
 pub(crate) fn found_and_lead(
+    parts: &AppState,
     config: &Config,
-    found: Vec<FoundCity>,
-    desk: LeaderContext,
-    backup: Option<Backup>,
+    (found, city_key): (Vec<FoundCity>, &[u8; 32]),
     tasks: &TaskTracker,
     stop: &CancellationToken,
-) {
+) -> anyhow::Result<()> {
+    let (desk, backup) = (desk(parts, config), back_up(parts, config, city_key)?);
     let city = desk.city.clone();
     spawn(tasks, founding::run(found, city.clone(), stop.clone()));
     spawn(tasks, run_while_leading(desk, stop.clone()));
     spawn_if_some(tasks, backup.clone().map(|backup| backup.run(stop.clone())));
     spawn(tasks, bootstrap(city, settings::founders(config), backup, stop.clone()));
+    Ok(())
 }
 
 /// Creates the group of nodes that share one log, together with the other nodes. Ends at once if

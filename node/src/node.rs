@@ -3,7 +3,7 @@
 
 pub use crate::progress::DerivedProgress;
 
-use crate::background::{back_up, desk, follow, found_and_lead, keep_cold, keep_https};
+use crate::background::{follow, found_and_lead, keep_cold, keep_https};
 use crate::certificates::OrderedCertificates;
 use crate::cold::ColdStorage;
 use crate::http::{AppState, BriefReads, Limits, NodeParts, SavedStateHash, UploadQuota};
@@ -83,13 +83,11 @@ impl Node {
         ended: &CancellationToken,
     ) -> anyhow::Result<Self> {
         let (room, https) = (settings::room(&config)?, settings::https(&config)?);
-        let (map, (city_key, password)) = (CityMap::of(&config)?, secrets::of_city(&config)?);
-        let (keys, roads) = (CityKeys::new(&city_key), CityRoads::default());
-        let passwords = Passwords::new(keys.clone())?;
-        let found = founding::wishes(&config, password, &keys, &passwords).await?;
+        let (map, roads) = (CityMap::of(&config)?, CityRoads::default());
+        let (city_key, keys, passwords, found) = read_secrets(&config).await?;
         let (writer, reader, vault) = open_data(&config, &keys)?;
         let (tokens, metrics) = (settings::tokens(&config, &keys)?, Metrics::new());
-        let cities = OtherCities::of(&config, &tokens, &metrics)?;
+        let (cities, recent) = (OtherCities::of(&config, &tokens, &metrics)?, reader.recent());
         let cold = ColdStorage::open(&config, &city_key, &reader, &metrics)?;
         let ((port, plain), stop) = (bind(&config)?, CancellationToken::new());
         let (facts, reached) = (Arc::new(settings::facts(&config)?), watch::Sender::new(0));
@@ -97,8 +95,7 @@ impl Node {
         let (couriers, kitchens, tracking) = maps(&config)?;
         let (menus, indexer) = MenuIndexer::new(reader.clone(), &kitchens, &config.city.language)?;
         let (clock, speed) = (Clock::of(&city, clock), config.dispatch.simulated_speed);
-        let eta =
-            Arc::new(Eta::new((&kitchens, &couriers, &roads), &reader.recent(), &clock, speed));
+        let eta = Arc::new(Eta::new((&kitchens, &couriers, &roads), &recent, &clock, speed));
         let parts = AppState::new(NodeParts {
             pings: Pings::new(Arc::clone(&couriers), metrics.clone(), tracking.clone()),
             tracking,
@@ -109,8 +106,8 @@ impl Node {
             about: settings::describe_city(&config, city.clone())?,
             tokens,
             names: Names::new(reader.clone(), vault.clone()),
-            outlook: Arc::new(CityOutlook::new(&reader.recent(), &kitchens, &stop)),
-            histories: Arc::new(OrderHistories::new(reader.recent())),
+            outlook: Arc::new(CityOutlook::new(&recent, &kitchens, &stop)),
+            histories: Arc::new(OrderHistories::new(recent)),
             vault,
             contacts: Contacts::of(config.city.country()),
             passwords,
@@ -141,13 +138,11 @@ impl Node {
             backup: BackupState::default(),
             cold,
         });
-        let (desk, backup) = (desk(&parts, &config), back_up(&parts, &config, &city_key)?);
-        let (router, http) = (router(&parts, &config)?, port.address()?);
-        let (tasks, progress) = (TaskTracker::new(), DerivedProgress::of(&parts));
-        let cold = keep_cold(&parts, &tasks, &stop);
+        let (router, http, tasks) = (router(&parts, &config)?, port.address()?, TaskTracker::new());
+        found_and_lead(&parts, &config, (found, &city_key), &tasks, &stop)?;
+        let (progress, cold) = (DerivedProgress::of(&parts), keep_cold(&parts, &tasks, &stop));
         keep_https(&parts, (https.clone(), plain), &tasks, &stop);
         follow(parts, &config, indexer, reached, &tasks, &stop);
-        found_and_lead(&config, found, desk, backup, &tasks, &stop);
         let server = move |listener, stop| serve(listener, https, router, room, stop);
         Self { city, http, stop, tasks, threads, progress, cold }.open(port, server, ended).await
     }
@@ -240,6 +235,18 @@ fn store(config: &Config) -> anyhow::Result<(storage::Writer, Reader)> {
     backup::check_complete(dir)?;
     storage::open(dir, &settings::storage(config))
         .with_context(|| format!("opening {}", dir.display()))
+}
+
+/// Reads the city's key, and makes what depends on it: further keys, the hasher of passwords, and
+/// the commands that found the city.
+async fn read_secrets(
+    config: &Config,
+) -> anyhow::Result<([u8; 32], CityKeys, Passwords, Vec<domain::city::FoundCity>)> {
+    let (city_key, password) = secrets::of_city(config)?;
+    let keys = CityKeys::new(&city_key);
+    let passwords = Passwords::new(keys.clone())?;
+    let found = founding::wishes(config, password, &keys, &passwords).await?;
+    Ok((city_key, keys, passwords, found))
 }
 
 /// Opens the database and the encryption keys of people, which are stored in a file beside it.

@@ -80,6 +80,8 @@ pub(crate) struct Node {
     /// Start time of the last successful check with the leader that this replica is up to date
     /// (read barrier). The replica contains all writes that were acknowledged before that time.
     pub(crate) current: Mutex<Option<Instant>>,
+    /// Number of requests for the leader's position.
+    pub(crate) read_barriers: std::sync::atomic::AtomicU64,
     /// Proposals that this node sends to the leader.
     pub(crate) forward: mpsc::Sender<QueuedProposal>,
     /// Proposals that this node appends as the leader.
@@ -153,6 +155,7 @@ impl CityHandle {
             part: watch::Sender::new(Participation::Starting),
             has_data: AtomicBool::new(has_data),
             current: Mutex::default(),
+            read_barriers: 0.into(),
             forward,
             appends,
             reads,

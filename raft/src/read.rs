@@ -13,6 +13,7 @@ use openraft::ReadPolicy;
 use openraft::errors::{LinearizableReadError, RaftError};
 use std::io;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 use storage::CityView;
 use tokio::sync::{mpsc, oneshot};
@@ -155,6 +156,7 @@ pub(crate) async fn rounds(node: Arc<Node>, mut queue: mpsc::Receiver<PendingRea
         }
         together.retain(|asking| !asking.reply.is_closed());
         let Some(until) = together.iter().map(|asking| asking.until).max() else { continue };
+        node.read_barriers.fetch_add(1, Ordering::Relaxed);
         let index = node.round(until).await;
         for asking in together {
             let _ = asking.reply.send(index); // the caller may have given up

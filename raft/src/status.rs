@@ -79,6 +79,8 @@ pub struct Status {
     pub millis_since_leader_heard: Option<u64>,
     /// Heartbeats that this node has sent as the leader.
     pub heartbeats: HeartbeatCounts,
+    /// Number of times that this node has asked the leader for its position, for reads.
+    pub read_barriers: u64,
     /// Region of this node, and those in which it wants the leader.
     pub regions: Regions,
     /// The farthest voter, if this node votes and its timers are too short for the distance.
@@ -300,6 +302,7 @@ impl Node {
                 .map(|at| millis(openraft::Instant::elapsed(&at.into_inner()))),
             millis_since_leader_heard: follows.then(|| millis(self.silence())),
             heartbeats: self.peers.heartbeats.counts(),
+            read_barriers: self.read_barriers.load(std::sync::atomic::Ordering::Relaxed),
             regions: self.settings.regions.clone(),
             short_timers: short_timers.filter(|_| role != Role::Learner),
             superseded_by: self.condition.company.find_by_city(|it| self.folder.is_older_than(it)),
@@ -356,6 +359,7 @@ mod tests {
             millis_since_quorum_ack: None,
             millis_since_leader_heard: Some(0),
             heartbeats: HeartbeatCounts::default(),
+            read_barriers: 0,
             regions: Regions::default(),
             short_timers: None,
             superseded_by: None,

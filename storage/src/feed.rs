@@ -7,6 +7,7 @@ use crate::engine::KeyValue;
 use crate::error::Error;
 use crate::query::CityView;
 use crate::record::event::{self, StoredEvent};
+use domain::cold::{ColdId, ListedStub};
 use domain::time::Timestamp;
 use domain::{Audience, Cursor, Event};
 
@@ -65,11 +66,19 @@ impl CityView {
     /// The database could not be read.
     pub fn audience(&self, event: &Event) -> Result<Audience, Error> {
         // Operators see all events, so no order is read for them.
-        let order = match event.order_id() {
-            Some(id) if !event.recipients().is_empty() => self.order(id)?,
-            Some(_) | None => None,
+        let Some(id) = event.order_id().filter(|_| !event.recipients().is_empty()) else {
+            return Ok(event.audience(None));
         };
-        Ok(event.audience(order.as_deref()))
+        if let Some(order) = self.recent().order(id)? {
+            return Ok(event.audience(Some(&order)));
+        }
+        // Streams and webhooks must not wait for cold storage.
+        Ok(match self.stub(ColdId::Order(id))?.as_ref().and_then(|stub| stub.listed.as_ref()) {
+            Some(ListedStub::Order { customer_id, restaurant_id, is_withheld, .. }) => {
+                event.audience_with(Some(*customer_id), (!is_withheld).then_some(*restaurant_id))
+            }
+            Some(ListedStub::Paper { .. }) | None => event.audience(None),
+        })
     }
 
     /// Returns the index of the last log entry in the feed that is older than `before`. Events up

@@ -238,7 +238,7 @@ impl Reader {
         CityView { committed: self.live.committed(), cold: self.cold.clone() }
     }
 
-    /// Returns a reader whose views are [recent](CityView::recent), and never wait for cold storage.
+    /// Returns a reader whose views are [recent](CityView::recent) and never wait for cold storage.
     #[must_use]
     pub fn recent(&self) -> Self {
         Self { live: Arc::clone(&self.live), cold: None }

@@ -1,8 +1,8 @@
 //! External programs that tests and benchmarks use: a fake of Stripe, the reference for webhook
 //! signatures, an API fuzzer, a mail server, a message broker, a packet filter, a file system tool,
-//! a browser, an S3 server, DuckDB, a push service, Twilio's library, a certificate authority, readers of
-//! PDF, the schema of SEPA files, two search engines, etcd and Redis. They are not part of fd, and
-//! the quick tests run without them.
+//! a browser, an S3 server, DuckDB, a push service, Twilio's library, a certificate authority,
+//! readers of PDF, the schema of SEPA files, two search engines, etcd and Redis. They are not part
+//! of fd, and the quick tests run without them.
 //!
 //! Most lie in `peers` in the user's cache. Each Python program has an environment there, with
 //! pinned versions (`peers/NAME/bin`). Servers are unpacked there and run through `peers/bin`. A

@@ -52,7 +52,7 @@ pub struct ColdStatus {
     pub problem: Option<String>,
     /// Reason why the node that answers cannot use a place.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(example = "cold.copy: /mnt/history: there is no such folder")]
+    #[schema(example = "cold.copy: /srv/history: there is no such folder")]
     pub node_problem: Option<String>,
 }
 

@@ -250,7 +250,8 @@ mod tests {
     fn golden_bytes_of_the_key_and_of_a_block_do_not_change() {
         let keys = Keys::new(&[Keys::cold_of_city(&[7; 32])]);
         let hex = |bytes: &[u8]| data_encoding::HEXLOWER.encode(bytes);
-        expect_test::expect!["9dd6e9884f7d790fba9e149358f0881ff3040d11dfd2999cc4f87cb45d80be48"].assert_eq(&hex(&Keys::cold_of_city(&[7; 32])));
+        expect_test::expect!["9dd6e9884f7d790fba9e149358f0881ff3040d11dfd2999cc4f87cb45d80be48"]
+            .assert_eq(&hex(&Keys::cold_of_city(&[7; 32])));
         let content = |compress| keys.open("0", &seal_block(&keys, "0", b"a", compress).unwrap());
         assert_eq!(content(false).unwrap(), b"\0a");
         assert_eq!(content(true).unwrap()[..2], [1, 0x78]);

@@ -109,7 +109,8 @@ pub(super) fn views(engine: Engine, places: &[String]) -> anyhow::Result<String>
                 "batches b ON t.city = b.city AND t.batch = b.batch AND t.log_index <= b.last_index"
             }
             false => {
-                "order_batches b ON t.city = b.city AND t.batch = b.batch AND t.order_id = b.order_id"
+                "order_batches b ON t.city = b.city AND t.batch = b.batch \
+                 AND t.order_id = b.order_id"
             }
         };
         text += &engine.view(name, &format!("SELECT t.* FROM all_{name} t\n  JOIN {join}"));
@@ -130,15 +131,15 @@ mod tests {
 
     #[test]
     fn places_stay_text_and_each_is_read_once() {
-        let places = ["/mnt/l'eau/", "/mnt/l'eau", "s3://fd/b"].map(str::to_owned);
+        let places = ["/srv/l'eau/", "/srv/l'eau", "s3://fd/b"].map(str::to_owned);
         for (engine, first, second) in [
             (
                 Engine::Duckdb,
-                "'/mnt/l''eau/tables/orders/*/*.parquet'",
+                "'/srv/l''eau/tables/orders/*/*.parquet'",
                 "'s3://fd/b/catalog/*.parquet'",
             ),
-            (Engine::Spark, r"'/mnt/l\'eau/tables/orders'", "'s3a://fd/b/catalog'"),
-            (Engine::Trino, "'file:///mnt/l''eau/tables/orders'", "'s3://fd/b/catalog'"),
+            (Engine::Spark, r"'/srv/l\'eau/tables/orders'", "'s3a://fd/b/catalog'"),
+            (Engine::Trino, "'file:///srv/l''eau/tables/orders'", "'s3://fd/b/catalog'"),
         ] {
             let text = views(engine, &places).unwrap();
             assert_eq!([first, second].map(|it| text.matches(it).count()), [1, 1], "{text}");

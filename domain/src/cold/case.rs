@@ -139,8 +139,15 @@ impl ColdCase {
     pub(super) fn stubs(&self, place: BlockPlace) -> impl Iterator<Item = ColdStub> {
         let Order { customer_id, restaurant_id, placed_at, status, .. } = self.order;
         let (state, proofs) = (status.state(), self.proofs());
-        let mut listed =
-            Some(ListedStub::Order { customer_id, restaurant_id, state, placed_at, proofs });
+        let is_withheld = !self.order.came_to_the_kitchen();
+        let mut listed = Some(ListedStub::Order {
+            customer_id,
+            restaurant_id,
+            state,
+            placed_at,
+            proofs,
+            is_withheld,
+        });
         self.ids().map(move |id| ColdStub { id, place, listed: listed.take() })
     }
 }

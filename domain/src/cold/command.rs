@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 /// A command about cold storage or old pictures.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ColdCommand {
-    /// Asks the leader to move records now: those of this age, or with `None` of the configured one.
+    /// Asks the leader to move records now: those of this age, or else of the configured one.
     Request {
         older_than_s: Option<u32>,
     },

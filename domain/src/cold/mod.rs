@@ -112,6 +112,9 @@ pub enum ListedStub {
         /// Photo and signature of the delivery, which an erasure deletes.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         proofs: Vec<ImageHash>,
+        /// True if the order ended before its restaurant got it.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        is_withheld: bool,
     },
     Paper {
         kind: PaperKind,

@@ -225,9 +225,8 @@ impl Metrics {
         let feed_index = gauge("derived_index", "Last log entry included in search and maps");
         let notices_at = gauge("notices_index", "Last log entry with messages sent, on the leader");
         let streams = gauge("streams_open", "Open event streams and WebSockets on this node");
-        let lag = Family::<NodeLabels, Gauge>::default();
+        let (lag, deadline_delay) = (Family::<NodeLabels, Gauge>::default(), Gauge::default());
         registry.register("raft_lag", "Log entries that a node still lacks", lag.clone());
-        let deadline_delay = Gauge::default();
         let help = "Time for which the oldest deadline has been due, on the leader";
         registry.register("deadlines_delay_seconds", help, deadline_delay.clone());
         let parts = MetricFamilies {

@@ -154,7 +154,8 @@ mod tests {
         assert_eq!(bytes[5..], codec::encode(&samples::image()));
         expect_test::expect![[r#"
             \08\00\00\00\a1
-        "#]].assert_eq(&shown(&bytes[..5]));
+        "#]]
+        .assert_eq(&shown(&bytes[..5]));
     }
 
     proptest! {

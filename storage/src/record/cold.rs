@@ -140,6 +140,7 @@ mod tests {
         let (order, hash, at) = (samples::order(), samples::image().hash, Timestamp(70));
         let (id, digest) = (ColdId::Order(order.id), Digest([b'h'; 32]));
         let listed = Some(ListedStub::Order {
+            is_withheld: false,
             customer_id: order.customer_id,
             restaurant_id: order.restaurant_id,
             state: order.status.state(),
@@ -185,6 +186,7 @@ mod tests {
             block\01\aaforgetting\c0\a4rows\80\a5bytes\00\a7recalls\00\a8moved_at\c0\adchange
             d_index\00\a7catalog\c0\a7request\82\a5index)\a6beforeF\a7problem\c0\a5marks\80\aa
             dated_upto\c0\a8is_dated\c2\aepictures_shown\00
-        "#]].assert_eq(&all.concat());
+        "#]]
+        .assert_eq(&all.concat());
     }
 }

@@ -499,6 +499,54 @@ export type CodeRequest = {
   login: string;
   purpose: CodePurpose;
 };
+export type ColdBatch = {
+  batch: number;
+  day: string;
+  files: string[];
+  forgotten_at?: Time | null;
+  kind: string;
+  records: number;
+};
+export type ColdCounts = {
+  audit_entries: number;
+  ledger_entries: number;
+  orders: number;
+  papers: number;
+  pictures: number;
+};
+export type ColdRunRequest = {
+  older_than_s?: number | null;
+};
+export type ColdStatus = {
+  after_days: number;
+  audit_forgotten: number;
+  bytes: number;
+  city: string;
+  incarnation: number;
+  keep_private_days?: number | null;
+  keep_years: number;
+  moved_at?: Time | null;
+  node_problem?: string | null;
+  oldest_due?: Time | null;
+  orders_before?: Time | null;
+  places: string[];
+  problem?: string | null;
+  read_only: boolean;
+  running: boolean;
+  stored: ColdCounts;
+  waiting: number;
+};
+export type ColdVerified = {
+  files: number;
+  mended: string[];
+  next_after?: number | null;
+  problems: string[];
+};
+export type ColdVerifyRequest = {
+  after?: number;
+  fill_empty?: boolean;
+  full?: boolean;
+};
 export type ComingHour = {
   basis: DemandBasis;
   busiest: RestaurantDemand[];
@@ -983,7 +1031,7 @@ export type Erased = {
   index: number;
   pending?: OtherCity[];
 };
-export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "gateway_silent" | "no_node";
+export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
 export type EtaWindow = {
   from: Time;
   to: Time;
@@ -1801,6 +1849,7 @@ export type Health = {
   applied: number;
   city?: string | null;
   city_number?: number | null;
+  cold_places?: number | null;
   confirmed?: number | null;
   has_directories?: boolean;
   incarnation?: number;
@@ -2449,6 +2498,11 @@ export type Page_Case = {
 };
 export type Page_Claim = {
   data: Claim[];
+  has_more: boolean;
+  next_cursor?: string | null;
+};
+export type Page_ColdBatch = {
+  data: ColdBatch[];
   has_more: boolean;
   next_cursor?: string | null;
 };
@@ -4027,6 +4081,34 @@ export type Routes = {
     headers: None;
     body: TransferRequest;
     answer: undefined;
+  };
+  "GET /v1/admin/cold": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: ColdStatus;
+  };
+  "GET /v1/admin/cold/batches": {
+    path: None;
+    query: { cursor?: string };
+    headers: None;
+    body: undefined;
+    answer: Page_ColdBatch;
+  };
+  "POST /v1/admin/cold/run": {
+    path: None;
+    query: None;
+    headers: None;
+    body: ColdRunRequest;
+    answer: Done;
+  };
+  "POST /v1/admin/cold/verify": {
+    path: None;
+    query: None;
+    headers: None;
+    body: ColdVerifyRequest;
+    answer: ColdVerified;
   };
   "GET /v1/admin/coming-hours": {
     path: None;

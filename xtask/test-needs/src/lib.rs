@@ -34,8 +34,8 @@ pub fn python_program(environment: &str, name: &str) -> Option<PathBuf> {
     installed_file(environment, &format!("bin/{name}"))
 }
 
-/// Finds a file among the Python, npm or conda packages of `cargo xtask peers`. Skips the test and returns
-/// `None` if they are missing or incomplete.
+/// Finds a file among the Python, npm or conda packages of `cargo xtask peers`. Skips the test and
+/// returns `None` if they are missing or incomplete.
 pub fn installed_file(environment: &str, path: &str) -> Option<PathBuf> {
     let folder = peers().map(|peers| peers.join(environment));
     let complete = folder.filter(|folder| folder.join("installed").is_file());

@@ -25,6 +25,7 @@ fn every_machine_figure() -> Machine {
         clock: ClockStatus { ahead_ms: Some(1), ..ClockStatus::default() },
         certificate: Some(CertificateStatus { ends_at_ms: 1, left_ms: 1 }),
         heartbeats: HeartbeatCounts::default(),
+        read_barriers: 0,
         stands_by: Some(true),
         round_trips: vec![(1, 1.0)],
         has_short_timers: false,

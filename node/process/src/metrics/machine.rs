@@ -11,6 +11,7 @@ pub(super) struct Machine {
     pub(super) clock: ClockStatus,
     pub(super) certificate: Option<CertificateStatus>,
     pub(super) heartbeats: HeartbeatCounts,
+    pub(super) read_barriers: u64,
     pub(super) replica: ReplicaStatus,
     /// True on a standby without a problem. `None` on other nodes.
     pub(super) stands_by: Option<bool>,
@@ -30,6 +31,7 @@ impl Machine {
             clock,
             certificate,
             heartbeats,
+            read_barriers: status.read_barriers,
             replica: status.replica.clone(),
             stands_by: status.is_standby().then_some(is_sound),
             round_trips: status.members.iter().filter_map(measured).collect(),
@@ -62,6 +64,8 @@ impl Machine {
         let HeartbeatCounts { sent, late } = self.heartbeats;
         lines.counter("fd_raft_heartbeats", "Heartbeats that this node sent as the leader", sent);
         lines.counter("fd_raft_heartbeats_late", "Heartbeats without an answer in time", late);
+        let help = "Requests for the position of the leader, which concurrent reads share";
+        lines.counter("fd_raft_read_barriers", help, self.read_barriers);
         let help = "Fastest of the last round trips to another node, in seconds";
         lines.gauge_by_node("fd_raft_round_trip_seconds", help, &self.round_trips);
         let help = "1 if a voter is too far away for raft.heartbeat_ms";
@@ -98,6 +102,7 @@ mod tests {
             clock: ClockStatus::default(),
             certificate: None,
             heartbeats: HeartbeatCounts::default(),
+            read_barriers: 0,
             stands_by: None,
             round_trips: Vec::new(),
             has_short_timers: false,
@@ -108,6 +113,7 @@ mod tests {
             fd_clock_apart_seconds 0
             fd_raft_heartbeats_total 0
             fd_raft_heartbeats_late_total 0
+            fd_raft_read_barriers_total 0
             fd_raft_timers_too_short 0
             fd_replica_undecided 0"#]]
         .assert_eq(&told(&unknown));
@@ -117,6 +123,7 @@ mod tests {
             clock: ClockStatus { ahead_ms: Some(-1_500), ..ClockStatus::default() },
             certificate: Some(CertificateStatus { ends_at_ms: 1_893_456_000_000, left_ms: 5 }),
             heartbeats: HeartbeatCounts { sent: 40, late: 2 },
+            read_barriers: 7,
             stands_by: None,
             round_trips: vec![(2, 0.07)],
             has_short_timers: true,
@@ -132,6 +139,7 @@ mod tests {
             fd_certificate_end_timestamp_seconds 1893456000
             fd_raft_heartbeats_total 40
             fd_raft_heartbeats_late_total 2
+            fd_raft_read_barriers_total 7
             fd_raft_round_trip_seconds{node="2"} 0.07
             fd_raft_timers_too_short 1
             fd_replica_undecided 0"#]]

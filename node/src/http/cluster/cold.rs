@@ -67,7 +67,7 @@ pub(super) async fn show(
 
 /// Move old records to cold storage now
 ///
-/// The leader does this every hour by itself. `running` in the status is true until it has finished.
+/// The leader does this every hour by itself. `running` in the status is true until it ends.
 /// Orders that are not settled stay, whatever their age.
 #[utoipa::path(post, path = "/cold/run", tag = "admin", security(("bearer" = [])),
     request_body = ColdRunRequest,

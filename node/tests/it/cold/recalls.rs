@@ -103,6 +103,8 @@ async fn orders_erasures_and_bans_go_on_while_cold_storage_is_silent() {
         events.contains("rating.withdrawn").then_some(())
     })
     .await;
+    let told = format!("/v1/events?restaurant_id={}&types=rating.withdrawn", shop.kitchen.id);
+    assert!(desk.get(&told).await.ok(200).to_string().contains(&rated["/v1/rate/order/".len()..]));
     assert_eq!(own.get("/ready").await.status, 200);
 
     bucket.set(Fault::None);

@@ -99,7 +99,8 @@ export const de: Translation<typeof en> = {
   held: "Die Leitung hält die Stadt auf dieser Stufe.",
   cold: "Archiv",
   cold_none: "Nicht eingerichtet. Der ganze Verlauf bleibt auf den Knoten.",
-  cold_holds: "Bestellungen kommen nach {days} Tagen dorthin. Bisher verschoben: {orders}, in {size} MB.",
+  cold_holds:
+    "Bestellungen kommen nach {days} Tagen dorthin. Bisher verschoben: {orders}, in {size} MB.",
   cold_moved_at: "Zuletzt verschoben: {date}.",
   cold_fails: "Gestört",
   rises_at: "Wechselt automatisch am {date} um {time} auf die nächste Stufe.",

@@ -99,7 +99,8 @@ export const es: Translation<typeof en> = {
   held: "Dirección mantiene la ciudad en este nivel.",
   cold: "Archivo",
   cold_none: "Sin configurar. Todo el historial queda en los nodos.",
-  cold_holds: "Los pedidos se trasladan allí tras {days} días. Trasladados: {orders}, en {size} MB.",
+  cold_holds:
+    "Los pedidos se trasladan allí tras {days} días. Trasladados: {orders}, en {size} MB.",
   cold_moved_at: "Último traslado: {date}.",
   cold_fails: "Falla",
   rises_at: "Pasa al siguiente nivel automáticamente el {date} a las {time}.",

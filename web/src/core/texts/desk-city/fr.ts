@@ -100,7 +100,8 @@ export const fr: Translation<typeof en> = {
   held: "La direction maintient la ville à ce niveau.",
   cold: "Archives",
   cold_none: "Non configurées. Tout l’historique reste sur les nœuds.",
-  cold_holds: "Les commandes y sont transférées après {days} jours. Déjà transférées\u00a0: {orders}, en {size} Mo.",
+  cold_holds:
+    "Les commandes y sont transférées après {days} jours. Déjà transférées\u00a0: {orders}, en {size} Mo.",
   cold_moved_at: "Dernier transfert\u00a0: {date}.",
   cold_fails: "En panne",
   rises_at: "Passe automatiquement au niveau suivant le {date} à {time}.",

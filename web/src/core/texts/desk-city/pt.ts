@@ -98,7 +98,8 @@ export const pt: Translation<typeof en> = {
   held: "A direção mantém a cidade neste nível.",
   cold: "Arquivo",
   cold_none: "Não configurado. Todo o histórico fica nos nós.",
-  cold_holds: "Os pedidos passam para lá após {days} dias. Já transferidos: {orders}, em {size} MB.",
+  cold_holds:
+    "Os pedidos passam para lá após {days} dias. Já transferidos: {orders}, em {size} MB.",
   cold_moved_at: "Última transferência: {date}.",
   cold_fails: "Com falhas",
   rises_at: "Passa ao próximo nível automaticamente em {date} às {time}.",
