@@ -673,6 +673,8 @@ tests:
     input_series:
       - series: 'fd_cold_failures_total{city="a",instance="n1"}'
         values: '0+1x40 40x12'
+      - series: 'fd_cold_due_age_seconds{city="b",instance="n4"}'
+        values: '200000x40 0x12'
     alert_rule_test:
       - eval_time: 2100s
         alertname: FdColdStorageFails
@@ -684,23 +686,11 @@ tests:
               summary: 'a cannot use its cold storage'
               description: >-
                 New orders go on. `fdctl cold status` names the problem.
-      - eval_time: 3000s
-        alertname: FdColdStorageFails
-        exp_alerts: []
-  - name: FdColdStorageFails by age
-    interval: 60s
-    input_series:
-      - series: 'fd_cold_due_age_seconds{city="a",instance="n1"}'
-        values: '200000x40 0x12'
-    alert_rule_test:
-      - eval_time: 2100s
-        alertname: FdColdStorageFails
-        exp_alerts:
           - exp_labels:
-              city: 'a'
+              city: 'b'
               severity: 'ticket'
             exp_annotations:
-              summary: 'a cannot use its cold storage'
+              summary: 'b cannot use its cold storage'
               description: >-
                 New orders go on. `fdctl cold status` names the problem.
       - eval_time: 3000s

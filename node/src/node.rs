@@ -11,6 +11,7 @@ use crate::{backup, catch_up, founding, http, settings};
 use anyhow::Context;
 use api::server::{ClosedPort, listen, serve};
 use cluster_config::Config;
+use domain::city::FoundCity;
 use domain::ids::CityNumber;
 use geo_index::Couriers;
 use node_derived::eta::Eta;
@@ -241,7 +242,7 @@ fn store(config: &Config) -> anyhow::Result<(storage::Writer, Reader)> {
 /// the commands that found the city.
 async fn read_secrets(
     config: &Config,
-) -> anyhow::Result<([u8; 32], CityKeys, Passwords, Vec<domain::city::FoundCity>)> {
+) -> anyhow::Result<([u8; 32], CityKeys, Passwords, Vec<FoundCity>)> {
     let (city_key, password) = secrets::of_city(config)?;
     let keys = CityKeys::new(&city_key);
     let passwords = Passwords::new(keys.clone())?;

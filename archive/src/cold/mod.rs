@@ -60,12 +60,24 @@ impl From<Error> for ColdError {
             Error::OtherKey { what } => Self::OtherKey(what),
             Error::NewerFormat { what, .. } => Self::NewerFormat(what),
             Error::Place { place, why } => Self::Away(format!("{place}: {why}")),
-            Error::Io { ref source, .. } => Self::Away(format!("{error}: {source}")),
+            Error::Io { ref source, .. } => Self::Away(explained(format!("{error}: {source}"))),
             Error::Overwrites { .. } | Error::OtherCity { .. } | Error::StillWritten { .. } => {
                 Self::Away(error.to_string())
             }
         }
     }
+}
+
+/// Replaces the long answer of a bucket with its cause, if that is a usual one.
+fn explained(message: String) -> String {
+    let causes = [
+        ("NoSuchBucket", "there is no such bucket: create it"),
+        ("SignatureDoesNotMatch", "the secret key is wrong: check `credentials_file`"),
+        ("InvalidAccessKeyId", "the access key is unknown: check `credentials_file`"),
+        ("AccessDenied", "access is denied: allow these credentials to list, read and write"),
+    ];
+    let known = causes.iter().find(|(code, _)| message.contains(&format!("<Code>{code}<")));
+    known.map_or(message.clone(), |(code, cause)| format!("{cause} ({code})"))
 }
 
 /// A file in a list.
@@ -255,5 +267,12 @@ mod tests {
         let content = |compress| keys.open("0", &seal_block(&keys, "0", b"a", compress).unwrap());
         assert_eq!(content(false).unwrap(), b"\0a");
         assert_eq!(content(true).unwrap()[..2], [1, 0x78]);
+    }
+
+    #[test]
+    fn usual_refusal_of_a_bucket_says_what_to_do() {
+        let refusal = "cannot write city: 404 <Error><Code>NoSuchBucket</Code></Error>";
+        assert_eq!(explained(refusal.into()), "there is no such bucket: create it (NoSuchBucket)");
+        assert_eq!(explained("<Code>SlowDown</Code>".into()), "<Code>SlowDown</Code>");
     }
 }

@@ -49,7 +49,7 @@ pub(crate) enum Command {
         #[arg(long = "for", value_name = "ENGINE", default_value = "duckdb")]
         engine: sql::Engine,
         /// Folder or s3://bucket/folder of a city, instead of its cold.to; repeat it for several
-        /// cities. It needs no login
+        /// cities, with one place of each. It needs no login
         #[arg(long, value_name = "PLACE")]
         at: Vec<String>,
     },
@@ -90,7 +90,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
     let status: ColdStatus = city.get(STATUS, &[]).await?;
     match command {
         Command::Status => show(global, &status),
-        Command::Run { older_than } => move_now(global, &city, older_than).await,
+        Command::Run { older_than } => move_now(global, &city, older_than, &status).await,
         Command::Verify { full, fill_empty } => {
             verify(global, &city, ColdVerifyRequest { full, fill_empty, after: 0 }).await
         }
@@ -110,8 +110,8 @@ fn show(global: &GlobalOptions, status: &ColdStatus) -> anyhow::Result<Exit> {
 
 fn shown(status: &ColdStatus) -> String {
     let ColdCounts { orders, papers, ledger_entries, audit_entries, pictures } = status.stored;
-    let kept = |days| format!("deleted after {days} days");
-    let kept = ("private pictures", status.keep_private_days.map_or("kept".to_owned(), kept));
+    let kept = |days| format!("private pictures after {days} days");
+    let kept = ("deletes", status.keep_private_days.map_or("no pictures".to_owned(), kept));
     let problems =
         status.problem.iter().chain(&status.node_problem).map(|it| ("problem", it.clone()));
     if status.places.is_empty() {
@@ -124,13 +124,13 @@ fn shown(status: &ColdStatus) -> String {
         kept,
         ("orders", orders.to_string()),
         ("papers", papers.to_string()),
-        ("ledger entries", ledger_entries.to_string()),
-        ("audit entries", audit_entries.to_string()),
+        ("ledger", format!("{ledger_entries} entries")),
+        ("audit", format!("{audit_entries} entries")),
         ("pictures", pictures.to_string()),
         ("size", HumanBytes(status.bytes).to_string()),
         ("last move", or_dash(status.moved_at.map(local))),
-        ("unsettled or recalled", status.waiting.to_string()),
-        ("oldest due order", or_dash(status.oldest_due.map(local))),
+        ("waiting", format!("{} old orders and papers are open or came back", status.waiting)),
+        ("oldest due", or_dash(status.oldest_due.map(local))),
     ];
     rows.extend(status.running.then(|| ("run", "not finished".to_owned())));
     rows.extend(problems);
@@ -141,6 +141,7 @@ async fn move_now(
     global: &GlobalOptions,
     city: &CityClient,
     older_than_s: Option<u32>,
+    before: &ColdStatus,
 ) -> anyhow::Result<Exit> {
     city.post("/v1/admin/cold/run", &ColdRunRequest { older_than_s }).await?;
     let (mut looks, bar) = (tokio::time::interval(LOOK), ProgressBar::new_spinner());
@@ -154,8 +155,11 @@ async fn move_now(
         }
         bar.finish_and_clear();
         if let Some(problem) = &status.problem {
-            bail!("{problem}\nNothing is lost. The leader tries again every minute");
+            bail!("{problem}\nNothing is lost. Mend the cause, and run this again");
         }
+        let orders = status.stored.orders.saturating_sub(before.stored.orders);
+        let bytes = HumanBytes(status.bytes.saturating_sub(before.bytes));
+        eprintln!("Moved now: {orders} orders; {bytes} with all other records");
         global.output().value(&status, || shown(&status))?;
         return Ok(Exit::Yes);
     }
@@ -185,7 +189,9 @@ async fn verify(
     if all.problems.is_empty() {
         return Ok(Exit::Yes);
     }
-    eprintln!("Put these files back. With two places, `fdctl cold verify --full` does that");
+    if all.files > 0 {
+        eprintln!("Put these files back. With two places, `fdctl cold verify --full` does that");
+    }
     Ok(Exit::No)
 }
 

@@ -477,7 +477,7 @@ mod tests {
         let file = |id: u64| dir.path().join(format!("node{id}.toml"));
         for id in [2, 1] {
             let text = std::fs::read_to_string(file(id)).unwrap();
-            let text = text.replace("token_keys = [\"city\"]", "token_keys = [\"new\", \"city\"]");
+            let text = text.replace("token_keys = [", "token_keys = [\"new\", ");
             let text = text.replace(
                 "gateway = \"embedded\"",
                 "gateway = \"stripe\"\nkey_file = \"key\"\nwebhook_secret_file = \"hook\"",

@@ -464,11 +464,14 @@ mod tests {
             revision: 1,
         };
         let (open, closed) = (kept(open, alice), kept(closed, alice));
-        assert_ne!(open.variants[0].bytes, closed.variants[0].bytes);
+        assert_eq!((open.variants.len(), closed.variants.len()), (3, 1));
+        assert_ne!(open.variants[2].bytes, closed.variants[0].bytes);
+        assert_eq!(file(&vault, &closed, 1280), file(&vault, &open, 1280));
         for (asked, width) in [(1, 320), (320, 320), (639, 320), (640, 640), (1280, 700)] {
-            let seen = file(&vault, &closed, asked).unwrap();
-            assert_eq!(Some(&seen), file(&vault, &open, asked).as_ref());
-            assert_eq!(image::load_from_memory(&seen).unwrap().width(), width);
+            for picture in [&open, &closed] {
+                let seen = pictures.fitting(&vault, picture, asked).await.unwrap().unwrap();
+                assert_eq!(image::load_from_memory(&seen).unwrap().width(), width);
+            }
         }
         let stolen = Image { owner: bob, ..closed };
         assert_eq!(file(&vault, &stolen, 320), None);

@@ -8,14 +8,14 @@ use anyhow::bail;
 use archive::cold::sha256;
 use domain::cold::{ColdCommand, ColdNote, ColdProgress};
 use domain::sealed::Digest;
-use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
 
 /// Pauses between two checks: after one that has succeeded, and one that has failed.
 const CHECK_AFTER: [Duration; 2] = [Duration::from_secs(30), Duration::from_secs(2)];
 /// Timeout for a check of the places.
-const CHECK_WITHIN: Duration = Duration::from_secs(10);
+const CHECK_WITHIN: Duration = Duration::from_secs(20);
 /// Time for which the leader waits for the marks of the other nodes.
 const SEEN_WITHIN: Duration = Duration::from_secs(10);
 const SEEN_LOOK: Duration = Duration::from_millis(100);
@@ -98,11 +98,17 @@ impl ColdTask {
         *self.cold.problem.lock() = problem;
     }
 
-    /// Waits for a time, or until there is a new catalog.
+    /// Waits for a time, or until there is a new catalog or a read has failed.
     async fn pause(&self, time: Duration, known: &ColdProgress) {
         let has_changed = async {
-            while !self.progress().is_ok_and(|now: Arc<_>| now.catalog != known.catalog) {
+            loop {
                 sleep(LOOK_EVERY).await;
+                let mut places = self.cold.places.iter();
+                if places.any(|it| it.has_failed.swap(false, Ordering::Relaxed))
+                    || self.progress().is_ok_and(|now| now.catalog != known.catalog)
+                {
+                    return;
+                }
             }
         };
         let _ = timeout(time, has_changed).await; // either way the next check is due

@@ -11,6 +11,12 @@ use node_process::{clock, secrets};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+use std::time::Duration;
+use tokio::time::timeout;
+
+/// Time in which a place must show its mark.
+const MARK_WITHIN: Duration = Duration::from_secs(8);
 
 /// The configured places, with the keys of their sealed files.
 #[derive(Debug)]
@@ -18,6 +24,8 @@ pub(crate) struct Places {
     /// Each place with the name of its setting, `cold.to` first.
     pub(crate) all: Vec<(&'static str, ColdPlace)>,
     pub(super) keys: Arc<Keys>,
+    /// True if a read has failed since the places were last checked.
+    pub(super) has_failed: AtomicBool,
     city: (String, u16),
 }
 
@@ -56,8 +64,8 @@ struct PlaceMark {
     claimed_ms: i64,
 }
 
-const UNMARKED: &str = "it has no files of this city. Mount its disk. If the place is new, \
-    `fdctl cold verify --full --fill-empty` fills it from the other one";
+const UNMARKED: &str = "it has no files of this city. Check its name, and mount its disk. If it is \
+    new, `fdctl cold verify --full --fill-empty` fills it from the other one";
 
 /// Returns the label under which a block is encrypted, so that it opens only in its own place.
 pub(super) fn label(batch: u64, block: u32) -> String {
@@ -74,6 +82,28 @@ pub(crate) fn catalog_of(path: &str) -> Option<u64> {
     path.strip_prefix("catalog/")?.split_once('-')?.0.parse().ok()
 }
 
+/// Rejects a folder that is another one under a second name, such as a relative path or a link.
+fn check_apart(config: &Config) -> anyhow::Result<()> {
+    let real = |to: &Option<String>| std::fs::canonicalize(to.as_ref()?).ok();
+    let (cold, backup) = (&config.cold, &config.backup);
+    let others = [
+        ("cold.to", real(&cold.place.to)),
+        ("cold.copy", real(&cold.copy.to)),
+        ("backup.to", real(&backup.place.to)),
+        ("backup.vault", real(&backup.vault.to)),
+        ("node.data_dir", std::fs::canonicalize(&config.node.data_dir).ok()),
+    ];
+    for (place, (setting, own)) in others.iter().enumerate().take(2) {
+        for (name, other) in &others[place + 1..] {
+            let is_inside = own.as_ref().zip(other.as_ref()).is_some_and(|(own, other)| {
+                own.starts_with(other) || (*name != "node.data_dir" && other.starts_with(own))
+            });
+            anyhow::ensure!(!is_inside, "{setting} and {name} share a folder: give each its own");
+        }
+    }
+    Ok(())
+}
+
 impl Places {
     /// Reads the places from the configuration. `None` if it names none.
     ///
@@ -83,6 +113,7 @@ impl Places {
         if config.cold.place.to.is_none() {
             return Ok(None);
         }
+        check_apart(config)?;
         let of_city = Keys::cold_of_city(city_key);
         let keys = config.secrets.cold_keys.iter().map(|source| secrets::key(source, &of_city));
         let keys = keys.collect::<anyhow::Result<Vec<_>>>().context("secrets.cold_keys")?;
@@ -96,7 +127,8 @@ impl Places {
             };
             all.push((setting, ColdPlace::new(at, Arc::clone(&keys))));
         }
-        Ok(Some(Arc::new(Self { all, keys, city: (config.city.slug.clone(), config.city.number) })))
+        let city = (config.city.slug.clone(), config.city.number);
+        Ok(Some(Arc::new(Self { all, keys, has_failed: false.into(), city })))
     }
 
     /// Reads the mark of a place. `None` if it has none.
@@ -131,7 +163,8 @@ impl Places {
     pub(crate) async fn marks(&self) -> Result<Digest, PlaceError> {
         let mut all = Vec::new();
         for (setting, place) in &self.all {
-            let mark = self.mark_of(place).await;
+            let silent = |_| Err(ColdError::Away("it does not answer".to_owned()));
+            let mark = timeout(MARK_WITHIN, self.mark_of(place)).await.unwrap_or_else(silent);
             let mark = mark.and_then(|it| it.ok_or_else(|| ColdError::Away(UNMARKED.to_owned())));
             all.extend(mark.map_err(PlaceError::of(setting))?);
         }

@@ -84,7 +84,7 @@ impl BlockReader {
             Err(_) => {
                 tracing::warn!(within = ?ANSWER_WITHIN, "cold storage does not answer");
                 *self.silent_at.lock() = Some(Instant::now());
-                self.metrics.iter().for_each(Metrics::cold_failed);
+                self.note_failure();
                 Vec::new()
             }
         };
@@ -95,6 +95,11 @@ impl BlockReader {
             )),
             None => ColdFailure::Away(AWAY.to_owned()),
         })
+    }
+
+    fn note_failure(&self) {
+        self.metrics.iter().for_each(Metrics::cold_failed);
+        self.places.has_failed.store(true, Ordering::Relaxed);
     }
 
     /// Asks the preferred place, and the other one if that fails or is slow.
@@ -123,7 +128,7 @@ impl BlockReader {
             Ok(_) => self.preferred.store(place, Ordering::Relaxed),
             Err(error) => {
                 tracing::warn!(%error, "a block of cold storage cannot be read");
-                self.metrics.iter().for_each(Metrics::cold_failed);
+                self.note_failure();
             }
         }
         read

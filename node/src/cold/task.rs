@@ -129,8 +129,9 @@ impl ColdTask {
         });
         let has_failed = problem.is_some();
         // A request clears the stored problem, so it is read again.
-        let is_news = self.progress().is_ok_and(|now| now.problem.is_some() != has_failed);
-        let finished = request.filter(|_| !has_failed).map(|it| ColdNote::Finished(it.index));
+        let is_news = self.progress().is_ok_and(|now| now.problem != problem);
+        // A request that has failed ends too. Days later nobody would expect its age to apply.
+        let finished = request.map(|it| ColdNote::Finished(it.index));
         let mut is_noted = true;
         for note in is_news.then_some(ColdNote::Problem(problem)).into_iter().chain(finished) {
             is_noted &= self.propose(ColdCommand::Note(note)).await.is_ok();

@@ -274,6 +274,8 @@ export default {
 		"field_email": "Enter a valid e-mail address.",
 		"field_password": "Use at least 8 characters that are hard to guess.",
 		"field_name": "Please enter a name.",
+		"history_away": "Older orders cannot be shown at the moment. Nothing is lost. Try again later.",
+		"history_damaged": "This older record cannot be read. Please tell support.",
 		"home_unreachable": "Another city must confirm this, and does not answer. Try again later. To log in, use a code if you have used your confirmed account here.",
 		"link_needed": "This city has another account with your number or e-mail. Log in with its password or a code."
 	},

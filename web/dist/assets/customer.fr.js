@@ -274,6 +274,8 @@ export default {
 		"field_email": "Saisissez une adresse e-mail valide.",
 		"field_password": "Utilisez au moins 8 caractères difficiles à deviner.",
 		"field_name": "Saisissez un nom.",
+		"history_away": "Les anciennes commandes ne peuvent pas être affichées pour le moment. Rien n’est perdu. Réessayez plus tard.",
+		"history_damaged": "Cet ancien enregistrement est illisible. Merci de prévenir l’assistance.",
 		"home_unreachable": "Une autre ville doit le confirmer et ne répond pas. Réessayez plus tard. Pour vous connecter, un code suffit si votre compte confirmé a déjà servi ici.",
 		"link_needed": "Cette ville a un autre compte avec votre numéro ou e-mail. Connectez-vous avec son mot de passe ou un code."
 	},

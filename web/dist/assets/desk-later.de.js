@@ -99,6 +99,11 @@ export default {
 		"verdict": "Ergebnis",
 		"level": "Stufe {level}",
 		"held": "Die Leitung hält die Stadt auf dieser Stufe.",
+		"cold": "Archiv",
+		"cold_none": "Nicht eingerichtet. Der ganze Verlauf bleibt auf den Knoten.",
+		"cold_holds": "Bestellungen kommen nach {days} Tagen dorthin. Bisher verschoben: {orders}, in {size} MB.",
+		"cold_moved_at": "Zuletzt verschoben: {date}.",
+		"cold_fails": "Gestört",
 		"rises_at": "Wechselt automatisch am {date} um {time} auf die nächste Stufe.",
 		"waits_for": "Die nächste Stufe ist noch nicht möglich.",
 		"hold": "Auf dieser Stufe bleiben",
@@ -852,7 +857,18 @@ export default {
 		"settle_payout_run": "Auszahlungslauf: abschließen",
 		"settle_payout": "Auszahlung: abschließen",
 		"record_transfer": "Auszahlung: Antwort des Zahlungsdienstes",
-		"retry_transfer": "Auszahlung: erneut versuchen"
+		"retry_transfer": "Auszahlung: erneut versuchen",
+		"request_cold_run": "Archiv: Lauf anfordern",
+		"begin_cold_batch": "Archiv: beginnen",
+		"record_cold_batch": "Archiv: Dateien vermerken",
+		"move_cold_block": "Archiv: verschieben",
+		"abandon_cold_batch": "Archiv: neu beginnen",
+		"pass_cold_window": "Archiv: Zeitraum abschließen",
+		"recall_cold_record": "Archiv: zurückholen",
+		"forget_cold_block": "Archiv: vergessen",
+		"note_cold_storage": "Archiv: Status vermerken",
+		"date_pictures": "Bilder: datieren",
+		"drop_pictures": "Bilder: alte löschen"
 	},
 	"vehicles": {
 		"portions": {

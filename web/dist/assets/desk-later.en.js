@@ -99,6 +99,11 @@ export default {
 		"verdict": "Result",
 		"level": "Level {level}",
 		"held": "An operator keeps the city at this level.",
+		"cold": "Cold storage",
+		"cold_none": "Not set up. All history stays on the nodes.",
+		"cold_holds": "Orders move there after {days} days. Moved so far: {orders}, in {size} MB.",
+		"cold_moved_at": "Last move: {date}.",
+		"cold_fails": "Fails",
 		"rises_at": "Moves to the next level automatically on {date} at {time}.",
 		"waits_for": "The next level is not possible yet.",
 		"hold": "Stay at this level",
@@ -852,7 +857,18 @@ export default {
 		"settle_payout_run": "Payout run: close",
 		"settle_payout": "Payout: close",
 		"record_transfer": "Payout: answer of the gateway",
-		"retry_transfer": "Payout: try again"
+		"retry_transfer": "Payout: try again",
+		"request_cold_run": "Cold storage: request a run",
+		"begin_cold_batch": "Cold storage: begin",
+		"record_cold_batch": "Cold storage: record files",
+		"move_cold_block": "Cold storage: move",
+		"abandon_cold_batch": "Cold storage: begin again",
+		"pass_cold_window": "Cold storage: finish a period",
+		"recall_cold_record": "Cold storage: bring back",
+		"forget_cold_block": "Cold storage: forget",
+		"note_cold_storage": "Cold storage: note status",
+		"date_pictures": "Pictures: add dates",
+		"drop_pictures": "Pictures: delete old ones"
 	},
 	"vehicles": {
 		"portions": {

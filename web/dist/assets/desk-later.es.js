@@ -99,6 +99,11 @@ export default {
 		"verdict": "Resultado",
 		"level": "Nivel {level}",
 		"held": "Dirección mantiene la ciudad en este nivel.",
+		"cold": "Archivo",
+		"cold_none": "Sin configurar. Todo el historial queda en los nodos.",
+		"cold_holds": "Los pedidos se trasladan allí tras {days} días. Trasladados: {orders}, en {size} MB.",
+		"cold_moved_at": "Último traslado: {date}.",
+		"cold_fails": "Falla",
 		"rises_at": "Pasa al siguiente nivel automáticamente el {date} a las {time}.",
 		"waits_for": "El siguiente nivel aún no es posible.",
 		"hold": "Mantener este nivel",
@@ -852,7 +857,18 @@ export default {
 		"settle_payout_run": "Remesa: cerrar",
 		"settle_payout": "Liquidación: cerrar",
 		"record_transfer": "Liquidación: respuesta de la pasarela",
-		"retry_transfer": "Liquidación: reintentar"
+		"retry_transfer": "Liquidación: reintentar",
+		"request_cold_run": "Archivo: pedir un traslado",
+		"begin_cold_batch": "Archivo: empezar",
+		"record_cold_batch": "Archivo: anotar ficheros",
+		"move_cold_block": "Archivo: trasladar",
+		"abandon_cold_batch": "Archivo: empezar de nuevo",
+		"pass_cold_window": "Archivo: cerrar un periodo",
+		"recall_cold_record": "Archivo: recuperar",
+		"forget_cold_block": "Archivo: olvidar",
+		"note_cold_storage": "Archivo: anotar el estado",
+		"date_pictures": "Imágenes: fechar",
+		"drop_pictures": "Imágenes: borrar las antiguas"
 	},
 	"vehicles": {
 		"portions": {

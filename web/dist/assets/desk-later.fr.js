@@ -99,6 +99,11 @@ export default {
 		"verdict": "Résultat",
 		"level": "Niveau {level}",
 		"held": "La direction maintient la ville à ce niveau.",
+		"cold": "Archives",
+		"cold_none": "Non configurées. Tout l’historique reste sur les nœuds.",
+		"cold_holds": "Les commandes y sont transférées après {days} jours. Déjà transférées : {orders}, en {size} Mo.",
+		"cold_moved_at": "Dernier transfert : {date}.",
+		"cold_fails": "En panne",
 		"rises_at": "Passe automatiquement au niveau suivant le {date} à {time}.",
 		"waits_for": "Le niveau suivant n’est pas encore possible.",
 		"hold": "Rester à ce niveau",
@@ -852,7 +857,18 @@ export default {
 		"settle_payout_run": "Lot de versements : clore",
 		"settle_payout": "Versement : clore",
 		"record_transfer": "Versement : réponse du prestataire",
-		"retry_transfer": "Versement : réessayer"
+		"retry_transfer": "Versement : réessayer",
+		"request_cold_run": "Archives : demander un transfert",
+		"begin_cold_batch": "Archives : commencer",
+		"record_cold_batch": "Archives : noter les fichiers",
+		"move_cold_block": "Archives : transférer",
+		"abandon_cold_batch": "Archives : recommencer",
+		"pass_cold_window": "Archives : clore une période",
+		"recall_cold_record": "Archives : rapatrier",
+		"forget_cold_block": "Archives : oublier",
+		"note_cold_storage": "Archives : noter l’état",
+		"date_pictures": "Images : dater",
+		"drop_pictures": "Images : supprimer les anciennes"
 	},
 	"vehicles": {
 		"portions": {

@@ -2198,7 +2198,18 @@ var en$1 = {
 	settle_payout_run: "Payout run: close",
 	settle_payout: "Payout: close",
 	record_transfer: "Payout: answer of the gateway",
-	retry_transfer: "Payout: try again"
+	retry_transfer: "Payout: try again",
+	request_cold_run: "Cold storage: request a run",
+	begin_cold_batch: "Cold storage: begin",
+	record_cold_batch: "Cold storage: record files",
+	move_cold_block: "Cold storage: move",
+	abandon_cold_batch: "Cold storage: begin again",
+	pass_cold_window: "Cold storage: finish a period",
+	recall_cold_record: "Cold storage: bring back",
+	forget_cold_block: "Cold storage: forget",
+	note_cold_storage: "Cold storage: note status",
+	date_pictures: "Pictures: add dates",
+	drop_pictures: "Pictures: delete old ones"
 };
 // src/core/texts/desk-actions/index.ts
 var t$11 = speakLoaded("desk-actions");
@@ -3021,6 +3032,32 @@ var ServerText = ({ of }) => {
 	if (lines.length === 0 || language.value === "en") return a($, { children: lines });
 	return a("details", { children: [a("summary", { children: t$19("server_text") }), lines] });
 };
+// src/desk/city/cold.tsx
+var ColdStorage = ({ of }) => {
+	const problems = [of.problem, of.node_problem];
+	const holds = t$16("cold_holds", {
+		days: count(of.after_days),
+		orders: count(of.stored.orders),
+		size: count(of.bytes / 1e6, 1)
+	});
+	return a("section", {
+		class: "card side wrap",
+		children: [a("div", {
+			class: "grow",
+			children: [
+				a("h2", { children: t$16("cold") }),
+				a("p", {
+					class: "soft",
+					children: [of.places.length > 0 ? holds : t$16("cold_none"), of.moved_at && ` ${t$16("cold_moved_at", { date: date(of.moved_at) })}`]
+				}),
+				a(ServerText, { of: problems })
+			]
+		}), problems.some(Boolean) && a(Badge, {
+			kind: "bad",
+			children: t$16("cold_fails")
+		})]
+	});
+};
 // src/desk/city/nodes.tsx
 var LOOK_MS$6 = 5e3;
 var settled = (promise) => promise.catch(() => void 0);
@@ -3052,7 +3089,8 @@ var look = async () => {
 				level: level.members.find(({ id }) => id === member.id)
 			};
 		}),
-		level
+		level,
+		cold: await settled(call("GET /v1/admin/cold"))
 	};
 };
 var Nodes = () => {
@@ -3081,41 +3119,45 @@ var Nodes = () => {
 	})] });
 };
 var NodesView = ({ of, onDone }) => {
-	const { nodes, level } = of;
+	const { nodes, level, cold } = of;
 	return a("div", {
 		class: "stack apart",
-		children: [a("section", {
-			class: "card side wrap",
-			children: [a("div", {
-				class: "grow",
-				children: [
-					a("h2", { children: t$16("level", { level: `${level.level}` }) }),
-					a("p", {
-						class: "soft",
-						children: [level.held && `${t$16("held")} `, level.rises_at ? t$16("rises_at", {
-							date: date(level.rises_at),
-							time: time(level.rises_at)
-						}) : level.waits_for && t$16("waits_for")]
-					}),
-					a(ServerText, { of: [level.waits_for] })
-				]
-			}), may("operator") && a($, { children: [a(Button, {
-				onPress: () => openOver(a(HoldDeed, {
-					hold: !level.held,
-					onDone
-				})),
-				children: t$16(level.held ? "release" : "hold")
-			}), a(Button, {
-				onPress: () => openOver(a(LeadDeed, {
-					nodes,
-					onDone
-				})),
-				children: t$16("transfer")
-			})] })]
-		}), a("ul", {
-			class: "columns",
-			children: nodes.map((node) => a("li", { children: a(Node, { of: node }) }, node.id))
-		})]
+		children: [
+			a("section", {
+				class: "card side wrap",
+				children: [a("div", {
+					class: "grow",
+					children: [
+						a("h2", { children: t$16("level", { level: `${level.level}` }) }),
+						a("p", {
+							class: "soft",
+							children: [level.held && `${t$16("held")} `, level.rises_at ? t$16("rises_at", {
+								date: date(level.rises_at),
+								time: time(level.rises_at)
+							}) : level.waits_for && t$16("waits_for")]
+						}),
+						a(ServerText, { of: [level.waits_for] })
+					]
+				}), may("operator") && a($, { children: [a(Button, {
+					onPress: () => openOver(a(HoldDeed, {
+						hold: !level.held,
+						onDone
+					})),
+					children: t$16(level.held ? "release" : "hold")
+				}), a(Button, {
+					onPress: () => openOver(a(LeadDeed, {
+						nodes,
+						onDone
+					})),
+					children: t$16("transfer")
+				})] })]
+			}),
+			a("ul", {
+				class: "columns",
+				children: nodes.map((node) => a("li", { children: a(Node, { of: node }) }, node.id))
+			}),
+			cold && a(ColdStorage, { of: cold })
+		]
 	});
 };
 var missingAt = (health) => health?.standby && health.missing?.length === 1 ? [] : health?.missing ?? [];

@@ -99,6 +99,11 @@ export default {
 		"verdict": "Resultado",
 		"level": "Nível {level}",
 		"held": "A direção mantém a cidade neste nível.",
+		"cold": "Arquivo",
+		"cold_none": "Não configurado. Todo o histórico fica nos nós.",
+		"cold_holds": "Os pedidos passam para lá após {days} dias. Já transferidos: {orders}, em {size} MB.",
+		"cold_moved_at": "Última transferência: {date}.",
+		"cold_fails": "Com falhas",
 		"rises_at": "Passa ao próximo nível automaticamente em {date} às {time}.",
 		"waits_for": "O nível seguinte ainda não é possível.",
 		"hold": "Manter este nível",
@@ -852,7 +857,18 @@ export default {
 		"settle_payout_run": "Lote de pagamentos: fechar",
 		"settle_payout": "Pagamento: fechar",
 		"record_transfer": "Pagamento: resposta do prestador",
-		"retry_transfer": "Pagamento: tentar de novo"
+		"retry_transfer": "Pagamento: tentar de novo",
+		"request_cold_run": "Arquivo: pedir uma transferência",
+		"begin_cold_batch": "Arquivo: começar",
+		"record_cold_batch": "Arquivo: registar ficheiros",
+		"move_cold_block": "Arquivo: transferir",
+		"abandon_cold_batch": "Arquivo: recomeçar",
+		"pass_cold_window": "Arquivo: fechar um período",
+		"recall_cold_record": "Arquivo: recuperar",
+		"forget_cold_block": "Arquivo: esquecer",
+		"note_cold_storage": "Arquivo: registar o estado",
+		"date_pictures": "Imagens: datar",
+		"drop_pictures": "Imagens: apagar as antigas"
 	},
 	"vehicles": {
 		"portions": {

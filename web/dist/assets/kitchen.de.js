@@ -340,6 +340,8 @@ export default {
 		"field_email": "Geben Sie eine gültige E-Mail-Adresse ein.",
 		"field_password": "Verwenden Sie mindestens 8 Zeichen, die schwer zu erraten sind.",
 		"field_name": "Bitte geben Sie einen Namen ein.",
+		"history_away": "Ältere Bestellungen können gerade nicht angezeigt werden. Nichts ist verloren. Versuchen Sie es später.",
+		"history_damaged": "Dieser ältere Eintrag ist nicht lesbar. Bitte sagen Sie es dem Support.",
 		"home_unreachable": "Eine andere Stadt muss das bestätigen und antwortet nicht. Versuchen Sie es später. Zum Anmelden genügt ein Code, wenn Sie Ihr bestätigtes Konto hier schon benutzt haben.",
 		"link_needed": "In dieser Stadt gibt es ein anderes Konto mit Ihrer Nummer oder E-Mail. Melden Sie sich mit dessen Passwort oder einem Code an."
 	},

@@ -340,6 +340,8 @@ export default {
 		"field_email": "Escriba un correo electrónico válido.",
 		"field_password": "Use al menos 8 caracteres difíciles de adivinar.",
 		"field_name": "Escriba un nombre.",
+		"history_away": "Ahora no se pueden mostrar los pedidos antiguos. No se ha perdido nada. Inténtelo más tarde.",
+		"history_damaged": "No se puede leer este registro antiguo. Avise al servicio de atención.",
 		"home_unreachable": "Otra ciudad debe confirmarlo y no responde. Inténtelo más tarde. Para iniciar sesión, use un código si ya usó aquí su cuenta confirmada.",
 		"link_needed": "En esta ciudad hay otra cuenta con su teléfono o correo. Entre con su contraseña o con un código."
 	},

@@ -340,6 +340,8 @@ export default {
 		"field_email": "Escreva um endereço de e-mail válido.",
 		"field_password": "Use pelo menos 8 caracteres difíceis de adivinhar.",
 		"field_name": "Escreva um nome.",
+		"history_away": "De momento não é possível mostrar pedidos antigos. Nada se perdeu. Tente mais tarde.",
+		"history_damaged": "Não é possível ler este registo antigo. Avise o apoio ao cliente.",
 		"home_unreachable": "Outra cidade tem de confirmar e não responde. Tente mais tarde. Para iniciar sessão, use um código se já usou aqui a sua conta confirmada.",
 		"link_needed": "Esta cidade tem outra conta com o seu número ou e-mail. Entre com a palavra-passe dela ou com um código."
 	},

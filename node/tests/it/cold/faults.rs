@@ -3,7 +3,7 @@
 use super::bucket::{Bucket, Fault};
 use super::crowd::Crowd;
 use super::{COLD, Shop, folders, move_all, run_ends, start_run};
-use crate::city::{CitySetup, PATIENCE, until};
+use crate::city::{CitySetup, PATIENCE, TestCity, until};
 use api::codes::Code;
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -75,7 +75,9 @@ async fn full_or_lying_place_stops_the_move_and_a_lost_batch_is_written_again() 
         bucket.set(fault);
         let refused = shop.fdctl(&["cold", "run", "--older-than", "0s"]).await.unwrap_err();
         assert!(refused.contains(words) && refused.contains("cold.to"), "{refused}");
-        assert_eq!(shop.desk().get(COLD).await.ok(200)["stored"]["orders"], 0);
+        let has_ended =
+            async || Some(shop.desk().get(COLD).await.ok(200)).filter(|it| it["running"] == false);
+        assert_eq!(until("the run is given up", has_ended).await["stored"]["orders"], 0);
         assert!(shop.fdctl(&["doctor"]).await.unwrap_err().contains("cannot be moved"));
     }
 
@@ -145,4 +147,13 @@ async fn leader_with_an_age_of_its_own_deletes_no_picture() {
     assert!(until("the leader gives up", status).await.contains("do not agree"));
     assert_eq!(shop.desk().get(&format!("/v1/order/{id}/proof/photo")).await.status, 200);
     shop.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn node_does_not_start_with_one_folder_under_two_names() {
+    let (places, mut setup) = folders();
+    std::os::unix::fs::symlink(places.path().join("to"), places.path().join("link")).unwrap();
+    setup.tables += &format!("copy = {{ to = {:?} }}\n", places.path().join("link"));
+    let refused = TestCity::prepare(&setup).only_first().try_start_node(1).await.unwrap_err();
+    assert!(format!("{refused:#}").contains("cold.to and cold.copy share a folder"), "{refused:#}");
 }
