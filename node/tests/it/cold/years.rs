@@ -132,7 +132,7 @@ async fn days_move_by_themselves_and_are_forgotten_after_their_years() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "measures for a quarter of an hour"]
+#[ignore = "measures for minutes, with --release"]
 async fn state_of_400_days_grows_by_at_most_500_bytes_an_order() {
     let (places, mut setup) = folders();
     setup.tables += "[pictures]\nkeep_private_days = 200\n";
@@ -152,7 +152,7 @@ async fn state_of_400_days_grows_by_at_most_500_bytes_an_order() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "measures for a quarter of an hour"]
+#[ignore = "measures for minutes, with --release"]
 async fn node_with_ten_times_its_history_in_cold_storage_is_measured() {
     assert!(Path::new(FAKETIME).exists(), "install the package faketime");
     let (places, _) = folders();
