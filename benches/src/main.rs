@@ -6,7 +6,8 @@ use std::process::ExitCode;
 
 use anyhow::Result;
 use benches::bench::{
-    backup, browse, events, failover, flood, freshness, menu, orders, pings, restore, search, soak,
+    backup, browse, evening, events, failover, flood, freshness, menu, orders, pings, restore,
+    search, soak, streams,
 };
 use benches::cluster::CitySetup;
 use benches::demo;
@@ -41,6 +42,10 @@ enum Command {
 
 #[derive(Debug, Subcommand)]
 enum Bench {
+    /// Find the highest rate of whole orders, with searches, kitchens, couriers and tracking.
+    Evening(evening::Options),
+    /// Measure the memory of open streams.
+    Streams(streams::Options),
     /// Measure acknowledged orders per second and their latency.
     Orders(orders::Options),
     /// Measure stored positions of couriers per second, and the time until customers see them.
@@ -100,6 +105,8 @@ async fn run(command: Command) -> Result<()> {
     let mut stop = StopSignals::listen()?;
     let measured = async {
         match &bench {
+            Bench::Evening(options) => Box::pin(evening::run(options, &setup)).await,
+            Bench::Streams(options) => Box::pin(streams::run(options, &setup)).await,
             Bench::Orders(options) => orders::run(options, &setup).await,
             Bench::Pings(options) => Box::pin(pings::run(options, &setup)).await,
             Bench::Soak(options) => Box::pin(soak::run(options, &setup)).await,

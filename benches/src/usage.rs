@@ -7,6 +7,22 @@ pub fn cpu_s(pid: u32) -> Option<f64> {
     Some(seconds(Pulse::of(pid).ok()?.ticks))
 }
 
+/// Processor seconds that a process and its children have used, also those that have ended.
+pub fn family_cpu_s(pid: u32) -> Option<f64> {
+    let stat = std::fs::read_to_string(format!("/proc/{pid}/stat")).ok()?;
+    // After the name, from the twelfth field on: user and system time, then that of ended children.
+    let fields = stat.rsplit_once(')')?.1.split_whitespace().skip(11).take(4);
+    let own = seconds(fields.filter_map(|field| field.parse::<u64>().ok()).sum());
+    let children = std::fs::read_to_string(format!("/proc/{pid}/task/{pid}/children"));
+    let children = children.unwrap_or_default();
+    Some(
+        own + children
+            .split_whitespace()
+            .filter_map(|it| family_cpu_s(it.parse().ok()?))
+            .sum::<f64>(),
+    )
+}
+
 /// Processor seconds that this process has used.
 pub fn own_cpu_s() -> Option<f64> {
     cpu_s(std::process::id())

@@ -45,3 +45,17 @@ fn restore_benchmark_finds_the_newest_orders_on_three_restored_nodes() {
     assert!(report["entries"].as_u64().unwrap() > 0, "{report}");
     assert!(report["rounds"][0]["state_mb"].as_f64().unwrap() > 0.0, "{report}");
 }
+
+#[test]
+fn evening_benchmark_delivers_orders_and_counts_their_entries() {
+    let args = "evening --from 1 --upto 1 --seconds 14 --restaurants 5 --customers 5";
+    let report = bench(17_600, args);
+    assert!(report["periods"][0]["log_entries"].as_f64() > Some(8.0), "{report}");
+    assert_eq!(report["missing"], 0, "{report}");
+}
+
+#[test]
+fn streams_benchmark_opens_each_number_of_streams() {
+    let report = bench(17_500, "streams --streams 3,12 --seconds 1");
+    assert_eq!([0, 1].map(|row| &report["rows"][row]["streams"]), [3, 12], "{report}");
+}

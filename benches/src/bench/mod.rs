@@ -2,7 +2,7 @@
 
 pub mod backup;
 pub mod browse;
-mod etcd;
+pub mod evening;
 pub mod events;
 pub mod failover;
 pub mod flood;
@@ -11,10 +11,13 @@ pub mod menu;
 pub mod orders;
 mod peer;
 pub mod pings;
+mod postgres;
 pub mod restore;
 pub mod search;
 pub mod shop;
 pub mod soak;
+mod stores;
+pub mod streams;
 pub mod town;
 
 use anyhow::Result;

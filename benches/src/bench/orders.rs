@@ -10,7 +10,7 @@ use clap::builder::ArgPredicate;
 use serde_json::{Value, json};
 
 use crate::bench::shop::BenchCity;
-use crate::bench::{CpuClock, cores, cpu_json, cpu_text, etcd, print_data};
+use crate::bench::{CpuClock, cores, cpu_json, cpu_text, print_data, stores};
 use crate::cluster::{CitySetup, Cluster};
 use crate::load::{self, LoadPlan, LoadResult, OrderRate};
 use crate::verify::{self, ReadConsistency};
@@ -26,6 +26,8 @@ pub(super) const OPEN_CONNECTIONS: usize = 256;
 pub enum ReplicatedStore {
     /// Three members of etcd with puts of 1 KB.
     Etcd,
+    /// Three PostgreSQL servers with a quorum commit, which store an order in one call.
+    Postgres,
 }
 
 /// Options of `fdload bench orders`.
@@ -72,8 +74,8 @@ struct ResultRow {
 /// # Errors
 /// A program does not start, or an acknowledged order is missing.
 pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
-    if let Some(ReplicatedStore::Etcd) = options.against {
-        return etcd::run(options, setup).await;
+    if let Some(store) = options.against {
+        return stores::run(store, options, setup).await;
     }
     let mut cluster = Cluster::start(setup).await?;
     let measured = measure(options, &mut cluster).await;

@@ -90,9 +90,9 @@ impl PeerProcesses {
         checked.with_context(|| self.program.display().to_string())
     }
 
-    /// Processor seconds that all processes have used so far.
+    /// Processor seconds that all processes and their children have used so far.
     pub(super) fn cpu_s(&self) -> f64 {
-        self.pids().filter_map(usage::cpu_s).sum()
+        self.pids().filter_map(usage::family_cpu_s).sum()
     }
 
     /// Resident memory of all processes, in bytes.

@@ -25,6 +25,8 @@ const FIRST: usize = 1_000;
 const RADIUS_M: f64 = 9_000.0;
 /// Largest distance of customers from the centre, in metres.
 const LIVE_WITHIN_M: f64 = 7_000.0;
+/// Opening hours of most restaurants.
+const ALWAYS: &str = "00:00-24:00";
 
 /// Cuisines, with the ingredients of their dishes.
 const CUISINES: [(&str, [&str; 10]); 10] = [
@@ -209,7 +211,8 @@ pub struct SampleRestaurant {
     pub dishes: Vec<Dish>,
     hours: &'static str,
     delivery_fee: usize,
-    minimum: usize,
+    /// Smallest order, in minor units.
+    pub minimum: usize,
     preparation_minutes: usize,
 }
 
@@ -245,7 +248,7 @@ pub fn houses(centre: Point, count: usize) -> Vec<SampleRestaurant> {
 fn house(centre: Point, random: &mut Random) -> SampleRestaurant {
     let (cuisine, dishes) = CUISINES[random.below(CUISINES.len())];
     SampleRestaurant {
-        hours: if random.chance(80) { "00:00-24:00" } else { "12:00-23:00" },
+        hours: if random.chance(80) { ALWAYS } else { "12:00-23:00" },
         name: format!("{} {} {}", one(&HOUSES, random), one(&NAMES, random), one(&NAMES, random)),
         cuisine,
         position: travel::near(centre, RADIUS_M, random),
@@ -292,6 +295,11 @@ pub async fn open(shop: &BenchCity, cluster: &Cluster, houses: &[SampleRestauran
 }
 
 impl SampleRestaurant {
+    /// Returns true if it takes orders at every hour.
+    pub fn is_always_open(&self) -> bool {
+        self.hours == ALWAYS
+    }
+
     fn profile(&self) -> Result<Profile> {
         let day = [self.hours];
         let profile = json!({
@@ -345,6 +353,41 @@ pub fn searches(centre: Point, count: usize) -> Vec<Search> {
         Search { typed, meant, home: travel::near(centre, LIVE_WITHIN_M, &mut random) }
     };
     (0..count).map(search).collect()
+}
+
+/// Searches that are rarely repeated: two words, each mistyped half of the time.
+pub fn rare_searches(centre: Point, count: usize) -> Vec<Search> {
+    let mut random = Random::new(9);
+    let search = |_| {
+        let dish = one(&CUISINES[random.below(CUISINES.len())].1, &mut random);
+        let words = match random.chance(50) {
+            true => [one(&KINDS, &mut random), dish],
+            false => [dish, one(&WITH, &mut random)],
+        };
+        let meant = words.map(plain);
+        let typed =
+            meant.clone().map(|it| if random.chance(50) { typo(it, &mut random) } else { it });
+        let home = travel::near(centre, LIVE_WITHIN_M, &mut random);
+        Search { typed: typed.join(" "), meant: meant.join(" "), home }
+    };
+    (0..count).map(search).collect()
+}
+
+/// Drops, swaps, replaces or adds a letter after the first. Short words stay as they are.
+fn typo(word: String, random: &mut Random) -> String {
+    let mut letters: Vec<char> = word.chars().collect();
+    if letters.len() < 5 {
+        return word;
+    }
+    let (at, other) =
+        (1 + random.below(letters.len() - 2), char::from(b'a' + random.below(26) as u8));
+    match random.below(4) {
+        0 => drop(letters.remove(at)),
+        1 => letters.swap(at, at + 1),
+        2 => letters[at] = other,
+        _ => letters.insert(at, other),
+    }
+    letters.into_iter().collect()
 }
 
 /// Text in lower case and without accents.

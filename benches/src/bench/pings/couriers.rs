@@ -33,8 +33,8 @@ const OTHER_FILES: u64 = 2_048;
 
 /// Courier on shift.
 #[derive(Debug)]
-pub(super) struct BenchCourier {
-    pub(super) person: SimulatedPerson,
+pub(in crate::bench) struct BenchCourier {
+    pub(in crate::bench) person: SimulatedPerson,
     pub(super) id: CourierId,
 }
 
@@ -43,7 +43,7 @@ pub(super) struct BenchCourier {
 pub(in crate::bench) struct Roster {
     /// Client of all nodes, which renews the couriers' tokens.
     pub(super) nodes: Arc<Nodes>,
-    pub(super) couriers: Vec<BenchCourier>,
+    pub(in crate::bench) couriers: Vec<BenchCourier>,
     pub(super) routes: Routes,
 }
 
@@ -102,16 +102,34 @@ impl Roster {
     }
 }
 
+/// Signs up this number of customers.
+///
+/// # Errors
+/// The city rejects a request.
+pub(in crate::bench) async fn sign_up_with_codes(
+    nodes: &Nodes,
+    mailbox: &Mailbox,
+    count: usize,
+) -> Result<Vec<SimulatedPerson>> {
+    eprintln!("signing up {count} customers");
+    let signups = stream::iter(0..count)
+        .map(async |number| sign_up(nodes, mailbox, &format!("customer-{number}")).await);
+    signups.buffer_unordered(AT_ONCE).try_collect().await.context("signing up customers")
+}
+
+async fn sign_up(nodes: &Nodes, mailbox: &Mailbox, name: &str) -> Result<SimulatedPerson> {
+    let mut attempt = 1;
+    loop {
+        match open_account(nodes, mailbox, &format!("{name}-{attempt}@example.net")).await {
+            Err(_) if attempt < ATTEMPTS => attempt += 1,
+            person => return person,
+        }
+    }
+}
+
 async fn begin_shift(shop: &BenchCity, mailbox: &Mailbox, number: usize) -> Result<BenchCourier> {
     let nodes = &shop.nodes;
-    let mut attempt = 1;
-    let person = loop {
-        let login = format!("courier-{number}-{attempt}@example.net");
-        match open_account(nodes, mailbox, &login).await {
-            Err(_) if attempt < ATTEMPTS => attempt += 1,
-            person => break person?,
-        }
-    };
+    let person = sign_up(nodes, mailbox, &format!("courier-{number}")).await?;
     let signup = send(Method::POST, "/v1/delivery/signup", &json!({"vehicle": "bicycle"}));
     let answer = person.ask(nodes, "courier sign-up", signup.with_key("courier")).await?;
     let id = parse::<Courier>("courier sign-up", &answer)?.courier_id;

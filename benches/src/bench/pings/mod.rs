@@ -6,11 +6,11 @@ pub(super) mod counters;
 pub(super) mod couriers;
 mod fleet;
 mod follow;
-mod mailbox;
+pub(super) mod mailbox;
 pub(super) mod phones;
 mod redis;
 mod report;
-mod socket;
+pub(super) mod socket;
 pub(super) mod traffic;
 
 use std::net::SocketAddr;

@@ -12,11 +12,11 @@ use tokio::net::TcpStream;
 use crate::http::ANSWER_WITHIN;
 
 /// Path of a courier's own socket.
-pub(super) const COURIER_PATH: &str = "/v1/delivery/me/live";
+pub(in crate::bench) const COURIER_PATH: &str = "/v1/delivery/me/live";
 /// Operation code of a text frame.
-pub(super) const TEXT: u8 = 1;
+pub(in crate::bench) const TEXT: u8 = 1;
 /// Operation code of a binary frame.
-pub(super) const BINARY: u8 = 2;
+pub(in crate::bench) const BINARY: u8 = 2;
 /// Operation code of the frame that closes a socket.
 const CLOSE: u8 = 8;
 /// Bit that marks the last frame of a message in the first byte, and a masked frame in the second.
@@ -28,7 +28,7 @@ const MASK: [u8; 4] = [0x37, 0xfa, 0x21, 0x3d];
 
 /// Open WebSocket.
 #[derive(Debug)]
-pub(super) struct PingSocket {
+pub(in crate::bench) struct PingSocket {
     stream: TcpStream,
     /// Received bytes that have not been parsed yet.
     unread: Vec<u8>,
@@ -44,7 +44,7 @@ pub(super) async fn connect(to: SocketAddr) -> Result<TcpStream> {
 }
 
 /// Appends one masked frame with a payload of less than 64 KiB.
-pub(super) fn put_frame(out: &mut Vec<u8>, code: u8, payload: &[u8]) {
+pub(in crate::bench) fn put_frame(out: &mut Vec<u8>, code: u8, payload: &[u8]) {
     out.push(HIGH_BIT | code);
     let length = u16::try_from(payload.len()).expect("frames of positions are below 64 KiB");
     if length < u16::from(LONG) {
@@ -77,7 +77,11 @@ impl PingSocket {
     ///
     /// # Errors
     /// The node refuses the socket, or does not answer in time.
-    pub(super) async fn open(to: SocketAddr, path: &str, bearer: &HeaderValue) -> Result<Self> {
+    pub(in crate::bench) async fn open(
+        to: SocketAddr,
+        path: &str,
+        bearer: &HeaderValue,
+    ) -> Result<Self> {
         let request = format!(
             "GET {path} HTTP/1.1\r\nHost: {to}\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\
              Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: ZmRsb2FkLWZkbG9hZC1mZA==\r\n\
@@ -102,7 +106,7 @@ impl PingSocket {
     }
 
     /// Sends frames that [`put_frame`] has prepared.
-    pub(super) async fn send(&mut self, frames: &[u8]) -> Result<()> {
+    pub(in crate::bench) async fn send(&mut self, frames: &[u8]) -> Result<()> {
         Ok(self.stream.write_all(frames).await?)
     }
 
@@ -110,7 +114,7 @@ impl PingSocket {
     ///
     /// # Errors
     /// The node closes the socket.
-    pub(super) async fn next(&mut self) -> Result<(u8, Vec<u8>)> {
+    pub(in crate::bench) async fn next(&mut self) -> Result<(u8, Vec<u8>)> {
         loop {
             match take_frame(&mut self.unread)? {
                 Some(message @ (TEXT | BINARY, _)) => return Ok(message),

@@ -16,7 +16,7 @@ use crate::bench::search::task::{JUDGED, Task};
 /// the numbers of the restaurants found, best first.
 pub(super) type Read<'a> = &'a dyn Fn(usize, &Reply) -> Result<Vec<usize>>;
 
-/// Measures all benchmark searches against one search engine, which must already hold all test
+/// Measures the searches of a task against one search engine, which must already hold all test
 /// restaurants.
 pub(super) async fn compare(
     options: &Options,

@@ -4,6 +4,7 @@
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
@@ -107,6 +108,8 @@ pub(super) struct Measured {
 /// Clients with one connection each.
 pub(super) struct Crowd {
     lines: Vec<Line>,
+    /// Number of the next request, so that no run repeats those of the one before.
+    next: Arc<AtomicUsize>,
 }
 
 impl Crowd {
@@ -115,7 +118,7 @@ impl Crowd {
         for _ in 0..connections {
             lines.push(Line::open(target).await?);
         }
-        Ok(Self { lines })
+        Ok(Self { lines, next: Arc::default() })
     }
 
     /// Sends all requests over one connection, which fills the server's caches. Returns the average
@@ -143,12 +146,13 @@ impl Crowd {
         let pause = rate.map(|rate| Duration::from_secs_f64(connections as f64 / rate));
         let (mut people, began) = (JoinSet::new(), Instant::now());
         for (number, mut line) in std::mem::take(&mut self.lines).into_iter().enumerate() {
+            let next = Arc::clone(&self.next);
             people.spawn(async move {
                 let mut latency = Latency::default();
                 // Spreads the first requests over time.
                 let share = number as f64 / connections as f64;
                 let mut due = began + pause.unwrap_or_default().mul_f64(share);
-                for place in number * line.len() / connections.. {
+                loop {
                     if pause.is_none() {
                         due = Instant::now();
                     }
@@ -159,7 +163,7 @@ impl Crowd {
                     if pause.is_some() {
                         tokio::time::sleep_until(due.into()).await;
                     }
-                    line.send(place).await?;
+                    line.send(next.fetch_add(1, Ordering::Relaxed)).await?;
                     latency.record(due.elapsed());
                     due += pause.unwrap_or_default();
                 }

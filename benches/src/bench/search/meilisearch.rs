@@ -51,7 +51,7 @@ struct Hit {
 ///
 /// # Errors
 /// Meilisearch is not installed, or a request fails.
-pub(super) async fn measure(options: &Options, task: &Task) -> Result<Row> {
+pub(super) async fn measure(options: &Options, task: &Task) -> Result<Vec<Row>> {
     let (_folder, mut server, address) = start()?;
     let measured = measure_at(options, task, &mut server, address).await;
     server.stop().await;
@@ -63,7 +63,7 @@ async fn measure_at(
     task: &Task,
     server: &mut Process,
     address: SocketAddr,
-) -> Result<Row> {
+) -> Result<Vec<Row>> {
     let mut connection = Connection::new(address);
     let give_up = Instant::now() + UP_WITHIN;
     while let Err(error) = connection.send(&HttpRequest::get("/health")).await {
@@ -75,12 +75,17 @@ async fn measure_at(
     let name = format!("Meilisearch {}", version["pkgVersion"].as_str().unwrap_or_default());
     fill(&mut connection, &task.houses).await?;
 
-    let asks = task.searches.iter().map(ask).collect();
-    let read = |place: usize, reply: &Reply| match reply {
-        Reply::Http(answer) => delivering(&answer.json(), task.searches[place].home),
-        Reply::Numbers(_) => bail!("Meilisearch answers with documents"),
-    };
-    compare(options, task, name, &Target::Http { address, asks }, &read).await
+    let mut rows = Vec::new();
+    for (task, name) in [(task, name), (&task.with_rare_searches(), "Meilisearch, rare".to_owned())]
+    {
+        let asks = task.searches.iter().map(ask).collect();
+        let read = |place: usize, reply: &Reply| match reply {
+            Reply::Http(answer) => delivering(&answer.json(), task.searches[place].home),
+            Reply::Numbers(_) => bail!("Meilisearch answers with documents"),
+        };
+        rows.push(compare(options, task, name, &Target::Http { address, asks }, &read).await?);
+    }
+    Ok(rows)
 }
 
 fn start() -> Result<(TempDir, Process, SocketAddr)> {

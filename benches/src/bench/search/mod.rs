@@ -24,7 +24,7 @@ use crate::bench::town::Search;
 use crate::bench::{print_data, town};
 use crate::cluster::{CitySetup, Cluster};
 use crate::http::HttpRequest;
-use compare::{found_by_node, recall};
+use compare::{compare, found_by_node, recall};
 use crowd::{Crowd, Reply, Target};
 use report::{Report, Row};
 use task::{SEARCHES, Task};
@@ -73,12 +73,12 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     cluster.stop().await;
     let mut report = Report { rows: measured?, ..Report::default() };
     if !options.alone {
-        for (name, row) in [
+        for (name, rows) in [
             ("PostgreSQL", postgres::measure(options, &task).await),
             ("Meilisearch", meilisearch::measure(options, &task).await),
         ] {
-            match row {
-                Ok(row) => report.rows.push(row),
+            match rows {
+                Ok(rows) => report.rows.extend(rows),
                 Err(error) => report.missing.push(format!("{name}: {error:#}")),
             }
         }
@@ -108,7 +108,10 @@ async fn measure(options: &Options, task: &Task, cluster: &mut Cluster) -> Resul
     let recall = recall(task, &searches, &read).await?;
     let (mut searches, mut searchers) = measure_one("searches", &searches, options, task).await?;
     let (mut lists, mut browsers) = measure_one("lists", &lists, options, task).await?;
-    for row in [&mut searches, &mut lists] {
+    let of_rare = task.with_rare_searches();
+    let [_, target, _] = targets(&of_rare, cluster);
+    let mut rare = compare(options, &of_rare, "rare searches".to_owned(), &target, &read).await?;
+    for row in [&mut searches, &mut rare, &mut lists] {
         let most = health.measured.per_second.max(f64::EPSILON);
         row.of_health = Some(row.measured.per_second / most);
     }
@@ -119,7 +122,7 @@ async fn measure(options: &Options, task: &Task, cluster: &mut Cluster) -> Resul
     let by_searches = beside::orders(options, city, &mut searchers, &mut searches).await?;
     let by_lists = beside::orders(options, city, &mut browsers, &mut lists).await?;
     cluster.check_alive()?;
-    Ok(vec![health, searches, lists, by_searches, by_lists])
+    Ok(vec![health, searches, rare, lists, by_searches, by_lists])
 }
 
 /// Measures searches and lists in a larger city.

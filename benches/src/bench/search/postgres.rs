@@ -10,11 +10,10 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, ensure};
 use api::wire::Point;
 use jepsen_style_tests::process::{Launch, Process};
-use rustix::process::geteuid;
 use tempfile::TempDir;
-use tokio::process::Command;
 use tokio_postgres::{Client, Config, NoTls, Statement};
 
+use crate::bench::postgres::{command, hand_over, programs, run};
 use crate::bench::search::Options;
 use crate::bench::search::compare::compare;
 use crate::bench::search::crowd::{Reply, Target};
@@ -23,12 +22,8 @@ use crate::bench::search::task::Task;
 use crate::bench::town::Search;
 use crate::world::travel;
 
-/// Folder in which Debian installs each version.
-const VERSIONS: &str = "/usr/lib/postgresql";
 /// Path of the PostGIS library, relative to the folder of a PostgreSQL version.
 const POSTGIS: &str = "lib/postgis-3.so";
-/// User of the Debian package. PostgreSQL does not run as root.
-const USER: &str = "postgres";
 /// Time limit until the server accepts connections.
 const UP_WITHIN: Duration = Duration::from_secs(30);
 /// Interval between attempts to connect.
@@ -73,14 +68,14 @@ impl Session {
 ///
 /// # Errors
 /// PostgreSQL or PostGIS is not installed, or a request fails.
-pub(super) async fn measure(options: &Options, task: &Task) -> Result<Row> {
+pub(super) async fn measure(options: &Options, task: &Task) -> Result<Vec<Row>> {
     let (folder, mut server) = start(task).await?;
     let measured = measure_at(options, task, folder.path()).await;
     server.stop().await;
     measured
 }
 
-async fn measure_at(options: &Options, task: &Task, folder: &Path) -> Result<Row> {
+async fn measure_at(options: &Options, task: &Task, folder: &Path) -> Result<Vec<Row>> {
     let client = connect(folder).await?;
     let schema = include_str!("schema.sql").replace("FOLDER", &folder.display().to_string());
     client.batch_execute(&schema).await.context("cannot load the restaurants")?;
@@ -89,24 +84,27 @@ async fn measure_at(options: &Options, task: &Task, folder: &Path) -> Result<Row
     let version = client.query_one("SELECT current_setting('server_version')", &[]).await?;
     let version: String = version.try_get(0)?;
     let name = format!("PostgreSQL {}", version.split(' ').next().unwrap_or_default());
-    let (folder, searches) = (folder.to_owned(), Arc::clone(&task.searches));
-    let target = Target::Postgres { folder, centre: task.centre, searches };
     let read = |_: usize, reply: &Reply| match reply {
         Reply::Numbers(numbers) => Ok(numbers.clone()),
         Reply::Http(_) => anyhow::bail!("PostgreSQL does not speak HTTP"),
     };
-    compare(options, task, name, &target, &read).await
+    let mut rows = Vec::new();
+    for (task, name) in [(task, name), (&task.with_rare_searches(), "PostgreSQL, rare".to_owned())]
+    {
+        let (folder, searches) = (folder.to_owned(), Arc::clone(&task.searches));
+        let target = Target::Postgres { folder, centre: task.centre, searches };
+        rows.push(compare(options, task, name, &target, &read).await?);
+    }
+    Ok(rows)
 }
 
 async fn start(task: &Task) -> Result<(TempDir, Process)> {
-    let programs = programs()?;
+    let programs = programs(POSTGIS, "postgresql and postgresql-postgis")?;
     let folder = tempfile::Builder::new().prefix("fd-postgres-").tempdir()?;
     write_rows(folder.path(), task)?;
     let path = folder.path().display().to_string();
     let data = folder.path().join("data").display().to_string();
-    if geteuid().is_root() {
-        run(&["chown".to_owned(), "-R".to_owned(), format!("{USER}:"), path.clone()]).await?;
-    }
+    hand_over(folder.path()).await?;
     let own = |words: &[&str]| words.iter().map(|word| (*word).to_owned()).collect::<Vec<_>>();
     let create = own(&["-D", &data, "-U", "fd", "-A", "trust", "-E", "UTF8", "--locale=C", "-N"]);
     run(&[command(&programs.join("initdb")), create].concat()).await?;
@@ -136,37 +134,6 @@ async fn connect(folder: &Path) -> Result<Client> {
         let _ = connection.await;
     });
     Ok(client)
-}
-
-/// Folder with the programs of the newest version that has PostGIS.
-fn programs() -> Result<PathBuf> {
-    let versions = std::fs::read_dir(VERSIONS).into_iter().flatten().flatten();
-    let complete = versions.map(|it| it.path()).filter(|it| it.join(POSTGIS).is_file());
-    let newest = complete.max().map(|folder| folder.join("bin"));
-    newest.context("the Debian packages postgresql and postgresql-postgis are not installed")
-}
-
-/// Returns the command line that runs a PostgreSQL program. If the caller is root, it runs as
-/// another user.
-fn command(program: &Path) -> Vec<String> {
-    let mut words = Vec::new();
-    if geteuid().is_root() {
-        // The change of the user cancels the signal that `Launch::leashed` has requested.
-        let other = ["setpriv", "--reuid", USER, "--regid", USER, "--clear-groups"];
-        let other = other.into_iter().chain(["--pdeathsig", "KILL", "--"]);
-        words.extend(other.map(str::to_owned));
-    }
-    words.push(program.display().to_string());
-    words
-}
-
-async fn run(words: &[String]) -> Result<()> {
-    let (program, args) = words.split_first().context("a command has a program")?;
-    let output = Command::new(program).args(args).kill_on_drop(true).output().await;
-    let output = output.with_context(|| format!("cannot run {program}"))?;
-    let said = String::from_utf8_lossy(&output.stderr);
-    ensure!(output.status.success(), "`{}` failed: {said}", words.join(" "));
-    Ok(())
 }
 
 /// Writes the rows of both tables, with tabs between the columns.

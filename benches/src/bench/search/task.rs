@@ -11,6 +11,8 @@ use crate::world::travel;
 
 /// Number of different searches.
 pub(super) const SEARCHES: usize = 4_000;
+/// Number of prepared rare searches. A measurement sends fewer.
+const RARE_SEARCHES: usize = 300_000;
 /// Number of searches whose results are judged.
 pub(super) const JUDGED: usize = 300;
 /// Number of top results of a search that are judged for relevance.
@@ -30,6 +32,17 @@ pub(super) struct Task {
 }
 
 impl Task {
+    /// Returns the same restaurants with searches that are rarely repeated.
+    pub(super) fn with_rare_searches(&self) -> Self {
+        let searches = town::rare_searches(self.centre, RARE_SEARCHES).into();
+        Self {
+            centre: self.centre,
+            houses: self.houses.clone(),
+            searches,
+            relevant: OnceLock::new(),
+        }
+    }
+
     pub(super) fn new(centre: Point, restaurants: usize) -> Self {
         Self {
             centre,

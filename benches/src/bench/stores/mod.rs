@@ -1,22 +1,27 @@
-//! `fdload bench orders --against etcd`: compares cash orders at three nodes with puts of 1 KB at
-//! three members of etcd. Both write to the same disk, and they take turns in one run.
+//! `fdload bench orders --against STORE`: compares cash orders at three nodes with writes at three
+//! servers of etcd or PostgreSQL. Both write to the same disk, and they take turns in one run.
 
-mod client;
-mod members;
+mod etcd;
+mod etcd_client;
+mod postgres;
 mod report;
 
 use std::time::{Duration, Instant};
 
 use anyhow::{Result, ensure};
 
-use crate::bench::orders::{Options, WARM_UP, load_of};
+use crate::bench::orders::{Options, ReplicatedStore, WARM_UP, load_of};
+use crate::bench::peer::{self, PeerProcesses};
+use crate::bench::postgres::programs;
+use crate::bench::print_data;
 use crate::bench::shop::BenchCity;
-use crate::bench::{peer, print_data};
 use crate::cluster::{CitySetup, Cluster, NODES};
+use crate::latency::Latency;
 use crate::ledger::AcknowledgedOrder;
 use crate::load::{self, LoadPlan, OrderRate};
 use crate::usage::own_cpu_s;
-use members::Etcd;
+use etcd::Etcd;
+use postgres::Postgres;
 use report::{Comparison, Report, Turns, Writer};
 
 /// Number of clients during the warm-up.
@@ -28,24 +33,64 @@ const IDLE_SHARE: f64 = 0.15;
 /// Longest wait until servers are idle.
 const IDLE_WITHIN: Duration = Duration::from_secs(10);
 
+/// Results of the writes of one turn.
+#[derive(Debug, Default)]
+struct Writes {
+    /// Has a value for each acknowledged write.
+    latency: Latency,
+    failed: u64,
+    took: Duration,
+}
+
+/// The running servers of another store.
+#[derive(Debug)]
+enum Store {
+    Etcd(Etcd),
+    Postgres(Postgres),
+}
+
+impl Store {
+    fn processes(&mut self) -> &mut PeerProcesses {
+        match self {
+            Self::Etcd(etcd) => &mut etcd.processes,
+            Self::Postgres(postgres) => &mut postgres.processes,
+        }
+    }
+
+    async fn write(&self, writer: Writer, clients: usize, lasts: Duration) -> Result<Writes> {
+        match self {
+            Self::Etcd(etcd) => {
+                let shares = writer == Writer::EtcdSharedConnections;
+                let connections = if shares { NODES.min(clients) } else { clients };
+                etcd_client::put_values(&etcd.addresses, clients, connections, lasts).await
+            }
+            Self::Postgres(postgres) => postgres.place(clients, lasts).await,
+        }
+    }
+}
+
 /// Servers under test, and the orders that fd has acknowledged so far.
 #[derive(Debug)]
 struct Contest<'a> {
     cluster: &'a mut Cluster,
     shop: BenchCity,
-    /// `None` if etcd is not installed.
-    etcd: Option<&'a mut Etcd>,
+    /// `None` if it is not installed.
+    store: Option<&'a mut Store>,
     acknowledged: Vec<AcknowledgedOrder>,
 }
 
-/// Starts a city and etcd, measures both, checks the orders, and stops all programs. If etcd is not
-/// installed, only the city is measured, and the report says so.
+/// Starts a city and a store, measures both, checks the orders, and stops all programs. If the
+/// store is not installed, only the city is measured, and the report says so.
 ///
 /// # Errors
 /// A program does not start or ends early, or an acknowledged order is missing.
-pub(super) async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
+pub(super) async fn run(
+    store: ReplicatedStore,
+    options: &Options,
+    setup: &CitySetup,
+) -> Result<()> {
     let mut cluster = Cluster::start(setup).await?;
-    let measured = start_etcd_and_measure(options, setup, &mut cluster).await;
+    let measured = start_and_measure(store, options, setup, &mut cluster).await;
     cluster.stop().await;
     let report = measured?;
     match options.json {
@@ -57,38 +102,50 @@ pub(super) async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     Ok(())
 }
 
-async fn start_etcd_and_measure(
+async fn start_and_measure(
+    store: ReplicatedStore,
     options: &Options,
     setup: &CitySetup,
     cluster: &mut Cluster,
 ) -> Result<Report> {
-    let program = match peer::installed("etcd", "etcd-server") {
-        Ok(program) => program,
+    let program = match store {
+        ReplicatedStore::Etcd => peer::installed("etcd", "etcd-server"),
+        ReplicatedStore::Postgres => programs("bin/postgres", "postgresql"),
+    };
+    let (program, data) = match program {
+        Ok(program) => (program, setup.data.as_deref()),
         Err(error) => {
             let report = measure(options, cluster, None).await?;
             return Ok(Report { not_measured: Some(error.to_string()), ..report });
         }
     };
-    let mut etcd = Etcd::start(&program, setup.data.as_deref()).await?;
-    let measured = measure(options, cluster, Some(&mut etcd)).await;
-    etcd.processes.stop().await;
-    Ok(Report { etcd_version: Some(etcd.version), ..measured? })
+    let mut store = match store {
+        ReplicatedStore::Etcd => Store::Etcd(Etcd::start(&program, data).await?),
+        ReplicatedStore::Postgres => Store::Postgres(Postgres::start(&program, data).await?),
+    };
+    let measured = measure(options, cluster, Some(&mut store)).await;
+    store.processes().stop().await;
+    let (Store::Etcd(Etcd { version, .. }) | Store::Postgres(Postgres { version, .. })) = store;
+    Ok(Report { store_version: Some(version), ..measured? })
 }
 
 async fn measure(
     options: &Options,
     cluster: &mut Cluster,
-    etcd: Option<&mut Etcd>,
+    store: Option<&mut Store>,
 ) -> Result<Report> {
     eprintln!("all servers are up; opening kitchens, signing up customers");
     let shop = BenchCity::open(cluster, true).await?;
     // Alerts about the orders of earlier turns would slow down the later turns of both servers.
     shop.postpone_alerts().await?;
-    let writers = match etcd {
-        Some(_) => vec![Writer::Fd, Writer::EtcdOwnConnections, Writer::EtcdSharedConnections],
+    let writers = match store {
+        Some(Store::Postgres(_)) => vec![Writer::Fd, Writer::Postgres],
+        Some(Store::Etcd(_)) => {
+            vec![Writer::Fd, Writer::EtcdOwnConnections, Writer::EtcdSharedConnections]
+        }
         None => vec![Writer::Fd],
     };
-    let mut contest = Contest { cluster, shop, etcd, acknowledged: Vec::new() };
+    let mut contest = Contest { cluster, shop, store, acknowledged: Vec::new() };
     let lasts = Duration::from_secs(options.seconds);
     for writer in &writers {
         contest.take_turn(&mut Turns::of(*writer), WARM_UP_CLIENTS, WARM_UP.min(lasts)).await?;
@@ -126,14 +183,12 @@ impl Contest<'_> {
         let shots = self.shop.renewed_shots().await?;
         let writer = turns.writer;
         let (server_before, own_before) = (self.cpu_s(writer), own_cpu_s().unwrap_or(0.0));
-        match self.etcd.as_mut().filter(|_| writer != Writer::Fd) {
-            Some(etcd) => {
-                let shares = writer == Writer::EtcdSharedConnections;
-                let connections = if shares { NODES.min(clients) } else { clients };
-                let puts = client::put_values(&etcd.addresses, clients, connections, lasts).await?;
-                etcd.processes.check_alive()?;
-                ensure!(puts.latency.count() > 0, "etcd acknowledged no put");
-                turns.add(&puts.latency, puts.failed, puts.took);
+        match self.store.as_mut().filter(|_| writer != Writer::Fd) {
+            Some(store) => {
+                let writes = store.write(writer, clients, lasts).await?;
+                store.processes().check_alive()?;
+                ensure!(writes.latency.count() > 0, "the other store acknowledged no write");
+                turns.add(&writes.latency, writes.failed, writes.took);
             }
             None => {
                 let plan = load_of(self.cluster, &self.shop, lasts, clients, OrderRate::Closed);
@@ -155,14 +210,14 @@ impl Contest<'_> {
     }
 
     /// Processor seconds that the three processes of a server have used so far.
-    fn cpu_s(&self, writer: Writer) -> f64 {
-        match self.etcd.as_ref().filter(|_| writer != Writer::Fd) {
-            Some(etcd) => etcd.processes.cpu_s(),
+    fn cpu_s(&mut self, writer: Writer) -> f64 {
+        match self.store.as_mut().filter(|_| writer != Writer::Fd) {
+            Some(store) => store.processes().cpu_s(),
             None => (0..NODES).filter_map(|place| self.cluster.node_cpu_s(place)).sum(),
         }
     }
 
-    async fn wait_until_idle(&self, writer: Writer) {
+    async fn wait_until_idle(&mut self, writer: Writer) {
         let give_up = Instant::now() + IDLE_WITHIN;
         while Instant::now() < give_up {
             let before = self.cpu_s(writer);

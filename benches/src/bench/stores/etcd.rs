@@ -5,8 +5,8 @@ use std::path::Path;
 
 use anyhow::{Context, Result};
 
-use crate::bench::etcd::client::EtcdConnection;
 use crate::bench::peer::{PeerProcesses, free_addresses};
+use crate::bench::stores::etcd_client::EtcdConnection;
 use crate::cluster::NODES;
 use crate::http::{Connection, HttpRequest};
 

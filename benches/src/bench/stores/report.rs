@@ -1,4 +1,4 @@
-//! Results of `fdload bench orders --against etcd` as a table, and as JSON for scripts.
+//! Results of `fdload bench orders --against STORE` as a table, and as JSON for scripts.
 
 use std::fmt::Write as _;
 use std::time::Duration;
@@ -6,8 +6,8 @@ use std::time::Duration;
 use api::version::VERSION;
 use serde_json::{Value, json};
 
-use crate::bench::etcd::client::VALUE_BYTES;
-use crate::bench::orders::Options;
+use crate::bench::orders::{Options, ReplicatedStore};
+use crate::bench::stores::etcd_client::VALUE_BYTES;
 use crate::bench::{cores, ratio};
 use crate::latency::Latency;
 use crate::verify::MissingOrder;
@@ -21,6 +21,8 @@ pub(super) enum Writer {
     EtcdOwnConnections,
     /// etcd, with one gRPC connection to each member, which the clients share.
     EtcdSharedConnections,
+    /// PostgreSQL, with one connection to the primary for each client.
+    Postgres,
 }
 
 /// Results of all turns of one server with one number of clients.
@@ -45,7 +47,7 @@ pub(super) struct Comparison {
     pub(super) rows: Vec<Turns>,
 }
 
-/// Figures of fd, each divided by that of etcd with its faster kind of connections.
+/// Figures of fd, each divided by that of the other store with its fastest kind of connections.
 #[derive(Debug, PartialEq, serde::Serialize)]
 struct Ratios {
     against: &'static str,
@@ -59,9 +61,9 @@ struct Ratios {
 #[derive(Debug, Default)]
 pub(super) struct Report {
     pub(super) comparisons: Vec<Comparison>,
-    /// `None` if etcd was not measured.
-    pub(super) etcd_version: Option<String>,
-    /// Reason why etcd was not measured.
+    /// `None` if the other store was not measured.
+    pub(super) store_version: Option<String>,
+    /// Reason why it was not measured.
     pub(super) not_measured: Option<String>,
     /// Number of acknowledged orders, with those of the warm-up.
     pub(super) acknowledged: usize,
@@ -75,6 +77,7 @@ impl Writer {
             Self::Fd => "fd",
             Self::EtcdOwnConnections => "etcd",
             Self::EtcdSharedConnections => "etcd, shared",
+            Self::Postgres => "postgres",
         }
     }
 }
@@ -136,14 +139,14 @@ impl Turns {
 }
 
 impl Comparison {
-    /// Compares fd with etcd. `None` if etcd was not measured.
+    /// Compares fd with the other store. `None` if that was not measured.
     fn ratios(&self) -> Option<Ratios> {
         let fd = self.rows.iter().find(|row| row.writer == Writer::Fd)?;
         let others = self.rows.iter().filter(|row| row.writer != Writer::Fd);
-        let etcd = others.max_by(|a, b| a.per_second().total_cmp(&b.per_second()))?;
-        let of = |figure: fn(&Turns) -> f64| ratio(figure(fd), figure(etcd));
+        let other = others.max_by(|a, b| a.per_second().total_cmp(&b.per_second()))?;
+        let of = |figure: fn(&Turns) -> f64| ratio(figure(fd), figure(other));
         Some(Ratios {
-            against: etcd.writer.name(),
+            against: other.writer.name(),
             per_second: of(Turns::per_second),
             p50: of(|row| row.latency.ms_at(0.5)),
             p99: of(|row| row.latency.ms_at(0.99)),
@@ -152,11 +155,22 @@ impl Comparison {
     }
 }
 
+/// Returns the name of the other store, and what it writes.
+fn compared(options: &Options) -> (&'static str, String) {
+    match options.against {
+        Some(ReplicatedStore::Postgres) => ("postgres", "orders with a quorum commit".to_owned()),
+        Some(ReplicatedStore::Etcd) | None => {
+            ("etcd", format!("puts of {VALUE_BYTES} bytes at three members"))
+        }
+    }
+}
+
 impl Report {
     pub(super) fn to_table(&self, options: &Options) -> String {
         let mut text = format!("fd {VERSION}: cash orders at three nodes\n");
-        if let Some(version) = &self.etcd_version {
-            let _ = writeln!(text, "etcd {version}: puts of {VALUE_BYTES} bytes at three members");
+        let (store, writes) = compared(options);
+        if let Some(version) = &self.store_version {
+            let _ = writeln!(text, "{store} {version}: {writes}");
         }
         if let Some(reason) = &self.not_measured {
             let _ = writeln!(text, "not measured: {reason}");
@@ -177,7 +191,7 @@ impl Report {
                     text,
                     "{clients:>7} {:<13} {per_second:>8.2} {p50:>7.2} {p99:>7.2} \
                      {cpu_per_write:>9.2}\n",
-                    "fd / etcd"
+                    format!("fd / {store}")
                 );
             }
         }
@@ -189,7 +203,7 @@ impl Report {
             text,
             "server ms, generator ms: processor time for one write; the server is three \
              processes.\nshared: all clients share one connection to each member. The ratios are \
-             to the faster row of etcd.\nacknowledged {}, {checked}",
+             to the fastest row of {store}.\nacknowledged {}, {checked}",
             self.acknowledged
         );
         text
@@ -200,9 +214,10 @@ impl Report {
             let rows: Vec<_> = comparison.rows.iter().map(Turns::to_json).collect();
             json!({"connections": comparison.clients, "rows": rows, "ratios": comparison.ratios()})
         });
+        let (store, _) = compared(options);
         json!({
-            "bench": "orders", "against": "etcd", "payment": "cash", "value_bytes": VALUE_BYTES,
-            "versions": {"fd": VERSION, "etcd": self.etcd_version}, "cores": cores(),
+            "bench": "orders", "against": store, "payment": "cash", "value_bytes": VALUE_BYTES,
+            "versions": {"fd": VERSION, store: self.store_version}, "cores": cores(),
             "rounds": options.rounds, "seconds": options.seconds,
             "comparisons": comparisons.collect::<Vec<_>>(), "not_measured": self.not_measured,
             "acknowledged": self.acknowledged, "missing": self.missing.as_ref().map(Vec::len),

@@ -15,8 +15,8 @@ use hyper_util::rt::{TokioExecutor, TokioIo};
 use tokio::net::TcpStream;
 use tokio::task::JoinSet;
 
+use crate::bench::stores::Writes;
 use crate::http::ANSWER_WITHIN;
-use crate::latency::Latency;
 use crate::random::Random;
 
 /// Size of each value, in bytes.
@@ -34,17 +34,6 @@ static CLIENTS: AtomicU64 = AtomicU64::new(0);
 pub(super) struct EtcdConnection {
     sender: SendRequest<Full<Bytes>>,
     put: Uri,
-}
-
-/// Results of storing values for some time.
-#[derive(Debug, Default)]
-pub(super) struct PutResult {
-    /// Latency of the acknowledged puts.
-    pub(super) latency: Latency,
-    /// Number of puts that were not acknowledged.
-    pub(super) failed: u64,
-    /// Time from the first connection to the last answer.
-    pub(super) took: Duration,
 }
 
 impl EtcdConnection {
@@ -90,7 +79,7 @@ pub(super) async fn put_values(
     clients: usize,
     connections: usize,
     lasts: Duration,
-) -> Result<PutResult> {
+) -> Result<Writes> {
     let start = Instant::now();
     let mut open = Vec::new();
     for member in members.iter().cycle().take(connections) {
@@ -100,7 +89,7 @@ pub(super) async fn put_values(
     for connection in open.iter().cycle().take(clients) {
         tasks.spawn(put_until(connection.clone(), start + lasts));
     }
-    let mut all = PutResult::default();
+    let mut all = Writes::default();
     while let Some(part) = tasks.join_next().await {
         let part = part.context("a client's task panicked")?;
         all.latency.add(&part.latency);
@@ -110,10 +99,10 @@ pub(super) async fn put_values(
     Ok(all)
 }
 
-async fn put_until(mut connection: EtcdConnection, end: Instant) -> PutResult {
+async fn put_until(mut connection: EtcdConnection, end: Instant) -> Writes {
     let mut random = Random::actor(1, CLIENTS.fetch_add(1, Ordering::Relaxed));
     let value: Vec<u8> = (0..VALUE_BYTES / 8).flat_map(|_| random.draw().to_le_bytes()).collect();
-    let mut result = PutResult::default();
+    let mut result = Writes::default();
     while Instant::now() < end {
         let key = (u128::from(random.draw()) << 64 | u128::from(random.draw())).to_le_bytes();
         let sent = Instant::now();

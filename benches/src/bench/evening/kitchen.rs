@@ -1,0 +1,69 @@
+//! A kitchen of the evening. Like the app, it loads its lists again after each event.
+
+use std::collections::HashSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use api::wire::Page;
+use domain::ids::OrderId;
+use domain::order::OrderState;
+use hyper::Method;
+use serde::Deserialize;
+use serde_json::json;
+use tokio::task::JoinSet;
+
+use crate::bench::evening::stage::Stage;
+use crate::http::HttpRequest;
+use crate::world::send;
+
+/// States of the orders that the app shows.
+const STATES: &str = "placed,accepted,preparing,ready,handed_off";
+/// Time until a cook accepts an order, and from then until it is ready.
+const STEP_TAKES: Duration = Duration::from_millis(1_500);
+
+/// The fields of an order that a cook needs.
+#[derive(Debug, Deserialize)]
+struct Ticket {
+    order_id: OrderId,
+    state: OrderState,
+}
+
+/// Serves the orders of one restaurant. Never returns.
+pub(super) async fn work(stage: Arc<Stage>, number: usize) {
+    let kitchen = &stage.kitchens[number];
+    let (path, cook) = (format!("/v1/restaurant/{}", kitchen.menu.restaurant_id), &*kitchen.cook);
+    let (mut begun, mut stove) = (HashSet::new(), JoinSet::new());
+    loop {
+        let mut events = stage.follow(cook, stage.node_of(number), &format!("{path}/stream")).await;
+        while let Some(news) = async { events.as_mut()?.next().await }.await {
+            let has = |kind| news.types.iter().any(|it| it.starts_with(kind));
+            if !has("order.") && !has("delivery.") {
+                continue;
+            }
+            let list = |name| HttpRequest::get(&format!("{path}/{name}after={}", news.index));
+            let orders =
+                stage.ask("orders", cook, list(format!("orders?state={STATES}&limit=100&")));
+            let ended = has("order.").then(|| list("cancellations?".to_owned()));
+            let ended = async { stage.ask("cancellations", cook, ended?).await };
+            let page = tokio::join!(orders, ended).0;
+            let page = page.and_then(|it| serde_json::from_slice::<Page<Ticket>>(&it.body).ok());
+            for Ticket { order_id, state } in page.into_iter().flat_map(|page| page.data) {
+                if state == OrderState::Placed && begun.insert(order_id) {
+                    stove.spawn(prepare(Arc::clone(&stage), number, order_id));
+                }
+            }
+            while stove.try_join_next().is_some() {}
+        }
+        tokio::time::sleep(STEP_TAKES).await;
+    }
+}
+
+async fn prepare(stage: Arc<Stage>, number: usize, order: OrderId) {
+    let kitchen = &stage.kitchens[number];
+    let path = format!("/v1/restaurant/{}/order/{order}/status", kitchen.menu.restaurant_id);
+    for status in ["accepted", "ready"] {
+        tokio::time::sleep(STEP_TAKES).await;
+        let step = send(Method::PATCH, &path, &json!({"status": status}));
+        stage.ask(status, &kitchen.cook, step).await;
+    }
+}

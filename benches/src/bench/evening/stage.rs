@@ -1,0 +1,228 @@
+//! The city of an evening with its people, and what they count.
+
+use std::collections::BTreeMap;
+use std::net::SocketAddr;
+use std::sync::Arc;
+
+use anyhow::{Result, ensure};
+use api::menus::Menu;
+use api::wire::Point;
+use futures_util::{StreamExt, TryStreamExt, stream};
+use http_body_util::BodyExt;
+use hyper::Method;
+use hyper::body::Incoming;
+use parking_lot::Mutex;
+use serde_json::json;
+
+use crate::bench::browse::searchable;
+use crate::bench::evening::Options;
+use crate::bench::pings::couriers::{Roster, sign_up_with_codes};
+use crate::bench::pings::mailbox::Mailbox;
+use crate::bench::shop::BenchCity;
+use crate::bench::town::{self, Search};
+use crate::cluster::Cluster;
+use crate::http::{HttpRequest, HttpResponse, open_stream};
+use crate::latency::Latency;
+use crate::ledger::Ledger;
+use crate::world::person::SimulatedPerson;
+use crate::world::{RequestFailure, parse, populate, send};
+
+/// Number of restaurants that share one cook. An account may have 64 streams at a node.
+const KITCHENS_A_COOK: usize = 50;
+/// Number of different searches and lists.
+const READS: usize = 4_000;
+/// Number of concurrent requests while the kitchens get their staff.
+const AT_ONCE: usize = 32;
+
+/// Everything that the simulated people share.
+#[derive(Debug)]
+pub(super) struct Stage {
+    /// Its customers are those of the evening.
+    pub(super) shop: BenchCity,
+    pub(super) roster: Arc<Roster>,
+    /// Restaurants that never close, which get all orders.
+    pub(super) kitchens: Vec<Kitchen>,
+    pub(super) searches: Vec<HttpRequest>,
+    pub(super) lists: Vec<HttpRequest>,
+    pub(super) ledger: Ledger,
+    addresses: Vec<SocketAddr>,
+    tally: Mutex<Tally>,
+}
+
+#[derive(Debug)]
+pub(super) struct Kitchen {
+    pub(super) menu: Menu,
+    pub(super) position: Point,
+    pub(super) minimum: i64,
+    pub(super) cook: Arc<SimulatedPerson>,
+}
+
+/// Times and counts that the people have seen during one period.
+#[derive(Debug, Default)]
+pub(super) struct Tally {
+    /// Searches, lists and menus. One without an answer has the longest time.
+    pub(super) reads: Latency,
+    /// Placing, with its retries. One without an answer has the longest time.
+    pub(super) orders: Latency,
+    pub(super) placed: u64,
+    pub(super) completed: u64,
+    /// Number of failed requests, by their name and code.
+    pub(super) failed: BTreeMap<String, u64>,
+}
+
+impl Stage {
+    /// Opens the restaurants, and signs up their cooks, the customers and this many couriers.
+    pub(super) async fn build(
+        options: &Options,
+        cluster: &Cluster,
+        mailbox: &Mailbox,
+        couriers: usize,
+    ) -> Result<Arc<Self>> {
+        let (mut shop, centre) = (BenchCity::open(cluster, false).await?, cluster.founding.centre);
+        eprintln!("opening {} restaurants", options.restaurants);
+        let houses = town::houses(centre, options.restaurants);
+        let index = town::open(&shop, cluster, &houses).await?;
+        let Point { lat, lng } = centre;
+        let newest = format!("/v1/search?q=pizza&lat={lat}&lng={lng}&after={index}");
+        searchable(&cluster.addresses, &newest).await?;
+        let cooks = houses.len().div_ceil(KITCHENS_A_COOK);
+        let cooks = populate::sign_up(&shop.nodes, "cook", 2, cooks).await?;
+        let cooks = Vec::from_iter(cooks.into_iter().map(|(cook, id)| (Arc::new(cook), id)));
+        let (nodes, operator) = (&shop.nodes, &shop.operator);
+        let open = houses.iter().enumerate().filter(|(_, house)| house.is_always_open());
+        let kitchens = stream::iter(open).map(async |(place, house)| {
+            let (id, (cook, account)) = (town::id(place, cluster), &cooks[place % cooks.len()]);
+            let staff = json!({"account_id": account, "role": "manager"});
+            let hire = send(Method::POST, &format!("/v1/restaurant/{id}/staff"), &staff);
+            operator.ask(nodes, "hire", hire).await?;
+            let menu = HttpRequest::get(&format!("/v1/restaurants/{id}/menu"));
+            let menu = parse("menu", &operator.ask(nodes, "menu", menu).await?)?;
+            let (position, minimum) = (house.position, house.minimum as i64);
+            anyhow::Ok(Kitchen { menu, position, minimum, cook: Arc::clone(cook) })
+        });
+        let kitchens: Vec<_> = kitchens.buffered(AT_ONCE).try_collect().await?;
+        ensure!(!kitchens.is_empty(), "no restaurant is always open: use more --restaurants");
+        shop.customers = sign_up_with_codes(&shop.nodes, mailbox, options.customers.get()).await?;
+        Ok(Arc::new(Self {
+            roster: Roster::sign_up(cluster, &shop, mailbox, couriers).await?,
+            shop,
+            kitchens,
+            searches: town::searches(centre, READS).iter().map(Search::ask).collect(),
+            lists: town::lists(centre, READS),
+            ledger: Ledger::default(),
+            addresses: cluster.addresses.clone(),
+            tally: Mutex::default(),
+        }))
+    }
+
+    /// Address of the node that the person with this number uses.
+    pub(super) fn node_of(&self, number: usize) -> SocketAddr {
+        self.addresses[number % self.addresses.len()]
+    }
+
+    pub(super) fn count(&self, change: impl FnOnce(&mut Tally)) {
+        change(&mut self.tally.lock());
+    }
+
+    pub(super) fn failed(&self, RequestFailure { what, code }: &RequestFailure) {
+        self.count(|tally| *tally.failed.entry(format!("{what}: {code}")).or_default() += 1);
+    }
+
+    /// Returns what was counted, and begins again.
+    pub(super) fn take_tally(&self) -> Tally {
+        std::mem::take(&mut self.tally.lock())
+    }
+
+    /// Sends a request as this person, at any node. A failure is counted.
+    pub(super) async fn ask(
+        &self,
+        what: &'static str,
+        person: &SimulatedPerson,
+        ask: HttpRequest,
+    ) -> Option<HttpResponse> {
+        person.ask(&self.shop.nodes, what, ask).await.inspect_err(|it| self.failed(it)).ok()
+    }
+
+    /// Opens a stream of events at a node. A failure is counted.
+    pub(super) async fn follow(
+        &self,
+        person: &SimulatedPerson,
+        node: SocketAddr,
+        path: &str,
+    ) -> Option<EventStream> {
+        let bearer = person.bearer(&self.shop.nodes).await.ok()?;
+        let code = match open_stream(node, &HttpRequest::get(path).as_bearer(&bearer)).await {
+            Ok(answer) if answer.status().is_success() => {
+                return Some(EventStream { body: answer.into_body(), unread: Vec::new() });
+            }
+            Ok(answer) => answer.status().to_string(),
+            Err(error) => error.to_string(),
+        };
+        self.failed(&RequestFailure { what: "stream", code });
+        None
+    }
+
+    /// Returns the number of acknowledged orders, and of those that a node lacks.
+    pub(super) async fn check_orders(&self, cluster: &Cluster) -> Result<(usize, usize)> {
+        let orders = self.ledger.orders();
+        Ok((orders.len(), self.shop.missing_orders(cluster, &orders).await?.len()))
+    }
+}
+
+/// An open stream of server-sent events.
+#[derive(Debug)]
+pub(super) struct EventStream {
+    body: Incoming,
+    unread: Vec<u8>,
+}
+
+/// Events that have arrived together.
+#[derive(Debug, Default, PartialEq)]
+pub(super) struct News {
+    pub(super) types: Vec<String>,
+    /// Log index of the last one.
+    pub(super) index: u64,
+}
+
+impl EventStream {
+    /// Waits for events other than positions. `None` at the end of the stream.
+    pub(super) async fn next(&mut self) -> Option<News> {
+        loop {
+            let frame = self.body.frame().await?.ok()?;
+            self.unread.extend_from_slice(frame.data_ref().map_or(&[][..], |data| &data[..]));
+            let news = take_news(&mut self.unread);
+            if !news.types.is_empty() {
+                return Some(news);
+            }
+        }
+    }
+}
+
+/// Removes the complete events from the text of a stream.
+fn take_news(unread: &mut Vec<u8>) -> News {
+    let end = unread.windows(2).rposition(|it| it == b"\n\n").map_or(0, |at| at + 2);
+    let mut news = News::default();
+    for line in String::from_utf8_lossy(&unread[..end]).lines() {
+        if let Some(id) = line.strip_prefix("id: ") {
+            news.index = id.split('.').next().and_then(|it| it.parse().ok()).unwrap_or(0);
+        }
+        let kind = line.strip_prefix("event: ").filter(|kind| *kind != "position");
+        news.types.extend(kind.map(str::to_owned));
+    }
+    unread.drain(..end);
+    news
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_complete_events_are_news_and_positions_are_none() {
+        let mut text = b"event: position\ndata: {}\n\nid: 7.1\nevent: order.ready\n".to_vec();
+        assert_eq!(take_news(&mut text), News::default());
+        text.extend(b"data: {}\n\nid: 9");
+        assert_eq!(take_news(&mut text), News { types: vec!["order.ready".to_owned()], index: 7 });
+        assert_eq!(text, b"id: 9");
+    }
+}
