@@ -47,10 +47,11 @@ fn restore_benchmark_finds_the_newest_orders_on_three_restored_nodes() {
 }
 
 #[test]
-fn evening_benchmark_delivers_orders_and_counts_their_entries() {
-    let args = "evening --from 1 --upto 1 --seconds 14 --restaurants 5 --customers 5";
+fn evening_benchmark_delivers_every_acknowledged_order() {
+    let args = "evening --from 2 --upto 2 --seconds 2 --restaurants 5 --customers 5";
     let report = bench(17_600, args);
-    assert!(report["periods"][0]["log_entries"].as_f64() > Some(8.0), "{report}");
+    assert!(report["acknowledged"].as_u64() > Some(0), "{report}");
+    assert_eq!(report["delivered"], report["acknowledged"], "{report}");
     assert_eq!(report["missing"], 0, "{report}");
 }
 

@@ -2,6 +2,7 @@
 //! mostly rates it.
 
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use hyper::Method;
@@ -38,6 +39,7 @@ pub(super) async fn meal(stage: Arc<Stage>, number: u64) {
         return;
     }
     stage.count(|tally| tally.completed += 1);
+    stage.delivered.fetch_add(1, Ordering::Relaxed);
     if random.chance(RATES_PERCENT) {
         let rating = json!({"restaurant": {"stars": 3 + random.below(3)}});
         let path = format!("/v1/rate/order/{}", order.order_id);

@@ -8,6 +8,7 @@ mod period;
 mod stage;
 
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
@@ -29,6 +30,8 @@ const STEP: f64 = 1.5;
 const HALVINGS: usize = 2;
 /// Length of the overload, and of the measurement after it.
 const OVERLOAD: Duration = Duration::from_secs(60);
+/// Time for which the last orders may go on.
+const SERVED_WITHIN: Duration = Duration::from_secs(120);
 
 /// Options of `fdload bench evening`.
 #[derive(Clone, Debug, clap::Args)]
@@ -65,8 +68,9 @@ fn rate(text: &str) -> Result<f64, String> {
 struct Evening<'a> {
     cluster: &'a mut Cluster,
     stage: Arc<Stage>,
-    /// Tasks of all simulated people.
+    /// Tasks of kitchens and couriers.
     people: JoinSet<()>,
+    customers: JoinSet<()>,
     on_shift: usize,
     meals: u64,
     random: Random,
@@ -85,8 +89,8 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     let measured = async {
         let stage = Stage::build(options, &cluster, &mailbox, couriers).await?;
         let (people, periods, random) = (JoinSet::new(), Vec::new(), Random::new(5));
-        let cluster = &mut cluster;
-        Evening { cluster, stage, people, on_shift: 0, meals: 0, random, periods }
+        let (cluster, customers) = (&mut cluster, JoinSet::new());
+        Evening { cluster, stage, people, customers, on_shift: 0, meals: 0, random, periods }
             .measure(options)
             .await
     };
@@ -108,17 +112,22 @@ impl Evening<'_> {
             self.period("recovering", rate / 2.0, OVERLOAD).await?;
             self.period("recovered", rate / 2.0, lasts).await?;
         }
-        self.people.shutdown().await;
+        let served = async { while self.customers.join_next().await.is_some() {} };
+        let _ = tokio::time::timeout(SERVED_WITHIN, served).await; // the rest is not delivered
+        tokio::join!(self.people.shutdown(), self.customers.shutdown());
+        let delivered = self.stage.delivered.load(Ordering::Relaxed);
         let (acknowledged, missing) = self.stage.check_orders(self.cluster).await?;
         let text = match options.json {
             true => json!({
                 "bench": "evening", "cores": cores(), "highest_rate": highest,
                 "periods": self.periods, "acknowledged": acknowledged, "missing": missing,
+                "delivered": delivered,
             })
             .to_string(),
             false => format!(
                 "{}\nhighest rate within the limits: {}; {} cores for all programs\n\
-                 acknowledged {acknowledged}, missing {missing} (each looked for at each node)",
+                 acknowledged {acknowledged}, delivered {delivered}, \
+                 missing {missing} (each looked for at each node)",
                 period::table(&self.periods),
                 highest.map_or("none".to_owned(), |rate| format!("{rate:.0} orders a second")),
                 cores(),
@@ -185,8 +194,8 @@ impl Evening<'_> {
                 return;
             }
             self.meals += 1;
-            self.people.spawn(customer::meal(Arc::clone(&self.stage), self.meals));
-            while self.people.try_join_next().is_some() {}
+            self.customers.spawn(customer::meal(Arc::clone(&self.stage), self.meals));
+            while self.customers.try_join_next().is_some() {}
         }
     }
 }

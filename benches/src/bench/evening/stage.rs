@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::sync::Arc;
+use std::sync::atomic::AtomicU64;
 
 use anyhow::{Result, ensure};
 use api::menus::Menu;
@@ -45,6 +46,8 @@ pub(super) struct Stage {
     pub(super) searches: Vec<HttpRequest>,
     pub(super) lists: Vec<HttpRequest>,
     pub(super) ledger: Ledger,
+    /// Number of completed orders in all periods.
+    pub(super) delivered: AtomicU64,
     addresses: Vec<SocketAddr>,
     tally: Mutex<Tally>,
 }
@@ -110,6 +113,7 @@ impl Stage {
             searches: town::searches(centre, READS).iter().map(Search::ask).collect(),
             lists: town::lists(centre, READS),
             ledger: Ledger::default(),
+            delivered: AtomicU64::new(0),
             addresses: cluster.addresses.clone(),
             tally: Mutex::default(),
         }))
