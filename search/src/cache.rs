@@ -8,6 +8,7 @@ use crate::collect::Matches;
 use crate::doc::RestaurantDoc;
 use crate::error::SearchError;
 use crate::index::Texts;
+use crate::postings::TextIndex;
 use crate::schema::{DishFields, RestaurantFields};
 use quick_cache::Weighter;
 use quick_cache::sync::Cache;
@@ -15,7 +16,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 use tantivy::directory::RamDirectory;
 use tantivy::schema::Schema;
-use tantivy::{Index, IndexReader, ReloadPolicy, Searcher, TantivyDocument};
+use tantivy::{Index, IndexReader, ReloadPolicy, TantivyDocument};
 
 /// Number of restaurants in the index for each one that may change before the cache is replaced.
 const RESTAURANTS_A_CHANGE: u64 = 100;
@@ -92,7 +93,7 @@ impl Commit {
 fn small_index(
     schema: Schema,
     documents: impl Iterator<Item = TantivyDocument>,
-) -> Result<Searcher, SearchError> {
+) -> Result<Arc<TextIndex>, SearchError> {
     let builder = Index::builder().schema(schema);
     let mut writer =
         builder.single_segment_index_writer(RamDirectory::create(), COMMIT_INDEX_BYTES)?;
@@ -101,7 +102,7 @@ fn small_index(
     }
     let reader = writer.finalize()?.reader_builder().reload_policy(ReloadPolicy::Manual);
     let reader: IndexReader = reader.try_into()?;
-    Ok(reader.searcher())
+    TextIndex::of(reader.searcher()).map(Arc::new)
 }
 
 #[cfg(test)]

@@ -3,16 +3,12 @@
 //! The result depends only on the index, not on the user, the place or the time. So it is cached
 //! for everybody who searches for the same words.
 
-use crate::error::SearchError;
+use crate::clause::{Conditions, Rarity};
 use crate::place_tree::PlaceTree;
+use crate::postings::TextIndex;
 use crate::query::MAX_VISITED;
-use crate::schema::{DISH, RESTAURANT};
 use domain::ids::RestaurantId;
 use std::mem::size_of;
-use std::sync::Arc;
-use tantivy::columnar::ColumnValues;
-use tantivy::query::Weight;
-use tantivy::{DocSet, Searcher, SegmentReader, TERMINATED};
 
 /// Id and place of a restaurant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,49 +78,22 @@ impl Matches {
     }
 }
 
-/// Restaurant and dish numbers of all documents in one segment of the index.
-struct Columns {
-    restaurant: Arc<dyn ColumnValues<u64>>,
-    dish: Option<Arc<dyn ColumnValues<u64>>>,
-}
-
-impl Columns {
-    fn open(segment: &SegmentReader, with_dishes: bool) -> Result<Self, SearchError> {
-        let open = |name| -> Result<Arc<dyn ColumnValues<u64>>, SearchError> {
-            Ok(segment.fast_fields().u64(name)?.first_or_default_col(0))
-        };
-        let dish = if with_dishes { Some(open(DISH)?) } else { None };
-        Ok(Self { restaurant: open(RESTAURANT)?, dish })
-    }
-}
-
-/// Visits all documents that match, at most [`MAX_VISITED`].
+/// Scores the documents that match, at most [`MAX_VISITED`].
 pub(crate) fn collect(
-    searcher: &Searcher,
-    weight: &dyn Weight,
+    index: &TextIndex,
+    (conditions, rarity): (&Conditions, Rarity<'_>),
     with_dishes: bool,
     locations: &[Location],
-) -> Result<Matches, SearchError> {
-    let (mut rows, mut truncated) = (Vec::new(), false);
-    'segments: for segment in searcher.segment_readers() {
-        let columns = Columns::open(segment, with_dishes)?;
-        let alive = segment.alive_bitset();
-        let mut scorer = weight.scorer(segment, 1.0)?;
-        let mut document = scorer.doc();
-        while document != TERMINATED {
-            if rows.len() == MAX_VISITED {
-                truncated = true;
-                break 'segments;
-            }
-            if alive.is_none_or(|alive| alive.is_alive(document)) {
-                let dish = columns.dish.as_ref().map_or(0, |dish| dish.get_val(document));
-                let restaurant = columns.restaurant.get_val(document) as u32;
-                rows.push((restaurant, MatchedDish { number: dish as u32, score: scorer.score() }));
-            }
-            document = scorer.advance();
-        }
-    }
-    Ok(Matches { truncated, ..by_restaurant(rows, with_dishes, locations) })
+) -> Matches {
+    let mut matching = conditions.matching(index.size);
+    let documents = Vec::from_iter(matching.by_ref().take(MAX_VISITED));
+    let rows = documents.iter().zip(conditions.scores(&documents, rarity));
+    let rows = rows.map(|(document, score)| {
+        let (restaurant, number) = index.numbers(*document);
+        (restaurant, MatchedDish { number, score })
+    });
+    let truncated = matching.next().is_some();
+    Matches { truncated, ..by_restaurant(rows.collect(), with_dishes, locations) }
 }
 
 fn by_restaurant(

@@ -3,21 +3,20 @@
 //! The fuzzy and prefix queries of Tantivy give every match the same score. "Pizza" and "piazza"
 //! would then be equally good answers to "pizza".
 
+use crate::clause::{Clause, Conditions};
 use crate::collect::WordFacts;
-use crate::combine::{concept_query, scored, text_query};
 use crate::concept_words::Grade;
+use crate::dictionary::{Corrections, Typos};
 use crate::error::SearchError;
 use crate::ladder::RARE_DOCUMENTS;
-use crate::meaning::{How, Kind, Sense, corrections, is_known_word};
+use crate::meaning::{How, Kind, Sense, is_known_word};
+use crate::postings::{Postings, TextIndex};
 use crate::query::{Section, Way, Weights};
 use crate::reading::{self, Reading, Role};
 use crate::schema::{Searched, SearchedFields};
 use std::collections::BTreeMap;
-use tantivy::query::{
-    Bm25StatisticsProvider, BooleanQuery, BoostQuery, FuzzyTermQuery, Query as TantivyQuery,
-};
+use tantivy::Term;
 use tantivy::schema::Field;
-use tantivy::{Searcher, Term};
 
 /// Maximum number of words in one field that a typed prefix can stand for.
 const MAX_PREFIX_WORDS: usize = 50;
@@ -130,7 +129,7 @@ pub(crate) struct Word {
     pub(crate) documents: u64,
     /// Weight of the field, multiplied by the weight of the kind of match.
     pub(crate) weight: f32,
-    pub(crate) query: Box<dyn TantivyQuery>,
+    pub(crate) clause: Clause,
 }
 
 /// Match of a word in one field, before the weight of the field is applied.
@@ -141,61 +140,38 @@ struct Spelling {
     documents: u64,
 }
 
-/// Number of documents that contain each word, for the score. All words that one typed word may
-/// mean count as equally common. Otherwise a rare misspelling on a menu would score higher than the
-/// right word.
-pub(crate) struct Commonness<'a> {
-    searcher: &'a Searcher,
-    documents: BTreeMap<Term, u64>,
-}
-
-impl Bm25StatisticsProvider for Commonness<'_> {
-    fn total_num_tokens(&self, field: Field) -> tantivy::Result<u64> {
-        self.searcher.total_num_tokens(field)
-    }
-
-    fn total_num_docs(&self) -> tantivy::Result<u64> {
-        self.searcher.total_num_docs()
-    }
-
-    fn doc_freq(&self, term: &Term) -> tantivy::Result<u64> {
-        match self.documents.get(term) {
-            Some(documents) => Ok((*documents).min(self.searcher.total_num_docs()?)),
-            None => self.searcher.doc_freq(term),
-        }
-    }
-}
-
 /// Finds the words in one index that a typed word may mean.
 pub(crate) struct Expander<'a> {
-    searcher: &'a Searcher,
-    section: Section,
+    pub(crate) index: &'a TextIndex,
+    pub(crate) section: Section,
     pub(crate) fields: SearchedFields,
     weights: &'a Weights,
-    commonness: Commonness<'a>,
+    /// Number of documents that contain each word, for the score. All words that one typed word may
+    /// mean count as equally common. Otherwise a rare misspelling on a menu would score higher than
+    /// the right word.
+    commonness: BTreeMap<Term, u64>,
 }
 
 impl<'a> Expander<'a> {
     pub(crate) fn new(
-        searcher: &'a Searcher,
+        index: &'a TextIndex,
         section: Section,
         fields: SearchedFields,
         weights: &'a Weights,
     ) -> Self {
-        let commonness = Commonness { searcher, documents: BTreeMap::new() };
-        Self { searcher, section, fields, weights, commonness }
+        Self { index, section, fields, weights, commonness: BTreeMap::new() }
     }
 
-    /// Returns the document frequencies of all words that were found so far.
-    pub(crate) fn commonness(&self) -> &Commonness<'a> {
-        &self.commonness
+    /// Returns the factor for the scores of a word, given all words that were found so far.
+    pub(crate) fn rarity(&self, word: &Postings) -> f32 {
+        self.index.rarity(self.commonness.get(&word.term).copied().unwrap_or(word.count))
     }
 
     /// Number of documents that contain a word, in the field where it is most common.
     fn documents(&self, word: &str) -> Result<u64, SearchError> {
         let mut most = 0;
         for Searched { field, .. } in self.fields.texts() {
-            most = most.max(self.searcher.doc_freq(&Term::from_field_text(field, word))?);
+            most = most.max(self.index.postings(field, word)?.count);
         }
         Ok(most)
     }
@@ -207,7 +183,7 @@ impl<'a> Expander<'a> {
         place: usize,
     ) -> Result<Expansion, SearchError> {
         let term = &lookup.terms[place];
-        let mut expansion = Expansion::default();
+        let (mut expansion, mut corrections) = (Expansion::default(), Corrections::default());
         expansion.facts.documents = self.documents(&term.word)?;
         self.add_concepts(lookup, term, &mut expansion)?;
         let is_narrow = lookup.is_by_concept(term) && !lookup.is_loose(term);
@@ -225,14 +201,15 @@ impl<'a> Expander<'a> {
             };
             // The fries of "Burger Lab" are no burger, however loose the search is.
             if (counts || !is_narrow) && (field.own || !term.is_known()) {
-                let spellings = self.spellings(field.field, lookup, place, &expansion.facts)?;
+                let typed = (term, &expansion.facts, &mut corrections);
+                let spellings = self.spellings(field.field, lookup, typed)?;
                 let is_fixed = lookup.is_by_concept(term) && self.section == Section::Dishes;
-                self.add_spellings(field, spellings, is_fixed, &mut expansion);
+                self.add_spellings(field, spellings, is_fixed, &mut expansion)?;
             }
         }
         if lookup.is_by_concept(term) && !term.is_known() && !expansion.words.is_empty() {
-            let meant = corrections(&term.word).into_iter().next();
-            expansion.facts.nearest = meant.map(|word| (word.to_owned(), u64::MAX));
+            let meant = corrections.known(&term.word).first();
+            expansion.facts.nearest = meant.map(|word| ((*word).to_owned(), u64::MAX));
         }
         Ok(expansion)
     }
@@ -257,33 +234,30 @@ impl<'a> Expander<'a> {
                 Kind::Wish => Grade::Implied,
                 Kind::Cuisine | Kind::Dish | Kind::Drink | Kind::Brand => Grade::Likely,
             };
-            let mut add = |text: String, documents, weight: f32, query| {
-                let query = scored(query, weight * CONCEPT_SCORE);
+            let mut add = |text: String, documents, weight: f32, clause: Clause| {
+                let clause = clause.scored(weight * CONCEPT_SCORE);
                 expansion.facts.telling = expansion.facts.telling.max(weight * CONCEPT_SCORE);
                 let way = Way::Synonym;
-                expansion.words.push(Word { field, text, way, documents, weight, query });
+                expansion.words.push(Word { field, text, way, documents, weight, clause });
             };
             for (grade, share) in least.and_better() {
-                let word = grade.word(concept);
-                let documents =
-                    self.searcher.doc_freq(&Term::from_field_text(field.field, &word))?;
-                if documents > 0 {
-                    let query = text_query(field.field, &word);
-                    add(concept.name().to_owned(), documents, weight * share, query);
+                let word = self.index.postings(field.field, &grade.word(concept))?;
+                if word.count > 0 {
+                    add(concept.name().to_owned(), word.count, weight * share, Clause::Word(word));
                 }
             }
             if let Some(family) = concept.composed_of().filter(|_| self.section == Section::Dishes)
             {
-                let mut all = vec![concept_query(field.field, family, Grade::Likely)];
+                let mut all = vec![self.concept(family, Grade::Likely)?];
                 let mut text = family.name().to_owned();
                 for ingredient in concept.ingredients() {
-                    all.push(concept_query(field.field, ingredient, Grade::Mentioned));
+                    all.push(self.concept(ingredient, Grade::Mentioned)?);
                     text.extend([" + ", ingredient.name()]);
                 }
-                let query = BooleanQuery::intersection(all);
-                let documents = query.count(self.searcher)? as u64;
+                let all = Clause::All(all);
+                let documents = Conditions::of(all.clone()).matching(self.index.size).count();
                 if documents > 0 {
-                    add(text, documents, weight * COMPOSED, Box::new(query));
+                    add(text, documents as u64, weight * COMPOSED, all);
                 }
             }
         }
@@ -298,8 +272,8 @@ impl<'a> Expander<'a> {
         spellings: BTreeMap<String, Spelling>,
         is_fixed: bool,
         expansion: &mut Expansion,
-    ) {
-        let total = self.searcher.num_docs().max(1) as f32;
+    ) -> Result<(), SearchError> {
+        let total = self.index.searcher.num_docs().max(1) as f32;
         let most = spellings.values().map(|found| found.documents).max().unwrap_or(0);
         for (text, Spelling { way, weight, documents }) in spellings {
             let weight = field.weight * weight * if is_fixed { ONLY_THE_WORD } else { 1.0 };
@@ -311,20 +285,21 @@ impl<'a> Expander<'a> {
             }
             let mut words = Vec::new();
             for word in text.split(' ') {
-                let term = Term::from_field_text(field.field, word);
-                let common = self.commonness.documents.entry(term).or_insert(most);
+                let word = self.index.postings(field.field, word)?;
+                let common = self.commonness.entry(word.term.clone()).or_insert(most);
                 *common = most.max(*common);
-                words.push(text_query(field.field, word));
+                words.push(Clause::Word(word));
             }
             let share = weight / words.len() as f32;
             let one = if words.len() == 1 { words.pop() } else { None };
-            let all = one.unwrap_or_else(|| Box::new(BooleanQuery::intersection(words)));
-            let query = match is_fixed {
-                true => scored(all, weight * CONCEPT_SCORE),
-                false => Box::new(BoostQuery::new(all, share)),
+            let all = one.unwrap_or(Clause::All(words));
+            let clause = match is_fixed {
+                true => all.scored(weight * CONCEPT_SCORE),
+                false => all.weighted(share),
             };
-            expansion.words.push(Word { field, text, way, documents, weight, query });
+            expansion.words.push(Word { field, text, way, documents, weight, clause });
         }
+        Ok(())
     }
 
     /// Returns the words of one field that a term may mean.
@@ -332,11 +307,9 @@ impl<'a> Expander<'a> {
         &self,
         field: Field,
         lookup: &Lookup<'_>,
-        place: usize,
-        facts: &WordFacts,
+        (term, facts, corrections): (&reading::Term, &WordFacts, &mut Corrections),
     ) -> Result<BTreeMap<String, Spelling>, SearchError> {
-        let (weights, term) = (self.weights, &lookup.terms[place]);
-        let typed = term.word.as_str();
+        let (index, weights, typed) = (self.index, self.weights, term.word.as_str());
         let (letters, is_rare) = (typed.chars().count(), facts.documents < RARE_DOCUMENTS);
         let may_be_prefix = term.place + 1 == lookup.reading.words().len()
             && (term.place > 0 || letters >= MIN_PREFIX_LETTERS)
@@ -349,12 +322,12 @@ impl<'a> Expander<'a> {
                 all.insert(word, Spelling { way, weight, documents });
             }
         };
-        add(self.exactly(field, typed)?, Way::Typed, 1.0, 1);
+        add(index.exactly(field, typed)?, Way::Typed, 1.0, 1);
         for other in other_spaces(lookup.reading.words(), term, is_rare) {
-            add(self.exactly(field, &other)?, Way::Synonym, weights.joined, 1);
+            add(index.exactly(field, &other)?, Way::Synonym, weights.joined, 1);
         }
         if may_be_prefix {
-            add(self.beginning(field, typed)?, Way::Beginning, weights.prefix, MAX_PREFIX_WORDS);
+            add(index.beginning(field, typed)?, Way::Beginning, weights.prefix, MAX_PREFIX_WORDS);
         }
         let with_typos = match lookup.step {
             Step::WholeName | Step::Close | Step::Loose => false,
@@ -364,94 +337,24 @@ impl<'a> Expander<'a> {
         if !with_typos || term.is_known() || letters < MIN_ONE_TYPO_LETTERS {
             return Ok(all);
         }
-        // The lexicon knows better which of its words was meant: "piza" is pizza, and not pita.
-        let meant = lookup.is_by_concept(term).then(|| corrections(typed));
-        let likely = |mut near: Vec<(String, u64)>| {
-            if let Some(meant) = &meant {
-                near.retain(|(word, _)| meant.contains(&word.as_str()) || !is_known_word(word));
+        let mut near = |typos| {
+            let mut words = index.near(field, typed, typos, corrections)?;
+            // The lexicon knows better which of its words was meant: "piza" is pizza, and not pita.
+            if lookup.is_by_concept(term) && !matches!(typos, Typos::OneInPrefix) {
+                let is_meant = |word: &str| corrections.known(typed).contains(&word);
+                words.retain(|(word, _)| !is_known_word(word) || is_meant(word));
             }
-            near
+            Ok::<_, SearchError>(words)
         };
-        let near = likely(self.near(field, typed, 1, false)?);
-        add(near, Way::Typo, weights.one_typo, MAX_ONE_TYPO_WORDS);
+        add(near(Typos::One)?, Way::Typo, weights.one_typo, MAX_ONE_TYPO_WORDS);
         if may_be_prefix && letters >= MIN_PREFIX_TYPO_LETTERS && lookup.step == Step::AllTypos {
             let weight = weights.one_typo * weights.prefix;
-            add(self.near(field, typed, 1, true)?, Way::Typo, weight, MAX_PREFIX_WORDS);
+            add(near(Typos::OneInPrefix)?, Way::Typo, weight, MAX_PREFIX_WORDS);
         }
         if letters >= MIN_TWO_TYPOS_LETTERS {
-            let near = likely(self.near(field, typed, 2, false)?);
-            add(near, Way::Typo, weights.two_typos, MAX_TWO_TYPOS_WORDS);
+            add(near(Typos::Two)?, Way::Typo, weights.two_typos, MAX_TWO_TYPOS_WORDS);
         }
         Ok(all)
-    }
-
-    /// Returns the word if the field contains it. For several words, the field must contain each of
-    /// them.
-    fn exactly(&self, field: Field, text: &str) -> Result<Vec<(String, u64)>, SearchError> {
-        let mut fewest = u64::MAX;
-        for word in text.split(' ') {
-            let documents = self.searcher.doc_freq(&Term::from_field_text(field, word))?;
-            fewest = fewest.min(documents);
-        }
-        Ok(if fewest > 0 { vec![(text.to_owned(), fewest)] } else { vec![] })
-    }
-
-    /// Returns the words of one field with this prefix, the most common first.
-    fn beginning(&self, field: Field, typed: &str) -> Result<Vec<(String, u64)>, SearchError> {
-        // No byte in UTF-8 has the highest value. So the last byte plus 1 ends the range.
-        let mut end = typed.as_bytes().to_vec();
-        if let Some(last) = end.last_mut() {
-            *last += 1;
-        }
-        let mut words = BTreeMap::new();
-        for segment in self.searcher.segment_readers() {
-            let inverted = segment.inverted_index(field)?;
-            let mut stream = inverted.terms().range().ge(typed).lt(&end).into_stream()?;
-            while stream.advance() {
-                count(&mut words, stream.key(), stream.value().doc_freq);
-            }
-        }
-        let mut words: Vec<_> = words.into_iter().collect();
-        words.sort_by_key(|(_, documents)| std::cmp::Reverse(*documents));
-        Ok(words)
-    }
-
-    /// Returns the words of one field that have at most `distance` typos. Those with the same first
-    /// letter come first, then the most common.
-    fn near(
-        &self,
-        field: Field,
-        typed: &str,
-        distance: u8,
-        prefix: bool,
-    ) -> Result<Vec<(String, u64)>, SearchError> {
-        let term = Term::from_field_text(field, typed);
-        let fuzzy = if prefix {
-            FuzzyTermQuery::new_prefix(term, distance, true)
-        } else {
-            FuzzyTermQuery::new(term, distance, true)
-        };
-        let automaton = fuzzy.automaton()?;
-        let mut words = BTreeMap::new();
-        for segment in self.searcher.segment_readers() {
-            let inverted = segment.inverted_index(field)?;
-            let mut stream = inverted.terms().search(&automaton).into_stream()?;
-            while stream.advance() {
-                count(&mut words, stream.key(), stream.value().doc_freq);
-            }
-        }
-        let first = typed.chars().next();
-        let mut words: Vec<_> = words.into_iter().collect();
-        words.sort_by_key(|(word, documents)| {
-            (word.chars().next() != first, std::cmp::Reverse(*documents))
-        });
-        Ok(words)
-    }
-}
-
-fn count(words: &mut BTreeMap<String, u64>, word: &[u8], documents: u32) {
-    if let Ok(word) = std::str::from_utf8(word) {
-        *words.entry(word.to_owned()).or_default() += u64::from(documents);
     }
 }
 

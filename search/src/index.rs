@@ -2,11 +2,11 @@
 
 use crate::cache::{CachedMatches, Commit, MatchCache};
 use crate::collect::{Location, Matches, collect};
-use crate::combine::combine;
 use crate::error::SearchError;
 use crate::expand::{Expander, Expansion, Lookup, Step};
 use crate::ladder::{Ladder, Outcome, RARE_DOCUMENTS};
 use crate::meaning::READ_LETTERS;
+use crate::postings::{Postings, TextIndex};
 use crate::query::{
     Answer, DishHit, Hit, MAX_DEPTH, MAX_PAGE, Query, Section, Weights, WordMeaning, Worth,
 };
@@ -18,8 +18,6 @@ use crate::text::question;
 use arc_swap::ArcSwap;
 use quick_cache::sync::Cache;
 use std::sync::Arc;
-use tantivy::Searcher;
-use tantivy::query::EnableScoring;
 
 /// Share of the best score below which a dish is a weak match for a query with concepts.
 const WEAK_BELOW: f32 = 0.72;
@@ -31,9 +29,9 @@ const MANY_WORDS: usize = 20;
 
 /// Text indexes of restaurants and of their dishes.
 pub(crate) struct Texts {
-    pub(crate) restaurants: Searcher,
+    pub(crate) restaurants: Arc<TextIndex>,
     pub(crate) restaurant_fields: RestaurantFields,
-    pub(crate) dishes: Searcher,
+    pub(crate) dishes: Arc<TextIndex>,
     pub(crate) dish_fields: DishFields,
 }
 
@@ -114,6 +112,7 @@ impl MenuIndex {
     pub fn stats(&self) -> Stats {
         let view = self.shared.view.load();
         let Texts { restaurants, dishes, .. } = &view.texts;
+        let (restaurants, dishes) = (&restaurants.searcher, &dishes.searcher);
         let segments = [restaurants, dishes].map(|it| it.segment_readers().len());
         Stats {
             restaurants: restaurants.num_docs(),
@@ -339,9 +338,9 @@ impl Access<'_> {
                 let is_rare = old.documents < RARE_DOCUMENTS;
                 new.words.len() >= if is_rare { 1 } else { MANY_WORDS }
             });
-            let query = combine(section, &expander.fields, lookup, &expansions);
-            let found = query.map(|query| query.count(texts.searcher(section))).transpose()?;
-            if changes_word || found.is_some_and(|found| found > 0) {
+            let query = expander.combine(lookup, &expansions)?;
+            let found = query.and_then(|query| query.matching(expander.index.size).next());
+            if changes_word || found.is_some() {
                 return Ok(false);
             }
         }
@@ -359,15 +358,10 @@ impl Texts {
         locations: &[Location],
     ) -> Result<Matches, SearchError> {
         let (expander, expansions) = self.expand(section, lookup, weights)?;
-        let searcher = self.searcher(section);
-        let mut matches = match combine(section, &expander.fields, lookup, &expansions) {
+        let mut matches = match expander.combine(lookup, &expansions)? {
             Some(query) => {
-                let scoring = EnableScoring::enabled_from_statistics_provider(
-                    expander.commonness(),
-                    searcher,
-                );
-                let weight = query.weight(scoring)?;
-                collect(searcher, weight.as_ref(), section == Section::Dishes, locations)?
+                let rarity = |word: &Postings| expander.rarity(word);
+                collect(expander.index, (&query, &rarity), section == Section::Dishes, locations)
             }
             None => Matches::default(),
         };
@@ -379,24 +373,17 @@ impl Texts {
         Ok(matches)
     }
 
-    fn searcher(&self, section: Section) -> &Searcher {
-        match section {
-            Section::Restaurants => &self.restaurants,
-            Section::Dishes => &self.dishes,
-        }
-    }
-
     fn expand<'a>(
         &'a self,
         section: Section,
         lookup: &Lookup<'_>,
         weights: &'a Weights,
     ) -> Result<(Expander<'a>, Vec<Expansion>), SearchError> {
-        let fields = match section {
-            Section::Restaurants => self.restaurant_fields.searched(weights),
-            Section::Dishes => self.dish_fields.searched(weights),
+        let (index, fields) = match section {
+            Section::Restaurants => (&self.restaurants, self.restaurant_fields.searched(weights)),
+            Section::Dishes => (&self.dishes, self.dish_fields.searched(weights)),
         };
-        let mut expander = Expander::new(self.searcher(section), section, fields, weights);
+        let mut expander = Expander::new(index, section, fields, weights);
         let terms = if lookup.step == Step::WholeName { 0 } else { lookup.terms.len() };
         let expansions = (0..terms).map(|place| expander.expand(lookup, place));
         let expansions = expansions.collect::<Result<_, _>>()?;

@@ -21,9 +21,11 @@
 //! The index uses [Tantivy](https://docs.rs/tantivy) in memory. No public type depends on it.
 
 mod cache;
+mod clause;
 mod collect;
 mod combine;
 mod concept_words;
+mod dictionary;
 mod doc;
 mod error;
 mod expand;
@@ -32,6 +34,7 @@ mod index;
 mod ladder;
 pub mod meaning;
 mod place_tree;
+mod postings;
 mod query;
 mod rank;
 mod reading;

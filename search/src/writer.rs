@@ -6,6 +6,7 @@ use crate::collect::Location;
 use crate::doc::RestaurantDoc;
 use crate::error::SearchError;
 use crate::index::{MenuIndex, READINGS, Shared, Texts, VersionedWeights, View};
+use crate::postings::TextIndex;
 use crate::query::Weights;
 use crate::schema::{DishFields, RestaurantFields};
 use crate::suggest::{PhraseBook, Phrases};
@@ -218,17 +219,17 @@ impl Generation {
         self.restaurants.commit()?;
         self.dishes.commit()?;
         let texts = Texts {
-            restaurants: self.restaurants.reader.searcher(),
+            restaurants: Arc::clone(&self.restaurants.committed),
             restaurant_fields: self.restaurant_fields,
-            dishes: self.dishes.reader.searcher(),
+            dishes: Arc::clone(&self.dishes.committed),
             dish_fields: self.dish_fields,
         };
         if !self.changed.is_empty() {
             self.commits.push(Arc::new(Commit::of(std::mem::take(&mut self.changed))));
         }
         let changes = self.commits.iter().map(|commit| commit.changed.len()).sum();
-        if !outlives(changes, texts.restaurants.num_docs()) {
-            let times = texts.dishes.num_docs().div_ceil(DISHES_A_CACHE).max(1);
+        if !outlives(changes, texts.restaurants.searcher.num_docs()) {
+            let times = texts.dishes.searcher.num_docs().div_ceil(DISHES_A_CACHE).max(1);
             self.cache = empty_cache(self.cache_bytes.saturating_mul(times));
             self.commits.clear();
         }
@@ -241,6 +242,8 @@ impl Generation {
 struct SectionIndex {
     writer: IndexWriter,
     reader: IndexReader,
+    /// Version of the last commit.
+    committed: Arc<TextIndex>,
     /// Whether there are changes since the last commit.
     dirty: bool,
 }
@@ -260,8 +263,10 @@ impl SectionIndex {
         merging.set_del_docs_ratio_before_merge(MERGE_REMOVED_SHARE);
         writer.set_merge_policy(Box::new(merging));
         // Reloaded manually, so that a commit is visible when it returns.
-        let reader = index.reader_builder().reload_policy(ReloadPolicy::Manual).try_into()?;
-        Ok(Self { writer, reader, dirty: false })
+        let reader: IndexReader =
+            index.reader_builder().reload_policy(ReloadPolicy::Manual).try_into()?;
+        let committed = Arc::new(TextIndex::of(reader.searcher())?);
+        Ok(Self { writer, reader, committed, dirty: false })
     }
 
     fn add(&mut self, document: tantivy::TantivyDocument) -> Result<(), SearchError> {
@@ -279,6 +284,7 @@ impl SectionIndex {
         if self.dirty {
             self.writer.commit()?;
             self.reader.reload()?;
+            self.committed = Arc::new(TextIndex::of(self.reader.searcher())?);
         }
         self.dirty = false;
         Ok(())
