@@ -62,13 +62,19 @@ pub(crate) async fn start_run(desk: &Api) {
     desk.post(&format!("{COLD}/run"), json!({"older_than_s": 0})).await.ok(200);
 }
 
-/// Waits until a run has finished or failed, and returns the status.
+/// Waits until a run has finished or failed, and returns the status. The time limit is for each
+/// batch, since a run may have hundreds.
 pub(crate) async fn run_ends(desk: &Api) -> Value {
-    until("the run ends", async || {
-        let status = desk.get(COLD).await.ok(200);
-        (status["running"] == false || status["problem"].is_string()).then_some(status)
-    })
-    .await
+    let has_ended = |status: &Value| status["running"] == false || status["problem"].is_string();
+    let mut known = desk.get(COLD).await.ok(200);
+    while !has_ended(&known) {
+        known = until("the run moves a batch or ends", async || {
+            let status = desk.get(COLD).await.ok(200);
+            (has_ended(&status) || status["bytes"] != known["bytes"]).then_some(status)
+        })
+        .await;
+    }
+    known
 }
 
 /// Moves everything, and returns the status.
