@@ -24,6 +24,7 @@
 
 #[cfg(feature = "processes")]
 pub mod books;
+#[cfg(feature = "processes")]
 pub mod buyers;
 pub mod check;
 #[cfg(feature = "processes")]

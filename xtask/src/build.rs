@@ -97,3 +97,30 @@ pub(crate) fn program(profile: Profile, name: &str) -> Result<std::path::PathBuf
     let path = target.join(profile.folder()).join(name);
     path.is_file().then_some(path).with_context(|| format!("{name} was not built"))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Only the demo and release programs are built without this feature, and CI builds neither.
+    #[test]
+    fn modules_for_the_load_generator_use_none_of_those_for_fault_tests() {
+        let folder = run::root().unwrap().join("jepsen-style-tests/src");
+        let text = std::fs::read_to_string(folder.join("lib.rs")).unwrap();
+        let (mut left_out, mut built) = (Vec::new(), Vec::new());
+        for (before, line) in text.lines().zip(text.lines().skip(1)) {
+            let Some(name) = line.trim_start_matches("pub ").strip_prefix("mod ") else { continue };
+            let is_left_out = before.starts_with("#[cfg(") && !before.contains("runner");
+            if is_left_out { &mut left_out } else { &mut built }.push(name.trim_end_matches(';'));
+        }
+        assert!(built.contains(&"process") && left_out.contains(&"workload"));
+        for name in built {
+            let files = [folder.join(format!("{name}.rs")), folder.join(name).join("mod.rs")];
+            let source = files.iter().find_map(|it| std::fs::read_to_string(it).ok()).unwrap();
+            for other in &left_out {
+                let import = format!("\nuse crate::{other}::");
+                assert!(!source.contains(&import), "{name} needs the feature of {other}");
+            }
+        }
+    }
+}
