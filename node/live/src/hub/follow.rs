@@ -15,6 +15,9 @@ use storage::{CityView, FEED_PAGE, FeedEvent, Reader};
 use tokio::sync::broadcast;
 use tokio::sync::broadcast::error::{RecvError, TryRecvError};
 
+/// Number of events that are read at once where the next ones of an order are known to be.
+const ORDER_PAGE: usize = 8;
+
 /// Selects the events that a reader of the event feed receives.
 #[derive(Clone, Debug)]
 pub struct EventFilter {
@@ -191,9 +194,11 @@ impl FeedFollower {
     }
 
     fn read_page(&mut self) -> Result<(), FollowEnd> {
-        let view = self.reader.view();
-        let page = view.feed(self.cursor, FEED_PAGE).map_err(FollowEnd::from)?;
-        self.behind = page.events.len() == FEED_PAGE;
+        let skipped = self.which.order.and_then(|it| self.live.skip_to_order(it, self.cursor));
+        self.cursor = skipped.unwrap_or(self.cursor);
+        let (view, most) = (self.reader.view(), skipped.map_or(FEED_PAGE, |_| ORDER_PAGE));
+        let page = view.feed(self.cursor, most).map_err(FollowEnd::from)?;
+        self.behind = page.events.len() == most;
         let back_again = self.cursor != Cursor::default();
         let skipped = usize::from(back_again && is_planted(Mutant::FeedSkips));
         for event in page.events.into_iter().skip(skipped) {

@@ -7,6 +7,7 @@
 
 mod follow;
 mod live_event;
+mod order_entries;
 mod seats;
 #[cfg(test)]
 mod tests;
@@ -19,7 +20,8 @@ use domain::ids::{AccountId, CourierId, OrderId, RestaurantId};
 use domain::{Audience, Cursor, Viewer};
 use node_process::facts::CityFacts;
 use node_process::metrics::Metrics;
-use parking_lot::Mutex;
+use order_entries::OrderEntries;
+use parking_lot::{Mutex, RwLock};
 use raft::CityHandle;
 use seats::Seats;
 use std::collections::HashMap;
@@ -64,6 +66,7 @@ struct HubState {
     topics: Mutex<Topics>,
     /// Index of the last log entry whose events were sent to the streams.
     reached: watch::Sender<u64>,
+    order_entries: RwLock<OrderEntries>,
     seats: Seats,
 }
 
@@ -79,6 +82,7 @@ impl LiveHub {
         let shared = HubState {
             topics: Mutex::new(topics),
             reached: watch::Sender::new(0),
+            order_entries: RwLock::new(OrderEntries::after(0)),
             seats: Seats::new(metrics),
         };
         Self { stop, shared: Arc::new(shared) }
@@ -101,6 +105,13 @@ impl LiveHub {
     /// Index of the last log entry whose events were sent to the streams.
     fn reached(&self) -> u64 {
         *self.shared.reached.borrow()
+    }
+
+    /// Moves a cursor past the events of other orders. `None` if it is too old for that.
+    fn skip_to_order(&self, order: OrderId, cursor: Cursor) -> Option<Cursor> {
+        // Read first: the list has all entries up to it.
+        let reached = self.reached();
+        self.shared.order_entries.read().skip(order, cursor, reached)
     }
 
     /// Subscribes to new events for a stream: to those of one order, or to all that its reader may
@@ -129,6 +140,9 @@ impl LiveHub {
     }
 
     fn publish(&self, told: &Arc<LiveEvent>) {
+        if let Some(order) = told.event().order_id() {
+            self.shared.order_entries.write().add(told.cursor.index, order);
+        }
         let mut topics = self.shared.topics.lock();
         let Audience { order, customer, restaurant, courier, account, .. } = told.audience;
         topics.send(Topic::All, told);
@@ -148,6 +162,12 @@ impl LiveHub {
     /// skips the missing events.
     fn interrupt(&self, reached: u64) {
         self.shared.topics.lock().senders.clear();
+        self.begin_after(reached);
+    }
+
+    /// Records that events are sent from the next log entry on.
+    fn begin_after(&self, reached: u64) {
+        *self.shared.order_entries.write() = OrderEntries::after(reached);
         self.shared.reached.send_replace(reached);
     }
 }
@@ -192,7 +212,7 @@ impl Announcer {
     pub async fn run(self, stop: CancellationToken) {
         let mut applied = self.city.applied_watch();
         let mut cursor = Cursor::after_entry(*applied.borrow_and_update());
-        self.live.shared.reached.send_replace(cursor.index);
+        self.live.begin_after(cursor.index);
         loop {
             tokio::select! {
                 () = stop.cancelled() => return,

@@ -4,7 +4,7 @@
 
 use super::{EventFilter, FeedFollower, LiveEvent, LiveHub, tell};
 use domain::account::CloseSession;
-use domain::ids::{AccountId, CityNumber, SessionId};
+use domain::ids::{AccountId, CityNumber, OrderId, RestaurantId, SessionId};
 use domain::time::Timestamp;
 use domain::{Actor, Command, Cursor, Event, Outcome, Proposal, Stamp, Verdict, Viewer};
 use futures_util::FutureExt;
@@ -46,7 +46,7 @@ struct TestFeed {
     live: LiveHub,
     index: u64,
     told: Cursor,
-    all: Vec<(Cursor, AccountId)>,
+    all: Vec<(Cursor, Event)>,
     _dir: TempDir,
 }
 
@@ -78,9 +78,14 @@ impl TestFeed {
         self.index += 1;
         let stamp = Stamp::newest(self.index, Timestamp(self.index as i64));
         let events = (0..events).map(|number| {
-            let account_id = AccountId([(self.index as u8).wrapping_add(number) % 3; 16]);
-            self.all.push((Cursor { index: self.index, number: number.into() }, account_id));
-            Event::AccountSignedUp { account_id }
+            let kind = (self.index as u8).wrapping_add(number);
+            let (id, restaurant_id) = ([kind % 3; 16], RestaurantId([7; 16]));
+            let event = match kind % 5 {
+                0 | 1 => Event::OrderCompleted { order_id: OrderId(id), restaurant_id },
+                _ => Event::AccountSignedUp { account_id: AccountId(id) },
+            };
+            self.all.push((Cursor { index: self.index, number: number.into() }, event.clone()));
+            event
         });
         let verdict = Verdict::Yes { changed: true, index: self.index };
         let outcome = Outcome { verdict, writes: Vec::new(), events: events.collect() };
@@ -101,7 +106,7 @@ impl TestFeed {
         what: Move,
         follow: &mut FeedFollower,
         heard: &mut Vec<Cursor>,
-        viewer: Viewer,
+        which: &EventFilter,
     ) {
         match what {
             Move::Apply(events) => self.apply(events),
@@ -131,16 +136,16 @@ impl TestFeed {
             Move::Pass => {
                 let passed = follow.passed();
                 let until: Vec<_> =
-                    self.wanted(viewer).into_iter().filter(|cursor| *cursor <= passed).collect();
+                    self.wanted(which).into_iter().filter(|cursor| *cursor <= passed).collect();
                 assert_eq!(*heard, until, "passed {passed}");
             }
         }
     }
 
-    fn wanted(&self, viewer: Viewer) -> Vec<Cursor> {
-        let of = self.all.iter().filter(|(_, account)| match viewer {
-            Viewer::Person(id, _) => id == *account,
-            Viewer::Operator => true,
+    fn wanted(&self, which: &EventFilter) -> Vec<Cursor> {
+        let of = self.all.iter().filter(|(_, event)| match which.viewer {
+            Viewer::Person(account_id, _) => *event == Event::AccountSignedUp { account_id },
+            Viewer::Operator => which.order.is_none() || which.order == event.order_id(),
             Viewer::Restaurant(_) | Viewer::Kitchen(_) | Viewer::Courier(_) => false,
         });
         of.map(|(cursor, _)| *cursor).collect()
@@ -160,39 +165,38 @@ fn some_move() -> impl Strategy<Value = Move> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 64, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 96, ..ProptestConfig::default() })]
 
     #[test]
     fn reader_receives_each_event_once_and_in_order(
-        before in 0..5u8,
+        before in 0..40u8,
         moves in prop::collection::vec(some_move(), 0..40),
-        operator in any::<bool>(),
+        which in prop::sample::select(vec![
+            EventFilter::all_for(Viewer::Operator),
+            EventFilter::all_for(Viewer::Person(AccountId([1; 16]), None)),
+            EventFilter::of_order(Viewer::Operator, OrderId([1; 16])),
+        ]),
     ) {
         let mut world = TestFeed::new();
         (0..before).for_each(|_| world.apply(2));
         world.hand_over();
-        let viewer = match operator {
-            true => Viewer::Operator,
-            false => Viewer::Person(AccountId([1; 16]), None),
-        };
-        let start = Cursor::after_entry(0);
-        let which = EventFilter::all_for(viewer);
-        let mut follow = FeedFollower::new(&world.live, &world.reader, &world.facts, which, start);
+        let (TestFeed { live, reader, facts, .. }, start) = (&world, Cursor::after_entry(0));
+        let mut follow = FeedFollower::new(live, reader, facts, which.clone(), start);
         let mut heard = Vec::new();
         for what in moves {
-            world.moves(what, &mut follow, &mut heard, viewer);
+            world.moves(what, &mut follow, &mut heard, &which);
         }
         world.hand_over();
-        while follow.is_behind() || heard.len() < world.wanted(viewer).len() {
+        while follow.is_behind() || heard.len() < world.wanted(&which).len() {
             let told: Option<Arc<LiveEvent>> = follow.try_next().unwrap();
             let Some(told) = told else {
-                let all = heard.len() == world.wanted(viewer).len();
+                let all = heard.len() == world.wanted(&which).len();
                 prop_assert!(follow.is_behind() || all, "heard no more than {heard:?}");
                 continue;
             };
             heard.push(told.cursor);
         }
-        prop_assert_eq!(&heard, &world.wanted(viewer));
+        prop_assert_eq!(&heard, &world.wanted(&which));
         // Live events that were also read from the stored feed must not remain pending.
         prop_assert!(follow.try_next().unwrap().is_none());
         prop_assert_eq!(follow.passed(), Cursor::after_entry(world.index));
