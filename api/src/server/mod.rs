@@ -26,7 +26,6 @@ use hyper::server::conn::{http1, http2};
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use hyper_util::server::conn::auto;
 use std::net::SocketAddr;
-use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::{TcpListener, TcpSocket, TcpStream};
@@ -213,10 +212,11 @@ async fn begins(stream: &TcpStream) -> bool {
 }
 
 /// Serves a connection until it ends. After `stop`, it finishes the current requests. This is a
-/// macro because hyper's connection types have the same methods but no common trait.
+/// macro because hyper's connection types have the same methods but no common trait. They are
+/// boxed, or each task would be as large as the largest of them.
 macro_rules! ended {
     ($serving:expr, $stop:expr) => {{
-        let mut serving = pin!($serving);
+        let mut serving = Box::pin($serving);
         let served = tokio::select! {
             served = serving.as_mut() => served,
             () = $stop.cancelled() => {
@@ -259,7 +259,7 @@ async fn connection(
         }
         Some(https) => {
             let accepted = tokio::select! {
-                accepted = https.accept(stream, counted) => accepted,
+                accepted = Box::pin(https.accept(stream, counted)) => accepted.map(Box::new),
                 () = stop.cancelled() => return,
             };
             match accepted {
@@ -288,6 +288,7 @@ mod tests {
     use axum::http::header::{CONNECTION, UPGRADE};
     use axum::routing::get;
     use std::future::pending;
+    use std::pin::pin;
     use tokio::io::{AsyncReadExt, AsyncWriteExt};
     use tokio::time::timeout;
 
