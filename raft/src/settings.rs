@@ -27,12 +27,11 @@ pub(crate) const FAR_GROUP_WAIT: Duration = Duration::from_millis(4);
 /// Time for which a message to a far leader counts towards [`FORWARDS_IN_FLIGHT`]. Otherwise a
 /// proposal would wait for the round trips of earlier ones.
 pub(crate) const FAR_FORWARD_HOLD: Duration = Duration::from_millis(40);
-/// Number of proposals for which a busy leader waits before it appends a group. With more than
-/// [`FORWARDS_IN_FLIGHT`], the single proposals of one follower could not fill a group.
-pub(crate) const GATHER_PROPOSALS: usize = 4;
+/// Number of proposals for which a busy leader waits before it appends a group.
+pub(crate) const GATHER_PROPOSALS: usize = 16;
 /// Longest time for which a leader waits for [`GATHER_PROPOSALS`]. A leader that had no proposal
 /// for this time is idle, and does not wait.
-pub(crate) const GATHER_WAIT: Duration = Duration::from_millis(12);
+pub(crate) const GATHER_WAIT: Duration = Duration::from_millis(25);
 /// The largest message between nodes, in bytes. tonic's default of 4 MiB would block a follower
 /// forever after a large append. Appends are limited to 1 MiB, so this limit is never reached.
 pub const MESSAGE_BYTES: usize = 32 << 20;

@@ -115,7 +115,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn steady_proposals_share_groups_and_wait_only_until_a_group_is_full() {
-        let every = Duration::from_millis(3);
+        let every = Duration::from_millis(1);
         let (sizes, longest) = groups_after(vec![every; 25 * GATHER_PROPOSALS]).await;
         assert_eq!(sizes, [GATHER_PROPOSALS; 25]);
         assert_eq!(longest, every * (GATHER_PROPOSALS as u32 - 1));
@@ -123,13 +123,13 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn steady_proposals_share_groups_also_if_they_are_too_few_to_fill_them() {
-        let (sizes, _) = groups_after(vec![Duration::from_millis(5); 300]).await;
-        assert_eq!(sizes, [3; 100]);
+        let (sizes, _) = groups_after(vec![Duration::from_millis(6); 300]).await;
+        assert_eq!(sizes, [5; 60]);
     }
 
     #[tokio::test(start_paused = true)]
     async fn proposals_at_random_moments_share_groups_too() {
-        for (per_second, most_groups) in [(300.0, 2_000), (200.0, 2_400), (150.0, 2_900)] {
+        for (per_second, most_groups) in [(300.0, 800), (200.0, 1_200), (150.0, 1_600)] {
             // The limits hold for this sequence. At low rates, others give a tenth more groups.
             let mut seed = 1_u32;
             let exponential_gap = || {
@@ -189,7 +189,7 @@ mod tests {
         time_of_rounds(&mut both, 1, 100).await;
         let (proposals, mut gatherer) = both;
         tokio::spawn(async move {
-            let mut ticks = interval(Duration::from_millis(2));
+            let mut ticks = interval(Duration::from_millis(1));
             while proposals.send(()).await.is_ok() {
                 ticks.tick().await;
             }
