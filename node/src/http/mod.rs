@@ -34,7 +34,7 @@ pub(crate) use state::{AppState, NodeParts};
 use accounts::sessions;
 use axum::Router;
 use axum::middleware::from_fn_with_state;
-use middleware::{frame, origins};
+use middleware::{frame, origins, overload};
 use request::names;
 use site::{apps, openapi};
 use std::sync::Arc;
@@ -69,7 +69,11 @@ pub(crate) fn document() -> String {
 pub(crate) fn router(parts: AppState, cors: CorsLayer) -> Router {
     let (router, document) = documented_routes().split_for_parts();
     let parameters = names::Parameters::of(&document);
-    let frame = frame::Frame { parts: parts.clone(), parameters, cors: origins::Cors::of(cors) };
+    let (cors, overload) = (
+        origins::Cors::of(cors),
+        overload::Overload::new(parts.city.clone(), parts.metrics.clone()),
+    );
+    let frame = frame::Frame { parts: parts.clone(), parameters, cors, overload };
     router
         .merge(openapi::routes())
         .merge(apps::routes())

@@ -4,7 +4,9 @@ use crate::error::Refusal;
 use crate::settings::Limits;
 use parking_lot::Mutex;
 use std::sync::Arc;
+use std::time::Duration;
 use tokio::sync::Notify;
+use tokio::time::Instant;
 
 /// Counts running proposals. Rejects those above the limit, and all after it is closed.
 #[derive(Debug)]
@@ -22,6 +24,7 @@ struct GateState {
     bytes: usize,
     closed: bool,
     disk_full: bool,
+    refuses_orders_until: Option<Instant>,
 }
 
 /// Permission for one proposal, returned when it is dropped.
@@ -71,6 +74,18 @@ impl Gate {
     /// Rejects new proposals until the disk has space again. Running ones continue.
     pub(crate) fn set_disk_full(&self, full: bool) {
         self.inside.lock().disk_full = full;
+    }
+
+    pub(crate) fn refuse_orders_for(&self, time: Duration) {
+        self.inside.lock().refuses_orders_until = Some(Instant::now() + time);
+    }
+
+    /// Checks that the new orders of other nodes are taken.
+    pub(crate) fn check_order(&self) -> Result<(), Refusal> {
+        match self.inside.lock().refuses_orders_until {
+            Some(until) if Instant::now() < until => Err(Refusal::Overloaded),
+            Some(_) | None => Ok(()),
+        }
     }
 
     pub(crate) fn count(&self) -> usize {

@@ -3,7 +3,7 @@
 //!
 //! Rule of this file: never repeat an attempt that may have left a trace in the log.
 
-use crate::city::Node;
+use crate::city::{CityHandle, Node};
 use crate::error::{ProposeError, Refusal, UnknownCause};
 use crate::membership::member::Member;
 use crate::settings::PROPOSAL_BYTES;
@@ -40,6 +40,14 @@ pub(crate) struct QueuedProposal {
     pub(crate) proposal: Bytes,
     pub(crate) until: Instant,
     pub(crate) reply: oneshot::Sender<ProposeResult>,
+}
+
+impl CityHandle {
+    /// Makes this node, if it leads, reject the orders that other nodes place during this time. An
+    /// order makes more work for the leader than for them, so they may not notice an overload.
+    pub fn refuse_orders_for(&self, time: Duration) {
+        self.node.gate.refuse_orders_for(time);
+    }
 }
 
 impl Node {
@@ -158,6 +166,9 @@ impl Node {
         let wish = storage::codec::decode_proposal(proposal);
         let wish = wish.map_err(|_| Refusal::Unreadable)?;
         self.check_level(&wish.command)?;
+        if matches!(wish.command, domain::Command::PlaceOrder(_)) {
+            self.gate.check_order()?;
+        }
         Ok(wish)
     }
 }

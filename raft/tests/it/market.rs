@@ -4,6 +4,8 @@ use crate::story::ScriptedGroup;
 use domain::order::OrderState;
 use domain::stock::StockTarget;
 use domain::{Rejection, Verdict};
+use raft::{ProposeError, Refusal};
+use std::time::Duration;
 
 fn wishes(what: &str) -> Vec<String> {
     (0..100).map(|n| format!("12:00:00 place o{n} at r1 by buyer{n} cash{what}")).collect()
@@ -71,5 +73,26 @@ async fn time_slot_for_ten_orders_accepts_ten_of_a_hundred() {
         let placed = node.reader.view().orders(&[OrderState::Placed], None, 200);
         assert_eq!(placed.expect("readable").orders.len(), 10);
     }
+    story.group.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn overloaded_leader_rejects_the_new_orders_of_a_follower_but_not_its_other_commands() {
+    let mut story = ScriptedGroup::steady("11:00:00 open r1").await;
+    let (at, orders) = story.asked(&wishes(": 1 tea")[..2]).await;
+    story.turn_to(at);
+    let leader = story.group.city(story.group.leader().await);
+    let follower = story.group.follower().await;
+    assert!(is_yes(&story.say(follower, &orders[0]).await));
+
+    leader.refuse_orders_for(Duration::from_secs(3_600));
+    let error = story.group.propose(follower, &orders[1]).await.unwrap_err();
+    assert!(matches!(error, ProposeError::NotProposed { why: Refusal::Overloaded, .. }), "{error}");
+    story.catch_up_at(follower).await;
+    let cancel = story.wish("12:00:00 cancel o0 by buyer0");
+    assert!(is_yes(&story.say(follower, &cancel).await));
+
+    leader.refuse_orders_for(Duration::ZERO);
+    assert!(is_yes(&story.say(follower, &orders[1]).await));
     story.group.end().await;
 }

@@ -1,11 +1,12 @@
 //! The middleware of every request. From the outside in: CORS, compression, request id, metrics,
-//! errors as problem details, time limit, rate limits, names of parameters, and the choice of
-//! threads.
+//! errors as problem details, time limit, overload, rate limits, names of parameters, and the
+//! choice of threads.
 //!
 //! It is one layer, because each layer of a router clones all layers inside it for each request.
 
 use super::compress::AcceptedEncodings;
 use super::origins::Cors;
+use super::overload::Overload;
 use super::{drain_body, long_reads};
 use crate::http::AppState;
 use crate::http::request::body_limits::BODY_BYTES;
@@ -43,6 +44,7 @@ pub(crate) struct Frame {
     pub(crate) parts: AppState,
     pub(crate) parameters: Parameters,
     pub(crate) cors: Cors,
+    pub(crate) overload: Overload,
 }
 
 /// Handles every request. Each answer of the node passes through here.
@@ -71,7 +73,9 @@ pub(crate) async fn frame(
         Err(_) => ApiError::because(Code::VerdictUnknown, "the node took too long to answer")
             .into_response(),
     };
+    let mut is_shed = false;
     if let Some(fail) = refusal(&mut response) {
+        is_shed = fail.is_shedding();
         response = document(fail, uri.path(), &id, response);
     }
     if let Some(rest) = rest.filter(|_| response.status().as_u16() >= 400)
@@ -89,8 +93,9 @@ pub(crate) async fn frame(
     let (route, status) = (route.unwrap_or("(none)"), response.status());
     frame.parts.metrics.answered(method.as_str(), route, status.as_u16(), started.elapsed());
     // A probe that is answered with an error is not a failed request. The cause is logged
-    // separately.
-    if status.is_server_error() && route != "/ready" {
+    // separately. An overloaded node would write thousands of lines a second.
+    let is_logged = !is_shed || frame.overload.may_log();
+    if status.is_server_error() && route != "/ready" && is_logged {
         tracing::warn!(%method, route, %status, request_id = %id, "answered");
     } else {
         tracing::debug!(%method, route, %status, request_id = %id, "answered");
@@ -101,8 +106,11 @@ pub(crate) async fn frame(
 }
 
 impl Frame {
-    /// Applies the rate limits, checks the names of parameters, and runs the handler.
+    /// Applies the limits, checks the names of parameters, and runs the handler.
     async fn answer(&self, route: Option<&str>, mut request: Request, next: Next) -> Response {
+        if let Err(fail) = self.overload.admit(request.method(), route) {
+            return fail.into_response();
+        }
         let parts = &self.parts;
         let counted = parts.limits.count(&mut request, &parts.tokens, &parts.reader);
         let ignored = counted.check().and_then(|()| self.parameters.check(route, &request));

@@ -7,3 +7,4 @@ pub(crate) mod frame;
 pub(crate) mod limits;
 mod long_reads;
 pub(crate) mod origins;
+pub(crate) mod overload;

@@ -35,6 +35,11 @@ impl ApiError {
         Self { code, detail: None, errors: Vec::new(), retry_after_ms: None, extra: Map::new() }
     }
 
+    /// Returns whether this node has refused a request because it is too busy.
+    pub(crate) fn is_shedding(&self) -> bool {
+        self.code == Code::Shedding
+    }
+
     /// Creates an error with a custom message instead of the standard message of its code.
     pub(crate) fn because(code: Code, detail: impl Into<String>) -> Self {
         Self { detail: Some(detail.into()), ..Self::new(code) }
