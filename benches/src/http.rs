@@ -219,6 +219,29 @@ pub async fn open_stream(
     Ok(open.send_request(ask.request(&host)).await?)
 }
 
+/// Opens streams that share one connection of HTTP/2, like [`open_stream`].
+///
+/// # Errors
+/// The node cannot be reached, or the connection broke.
+pub async fn open_streams_together(
+    to: SocketAddr,
+    asks: &[HttpRequest],
+) -> anyhow::Result<Vec<hyper::Response<hyper::body::Incoming>>> {
+    let (host, stream) = (HeaderValue::from_str(&to.to_string())?, TcpStream::connect(to).await?);
+    stream.set_nodelay(true)?;
+    let threads = hyper_util::rt::TokioExecutor::new();
+    let (mut sender, connection) =
+        hyper::client::conn::http2::handshake(threads, TokioIo::new(stream)).await?;
+    tokio::spawn(connection);
+    let mut answers = Vec::new();
+    for ask in asks {
+        let mut request = ask.request(&host);
+        *request.uri_mut() = format!("http://{to}{}", ask.path).parse()?;
+        answers.push(sender.send_request(request).await?);
+    }
+    Ok(answers)
+}
+
 async fn connect(to: SocketAddr) -> Result<SendRequest<Full<Bytes>>, NoAnswer> {
     let unreachable = |source| NoAnswer::Unreachable { to, source };
     let stream = TcpStream::connect(to).await.map_err(unreachable)?;

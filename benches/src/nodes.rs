@@ -92,7 +92,10 @@ impl Nodes {
         loop {
             let answer = self.ask_at((first + attempts) % self.nodes.len(), ask).await;
             attempts += 1;
-            let pause = pause_after(attempts, self.nodes.len());
+            let mut pause = pause_after(attempts, self.nodes.len());
+            if !pause.is_zero() {
+                pause = pause.max(answer.as_ref().ok().and_then(wanted_pause).unwrap_or_default());
+            }
             let settled = answer.as_ref().is_ok_and(|answer| !answer.is_worth_repeating());
             if settled || Instant::now() + pause > give_up {
                 return answer;
@@ -103,6 +106,13 @@ impl Nodes {
             }
         }
     }
+}
+
+/// Returns the pause for which an overloaded node asks.
+fn wanted_pause(answer: &HttpResponse) -> Option<Duration> {
+    let problem = (!answer.status.is_success()).then(|| answer.json())?;
+    let ms = problem["retry_after_ms"].as_u64().filter(|_| problem["code"] == "shedding")?;
+    Some(Duration::from_millis(ms))
 }
 
 /// Returns the pause after this number of failed attempts. It doubles with each round over all

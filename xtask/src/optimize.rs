@@ -22,12 +22,13 @@ const NODE: &str = "fdnode";
 const OTHERS: [&str; 4] = ["fdsandbox", "fddirectory", "fdctl", "fdload"];
 /// Arguments of the runs of `fdload` that decide which code counts as hot. Code that none of them
 /// reaches is optimized for size.
-const TRAINING: [&str; 6] = [
+const TRAINING: [&str; 7] = [
     "bench orders --cash --connections 64 --seconds 10 --skip-verify",
     "bench orders --connections 16 --seconds 3",
     "bench orders --cash --open 300 --seconds 8 --skip-verify",
     "bench search --alone --restaurants 2000 --times 1 --seconds 1 --orders 100",
     "bench pings --connections 500 --customers 20 --seconds 2 --rounds 1",
+    "bench evening --from 20 --upto 20 --seconds 15",
     "demo --plain --minutes 1",
 ];
 

@@ -28,6 +28,8 @@ const COURIERS_AN_ORDER: f64 = 25.0;
 const STEP: f64 = 1.5;
 /// Number of rates that are then tried between the last two.
 const HALVINGS: usize = 2;
+/// Priority of the generator, as the value of `nice`.
+const GENERATOR_NICE: i32 = -10;
 /// Length of the overload, and of the measurement after it.
 const OVERLOAD: Duration = Duration::from_secs(60);
 /// Time for which the last orders may go on.
@@ -88,6 +90,10 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     let (mut cluster, mailbox) = start_city(&setup, 3 * couriers + options.restaurants).await?;
     let measured = async {
         let stage = Stage::build(options, &cluster, &mailbox, couriers).await?;
+        // Phones do not wait for the cores of the nodes. Without the permission, the generator does.
+        if rustix::process::setpriority_process(None, GENERATOR_NICE).is_err() {
+            eprintln!("the generator has the usual priority: its own waits count as the city's");
+        }
         let (people, periods, random) = (JoinSet::new(), Vec::new(), Random::new(5));
         let (cluster, customers) = (&mut cluster, JoinSet::new());
         Evening { cluster, stage, people, customers, on_shift: 0, meals: 0, random, periods }
