@@ -125,7 +125,7 @@ tests:
             exp_annotations:
               summary: 'a answers more than one request in a hundred with an error'
               description: >-
-                The log names each of them: `journalctl -u 'fdnode@*' | grep answered`.
+                The log names them: `journalctl -u 'fdnode@*' | grep answered`.
       - eval_time: 2100s
         alertname: FdManyErrors
         exp_alerts: []

@@ -74,7 +74,7 @@ groups:
         annotations:
           summary: '{{ $labels.city }} answers more than one request in a hundred with an error'
           description: >-
-            The log names each of them: `journalctl -u 'fdnode@*' | grep answered`.
+            The log names them: `journalctl -u 'fdnode@*' | grep answered`.
       - alert: FdSlowOrders
         expr: >-
           histogram_quantile(0.99, sum by (city, le)

@@ -89,6 +89,10 @@ pub(crate) async fn forward(
             break;
         };
         let error = match answer {
+            // This node has done nothing, but an earlier one may have.
+            Ok(answer) if sent && !reading && matches!(answer.status().as_u16(), 429 | 503) => {
+                break;
+            }
             Ok(answer) => return Ok(backward(answer, upgrade, &end)),
             Err(error) => error,
         };

@@ -44,6 +44,7 @@ impl FakeNode {
         let app = Router::new()
             .route("/ready", get(|| async { StatusCode::OK }))
             .route("/late", any(|| async { pending::<StatusCode>().await }))
+            .route("/busy", any(lost_or_busy))
             .route("/echo", any(echo))
             .fallback(tell)
             .with_state(name);
@@ -81,6 +82,14 @@ async fn tell(State(name): State<&'static str>, request: Request) -> Response {
     let body = body.collect().await.expect("a whole body").to_bytes();
     let text = format!("{line} keep-alive={hop} body={}", body.len());
     ([("node", name)], text).into_response()
+}
+
+/// Closes the connection at node a, and refuses the request at the other.
+async fn lost_or_busy(State(name): State<&'static str>) -> (StatusCode, &'static str) {
+    if name == "a" {
+        std::panic::resume_unwind(Box::new(()));
+    }
+    (StatusCode::SERVICE_UNAVAILABLE, "shedding")
 }
 
 /// Accepts a change to the protocol "echo" and then sends back every byte.
@@ -361,6 +370,21 @@ async fn write_that_a_node_does_not_answer_in_time_is_reported_as_outcome_unknow
         POST key=true: 503 "verdict_unknown"
     "#]]
     .assert_eq(&told);
+    world.stop().await;
+}
+
+#[tokio::test]
+async fn write_that_one_node_loses_and_the_next_refuses_is_reported_as_outcome_unknown() {
+    let world = TestDirectory::start(20, LONG_MS).await;
+    world.until("ready", "ready").await;
+    let mut unknown = Vec::new();
+    // Each node is asked first once.
+    for _ in 0..2 {
+        let answer = world.ask(Method::POST, "/busy", true, vec![1]).await;
+        unknown.push(answer.text.contains("verdict_unknown"));
+    }
+    unknown.sort_unstable();
+    assert_eq!(unknown, [false, true]);
     world.stop().await;
 }
 

@@ -80,12 +80,8 @@ impl Gate {
         self.inside.lock().refuses_orders_until = Some(Instant::now() + time);
     }
 
-    /// Checks that the new orders of other nodes are taken.
-    pub(crate) fn check_order(&self) -> Result<(), Refusal> {
-        match self.inside.lock().refuses_orders_until {
-            Some(until) if Instant::now() < until => Err(Refusal::Overloaded),
-            Some(_) | None => Ok(()),
-        }
+    pub(crate) fn refuses_orders(&self) -> bool {
+        self.inside.lock().refuses_orders_until.is_some_and(|until| Instant::now() < until)
     }
 
     pub(crate) fn count(&self) -> usize {

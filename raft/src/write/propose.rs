@@ -10,6 +10,7 @@ use crate::settings::PROPOSAL_BYTES;
 use crate::types::{Command, EntryAnswer, TypeConfig};
 use crate::wire::proto;
 use bytes::Bytes;
+use domain::ids::OrderId;
 use domain::{Proposal, Verdict};
 use openraft::errors::{ClientWriteError, ForwardReason, ForwardToLeader, RaftError};
 use std::time::Duration;
@@ -43,14 +44,25 @@ pub(crate) struct QueuedProposal {
 }
 
 impl CityHandle {
-    /// Makes this node, if it leads, reject the orders that other nodes place during this time. An
-    /// order makes more work for the leader than for them, so they may not notice an overload.
+    /// Marks this node as too busy for new orders during this time. A leader then rejects those of
+    /// other nodes too. An order makes more work for it than for them, so they may notice nothing.
     pub fn refuse_orders_for(&self, time: Duration) {
         self.node.gate.refuse_orders_for(time);
+    }
+
+    /// Returns whether this node is too busy for an order. One that exists may always be repeated,
+    /// so that its customer learns of it.
+    pub fn refuses_order(&self, id: OrderId) -> bool {
+        self.node.refuses_order(id)
     }
 }
 
 impl Node {
+    fn refuses_order(&self, id: OrderId) -> bool {
+        self.gate.refuses_orders()
+            && matches!(self.writer.reader().view().recent().order(id), Ok(None))
+    }
+
     pub(crate) async fn propose(&self, wish: &Proposal, deadline: Duration) -> ProposeResult {
         let until = Instant::now() + deadline;
         let proposal = Bytes::from(storage::codec::encode_proposal(wish));
@@ -166,8 +178,10 @@ impl Node {
         let wish = storage::codec::decode_proposal(proposal);
         let wish = wish.map_err(|_| Refusal::Unreadable)?;
         self.check_level(&wish.command)?;
-        if matches!(wish.command, domain::Command::PlaceOrder(_)) {
-            self.gate.check_order()?;
+        if let domain::Command::PlaceOrder(order) = &wish.command
+            && self.refuses_order(order.order_id)
+        {
+            return Err(Refusal::Overloaded);
         }
         Ok(wish)
     }

@@ -88,6 +88,8 @@ async fn overloaded_leader_rejects_the_new_orders_of_a_follower_but_not_its_othe
     leader.refuse_orders_for(Duration::from_secs(3_600));
     let error = story.group.propose(follower, &orders[1]).await.unwrap_err();
     assert!(matches!(error, ProposeError::NotProposed { why: Refusal::Overloaded, .. }), "{error}");
+    let repeated = story.say(follower, &orders[0]).await;
+    assert!(matches!(repeated, Verdict::Yes { changed: false, .. }), "{repeated:?}");
     story.catch_up_at(follower).await;
     let cancel = story.wish("12:00:00 cancel o0 by buyer0");
     assert!(is_yes(&story.say(follower, &cancel).await));

@@ -194,9 +194,11 @@ impl FeedFollower {
     }
 
     fn read_page(&mut self) -> Result<(), FollowEnd> {
-        let skipped = self.which.order.and_then(|it| self.live.skip_to_order(it, self.cursor));
-        self.cursor = skipped.unwrap_or(self.cursor);
-        let (view, most) = (self.reader.view(), skipped.map_or(FEED_PAGE, |_| ORDER_PAGE));
+        let head = self.live.head();
+        let next = self.which.order.and_then(|it| self.live.skip_to_order(it, self.cursor));
+        self.cursor = next.unwrap_or(self.cursor);
+        let most = if next.is_some_and(|next| next < head) { ORDER_PAGE } else { FEED_PAGE };
+        let view = self.reader.view();
         let page = view.feed(self.cursor, most).map_err(FollowEnd::from)?;
         self.behind = page.events.len() == most;
         let back_again = self.cursor != Cursor::default();

@@ -1,7 +1,8 @@
 //! Refuses searches, and then new orders, while requests wait too long for a thread.
 //!
 //! Most of an order's work comes after it is placed. A node that took every order would fall behind
-//! with all of them, and stay so long after the rush. Work on existing orders is never refused here.
+//! with all of them, and stay so long after the rush. The handler of orders asks the log whether
+//! to refuse one, because a repeat of an existing order is always served.
 
 use crate::http::request::error::{ApiError, ApiResult};
 use api::codes::Code;
@@ -24,17 +25,16 @@ const SEARCHES: [&str; 5] = [
 /// Average waits above which searches, and then new orders, are refused.
 const SEARCHES_ABOVE: Duration = Duration::from_millis(60);
 const ORDERS_ABOVE: Duration = Duration::from_millis(90);
-/// Time after a probe for which an overloaded leader refuses the orders of other nodes too.
-const OTHERS_WAIT: Duration = Duration::from_secs(2);
-/// Times after which a refused search and a refused order may be repeated, in milliseconds.
+/// Time for which orders are refused after a probe with such an average.
+const ORDERS_WAIT: Duration = Duration::from_secs(1);
+/// Time after which a refused search may be repeated, in milliseconds.
 const SEARCH_AGAIN_MS: u64 = 1_000;
-const ORDER_AGAIN_MS: u64 = 5_000;
 /// Time after which a probe is due. It then waits for a thread like a request.
 const PROBE_AFTER: Duration = Duration::from_millis(20);
 /// Number of requests that must pass a waiting probe. With fewer, the machine has paused, and
 /// refusing them would not help.
 const LEAST_REQUESTS: u32 = 16;
-/// Longest wait that is counted, so that one short burst refuses no order.
+/// Longest wait that is counted, so that one burst or pause refuses nothing.
 const LONGEST: Duration = Duration::from_millis(250);
 /// Time over which waits are averaged.
 const AVERAGE_OVER: Duration = Duration::from_secs(2);
@@ -70,7 +70,8 @@ impl Waits {
     fn update(&mut self, now: Instant) -> Duration {
         let waiting = self.probe.filter(|probe| probe.passed_by >= LEAST_REQUESTS);
         let wait = waiting.map_or(Duration::ZERO, |probe| (now - probe.due).min(LONGEST));
-        let kept = (-(now - self.until).div_duration_f64(AVERAGE_OVER)).exp();
+        let lasted = (now - self.until).min(waiting.map_or(Duration::MAX, |_| LONGEST));
+        let kept = (-lasted.div_duration_f64(AVERAGE_OVER)).exp();
         self.average = self.average.mul_f64(kept) + wait.mul_f64(1.0 - kept);
         self.until = now;
         self.average
@@ -98,7 +99,7 @@ impl Overload {
         Self::reporting(move |average| {
             metrics.requests_wait(average);
             if average > ORDERS_ABOVE {
-                city.refuse_orders_for(OTHERS_WAIT);
+                city.refuse_orders_for(ORDERS_WAIT);
             }
         })
     }
@@ -135,24 +136,14 @@ impl Overload {
                 (this.report)(average);
             });
         }
-        match route.and_then(|route| again_after_ms(method, route, average)) {
-            None => Ok(()),
-            Some(ms) => {
-                let why = "the node is too busy for new searches and orders: try again";
-                Err(ApiError::because(Code::Shedding, why).retry_after_ms(ms))
-            }
+        let is_search =
+            |route: &str| SEARCHES.contains(&route.strip_prefix("/v1").unwrap_or(route));
+        if average > SEARCHES_ABOVE && method == Method::GET && route.is_some_and(is_search) {
+            let why = "the node is too busy for searches: try again in a moment";
+            return Err(ApiError::because(Code::Shedding, why).retry_after_ms(SEARCH_AGAIN_MS));
         }
+        Ok(())
     }
-}
-
-/// Returns when a request may be repeated. `None` if it is served at this average wait.
-fn again_after_ms(method: &Method, route: &str, wait: Duration) -> Option<u64> {
-    let route = route.strip_prefix("/v1").unwrap_or(route);
-    if wait > ORDERS_ABOVE && method == Method::POST && route == "/order" {
-        return Some(ORDER_AGAIN_MS);
-    }
-    let is_search = || method == Method::GET && SEARCHES.contains(&route);
-    (wait > SEARCHES_ABOVE && is_search()).then_some(SEARCH_AGAIN_MS)
 }
 
 #[cfg(test)]
@@ -177,8 +168,9 @@ mod tests {
     /// Returns whether a search, a new order and a step of a kitchen are refused.
     fn refused(overload: &Overload) -> [bool; 3] {
         let step = (Method::PATCH, "/v1/restaurant/{id}/order/{order_id}/status");
-        [(Method::GET, "/v1/search"), (Method::POST, "/order"), step]
-            .map(|(method, route)| overload.admit(&method, Some(route)).is_err())
+        let [search, step] = [(Method::GET, "/v1/search"), step]
+            .map(|(method, route)| overload.admit(&method, Some(route)).is_err());
+        [search, overload.waits.lock().average > ORDERS_ABOVE, step]
     }
 
     #[tokio::test(start_paused = true)]
@@ -196,9 +188,12 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn nothing_is_refused_after_pauses_of_a_quiet_node_or_after_a_quiet_minute() {
+    async fn nothing_is_refused_after_pauses_of_a_quiet_node_one_of_a_busy_node_or_a_quiet_minute()
+    {
         let overload = Overload::reporting(drop);
         run(&overload, 10, 3_000, LEAST_REQUESTS - 1).await;
+        assert_eq!(refused(&overload), [false; 3]);
+        run(&overload, 1, 3_000, 500).await;
         assert_eq!(refused(&overload), [false; 3]);
         run(&overload, 10, 3_000, LEAST_REQUESTS).await;
         tokio::time::advance(Duration::from_secs(60)).await;

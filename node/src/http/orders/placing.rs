@@ -37,6 +37,8 @@ use storage::Reader;
 /// Longest time without contact to the city after which a node still proposes orders at once. A
 /// node that is cut off refuses them, so that the customer knows that nothing was ordered.
 const HEARD_WITHIN: Duration = Duration::from_secs(1);
+/// Time after which an order may be sent to an overloaded node again, in milliseconds.
+const BUSY_AGAIN_MS: u64 = 5_000;
 
 type OrderVerdict = Result<WriteResult, Rejection>;
 
@@ -79,6 +81,8 @@ pub(crate) struct PlaceContext {
     contacts: Contacts,
     #[from_request(via(State))]
     reader: Reader,
+    #[from_request(via(State))]
+    node: raft::CityHandle,
 }
 
 impl PlaceContext {
@@ -90,6 +94,10 @@ impl PlaceContext {
         request: Digest,
     ) -> ApiResult<(WriteResult, Arc<Order>)> {
         let order_id = OrderId::derive(self.city, &[&self.customer.0.account.id.0, key.as_bytes()]);
+        if self.node.refuses_order(order_id) {
+            let why = "the city is too busy for new orders: try again in a moment";
+            return Err(ApiError::because(Code::Shedding, why).retry_after_ms(BUSY_AGAIN_MS));
+        }
         let verdict = if body.address_id.is_some() || body.payment.is_none() {
             Box::pin(self.with_saved(body, order_id, request)).await?
         } else {

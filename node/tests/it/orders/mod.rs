@@ -4,6 +4,7 @@ pub(crate) mod after_order;
 mod arrival_times;
 mod contact;
 mod contents;
+mod overload;
 mod owners;
 mod pickup;
 pub(crate) mod prices;
