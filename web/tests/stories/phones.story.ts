@@ -122,8 +122,10 @@ test("phone: hidden page does not repeat the courier's last position", { skip },
     t,
     `for (const name of ["getCurrentPosition", "watchPosition"]) {
       const real = navigator.geolocation[name].bind(navigator.geolocation);
+      // Unlike a phone, Chromium's imitation cannot measure again, so its position never gets old.
       navigator.geolocation[name] = (found, missed, options) =>
-        real((it) => document.hidden || found(it), (it) => document.hidden || missed(it), options);
+        real((it) => document.hidden || found(it), (it) => document.hidden || missed(it),
+          { ...options, maximumAge: Infinity });
     }
     const send = fetch;
     globalThis.sent = 0;
