@@ -30,7 +30,6 @@ use prometheus_client::registry::Registry;
 use raft::Status;
 use std::fmt;
 use std::sync::Arc;
-use std::sync::atomic::AtomicU64;
 use std::time::Duration;
 
 /// The metrics of this node. Cheap to clone.
@@ -63,7 +62,6 @@ struct MetricFamilies {
     couriers: Gauge,
     feed_index: Gauge,
     streams: Gauge,
-    requests_wait: Gauge<f64, AtomicU64>,
     backup: Backup,
     cold: cold::Cold,
     reach: reach::ReachMetrics,
@@ -231,8 +229,6 @@ impl Metrics {
         registry.register("raft_lag", "Log entries that a node still lacks", lag.clone());
         let help = "Time for which the oldest deadline has been due, on the leader";
         registry.register("deadlines_delay_seconds", help, deadline_delay.clone());
-        let (requests_wait, help) = (Gauge::default(), "Average wait of requests for a thread");
-        registry.register("http_wait_seconds", help, requests_wait.clone());
         let parts = MetricFamilies {
             money: Money::new(&mut registry),
             outside: OutboundMetrics::new(&mut registry),
@@ -266,7 +262,6 @@ impl Metrics {
             couriers,
             feed_index,
             streams,
-            requests_wait,
         };
         Self { parts: Arc::new(parts) }
     }
@@ -353,7 +348,7 @@ impl Metrics {
 
     /// Sets the average time for which requests wait for a thread.
     pub fn requests_wait(&self, average: Duration) {
-        self.parts.requests_wait.set(average.as_secs_f64());
+        self.parts.requests.wait.set(average.as_secs_f64());
     }
 
     /// Sets the number of open event streams.

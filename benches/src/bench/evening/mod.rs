@@ -90,7 +90,7 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     let (mut cluster, mailbox) = start_city(&setup, 3 * couriers + options.restaurants).await?;
     let measured = async {
         let stage = Stage::build(options, &cluster, &mailbox, couriers).await?;
-        // Phones do not wait for the cores of the nodes. Without the permission, the generator does.
+        // Phones do not wait for the cores of the nodes. This needs a permission.
         if rustix::process::setpriority_process(None, GENERATOR_NICE).is_err() {
             eprintln!("the generator has the usual priority: its own waits count as the city's");
         }

@@ -79,7 +79,6 @@ impl Metrics {
             couriers: _,
             feed_index: _,
             streams: _,
-            requests_wait: _,
             backup,
             reach: _,
             cities: _,

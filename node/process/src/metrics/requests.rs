@@ -4,9 +4,11 @@ use parking_lot::RwLock;
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;
+use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::metrics::histogram::{Histogram, exponential_buckets};
 use prometheus_client::registry::{Registry, Unit};
 use std::collections::HashMap;
+use std::sync::atomic::AtomicU64;
 use std::time::Duration;
 
 /// Methods that have their own label. Clients can invent others, which share one.
@@ -17,6 +19,7 @@ const METHODS: [&str; 9] =
 pub(super) struct RequestMetrics {
     requests: Family<RequestLabels, Counter>,
     seconds: Family<RouteLabels, Histogram>,
+    pub(super) wait: Gauge<f64, AtomicU64>,
     /// The series that were used so far, by route. Finding one here needs no allocation.
     by_route: RwLock<HashMap<String, Vec<Series>>>,
 }
@@ -50,7 +53,9 @@ impl RequestMetrics {
         });
         let help = "Time from the start of an HTTP request to the start of its answer";
         registry.register_with_unit("http_request", help, Unit::Seconds, seconds.clone());
-        Self { requests, seconds, by_route: RwLock::default() }
+        let (wait, help) = (Gauge::default(), "Average wait of requests for a thread");
+        registry.register("http_wait_seconds", help, wait.clone());
+        Self { requests, seconds, wait, by_route: RwLock::default() }
     }
 
     pub(super) fn answered(&self, method: &str, route: &str, status: u16, took: Duration) {
