@@ -154,7 +154,7 @@ impl Report {
              recall: share of the relevant restaurants among the first 20; any 20 are complete. \
              Relevant are\nthose that deliver to the customer, if their name, cuisine and street \
              or one dish have all words.\n\
-             Aims: / health at least 0.25, half p99 below 5, / half at most 2."
+             Aims: / health at least 0.25, or 0.1 for rare searches; half p99 below 5."
         );
         text
     }
