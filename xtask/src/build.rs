@@ -41,7 +41,7 @@ const PACKAGES: &[&str] = &["-p", "node", "-p", "directory", "-p", "cli", "-p", 
 /// Command-line option that also runs clippy.
 pub(crate) const LINTS: &str = "--lints";
 
-/// Command-line option that chooses [`Profile::Optimized`].
+/// Command-line option that chooses [`Profile::Optimized`], or a faster simulation.
 pub(crate) const OPTIMIZED: &str = "--optimized";
 
 /// Build profile.

@@ -44,7 +44,8 @@ usage: cargo xtask <command>
                     `upgrade --from` takes a folder of older programs, or a git commit
   compat [--built]  check that API, fdctl, configuration and metrics fit the newest release
   simulate [args]   run simulated cities that a seed makes repeatable; see `--help`;
-                    with --lints also clippy, with --no-run only the build
+                    with --lints also clippy, with --no-run only the build,
+                    with --optimized a build that takes longer and runs faster
   tidy              check the project rules
   release           write data of this version into `released/`, to test later versions with it
   package           build a Debian package with services and alerts

@@ -6,7 +6,7 @@ use std::process::Command;
 
 use anyhow::Result;
 
-use crate::build::{self, LINTS, Profile};
+use crate::build::{self, LINTS, OPTIMIZED, Profile};
 use crate::prepare::{self, BuildSetup};
 use crate::run;
 
@@ -18,29 +18,38 @@ const NO_RUN: &str = "--no-run";
 /// Number of simulated cities in CI, each with its own seed. They take 1 to 2 minutes on two cores.
 const CI_SEEDS: &str = "40";
 
-/// Runs the simulation and returns its exit code. `--lints` also runs clippy, and `--no-run` only
-/// builds. All other arguments are passed to `fdsim`.
+/// Packages in which a simulation spends its time. `--optimized` keeps their assertions.
+const BUSY_PACKAGES: [&str; 6] =
+    ["domain", "storage", "raft", "openraft", "turmoil", "jepsen-style-tests"];
+
+/// Runs the simulation and returns its exit code. `--lints` also runs clippy, `--optimized` builds
+/// longer to run faster, and `--no-run` only builds. All other arguments are passed to `fdsim`.
 pub(crate) fn simulate(args: &[&str]) -> Result<()> {
     let prepared = prepare::prepare()?;
     if args.contains(&LINTS) {
         build::lint(&prepared, FDSIM)?;
     }
-    let mut fdsim = built(&prepared)?;
+    let optimized: &[&str] = if args.contains(&OPTIMIZED) { &BUSY_PACKAGES } else { &[] };
+    let mut fdsim = built(&prepared, optimized)?;
     if args.contains(&NO_RUN) {
         return Ok(());
     }
-    match run::become_program(fdsim.args(args.iter().filter(|arg| **arg != LINTS)))? {}
+    fdsim.args(args.iter().filter(|arg| ![LINTS, OPTIMIZED].contains(arg)));
+    match run::become_program(&mut fdsim)? {}
 }
 
 /// Simulates the number of cities that CI requires. Fails if one of them violates a guarantee.
 pub(crate) fn check() -> Result<()> {
     let prepared = prepare::prepare()?;
     build::lint(&prepared, FDSIM)?;
-    let mut fdsim = built(&prepared)?;
+    let mut fdsim = built(&prepared, &[])?;
     run::check(fdsim.args(["--seeds", CI_SEEDS]))
 }
 
-fn built(prepared: &BuildSetup) -> Result<Command> {
-    build::binaries(prepared, FDSIM)?;
+fn built(prepared: &BuildSetup, optimized: &[&str]) -> Result<Command> {
+    let option = |name| format!("--config=profile.dev.package.{name}.opt-level=2");
+    let options: Vec<String> = optimized.iter().map(option).collect();
+    let options: Vec<&str> = options.iter().map(String::as_str).collect();
+    build::binaries(prepared, &[FDSIM, &options].concat())?;
     Ok(Command::new(build::program(Profile::Debug, "fdsim")?))
 }
