@@ -23,6 +23,8 @@ const CANARY: &str = "canary";
 const NEVER_SYNCED: &[u8] = b"never synced";
 /// Free space in bytes on a full volume: at most one page.
 const FULL: u64 = 4_096;
+/// Number of attempts to take all free space.
+const FILL_ROUNDS: usize = 5;
 /// Free space in bytes below which a node cannot write.
 pub(crate) const NO_ROOM: u64 = FULL * 256;
 /// Name of the file that fills a volume.
@@ -130,20 +132,24 @@ impl Volume {
     pub async fn fill(&self) -> Result<u64> {
         let filler = tools::text(&self.at.join(FILLER));
         let free = self.free()?;
-        // Allocates without writing, which is fast for any size. Runs twice, since the file's own
-        // metadata also takes space.
+        // Allocates without writing, which is fast for any size. Runs several times, since the
+        // file's own metadata and the running node also take space, which can make it fail.
         let tool = ("fallocate", "util-linux");
-        for _ in 0..2 {
+        let mut allocated = Ok(());
+        for _ in 0..FILL_ROUNDS {
             let bytes = self.free()?.saturating_sub(FULL) / FULL * FULL;
             if bytes > 0 {
                 let had = std::fs::metadata(&filler).map_or(0, |file| file.len());
                 let (at, bytes) = (had.to_string(), bytes.to_string());
-                tools::run(tool, &["-o", &at, "-l", &bytes, &filler]).await?;
+                allocated = tools::run(tool, &["-o", &at, "-l", &bytes, &filler]).await.map(drop);
             }
         }
         let left = self.free()?;
+        if left >= NO_ROOM {
+            allocated?;
+        }
         ensure!(left < NO_ROOM, "there are still {left} bytes free");
-        Ok(free - left)
+        Ok(free.saturating_sub(left))
     }
 
     /// Removes the file that fills the volume.
