@@ -89,8 +89,12 @@ async fn program_reads_its_file_again_on_sighup_and_logs_the_result() {
     command.arg("--config").arg(write(dir.path(), 0, &good));
     let mut program = command.stderr(Stdio::piped()).kill_on_drop(true).spawn().unwrap();
     let mut log = BufReader::new(program.stderr.take().unwrap()).lines();
-    let mut logged = async |text: &str| {
-        while !timeout(SOON, log.next_line()).await.unwrap().unwrap().unwrap().contains(text) {}
+    let mut logged = async |text: &str| loop {
+        let line = timeout(SOON, log.next_line()).await.unwrap().unwrap().unwrap();
+        assert!(!line.contains('\x1b'), "colours outside a terminal: {line:?}");
+        if line.contains(text) {
+            break;
+        }
     };
     logged("ready for requests").await;
     for (text, line) in [(good.repeat(2), "another city has the same"), (good, "was reloaded")] {
