@@ -282,7 +282,8 @@ fn check_nodes(nodes: &[NodeHealth], findings: &mut Findings) {
         }
         health.warnings.iter().for_each(|warning| findings.wrong(&about, warning.clone()));
         for what in &health.test_only {
-            findings.wrong(&about, format!("for tests only: {what}"));
+            findings
+                .wrong(&about, format!("for tests only: {what}: see docs/start/going-public.md"));
         }
         if let Some(what) = &health.without_backup {
             let what = format!("no backup of {what}: set `backup.to` and `backup.vault`");
@@ -374,7 +375,8 @@ mod tests {
         assert_eq!(
             wrong_in(&[node(1, |_| {}), trial, node(3, |_| {})]),
             [
-                "node 2: for tests only: test cards are taken as paid",
+                "node 2: for tests only: test cards are taken as paid: \
+                 see docs/start/going-public.md",
                 "node 2: no backup of the whole city: set `backup.to` and `backup.vault`"
             ]
         );
