@@ -14,13 +14,18 @@ use crate::{prepare, run};
 /// Programs that the package installs for operators.
 const PROGRAMS: [&str; 3] = ["fdnode", "fddirectory", "fdctl"];
 /// Other installed files, with their paths in the repository and on the machine.
-const FILES: [(&str, &str); 8] = [
+const FILES: [(&str, &str); 13] = [
     ("ops/fdnode@.service", "usr/lib/systemd/system/fdnode@.service"),
     ("ops/fddirectory.service", "usr/lib/systemd/system/fddirectory.service"),
     ("ops/fd.rules.yml", "usr/share/fd/fd.rules.yml"),
     ("ops/grafana.json", "usr/share/fd/grafana.json"),
     ("cluster-config/reference.toml", "usr/share/fd/reference.toml"),
     ("README.md", "usr/share/doc/fd/README.md"),
+    ("CHANGELOG.md", "usr/share/doc/fd/CHANGELOG.md"),
+    ("ARCHITECTURE.md", "usr/share/doc/fd/ARCHITECTURE.md"),
+    ("CONTRIBUTING.md", "usr/share/doc/fd/CONTRIBUTING.md"),
+    ("docs/use/apps.png", "usr/share/doc/fd/docs/use/apps.png"),
+    ("papers/LICENSE-DEJAVU", "usr/share/doc/fd/papers/LICENSE-DEJAVU"),
     ("LICENSE-MIT", "usr/share/doc/fd/copyright"),
     ("LICENSE-APACHE", "usr/share/doc/fd/LICENSE-APACHE"),
 ];
