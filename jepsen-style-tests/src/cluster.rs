@@ -179,7 +179,7 @@ impl Cluster {
             }
         }
         self.ground.house(&mut config).await?;
-        std::fs::write(&file, config.to_toml())?;
+        self.write_config(&file, &config.to_toml())?;
         let log = self.log_file(id);
         let args = vec!["--config".into(), file.into_os_string()];
         let process = Process::new(self.fdnode.clone(), args, log);

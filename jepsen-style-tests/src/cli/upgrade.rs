@@ -31,7 +31,7 @@ pub(super) async fn upgrade(options: Options) -> Result<u8> {
     use_fdnode(program);
     std::fs::create_dir_all(&out)?;
     let out = out.canonicalize()?;
-    let setup = ClusterSetup { certificates: true, ..ClusterSetup::default() };
+    let setup = ClusterSetup { certificates: true, older_release: true, ..ClusterSetup::default() };
     let mut run = Box::pin(DrillRun::begin("upgrade", &out, setup, DrillLoad::FULL)).await?;
     say("three nodes of the old release take orders");
     Box::pin(run.upgrade(&old, &new, say)).await?;

@@ -3,7 +3,9 @@
 use super::Cluster;
 use crate::programs::built;
 use anyhow::{Context, Result};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use toml::{Table, Value};
 
 /// A release of `fdnode`: its program and the highest feature level that it supports.
 #[derive(Clone, Debug)]
@@ -35,6 +37,51 @@ impl Cluster {
         let node = self.node(id)?;
         node.process.set_program(release.fdnode.clone());
         node.config.upgrade.newest_level = release.newest_level;
-        std::fs::write(&file, node.config.to_toml()).with_context(|| file.display().to_string())
+        let text = node.config.to_toml();
+        self.write_config(&file, &text)
+    }
+
+    /// Writes the configuration of a node. In a city that began with an older release, it has only
+    /// the keys of that release, as an operator's file does.
+    pub(super) fn write_config(&self, file: &Path, text: &str) -> Result<()> {
+        let write =
+            |text: &str| std::fs::write(file, text).with_context(|| file.display().to_string());
+        if !self.setup.older_release {
+            return write(text);
+        }
+        // With one wrong key, a node names all unknown keys and does not start.
+        write(&format!("no_such_key = 1\n{text}"))?;
+        let output = Command::new(&self.fdnode).arg("--config").arg(file).output();
+        let output = output.with_context(|| self.fdnode.display().to_string())?;
+        write(&without_unknown_keys(text, &String::from_utf8_lossy(&output.stderr))?)
+    }
+}
+
+/// Removes from a configuration the keys and tables that a node's errors call unknown.
+fn without_unknown_keys(text: &str, errors: &str) -> Result<String> {
+    let mut config: Table = text.parse()?;
+    let keys = errors.lines().filter_map(|line| line.strip_suffix(": unknown key"));
+    for key in keys.filter_map(|line| line.rsplit(' ').next()) {
+        let mut names = key.split('.');
+        let last = names.next_back().unwrap_or(key);
+        let table = names
+            .try_fold(&mut config, |table, name| table.get_mut(name).and_then(Value::as_table_mut));
+        if let Some(table) = table {
+            table.remove(last);
+        }
+    }
+    Ok(toml::to_string(&config)?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn older_release_gets_only_the_keys_that_it_knows() {
+        let text = "[secrets]\ncity_key = \"a\"\ncold_keys = [\"b\"]\n[pictures]\nkeep_days = 2\n";
+        let errors = "fdnode: /a b/node1.toml: line 1: no_such_key: unknown key\n\
+                      line 4: secrets.cold_keys: unknown key\nline 5: pictures: unknown key\n";
+        assert_eq!(without_unknown_keys(text, errors).unwrap(), "[secrets]\ncity_key = \"a\"\n");
     }
 }

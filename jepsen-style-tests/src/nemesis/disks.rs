@@ -24,6 +24,8 @@ const STOPS_WITHIN: Duration = Duration::from_secs(3);
 /// Time within which a node with damaged files stops. A node that runs longer has not noticed the
 /// damage yet.
 const REFUSES_WITHIN: Duration = Duration::from_secs(10);
+/// Text of the system's error for a full disk.
+const NO_SPACE: &str = "No space left on device";
 
 impl Testbed {
     /// Cuts the power of the nodes' disks, then kills the processes, since they may notice the
@@ -87,8 +89,8 @@ impl Testbed {
     }
 
     /// Ends a disk fault and returns proof of its effect: the number of failed or slow calls that
-    /// the preloaded library counted, or that a filled volume still has no free space. Nodes that
-    /// stopped because of the fault are recorded and restarted.
+    /// the preloaded library counted, or that a filled volume is still full or has stopped its
+    /// node. Nodes that stopped because of the fault are recorded and restarted.
     pub(super) async fn end_disk(
         &mut self,
         before: &BTreeMap<u64, DiskCounts>,
@@ -130,7 +132,10 @@ impl Testbed {
                 };
                 seen.insert("calls".to_owned(), json!(calls));
             }
-            count += i64::from(room.is_some_and(|left| left < NO_ROOM));
+            // A node that stops gives back the space that it had reserved.
+            let was_stopped =
+                ended.is_some() && self.cluster.process(*id)?.last_words().contains(NO_SPACE);
+            count += i64::from(room.is_some_and(|left| left < NO_ROOM || was_stopped));
             seen.insert("ended".to_owned(), json!(ended));
             each.insert(id.to_string(), Value::Object(seen));
         }

@@ -121,7 +121,7 @@ impl Testbed {
 
     /// Stops and restarts one node after the other. Each must be ready before the next one is
     /// stopped.
-    pub(super) async fn rolling_restart(&mut self) -> Result<FaultStart> {
+    pub(super) async fn rolling_restart(&mut self) -> Result<FaultEffect> {
         let mut took = Map::new();
         for id in self.cluster.ids() {
             if !self.cluster.runs(id) {
@@ -143,7 +143,7 @@ impl Testbed {
             self.cluster.wait_ready(id).await?;
             took.insert(id.to_string(), json!(u64::try_from(began.elapsed().as_millis())?));
         }
-        Ok((Map::new(), FaultState::Restarted(Value::Object(took))))
+        Ok((took.len() as u64, json!({"took_ms": took})))
     }
 }
 

@@ -313,7 +313,10 @@ fn swarm_step(kinds: &[FaultKind], turn: usize, first: bool, random: &mut Random
     // A node that is down gives no evidence of a second fault. Only faults of links and gateway can
     // be combined with others.
     let beside = |kind: FaultKind| matches!(kind, FaultKind::Partition | FaultKind::Gateway);
-    if other != one && (beside(kinds[one]) || beside(kinds[other])) {
+    let pair = [kinds[one], kinds[other]];
+    // A rolling restart waits until each node is ready, which cut links can prevent.
+    let is_stuck = pair.contains(&FaultKind::Restart) && pair.contains(&FaultKind::Partition);
+    if other != one && pair.into_iter().any(beside) && !is_stuck {
         let also = single(kinds[other], turn, random);
         step.faults.extend(also.faults);
         step.hold = step.hold.max(also.hold);
@@ -413,6 +416,15 @@ mod tests {
         for step in &walk {
             assert!(matches!(step.faults[..], [Fault::Cut(cuts, _)] if cuts.class() == 5));
         }
+    }
+
+    #[test]
+    fn rolling_restart_is_never_combined_with_cut_links() {
+        let all = (0..40).flat_map(|seed| steps(FaultKind::Swarm, seed, HOUR));
+        let restarts = all.filter(|step| step.faults.contains(&Fault::RollingRestart));
+        let names: BTreeSet<_> =
+            restarts.flat_map(|step| step.faults).map(|it| it.name()).collect();
+        assert_eq!(names, BTreeSet::from(["gateway", "restart"]));
     }
 
     #[test]

@@ -59,7 +59,6 @@ pub(super) enum FaultState {
     Disks(BTreeMap<u64, DiskCounts>),
     Clocks(BTreeMap<u64, i64>, Vec<Strobe>),
     Wounds(BTreeMap<u64, DamagedRange>),
-    Restarted(Value),
     Joined(u64),
     Misdeeds(BTreeMap<String, u64>),
     /// A packet fault: the ids of all nodes, and each affected node's count of disturbed traffic
@@ -176,7 +175,6 @@ impl Testbed {
             | FaultState::Clocks(..)
             | FaultState::Wounds(_)
             | FaultState::Joined(_)
-            | FaultState::Restarted(_)
             | FaultState::Misdeeds(_)
             | FaultState::Disturbed(..)
             | FaultState::Cities(..)
@@ -255,7 +253,6 @@ impl Testbed {
                 | FaultState::Clocks(..)
                 | FaultState::Wounds(_)
                 | FaultState::Joined(_)
-                | FaultState::Restarted(_)
                 | FaultState::Misdeeds(_)
                 | FaultState::Disturbed(..)
                 | FaultState::Cities(..)
@@ -285,7 +282,8 @@ impl Testbed {
             Fault::Kill(_) => self.begin_kill(nodes).await,
             Fault::Pause(_) => self.begin_pause(nodes).await,
             Fault::Strobe(_, every) => self.begin_strobe(nodes, *every),
-            Fault::RollingRestart => self.rolling_restart().await,
+            // The restarts are part of its end, so that the history has them inside the fault.
+            Fault::RollingRestart => Ok((Map::new(), FaultState::Nothing)),
             Fault::Starve(_, percent) => self.begin_starve(nodes, *percent),
             Fault::PowerLoss(_) => self.begin_power_loss(nodes).await,
             Fault::Disk(_, disk) => self.begin_disk(nodes, *disk).await,
@@ -314,9 +312,7 @@ impl Testbed {
             (FaultState::Paused(pulses), _) => self.end_pause(&pulses),
             (FaultState::Strobes(strobes), _) => self.end_strobe(strobes),
             (FaultState::Starved(starved), _) => end_starve(starved),
-            (FaultState::Restarted(took), _) => {
-                Ok((took.as_object().map_or(0, Map::len) as u64, json!({"took_ms": took})))
-            }
+            (FaultState::Nothing, Fault::RollingRestart) => self.rolling_restart().await,
             (FaultState::Disks(before), Fault::Disk(_, disk)) => {
                 self.end_disk(&before, *disk).await
             }
