@@ -20,7 +20,6 @@ use parking_lot::Mutex;
 use std::io;
 use std::path::Path;
 use std::sync::Arc;
-use std::time::Duration;
 
 /// Key of raft's vote in the column `meta`. The storage does not interpret the keys there, except
 /// this one and [`VOTES`], with which it detects a lost vote.
@@ -34,9 +33,6 @@ const PURGED_INDEX: &str = "storage.purged_index";
 const FORMAT_KEY: &str = "storage.format";
 const FORMAT: u8 = 1;
 const DOING: &str = "the raft log";
-
-/// Time for which a deliberately planted bug delays the sync of data that it has already confirmed.
-const LATE_FSYNC: Duration = Duration::from_millis(300);
 
 /// Called once, after the `fdatasync` that includes the write, or with its error.
 pub type SyncCallback = Box<dyn FnOnce(io::Result<()>) + Send>;

@@ -1,14 +1,18 @@
 //! Syncs of a raft log in memory. A task waits for the duration of a disk's sync, by tokio's clock.
 //! It groups waiting writes like the thread for RocksDB.
 
+use super::SyncCallback;
 use super::durable::{DurableLog, again};
-use super::{LATE_FSYNC, SyncCallback};
 use crate::engine::memory::MemoryDisk;
 use crate::error::Error;
 use domain::mutant::{Mutant, is_planted};
 use parking_lot::Mutex;
 use std::io;
 use std::sync::{Arc, Weak};
+use std::time::Duration;
+
+/// Time for which a deliberately planted bug delays the sync of data that it has already confirmed.
+const LATE_FSYNC: Duration = Duration::from_millis(300);
 
 /// Queue of callers that wait for a sync of the log in memory, served by a tokio task.
 pub(super) struct SyncTask {

@@ -1,12 +1,17 @@
 //! Thread that syncs the raft log in RocksDB. It blocks while the disk is working.
 
+use super::SyncCallback;
 use super::durable::{DurableLog, again};
-use super::{LATE_FSYNC, SyncCallback};
 use crate::error::Error;
 use domain::mutant::{Mutant, is_planted};
 use std::io;
 use std::sync::{Arc, mpsc};
 use std::thread::{self, JoinHandle};
+use std::time::{Duration, Instant};
+
+/// Time for which a deliberately planted bug delays the sync of data that it has already confirmed.
+/// It is long, because the last sync of any one node saves an entry.
+const LATE_FSYNC: Duration = Duration::from_secs(3);
 
 /// Handle of the thread, which ends when this is dropped.
 #[derive(Debug)]
@@ -51,7 +56,13 @@ fn run(durable: &DurableLog, waiting: &mpsc::Receiver<SyncCallback>) {
         covered.extend(waiting.try_iter());
         if is_planted(Mutant::AckBeforeFsync) {
             covered.drain(..).for_each(|done| done(Ok(())));
-            thread::sleep(LATE_FSYNC);
+            // Writes that waited for this sync would be on the disk before they are confirmed.
+            let until = Instant::now() + LATE_FSYNC;
+            while let Some(left) = until.checked_duration_since(Instant::now())
+                && let Ok(done) = waiting.recv_timeout(left)
+            {
+                done(Ok(()));
+            }
         }
         let result = sync(durable);
         for done in covered {
