@@ -22,6 +22,8 @@ const MUTANT: &str = "FD_MUTANT";
 const BROKEN: i32 = 1;
 /// Exit code: the test harness failed, so the run proves nothing.
 const FAILED: i32 = HARNESS_FAILED as i32;
+/// Class of partitions in which one node hears nobody, and is heard by one other.
+const ONLY_SPEAKS: &str = "8";
 
 /// Options of `fdchaos mutants`.
 #[derive(Debug, Args)]
@@ -80,7 +82,8 @@ fn hunting_ground(mutant: Mutant) -> Option<MutantTrigger> {
         // Entries that a majority has synced survive a power loss of the other nodes, so all nodes
         // must lose power.
         Mutant::AckBeforeFsync => (Workload::Orders, FaultKind::Power, Some("All")),
-        Mutant::StaleRead => (Workload::Register, FaultKind::Pause, Some("Pause(Leader)")),
+        // A leader that was only paused hears of the next one before it answers a read.
+        Mutant::StaleRead => (Workload::Register, FaultKind::Partition, Some(ONLY_SPEAKS)),
         Mutant::ForgetfulSnapshot => (Workload::Orders, FaultKind::Membership, Some("Wipe")),
         Mutant::RefundTwice => (Workload::Money, FaultKind::Gateway, Some("AnswersLost")),
         Mutant::TransferTwice => (Workload::Money, FaultKind::Gateway, Some("AnswersLost")),
@@ -155,7 +158,8 @@ async fn hunt(
         run.arg("--fdnode").arg(fdnode).arg("run").env(MUTANT, mutant.name());
         run.args(["--workload", workload.name(), "--nemesis", kind.name(), "--json"]);
         run.args(["--seconds", &options.seconds.to_string(), "--seed", &hunt.seed.to_string()]);
-        run.args(only.iter().flat_map(|word| ["--only", word]));
+        let option = if kind == FaultKind::Partition { "--class" } else { "--only" };
+        run.args(only.iter().flat_map(|word| [option, word]));
         run.arg("--out").arg(options.out.join(mutant.name())).kill_on_drop(true);
         let done = run.output().await.context("cannot start a run")?;
         hunt.caught = done.status.code() == Some(BROKEN);

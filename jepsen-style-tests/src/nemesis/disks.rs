@@ -9,6 +9,7 @@ use crate::disk::corrupt::{self, DamagedRange};
 use crate::disk::volume::NO_ROOM;
 use crate::preload::{DiskCounts, DiskMode};
 use anyhow::{Context, Result};
+use rustix::process::Signal;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -28,9 +29,15 @@ const REFUSES_WITHIN: Duration = Duration::from_secs(10);
 const NO_SPACE: &str = "No space left on device";
 
 impl Testbed {
-    /// Cuts the power of the nodes' disks, then kills the processes, since they may notice the
-    /// failure.
+    /// Freezes the processes, cuts the power of their disks, and kills them. Disks are cut one after
+    /// the other, and a running node would sync meanwhile what the first one has lost.
     pub(super) async fn begin_power_loss(&mut self, nodes: &[u64]) -> Result<FaultStart> {
+        self.end_strobes_of(nodes);
+        for id in nodes {
+            if self.cluster.runs(*id) {
+                self.cluster.process(*id)?.signal(Signal::STOP)?;
+            }
+        }
         for id in nodes {
             let volume = self.cluster.volume(*id);
             volume.with_context(|| format!("node {id} has no volume"))?.cut_power().await?;

@@ -13,10 +13,13 @@ use serde_json::{Value, json};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
-/// Number of clients.
+/// Number of clients that write, and of those that only read.
 pub(super) const PEOPLE: usize = 12;
 /// Interval between two operations of a client.
 const PACE: Duration = Duration::from_millis(40);
+/// A client that only reads does so at one in this many turns. Busy clients get stuck at a failed
+/// leader before the next one has written anything, so only rare ones can see a stale value there.
+const READER_TURNS: usize = 60;
 /// Number of registers that the clients use at a time.
 const KEYS: usize = 4;
 /// Maximum number of operations on one register, so that the linearizability check can handle them.
@@ -54,6 +57,10 @@ pub(super) fn let_in(crowd: &mut ClientSpawner<'_>, people: usize) {
         let worker = crowd.worker(PACE);
         crowd.people.spawn(Client { worker, board: Arc::clone(&board) }.run());
     }
+    for _ in 0..people {
+        let worker = crowd.worker(PACE);
+        crowd.people.spawn(Client { worker, board: Arc::clone(&board) }.only_read());
+    }
 }
 
 struct Client {
@@ -71,6 +78,18 @@ impl Client {
                 4..7 => self.write(slot, &register).await,
                 _ => self.compare_and_set(slot, &register).await,
             }
+        }
+        Ok(())
+    }
+
+    async fn only_read(mut self) -> Result<()> {
+        while self.worker.goes_on().await {
+            if self.worker.random.below(READER_TURNS) > 0 {
+                continue;
+            }
+            let slot = self.worker.random.below(KEYS);
+            let Some(register) = self.register(slot).await? else { continue };
+            self.read(slot, &register).await;
         }
         Ok(())
     }
