@@ -5,7 +5,6 @@ use crate::programs::built;
 use anyhow::{Context, Result};
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use toml::{Table, Value};
 
 /// A release of `fdnode`: its program and the highest feature level that it supports.
 #[derive(Clone, Debug)]
@@ -53,24 +52,24 @@ impl Cluster {
         write(&format!("no_such_key = 1\n{text}"))?;
         let output = Command::new(&self.fdnode).arg("--config").arg(file).output();
         let output = output.with_context(|| self.fdnode.display().to_string())?;
-        write(&without_unknown_keys(text, &String::from_utf8_lossy(&output.stderr))?)
+        write(&without_unknown_keys(text, &String::from_utf8_lossy(&output.stderr)))
     }
 }
 
 /// Removes from a configuration the keys and tables that a node's errors call unknown.
-fn without_unknown_keys(text: &str, errors: &str) -> Result<String> {
-    let mut config: Table = text.parse()?;
-    let keys = errors.lines().filter_map(|line| line.strip_suffix(": unknown key"));
-    for key in keys.filter_map(|line| line.rsplit(' ').next()) {
-        let mut names = key.split('.');
-        let last = names.next_back().unwrap_or(key);
-        let table = names
-            .try_fold(&mut config, |table, name| table.get_mut(name).and_then(Value::as_table_mut));
-        if let Some(table) = table {
-            table.remove(last);
+fn without_unknown_keys(text: &str, errors: &str) -> String {
+    let errors = errors.lines().filter_map(|line| line.strip_suffix(": unknown key"));
+    let unknown: Vec<_> = errors.filter_map(|line| line.rsplit(' ').next()).collect();
+    let mut table = String::new();
+    // A written configuration has each value on one line.
+    let is_known = |line: &&str| {
+        if line.starts_with('[') {
+            line.trim_matches(['[', ']', '\n']).clone_into(&mut table);
         }
-    }
-    Ok(toml::to_string(&config)?)
+        let path = format!("{table}.{}.", line.split_once(" = ").map_or("", |(key, _)| key));
+        !unknown.iter().any(|key| path.starts_with(&format!("{key}.")))
+    };
+    text.split_inclusive('\n').filter(is_known).collect()
 }
 
 #[cfg(test)]
@@ -82,6 +81,6 @@ mod tests {
         let text = "[secrets]\ncity_key = \"a\"\ncold_keys = [\"b\"]\n[pictures]\nkeep_days = 2\n";
         let errors = "fdnode: /a b/node1.toml: line 1: no_such_key: unknown key\n\
                       line 4: secrets.cold_keys: unknown key\nline 5: pictures: unknown key\n";
-        assert_eq!(without_unknown_keys(text, errors).unwrap(), "[secrets]\ncity_key = \"a\"\n");
+        assert_eq!(without_unknown_keys(text, errors), "[secrets]\ncity_key = \"a\"\n");
     }
 }

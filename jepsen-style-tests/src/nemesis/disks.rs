@@ -29,8 +29,8 @@ const REFUSES_WITHIN: Duration = Duration::from_secs(10);
 const NO_SPACE: &str = "No space left on device";
 
 impl Testbed {
-    /// Freezes the processes, cuts the power of their disks, and kills them. Disks are cut one after
-    /// the other, and a running node would sync meanwhile what the first one has lost.
+    /// Freezes the processes, cuts the power of their disks, and kills them. Disks are cut one
+    /// after the other, and a running node would sync meanwhile what the first one has lost.
     pub(super) async fn begin_power_loss(&mut self, nodes: &[u64]) -> Result<FaultStart> {
         self.end_strobes_of(nodes);
         for id in nodes {
