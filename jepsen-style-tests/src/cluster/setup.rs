@@ -33,7 +33,7 @@ pub struct ClusterSetup {
     /// Value of the setting `upgrade.newest_level`, the highest feature level that a node supports.
     /// `None` for the program's newest level.
     pub newest_level: Option<u32>,
-    /// Whether the nodes begin with an older release, whose configuration has fewer keys.
+    /// Starts the nodes with an older release, whose configuration has fewer keys.
     pub older_release: bool,
     /// Whether nodes write a backup, into a folder beside their own.
     pub backup: bool,
