@@ -1,22 +1,25 @@
-//! Writes the backup in a folder of `released/`, and restores each of them with this version.
+//! Writes the backup and the cold files in a folder of `released/`, and restores each of them with
+//! this version.
 
 use super::folder::{Folder, ReleasedNode, config, unpack};
-use super::{people, same_answers, takes_an_order, write};
+use super::{cold, people, same_answers, takes_an_order, write};
 use crate::city::until;
 use crate::cluster::backup::{BACKUP, fdnode};
+use crate::cold::{COLD, move_all};
+use crate::http::Api;
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
 
 const PACKED: &str = "backup.tar.gz";
 const EXPECTED: &str = "backup.json";
-/// Maximum size in bytes of a packed backup. It has the whole log and the last state.
-const PACKED_BYTES: u64 = 2 << 20;
+/// Maximum size in bytes of a packed backup. It has the whole log, the last state and cold files.
+const PACKED_BYTES: u64 = 4 << 20;
 /// Folders of the backup: one for the state and the log, and one for the keys of people.
 const PLACES: [&str; 2] = ["backup", "backup-keys"];
 /// Beginnings of the paths whose answers are compared. A restore sets the city's time to the
 /// present, so they must not depend on it.
-const TIMELESS: [&str; 7] = [
+const TIMELESS: [&str; 9] = [
     "/v1/me",
     "/v1/order",
     "/v1/admin/orders",
@@ -24,6 +27,8 @@ const TIMELESS: [&str; 7] = [
     "/v1/admin/balances",
     "/v1/admin/ledger",
     "/v1/admin/audit?",
+    "/v1/admin/papers",
+    "/v1/admin/payout-runs",
 ];
 
 #[tokio::test(flavor = "multi_thread")]
@@ -38,6 +43,9 @@ async fn backup_of_every_released_version_is_restored_with_its_state_and_answers
         folder.expected = serde_json::from_slice(&expected).unwrap();
         let dir = unpack(&folder.path.join(PACKED));
         let plain = configure_backup(dir.path());
+        // From level 3 on, the answers come from cold files that the release has written.
+        let has_cold_files = folder.level >= 3;
+        assert_eq!(plain.contains(cold::TABLE), has_cold_files, "{}", folder.name);
         let config = config(dir.path());
         fs::write(dir.path().join("node.toml"), plain).unwrap();
 
@@ -50,9 +58,24 @@ async fn backup_of_every_released_version_is_restored_with_its_state_and_answers
         let opened = folder.start_in(dir).await;
         // While the city is closed: afterwards, the deadlines since the release end its orders.
         same_answers(&folder, &opened).await;
-        opened.by(&json!("founder")).post("/v1/admin/cluster/open", json!({})).await.ok(200);
+        let desk = opened.by(&json!("founder"));
+        if has_cold_files {
+            assert_eq!(desk.get(COLD).await.ok(200)["stored"], folder.expected["cold"]);
+            cold_files_are_intact(desk).await;
+        }
+        desk.post("/v1/admin/cluster/open", json!({})).await.ok(200);
         takes_an_order(&folder, &opened).await;
         opened.stop().await;
+    }
+}
+
+/// Reads every cold file, and compares its hash.
+async fn cold_files_are_intact(desk: &Api) {
+    let mut asked = json!({"full": true, "after": 0});
+    while !asked["after"].is_null() {
+        let mut found = desk.post(&format!("{COLD}/verify"), asked.clone()).await.ok(200);
+        assert_eq!(found["problems"], json!([]));
+        asked["after"] = found["next_after"].take();
     }
 }
 
@@ -69,14 +92,19 @@ fn configure_backup(dir: &Path) -> String {
 }
 
 /// Lets the node of a folder back itself up. One more person orders after the copy of the state, so
-/// that a restore needs the log and a later copy of keys.
+/// that a restore needs the log and a later copy of keys. Then the history moves to cold storage.
 pub(super) async fn write(folder: &Folder) {
     let dir = folder.unpack();
+    cold::create_marked_place(dir.path()).await;
+    let file = dir.path().join("node.toml");
+    fs::write(&file, fs::read_to_string(&file).unwrap() + cold::TABLE).unwrap();
     let plain = configure_backup(dir.path());
     let mut opened = folder.start_in(dir).await;
     let base = status(&opened, "base", Value::is_u64).await;
     let (login, mut questions) = people::latecomer(&opened, &folder.expected["order"]).await;
     opened.log_in(people::LATECOMER, &login).await;
+    let moved = move_all(opened.by(&json!("founder"))).await["stored"].take();
+    assert!(moved.as_object().unwrap().values().all(|rows| rows.as_u64() > Some(0)), "{moved}");
     write::rest(opened.node.city()).await;
 
     let asked = folder.expected["answers"].as_array().unwrap().iter();
@@ -96,12 +124,13 @@ pub(super) async fn write(folder: &Folder) {
     }
     let dir = opened.stop().await;
     fs::write(dir.path().join("node.toml"), plain).unwrap();
-    write::pack(dir.path(), &PLACES, &folder.path.join(PACKED));
+    write::pack(dir.path(), &[PLACES[0], PLACES[1], cold::PLACE], &folder.path.join(PACKED));
 
     let of_node = &folder.expected;
     let mut expected = json!({
         "clock_ms": of_node["clock_ms"], "people": of_node["people"], "order": of_node["order"],
         "base": base, "last": {"index": last["applied"], "hash": last["hash"]}, "answers": answers,
+        "cold": moved,
     });
     expected["people"][people::LATECOMER] = login;
     write::save(&folder.path.join(EXPECTED), &expected);

@@ -37,7 +37,8 @@ fn earned(entries: &[Value]) -> BTreeMap<&str, i64> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn released_cities_get_sums_and_receipts_for_their_past() {
-    for folder in Folder::all() {
+    // From level 3 on, a city has its sums from the beginning.
+    for folder in Folder::all().into_iter().filter(|it| it.level < 3) {
         let dir = folder.unpack();
         let config = dir.path().join("node.toml");
         let text = std::fs::read_to_string(&config).unwrap();

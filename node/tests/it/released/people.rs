@@ -75,6 +75,7 @@ pub(super) async fn live(opened: &ReleasedNode) -> ReplayData {
     let order = json!({"by": "ana", "path": "/v1/order", "body": order});
     let mut questions = questions(&kitchen.id, &[dinner, lunch]);
     questions.extend(questions_of_level_two(&kitchen.id));
+    questions.extend(questions_of_level_three(&kitchen.id));
     ReplayData { people, order, questions }
 }
 
@@ -248,4 +249,30 @@ fn questions_of_level_two(kitchen: &str) -> Vec<(&'static str, String)> {
         ("founder", format!("/v1/admin/order/{order}/trail")),
         ("founder", "/v1/admin/accounts?q=%2B351910000001".to_owned()),
     ]
+}
+
+/// Requests to the routes of the third release that answer from stored data.
+fn questions_of_level_three(kitchen: &str) -> Vec<(&'static str, String)> {
+    // An order and a restaurant of `level_three/books.rs`.
+    let order = OrderId::derive(CityNumber(1), &[b"o2-sum"]);
+    let seller = RestaurantId::derive(CityNumber(1), &[b"r1-sum"]);
+    let of_admin = [
+        "applications",
+        "dispatch",
+        "papers?limit=6",
+        "payout-runs?limit=3",
+        "policy",
+        "refunds/owed",
+        "report?from=2026-03-01&to=2026-03-08",
+        "reviews?limit=3",
+        "selling",
+    ];
+    let mut paths = Vec::from(of_admin.map(|path| format!("/v1/admin/{path}")));
+    paths.extend(["", "/papers"].map(|end| format!("/v1/order/{order}{end}")));
+    let of_seller = ["papers?limit=3", "payout-account", "payouts?limit=3", "taxes"];
+    paths.extend(of_seller.map(|path| format!("/v1/restaurant/{seller}/{path}")));
+    let mut all = Vec::from_iter(paths.into_iter().map(|path| ("founder", path)));
+    all.push(("ana", "/v1/company".to_owned()));
+    all.push(("mia", format!("/v1/restaurant/{kitchen}/setup")));
+    all
 }

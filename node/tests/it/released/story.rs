@@ -42,6 +42,7 @@ impl CommandHistory {
         memory.city = Some(city);
         memory.notified = view.notified().unwrap();
         memory.level = view.level().unwrap();
+        memory.books = view.books().unwrap();
         Self::after(memory)
     }
 

@@ -89,7 +89,7 @@ async fn data_folder_of_this_release_is_written() {
 }
 
 /// Writes the configuration of the node, with secrets that are used only here.
-fn lay_out(dir: &Path) {
+pub(super) fn lay_out(dir: &Path) {
     let [http, raft] = ADDRESSES;
     let config = format!(
         r#"# A city that nobody lives in; its secrets are in the open.

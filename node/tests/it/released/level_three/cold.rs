@@ -1,5 +1,5 @@
 //! Rules of level 3 for cold storage and old pictures. The files of these batches do not exist, so
-//! everything that moves comes back.
+//! everything that moves comes back, and each batch is forgotten in the end.
 
 use super::Scene;
 use crate::released::scene::{SAME, YES};
@@ -7,17 +7,19 @@ use domain::Command;
 use domain::calendar::LocalDate;
 use domain::cold::ColdCommand::{self, *};
 use domain::cold::{self, BlockStep, ColdBatch, ColdBlock, ColdCase, ColdFile, ColdId, ColdKind};
+use domain::limits::COLD_KEPT_MS;
 use domain::script::digest;
-use domain::time::DAY_MS;
+use domain::time::{DAY_MS, Timestamp};
 
 fn send(scene: &mut Scene<'_>, by: &str, command: ColdCommand, expected: &str) {
     scene.send(by, Command::Cold(Box::new(command)), expected);
 }
 
-/// Begins and records a batch of two blocks. Returns the step for its first block.
+/// Begins and records a batch of two blocks, which expires in one millisecond. Returns the step for
+/// its first block.
 fn record(scene: &mut Scene<'_>, kind: ColdKind, ids: Vec<ColdId>) -> BlockStep {
     send(scene, "system", Begin, YES);
-    let (id, last_at) = (scene.script.city.index, scene.script.city.at);
+    let (id, last_at) = (scene.script.city.index, scene.script.city.at.plus_ms(1 - COLD_KEPT_MS));
     let batch = ColdBatch {
         id,
         kind,
@@ -53,18 +55,18 @@ fn orders(scene: &mut Scene<'_>) {
     let recall = |batch| Recall(cold::Recall { batch, unit: cold::ColdUnit::Order(case.clone()) });
     send(scene, "system", Move(step.clone()), YES);
     scene.line("refund o2-sum as f1-old amount 100 platform", "Cold");
-    let window = cold::PassWindow {
-        kind: ColdKind::Orders,
-        before: case.order.placed_at,
-        waiting: Vec::new(),
-    };
+    // Older than every order, so that a real run still moves them all.
+    let window =
+        cold::PassWindow { kind: ColdKind::Orders, before: Timestamp(1), waiting: Vec::new() };
+    let future = cold::PassWindow { before: scene.script.city.at.plus_ms(1), ..window.clone() };
     for (command, expected) in [
         (Move(step.clone()), SAME),
         (Abandon { batch }, YES),
         (Abandon { batch }, SAME),
         (Pass(window.clone()), YES),
         (Pass(window), SAME),
-        (Forget(step), "NotDue"),
+        (Pass(future), "NotDue"),
+        (Forget(step.clone()), "NotDue"),
         (recall(batch - 1), "NotDue"),
         (recall(batch), YES),
         (recall(batch), SAME),
@@ -72,6 +74,9 @@ fn orders(scene: &mut Scene<'_>) {
         send(scene, "system", command, expected);
     }
     scene.line("refund o2-sum as f1-old amount 100 platform", YES);
+    scene.wait(1);
+    send(scene, "system", Forget(step.clone()), YES);
+    send(scene, "system", Forget(step), SAME);
 }
 
 fn pictures(scene: &mut Scene<'_>) {
