@@ -1,5 +1,6 @@
 //! Commands, fields and rules that began with level 3, by subject.
 
+mod blame;
 mod books;
 mod cold;
 mod company;
@@ -41,6 +42,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     offers::tell(scene);
     visits::tell(scene);
     revocations::tell(scene);
+    blame::tell(scene);
     books::tell(scene);
     cold::tell(scene);
     keys::tell(scene);

@@ -15,6 +15,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
         menu.option_groups[0].options[0].dish_id = Some(menu.dishes[1].id);
     });
     refunds(scene);
+    refund_of_lines_after_an_amount(scene);
     late_orders(scene);
     scene.line("terms policy commission 101", "FieldInvalid");
     scene.line("terms policy late 30 no_courier 5 commission 50 courier 200 tip 100", YES);
@@ -60,6 +61,17 @@ fn refunds(scene: &mut Scene<'_>) {
     }
     scene.line("refund o1-mo as f7-mo fees", "OverCaptured");
     scene.line("calls o1-mo event e1-mo unrefunded f2-mo", YES);
+}
+
+/// The dishes are paid back in full, and the rest must not come from the tip.
+fn refund_of_lines_after_an_amount(scene: &mut Scene<'_>) {
+    scene.lines(&["place o8-mo at r1-mo by bob-mo tip 2000: 1 ramen", "pay o8-mo"]);
+    scene.line("accept o8-mo by r1-mo", YES);
+    pick_up(scene, "o8-mo");
+    scene.wait(10 * MINUTE_MS);
+    scene.lines(&["deliver o8-mo by carl-mo", "pay o8-mo"]);
+    scene.lines(&["refund o8-mo as f9-mo amount 300 platform", "pay o8-mo"]);
+    scene.lines(&["refund o8-mo as f10-mo restaurant: 1 of 0", "pay o8-mo"]);
 }
 
 /// Each order is promised within 33 minutes.
