@@ -3,9 +3,11 @@
 
 use crate::calendar::LocalDate;
 use crate::city::City;
+use crate::command_table::{commands, text};
 use crate::entry::{Actor, Stamp};
 use crate::ledger::booking::{hand_in_cash, pay_tax};
 use crate::ledger::{HandInCash, PayTax};
+use crate::level::Level;
 use crate::order::case::inconsistent;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::paper::IssueInvoices;
@@ -63,85 +65,48 @@ pub(crate) fn founded(city: &impl View) -> Result<Arc<City>, Unreadable> {
     city.city()?.ok_or_else(|| inconsistent("money is booked without a city"))
 }
 
-/// A command about payouts, papers, cash or sums.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum BooksCommand {
-    SetCommission(SetCommission),
-    SetBankAccount(SetBankAccount),
-    SetConnectAccount(SetConnectAccount),
-    ConfirmConnectAccount(ConfirmConnectAccount),
-    MakeRun(MakeRun),
-    ReleaseRun(ReleaseRun),
-    DownloadFile(DownloadFile),
-    SettleRun(SettleRun),
-    SettlePayout(SettlePayout),
-    RecordTransfer(RecordTransfer),
-    RetryTransfer(RetryTransfer),
-    HandInCash(HandInCash),
-    PayTax(PayTax),
-    HandOverRefund(HandOverRefund),
-    CountPast(CountPast),
-    IssueInvoices(IssueInvoices),
-}
+commands! {
+    /// A command about payouts, papers, cash or sums.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum BooksCommand {
+        SetCommission(c: SetCommission) = "set_commission", since Level::THREE,
+            about text(c.restaurant_id) => account::set_commission(city, stamp, actor, c);
+        SetBankAccount(c: SetBankAccount) = "set_bank_account", since Level::THREE,
+            about text(c.owner) => account::set_bank(city, stamp, actor, c);
+        SetConnectAccount(c: SetConnectAccount) = "set_connect_account", since Level::THREE,
+            about text(c.restaurant_id) => account::set_connect(city, stamp, actor, c);
+        ConfirmConnectAccount(c: ConfirmConnectAccount) = "confirm_connect_account",
+            since Level::THREE, about text(c.restaurant_id)
+            => account::confirm(city, stamp, actor, c);
+        MakeRun(c: MakeRun) = "make_payout_run", since Level::THREE, about text(c.run_id),
+            because &*c.reason => run::make_run(city, stamp, actor, c);
+        ReleaseRun(c: ReleaseRun) = "release_payout_run", since Level::THREE, about text(c.run_id)
+            => file::release_run(city, stamp, actor, c);
+        DownloadFile(c: DownloadFile) = "download_payout_file", since Level::THREE,
+            about text(c.run_id) => file::download_file(city, stamp, actor, c);
+        SettleRun(c: SettleRun) = "settle_payout_run", since Level::THREE, about text(c.run_id),
+            because c.failure.as_deref() => settle::settle_run(city, stamp, actor, c);
+        SettlePayout(c: SettlePayout) = "settle_payout", since Level::THREE,
+            about text(c.payout_id), because c.failure.as_deref()
+            => settle::settle_payout(city, stamp, actor, c);
+        RecordTransfer(c: RecordTransfer) = "record_transfer", since Level::THREE,
+            about text(c.payout_id) => transfer::record_transfer(city, stamp, actor, c);
+        RetryTransfer(c: RetryTransfer) = "retry_transfer", since Level::THREE,
+            about text(c.payout_id) => transfer::retry_transfer(city, stamp, actor, c);
+        HandInCash(c: HandInCash) = "hand_in_cash", since Level::THREE, about text(c.courier_id)
+            => hand_in_cash(city, stamp, actor, c);
+        PayTax(c: PayTax) = "pay_tax", since Level::THREE, about text(c.booking_id),
+            because &*c.reason => pay_tax(city, stamp, actor, c);
+        HandOverRefund(c: HandOverRefund) = "hand_over_refund", since Level::THREE,
+            about text(c.refund_id) => hand_over_refund(city, stamp, actor, c);
+        CountPast(c: CountPast) = "count_past", since Level::THREE
+            => count_past(city, stamp, actor, c);
+        IssueInvoices(c: IssueInvoices) = "issue_invoices", since Level::THREE
+            => issue_invoices(city, stamp, actor, c);
+    }
 
-impl BooksCommand {
     /// Id of the thing that the command changes, for the audit chain.
-    pub fn subject(&self) -> Option<String> {
-        Some(match self {
-            Self::SetCommission(it) => it.restaurant_id.to_string(),
-            Self::SetBankAccount(it) => it.owner.to_string(),
-            Self::SetConnectAccount(it) => it.restaurant_id.to_string(),
-            Self::ConfirmConnectAccount(it) => it.restaurant_id.to_string(),
-            Self::MakeRun(MakeRun { run_id, .. })
-            | Self::ReleaseRun(ReleaseRun { run_id })
-            | Self::DownloadFile(DownloadFile { run_id, .. })
-            | Self::SettleRun(SettleRun { run_id, .. }) => run_id.to_string(),
-            Self::SettlePayout(SettlePayout { payout_id, .. })
-            | Self::RecordTransfer(RecordTransfer { payout_id, .. })
-            | Self::RetryTransfer(RetryTransfer { payout_id, .. }) => payout_id.to_string(),
-            Self::HandInCash(it) => it.courier_id.to_string(),
-            Self::PayTax(it) => it.booking_id.to_string(),
-            Self::HandOverRefund(it) => it.refund_id.to_string(),
-            Self::CountPast(_) | Self::IssueInvoices(_) => return None,
-        })
-    }
-
-    /// Reason given by an operator, for the audit chain.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "the other commands have no text")]
-    pub fn reason(&self) -> Option<&str> {
-        match self {
-            Self::MakeRun(MakeRun { reason, .. }) | Self::PayTax(PayTax { reason, .. }) => {
-                Some(reason)
-            }
-            Self::SettleRun(SettleRun { failure, .. })
-            | Self::SettlePayout(SettlePayout { failure, .. }) => failure.as_deref(),
-            _ => None,
-        }
-    }
-}
-
-pub(crate) fn apply_books(
-    city: &impl View,
-    stamp: &Stamp,
-    actor: &Actor,
-    command: BooksCommand,
-) -> Result<Outcome, Stop> {
-    match command {
-        BooksCommand::SetCommission(it) => account::set_commission(city, stamp, actor, it),
-        BooksCommand::SetBankAccount(it) => account::set_bank(city, stamp, actor, it),
-        BooksCommand::SetConnectAccount(it) => account::set_connect(city, stamp, actor, it),
-        BooksCommand::ConfirmConnectAccount(it) => account::confirm(city, stamp, actor, it),
-        BooksCommand::MakeRun(it) => run::make_run(city, stamp, actor, it),
-        BooksCommand::ReleaseRun(it) => file::release_run(city, stamp, actor, it),
-        BooksCommand::DownloadFile(it) => file::download_file(city, stamp, actor, it),
-        BooksCommand::SettleRun(it) => settle::settle_run(city, stamp, actor, it),
-        BooksCommand::SettlePayout(it) => settle::settle_payout(city, stamp, actor, it),
-        BooksCommand::RecordTransfer(it) => transfer::record_transfer(city, stamp, actor, it),
-        BooksCommand::RetryTransfer(it) => transfer::retry_transfer(city, stamp, actor, it),
-        BooksCommand::HandInCash(it) => hand_in_cash(city, stamp, actor, it),
-        BooksCommand::PayTax(it) => pay_tax(city, stamp, actor, it),
-        BooksCommand::HandOverRefund(it) => hand_over_refund(city, stamp, actor, it),
-        BooksCommand::CountPast(it) => count_past(city, stamp, actor, it),
-        BooksCommand::IssueInvoices(it) => issue_invoices(city, stamp, actor, it),
-    }
+    pub fn subject(&self) -> Option<String>;
+    pub fn reason(&self) -> Option<&str>;
+    pub(crate) fn decide(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<Outcome, Stop>;
 }

@@ -1,317 +1,273 @@
-//! All commands. Each variant has a file of its own and a line in `apply.rs`.
+//! All commands, each with one row. The struct and the handler of a command have a file of their
+//! own. A new row goes to the end of the table.
+//!
+//! ```text
+//! SetStock(c: stock::SetStock) = "set_stock", since Level::ONE, about text(c.restaurant_id),
+//!     scope Stock => stock::set::set_stock(city, stamp, actor, c);
+//! ```
+//!
+//! | column | meaning | if it is left out |
+//! |---|---|---|
+//! | `Variant(c: Type)` | the variant, which is stored and never renamed | |
+//! | `= "name"` | name in the audit chain, which is stored too | |
+//! | `since` | lowest [`Level`] at which the command may enter the log | |
+//! | `about` | subject in the audit chain | none |
+//! | `because` | reason in the audit chain | none |
+//! | `scope` | [`Scope`](crate::key::Scope) that an API key needs | no key may send it |
+//! | `while_closed` | whether a restored city takes it before it opens | only from operators |
+//! | `=>` | the call of its handler | |
+//!
+//! A row with `in Table` in place of a name contains a nested table of the same form, which has the
+//! columns that the row leaves out.
+//!
+//! **A new field of an old command** belongs to a level too, because old programs ignore it. So
+//! does a new variant of an enum in a field. Make the field optional, write `since c.since()`, and
+//! let that method return the new level if the field is used, as in `order/cancel.rs`.
 
 use crate::access::AccessCommand;
-use crate::account::*;
+use crate::account::{AttemptCommand, OwnCommand};
 use crate::books::BooksCommand;
-use crate::city::{Certificates, FoundCity, Operate, RestoreCommand, SetTerms, TrimFeed};
-use crate::claim::{AnswerClaim, MakeClaim, SettleClaim};
+use crate::city::{Operate, RestoreCommand};
 use crate::cold::ColdCommand;
+use crate::command_table::{self, commands, text};
 use crate::company::CompanyCommand;
-use crate::coupon::PutCoupon;
-use crate::courier::*;
-use crate::deadline::Deadline;
-use crate::delivery::*;
+use crate::delivery::DispatchCommand;
 use crate::fraud::FraudCommand;
-use crate::image::PutImage;
-use crate::ledger::MakePayout;
-use crate::level::RaiseLevel;
-use crate::menu::{EditMenu, PutMenu};
 use crate::moderation::ModerationCommand;
 use crate::notice::NoticeCommand;
-use crate::order::*;
-use crate::payment::*;
-use crate::quote::MakeQuote;
-use crate::rating::{RateOrder, ReplyRating};
-use crate::refund::RefundOrder;
-use crate::restaurant::*;
-use crate::slot::SetCapacity;
-use crate::stock::SetStock;
+use crate::outcome::Stop;
+use crate::restaurant::HoursCommand;
 use crate::tracking::TrackingCommand;
 use crate::webhook::WebhookCommand;
+use crate::{Actor, Level, Outcome, Stamp, View};
+use crate::{account, city, claim, cold, company, coupon, courier, deadline, delivery};
+use crate::{fire_deadline, image, ledger, level, menu, order, payment, quote, rating, refund};
+use crate::{restaurant, slot, stock};
 use serde::{Deserialize, Serialize};
 
-/// A command in the log, named in the imperative. It is accepted or rejected. Sending it twice has
-/// the effect of sending it once.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Command {
-    FoundCity(Box<FoundCity>),
-    SignUp(SignUp),
-    OpenSession(OpenSession),
-    RotateSession(RotateSession),
-    CloseSession(CloseSession),
-    BanAccount(BanAccount),
-    UnbanAccount(UnbanAccount),
-    Own(Box<OwnCommand>),
-    Attempt(Box<AttemptCommand>),
-    Access(Box<AccessCommand>),
-    PutRestaurant(Box<PutRestaurant>),
-    ApproveRestaurant(ApproveRestaurant),
-    PutMenu(Box<PutMenu>),
-    EditMenu(Box<EditMenu>),
-    SignUpCourier(SignUpCourier),
-    ApproveCourier(ApproveCourier),
-    SetCourierOnline(SetCourierOnline),
-    MakeQuote(Box<MakeQuote>),
-    PlaceOrder(Box<PlaceOrder>),
-    AcceptOrder(AcceptOrder),
-    RejectOrder(RejectOrder),
-    StartOrder(StartOrder),
-    DelayOrder(DelayOrder),
-    ReadyOrder(ReadyOrder),
-    CancelOrder(CancelOrder),
-    RecordGatewayAnswer(RecordGatewayAnswer),
-    RecordGatewayEvent(RecordGatewayEvent),
-    RecordDifference(RecordDifference),
-    RetryPayment(RetryPayment),
-    TipOrder(TipOrder),
-    MakePayout(MakePayout),
-    OfferDelivery(OfferDelivery),
-    TakeOffer(TakeOffer),
-    DeclineOffer(DeclineOffer),
-    DropDelivery(DropDelivery),
-    UnassignDelivery(UnassignDelivery),
-    AdvanceDelivery(AdvanceDelivery),
-    FailDelivery(FailDelivery),
-    RateOrder(Box<RateOrder>),
-    SetTerms(Box<SetTerms>),
-    TrimFeed(TrimFeed),
-    ClearDebt(ClearDebt),
-    SetAvailability(SetAvailability),
-    Hours(HoursCommand),
-    SetCapacity(SetCapacity),
-    SetStock(SetStock),
-    PutCoupon(Box<PutCoupon>),
-    PutImage(Box<PutImage>),
-    Webhook(Box<WebhookCommand>),
-    Notice(Box<NoticeCommand>),
-    SeenOrder(SeenOrder),
-    HandOverOrder(HandOverOrder),
-    NoShowOrder(NoShowOrder),
-    ProposeSubstitution(Box<ProposeSubstitution>),
-    AnswerSubstitution(AnswerSubstitution),
-    RefundOrder(Box<RefundOrder>),
-    MakeClaim(Box<MakeClaim>),
-    AnswerClaim(AnswerClaim),
-    SettleClaim(SettleClaim),
-    ReplyRating(ReplyRating),
-    LogContact(LogContact),
-    AttachProof(AttachProof),
-    DirectDelivery(DirectDelivery),
-    Moderation(Box<ModerationCommand>),
-    Fraud(Box<FraudCommand>),
-    FireDeadline(Deadline),
-    RaiseLevel(RaiseLevel),
-    Operate(Operate),
-    Restore(RestoreCommand),
-    Dispatch(Box<DispatchCommand>),
-    Tracking(Box<TrackingCommand>),
-    Company(CompanyCommand),
-    StoreCertificates(Box<Certificates>),
-    Books(Box<BooksCommand>),
-    Cold(Box<ColdCommand>),
-}
+commands! {
+    /// A command in the log, named in the imperative. It is accepted or rejected. Sending it twice
+    /// has the effect of sending it once.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum Command {
+        FoundCity(c: Box<city::FoundCity>) = "found_city", since Level::ONE, while_closed true
+            => city::founding::found_city(city, stamp, actor, *c);
+        SignUp(c: account::SignUp) = "sign_up", since Level::ONE, about text(c.account_id)
+            => account::sign_up::sign_up(city, stamp, c);
+        OpenSession(c: account::OpenSession) = "open_session", since c.since(),
+            about text(c.account_id), while_closed true
+            => account::session::open_session(city, stamp, c);
+        RotateSession(c: account::RotateSession) = "rotate_session", since Level::ONE,
+            about text(c.session_id), while_closed true
+            => account::session::rotate_session(city, stamp, c);
+        CloseSession(c: account::CloseSession) = "close_session", since Level::ONE,
+            about text(c.session_id), while_closed true
+            => account::session::close_session(city, stamp, actor, c);
+        BanAccount(c: account::BanAccount) = "ban_account", since Level::ONE,
+            about text(c.account_id), because &*c.reason
+            => account::ban::ban_account(city, stamp, actor, c);
+        UnbanAccount(c: account::UnbanAccount) = "unban_account", since Level::ONE,
+            about text(c.account_id), because &*c.reason
+            => account::ban::unban_account(city, stamp, actor, c);
+        Own(c: Box<OwnCommand>) in OwnCommand, about text(c.account_id())
+            => c.decide(city, stamp, actor);
+        Attempt(c: Box<AttemptCommand>) in AttemptCommand, about Some(format!("{:?}", c.login()))
+            => c.decide(city, stamp, actor);
+        Access(c: Box<AccessCommand>) in AccessCommand => c.decide(city, stamp, actor);
+        PutRestaurant(c: Box<restaurant::PutRestaurant>) = "put_restaurant", since c.since(),
+            about text(c.restaurant_id) => restaurant::put::put_restaurant(city, stamp, actor, *c);
+        ApproveRestaurant(c: restaurant::ApproveRestaurant) = "approve_restaurant",
+            since Level::ONE, about text(c.restaurant_id)
+            => restaurant::approve::approve_restaurant(city, stamp, actor, c);
+        PutMenu(c: Box<menu::PutMenu>) = "put_menu", since c.since(), about text(c.restaurant_id),
+            scope Menu => menu::put::put_menu(city, stamp, actor, *c);
+        EditMenu(c: Box<menu::EditMenu>) = "edit_menu", since c.since(),
+            about text(c.restaurant_id), scope Menu
+            => menu::edit::edit_menu(city, stamp, actor, *c);
+        SignUpCourier(c: courier::SignUpCourier) = "sign_up_courier", since Level::ONE,
+            about text(c.courier_id) => courier::sign_up::sign_up_courier(city, stamp, actor, c);
+        ApproveCourier(c: courier::ApproveCourier) = "approve_courier", since Level::ONE,
+            about text(c.courier_id) => courier::approve::approve_courier(city, stamp, actor, c);
+        SetCourierOnline(c: courier::SetCourierOnline) = "set_courier_online", since c.since(),
+            about text(c.courier_id) => courier::online::set_courier_online(city, stamp, actor, c);
+        MakeQuote(c: Box<quote::MakeQuote>) = "make_quote", since c.since(), about text(c.quote_id)
+            => quote::make::make_quote(city, stamp, actor, *c);
+        PlaceOrder(c: Box<order::PlaceOrder>) = "place_order", since c.since(),
+            about text(c.order_id) => order::place::place_order(city, stamp, actor, *c);
+        AcceptOrder(c: order::AcceptOrder) = "accept_order", since Level::ONE,
+            about text(c.order_id), scope Orders
+            => order::accept::accept_order(city, stamp, actor, c);
+        RejectOrder(c: order::RejectOrder) = "reject_order", since Level::ONE,
+            about text(c.order_id), because c.reason.name(), scope Orders
+            => order::reject::reject_order(city, stamp, actor, c);
+        StartOrder(c: order::StartOrder) = "start_order", since Level::ONE, about text(c.order_id),
+            scope Orders => order::start::start_order(city, stamp, actor, c);
+        DelayOrder(c: order::DelayOrder) = "delay_order", since Level::ONE, about text(c.order_id),
+            scope Orders => order::delay::delay_order(city, stamp, actor, c);
+        ReadyOrder(c: order::ReadyOrder) = "ready_order", since Level::ONE, about text(c.order_id),
+            scope Orders => order::ready::ready_order(city, stamp, actor, c);
+        CancelOrder(c: order::CancelOrder) = "cancel_order", since c.since(),
+            about text(c.order_id), because c.reason.name(), scope Orders
+            => order::cancel::cancel_order(city, stamp, actor, c);
+        RecordGatewayAnswer(c: payment::RecordGatewayAnswer) = "record_gateway_answer",
+            since Level::ONE => payment::answer::record_gateway_answer(city, stamp, actor, c);
+        RecordGatewayEvent(c: payment::RecordGatewayEvent) = "record_gateway_event",
+            since Level::ONE, about text(c.payment_id)
+            => payment::inbox::record_gateway_event(city, stamp, actor, c);
+        RecordDifference(c: payment::RecordDifference) = "record_difference", since c.since(),
+            about c.payment_id.map(text)
+            => payment::difference::record_difference(city, stamp, actor, c);
+        RetryPayment(c: payment::RetryPayment) = "retry_payment", since c.since(),
+            about text(c.order_id) => payment::retry::retry_payment(city, stamp, actor, c);
+        TipOrder(c: payment::TipOrder) = "tip_order", since c.since(), about text(c.order_id)
+            => payment::tip::tip_order(city, stamp, actor, c);
+        MakePayout(c: ledger::MakePayout) = "make_payout", since Level::ONE,
+            about text(c.payee.holder()), because &*c.reason
+            => ledger::payout::make_payout(city, stamp, actor, c);
+        OfferDelivery(c: delivery::OfferDelivery) = "offer_delivery", since Level::ONE,
+            about text(c.delivery_id) => delivery::offer::offer_delivery(city, stamp, actor, c);
+        TakeOffer(c: delivery::TakeOffer) = "take_offer", since Level::ONE, about text(c.order_id)
+            => delivery::answer::take_offer(city, stamp, actor, c);
+        DeclineOffer(c: delivery::DeclineOffer) = "decline_offer", since Level::ONE,
+            about text(c.order_id) => delivery::answer::decline_offer(city, stamp, actor, c);
+        DropDelivery(c: delivery::DropDelivery) = "drop_delivery", since Level::ONE,
+            about text(c.order_id) => delivery::release::drop_delivery(city, stamp, actor, c);
+        UnassignDelivery(c: delivery::UnassignDelivery) = "unassign_delivery", since Level::ONE,
+            about text(c.delivery_id), because &*c.reason
+            => delivery::release::unassign_delivery(city, stamp, actor, c);
+        AdvanceDelivery(c: delivery::AdvanceDelivery) = "advance_delivery", since Level::ONE,
+            about text(c.order_id) => delivery::advance::advance_delivery(city, stamp, actor, c);
+        FailDelivery(c: delivery::FailDelivery) = "fail_delivery", since Level::ONE,
+            about text(c.order_id), because c.reason.name()
+            => delivery::fail::fail_delivery(city, stamp, actor, c);
+        RateOrder(c: Box<rating::RateOrder>) = "rate_order", since Level::ONE,
+            about text(c.order_id) => rating::rate::rate_order(city, stamp, actor, *c);
+        SetTerms(c: Box<city::SetTerms>) = "set_terms", since c.since()
+            => city::set_terms::set_terms(city, stamp, actor, *c);
+        TrimFeed(c: city::TrimFeed) = "trim_feed", since Level::ONE, while_closed true
+            => city::trim_feed::trim_feed(city, stamp, actor, c);
+        ClearDebt(c: account::ClearDebt) = "clear_debt", since Level::ONE, about text(c.account_id),
+            because &*c.reason => account::tab::clear_debt(city, stamp, actor, c);
+        SetAvailability(c: restaurant::SetAvailability) = "set_availability", since Level::ONE,
+            about text(c.restaurant_id), scope Stock
+            => restaurant::availability::set_availability(city, stamp, actor, c);
+        Hours(c: HoursCommand) in HoursCommand, about text(c.restaurant_id())
+            => c.decide(city, stamp, actor);
+        SetCapacity(c: slot::SetCapacity) = "set_capacity", since Level::ONE,
+            about text(c.restaurant_id), scope Stock
+            => slot::capacity::set_capacity(city, stamp, actor, c);
+        SetStock(c: stock::SetStock) = "set_stock", since Level::ONE, about text(c.restaurant_id),
+            scope Stock => stock::set::set_stock(city, stamp, actor, c);
+        PutCoupon(c: Box<coupon::PutCoupon>) = "put_coupon", since c.since(),
+            about text(c.coupon_id) => coupon::put::put_coupon(city, stamp, actor, *c);
+        PutImage(c: Box<image::PutImage>) = "put_image", since Level::ONE, about text(c.hash)
+            => image::put::put_image(city, stamp, actor, *c);
+        Webhook(c: Box<WebhookCommand>) in WebhookCommand, about text(c.webhook_id()),
+            scope Webhooks => c.decide(city, stamp, actor);
+        Notice(c: Box<NoticeCommand>) in NoticeCommand => c.decide(city, stamp, actor);
+        SeenOrder(c: order::SeenOrder) = "seen_order", since Level::ONE, about text(c.order_id),
+            scope Orders => order::mark_seen::seen_order(city, stamp, actor, c);
+        HandOverOrder(c: order::HandOverOrder) = "hand_over_order", since Level::ONE,
+            about text(c.order_id), scope Orders
+            => order::hand_over::hand_over_order(city, stamp, actor, c);
+        NoShowOrder(c: order::NoShowOrder) = "no_show_order", since Level::ONE,
+            about text(c.order_id), scope Orders
+            => order::no_show::no_show_order(city, stamp, actor, c);
+        ProposeSubstitution(c: Box<order::ProposeSubstitution>) = "propose_substitution",
+            since c.since(), about text(c.order_id), scope Orders
+            => order::substitute::propose::propose_substitution(city, stamp, actor, *c);
+        AnswerSubstitution(c: order::AnswerSubstitution) = "answer_substitution", since Level::ONE,
+            about text(c.order_id)
+            => order::substitute::answer::answer_substitution(city, stamp, actor, c);
+        RefundOrder(c: Box<refund::RefundOrder>) = "refund_order", since c.since(),
+            about text(c.order_id), because &*c.reason
+            => refund::make::refund_order(city, stamp, actor, *c);
+        MakeClaim(c: Box<claim::MakeClaim>) = "make_claim", since Level::ONE,
+            about text(c.claim_id) => claim::make::make_claim(city, stamp, actor, *c);
+        AnswerClaim(c: claim::AnswerClaim) = "answer_claim", since Level::ONE,
+            about text(c.claim_id) => claim::answer::answer_claim(city, stamp, actor, c);
+        SettleClaim(c: claim::SettleClaim) = "settle_claim", since Level::ONE,
+            about text(c.claim_id), because &*c.reason
+            => claim::settle::settle_claim(city, stamp, actor, c);
+        ReplyRating(c: rating::ReplyRating) = "reply_rating", since Level::ONE,
+            about text(c.rating_id) => rating::reply::reply_rating(city, stamp, actor, c);
+        LogContact(c: delivery::LogContact) = "log_contact", since Level::ONE,
+            about text(c.order_id) => delivery::contact::log_contact(city, stamp, actor, c);
+        AttachProof(c: delivery::AttachProof) = "attach_proof", since Level::ONE,
+            about text(c.order_id) => delivery::proof::attach_proof(city, stamp, actor, c);
+        DirectDelivery(c: delivery::DirectDelivery) = "direct_delivery", since Level::ONE,
+            about text(c.delivery_id), because &*c.reason
+            => delivery::direct::direct_delivery(city, stamp, actor, c);
+        Moderation(c: Box<ModerationCommand>) in ModerationCommand => c.decide(city, stamp, actor);
+        Fraud(c: Box<FraudCommand>) in FraudCommand => c.decide(city, stamp, actor);
+        FireDeadline(c: deadline::Deadline) = "fire_deadline", since c.due.since(),
+            about Some(c.due.subject()) => fire_deadline::fire_deadline(city, stamp, actor, c);
+        // The city still has the level before. The leader checks that all nodes know the next.
+        RaiseLevel(c: level::RaiseLevel) = "raise_level", since c.to.before(), while_closed true
+            => level::raise_level(city, stamp, actor, c);
+        Operate(c: Operate) in Operate => city::operate::operate(city, stamp, actor, &c);
+        Restore(c: RestoreCommand) in RestoreCommand, while_closed true
+            => c.decide(city, stamp, actor);
+        Dispatch(c: Box<DispatchCommand>) in DispatchCommand
+            => delivery::planned::apply_dispatch(city, stamp, actor, *c);
+        Tracking(c: Box<TrackingCommand>) in TrackingCommand => c.decide(city, stamp, actor);
+        Company(c: CompanyCommand) in CompanyCommand
+            => company::apply_company(city, stamp, actor, c);
+        StoreCertificates(c: Box<city::Certificates>) = "store_certificates", since Level::THREE,
+            while_closed true => city::certificates::store_certificates(city, stamp, actor, *c);
+        Books(c: Box<BooksCommand>) in BooksCommand => c.decide(city, stamp, actor);
+        Cold(c: Box<ColdCommand>) in ColdCommand => cold::apply_cold(city, stamp, actor, *c);
+    }
 
-/// Generates the code that returns the name of each command, from one row per command. A plain
-/// function would exceed the project's limit on function length.
-macro_rules! names {
-    ($($known:ident $name:literal;)+ [$($asked:ident)+]) => {
-        impl Command {
-            /// Names of the commands that are direct variants of `Command`. `names.rs` has those of
-            /// commands nested in other enums.
-            pub(crate) const OUTER_NAMES: &[&str] = &[$($name,)+];
-
-            /// Name for logs, metrics and the audit chain.
-            pub fn name(&self) -> &'static str {
-                match self {
-                    $(Self::$known(_) => $name,)+
-                    $(Self::$asked(command) => command.name(),)+
-                }
-            }
-        }
-    };
-}
-
-names! {
-    FoundCity "found_city";
-    SignUp "sign_up";
-    OpenSession "open_session";
-    RotateSession "rotate_session";
-    CloseSession "close_session";
-    BanAccount "ban_account";
-    UnbanAccount "unban_account";
-    PutRestaurant "put_restaurant";
-    ApproveRestaurant "approve_restaurant";
-    PutMenu "put_menu";
-    EditMenu "edit_menu";
-    SignUpCourier "sign_up_courier";
-    ApproveCourier "approve_courier";
-    SetCourierOnline "set_courier_online";
-    MakeQuote "make_quote";
-    PlaceOrder "place_order";
-    AcceptOrder "accept_order";
-    RejectOrder "reject_order";
-    StartOrder "start_order";
-    DelayOrder "delay_order";
-    ReadyOrder "ready_order";
-    CancelOrder "cancel_order";
-    RecordGatewayAnswer "record_gateway_answer";
-    RecordGatewayEvent "record_gateway_event";
-    RecordDifference "record_difference";
-    RetryPayment "retry_payment";
-    TipOrder "tip_order";
-    MakePayout "make_payout";
-    OfferDelivery "offer_delivery";
-    TakeOffer "take_offer";
-    DeclineOffer "decline_offer";
-    DropDelivery "drop_delivery";
-    UnassignDelivery "unassign_delivery";
-    AdvanceDelivery "advance_delivery";
-    FailDelivery "fail_delivery";
-    RateOrder "rate_order";
-    SetTerms "set_terms";
-    TrimFeed "trim_feed";
-    ClearDebt "clear_debt";
-    SetAvailability "set_availability";
-    SetCapacity "set_capacity";
-    SetStock "set_stock";
-    PutCoupon "put_coupon";
-    PutImage "put_image";
-    SeenOrder "seen_order";
-    HandOverOrder "hand_over_order";
-    NoShowOrder "no_show_order";
-    ProposeSubstitution "propose_substitution";
-    AnswerSubstitution "answer_substitution";
-    RefundOrder "refund_order";
-    MakeClaim "make_claim";
-    AnswerClaim "answer_claim";
-    SettleClaim "settle_claim";
-    ReplyRating "reply_rating";
-    LogContact "log_contact";
-    AttachProof "attach_proof";
-    DirectDelivery "direct_delivery";
-    FireDeadline "fire_deadline";
-    RaiseLevel "raise_level";
-    StoreCertificates "store_certificates";
-    [Own Attempt Access Hours Webhook Notice Moderation Fraud Operate Restore Dispatch Tracking
-        Company Books Cold]
-}
-
-/// Generates a pattern that matches any of these commands, whatever their data.
-macro_rules! any_of {
-    ($($command:ident)+) => { $(Self::$command(_))|+ };
-}
-
-/// Generates a pattern that matches any of these commands, and binds their field `order_id`.
-macro_rules! with_order {
-    ($id:ident in $($command:ident)+) => { $(Self::$command($command { order_id: $id, .. }))|+ };
+    /// Id of the thing that the command changes, for the audit chain.
+    pub fn subject(&self) -> Option<String>;
+    pub fn reason(&self) -> Option<&str>;
+    pub(crate) fn decide(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<Outcome, Stop>;
 }
 
 impl Command {
-    /// Id of the thing that the command changes, for the audit chain.
-    pub fn subject(&self) -> Option<String> {
-        Some(match self {
-            Self::SignUp(c) => c.account_id.to_string(),
-            Self::OpenSession(c) => c.account_id.to_string(),
-            Self::RotateSession(c) => c.session_id.to_string(),
-            Self::CloseSession(c) => c.session_id.to_string(),
-            Self::BanAccount(c) => c.account_id.to_string(),
-            Self::UnbanAccount(c) => c.account_id.to_string(),
-            Self::Own(c) => c.account_id().to_string(),
-            Self::Attempt(c) => format!("{:?}", c.login()),
-            Self::Access(c) => c.subject(),
-            Self::PutRestaurant(c) => c.restaurant_id.to_string(),
-            Self::ApproveRestaurant(c) => c.restaurant_id.to_string(),
-            Self::PutMenu(c) => c.restaurant_id.to_string(),
-            Self::EditMenu(c) => c.restaurant_id.to_string(),
-            Self::SignUpCourier(c) => c.courier_id.to_string(),
-            Self::ApproveCourier(c) => c.courier_id.to_string(),
-            Self::SetCourierOnline(c) => c.courier_id.to_string(),
-            Self::MakeQuote(c) => c.quote_id.to_string(),
-            Self::PlaceOrder(c) => c.order_id.to_string(),
-            with_order!(id in AcceptOrder RejectOrder) => id.to_string(),
-            Self::StartOrder(c) => c.order_id.to_string(),
-            Self::DelayOrder(c) => c.order_id.to_string(),
-            Self::ReadyOrder(c) => c.order_id.to_string(),
-            Self::CancelOrder(c) => c.order_id.to_string(),
-            Self::RecordGatewayEvent(c) => c.payment_id.to_string(),
-            Self::RecordDifference(c) => return c.payment_id.map(|id| id.to_string()),
-            Self::RetryPayment(c) => c.order_id.to_string(),
-            Self::TipOrder(c) => c.order_id.to_string(),
-            Self::MakePayout(c) => c.payee.holder().to_string(),
-            Self::OfferDelivery(c) => c.delivery_id.to_string(),
-            with_order!(id in TakeOffer DeclineOffer DropDelivery) => id.to_string(),
-            Self::UnassignDelivery(c) => c.delivery_id.to_string(),
-            Self::AdvanceDelivery(c) => c.order_id.to_string(),
-            Self::FailDelivery(c) => c.order_id.to_string(),
-            Self::RateOrder(c) => c.order_id.to_string(),
-            any_of!(FoundCity RecordGatewayAnswer SetTerms TrimFeed RaiseLevel) => return None,
-            Self::ClearDebt(c) => c.account_id.to_string(),
-            Self::SetAvailability(c) => c.restaurant_id.to_string(),
-            Self::Hours(c) => c.restaurant_id().to_string(),
-            Self::SetCapacity(c) => c.restaurant_id.to_string(),
-            Self::SetStock(c) => c.restaurant_id.to_string(),
-            Self::PutCoupon(c) => c.coupon_id.to_string(),
-            Self::PutImage(c) => c.hash.to_string(),
-            Self::Webhook(c) => c.webhook_id().to_string(),
-            Self::Notice(c) => return c.subject(),
-            with_order!(id in SeenOrder NoShowOrder) => id.to_string(),
-            Self::HandOverOrder(c) => c.order_id.to_string(),
-            Self::ProposeSubstitution(c) => c.order_id.to_string(),
-            Self::AnswerSubstitution(c) => c.order_id.to_string(),
-            Self::RefundOrder(c) => c.order_id.to_string(),
-            Self::MakeClaim(c) => c.claim_id.to_string(),
-            Self::AnswerClaim(c) => c.claim_id.to_string(),
-            Self::SettleClaim(c) => c.claim_id.to_string(),
-            Self::ReplyRating(c) => c.rating_id.to_string(),
-            Self::LogContact(c) => c.order_id.to_string(),
-            Self::AttachProof(c) => c.order_id.to_string(),
-            Self::DirectDelivery(c) => c.delivery_id.to_string(),
-            Self::Moderation(c) => c.subject(),
-            Self::Fraud(c) => return c.subject(),
-            Self::FireDeadline(deadline) => deadline.due.subject(),
-            Self::Operate(c) => return c.subject(),
-            Self::Restore(c) => return c.subject(),
-            Self::Dispatch(c) => c.subject(),
-            Self::Tracking(c) => c.subject(),
-            Self::Books(c) => return c.subject(),
-            Self::Cold(c) => return c.subject(),
-            any_of!(Company StoreCertificates) => return None,
-        })
+    /// Names of all commands in the audit chain, in alphabetical order.
+    pub const ALL_NAMES: &[&str] =
+        &command_table::sorted::<{ command_table::count(Self::NAMES) }>(Self::NAMES);
+
+    /// Names of all commands in the audit chain.
+    pub fn names() -> impl Iterator<Item = &'static str> {
+        Self::ALL_NAMES.iter().copied()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::city::TrimFeed;
+    use crate::deadline::{Deadline, Due};
+    use crate::ids::QuoteId;
+    use crate::level::RaiseLevel;
+    use crate::time::Timestamp;
+
+    #[test]
+    fn command_names_are_unique() {
+        let mut seen = std::collections::BTreeSet::new();
+        for name in Command::names() {
+            assert!(seen.insert(name), "{name} stands twice");
+            assert!(name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_'), "{name}");
+        }
+        assert!(Command::ALL_NAMES.is_sorted());
+        for name in ["place_order", "erase_person", "drop_address", "grant_role", "lift_ban"] {
+            assert!(seen.contains(name), "{name}");
+        }
     }
 
-    /// Reason given with the command, for the audit chain. `None` for texts that the public can
-    /// read anyway, and for people's own words in claims, answers and appeals.
-    pub fn reason(&self) -> Option<&str> {
-        match self {
-            Self::BanAccount(c) => Some(&c.reason),
-            Self::UnbanAccount(c) => Some(&c.reason),
-            Self::Own(c) => c.reason(),
-            Self::RejectOrder(c) => Some(c.reason.name()),
-            Self::CancelOrder(c) => Some(c.reason.name()),
-            Self::MakePayout(c) => Some(&c.reason),
-            Self::UnassignDelivery(c) => Some(&c.reason),
-            Self::FailDelivery(c) => Some(c.reason.name()),
-            Self::ClearDebt(c) => Some(&c.reason),
-            Self::RefundOrder(c) => Some(&c.reason),
-            Self::SettleClaim(c) => Some(&c.reason),
-            Self::DirectDelivery(c) => Some(&c.reason),
-            Self::Moderation(c) => c.reason(),
-            Self::Fraud(c) => c.reason(),
-            Self::Access(c) => c.reason(),
-            Self::Restore(c) => c.reason(),
-            Self::Dispatch(c) => c.reason(),
-            Self::Books(c) => c.reason(),
-            any_of! {
-                FoundCity SignUp OpenSession RotateSession CloseSession Attempt PutRestaurant
-                ApproveRestaurant PutMenu EditMenu SignUpCourier ApproveCourier SetCourierOnline
-                MakeQuote PlaceOrder AcceptOrder StartOrder DelayOrder ReadyOrder
-                RecordGatewayAnswer RecordGatewayEvent RecordDifference RetryPayment TipOrder
-                OfferDelivery TakeOffer DeclineOffer DropDelivery AdvanceDelivery RateOrder
-                SetTerms TrimFeed SetAvailability Hours SetCapacity SetStock PutCoupon PutImage
-                Webhook Notice SeenOrder HandOverOrder NoShowOrder ProposeSubstitution
-                AnswerSubstitution MakeClaim AnswerClaim ReplyRating LogContact AttachProof
-                FireDeadline RaiseLevel Operate Tracking Company StoreCertificates Cold
-            } => None,
-        }
+    #[test]
+    fn commands_of_the_first_release_need_only_feature_level_one() {
+        let due = Due::QuoteGone(QuoteId([1; 16]));
+        let known = [
+            Command::TrimFeed(TrimFeed { upto: 1 }),
+            Command::FireDeadline(Deadline { due_at: Timestamp(0), due }),
+            Command::RaiseLevel(RaiseLevel { to: Level::TWO }),
+        ];
+        assert!(known.iter().all(|command| command.since() == Level::ONE));
+        let later = Command::RaiseLevel(RaiseLevel { to: Level(3) });
+        assert_eq!(later.since(), Level::TWO);
     }
 }

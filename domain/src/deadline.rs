@@ -5,6 +5,7 @@ use crate::fraud::TraceKey;
 use crate::ids::{
     AccountId, ClaimId, CourierId, DeliveryId, OrderId, PaymentId, QuoteId, RestaurantId, SessionId,
 };
+use crate::level::Level;
 use crate::moderation::BanSubject;
 use crate::order::AlertStep;
 use crate::quality::QualitySubject;
@@ -90,6 +91,42 @@ pub enum Due {
 }
 
 impl Due {
+    /// Feature level that is needed to fire this deadline. Deadlines are stored as records too, so
+    /// a command that writes a new kind of deadline needs the same level.
+    pub fn since(&self) -> Level {
+        match self {
+            Self::PayBy { .. }
+            | Self::AcceptBy { .. }
+            | Self::OfferExpires { .. }
+            | Self::NoCourier { .. }
+            | Self::QuoteGone { .. }
+            | Self::SessionEnds { .. }
+            | Self::AvailabilityEnds { .. }
+            | Self::StockReturns { .. }
+            | Self::SlotGone { .. }
+            | Self::KitchenAt { .. }
+            | Self::NoShowAt { .. }
+            | Self::SubstitutionBy { .. }
+            | Self::ClaimAnswerBy { .. }
+            | Self::CourierMissing { .. }
+            | Self::NoProgress { .. }
+            | Self::MoneyStuck { .. }
+            | Self::InboxGone { .. }
+            | Self::Alert { .. }
+            | Self::AttemptsGone { .. }
+            | Self::BanEnds { .. }
+            | Self::BanAftermath { .. }
+            | Self::ReviewBy { .. }
+            | Self::ScoreMoved { .. }
+            | Self::MeasureEnds { .. }
+            | Self::RoleEnds { .. }
+            | Self::ErasureGoesOn { .. }
+            | Self::TraceEnds { .. } => Level::ONE,
+            Self::TrailEnds { .. } => Level::TWO,
+            Self::ShiftEnds { .. } => Level::THREE,
+        }
+    }
+
     /// Id of the thing that the deadline concerns, for the audit chain.
     pub fn subject(&self) -> String {
         match self {

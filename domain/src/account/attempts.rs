@@ -9,8 +9,9 @@
 
 use super::Account;
 use super::code::{CodePurpose, OneTimeCode, SendCode, UseCode, send_code, use_code};
+use crate::command_table::commands;
 use crate::deadline::{Deadline, Due};
-use crate::entry::Stamp;
+use crate::entry::{Actor, Stamp};
 use crate::level::Level;
 use crate::limits::{ATTEMPTS_KEPT_MS, LOGIN_TRIES, LOGIN_TRIES_OF_ALL, LOGIN_WINDOW_MS};
 use crate::outcome::{Changes, Outcome, Stop, Write};
@@ -95,35 +96,23 @@ impl Attempts {
     }
 }
 
-/// Commands about passwords and one-time codes. Anybody may propose them, also without a login.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum AttemptCommand {
-    CountWrongPassword(CountWrongPassword),
-    SendCode(SendCode),
-    UseCode(UseCode),
-}
+commands! {
+    /// Commands about passwords and one-time codes. Anybody may propose them, also without a login.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum AttemptCommand {
+        CountWrongPassword(c: CountWrongPassword) = "count_wrong_password", since c.since(),
+            about c.login, while_closed true => count_wrong_password(city, stamp, c);
+        // Not for a closed city, since the code would be a message to a real person.
+        SendCode(c: SendCode) = "send_code", since c.since(), about c.login
+            => send_code(city, stamp, c);
+        UseCode(c: UseCode) = "use_code", since c.since(), about c.login, while_closed true
+            => use_code(city, stamp, c);
+    }
 
-impl AttemptCommand {
     /// Keyed hash of the phone number or e-mail address that the command is about.
-    pub fn login(&self) -> Digest {
-        match self {
-            Self::CountWrongPassword(c) => c.login,
-            Self::SendCode(c) => c.login,
-            Self::UseCode(c) => c.login,
-        }
-    }
-}
-
-pub(crate) fn apply_attempt(
-    city: &impl View,
-    stamp: &Stamp,
-    command: AttemptCommand,
-) -> Result<Outcome, Stop> {
-    match command {
-        AttemptCommand::CountWrongPassword(wish) => count_wrong_password(city, stamp, wish),
-        AttemptCommand::SendCode(wish) => send_code(city, stamp, wish),
-        AttemptCommand::UseCode(wish) => use_code(city, stamp, wish),
-    }
+    pub fn login(&self) -> Digest;
+    pub(crate) fn reason(&self) -> Option<&str>;
+    pub(crate) fn decide(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<Outcome, Stop>;
 }
 
 /// Lowest feature level of the city that a login command needs. It is higher if the command

@@ -5,83 +5,75 @@
 
 use crate::account::OperatorRole;
 use crate::authority::require_operator;
+use crate::command_table::{commands, text};
 use crate::entry::{Actor, Stamp};
 use crate::ids::PaymentId;
+use crate::level::Level;
 use crate::outcome::{Changes, Outcome, Stop};
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 
-/// Records an operation on a node or payment that is about to run outside the replicated state.
-/// Requires the full operator role, but support staff may query the payment gateway again.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Operate {
-    /// Adds a node to the cluster.
-    AddNode {
-        /// Id of the node.
-        id: u64,
-        /// Address for other nodes.
-        raft_addr: String,
-        /// Address for apps.
-        http_addr: String,
-    },
-    /// Removes a node from the cluster.
-    RemoveNode {
-        /// Id of the node.
-        id: u64,
-    },
-    /// Makes another node the leader.
-    TransferLeader {
-        /// The new leader. `None` for the node with the most complete log.
-        to: Option<u64>,
-    },
-    /// Makes a node write a snapshot.
-    MakeSnapshot {
-        /// Id of the node.
-        id: u64,
-    },
-    /// Rebuilds the search index of a node.
-    RebuildSearch {
-        /// Id of the node.
-        id: u64,
-    },
-    /// Stops the city's feature level from rising automatically.
-    HoldLevel,
-    /// Lets the city's feature level rise automatically again.
-    ReleaseLevel,
-    /// Compares the payment records with the gateway's now.
-    ComparePayments,
-    /// Asks the gateway about a payment again.
-    AskGateway { payment_id: PaymentId },
+commands! {
+    /// Records an operation on a node or payment that is about to run outside the replicated state.
+    /// Requires the full operator role, but support staff may query the payment gateway again.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum Operate {
+        /// Adds a node to the cluster.
+        AddNode {
+            /// Id of the node.
+            id: u64,
+            /// Address for other nodes.
+            raft_addr: String,
+            /// Address for apps.
+            http_addr: String,
+        } = "add_node", since Level::TWO,
+            about Some(format!("node {id} at {raft_addr} and {http_addr}"))
+            => OperatorRole::Operator;
+        /// Removes a node from the cluster.
+        RemoveNode {
+            /// Id of the node.
+            id: u64,
+        } = "remove_node", since Level::TWO, about Some(format!("node {id}"))
+            => OperatorRole::Operator;
+        /// Makes another node the leader.
+        TransferLeader {
+            /// The new leader. `None` for the node with the most complete log.
+            to: Option<u64>,
+        } = "transfer_leader", since Level::TWO, about to.map(|id| format!("node {id}"))
+            => OperatorRole::Operator;
+        /// Makes a node write a snapshot.
+        MakeSnapshot {
+            /// Id of the node.
+            id: u64,
+        } = "make_snapshot", since Level::TWO, about Some(format!("node {id}"))
+            => OperatorRole::Operator;
+        /// Rebuilds the search index of a node.
+        RebuildSearch {
+            /// Id of the node.
+            id: u64,
+        } = "rebuild_search", since Level::TWO, about Some(format!("node {id}"))
+            => OperatorRole::Operator;
+        /// Stops the city's feature level from rising automatically.
+        HoldLevel = "hold_level", since Level::TWO => OperatorRole::Operator;
+        /// Lets the city's feature level rise automatically again.
+        ReleaseLevel = "release_level", since Level::TWO => OperatorRole::Operator;
+        /// Compares the payment records with the gateway's now.
+        ComparePayments = "compare_payments", since Level::TWO => OperatorRole::Support;
+        /// Asks the gateway about a payment again.
+        AskGateway { payment_id: PaymentId } = "ask_gateway", since Level::TWO,
+            about text(payment_id) => OperatorRole::Support;
+    }
+
+    /// The node with its addresses, or the payment, for the audit chain.
+    pub fn subject(&self) -> Option<String>;
+    pub(crate) fn reason(&self) -> Option<&str>;
+    fn into_role() -> OperatorRole;
 }
 
 impl Operate {
-    /// The node with its addresses, or the payment, for the audit chain.
-    pub fn subject(&self) -> Option<String> {
-        match self {
-            Self::AddNode { id, raft_addr, http_addr } => {
-                Some(format!("node {id} at {raft_addr} and {http_addr}"))
-            }
-            Self::RemoveNode { id } | Self::MakeSnapshot { id } | Self::RebuildSearch { id } => {
-                Some(format!("node {id}"))
-            }
-            Self::TransferLeader { to } => to.map(|id| format!("node {id}")),
-            Self::HoldLevel | Self::ReleaseLevel | Self::ComparePayments => None,
-            Self::AskGateway { payment_id } => Some(payment_id.to_string()),
-        }
-    }
-
     /// Role that the operation requires.
     pub fn at_least(&self) -> OperatorRole {
-        match self {
-            Self::AddNode { .. }
-            | Self::RemoveNode { .. }
-            | Self::TransferLeader { .. }
-            | Self::MakeSnapshot { .. }
-            | Self::RebuildSearch { .. }
-            | Self::HoldLevel
-            | Self::ReleaseLevel => OperatorRole::Operator,
-            Self::ComparePayments | Self::AskGateway { .. } => OperatorRole::Support,
-        }
+        self.clone().into_role()
     }
 }
 

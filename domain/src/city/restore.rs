@@ -2,11 +2,11 @@
 //! orders, messages and payments are old, and the people in them are real.
 
 use super::lost_key::{RecoverContact, ReplaceLostKey, recover_contact, replace_lost_key};
-use crate::access::AccessCommand;
+use crate::account::OperatorRole;
 use crate::account::erase::erase;
-use crate::account::{AttemptCommand, OperatorRole};
 use crate::authority::{require_operator, require_system};
 use crate::command::Command;
+use crate::command_table::{commands, text};
 use crate::entry::{Actor, Stamp};
 use crate::ids::AccountId;
 use crate::level::Level;
@@ -34,62 +34,36 @@ pub struct LastRestore {
     pub at: Option<Timestamp>,
 }
 
-/// The steps of a restore.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum RestoreCommand {
-    /// Closes the city and deletes all events, since readers of the feed may have seen some that
-    /// the restored city does not have. The first log entry after the restore.
-    Begin {
-        /// Index of the last log entry that was restored from the backup.
-        kept: u64,
-    },
-    /// Repeats the erasure of a person who was erased after the backup's point in time, even if
-    /// they have open orders.
-    EraseAgain {
-        /// Account of the person to erase.
-        account_id: AccountId,
-    },
-    /// Opens the city. Requires the full operator role.
-    Open,
-    ReplaceLostKey(ReplaceLostKey),
-    RecoverContact(RecoverContact),
-}
+commands! {
+    /// The steps of a restore.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum RestoreCommand {
+        /// Closes the city and deletes all events, since readers of the feed may have seen some that
+        /// the restored city does not have. The first log entry after the restore.
+        Begin {
+            /// Index of the last log entry that was restored from the backup.
+            kept: u64,
+        } = "restore_city", since Level::TWO => begin(city, stamp, actor, kept);
+        /// Repeats the erasure of a person who was erased after the backup's point in time, even if
+        /// they have open orders.
+        EraseAgain {
+            /// Account of the person to erase.
+            account_id: AccountId,
+        } = "erase_again", since Level::TWO, about text(account_id)
+            => erase_again(city, stamp, actor, account_id);
+        /// Opens the city. Requires the full operator role.
+        Open = "open_city", since Level::TWO => open(city, stamp, actor);
+        ReplaceLostKey(c: ReplaceLostKey) = "replace_lost_key", since Level::THREE,
+            about text(c.account_id), because &*c.reason
+            => replace_lost_key(city, stamp, actor, &c);
+        RecoverContact(c: RecoverContact) = "recover_contact", since Level::THREE,
+            about text(c.account_id) => recover_contact(city, stamp, actor, &c);
+    }
 
-impl RestoreCommand {
     /// The person that the command is about, for the audit chain.
-    pub fn subject(&self) -> Option<String> {
-        match self {
-            Self::EraseAgain { account_id } => Some(account_id.to_string()),
-            Self::ReplaceLostKey(c) => Some(c.account_id.to_string()),
-            Self::RecoverContact(c) => Some(c.account_id.to_string()),
-            Self::Begin { .. } | Self::Open => None,
-        }
-    }
-
-    /// Reason given by an operator, for the audit chain.
-    pub fn reason(&self) -> Option<&str> {
-        match self {
-            Self::ReplaceLostKey(c) => Some(&c.reason),
-            Self::Begin { .. } | Self::EraseAgain { .. } | Self::Open | Self::RecoverContact(_) => {
-                None
-            }
-        }
-    }
-}
-
-pub(crate) fn apply_restore(
-    city: &impl View,
-    stamp: &Stamp,
-    actor: &Actor,
-    command: &RestoreCommand,
-) -> Result<Outcome, Stop> {
-    match command {
-        RestoreCommand::Begin { kept } => begin(city, stamp, actor, *kept),
-        RestoreCommand::EraseAgain { account_id } => erase_again(city, stamp, actor, *account_id),
-        RestoreCommand::Open => open(city, stamp, actor),
-        RestoreCommand::ReplaceLostKey(wish) => replace_lost_key(city, stamp, actor, wish),
-        RestoreCommand::RecoverContact(wish) => recover_contact(city, stamp, actor, wish),
-    }
+    pub fn subject(&self) -> Option<String>;
+    pub fn reason(&self) -> Option<&str>;
+    pub(crate) fn decide(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<Outcome, Stop>;
 }
 
 fn begin(city: &impl View, stamp: &Stamp, actor: &Actor, kept: u64) -> Result<Outcome, Stop> {
@@ -146,27 +120,6 @@ pub(crate) fn require_open(
     if stamp.level < Level::TWO || !city.city()?.is_some_and(|city| city.is_closed()) {
         return Ok(());
     }
-    let is_needed = if let Command::Attempt(attempt) = command {
-        // A one-time code would be a message to a real person.
-        !matches!(**attempt, AttemptCommand::SendCode(_))
-    } else if let Command::Access(access) = command {
-        matches!(&**access, AccessCommand::Visit(visit) if visit.is_needed_while_closed())
-    } else if let Command::Cold(cold) = command {
-        // Operators may change old orders.
-        matches!(**cold, crate::cold::ColdCommand::Recall(_))
-    } else {
-        matches!(
-            command,
-            Command::FoundCity(_)
-                | Command::OpenSession(_)
-                | Command::RotateSession(_)
-                | Command::CloseSession(_)
-                | Command::TrimFeed(_)
-                | Command::RaiseLevel(_)
-                | Command::StoreCertificates(_)
-                | Command::Restore(_)
-        )
-    };
     // API keys are used by programs, which must wait even if an operator has created the key.
     let is_operator = match actor {
         Actor::Account { account_id, .. } => {
@@ -174,7 +127,11 @@ pub(crate) fn require_open(
         }
         Actor::Key { .. } | Actor::Anyone | Actor::System => false,
     };
-    if is_needed || is_operator { Ok(()) } else { Err(Rejection::CityClosed.into()) }
+    if command.is_needed_while_closed() || is_operator {
+        Ok(())
+    } else {
+        Err(Rejection::CityClosed.into())
+    }
 }
 
 #[cfg(test)]

@@ -13,8 +13,10 @@ pub use set::{
 
 use crate::account::OperatorRole;
 use crate::authority::require_operator;
+use crate::command_table::commands;
 use crate::entry::{Actor, Stamp};
 use crate::image::ImageHash;
+use crate::level::Level;
 use crate::outcome::{Outcome, Stop};
 use crate::time::Timestamp;
 use crate::view::View;
@@ -96,11 +98,19 @@ impl CompanyVersion {
     }
 }
 
-/// Changes the company or its opening checklist. Allowed for operators only.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum CompanyCommand {
-    Set(Box<SetCompany>),
-    Confirm(ConfirmOpeningStep),
+commands! {
+    /// Changes the company or its opening checklist. Allowed for operators only.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum CompanyCommand {
+        Set(c: Box<SetCompany>) = "set_company", since Level::THREE
+            => set::set_company(city, stamp, *c);
+        Confirm(c: ConfirmOpeningStep) = "confirm_opening_step", since Level::THREE
+            => confirm::confirm_step(city, stamp, c);
+    }
+
+    pub(crate) fn subject(&self) -> Option<String>;
+    pub(crate) fn reason(&self) -> Option<&str>;
+    fn decide(city: &impl View, stamp: &Stamp) -> Result<Outcome, Stop>;
 }
 
 pub(crate) fn apply_company(
@@ -110,8 +120,5 @@ pub(crate) fn apply_company(
     command: CompanyCommand,
 ) -> Result<Outcome, Stop> {
     require_operator(city, actor, OperatorRole::Operator)?;
-    match command {
-        CompanyCommand::Set(wish) => set::set_company(city, stamp, *wish),
-        CompanyCommand::Confirm(wish) => confirm::confirm_step(city, stamp, wish),
-    }
+    command.decide(city, stamp)
 }

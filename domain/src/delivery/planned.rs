@@ -14,6 +14,7 @@ use super::take::{TakeDelivery, take_delivery};
 use super::{Delivery, DeliveryState, DeliveryStatus};
 use crate::authority::require_system;
 use crate::city::DispatchTerms;
+use crate::command_table::{commands, text};
 use crate::courier::Courier;
 use crate::courier::rules::{SetCourierRules, set_courier_rules};
 use crate::courier::shift::{SetCourierShift, set_courier_shift};
@@ -30,36 +31,55 @@ use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Commands that carry out the dispatcher's plan. Only the leader may send them, except those
-/// with which couriers choose their own work, and `Rescue`.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum DispatchCommand {
-    /// Offers a delivery to a courier, and stores the reasons.
-    Offer(PlannedDelivery),
-    /// Assigns a delivery without asking. The courier's rules must allow it, and the courier must
-    /// be due at the same restaurant for another delivery.
-    Join(PlannedDelivery),
-    /// Ends an open offer. Unlike after a decline, the courier may be asked again.
-    Withdraw(DeliveryPairing),
-    /// Exchanges two accepted deliveries of one restaurant before their pick-up. The rules of both
-    /// couriers must allow it. Each pairing names what a courier gives away.
-    Swap([DeliveryPairing; 2]),
-    /// Changes what a courier accepts without being asked.
-    Rules(SetCourierRules),
-    /// Changes the times of a courier's shifts.
-    Shift(SetCourierShift),
-    /// Assigns a waiting delivery to the courier who sends the command.
-    Take(TakeDelivery),
-    /// Takes a delivery from its courier before the pick-up.
-    Release(ReleaseCourier),
-    /// Gives a courier who is on the way more time to reach the restaurant.
-    Extend(DeliveryPairing),
-    /// Ends the pause of a courier who has passed on a delivery.
-    AskAgain(DeliveryPairing),
-    /// Alerts operators that nobody is left to ask for the delivery of this order.
-    ReportMissing(OrderId),
-    /// Takes a delivery from its courier after the pick-up. For operators.
-    Rescue(RescueDelivery),
+commands! {
+    /// Commands that carry out the dispatcher's plan. Only the leader may send them, except those
+    /// with which couriers choose their own work, and `Rescue`.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum DispatchCommand {
+        /// Offers a delivery to a courier, and stores the reasons.
+        Offer(c: PlannedDelivery) = "offer_planned_delivery", since Level::TWO,
+            about text(c.pairing.delivery_id) => offer(city, stamp, c);
+        /// Assigns a delivery without asking. The courier's rules must allow it, and the courier must
+        /// be due at the same restaurant for another delivery.
+        Join(c: PlannedDelivery) = "join_delivery", since Level::TWO,
+            about text(c.pairing.delivery_id) => join(city, stamp, c);
+        /// Ends an open offer. Unlike after a decline, the courier may be asked again.
+        Withdraw(c: DeliveryPairing) = "withdraw_offer", since Level::TWO,
+            about text(c.delivery_id) => withdraw(city, stamp, c);
+        /// Exchanges two accepted deliveries of one restaurant before their pick-up. The rules of both
+        /// couriers must allow it. Each pairing names what a courier gives away.
+        Swap(c: [DeliveryPairing; 2]) = "swap_deliveries", since Level::TWO,
+            about text(c[0].delivery_id) => swap(city, stamp, c);
+        /// Changes what a courier accepts without being asked.
+        Rules(c: SetCourierRules) = "set_courier_rules", since Level::TWO, about text(c.courier_id)
+            => set_courier_rules(city, stamp, actor, c);
+        /// Changes the times of a courier's shifts.
+        Shift(c: SetCourierShift) = "set_courier_shift", since Level::THREE,
+            about text(c.courier_id) => set_courier_shift(city, stamp, actor, c);
+        /// Assigns a waiting delivery to the courier who sends the command.
+        Take(c: TakeDelivery) = "take_delivery", since Level::THREE,
+            about text(DeliveryId::of(c.order_id)) => take_delivery(city, stamp, actor, c);
+        /// Takes a delivery from its courier before the pick-up.
+        Release(c: ReleaseCourier) = "release_courier", since Level::THREE,
+            about text(c.pairing.delivery_id) => release_courier(city, stamp, c);
+        /// Gives a courier who is on the way more time to reach the restaurant.
+        Extend(c: DeliveryPairing) = "extend_pickup_deadline", since Level::THREE,
+            about text(c.delivery_id) => extend_deadline(city, stamp, c);
+        /// Ends the pause of a courier who has passed on a delivery.
+        AskAgain(c: DeliveryPairing) = "ask_courier_again", since Level::THREE,
+            about text(c.delivery_id) => ask_again(city, stamp, c);
+        /// Alerts operators that nobody is left to ask for the delivery of this order.
+        ReportMissing(c: OrderId) = "report_missing_courier", since Level::THREE,
+            about text(DeliveryId::of(*c)) => report_nobody_left(city, stamp, c);
+        /// Takes a delivery from its courier after the pick-up. For operators.
+        Rescue(c: RescueDelivery) = "rescue_delivery", since Level::THREE,
+            about text(c.delivery_id), because &*c.reason => rescue_delivery(city, stamp, actor, c);
+    }
+
+    /// Id of the delivery or courier that the command changes, for the audit chain.
+    pub(crate) fn subject(&self) -> String;
+    pub(crate) fn reason(&self) -> Option<&str>;
+    fn decide(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<Outcome, Stop>;
 }
 
 /// A delivery and a courier, with the versions that their records had when the plan was made.
@@ -80,29 +100,6 @@ pub struct PlannedDelivery {
     pub candidates: Vec<ConsideredCourier>,
 }
 
-impl DispatchCommand {
-    /// Reason that an operator gave, for the audit chain.
-    pub(crate) fn reason(&self) -> Option<&str> {
-        if let Self::Rescue(rescue) = self { Some(&rescue.reason) } else { None }
-    }
-
-    /// Id of the delivery or courier that the command changes, for the audit chain.
-    pub(crate) fn subject(&self) -> String {
-        match self {
-            Self::Offer(planned) | Self::Join(planned) => planned.pairing.delivery_id.to_string(),
-            Self::Withdraw(pairing) | Self::Swap([pairing, _]) => pairing.delivery_id.to_string(),
-            Self::Shift(shift) => shift.courier_id.to_string(),
-            Self::Extend(pairing) | Self::AskAgain(pairing) => pairing.delivery_id.to_string(),
-            Self::Release(release) => release.pairing.delivery_id.to_string(),
-            Self::Take(TakeDelivery { order_id, .. }) | Self::ReportMissing(order_id) => {
-                DeliveryId::of(*order_id).to_string()
-            }
-            Self::Rescue(rescue) => rescue.delivery_id.to_string(),
-            Self::Rules(rules) => rules.courier_id.to_string(),
-        }
-    }
-}
-
 pub(crate) fn apply_dispatch(
     city: &impl View,
     stamp: &Stamp,
@@ -118,20 +115,7 @@ pub(crate) fn apply_dispatch(
     ) {
         require_system(actor)?;
     }
-    match command {
-        DispatchCommand::Offer(planned) => offer(city, stamp, planned),
-        DispatchCommand::Join(planned) => join(city, stamp, planned),
-        DispatchCommand::Withdraw(pairing) => withdraw(city, stamp, pairing),
-        DispatchCommand::Swap(sides) => swap(city, stamp, sides),
-        DispatchCommand::Shift(shift) => set_courier_shift(city, stamp, actor, shift),
-        DispatchCommand::Take(take) => take_delivery(city, stamp, actor, take),
-        DispatchCommand::Release(release) => release_courier(city, stamp, release),
-        DispatchCommand::Extend(pairing) => extend_deadline(city, stamp, pairing),
-        DispatchCommand::AskAgain(pairing) => ask_again(city, stamp, pairing),
-        DispatchCommand::ReportMissing(order_id) => report_nobody_left(city, stamp, order_id),
-        DispatchCommand::Rescue(rescue) => rescue_delivery(city, stamp, actor, rescue),
-        DispatchCommand::Rules(rules) => set_courier_rules(city, stamp, actor, rules),
-    }
+    command.decide(city, stamp, actor)
 }
 
 impl DeliveryPairing {

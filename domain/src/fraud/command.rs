@@ -2,46 +2,26 @@
 
 use super::case::{DecideCase, decide_case};
 use super::rules::{PutFraudRules, put_fraud_rules};
+use crate::command_table::{commands, text};
 use crate::entry::{Actor, Stamp};
+use crate::level::Level;
 use crate::outcome::{Outcome, Stop};
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 
-/// Changes the fraud rules, or decides a case.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum FraudCommand {
-    PutRules(PutFraudRules),
-    Decide(DecideCase),
-}
+commands! {
+    /// Changes the fraud rules, or decides a case.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum FraudCommand {
+        PutRules(c: PutFraudRules) = "put_fraud_rules", since Level::ONE,
+            because Some(&*c.reason).filter(|why| !why.is_empty())
+            => put_fraud_rules(city, stamp, actor, c);
+        Decide(c: DecideCase) = "decide_fraud_case", since Level::ONE, about text(c.case_id),
+            because &*c.reason => decide_case(city, stamp, actor, c);
+    }
 
-impl FraudCommand {
     /// Id of the fraud case, for the audit chain. `None` if the command changes the fraud rules.
-    pub fn subject(&self) -> Option<String> {
-        match self {
-            Self::PutRules(_) => None,
-            Self::Decide(wish) => Some(wish.case_id.to_string()),
-        }
-    }
-
-    /// Reason given by the operator, for the audit chain.
-    pub fn reason(&self) -> Option<&str> {
-        match self {
-            Self::PutRules(wish) => {
-                Some(&wish.reason).filter(|why| !why.is_empty()).map(|it| &**it)
-            }
-            Self::Decide(wish) => Some(&wish.reason),
-        }
-    }
-}
-
-pub(crate) fn apply_fraud(
-    city: &impl View,
-    stamp: &Stamp,
-    actor: &Actor,
-    command: FraudCommand,
-) -> Result<Outcome, Stop> {
-    match command {
-        FraudCommand::PutRules(wish) => put_fraud_rules(city, stamp, actor, wish),
-        FraudCommand::Decide(wish) => decide_case(city, stamp, actor, wish),
-    }
+    pub fn subject(&self) -> Option<String>;
+    pub fn reason(&self) -> Option<&str>;
+    pub(crate) fn decide(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<Outcome, Stop>;
 }

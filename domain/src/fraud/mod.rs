@@ -16,7 +16,6 @@ mod trace;
 mod traces;
 
 pub(crate) use case::close_unreviewed_case;
-pub(crate) use command::apply_fraud;
 pub(crate) use judge::{AssessedOrder, AssessmentRequest, judge};
 pub(crate) use marks::check_bans;
 pub(crate) use trace::forget_trace;

@@ -9,84 +9,50 @@ pub(crate) mod sample;
 pub use application::{ApplicationDecision, ReapplyCourier, RejectCourier, RejectRestaurant};
 pub use invitation::{INVITATION_MS, INVITATIONS, Invitation, InviteStaff};
 
+use crate::command_table::{commands, text};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::ids::RestaurantId;
+use crate::level::Level;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::restaurant::Restaurant;
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Changes an application or an invitation, or confirms an imported menu.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum JoinCommand {
-    RejectRestaurant(RejectRestaurant),
-    /// Makes a rejected restaurant wait for approval again. Allowed for its managers.
-    ReapplyRestaurant {
-        restaurant_id: RestaurantId,
-    },
-    RejectCourier(RejectCourier),
-    ReapplyCourier(ReapplyCourier),
-    Invite(InviteStaff),
-    /// Takes an invitation back. Allowed for owners and operators.
-    WithdrawInvitation {
-        restaurant_id: RestaurantId,
-        number: u64,
-    },
-    /// Gives the actor the role to which their confirmed contact was invited.
-    AcceptInvitation {
-        restaurant_id: RestaurantId,
-    },
-    /// States that this version of an invented menu is true. Allowed for managers.
-    ConfirmMenu {
-        restaurant_id: RestaurantId,
-        version: u64,
-    },
-}
+commands! {
+    /// Changes an application or an invitation, or confirms an imported menu.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum JoinCommand {
+        RejectRestaurant(c: RejectRestaurant) = "reject_restaurant", since Level::THREE,
+            about text(c.restaurant_id) => application::reject_restaurant(city, stamp, actor, c);
+        /// Makes a rejected restaurant wait for approval again. Allowed for its managers.
+        ReapplyRestaurant { restaurant_id: RestaurantId } = "reapply_restaurant",
+            since Level::THREE, about text(restaurant_id)
+            => application::reapply_restaurant(city, stamp, actor, restaurant_id);
+        RejectCourier(c: RejectCourier) = "reject_courier", since Level::THREE,
+            about text(c.courier_id) => application::reject_courier(city, stamp, actor, c);
+        ReapplyCourier(c: ReapplyCourier) = "reapply_courier", since Level::THREE,
+            about text(c.courier_id) => application::reapply_courier(city, stamp, actor, c);
+        Invite(c: InviteStaff) = "invite_staff", since Level::THREE, about text(c.restaurant_id)
+            => invitation::invite(city, stamp, actor, c);
+        /// Takes an invitation back. Allowed for owners and operators.
+        WithdrawInvitation { restaurant_id: RestaurantId, number: u64 } = "withdraw_invitation",
+            since Level::THREE, about text(restaurant_id)
+            => invitation::withdraw(city, stamp, actor, restaurant_id, number);
+        /// Gives the actor the role to which their confirmed contact was invited.
+        AcceptInvitation { restaurant_id: RestaurantId } = "accept_invitation", since Level::THREE,
+            about text(restaurant_id) => invitation::accept(city, stamp, actor, restaurant_id);
+        /// States that this version of an invented menu is true. Allowed for managers.
+        ConfirmMenu { restaurant_id: RestaurantId, version: u64 } = "confirm_menu",
+            since Level::THREE, about text(restaurant_id)
+            => sample::confirm_menu(city, stamp, actor, restaurant_id, version);
+    }
 
-impl JoinCommand {
     /// Id of the restaurant or courier, for the audit chain.
-    pub fn subject(&self) -> String {
-        match self {
-            Self::RejectRestaurant(RejectRestaurant { restaurant_id, .. })
-            | Self::ReapplyRestaurant { restaurant_id }
-            | Self::Invite(InviteStaff { restaurant_id, .. })
-            | Self::WithdrawInvitation { restaurant_id, .. }
-            | Self::AcceptInvitation { restaurant_id }
-            | Self::ConfirmMenu { restaurant_id, .. } => restaurant_id.to_string(),
-            Self::RejectCourier(c) => c.courier_id.to_string(),
-            Self::ReapplyCourier(c) => c.courier_id.to_string(),
-        }
-    }
-}
-
-pub(crate) fn apply_join(
-    city: &impl View,
-    stamp: &Stamp,
-    actor: &Actor,
-    command: JoinCommand,
-) -> Result<Outcome, Stop> {
-    match command {
-        JoinCommand::RejectRestaurant(wish) => {
-            application::reject_restaurant(city, stamp, actor, wish)
-        }
-        JoinCommand::ReapplyRestaurant { restaurant_id } => {
-            application::reapply_restaurant(city, stamp, actor, restaurant_id)
-        }
-        JoinCommand::RejectCourier(wish) => application::reject_courier(city, stamp, actor, wish),
-        JoinCommand::ReapplyCourier(wish) => application::reapply_courier(city, stamp, actor, wish),
-        JoinCommand::Invite(wish) => invitation::invite(city, stamp, actor, wish),
-        JoinCommand::WithdrawInvitation { restaurant_id, number } => {
-            invitation::withdraw(city, stamp, actor, restaurant_id, number)
-        }
-        JoinCommand::AcceptInvitation { restaurant_id } => {
-            invitation::accept(city, stamp, actor, restaurant_id)
-        }
-        JoinCommand::ConfirmMenu { restaurant_id, version } => {
-            sample::confirm_menu(city, stamp, actor, restaurant_id, version)
-        }
-    }
+    pub fn subject(&self) -> String;
+    pub(crate) fn reason(&self) -> Option<&str>;
+    pub(crate) fn decide(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<Outcome, Stop>;
 }
 
 /// Writes a changed restaurant, and the event that reports the change.

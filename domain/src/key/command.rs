@@ -2,36 +2,26 @@
 
 use super::make::{MakeKey, make_key};
 use super::revoke::{RevokeKey, revoke_key};
+use crate::command_table::commands;
 use crate::entry::{Actor, Stamp};
 use crate::ids::ApiKeyId;
+use crate::level::Level;
 use crate::outcome::{Outcome, Stop};
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 
-/// Creates or revokes an API key.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum KeyCommand {
-    Make(MakeKey),
-    Revoke(RevokeKey),
-}
-
-impl KeyCommand {
-    pub fn key_id(&self) -> ApiKeyId {
-        match self {
-            Self::Make(c) => c.key_id,
-            Self::Revoke(c) => c.key_id,
-        }
+commands! {
+    /// Creates or revokes an API key.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum KeyCommand {
+        Make(c: MakeKey) = "make_key", since c.since(), about c.key_id
+            => make_key(city, stamp, actor, c);
+        Revoke(c: RevokeKey) = "revoke_key", since Level::ONE, about c.key_id
+            => revoke_key(city, stamp, actor, c);
     }
-}
 
-pub(crate) fn apply_key(
-    city: &impl View,
-    stamp: &Stamp,
-    actor: &Actor,
-    command: KeyCommand,
-) -> Result<Outcome, Stop> {
-    match command {
-        KeyCommand::Make(wish) => make_key(city, stamp, actor, wish),
-        KeyCommand::Revoke(wish) => revoke_key(city, stamp, actor, wish),
-    }
+    /// Key that the command is about.
+    pub fn key_id(&self) -> ApiKeyId;
+    pub(crate) fn reason(&self) -> Option<&str>;
+    pub(crate) fn decide(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<Outcome, Stop>;
 }

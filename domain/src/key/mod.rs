@@ -125,7 +125,7 @@ pub(crate) fn standing(
     if maker.is_banned_at(stamp.at) {
         return Err(Rejection::Banned.into());
     }
-    match Scope::of(command) {
+    match command.scope() {
         Some(scope) if key.scopes.contains(&scope) => Ok(()),
         scope => Err(Rejection::ScopeMissing { scope }.into()),
     }

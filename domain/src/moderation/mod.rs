@@ -17,9 +17,11 @@ pub use appeal::NoteAppeal;
 pub use impose::ImposeBan;
 pub use lift::LiftBan;
 
+use crate::command_table::{commands, text};
 use crate::deadline::{Deadline, Due};
 use crate::entry::{Actor, Stamp};
 use crate::ids::{AccountId, CardMark, CourierId, DeviceMark, IdError, RestaurantId};
+use crate::level::Level;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::quality::{TakeMeasure, take_measure};
 use crate::rating::moderate::{ModerateReview, ReportReview, moderate_review, report_review};
@@ -158,56 +160,27 @@ pub(crate) fn move_end(
     }
 }
 
-/// Commands about bans, quality measures and reviews.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum ModerationCommand {
-    Impose(ImposeBan),
-    Lift(LiftBan),
-    Appeal(NoteAppeal),
-    Measure(TakeMeasure),
-    ReportReview(ReportReview),
-    ModerateReview(ModerateReview),
-}
+commands! {
+    /// Commands about bans, quality measures and reviews.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum ModerationCommand {
+        Impose(c: ImposeBan) = "impose_ban", since Level::ONE, about text(c.subject),
+            because &*c.reason => impose::impose_ban(city, stamp, actor, c);
+        Lift(c: LiftBan) = "lift_ban", since Level::ONE, about text(c.subject), because &*c.reason
+            => lift::lift_ban(city, stamp, actor, c);
+        Appeal(c: NoteAppeal) = "note_appeal", since Level::ONE, about text(c.subject)
+            => appeal::note_appeal(city, stamp, actor, c);
+        Measure(c: TakeMeasure) = "take_measure", since Level::ONE, about text(c.of),
+            because &*c.reason => take_measure(city, stamp, actor, c);
+        ReportReview(c: ReportReview) = "report_review", since Level::THREE,
+            about text(c.rating_id) => report_review(city, stamp, actor, c);
+        ModerateReview(c: ModerateReview) = "moderate_review", since Level::THREE,
+            about text(c.rating_id), because &*c.reason => moderate_review(city, stamp, actor, c);
+    }
 
-impl ModerationCommand {
     /// Id of the account, restaurant, courier, device or card that the command is about, for the
     /// audit chain.
-    pub fn subject(&self) -> String {
-        match self {
-            Self::Impose(wish) => wish.subject.to_string(),
-            Self::Lift(wish) => wish.subject.to_string(),
-            Self::Appeal(wish) => wish.subject.to_string(),
-            Self::Measure(wish) => wish.of.to_string(),
-            Self::ReportReview(wish) => wish.rating_id.to_string(),
-            Self::ModerateReview(wish) => wish.rating_id.to_string(),
-        }
-    }
-
-    /// Reason given by the operator, for the audit chain. `None` for appeals, which are people's
-    /// own words.
-    pub fn reason(&self) -> Option<&str> {
-        match self {
-            Self::Impose(wish) => Some(&wish.reason),
-            Self::Lift(wish) => Some(&wish.reason),
-            Self::Appeal(_) | Self::ReportReview(_) => None,
-            Self::ModerateReview(wish) => Some(&wish.reason),
-            Self::Measure(wish) => Some(&wish.reason),
-        }
-    }
-}
-
-pub(crate) fn apply_moderation(
-    city: &impl View,
-    stamp: &Stamp,
-    actor: &Actor,
-    command: ModerationCommand,
-) -> Result<Outcome, Stop> {
-    match command {
-        ModerationCommand::Impose(wish) => impose::impose_ban(city, stamp, actor, wish),
-        ModerationCommand::Lift(wish) => lift::lift_ban(city, stamp, actor, wish),
-        ModerationCommand::Appeal(wish) => appeal::note_appeal(city, stamp, actor, wish),
-        ModerationCommand::Measure(wish) => take_measure(city, stamp, actor, wish),
-        ModerationCommand::ReportReview(wish) => report_review(city, stamp, actor, wish),
-        ModerationCommand::ModerateReview(wish) => moderate_review(city, stamp, actor, wish),
-    }
+    pub fn subject(&self) -> String;
+    pub fn reason(&self) -> Option<&str>;
+    pub(crate) fn decide(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<Outcome, Stop>;
 }

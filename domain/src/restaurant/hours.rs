@@ -4,10 +4,12 @@ use super::{Profile, Restaurant};
 use crate::account::StaffRole;
 use crate::authority::require_staff;
 use crate::calendar::{DatedHours, LocalDate, Range, WeeklyHours};
+use crate::command_table::commands;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{ClosingId, RestaurantId};
+use crate::level::Level;
 use crate::limits::{
     DATED_DAYS, DATED_HOURS, DATED_KEPT_DAYS, LAST_ORDER_MINUTES, NAME_LETTERS, RANGES_PER_DAY,
 };
@@ -49,35 +51,22 @@ pub struct DropDatedHours {
     pub closing_id: ClosingId,
 }
 
-/// Changes the opening hours of a restaurant.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum HoursCommand {
-    Set(Box<SetHours>),
-    PutDated(PutDatedHours),
-    DropDated(DropDatedHours),
-}
-
-impl HoursCommand {
-    pub fn restaurant_id(&self) -> RestaurantId {
-        match self {
-            Self::Set(c) => c.restaurant_id,
-            Self::PutDated(c) => c.restaurant_id,
-            Self::DropDated(c) => c.restaurant_id,
-        }
+commands! {
+    /// Changes the opening hours of a restaurant.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum HoursCommand {
+        Set(c: Box<SetHours>) = "set_hours", since Level::ONE, about c.restaurant_id
+            => set_hours(city, stamp, actor, *c);
+        PutDated(c: PutDatedHours) = "put_dated_hours", since Level::ONE, about c.restaurant_id
+            => put_dated_hours(city, stamp, actor, c);
+        DropDated(c: DropDatedHours) = "drop_dated_hours", since Level::ONE, about c.restaurant_id
+            => drop_dated_hours(city, stamp, actor, c);
     }
-}
 
-pub(crate) fn apply_hours(
-    city: &impl View,
-    stamp: &Stamp,
-    actor: &Actor,
-    command: HoursCommand,
-) -> Result<Outcome, Stop> {
-    match command {
-        HoursCommand::Set(wish) => set_hours(city, stamp, actor, *wish),
-        HoursCommand::PutDated(wish) => put_dated_hours(city, stamp, actor, wish),
-        HoursCommand::DropDated(wish) => drop_dated_hours(city, stamp, actor, wish),
-    }
+    /// Restaurant whose hours change.
+    pub fn restaurant_id(&self) -> RestaurantId;
+    pub(crate) fn reason(&self) -> Option<&str>;
+    pub(crate) fn decide(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<Outcome, Stop>;
 }
 
 fn set_hours(

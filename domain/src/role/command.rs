@@ -2,43 +2,26 @@
 
 use super::grant::{GrantRole, grant_role};
 use super::take::{TakeRole, take_role};
+use crate::command_table::commands;
 use crate::entry::{Actor, Stamp};
 use crate::ids::AccountId;
+use crate::level::Level;
 use crate::outcome::{Outcome, Stop};
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 
-/// Grants or removes an operator role.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum RoleCommand {
-    Grant(GrantRole),
-    Take(TakeRole),
-}
-
-impl RoleCommand {
-    pub fn account_id(&self) -> AccountId {
-        match self {
-            Self::Grant(c) => c.account_id,
-            Self::Take(c) => c.account_id,
-        }
+commands! {
+    /// Grants or removes an operator role.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum RoleCommand {
+        Grant(c: GrantRole) = "grant_role", since Level::ONE, about c.account_id,
+            because &*c.reason => grant_role(city, stamp, actor, c);
+        Take(c: TakeRole) = "take_role", since Level::ONE, about c.account_id, because &*c.reason
+            => take_role(city, stamp, actor, c);
     }
 
-    pub fn reason(&self) -> &str {
-        match self {
-            Self::Grant(c) => &c.reason,
-            Self::Take(c) => &c.reason,
-        }
-    }
-}
-
-pub(crate) fn apply_role(
-    city: &impl View,
-    stamp: &Stamp,
-    actor: &Actor,
-    command: RoleCommand,
-) -> Result<Outcome, Stop> {
-    match command {
-        RoleCommand::Grant(wish) => grant_role(city, stamp, actor, wish),
-        RoleCommand::Take(wish) => take_role(city, stamp, actor, wish),
-    }
+    /// Account whose role changes.
+    pub fn account_id(&self) -> AccountId;
+    pub fn reason(&self) -> &str;
+    pub(crate) fn decide(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<Outcome, Stop>;
 }

@@ -15,46 +15,32 @@ pub use tracker::{SetTrackerKey, TrackerKey};
 pub use trail::{ReadTrail, StoreTrail, Trail};
 pub(crate) use trail::{delete_trail, end_trail};
 
+use crate::command_table::{commands, text};
 use crate::entry::{Actor, Stamp};
+use crate::level::Level;
 use crate::outcome::{Outcome, Stop};
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 
-/// Commands about the positions of couriers. Only nodes may send them, except `ReadTrail` and
-/// `SetTrackerKey`.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum TrackingCommand {
-    Arrive(RecordArrival),
-    StoreTrail(StoreTrail),
-    ReadTrail(ReadTrail),
-    Quarantine(SetQuarantine),
-    SetTrackerKey(SetTrackerKey),
-}
+commands! {
+    /// Commands about the positions of couriers. Only nodes may send them, except `ReadTrail` and
+    /// `SetTrackerKey`.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum TrackingCommand {
+        Arrive(c: RecordArrival) = "record_arrival", since Level::TWO, about text(c.order_id)
+            => arrival::record_arrival(city, stamp, actor, c);
+        StoreTrail(c: StoreTrail) = "store_trail", since Level::TWO, about text(c.order_id)
+            => trail::store_trail(city, stamp, actor, c);
+        ReadTrail(c: ReadTrail) = "read_trail", since Level::TWO, about text(c.order_id)
+            => trail::read_trail(city, stamp, actor, c);
+        Quarantine(c: SetQuarantine) = "set_quarantine", since Level::TWO, about text(c.courier_id)
+            => quarantine::set_quarantine(city, stamp, actor, c);
+        SetTrackerKey(c: SetTrackerKey) = "set_tracker_key", since Level::THREE,
+            about text(c.courier_id) => tracker::set_tracker_key(city, stamp, actor, c);
+    }
 
-impl TrackingCommand {
     /// Id of the order or courier that the command is about, for the audit chain.
-    pub(crate) fn subject(&self) -> String {
-        match self {
-            Self::Arrive(RecordArrival { order_id, .. })
-            | Self::StoreTrail(StoreTrail { order_id, .. })
-            | Self::ReadTrail(ReadTrail { order_id }) => order_id.to_string(),
-            Self::Quarantine(SetQuarantine { courier_id, .. })
-            | Self::SetTrackerKey(SetTrackerKey { courier_id, .. }) => courier_id.to_string(),
-        }
-    }
-}
-
-pub(crate) fn apply_tracking(
-    city: &impl View,
-    stamp: &Stamp,
-    actor: &Actor,
-    command: TrackingCommand,
-) -> Result<Outcome, Stop> {
-    match command {
-        TrackingCommand::Arrive(wish) => arrival::record_arrival(city, stamp, actor, wish),
-        TrackingCommand::StoreTrail(wish) => trail::store_trail(city, stamp, actor, wish),
-        TrackingCommand::ReadTrail(wish) => trail::read_trail(city, stamp, actor, wish),
-        TrackingCommand::SetTrackerKey(wish) => tracker::set_tracker_key(city, stamp, actor, wish),
-        TrackingCommand::Quarantine(wish) => quarantine::set_quarantine(city, stamp, actor, wish),
-    }
+    pub(crate) fn subject(&self) -> String;
+    pub(crate) fn reason(&self) -> Option<&str>;
+    pub(crate) fn decide(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<Outcome, Stop>;
 }

@@ -7,51 +7,36 @@ use super::put::{PutWebhook, put_webhook};
 use super::record::{RecordDeliveries, record_deliveries};
 use super::replay::{ReplayWebhook, replay_webhook};
 use super::rotate::{RotateWebhook, rotate_webhook};
+use crate::command_table::commands;
 use crate::entry::{Actor, Stamp};
 use crate::ids::WebhookId;
+use crate::level::Level;
 use crate::outcome::{Outcome, Stop};
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 
-/// Creates, changes or deletes a webhook, or records its deliveries.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum WebhookCommand {
-    Put(PutWebhook),
-    Change(ChangeWebhook),
-    Rotate(RotateWebhook),
-    Drop(DropWebhook),
-    Replay(ReplayWebhook),
-    Record(RecordDeliveries),
-    End(EndWebhook),
-}
-
-impl WebhookCommand {
-    pub fn webhook_id(&self) -> WebhookId {
-        match self {
-            Self::Put(c) => c.webhook_id,
-            Self::Change(c) => c.webhook_id,
-            Self::Rotate(c) => c.webhook_id,
-            Self::Drop(c) => c.webhook_id,
-            Self::Replay(c) => c.webhook_id,
-            Self::Record(c) => c.webhook_id,
-            Self::End(c) => c.webhook_id,
-        }
+commands! {
+    /// Creates, changes or deletes a webhook, or records its deliveries.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum WebhookCommand {
+        Put(c: PutWebhook) = "put_webhook", since Level::ONE, about c.webhook_id
+            => put_webhook(city, stamp, actor, c);
+        Change(c: ChangeWebhook) = "change_webhook", since Level::ONE, about c.webhook_id
+            => change_webhook(city, stamp, actor, c);
+        Rotate(c: RotateWebhook) = "rotate_webhook", since Level::ONE, about c.webhook_id
+            => rotate_webhook(city, stamp, actor, c);
+        Drop(c: DropWebhook) = "drop_webhook", since Level::ONE, about c.webhook_id
+            => drop_webhook(city, stamp, actor, c);
+        Replay(c: ReplayWebhook) = "replay_webhook", since Level::ONE, about c.webhook_id
+            => replay_webhook(city, stamp, actor, c);
+        Record(c: RecordDeliveries) = "record_deliveries", since Level::ONE, about c.webhook_id
+            => record_deliveries(city, stamp, actor, c);
+        End(c: EndWebhook) = "end_webhook", since Level::TWO, about c.webhook_id
+            => end_webhook(city, stamp, actor, c);
     }
-}
 
-pub(crate) fn apply_webhook(
-    city: &impl View,
-    stamp: &Stamp,
-    actor: &Actor,
-    command: WebhookCommand,
-) -> Result<Outcome, Stop> {
-    match command {
-        WebhookCommand::Put(wish) => put_webhook(city, stamp, actor, wish),
-        WebhookCommand::Change(wish) => change_webhook(city, stamp, actor, wish),
-        WebhookCommand::Rotate(wish) => rotate_webhook(city, stamp, actor, wish),
-        WebhookCommand::Drop(wish) => drop_webhook(city, stamp, actor, wish),
-        WebhookCommand::Replay(wish) => replay_webhook(city, stamp, actor, wish),
-        WebhookCommand::Record(wish) => record_deliveries(city, stamp, actor, wish),
-        WebhookCommand::End(wish) => end_webhook(city, stamp, actor, wish),
-    }
+    /// Webhook that the command is about.
+    pub fn webhook_id(&self) -> WebhookId;
+    pub(crate) fn reason(&self) -> Option<&str>;
+    pub(crate) fn decide(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<Outcome, Stop>;
 }

@@ -14,12 +14,15 @@ pub use payment_method::{
 };
 
 use crate::authority::person;
+use crate::command_table::commands;
 use crate::entry::{Actor, Stamp};
 use crate::ids::{AccountId, AddressId, PaymentMethodId};
+use crate::level::Level;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::view::View;
 use serde::{Deserialize, Serialize};
+use std::borrow::Borrow;
 use std::sync::Arc;
 
 /// Everything that one person has saved. A person who saved nothing has no record.
@@ -71,16 +74,41 @@ pub struct ChangeBelongings {
     pub change: BelongingsChange,
 }
 
-/// One change of the saved addresses, favourites or payment methods.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum BelongingsChange {
-    AddAddress(AddAddress),
-    ChangeAddress(ChangeAddress),
-    DropAddress(DropAddress),
-    SetFavourite(SetFavourite),
-    AddPaymentMethod(AddPaymentMethod),
-    PreferPaymentMethod(PreferPaymentMethod),
-    DropPaymentMethod(DropPaymentMethod),
+impl ChangeBelongings {
+    /// Name of the contained change for logs, metrics and the audit chain.
+    pub fn name(&self) -> &'static str {
+        self.change.name()
+    }
+}
+
+/// Lets the row in `OwnCommand` take its columns from the contained change.
+impl Borrow<BelongingsChange> for ChangeBelongings {
+    fn borrow(&self) -> &BelongingsChange {
+        &self.change
+    }
+}
+
+commands! {
+    /// One change of the saved addresses, favourites or payment methods.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum BelongingsChange {
+        AddAddress(c: AddAddress) = "add_address", since Level::ONE => Ok(c.apply(stamp, all)?);
+        ChangeAddress(c: ChangeAddress) = "change_address", since Level::ONE
+            => Ok(c.apply(stamp, all)?);
+        DropAddress(c: DropAddress) = "drop_address", since Level::ONE => Ok(c.apply(all)?);
+        SetFavourite(c: SetFavourite) = "set_favourite", since Level::ONE => c.apply(city, all);
+        AddPaymentMethod(c: AddPaymentMethod) = "add_payment_method", since Level::ONE
+            => Ok(c.apply(stamp, all)?);
+        PreferPaymentMethod(c: PreferPaymentMethod) = "prefer_payment_method", since Level::ONE
+            => Ok(c.apply(all)?);
+        DropPaymentMethod(c: DropPaymentMethod) = "drop_payment_method", since Level::ONE
+            => Ok(c.apply(all)?);
+    }
+
+    pub(crate) fn subject(&self) -> Option<String>;
+    pub(crate) fn reason(&self) -> Option<&str>;
+    fn decide(city: &impl View, stamp: &Stamp, all: &mut Belongings)
+        -> Result<ChangeResult, Stop>;
 }
 
 /// Effect of a command on a person's saved addresses, favourites or payment methods: a change, or
@@ -104,15 +132,7 @@ pub(super) fn change_belongings(
     }
     let found = city.belongings(account_id)?;
     let mut all = found.map_or_else(|| Belongings::none(account_id), Arc::unwrap_or_clone);
-    let step = match change {
-        BelongingsChange::AddAddress(wish) => wish.apply(stamp, &mut all)?,
-        BelongingsChange::ChangeAddress(wish) => wish.apply(stamp, &mut all)?,
-        BelongingsChange::DropAddress(wish) => wish.apply(&mut all)?,
-        BelongingsChange::SetFavourite(wish) => wish.apply(city, &mut all)?,
-        BelongingsChange::AddPaymentMethod(wish) => wish.apply(stamp, &mut all)?,
-        BelongingsChange::PreferPaymentMethod(wish) => wish.apply(&mut all)?,
-        BelongingsChange::DropPaymentMethod(wish) => wish.apply(&mut all)?,
-    };
+    let step = change.decide(city, stamp, &mut all)?;
     match step {
         ChangeResult::Changed => {
             all.revision = stamp.index;

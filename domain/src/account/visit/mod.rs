@@ -14,8 +14,10 @@ pub use record::RecordVisit;
 pub use revocation::*;
 
 use super::Account;
+use crate::command_table::{commands, text};
 use crate::entry::{Actor, Stamp};
 use crate::ids::{AccountId, CityNumber, SessionId};
+use crate::level::Level;
 use crate::outcome::{Outcome, Stop};
 use crate::sealed::Digest;
 use crate::view::View;
@@ -91,55 +93,31 @@ impl Account {
     }
 }
 
-/// Commands about people who use several cities.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum VisitCommand {
-    Record(RecordVisit),
-    Admit(Box<AdmitVisitor>),
-    Exchange(ExchangeToken),
-    Release(Box<ReleaseContact>),
-    Revocation(RevocationCommand),
-}
+commands! {
+    /// Commands about people who use several cities.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum VisitCommand {
+        Record(c: RecordVisit) = "record_visit", since Level::THREE, about text(c.account_id)
+            => record::record_visit(city, stamp, actor, &c);
+        // The operator who opens a closed city may be a visitor.
+        Admit(c: Box<AdmitVisitor>) = "admit_visitor", since Level::THREE, about text(c.home_id),
+            while_closed c.account.is_none() => admit::admit_visitor(city, stamp, actor, *c);
+        Exchange(c: ExchangeToken) = "exchange_token", since Level::THREE, about text(c.account_id),
+            while_closed true => exchange::exchange_token(city, stamp, actor, c);
+        Release(c: Box<ReleaseContact>) = "release_contact", since Level::THREE,
+            about text(c.owner.account_id) => link::release_contact(city, stamp, actor, *c);
+        Revocation(c: RevocationCommand) in RevocationCommand, while_closed true
+            => apply_revocation(city, stamp, actor, c);
+    }
 
-impl VisitCommand {
     /// Id of the account or session that the command is about, for the audit chain.
-    pub fn subject(&self) -> String {
-        match self {
-            Self::Record(c) => c.account_id.to_string(),
-            Self::Admit(c) => c.home_id.to_string(),
-            Self::Exchange(c) => c.account_id.to_string(),
-            Self::Release(c) => c.owner.account_id.to_string(),
-            Self::Revocation(c) => c.subject(),
-        }
-    }
-
-    /// Whether a closed city takes the command. The operator who opens it may be a visitor.
-    pub(crate) fn is_needed_while_closed(&self) -> bool {
-        match self {
-            Self::Admit(c) => c.account.is_none(),
-            Self::Exchange(_) | Self::Revocation(_) => true,
-            Self::Record(_) | Self::Release(_) => false,
-        }
-    }
+    pub fn subject(&self) -> String;
+    pub(crate) fn reason(&self) -> Option<&str>;
+    pub(crate) fn decide(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<Outcome, Stop>;
 }
 
 impl From<VisitCommand> for crate::Command {
     fn from(command: VisitCommand) -> Self {
         Self::Access(Box::new(crate::access::AccessCommand::Visit(command)))
-    }
-}
-
-pub(crate) fn apply_visit(
-    city: &impl View,
-    stamp: &Stamp,
-    actor: &Actor,
-    command: VisitCommand,
-) -> Result<Outcome, Stop> {
-    match command {
-        VisitCommand::Record(wish) => record::record_visit(city, stamp, actor, &wish),
-        VisitCommand::Admit(wish) => admit::admit_visitor(city, stamp, actor, *wish),
-        VisitCommand::Exchange(wish) => exchange::exchange_token(city, stamp, actor, wish),
-        VisitCommand::Release(wish) => link::release_contact(city, stamp, actor, *wish),
-        VisitCommand::Revocation(wish) => apply_revocation(city, stamp, actor, wish),
     }
 }

@@ -67,7 +67,7 @@ fn new_command_does_not_belong_to_a_released_level() {
         };
         assert!(
             level.0 > newest.level,
-            "`{name}` is new, but level {level} is released: see domain/src/command_levels.rs"
+            "`{name}` is new, but level {level} is released: give its row the open level"
         );
     }
 }

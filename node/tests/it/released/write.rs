@@ -226,13 +226,11 @@ fn has_every_command(data: &Path) {
 #[test]
 fn every_command_can_be_searched_for_in_the_audit_chain() {
     let listed: Vec<_> = command_names().into_iter().collect();
-    assert_eq!(listed, api::commands::COMMANDS, "list them in api/src/commands.rs");
+    assert_eq!(listed, api::commands::COMMANDS, "a table is not nested in `Command`");
 }
 
 /// Names of all commands, read from the source code.
 pub(super) fn command_names() -> BTreeSet<String> {
-    const NAMED: &str = "for logs, metrics and the audit chain.";
-    const TABLE: &str = "\nnames! {";
     let mut folders = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("../domain/src")];
     let mut names = BTreeSet::new();
     while let Some(folder) = folders.pop() {
@@ -243,11 +241,9 @@ pub(super) fn command_names() -> BTreeSet<String> {
                 continue;
             }
             let text = fs::read_to_string(path).unwrap();
-            for (begins, ends) in [(NAMED, "\n    }"), (TABLE, "\n}")] {
-                let Some((_, rest)) = text.split_once(begins) else { continue };
-                let body = rest.split(ends).next().unwrap_or_default();
-                names.extend(body.split('"').skip(1).step_by(2).map(str::to_owned));
-            }
+            let Some((_, rest)) = text.split_once("\ncommands! {") else { continue };
+            let rows = rest.split("\n}").next().unwrap().split("= \"").skip(1);
+            names.extend(rows.map(|row| row.split('"').next().unwrap().to_owned()));
         }
     }
     names

@@ -100,6 +100,9 @@ fn of_file(file: &Source, all: &[&Source]) -> Vec<StoredType> {
                 notes.extend(serde_notes(&file.text[keyword..end], &code[keyword..end]));
                 Vec::new()
             }
+            Some(close) if is_command_table(&code[..at]) => {
+                commands(&file.text[end + 1..close - 1], &code[end + 1..close - 1])
+            }
             Some(close) if code[end + 1..].trim_start().starts_with('$') => {
                 let _ = close;
                 table_around(file, at, all)
@@ -117,6 +120,24 @@ fn members(text: &str, code: &str) -> Vec<Member> {
     for piece in split(text, code) {
         let at = piece.as_ptr() as usize - text.as_ptr() as usize;
         member(piece, &code[at..at + piece.len()], &mut found);
+    }
+    found
+}
+
+/// Whether the type after this code is the enum of the macro `commands!`.
+fn is_command_table(before: &str) -> bool {
+    before.trim_end().ends_with("\ncommands! {")
+}
+
+/// Reads the variants in a table of commands. The columns of a row begin with `=` or `in`, and it
+/// ends with a semicolon.
+fn commands(text: &str, code: &str) -> Vec<Member> {
+    let (mut found, mut from) = (Vec::new(), 0);
+    for row in code.split_inclusive(";\n") {
+        let columns = ["= ", ") in "].iter().filter_map(|start| row.find(start)).min();
+        let end = from + columns.unwrap_or(row.len());
+        member(&text[from..end], &code[from..end], &mut found);
+        from += row.len();
     }
     found
 }
@@ -256,6 +277,18 @@ facts! {
     Came = "came" { id: Id }
     Went = "went" { id: Id, at: u8 }
 }
+
+commands! {
+    /// An order.
+    #[derive(Serialize)]
+    pub enum Order {
+        Go(c: [u8; 2]) = "go", since Level::ONE => go(c);
+        /// With fields.
+        Wait { days: u8 } = "wait", since Level::TWO,
+            about Some(format!("{days}")) => { wait(days) };
+        Other(c: Box<Other>) in Other => c.decide();
+    }
+}
 "#;
 
     #[test]
@@ -276,6 +309,11 @@ Fact
   Went
   Went.id
   Went.at
+Order
+  Go
+  Wait
+  Wait.days
+  Other
 Thing
   id
   more: default, skip_serializing_if = \"Option::is_none\"

@@ -17,8 +17,10 @@ pub(crate) use outbox::{read_again, with_outbox};
 use super::VisitCommand;
 use crate::account::Account;
 use crate::authority::require_system;
+use crate::command_table::{commands, text};
 use crate::entry::{Actor, Stamp};
 use crate::ids::{AccountId, CityNumber};
+use crate::level::Level;
 use crate::moderation::Ban;
 use crate::outcome::{Outcome, Stop};
 use crate::sealed::Digest;
@@ -92,40 +94,30 @@ impl Account {
     }
 }
 
-/// Commands that follow from a change in another city.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum RevocationCommand {
-    /// Deletes an outbox record, unless it has changed since `revision`.
-    Confirm {
-        city: CityNumber,
-        account_id: AccountId,
-        revision: u64,
-    },
-    Follow(Box<FollowHome>),
-    LogOut(LogOutAtHome),
-    /// Makes the restored city `own` and each of `others` read all visitors from each other again.
-    ReadAll {
-        own: CityNumber,
-        others: Vec<CityNumber>,
-    },
-    /// Makes the city `own` read all its visitors from a `home` that was restored.
-    ReadVisitors {
-        own: CityNumber,
-        home: CityNumber,
-    },
-}
-
-impl RevocationCommand {
-    /// Id of the account or number of the city that the command is about, for the audit chain.
-    pub fn subject(&self) -> String {
-        match self {
-            Self::Confirm { account_id, .. } => account_id.to_string(),
-            Self::Follow(c) => c.account_id.to_string(),
-            Self::LogOut(c) => c.account_id.to_string(),
-            Self::ReadAll { own, .. } => own.to_string(),
-            Self::ReadVisitors { home, .. } => home.to_string(),
-        }
+commands! {
+    /// Commands that follow from a change in another city.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum RevocationCommand {
+        /// Deletes an outbox record, unless it has changed since `revision`.
+        Confirm { city: CityNumber, account_id: AccountId, revision: u64 } = "confirm_revocation",
+            since Level::THREE, about text(account_id)
+            => Ok(outbox::confirm(view, stamp, (city, account_id), revision)?);
+        Follow(c: Box<FollowHome>) = "follow_home", since Level::THREE, about text(c.account_id)
+            => Ok(follow::follow_home(view, stamp, &c)?);
+        LogOut(c: LogOutAtHome) = "log_out_at_home", since Level::THREE, about text(c.account_id)
+            => Ok(logout::log_out_at_home(view, stamp, &c)?);
+        /// Makes the restored city `own` and each of `others` read all visitors from each other again.
+        ReadAll { own: CityNumber, others: Vec<CityNumber> } = "read_all_visitors",
+            since Level::THREE, about text(own) => Ok(outbox::read_all(view, stamp, own, &others)?);
+        /// Makes the city `own` read all its visitors from a `home` that was restored.
+        ReadVisitors { own: CityNumber, home: CityNumber } = "read_visitors", since Level::THREE,
+            about text(home) => Ok(outbox::read_visitors(view, stamp, own, home)?);
     }
+
+    /// Id of the account or number of the city that the command is about, for the audit chain.
+    pub fn subject(&self) -> String;
+    pub(crate) fn reason(&self) -> Option<&str>;
+    fn decide(view: &impl View, stamp: &Stamp) -> Result<Outcome, Stop>;
 }
 
 impl From<RevocationCommand> for crate::Command {
@@ -141,15 +133,5 @@ pub(crate) fn apply_revocation(
     command: RevocationCommand,
 ) -> Result<Outcome, Stop> {
     require_system(actor)?;
-    Ok(match command {
-        RevocationCommand::Confirm { city: reader, account_id, revision } => {
-            outbox::confirm(city, stamp, (reader, account_id), revision)?
-        }
-        RevocationCommand::Follow(wish) => follow::follow_home(city, stamp, &wish)?,
-        RevocationCommand::LogOut(wish) => logout::log_out_at_home(city, stamp, &wish)?,
-        RevocationCommand::ReadAll { own, others } => outbox::read_all(city, stamp, own, &others)?,
-        RevocationCommand::ReadVisitors { own, home } => {
-            outbox::read_visitors(city, stamp, own, home)?
-        }
-    })
+    command.decide(city, stamp)
 }
