@@ -1,12 +1,12 @@
 //! Checks permissions. A token proves only who somebody is. Their roles and bans are read from the
 //! state when a command is applied, so a change of them takes effect with the next log entry.
 
+use crate::Rule;
 use crate::account::{OperatorRole, StaffRole};
 use crate::command::Command;
 use crate::entry::{Actor, Stamp};
 use crate::ids::{AccountId, CourierId, RestaurantId};
 use crate::key;
-use crate::level::Level;
 use crate::outcome::Stop;
 use crate::rejection::Rejection;
 use crate::view::{Unreadable, View};
@@ -165,7 +165,7 @@ pub(crate) fn may_have_programs(
     actor: &Actor,
     restaurant_id: Option<RestaurantId>,
 ) -> Result<(), Stop> {
-    let restaurant = match restaurant_id.filter(|_| stamp.level >= Level::TWO) {
+    let restaurant = match restaurant_id.filter(|_| stamp.level.has(Rule::ApprovalBeforePrograms)) {
         Some(id) => city.restaurant(id)?,
         None => None,
     };
@@ -191,7 +191,7 @@ pub(crate) fn is_own_matter(
     actor: &Actor,
     concerned: &[AffectedParty],
 ) -> Result<bool, Unreadable> {
-    let judge = match person(actor).filter(|_| stamp.level >= Level::TWO) {
+    let judge = match person(actor).filter(|_| stamp.level.has(Rule::NoJudgeInOwnCase)) {
         Some(account_id) => city.account(account_id)?,
         None => None,
     };

@@ -1,12 +1,12 @@
 //! Daily upload limits for each person. Uploads go through the Raft log to the disk of every node,
 //! so people and restaurants that wait for approval get only a customer's limit.
 
+use crate::Rule;
 use crate::account::Account;
 use crate::authority::person;
 use crate::command::Command;
 use crate::entry::{Actor, Stamp};
 use crate::fraud::{Trace, TraceKey};
-use crate::level::Level;
 use crate::limits::{
     BYTES_A_DAY, BYTES_A_DAY_OF_COURIER, BYTES_A_DAY_OF_STAFF, PICTURES_A_DAY,
     PICTURES_A_DAY_OF_COURIER, PICTURES_A_DAY_OF_STAFF,
@@ -184,7 +184,8 @@ pub(crate) fn counted(
     mut outcome: Outcome,
 ) -> Result<Outcome, Stop> {
     let is_new = matches!(outcome.verdict, Verdict::Yes { changed: true, .. });
-    let by = person(actor).filter(|_| is_new && bytes > 0 && stamp.level >= Level::TWO);
+    let by =
+        person(actor).filter(|_| is_new && bytes > 0 && stamp.level.has(Rule::DailyUploadLimits));
     let account = match by {
         Some(account_id) => city.account(account_id)?,
         None => None,

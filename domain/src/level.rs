@@ -5,8 +5,7 @@
 //! program that supports it. A level applies to:
 //!
 //! - a command, or a new field of an old one: [`Command::since`](crate::Command::since);
-//! - a changed decision of an old command: `if stamp.level >= Level::TWO { new } else { old }`.
-//!   The old rule stays, because nodes apply old entries again when they start;
+//! - a changed decision of an old command: [`Rule`](crate::Rule);
 //! - a new kind of event or record: only commands of its level write it.
 
 use crate::account::OperatorRole;

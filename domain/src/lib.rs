@@ -128,6 +128,7 @@ pub mod refund;
 mod rejection;
 pub mod restaurant;
 pub mod role;
+mod rule;
 pub mod sales;
 #[cfg(any(test, feature = "script"))]
 pub mod script;
@@ -151,4 +152,5 @@ pub use event::Event;
 pub use level::Level;
 pub use outcome::{Outcome, Verdict, Write};
 pub use rejection::{BasketProblem, PayoutProblem, Rejection};
+pub use rule::Rule;
 pub use view::{OrderOwner, RecordResult, Unreadable, View};

@@ -10,6 +10,7 @@ use api::server::{
 use api::version::VERSION;
 use cluster_config::{Config, NoticeAdapter};
 use domain::Level;
+use domain::Rule;
 use domain::ids::CityNumber;
 use geo_index::{Area, MAX_HALF_SIDE_M};
 use node_outbound::notices::{Language, ProviderSecrets, Providers};
@@ -111,7 +112,8 @@ pub(crate) fn providers(
         twilio_token: read(of.twilio.as_ref().map(|twilio| &*twilio.token_file))?,
         push_seed: *keys.push_seed(),
     };
-    let can_count = move || Level::of(&reader.view()).is_ok_and(|level| level >= Level::THREE);
+    let can_count =
+        move || Level::of(&reader.view()).is_ok_and(|level| level.has(Rule::PhoneNotices));
     Providers::new(config, facts, secrets, can_count)
 }
 

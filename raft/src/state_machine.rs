@@ -18,7 +18,7 @@ use crate::wire::{self, proto};
 use crate::world::blocking;
 use domain::mutant::{Mutant, is_planted};
 use domain::time::Timestamp;
-use domain::{Level, Proposal, Stamp, Verdict};
+use domain::{Level, Proposal, Rule, Stamp, Verdict};
 use futures_util::{Stream, StreamExt};
 use openraft::alias::{SnapshotOf, StoredMembershipOf};
 use openraft::entry::RaftEntry;
@@ -109,7 +109,7 @@ impl StateMachine {
         let mut members = wire::stored(now);
         // The first release does not store the highest id. Below level 2, all nodes must have the
         // same state as it.
-        if Level::of(batch).map_err(io::Error::other)? >= Level::TWO {
+        if Level::of(batch).map_err(io::Error::other)?.has(Rule::HighestNodeId) {
             let before = before.map_or_else(|| self.members(), Ok)?;
             members.highest_node = highest_node(&before).max(highest_node(&members));
         }

@@ -11,7 +11,7 @@ use crate::row::RowKey;
 use crate::view::account_id;
 use domain::order::OrderState;
 use domain::records::*;
-use domain::{OrderOwner, RecordResult, Unreadable, View};
+use domain::{OrderOwner, RecordResult, Rule, Unreadable, View};
 use std::sync::Arc;
 
 /// The largest number of records in a page.
@@ -73,6 +73,14 @@ pub struct Assignments {
 }
 
 impl CityView {
+    /// Whether the city has reached the feature level of this rule.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn has_rule(&self, rule: Rule) -> Result<bool, Error> {
+        Ok(self.level()?.is_some_and(|raised| raised.level.has(rule)))
+    }
+
     pub(crate) fn moment(&self) -> &EngineSnapshot<'_> {
         self.committed.moment()
     }

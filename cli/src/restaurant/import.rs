@@ -22,6 +22,7 @@ use api::menus::MenuInput;
 use api::restaurants::Profile;
 use api::texts::{escape_for_terminal, shown_lines};
 use domain::Level;
+use domain::Rule;
 use domain::ids::{CityNumber, RestaurantId};
 use domain::position::Position;
 use indicatif::{ProgressBar, ProgressStyle};
@@ -211,7 +212,7 @@ impl Import {
         let sent = match city {
             None => Ok(()),
             Some((city, status)) => {
-                if status.level.is_none_or(|level| Level(level) < Level::THREE) {
+                if status.level.is_none_or(|level| !Level(level).has(Rule::StatedAllergens)) {
                     let samples = entries.iter_mut().filter(|entry| entry.profile.sample);
                     samples.for_each(|entry| menu_sample::remove_no_allergens(&mut entry.menu));
                 }

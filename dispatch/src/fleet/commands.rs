@@ -9,7 +9,7 @@ use domain::delivery::{
 };
 use domain::ids::{CourierId, DeliveryId};
 use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
-use domain::{Command, Level};
+use domain::{Command, Level, Rule};
 use std::collections::BTreeSet;
 
 /// Age up to which an offer may be withdrawn. Later the courier is probably reading it.
@@ -70,10 +70,10 @@ impl Fleet {
                     let Some((first, _)) = deliveries.first() else { continue };
                     due.keep(&[courier], self.give(courier, *first, level, false));
                 }
-                Intent::Swap(swap) if level >= Level::TWO => {
+                Intent::Swap(swap) if level.has(Rule::PlannedDispatch) => {
                     due.keep(&[swap.sides[0].0, swap.sides[1].0], self.swap(&swap));
                 }
-                Intent::Withdraw(withdraw) if level >= Level::TWO => {
+                Intent::Withdraw(withdraw) if level.has(Rule::PlannedDispatch) => {
                     due.keep(&[withdraw.courier], self.withdraw(&withdraw, now));
                 }
                 Intent::Suggest(suggest) => self.suggest(&suggest, now),
@@ -120,7 +120,7 @@ impl Fleet {
             return None;
         }
         let fence = delivery.fence;
-        if level < Level::TWO {
+        if !level.has(Rule::PlannedDispatch) {
             return Some(Command::OfferDelivery(OfferDelivery { delivery_id, courier_id, fence }));
         }
         let unasked = is_addition && work.record.auto_accept;

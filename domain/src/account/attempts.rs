@@ -9,6 +9,7 @@
 
 use super::Account;
 use super::code::{CodePurpose, OneTimeCode, SendCode, UseCode, send_code, use_code};
+use crate::Rule;
 use crate::command_table::commands;
 use crate::deadline::{Deadline, Due};
 use crate::entry::{Actor, Stamp};
@@ -185,7 +186,7 @@ pub(crate) fn may_use_password(
     account: &Account,
     from: Option<Digest>,
 ) -> Result<(), Stop> {
-    if stamp.level < Level::TWO {
+    if !stamp.level.has(Rule::LockoutByNetwork) {
         return Ok(());
     }
     match password_locked_until(city, account.login, from, stamp.at)? {

@@ -8,6 +8,7 @@ use super::sign_up::{SignUp, create_account};
 use super::unverified::{self, UnverifiedLimit};
 use super::visit::link::end_unproven_link;
 use super::{Account, NO_REQUEST};
+use crate::Rule;
 use crate::entry::Stamp;
 use crate::event::Event;
 use crate::field;
@@ -121,7 +122,7 @@ pub(crate) fn send_code(
     stamp: &Stamp,
     command: SendCode,
 ) -> Result<Outcome, Stop> {
-    if stamp.level >= Level::TWO {
+    if stamp.level.has(Rule::CodeLimitsByNetwork) {
         return send_code_to(city, stamp, command);
     }
     let SendCode { login, purpose, code, .. } = command;

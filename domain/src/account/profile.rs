@@ -1,5 +1,6 @@
 //! Changes the name, the language and the phone number of a person.
 
+use crate::Rule;
 use crate::authority::person;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
@@ -75,7 +76,7 @@ pub(crate) fn change_profile(
     let renamed = account.name != before.name;
     let mut changes = Changes::new(stamp);
     changes.write(Write::Account(Arc::new(account)));
-    if renamed && stamp.level >= Level::TWO {
+    if renamed && stamp.level.has(Rule::RenameEvent) {
         changes.event(Event::AccountRenamed { account_id });
     }
     Ok(changes.yes())

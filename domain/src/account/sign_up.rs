@@ -2,11 +2,11 @@
 //! one account, even if sign-ups reach several nodes at once.
 
 use super::{Account, Attempts};
+use crate::Rule;
 use crate::entry::Stamp;
 use crate::event::Event;
 use crate::field;
 use crate::ids::AccountId;
-use crate::level::Level;
 use crate::limits::{LOCALE_LETTERS, NAME_LETTERS};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
@@ -47,7 +47,7 @@ pub(crate) fn sign_up(city: &impl View, stamp: &Stamp, command: SignUp) -> Resul
     }
     let account = create_account(city, stamp, command)?;
     let mut changes = Changes::new(stamp);
-    if stamp.level >= Level::TWO
+    if stamp.level.has(Rule::SignUpClearsWrongPasswords)
         && let Some(attempts) = city.attempts(account.login)?
         && !attempts.wrong.is_empty()
     {

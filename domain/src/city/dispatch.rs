@@ -2,6 +2,7 @@
 //! feature level 3 on.
 
 use super::CityTerms;
+use crate::Rule;
 use crate::courier::{Courier, Vehicle};
 use crate::delivery::Delivery;
 use crate::field;
@@ -91,7 +92,7 @@ impl DispatchTerms {
 
     /// The terms that apply at a moment, from records that were already read.
     pub fn of(level: Level, terms: Option<&CityTerms>, at: Timestamp) -> Self {
-        if level < Level::THREE {
+        if !level.has(Rule::VehicleLimits) {
             return Self::unlimited();
         }
         terms.map(|terms| *terms.dispatch.at(at)).unwrap_or_default()

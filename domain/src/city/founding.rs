@@ -1,6 +1,7 @@
 //! Founds the city: the first entry of every log.
 
 use super::{City, Rules};
+use crate::Rule;
 use crate::account::sign_up::new_account;
 use crate::account::{OperatorRole, SignUp};
 use crate::authority::require_system;
@@ -10,7 +11,6 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::CityNumber;
-use crate::level::Level;
 use crate::limits::{NAME_LETTERS, OFFER_MS, RULE_MS};
 use crate::money::Currency;
 use crate::outcome::{Changes, Outcome, Stop, Write};
@@ -67,7 +67,7 @@ pub(crate) fn found_city(
     account.operator = Some(OperatorRole::Operator);
 
     let mut changes = Changes::new(stamp);
-    if stamp.level >= Level::THREE {
+    if stamp.level.has(Rule::Books) {
         changes.write(Write::Books(Arc::new(Books::of_new_city(stamp.at, &wanted.time_zone))));
     }
     changes.write(Write::City(Arc::new(wanted)));

@@ -2,6 +2,7 @@
 //! orders, messages and payments are old, and the people in them are real.
 
 use super::lost_key::{RecoverContact, ReplaceLostKey, recover_contact, replace_lost_key};
+use crate::Rule;
 use crate::account::OperatorRole;
 use crate::account::erase::erase;
 use crate::authority::{require_operator, require_system};
@@ -69,7 +70,7 @@ commands! {
 fn begin(city: &impl View, stamp: &Stamp, actor: &Actor, kept: u64) -> Result<Outcome, Stop> {
     require_system(actor)?;
     let mut restored = Arc::unwrap_or_clone(city.city()?.ok_or(Rejection::CityUnknown)?);
-    let at = (stamp.level >= Level::THREE).then_some(stamp.at);
+    let at = (stamp.level.has(Rule::Books)).then_some(stamp.at);
     restored.restored = Some(LastRestore { kept, from: stamp.index, closed: true, at });
     let mut changes = Changes::new(stamp);
     changes.write(Write::City(Arc::new(restored)));
@@ -117,7 +118,9 @@ pub(crate) fn require_open(
     actor: &Actor,
     command: &Command,
 ) -> Result<(), Stop> {
-    if stamp.level < Level::TWO || !city.city()?.is_some_and(|city| city.is_closed()) {
+    if !stamp.level.has(Rule::ClosedAfterRestore)
+        || !city.city()?.is_some_and(|city| city.is_closed())
+    {
         return Ok(());
     }
     // API keys are used by programs, which must wait even if an operator has created the key.

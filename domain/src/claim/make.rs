@@ -1,6 +1,7 @@
 //! Creates claims of customers.
 
 use super::{Claim, ClaimKind, ClaimLine, ClaimStatus};
+use crate::Rule;
 use crate::authority::person;
 use crate::deadline::Due;
 use crate::delivery::{DeliveryState, DeliveryStatus};
@@ -10,7 +11,6 @@ use crate::field;
 use crate::fraud::CounterKind;
 use crate::ids::{AccountId, ClaimId, OrderId};
 use crate::image::ImageHash;
-use crate::level::Level;
 use crate::limits::{
     BASKET_LINES, CLAIM_PHOTOS, CLAIM_WITHIN_MS, LATE_MS, ORDER_CLAIMS, QUALITY_WAIT_MS,
 };
@@ -204,7 +204,7 @@ fn kitchen_was_late(case: &OrderCase) -> bool {
     if order.was_rescued() {
         return false;
     }
-    if case.level() >= Level::THREE && found < order.ready_at {
+    if case.level().has(Rule::BlameByPlan) && found < order.ready_at {
         return case
             .delivery()
             .is_some_and(|it| kitchen_delay_ms(order, it, case.at()) > QUALITY_WAIT_MS);

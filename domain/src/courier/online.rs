@@ -2,6 +2,7 @@
 
 use super::shift::check_end;
 use super::{Courier, Vehicle};
+use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{is_courier, require_operator};
 use crate::delivery::release::release_at_shift_end;
@@ -68,7 +69,7 @@ pub(crate) fn set_courier_online(
         }
         courier.vehicle = vehicle;
         // An open offer was made for the load and range of the other vehicle.
-        if stamp.level >= Level::THREE {
+        if stamp.level.has(Rule::VehicleLimits) {
             (changes, courier) = withdraw_offer(city, changes, courier)?;
         }
     }

@@ -2,6 +2,7 @@
 
 use super::take::{TakeDelivery, take_delivery};
 use super::{DeliveryStatus, PassReason};
+use crate::Rule;
 use crate::authority::require_courier;
 use crate::city::DispatchTerms;
 use crate::courier::Courier;
@@ -9,7 +10,6 @@ use crate::deadline::{Deadline, Due};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::ids::{CourierId, DeliveryId, OrderId};
-use crate::level::Level;
 use crate::mutant::{Mutant, is_planted};
 use crate::order::case::OrderCase;
 use crate::outcome::{Outcome, Stop};
@@ -51,7 +51,7 @@ pub(crate) fn take_offer(
     if current && delivery.was_just_missed_by(courier_id) {
         return take_delivery(city, stamp, actor, TakeDelivery { courier_id, order_id });
     }
-    let may_be_late = stamp.level >= Level::THREE;
+    let may_be_late = stamp.level.has(Rule::RepeatedOffers);
     match delivery.status {
         DeliveryStatus::Offering { courier_id: asked, expires_at, .. }
             if asked == courier_id && current && (may_be_late || stamp.at < expires_at) => {}
@@ -115,7 +115,8 @@ pub(crate) fn decline_offer(
         return Ok(case.yes());
     }
     if !asked || !current {
-        let has_it = stamp.level >= Level::THREE && delivery.status.holder() == Some(courier_id);
+        let has_it =
+            stamp.level.has(Rule::RepeatedOffers) && delivery.status.holder() == Some(courier_id);
         // A repeated refusal is accepted, whatever has happened to the delivery since.
         return Err(if delivery.was_passed_by(courier_id) && !has_it {
             Stop::Repeated(delivery.revision)
@@ -174,7 +175,7 @@ impl OrderCase {
     fn count_answer(&mut self, accepted: bool) {
         let asked = self.delivery().zip(self.courier());
         let again = asked.is_some_and(|(delivery, courier)| delivery.pass_of(courier.id).is_some());
-        if self.level() >= Level::TWO && (accepted || !again) {
+        if self.level().has(Rule::CountedAnswers) && (accepted || !again) {
             self.change_courier(|courier| courier.answers.count(accepted));
         }
     }

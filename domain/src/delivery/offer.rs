@@ -1,6 +1,7 @@
 //! Offers deliveries to couriers.
 
 use super::{Delivery, DeliveryStatus};
+use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{is_operator, is_system};
 use crate::city::DispatchTerms;
@@ -9,7 +10,6 @@ use crate::deadline::Due;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::ids::{CourierId, DeliveryId, OfferId};
-use crate::level::Level;
 use crate::limits::OFFER_MS;
 use crate::order::case::OrderCase;
 use crate::outcome::{Outcome, Stop};
@@ -42,7 +42,7 @@ pub(crate) fn offer_delivery(
     if by_operator && !is_operator(city, actor, OperatorRole::Support)? {
         return Err(Rejection::Forbidden.into());
     }
-    let insists = by_operator && stamp.level >= Level::TWO;
+    let insists = by_operator && stamp.level.has(Rule::OperatorsInsist);
     let delivery = city.delivery(delivery_id)?.ok_or(Rejection::DeliveryUnknown)?;
     let courier = city.courier(courier_id)?.ok_or(Rejection::CourierUnknown)?;
     let is_with_them = insists && delivery.status.busy_with() == Some(courier_id);

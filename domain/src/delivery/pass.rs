@@ -4,9 +4,9 @@
 //! while, so everybody else who can take the delivery comes first.
 
 use super::{Delivery, DeliveryPairing, DeliveryStatus};
+use crate::Rule;
 use crate::entry::Stamp;
 use crate::ids::{CourierId, DeliveryId};
-use crate::level::Level;
 use crate::order::case::OrderCase;
 use crate::outcome::{Outcome, Stop};
 use crate::rejection::Rejection;
@@ -122,7 +122,7 @@ impl OrderCase {
         let (at, level) = (self.at(), self.level());
         self.change_delivery(|delivery| {
             delivery.declined_by.insert(courier_id);
-            if level < Level::THREE {
+            if !level.has(Rule::RepeatedOffers) {
                 return;
             }
             let before = delivery.pass_of(courier_id).copied();
@@ -144,7 +144,7 @@ impl OrderCase {
     pub(super) fn turn_to(&mut self, courier_id: CourierId) {
         let (now, level) = (self.at(), self.level());
         self.change_delivery(|delivery| {
-            if level >= Level::THREE && delivery.declined_by.remove(&courier_id) {
+            if level.has(Rule::RepeatedOffers) && delivery.declined_by.remove(&courier_id) {
                 delivery.declined_by = delivery.barred(now);
             }
         });

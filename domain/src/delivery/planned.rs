@@ -12,6 +12,7 @@ use super::rescue::{RescueDelivery, rescue_delivery};
 use super::search::report_nobody_left;
 use super::take::{TakeDelivery, take_delivery};
 use super::{Delivery, DeliveryState, DeliveryStatus};
+use crate::Rule;
 use crate::authority::require_system;
 use crate::city::DispatchTerms;
 use crate::command_table::{commands, text};
@@ -257,7 +258,7 @@ fn swap(city: &impl View, stamp: &Stamp, sides: [DeliveryPairing; 2]) -> Result<
         let mut taker = Courier::clone(taker);
         taker.carrying.remove(&given.id);
         let misfit = DispatchTerms::at(city, stamp.at)?.misfit(city, &taker, taken, None)?;
-        if stamp.level >= Level::THREE && misfit.is_some() {
+        if stamp.level.has(Rule::VehicleLimits) && misfit.is_some() {
             return Err(Rejection::NotOfferable.into());
         }
         let courier_id = taker.id;

@@ -2,6 +2,7 @@
 
 use super::planned::awaits_pickup;
 use super::{DeliveryPairing, DeliveryState, DeliveryStatus, PassReason};
+use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{is_operator, is_system, require_courier};
 use crate::courier::Courier;
@@ -9,7 +10,6 @@ use crate::deadline::Deadline;
 use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::{CourierId, DeliveryId, OrderId};
-use crate::level::Level;
 use crate::limits::{NO_PROGRESS_MS, TEXT_LETTERS};
 use crate::order::case::OrderCase;
 use crate::outcome::{Changes, Outcome, Stop};
@@ -187,7 +187,7 @@ pub(crate) fn release_at_shift_end(
     mut courier: Courier,
     mut by_courier: bool,
 ) -> Result<(Changes, Courier), Unreadable> {
-    if changes.stamp().level >= Level::THREE {
+    if changes.stamp().level.has(Rule::StrandedDeliveries) {
         for delivery_id in courier.carrying.clone() {
             let mut case = OrderCase::of_courier(city, changes, delivery_id, courier)?;
             if case.delivery().is_some_and(awaits_pickup) && std::mem::take(&mut by_courier) {

@@ -1,11 +1,11 @@
 //! Searches for couriers: starts, ends and repeats the search.
 
 use super::{DeliveryState, DeliveryStatus, PassReason};
+use crate::Rule;
 use crate::deadline::{Deadline, Due};
 use crate::entry::Stamp;
 use crate::event::Event;
 use crate::ids::{CourierId, DeliveryId, OrderId};
-use crate::level::Level;
 use crate::limits::{COURIER_MISSING_MS, NO_PROGRESS_MS};
 use crate::order::case::OrderCase;
 use crate::outcome::{Outcome, Stop, Write};
@@ -57,7 +57,7 @@ impl OrderCase {
         let patience_ms = self.rules().no_courier_ms;
         let now = self.at();
         let from = ready_at.map(|ready_at| ready_at.max(now));
-        let keeps_promise = self.level() >= Level::THREE && from.is_some();
+        let keeps_promise = self.level().has(Rule::SearchOutlastsPromise) && from.is_some();
         let earliest = self.order().promised.to.plus_ms(PAST_PROMISE_MS.min(patience_ms));
         let moment = from.map(|from| from.plus_ms(patience_ms));
         let moment = moment.max(keeps_promise.then_some(earliest));
@@ -115,7 +115,7 @@ impl OrderCase {
             courier.carrying.insert(delivery_id);
         });
         self.search_until(None);
-        let assigned_at = (self.level() >= Level::THREE).then_some(self.at());
+        let assigned_at = (self.level().has(Rule::StrandedDeliveries)).then_some(self.at());
         self.change_delivery(|delivery| delivery.assigned_at = assigned_at);
         self.move_delivery(DeliveryStatus::Assigned { courier_id });
     }

@@ -1,6 +1,7 @@
 //! Stores uploaded images.
 
 use super::{Image, ImageHash, Variant};
+use crate::Rule;
 use crate::authority::person;
 use crate::bulk::{UploaderClass, next_hour};
 use crate::entry::{Actor, Stamp};
@@ -8,7 +9,6 @@ use crate::event::Event;
 use crate::field;
 use crate::fraud::{CountWindow, CounterKind, Trace, TraceKey};
 use crate::ids::AccountId;
-use crate::level::Level;
 use crate::limits::{
     IMAGE_BYTES, IMAGE_WIDTHS, PICTURES_A_DAY, PICTURES_A_DAY_OF_COURIER, PICTURES_A_DAY_OF_STAFF,
 };
@@ -58,7 +58,7 @@ pub(crate) fn put_image(
     let mut changes = Changes::new(stamp);
     trace.save(&mut changes);
     let revision = stamp.index;
-    let (stored_at, cold) = ((stamp.level >= Level::THREE).then_some(stamp.at), None);
+    let (stored_at, cold) = ((stamp.level.has(Rule::ColdStorage)).then_some(stamp.at), None);
     let image = Image { hash, owner, private, closed_for, variants, stored_at, cold, revision };
     changes.write(Write::Image(Arc::new(image)));
     changes.event(Event::ImagePut { hash });
@@ -69,7 +69,7 @@ pub(crate) fn put_image(
 /// node, so customers have a low limit.
 fn allowance(city: &impl View, stamp: &Stamp, owner: AccountId) -> Result<i64, Unreadable> {
     let Some(account) = city.account(owner)? else { return Ok(0) };
-    if stamp.level >= Level::TWO {
+    if stamp.level.has(Rule::DailyUploadLimits) {
         return Ok(UploaderClass::of(city, &account)?.pictures_a_day());
     }
     let keeps_menus = account.operator.is_some() || !account.staff.is_empty();

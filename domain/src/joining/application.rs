@@ -1,6 +1,7 @@
 //! Rejects applications of restaurants and couriers, and lets them apply again.
 
 use super::save_restaurant;
+use crate::Rule;
 use crate::account::{OperatorRole, StaffRole};
 use crate::authority::{require_courier, require_operator, require_staff};
 use crate::courier::{Courier, Vehicle};
@@ -8,7 +9,6 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{CourierId, RestaurantId};
-use crate::level::Level;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::restaurant::Restaurant;
@@ -28,7 +28,7 @@ pub enum ApplicationDecision {
 impl ApplicationDecision {
     /// The decision to store with an approval. `None` below feature level 3.
     pub(crate) fn approval(stamp: &Stamp) -> Option<Self> {
-        (stamp.level >= Level::THREE).then_some(Self::Approved)
+        (stamp.level.has(Rule::Applications)).then_some(Self::Approved)
     }
 
     /// The encrypted reason of a rejection. `None` for an approval.

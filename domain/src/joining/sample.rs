@@ -1,12 +1,12 @@
 //! Ends the mark `sample` of a restaurant whose menu an import has invented.
 
 use super::save_restaurant;
+use crate::Rule;
 use crate::account::StaffRole;
 use crate::authority::{person, require_staff};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::ids::RestaurantId;
-use crate::level::Level;
 use crate::menu::Menu;
 use crate::outcome::{Outcome, Stop};
 use crate::rejection::Rejection;
@@ -43,7 +43,8 @@ pub(crate) fn is_replaced(
     menu: &Menu,
 ) -> Result<bool, Unreadable> {
     let keeps_dish = before.dish_ids.iter().any(|id| menu.dish_ids.binary_search(id).is_ok());
-    let Some(account_id) = person(actor).filter(|_| stamp.level >= Level::THREE && !keeps_dish)
+    let Some(account_id) =
+        person(actor).filter(|_| stamp.level.has(Rule::Applications) && !keeps_dish)
     else {
         return Ok(false);
     };

@@ -14,8 +14,8 @@ pub(crate) mod refund;
 pub use booking::{Booking, HandInCash, PayTax};
 pub use payout::{MakePayout, Payee, Payout};
 
+use crate::Rule;
 use crate::ids::{AccountId, CourierId, OrderId, PaymentId, RestaurantId};
-use crate::level::Level;
 use crate::money::Money;
 use crate::order::Order;
 use crate::order::case::OrderCase;
@@ -280,7 +280,7 @@ impl Changes {
             return Ok(());
         }
         let stamp = self.stamp();
-        let counted = stamp.level >= Level::THREE;
+        let counted = stamp.level.has(Rule::Books);
         // Postings are sorted by holder, so each holder counts the entry once.
         let mut last = None;
         for Posting { holder, kind, amount } in &postings {

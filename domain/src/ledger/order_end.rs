@@ -8,6 +8,7 @@
 //! caused.
 
 use super::{Holder, LedgerDraft, LedgerKind, PostingKind};
+use crate::Rule;
 use crate::city::{Rules, Seller};
 use crate::coupon::Payer;
 use crate::ids::CourierId;
@@ -82,7 +83,9 @@ pub(crate) fn by_platform(
     level: Level,
 ) -> Money {
     match payer {
-        Some(Payer::Platform) if receipt.tax_on_top || level < Level::THREE => line.discount,
+        Some(Payer::Platform) if receipt.tax_on_top || !level.has(Rule::NetPlatformCoupons) => {
+            line.discount
+        }
         Some(Payer::Platform) => {
             Money(line.discount.0 - (line.tax_after(Money::ZERO, false).0 - line.tax.0))
         }
@@ -100,7 +103,7 @@ impl OrderCase {
         courier: Option<CourierId>,
     ) -> Result<(), Unreadable> {
         let settlement = self.settlement(city, bill, self.level())?;
-        if self.level() >= Level::THREE && bill.is_owed_for() {
+        if self.level().has(Rule::RefundSplits) && bill.is_owed_for() {
             self.order_mut().settlement = Some(settlement);
         }
         let mut draft = self.draft(LedgerKind::OrderEnded);

@@ -1,6 +1,7 @@
 //! Pays out the earnings of restaurants and couriers.
 
 use super::{Holder, LedgerDraft, LedgerKind, PostingKind, balance_of};
+use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{AffectedParty, person, require_operator, require_other_judge};
 use crate::books::founded;
@@ -8,7 +9,6 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{AccountId, CourierId, PayoutId, RestaurantId};
-use crate::level::Level;
 use crate::limits::TEXT_LETTERS;
 use crate::money::Money;
 use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
@@ -178,7 +178,7 @@ pub(crate) fn make_payout(
         request,
         details: None,
     };
-    if stamp.level >= Level::THREE {
+    if stamp.level.has(Rule::Books) {
         let mut details = PayoutDetails::of_single(&payout, &founded(city)?.time_zone);
         details.earnings = std::mem::take(&mut changes.balance_mut(city, payee.holder())?.unpaid);
         payout.details = Some(Box::new(details));

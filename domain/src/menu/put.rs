@@ -1,6 +1,7 @@
 //! Replaces whole menus.
 
 use super::{Category, Dish, DishSize, Menu, OptionGroup, check};
+use crate::Rule;
 use crate::account::StaffRole;
 use crate::authority::require_staff;
 use crate::city::Taxes;
@@ -80,7 +81,7 @@ pub(crate) fn put_menu(
     let mut changed = write_new(city, &mut changes, command.dishes, command.option_groups)?;
     if let Some(menu) = before.as_deref() {
         // No receipt names dishes of a restaurant that was never approved, so they can be deleted.
-        let is_needed = restaurant.approved || stamp.level < Level::TWO;
+        let is_needed = restaurant.approved || !stamp.level.has(Rule::UnapprovedDishesAreDeleted);
         let old = ReplacedMenu { menu, dishes: &dish_ids, groups: &group_ids, is_needed };
         changed |= archive_old(city, &mut changes, old)?;
     }

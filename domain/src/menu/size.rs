@@ -4,8 +4,8 @@
 mod words;
 
 use super::{Dish, Menu};
+use crate::Rule;
 use crate::ids::{DishId, RestaurantId};
-use crate::level::Level;
 use crate::order::case::OrderCase;
 use crate::pricing::{BasketLine, Receipt};
 use crate::view::{Unreadable, View};
@@ -166,7 +166,7 @@ fn main_price(city: &impl View, menu: &Menu) -> Result<i64, Unreadable> {
 impl OrderCase {
     /// Stores the size of the order's receipt in its delivery.
     pub(crate) fn measure_delivery(&mut self, city: &impl View) -> Result<(), Unreadable> {
-        if self.level() >= Level::THREE && self.delivery().is_some() {
+        if self.level().has(Rule::VehicleLimits) && self.delivery().is_some() {
             let size = receipt_size(city, self.order().restaurant_id, &self.order().receipt)?;
             self.change_delivery(|delivery| delivery.size = size);
         }

@@ -1,11 +1,11 @@
 //! Alert phones: numbers that are called when a restaurant ignores an order.
 
+use crate::Rule;
 use crate::account::{Account, StaffRole};
 use crate::authority::require_staff;
 use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::RestaurantId;
-use crate::level::Level;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::restaurant::Restaurant;
@@ -61,7 +61,7 @@ pub(crate) fn drop_phone_of(
     restaurant_id: RestaurantId,
 ) -> Result<(), Unreadable> {
     let stamp = changes.stamp();
-    if stamp.level < Level::TWO {
+    if !stamp.level.has(Rule::AlertPhoneLeavesWithStaff) {
         return Ok(());
     }
     let is_theirs = |restaurant: &Arc<Restaurant>| {

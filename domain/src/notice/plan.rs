@@ -4,6 +4,7 @@
 //! meanwhile. The sender finds the people behind a `RecipientGroup` and their channels.
 
 use super::NoticeKind;
+use crate::Rule;
 use crate::delivery::pass::is_quiet_offer;
 use crate::event::Event;
 use crate::fraud::{CaseAbout, CaseStatus};
@@ -63,7 +64,7 @@ pub fn planned(city: &impl View, event: &Event) -> Result<Vec<PlannedNotice>, Un
     };
     let mut plan = NoticePlanner { order, said: Vec::new() };
     plan.of_order(city, event)?;
-    if matches!(event, Event::OrderPlaced { .. }) && Level::of(city)? >= Level::THREE {
+    if matches!(event, Event::OrderPlaced { .. }) && Level::of(city)?.has(Rule::PhoneNotices) {
         plan.customer(NoticeKind::OrderConfirmed);
     }
     plan.of_other_events(event);
@@ -206,7 +207,7 @@ impl NoticePlanner {
             Event::OrderReady { .. } => self.ready(city)?,
             Event::DeliveryPickedUp { .. } => self.customer(NoticeKind::OrderPickedUp),
             Event::CourierAtDoor { .. } => self.customer(NoticeKind::CourierAtDoor),
-            Event::CustomerContacted { .. } if Level::of(city)? >= Level::THREE => {
+            Event::CustomerContacted { .. } if Level::of(city)?.has(Rule::PhoneNotices) => {
                 self.customer(NoticeKind::CourierCalling);
             }
             Event::DeliveryDelivered { .. } => self.customer(NoticeKind::OrderDelivered),

@@ -4,6 +4,7 @@
 //! timeline consistent, and writes each record once.
 
 use super::{Order, OrderStatus, OrderStep, StepKind};
+use crate::Rule;
 use crate::account::Tab;
 use crate::city::{Rules, rules_at};
 use crate::courier::Courier;
@@ -442,7 +443,7 @@ impl OrderCase {
     /// Removes the delivery from its courier's record. Returns the courier's id.
     pub(crate) fn free_courier(&mut self) -> Option<CourierId> {
         let delivery_id = self.delivery.as_ref()?.id;
-        let now = (self.level() >= Level::THREE).then(|| self.at());
+        let now = (self.level().has(Rule::BlameByPlan)).then(|| self.at());
         self.change_courier(|courier| {
             if courier.carrying.remove(&delivery_id) && !courier.carrying.is_empty() {
                 courier.other_stop_at = now;

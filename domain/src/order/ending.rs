@@ -4,6 +4,7 @@
 use super::bill::{Bill, Situation};
 use super::case::OrderCase;
 use super::{CancelReason, Fault, OrderStatus, RejectReason};
+use crate::Rule;
 use crate::deadline::Due;
 use crate::delivery::DeliveryStatus;
 use crate::event::Event;
@@ -74,7 +75,7 @@ impl OrderCase {
         self.event(event);
         self.end_delivery();
         self.book_end(city, &bill, carrier)?;
-        if self.level() >= crate::Level::THREE {
+        if self.level().has(Rule::Books) {
             self.count_sale(city)?;
             self.issue_receipts(city)?;
         }

@@ -2,6 +2,7 @@
 
 use super::case::OrderCase;
 use super::{Fault, Order, OrderState, OrderTiming, StepKind, travel_ms};
+use crate::Rule;
 use crate::city::Policy;
 use crate::courier::{Courier, Vehicle};
 use crate::delivery::{Delivery, DeliveryState, FailReason};
@@ -75,7 +76,7 @@ impl Order {
 }
 
 fn has_policy(city: &impl View, order: &Order) -> Result<bool, Unreadable> {
-    Ok(order.promised.to > Timestamp::default() && Level::of(city)? >= Level::THREE)
+    Ok(order.promised.to > Timestamp::default() && Level::of(city)?.has(Rule::LateOrdersCancelFree))
 }
 
 /// The city's policy. `None` if the order keeps its promise, or the city has no such rule yet.

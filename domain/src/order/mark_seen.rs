@@ -3,10 +3,10 @@
 use super::OrderState;
 use super::case::OrderCase;
 use super::kitchen::order_of_kitchen;
+use crate::Rule;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::ids::{OrderId, RestaurantId};
-use crate::level::Level;
 use crate::outcome::{Outcome, Stop};
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
@@ -69,7 +69,7 @@ impl OrderCase {
             | OrderState::Cancelled
             | OrderState::NoShow => false,
         };
-        if in_kitchen && self.level() >= Level::THREE {
+        if in_kitchen && self.level().has(Rule::UnseenEndings) {
             self.order_mut().end_unseen = true;
         }
     }

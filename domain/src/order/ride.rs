@@ -2,8 +2,8 @@
 
 use super::Order;
 use super::case::OrderCase;
+use crate::Rule;
 use crate::city::Rules;
-use crate::level::Level;
 use crate::money::Money;
 use serde::{Deserialize, Serialize};
 
@@ -81,7 +81,7 @@ impl OrderCase {
     /// order has it already: so an offer writes the order only if the rates have changed.
     pub(crate) fn fix_pay(&mut self) {
         let pay = self.delivery().map(|_| self.order().pay_by(self.rules()));
-        if self.level() >= Level::THREE && self.order().ride_pay != pay {
+        if self.level().has(Rule::PayByRoad) && self.order().ride_pay != pay {
             self.order_mut().ride_pay = pay;
         }
     }

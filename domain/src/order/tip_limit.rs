@@ -1,9 +1,9 @@
 //! Limits the tips of an order to a multiple of its price, so that a mistyped one is refused.
 
 use super::Order;
+use crate::Rule;
 use crate::city::Policy;
 use crate::entry::Stamp;
-use crate::level::Level;
 use crate::money::Money;
 use crate::outcome::Stop;
 use crate::pricing::Receipt;
@@ -19,7 +19,7 @@ pub(crate) fn check_tip_limit(
     given: Money,
     tip: Money,
 ) -> Result<(), Stop> {
-    if stamp.level < Level::THREE || tip == Money::ZERO {
+    if !stamp.level.has(Rule::TipLimit) || tip == Money::ZERO {
         return Ok(());
     }
     let price = Money(receipt.without_tip().0 + receipt.discount.0 + receipt.delivery_discount.0);

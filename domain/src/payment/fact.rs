@@ -7,11 +7,11 @@
 
 use super::decline::is_by_the_bank;
 use super::{PaymentStatus, Purpose, TipRecipient, Work};
+use crate::Rule;
 use crate::event::Event;
 use crate::field;
 use crate::fraud::CounterKind;
 use crate::ids::RefundId;
-use crate::level::Level;
 use crate::limits::{AMOUNT, TOKEN_LETTERS, URL_LETTERS, WAITING_FACTS};
 use crate::money::Money;
 use crate::order::case::OrderCase;
@@ -266,7 +266,7 @@ impl OrderCase {
         Ok(match self.payment().status {
             PaymentStatus::Authorizing | PaymentStatus::ActionRequired => {
                 self.fail(reason);
-                if self.level() < Level::TWO || is_by_the_bank(reason) {
+                if !self.level().has(Rule::OnlyBankDeclinesCount) || is_by_the_bank(reason) {
                     self.count(city, CounterKind::Declines)?;
                 }
                 FactEffect::Moved

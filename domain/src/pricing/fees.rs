@@ -2,8 +2,8 @@
 
 use super::Terms;
 use super::rounding::{ONE, bounded, share};
+use crate::Rule;
 use crate::city::{DeliveryFee, Fees, Zone};
-use crate::level::Level;
 use crate::limits::PEAK_MILLIONTHS;
 use crate::money::Money;
 use crate::order::Fulfilment;
@@ -27,7 +27,11 @@ pub(super) fn fees(dishes: Money, discount: Money, terms: &Terms<'_>) -> Option<
     let fees = terms.fees;
     let service = fees.service.checked_add(share(dishes, fees.service_millionths, ONE))?;
     let small = dishes < fees.small_below;
-    let counted = if terms.level >= Level::TWO { dishes } else { dishes.checked_sub(discount)? };
+    let counted = if terms.level.has(Rule::FreeDeliveryBeforeCoupon) {
+        dishes
+    } else {
+        dishes.checked_sub(discount)?
+    };
     Some(BasketFees {
         delivery: delivery(counted, terms)?,
         service: bounded(Some(fees.service_at_most.map_or(service, |most| service.min(most))))?,

@@ -2,6 +2,7 @@
 
 use super::rounding::bounded;
 use super::{BasketLine, ClassPrice, OnSale, ReceiptLine, ReceiptOption, Terms};
+use crate::Rule;
 use crate::city::STANDARD;
 use crate::ids::OptionId;
 use crate::level::Level;
@@ -72,7 +73,7 @@ fn other_classes(
     terms: &Terms<'_>,
 ) -> Vec<ClassPrice> {
     let mut prices: Vec<ClassPrice> = Vec::new();
-    if terms.level < Level::THREE {
+    if !terms.level.has(Rule::TaxOfOptions) {
         return prices;
     }
     for option in options {
@@ -96,7 +97,7 @@ fn other_classes(
 fn contents(options: &[ReceiptOption], dish: &Dish, on_sale: &OnSale, level: Level) -> Contents {
     let is_chosen = |it: &&DishOption| options.iter().any(|chosen| chosen.option_id == it.id);
     let chosen = groups(dish, on_sale).flat_map(|group| &group.options).filter(is_chosen);
-    if level < Level::THREE {
+    if !level.has(Rule::StatedAllergens) {
         let all = dish.allergens.iter().chain(chosen.flat_map(|option| &option.allergens));
         let allergens = all.copied().collect();
         return Contents { allergens, is_stated: false, min_age: dish.min_age };

@@ -1,11 +1,11 @@
 //! Counts finished orders and their problems in the quality records of whoever was responsible.
 
 use super::{Quality, QualityCounter, QualitySubject, stars_of};
+use crate::Rule;
 use crate::claim::ClaimKind;
 use crate::deadline::{Deadline, Due};
 use crate::delivery::DeliveryState;
 use crate::ids::CourierId;
-use crate::level::Level;
 use crate::limits::{QUALITY_LATE_MS, QUALITY_WAIT_MS};
 use crate::order::case::OrderCase;
 use crate::order::late::{due_at_door, postponed_until};
@@ -263,7 +263,8 @@ impl OrderCase {
         // The kitchen may report late, but food that was picked up was ready.
         let left = order.moment_of(DeliveryState::PickedUp);
         let ready = left.map_or(ready, |left| ready.min(left));
-        let said = postponed_until(order).filter(|_| self.level() >= Level::THREE).unwrap_or(said);
+        let said =
+            postponed_until(order).filter(|_| self.level().has(Rule::BlameByPlan)).unwrap_or(said);
         ready.ms_since(said.max(came)) > QUALITY_WAIT_MS
     }
 
@@ -289,7 +290,7 @@ impl OrderCase {
             return false;
         };
         let came = self.moment();
-        let due = if self.level() >= Level::THREE {
+        let due = if self.level().has(Rule::BlameByPlan) {
             let both = self.delivery().zip(self.courier());
             both.and_then(|(delivery, courier)| due_at_door(order, delivery, courier, left))
         } else {

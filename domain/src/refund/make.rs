@@ -2,6 +2,7 @@
 
 use super::parts::{PaidItem, RefundTarget, gross_of};
 use super::{Refund, RefundStatus};
+use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{require_operator, require_other_judge};
 use crate::claim::make::price_of;
@@ -85,7 +86,7 @@ pub(crate) fn refund_order(
         RefundContent::Amount(amount) => (amount, Vec::new(), RefundTarget::Order),
         RefundContent::Lines(lines) => {
             let mut amount = price_of(&case.order().receipt, &given_back(city, &case)?, &lines)?;
-            if stamp.level >= Level::THREE && case.refundable() >= amount {
+            if stamp.level.has(Rule::RefundSplits) && case.refundable() >= amount {
                 // After a refund by amount, the rest must not come from fees and tip.
                 amount = amount.min(gross_of(&case.unrefunded(city)?.0, PaidItem::is_dish));
                 if amount == Money::ZERO {
@@ -226,7 +227,7 @@ impl OrderCase {
             request,
             revision: made_index,
             split,
-            is_owed: status == RefundStatus::ByHand && self.level() >= Level::THREE,
+            is_owed: status == RefundStatus::ByHand && self.level().has(Rule::OwedCashRefunds),
         };
         self.order_mut().refunds.push(refund_id);
         if fault != Fault::Platform && target != RefundTarget::Tip {

@@ -4,6 +4,7 @@
 use super::Refund;
 use super::make::{NewRefund, given_back, standing_refunds};
 use super::parts::{PaidItem, PaidPart, RefundTarget, Unrefunded, gross_of, paid_parts};
+use crate::Rule;
 use crate::city::Policy;
 use crate::ids::RefundId;
 use crate::ledger::order_end::{by_platform, worth};
@@ -67,7 +68,7 @@ impl OrderCase {
         gift: &NewRefund,
     ) -> Result<Option<RefundSplit>, Unreadable> {
         let (order, target) = (self.order(), &gift.target);
-        let applies = self.level() >= Level::THREE && *target != RefundTarget::Unowed;
+        let applies = self.level().has(Rule::RefundSplits) && *target != RefundTarget::Unowed;
         let Some(bill) = order.bill.filter(|_| applies) else { return Ok(None) };
         let before = given_back(city, self)?;
         let parts = self.unrefunded(city)?.refund(gift.amount, target, &order.receipt, before);

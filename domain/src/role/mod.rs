@@ -14,11 +14,11 @@ pub use take::TakeRole;
 
 pub(crate) use take::end_role;
 
+use crate::Rule;
 use crate::account::{Account, OperatorRole};
 use crate::deadline::{Deadline, Due};
 use crate::entry::Stamp;
 use crate::ids::AccountId;
-use crate::level::Level;
 use crate::outcome::{Changes, Stop, Write};
 use crate::rejection::Rejection;
 use crate::time::Timestamp;
@@ -100,7 +100,7 @@ impl Roster {
         let may = |id: &AccountId| {
             grants.get(id).is_some_and(|grant| grant.role == OperatorRole::Operator)
         };
-        wishes.retain(|_, wish| stamp.level < Level::TWO || may(&wish.by));
+        wishes.retain(|_, wish| !stamp.level.has(Rule::RoleRequestsEnd) || may(&wish.by));
     }
 }
 

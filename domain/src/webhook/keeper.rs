@@ -2,11 +2,11 @@
 //! its keeper loses the permission to manage it.
 
 use super::{Webhook, WebhookOwner};
+use crate::Rule;
 use crate::account::{Account, OperatorRole, StaffRole};
 use crate::entry::{Actor, Stamp};
 use crate::ids::{AccountId, ApiKeyId};
 use crate::key::{KeyOwner, Scope};
-use crate::level::Level;
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
@@ -50,7 +50,7 @@ impl Webhook {
 
     /// Makes the actor responsible for the webhook.
     pub(super) fn keep(&mut self, stamp: &Stamp, actor: &Actor) {
-        if stamp.level < Level::TWO {
+        if !stamp.level.has(Rule::WebhookKeepers) {
             return;
         }
         let keeper = match actor {

@@ -8,7 +8,7 @@ use api::wire::Time;
 use cluster_config::Dispatch;
 use dispatch::fleet::{CourierWork, Fleet, Job, Suggestion, Timing};
 use dispatch::planner::ReadyTime;
-use domain::Level;
+use domain::Rule;
 use domain::delivery::Delivery;
 use domain::ids::{CourierId, RestaurantId};
 use domain::order::OrderState;
@@ -246,7 +246,7 @@ async fn fetch(
     let leadership = city.leadership().borrow().clone();
     let leader = leadership.leader.filter(|_| !leadership.leads)?;
     // A leader of the first release would log a warning for each question.
-    reader.view().level().ok()?.filter(|raised| raised.level >= Level::TWO)?;
+    reader.view().level().ok()?.filter(|raised| raised.level.has(Rule::PlannedDispatch))?;
     let about = PeerTopic::WaitingPlaces;
     let json = vault.ask_about(city, leader.id, about, SUGGESTIONS_EVERY).await?;
     let all: Vec<WireSuggestion> = serde_json::from_slice(&json).ok()?;

@@ -11,7 +11,7 @@ use domain::paper::IssueInvoices;
 use domain::payment::Method;
 use domain::sales::{CountPast, DayTally, PastCursor, Period, SoldItem, add_dishes};
 use domain::time::Timestamp;
-use domain::{Command, Level, Verdict};
+use domain::{Command, Rule, Verdict};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use storage::{CityView, LedgerPlace, PAGE};
@@ -50,7 +50,7 @@ async fn step(desk: &LeaderContext) -> bool {
 }
 
 fn next_command(view: &CityView, now: Timestamp) -> Result<Option<BooksCommand>, storage::Error> {
-    let is_raised = view.level()?.is_some_and(|raised| raised.level >= Level::THREE);
+    let is_raised = view.has_rule(Rule::Books)?;
     let Some(city) = view.city()?.filter(|_| is_raised) else { return Ok(None) };
     let Books { past, next_invoices, .. } = *view.books()?.unwrap_or_default();
     let mut page = PastPage { view, time_zone: &city.time_zone, tallies: BTreeMap::new() };

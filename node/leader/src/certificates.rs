@@ -13,7 +13,7 @@ use domain::ids::AccountId;
 use domain::limits::CERTIFICATE_LETTERS;
 use domain::sealed::Sealed;
 use domain::time::{HOUR_MS, MINUTE_MS, SECOND_MS, Timestamp};
-use domain::{Command, Level, Verdict};
+use domain::{Command, Level, Rule, Verdict};
 use node_outbound::acme::{AcmeError, Authority, validity};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -81,7 +81,7 @@ impl CertificateKeeper {
     async fn look_after(&mut self, host: &str) -> Result<(), domain::Unreadable> {
         let stored = {
             let view = self.desk.reader.view();
-            if Level::of(&view)? < Level::THREE {
+            if !Level::of(&view)?.has(Rule::OrderedCertificates) {
                 return Ok(());
             }
             view.certificates()?.unwrap_or_default()

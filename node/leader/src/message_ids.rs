@@ -1,12 +1,12 @@
 //! Ids of the events that leave the city. Receivers drop a message whose id they already know.
 
 use domain::ids::CityNumber;
-use domain::{Cursor, Level};
+use domain::{Cursor, Level, Rule};
 
 /// Returns whether the id of an event contains the city's number: true for events after the upgrade
 /// to feature level 2, which was the log entry `since`. `level` is the present one.
 pub(super) fn names_city(level: Level, since: u64, event: Cursor) -> bool {
-    level >= Level::TWO && event.index > since
+    level.has(Rule::CityInMessageIds) && event.index > since
 }
 
 /// Value of the header `webhook-id`.

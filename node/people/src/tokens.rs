@@ -15,7 +15,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use domain::ids::{AccountId, CityNumber, SessionId};
 use domain::time::Timestamp;
-use domain::{Actor, Level};
+use domain::{Actor, Level, Rule};
 use quick_cache::sync::Cache;
 use ring::digest::{SHA256, digest};
 use ring::signature::{ED25519, Ed25519KeyPair, KeyPair, UnparsedPublicKey};
@@ -197,7 +197,7 @@ impl Tokens {
         epoch: u32,
     ) -> String {
         let (city, now_s) = (self.parts.city, now.0.div_euclid(1_000));
-        let aud = match level >= Level::TWO {
+        let aud = match level.has(Rule::TokenAudienceAsText) {
             true => Audience::Text(city.0.to_string()),
             false => Audience::Number(city),
         };

@@ -21,7 +21,7 @@ pub(crate) use task::ColdTask;
 pub(crate) use verify::missing_files;
 
 use cluster_config::Config;
-use domain::Level;
+use domain::Rule;
 use domain::calendar::LocalDate;
 use domain::cold::ColdKind;
 use domain::time::{DAY_MS, Timestamp};
@@ -120,7 +120,7 @@ impl ColdStorage {
     pub(crate) fn warnings(&self, view: &CityView) -> Vec<String> {
         let fails = view.cold_progress().is_ok_and(|progress| progress.problem.is_some());
         let is_in_use = self.places.is_some() || self.keep_private_days.is_some();
-        let is_too_early = view.level().is_ok_and(|it| it.is_none_or(|it| it.level < Level::THREE));
+        let is_too_early = view.has_rule(Rule::ColdStorage).is_ok_and(|has| !has);
         let all = [
             (self.node_problem(view).is_some(), "this node cannot read cold storage"),
             (fails && is_in_use, "old records cannot be moved to cold storage"),

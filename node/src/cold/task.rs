@@ -8,7 +8,7 @@ use domain::cold::{ColdCommand, ColdNote, ColdProgress};
 use domain::limits::TEXT_LETTERS;
 use domain::sales::PastCursor;
 use domain::time::{DAY_MS, HOUR_MS, MINUTE_MS, Timestamp};
-use domain::{Actor, Command, Level, Proposal, Verdict};
+use domain::{Actor, Command, Proposal, Rule, Verdict};
 use node_process::clock::Clock;
 use node_process::facts::CityFacts;
 use node_process::metrics::Metrics;
@@ -88,7 +88,7 @@ impl ColdTask {
     /// Returns whether the city accepts the commands of cold storage.
     pub(super) fn may_work(&self) -> Result<bool, storage::Error> {
         let view = self.reader.view();
-        Ok(view.level()?.is_some_and(|raised| raised.level >= Level::THREE)
+        Ok(view.has_rule(Rule::ColdStorage)?
             && view.city()?.is_some_and(|city| !city.is_closed())
             && view.books()?.is_some_and(|books| books.past == PastCursor::Done))
     }

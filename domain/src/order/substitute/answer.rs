@@ -1,6 +1,7 @@
 //! Answers substitution proposals, by the customer or by default.
 
 use super::{ItemChange, ProposalAnswer, Substitution, SubstitutionAnswer};
+use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{is_operator, person};
 use crate::coupon::CouponHold;
@@ -87,7 +88,7 @@ pub(crate) fn end_unanswered_proposal(
 fn preference(receipt: &Receipt, open: &Substitution, level: Level) -> SubstitutionAnswer {
     let line = usize::try_from(open.line).ok().and_then(|place| receipt.lines.get(place));
     let needs_answer = match (&open.instead, &open.priced, line) {
-        (ItemChange::Replace(_), Some(new), Some(old)) if level >= Level::THREE => {
+        (ItemChange::Replace(_), Some(new), Some(old)) if level.has(Rule::StatedAllergens) => {
             !new.allergens_stated || new.min_age > old.min_age
         }
         _ => false,

@@ -12,7 +12,7 @@ use domain::Unreadable;
 use domain::delivery::{Delivery, DeliveryPairing, DispatchCommand, PassReason};
 use domain::ids::CourierId;
 use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
-use domain::{Command, Cursor, Event, Level};
+use domain::{Command, Cursor, Event, Level, Rule};
 use futures_util::future::join_all;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -73,7 +73,7 @@ impl DeliveryWatch {
     fn round(&mut self, desk: &LeaderContext) -> Result<Vec<DispatchCommand>, Unreadable> {
         let applied = desk.city.applied();
         let view = desk.reader.view();
-        if Level::of(&view)? < Level::THREE {
+        if !Level::of(&view)?.has(Rule::StrandedDeliveries) {
             return Ok(Vec::new());
         }
         let city = Candidates::new(desk, &view)?;

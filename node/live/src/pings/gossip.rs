@@ -6,7 +6,7 @@
 use super::Pings;
 use super::message::{Layout, PositionsMessage, WireDevice};
 use bytes::Bytes;
-use domain::Level;
+use domain::Rule;
 use domain::time::{SECOND_MS, Timestamp};
 use geo_index::{OFFLINE_MS, Ping, PingOrigin, PingOutcome};
 use node_process::clock;
@@ -112,8 +112,7 @@ impl Gossip {
 
     /// Layout of positions that every node of the city can read.
     fn layout(&self) -> Layout {
-        let raised = self.reader.view().level().ok().flatten();
-        match raised.is_some_and(|raised| raised.level >= Level::TWO) {
+        match self.reader.view().has_rule(Rule::PackedPositions).unwrap_or(false) {
             true => Layout::Packed,
             false => Layout::Fields,
         }

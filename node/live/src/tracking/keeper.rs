@@ -12,7 +12,7 @@ use domain::delivery::{Delivery, DeliveryState};
 use domain::ids::{CourierId, DeliveryId, OrderId};
 use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
 use domain::tracking::{ArrivalPlace, SetQuarantine, StoreTrail, TrackingCommand};
-use domain::{Actor, Command, Level, Proposal};
+use domain::{Actor, Command, Proposal, Rule};
 use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
 use node_people::vault::Vault;
@@ -329,7 +329,7 @@ impl TrackingKeeper {
     fn may_propose(&self) -> Result<bool, Error> {
         let view = self.reader.view();
         let is_closed = view.city()?.and_then(|city| city.restored).is_some_and(|it| it.closed);
-        Ok(!is_closed && view.level()?.is_some_and(|raised| raised.level >= Level::TWO))
+        Ok(!is_closed && view.has_rule(Rule::StoredTracking)?)
     }
 }
 

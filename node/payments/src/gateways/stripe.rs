@@ -12,6 +12,7 @@ use super::{GatewayJob, InboundError, NoAnswer, declined};
 use axum::http::HeaderMap;
 use cluster_config::ChargeRules;
 use domain::Level;
+use domain::Rule;
 use domain::ids::AccountId;
 use domain::money::Money;
 use domain::payment::decline::{AMOUNT_TOO_SMALL, CANCELED, CARD_UNUSABLE};
@@ -209,7 +210,10 @@ impl Stripe {
     fn reading(&self) -> StripeConverter {
         // If the state cannot be read, use the format that every release supports.
         let level = Level::of(&self.reader.view()).unwrap_or(Level::ONE);
-        StripeConverter { charging: self.charging, names_only: level >= Level::TWO }
+        StripeConverter {
+            charging: self.charging,
+            names_only: level.has(Rule::NoSecretInStoredActions),
+        }
     }
 
     async fn authorize(&self, job: &GatewayJob<'_>) -> Result<GatewayAnswer, NoAnswer> {

@@ -22,7 +22,7 @@ use domain::city::{RecoverContact, RestoreCommand};
 use domain::ids::{AccountId, CityNumber, SessionId};
 use domain::sealed::{Digest, Sealed};
 use domain::time::Timestamp;
-use domain::{Actor, Command, Level, Rejection};
+use domain::{Actor, Command, Level, Rejection, Rule};
 use node_people::contacts::{Contact, Contacts};
 use node_people::tokens::ACCESS_TOKEN_S;
 use node_people::vault::Vault;
@@ -220,7 +220,7 @@ impl LoginContext {
     pub(crate) fn network_at(&self, login: Digest) -> ApiResult<Option<Digest>> {
         let level = self.reads.here().level()?.map_or(Level::ONE, |raised| raised.level);
         let told = [&b"tried from"[..], &login.0, &self.origin.network()].concat();
-        Ok((level >= Level::TWO).then(|| self.vault.digest(&told)))
+        Ok((level.has(Rule::LockoutByNetwork)).then(|| self.vault.digest(&told)))
     }
 
     /// Keyed hash of the caller's IP network. It does not depend on the account that they log in

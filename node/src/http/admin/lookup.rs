@@ -15,7 +15,7 @@ use axum::response::IntoResponse;
 use domain::account::{Account, FindPeople};
 use domain::ids::AccountId;
 use domain::limits::NAME_LETTERS;
-use domain::{AccessCommand, Command, Level};
+use domain::{AccessCommand, Command, Rule};
 use node_derived::names::{NameMatch, Names};
 use node_people::contacts::{Contact, Contacts};
 use node_people::vault::Vault;
@@ -113,9 +113,7 @@ pub(super) async fn find(
             shown(&vault, accounts.into_values(), after)
         }
         // Below this level the log rejects the audit entry, so a search by name finds nobody.
-        LookupKind::Name(_) if read.view.level()?.is_none_or(|it| it.level < Level::TWO) => {
-            Vec::new()
-        }
+        LookupKind::Name(_) if !read.view.has_rule(Rule::AuditedOperations)? => Vec::new(),
         LookupKind::Name(name) => {
             reach(&reached, read.index).await;
             if !names.are_read().await {

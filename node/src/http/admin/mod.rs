@@ -43,7 +43,7 @@ use domain::delivery::{DirectDelivery, OfferDelivery, UnassignDelivery};
 use domain::ids::{OrderId, RestaurantId};
 use domain::order::{Fulfilment, Order, OrderState};
 use domain::restaurant::{ApproveRestaurant, Restaurant};
-use domain::{Actor, Command, Rejection, Stamp};
+use domain::{Actor, Command, Rejection, Rule, Stamp};
 use geo_index::Area;
 use node_derived::lists::kitchens::Kitchens;
 use node_people::contacts::Contacts;
@@ -438,7 +438,7 @@ impl Bulk {
             let area = CityArea { square: self.area, boundary: self.facts.boundary.as_ref() };
             let mut wish = restaurant_wish(area, &self.contacts, restaurant_id, *body, &at)?;
             // Nodes at level 1 do not know this field.
-            wish.profile.sample_hours &= level >= domain::Level::TWO;
+            wish.profile.sample_hours &= level.has(Rule::SampleHours);
             refused(wish.problem(), &at)?;
             commands.push((Command::PutRestaurant(Box::new(wish)), "profile"));
             self.judged.insert(restaurant_id);

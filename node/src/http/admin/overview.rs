@@ -14,6 +14,7 @@ use api::wire::{Page, Time};
 use axum::extract::State;
 use axum::response::IntoResponse;
 use domain::Level;
+use domain::Rule;
 use domain::city::DispatchTerms;
 use domain::claim::ClaimState;
 use domain::delivery::Delivery;
@@ -122,7 +123,7 @@ impl OverviewSource<'_> {
     ) -> Result<Option<AttentionItem>, Error> {
         let found = delivery.map(|delivery| self.roster.task(self.view, order, delivery));
         let mut found = found.transpose()?.flatten();
-        if self.level < Level::THREE {
+        if !self.level.has(Rule::StrandedDeliveries) {
             // Rescues do not exist yet, and nodes of the last release must list the same tasks.
             let missing =
                 delivery.filter(|it| it.no_courier_at.is_some() && it.missing_at.is_none());

@@ -11,7 +11,7 @@ use axum::extract::State;
 use axum::response::IntoResponse;
 use domain::city::{Operate, RestoreCommand};
 use domain::time::Timestamp;
-use domain::{Command, Level};
+use domain::{Command, Rule};
 use node_process::backup_state::BackupState;
 use raft::CityHandle;
 
@@ -81,7 +81,7 @@ pub(super) async fn open(
     operator: Operator<FullAccess>,
     log: Log,
 ) -> ApiResult<impl IntoResponse> {
-    if city.levels()?.city < Level::TWO {
+    if !city.levels()?.city.has(Rule::ClosedAfterRestore) {
         let why = "this city was never restored from a backup, so it is open";
         return Err(ApiError::because(Code::FeatureWaits, why));
     }

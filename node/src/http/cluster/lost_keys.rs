@@ -13,7 +13,7 @@ use api::problem::Problem;
 use axum::extract::State;
 use domain::city::{ReplaceLostKey, RestoreCommand};
 use domain::limits::TEXT_LETTERS;
-use domain::{Actor, Command, Level, Rejection};
+use domain::{Actor, Command, Rejection, Rule};
 use futures_util::{StreamExt, TryStreamExt};
 use node_people::vault::KeyState;
 
@@ -91,7 +91,7 @@ pub(super) async fn replace(
 /// Checks that the city can replace keys, and that this node knows which ones are lost.
 fn check_ready(parts: &NodeParts) -> ApiResult<()> {
     let levels = parts.city.levels()?;
-    if levels.city < Level::THREE {
+    if !levels.city.has(Rule::LostKeys) {
         let why = format!("new keys need feature level 3, which waits for {}", waits_for(&levels));
         return Err(ApiError::because(Code::FeatureWaits, why));
     }

@@ -12,7 +12,7 @@ use domain::city::DispatchTerms;
 use domain::courier::Vehicle;
 use domain::delivery::{CONSIDERED_COURIERS, Delivery, DeliveryState};
 use domain::limits::DELIVERY_RADIUS_M;
-use domain::{Level, Unreadable};
+use domain::{Level, Rule, Unreadable};
 use storage::CityView;
 
 /// Most couriers around a restaurant whose vehicles are compared with a delivery.
@@ -34,7 +34,7 @@ pub(super) async fn list_vehicles(
 }
 
 fn choices(parts: &AppState, view: &CityView) -> Result<Vec<shape::VehicleChoice>, Unreadable> {
-    if Level::of(view)? < Level::THREE {
+    if !Level::of(view)?.has(Rule::VehicleLimits) {
         return Ok(Vec::new());
     }
     let terms = DispatchTerms::at(view, parts.clock.now())?;

@@ -18,7 +18,7 @@ use domain::delivery::{Delivery, DeliveryStatus, DispatchCommand, TakeDelivery};
 use domain::ids::{CourierId, DeliveryId, OfferId, OrderId};
 use domain::position::{Position, metres_between};
 use domain::time::Timestamp;
-use domain::{Command, Level, Unreadable};
+use domain::{Command, Level, Rule, Unreadable};
 use geo_index::Couriers;
 use node_derived::plans::PlanBoard;
 use node_process::clock::Clock;
@@ -95,7 +95,7 @@ pub(super) async fn waiting_deliveries(
     let mut open = reader.open_deliveries(SEARCHED)?;
     // Made after the list, so that it has the order of each delivery.
     let view = reader.view();
-    if Level::of(&view).map_err(unreadable)? < Level::THREE {
+    if !Level::of(&view).map_err(unreadable)?.has(Rule::RepeatedOffers) {
         open.clear();
     }
     let taker = Taker::read(&view, courier.courier_id, &positions, &clock)?;

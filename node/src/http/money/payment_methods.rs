@@ -17,7 +17,7 @@ use api::problem::Problem;
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
-use domain::Level;
+use domain::Rule;
 use domain::account::{
     AddPaymentMethod, Belongings, BelongingsChange, DropPaymentMethod, PreferPaymentMethod,
     SavedPaymentMethod,
@@ -255,8 +255,8 @@ pub(crate) fn chosen(
 pub(super) fn method(payment: &Payment, reads: &Reads) -> ApiResult<Method> {
     let token = || checked("/payment/token", payment.token.clone().unwrap_or_default());
     // Nodes of the release before keep every card, and any of them may send this payment.
-    let is_single_use = payment.save_card == Some(false)
-        && reads.here().level()?.is_some_and(|raised| raised.level >= Level::THREE);
+    let is_single_use =
+        payment.save_card == Some(false) && reads.here().has_rule(Rule::SingleUseCards)?;
     match payment.method {
         PaymentMethod::Card | PaymentMethod::Wallet if is_single_use => {
             Ok(Method::SingleUse { token: token()? })

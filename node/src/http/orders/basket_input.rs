@@ -7,7 +7,7 @@ use crate::http::request::reading::Reads;
 use api::codes::Code;
 use api::orders::{Address, OrderTiming};
 use api::quotes as shape;
-use domain::Level;
+use domain::Rule;
 use domain::account::Belongings;
 use domain::ids::{AccountId, AddressId, RestaurantId};
 use domain::order::{Fulfilment, OrderRequest};
@@ -86,7 +86,7 @@ pub(super) async fn measured(
     // `apply` rejects an unknown restaurant.
     let Some(kitchen) = restaurant.map(|it| it.profile.position) else { return Ok(wanted) };
     wanted.distance_m = metres(haversine_m(kitchen, door));
-    if reads.here().level()?.is_none_or(|raised| raised.level < Level::THREE) {
+    if !reads.here().has_rule(Rule::PayByRoad)? {
         return Ok(wanted);
     }
     let is_loading = roads.are_still_loading().await;

@@ -7,7 +7,7 @@ use crate::http::request::reading::Reads;
 use crate::http::request::titles;
 use api::codes::Code;
 use api::orders as shape;
-use domain::Level;
+use domain::Rule;
 use domain::ids::AccountId;
 use domain::order::{Fulfilment, Order, OrderState};
 use domain::sealed::Sealed;
@@ -41,9 +41,7 @@ pub(super) fn sealed(
         titles::name("/recipient", name)?;
     }
     let given = OrderContact { phone, recipient: recipient.map(str::to_owned) };
-    if given == OrderContact::default()
-        || reads.here().level()?.is_none_or(|raised| raised.level < Level::THREE)
-    {
+    if given == OrderContact::default() || !reads.here().has_rule(Rule::OrderContacts)? {
         return Ok(None);
     }
     Ok(Some(vault.seal(customer, &given.into_text())?))
@@ -110,7 +108,7 @@ pub(super) fn courier_phone(
     let holder = delivery_of(view, order)?.and_then(|delivery| delivery.status.holder());
     let Some(id) = holder.filter(|_| !order.status.state().is_terminal()) else { return Ok(None) };
     // Before level 3, couriers cannot choose another number than that of their login.
-    if view.level()?.is_none_or(|city| city.level < Level::THREE) {
+    if !view.has_rule(Rule::OrderContacts)? {
         return Ok(None);
     }
     let Some(courier) = view.courier(id)? else { return Ok(None) };

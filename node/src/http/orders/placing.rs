@@ -23,7 +23,7 @@ use domain::ids::{CityNumber, OrderId, QuoteId};
 use domain::money::Money;
 use domain::order::{Order, OrderContent, PlaceOrder};
 use domain::sealed::Digest;
-use domain::{Command, Level, Rejection};
+use domain::{Command, Rejection, Rule};
 use node_derived::eta::Eta;
 use node_derived::lists::kitchens::Kitchens;
 use node_live::roads::CityRoads;
@@ -124,7 +124,7 @@ impl PlaceContext {
         request: Digest,
     ) -> ApiResult<OrderVerdict> {
         let Customer(Person { caller, account }) = &self.customer;
-        let is_checked = self.reads.here().level()?.is_some_and(|it| it.level >= Level::THREE);
+        let is_checked = self.reads.here().has_rule(Rule::CheckedSavedData)?;
         let known = self.reads.here().belongings(account.id)?.filter(|_| is_checked);
         if let Some(saved) = known
             && let Ok(mut order) = self.command(body.clone(), order_id, request, Some(&saved)).await

@@ -22,7 +22,7 @@ use domain::menu::Allergen;
 use domain::order::{Order, OrderRequest, OrderTiming};
 use domain::pricing::{BasketLine, BasketOption, ReceiptLine, ReceiptOption};
 use domain::quote::MakeQuote;
-use domain::{Command, Level, Rejection};
+use domain::{Command, Rejection, Rule};
 use node_derived::eta::Eta;
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
@@ -129,7 +129,7 @@ impl<'a> RepeatedLine<'a> {
             if_unavailable: was.if_unavailable,
             none_of: Vec::new(),
         };
-        if view.level()?.is_some_and(|raised| raised.level >= Level::THREE) {
+        if view.has_rule(Rule::StatedAllergens)? {
             wanted.none_of = on_menu.unasked_extras(&wanted);
         }
         let named_allergens = on_menu.named_allergens(view, &wanted)?;

@@ -22,7 +22,7 @@ use domain::ids::OrderId;
 use domain::order::{
     AnswerSubstitution, ItemChange, ProposeSubstitution, SeenOrder, SubstitutionAnswer,
 };
-use domain::{Command, Level};
+use domain::{Command, Rule};
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
 use std::collections::BTreeSet;
@@ -61,7 +61,7 @@ pub(super) async fn propose(
     let mut named_allergens = BTreeSet::new();
     if let ItemChange::Replace(line) = &instead {
         let view = reads.newest().await?.view;
-        if view.level()?.is_some_and(|raised| raised.level >= Level::THREE)
+        if view.has_rule(Rule::StatedAllergens)?
             && let Some(on_menu) = MenuLine::read(&view, restaurant_id, line.dish_id)?
         {
             named_allergens = on_menu.named_allergens(&view, line)?;

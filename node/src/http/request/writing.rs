@@ -11,7 +11,7 @@ use axum::response::{IntoResponseParts, ResponseParts};
 use domain::city::Operate;
 use domain::ids::AccountId;
 use domain::time::Timestamp;
-use domain::{Actor, Command, Level, Proposal, Rejection, Verdict};
+use domain::{Actor, Command, Proposal, Rejection, Rule, Verdict};
 use raft::CityHandle;
 use std::time::Duration;
 use storage::Reader;
@@ -103,7 +103,7 @@ impl Log {
     /// # Errors
     /// The operator lacks permission, or the result is unknown. The action must not be done then.
     pub(crate) async fn note(&self, caller: &Caller, wish: Operate) -> Result<(), ApiError> {
-        if self.city.levels()?.city < Level::TWO {
+        if !self.city.levels()?.city.has(Rule::AuditedOperations) {
             // Older nodes cannot read this entry, and operators must still be able to replace them.
             let who = caller.account_id();
             tracing::warn!(%who, ?wish,

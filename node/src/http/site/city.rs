@@ -9,7 +9,7 @@ use axum::extract::State;
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use data_encoding::HEXLOWER;
-use domain::Level;
+use domain::Rule;
 use node_derived::maps::{CityMap, MapFacts};
 use node_outbound::notices::Providers;
 use node_process::facts::CityFacts;
@@ -67,7 +67,7 @@ pub(super) async fn show(
 ) -> ApiResult<Response> {
     let company = reader.view().company()?.map(|company| facts.company(&company));
     let samples_blocked = facts.blocks_samples();
-    let has_push = reader.view().level()?.is_some_and(|raised| raised.level >= Level::THREE);
+    let has_push = reader.view().has_rule(Rule::PhoneNotices)?;
     let push_key = providers.push_key().filter(|_| has_push).map(str::to_owned);
     let mut city = shape::CityInfo { company, samples_blocked, push_key, ..about.now(&map) };
     let now = node_process::clock::now();

@@ -16,7 +16,7 @@ use axum::extract::State;
 use axum::response::IntoResponse;
 use domain::city::CityTerms;
 use domain::company::{CompanyCommand, ConfirmOpeningStep, LegalPage};
-use domain::{Command, Level};
+use domain::{Command, Rule};
 use node_process::clock;
 use node_process::facts::TestSetting;
 use storage::CityView;
@@ -87,7 +87,7 @@ fn company_steps(view: &CityView) -> ApiResult<Vec<OpeningStep>> {
     let company = view.company()?.unwrap_or_default();
     let details = &company.details;
     // During an upgrade from level 2, operators cannot set the company yet.
-    let required = view.level()?.is_some_and(|city| city.level >= Level::THREE);
+    let required = view.has_rule(Rule::CompanyDetails)?;
     let of_parts = |name: &str, parts: &[(&str, bool)]| {
         let missing = parts.iter().filter(|(_, is_missing)| *is_missing);
         let lacks: Vec<_> = missing.map(|(part, _)| (*part).to_owned()).collect();

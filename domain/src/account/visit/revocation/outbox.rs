@@ -2,10 +2,10 @@
 //! entry writes, so no command can forget one.
 
 use super::AccountAtHome;
+use crate::Rule;
 use crate::account::Account;
 use crate::entry::Stamp;
 use crate::ids::{AccountId, CityNumber};
-use crate::level::Level;
 use crate::limits::VISITED_CITIES;
 use crate::outcome::{Changes, Outcome, Write};
 use crate::time::Timestamp;
@@ -42,7 +42,7 @@ pub(crate) fn with_outbox(
     stamp: &Stamp,
     mut outcome: Outcome,
 ) -> Result<Outcome, Unreadable> {
-    if stamp.level < Level::THREE {
+    if !stamp.level.has(Rule::Visitors) {
         return Ok(outcome);
     }
     let mut due = BTreeSet::new();

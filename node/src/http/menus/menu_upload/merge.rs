@@ -11,7 +11,7 @@ use domain::ids::{CategoryId, DishId, RestaurantId};
 use domain::limits::NAME_LETTERS;
 use domain::menu::{Category, Contents, Dish, EditMenu, LocalizedText, PutMenu};
 use domain::money::Money;
-use domain::{Command, Level, Rejection};
+use domain::{Command, Level, Rejection, Rule};
 use menu_files::{CellPosition, FileDish, FileError, MenuFile, Remark, bare, name_key};
 use node_process::facts::CityFacts;
 use std::collections::{BTreeMap, BTreeSet};
@@ -76,7 +76,7 @@ pub(super) fn plan(
     let parts = MenuIds { city: facts.city_number, id };
     let mut menu = MenuMerger::new(parts, language, graph.as_ref());
     let level = Level::of(view).map_err(|error| ApiError::internal("comparing a menu", &error))?;
-    menu.questions.allergens.is_none_unsupported = level < Level::THREE;
+    menu.questions.allergens.is_none_unsupported = !level.has(Rule::StatedAllergens);
     let matched = matched(graph.as_ref(), &file.dishes, language);
     let (mut dishes, mut unstated) = (Vec::with_capacity(file.dishes.len()), 0);
     for (dish, before) in file.dishes.iter().zip(&matched) {

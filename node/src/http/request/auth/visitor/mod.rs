@@ -16,7 +16,7 @@ use crate::http::request::writing::Log;
 use api::codes::Code;
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
-use domain::Level;
+use domain::Rule;
 use domain::account::visit::HomeLogin;
 use domain::ids::{AccountId, CityNumber};
 use futures_util::future::BoxFuture;
@@ -160,7 +160,7 @@ impl<'a> Admission<'a> {
         let ForeignToken { city, claims } = self.verify(token).await?;
         // Another node may have admitted the person a moment ago.
         let view = self.reads.newest().await?.view;
-        if view.level()?.is_none_or(|raised| raised.level < Level::THREE) {
+        if !view.has_rule(Rule::Visitors)? {
             return Err(waiting_for_level(&self.parts.city));
         }
         drop(view);

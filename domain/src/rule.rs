@@ -1,0 +1,155 @@
+//! Rules that began with a feature level. Below its level, the rule before it still applies, since
+//! nodes apply old entries again and may run beside nodes of the last release.
+//!
+//! To change a decision, add a row at the end with the open level, and write
+//! `if stamp.level.has(Rule::Name) { new } else { old }`. A released row never changes.
+
+use crate::level::Level;
+
+macro_rules! rules {
+    ($($(#[$doc:meta])+ $name:ident since $level:ident;)+) => {
+        /// A change of behaviour that begins when a city reaches its feature level.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[non_exhaustive]
+        pub enum Rule {
+            $($(#[$doc])+ $name,)+
+        }
+
+        impl Rule {
+            /// The feature level with which the rule begins.
+            pub const fn level(self) -> Level {
+                match self {
+                    $(Self::$name => Level::$level,)+
+                }
+            }
+
+            #[cfg(test)]
+            const ALL: &[Self] = &[$(Self::$name),+];
+        }
+    };
+}
+
+rules! {
+    /// Wrong passwords are counted for each network, and a locked login opens no session.
+    LockoutByNetwork since TWO;
+    /// Each purpose and each network has its own limit of one-time codes.
+    CodeLimitsByNetwork since TWO;
+    /// A new name of an account is an event.
+    RenameEvent since TWO;
+    /// Wrong passwords from before an account existed do not lock it.
+    SignUpClearsWrongPasswords since TWO;
+    /// A restaurant needs its approval before it gets API keys and webhooks.
+    ApprovalBeforePrograms since TWO;
+    /// Operators decide nothing that concerns themselves.
+    NoJudgeInOwnCase since TWO;
+    /// The bytes and pictures that a person may store in a day depend on their role.
+    DailyUploadLimits since TWO;
+    /// A restored city is closed until an operator opens it.
+    ClosedAfterRestore since TWO;
+    /// A courier's record counts accepted and declined offers.
+    CountedAnswers since TWO;
+    /// An operator's offer replaces one that is still open.
+    OperatorsInsist since TWO;
+    /// Replaced dishes of a restaurant that was never approved are not archived.
+    UnapprovedDishesAreDeleted since TWO;
+    /// A restaurant's alert phone is removed when its owner no longer works there.
+    AlertPhoneLeavesWithStaff since TWO;
+    /// Only a bank's decline counts for the fraud rules.
+    OnlyBankDeclinesCount since TWO;
+    /// The threshold for free delivery uses the price before the coupon.
+    FreeDeliveryBeforeCoupon since TWO;
+    /// A request for a role ends when its author is no longer an operator.
+    RoleRequestsEnd since TWO;
+    /// A webhook has a person who is responsible for it.
+    WebhookKeepers since TWO;
+    /// The leader plans offers, additions, withdrawals and exchanges, and shares its plans.
+    PlannedDispatch since TWO;
+    /// Ids of webhook messages contain the city's number.
+    CityInMessageIds since TWO;
+    /// Nodes send each other positions in the packed layout.
+    PackedPositions since TWO;
+    /// Detected arrivals, trails and quarantines enter the log.
+    StoredTracking since TWO;
+    /// The log has the id of Stripe's payment intent, and not its secret address.
+    NoSecretInStoredActions since TWO;
+    /// The audience of an access token is a text.
+    TokenAudienceAsText since TWO;
+    /// Operations on nodes, and searches for people by name, enter the audit chain.
+    AuditedOperations since TWO;
+    /// An imported restaurant can be marked as having invented opening hours.
+    SampleHours since TWO;
+    /// The stored membership keeps the highest id that a node ever had.
+    HighestNodeId since TWO;
+
+    /// People of other cities are admitted, and changes of an account go to the cities it visits.
+    Visitors since THREE;
+    /// Deliveries have a size, and vehicles a load and a range.
+    VehicleLimits since THREE;
+    /// The city keeps daily sums, and issues numbered papers.
+    Books since THREE;
+    /// Lateness is judged by postponed ready times and by the other stops of the courier.
+    BlameByPlan since THREE;
+    /// A late yes counts, and a courier who has passed may be asked again or take the delivery.
+    RepeatedOffers since THREE;
+    /// Deliveries are taken from couriers who are silent or leave, and can be rescued.
+    StrandedDeliveries since THREE;
+    /// The search for a courier does not end before the promised time.
+    SearchOutlastsPromise since THREE;
+    /// Pictures have a date, and old records can move to cold storage.
+    ColdStorage since THREE;
+    /// An approval is stored as a decision, and an owner's new menu ends an invented one.
+    Applications since THREE;
+    /// The restaurant gets a platform's coupon back without the tax in it.
+    NetPlatformCoupons since THREE;
+    /// A refund is divided into tax, commission, coupon and tip as its order was settled.
+    RefundSplits since THREE;
+    /// A refund of a cash order is owed until somebody hands it over.
+    OwedCashRefunds since THREE;
+    /// Customers hear of a placed order and of a calling courier, by Web Push or counted SMS.
+    PhoneNotices since THREE;
+    /// An order that misses its promise can be cancelled as the city's policy says.
+    LateOrdersCancelFree since THREE;
+    /// An order that ends in the kitchen is marked until the staff has seen that.
+    UnseenEndings since THREE;
+    /// A courier's pay follows the way by road, and is stored with the order.
+    PayByRoad since THREE;
+    /// Dishes without allergens differ from those whose allergens are not stated.
+    StatedAllergens since THREE;
+    /// Tips are limited to a share of the order's price.
+    TipLimit since THREE;
+    /// An option that is a dish is taxed in the class of that dish.
+    TaxOfOptions since THREE;
+    /// The leader orders certificates for HTTPS.
+    OrderedCertificates since THREE;
+    /// An operator can replace the lost key of a person.
+    LostKeys since THREE;
+    /// A card can pay without being saved.
+    SingleUseCards since THREE;
+    /// Orders and couriers can have a phone number other than that of the login.
+    OrderContacts since THREE;
+    /// An order names the revision of the saved address and card that it uses.
+    CheckedSavedData since THREE;
+    /// A city needs its company, support contact and legal texts to open.
+    CompanyDetails since THREE;
+}
+
+impl Level {
+    /// Whether a city at this feature level follows the rule.
+    pub fn has(self, rule: Rule) -> bool {
+        self >= rule.level()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The logs in `released/` notice a changed level only for rules that `apply` decides.
+    #[test]
+    fn released_levels_keep_their_rules() {
+        let levels = Vec::from_iter(Rule::ALL.iter().map(|rule| rule.level()));
+        assert!(levels.is_sorted(), "the rows are in the order of their levels");
+        let count = |level| levels.iter().filter(|it| **it == level).count();
+        assert_eq!([Level::ONE, Level::TWO, Level::THREE].map(count), [0, 25, 25]);
+    }
+}
