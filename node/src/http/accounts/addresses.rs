@@ -14,7 +14,6 @@ use crate::http::request::writing::{Log, WriteResult};
 use api::belongings as shape;
 use api::codes::Code;
 use api::orders::Address;
-use api::problem::Problem;
 use api::wire::Point;
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
@@ -47,9 +46,8 @@ struct AddressContents {
 }
 
 /// List my saved addresses
-#[utoipa::path(get, path = "/me/addresses", tag = "accounts", security(("bearer" = [])),
-    responses((status = 200, body = shape::SavedAddresses, description = "The saved addresses"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/me/addresses", tag = "accounts",
+    responses((status = 200, body = shape::SavedAddresses, description = "The saved addresses")))]
 pub(super) async fn list(
     State(vault): State<Vault>,
     person: Person,
@@ -66,12 +64,11 @@ pub(super) async fn list(
 /// Save a delivery address
 ///
 /// Each account can have 20 saved addresses.
-#[utoipa::path(post, path = "/me/addresses", tag = "accounts", security(("bearer" = [])),
+#[utoipa::path(post, path = "/me/addresses", tag = "accounts",
     params(("Idempotency-Key" = Option<String>, Header,
         description = "Any unique text; a retry with the same key returns the first result")),
     request_body = shape::AddressRequest,
-    responses((status = 201, body = shape::SavedAddress, description = "The saved address"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 201, body = shape::SavedAddress, description = "The saved address")))]
 pub(super) async fn add(
     State(vault): State<Vault>,
     State(kitchens): State<Arc<Kitchens>>,
@@ -95,11 +92,10 @@ pub(super) async fn add(
 /// Replace a saved address
 ///
 /// Fields that are not sent are cleared. Orders that were delivered to the old address keep it.
-#[utoipa::path(put, path = "/me/addresses/{id}", tag = "accounts", security(("bearer" = [])),
+#[utoipa::path(put, path = "/me/addresses/{id}", tag = "accounts",
     params(("id" = String, Path, description = "Address id, adr_..")),
         request_body = shape::AddressRequest,
-    responses((status = 200, body = shape::SavedAddress, description = "The changed address"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::SavedAddress, description = "The changed address")))]
 pub(super) async fn change(
     State(vault): State<Vault>,
     State(kitchens): State<Arc<Kitchens>>,
@@ -120,10 +116,9 @@ pub(super) async fn change(
 }
 
 /// Delete a saved address
-#[utoipa::path(delete, path = "/me/addresses/{id}", tag = "accounts", security(("bearer" = [])),
+#[utoipa::path(delete, path = "/me/addresses/{id}", tag = "accounts",
     params(("id" = String, Path, description = "Address id, adr_..")),
-    responses((status = 204, description = "Deleted"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 204, description = "Deleted")))]
 pub(super) async fn remove(
     person: Person,
     log: Log,

@@ -12,7 +12,6 @@ use crate::http::request::writing::WriteResult;
 use api::accounts::Tokens;
 use api::code_login as shape;
 use api::codes::Code;
-use api::problem::Problem;
 use axum::extract::State;
 use axum::response::IntoResponse;
 use domain::Actor;
@@ -22,9 +21,8 @@ use domain::sealed::{Digest, Sealed};
 use node_outbound::notices::Providers;
 
 /// List the channels by which the city sends one-time codes
-#[utoipa::path(get, path = "/login/channels", tag = "accounts",
-    responses((status = 200, body = shape::LoginChannels, description = "The channels"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/login/channels", tag = "accounts", security(()),
+    responses((status = 200, body = shape::LoginChannels, description = "The channels")))]
 pub(super) async fn login_channels(State(providers): State<Providers>) -> impl IntoResponse {
     let offered = providers.offered();
     let (sms, email) = (offered.contains(&Channel::Sms), offered.contains(&Channel::Email));
@@ -38,8 +36,8 @@ pub(super) async fn login_channels(State(providers): State<Providers>) -> impl I
 /// answer does not reveal whether an account exists. A contact whose channel the city lacks is
 /// refused with `field_invalid`.
 #[utoipa::path(post, path = "/login/otp", tag = "accounts", request_body = shape::LoginCodeRequest,
-    responses((status = 202, body = shape::LoginCodeAnswer, description = "The code is being sent"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    security(()),
+    responses((status = 202, body = shape::LoginCodeAnswer, description = "The code is being sent")))]
 pub(super) async fn send_login_code(
     desk: LoginContext,
     Json(body): Json<shape::LoginCodeRequest>,
@@ -87,10 +85,9 @@ pub(super) async fn send_here(
 ///
 /// If the answer has `needs_name` or `needs_password`, nothing has changed and the code stays
 /// valid: repeat the request with that field. A wrong code gets `code_wrong` for every contact.
-#[utoipa::path(post, path = "/login/otp/verify", tag = "accounts",
+#[utoipa::path(post, path = "/login/otp/verify", tag = "accounts", security(()),
     request_body = shape::CodeLoginRequest,
-    responses((status = 200, body = shape::CodeLoginAnswer, description = "The code is correct"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::CodeLoginAnswer, description = "The code is correct")))]
 pub(super) async fn verify_login_code(
     desk: LoginContext,
     Json(body): Json<shape::CodeLoginRequest>,

@@ -12,7 +12,6 @@ use crate::http::request::titles::name;
 use crate::http::request::writing::WriteResult;
 use api::accounts as shape;
 use api::codes::Code;
-use api::problem::Problem;
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use domain::account::{
@@ -35,8 +34,8 @@ const CODES: u64 = 1_000_000;
 /// Sends six digits to the phone number or e-mail address. A code is valid for five minutes, five
 /// attempts and one purpose. The answer does not reveal whether an account exists.
 #[utoipa::path(post, path = "/otp", tag = "accounts", request_body = shape::CodeRequest,
-    responses((status = 202, description = "Sent, if the contact can be used for this purpose"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    security(()),
+    responses((status = 202, description = "Sent, if the contact can be used for this purpose")))]
 pub(super) async fn ask(
     desk: LoginContext,
     Json(body): Json<shape::CodeRequest>,
@@ -162,8 +161,8 @@ pub(super) fn send(
 /// because somebody else may have signed up with it. Set a new password with a code for `reset`.
 /// `POST /v1/login/otp/verify` asks for the password instead of removing it.
 #[utoipa::path(post, path = "/otp/verify", tag = "accounts", request_body = shape::VerifyRequest,
-    responses((status = 200, body = shape::LoginAnswer, description = "Logged in"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    security(()),
+    responses((status = 200, body = shape::LoginAnswer, description = "Logged in")))]
 pub(super) async fn verify(
     desk: LoginContext,
     Json(body): Json<shape::VerifyRequest>,
@@ -203,8 +202,8 @@ pub(super) async fn verify_here(
 /// /v1/otp/verify` with that purpose. Guests have no password: they log in with a code for
 /// `log_in`, and can set a password with a code for `reset`.
 #[utoipa::path(post, path = "/guest", tag = "accounts", request_body = shape::GuestRequest,
-    responses((status = 201, body = shape::SignupAnswer, description = "Signed up and logged in"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    security(()),
+    responses((status = 201, body = shape::SignupAnswer, description = "Signed up and logged in")))]
 pub(super) async fn guest(
     desk: LoginContext,
     Json(body): Json<shape::GuestRequest>,
@@ -252,11 +251,10 @@ pub(super) async fn newcomer(
 /// Reset a password with a one-time code
 ///
 /// Ends all other logins and logs in.
-#[utoipa::path(post, path = "/password/reset", tag = "accounts",
+#[utoipa::path(post, path = "/password/reset", tag = "accounts", security(()),
     request_body = shape::ResetRequest,
     responses((status = 200, body = shape::LoginAnswer,
-        description = "Password changed, logged in"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        description = "Password changed, logged in")))]
 pub(super) async fn reset(
     desk: LoginContext,
     Json(body): Json<shape::ResetRequest>,

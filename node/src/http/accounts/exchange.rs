@@ -10,7 +10,6 @@ use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::writing::WriteResult;
 use api::accounts::Tokens;
 use api::codes::Code;
-use api::problem::Problem;
 use api::visits::{self as shape, ACCESS_TOKEN_TYPE, EXCHANGE_GRANT, JWT_TYPE};
 use axum::Form;
 use axum::extract::{FromRequest, Request, State};
@@ -28,11 +27,10 @@ use std::sync::Arc;
 /// tokens can be refreshed while the person's home city is down, and end with the login there.
 /// Repeating the request leaves the earlier tokens valid. `link_needed` means that an account of
 /// this city has the same contact: see `POST /v1/me/link`.
-#[utoipa::path(post, path = "/token/exchange", tag = "accounts",
+#[utoipa::path(post, path = "/token/exchange", tag = "accounts", security(()),
     request_body(content((shape::ExchangeRequest = "application/json"),
         (shape::ExchangeRequest = "application/x-www-form-urlencoded"))),
-    responses((status = 200, body = shape::ExchangeAnswer, description = "Logged in"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::ExchangeAnswer, description = "Logged in")))]
 pub(super) async fn exchange_token(
     State(parts): State<AppState>,
     desk: LoginContext,
@@ -91,11 +89,10 @@ fn one_of(pointer: &str, sent: Option<&str>, allowed: &[&str]) -> ApiResult<()> 
 /// count as in a login. The account keeps its id, orders and roles. If a code confirms its contact
 /// for the first time, its password and saved items are removed, because somebody else may have
 /// signed up with it.
-#[utoipa::path(post, path = "/me/link", tag = "accounts", security(("bearer" = [])),
+#[utoipa::path(post, path = "/me/link", tag = "accounts",
     request_body(content = shape::LinkRequest,
         example = json!({"password": "correct horse battery"})),
-    responses((status = 200, body = shape::ExchangeAnswer, description = "Linked and logged in"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::ExchangeAnswer, description = "Linked and logged in")))]
 pub(super) async fn link_account(
     State(parts): State<AppState>,
     desk: LoginContext,

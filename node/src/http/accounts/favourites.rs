@@ -8,16 +8,14 @@ use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::Log;
 use api::belongings as shape;
 use api::codes::Code;
-use api::problem::Problem;
 use axum::extract::Path;
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use domain::account::{Belongings, BelongingsChange, Favourite, SetFavourite};
 
 /// List my favourite restaurants and dishes
-#[utoipa::path(get, path = "/me/favourites", tag = "accounts", security(("bearer" = [])),
-    responses((status = 200, body = shape::Favourites, description = "The favourites"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/me/favourites", tag = "accounts",
+    responses((status = 200, body = shape::Favourites, description = "The favourites")))]
 pub(super) async fn list(person: Person, reads: Reads) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     let all = view.belongings(person.account.id)?;
@@ -29,9 +27,8 @@ pub(super) async fn list(person: Person, reads: Reads) -> ApiResult<impl IntoRes
 ///
 /// An account can have 200 favourites, restaurants and dishes together.
 #[utoipa::path(put, path = "/me/favourites/restaurants/{id}", tag = "accounts",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Restaurant id, res_..")),
-    responses((status = 204, description = "The favourite is saved"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    params(("id" = String, Path, description = "Restaurant id, res_..")),
+    responses((status = 204, description = "The favourite is saved")))]
 pub(super) async fn put_restaurant(
     person: Person,
     log: Log,
@@ -42,9 +39,8 @@ pub(super) async fn put_restaurant(
 
 /// Remove a restaurant from my favourites
 #[utoipa::path(delete, path = "/me/favourites/restaurants/{id}", tag = "accounts",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Restaurant id, res_..")),
-    responses((status = 204, description = "The favourite is removed"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    params(("id" = String, Path, description = "Restaurant id, res_..")),
+    responses((status = 204, description = "The favourite is removed")))]
 pub(super) async fn drop_restaurant(
     person: Person,
     log: Log,
@@ -57,11 +53,9 @@ pub(super) async fn drop_restaurant(
 ///
 /// An account can have 200 favourites, restaurants and dishes together.
 #[utoipa::path(put, path = "/me/favourites/restaurants/{id}/dishes/{dish_id}", tag = "accounts",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("dish_id" = String, Path, description = "Dish id, dsh_..")),
-    responses((status = 204, description = "The favourite is saved"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 204, description = "The favourite is saved")))]
 pub(super) async fn put_dish(
     person: Person,
     log: Log,
@@ -72,11 +66,9 @@ pub(super) async fn put_dish(
 
 /// Remove a dish from my favourites
 #[utoipa::path(delete, path = "/me/favourites/restaurants/{id}/dishes/{dish_id}", tag = "accounts",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("dish_id" = String, Path, description = "Dish id, dsh_..")),
-    responses((status = 204, description = "The favourite is removed"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 204, description = "The favourite is removed")))]
 pub(super) async fn drop_dish(
     person: Person,
     log: Log,

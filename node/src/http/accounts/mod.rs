@@ -26,7 +26,6 @@ use super::request::writing::Log;
 use anywhere::{LoginAttempt, LoginOutcome, LoginReply, LoginRole};
 use api::accounts as shape;
 use api::codes::Code;
-use api::problem::Problem;
 use axum::extract::State;
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
@@ -46,8 +45,8 @@ use refresh_tokens::{Descent, descent};
 /// Creates an account for a phone number or an e-mail address. Repeating the request with the same
 /// password returns the same account with new tokens.
 #[utoipa::path(post, path = "/signup", tag = "accounts", request_body = shape::SignupRequest,
-    responses((status = 201, body = shape::SignupAnswer, description = "Signed up and logged in"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    security(()),
+    responses((status = 201, body = shape::SignupAnswer, description = "Signed up and logged in")))]
 pub(super) async fn signup(
     desk: LoginContext,
     KeyedJson { body, .. }: KeyedJson<shape::SignupRequest>,
@@ -95,8 +94,8 @@ async fn sign_up_here(desk: &LoginContext, body: shape::SignupRequest) -> ApiRes
 /// With several cities, a request that names one gets tokens of that city, and any other those of
 /// the person's home. `Fd-City` in the answer names the city. All logins work like this.
 #[utoipa::path(post, path = "/login", tag = "accounts", request_body = shape::LoginRequest,
-    responses((status = 200, body = shape::LoginAnswer, description = "Logged in"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    security(()),
+    responses((status = 200, body = shape::LoginAnswer, description = "Logged in")))]
 pub(super) async fn login(
     desk: LoginContext,
     Json(body): Json<shape::LoginRequest>,
@@ -105,10 +104,9 @@ pub(super) async fn login(
 }
 
 /// Log in as restaurant staff
-#[utoipa::path(post, path = "/restaurant/login", tag = "restaurants",
+#[utoipa::path(post, path = "/restaurant/login", tag = "restaurants", security(()),
     request_body = shape::LoginRequest,
-    responses((status = 200, body = shape::StaffLoginAnswer, description = "Logged in"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::StaffLoginAnswer, description = "Logged in")))]
 pub(super) async fn staff_login(
     desk: LoginContext,
     Json(body): Json<shape::LoginRequest>,
@@ -118,8 +116,8 @@ pub(super) async fn staff_login(
 
 /// Log in as a courier
 #[utoipa::path(post, path = "/delivery/login", tag = "couriers", request_body = shape::LoginRequest,
-    responses((status = 200, body = shape::CourierLoginAnswer, description = "Logged in"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    security(()),
+    responses((status = 200, body = shape::CourierLoginAnswer, description = "Logged in")))]
 pub(super) async fn courier_login(
     desk: LoginContext,
     Json(body): Json<shape::LoginRequest>,
@@ -144,10 +142,9 @@ async fn log_in_here(
 ///
 /// A refresh token works once. If the answer was lost, the same request gets it again for 30
 /// seconds.
-#[utoipa::path(post, path = "/token/refresh", tag = "accounts",
+#[utoipa::path(post, path = "/token/refresh", tag = "accounts", security(()),
     request_body = shape::RefreshRequest,
-    responses((status = 200, body = shape::Tokens, description = "New access and refresh tokens"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Tokens, description = "New access and refresh tokens")))]
 pub(super) async fn refresh(
     State(vault): State<Vault>,
     State(passwords): State<Passwords>,
@@ -198,9 +195,8 @@ pub(super) async fn refresh(
 }
 
 /// Log out on this device
-#[utoipa::path(post, path = "/logout", tag = "accounts", security(("bearer" = [])),
-    responses((status = 204, description = "Logged out"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/logout", tag = "accounts",
+    responses((status = 204, description = "Logged out")))]
 pub(super) async fn logout(
     caller: Caller,
     log: Log,

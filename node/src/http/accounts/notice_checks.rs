@@ -14,7 +14,6 @@ use api::codes::Code;
 use api::notices::{
     ChannelStatus, NoticeChannels, NoticeProvider, NoticeTest, NoticeTestRequest, TwilioUse,
 };
-use api::problem::Problem;
 use axum::extract::{Path, State};
 use axum::http::HeaderMap;
 use domain::ids::{DeviceId, NoticeId};
@@ -34,9 +33,8 @@ const TEST_WITHIN: Duration = Duration::from_secs(8);
 const DELIVERY_CHECKS: (usize, Duration) = (4, Duration::from_secs(1));
 
 /// List the providers of each channel, and their problems
-#[utoipa::path(get, path = "/notices/channels", tag = "admin", security(("bearer" = [])),
-    responses((status = 200, body = NoticeChannels, description = "The channels"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/notices/channels", tag = "admin",
+    responses((status = 200, body = NoticeChannels, description = "The channels")))]
 pub(super) async fn channels(
     State(parts): State<AppState>,
     _: Operator,
@@ -61,10 +59,8 @@ pub(super) async fn channels(
 ///
 /// Waits up to 8 seconds for the provider. A test by Twilio counts towards the daily limit, and
 /// is not sent again for the same Idempotency-Key.
-#[utoipa::path(post, path = "/notices/test", tag = "admin", security(("bearer" = [])),
-    request_body = NoticeTestRequest,
-    responses((status = 200, body = NoticeTest, description = "The provider's answer"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/notices/test", tag = "admin", request_body = NoticeTestRequest,
+    responses((status = 200, body = NoticeTest, description = "The provider's answer")))]
 pub(super) async fn test(
     State(parts): State<AppState>,
     operator: Operator<FullAccess>,
@@ -92,10 +88,9 @@ pub(super) async fn test(
 
 /// Send a test message to one of my devices
 #[utoipa::path(post, path = "/me/devices/{device_id}/test", tag = "accounts",
-    security(("bearer" = [])), params(("device_id" = String, Path,
+    params(("device_id" = String, Path,
     description = "Device id, dev_..")),
-    responses((status = 200, body = NoticeTest, description = "The push service's answer"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = NoticeTest, description = "The push service's answer")))]
 pub(super) async fn test_device(
     State(parts): State<AppState>,
     person: Person,

@@ -9,7 +9,6 @@ use crate::http::request::reading::Reads;
 use crate::http::request::writing::Log;
 use api::codes::Code;
 use api::notices::ReceiptRequest;
-use api::problem::Problem;
 use axum::body::Bytes;
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode};
@@ -28,11 +27,10 @@ const RECORDED_WITHIN: Duration = Duration::from_secs(4);
 ///
 /// For the service worker of an app; needs no login. Without it, an urgent message goes on by SMS
 /// or e-mail after 30 seconds.
-#[utoipa::path(post, path = "/notices/{id}/received", tag = "accounts",
+#[utoipa::path(post, path = "/notices/{id}/received", tag = "accounts", security(()),
     params(("id" = String, Path, description = "`id` of the push message, ntc_..")),
     request_body = ReceiptRequest,
-    responses((status = 204, description = "Confirmed"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 204, description = "Confirmed")))]
 pub(super) async fn received(
     State(parts): State<AppState>,
     log: Log,
@@ -66,14 +64,13 @@ pub(super) async fn received(
 /// Receive Twilio's report of a text message or call
 ///
 /// Twilio calls this by itself, at the first of `http.public_urls`.
-#[utoipa::path(post, path = "/notices/{id}/twilio/{attempt}", tag = "accounts",
+#[utoipa::path(post, path = "/notices/{id}/twilio/{attempt}", tag = "accounts", security(()),
     params(("id" = String, Path, description = "Message id, ntc_.."),
         ("attempt" = u32, Path, description = "Number of earlier attempts to send the message"),
         ("X-Twilio-Signature" = String, Header, description = "Signature with the Auth Token")),
     request_body(content = String, content_type = "application/x-www-form-urlencoded",
         description = "Twilio's status callback", example = "MessageStatus=delivered"),
-    responses((status = 204, description = "Recorded"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 204, description = "Recorded")))]
 pub(super) async fn twilio(
     State(parts): State<AppState>,
     log: Log,

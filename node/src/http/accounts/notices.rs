@@ -10,7 +10,6 @@ use crate::http::request::writing::Log;
 use api::choices;
 use api::codes::Code;
 use api::notices as shape;
-use api::problem::Problem;
 use api::wire::{Confirmation, Page, Time};
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
@@ -37,10 +36,9 @@ const TOKEN_LETTERS: usize = 4_096;
 const SHOWN_DIGITS: usize = 4;
 
 /// Get my notification settings
-#[utoipa::path(get, path = "/me/notifications", tag = "accounts", security(("bearer" = [])),
+#[utoipa::path(get, path = "/me/notifications", tag = "accounts",
     responses((status = 200, body = shape::Notifications,
-        description = "The notification settings"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        description = "The notification settings")))]
 pub(super) async fn show(person: Person, reads: Reads) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     let id = person.account.id;
@@ -52,11 +50,10 @@ pub(super) async fn show(person: Person, reads: Reads) -> ApiResult<impl IntoRes
 ///
 /// Urgent messages ignore quiet hours: a payment that waits for confirmation, a courier at the
 /// door, an order that a kitchen must answer.
-#[utoipa::path(put, path = "/me/notifications", tag = "accounts", security(("bearer" = [])),
+#[utoipa::path(put, path = "/me/notifications", tag = "accounts",
     request_body = shape::Notifications,
     responses((status = 200, body = shape::Notifications,
-        description = "The notification settings"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        description = "The notification settings")))]
 pub(super) async fn put(
     person: Person,
     log: Log,
@@ -83,10 +80,8 @@ pub(super) async fn put(
 /// Takes a browser's Web Push subscription, or a token for the city's push relay. Lasts as long as
 /// this login. Registering the same one again keeps the device. An account can have 10 devices: the
 /// next one replaces the device that was renewed longest ago.
-#[utoipa::path(post, path = "/me/devices", tag = "accounts", security(("bearer" = [])),
-    request_body = shape::DeviceRequest,
-    responses((status = 201, body = shape::Device, description = "Registered"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/me/devices", tag = "accounts", request_body = shape::DeviceRequest,
+    responses((status = 201, body = shape::Device, description = "Registered")))]
 pub(super) async fn add_device(
     State(providers): State<Providers>,
     State(vault): State<Vault>,
@@ -144,9 +139,8 @@ fn device_token(
 }
 
 /// List my devices that get push notifications
-#[utoipa::path(get, path = "/me/devices", tag = "accounts", security(("bearer" = [])),
-    responses((status = 200, body = shape::Devices, description = "The devices"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/me/devices", tag = "accounts",
+    responses((status = 200, body = shape::Devices, description = "The devices")))]
 pub(super) async fn devices(person: Person, reads: Reads) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     let found = view.preferences(person.account.id)?;
@@ -157,10 +151,9 @@ pub(super) async fn devices(person: Person, reads: Reads) -> ApiResult<impl Into
 
 /// Remove a device from push notifications
 #[utoipa::path(delete, path = "/me/devices/{device_id}", tag = "accounts",
-    security(("bearer" = [])), params(("device_id" = String, Path,
+    params(("device_id" = String, Path,
     description = "Device id, dev_..")),
-    responses((status = 204, description = "Removed"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 204, description = "Removed")))]
 pub(super) async fn drop_device(
     person: Person,
     log: Log,
@@ -175,10 +168,9 @@ pub(super) async fn drop_device(
 ///
 /// Only its last digits are shown.
 #[utoipa::path(get, path = "/restaurant/{id}/alert-phone", tag = "restaurants",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Restaurant id, res_..")),
+    params(("id" = String, Path, description = "Restaurant id, res_..")),
     responses((status = 200, body = shape::AlertPhone,
-        description = "The last digits of the phone number"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        description = "The last digits of the phone number")))]
 pub(super) async fn phone(
     State(vault): State<Vault>,
     staff: Staff,
@@ -195,11 +187,10 @@ pub(super) async fn phone(
 /// It is called when the restaurant does not react to an order. Without a number, the owners are
 /// called.
 #[utoipa::path(put, path = "/restaurant/{id}/alert-phone", tag = "restaurants",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Restaurant id, res_..")),
+    params(("id" = String, Path, description = "Restaurant id, res_..")),
     request_body = shape::AlertPhoneRequest,
     responses((status = 200, body = shape::AlertPhone,
-        description = "The last digits of the phone number"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        description = "The last digits of the phone number")))]
 pub(super) async fn put_phone(
     State(vault): State<Vault>,
     State(contacts): State<Contacts>,
@@ -232,15 +223,14 @@ pub(super) struct ByNoticeState {
 }
 
 /// List messages to users that are not sent yet or have failed
-#[utoipa::path(get, path = "/notices", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/notices", tag = "admin",
     params(("state" = Option<choices::NoticeState>, Query,
         description = "Only messages in this state; all if absent"),
         ("limit" = Option<u32>, Query,
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<shape::Notice>, description = "One page, newest first"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<shape::Notice>, description = "One page, newest first")))]
 pub(super) async fn list(
     _: Operator,
     reads: Reads,
@@ -260,10 +250,9 @@ pub(super) async fn list(
 /// Send a failed message again
 ///
 /// Sends a failed message again, with as many attempts as a new one. Other messages do not change.
-#[utoipa::path(post, path = "/notices/{id}/retry", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/notices/{id}/retry", tag = "admin",
     params(("id" = String, Path, description = "Message id, ntc_..")),
-    responses((status = 200, body = Confirmation, description = "The message is sent again"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "The message is sent again")))]
 pub(super) async fn retry(
     operator: Operator<Writes>,
     log: Log,
@@ -279,9 +268,8 @@ pub(super) async fn retry(
 ///
 /// The newest messages that this node has stored instead of sending: event messages on the leader,
 /// one-time codes on the node that received the request. Empty if a provider is configured.
-#[utoipa::path(get, path = "/notices/outbox", tag = "admin", security(("bearer" = [])),
-    responses((status = 200, body = shape::Outbox, description = "The messages, newest first"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/notices/outbox", tag = "admin",
+    responses((status = 200, body = shape::Outbox, description = "The messages, newest first")))]
 pub(super) async fn outbox(
     State(providers): State<Providers>,
     _: Operator<FullAccess>,

@@ -17,7 +17,6 @@ use crate::http::request::writing::{Log, WriteResult};
 use api::audit::AuditEntry;
 use api::codes::Code;
 use api::people as shape;
-use api::problem::Problem;
 use api::wire::Time;
 use axum::extract::{Path, State};
 use axum::response::IntoResponse;
@@ -51,10 +50,8 @@ const PAGES: usize = 100;
 ///
 /// With several cities, your home and every city that you have visited erase you. `pending` lists
 /// those that follow later.
-#[utoipa::path(delete, path = "/me", tag = "accounts", security(("bearer" = [])),
-    request_body = shape::EraseOwnRequest,
-    responses((status = 200, body = shape::ErasureReceipt, description = "The proof of erasure"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(delete, path = "/me", tag = "accounts", request_body = shape::EraseOwnRequest,
+    responses((status = 200, body = shape::ErasureReceipt, description = "The proof of erasure")))]
 pub(super) async fn erase_own(
     person: Person,
     logins: LoginContext,
@@ -70,11 +67,10 @@ pub(super) async fn erase_own(
 /// Use it for requests that arrive by letter or e-mail. It does the same as `DELETE /v1/me`.
 /// Repeating it returns the same proof. For a visitor you need the role operator in their home
 /// city, too.
-#[utoipa::path(post, path = "/people/{account_id}/erase", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/people/{account_id}/erase", tag = "admin",
     params(("account_id" = String, Path, description = "Account id, acc_..")),
     request_body = shape::PersonRequest,
-    responses((status = 200, body = shape::ErasureReceipt, description = "The proof of erasure"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::ErasureReceipt, description = "The proof of erasure")))]
 pub(super) async fn erase(
     operator: Operator<Writes>,
     links: CityLinks,
@@ -90,9 +86,8 @@ pub(super) async fn erase(
 ///
 /// The export is created for this answer and not stored. The audit chain records that it was handed
 /// out. `cities` has your data in other cities, and `missing` names those that did not answer.
-#[utoipa::path(post, path = "/me/export", tag = "accounts", security(("bearer" = [])),
-    responses((status = 200, body = shape::Archive, description = "The personal data"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/me/export", tag = "accounts",
+    responses((status = 200, body = shape::Archive, description = "The personal data")))]
 pub(super) async fn export_own(
     person: Person,
     links: CityLinks,
@@ -105,9 +100,8 @@ pub(super) async fn export_own(
 /// Export all my personal data (same as POST /v1/me/export)
 ///
 /// The same as `POST /v1/me/export`, also recorded in the audit chain.
-#[utoipa::path(get, path = "/me/export", tag = "accounts", security(("bearer" = [])),
-    responses((status = 200, body = shape::Archive, description = "The personal data"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/me/export", tag = "accounts",
+    responses((status = 200, body = shape::Archive, description = "The personal data")))]
 pub(super) async fn show_own(
     person: Person,
     links: CityLinks,
@@ -122,11 +116,10 @@ pub(super) async fn show_own(
 /// Use it for requests that arrive by letter or e-mail. For a visitor, the other cities' parts need
 /// the role operator in their home city.
 #[utoipa::path(post, path = "/people/{account_id}/export", tag = "admin",
-    security(("bearer" = [])), params(("account_id" = String, Path,
+    params(("account_id" = String, Path,
     description = "Account id, acc_..")),
     request_body = shape::PersonRequest,
-    responses((status = 200, body = shape::Archive, description = "The personal data"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Archive, description = "The personal data")))]
 pub(super) async fn export(
     operator: Operator<Writes>,
     links: CityLinks,

@@ -12,7 +12,6 @@ use crate::http::request::titles::name;
 use crate::http::request::writing::Log;
 use api::accounts as shape;
 use api::codes::Code;
-use api::problem::Problem;
 use axum::extract::State;
 use axum::http::{HeaderMap, header};
 use axum::response::IntoResponse;
@@ -28,9 +27,8 @@ use storage::CityView;
 /// Get my profile
 ///
 /// Send the ETag as If-Match to `PATCH /v1/me`.
-#[utoipa::path(get, path = "/me", tag = "accounts", security(("bearer" = [])),
-    responses((status = 200, body = shape::Me, description = "The profile"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/me", tag = "accounts",
+    responses((status = 200, body = shape::Me, description = "The profile")))]
 pub(super) async fn show(
     State(vault): State<Vault>,
     person: Person,
@@ -46,12 +44,11 @@ pub(super) async fn show(
 ///
 /// Fields that are not sent stay as they are. With If-Match the change applies only to the version
 /// that you read.
-#[utoipa::path(patch, path = "/me", tag = "accounts", security(("bearer" = [])),
+#[utoipa::path(patch, path = "/me", tag = "accounts",
     params(("If-Match" = Option<String>, Header,
         description = "ETag from your last GET; refused if the data has changed since")),
     request_body = shape::MeChange,
-    responses((status = 200, body = shape::Me, description = "The changed profile"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Me, description = "The changed profile")))]
 pub(super) async fn change(
     State(contacts): State<Contacts>,
     State(vault): State<Vault>,

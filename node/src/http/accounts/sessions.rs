@@ -11,7 +11,6 @@ use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::Log;
 use api::accounts as shape;
 use api::codes::Code;
-use api::problem::Problem;
 use api::wire::Time;
 use axum::extract::{Path, State};
 use axum::http::{StatusCode, header};
@@ -25,9 +24,8 @@ use node_people::vault::Vault;
 use storage::CityView;
 
 /// List my active logins on all devices
-#[utoipa::path(get, path = "/me/sessions", tag = "accounts", security(("bearer" = [])),
-    responses((status = 200, body = shape::Sessions, description = "The active logins"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/me/sessions", tag = "accounts",
+    responses((status = 200, body = shape::Sessions, description = "The active logins")))]
 pub(super) async fn list(
     State(vault): State<Vault>,
     person: Person,
@@ -64,10 +62,9 @@ pub(super) fn all_shown(
 ///
 /// Its tokens are refused at once, on every node.
 #[utoipa::path(delete, path = "/me/sessions/{session_id}", tag = "accounts",
-    security(("bearer" = [])), params(("session_id" = String, Path,
+    params(("session_id" = String, Path,
     description = "Login id, ses_..")),
-    responses((status = 204, description = "The login has ended"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 204, description = "The login has ended")))]
 pub(super) async fn end(
     person: Person,
     log: Log,
@@ -84,9 +81,8 @@ pub(super) async fn end(
 /// Log out on all devices
 ///
 /// Ends all of your logins in all cities, including this one.
-#[utoipa::path(post, path = "/logout/all", tag = "accounts", security(("bearer" = [])),
-    responses((status = 204, description = "All logins have ended"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/logout/all", tag = "accounts",
+    responses((status = 204, description = "All logins have ended")))]
 pub(super) async fn end_all(
     person: Person,
     log: Log,
@@ -103,11 +99,9 @@ pub(super) async fn end_all(
 /// Change my password
 ///
 /// Ends all other logins. This one continues with the tokens in the answer.
-#[utoipa::path(put, path = "/me/password", tag = "accounts", security(("bearer" = [])),
-    request_body = shape::PasswordRequest,
+#[utoipa::path(put, path = "/me/password", tag = "accounts", request_body = shape::PasswordRequest,
     responses((status = 200, body = shape::Tokens,
-        description = "Changed; new access and refresh tokens"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        description = "Changed; new access and refresh tokens")))]
 pub(super) async fn put_password(
     State(passwords): State<Passwords>,
     person: Person,

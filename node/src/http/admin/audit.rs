@@ -8,7 +8,6 @@ use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use api::audit::{AuditEntry, AuditHead, SignedHead};
 use api::codes::Code;
 use api::commands::COMMANDS;
-use api::problem::Problem;
 use api::wire::{Page, Time};
 use axum::extract::State;
 use axum::http::header;
@@ -43,13 +42,12 @@ pub(super) struct AuditRangeQuery {
 ///
 /// There is one entry for each change, accepted or refused. Each entry contains the hash of the one
 /// before. The `Link` header leads to the next page.
-#[utoipa::path(get, path = "/audit", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/audit", tag = "admin",
     params(("from" = Option<u64>, Query,
         description = "Log index (position in the city's log) of the first entry; 0 if absent"),
         ("limit" = Option<u32>, Query,
             description = "Rows per page, 1 to 200; 20 if absent", minimum = 1, maximum = 200)),
-    responses((status = 200, body = Vec<AuditEntry>, description = "Entries, in order"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Vec<AuditEntry>, description = "Entries, in order")))]
 pub(super) async fn list(
     _: Operator,
     reads: Reads,
@@ -154,7 +152,7 @@ impl AuditSearchQuery {
 /// Search the audit chain by person, affected record, command or period
 ///
 /// Filters can be combined. A page can be empty although `has_more` is true: ask for the next one.
-#[utoipa::path(get, path = "/audit/find", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/audit/find", tag = "admin",
     params(("actor" = Option<String>, Query,
         description = "Only entries by this actor: acc_.., system, or anyone (before a login)"),
         ("subject" = Option<String>, Query,
@@ -169,8 +167,7 @@ impl AuditSearchQuery {
             description = "Rows per page, 1 to 200; 20 if absent", minimum = 1, maximum = 200),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<AuditEntry>, description = "Entries, in order"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<AuditEntry>, description = "Entries, in order")))]
 pub(super) async fn find(
     _: Operator,
     reads: Reads,
@@ -195,9 +192,8 @@ pub(super) async fn find(
 /// The hash covers all earlier entries. Store it outside of the city once a day: later it proves
 /// that the chain was not changed. The key that signs it is in `/.well-known/jwks.json` and stays
 /// when the keys of access tokens are rotated.
-#[utoipa::path(get, path = "/audit/head", tag = "admin", security(("bearer" = [])),
-    responses((status = 200, body = SignedHead, description = "The hash, readable and as a JWS"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/audit/head", tag = "admin",
+    responses((status = 200, body = SignedHead, description = "The hash, readable and as a JWS")))]
 pub(super) async fn head(
     State(tokens): State<Tokens>,
     State(city): State<CityNumber>,

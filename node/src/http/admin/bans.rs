@@ -11,7 +11,6 @@ use crate::http::request::writing::Log;
 use api::bans as shape;
 use api::choices;
 use api::codes::Code;
-use api::problem::Problem;
 use api::wire::{Confirmation, Page, Time};
 use axum::extract::State;
 use axum::response::IntoResponse;
@@ -34,12 +33,11 @@ const NOBODY: AccountId = AccountId([0; 16]);
 /// Takes effect on every node at once. A banned person is logged out, a banned restaurant is
 /// hidden, and deliveries that a banned courier has not picked up yet go to others. The ban of an
 /// account in its home city holds in all cities.
-#[utoipa::path(post, path = "/bans", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/bans", tag = "admin",
     request_body(content = shape::BanRequest, example = json!({
         "account_id": "acc_0004hnq5w1k60vy4q8d3j2m7zc", "reason": "asked by the restaurant",
         "expires_at": "2026-03-01T18:30:00.000Z", "cancel_open": false})),
-    responses((status = 200, body = Confirmation, description = "Banned"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Banned")))]
 pub(super) async fn ban(
     operator: Operator<Writes>,
     log: Log,
@@ -56,11 +54,10 @@ pub(super) async fn ban(
 }
 
 /// Lift a ban before it ends
-#[utoipa::path(delete, path = "/bans", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(delete, path = "/bans", tag = "admin",
     request_body(content = shape::UnbanRequest, example = json!({
         "account_id": "acc_0004hnq5w1k60vy4q8d3j2m7zc", "reason": "asked by the restaurant"})),
-    responses((status = 200, body = Confirmation, description = "Lifted"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Lifted")))]
 pub(super) async fn unban(
     operator: Operator<Writes>,
     log: Log,
@@ -75,10 +72,8 @@ pub(super) async fn unban(
 }
 
 /// Record an appeal against a ban
-#[utoipa::path(patch, path = "/bans", tag = "admin", security(("bearer" = [])),
-    request_body = shape::AppealRequest,
-    responses((status = 200, body = Confirmation, description = "Recorded"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(patch, path = "/bans", tag = "admin", request_body = shape::AppealRequest,
+    responses((status = 200, body = Confirmation, description = "Recorded")))]
 pub(super) async fn appeal(
     State(vault): State<Vault>,
     operator: Operator<Writes>,
@@ -166,15 +161,14 @@ pub(super) struct BanKindQuery {
 /// List active bans of accounts, restaurants, couriers, devices and cards
 ///
 /// Sorted by kind, and then newest first.
-#[utoipa::path(get, path = "/bans", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/bans", tag = "admin",
     params(("kind" = Option<choices::BanKind>, Query,
         description = "Only bans of this kind; all if absent"),
         ("limit" = Option<u32>, Query,
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<shape::Ban>, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<shape::Ban>, description = "One page")))]
 pub(super) async fn list(
     State(vault): State<Vault>,
     _: Operator,

@@ -9,7 +9,6 @@ use crate::http::request::reading::Reads;
 use crate::http::request::writing::{Log, WriteResult};
 use api::codes::Code;
 use api::people::{ContactCard, ContactList, OrderParty, ShowContactRequest};
-use api::problem::Problem;
 use axum::extract::{Path, State};
 use axum::response::IntoResponse;
 use domain::account::{Account, ShowContact, StaffRole};
@@ -26,10 +25,8 @@ use storage::CityView;
 ///
 /// The audit chain records each request as `show_contact` before it is answered. Not for auditors.
 #[utoipa::path(post, path = "/people/{account_id}/contact", tag = "admin",
-    security(("bearer" = [])),
     params(("account_id" = String, Path, description = "Account id, acc_..")),
-    responses((status = 200, body = ContactList, description = "The contact"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = ContactList, description = "The contact")))]
 pub(super) async fn of_person(
     State(vault): State<Vault>,
     operator: Operator<Writes>,
@@ -49,11 +46,10 @@ pub(super) async fn of_person(
 /// A customer has the number given for the order, and their login. A restaurant has its own
 /// numbers, its owners and its managers. The audit chain records each request as `show_contact`
 /// before it is answered. Not for auditors.
-#[utoipa::path(post, path = "/order/{id}/contact", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/order/{id}/contact", tag = "admin",
     params(("id" = String, Path, description = "Order id, ord_..")),
     request_body = ShowContactRequest,
-    responses((status = 200, body = ContactList, description = "The contacts"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = ContactList, description = "The contacts")))]
 pub(super) async fn of_order(
     State(vault): State<Vault>,
     operator: Operator<Writes>,

@@ -9,7 +9,6 @@ use crate::http::request::writing::Log;
 use api::choices;
 use api::codes::Code;
 use api::fraud as shape;
-use api::problem::Problem;
 use api::wire::{Page, Time};
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, header};
@@ -43,15 +42,14 @@ pub(super) struct CaseStateQuery {
 ///
 /// Each one is a case. Open cases wait for an operator's decision; orders of denied cases were
 /// refused.
-#[utoipa::path(get, path = "/fraud/cases", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/fraud/cases", tag = "admin",
     params(("state" = Option<choices::FraudCaseState>, Query,
         description = "Only cases in this state; all if absent"),
         ("limit" = Option<u32>, Query,
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<shape::FraudCase>, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<shape::FraudCase>, description = "One page")))]
 pub(super) async fn cases(
     State(facts): State<Arc<CityFacts>>,
     _: Operator,
@@ -73,10 +71,9 @@ pub(super) async fn cases(
 ///
 /// Use it for an open case, or if a customer complains about a refused order.
 #[utoipa::path(post, path = "/fraud/cases/{id}/decide", tag = "admin",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Case id, fcs_..")),
+    params(("id" = String, Path, description = "Case id, fcs_..")),
     request_body = shape::DecideRequest,
-    responses((status = 200, body = shape::FraudCase, description = "The decided case"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::FraudCase, description = "The decided case")))]
 pub(super) async fn decide(
     State(facts): State<Arc<CityFacts>>,
     operator: Operator<Writes>,
@@ -95,9 +92,8 @@ pub(super) async fn decide(
 }
 
 /// Get the rules that hold or refuse suspicious orders
-#[utoipa::path(get, path = "/fraud/rules", tag = "admin", security(("bearer" = [])),
-    responses((status = 200, body = shape::Rules, description = "The rules; ETag is their version"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/fraud/rules", tag = "admin",
+    responses((status = 200, body = shape::Rules, description = "The rules; ETag is their version")))]
 pub(super) async fn rules(_: Operator, reads: Reads) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     let rules = of_city(&view)?;
@@ -120,7 +116,7 @@ pub(super) struct PutRulesQuery {
 ///
 /// Requires the current version in If-Match. With `dry_run` nothing changes: the answer shows how
 /// the rules would have treated the orders of the last 7 days.
-#[utoipa::path(put, path = "/fraud/rules", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(put, path = "/fraud/rules", tag = "admin",
     params(("If-Match" = String, Header,
         description = "The ETag of the rules that this replaces, such as \"2\""),
         ("dry_run" = Option<bool>, Query,
@@ -128,8 +124,7 @@ pub(super) struct PutRulesQuery {
         ("reason" = Option<String>, Query,
             description = "Reason for the change, stored in the audit chain")),
     request_body = shape::RuleSet,
-    responses((status = 200, body = shape::RulesPut, description = "The version in use"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::RulesPut, description = "The version in use")))]
 pub(super) async fn put_rules(
     operator: Operator<Writes>,
     log: Log,

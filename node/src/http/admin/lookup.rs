@@ -8,7 +8,6 @@ use crate::http::request::writing::Log;
 use crate::http::restaurants::search::{DerivedIndex, reach};
 use api::codes::Code;
 use api::people as shape;
-use api::problem::Problem;
 use api::wire::Time;
 use axum::extract::State;
 use axum::response::IntoResponse;
@@ -78,14 +77,13 @@ impl PeopleQuery {
 ///
 /// Some words of a name are enough. Case and accents are ignored. The audit chain records who
 /// searched and which accounts were shown; the search text is stored only as a hash.
-#[utoipa::path(get, path = "/accounts", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/accounts", tag = "admin",
     params(("q" = String, Query, description = "An e-mail address, phone number, name or id"),
         ("limit" = Option<u32>, Query,
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = shape::PeopleFound, description = "The accounts, by id"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::PeopleFound, description = "The accounts, by id")))]
 pub(super) async fn find(
     operator: Operator,
     desk: LookupContext,

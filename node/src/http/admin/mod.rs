@@ -31,7 +31,6 @@ use api::admin as shape;
 use api::choices;
 use api::codes::Code;
 use api::deliveries::{DirectRequest, OfferRequest};
-use api::problem::Problem;
 use api::restaurants::RestaurantSummary;
 use api::wire::{Confirmation, Page, Time};
 use axum::extract::{Path, State};
@@ -60,9 +59,8 @@ use terms::DryRun;
 ///
 /// From then on it can take orders.
 #[utoipa::path(post, path = "/restaurant/{id}/approve", tag = "admin",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Restaurant id, res_..")),
-    responses((status = 200, body = Confirmation, description = "Approved"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    params(("id" = String, Path, description = "Restaurant id, res_..")),
+    responses((status = 200, body = Confirmation, description = "Approved")))]
 pub(super) async fn approve_restaurant(
     operator: Operator<Writes>,
     log: Log,
@@ -76,10 +74,9 @@ pub(super) async fn approve_restaurant(
 /// Approve a courier who has signed up
 ///
 /// From then on they can take deliveries.
-#[utoipa::path(post, path = "/courier/{id}/approve", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/courier/{id}/approve", tag = "admin",
     params(("id" = String, Path, description = "Courier id, cou_..")),
-    responses((status = 200, body = Confirmation, description = "Approved"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Approved")))]
 pub(super) async fn approve_courier(
     operator: Operator<Writes>,
     log: Log,
@@ -100,10 +97,9 @@ pub(super) struct UnassignRequest {
 
 /// Take a delivery away from its courier, and look for another one
 #[utoipa::path(post, path = "/delivery/{id}/unassign", tag = "admin",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Delivery id, dlv_..")),
+    params(("id" = String, Path, description = "Delivery id, dlv_..")),
     request_body = UnassignRequest,
-    responses((status = 200, body = Confirmation, description = "The delivery has no courier"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "The delivery has no courier")))]
 pub(super) async fn unassign(
     operator: Operator<Writes>,
     log: Log,
@@ -119,11 +115,10 @@ pub(super) async fn unassign(
 ///
 /// For food that could not be handed over, and for deliveries whose courier does not react.
 #[utoipa::path(post, path = "/delivery/{id}/direct", tag = "admin",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Delivery id, dlv_..")),
+    params(("id" = String, Path, description = "Delivery id, dlv_..")),
     request_body(content = DirectRequest,
         example = json!({"to": "disposed", "reason": "the kitchen is closed by now"})),
-    responses((status = 200, body = Confirmation, description = "Decided"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Decided")))]
 pub(super) async fn direct(
     operator: Operator<Writes>,
     log: Log,
@@ -141,10 +136,9 @@ pub(super) async fn direct(
 /// Withdraws an offer that another courier has, and can ask a courier who declined before. The
 /// courier has the usual time to answer. If they already have the delivery, nothing changes.
 #[utoipa::path(post, path = "/delivery/{id}/offer", tag = "admin",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Delivery id, dlv_..")),
+    params(("id" = String, Path, description = "Delivery id, dlv_..")),
     request_body = OfferRequest,
-    responses((status = 200, body = Confirmation, description = "Offered"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Offered")))]
 pub(super) async fn offer(
     operator: Operator<Writes>,
     log: Log,
@@ -219,7 +213,7 @@ impl OrdersQuery {
 /// List all orders, newest first
 ///
 /// Filters can be combined. A page can be empty although `has_more` is true: ask for the next one.
-#[utoipa::path(get, path = "/orders", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/orders", tag = "admin",
     params(("state" = Option<Vec<choices::OrderState>>, Query, explode = false,
             description = "Only orders in these states, separated by commas; all if absent"),
         ("account_id" = Option<String>, Query, description = "Only orders of this customer"),
@@ -237,8 +231,7 @@ impl OrdersQuery {
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<api::orders::Order>, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<api::orders::Order>, description = "One page")))]
 pub(super) async fn orders(
     State(facts): State<Arc<CityFacts>>,
     State(vault): State<Vault>,
@@ -275,13 +268,12 @@ pub(super) async fn orders(
 }
 
 /// List all restaurants, sorted by id
-#[utoipa::path(get, path = "/restaurants", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/restaurants", tag = "admin",
     params(("limit" = Option<u32>, Query,
         description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<RestaurantSummary>, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<RestaurantSummary>, description = "One page")))]
 pub(super) async fn restaurants(
     State(facts): State<Arc<CityFacts>>,
     _: Operator,
@@ -307,12 +299,11 @@ pub(super) async fn restaurants(
 ///
 /// Items run in order and succeed or fail independently. The answer has status 207 and one result
 /// for each item.
-#[utoipa::path(post, path = "/bulk", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/bulk", tag = "admin",
     params(("dry_run" = Option<bool>, Query,
         description = "Change nothing, and check each item")),
     request_body = shape::BulkRequest,
-    responses((status = 207, body = shape::BulkAnswer, description = "One result for each item"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 207, body = shape::BulkAnswer, description = "One result for each item")))]
 pub(super) async fn bulk(
     State(contacts): State<Contacts>,
     State(facts): State<Arc<CityFacts>>,

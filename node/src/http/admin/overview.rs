@@ -9,7 +9,6 @@ use crate::http::request::params::{Paging, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use api::couriers::Courier;
 use api::overview::{AttentionItem, NeedKind, Overview, OverviewCounts};
-use api::problem::Problem;
 use api::wire::{Page, Time};
 use axum::extract::State;
 use axum::response::IntoResponse;
@@ -37,9 +36,8 @@ const NEEDS: usize = 100;
 /// Count open orders and deliveries, and list problems that need an operator
 ///
 /// The most urgent problem comes first, and each order is listed once.
-#[utoipa::path(get, path = "/overview", tag = "admin", security(("bearer" = [])),
-    responses((status = 200, body = Overview, description = "The overview"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/overview", tag = "admin",
+    responses((status = 200, body = Overview, description = "The overview")))]
 pub(super) async fn overview(
     State(kitchens): State<Arc<Kitchens>>,
     State(clock): State<Clock>,
@@ -238,15 +236,14 @@ pub(super) struct CouriersQuery {
 }
 
 /// List all couriers, sorted by id
-#[utoipa::path(get, path = "/couriers", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/couriers", tag = "admin",
     params(("all" = Option<bool>, Query,
         description = "Return all couriers in one answer, for a map"),
         ("limit" = Option<u32>, Query,
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<Courier>, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<Courier>, description = "One page")))]
 pub(super) async fn couriers(
     State(vault): State<Vault>,
     State(couriers): State<Arc<Couriers>>,

@@ -8,7 +8,6 @@ use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::Log;
 use api::choices;
 use api::codes::Code;
-use api::problem::Problem;
 use api::quality as shape;
 use api::wire::{Page, Time};
 use axum::extract::Path;
@@ -28,9 +27,8 @@ use storage::{CityView, QualityCursor};
 /// The score is for the last 84 days. The answer also says what lowered it, and which measure
 /// follows from it.
 #[utoipa::path(get, path = "/restaurant/{id}/quality", tag = "restaurants",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Restaurant id, res_..")),
-    responses((status = 200, body = shape::Quality, description = "The current score"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    params(("id" = String, Path, description = "Restaurant id, res_..")),
+    responses((status = 200, body = shape::Quality, description = "The current score")))]
 pub(super) async fn of_restaurant(staff: Staff, reads: Reads) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     let shown = shown(&view, QualitySubject::Restaurant(staff.restaurant_id))?;
@@ -40,10 +38,9 @@ pub(super) async fn of_restaurant(staff: Staff, reads: Reads) -> ApiResult<impl 
 /// Get my quality score as a courier
 ///
 /// The score is for the last 84 days. Declining an offer never lowers it.
-#[utoipa::path(get, path = "/delivery/{id}/quality", tag = "couriers", security(("bearer" = [])),
+#[utoipa::path(get, path = "/delivery/{id}/quality", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
-    responses((status = 200, body = shape::Quality, description = "The current score"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Quality, description = "The current score")))]
 pub(super) async fn of_courier(courier: CourierSelf, reads: Reads) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     let shown = shown(&view, QualitySubject::Courier(courier.courier_id))?;
@@ -59,15 +56,14 @@ pub(super) struct QualityKindQuery {
 /// List the quality scores of restaurants or couriers, worst first
 ///
 /// The order is that of the last count, and the scores shown are current.
-#[utoipa::path(get, path = "/quality", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/quality", tag = "admin",
     params(("kind" = Option<choices::QualityKind>, Query,
         description = "Whether to list restaurants or couriers; restaurants if absent"),
         ("limit" = Option<u32>, Query,
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<shape::Quality>, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<shape::Quality>, description = "One page")))]
 pub(super) async fn list(
     _: Operator,
     reads: Reads,
@@ -100,10 +96,9 @@ impl std::str::FromStr for AfterQuality {
 }
 
 /// Get the quality score of a restaurant or courier
-#[utoipa::path(get, path = "/quality/{id}", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/quality/{id}", tag = "admin",
     params(("id" = String, Path, description = "Id of a restaurant or courier, res_.. or cou_..")),
-    responses((status = 200, body = shape::Quality, description = "The current score"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Quality, description = "The current score")))]
 pub(super) async fn show(
     _: Operator,
     reads: Reads,
@@ -118,11 +113,10 @@ pub(super) async fn show(
 ///
 /// Replaces the current measure and notifies them. `clear` ends it, and the score causes no new
 /// measure for 7 days.
-#[utoipa::path(post, path = "/quality/{id}/action", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/quality/{id}/action", tag = "admin",
     params(("id" = String, Path, description = "Id of a restaurant or courier, res_.. or cou_..")),
     request_body = shape::ActionRequest,
-    responses((status = 200, body = shape::Quality, description = "The score and the new measure"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Quality, description = "The score and the new measure")))]
 pub(super) async fn act(
     operator: Operator<Writes>,
     log: Log,

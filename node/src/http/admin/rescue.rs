@@ -10,7 +10,6 @@ use crate::http::request::places::{self, CityArea};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::Log;
 use api::codes::Code;
-use api::problem::Problem;
 use api::rescue::{
     CourierFit, CourierHandOverRequest, CourierOption, DeliveryCouriers, RemakeRequest,
 };
@@ -36,10 +35,9 @@ const NOTE_LETTERS: usize = 200;
 /// List the couriers to ask or call about a delivery
 ///
 /// Its own couriers come first, then those who fit best, then those who are off shift.
-#[utoipa::path(get, path = "/delivery/{id}/couriers", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/delivery/{id}/couriers", tag = "admin",
     params(("id" = String, Path, description = "Delivery id, dlv_..")),
-    responses((status = 200, body = DeliveryCouriers, description = "The couriers"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = DeliveryCouriers, description = "The couriers")))]
 pub(super) async fn couriers_for_delivery(
     State(parts): State<AppState>,
     _: Operator,
@@ -127,11 +125,10 @@ fn fit(
 ///
 /// The first courier loses the delivery and the shift ends. The next one gets an ordinary offer,
 /// whose pickup is the meeting place, and confirms the food with `picked_up`.
-#[utoipa::path(post, path = "/delivery/{id}/hand-over", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/delivery/{id}/hand-over", tag = "admin",
     params(("id" = String, Path, description = "Delivery id, dlv_..")),
     request_body = CourierHandOverRequest,
-    responses((status = 200, body = Confirmation, description = "A courier is looked for"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "A courier is looked for")))]
 pub(super) async fn hand_over_delivery(
     State(parts): State<AppState>,
     operator: Operator<Writes>,
@@ -182,11 +179,10 @@ fn no_hand_over(delivery: &Delivery) -> ApiError {
 ///
 /// The courier loses the delivery, and the order is `accepted` again. The platform pays the
 /// restaurant for the lost meal; the customer pays once.
-#[utoipa::path(post, path = "/delivery/{id}/remake", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/delivery/{id}/remake", tag = "admin",
     params(("id" = String, Path, description = "Delivery id, dlv_..")),
     request_body = RemakeRequest,
-    responses((status = 200, body = Confirmation, description = "The kitchen is alerted"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "The kitchen is alerted")))]
 pub(super) async fn remake_delivery(
     operator: Operator<Writes>,
     log: Log,

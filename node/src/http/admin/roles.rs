@@ -7,7 +7,6 @@ use crate::http::request::params;
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::Log;
 use api::codes::Code;
-use api::problem::Problem;
 use api::roles as shape;
 use api::wire::Time;
 use axum::extract::{Path, State};
@@ -22,10 +21,9 @@ use storage::CityView;
 /// List accounts with a platform role: auditor, support or operator
 ///
 /// Includes `operator` roles that wait for a second operator's approval.
-#[utoipa::path(get, path = "/roles", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/roles", tag = "admin",
     responses((status = 200, body = shape::Roles,
-        description = "The roles, and requests that wait for approval"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        description = "The roles, and requests that wait for approval")))]
 pub(super) async fn list(
     State(vault): State<Vault>,
     _: Operator,
@@ -48,13 +46,12 @@ pub(super) async fn list(
 ///
 /// The role `operator` needs two operators who ask for the same within a day: the first gets status
 /// 202, and nothing changes yet. If there is only one operator, they decide alone.
-#[utoipa::path(put, path = "/roles/{account_id}", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(put, path = "/roles/{account_id}", tag = "admin",
     params(("account_id" = String, Path, description = "Account id, acc_..")),
     request_body = shape::RoleRequest,
     responses((status = 200, body = shape::Role, description = "The role is active"),
         (status = 202, body = shape::Role,
-            description = "A second operator has to send the same request"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "A second operator has to send the same request")))]
 pub(super) async fn grant(
     operator: Operator<Writes>,
     log: Log,
@@ -88,11 +85,10 @@ pub(super) async fn grant(
 }
 
 /// Remove an account's platform role, or withdraw the request for it
-#[utoipa::path(delete, path = "/roles/{account_id}", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(delete, path = "/roles/{account_id}", tag = "admin",
     params(("account_id" = String, Path, description = "Account id, acc_..")),
         request_body = shape::RoleEnd,
-    responses((status = 200, body = api::wire::Confirmation, description = "The role has ended"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = api::wire::Confirmation, description = "The role has ended")))]
 pub(super) async fn take(
     operator: Operator<Writes>,
     log: Log,

@@ -12,7 +12,6 @@ use crate::http::request::params::{self, Params, if_match};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::Log;
 use api::codes::Code;
-use api::problem::Problem;
 use api::terms as shape;
 use api::wire::Time;
 use axum::extract::State;
@@ -65,11 +64,9 @@ macro_rules! sections {
         $path:literal $section:ident $shape:ident $parse:path, $render:path;)*) => {
         $(
             $(#[doc = $doc])*
-            #[utoipa::path(get, path = $path, tag = "admin", security(("bearer" = [])),
+            #[utoipa::path(get, path = $path, tag = "admin",
                 responses((status = 200, body = shape::TermsSection<shape::$shape>,
-                        description = "The current and the planned terms; ETag is the version"),
-                    (status = "default", body = Problem,
-                        description = "Error; `code` names the reason")))]
+                        description = "The current and the planned terms; ETag is the version")))]
             pub(super) async fn $show(_: Operator, reads: Reads) -> ApiResult<impl IntoResponse> {
                 let ReadSnapshot { view, index, .. } = reads.current().await?;
                 let terms = terms(&view)?;
@@ -88,15 +85,13 @@ macro_rules! sections {
             ///
             /// With `effective_from` the change is planned for that time. Without it, the change
             /// takes effect at once. Both replace a change that was planned before.
-            #[utoipa::path(put, path = $path, tag = "admin", security(("bearer" = [])),
+            #[utoipa::path(put, path = $path, tag = "admin",
                 params(("If-Match" = String, Header,
                     description = "ETag from your last GET; refused if the data has changed since"),
                     ("dry_run" = Option<bool>, Query,
                         description = "Change nothing; show what the newest orders would cost")),
                 request_body = shape::$shape,
-                responses((status = 200, body = shape::TermsPut, description = "Replaced"),
-                    (status = "default", body = Problem,
-                        description = "Error; `code` names the reason")))]
+                responses((status = 200, body = shape::TermsPut, description = "Replaced")))]
             pub(super) async fn $put(
                 State(facts): State<Arc<CityFacts>>,
                 State(kitchens): State<Arc<Kitchens>>,

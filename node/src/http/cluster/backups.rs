@@ -5,7 +5,6 @@ use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::writing::Log;
 use api::backups::BackupStatus;
 use api::codes::Code;
-use api::problem::Problem;
 use api::wire::{Confirmation, Time};
 use axum::extract::State;
 use axum::response::IntoResponse;
@@ -18,9 +17,8 @@ use raft::CityHandle;
 /// Get the state of the backup
 ///
 /// As known to the node that answers. Only the leader knows how far the log is.
-#[utoipa::path(get, path = "/cluster/backup", tag = "admin", security(("bearer" = [])),
-    responses((status = 200, body = BackupStatus, description = "The state of the backup"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/cluster/backup", tag = "admin",
+    responses((status = 200, body = BackupStatus, description = "The state of the backup")))]
 pub(super) async fn show(
     State(city): State<CityHandle>,
     State(backup): State<BackupState>,
@@ -32,9 +30,8 @@ pub(super) async fn show(
 /// Back up the whole state now
 ///
 /// The node that answers uploads it. `making` is true until it has finished.
-#[utoipa::path(post, path = "/cluster/backup", tag = "admin", security(("bearer" = [])),
-    responses((status = 200, body = BackupStatus, description = "Started"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/cluster/backup", tag = "admin",
+    responses((status = 200, body = BackupStatus, description = "Started")))]
 pub(super) async fn make(
     State(city): State<CityHandle>,
     State(backup): State<BackupState>,
@@ -73,9 +70,8 @@ fn shown(city: &CityHandle, backup: &BackupState) -> BackupStatus {
 ///
 /// Customers can order again, and everything that is due is done: deadlines, payments and messages.
 /// Nothing changes if the city is open.
-#[utoipa::path(post, path = "/cluster/open", tag = "admin", security(("bearer" = [])),
-    responses((status = 200, body = Confirmation, description = "The city is open"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/cluster/open", tag = "admin",
+    responses((status = 200, body = Confirmation, description = "The city is open")))]
 pub(super) async fn open(
     State(city): State<CityHandle>,
     operator: Operator<FullAccess>,

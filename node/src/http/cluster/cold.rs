@@ -11,7 +11,6 @@ use api::codes::Code;
 use api::cold::{
     ColdBatch, ColdCounts, ColdRunRequest, ColdStatus, ColdVerified, ColdVerifyRequest,
 };
-use api::problem::Problem;
 use api::wire::{Confirmation, Page, Time};
 use axum::extract::State;
 use axum::response::IntoResponse;
@@ -26,9 +25,8 @@ const NO_PLACE: &str = "set a place in `cold.to` on every node, and restart the 
 const CHECK_WITHIN: Duration = Duration::from_secs(9);
 
 /// Get the status of cold storage, which keeps old orders outside of the nodes
-#[utoipa::path(get, path = "/cold", tag = "admin", security(("bearer" = [])),
-    responses((status = 200, body = ColdStatus, description = "Settings, amounts and problems"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/cold", tag = "admin",
+    responses((status = 200, body = ColdStatus, description = "Settings, amounts and problems")))]
 pub(super) async fn show(
     State(parts): State<AppState>,
     _: Operator,
@@ -69,10 +67,8 @@ pub(super) async fn show(
 ///
 /// The leader does this every hour by itself. `running` in the status is true until it ends.
 /// Orders that are not settled stay, whatever their age.
-#[utoipa::path(post, path = "/cold/run", tag = "admin", security(("bearer" = [])),
-    request_body = ColdRunRequest,
-    responses((status = 200, body = Confirmation, description = "Started"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/cold/run", tag = "admin", request_body = ColdRunRequest,
+    responses((status = 200, body = Confirmation, description = "Started")))]
 pub(super) async fn run(
     State(parts): State<AppState>,
     operator: Operator<FullAccess>,
@@ -99,11 +95,10 @@ pub(super) struct BatchQuery {
 }
 
 /// List the batches of cold storage with their files, oldest first
-#[utoipa::path(get, path = "/cold/batches", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/cold/batches", tag = "admin",
     params(("cursor" = Option<String>, Query,
         description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<ColdBatch>, description = "Up to 200 batches"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<ColdBatch>, description = "Up to 200 batches")))]
 pub(super) async fn batches(
     _: Operator,
     reads: Reads,
@@ -133,10 +128,8 @@ pub(super) async fn batches(
 /// Check the files of cold storage, and mend one place from the other
 ///
 /// Each request checks some batches. Repeat it with `next_after` until that is absent.
-#[utoipa::path(post, path = "/cold/verify", tag = "admin", security(("bearer" = [])),
-    request_body = ColdVerifyRequest,
-    responses((status = 200, body = ColdVerified, description = "Findings in these batches"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/cold/verify", tag = "admin", request_body = ColdVerifyRequest,
+    responses((status = 200, body = ColdVerified, description = "Findings in these batches")))]
 pub(super) async fn verify(
     State(parts): State<AppState>,
     _: Operator<FullAccess>,

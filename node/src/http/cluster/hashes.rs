@@ -11,7 +11,6 @@ use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::Params;
 use api::admin as shape;
 use api::codes::Code;
-use api::problem::Problem;
 use axum::extract::State;
 use data_encoding::HEXLOWER;
 use domain::city::TrimFeed;
@@ -54,13 +53,12 @@ pub(super) struct EntryQuery {
 ///
 /// Equal on all nodes that have applied the same log. Reads all data, so only one request runs at a
 /// time.
-#[utoipa::path(get, path = "/cluster/hash", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/cluster/hash", tag = "admin",
     params(("node" = Option<u64>, Query,
         description = "Id of the node; the node that gets the request if absent"),
         ("at" = Option<u64>, Query,
             description = "The log entry that `POST` returned; the current state if absent")),
-    responses((status = 200, body = shape::StateHash, description = "The hash"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::StateHash, description = "The hash")))]
 pub(super) async fn show(
     State(parts): State<AppState>,
     _: AsKnown<Operator>,
@@ -80,9 +78,8 @@ pub(super) async fn show(
 /// Every node computes its hash at the same log entry, which takes some seconds for each gigabyte.
 /// Then read the hash of each node in `nodes` with `GET /v1/admin/cluster/hash?node=..&at=..`,
 /// where `at` is the `index` of this answer. Only the newest comparison is kept.
-#[utoipa::path(post, path = "/cluster/hash", tag = "admin", security(("bearer" = [])),
-    responses((status = 200, body = shape::Comparison, description = "The log entry to compare at"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/cluster/hash", tag = "admin",
+    responses((status = 200, body = shape::Comparison, description = "The log entry to compare at")))]
 pub(super) async fn keep(
     State(parts): State<AppState>,
     _: Operator,

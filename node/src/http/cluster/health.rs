@@ -10,7 +10,6 @@ use crate::http::{AppState, NodeParts};
 use api::admin as shape;
 use api::codes::Code;
 use api::metrics::Format;
-use api::problem::Problem;
 use axum::extract::{Path, Request, State};
 use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
@@ -26,14 +25,14 @@ use std::time::Duration;
 const SNAPSHOT_WITHIN: Duration = Duration::from_secs(8);
 
 /// Check whether this node's process runs
-#[utoipa::path(get, path = "/health", tag = "health",
+#[utoipa::path(get, path = "/health", tag = "health", security(()),
     responses((status = 200, body = shape::Health, description = "The process runs")))]
 pub(super) async fn alive(State(parts): State<AppState>) -> axum::Json<shape::Health> {
     axum::Json(health(&parts))
 }
 
 /// Check whether this node can take requests
-#[utoipa::path(get, path = "/ready", tag = "health",
+#[utoipa::path(get, path = "/ready", tag = "health", security(()),
     responses((status = 200, body = shape::Health, description = "Ready"),
         (status = 503, body = shape::Health, description = "Not ready; `missing` says why")))]
 pub(super) async fn ready(State(parts): State<AppState>) -> impl IntoResponse {
@@ -112,10 +111,9 @@ fn round_trip_ms(member: &raft::MemberStatus) -> Option<u64> {
 /// Get this node's metrics for Prometheus
 ///
 /// In the OpenMetrics format if `Accept` asks for it, otherwise in the older text format.
-#[utoipa::path(get, path = "/metrics", tag = "health",
+#[utoipa::path(get, path = "/metrics", tag = "health", security(()),
     responses((status = 200, description = "Every metric", content(
-        (String = "application/openmetrics-text"), (String = "text/plain"))),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        (String = "application/openmetrics-text"), (String = "text/plain")))))]
 pub(super) async fn metrics(
     State(parts): State<AppState>,
     request: Request,
@@ -144,11 +142,10 @@ pub(super) async fn metrics(
 }
 
 /// Get a node's state, and its view of the city's other nodes
-#[utoipa::path(get, path = "/cluster", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/cluster", tag = "admin",
     params(("node" = Option<u64>, Query,
         description = "Id of the node that reports; the node that gets the request if absent")),
-    responses((status = 200, body = shape::ClusterStatus, description = "The nodes"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::ClusterStatus, description = "The nodes")))]
 pub(super) async fn cluster(
     State(parts): State<AppState>,
     _: AsKnown<Operator>,
@@ -212,10 +209,8 @@ fn role(role: Role) -> &'static str {
 ///
 /// The new node must be running, without data, and have an id that was never used. The answer comes
 /// when the node has all data and, unless it is a standby, a vote.
-#[utoipa::path(post, path = "/cluster/nodes", tag = "admin", security(("bearer" = [])),
-    request_body = shape::AddNodeRequest,
-    responses((status = 200, description = "The node is a member"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/cluster/nodes", tag = "admin", request_body = shape::AddNodeRequest,
+    responses((status = 200, description = "The node is a member")))]
 pub(super) async fn add_node(
     State(city): State<CityHandle>,
     operator: Operator<FullAccess>,
@@ -241,10 +236,9 @@ pub(super) async fn add_node(
 /// Give a standby a vote
 ///
 /// The node must be running. Nothing changes if it has a vote already.
-#[utoipa::path(post, path = "/cluster/nodes/{id}/promote", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/cluster/nodes/{id}/promote", tag = "admin",
     params(("id" = u64, Path, description = "Id of the node, a number")),
-    responses((status = 200, description = "The node has a vote"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, description = "The node has a vote")))]
 pub(super) async fn promote_node(
     State(city): State<CityHandle>,
     operator: Operator<FullAccess>,
@@ -260,10 +254,9 @@ pub(super) async fn promote_node(
 }
 
 /// Remove a node from the city
-#[utoipa::path(delete, path = "/cluster/nodes/{id}", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(delete, path = "/cluster/nodes/{id}", tag = "admin",
     params(("id" = u64, Path, description = "Id of the node, a number")),
-    responses((status = 200, description = "Removed"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, description = "Removed")))]
 pub(super) async fn remove_node(
     State(city): State<CityHandle>,
     operator: Operator<FullAccess>,
@@ -280,10 +273,9 @@ pub(super) async fn remove_node(
 }
 
 /// Make another node the leader, to which all changes are forwarded
-#[utoipa::path(post, path = "/cluster/transfer", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/cluster/transfer", tag = "admin",
     request_body = shape::TransferRequest,
-    responses((status = 200, description = "Another node leads"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, description = "Another node leads")))]
 pub(super) async fn transfer(
     State(city): State<CityHandle>,
     operator: Operator<FullAccess>,
@@ -298,9 +290,8 @@ pub(super) async fn transfer(
 /// Take a snapshot of this node's data now
 ///
 /// Older log entries can be deleted afterwards.
-#[utoipa::path(post, path = "/cluster/snapshot", tag = "admin", security(("bearer" = [])),
-    responses((status = 200, description = "Snapshot taken"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/cluster/snapshot", tag = "admin",
+    responses((status = 200, description = "Snapshot taken")))]
 pub(super) async fn snapshot(
     State(city): State<CityHandle>,
     operator: Operator<FullAccess>,

@@ -9,7 +9,6 @@ use crate::http::request::reading::Reads;
 use crate::http::request::writing::Log;
 use api::admin as shape;
 use api::codes::Code;
-use api::problem::Problem;
 use axum::extract::State;
 use domain::city::Operate;
 use domain::level::RaiseLevel;
@@ -21,9 +20,8 @@ use raft::{CityHandle, Levels, MemberLevel};
 ///
 /// The feature level says which features the city uses. It rises after an upgrade, when all nodes
 /// support the next one.
-#[utoipa::path(get, path = "/cluster/level", tag = "admin", security(("bearer" = [])),
-    responses((status = 200, body = shape::CityLevel, description = "The level"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/cluster/level", tag = "admin",
+    responses((status = 200, body = shape::CityLevel, description = "The level")))]
 pub(super) async fn show(
     State(city): State<CityHandle>,
     _: AsKnown<Operator>,
@@ -35,10 +33,9 @@ pub(super) async fn show(
 ///
 /// Raises it by one. Every node must support the new level. Afterwards no node can go back to an
 /// older release.
-#[utoipa::path(post, path = "/cluster/level/raise", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/cluster/level/raise", tag = "admin",
     request_body = shape::RaiseLevelRequest,
-    responses((status = 200, body = shape::CityLevel, description = "Raised"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::CityLevel, description = "Raised")))]
 pub(super) async fn raise(
     State(city): State<CityHandle>,
     operator: Operator<FullAccess>,
@@ -59,10 +56,9 @@ pub(super) async fn raise(
 ///
 /// Usually the level rises by itself after all nodes run a newer release. While `hold` is true, it
 /// stays as it is. The setting is lost if all nodes are stopped at the same time.
-#[utoipa::path(put, path = "/cluster/level/hold", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(put, path = "/cluster/level/hold", tag = "admin",
     request_body = shape::HoldLevelRequest,
-    responses((status = 200, body = shape::CityLevel, description = "Done"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::CityLevel, description = "Done")))]
 pub(super) async fn hold(
     State(city): State<CityHandle>,
     operator: Operator<FullAccess>,

@@ -9,7 +9,6 @@ use crate::http::request::writing::Log;
 use crate::http::{AppState, NodeParts};
 use api::backups::{LostKeysRequest, ReplacedKeys};
 use api::codes::Code;
-use api::problem::Problem;
 use axum::extract::State;
 use domain::city::{ReplaceLostKey, RestoreCommand};
 use domain::limits::TEXT_LETTERS;
@@ -30,10 +29,8 @@ const SEARCH_SERVES_MS: i64 = 5 * 60_000;
 /// and their old orders stay without addresses, notes and photos. Every node must answer: a key
 /// that one of them or the backup has is never replaced. A request handles up to 128 people, so
 /// repeat it until `left` is 0.
-#[utoipa::path(post, path = "/cluster/lost-keys", tag = "admin", security(("bearer" = [])),
-    request_body = LostKeysRequest,
-    responses((status = 200, body = ReplacedKeys, description = "Numbers of people"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/cluster/lost-keys", tag = "admin", request_body = LostKeysRequest,
+    responses((status = 200, body = ReplacedKeys, description = "Numbers of people")))]
 pub(super) async fn replace(
     State(parts): State<AppState>,
     operator: Operator<FullAccess>,

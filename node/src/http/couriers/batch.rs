@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 /// The answer has status 207 and one result for each event, in the order sent. Events of one order
 /// are applied in the order in which they occurred. Repeating the whole batch is safe.
 #[utoipa::path(post, path = "/delivery/{id}/batch", tag = "couriers",
-    security(("bearer" = [])), params(("id" = String, Path,
+    params(("id" = String, Path,
     description = "Courier id, cou_.., or `me` for your own")),
     request_body(content = shape::BatchRequest, example = json!({"events": [
         {"event_id": "e-17", "order_id": "ord_0001AAAAAAAAAAAAAAAAAAAAAA", "status": "at_door",

@@ -21,7 +21,6 @@ use api::codes::Code;
 use api::couriers::PositionReport;
 use api::pings::{Ack, Frame, PROTOCOL, Status, Track};
 use api::plans::WaitingPlace;
-use api::problem::Problem;
 use axum::extract::State;
 use axum::extract::ws::{Message, WebSocket};
 use axum::response::Response;
@@ -58,10 +57,9 @@ const FLOOD_FRAMES: u32 = 500;
 /// Send positions as JSON text frames, or as binary frames with the subprotocol `fd.ping.v1`. The
 /// city sends your offers and deliveries (as `GET /v1/delivery/assignments`) at once and after each
 /// change.
-#[utoipa::path(get, path = "/delivery/{id}/live", tag = "couriers", security(("bearer" = [])),
+#[utoipa::path(get, path = "/delivery/{id}/live", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
-    responses((status = 101, description = "The WebSocket is open"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 101, description = "The WebSocket is open")))]
 pub(super) async fn of_courier(
     source: StreamContext,
     State(vault): State<Vault>,

@@ -12,7 +12,6 @@ use crate::http::request::reading::{FdIndex, Reads};
 use api::codes::Code;
 use api::deliveries as shape;
 use api::orders::CourierStatusPatch;
-use api::problem::Problem;
 use api::wire::{Confirmation, Money, Time};
 use axum::extract::{Path, State};
 use axum::response::IntoResponse;
@@ -34,9 +33,7 @@ const ABOUT_M: u32 = 100;
 
 /// List my delivery offers and current deliveries as a courier
 #[utoipa::path(get, path = "/delivery/assignments", tag = "couriers",
-    security(("bearer" = [])),
-    responses((status = 200, body = shape::Assignments, description = "Offers and deliveries"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Assignments, description = "Offers and deliveries")))]
 pub(super) async fn assignments(
     State(facts): State<Arc<CityFacts>>,
     State(vault): State<Vault>,
@@ -225,13 +222,11 @@ fn assigned(
 /// `proof_missing` names the proof that a step needs. A wrong PIN is answered with `pin_wrong`;
 /// after five wrong ones an operator has to help.
 #[utoipa::path(patch, path = "/delivery/{id}/order/{order_id}/status", tag = "couriers",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own"),
         ("order_id" = String, Path, description = "Order id, ord_..")),
     request_body(content = CourierStatusPatch, example = json!({"status": "delivered", "fence": 1,
         "event_id": "e-18", "proof": {"pin": "4711"}})),
-    responses((status = 200, body = Confirmation, description = "Recorded"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Recorded")))]
 pub(super) async fn patch_status(
     steps: Steps,
     Path(path): Path<(String, String)>,

@@ -35,12 +35,10 @@ pub(super) struct ProofQuery {
 ///
 /// After two attempts and 8 minutes at the door the customer counts as absent.
 #[utoipa::path(post, path = "/delivery/{id}/order/{order_id}/contact", tag = "couriers",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own"),
         ("order_id" = String, Path, description = "Order id, ord_..")),
     request_body = shape::ContactRequest,
-    responses((status = 200, body = Confirmation, description = "Recorded"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Recorded")))]
 pub(super) async fn contact(
     steps: Steps,
     Path(path): Path<(String, String)>,
@@ -59,7 +57,6 @@ pub(super) async fn contact(
 /// A photo of the food at the door, or a signature, as JPEG, PNG or WebP in the body. Possible from
 /// pickup until the delivery ends. A new picture of the same kind replaces the old one.
 #[utoipa::path(post, path = "/delivery/{id}/order/{order_id}/proof", tag = "couriers",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own"),
         ("order_id" = String, Path, description = "Order id, ord_.."),
         ("kind" = shape::ProofKind, Query, description = "Kind of the picture: photo or signature"),
@@ -68,8 +65,7 @@ pub(super) async fn contact(
     request_body(content = Vec<u8>, content_type = "image/jpeg"),
     responses((status = 200, body = shape::ProofTaken, description = "Saved"),
         (status = 413, body = Problem, description = "Too many bytes or pixels"),
-        (status = 415, body = Problem, description = "Not a readable picture"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        (status = 415, body = Problem, description = "Not a readable picture")))]
 pub(super) async fn proof(
     State(pictures): State<Pictures>,
     steps: Steps,
@@ -110,7 +106,6 @@ pub(super) async fn proof(
 ///
 /// For the order's customer, its courier and operators. The restaurant cannot see it.
 #[utoipa::path(get, path = "/order/{order_id}/proof/{kind}", tag = "orders",
-    security(("bearer" = [])),
     params(("order_id" = String, Path, description = "Order id, ord_.."),
         ("kind" = String, Path,
             description = "Kind of the picture: photo or signature", example = "photo"),

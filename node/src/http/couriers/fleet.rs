@@ -12,7 +12,6 @@ use crate::http::request::auth::{Bearer, FleetKeys, Principal, still_there};
 use crate::http::request::error::{ApiError, ApiResult};
 use api::codes::Code;
 use api::pings::{Ack, FLEET_COURIERS, FleetHello, FleetNumbers, Frame, HELLO_COURIERS, PROTOCOL};
-use api::problem::Problem;
 use axum::extract::State;
 use axum::extract::ws::{Message, WebSocket};
 use axum::response::Response;
@@ -44,9 +43,8 @@ const CHECKED_A_TICK: usize = 1_000;
 /// For operators, and for API keys of the city with `"fleet": true`. Name the couriers in text
 /// frames `{"couriers": ["cou_.."]}`, which are answered with their numbers. Then send binary
 /// batches of the subprotocol `fd.ping.v1`. Each batch is answered with an ack.
-#[utoipa::path(get, path = "/fleet/live", tag = "couriers", security(("bearer" = [])),
-    responses((status = 101, description = "The WebSocket is open"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/fleet/live", tag = "couriers",
+    responses((status = 101, description = "The WebSocket is open")))]
 pub(super) async fn live(
     source: StreamContext,
     State(city): State<CityHandle>,

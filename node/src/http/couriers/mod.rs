@@ -27,7 +27,6 @@ use super::request::writing::Log;
 use api::codes::Code;
 use api::couriers as shape;
 use api::orders::CourierOnMap;
-use api::problem::Problem;
 use api::wire::Confirmation;
 use axum::extract::State;
 use axum::http::StatusCode;
@@ -62,10 +61,9 @@ pub(super) fn introduce(view: &CityView, vault: &Vault, seen: &mut CourierOnMap)
 /// Sign up as a courier
 ///
 /// You can take deliveries after an operator has approved you.
-#[utoipa::path(post, path = "/delivery/signup", tag = "couriers", security(("bearer" = [])),
+#[utoipa::path(post, path = "/delivery/signup", tag = "couriers",
     request_body = shape::CourierSignupRequest,
-    responses((status = 201, body = shape::Courier, description = "Signed up"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 201, body = shape::Courier, description = "Signed up")))]
 pub(super) async fn signup(
     State(vault): State<Vault>,
     State(city): State<CityNumber>,
@@ -86,10 +84,9 @@ pub(super) async fn signup(
 }
 
 /// Get my courier profile
-#[utoipa::path(get, path = "/delivery/{id}", tag = "couriers", security(("bearer" = [])),
+#[utoipa::path(get, path = "/delivery/{id}", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
-    responses((status = 200, body = shape::Courier, description = "The courier"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Courier, description = "The courier")))]
 pub(super) async fn show(
     State(vault): State<Vault>,
     State(couriers): State<Arc<Couriers>>,
@@ -104,13 +101,12 @@ pub(super) async fn show(
 }
 
 /// Start or end my shift as a courier
-#[utoipa::path(put, path = "/delivery/{id}/online", tag = "couriers", security(("bearer" = [])),
+#[utoipa::path(put, path = "/delivery/{id}/online", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own"),
         ("Fd-Device" = Option<String>, Header,
             description = "Id that the app has chosen for this device, to detect fraud")),
     request_body = shape::OnlineRequest,
-    responses((status = 200, body = Confirmation, description = "Done"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Done")))]
 pub(super) async fn online(
     State(vault): State<Vault>,
     State(city): State<CityNumber>,
@@ -130,11 +126,9 @@ pub(super) async fn online(
 ///
 /// Works even while the city cannot accept other changes. The newest position counts.
 #[utoipa::path(post, path = "/delivery/{id}/positions", tag = "couriers",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
     request_body = shape::PositionsRequest,
-    responses((status = 200, body = shape::PositionsTaken, description = "Taken"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::PositionsTaken, description = "Taken")))]
 pub(super) async fn positions(
     State(pings): State<Pings>,
     AsKnown(courier): AsKnown<CourierSelf>,

@@ -10,7 +10,6 @@ use crate::http::request::params::Params;
 use crate::http::request::{names, places};
 use api::codes::Code;
 use api::nav as shape;
-use api::problem::Problem;
 use axum::extract::{Path, State};
 use domain::courier::Vehicle;
 use domain::position::Position;
@@ -139,7 +138,6 @@ pub(super) struct RouteQuery {
 /// The answer has the shape of OSRM's route service, with texts to show and to speak. If the node
 /// has no roads, each leg is a straight line and `source` is `estimate`.
 #[utoipa::path(get, path = "/nav/route/{vehicle}/{coordinates}", tag = "couriers",
-    security(("bearer" = [])),
     params(("vehicle" = String, Path, description = "foot, bicycle, scooter or car",
             example = "bicycle"),
         ("coordinates" = String, Path, description = "2 to 25 stops: lng,lat;lng,lat",
@@ -155,8 +153,7 @@ pub(super) struct RouteQuery {
             description = "Heading at each stop in degrees, or nothing, such as `90;`"),
         ("language" = Option<String>, Query,
             description = "en, de, es, fr or pt; that of the account or the city if absent")),
-    responses((status = 200, body = shape::Directions, description = "The route"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Directions, description = "The route")))]
 pub(super) async fn route(
     State(parts): State<AppState>,
     person: Person,
@@ -222,7 +219,6 @@ pub(super) struct TableQuery {
 /// The answer has the shape of OSRM's table service. A route avoids needless turns, so it may take
 /// a little longer than the table says.
 #[utoipa::path(get, path = "/nav/table/{vehicle}/{coordinates}", tag = "couriers",
-    security(("bearer" = [])),
     params(("vehicle" = String, Path, description = "foot, bicycle, scooter or car",
             example = "bicycle"),
         ("coordinates" = String, Path, description = "1 to 100 points: lng,lat;lng,lat",
@@ -231,8 +227,7 @@ pub(super) struct TableQuery {
             description = "Indices of the points for the rows, such as 0;2; all if absent"),
         ("destinations" = Option<String>, Query,
             description = "Indices of the points for the columns; all if absent")),
-    responses((status = 200, body = shape::TravelTable, description = "The travel times"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::TravelTable, description = "The travel times")))]
 pub(super) async fn table(
     State(parts): State<AppState>,
     person: Person,
@@ -282,14 +277,12 @@ pub(super) struct NearestQuery {
 /// reach, leave and stop on: no tunnels, bridges or motorways.
 /// If the node has no roads, it is the point itself.
 #[utoipa::path(get, path = "/nav/nearest/{vehicle}/{coordinates}", tag = "couriers",
-    security(("bearer" = [])),
     params(("vehicle" = String, Path, description = "foot, bicycle, scooter or car",
             example = "bicycle"),
         ("coordinates" = String, Path, description = "One point: lng,lat", example = "-5.92,43.55"),
         ("number" = Option<u32>, Query, description = "Number of results, 1 to 10; 1 if absent",
             minimum = 1, maximum = 10)),
-    responses((status = 200, body = shape::NearestRoads, description = "The nearest roads"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::NearestRoads, description = "The nearest roads")))]
 pub(super) async fn nearest(
     State(parts): State<AppState>,
     person: Person,

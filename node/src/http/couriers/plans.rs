@@ -15,7 +15,6 @@ use crate::http::request::writing::Log;
 use api::codes::Code;
 use api::deliveries::StopKind;
 use api::plans as shape;
-use api::problem::Problem;
 use api::wire::{Confirmation, Time};
 use axum::extract::{Path, State};
 use axum::response::IntoResponse;
@@ -48,12 +47,11 @@ pub(super) struct RouteQuery {
 ///
 /// For the courier and for operators. It has the accepted deliveries only, in driving order.
 /// Without a map of roads, each leg is a straight line.
-#[utoipa::path(get, path = "/delivery/{id}/route", tag = "couriers", security(("bearer" = [])),
+#[utoipa::path(get, path = "/delivery/{id}/route", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own"),
         ("language" = Option<String>, Query,
             description = "Language of the instructions, such as `pt`; the city's if absent")),
-    responses((status = 200, body = shape::CourierRoute, description = "The route"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::CourierRoute, description = "The route")))]
 pub(super) async fn route(
     State(parts): State<AppState>,
     person: Person,
@@ -97,11 +95,10 @@ pub(super) async fn route(
 ///
 /// With `auto_accept`, the city may add or exchange orders of a restaurant that you are going to.
 /// Without it, every delivery is offered first.
-#[utoipa::path(put, path = "/delivery/{id}/rules", tag = "couriers", security(("bearer" = [])),
+#[utoipa::path(put, path = "/delivery/{id}/rules", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
     request_body = shape::CourierRulesRequest,
-    responses((status = 200, body = Confirmation, description = "Done"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Done")))]
 pub(super) async fn rules(
     courier: CourierSelf,
     log: Log,
@@ -116,13 +113,12 @@ pub(super) async fn rules(
 /// List the next stops of all couriers, as the leader plans them
 ///
 /// Planned stops can change at any moment. If the leader cannot be asked, `available` is false.
-#[utoipa::path(get, path = "/plans", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/plans", tag = "admin",
     params(("limit" = Option<u32>, Query,
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = shape::Plans, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Plans, description = "One page")))]
 pub(super) async fn list(
     State(parts): State<AppState>,
     _: Operator,
@@ -138,10 +134,9 @@ pub(super) async fn list(
 /// Explain why a courier was chosen for a delivery
 ///
 /// The reasons of an offer are stored with it. Before an offer, they come from the leader's plan.
-#[utoipa::path(get, path = "/delivery/{id}/why", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/delivery/{id}/why", tag = "admin",
     params(("id" = String, Path, description = "Delivery id, dlv_..")),
-    responses((status = 200, body = shape::CourierReasons, description = "The reasons"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::CourierReasons, description = "The reasons")))]
 pub(super) async fn why(
     State(parts): State<AppState>,
     _: Operator,

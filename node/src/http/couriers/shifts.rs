@@ -9,7 +9,6 @@ use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::{Log, WriteResult};
 use crate::http::restaurants::search::reach;
 use api::codes::Code;
-use api::problem::Problem;
 use api::shifts as shape;
 use api::wire::Confirmation;
 use axum::extract::{Path, State};
@@ -30,11 +29,9 @@ const HOURS_MOST: i64 = 48;
 /// For the courier and for operators. At that time the shift ends by itself. The courier gets no
 /// more offers, and finishes the accepted deliveries.
 #[utoipa::path(put, path = "/delivery/{id}/shift/end", tag = "couriers",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
     request_body = shape::ShiftEndRequest,
-    responses((status = 200, body = Confirmation, description = "Done"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Done")))]
 pub(super) async fn put_end(
     caller: Caller,
     log: Log,
@@ -47,10 +44,8 @@ pub(super) async fn put_end(
 
 /// Make a courier's current shift open-ended
 #[utoipa::path(delete, path = "/delivery/{id}/shift/end", tag = "couriers",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
-    responses((status = 200, body = Confirmation, description = "Done"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Done")))]
 pub(super) async fn drop_end(
     caller: Caller,
     log: Log,
@@ -65,11 +60,9 @@ pub(super) async fn drop_end(
 /// For the courier and for operators. It replaces the one announced before. The courier still has
 /// to go online, and is no longer expected 10 minutes after the start.
 #[utoipa::path(put, path = "/delivery/{id}/shift/next", tag = "couriers",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
     request_body = shape::NextShift,
-    responses((status = 200, body = Confirmation, description = "Done"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Done")))]
 pub(super) async fn put_next(
     caller: Caller,
     log: Log,
@@ -83,10 +76,8 @@ pub(super) async fn put_next(
 
 /// Withdraw a courier's next shift
 #[utoipa::path(delete, path = "/delivery/{id}/shift/next", tag = "couriers",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
-    responses((status = 200, body = Confirmation, description = "Done"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Done")))]
 pub(super) async fn drop_next(
     caller: Caller,
     log: Log,
@@ -121,11 +112,10 @@ pub(super) struct HoursQuery {
 }
 
 /// Show the coming hours: orders expected, couriers needed and couriers there
-#[utoipa::path(get, path = "/coming-hours", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/coming-hours", tag = "admin",
     params(("hours" = Option<u32>, Query,
         description = "Number of hours, 1 to 48; 12 if absent", minimum = 1, maximum = 48)),
-    responses((status = 200, body = shape::ComingHours, description = "Hours and couriers"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::ComingHours, description = "Hours and couriers")))]
 pub(super) async fn coming_hours(
     State(parts): State<AppState>,
     _: Operator,

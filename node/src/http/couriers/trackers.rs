@@ -9,7 +9,6 @@ use crate::http::request::reading::{FdIndex, Reads};
 use crate::http::request::writing::{Log, WriteResult};
 use api::codes::Code;
 use api::couriers::{NewTracker, Tracker};
-use api::problem::Problem;
 use api::wire::Time;
 use axum::body::Bytes;
 use axum::extract::State;
@@ -30,10 +29,9 @@ use storage::CityView;
 ///
 /// The key can only report positions. It replaces any earlier one, and ends with a ban, with
 /// erasure and when all logins of the account end. A repeated request makes another key.
-#[utoipa::path(post, path = "/delivery/{id}/tracker", tag = "couriers", security(("bearer" = [])),
+#[utoipa::path(post, path = "/delivery/{id}/tracker", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
-    responses((status = 201, body = NewTracker, description = "The key"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 201, body = NewTracker, description = "The key")))]
 pub(super) async fn make_tracker(
     State(parts): State<AppState>,
     courier: CourierSelf,
@@ -45,10 +43,9 @@ pub(super) async fn make_tracker(
 }
 
 /// Get the state of my tracker app
-#[utoipa::path(get, path = "/delivery/{id}/tracker", tag = "couriers", security(("bearer" = [])),
+#[utoipa::path(get, path = "/delivery/{id}/tracker", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
-    responses((status = 200, body = Tracker, description = "The state"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Tracker, description = "The state")))]
 pub(super) async fn show_tracker(
     State(parts): State<AppState>,
     courier: CourierSelf,
@@ -70,10 +67,9 @@ pub(super) async fn show_tracker(
 }
 
 /// End the key of my tracker app
-#[utoipa::path(delete, path = "/delivery/{id}/tracker", tag = "couriers", security(("bearer" = [])),
+#[utoipa::path(delete, path = "/delivery/{id}/tracker", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
-    responses((status = 204, description = "Ended"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 204, description = "Ended")))]
 pub(super) async fn end_tracker(courier: CourierSelf, log: Log) -> ApiResult<impl IntoResponse> {
     Ok((StatusCode::NO_CONTENT, set_key(&log, &courier, None).await?, ()))
 }
@@ -82,12 +78,11 @@ pub(super) async fn end_tracker(courier: CourierSelf, log: Log) -> ApiResult<imp
 ///
 /// Takes a query, a form or JSON in the OsmAnd protocol, with the tracker's key as `id` or
 /// `device_id`. With a valid key the answer is 200, also if the position is dropped.
-#[utoipa::path(post, path = "/track/osmand", tag = "couriers",
+#[utoipa::path(post, path = "/track/osmand", tag = "couriers", security(()),
     request_body(content = String, content_type = "application/x-www-form-urlencoded",
         description = "`id`, `lat`, `lon`, `timestamp`, `speed` (knots), `bearing`, `accuracy`",
         example = "id=KEY&lat=43.55&lon=-5.92&timestamp=1798670405"),
-    responses((status = 200, description = "The key is valid"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, description = "The key is valid")))]
 pub(super) async fn post_osmand(
     State(parts): State<AppState>,
     origin: Origin,
@@ -101,9 +96,8 @@ pub(super) async fn post_osmand(
 /// Report a position in a query, in the OsmAnd protocol
 ///
 /// Takes the fields of `POST /v1/track/osmand` as query parameters.
-#[utoipa::path(get, path = "/track/osmand", tag = "couriers",
-    responses((status = 200, description = "The key is valid"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/track/osmand", tag = "couriers", security(()),
+    responses((status = 200, description = "The key is valid")))]
 pub(super) async fn get_osmand(
     parts: State<AppState>,
     origin: Origin,
@@ -117,12 +111,11 @@ pub(super) async fn get_osmand(
 ///
 /// The tracker's key is the password of Basic authentication. With a valid key the answer is 200,
 /// also for other types of messages and if the position is dropped.
-#[utoipa::path(post, path = "/track/owntracks", tag = "couriers",
+#[utoipa::path(post, path = "/track/owntracks", tag = "couriers", security(()),
     request_body(content = Object, description = "A message of OwnTracks",
         example = json!({"_type": "location", "lat": 43.55, "lon": -5.92, "tst": 1_798_670_405})),
     responses((status = 200, body = Vec<String>, description = "An empty list",
-        example = json!([])),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        example = json!([]))))]
 pub(super) async fn post_owntracks(
     State(parts): State<AppState>,
     origin: Origin,

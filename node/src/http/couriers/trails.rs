@@ -6,7 +6,6 @@ use crate::http::request::params;
 use crate::http::request::reading::Reads;
 use crate::http::request::writing::Log;
 use api::codes::Code;
-use api::problem::Problem;
 use api::trails as shape;
 use api::wire::Time;
 use axum::extract::{Path, State};
@@ -23,10 +22,9 @@ use storage::CityView;
 ///
 /// The audit chain records each request. The trail of an open order comes from the memory of this
 /// node. That of an ended order is stored for 30 days.
-#[utoipa::path(get, path = "/order/{id}/trail", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/order/{id}/trail", tag = "admin",
     params(("id" = String, Path, description = "Order id, ord_..")),
-    responses((status = 200, body = shape::Trail, description = "The trail"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Trail, description = "The trail")))]
 pub(super) async fn show(
     State(tracking): State<Tracking>,
     State(vault): State<Vault>,

@@ -4,7 +4,6 @@ use crate::http::AppState;
 use crate::http::request::auth::CourierSelf;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
-use api::problem::Problem;
 use api::vehicles as shape;
 use axum::extract::State;
 use axum::response::IntoResponse;
@@ -19,10 +18,9 @@ use storage::CityView;
 const NEAR: usize = 16;
 
 /// List the load and range of each vehicle that I can choose as a courier
-#[utoipa::path(get, path = "/delivery/{id}/vehicles", tag = "couriers", security(("bearer" = [])),
+#[utoipa::path(get, path = "/delivery/{id}/vehicles", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
-    responses((status = 200, body = shape::VehicleChoices, description = "The vehicles"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::VehicleChoices, description = "The vehicles")))]
 pub(super) async fn list_vehicles(
     State(parts): State<AppState>,
     _: CourierSelf,

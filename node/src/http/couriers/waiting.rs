@@ -7,7 +7,6 @@ use crate::http::request::params;
 use crate::http::request::reading::{FdIndex, Reads};
 use crate::http::request::writing::Log;
 use api::codes::Code;
-use api::problem::Problem;
 use api::waiting as shape;
 use api::wire::{Confirmation, Time};
 use axum::extract::{Path, State};
@@ -78,10 +77,9 @@ fn unreadable(error: Unreadable) -> ApiError {
 ///
 /// They fit your vehicle, and nobody is being asked for them. Their food is ready within 15
 /// minutes, or they were offered before. The list is empty outside a shift.
-#[utoipa::path(get, path = "/delivery/{id}/waiting", tag = "couriers", security(("bearer" = [])),
+#[utoipa::path(get, path = "/delivery/{id}/waiting", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
-    responses((status = 200, body = shape::WaitingDeliveries, description = "The deliveries"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::WaitingDeliveries, description = "The deliveries")))]
 pub(super) async fn waiting_deliveries(
     State(facts): State<Arc<CityFacts>>,
     State(plans): State<PlanBoard>,
@@ -124,11 +122,9 @@ pub(super) async fn waiting_deliveries(
 /// longer, for example because another courier was faster. `not_offerable` says why you cannot
 /// carry it. Repeating the request changes nothing.
 #[utoipa::path(post, path = "/delivery/{id}/order/{order_id}/take", tag = "couriers",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own"),
         ("order_id" = String, Path, description = "Order id, ord_..")),
-    responses((status = 200, body = Confirmation, description = "The delivery is yours"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "The delivery is yours")))]
 pub(super) async fn take_delivery(
     State(positions): State<Arc<Couriers>>,
     State(clock): State<Clock>,
@@ -166,11 +162,9 @@ pub(super) async fn take_delivery(
 /// `order_unknown` means that you have not lost it in one of these ways, or that the order was
 /// cancelled.
 #[utoipa::path(get, path = "/delivery/{id}/order/{order_id}/loss", tag = "couriers",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own"),
         ("order_id" = String, Path, description = "Order id, ord_..")),
-    responses((status = 200, body = shape::DeliveryLoss, description = "The latest reason"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::DeliveryLoss, description = "The latest reason")))]
 pub(super) async fn delivery_loss(
     State(positions): State<Arc<Couriers>>,
     State(clock): State<Clock>,

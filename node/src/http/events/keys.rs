@@ -11,7 +11,6 @@ use crate::http::request::titles::name;
 use crate::http::request::writing::Log;
 use api::codes::Code;
 use api::keys as shape;
-use api::problem::Problem;
 use api::wire::Time;
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
@@ -47,10 +46,8 @@ fn owner(restaurant_id: Option<RestaurantId>) -> KeyOwner {
 /// The key has your permissions for one restaurant or the whole city, limited to its scopes, and
 /// ends when your role ends. The secret is shown only in this answer, because the city stores just
 /// a hash. Repeating the request returns the key without its secret.
-#[utoipa::path(post, path = "/keys", tag = "keys", security(("bearer" = [])),
-    request_body = shape::NewKey,
-    responses((status = 201, body = shape::NewKeyAnswer, description = "The key, with its secret"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/keys", tag = "keys", request_body = shape::NewKey,
+    responses((status = 201, body = shape::NewKeyAnswer, description = "The key, with its secret")))]
 pub(super) async fn make(
     State(city): State<CityNumber>,
     State(vault): State<Vault>,
@@ -89,11 +86,10 @@ pub(super) async fn make(
 }
 
 /// List the API keys of the city or a restaurant
-#[utoipa::path(get, path = "/keys", tag = "keys", security(("bearer" = [])),
+#[utoipa::path(get, path = "/keys", tag = "keys",
     params(("restaurant_id" = Option<String>, Query,
         description = "Keys of this restaurant; those of the city if absent")),
-    responses((status = 200, body = shape::Keys, description = "The keys, without their secrets"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Keys, description = "The keys, without their secrets")))]
 pub(super) async fn list(
     person: Person,
     reads: Reads,
@@ -111,12 +107,11 @@ pub(super) async fn list(
 /// Revoke an API key
 ///
 /// Takes effect at once, on every node.
-#[utoipa::path(delete, path = "/keys/{id}", tag = "keys", security(("bearer" = [])),
+#[utoipa::path(delete, path = "/keys/{id}", tag = "keys",
     params(("id" = String, Path, description = "Key id, key_.."),
         ("restaurant_id" = Option<String>, Query,
             description = "The restaurant of the key; absent for a key of the city")),
-    responses((status = 200, body = api::wire::Confirmation, description = "Revoked"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = api::wire::Confirmation, description = "Revoked")))]
 pub(super) async fn revoke(
     person: Person,
     log: Log,

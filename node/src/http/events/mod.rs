@@ -14,7 +14,6 @@ use super::request::params::Params;
 use super::request::reading::FdIndex;
 use api::codes::Code;
 use api::events as shape;
-use api::problem::Problem;
 use axum::extract::State;
 use axum::response::IntoResponse;
 use domain::{Cursor, Event, Viewer};
@@ -51,7 +50,7 @@ pub(super) struct FeedQuery {
 /// account, couriers also those of their deliveries, and staff with `restaurant_id` those of their
 /// restaurant. `wait_s` keeps the request open until there is a new event. Continue from `next`,
 /// even if a page was empty. Without `after` the list starts at the oldest event kept.
-#[utoipa::path(get, path = "/events", tag = "events", security(("bearer" = [])),
+#[utoipa::path(get, path = "/events", tag = "events",
     params(("after" = Option<String>, Query,
         description = "Only events after this event id or log index; all if absent"),
         ("types" = Option<String>, Query,
@@ -62,8 +61,7 @@ pub(super) struct FeedQuery {
             description = "Events per page; 1000 if absent", minimum = 1, maximum = 1000),
         ("wait_s" = Option<u32>, Query,
             description = "Seconds to wait for a new event, at most 25", maximum = 25)),
-    responses((status = 200, body = shape::EventPage, description = "Events"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::EventPage, description = "Events")))]
 pub(super) async fn page(
     source: StreamContext,
     State(city): State<CityHandle>,

@@ -14,7 +14,6 @@ use crate::http::request::reading::Reads;
 use crate::http::request::writing::Log;
 use api::codes::Code;
 use api::orders::OrderSeenMessage;
-use api::problem::Problem;
 use axum::extract::ws::rejection::WebSocketUpgradeRejection;
 use axum::extract::ws::{CloseFrame, Message, Utf8Bytes, WebSocket, WebSocketUpgrade};
 use axum::extract::{Path, State};
@@ -48,12 +47,11 @@ pub(crate) type Upgrade = Result<WebSocketUpgrade, WebSocketUpgradeRejection>;
 ///
 /// Sends the order's events, or those after `after`, and `{"type":"position",..}` while its courier
 /// moves. The client sends nothing.
-#[utoipa::path(get, path = "/order/{order_id}/live", tag = "orders", security(("bearer" = [])),
+#[utoipa::path(get, path = "/order/{order_id}/live", tag = "orders",
     params(("order_id" = String, Path, description = "Order id, ord_.."),
         ("after" = Option<String>, Query,
             description = "Send events after this event id, such as 812.0")),
-    responses((status = 101, description = "The WebSocket is open"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 101, description = "The WebSocket is open")))]
 pub(super) async fn of_order(
     source: StreamContext,
     State(city): State<raft::CityHandle>,
@@ -81,12 +79,10 @@ pub(super) async fn of_order(
 /// Sends the restaurant's events, from `after` or from now on. Send `{"seen": "ord_.."}` to stop
 /// the alert for an order on every tablet; the answer is `{"type":"seen",..}`.
 #[utoipa::path(get, path = "/restaurant/{id}/live", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("after" = Option<String>, Query,
             description = "Send events after this event id, such as 812.0")),
-    responses((status = 101, description = "The WebSocket is open"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 101, description = "The WebSocket is open")))]
 pub(super) async fn of_restaurant(
     source: StreamContext,
     staff: Staff,

@@ -17,7 +17,6 @@ use crate::http::request::params::Params;
 use crate::http::request::reading::Reads;
 use api::codes::Code;
 use api::orders::Arrival;
-use api::problem::Problem;
 use axum::body::Body;
 use axum::extract::{FromRef, FromRequestParts, Path, State};
 use axum::http::request::Parts;
@@ -86,7 +85,7 @@ where
 ///
 /// Sends the same events as `GET /v1/events`, after `Last-Event-ID` or `after`, otherwise from now
 /// on. An event `resync` means that those events are no longer kept, and says where to continue.
-#[utoipa::path(get, path = "/events/stream", tag = "events", security(("bearer" = [])),
+#[utoipa::path(get, path = "/events/stream", tag = "events",
     params(("Last-Event-ID" = Option<String>, Header,
         description = "Send events after this event id, such as 812.0"),
         ("after" = Option<String>, Query,
@@ -96,8 +95,7 @@ where
         ("restaurant_id" = Option<String>, Query,
             description = "Only events of this restaurant, res_..; required for its staff")),
     responses((status = 200, content_type = "text/event-stream", body = String,
-            description = "The events"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The events")))]
 pub(super) async fn all(
     source: StreamContext,
     audience: Audience,
@@ -115,7 +113,6 @@ pub(super) async fn all(
 /// Sends the order's events that you may see, from the first or after `Last-Event-ID`. An event
 /// `position` shows where the courier is and has no id.
 #[utoipa::path(get, path = "/order/{order_id}/stream", tag = "orders",
-    security(("bearer" = [])),
     params(("order_id" = String, Path, description = "Order id, ord_.."),
         ("arrival" = Option<bool>, Query,
             description = "Also send `arrival` of the status as an event, whenever it changes"),
@@ -124,8 +121,7 @@ pub(super) async fn all(
         ("after" = Option<String>, Query,
             description = "Same as Last-Event-ID, for clients that cannot set headers")),
     responses((status = 200, content_type = "text/event-stream", body = String,
-            description = "The events"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The events")))]
 pub(super) async fn of_order(
     source: StreamContext,
     State(city): State<raft::CityHandle>,
@@ -156,15 +152,13 @@ pub(super) async fn of_order(
 /// Sends events of its orders, menu and claims, after `Last-Event-ID` or `after`, otherwise from
 /// now on.
 #[utoipa::path(get, path = "/restaurant/{id}/stream", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("Last-Event-ID" = Option<String>, Header,
             description = "Send events after this event id, such as 812.0"),
         ("after" = Option<String>, Query,
             description = "Same as Last-Event-ID, for clients that cannot set headers")),
     responses((status = 200, content_type = "text/event-stream", body = String,
-            description = "The events"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The events")))]
 pub(super) async fn of_restaurant(
     source: StreamContext,
     staff: Staff,
@@ -180,15 +174,14 @@ pub(super) async fn of_restaurant(
 ///
 /// Sends events of the courier's offers and deliveries, after `Last-Event-ID` or `after`, otherwise
 /// from now on.
-#[utoipa::path(get, path = "/delivery/{id}/stream", tag = "couriers", security(("bearer" = [])),
+#[utoipa::path(get, path = "/delivery/{id}/stream", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own"),
         ("Last-Event-ID" = Option<String>, Header,
             description = "Send events after this event id, such as 812.0"),
         ("after" = Option<String>, Query,
             description = "Same as Last-Event-ID, for clients that cannot set headers")),
     responses((status = 200, content_type = "text/event-stream", body = String,
-            description = "The events"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The events")))]
 pub(super) async fn of_courier(
     source: StreamContext,
     courier: CourierSelf,

@@ -10,7 +10,6 @@ use crate::http::request::params::{self, Params, if_match};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::{Log, WriteResult};
 use api::codes::Code;
-use api::problem::Problem;
 use api::webhooks as shape;
 use api::wire::Time;
 use axum::extract::{Path, State};
@@ -53,11 +52,9 @@ pub(super) struct WebhookOwnerQuery {
 ///
 /// Its secret is shown only in this answer. Repeating the request with the same Idempotency-Key
 /// shows it again.
-#[utoipa::path(post, path = "/webhooks", tag = "webhooks", security(("bearer" = [])),
-    request_body = shape::NewWebhook,
+#[utoipa::path(post, path = "/webhooks", tag = "webhooks", request_body = shape::NewWebhook,
     responses((status = 201, body = shape::WebhookWithSecret,
-        description = "The webhook, with its secret"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        description = "The webhook, with its secret")))]
 pub(super) async fn make(
     State(city): State<CityNumber>,
     State(vault): State<Vault>,
@@ -85,11 +82,10 @@ pub(super) async fn make(
 }
 
 /// List the webhooks of the city or a restaurant
-#[utoipa::path(get, path = "/webhooks", tag = "webhooks", security(("bearer" = [])),
+#[utoipa::path(get, path = "/webhooks", tag = "webhooks",
     params(("restaurant_id" = Option<String>, Query,
         description = "Webhooks of this restaurant; those of the city if absent")),
-    responses((status = 200, body = shape::Webhooks, description = "The webhooks"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Webhooks, description = "The webhooks")))]
 pub(super) async fn list(
     State(vault): State<Vault>,
     person: Bearer<WebhookKeys>,
@@ -111,11 +107,10 @@ pub(super) async fn list(
 }
 
 /// Get a webhook and its delivery status
-#[utoipa::path(get, path = "/webhooks/{id}", tag = "webhooks", security(("bearer" = [])),
+#[utoipa::path(get, path = "/webhooks/{id}", tag = "webhooks",
     params(("id" = String, Path, description = "Webhook id, whk_..")),
     responses((status = 200, body = shape::Webhook,
-        description = "The webhook; ETag is its version"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        description = "The webhook; ETag is its version")))]
 pub(super) async fn show(
     State(vault): State<Vault>,
     person: Bearer<WebhookKeys>,
@@ -132,13 +127,12 @@ pub(super) async fn show(
 ///
 /// Fields that are not sent stay as they are. A webhook that is turned on again continues with the
 /// first event that it has not received.
-#[utoipa::path(patch, path = "/webhooks/{id}", tag = "webhooks", security(("bearer" = [])),
+#[utoipa::path(patch, path = "/webhooks/{id}", tag = "webhooks",
     params(("id" = String, Path, description = "Webhook id, whk_.."),
         ("If-Match" = Option<String>, Header,
             description = "ETag from your last GET; refused if the data has changed since")),
     request_body = shape::WebhookChange,
-    responses((status = 200, body = shape::Webhook, description = "Changed"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Webhook, description = "Changed")))]
 pub(super) async fn change(
     State(vault): State<Vault>,
     State(sender): State<Sender>,
@@ -168,10 +162,9 @@ pub(super) async fn change(
 }
 
 /// Delete a webhook
-#[utoipa::path(delete, path = "/webhooks/{id}", tag = "webhooks", security(("bearer" = [])),
+#[utoipa::path(delete, path = "/webhooks/{id}", tag = "webhooks",
     params(("id" = String, Path, description = "Webhook id, whk_..")),
-    responses((status = 200, body = api::wire::Confirmation, description = "Deleted"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = api::wire::Confirmation, description = "Deleted")))]
 pub(super) async fn forget(
     person: Bearer<WebhookKeys>,
     log: Log,
@@ -187,12 +180,11 @@ pub(super) async fn forget(
 ///
 /// For 24 hours requests are signed with both the old and the new secret. The new one is shown only
 /// in this answer. Repeating the request with the same Idempotency-Key shows it again.
-#[utoipa::path(post, path = "/webhooks/{id}/rotate", tag = "webhooks", security(("bearer" = [])),
+#[utoipa::path(post, path = "/webhooks/{id}/rotate", tag = "webhooks",
     params(("id" = String, Path, description = "Webhook id, whk_.."),
         ("Idempotency-Key" = Option<String>, Header,
             description = "Any unique text; a retry with the same key returns the first result")),
-    responses((status = 200, body = shape::WebhookWithSecret, description = "The new secret"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::WebhookWithSecret, description = "The new secret")))]
 pub(super) async fn rotate(
     State(vault): State<Vault>,
     person: Bearer<WebhookKeys>,
@@ -215,11 +207,10 @@ pub(super) async fn rotate(
 /// Send events to a webhook again
 ///
 /// All events after a position in the feed, or a single one. Repeated events keep their ids.
-#[utoipa::path(post, path = "/webhooks/{id}/replay", tag = "webhooks", security(("bearer" = [])),
+#[utoipa::path(post, path = "/webhooks/{id}/replay", tag = "webhooks",
     params(("id" = String, Path, description = "Webhook id, whk_..")),
         request_body = shape::ReplayRequest,
-    responses((status = 200, body = shape::Webhook, description = "Started"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Webhook, description = "Started")))]
 pub(super) async fn replay(
     State(vault): State<Vault>,
     person: Bearer<WebhookKeys>,
@@ -251,10 +242,9 @@ pub(super) async fn replay(
 /// Send a test request to a webhook
 ///
 /// One signed request of type `webhook.test`, sent at once by this node and not recorded.
-#[utoipa::path(post, path = "/webhooks/{id}/test", tag = "webhooks", security(("bearer" = [])),
+#[utoipa::path(post, path = "/webhooks/{id}/test", tag = "webhooks",
     params(("id" = String, Path, description = "Webhook id, whk_..")),
-    responses((status = 200, body = shape::WebhookAttempt, description = "The result"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::WebhookAttempt, description = "The result")))]
 pub(super) async fn test(
     State(facts): State<Arc<CityFacts>>,
     State(vault): State<Vault>,
@@ -289,10 +279,9 @@ pub(super) async fn test(
 
 /// List a webhook's latest attempts to send events
 #[utoipa::path(get, path = "/webhooks/{id}/attempts", tag = "webhooks",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Webhook id, whk_..")),
+    params(("id" = String, Path, description = "Webhook id, whk_..")),
     responses((status = 200, body = shape::WebhookAttempts,
-        description = "The attempts, newest first"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        description = "The attempts, newest first")))]
 pub(super) async fn attempts(
     person: Bearer<WebhookKeys>,
     reads: Reads,

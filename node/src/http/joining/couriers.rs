@@ -10,7 +10,6 @@ use crate::http::request::writing::Log;
 use api::codes::Code;
 use api::couriers::CourierSignupRequest;
 use api::joining as shape;
-use api::problem::Problem;
 use api::wire::Confirmation;
 use axum::extract::{Path, State};
 use axum::response::IntoResponse;
@@ -28,11 +27,10 @@ pub(crate) fn awaits_approval(view: &CityView, courier: &Courier) -> Result<bool
 /// Reject a courier who has signed up
 ///
 /// The courier gets a message, reads the reason in the app, and can apply again.
-#[utoipa::path(post, path = "/courier/{id}/reject", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/courier/{id}/reject", tag = "admin",
     params(("id" = String, Path, description = "Courier id, cou_..")),
     request_body = shape::RejectApplicationRequest,
-    responses((status = 200, body = Confirmation, description = "Rejected"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Rejected")))]
 pub(super) async fn reject_courier(
     State(vault): State<Vault>,
     operator: Operator<FullAccess>,
@@ -52,11 +50,10 @@ pub(super) async fn reject_courier(
 }
 
 /// Apply again as a courier after a rejection
-#[utoipa::path(post, path = "/delivery/{id}/reapply", tag = "couriers", security(("bearer" = [])),
+#[utoipa::path(post, path = "/delivery/{id}/reapply", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
     request_body = CourierSignupRequest,
-    responses((status = 200, body = Confirmation, description = "No longer rejected"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "No longer rejected")))]
 pub(super) async fn reapply_courier(
     courier: CourierSelf,
     log: Log,

@@ -15,7 +15,6 @@ use crate::http::restaurants::search::{DerivedIndex, reach, warm};
 use api::codes::Code;
 use api::joining as shape;
 use api::notices::NoticeProvider;
-use api::problem::Problem;
 use api::texts::one_line;
 use api::wire::Confirmation;
 use axum::extract::{Path, State};
@@ -39,10 +38,9 @@ const SENT_WITHIN: Duration = Duration::from_secs(2);
 /// holds for 14 days, and only for a person who has confirmed that contact with a code. An
 /// operator's invitation gives such a person the role at once.
 #[utoipa::path(post, path = "/restaurant/{id}/invitations", tag = "restaurants",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Restaurant id, res_..")),
+    params(("id" = String, Path, description = "Restaurant id, res_..")),
     request_body = shape::InviteRequest,
-    responses((status = 200, body = shape::InviteAnswer, description = "Invited"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::InviteAnswer, description = "Invited")))]
 pub(super) async fn invite(
     State(facts): State<Arc<CityFacts>>,
     staff: Staff,
@@ -110,11 +108,9 @@ fn hint(contact: &str) -> String {
 
 /// Withdraw an invitation that is not accepted yet
 #[utoipa::path(delete, path = "/restaurant/{id}/invitations/{number}", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("number" = String, Path, description = "Number of the invitation", example = "42")),
-    responses((status = 200, body = Confirmation, description = "The invitation is not open"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "The invitation is not open")))]
 pub(super) async fn withdraw_invitation(
     staff: Staff,
     log: Log,
@@ -130,9 +126,8 @@ pub(super) async fn withdraw_invitation(
 /// Accept all invitations to my phone number or e-mail address
 ///
 /// Accepts none until you have confirmed that contact with a one-time code.
-#[utoipa::path(post, path = "/me/invitations/accept", tag = "accounts", security(("bearer" = [])),
-    responses((status = 200, body = shape::Workplaces, description = "Your restaurants"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/me/invitations/accept", tag = "accounts",
+    responses((status = 200, body = shape::Workplaces, description = "Your restaurants")))]
 pub(super) async fn accept_invitations(
     State(kitchens): State<Arc<Kitchens>>,
     State(reached): State<DerivedIndex>,

@@ -11,7 +11,6 @@ use crate::http::restaurants::search::{DerivedIndex, reach, warm};
 use crate::http::restaurants::staff_members;
 use api::codes::Code;
 use api::joining as shape;
-use api::problem::Problem;
 use api::wire::{Confirmation, Time};
 use axum::extract::{Path, State};
 use axum::response::IntoResponse;
@@ -28,9 +27,8 @@ use std::sync::Arc;
 use storage::PAGE;
 
 /// List restaurants that wait for approval or were rejected
-#[utoipa::path(get, path = "/applications", tag = "admin", security(("bearer" = [])),
-    responses((status = 200, body = shape::RestaurantApplications, description = "The restaurants"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/applications", tag = "admin",
+    responses((status = 200, body = shape::RestaurantApplications, description = "The restaurants")))]
 pub(super) async fn applications(
     State(vault): State<Vault>,
     State(kitchens): State<Arc<Kitchens>>,
@@ -63,11 +61,10 @@ pub(super) async fn applications(
 /// Reject a restaurant that has signed up
 ///
 /// Its owners get a message, read the reason in the kitchen app, and can apply again.
-#[utoipa::path(post, path = "/restaurant/{id}/reject", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/restaurant/{id}/reject", tag = "admin",
     params(("id" = String, Path, description = "Restaurant id, res_..")),
     request_body = shape::RejectApplicationRequest,
-    responses((status = 200, body = Confirmation, description = "Rejected"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Rejected")))]
 pub(super) async fn reject_restaurant(
     State(vault): State<Vault>,
     operator: Operator<FullAccess>,
@@ -83,9 +80,8 @@ pub(super) async fn reject_restaurant(
 
 /// Apply again with a restaurant that was rejected
 #[utoipa::path(post, path = "/restaurant/{id}/reapply", tag = "restaurants",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Restaurant id, res_..")),
-    responses((status = 200, body = Confirmation, description = "No longer rejected"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    params(("id" = String, Path, description = "Restaurant id, res_..")),
+    responses((status = 200, body = Confirmation, description = "No longer rejected")))]
 pub(super) async fn reapply_restaurant(staff: Staff, log: Log) -> ApiResult<impl IntoResponse> {
     let command = JoinCommand::ReapplyRestaurant { restaurant_id: staff.restaurant_id };
     propose(&log, staff.caller.actor(), command).await
@@ -95,10 +91,9 @@ pub(super) async fn reapply_restaurant(staff: Staff, log: Log) -> ApiResult<impl
 ///
 /// Ends the mark `sample`. It also ends when the restaurant's staff replaces all dishes at once.
 #[utoipa::path(post, path = "/restaurant/{id}/confirm-menu", tag = "restaurants",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Restaurant id, res_..")),
+    params(("id" = String, Path, description = "Restaurant id, res_..")),
     request_body = shape::ConfirmMenuRequest,
-    responses((status = 200, body = Confirmation, description = "Confirmed"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Confirmed")))]
 pub(super) async fn confirm_menu(
     staff: Staff,
     log: Log,
@@ -113,9 +108,8 @@ pub(super) async fn confirm_menu(
 ///
 /// For managers and owners of the restaurant.
 #[utoipa::path(get, path = "/restaurant/{id}/setup", tag = "restaurants",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Restaurant id, res_..")),
-    responses((status = 200, body = shape::RestaurantSetup, description = "The settings"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    params(("id" = String, Path, description = "Restaurant id, res_..")),
+    responses((status = 200, body = shape::RestaurantSetup, description = "The settings")))]
 pub(super) async fn setup(
     State(vault): State<Vault>,
     staff: Staff,

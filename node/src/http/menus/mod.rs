@@ -46,7 +46,7 @@ pub(super) const MERGES: usize = 5;
 ///
 /// Sold-out dishes are marked, hidden ones are left out. With `Accept-Language` all texts come in
 /// one language: the best match, or the city's language.
-#[utoipa::path(get, path = "/restaurants/{id}/menu", tag = "browse",
+#[utoipa::path(get, path = "/restaurants/{id}/menu", tag = "browse", security(()),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("Accept-Language" = Option<String>, Header,
             description = "Preferred languages, best first"),
@@ -54,8 +54,7 @@ pub(super) const MERGES: usize = 5;
             description = "ETag of your copy; if it is current, the answer is 304 without a body")),
     responses((status = 200, body = shape::Menu, description = "The menu; ETag names its content",
             headers(("ETag" = String), ("Content-Language" = String))),
-        (status = 304, description = "Your copy is current"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        (status = 304, description = "Your copy is current")))]
 pub(super) async fn show(
     State(facts): State<Arc<CityFacts>>,
     reads: Reads,
@@ -70,13 +69,11 @@ pub(super) async fn show(
 ///
 /// Includes hidden dishes. Use its ETag as If-Match to change the menu.
 #[utoipa::path(get, path = "/restaurant/{id}/menu", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("If-None-Match" = Option<String>, Header,
             description = "ETag of your copy; if it is current, the answer is 304 without a body")),
     responses((status = 200, body = shape::Menu, description = "The menu"),
-        (status = 304, description = "Your copy is current"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        (status = 304, description = "Your copy is current")))]
 pub(super) async fn show_to_staff(
     State(facts): State<Arc<CityFacts>>,
     staff: Staff<MenuKeys>,
@@ -140,14 +137,12 @@ fn if_match(headers: &HeaderMap) -> ApiResult<Option<u64>> {
 /// menu, so that two managers do not overwrite each other's changes. Dishes that are not sent are
 /// removed; stock is kept.
 #[utoipa::path(put, path = "/restaurant/{id}/menu", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("If-Match" = String, Header, description = "The ETag of the menu that this replaces")),
     request_body = shape::MenuInput,
     responses((status = 200, body = shape::MenuChanged, description = "Replaced"),
         (status = 412, body = Problem, description = "The menu has changed since"),
-        (status = 428, body = Problem, description = "If-Match is required"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        (status = 428, body = Problem, description = "If-Match is required")))]
 pub(super) async fn put(
     State(city): State<CityNumber>,
     staff: Staff<MenuKeys>,
@@ -185,12 +180,10 @@ async fn changed(
 /// are not sent stay as they are, so a till can send `ref` and `price` alone. `null` or an empty
 /// list clears a field. The status is 201 if a dish is new.
 #[utoipa::path(post, path = "/restaurant/{id}/menu", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_..")),
         request_body = shape::MenuEdit,
     responses((status = 200, body = shape::MenuChanged, description = "Changed"),
-        (status = 201, body = shape::MenuChanged, description = "Added"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        (status = 201, body = shape::MenuChanged, description = "Added")))]
 pub(super) async fn edit(
     State(city): State<CityNumber>,
     staff: Staff<MenuKeys>,
@@ -222,14 +215,12 @@ pub(super) async fn edit(
 /// A merge patch (RFC 7396): categories, dishes and option groups by id, each with only the changed
 /// fields. Without If-Match it applies to the current menu.
 #[utoipa::path(patch, path = "/restaurant/{id}/menu", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("If-Match" = Option<String>, Header,
             description = "Change the menu only if it still has this ETag")),
     request_body = shape::MenuPatch,
     responses((status = 200, body = shape::MenuChanged, description = "Changed"),
-        (status = 412, body = Problem, description = "The menu has changed since"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        (status = 412, body = Problem, description = "The menu has changed since")))]
 pub(super) async fn patch(
     State(city): State<CityNumber>,
     staff: Staff<MenuKeys>,
@@ -251,14 +242,12 @@ pub(super) async fn patch(
 ///
 /// Old receipts keep its name. Also succeeds if the dish was already removed.
 #[utoipa::path(delete, path = "/restaurant/{id}/menu/dish/{dish_id}", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("dish_id" = String, Path, description = "Dish id, dsh_.."),
         ("If-Match" = Option<String>, Header,
             description = "Change the menu only if it still has this ETag")),
     responses((status = 200, body = shape::MenuChanged, description = "Removed"),
-        (status = 412, body = Problem, description = "The menu has changed since"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        (status = 412, body = Problem, description = "The menu has changed since")))]
 pub(super) async fn remove(
     State(city): State<CityNumber>,
     staff: Staff<MenuKeys>,

@@ -9,7 +9,6 @@ use crate::http::request::headers::KEY;
 use crate::http::request::reading::{FdIndex, Reads};
 use crate::http::request::writing::Log;
 use api::codes::Code;
-use api::problem::Problem;
 use api::stock as shape;
 use axum::extract::State;
 use axum::http::StatusCode;
@@ -32,11 +31,9 @@ const TRIES: usize = 5;
 
 /// List the stock of a restaurant's dishes and options
 #[utoipa::path(get, path = "/restaurant/{id}/stock", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_..")),
     responses((status = 200, body = shape::StockList,
-        description = "The stock of dishes, then of options"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        description = "The stock of dishes, then of options")))]
 pub(super) async fn show(staff: Staff<StockKeys>, reads: Reads) -> ApiResult<impl IntoResponse> {
     let read = reads.current().await?;
     let stocks = read.view.stock_of_restaurant(staff.restaurant_id)?;
@@ -84,15 +81,13 @@ fn line(
 /// reported, and the others are changed. With an Idempotency-Key a repeated request does not undo
 /// sales made in between.
 #[utoipa::path(patch, path = "/restaurant/{id}/stock", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("Idempotency-Key" = Option<String>, Header,
             description = "Any unique text; the same key is executed only once")),
     request_body = shape::StockPatch,
     responses((status = 207, body = shape::StockResults, description = "One result for each line",
             example = json!({"results": [{"status": 200}, {"status": 404, "code": "dish_unknown",
-                "detail": "dish or option not found on the menu"}]})),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+                "detail": "dish or option not found on the menu"}]}))))]
 pub(super) async fn patch(
     State(city): State<CityNumber>,
     State(vault): State<Vault>,

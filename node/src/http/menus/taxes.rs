@@ -3,7 +3,6 @@
 use crate::http::request::auth::{MenuKeys, Staff};
 use crate::http::request::error::ApiResult;
 use crate::http::request::reading::{FdIndex, Reads};
-use api::problem::Problem;
 use api::terms as shape;
 use axum::response::IntoResponse;
 use domain::Rejection;
@@ -15,10 +14,8 @@ use std::sync::Arc;
 ///
 /// Returns the classes and rates that apply now. A dish names its class in `tax_class`.
 #[utoipa::path(get, path = "/restaurant/{id}/taxes", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_..")),
-    responses((status = 200, body = shape::Taxes, description = "The city's tax classes"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Taxes, description = "The city's tax classes")))]
 pub(super) async fn show(_staff: Staff<MenuKeys>, reads: Reads) -> ApiResult<impl IntoResponse> {
     let read = reads.current().await?;
     let founded = read.view.city()?.ok_or(Rejection::CityUnknown)?;

@@ -8,7 +8,6 @@ use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::Log;
 use api::codes::Code;
 use api::coupons as shape;
-use api::problem::Problem;
 use api::wire::{Page, Time};
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, header};
@@ -23,10 +22,8 @@ use std::sync::Arc;
 /// Create a coupon
 ///
 /// Repeating the request returns the same coupon. A different coupon with the same code is refused.
-#[utoipa::path(post, path = "/coupons", tag = "admin", security(("bearer" = [])),
-    request_body = shape::CouponTerms,
-    responses((status = 201, body = shape::Coupon, description = "The coupon"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/coupons", tag = "admin", request_body = shape::CouponTerms,
+    responses((status = 201, body = shape::Coupon, description = "The coupon")))]
 pub(super) async fn make(
     State(facts): State<Arc<CityFacts>>,
     State(city): State<CityNumber>,
@@ -45,13 +42,12 @@ pub(super) async fn make(
 }
 
 /// List all coupons, sorted by id
-#[utoipa::path(get, path = "/coupons", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/coupons", tag = "admin",
     params(("limit" = Option<u32>, Query,
         description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<shape::Coupon>, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<shape::Coupon>, description = "One page")))]
 pub(super) async fn list(
     State(facts): State<Arc<CityFacts>>,
     _: Operator,
@@ -69,10 +65,9 @@ pub(super) async fn list(
 }
 
 /// Get a coupon and how often it was used
-#[utoipa::path(get, path = "/coupons/{id}", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/coupons/{id}", tag = "admin",
     params(("id" = String, Path, description = "Coupon id, cpn_..")),
-    responses((status = 200, body = shape::Coupon, description = "The coupon; ETag is its version"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Coupon, description = "The coupon; ETag is its version")))]
 pub(super) async fn show(
     State(facts): State<Arc<CityFacts>>,
     _: Operator,
@@ -89,14 +84,13 @@ pub(super) async fn show(
 /// Change a coupon
 ///
 /// Fields that are not sent stay as they are; `null` removes a limit. Earlier uses still count.
-#[utoipa::path(patch, path = "/coupons/{id}", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(patch, path = "/coupons/{id}", tag = "admin",
     params(("id" = String, Path, description = "Coupon id, cpn_.."),
         ("If-Match" = Option<String>, Header,
             description = "ETag from your last GET; refused if the data has changed since")),
     request_body(content = shape::CouponTerms, description = "The fields to change",
         example = json!({"until": "2026-12-31T22:00:00Z", "budget": null})),
-    responses((status = 200, body = shape::Coupon, description = "Changed"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Coupon, description = "Changed")))]
 pub(super) async fn change(
     State(facts): State<Arc<CityFacts>>,
     operator: Operator<Writes>,

@@ -8,7 +8,6 @@ use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::Log;
 use api::admin as shape;
 use api::codes::Code;
-use api::problem::Problem;
 use api::wire::Confirmation;
 use axum::extract::{Path, State};
 use axum::response::IntoResponse;
@@ -20,10 +19,9 @@ use node_process::facts::CityFacts;
 use std::sync::Arc;
 
 /// Get a customer's debt from unpaid cash orders
-#[utoipa::path(get, path = "/accounts/{id}/tab", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/accounts/{id}/tab", tag = "admin",
     params(("id" = String, Path, description = "Account id, acc_..")),
-    responses((status = 200, body = shape::CustomerDebt, description = "The open amounts"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::CustomerDebt, description = "The open amounts")))]
 pub(super) async fn show(
     State(facts): State<Arc<CityFacts>>,
     _: Operator,
@@ -46,10 +44,9 @@ pub(super) async fn show(
 ///
 /// Afterwards the customer can pay in cash again.
 #[utoipa::path(post, path = "/accounts/{id}/clear-debt", tag = "admin",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Account id, acc_..")),
+    params(("id" = String, Path, description = "Account id, acc_..")),
     request_body = shape::ClearDebtRequest,
-    responses((status = 200, body = Confirmation, description = "Cleared"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Cleared")))]
 pub(super) async fn clear(
     operator: Operator<Writes>,
     log: Log,

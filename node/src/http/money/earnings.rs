@@ -8,7 +8,6 @@ use crate::http::request::params::Params;
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use api::codes::Code;
 use api::money as shape;
-use api::problem::Problem;
 use api::wire::Time;
 use axum::extract::State;
 use axum::http::HeaderMap;
@@ -47,7 +46,6 @@ impl Period {
 ///
 /// Contains sales, fees and payouts by order. For managers and owners of the restaurant.
 #[utoipa::path(get, path = "/restaurant/{id}/earnings", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("from" = Option<String>, Query, description = "Only rows from this time on, RFC 3339"),
         ("to" = Option<String>, Query, description = "Only rows before this time, RFC 3339"),
@@ -55,8 +53,7 @@ impl Period {
             description = "`next_cursor` of the previous page; the first page if absent"),
         ("format" = Option<String>, Query,
             description = "`csv` for all rows as a spreadsheet; JSON if absent")),
-    responses((status = 200, body = shape::Earnings, description = "The earnings"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Earnings, description = "The earnings")))]
 pub(super) async fn of_restaurant(
     State(facts): State<Arc<CityFacts>>,
     staff: Staff,
@@ -89,7 +86,6 @@ pub(super) fn require_manager(view: &CityView, staff: &Staff) -> ApiResult<()> {
 /// Contains base pay, distance pay, tips, compensation, payouts, and the cash that the courier
 /// holds.
 #[utoipa::path(get, path = "/delivery/{id}/earnings", tag = "couriers",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own"),
         ("from" = Option<String>, Query, description = "Only rows from this time on, RFC 3339"),
         ("to" = Option<String>, Query, description = "Only rows before this time, RFC 3339"),
@@ -97,8 +93,7 @@ pub(super) fn require_manager(view: &CityView, staff: &Staff) -> ApiResult<()> {
             description = "`next_cursor` of the previous page; the first page if absent"),
         ("format" = Option<String>, Query,
             description = "`csv` for all rows as a spreadsheet; JSON if absent")),
-    responses((status = 200, body = shape::Earnings, description = "The earnings"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Earnings, description = "The earnings")))]
 pub(super) async fn of_courier(
     State(facts): State<Arc<CityFacts>>,
     courier: CourierSelf,

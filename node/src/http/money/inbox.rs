@@ -19,7 +19,7 @@ use storage::Reader;
 /// Only gateways can use it: they must sign the body. The event is stored before the answer is
 /// sent, and a repeated event changes nothing. Events that do not concern this city are accepted
 /// and ignored, so that the gateway does not repeat them.
-#[utoipa::path(post, path = "/gateway/{name}", tag = "gateway",
+#[utoipa::path(post, path = "/gateway/{name}", tag = "gateway", security(()),
     params(("name" = String, Path,
         description = "The gateway, as `payments.gateway` in the configuration")),
     request_body(content = String, content_type = "application/octet-stream",

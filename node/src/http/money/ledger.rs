@@ -11,7 +11,6 @@ use crate::http::request::params::{self, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use api::codes::Code;
 use api::money as shape;
-use api::problem::Problem;
 use api::wire::{Page, Time};
 use axum::extract::{Path, State};
 use axum::http::HeaderMap;
@@ -61,7 +60,7 @@ impl LedgerQuery {
 /// List entries of the city's ledger (bookkeeping), oldest first
 ///
 /// All entries, or only those of one holder or one order.
-#[utoipa::path(get, path = "/ledger", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/ledger", tag = "admin",
     params(("holder" = Option<String>, Query,
         description = "Only entries of this holder, as in `postings`, such as bank"),
         ("order_id" = Option<String>, Query, description = "Only entries of this order, ord_.."),
@@ -73,8 +72,7 @@ impl LedgerQuery {
             description = "Rows per page, 1 to 199; 100 if absent, but all rows for CSV"),
         ("format" = Option<String>, Query,
             description = "`csv` returns a spreadsheet with decimal amounts; JSON if absent")),
-    responses((status = 200, body = Page<shape::LedgerRow>, description = "The ledger entries"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<shape::LedgerRow>, description = "The ledger entries")))]
 pub(super) async fn entries(
     State(facts): State<Arc<CityFacts>>,
     _: Operator,
@@ -151,14 +149,13 @@ fn parse_holder(text: &str) -> ApiResult<Holder> {
 /// List the ledger balances of restaurants, couriers, customers and the platform
 ///
 /// One balance for each restaurant, courier, customer and internal account with ledger entries.
-#[utoipa::path(get, path = "/balances", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/balances", tag = "admin",
     params(("kind" = Option<String>, Query,
         description = "Only one kind: own, customers, restaurants, couriers or cash"),
         ("cursor" = Option<String>, Query,
         description = "`next_cursor` of the previous page; the first page if absent"),
         ("limit" = Option<usize>, Query, description = "Rows per page, 1 to 199; 100 if absent")),
-    responses((status = 200, body = Page<shape::BalanceRow>, description = "Balances"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<shape::BalanceRow>, description = "Balances")))]
 pub(super) async fn balances(
     State(vault): State<Vault>,
     State(facts): State<Arc<CityFacts>>,
@@ -197,10 +194,9 @@ pub(super) async fn balances(
 /// Get evidence for the bank when a customer disputes a payment
 ///
 /// Contains the receipt, the proof of delivery, the timeline and the ledger entries.
-#[utoipa::path(get, path = "/payments/{id}/evidence", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/payments/{id}/evidence", tag = "admin",
     params(("id" = String, Path, description = "Payment id, pay_..")),
-    responses((status = 200, body = shape::Evidence, description = "The evidence"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Evidence, description = "The evidence")))]
 pub(super) async fn evidence(
     State(facts): State<Arc<CityFacts>>,
     _: Operator,

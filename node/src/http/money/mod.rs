@@ -23,7 +23,6 @@ use super::request::reading::Reads;
 use super::request::writing::Log;
 use api::codes::Code;
 use api::money as shape;
-use api::problem::Problem;
 use api::wire::Time;
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
@@ -44,12 +43,11 @@ use storage::CityView;
 /// One attempt runs at a time, until the time to pay is over. A card payment that waits for
 /// confirmation is cancelled.
 #[utoipa::path(post, path = "/order/{order_id}/payment", tag = "orders",
-    security(("bearer" = [])), params(("order_id" = String, Path, description = "Order id, ord_.."),
+    params(("order_id" = String, Path, description = "Order id, ord_.."),
         ("Fd-Device" = Option<String>, Header,
             description = "Id that the app has chosen for this device, to detect fraud")),
     request_body = shape::RetryRequest,
-    responses((status = 201, body = shape::PaymentView, description = "The payment was started"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 201, body = shape::PaymentView, description = "The payment was started")))]
 pub(super) async fn retry(
     State(city): State<CityNumber>,
     State(facts): State<Arc<CityFacts>>,
@@ -80,12 +78,11 @@ pub(super) async fn retry(
 /// Possible for a day after the order was completed. Requires an Idempotency-Key, so that a
 /// repeated request does not tip twice.
 #[utoipa::path(post, path = "/order/{order_id}/tip", tag = "orders",
-    security(("bearer" = [])), params(("order_id" = String, Path, description = "Order id, ord_.."),
+    params(("order_id" = String, Path, description = "Order id, ord_.."),
         ("Idempotency-Key" = String, Header,
             description = "Any unique text, required; the same key is executed only once")),
     request_body = shape::TipRequest,
-    responses((status = 201, body = shape::PaymentView, description = "The payment was started"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 201, body = shape::PaymentView, description = "The payment was started")))]
 pub(super) async fn tip(
     State(city): State<CityNumber>,
     State(facts): State<Arc<CityFacts>>,

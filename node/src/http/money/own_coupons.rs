@@ -9,7 +9,6 @@ use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::Log;
 use api::codes::Code;
 use api::coupons as shape;
-use api::problem::Problem;
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::IntoResponse;
@@ -25,10 +24,8 @@ use std::sync::Arc;
 ///
 /// For managers and owners of the restaurant.
 #[utoipa::path(get, path = "/restaurant/{id}/coupons", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_..")),
-    responses((status = 200, body = shape::OwnCoupons, description = "The coupons"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::OwnCoupons, description = "The coupons")))]
 pub(super) async fn list_own(
     State(facts): State<Arc<CityFacts>>,
     staff: Staff,
@@ -56,12 +53,10 @@ pub(super) async fn list_own(
 /// Only this restaurant accepts it, and pays for it, so leave out `restaurants` and `payer`.
 /// Repeating the request returns the same coupon. A code that is taken is refused.
 #[utoipa::path(post, path = "/restaurant/{id}/coupons", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_..")),
     request_body(content = shape::CouponTerms,
         example = json!({"code": "LUNCH2", "gives": {"fixed": {"amount": 200}}})),
-    responses((status = 201, body = shape::Coupon, description = "The coupon"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 201, body = shape::Coupon, description = "The coupon")))]
 pub(super) async fn make_own(
     State(facts): State<Arc<CityFacts>>,
     State(city): State<CityNumber>,
@@ -88,15 +83,13 @@ pub(super) async fn make_own(
 ///
 /// Fields that are not sent stay as they are; `null` removes a limit. `disabled` ends the coupon.
 #[utoipa::path(patch, path = "/restaurant/{id}/coupons/{coupon_id}", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("coupon_id" = String, Path, description = "Coupon id, cpn_.."),
         ("If-Match" = Option<String>, Header,
             description = "The coupon's version in quotes; refused if it has changed since")),
     request_body(content = shape::CouponTerms, description = "The fields to change",
         example = json!({"disabled": true})),
-    responses((status = 200, body = shape::Coupon, description = "Changed"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Coupon, description = "Changed")))]
 pub(super) async fn change_own(
     State(facts): State<Arc<CityFacts>>,
     staff: Staff,

@@ -13,7 +13,6 @@ use crate::http::request::writing::{Log, WriteResult};
 use api::belongings as shape;
 use api::codes::Code;
 use api::orders::{Payment, PaymentMethod};
-use api::problem::Problem;
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
@@ -51,10 +50,9 @@ struct MethodContents {
 /// List my saved cards and wallets
 ///
 /// With brand and last digits. The gateway's tokens are never shown.
-#[utoipa::path(get, path = "/me/payment-methods", tag = "accounts", security(("bearer" = [])),
+#[utoipa::path(get, path = "/me/payment-methods", tag = "accounts",
     responses((status = 200, body = shape::SavedPaymentMethods,
-        description = "The payment methods"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        description = "The payment methods")))]
 pub(super) async fn list(
     State(vault): State<Vault>,
     person: Person,
@@ -72,13 +70,12 @@ pub(super) async fn list(
 ///
 /// Send the gateway's token, never the card number. An account can have 10 payment methods; the
 /// first one is the default.
-#[utoipa::path(post, path = "/me/payment-methods", tag = "accounts", security(("bearer" = [])),
+#[utoipa::path(post, path = "/me/payment-methods", tag = "accounts",
     params(("Idempotency-Key" = Option<String>, Header,
         description = "Any unique text; a retry with the same key returns the first result")),
     request_body = shape::PaymentMethodRequest,
     responses((status = 201, body = shape::SavedPaymentMethod,
-            description = "The saved payment method"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The saved payment method")))]
 pub(super) async fn add(
     State(vault): State<Vault>,
     State(city): State<CityNumber>,
@@ -102,10 +99,9 @@ pub(super) async fn add(
 ///
 /// Used for orders that name no payment method.
 #[utoipa::path(put, path = "/me/payment-methods/{id}/default", tag = "accounts",
-    security(("bearer" = [])), params(("id" = String, Path,
+    params(("id" = String, Path,
     description = "Payment method id, pme_..")),
-    responses((status = 200, body = shape::SavedPaymentMethod, description = "The new default"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::SavedPaymentMethod, description = "The new default")))]
 pub(super) async fn prefer(
     State(vault): State<Vault>,
     person: Person,
@@ -125,10 +121,9 @@ pub(super) async fn prefer(
 /// If it was the default, the one saved last becomes the default. Earlier payments stay as they
 /// are.
 #[utoipa::path(delete, path = "/me/payment-methods/{id}", tag = "accounts",
-    security(("bearer" = [])), params(("id" = String, Path,
+    params(("id" = String, Path,
     description = "Payment method id, pme_..")),
-    responses((status = 204, description = "Deleted"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 204, description = "Deleted")))]
 pub(super) async fn remove(
     State(vault): State<Vault>,
     State(gateway): State<Gateway>,

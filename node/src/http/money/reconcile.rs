@@ -10,7 +10,6 @@ use crate::http::request::params;
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::Log;
 use api::codes::Code;
-use api::problem::Problem;
 use api::reconcile as shape;
 use api::wire::Time;
 use axum::extract::{FromRef, FromRequestParts, Path, State};
@@ -62,10 +61,9 @@ impl FromRequestParts<AppState> for Reconciler {
 ///
 /// The gateway has not answered an authorization, a confirmation, a capture, a void or a refund
 /// yet.
-#[utoipa::path(get, path = "/payments/unsettled", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/payments/unsettled", tag = "admin",
     responses((status = 200, body = shape::UnsettledPayments,
-            description = "The unsettled payments"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The unsettled payments")))]
 pub(super) async fn unsettled(
     State(facts): State<Arc<CityFacts>>,
     State(reader): State<Reader>,
@@ -81,10 +79,9 @@ pub(super) async fn unsettled(
 }
 
 /// Compare a payment with the payment gateway's record
-#[utoipa::path(get, path = "/payments/{id}", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/payments/{id}", tag = "admin",
     params(("id" = String, Path, description = "Payment id, pay_..")),
-    responses((status = 200, body = shape::PaymentCase, description = "Both records"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::PaymentCase, description = "Both records")))]
 pub(super) async fn show(
     State(facts): State<Arc<CityFacts>>,
     State(gateway): State<Gateway>,
@@ -114,10 +111,9 @@ pub(super) async fn show(
 ///
 /// Records changes at the gateway that the city has missed, voids authorizations without an order
 /// after 15 minutes, and reports all other differences. With `dry_run` nothing changes.
-#[utoipa::path(post, path = "/payments/reconcile", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/payments/reconcile", tag = "admin",
     request_body = shape::ReconcileRequest,
-    responses((status = 200, body = shape::ReconcileReport, description = "The differences found"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::ReconcileReport, description = "The differences found")))]
 pub(super) async fn compare(
     operator: Operator,
     reconciler: Reconciler,
@@ -154,10 +150,9 @@ pub(super) async fn compare(
 /// Repeat a payment's open requests to the payment gateway now
 ///
 /// Use it if the next automatic attempt is minutes away. Nothing is charged twice.
-#[utoipa::path(post, path = "/payments/{id}/retry", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/payments/{id}/retry", tag = "admin",
     params(("id" = String, Path, description = "Payment id, pay_..")),
-    responses((status = 200, body = shape::PaymentRetryAnswer, description = "The result"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::PaymentRetryAnswer, description = "The result")))]
 pub(super) async fn retry(
     operator: Operator<Writes>,
     reconciler: Reconciler,

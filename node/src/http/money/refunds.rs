@@ -12,7 +12,6 @@ use crate::http::request::params::{self, Params};
 use crate::http::request::reading::Reads;
 use crate::http::request::writing::Log;
 use api::codes::Code;
-use api::problem::Problem;
 use api::refunds as shape;
 use api::wire::{Confirmation, Time};
 use axum::extract::{Path, State};
@@ -30,13 +29,12 @@ use std::sync::Arc;
 ///
 /// At most the amount that was charged. Requires an Idempotency-Key, so that a repeated request
 /// does not refund twice.
-#[utoipa::path(post, path = "/order/{id}/refund", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/order/{id}/refund", tag = "admin",
     params(("id" = String, Path, description = "Order id, ord_.."),
         ("Idempotency-Key" = String, Header,
             description = "Any unique text, required; the same key is executed only once")),
     request_body = shape::RefundRequest,
-    responses((status = 201, body = shape::Refund, description = "The refund"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 201, body = shape::Refund, description = "The refund")))]
 pub(super) async fn make(
     State(city): State<CityNumber>,
     State(facts): State<Arc<CityFacts>>,
@@ -74,14 +72,13 @@ pub(super) async fn make(
 /// Cancel an order as an operator
 ///
 /// Names who pays for it. With `?dry_run=true` nothing is cancelled: the answer shows the cost.
-#[utoipa::path(post, path = "/order/{id}/cancel", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/order/{id}/cancel", tag = "admin",
     params(("id" = String, Path, description = "Order id, ord_.."),
         ("dry_run" = Option<bool>, Query,
             description = "Cancel nothing, and show what it would cost and who would pay")),
     request_body = shape::AdminCancelRequest,
     responses((status = 200, body = Confirmation,
-            description = "Cancelled; for a dry run, the cost"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "Cancelled; for a dry run, the cost")))]
 pub(super) async fn cancel(
     context: CancelContext,
     operator: Operator,

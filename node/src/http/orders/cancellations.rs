@@ -6,7 +6,6 @@ use crate::http::request::error::ApiResult;
 use crate::http::request::params::{Paging, Params, order_page};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use api::orders as shape;
-use api::problem::Problem;
 use api::wire::Page;
 use axum::extract::State;
 use axum::response::IntoResponse;
@@ -20,14 +19,12 @@ use std::sync::Arc;
 /// A customer, an operator or a timeout ended these orders while the kitchen had them. Confirm each
 /// with `POST /v1/restaurant/{id}/order/{order_id}/seen`.
 #[utoipa::path(get, path = "/restaurant/{id}/cancellations", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("limit" = Option<u32>, Query,
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<shape::Order>, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<shape::Order>, description = "One page")))]
 pub(super) async fn unconfirmed(
     State(facts): State<Arc<CityFacts>>,
     State(vault): State<Vault>,

@@ -12,7 +12,6 @@ use crate::http::request::writing::Log;
 use api::choices;
 use api::claims as shape;
 use api::codes::Code;
-use api::problem::Problem;
 use api::wire::{Page, Time};
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
@@ -53,13 +52,11 @@ impl ByClaimState {
 ///
 /// Possible until 48 hours after the order has ended. The amount is computed from the receipt.
 #[utoipa::path(post, path = "/order/{order_id}/claims", tag = "claims",
-    security(("bearer" = [])),
     params(("order_id" = String, Path, description = "Order id, ord_.."),
         ("Idempotency-Key" = Option<String>, Header,
             description = "Any unique text; a retry with the same key returns the same claim")),
     request_body = shape::ClaimRequest,
-    responses((status = 201, body = shape::Claim, description = "The claim"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 201, body = shape::Claim, description = "The claim")))]
 pub(super) async fn make(
     State(vault): State<Vault>,
     State(city): State<CityNumber>,
@@ -96,10 +93,9 @@ pub(super) async fn make(
 
 /// List the claims about an order, oldest first
 #[utoipa::path(get, path = "/order/{order_id}/claims", tag = "claims",
-    security(("bearer" = [])), params(("order_id" = String, Path,
+    params(("order_id" = String, Path,
     description = "Order id, ord_..")),
-    responses((status = 200, body = Vec<shape::Claim>, description = "The claims"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Vec<shape::Claim>, description = "The claims")))]
 pub(super) async fn of_order(
     State(vault): State<Vault>,
     State(facts): State<Arc<CityFacts>>,
@@ -118,13 +114,12 @@ pub(super) async fn of_order(
 }
 
 /// List my claims about problems with orders, newest first
-#[utoipa::path(get, path = "/claims", tag = "claims", security(("bearer" = [])),
+#[utoipa::path(get, path = "/claims", tag = "claims",
     params(("limit" = Option<u32>, Query,
         description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<shape::Claim>, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<shape::Claim>, description = "One page")))]
 pub(super) async fn own(
     State(vault): State<Vault>,
     State(facts): State<Arc<CityFacts>>,
@@ -139,7 +134,7 @@ pub(super) async fn own(
 }
 
 /// List the claims about a restaurant's orders, newest first
-#[utoipa::path(get, path = "/restaurant/{id}/claims", tag = "claims", security(("bearer" = [])),
+#[utoipa::path(get, path = "/restaurant/{id}/claims", tag = "claims",
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("state" = Option<Vec<choices::ClaimState>>, Query, explode = false,
             description = "Only claims in these states, separated by commas; all if absent"),
@@ -147,8 +142,7 @@ pub(super) async fn own(
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<shape::Claim>, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<shape::Claim>, description = "One page")))]
 pub(super) async fn of_restaurant(
     State(vault): State<Vault>,
     State(facts): State<Arc<CityFacts>>,
@@ -168,12 +162,10 @@ pub(super) async fn of_restaurant(
 /// For managers and owners of the restaurant. Accepting refunds the customer; contesting leaves the
 /// decision to an operator.
 #[utoipa::path(post, path = "/restaurant/{id}/claims/{claim_id}/answer", tag = "claims",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("claim_id" = String, Path, description = "Claim id, clm_..")),
     request_body = shape::AnswerClaimRequest,
-    responses((status = 200, body = shape::Claim, description = "The changed claim"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Claim, description = "The changed claim")))]
 pub(super) async fn answer(
     State(vault): State<Vault>,
     State(facts): State<Arc<CityFacts>>,
@@ -194,15 +186,14 @@ pub(super) async fn answer(
 }
 
 /// List customers' claims about problems with orders, newest first
-#[utoipa::path(get, path = "/claims", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/claims", tag = "admin",
     params(("state" = Option<Vec<choices::ClaimState>>, Query, explode = false,
             description = "Only claims in these states, separated by commas; all if absent"),
         ("limit" = Option<u32>, Query,
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<shape::Claim>, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<shape::Claim>, description = "One page")))]
 pub(super) async fn all(
     State(vault): State<Vault>,
     State(facts): State<Arc<CityFacts>>,
@@ -220,14 +211,13 @@ pub(super) async fn all(
 /// Decide a customer's claim: refund an amount, or refuse it
 ///
 /// Requires an Idempotency-Key, so that a repeated request does not refund twice.
-#[utoipa::path(post, path = "/claims/{id}/settle", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/claims/{id}/settle", tag = "admin",
     params(("id" = String, Path, description = "Claim id, clm_.."),
         ("Idempotency-Key" = String, Header,
             description = "Any unique text, required; the same key is executed only once")),
     request_body = shape::SettleClaimRequest,
     responses((status = 200, body = shape::Claim,
-        description = "The decided claim; an amount of 0 means that it was refused"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        description = "The decided claim; an amount of 0 means that it was refused")))]
 pub(super) async fn settle(
     State(vault): State<Vault>,
     State(city): State<CityNumber>,

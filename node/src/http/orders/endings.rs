@@ -11,7 +11,6 @@ use crate::http::request::reading::Reads;
 use crate::http::request::writing::Log;
 use api::codes::Code;
 use api::orders as shape;
-use api::problem::Problem;
 use api::refunds::Bill;
 use api::wire::Confirmation;
 use axum::extract::{Path, State};
@@ -44,14 +43,12 @@ pub(crate) struct DryRun {
 /// With `?dry_run=true` nothing is cancelled: the answer shows the cost. It is free while the
 /// order's status says `overdue`; `fault` is then the party that was late.
 #[utoipa::path(post, path = "/order/{order_id}/cancel", tag = "orders",
-    security(("bearer" = [])),
     params(("order_id" = String, Path, description = "Order id, ord_.."),
         ("dry_run" = Option<bool>, Query,
             description = "Cancel nothing, and show what it would cost and who would pay")),
     request_body = shape::CancelRequest,
     responses((status = 200, body = Confirmation,
-            description = "Cancelled; for a dry run, the cost"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "Cancelled; for a dry run, the cost")))]
 pub(super) async fn cancel(
     context: CancelContext,
     person: Person,

@@ -11,7 +11,6 @@ use crate::http::request::writing::Log;
 use api::choices;
 use api::codes::Code;
 use api::orders as shape;
-use api::problem::Problem;
 use api::wire::{Confirmation, Page};
 use axum::extract::{Path, State};
 use axum::response::IntoResponse;
@@ -35,7 +34,6 @@ const READY_IN_MINUTES: std::ops::RangeInclusive<i64> = 2..=179;
 
 /// List a restaurant's orders, newest first
 #[utoipa::path(get, path = "/restaurant/{id}/orders", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("state" = Option<Vec<choices::OrderState>>, Query, explode = false,
             description = "Only orders in these states, separated by commas; all if absent"),
@@ -43,8 +41,7 @@ const READY_IN_MINUTES: std::ops::RangeInclusive<i64> = 2..=179;
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<shape::Order>, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<shape::Order>, description = "One page")))]
 pub(super) async fn orders(
     State(facts): State<Arc<CityFacts>>,
     State(vault): State<Vault>,
@@ -81,12 +78,10 @@ pub(super) async fn orders(
 ///
 /// `handed_over` and `no_show` are for pickup orders.
 #[utoipa::path(patch, path = "/restaurant/{id}/order/{order_id}/status", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("order_id" = String, Path, description = "Order id, ord_..")),
     request_body = shape::StaffStatusPatch,
-    responses((status = 200, body = shape::Order, description = "The changed order"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Order, description = "The changed order")))]
 pub(super) async fn patch_status(
     State(facts): State<Arc<CityFacts>>,
     State(vault): State<Vault>,
@@ -168,12 +163,10 @@ async fn promised(
 
 /// Report that an order will be ready later than planned
 #[utoipa::path(post, path = "/restaurant/{id}/order/{order_id}/delay", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("order_id" = String, Path, description = "Order id, ord_..")),
     request_body = shape::DelayRequest,
-    responses((status = 200, body = Confirmation, description = "The customer is notified"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "The customer is notified")))]
 pub(super) async fn delay(
     staff: Staff<OrderKeys>,
     log: Log,

@@ -58,7 +58,7 @@ use storage::CityView;
 /// Send a quote, or a basket that is priced now, and a new or a saved address. Without a payment
 /// method the saved default is used. The payment starts after the answer: follow `links` for its
 /// result.
-#[utoipa::path(post, path = "/order", tag = "orders", security(("bearer" = [])),
+#[utoipa::path(post, path = "/order", tag = "orders",
     params(("Idempotency-Key" = Option<String>, Header,
         description = "Any unique text; a retry with the same key returns the same order"),
         ("Fd-Device" = Option<String>, Header,
@@ -98,11 +98,10 @@ fn placed(facts: &CityFacts, order: &Order) -> shape::OrderPlaced {
 ///
 /// While the city has no leader, the answer comes from this node's data and has `stale` set.
 #[utoipa::path(get, path = "/order/{order_id}/status", tag = "orders",
-    security(("bearer" = [])), params(("order_id" = String, Path,
+    params(("order_id" = String, Path,
     description = "Order id, ord_..")),
     responses((status = 200, body = shape::OrderStatus,
-        description = "Status of the order, payment and delivery"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        description = "Status of the order, payment and delivery")))]
 pub(super) async fn status(
     State(eta): State<Arc<Eta>>,
     State(tracking): State<Tracking>,
@@ -198,10 +197,9 @@ pub(super) fn delivery_of(view: &CityView, order: &Order) -> ApiResult<Option<Ar
 }
 
 /// Get an order with its receipt, payments and timeline
-#[utoipa::path(get, path = "/order/{order_id}", tag = "orders", security(("bearer" = [])),
+#[utoipa::path(get, path = "/order/{order_id}", tag = "orders",
     params(("order_id" = String, Path, description = "Order id, ord_..")),
-    responses((status = 200, body = shape::Order, description = "The order"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Order, description = "The order")))]
 pub(super) async fn show(
     State(facts): State<Arc<CityFacts>>,
     State(vault): State<Vault>,
@@ -221,13 +219,12 @@ pub(super) async fn show(
 }
 
 /// List my orders, newest first
-#[utoipa::path(get, path = "/orders", tag = "orders", security(("bearer" = [])),
+#[utoipa::path(get, path = "/orders", tag = "orders",
     params(("limit" = Option<u32>, Query,
         description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<shape::Order>, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<shape::Order>, description = "One page")))]
 pub(super) async fn list(
     State(facts): State<Arc<CityFacts>>,
     State(vault): State<Vault>,

@@ -11,7 +11,6 @@ use crate::http::request::params;
 use crate::http::request::reading::{FdIndex, Reads};
 use crate::http::request::writing::{Log, WriteResult};
 use api::codes::Code;
-use api::problem::Problem;
 use api::quotes as shape;
 use api::wire::Time;
 use axum::extract::{Path, State};
@@ -32,10 +31,8 @@ use storage::CityView;
 /// Create a quote: the price of a basket, valid for a short time
 ///
 /// The price is valid until `expires_at`, for one order that names the quote.
-#[utoipa::path(post, path = "/quotes", tag = "orders", security(("bearer" = [])),
-    request_body = shape::QuoteRequest,
-    responses((status = 201, body = shape::Quote, description = "The quote"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/quotes", tag = "orders", request_body = shape::QuoteRequest,
+    responses((status = 201, body = shape::Quote, description = "The quote")))]
 pub(super) async fn make(
     State(vault): State<Vault>,
     State(city): State<CityNumber>,
@@ -86,10 +83,9 @@ pub(super) async fn make(
 }
 
 /// Get a quote, the price of a basket
-#[utoipa::path(get, path = "/quotes/{id}", tag = "orders", security(("bearer" = [])),
+#[utoipa::path(get, path = "/quotes/{id}", tag = "orders",
     params(("id" = String, Path, description = "Quote id, quo_..")),
-    responses((status = 200, body = shape::Quote, description = "The quote"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Quote, description = "The quote")))]
 pub(super) async fn show(
     State(eta): State<Arc<Eta>>,
     State(facts): State<Arc<CityFacts>>,

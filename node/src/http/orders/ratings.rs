@@ -8,7 +8,6 @@ use crate::http::request::params::{self, Paging, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::Log;
 use api::codes::Code;
-use api::problem::Problem;
 use api::ratings as shape;
 use api::wire::{Confirmation, Time};
 use axum::extract::{Path, State};
@@ -28,13 +27,12 @@ use storage::{CityView, PAGE, RatingCursor};
 ///
 /// Without `order_id` the rating is for your newest unrated order there. You can change it for 7
 /// days.
-#[utoipa::path(post, path = "/rate/{restaurant_id}", tag = "ratings", security(("bearer" = [])),
+#[utoipa::path(post, path = "/rate/{restaurant_id}", tag = "ratings",
     params(("restaurant_id" = String, Path, description = "Restaurant id, res_..")),
     request_body = shape::RateRequest,
     responses((status = 201, body = shape::SavedRating, description = "Rated"),
         (status = 200, body = shape::SavedRating,
-            description = "Changed, or unchanged if it was the same"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "Changed, or unchanged if it was the same")))]
 pub(super) async fn rate(
     State(vault): State<Vault>,
     caller: Caller,
@@ -82,13 +80,12 @@ pub(super) async fn rate(
 /// The restaurant, the courier and the dishes in one request. You can change the ratings for 7
 /// days.
 #[utoipa::path(post, path = "/rate/order/{order_id}", tag = "ratings",
-    security(("bearer" = [])), params(("order_id" = String, Path,
+    params(("order_id" = String, Path,
     description = "Order id, ord_..")),
     request_body = shape::RateOrderRequest,
     responses((status = 201, body = shape::SavedRating, description = "Rated"),
         (status = 200, body = shape::SavedRating,
-            description = "Changed, or unchanged if it was the same"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "Changed, or unchanged if it was the same")))]
 pub(super) async fn rate_order(
     State(vault): State<Vault>,
     caller: Caller,
@@ -127,13 +124,12 @@ pub(super) async fn rate_order(
 /// Without `order_id` the rating is for the newest order that they delivered to you. Your rating of
 /// the restaurant stays. You can change it for 7 days.
 #[utoipa::path(post, path = "/rate/courier/{courier_id}", tag = "ratings",
-    security(("bearer" = [])), params(("courier_id" = String, Path,
+    params(("courier_id" = String, Path,
     description = "Courier id, cou_..")),
     request_body = shape::RateCourierRequest,
     responses((status = 201, body = shape::SavedRating, description = "Rated"),
         (status = 200, body = shape::SavedRating,
-            description = "Changed, or unchanged if it was the same"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "Changed, or unchanged if it was the same")))]
 pub(super) async fn rate_courier(
     caller: Caller,
     log: Log,
@@ -208,14 +204,13 @@ async fn rated(
 }
 
 /// List a restaurant's reviews, newest first
-#[utoipa::path(get, path = "/restaurants/{id}/reviews", tag = "ratings",
+#[utoipa::path(get, path = "/restaurants/{id}/reviews", tag = "ratings", security(()),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("limit" = Option<u32>, Query,
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = shape::Reviews, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Reviews, description = "One page")))]
 pub(super) async fn reviews(
     State(vault): State<Vault>,
     reads: Reads,
@@ -269,12 +264,10 @@ pub(super) fn review(vault: &Vault, rating: &Rating) -> shape::Review {
 ///
 /// Each review can have one public reply.
 #[utoipa::path(post, path = "/restaurant/{id}/reviews/{rating_id}/reply", tag = "ratings",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("rating_id" = String, Path, description = "Rating id, rat_..")),
     request_body = shape::ReplyRequest,
-    responses((status = 200, body = Confirmation, description = "The reply is published"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "The reply is published")))]
 pub(super) async fn reply(
     staff: Staff,
     log: Log,

@@ -12,7 +12,6 @@ use crate::http::request::params;
 use crate::http::request::reading::Reads;
 use crate::http::request::writing::{Log, WriteResult};
 use api::codes::Code;
-use api::problem::Problem;
 use api::substitutions::{AllergenWarning, DishChange, DishChangeKind, Reorder};
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode};
@@ -35,12 +34,10 @@ use storage::CityView;
 /// Creates a quote for the dishes that are still available, at today's prices, and lists what has
 /// changed.
 #[utoipa::path(post, path = "/order/{order_id}/reorder", tag = "orders",
-    security(("bearer" = [])),
     params(("order_id" = String, Path, description = "Order id, ord_.."),
         ("Idempotency-Key" = Option<String>, Header,
             description = "Any unique text; a retry with the same key returns the same quote")),
-    responses((status = 201, body = Reorder, description = "The quote, and what has changed"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 201, body = Reorder, description = "The quote, and what has changed")))]
 pub(super) async fn reorder(
     State(eta): State<Arc<Eta>>,
     State(vault): State<Vault>,

@@ -8,7 +8,6 @@ use crate::http::request::params::{self, Paging, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::Log;
 use api::codes::Code;
-use api::problem::Problem;
 use api::ratings as shape;
 use api::wire::{Confirmation, Page, Time};
 use axum::extract::{Path, State};
@@ -23,14 +22,12 @@ use storage::{CityView, RatingCursor, RatingPage};
 
 /// List a restaurant's reviews with its reports and their outcome, newest first
 #[utoipa::path(get, path = "/restaurant/{id}/reviews", tag = "ratings",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("limit" = Option<u32>, Query,
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<shape::ModeratedReview>, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<shape::ModeratedReview>, description = "One page")))]
 pub(super) async fn own_reviews(
     State(vault): State<Vault>,
     staff: Staff,
@@ -49,12 +46,10 @@ pub(super) async fn own_reviews(
 ///
 /// For managers and owners, once for each text. The review stays public until an operator hides it.
 #[utoipa::path(post, path = "/restaurant/{id}/reviews/{rating_id}/report", tag = "ratings",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("rating_id" = String, Path, description = "Rating id, rat_..")),
     request_body = shape::ReportReviewRequest,
-    responses((status = 200, body = Confirmation, description = "Reported"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Reported")))]
 pub(super) async fn report_review(
     staff: Staff,
     log: Log,
@@ -78,7 +73,6 @@ pub(super) struct ReviewsQuery {
 
 /// List the reported reviews that wait for a decision, newest first
 #[utoipa::path(get, path = "/reviews", tag = "admin",
-    security(("bearer" = [])),
     params(("hidden" = Option<bool>, Query,
             description = "List the reviews with a hidden text or reply instead"),
         ("restaurant_id" = Option<String>, Query,
@@ -87,8 +81,7 @@ pub(super) struct ReviewsQuery {
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
-    responses((status = 200, body = Page<shape::ModeratedReview>, description = "One page"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Page<shape::ModeratedReview>, description = "One page")))]
 pub(super) async fn review_queue(
     State(vault): State<Vault>,
     _: Operator,
@@ -119,11 +112,9 @@ pub(super) async fn review_queue(
 ///
 /// A hidden text stays hidden if its author changes it. The stars still count.
 #[utoipa::path(post, path = "/reviews/{rating_id}/moderate", tag = "admin",
-    security(("bearer" = [])),
     params(("rating_id" = String, Path, description = "Rating id, rat_..")),
     request_body = shape::ModerateReviewRequest,
-    responses((status = 200, body = shape::ModeratedReview, description = "The review"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::ModeratedReview, description = "The review")))]
 pub(super) async fn moderate_review(
     State(vault): State<Vault>,
     operator: Operator<Writes>,

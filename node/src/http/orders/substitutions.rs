@@ -13,7 +13,6 @@ use crate::http::request::reading::Reads;
 use crate::http::request::writing::Log;
 use api::codes::Code;
 use api::orders::Order as OrderShape;
-use api::problem::Problem;
 use api::substitutions as shape;
 use api::wire::Confirmation;
 use axum::extract::{Path, State};
@@ -33,12 +32,11 @@ use std::sync::Arc;
 /// Offers the customer something else for one line of an order, at no higher price. One proposal
 /// can be open at a time. If the customer does not answer, the line's own `if_unavailable` applies.
 #[utoipa::path(post, path = "/restaurant/{id}/order/{order_id}/substitution",
-    tag = "restaurants", security(("bearer" = [])),
+    tag = "restaurants",
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("order_id" = String, Path, description = "Order id, ord_..")),
     request_body = shape::ProposeRequest,
-    responses((status = 200, body = OrderShape, description = "The order, with the proposal"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = OrderShape, description = "The order, with the proposal")))]
 pub(super) async fn propose(
     State(facts): State<Arc<CityFacts>>,
     State(vault): State<Vault>,
@@ -81,11 +79,10 @@ pub(super) async fn propose(
 ///
 /// Accept it, reject it, remove the line, or cancel the whole order free of charge.
 #[utoipa::path(post, path = "/order/{order_id}/substitution", tag = "orders",
-    security(("bearer" = [])), params(("order_id" = String, Path,
+    params(("order_id" = String, Path,
     description = "Order id, ord_..")),
     request_body = shape::AnswerRequest,
-    responses((status = 200, body = OrderShape, description = "The changed order"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = OrderShape, description = "The changed order")))]
 pub(super) async fn answer(
     State(facts): State<Arc<CityFacts>>,
     State(vault): State<Vault>,
@@ -113,11 +110,9 @@ pub(super) async fn answer(
 ///
 /// The order still has to be accepted or rejected.
 #[utoipa::path(post, path = "/restaurant/{id}/order/{order_id}/seen", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("order_id" = String, Path, description = "Order id, ord_..")),
-    responses((status = 200, body = Confirmation, description = "Marked as seen"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Marked as seen")))]
 pub(super) async fn seen(
     staff: Staff<OrderKeys>,
     log: Log,

@@ -7,7 +7,6 @@ use crate::http::request::cached_json::{RowWriter, sent};
 use crate::http::request::error::ApiResult;
 use crate::http::request::params::Params;
 use crate::http::request::reading::Reads;
-use api::problem::Problem;
 use api::search::{CuisineCount, Cuisines};
 use axum::extract::State;
 use axum::http::HeaderMap;
@@ -33,7 +32,7 @@ pub(super) struct CuisinesQuery {
 /// cuisine ignore the filter `cuisine`, those by price level ignore `price_level`, and the count of
 /// offers ignores `offers`, so that an app can show all choices beside the list. With `q` only
 /// results of that search are counted.
-#[utoipa::path(get, path = "/cuisines", tag = "browse",
+#[utoipa::path(get, path = "/cuisines", tag = "browse", security(()),
     params(("lat" = f64, Query, description = "Latitude in degrees", minimum = -90, maximum = 90),
         ("lng" = f64, Query, description = "Longitude in degrees", minimum = -180, maximum = 180),
         ("q" = Option<String>, Query, description = "Count only results of this search text"),
@@ -42,8 +41,7 @@ pub(super) struct CuisinesQuery {
             description = "Wait for the change with this log index (`Fd-Index` in its answer)")),
     responses((status = 200, body = Cuisines,
             description = "Cuisines, the most common first, and price levels"),
-        (status = 304, description = "Your copy is current"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        (status = 304, description = "Your copy is current")))]
 pub(super) async fn count(
     State(index): State<MenuIndex>,
     State(kitchens): State<Arc<Kitchens>>,

@@ -10,7 +10,6 @@ use crate::http::request::reading::{ReadSnapshot, Reads};
 use crate::http::request::writing::{Log, WriteResult};
 use api::codes::Code;
 use api::hours as shape;
-use api::problem::Problem;
 use api::restaurants::Hours;
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
@@ -91,11 +90,9 @@ pub(crate) fn closings(facts: &CityFacts, at: Timestamp, of: &Restaurant) -> Vec
 ///
 /// Replaces all of them: hours that are not sent are removed. The answer shows the next 14 days.
 #[utoipa::path(put, path = "/restaurant/{id}/hours", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_..")),
         request_body = shape::OpeningHours,
-    responses((status = 200, body = shape::NextDays, description = "Changed"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::NextDays, description = "Changed")))]
 pub(super) async fn put(
     State(facts): State<Arc<CityFacts>>,
     staff: Staff,
@@ -124,13 +121,11 @@ pub(super) async fn put(
 /// times. A range past midnight belongs to the day on which it starts. The answer shows the next 14
 /// days.
 #[utoipa::path(post, path = "/restaurant/{id}/closings", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("Idempotency-Key" = Option<String>, Header,
             description = "Any unique text; a retry with the same key returns the same closing")),
     request_body = shape::ClosingRequest,
-    responses((status = 201, body = shape::NextDays, description = "Added; the next 14 days"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 201, body = shape::NextDays, description = "Added; the next 14 days")))]
 pub(super) async fn close(
     State(vault): State<Vault>,
     State(city): State<CityNumber>,
@@ -168,11 +163,9 @@ pub(super) struct ClosingPath {
 ///
 /// Also succeeds if it was already deleted. The answer shows the next 14 days.
 #[utoipa::path(delete, path = "/restaurant/{id}/closings/{closing_id}", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("closing_id" = String, Path, description = "Closing id, cls_..")),
-    responses((status = 200, body = shape::NextDays, description = "Deleted; the next 14 days"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::NextDays, description = "Deleted; the next 14 days")))]
 pub(super) async fn reopen(
     State(facts): State<Arc<CityFacts>>,
     staff: Staff,
@@ -193,11 +186,9 @@ pub(super) async fn reopen(
 ///
 /// `paused` takes no orders; `busy` promises later times. Both end by themselves.
 #[utoipa::path(put, path = "/restaurant/{id}/availability", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_..")),
         request_body = shape::Availability,
-    responses((status = 200, body = api::wire::Confirmation, description = "Done"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = api::wire::Confirmation, description = "Done")))]
 pub(super) async fn availability(
     staff: Staff<StockKeys>,
     log: Log,
@@ -234,11 +225,9 @@ pub(super) async fn availability(
 /// Limits that are not sent are removed, and `{}` removes all. Times that were already promised
 /// stay.
 #[utoipa::path(put, path = "/restaurant/{id}/capacity", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_..")),
         request_body = shape::Capacity,
-    responses((status = 200, body = api::wire::Confirmation, description = "Done"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = api::wire::Confirmation, description = "Done")))]
 pub(super) async fn capacity(
     staff: Staff<StockKeys>,
     log: Log,

@@ -30,7 +30,6 @@ use super::request::writing::Log;
 use crate::http::AppState;
 use api::accounts::{StaffList, StaffMember, StaffRequest};
 use api::codes::Code;
-use api::problem::Problem;
 use api::restaurants as shape;
 use api::texts::is_control;
 use api::wire::{Confirmation, Page};
@@ -76,7 +75,7 @@ pub(super) struct Browse {
 /// Open restaurants come first, then the nearest, unless `sort` is sent. Opening state and delivery
 /// fee are those for this place at the time `at`. Pages that are read with a cursor keep the order
 /// of the first page.
-#[utoipa::path(get, path = "/restaurants", tag = "browse",
+#[utoipa::path(get, path = "/restaurants", tag = "browse", security(()),
     params(("lat" = f64, Query, description = "Latitude in degrees", minimum = -90, maximum = 90),
         ("lng" = f64, Query, description = "Longitude in degrees", minimum = -180, maximum = 180),
         FilterQuery,
@@ -89,8 +88,7 @@ pub(super) struct Browse {
         ("after" = Option<u64>, Query,
             description = "Wait for the change with this log index (`Fd-Index` in its answer)")),
     responses((status = 200, body = Page<shape::RestaurantSummary>, description = "A page"),
-        (status = 304, description = "Your copy is current"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        (status = 304, description = "Your copy is current")))]
 pub(super) async fn browse(
     State(parts): State<AppState>,
     reads: Reads,
@@ -151,14 +149,13 @@ pub(super) struct PositionQuery {
 ///
 /// With `lat` and `lng` the answer also has the distance, the delivery fee, and whether the
 /// restaurant delivers there.
-#[utoipa::path(get, path = "/restaurants/{id}", tag = "browse",
+#[utoipa::path(get, path = "/restaurants/{id}", tag = "browse", security(()),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("lat" = Option<f64>, Query,
             description = "Latitude in degrees", minimum = -90, maximum = 90),
         ("lng" = Option<f64>, Query,
             description = "Longitude in degrees", minimum = -180, maximum = 180)),
-    responses((status = 200, body = shape::Restaurant, description = "The restaurant"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Restaurant, description = "The restaurant")))]
 pub(super) async fn show(
     State(facts): State<Arc<CityFacts>>,
     State(kitchens): State<Arc<Kitchens>>,
@@ -208,10 +205,8 @@ pub(super) async fn show(
 ///
 /// It can take orders after an operator has approved it. A restaurant that an operator creates is
 /// approved at once.
-#[utoipa::path(post, path = "/restaurant", tag = "restaurants", security(("bearer" = [])),
-    request_body = shape::Profile,
-    responses((status = 201, body = shape::RestaurantCreated, description = "Created"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/restaurant", tag = "restaurants", request_body = shape::Profile,
+    responses((status = 201, body = shape::RestaurantCreated, description = "Created")))]
 pub(super) async fn create(
     State(contacts): State<Contacts>,
     State(vault): State<Vault>,
@@ -236,11 +231,10 @@ pub(super) async fn create(
 ///
 /// Fields that are not sent get their default value, unless their description says that they do not
 /// change.
-#[utoipa::path(put, path = "/restaurant/{id}", tag = "restaurants", security(("bearer" = [])),
+#[utoipa::path(put, path = "/restaurant/{id}", tag = "restaurants",
     params(("id" = String, Path,
             description = "Restaurant id, res_..")), request_body = shape::Profile,
-    responses((status = 200, body = Confirmation, description = "Changed"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Changed")))]
 pub(super) async fn update(
     State(contacts): State<Contacts>,
     State(kitchens): State<Arc<Kitchens>>,
@@ -258,11 +252,9 @@ pub(super) async fn update(
 
 /// Give a person a role at a restaurant, or remove the role
 #[utoipa::path(post, path = "/restaurant/{id}/staff", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path,
             description = "Restaurant id, res_..")), request_body = StaffRequest,
-    responses((status = 200, body = Confirmation, description = "Done"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Confirmation, description = "Done")))]
 pub(super) async fn staff(
     staff: Staff,
     log: Log,
@@ -281,9 +273,8 @@ pub(super) async fn staff(
 ///
 /// Sorted by role, owners first, and then by name. For managers and owners of the restaurant.
 #[utoipa::path(get, path = "/restaurant/{id}/staff", tag = "restaurants",
-    security(("bearer" = [])), params(("id" = String, Path, description = "Restaurant id, res_..")),
-    responses((status = 200, body = StaffList, description = "The staff"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    params(("id" = String, Path, description = "Restaurant id, res_..")),
+    responses((status = 200, body = StaffList, description = "The staff")))]
 pub(super) async fn team(
     State(vault): State<Vault>,
     staff: Staff,

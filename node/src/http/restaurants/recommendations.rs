@@ -9,7 +9,6 @@ use crate::http::request::params::{self, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use api::choices;
 use api::codes::Code;
-use api::problem::Problem;
 use api::recommendations::{Recommendation, Recommendations};
 use api::wire::Time;
 use axum::extract::{Path, State};
@@ -90,8 +89,7 @@ pub(super) struct BasketQuery {
         ("with" = Option<String>, Query,
             description = "Up to 100 dish ids, separated by commas; unknown ones are ignored"),
         DishQuery),
-    responses((status = 200, body = Recommendations, description = "Dishes, best first"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Recommendations, description = "Dishes, best first")))]
 pub(super) async fn for_basket(
     State(parts): State<AppState>,
     login: OptionalLogin,
@@ -128,8 +126,7 @@ pub(super) struct PlaceQuery {
     params(("lat" = f64, Query, description = "Latitude in degrees", minimum = -90, maximum = 90),
         ("lng" = f64, Query, description = "Longitude in degrees", minimum = -180, maximum = 180),
         DishQuery),
-    responses((status = 200, body = Recommendations, description = "Dishes, best first"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = Recommendations, description = "Dishes, best first")))]
 pub(super) async fn for_place(
     State(parts): State<AppState>,
     login: OptionalLogin,

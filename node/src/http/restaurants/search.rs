@@ -9,7 +9,6 @@ use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::{self, Params};
 use crate::http::request::reading::Reads;
 use api::codes::Code;
-use api::problem::Problem;
 use api::search as shape;
 use api::stock::Stock;
 use axum::extract::State;
@@ -52,7 +51,7 @@ pub(crate) type DerivedIndex = watch::Receiver<u64>;
 ///
 /// Open restaurants come first, and closed ones show when they open. The answer is the same for
 /// everybody at one place, and can be cached for 5 seconds.
-#[utoipa::path(get, path = "/search", tag = "browse",
+#[utoipa::path(get, path = "/search", tag = "browse", security(()),
     params(("q" = String, Query, description = "Search text, such as vegan ramen"),
         ("lat" = f64, Query, description = "Latitude in degrees", minimum = -90, maximum = 90),
         ("lng" = f64, Query, description = "Longitude in degrees", minimum = -180, maximum = 180),
@@ -68,8 +67,7 @@ pub(crate) type DerivedIndex = watch::Receiver<u64>;
             description = "Wait for the change with this log index (`Fd-Index` in its answer)")),
     responses((status = 200, body = shape::SearchAnswer,
             description = "Matching restaurants and dishes"),
-        (status = 304, description = "Your copy is current"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        (status = 304, description = "Your copy is current")))]
 pub(super) async fn search(
     State(parts): State<AppState>,
     reads: Reads,

@@ -7,7 +7,6 @@ use crate::http::request::auth::{FullAccess, Operator};
 use crate::http::request::error::ApiResult;
 use crate::http::request::params::Params;
 use crate::http::request::writing::Log;
-use api::problem::Problem;
 use api::search as shape;
 use axum::extract::State;
 use domain::city::Operate;
@@ -27,9 +26,8 @@ pub(super) struct ExplainQuery {
 }
 
 /// Get the size of this node's search index
-#[utoipa::path(get, path = "/search", tag = "admin", security(("bearer" = [])),
-    responses((status = 200, body = shape::SearchStats, description = "Size of the index"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/search", tag = "admin",
+    responses((status = 200, body = shape::SearchStats, description = "Size of the index")))]
 pub(super) async fn stats(
     State(parts): State<AppState>,
     _: Operator,
@@ -40,10 +38,9 @@ pub(super) async fn stats(
 /// Rebuild the search index of this node
 ///
 /// The old index is used until the new one is ready. Other nodes are not affected.
-#[utoipa::path(post, path = "/search/rebuild", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/search/rebuild", tag = "admin",
     responses((status = 200, body = shape::SearchStats,
-            description = "Size of the old index; the rebuild has started"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "Size of the old index; the rebuild has started")))]
 pub(super) async fn rebuild(
     State(parts): State<AppState>,
     operator: Operator<FullAccess>,
@@ -76,14 +73,13 @@ fn counted(parts: &AppState) -> ApiResult<shape::SearchStats> {
 ///
 /// Shows which words of the menus match each typed word, also by typos and synonyms, and how the
 /// first results are scored.
-#[utoipa::path(get, path = "/search/explain", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(get, path = "/search/explain", tag = "admin",
     params(("q" = String, Query, description = "Search text, as a customer types it"),
         ("lat" = f64, Query, description = "Latitude in degrees", minimum = -90, maximum = 90),
         ("lng" = f64, Query, description = "Longitude in degrees", minimum = -180, maximum = 180),
         FilterQuery),
     responses((status = 200, body = shape::SearchExplanation,
-            description = "Matching words and scores"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "Matching words and scores")))]
 pub(super) async fn explain(
     State(parts): State<AppState>,
     _: Operator,

@@ -6,7 +6,6 @@ use crate::http::request::reading::{FdIndex, Reads};
 use api::choices;
 use api::codes::Code;
 use api::hours as shape;
-use api::problem::Problem;
 use api::wire::Time;
 use axum::extract::{Path, State};
 use axum::response::IntoResponse;
@@ -53,7 +52,7 @@ pub(super) struct SlotsQuery {
 /// From half an hour to six days ahead, while the restaurant is open and has capacity. Cooking and
 /// delivery time are included; without a location, the longest delivery time of the restaurant is
 /// assumed. Deliveries lack the slots that the couriers' work or announced shifts rule out.
-#[utoipa::path(get, path = "/restaurants/{id}/slots", tag = "browse",
+#[utoipa::path(get, path = "/restaurants/{id}/slots", tag = "browse", security(()),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("fulfilment" = Option<choices::Fulfilment>, Query,
             description = "Delivery or pickup; delivery if absent"),
@@ -63,8 +62,7 @@ pub(super) struct SlotsQuery {
             description = "Longitude in degrees", minimum = -180, maximum = 180),
         ("days" = Option<u32>, Query, description = "Number of days, including today; 7 if absent",
             minimum = 1, maximum = 7)),
-    responses((status = 200, body = shape::Slots, description = "The free slots, by day"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Slots, description = "The free slots, by day")))]
 pub(super) async fn free(
     State(facts): State<Arc<CityFacts>>,
     State(eta): State<Arc<Eta>>,

@@ -5,7 +5,6 @@ use super::search::{DerivedIndex, SearchParams, warm};
 use crate::http::request::error::ApiResult;
 use crate::http::request::params::{self, Params};
 use api::choices;
-use api::problem::Problem;
 use api::search as shape;
 use axum::extract::State;
 use axum::response::IntoResponse;
@@ -19,7 +18,7 @@ use std::sync::Arc;
 ///
 /// Only texts with results at this place are suggested, those of open restaurants first. If
 /// nothing begins with a text of three or more letters, one typing mistake is corrected.
-#[utoipa::path(get, path = "/autocomplete", tag = "browse",
+#[utoipa::path(get, path = "/autocomplete", tag = "browse", security(()),
     params(("q" = String, Query, description = "Text typed so far"),
         ("lat" = f64, Query, description = "Latitude in degrees", minimum = -90, maximum = 90),
         ("lng" = f64, Query, description = "Longitude in degrees", minimum = -180, maximum = 180),
@@ -33,8 +32,7 @@ use std::sync::Arc;
             description = "Only dishes that contain none of these allergens, such as nuts,milk"),
         ("limit" = Option<u32>, Query,
             description = "Number of results, 1 to 20; 20 if absent", minimum = 1, maximum = 20)),
-    responses((status = 200, body = shape::Suggestions, description = "Suggested search texts"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::Suggestions, description = "Suggested search texts")))]
 pub(super) async fn autocomplete(
     State(index): State<MenuIndex>,
     State(kitchens): State<Arc<Kitchens>>,

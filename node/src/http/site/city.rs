@@ -4,7 +4,6 @@ use crate::http::middleware::origins::NodeUrls;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::headers::is_known;
 use api::city as shape;
-use api::problem::Problem;
 use axum::extract::State;
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
@@ -49,14 +48,13 @@ impl CityDescription {
 ///
 /// Its name, currency, time zone, languages and location, its payment provider, and the addresses
 /// of its nodes. Any node answers any request. Cache it for a minute.
-#[utoipa::path(get, path = "/city", tag = "browse",
+#[utoipa::path(get, path = "/city", tag = "browse", security(()),
     params(("If-None-Match" = Option<String>, Header,
         description = "ETag of your copy; if it is current, the answer is 304 without a body")),
     responses((status = 200, body = shape::CityInfo,
             description = "The city; ETag names its content",
             headers(("ETag" = String))),
-        (status = 304, description = "Your copy is current"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        (status = 304, description = "Your copy is current")))]
 pub(super) async fn show(
     State(about): State<CityDescription>,
     State(map): State<CityMap>,

@@ -9,7 +9,6 @@ use crate::http::request::titles;
 use crate::http::request::writing::Log;
 use api::codes::Code;
 use api::company as shape;
-use api::problem::Problem;
 use axum::extract::State;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
@@ -32,11 +31,10 @@ pub(super) struct VersionQuery {
 /// Get the company that runs the city, with its legal texts
 ///
 /// Every version stays readable. An order names its own in `company_version`.
-#[utoipa::path(get, path = "/company", tag = "browse",
+#[utoipa::path(get, path = "/company", tag = "browse", security(()),
     params(("version" = Option<u64>, Query,
         description = "Number of the version; the newest one if absent")),
-    responses((status = 200, body = shape::CompanyWithTexts, description = "The company"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::CompanyWithTexts, description = "The company")))]
 pub(super) async fn show(
     State(facts): State<Arc<CityFacts>>,
     reads: Reads,
@@ -51,12 +49,11 @@ pub(super) async fn show(
 /// Change the company's brand, address, support contact or legal texts
 ///
 /// Makes a new version. Requires the current one in If-Match, which is 0 at first.
-#[utoipa::path(patch, path = "/company", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(patch, path = "/company", tag = "admin",
     params(("If-Match" = String, Header,
         description = "The ETag of the version that was edited, such as \"2\"")),
     request_body = shape::CompanyChange,
-    responses((status = 200, body = shape::CompanyWithTexts, description = "The new version"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::CompanyWithTexts, description = "The new version")))]
 pub(super) async fn change(
     State(facts): State<Arc<CityFacts>>,
     State(contacts): State<Contacts>,

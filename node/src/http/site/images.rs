@@ -82,14 +82,13 @@ impl From<PictureError> for ApiError {
 /// only to the people involved, never under `/img`. A city may delete private and unused pictures
 /// after some months. Upload a proof of delivery with `POST
 /// /v1/delivery/{id}/order/{order_id}/proof` instead.
-#[utoipa::path(post, path = "/images", tag = "images", security(("bearer" = [])),
+#[utoipa::path(post, path = "/images", tag = "images",
     params(("private" = Option<bool>, Query,
         description = "`true` for a picture of a claim, which is not public; public if absent")),
     request_body(content = Vec<u8>, content_type = "image/jpeg"),
     responses((status = 201, body = shape::PictureTaken, description = "Saved"),
         (status = 413, body = Problem, description = "Too many bytes or pixels"),
-        (status = 415, body = Problem, description = "Not a readable picture"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        (status = 415, body = Problem, description = "Not a readable picture")))]
 pub(super) async fn upload(
     State(parts): State<AppState>,
     person: Person,
@@ -124,7 +123,7 @@ pub(super) async fn upload(
 ///
 /// The name is `{hash}-{width}.jpg`, with a width of 320, 640 or 1280. A picture never changes, so
 /// cache it without a limit.
-#[utoipa::path(get, path = "/img/{name}", tag = "images",
+#[utoipa::path(get, path = "/img/{name}", tag = "images", security(()),
     params(("name" = String, Path,
         description = "Name of the picture as {hash}-{width}.jpg, from `urls` in other answers",
         example = "8f14e45fceea167a5a36dedd4bea2543-640.jpg")),
@@ -165,12 +164,11 @@ pub(crate) struct WidthQuery {
 ///
 /// For the person who uploaded it and for operators. Others get it through the delivery or claim
 /// that it belongs to.
-#[utoipa::path(get, path = "/images/{hash}", tag = "images", security(("bearer" = [])),
+#[utoipa::path(get, path = "/images/{hash}", tag = "images",
     params(("hash" = String, Path, description = "`hash` from the answer to the upload"),
         ("width" = Option<u32>, Query, description = "Maximum width in pixels; 1280 if absent")),
     responses((status = 200, body = Vec<u8>, content_type = "image/jpeg",
-        description = "The picture"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        description = "The picture")))]
 pub(super) async fn show_to_owner(
     State(parts): State<AppState>,
     person: Person,

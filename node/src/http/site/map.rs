@@ -21,7 +21,7 @@ const MOST_PLACES: usize = 20;
 ///
 /// `GET /v1/city` names the map and its zoom levels. A tile never changes, so cache it without a
 /// limit.
-#[utoipa::path(get, path = "/map/{hash}/{level}/{x}/{tile}", tag = "browse",
+#[utoipa::path(get, path = "/map/{hash}/{level}/{x}/{tile}", tag = "browse", security(()),
     params(("hash" = String, Path, description = "Hash of the map, `map.hash` in `GET /v1/city`"),
         ("level" = String, Path, description = "Zoom level, one of `map.levels` in `GET /v1/city`"),
         ("x" = String, Path, description = "Column of the tile, numbered as in other web maps"),
@@ -91,7 +91,7 @@ pub(super) struct PlacesQuery {
 /// order and one typing error are ignored. Among equally good results the nearest comes first.
 /// The text may have short forms, a floor, a postcode and a town. If it can mean two houses, both
 /// are listed. If the map lacks the house, the result is its street.
-#[utoipa::path(get, path = "/places", tag = "browse",
+#[utoipa::path(get, path = "/places", tag = "browse", security(()),
     params(("q" = String, Query, description = "Text typed so far, such as Calle Mayor 1"),
         ("lat" = Option<f64>, Query, description = "Latitude in degrees; the city centre if absent",
             minimum = -90, maximum = 90),
@@ -99,8 +99,7 @@ pub(super) struct PlacesQuery {
             description = "Longitude in degrees", minimum = -180, maximum = 180),
         ("limit" = Option<u32>, Query, description = "Number of results, 1 to 20; 8 if absent",
             minimum = 1, maximum = 20)),
-    responses((status = 200, body = shape::PlacesFound, description = "The places found"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::PlacesFound, description = "The places found")))]
 pub(super) async fn find(
     State(map): State<CityMap>,
     Params(asked): Params<PlacesQuery>,
@@ -140,13 +139,12 @@ pub(crate) struct Point {
 /// List addresses, streets and places near a point
 ///
 /// Nearest first, within about two kilometres.
-#[utoipa::path(get, path = "/places/near", tag = "browse",
+#[utoipa::path(get, path = "/places/near", tag = "browse", security(()),
     params(("lat" = f64, Query, description = "Latitude in degrees", minimum = -90, maximum = 90),
         ("lng" = f64, Query, description = "Longitude in degrees", minimum = -180, maximum = 180),
         ("limit" = Option<u32>, Query, description = "Number of results, 1 to 20; 8 if absent",
             minimum = 1, maximum = 20)),
-    responses((status = 200, body = shape::PlacesFound, description = "The places nearby"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 200, body = shape::PlacesFound, description = "The places nearby")))]
 pub(super) async fn near(
     State(map): State<CityMap>,
     Params(Point { lat, lng, limit }): Params<Point>,

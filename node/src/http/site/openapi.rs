@@ -7,13 +7,16 @@ use axum::Router;
 use axum::http::header;
 use axum::response::{Html, IntoResponse};
 use axum::routing::get;
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 use utoipa::OpenApi;
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 
 const DOCS_PAGE: &str = include_str!("../../../../web/docs.html");
+/// Routes for probes and files, whose errors the document does not describe.
+const WITHOUT_ERRORS: [&str; 4] =
+    ["/health", "/ready", "/img/{name}", "/map/{hash}/{level}/{x}/{tile}"];
 
 #[derive(OpenApi)]
 #[openapi(
@@ -49,6 +52,7 @@ pub(crate) fn with_examples(document: &utoipa::openapi::OpenApi) -> String {
     json["components"]["schemas"]["EventData"] = api::events::data();
     open_what_is_part_of_more(&mut json);
     name_operations(&mut json);
+    add_login_and_errors(&mut json);
     examples::add(&mut json);
     json.to_string()
 }
@@ -62,6 +66,28 @@ fn name_operations(json: &mut Value) {
         let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
         for (method, operation) in item.as_object_mut().into_iter().flatten() {
             operation["operationId"] = format!("{method}_{}", words.join("_")).into();
+        }
+    }
+}
+
+/// Adds what nearly all operations share, unless they say otherwise: they need a login, and an
+/// error is a problem document. A handler that needs no login says `security(())`.
+fn add_login_and_errors(json: &mut Value) {
+    let error = json!({
+        "description": "Error; `code` names the reason",
+        "content": {"application/json": {"schema": {"$ref": "#/components/schemas/Problem"}}},
+    });
+    let paths = json.get_mut("paths").and_then(Value::as_object_mut);
+    for (path, item) in paths.into_iter().flatten() {
+        let operations = item.as_object_mut().into_iter().flat_map(|item| item.values_mut());
+        for operation in operations.filter_map(Value::as_object_mut) {
+            if *operation.entry("security").or_insert(json!([{"bearer": []}])) == json!([{}]) {
+                operation.remove("security");
+            }
+            let responses = operation.get_mut("responses").and_then(Value::as_object_mut);
+            if let Some(responses) = responses.filter(|_| !WITHOUT_ERRORS.contains(&&**path)) {
+                responses.entry("default").or_insert_with(|| error.clone());
+            }
         }
     }
 }
@@ -131,7 +157,17 @@ async fn error_page(axum::extract::Path(code): axum::extract::Path<String>) -> i
 #[cfg(test)]
 mod tests {
     use super::*;
-    use serde_json::json;
+
+    #[test]
+    fn operation_needs_a_login_and_answers_with_problems_unless_it_says_otherwise() {
+        let own = json!({"security": [{}], "responses": {"default": {"description": "Own"}}});
+        let mut document = json!({"paths": {"/a": {"get": {"responses": {}}, "put": own}}});
+        add_login_and_errors(&mut document);
+        let (usual, public) = (&document["paths"]["/a"]["get"], &document["paths"]["/a"]["put"]);
+        assert_eq!(usual["security"], json!([{"bearer": []}]));
+        assert!(usual["responses"]["default"].to_string().contains("schemas/Problem"));
+        assert_eq!(*public, json!({"responses": own["responses"]}));
+    }
 
     #[test]
     fn schema_that_forbids_extra_fields_is_inlined_where_another_schema_extends_it() {

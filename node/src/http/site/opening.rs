@@ -11,7 +11,6 @@ use crate::http::request::error::ApiResult;
 use crate::http::request::reading::{FdIndex, Reads};
 use crate::http::request::writing::Log;
 use api::company::{ConfirmStepRequest, OpeningChecklist, OpeningStep};
-use api::problem::Problem;
 use axum::extract::State;
 use axum::response::IntoResponse;
 use domain::city::CityTerms;
@@ -28,9 +27,8 @@ const COURIERS_AT_ONCE: usize = 50;
 ///
 /// Payments, messages, map and backup are those of the node that answers. Like `/ready`, this
 /// needs no login.
-#[utoipa::path(get, path = "/opening", tag = "health",
-    responses((status = 200, body = OpeningChecklist, description = "The checklist"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/opening", tag = "health", security(()),
+    responses((status = 200, body = OpeningChecklist, description = "The checklist")))]
 pub(super) async fn show(
     State(parts): State<AppState>,
     reads: Reads,
@@ -40,10 +38,8 @@ pub(super) async fn show(
 }
 
 /// Keep the defaults at a step of the opening checklist, and mark it as done
-#[utoipa::path(post, path = "/opening/confirm", tag = "admin", security(("bearer" = [])),
-    request_body = ConfirmStepRequest,
-    responses((status = 200, body = OpeningChecklist, description = "The checklist"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(post, path = "/opening/confirm", tag = "admin", request_body = ConfirmStepRequest,
+    responses((status = 200, body = OpeningChecklist, description = "The checklist")))]
 pub(super) async fn confirm(
     State(parts): State<AppState>,
     operator: Operator<FullAccess>,

@@ -4,7 +4,6 @@ use crate::http::AppState;
 use crate::http::cluster::members;
 use crate::http::request::auth::{FullAccess, Operator};
 use api::company::{UnsentMessage, UnsentMessages};
-use api::problem::Problem;
 use api::wire::Time;
 use axum::extract::State;
 use node_outbound::notices::StoredMessage;
@@ -17,9 +16,8 @@ const PER_NODE: usize = 50;
 /// List the newest unsent messages and one-time codes of all nodes
 ///
 /// Up to 50 from each node that answers. Empty if a provider for messages is configured.
-#[utoipa::path(get, path = "/notices/unsent", tag = "admin", security(("bearer" = [])),
-    responses((status = 200, body = UnsentMessages, description = "The messages, newest first"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+#[utoipa::path(get, path = "/notices/unsent", tag = "admin",
+    responses((status = 200, body = UnsentMessages, description = "The messages, newest first")))]
 pub(super) async fn list(
     State(parts): State<AppState>,
     _: Operator<FullAccess>,

@@ -105,7 +105,6 @@ impl<S: Send + Sync> FromRequest<S> for RawFile {
 /// city's currency are added as hidden. If the file has errors nothing changes, and `errors` names
 /// each wrong cell. Importing the same file again changes nothing.
 #[utoipa::path(post, path = "/restaurant/{id}/menu/file", tag = "restaurants",
-    security(("bearer" = [])),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("dry_run" = Option<bool>, Query,
             description = "Change nothing, and show what would change"),
@@ -121,8 +120,7 @@ impl<S: Send + Sync> FromRequest<S> for RawFile {
     responses((status = 200, body = shape::MenuFileTaken, description = "The result of the import"),
         (status = 413, body = Problem, description = "Too large"),
         (status = 415, body = Problem, description = "Not a readable file"),
-        (status = 422, body = Problem, description = "`errors` names each wrong cell"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+        (status = 422, body = Problem, description = "`errors` names each wrong cell")))]
 pub(super) async fn take(
     State(facts): State<Arc<CityFacts>>,
     staff: Staff<MenuKeys>,

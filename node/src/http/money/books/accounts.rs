@@ -12,7 +12,6 @@ use api::codes::Code;
 use api::payouts::{
     BankAccountRequest, BankAccountView, CommissionRequest, ConnectLink, PayoutAccount, PayoutWay,
 };
-use api::problem::Problem;
 use api::wire::Time;
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
@@ -33,12 +32,10 @@ const COMPANY: &str = "company";
 ///
 /// For its managers and owners.
 #[utoipa::path(get, path = "/restaurant/{id}/payout-account", tag = "restaurants",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Restaurant id, res_..")),
     responses((status = 200, body = PayoutAccount,
-            description = "The account"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The account")))]
 pub(super) async fn restaurant_account(staff: Staff, context: BooksContext) -> ApiResult<Response> {
     require_manager(&context.reads.current().await?.view, &staff)?;
     show(&context, Holder::Restaurant(staff.restaurant_id)).await
@@ -49,13 +46,11 @@ pub(super) async fn restaurant_account(staff: Staff, context: BooksContext) -> A
 /// For its owners, within 15 minutes after a login. They get a message. If it replaces another
 /// account, payouts wait for two days.
 #[utoipa::path(put, path = "/restaurant/{id}/payout-account", tag = "restaurants",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Restaurant id, res_..")),
     request_body = BankAccountRequest,
     responses((status = 200, body = PayoutAccount,
-            description = "The account"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The account")))]
 pub(super) async fn put_restaurant_account(
     staff: Staff,
     context: BooksContext,
@@ -66,12 +61,10 @@ pub(super) async fn put_restaurant_account(
 
 /// Get where your payouts as a courier go
 #[utoipa::path(get, path = "/delivery/{id}/payout-account", tag = "couriers",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
     responses((status = 200, body = PayoutAccount,
-            description = "The account"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The account")))]
 pub(super) async fn courier_account(
     courier: CourierSelf,
     context: BooksContext,
@@ -83,13 +76,11 @@ pub(super) async fn courier_account(
 ///
 /// Needs a login of the last 15 minutes. If it replaces another account, payouts wait for two days.
 #[utoipa::path(put, path = "/delivery/{id}/payout-account", tag = "couriers",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
     request_body = BankAccountRequest,
     responses((status = 200, body = PayoutAccount,
-            description = "The account"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The account")))]
 pub(super) async fn put_courier_account(
     courier: CourierSelf,
     context: BooksContext,
@@ -100,12 +91,10 @@ pub(super) async fn put_courier_account(
 
 /// Get the account of a restaurant, a courier or the company for payouts
 #[utoipa::path(get, path = "/payout-accounts/{owner}", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("owner" = String, Path, description = "`company`, res_.. or cou_..")),
     responses((status = 200, body = PayoutAccount,
-            description = "The account"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The account")))]
 pub(super) async fn payout_account(
     _: Operator,
     context: BooksContext,
@@ -119,13 +108,11 @@ pub(super) async fn payout_account(
 /// SEPA files pay from the company's account. Needs a login of the last 15 minutes. If it replaces
 /// the account of a restaurant or courier, their payouts wait for two days.
 #[utoipa::path(put, path = "/payout-accounts/{owner}", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("owner" = String, Path, description = "`company`, res_.. or cou_..")),
     request_body = BankAccountRequest,
     responses((status = 200, body = PayoutAccount,
-            description = "The account"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The account")))]
 pub(super) async fn put_payout_account(
     operator: Operator<FullAccess>,
     context: BooksContext,
@@ -137,13 +124,11 @@ pub(super) async fn put_payout_account(
 
 /// Set a restaurant's own commission
 #[utoipa::path(put, path = "/restaurant/{id}/commission", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Restaurant id, res_..")),
     request_body = CommissionRequest,
     responses((status = 200, body = PayoutAccount,
-            description = "The account, with its commission"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The account, with its commission")))]
 pub(super) async fn put_commission(
     operator: Operator<FullAccess>,
     context: BooksContext,
@@ -163,12 +148,10 @@ pub(super) async fn put_commission(
 /// For its owners, within 15 minutes after a login. Open the link, and call `check` afterwards.
 /// Payouts go to the account once the gateway allows that.
 #[utoipa::path(post, path = "/restaurant/{id}/payout-account/connect", tag = "restaurants",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Restaurant id, res_..")),
     responses((status = 200, body = ConnectLink,
-            description = "The link to the gateway"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The link to the gateway")))]
 pub(super) async fn connect(
     State(gateway): State<Gateway>,
     staff: Staff,
@@ -220,12 +203,10 @@ pub(super) async fn connect(
 ///
 /// For its managers and owners. The city also asks every ten minutes.
 #[utoipa::path(post, path = "/restaurant/{id}/payout-account/connect/check", tag = "restaurants",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Restaurant id, res_..")),
     responses((status = 200, body = PayoutAccount,
-            description = "The account"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The account")))]
 pub(super) async fn check_connect(
     State(gateway): State<Gateway>,
     staff: Staff,

@@ -11,7 +11,6 @@ use crate::http::request::params::{self, Paging, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot};
 use api::codes::Code;
 use api::payouts::{Booked, CashRequest, OwedRefund, RefundPaidRequest, TaxPaymentRequest};
-use api::problem::Problem;
 use api::wire::{Page, Time};
 use axum::extract::Path;
 use axum::http::StatusCode;
@@ -26,15 +25,13 @@ use domain::refund::{HandOverRefund, Refund};
 ///
 /// Any part of the cash that they hold goes to the till. Their pay does not change.
 #[utoipa::path(post, path = "/courier/{id}/cash", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Courier id, cou_.."),
         ("Idempotency-Key" = String, Header,
             description = "Any unique text, required; the same key is executed only once")),
     request_body = CashRequest,
     responses((status = 201, body = Booked,
-            description = "The booking, with the cash that is left"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The booking, with the cash that is left")))]
 pub(super) async fn hand_in_cash(
     operator: Operator<Writes>,
     context: BooksContext,
@@ -50,14 +47,12 @@ pub(super) async fn hand_in_cash(
 
 /// Record that the company has paid tax from its bank account
 #[utoipa::path(post, path = "/tax-payments", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("Idempotency-Key" = String, Header,
             description = "Any unique text, required; the same key is executed only once")),
     request_body = TaxPaymentRequest,
     responses((status = 201, body = Booked,
-            description = "The booking, with the tax that is left"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The booking, with the tax that is left")))]
 pub(super) async fn pay_tax(
     operator: Operator<FullAccess>,
     context: BooksContext,
@@ -87,14 +82,12 @@ async fn book(
 
 /// List the refunds of cash orders that customers have not received yet, newest first
 #[utoipa::path(get, path = "/refunds/owed", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent"),
         ("limit" = Option<usize>, Query, description = "Rows per page, 1 to 100")),
     responses((status = 200, body = Page<OwedRefund>,
-            description = "The refunds"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The refunds")))]
 pub(super) async fn owed_refunds(
     _: Operator,
     context: BooksContext,
@@ -119,13 +112,11 @@ pub(super) async fn owed_refunds(
 
 /// Record that a customer has received the refund of a cash order
 #[utoipa::path(post, path = "/refunds/{id}/paid", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Refund id, ref_..")),
     request_body = RefundPaidRequest,
     responses((status = 200, body = api::refunds::Refund,
-            description = "The refund"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The refund")))]
 pub(super) async fn refund_paid(
     operator: Operator<Writes>,
     context: BooksContext,

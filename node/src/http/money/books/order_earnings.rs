@@ -10,7 +10,6 @@ use crate::http::request::params;
 use crate::http::request::reading::{FdIndex, ReadSnapshot};
 use api::codes::Code;
 use api::payouts::{OrderEarnings, OrderEntry, OrderStep, StepName};
-use api::problem::Problem;
 use axum::extract::Path;
 use axum::response::IntoResponse;
 use domain::city::Seller;
@@ -24,13 +23,11 @@ use storage::{CityView, PAGE};
 ///
 /// For the restaurant's managers and owners.
 #[utoipa::path(get, path = "/restaurant/{id}/earnings/{order_id}", tag = "restaurants",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Restaurant id, res_.."),
         ("order_id" = String, Path, description = "Order id, ord_..")),
     responses((status = 200, body = OrderEarnings,
-            description = "Each step"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "Each step")))]
 pub(super) async fn order_earnings(
     staff: Staff,
     context: BooksContext,

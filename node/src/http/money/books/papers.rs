@@ -11,7 +11,6 @@ use crate::http::request::reading::{FdIndex, ReadSnapshot};
 use api::choices;
 use api::codes::Code;
 use api::papers::{PaperRow, PaperTax};
-use api::problem::Problem;
 use api::wire::{Page, Time};
 use axum::extract::Path;
 use axum::http::HeaderMap;
@@ -45,12 +44,10 @@ pub(super) struct PaperQuery {
 ///
 /// An order has a receipt for each of its sellers. For its customer and for operators.
 #[utoipa::path(get, path = "/order/{order_id}/receipt.pdf", tag = "orders",
-    security(("bearer" = [])),
     params(
         ("order_id" = String, Path, description = "Order id, ord_..")),
     responses((status = 200, content_type = "application/pdf", body = String,
-            description = "The receipts"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The receipts")))]
 pub(super) async fn receipt_pdf(
     person: Person,
     context: BooksContext,
@@ -75,12 +72,10 @@ pub(super) async fn receipt_pdf(
 ///
 /// For its issuer, its recipient and operators. Every node answers with the same bytes.
 #[utoipa::path(get, path = "/papers/{id}/pdf", tag = "orders",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Id of the paper, doc_..")),
     responses((status = 200, content_type = "application/pdf", body = String,
-            description = "The paper"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The paper")))]
 pub(super) async fn paper_pdf(
     Person { account, .. }: Person,
     context: BooksContext,
@@ -111,12 +106,10 @@ pub(super) async fn paper_pdf(
 ///
 /// For its customer and for operators.
 #[utoipa::path(get, path = "/order/{order_id}/papers", tag = "orders",
-    security(("bearer" = [])),
     params(
         ("order_id" = String, Path, description = "Order id, ord_..")),
     responses((status = 200, body = Page<PaperRow>,
-            description = "All its papers"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "All its papers")))]
 pub(super) async fn order_papers(
     person: Person,
     context: BooksContext,
@@ -135,7 +128,6 @@ pub(super) async fn order_papers(
 ///
 /// As CSV the list is complete, and has one line for each paper and tax rate.
 #[utoipa::path(get, path = "/papers", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("kind" = Option<choices::PaperKind>, Query, description = "Only this kind of paper"),
         ("restaurant_id" = Option<String>, Query, description = "Only this restaurant, res_.."),
@@ -147,8 +139,7 @@ pub(super) async fn order_papers(
         ("format" = Option<String>, Query,
             description = "`csv` returns a spreadsheet with decimal amounts; JSON if absent")),
     responses((status = 200, body = Page<PaperRow>,
-            description = "The papers"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The papers")))]
 pub(super) async fn papers(
     _: Operator,
     context: BooksContext,
@@ -167,7 +158,6 @@ pub(super) async fn papers(
 /// Has the receipts and credit notes in its name, its commission invoices and its statements. For
 /// its managers and owners.
 #[utoipa::path(get, path = "/restaurant/{id}/papers", tag = "restaurants",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Restaurant id, res_.."),
         ("kind" = Option<choices::PaperKind>, Query, description = "Only this kind of paper"),
@@ -179,8 +169,7 @@ pub(super) async fn papers(
         ("format" = Option<String>, Query,
             description = "`csv` returns a spreadsheet with decimal amounts; JSON if absent")),
     responses((status = 200, body = Page<PaperRow>,
-            description = "The papers"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The papers")))]
 pub(super) async fn restaurant_papers(
     staff: Staff,
     context: BooksContext,

@@ -13,7 +13,6 @@ use crate::http::request::reading::{FdIndex, ReadSnapshot};
 use api::codes::Code;
 use api::money::{PayoutRequest, PayoutView};
 use api::payouts::{FailureRequest, PayoutStatus, PayoutWay};
-use api::problem::Problem;
 use api::wire::{Page, Time};
 use axum::extract::Path;
 use axum::http::StatusCode;
@@ -41,12 +40,11 @@ pub(super) struct PayoutQuery {
 /// Covers all earnings that are not paid out yet, minus the cash that the payee holds. The city
 /// only records the payout: make the bank transfer yourself. Requires an Idempotency-Key, so that a
 /// repeated request does not record it twice.
-#[utoipa::path(post, path = "/payouts", tag = "admin", security(("bearer" = [])),
+#[utoipa::path(post, path = "/payouts", tag = "admin",
     params(("Idempotency-Key" = String, Header,
         description = "Any unique text, required; the same key is executed only once")),
     request_body = PayoutRequest,
-    responses((status = 201, body = PayoutView, description = "The payout"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+    responses((status = 201, body = PayoutView, description = "The payout")))]
 pub(super) async fn pay(
     operator: Operator<Writes>,
     context: BooksContext,
@@ -68,15 +66,13 @@ pub(super) async fn pay(
 ///
 /// The newest come first. While an upgraded city counts its past, they are ordered by id.
 #[utoipa::path(get, path = "/payouts", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("payee" = Option<String>, Query, description = "Only those to res_.. or cou_.."),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent"),
         ("limit" = Option<usize>, Query, description = "Rows per page, 1 to 199; 100 if absent")),
     responses((status = 200, body = Page<PayoutView>,
-            description = "The payouts"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The payouts")))]
 pub(super) async fn payouts(
     _: Operator,
     context: BooksContext,
@@ -111,15 +107,13 @@ pub(super) async fn payouts(
 ///
 /// For its managers and owners.
 #[utoipa::path(get, path = "/restaurant/{id}/payouts", tag = "restaurants",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Restaurant id, res_.."),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent"),
         ("limit" = Option<usize>, Query, description = "Rows per page, 1 to 100")),
     responses((status = 200, body = Page<PayoutView>,
-            description = "The payouts"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The payouts")))]
 pub(super) async fn restaurant_payouts(
     staff: Staff,
     context: BooksContext,
@@ -132,15 +126,13 @@ pub(super) async fn restaurant_payouts(
 
 /// List your payouts as a courier, newest first
 #[utoipa::path(get, path = "/delivery/{id}/payouts", tag = "couriers",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Courier id, cou_.., or `me` for your own"),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent"),
         ("limit" = Option<usize>, Query, description = "Rows per page, 1 to 100")),
     responses((status = 200, body = Page<PayoutView>,
-            description = "The payouts"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The payouts")))]
 pub(super) async fn courier_payouts(
     courier: CourierSelf,
     context: BooksContext,
@@ -164,12 +156,10 @@ fn own_list(
 ///
 /// A transfer can be marked only while it is `refused`, if you have made it in another way.
 #[utoipa::path(post, path = "/payouts/{id}/paid", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Payout id, pot_..")),
     responses((status = 200, body = PayoutView,
-            description = "The payout"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The payout")))]
 pub(super) async fn payout_paid(
     operator: Operator<FullAccess>,
     context: BooksContext,
@@ -187,13 +177,11 @@ pub(super) async fn payout_paid(
 ///
 /// Also for a paid one that the bank has returned. A transfer can fail only while it is `refused`.
 #[utoipa::path(post, path = "/payouts/{id}/fail", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Payout id, pot_..")),
     request_body = FailureRequest,
     responses((status = 200, body = PayoutView,
-            description = "The payout"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The payout")))]
 pub(super) async fn fail_payout(
     operator: Operator<FullAccess>,
     context: BooksContext,
@@ -209,12 +197,10 @@ pub(super) async fn fail_payout(
 ///
 /// The city does so every ten minutes by itself.
 #[utoipa::path(post, path = "/payouts/{id}/retry", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Payout id, pot_..")),
     responses((status = 200, body = PayoutView,
-            description = "The payout"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The payout")))]
 pub(super) async fn retry_payout(
     operator: Operator<FullAccess>,
     context: BooksContext,

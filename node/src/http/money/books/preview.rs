@@ -11,7 +11,6 @@ use crate::http::request::params::Params;
 use crate::http::request::reading::{FdIndex, ReadSnapshot};
 use api::codes::Code;
 use api::payouts::{PreviewLine, RunPreview};
-use api::problem::Problem;
 use api::wire::Time;
 use axum::response::IntoResponse;
 use domain::calendar::LocalDate;
@@ -51,7 +50,6 @@ pub(super) type PlannedLine = (RunLine, Result<PayoutRoute, Obstacle>);
 
 /// Show what a payout run would pay, and whom it would leave out
 #[utoipa::path(get, path = "/payout-preview", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("through" = Option<String>, Query,
             description = "Last day whose earnings are paid, as 2026-03-29; today if absent"),
@@ -60,8 +58,7 @@ pub(super) type PlannedLine = (RunLine, Result<PayoutRoute, Obstacle>);
         ("by_hand" = Option<bool>, Query,
             description = "Include those whom neither the gateway nor a SEPA file can reach")),
     responses((status = 200, body = RunPreview,
-            description = "The preview"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The preview")))]
 pub(super) async fn preview_run(
     operator: Operator,
     context: BooksContext,

@@ -10,7 +10,6 @@ use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::{self, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot};
 use api::codes::Code;
-use api::problem::Problem;
 use api::reports::{REPORT_DAYS, Report};
 use axum::http::HeaderMap;
 use axum::response::{IntoResponse, Response};
@@ -30,7 +29,6 @@ pub(super) struct ReportQuery {
 ///
 /// For the whole city or one restaurant, and for up to 1,100 days.
 #[utoipa::path(get, path = "/report", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("from" = Option<String>, Query,
             description = "First day in the city's time zone; six days before `to` if absent"),
@@ -41,8 +39,7 @@ pub(super) struct ReportQuery {
         ("table" = Option<String>, Query,
             description = "Table of the CSV: days (the default), restaurants, taxes or dishes")),
     responses((status = 200, body = Report,
-            description = "The report"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The report")))]
 pub(super) async fn report(
     _: Operator,
     context: BooksContext,
@@ -62,7 +59,6 @@ pub(super) async fn report(
 ///
 /// For its managers and owners, and for up to 1,100 days.
 #[utoipa::path(get, path = "/restaurant/{id}/report", tag = "restaurants",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Restaurant id, res_.."),
         ("from" = Option<String>, Query,
@@ -73,8 +69,7 @@ pub(super) async fn report(
         ("table" = Option<String>, Query,
             description = "Table of the CSV: days (the default), restaurants, taxes or dishes")),
     responses((status = 200, body = Report,
-            description = "The report"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The report")))]
 pub(super) async fn restaurant_report(
     staff: Staff,
     context: BooksContext,

@@ -14,7 +14,6 @@ use crate::http::request::params::{self, Paging, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot};
 use api::codes::Code;
 use api::payouts::{FailureRequest, FileRequest, PayoutWay, RunRequest, RunView};
-use api::problem::Problem;
 use api::wire::{Page, Time};
 use axum::extract::Path;
 use axum::http::{HeaderMap, StatusCode};
@@ -49,14 +48,12 @@ pub(super) struct FormatQuery {
 /// Moves the balances to the holder `in_transit`. Transfers to connected accounts follow by
 /// themselves. For the others, download the SEPA file or pay by hand, then mark the run as paid.
 #[utoipa::path(post, path = "/payout-runs", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("Idempotency-Key" = String, Header,
             description = "Any unique text, required; the same key is executed only once")),
     request_body = RunRequest,
     responses((status = 201, body = RunView,
-            description = "The run"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The run")))]
 pub(super) async fn make_run(
     operator: Operator<FullAccess>,
     context: BooksContext,
@@ -118,14 +115,12 @@ fn confirmed(
 
 /// List payout runs, newest first
 #[utoipa::path(get, path = "/payout-runs", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent"),
         ("limit" = Option<usize>, Query, description = "Rows per page, 1 to 100")),
     responses((status = 200, body = Page<RunView>,
-            description = "The runs, without their payouts"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The runs, without their payouts")))]
 pub(super) async fn runs(
     _: Operator,
     context: BooksContext,
@@ -142,14 +137,12 @@ pub(super) async fn runs(
 ///
 /// The CSV of a released run shows full operators the bank accounts of open payouts by hand.
 #[utoipa::path(get, path = "/payout-runs/{id}", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Id of the run, run_.."),
         ("format" = Option<String>, Query,
             description = "`csv` returns a spreadsheet with decimal amounts; JSON if absent")),
     responses((status = 200, body = RunView,
-            description = "The run"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The run")))]
 pub(super) async fn run(
     operator: Operator,
     context: BooksContext,
@@ -188,15 +181,13 @@ pub(super) async fn run(
 /// The format is pain.001.001.09. Every download has the same bytes. A second one is refused with
 /// `file_downloaded` unless it has `again`, and so is the first one after a restore.
 #[utoipa::path(post, path = "/payout-runs/{id}/file", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Id of the run, run_.."),
         ("Idempotency-Key" = String, Header,
             description = "Any unique text, required; the same key is executed only once")),
     request_body = FileRequest,
     responses((status = 200, content_type = "application/xml", body = String,
-            description = "The file for your bank"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The file for your bank")))]
 pub(super) async fn run_file(
     operator: Operator<FullAccess>,
     context: BooksContext,
@@ -243,12 +234,10 @@ pub(super) async fn run_file(
 /// Covers those by SEPA file and by hand, and issues their statements. Mark single ones as failed
 /// first if the bank has refused them.
 #[utoipa::path(post, path = "/payout-runs/{id}/paid", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Id of the run, run_..")),
     responses((status = 200, body = RunView,
-            description = "The run"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The run")))]
 pub(super) async fn run_paid(
     operator: Operator<FullAccess>,
     context: BooksContext,
@@ -263,13 +252,11 @@ pub(super) async fn run_paid(
 ///
 /// Do so only if your bank will not make them. Transfers that the gateway has not refused go on.
 #[utoipa::path(post, path = "/payout-runs/{id}/cancel", tag = "admin",
-    security(("bearer" = [])),
     params(
         ("id" = String, Path, description = "Id of the run, run_..")),
     request_body = FailureRequest,
     responses((status = 200, body = RunView,
-            description = "The run"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+            description = "The run")))]
 pub(super) async fn cancel_run(
     operator: Operator<FullAccess>,
     context: BooksContext,
