@@ -13,6 +13,7 @@ use crate::authority::{is_operator, is_system};
 use crate::entry::{Actor, Stamp};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
+use crate::rule::Rule;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -31,10 +32,12 @@ impl Level {
     pub const ONE: Self = Self(1);
     /// Feature level 2. Adds the command that raises the city's feature level.
     pub const TWO: Self = Self(2);
-    /// Feature level 3. It is not released, and takes every new command, field and rule.
+    /// Feature level of release 0.3.
     pub const THREE: Self = Self(3);
+    /// Feature level 4. It is not released, and takes every new command, field and rule.
+    pub const FOUR: Self = Self(4);
     /// The newest level that this program supports.
-    pub const NEWEST: Self = Self::THREE;
+    pub const NEWEST: Self = Self::FOUR;
 
     /// Current feature level of the city.
     ///
@@ -72,12 +75,24 @@ pub struct CityLevel {
     /// Log index of the entry that raised the level to 2. `None` until it is raised again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub two_since: Option<u64>,
+    /// Log indexes of the entries that raised the level to 3, 4 and so on, without the last one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub later_raises: Vec<u64>,
 }
 
 impl CityLevel {
     /// Log index of the entry that raised the level to 2.
     pub fn reached_two_at(&self) -> u64 {
         self.two_since.unwrap_or(self.revision)
+    }
+
+    /// Log index of the entry after which a rule applies. `None` if it does not apply yet.
+    pub fn start_of(&self, rule: Rule) -> Option<u64> {
+        let start = match rule.level().0.checked_sub(Level::THREE.0) {
+            None => self.reached_two_at(),
+            Some(place) => self.later_raises.get(place as usize).copied().unwrap_or(self.revision),
+        };
+        self.level.has(rule).then_some(start)
     }
 }
 
@@ -108,12 +123,14 @@ pub(crate) fn raise_level(
     }
     // `Command::since` has rejected commands that raise it by more than one.
     let mut changes = Changes::new(stamp);
-    let two_since = city.level()?.map(|before| before.reached_two_at());
-    changes.write(Write::Level(Arc::new(CityLevel {
-        level: to,
-        revision: stamp.index,
-        two_since,
-    })));
+    let before = city.level()?;
+    let two_since = before.as_ref().map(|before| before.reached_two_at());
+    let later_raises = before
+        .filter(|before| before.level >= Level::THREE)
+        .map(|before| [&before.later_raises[..], &[before.revision]].concat())
+        .unwrap_or_default();
+    let raised = CityLevel { level: to, revision: stamp.index, two_since, later_raises };
+    changes.write(Write::Level(Arc::new(raised)));
     Ok(changes.yes())
 }
 
@@ -146,6 +163,18 @@ mod tests {
         assert_eq!(raise(&mut city, Actor::System, 3), Verdict::Yes { changed: true, index: 6 });
         assert_eq!(Level::of(&city).unwrap(), Level(3));
         assert_eq!(city.level.as_ref().unwrap().reached_two_at(), 3);
+    }
+
+    #[test]
+    fn start_of_a_rule_stays_when_the_level_rises_further() {
+        let mut city = MemoryCity::default();
+        let starts = [2, 3, 4, 5].map(|to| {
+            raise(&mut city, Actor::System, to);
+            let level = city.level.as_ref().unwrap();
+            [Rule::RenameEvent, Rule::GatewayTags].map(|rule| level.start_of(rule))
+        });
+        assert_eq!(starts[0], [Some(1), None]);
+        assert_eq!(starts[1..], [[Some(1), Some(2)]; 3]);
     }
 
     #[test]

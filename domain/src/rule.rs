@@ -131,6 +131,8 @@ rules! {
     CheckedSavedData since THREE;
     /// A city needs its company, support contact and legal texts to open.
     CompanyDetails since THREE;
+    /// New payments and customers have the city's tag at the gateway.
+    GatewayTags since THREE;
 }
 
 impl Level {
@@ -150,6 +152,6 @@ mod tests {
         let levels = Vec::from_iter(Rule::ALL.iter().map(|rule| rule.level()));
         assert!(levels.is_sorted(), "the rows are in the order of their levels");
         let count = |level| levels.iter().filter(|it| **it == level).count();
-        assert_eq!([Level::ONE, Level::TWO, Level::THREE].map(count), [0, 25, 25]);
+        assert_eq!([Level::ONE, Level::TWO, Level::THREE].map(count), [0, 25, 26]);
     }
 }

@@ -93,8 +93,9 @@ pub struct MemoryCity {
 impl MemoryCity {
     /// Creates an empty city at this feature level.
     pub fn of_level(level: Level) -> Self {
-        let raised = (level > Level::ONE)
-            .then(|| Arc::new(CityLevel { level, revision: 0, two_since: None }));
+        let raised = (level > Level::ONE).then(|| {
+            Arc::new(CityLevel { level, revision: 0, two_since: None, later_raises: Vec::new() })
+        });
         Self { level: raised, ..Self::default() }
     }
 

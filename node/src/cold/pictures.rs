@@ -20,8 +20,9 @@ pub(super) async fn date(task: &ColdTask) -> anyhow::Result<()> {
 
 fn next_dates(view: &CityView, now: Timestamp) -> anyhow::Result<Option<DatePictures>> {
     let founder = view.city()?.map(|city| view.account(city.founder)).transpose()?.flatten();
-    let is_new =
-        founder.zip(view.level()?).is_some_and(|(it, level)| level.revision < it.created_index);
+    let is_new = founder
+        .zip(view.level()?.and_then(|it| it.start_of(domain::Rule::ColdStorage)))
+        .is_some_and(|(it, start)| start < it.created_index);
     let progress = view.cold_progress()?;
     if progress.is_dated || is_new {
         return Ok(None);

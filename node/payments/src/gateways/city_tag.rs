@@ -10,7 +10,7 @@
 
 use super::{GatewayJob, NoAnswer, call_key};
 use data_encoding::HEXLOWER;
-use domain::Level;
+use domain::Rule;
 use std::sync::OnceLock;
 use storage::Reader;
 
@@ -31,7 +31,8 @@ impl CityTag {
     /// Tag for a payment that was created at this log index. `None` if that was before level 3.
     pub(super) fn at(&self, index: u64) -> Result<Option<&str>, NoAnswer> {
         let raised = self.reader.view().level().map_err(unreadable)?;
-        let is_tagged = raised.is_some_and(|it| (it.level, index) > (Level::THREE, it.revision));
+        let is_tagged =
+            raised.and_then(|it| it.start_of(Rule::GatewayTags)).is_some_and(|start| index > start);
         is_tagged.then(|| self.text()).transpose()
     }
 

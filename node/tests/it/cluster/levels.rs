@@ -6,6 +6,7 @@ use crate::people::{TestKitchen, TestPerson, order};
 use api::codes::Code;
 use serde_json::{Value, json};
 
+const NEWEST: u32 = domain::Level::NEWEST.0;
 const LEVEL: &str = "/v1/admin/cluster/level";
 
 /// Feature level of the city, as a node returns it to an operator.
@@ -90,7 +91,7 @@ async fn city_is_upgraded_on_one_node_after_another() {
     let mixed = waits_for(&city, 2, &founder, "node 3, which only supports level 1").await;
     let supported = mixed["members"].as_array().unwrap().iter();
     let supported: Vec<_> = supported.map(|member| member["supported_level"].clone()).collect();
-    assert_eq!(supported, [3, 3, 1]);
+    assert_eq!(supported, [NEWEST, NEWEST, 1]);
     waits_at_every_leader(&city, &founder, "node 3, which only supports level 1").await;
     same_state(&city, &founder).await;
 
@@ -111,7 +112,7 @@ async fn city_is_upgraded_on_one_node_after_another() {
     until("the level is raised on every node", async || {
         let mut raised = true;
         for node in 1..=3 {
-            raised &= level(&city, node, &founder).await["level"] == 3;
+            raised &= level(&city, node, &founder).await["level"] == NEWEST;
         }
         raised.then_some(())
     })
@@ -120,8 +121,10 @@ async fn city_is_upgraded_on_one_node_after_another() {
     city.stop_node(2).await;
     city.set_newest_level(2, Some(1));
     let refused = city.try_start_node(2).await.unwrap_err();
-    let said = "the city is at feature level 3, but this release only supports levels up to 1";
-    assert!(format!("{refused:#}").contains(said), "{refused:#}");
+    let said = format!(
+        "the city is at feature level {NEWEST}, but this release only supports levels up to 1"
+    );
+    assert!(format!("{refused:#}").contains(&said), "{refused:#}");
     city.set_newest_level(2, None);
     city.start_node(2).await;
 
@@ -129,8 +132,8 @@ async fn city_is_upgraded_on_one_node_after_another() {
     assert_eq!(kept["data"].as_array().unwrap().len(), orders, "every order is there");
     same_state(&city, &founder).await;
     let metrics = city.at(1).get("/metrics").await.text();
-    assert!(metrics.contains("fd_city_level 3\n"), "{metrics}");
-    assert!(metrics.contains("fd_supported_level 3\n"), "{metrics}");
+    assert!(metrics.contains(&format!("fd_city_level {NEWEST}\n")), "{metrics}");
+    assert!(metrics.contains(&format!("fd_supported_level {NEWEST}\n")), "{metrics}");
     city.end().await;
 }
 
@@ -139,18 +142,18 @@ async fn city_is_upgraded_on_one_node_after_another() {
 async fn new_city_starts_at_the_newest_feature_level() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
-    assert_eq!(level(&city, 1, &founder).await["level"], 3);
+    assert_eq!(level(&city, 1, &founder).await["level"], NEWEST);
     // A repeated request to raise the level changes nothing.
     let path = format!("{LEVEL}/raise");
     let again = until("all nodes answer", async || {
-        let answer = city.by(2, &founder).post(&path, json!({"to": 3})).await;
+        let answer = city.by(2, &founder).post(&path, json!({"to": NEWEST})).await;
         (answer.status == 200 || answer.code() != Code::FeatureWaits).then_some(answer)
     })
     .await;
-    assert_eq!(again.ok(200)["level"], 3);
+    assert_eq!(again.ok(200)["level"], NEWEST);
     assert_eq!(again.header("idempotency-replayed"), Some("true"));
     until("the reason is the release", async || {
-        let unknown = city.by(2, &founder).post(&path, json!({"to": 4})).await;
+        let unknown = city.by(2, &founder).post(&path, json!({"to": NEWEST + 1})).await;
         assert_eq!(unknown.code(), Code::FeatureWaits);
         unknown.text().contains("a release with a higher feature level").then_some(())
     })

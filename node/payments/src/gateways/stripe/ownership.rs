@@ -4,7 +4,7 @@ use super::super::NoAnswer;
 use super::super::city_tag::unreadable;
 use super::Stripe;
 use super::convert::{payment_id, text};
-use domain::Level;
+use domain::Rule;
 use domain::ids::{AccountId, PaymentId};
 use serde_json::Value;
 
@@ -47,6 +47,6 @@ impl Stripe {
         let account = view.account(account_id).map_err(unreadable)?;
         let created = account.map_or(NOW, |account| account.created_index);
         let raised = view.level().map_err(unreadable)?;
-        Ok(raised.is_none_or(|it| it.level < Level::THREE || created < it.revision))
+        Ok(raised.and_then(|it| it.start_of(Rule::GatewayTags)).is_none_or(|start| created < start))
     }
 }
