@@ -60,87 +60,54 @@
 //!
 //! # Where to find what
 //!
+//! Each folder holds one subject, and its `mod.rs` says which. The folders are private: the path of
+//! `ordering/order` is [`order`]. `machine/command.rs` lists all commands.
+//!
 //! | file | contains |
 //! |---|---|
-//! | `order/case.rs` | the records of an order, changed together |
-//! | `order/ending.rs` | everything that happens when an order ends |
-//! | `order/bill.rs` | who pays what for a finished order |
-//! | `order/reservations.rs` | stock, slot capacity and coupon that an order reserves |
-//! | `payment/fact.rs` | reports of the payment gateway |
+//! | `ordering/order/case.rs` | the records of an order, changed together |
+//! | `ordering/order/ending.rs` | everything that happens when an order ends |
+//! | `ordering/order/bill.rs` | who pays what for a finished order |
+//! | `ordering/order/reservations.rs` | stock, slot capacity and coupon that an order reserves |
+//! | `finance/payment/fact.rs` | reports of the payment gateway |
 //! | [`ledger`] | balances of customers, restaurants, couriers and the platform |
 //! | [`sales`], [`paper`], [`payout`] | daily sums, numbered papers and payout runs |
 //! | [`cold`] | old records that move to files, and come back |
 //! | [`deadline`] | moments at which the leader must act |
 //! | [`payment::Work`] | tasks for the payment gateway |
 
-mod access;
-pub mod account;
 mod apply;
-pub mod area;
-mod audience;
-pub mod audit;
-mod authority;
-pub mod books;
-pub mod bulk;
-pub mod calendar;
-pub mod city;
-pub mod claim;
-pub mod cold;
-mod command;
-mod command_table;
-pub mod company;
-pub mod coupon;
-pub mod courier;
-pub mod currency;
-mod cursor;
-pub mod deadline;
-pub mod delivery;
-mod entry;
-mod event;
-mod field;
-mod fire_deadline;
-pub mod fraud;
-pub mod ids;
-pub mod image;
-pub mod joining;
-pub mod key;
-pub mod ledger;
-pub mod level;
-pub mod limits;
-pub mod menu;
-pub mod moderation;
-pub mod money;
-pub mod mutant;
-pub mod notice;
-pub mod order;
-mod outcome;
-pub mod paper;
-pub mod payment;
-pub mod payout;
-mod pieces;
-pub mod position;
-pub mod pricing;
-pub mod quality;
-pub mod quote;
-pub mod rating;
-pub mod records;
-pub mod refund;
-mod rejection;
-pub mod restaurant;
-pub mod role;
-mod rule;
-pub mod sales;
+mod catalogue;
+mod delivering;
+mod finance;
+mod machine;
+mod messages;
+mod ordering;
+mod people;
+mod platform;
 #[cfg(any(test, feature = "script"))]
 pub mod script;
-pub mod sealed;
-pub mod slot;
-pub mod stock;
 #[cfg(test)]
 mod tests;
-pub mod time;
-pub mod tracking;
-mod view;
-pub mod webhook;
+mod trust;
+mod values;
+
+pub use catalogue::{coupon, image, menu, restaurant, slot, stock};
+pub use delivering::{courier, delivery, tracking};
+pub use finance::{books, ledger, paper, payment, payout, refund, sales};
+use machine::{
+    audience, authority, command, command_table, entry, event, field, fire_deadline, outcome,
+    rejection, rule, view,
+};
+pub use machine::{audit, bulk, deadline, level, mutant, records};
+pub use messages::{notice, webhook};
+pub use ordering::{claim, order, pricing, quote, rating};
+use people::access;
+pub use people::{account, joining, key, role};
+pub use platform::{city, cold, company};
+pub use trust::{fraud, moderation, quality};
+pub use values::{area, calendar, currency, ids, limits, money, position, sealed, time};
+use values::{cursor, pieces};
 
 pub use access::AccessCommand;
 pub use apply::apply;

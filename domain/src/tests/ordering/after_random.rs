@@ -151,8 +151,8 @@ fn check(city: &MemoryCity) {
         check_deadlines(city, order);
     }
     check_portions(city);
-    super::random::check_books(city);
-    super::quality::check_quality(city);
+    crate::tests::random::check_books(city);
+    crate::tests::quality::check_quality(city);
 }
 
 /// Checks that substitutions never raise the total, and that each one has its own receipt revision.

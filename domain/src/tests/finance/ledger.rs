@@ -8,7 +8,7 @@ fn check_after(setting: &str, expected: Expect) {
     script.run("11:00 open r1\n11:00 courier carl");
     script.run(setting);
     script.check(expected);
-    super::random::check_books(&script.city);
+    crate::tests::random::check_books(&script.city);
 }
 
 const CARRIED: &str = "
@@ -159,7 +159,7 @@ fn costs_of_cancelled_and_undelivered_orders_are_booked_to_the_paying_party() {
             .lines()
             .filter(|line| line.contains("fault Some"))
             .fold(String::new(), |told, line| told + line.trim() + "\n");
-        super::random::check_books(&script.city);
+        crate::tests::random::check_books(&script.city);
         all += &format!(
             "{name}\n{bill}{}",
             script.run("12:30 pay o1\n12:30 ledger o1\n12:30 books -")

@@ -261,7 +261,7 @@ fn operators_can_impose_and_lift_measures() {
 }
 
 /// Checks every count in the quality records against the orders.
-pub(super) fn check_quality(city: &MemoryCity) {
+pub(crate) fn check_quality(city: &MemoryCity) {
     // Older problems no longer count.
     let since = city.at.plus_ms(-(QUALITY_DAYS - 1) * DAY_MS);
     if city.orders.values().any(|order| order.placed_at < since) {

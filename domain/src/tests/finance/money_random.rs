@@ -144,7 +144,7 @@ fn live(life: &[MoneyStep], mut look: impl FnMut(&MemoryCity)) -> Script {
 }
 
 fn check(city: &MemoryCity) {
-    super::random::check_books(city);
+    crate::tests::random::check_books(city);
     for payment in city.payments.values() {
         check_payment(city, payment);
     }

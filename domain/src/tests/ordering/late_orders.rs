@@ -13,7 +13,7 @@ fn end(level: Level, how: &str, steps: &str) -> (Option<Fault>, String) {
     script.run("11:00 open r1\n11:00 courier carl");
     script.run(&format!("12:00 place o1 at r1 by alice cash {how}: 1 ramen"));
     let told = script.run(&format!("12:00 accept o1 by r1; {steps}").replace("; ", "\n"));
-    super::random::check_books(&script.city);
+    crate::tests::random::check_books(&script.city);
     let bill = script.city.orders.values().next().unwrap().bill;
     assert_eq!(told.contains(" no  "), bill.is_none(), "{told}");
     let fault = bill.and_then(|bill| bill.fault);

@@ -61,7 +61,7 @@ fn receipt(script: &Script) -> Receipt {
 
 /// Amounts that the city owes to the state, the restaurant and the courier.
 fn owed(script: &mut Script) -> [i64; 3] {
-    super::random::check_books(&script.city);
+    crate::tests::random::check_books(&script.city);
     let (restaurant, courier) = (script.restaurant_id("r1"), script.courier_id("carl"));
     [Holder::Tax, Holder::Restaurant(restaurant), Holder::Courier(courier)]
         .map(|holder| script.city.balances.get(&holder).map_or(0, |it| -it.amount.0))

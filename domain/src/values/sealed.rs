@@ -43,11 +43,11 @@ mod as_bytes {
     use serde::{Deserializer, Serializer, de};
     use std::fmt;
 
-    pub(super) fn serialize<S: Serializer>(bytes: &[u8], to: S) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<S: Serializer>(bytes: &[u8], to: S) -> Result<S::Ok, S::Error> {
         to.serialize_bytes(bytes)
     }
 
-    pub(super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<u8>, D::Error> {
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<u8>, D::Error> {
         struct Bytes;
         impl<'de> de::Visitor<'de> for Bytes {
             type Value = Vec<u8>;
@@ -68,7 +68,7 @@ mod as_bytes {
     }
 
     /// Reads bytes from a format that has them as a list of numbers, such as JSON.
-    pub(super) fn of_list<'de, A: de::SeqAccess<'de>>(mut list: A) -> Result<Vec<u8>, A::Error> {
+    pub(crate) fn of_list<'de, A: de::SeqAccess<'de>>(mut list: A) -> Result<Vec<u8>, A::Error> {
         std::iter::from_fn(|| list.next_element().transpose()).collect()
     }
 }
@@ -78,14 +78,14 @@ mod as_array {
     use serde::{Deserializer, Serializer, de};
     use std::fmt;
 
-    pub(super) fn serialize<S: Serializer, const N: usize>(
+    pub(crate) fn serialize<S: Serializer, const N: usize>(
         bytes: &[u8; N],
         to: S,
     ) -> Result<S::Ok, S::Error> {
         to.serialize_bytes(bytes)
     }
 
-    pub(super) fn deserialize<'de, D: Deserializer<'de>, const N: usize>(
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>, const N: usize>(
         from: D,
     ) -> Result<[u8; N], D::Error> {
         struct Array<const N: usize>;

@@ -433,7 +433,7 @@ impl PlainFee {
 }
 
 /// A dish that costs nothing and has no options.
-pub(super) fn dish(place: usize) -> Dish {
+pub(crate) fn dish(place: usize) -> Dish {
     Dish {
         id: id_of(DishId::derive, place),
         restaurant_id: id_of(RestaurantId::derive, 0),
@@ -460,7 +460,7 @@ pub(super) fn dish(place: usize) -> Dish {
 }
 
 /// A coupon without limits.
-pub(super) fn coupon(gives: CouponDiscount) -> Coupon {
+pub(crate) fn coupon(gives: CouponDiscount) -> Coupon {
     Coupon {
         owner: None,
         id: CouponId::of(NUMBER, "hello"),

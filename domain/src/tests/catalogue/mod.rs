@@ -1,0 +1,8 @@
+//! Tests of restaurants, menus, stock, hours and coupons.
+
+mod calendar;
+mod coupons;
+mod kitchens;
+mod menus;
+mod stock;
+mod stock_random;

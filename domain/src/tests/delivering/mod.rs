@@ -1,0 +1,7 @@
+//! Tests of offers, deliveries and tracking.
+
+mod deliveries;
+mod dispatch;
+mod proofs;
+mod second_attempts;
+mod tracking;

@@ -1,0 +1,5 @@
+//! Tests of notices, alerts and webhooks.
+
+mod alerts;
+mod notices;
+mod webhooks;

@@ -1,0 +1,6 @@
+//! Tests of fraud rules, quality scores and bans.
+
+mod evasion;
+mod fraud;
+mod moderation;
+pub(crate) mod quality;

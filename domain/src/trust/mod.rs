@@ -1,0 +1,5 @@
+//! Protection from abuse: fraud rules, quality scores, bans and reported reviews.
+
+pub mod fraud;
+pub mod moderation;
+pub mod quality;
