@@ -3,75 +3,43 @@
 //!
 //! Each resource has two types: one here and one in the domain. Requests reject unknown members, so
 //! that nobody can set what only the city decides. Later releases may add members to answers.
+//!
+//! The folders have the subjects of `node/src/http`. Their modules are exported here, as in
+//! [`quotes`].
 
 pub mod accept;
 pub mod accounts;
 pub mod admin;
-pub mod apps;
-pub mod audit;
-pub mod backups;
-pub mod bans;
-pub mod belongings;
 pub mod caller;
 pub mod choices;
-pub mod city;
-pub mod claims;
 #[cfg(feature = "client")]
 pub mod client;
-pub mod code_login;
+mod cluster;
 pub mod codes;
-pub mod cold;
-pub mod commands;
-pub mod company;
-pub mod coupons;
 pub mod couriers;
-pub mod deliveries;
 pub mod events;
-pub mod fraud;
-pub mod hours;
-pub mod images;
 pub mod joining;
-pub mod keys;
-pub mod menu_files;
 pub mod menus;
 pub mod metrics;
 pub mod money;
-pub mod nav;
-pub mod notices;
 pub mod orders;
-pub mod overview;
-pub mod papers;
-pub mod payouts;
-pub mod people;
-pub mod pings;
-pub mod places;
-pub mod plans;
 pub mod problem;
-pub mod quality;
-pub mod quotes;
-pub mod ratings;
-pub mod receipts;
-pub mod recommendations;
-pub mod reconcile;
-pub mod refunds;
-pub mod reports;
-pub mod rescue;
 pub mod restaurants;
-pub mod roles;
-pub mod search;
 #[cfg(feature = "server")]
 pub mod server;
-pub mod shifts;
-pub mod stock;
+mod site;
 pub mod strict_json;
-pub mod substitutions;
-pub mod terms;
 pub mod texts;
-pub mod timeline;
-pub mod trails;
-pub mod vehicles;
 pub mod version;
-pub mod visits;
-pub mod waiting;
-pub mod webhooks;
 pub mod wire;
+
+pub use accounts::{belongings, code_login, keys, notices, people, visits};
+pub use admin::{audit, bans, commands, fraud, overview, quality, roles, terms};
+pub use cluster::{backups, cold};
+pub use couriers::{deliveries, nav, pings, plans, rescue, shifts, trails, vehicles, waiting};
+pub use events::webhooks;
+pub use menus::{menu_files, stock};
+pub use money::{papers, payouts, reconcile, refunds, reports};
+pub use orders::{claims, quotes, ratings, receipts, substitutions, timeline};
+pub use restaurants::{coupons, hours, images, recommendations, search};
+pub use site::{apps, city, company, places};

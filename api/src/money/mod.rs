@@ -1,5 +1,11 @@
 //! Money: payment retries, tips, earnings, the ledger and payouts.
 
+pub mod papers;
+pub mod payouts;
+pub mod reconcile;
+pub mod refunds;
+pub mod reports;
+
 use crate::choices;
 use crate::orders::{Payment, TimelineStep};
 use crate::payouts::{PayoutStatus, PayoutWay};

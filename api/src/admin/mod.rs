@@ -1,5 +1,14 @@
 //! Administration of the platform: bans, approvals, imports and the nodes of the city.
 
+pub mod audit;
+pub mod bans;
+pub mod commands;
+pub mod fraud;
+pub mod overview;
+pub mod quality;
+pub mod roles;
+pub mod terms;
+
 use crate::choices;
 use crate::hours::ClosingRequest;
 use crate::menus::MenuInput;

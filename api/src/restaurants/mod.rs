@@ -1,5 +1,10 @@
 //! Restaurants: their public data and their settings.
 
+pub mod coupons;
+pub mod hours;
+pub mod images;
+pub mod recommendations;
+pub mod search;
 mod shortage;
 
 pub use shortage::{CourierShortage, ShortageCause};

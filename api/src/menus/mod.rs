@@ -1,6 +1,8 @@
 //! Menus: one flat graph of categories, dishes and options.
 
 mod changes;
+pub mod menu_files;
+pub mod stock;
 
 pub use changes::{DishEdit, MenuChanged, MenuEdit, MenuEditMany, MenuPatch};
 

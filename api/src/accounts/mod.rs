@@ -1,5 +1,12 @@
 //! Accounts: signup, login and token refresh.
 
+pub mod belongings;
+pub mod code_login;
+pub mod keys;
+pub mod notices;
+pub mod people;
+pub mod visits;
+
 use crate::choices;
 use crate::wire::Time;
 use domain::account::{CodePurpose, StaffRole};

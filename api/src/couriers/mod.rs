@@ -1,5 +1,15 @@
 //! Couriers: signup, shifts and positions.
 
+pub mod deliveries;
+pub mod nav;
+pub mod pings;
+pub mod plans;
+pub mod rescue;
+pub mod shifts;
+pub mod trails;
+pub mod vehicles;
+pub mod waiting;
+
 use crate::choices;
 use crate::wire::{Point, Time};
 use domain::courier::Vehicle;

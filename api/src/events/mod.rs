@@ -1,5 +1,7 @@
 //! Event feed: pages of events, and the data of each event type.
 
+pub mod webhooks;
+
 use crate::choices;
 use crate::wire::Time;
 use domain::{Event as DomainEvent, EventKind};

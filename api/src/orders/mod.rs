@@ -1,6 +1,12 @@
 //! Orders: placing, tracking and cancelling.
 
 mod arrival;
+pub mod claims;
+pub mod quotes;
+pub mod ratings;
+pub mod receipts;
+pub mod substitutions;
+pub mod timeline;
 
 pub use arrival::{Arrival, WaitsFor};
 

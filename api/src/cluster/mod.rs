@@ -1,0 +1,4 @@
+//! State of the backup and of cold storage.
+
+pub mod backups;
+pub mod cold;

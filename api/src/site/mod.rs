@@ -1,0 +1,6 @@
+//! Facts about the city that apps and tools need first: its apps, its company and its map.
+
+pub mod apps;
+pub mod city;
+pub mod company;
+pub mod places;
