@@ -1,0 +1,5 @@
+//! Records of couriers, deliveries and trails.
+
+pub(crate) mod courier;
+pub(crate) mod delivery;
+mod trail;

@@ -1,0 +1,13 @@
+//! Records of payments, refunds, the ledger, sums, papers and payouts.
+
+pub(crate) mod balance;
+mod books;
+pub(crate) mod difference;
+mod gateway_event;
+pub(crate) mod ledger;
+pub(crate) mod paper;
+mod payment;
+pub(crate) mod payout;
+mod refund;
+pub(crate) mod sales;
+pub(crate) mod work;

@@ -1,0 +1,10 @@
+//! Records of accounts, logins, roles and API keys.
+
+pub(crate) mod account;
+mod api_keys;
+mod attempts;
+mod belongings;
+mod roster;
+pub(crate) mod session;
+mod tab;
+mod visit;
