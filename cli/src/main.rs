@@ -6,57 +6,50 @@
 //! leader.
 
 mod account;
-mod amount;
 mod audit;
 mod backup;
 mod ban;
 mod books;
 mod cities;
 mod city;
-mod city_time;
 mod claim;
 mod cold;
 mod command_tree;
 mod company;
 mod config;
-mod connection;
 mod coupon;
 mod courier;
 mod delivery;
 mod doctor;
 #[cfg(test)]
 mod every_command;
-mod everywhere;
-mod exit;
 mod feed;
-mod files;
 mod fraud;
 mod gazetteer;
 mod key;
 mod ledger;
-mod listing;
 mod login;
 mod map;
-mod members;
 mod menu;
 mod menu_sample;
 mod node;
-mod normalize;
 mod notice;
 mod order;
 mod osm;
-mod output;
 mod payments;
 mod quality;
-mod request_key;
+mod requests;
 mod restaurant;
 mod review;
 mod role;
 mod search;
 mod shifts;
+mod terminal;
 mod terms;
 mod webhook;
-mod word;
+
+use requests::{connection, everywhere, members, request_key};
+use terminal::{amount, city_time, exit, files, listing, normalize, output, word};
 
 use api::texts::shown_lines;
 use api::version::VERSION;
