@@ -9,6 +9,10 @@
 //! ```
 //!
 //! The code works for any city and uses no external services.
+//!
+//! `fdctl map make` writes the file (`make.rs`), and `node/derived/src/maps.rs` reads it.
+//! `node/src/http/site/map.rs` serves its tiles, and `places.rs` finds addresses
+//! (docs/adr/0023-city-map.md).
 
 mod coast;
 mod cut;

@@ -4,6 +4,10 @@
 //!
 //! It stores nothing, so any number of copies can run with the same file. Two copies may disagree
 //! about the health of a node for a moment. This costs only a retry.
+//!
+//! `lookup.rs` finds the city of a request, and `proxy.rs` tries its nodes. `reload.rs` replaces
+//! all cities at once, while running requests keep the old ones. For a command of `fdctl`,
+//! `cli/src/cities` chooses the city.
 
 mod answers;
 mod boundaries;

@@ -6,6 +6,19 @@
 //!
 //! Start reading with `state_machine.rs` (applies the log), then `write/propose.rs` (appends to
 //! it), `log_store.rs` and `recovery/snapshot.rs` (data on disk), and `peers` (connections).
+//!
+//! # Spanning regions
+//!
+//! `peers/round_trips.rs` measures the round trip to each member, and `regions.rs` hands leadership
+//! to a preferred region. A standby is a learner; `node/src/backup/from_node.rs` makes it the only
+//! voter of a new incarnation.
+//!
+//! # Comparing replicas
+//!
+//! `storage/src/decided.rs` gives each applied entry a checksum. `recovery/compare` compares these
+//! with the voters every 5 seconds, and a hash of all data daily. A node that a majority
+//! contradicts stops, and `recovery/repair.rs` replaces its state at the next start
+//! (docs/adr/0025-replica-checksums.md).
 
 mod callers;
 mod certificate;

@@ -12,6 +12,14 @@
 //!
 //! A *link* is a piece of road between two junctions. An *arc* is a link in one direction. Without
 //! a map, and for places far from any road, [`TravelTimes`] answers with the [`estimate`].
+//!
+//! # Roads in a node
+//!
+//! `fdctl map roads` writes the file (`prepare.rs`). `node/live/src/roads.rs` loads it in the
+//! background and adds speeds from couriers' positions. `times.rs` gives travel times, `route.rs`
+//! gives routes, and `node/src/http/couriers/nav.rs` serves them.
+//! `node/live/src/roads/distances.rs` measures a delivery for its order, and
+//! `domain/src/order/ride.rs` computes the pay from that number.
 
 mod check;
 mod distance;

@@ -19,6 +19,16 @@
 //! - [`Suggestion`]: phrases that complete the typed text.
 //!
 //! The index uses [Tantivy](https://docs.rs/tantivy) in memory. No public type depends on it.
+//!
+//! # A search
+//!
+//! `GET /v1/search` runs on any node and without the log: `node/src/http/restaurants/search.rs`
+//! asks `index.rs`. The meaning of a text and the matches of its words are cached, and a change of
+//! a menu removes only the matches that it affects (`cache.rs`). For a new text, `expand.rs` finds
+//! the words that it may mean in Tantivy's dictionary, and `clause.rs` intersects their lists of
+//! documents, which `postings.rs` keeps decoded. `rank.rs` visits the most promising restaurants
+//! first, and stops when no other can reach the page. `node/derived/src/lib.rs` describes how a
+//! node updates the index and turns results into a page.
 
 mod cache;
 mod clause;

@@ -3,6 +3,28 @@
 //!
 //! Every task finds its work in the database. So the next leader continues a task that stopped. Two
 //! leaders at the same time do no harm, because the second result for the same work is rejected.
+//!
+//! # Keeping deliveries moving
+//!
+//! `dispatcher/watch.rs` frees food from couriers who are silent, and couriers from late kitchens.
+//! `node/src/http/admin/stranded.rs` computes the desk's tasks on any node.
+//! `domain/src/delivery/rescue.rs` takes food from its courier after the pickup, and starts the
+//! usual search again.
+//!
+//! # Closing a week
+//!
+//! The entry that ends an order or books money also adds to the daily sums (`domain/src/sales`) and
+//! issues its numbered papers (`domain/src/paper`); any node draws them with the crate `papers`.
+//! `node/src/http/money/books/preview.rs` computes a payout run, and `domain/src/payout/run.rs`
+//! checks that no balance was paid meanwhile. `payouts.rs` waits until the backup has the run, and
+//! then makes its transfers. `books.rs` proposes the monthly invoices, and the sums of an upgraded
+//! city's past.
+//!
+//! # Getting a certificate
+//!
+//! `certificates.rs` takes one step of an ACME order at a time and stores it. On every node,
+//! `node/src/certificates.rs` answers the challenges and gives the stored certificates to the
+//! server.
 
 mod books;
 mod certificates;
