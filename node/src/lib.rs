@@ -7,7 +7,7 @@
 //!
 //! # Opening a city
 //!
-//! `http/site/opening.rs` is the checklist of the desk and of `fdctl doctor`. `domain/src/company`
+//! `http/site/opening.rs` is the checklist of the desk and of `fdctl doctor`. `domain/src/platform/company`
 //! keeps every version of the company, and the newest again without its legal texts, so that an
 //! order decodes no long text.
 //!
@@ -15,8 +15,8 @@
 //!
 //! `node/outbound/src/cities` follows the directory's list and the cities' keys, and signs calls.
 //! `http/request/auth/visitor` checks a foreign token before any handler and asks its home;
-//! `domain/src/account/visit/admit.rs` then opens a local session. `http/accounts/anywhere` passes
-//! logins to the home. When an account changes, `domain/src/account/visit/revocation/outbox.rs`
+//! `domain/src/people/account/visit/admit.rs` then opens a local session. `http/accounts/anywhere` passes
+//! logins to the home. When an account changes, `domain/src/people/account/visit/revocation/outbox.rs`
 //! adds a record for each visited city, and `node/leader/src/revocations` asks that city to read
 //! the person again (docs/adr/0029-one-login.md).
 //!
@@ -25,12 +25,12 @@
 //! The leader writes the log to the backup (`backup/log.rs`), and one follower a snapshot now and
 //! then (`backup/base.rs`). `fdnode restore` needs no running node: `backup/restore.rs` fetches a
 //! snapshot, and `raft/src/recovery/replay.rs` applies the log after it with the code that every
-//! node uses. `domain/src/city/restore.rs` keeps the city closed until an operator opens it
+//! node uses. `domain/src/platform/city/restore.rs` keeps the city closed until an operator opens it
 //! (docs/adr/0024-backup.md).
 //!
 //! # Moving old records
 //!
-//! On the leader, `cold/mover.rs` uploads a batch and reads it back. `domain/src/cold/moving.rs`
+//! On the leader, `cold/mover.rs` uploads a batch and reads it back. `domain/src/platform/cold/moving.rs`
 //! then replaces its unchanged records with stubs. Views of `storage` read them from the files, and
 //! `raft/src/write/recall.rs` brings one back when a command needs it
 //! (docs/adr/0031-cold-storage.md).

@@ -19,7 +19,7 @@
 //! background and adds speeds from couriers' positions. `times.rs` gives travel times, `route.rs`
 //! gives routes, and `node/src/http/couriers/nav.rs` serves them.
 //! `node/live/src/roads/distances.rs` measures a delivery for its order, and
-//! `domain/src/order/ride.rs` computes the pay from that number.
+//! `domain/src/ordering/order/ride.rs` computes the pay from that number.
 
 mod check;
 mod distance;

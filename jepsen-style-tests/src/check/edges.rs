@@ -170,7 +170,7 @@ mod tests {
     use super::*;
 
     const TABLES: &str = include_str!("../../../domain/src/tests/tables.rs");
-    const PAYMENTS: &str = include_str!("../../../domain/src/tests/payment_table.rs");
+    const PAYMENTS: &str = include_str!("../../../domain/src/tests/finance/payment_table.rs");
 
     /// Converts `HandedOff` to `handed_off`.
     fn snake(name: &str) -> String {

@@ -4,7 +4,7 @@
 //!
 //! A position comes by `POST` (`node/src/http/couriers/mod.rs`), by the courier's socket
 //! (`node/src/http/couriers/courier_socket.rs`) or in a fleet's batch
-//! (`node/src/http/couriers/fleet.rs`); `api/src/pings.rs` has the binary frames. Tracker apps
+//! (`node/src/http/couriers/fleet.rs`); `api/src/couriers/pings.rs` has the binary frames. Tracker apps
 //! report to `node/src/http/couriers/trackers.rs`, and `pings/trackers.rs` drops what cannot be
 //! used.
 //!

@@ -1,4 +1,4 @@
-//! Fills the open tables. `api/src/cold/tables.txt` lists their columns. Nothing that a person has
+//! Fills the open tables. `api/src/cluster/cold/tables.txt` lists their columns. Nothing that a person has
 //! typed gets in, except the titles of dishes and restaurants.
 
 use anyhow::ensure;

@@ -18,7 +18,7 @@ pub(crate) fn codes(source: &str) -> Value {
     Value::Object(source.lines().filter_map(row).collect())
 }
 
-/// Reads the types of events from the rows of `domain/src/event.rs`, each with its readers and its
+/// Reads the types of events from the rows of `domain/src/machine/event.rs`, each with its readers and its
 /// data: `OrderSeen = "order.seen" of order_id by order_id to [restaurant] { order_id: OrderId }`.
 pub(crate) fn events(source: &str) -> Value {
     let code: Vec<&str> =
@@ -43,7 +43,7 @@ pub(crate) fn events(source: &str) -> Value {
     Value::Object(table.split('}').map_while(row).collect())
 }
 
-/// Reads the columns from `api/src/cold/tables.txt`, each as `table.column` with its type.
+/// Reads the columns from `api/src/cluster/cold/tables.txt`, each as `table.column` with its type.
 pub(crate) fn columns(source: &str) -> Value {
     let (mut table, mut all) = ("", Map::new());
     for line in source.lines().filter(|line| !line.starts_with('#')) {

@@ -357,7 +357,7 @@ fn documentation_of_events_lists_the_same_events_as_the_source_code() {
     let mut page = "# Events
 
 What the change feed, the streams and the webhooks tell, and whom; operators are told everything.
-Written by `UPDATE_EXPECT=1` from the table in `domain/src/event.rs`. New kinds are added, none is
+Written by `UPDATE_EXPECT=1` from the table in `domain/src/machine/event.rs`. New kinds are added, none is
 ever changed: ignore those that you do not know. A restaurant's managers and owners hear all that
 the restaurant is told; others who work there hear nothing of payouts, keys and webhooks.
 
