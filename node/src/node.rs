@@ -33,7 +33,7 @@ use node_people::passwords::Passwords;
 use node_people::pictures::Pictures;
 use node_people::vault::{CityKeys, People, Vault};
 use node_process::backup_state::BackupState;
-use node_process::clock::Clock;
+use node_process::clock::{Clock, GivenClock};
 use node_process::metrics::Metrics;
 use node_process::secrets;
 use node_process::tasks::spawn;
@@ -62,15 +62,30 @@ pub struct Node {
     threads: [Threads; 2],
     progress: DerivedProgress,
     cold: (ColdStorage, Reader),
+    /// Clock of a test, and the threads on which requests and tasks follow it.
+    given: Option<(GivenClock, Threads)>,
 }
 
 impl Node {
-    /// Starts a node that no signal interrupts. Tests pass their own clock, so that hours can pass.
+    /// Starts a node for a test, which no signal interrupts. All its parts read this clock, so that
+    /// hours can pass.
     ///
     /// # Errors
     /// As [`Self::start_until`].
     pub async fn start_by(config: Config, clock: WallClock) -> anyhow::Result<Self> {
-        Self::start_until(config, clock, &CancellationToken::new()).await
+        let given = GivenClock::of(clock.clone());
+        let threads = Threads::following(given.clone())?;
+        let start =
+            async move { Self::start_until(config, clock, &CancellationToken::new()).await };
+        let node = threads.handle().spawn(Box::pin(start)).await??;
+        Ok(Self { given: Some((given, threads)), ..node })
+    }
+
+    /// Lets each periodic task of a test's node run one round, without waiting for its pause.
+    pub async fn run_rounds(&self) {
+        if let Some((clock, _)) = &self.given {
+            clock.run_rounds().await;
+        }
     }
 
     /// Opens the database, joins the city and starts all tasks and the HTTP server. After `ended`
@@ -144,8 +159,8 @@ impl Node {
         let (progress, cold) = (DerivedProgress::of(&parts), keep_cold(&parts, &tasks, &stop));
         keep_https(&parts, (https.clone(), plain), &tasks, &stop);
         follow(parts, &config, indexer, reached, &tasks, &stop);
-        let server = move |listener, stop| serve(listener, https, router, room, stop);
-        Self { city, http, stop, tasks, threads, progress, cold }.open(port, server, ended).await
+        let node = Self { city, http, stop, tasks, threads, progress, cold, given: None };
+        node.open(port, move |socket, stop| serve(socket, https, router, room, stop), ended).await
     }
 
     /// Opens the HTTP port and starts the server. A node with data first waits for the writes
@@ -199,7 +214,9 @@ impl Node {
     /// Stops the node: hands leadership over to another node, waits for running requests and closes
     /// the database.
     pub async fn stop(self) {
-        let Self { city, stop, tasks, threads: [log, long_reads], cold: (cold, reader), .. } = self;
+        let Self {
+            city, stop, tasks, threads: [log, long_reads], cold: (cold, reader), given, ..
+        } = self;
         stop.cancel();
         // Another node becomes the leader while requests end.
         city.shutdown().await;
@@ -212,6 +229,9 @@ impl Node {
         drop(city);
         long_reads.end().await;
         log.end().await;
+        if let Some((_, threads)) = given {
+            threads.end().await;
+        }
         tracing::info!("stopped");
     }
 }

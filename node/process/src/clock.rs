@@ -1,25 +1,19 @@
-//! Reads the machine's clock. No other module of this crate does. The leader gives each log entry
-//! its time.
+//! Reads the clock of a node. No other module of this crate does. The leader gives each log entry
+//! its time. It is the machine's clock, unless a test has given the node a [`GivenClock`].
+
+pub use crate::given_clock::GivenClock;
 
 use crate::pacer::Pacer;
 use domain::time::Timestamp;
 use raft::{CityHandle, WallClock};
-use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::{SystemTime, UNIX_EPOCH};
 
-/// Milliseconds that tests have skipped in this process.
-static SKIPPED_MS: AtomicI64 = AtomicI64::new(0);
-
-/// The present time by this machine's clock.
+/// The present time by the clock of this thread's node.
 pub fn now() -> Timestamp {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    Timestamp(i64::try_from(since.as_millis()).unwrap_or(i64::MAX))
-        .plus_ms(SKIPPED_MS.load(Ordering::Relaxed))
-}
-
-/// Moves [`now`] forward for the whole process. For tests that have a process of their own.
-pub fn skip(ms: i64) {
-    SKIPPED_MS.fetch_add(ms, Ordering::Relaxed);
+    Timestamp(GivenClock::now_ms().unwrap_or_else(|| {
+        let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+        i64::try_from(since.as_millis()).unwrap_or(i64::MAX)
+    }))
 }
 
 /// Clocks for the tasks of the leader. They follow the machine's clock, except in tests.
@@ -50,5 +44,20 @@ impl Clock {
     /// payment gateways. The city's time may be hours ahead of it if a leader's clock was wrong.
     pub fn outside(&self) -> Timestamp {
         Timestamp(self.outside.now_ms())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::threads::{LongReads, Threads};
+
+    #[tokio::test]
+    async fn given_clock_reaches_the_threads_of_its_node_and_no_others() {
+        let clock = GivenClock::of(WallClock::of(|| 7));
+        let node = Threads::following(clock).unwrap();
+        let reads = node.handle().spawn(async { Threads::of_long_reads() }).await.unwrap().unwrap();
+        assert_eq!(LongReads::on(&reads).block(now).await, Some(Timestamp(7)));
+        assert!(now() > Timestamp(7));
     }
 }

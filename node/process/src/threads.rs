@@ -11,6 +11,7 @@
 //! A search uses a thread for some milliseconds. Sixteen searches at once on the threads of the log
 //! would delay the leader's heartbeats, and the city would elect another leader.
 
+use crate::given_clock::GivenClock;
 use std::future::Future;
 use std::io;
 use std::num::NonZero;
@@ -69,10 +70,10 @@ impl Threads {
         let (note_start, starts) = mpsc::channel();
         let mut threads = Builder::new_multi_thread();
         threads.worker_threads(workers).thread_name("log");
-        threads.on_thread_start(move || {
+        threads.on_thread_start(with_this_clock(move || {
             set_nice(if is_worker() { HIGHER } else { USUAL });
             let _ = note_start.send(()); // nobody waits for the blocking threads
-        });
+        }));
         let runtime = Some(threads.enable_all().build()?);
         // Otherwise an early blocking thread could take the priority of a non-blocking one.
         starts.iter().take(workers).for_each(drop);
@@ -89,7 +90,7 @@ impl Threads {
             .worker_threads(cores().saturating_sub(1).max(1))
             .max_blocking_threads(BLOCKING + COLD_WAITERS)
             .thread_name("long-reads")
-            .on_thread_start(|| set_nice(LOWER));
+            .on_thread_start(with_this_clock(|| set_nice(LOWER)));
         Ok(Self { runtime: Some(threads.enable_all().build()?) })
     }
 
@@ -100,6 +101,17 @@ impl Threads {
     pub fn of_cold_storage() -> io::Result<Self> {
         let mut threads = Builder::new_multi_thread();
         threads.worker_threads(1).max_blocking_threads(2 * COLD_WAITERS).thread_name("cold");
+        threads.on_thread_start(with_this_clock(|| ()));
+        Ok(Self { runtime: Some(threads.enable_all().build()?) })
+    }
+
+    /// Creates the threads for requests and tasks of a node that a test has given a clock.
+    ///
+    /// # Errors
+    /// If the system provides no threads.
+    pub fn following(clock: GivenClock) -> io::Result<Self> {
+        let mut threads = Builder::new_multi_thread();
+        threads.thread_name("program").on_thread_start(move || clock.follow());
         Ok(Self { runtime: Some(threads.enable_all().build()?) })
     }
 
@@ -181,6 +193,15 @@ async fn finished<T>(task: AbortOnDropHandle<T>) -> Option<T> {
             Ok(panic) => std::panic::resume_unwind(panic),
             Err(_) => None,
         },
+    }
+}
+
+/// Extends the start of a new thread, so that it follows the clock of the calling one.
+fn with_this_clock(start: impl Fn() + Send + Sync + 'static) -> impl Fn() + Send + Sync + 'static {
+    let clock = GivenClock::current();
+    move || {
+        clock.iter().for_each(GivenClock::follow);
+        start();
     }
 }
 

@@ -2,17 +2,13 @@
 //! a folder of their own.
 
 use crate::catch_up::Registration;
+use crate::clock::{TestClock, TokenRenewal};
 use crate::http::{Api, http};
 use cluster_config::{Config, Secrets};
-use domain::calendar::next_local_minute;
-use domain::time::Timestamp;
 use node::node::Node;
-use node_process::clock;
-use raft::WallClock;
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
-use std::sync::atomic::{AtomicI64, Ordering};
+use std::sync::OnceLock;
 use std::time::Duration;
 use tempfile::TempDir;
 
@@ -34,41 +30,8 @@ pub(crate) struct CitySetup {
     pub(crate) secrets: String,
     /// Files that the configuration refers to, with their paths and contents.
     pub(crate) files: Vec<(&'static str, String)>,
-    /// Clock of the nodes.
+    /// Clock of the nodes. By default that of the test.
     pub(crate) clock: TestClock,
-}
-
-/// Test clock that runs like the machine's clock, but can be moved forward and back.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct TestClock(Arc<AtomicI64>);
-
-impl TestClock {
-    /// Moves the clock forward.
-    pub(crate) fn forward(&self, by: Duration) {
-        let ms = i64::try_from(by.as_millis()).unwrap();
-        self.0.fetch_add(ms, Ordering::Relaxed);
-    }
-
-    /// Moves the clock back, as if a wrong clock was corrected.
-    pub(crate) fn back(&self, by: Duration) {
-        let ms = i64::try_from(by.as_millis()).unwrap();
-        self.0.fetch_sub(ms, Ordering::Relaxed);
-    }
-
-    /// Present time of this clock, in milliseconds since 1970.
-    pub(crate) fn now_ms(&self) -> i64 {
-        clock::now().0 + self.0.load(Ordering::Relaxed)
-    }
-
-    /// Moves the clock forward to a time. Does nothing if that time has passed already.
-    pub(crate) fn forward_to(&self, moment_ms: i64) {
-        self.0.fetch_add((moment_ms - self.now_ms()).max(0), Ordering::Relaxed);
-    }
-
-    fn clock(&self) -> WallClock {
-        let own = self.clone();
-        WallClock::of(move || own.now_ms())
-    }
 }
 
 /// A node of a test city.
@@ -90,6 +53,7 @@ pub(crate) struct TestCity {
     nodes: Vec<Option<TestNode>>,
     configs: Vec<Config>,
     clock: TestClock,
+    renewal: OnceLock<Option<TokenRenewal>>,
     urls: Vec<String>,
     http: reqwest::Client,
     _ports: TcpListener,
@@ -122,7 +86,8 @@ impl TestCity {
         let configs: Vec<_> = (1..=3).map(|id| config(dir.path(), id, &ports, setup)).collect();
         let (clock, nodes) = (setup.clock.clone(), vec![None, None, None]);
         let urls = ports[..3].iter().map(|port| format!("http://127.0.0.1:{port}")).collect();
-        Self { dir, nodes, configs, clock, urls, http: http(), _ports: ports_kept }
+        let renewal = OnceLock::new();
+        Self { dir, nodes, configs, clock, renewal, urls, http: http(), _ports: ports_kept }
     }
 
     /// Starts a city of one node that uses this currency. The numbers 1, 2 and 3 all reach it.
@@ -135,7 +100,7 @@ impl TestCity {
 
     /// Starts all nodes at once and waits until they are ready.
     pub(crate) async fn start_all(&mut self) {
-        let start = |config: &Config| Node::start_by(config.clone(), self.clock.clock());
+        let start = |config: &Config| Node::start_by(config.clone(), self.clock.for_node());
         let starts = self.configs.iter().map(start);
         let nodes = futures_util::future::try_join_all(starts).await.unwrap();
         self.nodes = nodes.into_iter().map(|node| Some(self.register(node))).collect();
@@ -149,7 +114,15 @@ impl TestCity {
 
     /// HTTP client for node 1, 2 or 3, without a login.
     pub(crate) fn at(&self, node: usize) -> Api {
-        Api::new(self.http.clone(), self.urls[node - 1].clone())
+        let renewal = self.renewal.get_or_init(|| TokenRenewal::of(self.config(1), &self.clock));
+        Api::new(self.http.clone(), self.urls[node - 1].clone()).renewing(renewal.clone())
+    }
+
+    /// Lets each periodic task of the running nodes run one round, one after the other.
+    pub(crate) async fn run_rounds(&self) {
+        for running in self.nodes.iter().flatten() {
+            running.node.run_rounds().await;
+        }
     }
 
     /// Highest log index that a running node has applied.
@@ -293,7 +266,7 @@ impl TestCity {
         clock: &TestClock,
     ) -> anyhow::Result<()> {
         let config = self.configs[node - 1].clone();
-        let started = Node::start_by(config, clock.clock()).await?;
+        let started = Node::start_by(config, clock.for_node()).await?;
         self.nodes[node - 1] = Some(self.register(started));
         Ok(())
     }
@@ -341,18 +314,6 @@ pub(crate) async fn until<T>(what: &str, mut probe: impl AsyncFnMut() -> Option<
         }
     };
     tokio::time::timeout(PATIENCE, polling).await.unwrap_or_else(|_| panic!("not in time: {what}"))
-}
-
-/// Sleeps until just after a local time of day if that time is less than 90 seconds away, so that
-/// it does not occur during the test. `minute` counts from midnight.
-pub(crate) async fn keep_clear_of(minute: u16) {
-    const NEAR_MS: u64 = 90_000;
-    let now = Timestamp(WallClock::default().now_ms());
-    let left_ms = next_local_minute(now, minute, "Europe/Madrid").ms_since(now).unsigned_abs();
-    if left_ms < NEAR_MS {
-        // tidy: allow(sleep) handlers read the machine's clock, which a test cannot move
-        tokio::time::sleep(Duration::from_millis(left_ms + 1_000)).await;
-    }
 }
 
 fn file(dir: &Path, id: usize) -> PathBuf {

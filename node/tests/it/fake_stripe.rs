@@ -15,7 +15,7 @@ use reqwest::Url;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard};
-use std::time::{Instant, SystemTime, UNIX_EPOCH};
+use std::time::Instant;
 
 const KEY: &str = "sk_test_fake";
 const SECRET: &str = "whsec_fake";
@@ -192,8 +192,8 @@ impl FakeStripe {
     /// Sends a webhook about an object to a node.
     pub(crate) async fn call(&self, node: &Api, kind: &str, object: &Value) {
         let event = json!({"id": format!("evt_{kind}"), "type": kind, "data": {"object": object}});
-        let (event, now) = (event.to_string(), SystemTime::now().duration_since(UNIX_EPOCH));
-        let signed = sign(SECRET.as_bytes(), now.unwrap().as_secs() as i64, event.as_bytes());
+        let (event, now_s) = (event.to_string(), self.desk().books.clock.now_ms() / 1_000);
+        let signed = sign(SECRET.as_bytes(), now_s, event.as_bytes());
         let request = node.request(Method::POST, "/v1/gateway/stripe");
         let told = send(request.header("stripe-signature", signed).body(event)).await;
         assert_eq!(told.status, 200, "{}", told.text());

@@ -2,6 +2,7 @@
 
 use crate::catch_up::{caught_up, has_majority};
 use crate::city::PATIENCE;
+use crate::clock::TokenRenewal;
 use api::codes::Code;
 use reqwest::{Method, RequestBuilder};
 use serde_json::Value;
@@ -23,6 +24,7 @@ pub(crate) struct Api {
     token: Option<String>,
     city: Option<&'static str>,
     at_once: bool,
+    renewal: Option<TokenRenewal>,
 }
 
 /// An HTTP answer with its complete body.
@@ -41,7 +43,12 @@ pub(crate) fn http() -> reqwest::Client {
 
 impl Api {
     pub(crate) fn new(http: reqwest::Client, url: String) -> Self {
-        Self { http, url, token: None, city: None, at_once: false }
+        Self { http, url, token: None, city: None, at_once: false, renewal: None }
+    }
+
+    /// Returns a client that replaces its token once that has expired.
+    pub(crate) fn renewing(self, renewal: Option<TokenRenewal>) -> Self {
+        Self { renewal, ..self }
     }
 
     /// Returns a client for the same node that sends this token.
@@ -65,10 +72,9 @@ impl Api {
         let request = self.http.request(method, format!("{}{path}", self.url));
         let request = if self.at_once { request.header(AT_ONCE, "true") } else { request };
         let request = self.city.into_iter().fold(request, |it, city| it.header("Fd-City", city));
-        match &self.token {
-            Some(token) => request.bearer_auth(token),
-            None => request,
-        }
+        let Some(token) = &self.token else { return request };
+        let renewed = self.renewal.as_ref().and_then(|it| it.renewed(token));
+        request.bearer_auth(renewed.as_ref().unwrap_or(token))
     }
 
     pub(crate) async fn get(&self, path: &str) -> HttpResponse {

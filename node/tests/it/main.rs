@@ -8,6 +8,7 @@ mod books;
 mod catch_up;
 mod cities;
 mod city;
+mod clock;
 mod cluster;
 mod cold;
 mod couriers;

@@ -1,16 +1,17 @@
 //! Tests messages to people on three nodes: each is sent once even if the leader changes, some are
 //! sent later, and some cannot be sent.
 
-use crate::city::{CitySetup, TestCity, keep_clear_of, until};
+use crate::city::{CitySetup, TestCity, until};
+use crate::clock::keep_clear_of;
 use crate::orders::walks::{kitchen_says, state_is};
 use crate::people::{TestKitchen, TestPerson, order};
 use crate::relay::{DEAD, Message, Relay, TOKEN};
 use api::codes::Code;
 use domain::calendar::{LocalDate, next_local_minute};
-use domain::time::Timestamp;
+use node_process::clock;
 use reqwest::Method;
 use serde_json::{Value, json};
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::Duration;
 
 const HOUSE: &str = "+34911000001";
 
@@ -244,9 +245,7 @@ async fn unavailable_provider_does_not_delay_other_messages() {
 
 /// Minute of the day in the city's time zone, from 0 to 1439.
 fn local_minute() -> u16 {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap();
-    let now = domain::time::Timestamp(i64::try_from(since.as_millis()).unwrap());
-    domain::calendar::local_minute(now, "Europe/Madrid")
+    domain::calendar::local_minute(clock::now(), "Europe/Madrid")
 }
 
 /// During a customer's quiet hours, a message about a refund waits until the morning. A message
@@ -376,9 +375,8 @@ async fn messages_about_an_order_for_later_contain_its_date_and_time() {
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let ana = city.somebody().await;
     has_app(&city, 1, &kitchen.staff, "the tablet").await;
-    keep_clear_of(0).await;
-    let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_millis();
-    let today = LocalDate::of(Timestamp(i64::try_from(now).unwrap()), ZONE).unwrap();
+    keep_clear_of(0);
+    let today = LocalDate::of(clock::now(), ZONE).unwrap();
     let tomorrow = today.plus_days(1).unwrap();
     let lunch = next_local_minute(tomorrow.begins(ZONE).unwrap(), 13 * 60, ZONE);
 

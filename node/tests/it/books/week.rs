@@ -4,8 +4,9 @@
 use super::model::{Expected, Sale};
 use super::{Business, IBANS, Restaurant, cents, rows, text};
 use crate::city::{CitySetup, until};
+use crate::clock::TestClock;
 use crate::fake_stripe::{Bank, FakeStripe};
-use crate::few_couriers::town::{Town, alone, lasting};
+use crate::few_couriers::town::{Town, lasting};
 use jiff::ToSpan;
 use jiff::civil::{Date, Weekday, date};
 use jiff::tz::Offset;
@@ -272,33 +273,30 @@ async fn open<'a>(town: &'a Town, stripe: &'a FakeStripe, monday: Date) -> Week<
     }
 }
 
-#[test]
-fn reports_papers_payouts_and_ledger_of_a_week_agree_to_the_cent() {
-    alone(async {
-        let monday = next_monday();
-        clock::skip(utc_ms(monday, -12, 0) - clock::now().0);
-        let stripe = FakeStripe::start().await;
-        let setup =
-            CitySetup { tables: stripe.tables(), files: stripe.files(), ..Default::default() };
-        let town = Town::open(setup, 1).await;
-        let mut week = open(&town, &stripe, monday).await;
-        Box::pin(week.play()).await;
-        let due = std::mem::take(&mut week.expected.payable);
-        week.at(7, 0, 10).await;
-        for _ in 0..4 {
-            week.sell().await;
-        }
-        // The courier hands in all cash but 10.00, which is set off.
-        let cash = week.expected.cash - 1_000;
-        let path = format!("/v1/admin/courier/{}/cash", week.business.courier.courier_id);
-        week.business.desk.post_keyed(&path, "cash", &json!({"amount": cash})).await.ok(201);
-        week.pay(&format!("through={}", monday + 6.days()), &due, 1_000).await;
-        week.pay("", &week.expected.payable, 0).await;
-        week.check_report().await;
-        week.at(16, 9, 0).await;
-        week.check_papers().await;
-        week.check_ledger().await;
-        drop(week);
-        town.city.end().await;
-    });
+#[tokio::test(flavor = "multi_thread")]
+async fn reports_papers_payouts_and_ledger_of_a_week_agree_to_the_cent() {
+    let monday = next_monday();
+    TestClock::default().forward_to(utc_ms(monday, -12, 0));
+    let stripe = FakeStripe::start().await;
+    let setup = CitySetup { tables: stripe.tables(), files: stripe.files(), ..Default::default() };
+    let town = Town::open(setup, 1).await;
+    let mut week = open(&town, &stripe, monday).await;
+    Box::pin(week.play()).await;
+    let due = std::mem::take(&mut week.expected.payable);
+    week.at(7, 0, 10).await;
+    for _ in 0..4 {
+        week.sell().await;
+    }
+    // The courier hands in all cash but 10.00, which is set off.
+    let cash = week.expected.cash - 1_000;
+    let path = format!("/v1/admin/courier/{}/cash", week.business.courier.courier_id);
+    week.business.desk.post_keyed(&path, "cash", &json!({"amount": cash})).await.ok(201);
+    week.pay(&format!("through={}", monday + 6.days()), &due, 1_000).await;
+    week.pay("", &week.expected.payable, 0).await;
+    week.check_report().await;
+    week.at(16, 9, 0).await;
+    week.check_papers().await;
+    week.check_ledger().await;
+    drop(week);
+    town.city.end().await;
 }

@@ -2,6 +2,7 @@
 
 use super::network::{Network, SLUGS};
 use crate::city::{CitySetup, TestCity, until};
+use crate::clock::TestClock;
 use crate::money::sandbox::{SECRET, Sandbox};
 use crate::people::order;
 use serde_json::json;
@@ -20,7 +21,8 @@ fn paying_at(sandbox: &Sandbox) -> CitySetup {
 async fn cities_with_one_number_release_none_of_each_others_authorizations() {
     let dir = tempfile::tempdir().unwrap();
     let sandbox = Sandbox::start(dir.path());
-    let (setup, other_setup) = (paying_at(&sandbox), paying_at(&sandbox));
+    let setup = paying_at(&sandbox);
+    let other_setup = CitySetup { clock: TestClock::separate(), ..setup.clone() };
     let city = TestCity::one_node_in("EUR", &setup).await;
     let other = TestCity::one_node_in("EUR", &other_setup).await;
     let kitchen = city.kitchen(&city.founder().await, "Ramen").await;

@@ -1,7 +1,8 @@
 //! Tests what operators and monitoring programs read: health checks, metrics, the API document,
 //! headers, the event feed and the audit chain.
 
-use crate::city::{TestCity, TestClock, until};
+use crate::city::{TestCity, until};
+use crate::clock::TestClock;
 use crate::http::send;
 use crate::people::order;
 use reqwest::Method;
@@ -30,7 +31,7 @@ const CORE_ROUTES: [(&str, &str); 13] = [
 
 #[tokio::test(flavor = "multi_thread")]
 async fn node_with_a_wrong_clock_says_so_at_ready_and_in_its_metrics() {
-    let (mut city, clock) = (TestCity::start().await, TestClock::default());
+    let (mut city, clock) = (TestCity::start().await, TestClock::separate());
     city.stop_node(3).await;
     clock.forward(Duration::from_secs(2 * 3_600));
     city.try_start_node_with(3, &clock).await.unwrap();

@@ -37,7 +37,7 @@ async fn old_pictures_go_unless_a_claim_is_open_or_a_restaurant_shows_them() {
         Vec::from_iter(answers.iter().map(|answer| answer.status))
     };
     setup.clock.forward(Duration::from_secs(2 * 86_400));
-    node_process::pacer::run_rounds().await;
+    shop.city.run_rounds().await;
     assert_eq!(statuses().await, [200; 4]);
     setup.clock.forward(Duration::from_secs(3 * 86_400));
     until("old pictures go", async || (statuses().await == [404, 200, 404, 200]).then_some(()))

@@ -2,10 +2,10 @@
 
 use super::crowd::Crowd;
 use super::{COLD, Shop, all_rows, files_in, folders};
-use crate::city::{CitySetup, TestClock, until};
+use crate::city::{CitySetup, until};
+use crate::clock::TestClock;
 use crate::cluster::backup::place;
 use api::codes::Code;
-use node_process::pacer::run_rounds;
 use serde_json::json;
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -40,7 +40,7 @@ impl Years {
     /// Moves the clock, and lets the tasks do what is due.
     async fn pass(&mut self, time: Duration) {
         self.clock.forward(time);
-        run_rounds().await;
+        self.shop.city.run_rounds().await;
         self.shop.founder = self.shop.city.founder().await;
     }
 
@@ -73,7 +73,7 @@ impl Years {
             let (began, city) = (Instant::now(), &self.shop.city);
             let mut node = tokio::process::Command::new(env!("CARGO_BIN_EXE_fdnode"));
             node.arg("--config").arg(&file).stderr(std::process::Stdio::null()).kill_on_drop(true);
-            let ahead_s = (self.clock.now_ms() - node_process::clock::now().0) / 1_000 + 1;
+            let ahead_s = self.clock.ahead_ms() / 1_000 + 1;
             node.env("LD_PRELOAD", FAKETIME).env("FAKETIME", format!("+{ahead_s}"));
             let mut node = node.env("FAKETIME_DONT_FAKE_MONOTONIC", "1").spawn().unwrap();
             until("it is ready", async || {

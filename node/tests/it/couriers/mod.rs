@@ -6,7 +6,8 @@ mod plans;
 mod positions;
 mod tracking;
 
-use crate::city::{CitySetup, TestCity, TestClock, until};
+use crate::city::{CitySetup, TestCity, until};
+use crate::clock::TestClock;
 use crate::http::{HttpResponse, send};
 use crate::orders::walks::{kitchen_says, state_is};
 use crate::people::{DOOR, KITCHEN, PASSWORD, TestCourier, TestKitchen, TestPerson, order};

@@ -1,7 +1,8 @@
 //! Tests how positions of couriers reach the nodes: as binary frames of apps, as batches of fleets,
 //! and from other nodes.
 
-use crate::city::{CitySetup, TestCity, TestClock, until};
+use crate::city::{CitySetup, TestCity, until};
+use crate::clock::TestClock;
 use crate::live::Socket;
 use crate::people::{TestCourier, point};
 use api::codes::Code;

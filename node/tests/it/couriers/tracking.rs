@@ -1,7 +1,8 @@
 //! Tests what follows from the positions of couriers: who sees them, trails, detected arrivals and
 //! the quarantine of couriers whose positions are faked.
 
-use crate::city::{CitySetup, TestCity, TestClock, until};
+use crate::city::{CitySetup, TestCity, until};
+use crate::clock::TestClock;
 use crate::couriers::{ready, says, takes};
 use crate::live::{Frame, Socket, Stream, feed_of};
 use crate::people::{DOOR, KITCHEN, PASSWORD, TestCourier, TestKitchen, TestPerson, order, point};

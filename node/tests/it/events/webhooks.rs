@@ -1,6 +1,7 @@
 //! Tests webhooks: who gets which events in which order, retries, and forbidden addresses.
 
-use crate::city::{CitySetup, TestCity, TestClock, until};
+use crate::city::{CitySetup, TestCity, until};
+use crate::clock::TestClock;
 use crate::http::{Api, send};
 use crate::people::{TestKitchen, TestPerson, order};
 use crate::receiver::{ReceivedWebhook, Receiver, ReceiverReply};

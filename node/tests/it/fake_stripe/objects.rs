@@ -1,6 +1,7 @@
 //! The objects of the fake of Stripe, such as customers and payments, and how requests change them.
 
 use super::Bank;
+use crate::clock::TestClock;
 use axum::http::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -10,6 +11,7 @@ const SMALLEST: i64 = 50;
 
 #[derive(Default)]
 pub(super) struct StripeObjects {
+    pub(super) clock: TestClock,
     made: u32,
     cards: Vec<Card>,
     pub(super) customers: Vec<Value>,
@@ -71,6 +73,10 @@ impl StripeRequest {
 }
 
 impl StripeObjects {
+    fn now_s(&self) -> i64 {
+        self.clock.now_ms() / 1_000
+    }
+
     pub(super) fn new_card(&mut self, bank: Bank) -> String {
         let id = self.name("pm");
         self.cards.push(Card { id: id.clone(), bank, owner: None, used: false });
@@ -89,7 +95,7 @@ impl StripeObjects {
         let number = known.unwrap_or(self.disputes.len());
         if known.is_none() {
             let id = self.name("du");
-            self.disputes.push(json!({"id": id, "object": "dispute", "created": now(),
+            self.disputes.push(json!({"id": id, "object": "dispute", "created": self.now_s(),
                 "amount": intent["amount_received"], "payment_intent": intent["id"]}));
         }
         self.disputes[number]["status"] = json!(status);
@@ -114,7 +120,7 @@ impl StripeObjects {
         match (asked.method.as_str(), &path[..]) {
             ("POST", ["customers"]) => {
                 let customer = json!({"id": self.name("cus"), "object": "customer",
-                    "created": now(), "metadata": asked.metadata()});
+                    "created": self.now_s(), "metadata": asked.metadata()});
                 self.customers.push(customer.clone());
                 Ok(customer)
             }
@@ -165,7 +171,7 @@ impl StripeObjects {
         if let Some(code) = self.transfer_refusal.or(unready) {
             return Err(refused(code, "", "The transfer cannot be made"));
         }
-        let transfer = json!({"id": self.name("tr"), "object": "transfer", "created": now(),
+        let transfer = json!({"id": self.name("tr"), "object": "transfer", "created": self.now_s(),
             "amount": asked.number("amount")?, "currency": asked.field("currency"),
             "destination": destination, "transfer_group": group, "metadata": asked.metadata()});
         self.transfers.push(transfer.clone());
@@ -279,7 +285,7 @@ impl StripeObjects {
         let bank = card.bank;
         let id = self.name("pi");
         let secret = format!("{id}_secret_{}", self.made);
-        self.intents.push(json!({"id": id, "object": "payment_intent", "created": now(),
+        self.intents.push(json!({"id": id, "object": "payment_intent", "created": self.now_s(),
             "amount": amount, "amount_capturable": 0, "amount_received": 0,
             "currency": asked.field("currency"), "customer": customer,
             "payment_method": asked.field("payment_method"), "client_secret": secret,
@@ -368,7 +374,7 @@ impl StripeObjects {
         }
         charge["amount_refunded"] = json!(before + amount);
         let refund = json!({"id": self.name("re"), "object": "refund", "amount": amount,
-            "created": now(), "payment_intent": asked.field("payment_intent"),
+            "created": self.now_s(), "payment_intent": asked.field("payment_intent"),
             "metadata": asked.metadata(), "status": "succeeded"});
         self.refunds.push(refund.clone());
         Ok(refund)
@@ -391,8 +397,4 @@ pub(super) fn refused(code: &str, param: &str, message: &str) -> StripeResponse 
 
 fn missing() -> StripeResponse {
     StripeResponse { status: 404, ..refused("resource_missing", "id", "No such thing") }
-}
-
-fn now() -> u64 {
-    node_process::clock::now().0.unsigned_abs() / 1_000
 }

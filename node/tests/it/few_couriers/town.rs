@@ -1,20 +1,18 @@
-//! A town with a test clock, in which an hour passes in seconds. The clock belongs to the whole
-//! process, so each test runs in a process of its own.
+//! A town with a test clock, in which an hour passes in seconds.
 
 use crate::city::{CitySetup, PATIENCE, TestCity};
+use crate::clock::{TestClock, TokenRenewal};
 use crate::http::{Api, HttpResponse, send};
 use crate::orders::walks::state_is;
 use crate::people::{KITCHEN, TestCourier, TestKitchen, TestPerson, order, point, profile};
-use domain::Level;
-use domain::ids::{CityNumber, DeliveryId};
-use domain::time::{DAY_MS, MINUTE_MS, SECOND_MS};
-use node_people::tokens::Tokens;
-use node_people::vault::CityKeys;
-use node_process::{clock, pacer, secrets};
+use domain::ids::DeliveryId;
+use domain::time::{DAY_MS, MINUTE_MS};
+use node_process::clock;
 use parking_lot::Mutex;
 use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 /// Latitude and longitude.
 pub(crate) type Place = (f64, f64);
@@ -22,8 +20,6 @@ pub(crate) type Place = (f64, f64);
 /// Seconds by which the clock moves at once.
 pub(crate) const STEP_S: i64 = 10;
 const METRES_A_DEGREE: f64 = 111_195.0;
-/// Variable that is set in the process of a single test.
-const ALONE: &str = "FD_TEST_ALONE";
 /// Rate limits count real time.
 const LIMITS: &str = "[limits]\nper_account = 1000000\nper_address = 1000000\n\
     logins_per_address = 1000\nlogins_per_account = 1000\n";
@@ -49,23 +45,25 @@ struct CourierPhone {
 }
 
 impl Town {
-    /// Plays a story in a town of one node. Call it once, as the whole body of a `#[test]`.
+    /// Plays a story in a town of one node. Call it as the body of a `#[test]`.
     pub(crate) fn play(story: impl AsyncFnOnce(&mut Self)) {
         Self::play_as(CitySetup::default(), story);
     }
 
     /// Plays a story like [`Self::play`], with these settings.
     pub(crate) fn play_as(setup: CitySetup, story: impl AsyncFnOnce(&mut Self)) {
-        alone(async {
+        let played = async {
             let mut town = Self::open(setup, 1).await;
             Box::pin(story(&mut town)).await;
             town.city.end().await;
-        });
+        };
+        tokio::runtime::Runtime::new().unwrap().block_on(Box::pin(played));
     }
 
-    /// Starts a town of 1 or 3 nodes. Only within [`alone`].
+    /// Starts a town of 1 or 3 nodes.
     pub(crate) async fn open(mut setup: CitySetup, nodes: usize) -> Self {
-        clock::skip((17 * 60 * MINUTE_MS - clock::now().0).rem_euclid(DAY_MS));
+        let now_ms = setup.clock.now_ms();
+        setup.clock.forward_to(now_ms + (17 * 60 * MINUTE_MS - now_ms).rem_euclid(DAY_MS));
         setup.tables.insert_str(0, LIMITS);
         let city = TestCity::prepare(&setup);
         let mut city = if nodes == 1 { city.only_first() } else { city };
@@ -164,7 +162,7 @@ impl Town {
 
     /// Moves the clock like [`Self::step`], but runs each task only once.
     pub(crate) async fn short_step(&self, seconds: i64) {
-        clock::skip(seconds * SECOND_MS);
+        TestClock::default().forward(Duration::from_secs(seconds.try_into().unwrap()));
         self.phones.lock().values_mut().for_each(|phone| phone.move_for(seconds));
         let phones: Vec<CourierPhone> = self.phones.lock().values().cloned().collect();
         for phone in phones.iter().filter(|phone| !phone.is_silent) {
@@ -178,7 +176,7 @@ impl Town {
         for node in self.city.running() {
             crate::catch_up::caught_up(&self.city.url(node).parse().unwrap()).await;
         }
-        tokio::time::timeout(PATIENCE, pacer::run_rounds()).await.expect("each task pauses");
+        tokio::time::timeout(PATIENCE, self.city.run_rounds()).await.expect("each task pauses");
     }
 
     /// Lets time pass until `probe` returns a value, which it must within these seconds.
@@ -274,26 +272,10 @@ impl CourierPhone {
     }
 }
 
-/// Runs the calling test again in a process of its own, and there runs `story`.
-pub(crate) fn alone(story: impl Future<Output = ()>) {
-    if std::env::var_os(ALONE).is_some() {
-        return tokio::runtime::Runtime::new().unwrap().block_on(Box::pin(story));
-    }
-    let mut test = std::process::Command::new(std::env::current_exe().unwrap());
-    test.args(["--exact", std::thread::current().name().unwrap(), "--nocapture"]).env(ALONE, "1");
-    let ended = test.output().unwrap();
-    eprint!("{}", String::from_utf8_lossy(&ended.stderr));
-    let report = String::from_utf8_lossy(&ended.stdout);
-    assert!(ended.status.success() && report.contains(" 1 passed"), "{report}");
-}
-
-/// Gives a person an access token that outlasts the skipped time.
+/// Gives a person an access token that outlasts the skipped time, also in streams and sockets.
 pub(crate) fn lasting(city: &TestCity, person: TestPerson) -> TestPerson {
-    let keys = CityKeys::new(&secrets::of_city(city.config(1)).unwrap().0);
-    let tokens = Tokens::new(&[*keys.signing_seed()], keys.heads_seed(), CityNumber(1));
-    let claims = tokens.check(clock::now(), &person.token).unwrap();
-    let later = clock::now().plus_ms(365 * DAY_MS);
-    let token = tokens.sign(later, Level::TWO, claims.account_id, claims.session_id, claims.epoch);
+    let renewal = TokenRenewal::of(city.config(1), &TestClock::default()).unwrap();
+    let token = renewal.signed_at(clock::now().plus_ms(365 * DAY_MS), &person.token).unwrap();
     TestPerson { token, ..person }
 }
 

@@ -1,13 +1,14 @@
 //! Tests the stock of dishes: each item is sold once, whichever node is the leader, and a dish that
 //! was sold out becomes available again once.
 
-use crate::city::{CitySetup, TestCity, keep_clear_of, until};
+use crate::city::{CitySetup, TestCity, until};
+use crate::clock::keep_clear_of;
 use crate::orders::walks::{kitchen_says, state_is};
 use crate::people::{DOOR, TestKitchen, TestPerson, order};
 use domain::time::{SECOND_MS, Timestamp};
 use futures_util::future::join_all;
+use node_process::clock;
 use serde_json::{Value, json};
-use std::time::{SystemTime, UNIX_EPOCH};
 
 /// Changes the stock of some dishes, and checks that every change was accepted. Returns the index
 /// of the log entry.
@@ -36,8 +37,7 @@ async fn changes_after(city: &TestCity, node: usize, founder: &TestPerson, index
 }
 
 fn soon(ms: i64) -> String {
-    let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_millis();
-    Timestamp(i64::try_from(now).unwrap() + ms).to_string()
+    clock::now().plus_ms(ms).to_string()
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -84,7 +84,7 @@ async fn sold_out_dish_becomes_available_once_even_if_the_leader_changes() {
     let ana = city.somebody().await;
     let leader = city.leader().await;
     let survivor = leader % 3 + 1;
-    keep_clear_of(domain::limits::STOCK_RESET_MINUTE).await;
+    keep_clear_of(domain::limits::STOCK_RESET_MINUTE);
     let until_moment = soon(60 * SECOND_MS);
     let wish = json!([
         {"ref": "ramen", "state": "out_of_stock", "until": until_moment},

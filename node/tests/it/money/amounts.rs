@@ -170,9 +170,7 @@ impl Market {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn late_order_is_cancelled_for_free_at_the_cost_of_the_late_party() {
-    // Handlers read the machine's clock, so the log begins in the past and then catches up.
     let (setup, wait) = (CitySetup::default(), Duration::from_secs(43 * 60));
-    setup.clock.back(wait);
     let market = Market::open(&setup).await;
     let cash = json!({"payment": {"method": "cash"}});
     let alone = market.cooking("2 meal", &cash).await;

@@ -1,7 +1,8 @@
 //! Tests payments through a payment gateway in another process that loses answers, repeats events,
 //! sends no webhooks, or is unavailable.
 
-use crate::city::{CitySetup, TestCity, TestClock, until};
+use crate::city::{CitySetup, TestCity, until};
+use crate::clock::TestClock;
 use crate::http::send;
 use crate::money::sandbox::{SECRET, Sandbox};
 use crate::people::{TestKitchen, TestPerson, order};

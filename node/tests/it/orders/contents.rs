@@ -2,7 +2,8 @@
 //! substitution, and when they are repeated.
 
 use super::walks::{kitchen_says, state_is};
-use crate::city::{CitySetup, TestCity, TestClock, until};
+use crate::city::{CitySetup, TestCity, until};
+use crate::clock::TestClock;
 use crate::couriers::{ready, says, takes};
 use crate::http::HttpResponse;
 use crate::people::{DOOR, TestKitchen, TestPerson, order};

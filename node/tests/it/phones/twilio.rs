@@ -2,7 +2,8 @@
 
 use super::Cast;
 use super::fake_twilio::{FakeTwilio, Reaction};
-use crate::city::{CitySetup, TestCity, keep_clear_of, until};
+use crate::city::{CitySetup, TestCity, until};
+use crate::clock::keep_clear_of;
 use crate::http::send;
 use crate::orders::walks::kitchen_says;
 use crate::relay::{Relay, TOKEN};
@@ -128,7 +129,7 @@ async fn overload_and_a_wrong_token_are_retried_and_other_refusals_show_their_co
 
 #[tokio::test(flavor = "multi_thread")]
 async fn other_countries_and_messages_beyond_the_daily_limit_get_no_request() {
-    keep_clear_of(0).await;
+    keep_clear_of(0);
     let (twilio, setup, city, cast) = start("daily_limit = 3\ncountries = [\"ES\", \"US\"]").await;
     // Portugal, and Jamaica, which shares its country code with the United States.
     for abroad in ["+351912345678", "+18762101234"] {
@@ -162,7 +163,7 @@ async fn other_countries_and_messages_beyond_the_daily_limit_get_no_request() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn codes_and_tests_leave_a_fifth_of_the_daily_limit_to_orders() {
-    keep_clear_of(0).await;
+    keep_clear_of(0);
     let (twilio, _, city, cast) = start("daily_limit = 5").await;
     for number in 1..=4 {
         let login = json!({"login": format!("+3460099900{number}")});

@@ -140,6 +140,7 @@ pub(super) async fn write(folder: &Folder) {
 async fn status(opened: &ReleasedNode, field: &str, wanted: impl Fn(&Value) -> bool) -> Value {
     let founder = opened.by(&json!("founder"));
     until("the backup has advanced", async || {
+        opened.tick();
         Some(founder.get(BACKUP).await.ok(200)[field].take()).filter(&wanted)
     })
     .await

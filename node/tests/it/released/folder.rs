@@ -11,6 +11,8 @@ use serde_json::Value;
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicI64, Ordering};
 use tempfile::TempDir;
 
 /// Maximum size in bytes of the node's packed data, and of the expected answers.
@@ -87,7 +89,7 @@ pub(super) struct ReleasedNode {
     pub(super) node: Node,
     registration: Registration,
     dir: TempDir,
-    clock_ms: i64,
+    clock_ms: Arc<AtomicI64>,
     people: Value,
     /// HTTP clients of people who are logged in, by their names.
     apis: Vec<(String, Api)>,
@@ -101,7 +103,10 @@ impl ReleasedNode {
         let (kept, ports) = own_ports();
         config.node.http_listen.set_port(ports[0]);
         config.node.raft_listen.set_port(ports[1]);
-        let node = Node::start_by(config, WallClock::of(move || clock_ms)).await.unwrap();
+        let clock_ms = Arc::new(AtomicI64::new(clock_ms));
+        let shown = Arc::clone(&clock_ms);
+        let clock = WallClock::of(move || shown.load(Ordering::Relaxed));
+        let node = Node::start_by(config, clock).await.unwrap();
         let api = Api::new(http(), format!("http://{}", node.http()));
         until("the node is ready", async || {
             (api.try_get("/ready").await?.status == 200).then_some(())
@@ -128,8 +133,13 @@ impl ReleasedNode {
         self.apis.push((name.to_owned(), api.with(answer["access_token"].as_str().unwrap())));
     }
 
+    /// Moves the clock, which otherwise stands still, by one millisecond.
+    pub(super) fn tick(&self) {
+        self.clock_ms.fetch_add(1, Ordering::Relaxed);
+    }
+
     pub(super) async fn restart(self) -> Self {
-        let (clock_ms, people) = (self.clock_ms, self.people.clone());
+        let (clock_ms, people) = (self.clock_ms.load(Ordering::Relaxed), self.people.clone());
         Self::start(self.stop().await, clock_ms, &people).await
     }
 

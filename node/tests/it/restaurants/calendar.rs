@@ -1,21 +1,17 @@
 //! Tests the times at which a restaurant accepts orders: opening hours, closed days, pauses, and
 //! time slots with a limited number of orders.
 
-use crate::city::{TestCity, keep_clear_of};
+use crate::city::TestCity;
+use crate::clock::keep_clear_of;
 use crate::http::Api;
 use crate::people::{DOOR, KITCHEN, TestKitchen, TestPerson, order, point, profile};
 use api::codes::Code;
 use domain::calendar::{LocalDate, next_local_minute};
 use domain::time::{MINUTE_MS, Timestamp};
+use node_process::clock::now;
 use serde_json::{Value, json};
-use std::time::{SystemTime, UNIX_EPOCH};
 
 const ZONE: &str = "Europe/Madrid";
-
-fn now() -> Timestamp {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap();
-    Timestamp(i64::try_from(since.as_millis()).unwrap())
-}
 
 /// Minute of the day in the city's time zone, from 0 to 1439.
 fn local_minute(at: Timestamp) -> u16 {
@@ -101,7 +97,7 @@ async fn closed_days_are_shown_and_can_be_removed() {
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let staff = city.by(1, &kitchen.staff);
-    keep_clear_of(0).await;
+    keep_clear_of(0);
     let (path, date) = (own(&kitchen, "closings"), today());
 
     let wish = json!({"from": date, "reason": "a wedding"});
@@ -210,7 +206,7 @@ async fn free_time_slots_are_listed_by_day() {
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let staff = city.by(1, &kitchen.staff);
-    keep_clear_of(0).await;
+    keep_clear_of(0);
     let tomorrow = today().plus_days(1).unwrap();
     let closed = staff.post(&own(&kitchen, "closings"), json!({"from": tomorrow})).await;
     let closed = closed.index();

@@ -5,7 +5,7 @@ mod courier;
 mod figures;
 mod orders;
 
-use super::town::{Place, Town, alone, away};
+use super::town::{Place, Town, away};
 use crate::city::CitySetup;
 use courier::UnreliableCourier;
 use figures::Figures;
@@ -121,55 +121,51 @@ impl Evening {
     }
 }
 
-#[test]
-fn no_delivery_is_stranded_and_promises_hold() {
+#[tokio::test(flavor = "multi_thread")]
+async fn no_delivery_is_stranded_and_promises_hold() {
     let chosen = std::env::var("FD_EVENINGS").ok();
     let (first, end) = chosen.as_deref().unwrap_or("1..6").split_once("..").expect("FIRST..END");
-    alone(async {
-        let mut all = Vec::new();
-        for seed in first.parse().unwrap()..end.parse().unwrap() {
-            let mut evening = Evening::open(seed, 1, 150 * 60).await;
-            while evening.step().await {
-                evening.act().await;
-            }
-            if chosen.is_some() {
-                evening.orders.iter().for_each(|order| eprintln!("  {order}"));
-            }
-            let couriers = evening.couriers.len();
-            eprintln!("seed {seed}, {couriers} couriers: {}", Figures::of(&evening.orders));
-            all.extend(evening.orders);
-            evening.town.city.end().await;
+    let mut all = Vec::new();
+    for seed in first.parse().unwrap()..end.parse().unwrap() {
+        let mut evening = Evening::open(seed, 1, 150 * 60).await;
+        while evening.step().await {
+            evening.act().await;
         }
-        let figures = Figures::of(&all);
-        eprintln!("all: {figures}");
-        // Runs of a seed differ a little, and one courier alone may not get through a rush.
-        assert!(figures.cancelled * 50 <= all.len(), "{figures}");
-        assert!(figures.in_time >= 0.8 && figures.median_width <= 20.0, "{figures}");
-        assert!(figures.error < figures.constant_error, "{figures}");
-    });
+        if chosen.is_some() {
+            evening.orders.iter().for_each(|order| eprintln!("  {order}"));
+        }
+        let couriers = evening.couriers.len();
+        eprintln!("seed {seed}, {couriers} couriers: {}", Figures::of(&evening.orders));
+        all.extend(evening.orders);
+        evening.town.city.end().await;
+    }
+    let figures = Figures::of(&all);
+    eprintln!("all: {figures}");
+    // Runs of a seed differ a little, and one courier alone may not get through a rush.
+    assert!(figures.cancelled * 50 <= all.len(), "{figures}");
+    assert!(figures.in_time >= 0.8 && figures.median_width <= 20.0, "{figures}");
+    assert!(figures.error < figures.constant_error, "{figures}");
 }
 
-#[test]
-fn no_delivery_has_two_holders_when_leaders_are_killed_during_offers() {
-    alone(async {
-        let mut evening = Evening::open(4, 3, 45 * 60).await;
-        evening.couriers.iter_mut().for_each(|courier| courier.takes_waiting = true);
-        let mut kills = 0;
-        while evening.step().await {
-            let is_due = kills < 3 && evening.now_s > kills * KILL_EVERY_S;
-            if is_due && evening.couriers.iter().any(UnreliableCourier::is_asked) {
-                let leader = evening.town.city.leader().await;
-                evening.town.city.kill_node(leader).await;
-                evening.town.city.leader().await;
-                evening.act().await;
-                evening.town.city.start_node(leader).await;
-                kills += 1;
-            } else {
-                evening.act().await;
-            }
+#[tokio::test(flavor = "multi_thread")]
+async fn no_delivery_has_two_holders_when_leaders_are_killed_during_offers() {
+    let mut evening = Evening::open(4, 3, 45 * 60).await;
+    evening.couriers.iter_mut().for_each(|courier| courier.takes_waiting = true);
+    let mut kills = 0;
+    while evening.step().await {
+        let is_due = kills < 3 && evening.now_s > kills * KILL_EVERY_S;
+        if is_due && evening.couriers.iter().any(UnreliableCourier::is_asked) {
+            let leader = evening.town.city.leader().await;
+            evening.town.city.kill_node(leader).await;
+            evening.town.city.leader().await;
+            evening.act().await;
+            evening.town.city.start_node(leader).await;
+            kills += 1;
+        } else {
+            evening.act().await;
         }
-        assert!(kills >= 2, "only {kills} leaders were killed");
-        assert_eq!(Figures::of(&evening.orders).cancelled, 0);
-        evening.town.city.end().await;
-    });
+    }
+    assert!(kills >= 2, "only {kills} leaders were killed");
+    assert_eq!(Figures::of(&evening.orders).cancelled, 0);
+    evening.town.city.end().await;
 }
