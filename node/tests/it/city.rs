@@ -1,5 +1,8 @@
-//! Starts a city for a test: three nodes in this process, on this machine's loopback address, with
-//! a folder of their own.
+//! Starts a city for a test: nodes in this process, on this machine's loopback address, with a
+//! folder of their own.
+//!
+//! A city has one node unless its test asks for three, or `FD_TEST_NODES=3` is set. The numbers 1, 2
+//! and 3 all reach a single node, so that a test is the same for both.
 
 use crate::catch_up::Registration;
 use crate::clock::{TestClock, TokenRenewal};
@@ -32,6 +35,15 @@ pub(crate) struct CitySetup {
     pub(crate) files: Vec<(&'static str, String)>,
     /// Clock of the nodes. By default that of the test.
     pub(crate) clock: TestClock,
+    /// True if the test is about several nodes.
+    pub(crate) has_three_nodes: bool,
+}
+
+impl CitySetup {
+    /// Returns the same settings for a city of three nodes.
+    pub(crate) fn on_three_nodes(&self) -> Self {
+        Self { has_three_nodes: true, ..self.clone() }
+    }
 }
 
 /// A node of a test city.
@@ -47,7 +59,7 @@ impl TestNode {
     }
 }
 
-/// A running city of three nodes.
+/// A running city.
 pub(crate) struct TestCity {
     dir: TempDir,
     nodes: Vec<Option<TestNode>>,
@@ -60,14 +72,22 @@ pub(crate) struct TestCity {
 }
 
 impl TestCity {
-    /// Starts three nodes and waits until they are ready.
+    /// Starts a city and waits until it is ready.
     pub(crate) async fn start() -> Self {
         Self::start_as(&CitySetup::default()).await
     }
 
-    /// Starts three nodes with these settings and waits until they are ready.
+    /// Starts a city of three nodes and waits until it is ready.
+    pub(crate) async fn start_three() -> Self {
+        Self::start_as(&CitySetup::default().on_three_nodes()).await
+    }
+
+    /// Starts a city with these settings and waits until it is ready.
     pub(crate) async fn start_as(setup: &CitySetup) -> Self {
         let mut city = Self::prepare(setup);
+        if !setup.has_three_nodes && std::env::var("FD_TEST_NODES").as_deref() != Ok("3") {
+            city = city.only_first();
+        }
         city.start_all().await;
         city
     }

@@ -1,5 +1,5 @@
-//! Integration tests: a whole city in one process, with three nodes, real sockets, and people who
-//! send HTTP requests.
+//! Integration tests: a whole city in one process, with real sockets, and people who send
+//! HTTP requests.
 #![allow(clippy::unwrap_used)] // tests may panic
 
 mod accounts;

@@ -47,7 +47,7 @@ pub(super) fn other_than(code: &str) -> &'static str {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn one_time_code_is_valid_on_all_nodes_and_wrong_guesses_are_counted_together() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let ana = city.somebody().await;
     let good = code(&city, &founder, 2, &ana.login, "log_in").await;
@@ -79,7 +79,7 @@ async fn one_time_code_is_valid_on_all_nodes_and_wrong_guesses_are_counted_toget
 
 #[tokio::test(flavor = "multi_thread")]
 async fn one_time_code_creates_an_account_or_sets_a_new_password() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let login = "zoe@example.org";
     let good = code(&city, &founder, 1, login, "sign_up").await;
@@ -116,7 +116,7 @@ async fn one_time_code_creates_an_account_or_sets_a_new_password() {
 /// they were sent to.
 #[tokio::test(flavor = "multi_thread")]
 async fn wrong_passwords_on_all_nodes_are_counted_together() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let ana = city.somebody().await;
     let body = |password: &str| json!({"login": ana.login, "password": password});
     for node in [1, 2, 3, 1, 2, 3, 1, 2, 3, 1] {

@@ -17,9 +17,13 @@ const HOUSE: &str = "+34911000001";
 
 /// Starts a city that sends its messages to this fake provider.
 async fn city(relay: &Relay) -> (TestCity, CitySetup) {
-    let files = vec![("token", TOKEN.to_owned())];
-    let setup = CitySetup { tables: relay.tables(), files, ..CitySetup::default() };
+    let setup = setup_for(relay);
     (TestCity::start_as(&setup).await, setup)
+}
+
+fn setup_for(relay: &Relay) -> CitySetup {
+    let files = vec![("token", TOKEN.to_owned())];
+    CitySetup { tables: relay.tables(), files, ..CitySetup::default() }
 }
 
 /// Registers a person's device for push messages. `token` is its address at the provider.
@@ -53,7 +57,8 @@ fn said(messages: &[Message], channel: &str, to: &str) -> Vec<String> {
 #[tokio::test(flavor = "multi_thread")]
 async fn each_reminder_is_sent_once_even_if_the_leader_changes() {
     let relay = Relay::start().await;
-    let (mut city, setup) = city(&relay).await;
+    let setup = setup_for(&relay).on_three_nodes();
+    let mut city = TestCity::start_as(&setup).await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let ana = city.somebody().await;

@@ -31,7 +31,7 @@ async fn log_in(city: &TestCity, node: usize, login: &str, password: &str, devic
 
 #[tokio::test(flavor = "multi_thread")]
 async fn ended_session_is_rejected_on_every_node() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let ana = city.somebody().await;
     let phone = log_in(&city, 1, &ana.login, PASSWORD, "phone").await;
     let desk = log_in(&city, 2, &ana.login, PASSWORD, "desk").await;
@@ -68,7 +68,7 @@ async fn ended_session_is_rejected_on_every_node() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn new_password_ends_all_other_sessions() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let ana = city.somebody().await;
     let phone = log_in(&city, 1, &ana.login, PASSWORD, "phone").await;
     let own = city.at(2).with(&phone.access);
@@ -98,7 +98,7 @@ async fn new_password_ends_all_other_sessions() {
 /// stolen, and the session ends. A forged token does not end the session.
 #[tokio::test(flavor = "multi_thread")]
 async fn reuse_of_a_replaced_refresh_token_ends_its_session_on_every_node() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let ana = city.somebody().await;
     let first = log_in(&city, 1, &ana.login, PASSWORD, "phone").await;
     let mut last = log_in(&city, 1, &ana.login, PASSWORD, "desk").await;

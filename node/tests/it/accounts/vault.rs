@@ -166,7 +166,7 @@ pub(crate) fn is_in_clear_nowhere(dir: &Path) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn data_of_an_erased_person_cannot_be_decrypted() {
-    let mut city = TestCity::start().await;
+    let mut city = TestCity::start_three().await;
     let founder = city.founder().await;
     let it = somebody_with_words(&city, &founder).await;
     // From here on, the state, its snapshots and a backup contain the encrypted data.
@@ -222,7 +222,7 @@ async fn data_of_an_erased_person_cannot_be_decrypted() {
 async fn ratings_and_appeals_are_erased_with_their_author() {
     const REVIEW: &str = "my aunt Jacana liked it";
     const APPEAL: &str = "it was my cousin Caracara";
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Ramen Bar").await;
     let ana = city.somebody().await;
@@ -268,7 +268,7 @@ async fn ratings_and_appeals_are_erased_with_their_author() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn person_who_returns_after_erasure_gets_a_new_account() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let signup = json!({"name": "Ana", "phone": "+34611000111", "password": PASSWORD});
     let first = city.at(1).post("/signup", signup.clone()).await.ok(201);
     let own = city.at(3).with(first["access_token"].as_str().unwrap());
@@ -304,7 +304,7 @@ async fn lost_encryption_keys_are_restored_from_other_nodes() {
         secrets: "vault_keys = [\"city\", \"new\"]".to_owned(),
         ..CitySetup::default()
     };
-    let mut city = TestCity::start_as(&setup).await;
+    let mut city = TestCity::start_as(&setup.on_three_nodes()).await;
     let ana = city.somebody().await;
     assert_eq!(city.by(1, &ana).get("/v1/me").await.ok(200)["name"], "Ana");
     let key = newest_key(&city, 1);

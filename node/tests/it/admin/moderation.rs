@@ -33,7 +33,7 @@ async fn place_with(
 /// As soon as a ban is confirmed, the person cannot write anything at any node.
 #[tokio::test(flavor = "multi_thread")]
 async fn banned_person_cannot_write_at_any_node() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let courier = city.courier(&founder).await;
@@ -64,7 +64,7 @@ async fn banned_person_cannot_write_at_any_node() {
 /// accepted yet is rejected.
 #[tokio::test(flavor = "multi_thread")]
 async fn banned_restaurant_is_hidden_on_every_node() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let (kitchen, other) =
         (city.kitchen(&founder, "Casa Marisol").await, city.kitchen(&founder, "Noodle Bar").await);

@@ -28,7 +28,7 @@ async fn with_role(city: &TestCity, founder: &TestPerson, role: &str) -> TestPer
 /// They must write an entry for the audit chain before they start.
 #[tokio::test(flavor = "multi_thread")]
 async fn support_staff_cannot_change_nodes_and_changes_by_operators_are_audited() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let support = with_role(&city, &founder, "support").await;
     let cluster = "/v1/admin/cluster";

@@ -21,7 +21,7 @@ async fn owing(stripe: &FakeStripe, mut setup: CitySetup) -> (TestCity, Business
 #[tokio::test(flavor = "multi_thread")]
 async fn lost_answer_killed_leader_and_a_retry_after_25_hours_give_one_transfer() {
     let (stripe, setup) = (FakeStripe::start().await, CitySetup::default());
-    let (mut city, business, _) = owing(&stripe, setup.clone()).await;
+    let (mut city, business, _) = owing(&stripe, setup.on_three_nodes()).await;
     city.make_leader(2, &city.founder().await).await;
     stripe.trouble("transfers", &[StripeFault::Done]);
     let run = business.run("keep_cash=true").await;
@@ -69,7 +69,7 @@ async fn refused_transfer_waits_or_fails_and_only_a_new_attempt_has_a_new_key() 
 async fn nothing_leaves_before_the_backup_has_the_run() {
     let (stripe, (_place, mut setup)) = (FakeStripe::start().await, place());
     setup.tables = setup.tables.replace("every_s = 1", "every_s = 3600");
-    let (city, business, _) = owing(&stripe, setup).await;
+    let (city, business, _) = owing(&stripe, setup.on_three_nodes()).await;
     for (owner, iban) in [("company", IBANS[0]), (&business.courier.courier_id, IBANS[1])] {
         business.set_bank(owner, "Holder", iban).await.ok(200);
     }
@@ -88,7 +88,7 @@ async fn nothing_leaves_before_the_backup_has_the_run() {
 #[tokio::test(flavor = "multi_thread")]
 async fn city_that_is_restored_to_before_a_run_does_not_transfer_again() {
     let (stripe, (_place, setup)) = (FakeStripe::start().await, place());
-    let (mut city, mut business, casa) = owing(&stripe, setup).await;
+    let (mut city, mut business, casa) = owing(&stripe, setup.on_three_nodes()).await;
     let founder = city.founder().await;
     make_base(&city, 1, &founder).await;
     let before = business.desk.get("/v1/admin/payouts").await.index();
@@ -123,7 +123,7 @@ async fn city_that_is_restored_to_before_a_run_does_not_transfer_again() {
 #[tokio::test(flavor = "multi_thread")]
 async fn refused_transfer_that_was_paid_by_bank_is_not_sent_after_a_restore() {
     let (stripe, (_place, setup)) = (FakeStripe::start().await, place());
-    let (mut city, mut business, _) = owing(&stripe, setup).await;
+    let (mut city, mut business, _) = owing(&stripe, setup.on_three_nodes()).await;
     let founder = city.founder().await;
     make_base(&city, 1, &founder).await;
     stripe.refuse_transfers(Some("balance_insufficient"));

@@ -27,7 +27,7 @@ async fn papers_are_equal_on_all_nodes_and_names_stay_text_in_pdf_csv_and_xml() 
         output(&qpdf, &["--check"], pdf, &[]);
         output(&pdftotext, &["-raw"], pdf, &["-"]).split_whitespace().collect::<Vec<_>>().join(" ")
     };
-    let (city, business, _) = Business::start(&CitySetup::default()).await;
+    let (city, business, _) = Business::start(&CitySetup::default().on_three_nodes()).await;
     let (founder, desk) = (city.founder().await, &business.desk);
     let odd = business.restaurant(&city, &founder, NAME).await;
     let receipt = |id: &str| format!("/v1/order/{id}/receipt.pdf");

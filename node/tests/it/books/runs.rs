@@ -53,7 +53,7 @@ async fn bank_account_is_checked_needs_a_fresh_login_and_holds_payouts_if_it_is_
 
 #[tokio::test(flavor = "multi_thread")]
 async fn runs_at_once_pay_once_and_an_owner_follows_an_order_to_its_payout() {
-    let (city, business, casa) = Business::start(&CitySetup::default()).await;
+    let (city, business, casa) = Business::start(&CitySetup::default().on_three_nodes()).await;
     let (founder, desk) = (city.founder().await, &business.desk);
     let rival = business.restaurant(&city, &founder, "Rival").await;
     let id = business.sell(&casa, &[("meal", 2)], card()).await;
@@ -134,7 +134,7 @@ async fn runs_at_once_pay_once_and_an_owner_follows_an_order_to_its_payout() {
 #[tokio::test(flavor = "multi_thread")]
 async fn restored_city_warns_of_its_file_and_numbers_papers_in_a_new_series() {
     let (_place, setup) = place();
-    let (mut city, mut business, casa) = Business::start(&setup).await;
+    let (mut city, mut business, casa) = Business::start(&setup.on_three_nodes()).await;
     let founder = city.founder().await;
     let id = business.sell(&casa, &[("meal", 2)], card()).await;
     for (owner, iban) in [("company", IBANS[0]), (&casa.kitchen.id, IBANS[1])] {

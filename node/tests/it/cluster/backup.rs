@@ -88,7 +88,7 @@ async fn quiet_base(city: &TestCity, founder: &TestPerson) -> (u64, Value) {
 async fn state_is_backed_up_again_after_the_configured_number_of_log_entries() {
     let (_place, mut setup) = place();
     setup.tables += "base_every_entries = 10\n";
-    let city = TestCity::start_as(&setup).await;
+    let city = TestCity::start_as(&setup.on_three_nodes()).await;
     let founder = city.founder().await;
     let first = make_base(&city, city.leader().await % 3 + 1, &founder).await;
     until("a later state is backed up", async || {
@@ -103,7 +103,7 @@ async fn state_is_backed_up_again_after_the_configured_number_of_log_entries() {
 #[tokio::test(flavor = "multi_thread")]
 async fn city_is_backed_up_during_orders_and_restored_on_new_machines() {
     let (_place, setup) = place();
-    let mut city = TestCity::start_as(&setup).await;
+    let mut city = TestCity::start_as(&setup.on_three_nodes()).await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Ramen Bar").await;
     let (ana, bea) = (city.somebody().await, city.somebody().await);
@@ -159,7 +159,7 @@ async fn city_is_backed_up_during_orders_and_restored_on_new_machines() {
 #[tokio::test(flavor = "multi_thread")]
 async fn erased_person_stays_erased_when_an_earlier_moment_is_restored() {
     let (_place, setup) = place();
-    let mut city = TestCity::start_as(&setup).await;
+    let mut city = TestCity::start_as(&setup.on_three_nodes()).await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Ramen Bar").await;
     let (ana, leaving) = (city.somebody().await, city.somebody().await);
@@ -209,7 +209,7 @@ fn cut_off(backup: &Path) {
 #[tokio::test(flavor = "multi_thread")]
 async fn backup_that_is_damaged_or_from_another_city_is_refused_with_a_clear_message() {
     let (place, setup) = place();
-    let mut city = TestCity::start_as(&setup).await;
+    let mut city = TestCity::start_as(&setup.on_three_nodes()).await;
     let founder = city.founder().await;
     let index = make_base(&city, 1, &founder).await;
     city.somebody().await;

@@ -24,7 +24,7 @@ async fn missing(city: &TestCity, node: usize) -> Option<String> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn node_with_wrong_secrets_does_not_start_or_is_not_ready() {
-    let mut city = TestCity::start_as(&setup()).await;
+    let mut city = TestCity::start_as(&setup().on_three_nodes()).await;
     let ana = city.somebody().await;
     let other = other_key(&city);
     let good = city.config(2).secrets.clone();
@@ -66,7 +66,7 @@ async fn node_with_wrong_secrets_does_not_start_or_is_not_ready() {
 /// A new node has no data yet to check its secrets with when it starts.
 #[tokio::test(flavor = "multi_thread")]
 async fn new_node_detects_wrong_secrets_when_it_joins_the_city() {
-    let city = TestCity::start_as(&setup()).await;
+    let city = TestCity::start_as(&setup().on_three_nodes()).await;
     let founder = city.founder().await;
     let mut config = city.config(3).clone();
     // The next ports are also reserved for this city.
@@ -97,7 +97,7 @@ async fn new_node_detects_wrong_secrets_when_it_joins_the_city() {
 /// must also return the status of the others.
 #[tokio::test(flavor = "multi_thread")]
 async fn every_node_returns_the_status_of_the_other_nodes() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let leader = city.leader().await;
     let follower = leader % 3 + 1;

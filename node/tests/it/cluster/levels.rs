@@ -72,7 +72,8 @@ async fn same_state(city: &TestCity, founder: &TestPerson) {
 #[tokio::test(flavor = "multi_thread")]
 async fn city_is_upgraded_on_one_node_after_another() {
     let tables = "[upgrade]\nsoak_s = 0\nnewest_level = 1\n".to_owned();
-    let mut city = TestCity::start_as(&CitySetup { tables, ..CitySetup::default() }).await;
+    let mut city =
+        TestCity::start_as(&CitySetup { tables, ..CitySetup::default() }.on_three_nodes()).await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let ana = city.somebody().await;
@@ -140,7 +141,7 @@ async fn city_is_upgraded_on_one_node_after_another() {
 /// No node of a new city has run an older release, so there is nothing to go back to.
 #[tokio::test(flavor = "multi_thread")]
 async fn new_city_starts_at_the_newest_feature_level() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     assert_eq!(level(&city, 1, &founder).await["level"], NEWEST);
     // A repeated request to raise the level changes nothing.

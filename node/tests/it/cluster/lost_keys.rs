@@ -114,7 +114,7 @@ async fn people_order_again_after_a_restore_without_their_keys() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn key_that_any_node_has_or_has_destroyed_is_not_replaced() {
-    let mut city = TestCity::start().await;
+    let mut city = TestCity::start_three().await;
     let founder = city.founder().await;
     let (kept, gone) = (city.somebody().await, city.somebody().await);
     city.by(3, &gone).get("/v1/me").await.ok(200);

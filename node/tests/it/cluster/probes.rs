@@ -31,7 +31,7 @@ const CORE_ROUTES: [(&str, &str); 13] = [
 
 #[tokio::test(flavor = "multi_thread")]
 async fn node_with_a_wrong_clock_says_so_at_ready_and_in_its_metrics() {
-    let (mut city, clock) = (TestCity::start().await, TestClock::separate());
+    let (mut city, clock) = (TestCity::start_three().await, TestClock::separate());
     city.stop_node(3).await;
     clock.forward(Duration::from_secs(2 * 3_600));
     city.try_start_node_with(3, &clock).await.unwrap();
@@ -51,7 +51,7 @@ async fn node_with_a_wrong_clock_says_so_at_ready_and_in_its_metrics() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn health_and_metrics_are_reported_and_all_documented_routes_exist() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     for node in 1..=3 {
         let health = city.at(node).get("/health").await.ok(200);
         assert_eq!((&health["ready"], &health["search"]), (&json!(true), &json!("ready")));
@@ -88,7 +88,7 @@ async fn health_and_metrics_are_reported_and_all_documented_routes_exist() {
 #[tokio::test(flavor = "multi_thread")]
 async fn promtool_accepts_the_metrics() {
     let Some(promtool) = test_needs::program("promtool") else { return };
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let leader = city.leader().await;
     // Metrics of requests have no values before the first one.
     city.at(leader).get("/health").await.ok(200);
@@ -136,7 +136,7 @@ async fn every_metric_is_explained(city: &TestCity) {
 /// compute the hash after the same log entry.
 #[tokio::test(flavor = "multi_thread")]
 async fn nodes_compare_their_state_after_the_same_log_entry_during_orders() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let ana = city.somebody().await;
@@ -214,7 +214,7 @@ async fn the_document(city: &TestCity) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn request_ids_menu_versions_event_feed_and_audit_chain_are_consistent() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let ana = city.somebody().await;

@@ -5,7 +5,7 @@ use tokio::net::TcpStream;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn restarting_node_refuses_connections_until_it_can_answer() {
-    let mut city = TestCity::start().await;
+    let mut city = TestCity::start_three().await;
     city.stop_node(3).await;
     let address = city.config(3).node.http_listen;
     let accepted = until("the port accepts", async || TcpStream::connect(address).await.ok());

@@ -16,7 +16,7 @@ use std::process::Command;
 #[tokio::test(flavor = "multi_thread")]
 async fn restore_to_a_random_log_entry_gives_the_state_hash_that_a_node_had_at_that_entry() {
     let (place, setup) = place();
-    let mut city = TestCity::start_as(&setup).await;
+    let mut city = TestCity::start_as(&setup.on_three_nodes()).await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Ramen Bar").await;
     make_base(&city, 1, &founder).await;
@@ -51,7 +51,7 @@ async fn restore_to_a_random_log_entry_gives_the_state_hash_that_a_node_had_at_t
 #[tokio::test(flavor = "multi_thread")]
 async fn restore_to_a_time_has_the_orders_up_to_that_time() {
     let (_place, setup) = place();
-    let mut city = TestCity::start_as(&setup).await;
+    let mut city = TestCity::start_as(&setup.on_three_nodes()).await;
     let founder = city.founder().await;
     let (kitchen, ana) = (city.kitchen(&founder, "Ramen Bar").await, city.somebody().await);
     make_base(&city, 1, &founder).await;
@@ -76,7 +76,8 @@ async fn restore_to_a_time_has_the_orders_up_to_that_time() {
 async fn restored_city_calls_no_webhook_until_it_is_opened() {
     let (_place, mut setup) = place();
     setup.tables += "[webhooks]\nplain_on_loopback = true\n";
-    let (mut city, receiver) = (TestCity::start_as(&setup).await, Receiver::start().await);
+    let (mut city, receiver) =
+        (TestCity::start_as(&setup.on_three_nodes()).await, Receiver::start().await);
     let (founder, eve) = (city.founder().await, city.somebody().await);
     make_base(&city, 1, &founder).await;
     let hook = json!({"url": receiver.url("/bans"), "types": ["account.banned"]});
@@ -112,7 +113,7 @@ pub(crate) async fn keys_backed_up(city: &TestCity, node: usize, founder: &TestP
 #[tokio::test(flavor = "multi_thread")]
 async fn restore_to_a_time_before_an_erasure_does_not_bring_the_person_back() {
     let (place, setup) = place();
-    let mut city = TestCity::start_as(&setup).await;
+    let mut city = TestCity::start_as(&setup.on_three_nodes()).await;
     let founder = city.founder().await;
     let leaving = somebody_with_words(&city, &founder).await;
     let (kitchen, ana) = (city.kitchen(&founder, "Sushi Bar").await, city.somebody().await);
@@ -150,7 +151,7 @@ async fn restore_to_a_time_before_an_erasure_does_not_bring_the_person_back() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn city_is_restored_from_the_newest_intact_snapshot_if_log_and_state_are_lost() {
-    let mut city = TestCity::start().await;
+    let mut city = TestCity::start_three().await;
     let founder = city.founder().await;
     let (kitchen, ana) = (city.kitchen(&founder, "Ramen Bar").await, city.somebody().await);
     let mut orders = Vec::new();
@@ -209,7 +210,7 @@ async fn city_is_restored_from_the_newest_intact_snapshot_if_log_and_state_are_l
 
 #[tokio::test(flavor = "multi_thread")]
 async fn node_with_wrong_data_is_repaired_once_and_exits_with_code_78_if_it_recurs() {
-    let mut city = TestCity::start().await;
+    let mut city = TestCity::start_three().await;
     let founder = city.founder().await;
     let (kitchen, ana) = (city.kitchen(&founder, "Ramen Bar").await, city.somebody().await);
     city.stop_node(3).await;
@@ -245,7 +246,7 @@ async fn node_with_wrong_data_is_repaired_once_and_exits_with_code_78_if_it_recu
 #[tokio::test(flavor = "multi_thread")]
 async fn wiped_nodes_do_not_create_a_new_city_while_a_backup_of_data_or_keys_exists() {
     let (place, setup) = place();
-    let mut city = TestCity::start_as(&setup).await;
+    let mut city = TestCity::start_as(&setup.on_three_nodes()).await;
     let founder = city.founder().await;
     let index = make_base(&city, 1, &founder).await;
     shipped(&city, &founder, index).await;

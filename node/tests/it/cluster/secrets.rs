@@ -131,7 +131,8 @@ async fn a_life(city: &TestCity) -> Vec<String> {
 async fn logs_contain_no_confidential_data() {
     let logged = CapturedLog::begin();
     let tables = "[webhooks]\nplain_on_loopback = true".to_owned();
-    let city = TestCity::start_as(&CitySetup { tables, ..CitySetup::default() }).await;
+    let city =
+        TestCity::start_as(&CitySetup { tables, ..CitySetup::default() }.on_three_nodes()).await;
     let told = a_life(&city).await;
     city.end().await;
 

@@ -65,7 +65,7 @@ async fn show(city: &TestCity, by: &TestPerson, id: &str) -> Value {
 /// it must be rejected.
 #[tokio::test(flavor = "multi_thread")]
 async fn delivery_accepted_by_twenty_couriers_is_given_to_one() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let ana = city.somebody().await;

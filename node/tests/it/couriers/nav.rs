@@ -48,7 +48,8 @@ async fn node_returns_routes_from_its_road_map_and_estimates_if_the_map_file_is_
     let (file, bytes) = (dir.path().join("town.roads"), roads_file());
     std::fs::write(&file, &bytes).unwrap();
     let tables = format!("[map]\nroads = \"{}\"", file.display());
-    let mut city = TestCity::start_as(&CitySetup { tables, ..CitySetup::default() }).await;
+    let mut city =
+        TestCity::start_as(&CitySetup { tables, ..CitySetup::default() }.on_three_nodes()).await;
     let person = city.somebody().await;
     for node in 1..=3 {
         wait_for_metric(&city, node, "\nfd_roads_loaded 1").await;

@@ -46,7 +46,7 @@ fn field<'a>(stops: &'a Value, name: &str) -> Vec<&'a str> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn every_node_shows_a_couriers_route_with_two_orders_and_why_the_courier_was_chosen() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let (ana, courier) = (city.somebody().await, city.courier(&founder).await);
@@ -83,7 +83,7 @@ async fn every_node_shows_a_couriers_route_with_two_orders_and_why_the_courier_w
 
 #[tokio::test(flavor = "multi_thread")]
 async fn order_that_is_ready_much_later_is_planned_and_its_courier_is_told_where_to_wait() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let (ana, courier) = (city.somebody().await, city.courier(&founder).await);

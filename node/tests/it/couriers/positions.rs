@@ -90,7 +90,7 @@ async fn is_shown_everywhere(city: &TestCity, courier: &TestCourier, position: P
 
 #[tokio::test(flavor = "multi_thread")]
 async fn binary_and_json_positions_reach_every_node_and_return_to_a_restarted_one() {
-    let mut city = TestCity::start().await;
+    let mut city = TestCity::start_three().await;
     let courier = city.courier(&city.founder().await).await;
     let mut socket = app(&city, 3, &courier).await;
     socket.send_bytes(track(1, &[(0, north(0)), (500, north(3))])).await;

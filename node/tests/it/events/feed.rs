@@ -99,7 +99,7 @@ async fn everybody_gets_only_the_events_that_concern_them() {
 /// A subscriber of the event feed reconnects to another node and gets each event once, in order.
 #[tokio::test(flavor = "multi_thread")]
 async fn event_subscriber_continues_at_another_node_without_gaps() {
-    let mut city = TestCity::start().await;
+    let mut city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let (ana, eve) = (city.somebody().await, city.somebody().await);
@@ -158,7 +158,7 @@ async fn event_subscriber_continues_at_another_node_without_gaps() {
 /// banned or logs out, or if the node stops.
 #[tokio::test(flavor = "multi_thread")]
 async fn event_stream_ends_after_a_ban_a_logout_or_the_stop_of_its_node() {
-    let mut city = TestCity::start().await;
+    let mut city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let (ana, eve) = (city.somebody().await, city.somebody().await);
@@ -281,7 +281,7 @@ async fn waiting_request_for_events_is_answered_as_soon_as_there_are_some() {
 #[tokio::test(flavor = "multi_thread")]
 async fn feed_cursor_whose_events_were_already_deleted_is_rejected() {
     let setup = CitySetup { tables: "[feed]\nkeep_days = 1\n".to_owned(), ..CitySetup::default() };
-    let mut city = TestCity::start_as(&setup).await;
+    let mut city = TestCity::start_as(&setup.on_three_nodes()).await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let ana = city.somebody().await;

@@ -22,7 +22,7 @@ async fn key_for(
 
 #[tokio::test(flavor = "multi_thread")]
 async fn api_key_is_valid_on_every_node_until_it_is_revoked() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let (casa, other) = (city.kitchen(&founder, "Casa").await, city.kitchen(&founder, "Due").await);
     let made = key_for(&city, &founder, &casa).await;
@@ -102,7 +102,7 @@ async fn api_key_is_shown_once_and_has_its_own_rate_limit() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn granting_the_operator_role_needs_two_operators_and_takes_effect_on_every_node() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let (sam, tom) = (city.somebody().await, city.somebody().await);
     let role_of = |who: &crate::people::TestPerson| format!("/v1/admin/roles/{}", who.account_id);
@@ -137,7 +137,7 @@ async fn granting_the_operator_role_needs_two_operators_and_takes_effect_on_ever
 /// returns no private data, except for the status of an order.
 #[tokio::test(flavor = "multi_thread")]
 async fn isolated_node_shows_only_the_status_of_an_order() {
-    let mut city = TestCity::start().await;
+    let mut city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa").await;
     let ana = city.somebody().await;

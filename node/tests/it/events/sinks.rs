@@ -89,7 +89,7 @@ async fn events_deleted_before_publishing_are_reported_to_the_broker() {
     let Some(mut broker) = Broker::start(dir.path().to_owned()).await else { return };
     let tables = tables(&broker) + "\n[feed]\nkeep_days = 1";
     let setup = CitySetup { tables, ..CitySetup::default() };
-    let city = TestCity::start_as(&setup).await;
+    let city = TestCity::start_as(&setup.on_three_nodes()).await;
     let founder = city.founder().await;
     let first = stream_is_the_feed(&city, &broker, &founder.token).await as u64;
     broker.kill();
@@ -137,8 +137,10 @@ async fn nats_stream_that_deletes_events_after_reading_is_rejected() {
         ..Default::default()
     };
     broker.jetstream().await.create_stream(forgetful).await.unwrap();
-    let city =
-        TestCity::start_as(&CitySetup { tables: tables(&broker), ..CitySetup::default() }).await;
+    let city = TestCity::start_as(
+        &CitySetup { tables: tables(&broker), ..CitySetup::default() }.on_three_nodes(),
+    )
+    .await;
     city.somebody().await;
     until("the leader has refused it twice", async || {
         let metrics = city.at(city.leader().await).get("/metrics").await.text();
@@ -165,7 +167,8 @@ async fn nats_stream_contains_the_same_events_as_the_feed_after_failures() {
     let dir = tempfile::tempdir().unwrap();
     let Some(mut broker) = Broker::start(dir.path().to_owned()).await else { return };
     let tables = tables(&broker);
-    let mut city = TestCity::start_as(&CitySetup { tables, ..CitySetup::default() }).await;
+    let mut city =
+        TestCity::start_as(&CitySetup { tables, ..CitySetup::default() }.on_three_nodes()).await;
     let founder = city.founder().await;
     city.kitchen(&founder, "Casa Marisol").await;
     let first = stream_is_the_feed(&city, &broker, &founder.token).await;

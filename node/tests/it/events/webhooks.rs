@@ -501,7 +501,7 @@ async fn webhook_request_without_an_answer_times_out() {
 /// The leader stops while it sends events to a webhook. The receiver gets all events, in order.
 #[tokio::test(flavor = "multi_thread")]
 async fn next_leader_continues_a_webhook_where_the_last_one_stopped() {
-    let mut city = TestCity::start_as(&plain()).await;
+    let mut city = TestCity::start_as(&plain().on_three_nodes()).await;
     let founder = city.founder().await;
     let receiver = Receiver::start().await;
     receiver.answers(ReceiverReply::Slowly(Duration::from_millis(40)));

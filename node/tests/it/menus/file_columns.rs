@@ -96,7 +96,7 @@ async fn differences(api: &Api, path: &str, step: &str) -> Vec<String> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn columns_about_price_safety_and_availability_are_read_or_reported() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let operator = city.by(city.leader().await, &city.founder().await);
     let taxes =
         json!({"included": true, "classes": {"standard": 210_000, "reduced": 100_000, "bread": 0}});

@@ -235,7 +235,7 @@ async fn one_price(operator: &Api, dishes: [(&str, &str); 2]) -> [Duration; 2] {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn price_change_is_as_fast_in_a_long_menu_as_in_a_short_one() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let staff = city.by(city.leader().await, &kitchen.staff);
@@ -267,7 +267,7 @@ async fn price_change_is_as_fast_in_a_long_menu_as_in_a_short_one() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn pictures_are_the_same_on_every_node_and_private_ones_need_permission() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Noodle Bar").await;
     let staff = city.by(1, &kitchen.staff);

@@ -42,7 +42,7 @@ fn soon(ms: i64) -> String {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn last_dish_is_sold_once_to_a_hundred_buyers() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let buyers = join_all((0..10).map(|_| city.somebody())).await;
@@ -78,7 +78,7 @@ async fn last_dish_is_sold_once_to_a_hundred_buyers() {
 #[tokio::test(flavor = "multi_thread")]
 async fn sold_out_dish_becomes_available_once_even_if_the_leader_changes() {
     let setup = CitySetup::default();
-    let mut city = TestCity::start_as(&setup).await;
+    let mut city = TestCity::start_as(&setup.on_three_nodes()).await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Noodle Bar").await;
     let ana = city.somebody().await;
@@ -114,7 +114,7 @@ async fn sold_out_dish_becomes_available_once_even_if_the_leader_changes() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn stock_of_a_rejected_order_is_released_after_a_change_of_leader() {
-    let mut city = TestCity::start().await;
+    let mut city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let (ana, ben) = (city.somebody().await, city.somebody().await);

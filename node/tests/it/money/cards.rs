@@ -9,16 +9,23 @@ use serde_json::{Value, json};
 use std::path::PathBuf;
 
 async fn open() -> (FakeStripe, PaymentCity) {
+    open_as(CitySetup::default()).await
+}
+
+async fn open_on_three_nodes() -> (FakeStripe, PaymentCity) {
+    open_as(CitySetup::default().on_three_nodes()).await
+}
+
+async fn open_as(setup: CitySetup) -> (FakeStripe, PaymentCity) {
     let stripe = FakeStripe::start().await;
-    let setup =
-        CitySetup { tables: stripe.tables(), files: stripe.files(), ..CitySetup::default() };
+    let setup = CitySetup { tables: stripe.tables(), files: stripe.files(), ..setup };
     let paying = PaymentCity::open(&setup).await;
     (stripe, paying)
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn saved_card_can_pay_several_orders_but_only_for_its_owner() {
-    let (stripe, paying) = open().await;
+    let (stripe, paying) = open_on_three_nodes().await;
     let (card, other) = (stripe.card(Bank::Pays), stripe.card(Bank::Pays));
     let first = paying.place(1, "first", &card).await;
     paying.hand_over(&first).await;
@@ -262,7 +269,7 @@ async fn secret_for_confirming_a_payment_is_shown_only_to_its_customer() {
 /// compared with the city's payments.
 #[tokio::test(flavor = "multi_thread")]
 async fn secret_for_confirming_a_payment_is_in_no_file_and_every_node_can_fetch_it() {
-    let (stripe, mut paying) = open().await;
+    let (stripe, mut paying) = open_on_three_nodes().await;
     let id = paying.place(1, "k", &stripe.card(Bank::Asks)).await;
     paying.order_is(&id, "payment_state", "action_required").await;
     let intent = stripe.intent(&id);
@@ -288,7 +295,7 @@ async fn secret_for_confirming_a_payment_is_in_no_file_and_every_node_can_fetch_
 /// so it does not know her id at Stripe.
 #[tokio::test(flavor = "multi_thread")]
 async fn account_deleted_right_after_paying_is_also_deleted_at_stripe() {
-    let (stripe, paying) = open().await;
+    let (stripe, paying) = open_on_three_nodes().await;
     let id = paying.place(1, "k", &stripe.card(Bank::Pays)).await;
     paying.hand_over(&id).await;
     paying.order_is(&id, "payment_state", "captured").await;

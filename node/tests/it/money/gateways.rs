@@ -122,7 +122,7 @@ pub(crate) fn payment_of(order_id: &str) -> String {
     PaymentId::of(order_id.parse::<OrderId>().unwrap(), 1).to_string()
 }
 
-async fn sandboxed(clock: &TestClock, reconcile_s: u32) -> (Sandbox, PaymentCity, TempDir) {
+async fn sandboxed(setup: CitySetup, reconcile_s: u32) -> (Sandbox, PaymentCity, TempDir) {
     let dir = tempfile::tempdir().unwrap();
     let sandbox = Sandbox::start(dir.path());
     let tables = format!(
@@ -131,13 +131,7 @@ async fn sandboxed(clock: &TestClock, reconcile_s: u32) -> (Sandbox, PaymentCity
         sandbox.url
     );
     let files = vec![("webhook-secret", SECRET.to_owned())];
-    let paying = PaymentCity::open(&CitySetup {
-        tables,
-        files,
-        clock: clock.clone(),
-        ..CitySetup::default()
-    })
-    .await;
+    let paying = PaymentCity::open(&CitySetup { tables, files, ..setup }).await;
     let urls = [1, 2, 3].map(|node| format!("{}/v1/gateway/sandbox", paying.city.url(node)));
     sandbox.api().put("/settings", json!({"webhook_urls": urls})).await.ok(204);
     (sandbox, paying, dir)
@@ -150,7 +144,7 @@ fn of<'c>(charges: &'c [Value], order_id: &str) -> Vec<&'c Value> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn each_payment_is_charged_once_despite_faults_of_the_gateway() {
-    let (mut sandbox, paying, _dir) = sandboxed(&TestClock::default(), 1).await;
+    let (mut sandbox, paying, _dir) = sandboxed(CitySetup::default().on_three_nodes(), 1).await;
     let bad = json!({"lost": 150, "failed": 60, "refused": 90, "late": 200, "late_ms": 400,
         "twice": 500, "webhook_lost": 200, "webhook_late": 500});
     sandbox.faults(bad.clone()).await;
@@ -210,7 +204,7 @@ async fn each_payment_is_charged_once_despite_faults_of_the_gateway() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn payment_is_retried_until_the_gateway_is_available() {
-    let (sandbox, paying, _dir) = sandboxed(&TestClock::default(), 3_600).await;
+    let (sandbox, paying, _dir) = sandboxed(CitySetup::default().on_three_nodes(), 3_600).await;
     sandbox.faults(json!({"down_ms": 600_000})).await;
     let id = paying.place(1, "away", "tok_visa").await;
     let open = until("it is open work", async || {
@@ -249,7 +243,7 @@ async fn payment_is_retried_until_the_gateway_is_available() {
 #[tokio::test(flavor = "multi_thread")]
 async fn card_authorization_unknown_to_the_city_is_released_after_15_minutes() {
     let clock = TestClock::default();
-    let (sandbox, paying, _dir) = sandboxed(&clock, 1).await;
+    let (sandbox, paying, _dir) = sandboxed(CitySetup::default().on_three_nodes(), 1).await;
     let kept = paying.place(1, "kept", "tok_visa").await;
     paying.order_is(&kept, "state", "placed").await;
     let stray = PaymentId::derive(CityNumber(1), &[b"nobody"]).to_string();
@@ -283,7 +277,7 @@ async fn card_authorization_unknown_to_the_city_is_released_after_15_minutes() {
 /// changes.
 #[tokio::test(flavor = "multi_thread")]
 async fn payment_changes_are_found_without_webhooks() {
-    let (sandbox, paying, _dir) = sandboxed(&TestClock::default(), 1).await;
+    let (sandbox, paying, _dir) = sandboxed(CitySetup::default(), 1).await;
     sandbox.faults(json!({"webhook_lost": 1_000})).await;
     let id = paying.place(1, "disputed", "tok_visa").await;
     paying.hand_over(&id).await;
@@ -313,7 +307,7 @@ async fn payment_changes_are_found_without_webhooks() {
 /// webhook has reported the confirmation.
 #[tokio::test(flavor = "multi_thread")]
 async fn card_payment_waits_for_the_customers_confirmation() {
-    let (sandbox, paying, _dir) = sandboxed(&TestClock::default(), 3_600).await;
+    let (sandbox, paying, _dir) = sandboxed(CitySetup::default(), 3_600).await;
     let (yes, no) = (paying.place(1, "y", "tok_3ds").await, paying.place(2, "n", "tok_3ds").await);
     for (id, word) in [(&yes, true), (&no, false)] {
         paying.order_is(id, "payment_state", "action_required").await;
@@ -332,7 +326,7 @@ async fn card_payment_waits_for_the_customers_confirmation() {
 /// before an earlier one, is applied once.
 #[tokio::test(flavor = "multi_thread")]
 async fn webhooks_of_the_gateway_must_be_signed_and_may_arrive_in_any_order() {
-    let (sandbox, paying, _dir) = sandboxed(&TestClock::default(), 3_600).await;
+    let (sandbox, paying, _dir) = sandboxed(CitySetup::default().on_three_nodes(), 3_600).await;
     sandbox.faults(json!({"down_ms": 600_000, "webhook_lost": 1_000})).await;
     let id = paying.place(1, "early", "tok_visa").await;
     let mut charge = json!({"id": "ch_900", "reference": payment_of(&id), "token": "tok_visa",

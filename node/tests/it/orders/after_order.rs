@@ -76,7 +76,7 @@ fn refunds(order: &Value) -> &[Value] {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn refund_requested_at_two_nodes_is_made_once() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let ana = city.somebody().await;

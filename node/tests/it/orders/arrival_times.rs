@@ -86,7 +86,7 @@ async fn finish_orders(city: &TestCity, kitchen: &TestKitchen) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn new_orders_get_learnt_arrival_times_and_earlier_ones_keep_their_promised_time() {
-    let (mut city, kitchen, ana) = slow_on_paper(&CitySetup::default()).await;
+    let (mut city, kitchen, ana) = slow_on_paper(&CitySetup::default().on_three_nodes()).await;
     let order = for_cash(&kitchen);
     let first = city.by(1, &ana).post_keyed("/order", "first", &order).await.ok(201);
     assert_eq!(promised(&first), (STATED_MINUTES, 10));

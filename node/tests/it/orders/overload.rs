@@ -8,7 +8,7 @@ use std::time::Duration;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn new_order_is_refused_at_every_node_but_a_repeated_one_is_answered() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let (kitchen, ana) = (city.kitchen(&founder, "Ramen Ya").await, city.somebody().await);
     let body = order(&kitchen, 2);

@@ -34,7 +34,7 @@ async fn courier_stays_logged_in_after_two_idle_days_or_a_lost_answer_to_a_token
 /// The same phone number is registered at three nodes at once. This must create only one account.
 #[tokio::test(flavor = "multi_thread")]
 async fn phone_number_registered_at_three_nodes_has_one_account() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     for round in 0..5 {
         let phone = format!("+3469900000{round}");
         let sign_up = async |node: usize| {

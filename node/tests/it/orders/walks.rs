@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 /// Places an order at a node that is not the leader. It can then be read at every node.
 #[tokio::test(flavor = "multi_thread")]
 async fn order_placed_at_a_follower_can_be_read_at_every_node() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let ana = city.somebody().await;
@@ -50,7 +50,7 @@ async fn order_placed_at_a_follower_can_be_read_at_every_node() {
 /// Imports a restaurant with its menu. Its dishes are then found at every node.
 #[tokio::test(flavor = "multi_thread")]
 async fn imported_menu_is_found_on_every_node() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Noodle Bar").await;
     let place = format!("lat={}&lng={}&after={}", DOOR.0, DOOR.1, kitchen.index);
@@ -85,7 +85,7 @@ async fn imported_menu_is_found_on_every_node() {
 /// The phones of both couriers and of the customer show each step.
 #[tokio::test(flavor = "multi_thread")]
 async fn delivery_is_shown_on_the_phones_of_couriers_and_customer() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let ana = city.somebody().await;
@@ -218,7 +218,7 @@ async fn delivery_is_shown_on_the_phones_of_couriers_and_customer() {
 /// original answer.
 #[tokio::test(flavor = "multi_thread")]
 async fn city_continues_after_its_leader_stops() {
-    let mut city = TestCity::start().await;
+    let mut city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let ana = city.somebody().await;

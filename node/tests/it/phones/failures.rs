@@ -49,7 +49,7 @@ async fn hanging_endpoint_and_hanging_twilio_hold_up_no_other_message() {
     let mut setup = twilio.setup(PLAIN_PUSH);
     // No request to the endpoint ends while the test runs, so whatever arrives did not wait for one.
     setup.tables = setup.tables.replace("[notices]", "[notices]\ntimeout_ms = 60000");
-    let city = TestCity::start_as(&setup).await;
+    let city = TestCity::start_as(&setup.on_three_nodes()).await;
     let cast = Cast::of(&city, "Casa Marisol").await;
     let staff = city.by(1, &cast.kitchen.staff);
     for name in ["hangs", "tablet"] {
@@ -77,7 +77,7 @@ async fn hanging_endpoint_and_hanging_twilio_hold_up_no_other_message() {
 async fn push_has_the_required_headers_and_refusals_show_the_reason_of_the_service() {
     let (url, seen) = push_service().await;
     let setup = CitySetup { tables: PLAIN_PUSH.to_owned(), ..CitySetup::default() };
-    let city = TestCity::start_as(&setup).await;
+    let city = TestCity::start_as(&setup.on_three_nodes()).await;
     let cast = Cast::of(&city, "Casa Marisol").await;
     let (desk, staff) = (city.by(3, &cast.founder), city.by(1, &cast.kitchen.staff));
     let ana = city.by(2, &cast.ana);

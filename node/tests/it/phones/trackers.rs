@@ -149,7 +149,8 @@ fn five_hundred_buffered_points_cause_no_suspicion_and_no_arrival() {
 async fn valid_key_always_gets_200_and_ends_with_a_new_key_or_a_ban() {
     let tables =
         "[limits]\nloopback = true\nper_address = 100\nlogins_per_address = 999".to_owned();
-    let mut city = TestCity::start_as(&CitySetup { tables, ..CitySetup::default() }).await;
+    let mut city =
+        TestCity::start_as(&CitySetup { tables, ..CitySetup::default() }.on_three_nodes()).await;
     let founder = city.founder().await;
     let courier = city.courier(&founder).await;
     let (own, node) = (city.by(1, &courier.person), city.at(2));

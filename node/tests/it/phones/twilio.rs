@@ -13,8 +13,12 @@ use serde_json::json;
 use std::time::Duration;
 
 async fn start(more: &str) -> (FakeTwilio, CitySetup, TestCity, Cast) {
+    start_on(more, false).await
+}
+
+async fn start_on(more: &str, has_three_nodes: bool) -> (FakeTwilio, CitySetup, TestCity, Cast) {
     let twilio = FakeTwilio::start().await;
-    let setup = twilio.setup(more);
+    let setup = CitySetup { has_three_nodes, ..twilio.setup(more) };
     let city = TestCity::start_as(&setup).await;
     let cast = Cast::of(&city, "Casa Marisol").await;
     (twilio, setup, city, cast)
@@ -34,7 +38,7 @@ async fn gives_up_waiting(city: &TestCity, setup: &CitySetup, cast: &Cast, tries
 
 #[tokio::test(flavor = "multi_thread")]
 async fn slow_answer_and_killed_leader_give_one_text_message_each() {
-    let (twilio, setup, mut city, cast) = start("").await;
+    let (twilio, setup, mut city, cast) = start_on("", true).await;
     twilio.reacts([
         Reaction::Takes(Duration::from_secs(4)),
         Reaction::Takes(Duration::from_secs(600)),
@@ -93,7 +97,7 @@ async fn message_with_an_unknown_result_is_repeated_only_if_it_is_missing_and_ur
 
 #[tokio::test(flavor = "multi_thread")]
 async fn overload_and_a_wrong_token_are_retried_and_other_refusals_show_their_code() {
-    let (twilio, setup, city, cast) = start("").await;
+    let (twilio, setup, city, cast) = start_on("", true).await;
     twilio.reacts([Reaction::Refuses(429, 20_429), Reaction::Refuses(401, 20_003)]);
     cast.answered(&city, "rejected").await;
     for (tries, wait_s) in [(1, 5), (2, 30)] {
@@ -130,7 +134,8 @@ async fn overload_and_a_wrong_token_are_retried_and_other_refusals_show_their_co
 #[tokio::test(flavor = "multi_thread")]
 async fn other_countries_and_messages_beyond_the_daily_limit_get_no_request() {
     keep_clear_of(0);
-    let (twilio, setup, city, cast) = start("daily_limit = 3\ncountries = [\"ES\", \"US\"]").await;
+    let (twilio, setup, city, cast) =
+        start_on("daily_limit = 3\ncountries = [\"ES\", \"US\"]", true).await;
     // Portugal, and Jamaica, which shares its country code with the United States.
     for abroad in ["+351912345678", "+18762101234"] {
         let test = cast.tests(&city, "sms", Some(abroad)).await;

@@ -219,7 +219,7 @@ async fn logins_to_end(
 
 #[tokio::test(flavor = "multi_thread")]
 async fn each_route_allows_only_the_roles_that_are_listed_for_it() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let cast = cast(&city).await;
     let document = city.at(1).get("/openapi.json").await.ok(200);
     let mut table = format!("{}  route\n", ROLES.join(" "));

@@ -237,7 +237,7 @@ async fn free_time_slots_are_listed_by_day() {
 /// Sends a hundred orders for the same time slot to three nodes at once.
 #[tokio::test(flavor = "multi_thread")]
 async fn time_slot_with_ten_places_accepts_ten_of_a_hundred_orders() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let staff = city.by(1, &kitchen.staff);

@@ -110,7 +110,7 @@ async fn restaurant_without_orders_recommends_suitable_dishes_of_its_menu() {
 #[tokio::test(flavor = "multi_thread")]
 async fn recommendations_follow_orders_cancellations_and_erasure_at_each_node() {
     let setup = CitySetup::default();
-    let mut city = TestCity::start_as(&setup).await;
+    let mut city = TestCity::start_as(&setup.on_three_nodes()).await;
     let (diner, guest) = (Diner::open(&city).await, city.at(2));
     let (ana, ben) = (city.by(1, &city.somebody().await), city.by(1, &city.somebody().await));
     let with_curry = diner.path(&format!("with={}", diner.id("curry")));

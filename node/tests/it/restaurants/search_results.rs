@@ -308,7 +308,7 @@ async fn search_for_deals_filters_by_offers_only_while_the_city_has_one() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn changed_ranking_weights_reorder_search_results_at_all_nodes_and_after_a_restart() {
-    let mut city = TestCity::start().await;
+    let mut city = TestCity::start_three().await;
     let founder = city.founder().await;
     let mut index = 0;
     for (name, title, description) in [("Uno", "Zorblat", "Large"), ("Dos", "Plate", "Zorblat")] {
@@ -444,7 +444,7 @@ async fn operators_find_people_and_their_orders() {
 /// A node that reaches no majority of the nodes cannot know whether a password is still valid.
 #[tokio::test(flavor = "multi_thread")]
 async fn login_without_a_majority_of_nodes_fails_and_says_when_to_retry() {
-    let mut city = TestCity::start().await;
+    let mut city = TestCity::start_three().await;
     let founder = city.founder().await;
     city.stop_node(2).await;
     city.stop_node(3).await;

@@ -15,7 +15,7 @@ use tokio::process::Command;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn every_node_serves_the_web_apps() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     for app in App::ALL {
         its_page_is_the_same_at_each_node(&city, app).await;
     }
@@ -122,7 +122,7 @@ async fn browsers_are_led_to_the_first_app_and_programs_are_not(city: &TestCity)
 #[tokio::test(flavor = "multi_thread")]
 async fn people_use_the_apps() {
     let Some(web) = web_folder().await else { return };
-    let mut city = TestCity::start().await;
+    let mut city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, &format!("Casa Marisol {MARKUP}")).await;
     let courier = city.courier(&founder).await;

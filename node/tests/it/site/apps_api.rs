@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn every_node_describes_the_city_and_all_nodes() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let first = city.at(1).get("/v1/city").await;
     let told = first.ok(200);
     for (name, expected) in [
@@ -46,7 +46,7 @@ async fn every_node_describes_the_city_and_all_nodes() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn pages_from_one_node_can_send_requests_to_every_node() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let home = city.url(2);
     let called_by = async |origin: &str| {
         send(city.at(1).request(Method::GET, "/v1/city").header("origin", origin)).await

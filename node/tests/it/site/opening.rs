@@ -20,7 +20,7 @@ async fn steps_left(city: &TestCity) -> String {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn checklist_follows_the_city_and_operators_read_the_codes_of_every_node() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let operator = city.by(1, &founder);
     let all = "company support legal seller taxes fees availability payments! messages! \

@@ -94,7 +94,7 @@ async fn commands_of_the_released_tour_page_still_work() {
 /// missing.
 async fn taken(page: &str) -> Option<(String, String)> {
     tools().await?;
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let front = |node| in_front_of(city.at(node));
     let output = run(page, &city, [front(1).await, front(2).await, front(3).await]).await;
     city.end().await;

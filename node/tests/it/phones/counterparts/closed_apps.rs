@@ -25,7 +25,7 @@ async fn people_use_the_apps() {
     let Some(web) = web_folder().await else { return };
     let Some(service) = PushPeer::start().await else { return };
     let setup = CitySetup { tables: PLAIN_PUSH.to_owned(), ..CitySetup::default() };
-    let mut city = TestCity::start_as(&setup).await;
+    let mut city = TestCity::start_as(&setup.on_three_nodes()).await;
     let restaurant = format!("Casa Marisol {MARKUP}");
     let cast = Cast::of(&city, &restaurant).await;
     let courier = city.courier(&cast.founder).await;

@@ -20,7 +20,7 @@ const OTHER_KEY: &str =
 async fn order_reaches_kitchen_courier_and_customer_without_any_page() {
     let Some(service) = PushPeer::start().await else { return };
     let setup = CitySetup { tables: PLAIN_PUSH.to_owned(), ..CitySetup::default() };
-    let mut city = TestCity::start_as(&setup).await;
+    let mut city = TestCity::start_as(&setup.on_three_nodes()).await;
     let cast = Cast::of(&city, "Café \"Ñ\" <b> 🍜").await;
     let courier = city.courier(&cast.founder).await;
     let tablet = service.subscribe(&city.by(1, &cast.kitchen.staff), "kitchen").await;

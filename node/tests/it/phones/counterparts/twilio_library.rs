@@ -90,7 +90,7 @@ async fn signed_callback_at_any_node_settles_a_message_for_good() {
     let Some(python) = test_needs::python_program("twilio", "python") else { return };
     let (library, twilio) = (TwilioLibrary(python), FakeTwilio::start().await);
     let setup = twilio.setup("[http]\npublic_urls = [\"https://food.example\"]");
-    let city = TestCity::start_as(&setup).await;
+    let city = TestCity::start_as(&setup.on_three_nodes()).await;
     let cast = Cast::of(&city, "Casa Marisol").await;
     twilio.reacts([Reaction::Takes(Duration::from_secs(600))]);
     cast.answered(&city, "rejected").await;
