@@ -37,9 +37,6 @@ const BROWSER: Pattern = Named("node", "people_use_the_apps");
 /// Tests that keep all cores busy. `.config/nextest.toml` names the same.
 const ONE_AT_A_TIME: &[Pattern] = &[FAULTS, DEMOS, BENCHMARKS, BROWSER];
 
-/// The demo that counts as quick, so that each run kills the leader of a real city.
-const KILLED_LEADER: Pattern = Named("benches", "no_order_is_missing_after_leaders_are_killed");
-
 /// Groups of slow tests, each with its description.
 const SLOW: &[(&str, &[Pattern])] = &[
     (
@@ -53,6 +50,10 @@ const SLOW: &[(&str, &[Pattern])] = &[
     ),
     ("of demos and benchmarks", &[DEMOS, BENCHMARKS]),
     ("in a browser", &[BROWSER]),
+    (
+        "that soak a city in random requests, evenings or years",
+        &[Named("node", "router_fuzz"), Named("node", "evenings"), Named("node", "years")],
+    ),
     (
         "with programs of other projects",
         &[
@@ -86,7 +87,7 @@ pub(super) fn slow(test: &Test) -> Option<&'static str> {
         return Some("that also need --ignored");
     }
     let group = SLOW.iter().find(|(_, patterns)| patterns.iter().any(|it| it.matches(test)));
-    group.filter(|_| !KILLED_LEADER.matches(test)).map(|(description, _)| *description)
+    group.map(|(description, _)| *description)
 }
 
 pub(super) fn is_one_at_a_time(test: &Test) -> bool {
@@ -96,7 +97,7 @@ pub(super) fn is_one_at_a_time(test: &Test) -> bool {
 /// Checks that each pattern selects a test of the workspace, so that a renamed test cannot change
 /// its group unnoticed.
 pub(super) fn check(all: &[Test]) -> Result<()> {
-    for pattern in SLOW.iter().flat_map(|(_, patterns)| *patterns).chain([&KILLED_LEADER]) {
+    for pattern in SLOW.iter().flat_map(|(_, patterns)| *patterns) {
         let used = all.iter().any(|test| pattern.matches(test));
         ensure!(used, "the check of xtask/src/testing/groups.rs failed: no test is {pattern:?}");
     }
@@ -115,12 +116,10 @@ mod tests {
     }
 
     #[test]
-    fn only_the_demo_with_a_killed_leader_is_quick() {
+    fn demo_is_slow_and_runs_alone() {
         let mut test = Test::sample("benches", "test", "another");
         test.target.name = "demo".to_owned();
-        assert!(slow(&test).is_some());
-        test.name = "no_order_is_missing_after_leaders_are_killed".to_owned();
-        assert!(slow(&test).is_none() && is_one_at_a_time(&test));
+        assert!(slow(&test).is_some() && is_one_at_a_time(&test));
     }
 
     #[test]

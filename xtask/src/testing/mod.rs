@@ -36,9 +36,8 @@ struct Test {
 }
 
 impl Test {
-    /// Creates a command that runs the test's program as cargo would. The caller adds test names.
-    fn program_command(&self, options: &TestOptions) -> Command {
-        let mut command = Command::new(&self.program);
+    /// Completes a command that runs the test's program, as cargo would. The caller adds test names.
+    fn program_command(&self, mut command: Command, options: &TestOptions) -> Command {
         command.current_dir(&self.target.folder).env("CARGO_MANIFEST_DIR", &self.target.folder);
         command.env("CARGO_PKG_NAME", &self.target.package);
         command.arg("--exact").args(options.ignored.then_some("--include-ignored"));
@@ -95,7 +94,7 @@ pub(crate) fn bless(args: &[&str]) -> Result<()> {
     let options = TestOptions::parse(args)?;
     let (chosen, _) = choose(set_up(&options)?.1, &options)?;
     for tests in chosen.chunk_by(|a, b| a.program == b.program) {
-        let mut command = tests[0].program_command(&options);
+        let mut command = tests[0].program_command(Command::new(&tests[0].program), &options);
         command.env("UPDATE_EXPECT", "1").arg("--test-threads=1");
         let status = command.args(tests.iter().map(|test| &test.name)).status()?;
         ensure!(status.success(), "tests of {} failed", tests[0].target.package);

@@ -17,6 +17,29 @@ const SKIPPED: &str = "TEST SKIPPED: ";
 /// interrupted or killed, so the test and its nodes never stay behind.
 const GUARD: &str = "trap '' HUP; read -r line; kill -s KILL 0";
 
+/// Script that runs its arguments, and then prints its own processor time and theirs, in two lines.
+const TIMED: &str = r#""$@"; code=$?; printf '\nTEST TIMES: '; times; exit $code"#;
+const TIMES: &str = "\nTEST TIMES: ";
+
+/// Creates a command for a program, whose output ends with its processor time.
+pub(super) fn timed(program: &Path) -> Command {
+    let mut command = Command::new("sh");
+    command.args(["-c", TIMED, "sh"]).arg(program);
+    command
+}
+
+/// Removes the times from the output of a [`timed`] command, and returns their sum. It includes the
+/// processes that the test has waited for, and is 0 for a test that was ended.
+pub(super) fn take_processor_time(output: &mut String) -> Duration {
+    let Some(at) = output.rfind(TIMES) else { return Duration::ZERO };
+    let seconds = |time: &str| {
+        let (minutes, seconds) = time.strip_suffix('s')?.split_once('m')?;
+        Some(minutes.parse::<f64>().ok()? * 60.0 + seconds.replace(',', ".").parse::<f64>().ok()?)
+    };
+    let times = output.split_off(at);
+    Duration::from_secs_f64(times.split_whitespace().filter_map(seconds).sum::<f64>().abs())
+}
+
 /// Result of a test, with the reason unless it passed.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum TestResult {
@@ -102,6 +125,16 @@ mod tests {
             let result = result_of("fail", Command::new("sh").args(["-c", script]));
             assert!(matches!(result, TestResult::Failed(_)), "{script}");
         }
+    }
+
+    #[test]
+    fn processor_time_is_taken_from_the_output_and_the_exit_code_stays() {
+        let ended = timed(Path::new("sh")).args(["-c", "printf said; exit 3"]).output().unwrap();
+        let mut output = String::from_utf8(ended.stdout).unwrap();
+        take_processor_time(&mut output);
+        assert_eq!((ended.status.code(), &*output), (Some(3), "said"));
+        output += "\nTEST TIMES: 0m0.000s 0m0.250s\n1m2.500000s 0m1.250000s\n";
+        assert_eq!(take_processor_time(&mut output), Duration::from_secs(64));
     }
 
     #[test]

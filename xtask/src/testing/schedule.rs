@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc;
 use std::thread;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use super::options::TestOptions;
 use super::process::{self, TestResult};
@@ -13,18 +13,25 @@ use super::{Test, groups};
 /// Number of ordinary tests whose place one of those takes that run one at a time.
 const BUSY_TEST_JOBS: usize = 2;
 
+/// A test that has ended.
+pub(super) struct EndedTest<'a> {
+    pub(super) test: &'a Test,
+    pub(super) result: TestResult,
+    pub(super) processor_time: Duration,
+}
+
 /// Runs all tests, also after a failure. Running tests have their output in the folder `logs`.
 pub(super) fn run_all<'a>(
     tests: &'a [Test],
     options: &TestOptions,
     logs: &Path,
-) -> Vec<(&'a Test, TestResult)> {
+) -> Vec<EndedTest<'a>> {
     let (sender, results) = mpsc::channel();
     let started = AtomicUsize::new(0);
     in_parallel(tests, options.jobs, |test| {
         let number = started.fetch_add(1, Ordering::Relaxed);
         let log = logs.join(format!("{}-{number}.log", std::process::id()));
-        sender.send((test, run_one(test, options, &log))).expect("the receiver outlives the tests");
+        sender.send(run_one(test, options, &log)).expect("the receiver outlives the tests");
     });
     results.try_iter().collect()
 }
@@ -52,12 +59,13 @@ fn in_parallel<'a>(tests: &'a [Test], jobs: usize, run: impl Fn(&'a Test) + Sync
     });
 }
 
-fn run_one(test: &Test, options: &TestOptions, log: &Path) -> TestResult {
+fn run_one<'a>(test: &'a Test, options: &TestOptions, log: &Path) -> EndedTest<'a> {
     let began = Instant::now();
-    let mut command = test.program_command(options);
+    let mut command = test.program_command(process::timed(&test.program), options);
     let ran = process::run(command.args(["--nocapture", &test.name]), options.timeout, log);
-    let (result, output) =
+    let (result, mut output) =
         ran.unwrap_or_else(|error| (TestResult::Failed(format!("{error:#}")), String::new()));
+    let processor_time = process::take_processor_time(&mut output);
     let (word, shows_output) = match result {
         TestResult::Passed => ("PASS", options.show_output),
         TestResult::Skipped(_) => ("SKIP", false),
@@ -65,8 +73,9 @@ fn run_one(test: &Test, options: &TestOptions, log: &Path) -> TestResult {
     };
     let shown = output.lines().filter(|_| shows_output);
     let shown = shown.flat_map(|line| ["\n    ", line]).collect::<String>();
-    eprintln!("{word} [{:7.2} s] {test}{shown}", began.elapsed().as_secs_f64());
-    result
+    let (took, used) = (began.elapsed().as_secs_f64(), processor_time.as_secs_f64());
+    eprintln!("{word} [{took:7.2} s, {used:6.2} s cpu] {test}{shown}");
+    EndedTest { test, result, processor_time }
 }
 
 #[cfg(test)]
