@@ -1,5 +1,5 @@
 //! Checks that functions have at most 70 lines. Longer ones must be in a list, which can only
-//! become shorter.
+//! become shorter. Tables have no limit.
 
 use super::source::{Source, closing_brace, line_of, words};
 use super::tree::Tree;
@@ -56,12 +56,17 @@ fn functions(source: &Source) -> Vec<(usize, String, usize)> {
         if name.is_empty() || source.in_test(line) {
             continue;
         }
-        let end = body(code, at).and_then(|open| closing_brace(code, open));
-        if let Some(end) = end {
+        let Some(open) = body(code, at) else { continue };
+        if let Some(end) = closing_brace(code, open).filter(|end| !is_table(&code[open..*end])) {
             found.push((line, name, line_of(code, end) - line + 1));
         }
     }
     found
+}
+
+/// Whether the body of a function is a single `match` without any statement.
+fn is_table(body: &str) -> bool {
+    body[1..].trim_start().starts_with("match ") && !body.contains(';')
 }
 
 /// Position of the brace that opens the body of a function. `None` for a declaration in a trait.
@@ -96,6 +101,14 @@ mod tests {
         assert!(found(&function("short", 70), "").is_empty());
         let violations = found(&function("long", 71), "");
         assert_eq!(violations, ["a/src/lib.rs:1: `long` has 71 lines, at most 70"]);
+    }
+
+    #[test]
+    fn long_match_is_allowed_only_without_statements() {
+        let table =
+            |arm: &str| format!("fn a() {{\n    match b {{\n{}    }}\n}}\n", arm.repeat(80));
+        assert!(found(&table("        1 => c,\n"), "").is_empty());
+        assert_eq!(found(&table("        1 => { c(); }\n"), "").len(), 1);
     }
 
     #[test]

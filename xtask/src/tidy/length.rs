@@ -1,5 +1,5 @@
-//! Checks lengths: a file has at most 500 lines without its tests, and a line at most 100
-//! characters.
+//! Checks lengths: a file has at most 500 lines without its tests and tables, and a line at most
+//! 100 characters.
 
 use super::source::Source;
 use super::tree::Tree;
@@ -13,11 +13,22 @@ pub(crate) fn check(tree: &Tree) -> Vec<String> {
 }
 
 fn file(source: &Source) -> Vec<String> {
-    let lines = (1..=source.text.lines().count()).filter(|line| !source.in_test(*line)).count();
+    let mut in_table = false;
+    let counted = (1..).zip(source.code.lines()).filter(|(number, line)| {
+        in_table = (in_table && *line != "}") || opens_table(line);
+        !in_table && !source.in_test(*number)
+    });
+    let lines = counted.count();
     let path = &source.path;
     let long = lines > FILE_LINES;
     let violation = || format!("{path}: {lines} lines without tests, at most {FILE_LINES}");
     long.then(violation).into_iter().collect()
+}
+
+/// Whether a line calls a macro with braces outside of any item, as in `events! {`.
+fn opens_table(line: &str) -> bool {
+    let name = line.strip_suffix("! {");
+    name.is_some_and(|name| name.chars().all(|letter| letter.is_alphanumeric() || letter == '_'))
 }
 
 fn lines(source: &Source) -> Vec<String> {
@@ -52,6 +63,14 @@ mod tests {
             format!("{}#[cfg(test)]\nmod t {{\n{}}}\n", "//\n".repeat(400), "//\n".repeat(400));
         let long = "//\n".repeat(501);
         let tree = Tree::of(&[("a/src/short.rs", &short), ("a/src/long.rs", &long)]);
+        assert_eq!(check(&tree), ["a/src/long.rs: 501 lines without tests, at most 500"]);
+    }
+
+    #[test]
+    fn rows_of_a_table_do_not_count_but_the_code_after_it_does() {
+        let text =
+            |after| format!("rows! {{\n{}}}\n{}", "    A;\n".repeat(600), "//\n".repeat(after));
+        let tree = Tree::of(&[("a/src/short.rs", &text(499)), ("a/src/long.rs", &text(500))]);
         assert_eq!(check(&tree), ["a/src/long.rs: 501 lines without tests, at most 500"]);
     }
 
