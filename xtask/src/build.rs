@@ -80,6 +80,12 @@ pub(crate) fn programs(prepared: &BuildSetup, profile: Profile) -> Result<()> {
     }
 }
 
+/// Checks that the release programs compile. They have fewer features than those of tests, and the
+/// demo leaves out the same part of the fault tests.
+pub(crate) fn check_programs(prepared: &BuildSetup) -> Result<()> {
+    run::check(&mut prepared.cargo(&[&["check"], PACKAGES].concat()))
+}
+
 /// Builds these binaries with the debug profile. `words` are further arguments of `cargo build`.
 pub(crate) fn binaries(prepared: &BuildSetup, words: &[&str]) -> Result<()> {
     run::check(&mut prepared.cargo(&[&["build", "--workspace"], ANY_TEST, words].concat()))
@@ -102,7 +108,7 @@ pub(crate) fn program(profile: Profile, name: &str) -> Result<std::path::PathBuf
 mod tests {
     use super::*;
 
-    /// Only the demo and release programs are built without this feature, and CI builds neither.
+    /// Only the demo and release programs are built without this feature.
     #[test]
     fn modules_for_the_load_generator_use_none_of_those_for_fault_tests() {
         let folder = run::root().unwrap().join("jepsen-style-tests/src");

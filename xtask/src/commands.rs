@@ -23,7 +23,8 @@ pub(crate) fn ci(args: &[&str]) -> Result<()> {
     // Continues after a failure, so that all failures are reported.
     let slow = testing::test(&[&["--slow"], args].concat());
     let apps = web::web(&["--check"]);
-    compat::compat(&["--built"]).and(simulate::check()).and(apps).and(quick).and(slow)
+    let programs = build::check_programs(&prepare::prepare()?);
+    compat::compat(&["--built"]).and(simulate::check()).and(programs).and(apps).and(quick).and(slow)
 }
 
 const CLIPPY: &[&str] = &["clippy", "--workspace", "--all-targets"];

@@ -34,7 +34,8 @@ usage: cargo xtask <command>
 
   demo [args]       build and run a demo city on this machine until Ctrl-C
   test [args]       run the quick tests, or with --slow all the others; see `--help`
-  build             build the release programs, with a fully optimized RocksDB
+  build [--check]   build the release programs, with a fully optimized RocksDB;
+                    with --check only see that they compile
   check             check format, project rules and licences, without a build
   ci                run all that CI runs: check, test --lints, test --slow, compat, simulate, web
   fix [--bless]     apply automatic fixes and format; with --bless also update expected texts
@@ -75,6 +76,7 @@ fn dispatch(args: &[&str]) -> Result<()> {
         ["demo", rest @ ..] => commands::demo(rest),
         ["test", rest @ ..] => testing::test(rest),
         ["build"] => commands::build(),
+        ["build", "--check"] => build::check_programs(&prepare::prepare()?),
         ["check"] => commands::check(),
         ["ci", rest @ ..] => commands::ci(rest),
         ["fix", rest @ ..] => commands::fix(rest),
