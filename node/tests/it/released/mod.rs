@@ -8,6 +8,7 @@ mod backup;
 mod books;
 mod cold;
 mod folder;
+mod level_four;
 mod level_three;
 mod level_two;
 mod logins;
@@ -65,7 +66,7 @@ fn new_command_does_not_belong_to_a_released_level() {
         }
         let uses = story.entries.iter().filter(|(_, _, command)| command.name() == name);
         let Some(level) = uses.map(|(_, _, command)| command.since()).min() else {
-            panic!("use the new command `{name}` in node/tests/it/released/story.txt or story.rs");
+            panic!("use the new command `{name}` in node/tests/it/released/level_four.rs");
         };
         assert!(
             level.0 > newest.level,

@@ -81,6 +81,7 @@ impl CommandHistory {
         unscripted::tell(&mut script);
         level_two::tell(&mut Scene::new(&mut script));
         super::level_three::tell(&mut Scene::new(&mut script));
+        super::level_four::tell(&mut Scene::new(&mut script));
         script.line(LATER);
         let mut scene = Scene::new(&mut script);
         level_two::tracked_order(&mut scene);
