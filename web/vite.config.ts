@@ -5,9 +5,11 @@
 
 import { readFileSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { basename } from "node:path";
 import { defineConfig, type Plugin, type UserConfig } from "vite";
 import { standIn } from "./tests/stand-in.ts";
 import { APPS } from "./tools/build/apps.ts";
+import { DRAWINGS } from "./tools/build/drawings.ts";
 
 const ROUTES = "^/(v1|img|map|health|ready|openapi\\.json)(/|$)";
 const shared: UserConfig = {
@@ -90,6 +92,10 @@ const pages = (node: string): Plugin => ({
         const city = await (await fetch(node + path)).json();
         response.setHeader("Content-Type", "application/json");
         return response.end(JSON.stringify({ ...city, nodes: [] }));
+      }
+      const drawing = DRAWINGS.get(basename(path));
+      if (drawing) {
+        return response.setHeader("Content-Type", "image/svg+xml").end(readFileSync(drawing));
       }
       const isPage = (at: string) => path.startsWith(at) && !/\.\w+$/.test(path);
       const app = APPS.find((one) => isPage(one.path));

@@ -1,9 +1,9 @@
 import { signal } from "@preact/signals";
 import { Badge, Count } from "../src/ui/badge.tsx";
-import { Button, ButtonLink } from "../src/ui/button.tsx";
 import { Countdown } from "../src/ui/countdown.tsx";
-import { Rating, Stars } from "../src/ui/stars.tsx";
-import { Stepper } from "../src/ui/stepper.tsx";
+import { Button, ButtonLink } from "../src/ui/forms/button.tsx";
+import { Rating, Stars } from "../src/ui/forms/stars.tsx";
+import { Stepper } from "../src/ui/forms/stepper.tsx";
 import type { States } from "./states.ts";
 
 const nothing = () => {};

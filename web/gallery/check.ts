@@ -9,11 +9,13 @@
 
 import { mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { basename } from "node:path";
 import type { Page } from "playwright-core";
 import { build } from "vite";
 import { openBrowser } from "../tests/browser.ts";
 import type { Files } from "../tests/stand-in/server.ts";
 import { standIn } from "../tests/stand-in.ts";
+import { DRAWINGS } from "../tools/build/drawings.ts";
 import type { GalleryPage } from "./main.tsx";
 import { markStyles } from "./own-styles.ts";
 
@@ -59,10 +61,10 @@ const HTML = readFileSync("gallery/index.html", "utf8")
 const NODE = /^\/(v1|img|map)\//;
 const files: Files = (path) => {
   if (NODE.test(path)) return undefined;
-  const [, drawing] = /\/drawn-(\w+\.svg)$/.exec(path) ?? [];
+  const drawing = DRAWINGS.get(basename(path));
   if (drawing) {
     const headers = { "Content-Type": "image/svg+xml", "Cache-Control": "max-age=600" };
-    return { body: readFileSync(`src/ui/drawings/${drawing}`), headers };
+    return { body: readFileSync(drawing), headers };
   }
   const [, name, type] = /^\/(axe|gallery(?:-[\w-]+)?)\.(js|css)$/.exec(path) ?? [];
   if (!type) return { body: HTML, headers: { "Content-Type": "text/html" } };

@@ -1,8 +1,8 @@
 import { signal } from "@preact/signals";
-import { AnyOf, OneOf, Switch } from "../src/ui/choice.tsx";
-import { Field } from "../src/ui/field.tsx";
-import { PhotoInput } from "../src/ui/photo-input.tsx";
-import { PinPad } from "../src/ui/pin-pad.tsx";
+import { AnyOf, OneOf, Switch } from "../src/ui/forms/choice.tsx";
+import { Field } from "../src/ui/forms/field.tsx";
+import { PhotoInput } from "../src/ui/forms/photo-input.tsx";
+import { PinPad } from "../src/ui/forms/pin-pad.tsx";
 import type { States } from "./states.ts";
 
 const nothing = () => {};

@@ -1,12 +1,12 @@
 import { Badge } from "../src/ui/badge.tsx";
-import { Button } from "../src/ui/button.tsx";
 import { Empty } from "../src/ui/empty.tsx";
+import { Button } from "../src/ui/forms/button.tsx";
+import { Rating } from "../src/ui/forms/stars.tsx";
+import { Tabs } from "../src/ui/layout/tabs.tsx";
 import { Loaded } from "../src/ui/loaded.tsx";
 import { Money, Receipt } from "../src/ui/money.tsx";
-import { Picture } from "../src/ui/picture.tsx";
+import { Picture } from "../src/ui/pictures/picture.tsx";
 import { Row, Rows } from "../src/ui/row.tsx";
-import { Rating } from "../src/ui/stars.tsx";
-import { Tabs } from "../src/ui/tabs.tsx";
 import type { States } from "./states.ts";
 
 const nothing = () => {};
@@ -58,9 +58,11 @@ const states: States = {
     ),
     "Drawn dishes": () => (
       <div class="side wrap">
-        {Object.keys(import.meta.glob("../src/ui/drawings/*.svg", { eager: true })).map((file) => (
-          <Picture key={file} drawing={/(\w+)\.svg/.exec(file)?.[1]} />
-        ))}
+        {Object.keys(import.meta.glob("../src/ui/pictures/drawings/*/*.svg", { eager: true })).map(
+          (file) => (
+            <Picture key={file} drawing={/(\w+)\.svg/.exec(file)?.[1]} />
+          ),
+        )}
       </div>
     ),
     Receipt: () => (

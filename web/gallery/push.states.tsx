@@ -1,4 +1,4 @@
-import { Invitation, PushCard } from "../src/start/push/card.tsx";
+import { Invitation, PushCard } from "../src/screens/push/card.tsx";
 import type { States } from "./states.ts";
 
 const nothing = () => undefined;

@@ -1,9 +1,9 @@
 import { Badge } from "../src/ui/badge.tsx";
-import { Button } from "../src/ui/button.tsx";
+import { Button } from "../src/ui/forms/button.tsx";
+import { Sheet } from "../src/ui/layout/sheet.tsx";
+import { Shell, type Way } from "../src/ui/layout/shell.tsx";
 import { MapView } from "../src/ui/map-view.tsx";
 import { Row, Rows } from "../src/ui/row.tsx";
-import { Sheet } from "../src/ui/sheet.tsx";
-import { Shell, type Way } from "../src/ui/shell.tsx";
 import { placeAt } from "../tests/stand-in/streets.ts";
 import type { States } from "./states.ts";
 

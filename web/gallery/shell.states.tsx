@@ -1,14 +1,14 @@
 import type { ComponentProps } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
-import { type Purpose, recallCode } from "../src/core/codes.ts";
-import { small } from "../src/core/device.ts";
-import { LoginSheet } from "../src/start/login/sheet.tsx";
-import { Button } from "../src/ui/button.tsx";
-import { OneOf } from "../src/ui/choice.tsx";
+import { small } from "../src/core/device/device.ts";
+import { type Purpose, recallCode } from "../src/core/login/codes.ts";
+import { LoginSheet } from "../src/screens/login/sheet.tsx";
+import { Button } from "../src/ui/forms/button.tsx";
+import { OneOf } from "../src/ui/forms/choice.tsx";
+import { Sheet } from "../src/ui/layout/sheet.tsx";
+import { Shell, type Way } from "../src/ui/layout/shell.tsx";
+import { toast } from "../src/ui/layout/toast.tsx";
 import { Row, Rows } from "../src/ui/row.tsx";
-import { Sheet } from "../src/ui/sheet.tsx";
-import { Shell, type Way } from "../src/ui/shell.tsx";
-import { toast } from "../src/ui/toast.tsx";
 import type { States } from "./states.ts";
 
 const nothing = () => {};

@@ -506,44 +506,18 @@ export default {
 		"home_unreachable": "Eine andere Stadt muss das bestätigen und antwortet nicht. Versuchen Sie es später. Zum Anmelden genügt ein Code, wenn Sie Ihr bestätigtes Konto hier schon benutzt haben.",
 		"link_needed": "In dieser Stadt gibt es ein anderes Konto mit Ihrer Nummer oder E-Mail. Melden Sie sich mit dessen Passwort oder einem Code an."
 	},
-	"applying": {
-		"rejected": "Ihre Bewerbung wurde abgelehnt",
-		"mend": "Ändern Sie das Nötige und bewerben Sie sich erneut.",
-		"again": "Erneut bewerben",
-		"unconfirmed": "Bitte bestätigen Sie, dass {contact} Ihnen gehört.",
-		"confirm": "Mit Code bestätigen",
-		"code_next": "Danach bestätigen Sie Handynummer oder E-Mail mit einem Code und nennen Ihren Namen."
-	},
-	"account": {
-		"change_name": "Namen ändern",
-		"save": "Speichern",
-		"change_password": "Passwort ändern",
-		"old_password": "Aktuelles Passwort",
-		"old_wrong": "Dieses Passwort ist falsch. Versuchen Sie es erneut."
-	},
-	"push": {
-		"title": "Mitteilungen",
-		"on": "An",
-		"off": "Aus",
-		"blocked": "Blockiert",
-		"on_about": "Dieses Gerät erhält Mitteilungen, auch wenn die App geschlossen ist.",
-		"off_about": "Erhalten Sie Mitteilungen auf diesem Gerät, auch wenn die App geschlossen ist.",
-		"blocked_about": "Ihr Browser blockiert Mitteilungen. Erlauben Sie sie über das Symbol neben der Adresse, bei einer installierten App in den Einstellungen des Geräts.",
-		"unavailable_about": "Diese Stadt kann noch keine Mitteilungen senden.",
-		"needs_https_about": "Mitteilungen brauchen eine sichere Adresse, die mit https:// beginnt.",
-		"needs_install_about": "Tippen Sie auf iPhone oder iPad zuerst auf „Teilen“ und dann auf „Zum Home-Bildschirm“. Öffnen Sie die App dort und melden Sie sich an.",
-		"unsupported_about": "Dieser Browser kann keine Mitteilungen zeigen. Versuchen Sie einen anderen Browser oder ein Fenster, das nicht privat ist.",
-		"turn_on": "Mitteilungen einschalten",
-		"turn_off": "Ausschalten",
-		"not_now": "Nicht jetzt",
-		"failed": "Der Browser konnte die Mitteilungen nicht ändern. Prüfen Sie die Verbindung und versuchen Sie es erneut.",
-		"test": "Test an mich senden",
-		"test_sent": "Der Test ist unterwegs. Wenn nichts erscheint, prüfen Sie „Nicht stören“ und die Einstellungen für Mitteilungen auf diesem Gerät.",
-		"test_failed": "Der Test wurde nicht gesendet. Schalten Sie die Mitteilungen aus und wieder ein und versuchen Sie es erneut.",
-		"why_customer": "Bleiben Sie über Ihre Bestellung informiert, auch wenn Sie diese Seite schließen.",
-		"why_kitchen": "Erfahren Sie von neuen Bestellungen, auch wenn diese App geschlossen ist.",
-		"why_courier": "Erhalten Sie Angebote, während das Handy in der Tasche ist.",
-		"why_desk": "Erhalten Sie Warnungen, auch wenn diese Seite geschlossen ist."
+	"courier-waiting": {
+		"title": "Freie Lieferungen",
+		"take": "Übernehmen",
+		"take_back": "Wieder übernehmen",
+		"gone": "Diese Lieferung ist nicht mehr frei. Vielleicht war ein anderer Kurier schneller.",
+		"silent": "Ihr Handy hat mehrere Minuten keinen Standort gesendet. Lassen Sie bei einer Lieferung diese App sichtbar oder eine Tracker-App laufen.",
+		"no_progress": "Sie sind lange nicht näher gekommen oder haben das Essen nicht abgeholt. Das senkt Ihre Qualitätspunkte.",
+		"kitchen_late": "Das Restaurant verspätet sich, daher sind Sie frei für andere Lieferungen. Ihre Qualitätspunkte bleiben gleich.",
+		"removed": "Der Support gibt diese Lieferung einem anderen Kurier.",
+		"shift_ended": "Ihre Schicht endete, bevor Sie das Essen abgeholt haben.",
+		"end_shift": "Zurückgeben und Schicht beenden",
+		"end_shift_detail": "Mit dem Ende der Schicht geben Sie alles zurück, was Sie noch nicht abgeholt haben. Was in Ihrer Tasche ist, liefern Sie noch aus."
 	},
 	"company": {
 		"terms": "AGB",
@@ -554,6 +528,29 @@ export default {
 		"support": "Unser Support",
 		"seller": "Bestellt über",
 		"vat_id": "USt-IdNr."
+	},
+	"courier-meeting": {
+		"other_courier": "Anderer Kurier",
+		"take_over": "Essen von diesem Kurier übernehmen",
+		"arrived": "Ich bin am Treffpunkt",
+		"news_hand_over": "Ein anderer Kurier holt {number} bei Ihnen ab. Bitte warten Sie mit dem Essen. Ihre Schicht wurde beendet.",
+		"news_handed_over": "{number} wurde übergeben. Danke.",
+		"news_not_needed": "Das Essen von {number} wird nicht mehr gebraucht. Liefern Sie es nicht aus."
+	},
+	"visits": {
+		"home_silent": "Die Stadt, in der Sie sich registriert haben, antwortet nicht. Versuchen Sie es später noch einmal. Wenn Sie Ihr bestätigtes Konto hier schon benutzt haben, können Sie sich mit einem Code anmelden.",
+		"link_title": "Ist das Ihr Konto?",
+		"link_why": "In {city} gibt es schon ein Konto für {contact}. Bestätigen Sie einmal, dass es Ihres ist. Es behält seine Bestellungen, und eine Anmeldung öffnet dann beide.",
+		"link_password": "Passwort in {city}",
+		"link_wrong": "Das ist nicht das Passwort des Kontos in {city}.",
+		"link": "Konten verknüpfen",
+		"link_not": "Ohne Verknüpfung anmelden",
+		"orders_silent": "{city} antwortet nicht. Ihre Bestellungen dort können fehlen oder veraltet sein.",
+		"orders_need_login": "{city} zeigt Ihre Bestellungen, wenn Sie sich dort anmelden.",
+		"export_missing": "Die Datei ist unvollständig. Nicht enthalten: {cities}. Laden Sie sie später noch einmal herunter.",
+		"erasure_pending": "Noch nicht bestätigt: {cities}. Die Daten dort werden automatisch gelöscht, sobald die Stadt antwortet und offene Bestellungen beendet sind.",
+		"in_all_cities": "Das gilt für alle Städte.",
+		"login_fresh": "Melden Sie sich zu Ihrer Sicherheit erneut an. Ihre Eingaben bleiben erhalten."
 	},
 	"vehicles": {
 		"portions": {
@@ -598,41 +595,44 @@ export default {
 		"has_ended": "Ihre Schicht ist zu Ende.",
 		"finish_work": "Bitte stellen Sie Angenommenes noch zu."
 	},
-	"courier-waiting": {
-		"title": "Freie Lieferungen",
-		"take": "Übernehmen",
-		"take_back": "Wieder übernehmen",
-		"gone": "Diese Lieferung ist nicht mehr frei. Vielleicht war ein anderer Kurier schneller.",
-		"silent": "Ihr Handy hat mehrere Minuten keinen Standort gesendet. Lassen Sie bei einer Lieferung diese App sichtbar oder eine Tracker-App laufen.",
-		"no_progress": "Sie sind lange nicht näher gekommen oder haben das Essen nicht abgeholt. Das senkt Ihre Qualitätspunkte.",
-		"kitchen_late": "Das Restaurant verspätet sich, daher sind Sie frei für andere Lieferungen. Ihre Qualitätspunkte bleiben gleich.",
-		"removed": "Der Support gibt diese Lieferung einem anderen Kurier.",
-		"shift_ended": "Ihre Schicht endete, bevor Sie das Essen abgeholt haben.",
-		"end_shift": "Zurückgeben und Schicht beenden",
-		"end_shift_detail": "Mit dem Ende der Schicht geben Sie alles zurück, was Sie noch nicht abgeholt haben. Was in Ihrer Tasche ist, liefern Sie noch aus."
+	"applying": {
+		"rejected": "Ihre Bewerbung wurde abgelehnt",
+		"mend": "Ändern Sie das Nötige und bewerben Sie sich erneut.",
+		"again": "Erneut bewerben",
+		"unconfirmed": "Bitte bestätigen Sie, dass {contact} Ihnen gehört.",
+		"confirm": "Mit Code bestätigen",
+		"code_next": "Danach bestätigen Sie Handynummer oder E-Mail mit einem Code und nennen Ihren Namen."
 	},
-	"courier-meeting": {
-		"other_courier": "Anderer Kurier",
-		"take_over": "Essen von diesem Kurier übernehmen",
-		"arrived": "Ich bin am Treffpunkt",
-		"news_hand_over": "Ein anderer Kurier holt {number} bei Ihnen ab. Bitte warten Sie mit dem Essen. Ihre Schicht wurde beendet.",
-		"news_handed_over": "{number} wurde übergeben. Danke.",
-		"news_not_needed": "Das Essen von {number} wird nicht mehr gebraucht. Liefern Sie es nicht aus."
+	"account": {
+		"change_name": "Namen ändern",
+		"save": "Speichern",
+		"change_password": "Passwort ändern",
+		"old_password": "Aktuelles Passwort",
+		"old_wrong": "Dieses Passwort ist falsch. Versuchen Sie es erneut."
 	},
-	"visits": {
-		"home_silent": "Die Stadt, in der Sie sich registriert haben, antwortet nicht. Versuchen Sie es später noch einmal. Wenn Sie Ihr bestätigtes Konto hier schon benutzt haben, können Sie sich mit einem Code anmelden.",
-		"link_title": "Ist das Ihr Konto?",
-		"link_why": "In {city} gibt es schon ein Konto für {contact}. Bestätigen Sie einmal, dass es Ihres ist. Es behält seine Bestellungen, und eine Anmeldung öffnet dann beide.",
-		"link_password": "Passwort in {city}",
-		"link_wrong": "Das ist nicht das Passwort des Kontos in {city}.",
-		"link": "Konten verknüpfen",
-		"link_not": "Ohne Verknüpfung anmelden",
-		"orders_silent": "{city} antwortet nicht. Ihre Bestellungen dort können fehlen oder veraltet sein.",
-		"orders_need_login": "{city} zeigt Ihre Bestellungen, wenn Sie sich dort anmelden.",
-		"export_missing": "Die Datei ist unvollständig. Nicht enthalten: {cities}. Laden Sie sie später noch einmal herunter.",
-		"erasure_pending": "Noch nicht bestätigt: {cities}. Die Daten dort werden automatisch gelöscht, sobald die Stadt antwortet und offene Bestellungen beendet sind.",
-		"in_all_cities": "Das gilt für alle Städte.",
-		"login_fresh": "Melden Sie sich zu Ihrer Sicherheit erneut an. Ihre Eingaben bleiben erhalten."
+	"push": {
+		"title": "Mitteilungen",
+		"on": "An",
+		"off": "Aus",
+		"blocked": "Blockiert",
+		"on_about": "Dieses Gerät erhält Mitteilungen, auch wenn die App geschlossen ist.",
+		"off_about": "Erhalten Sie Mitteilungen auf diesem Gerät, auch wenn die App geschlossen ist.",
+		"blocked_about": "Ihr Browser blockiert Mitteilungen. Erlauben Sie sie über das Symbol neben der Adresse, bei einer installierten App in den Einstellungen des Geräts.",
+		"unavailable_about": "Diese Stadt kann noch keine Mitteilungen senden.",
+		"needs_https_about": "Mitteilungen brauchen eine sichere Adresse, die mit https:// beginnt.",
+		"needs_install_about": "Tippen Sie auf iPhone oder iPad zuerst auf „Teilen“ und dann auf „Zum Home-Bildschirm“. Öffnen Sie die App dort und melden Sie sich an.",
+		"unsupported_about": "Dieser Browser kann keine Mitteilungen zeigen. Versuchen Sie einen anderen Browser oder ein Fenster, das nicht privat ist.",
+		"turn_on": "Mitteilungen einschalten",
+		"turn_off": "Ausschalten",
+		"not_now": "Nicht jetzt",
+		"failed": "Der Browser konnte die Mitteilungen nicht ändern. Prüfen Sie die Verbindung und versuchen Sie es erneut.",
+		"test": "Test an mich senden",
+		"test_sent": "Der Test ist unterwegs. Wenn nichts erscheint, prüfen Sie „Nicht stören“ und die Einstellungen für Mitteilungen auf diesem Gerät.",
+		"test_failed": "Der Test wurde nicht gesendet. Schalten Sie die Mitteilungen aus und wieder ein und versuchen Sie es erneut.",
+		"why_customer": "Bleiben Sie über Ihre Bestellung informiert, auch wenn Sie diese Seite schließen.",
+		"why_kitchen": "Erfahren Sie von neuen Bestellungen, auch wenn diese App geschlossen ist.",
+		"why_courier": "Erhalten Sie Angebote, während das Handy in der Tasche ist.",
+		"why_desk": "Erhalten Sie Warnungen, auch wenn diese Seite geschlossen ist."
 	},
 	"paged": {
 		"show_more": "Mehr anzeigen"

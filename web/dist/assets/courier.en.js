@@ -506,44 +506,18 @@ export default {
 		"home_unreachable": "Another city must confirm this, and does not answer. Try again later. To log in, use a code if you have used your confirmed account here.",
 		"link_needed": "This city has another account with your number or e-mail. Log in with its password or a code."
 	},
-	"applying": {
-		"rejected": "Your application was not approved",
-		"mend": "Change what is needed, then apply again.",
-		"again": "Apply again",
-		"unconfirmed": "Please confirm that {contact} is yours.",
-		"confirm": "Confirm with a code",
-		"code_next": "Next, you confirm your mobile number or e-mail with a code and give your name."
-	},
-	"account": {
-		"change_name": "Edit your name",
-		"save": "Save",
-		"change_password": "Change password",
-		"old_password": "Current password",
-		"old_wrong": "This password is wrong. Try again."
-	},
-	"push": {
-		"title": "Notifications",
-		"on": "On",
-		"off": "Off",
-		"blocked": "Blocked",
-		"on_about": "This device gets notifications, also while the app is closed.",
-		"off_about": "Get notifications on this device, also while the app is closed.",
-		"blocked_about": "Your browser blocks notifications. Allow them under the icon beside the address. For an installed app, allow them in the settings of the device.",
-		"unavailable_about": "This city cannot send notifications yet.",
-		"needs_https_about": "Notifications need a secure address that begins with https://.",
-		"needs_install_about": "On an iPhone or iPad, first tap Share and then “Add to Home Screen”. Open the app from there and log in.",
-		"unsupported_about": "This browser cannot show notifications. Try another browser, or a window that is not private.",
-		"turn_on": "Turn on notifications",
-		"turn_off": "Turn off",
-		"not_now": "Not now",
-		"failed": "The browser could not change the notifications. Check the connection and try again.",
-		"test": "Send me a test",
-		"test_sent": "The test is on its way. If nothing appears, check “Do not disturb” and the notification settings of this device.",
-		"test_failed": "The test was not sent. Turn notifications off and on again, then try once more.",
-		"why_customer": "Hear about your order, also after you close this page.",
-		"why_kitchen": "Hear of new orders, also while this app is closed.",
-		"why_courier": "Get offers while the phone is in your pocket.",
-		"why_desk": "Get alerts, also while this page is closed."
+	"courier-waiting": {
+		"title": "Deliveries you can take",
+		"take": "Take it",
+		"take_back": "Take it again",
+		"gone": "This delivery no longer waits. Another courier may have been faster.",
+		"silent": "Your phone sent no location for several minutes. During a delivery, keep this app on the screen or run a tracker app.",
+		"no_progress": "For a long time you came no nearer, or did not pick up the food. This lowers your quality score.",
+		"kitchen_late": "The restaurant is late, so you are free for other food. Your quality score stays the same.",
+		"removed": "Support is giving this delivery to another courier.",
+		"shift_ended": "Your shift ended before you picked up the food.",
+		"end_shift": "Give back and end my shift",
+		"end_shift_detail": "Ending your shift gives back all food that you have not picked up. You still deliver what is in your bag."
 	},
 	"company": {
 		"terms": "Terms and conditions",
@@ -554,6 +528,29 @@ export default {
 		"support": "Our support",
 		"seller": "Ordered through",
 		"vat_id": "VAT ID"
+	},
+	"courier-meeting": {
+		"other_courier": "Another courier",
+		"take_over": "Take over the food from this courier",
+		"arrived": "I am at the meeting place",
+		"news_hand_over": "Another courier will fetch {number} from you. Please wait with the food. Your shift was ended.",
+		"news_handed_over": "{number} was handed over. Thank you.",
+		"news_not_needed": "The food of {number} is no longer needed. Do not deliver it."
+	},
+	"visits": {
+		"home_silent": "The city where you signed up does not answer. Try again later. If you have used your confirmed account here before, you can log in with a code.",
+		"link_title": "Is this your account?",
+		"link_why": "{city} already has an account for {contact}. Confirm once that it is yours. It keeps its orders, and one login then opens both.",
+		"link_password": "Password in {city}",
+		"link_wrong": "This is not the password of the account in {city}.",
+		"link": "Link accounts",
+		"link_not": "Log in without linking",
+		"orders_silent": "{city} does not answer. Your orders there may be missing or out of date.",
+		"orders_need_login": "{city} shows your orders after you log in there.",
+		"export_missing": "The file is incomplete. Missing: {cities}. Download it again later.",
+		"erasure_pending": "Not confirmed yet: {cities}. The data there is deleted automatically, once the city answers and its open orders have ended.",
+		"in_all_cities": "This applies to all cities.",
+		"login_fresh": "For your safety, log in again. What you have entered is kept."
 	},
 	"vehicles": {
 		"portions": {
@@ -598,41 +595,44 @@ export default {
 		"has_ended": "Your shift has ended.",
 		"finish_work": "Please finish what you have accepted."
 	},
-	"courier-waiting": {
-		"title": "Deliveries you can take",
-		"take": "Take it",
-		"take_back": "Take it again",
-		"gone": "This delivery no longer waits. Another courier may have been faster.",
-		"silent": "Your phone sent no location for several minutes. During a delivery, keep this app on the screen or run a tracker app.",
-		"no_progress": "For a long time you came no nearer, or did not pick up the food. This lowers your quality score.",
-		"kitchen_late": "The restaurant is late, so you are free for other food. Your quality score stays the same.",
-		"removed": "Support is giving this delivery to another courier.",
-		"shift_ended": "Your shift ended before you picked up the food.",
-		"end_shift": "Give back and end my shift",
-		"end_shift_detail": "Ending your shift gives back all food that you have not picked up. You still deliver what is in your bag."
+	"applying": {
+		"rejected": "Your application was not approved",
+		"mend": "Change what is needed, then apply again.",
+		"again": "Apply again",
+		"unconfirmed": "Please confirm that {contact} is yours.",
+		"confirm": "Confirm with a code",
+		"code_next": "Next, you confirm your mobile number or e-mail with a code and give your name."
 	},
-	"courier-meeting": {
-		"other_courier": "Another courier",
-		"take_over": "Take over the food from this courier",
-		"arrived": "I am at the meeting place",
-		"news_hand_over": "Another courier will fetch {number} from you. Please wait with the food. Your shift was ended.",
-		"news_handed_over": "{number} was handed over. Thank you.",
-		"news_not_needed": "The food of {number} is no longer needed. Do not deliver it."
+	"account": {
+		"change_name": "Edit your name",
+		"save": "Save",
+		"change_password": "Change password",
+		"old_password": "Current password",
+		"old_wrong": "This password is wrong. Try again."
 	},
-	"visits": {
-		"home_silent": "The city where you signed up does not answer. Try again later. If you have used your confirmed account here before, you can log in with a code.",
-		"link_title": "Is this your account?",
-		"link_why": "{city} already has an account for {contact}. Confirm once that it is yours. It keeps its orders, and one login then opens both.",
-		"link_password": "Password in {city}",
-		"link_wrong": "This is not the password of the account in {city}.",
-		"link": "Link accounts",
-		"link_not": "Log in without linking",
-		"orders_silent": "{city} does not answer. Your orders there may be missing or out of date.",
-		"orders_need_login": "{city} shows your orders after you log in there.",
-		"export_missing": "The file is incomplete. Missing: {cities}. Download it again later.",
-		"erasure_pending": "Not confirmed yet: {cities}. The data there is deleted automatically, once the city answers and its open orders have ended.",
-		"in_all_cities": "This applies to all cities.",
-		"login_fresh": "For your safety, log in again. What you have entered is kept."
+	"push": {
+		"title": "Notifications",
+		"on": "On",
+		"off": "Off",
+		"blocked": "Blocked",
+		"on_about": "This device gets notifications, also while the app is closed.",
+		"off_about": "Get notifications on this device, also while the app is closed.",
+		"blocked_about": "Your browser blocks notifications. Allow them under the icon beside the address. For an installed app, allow them in the settings of the device.",
+		"unavailable_about": "This city cannot send notifications yet.",
+		"needs_https_about": "Notifications need a secure address that begins with https://.",
+		"needs_install_about": "On an iPhone or iPad, first tap Share and then “Add to Home Screen”. Open the app from there and log in.",
+		"unsupported_about": "This browser cannot show notifications. Try another browser, or a window that is not private.",
+		"turn_on": "Turn on notifications",
+		"turn_off": "Turn off",
+		"not_now": "Not now",
+		"failed": "The browser could not change the notifications. Check the connection and try again.",
+		"test": "Send me a test",
+		"test_sent": "The test is on its way. If nothing appears, check “Do not disturb” and the notification settings of this device.",
+		"test_failed": "The test was not sent. Turn notifications off and on again, then try once more.",
+		"why_customer": "Hear about your order, also after you close this page.",
+		"why_kitchen": "Hear of new orders, also while this app is closed.",
+		"why_courier": "Get offers while the phone is in your pocket.",
+		"why_desk": "Get alerts, also while this page is closed."
 	},
 	"paged": {
 		"show_more": "Show more"

@@ -506,44 +506,18 @@ export default {
 		"home_unreachable": "Otra ciudad debe confirmarlo y no responde. Inténtelo más tarde. Para iniciar sesión, use un código si ya usó aquí su cuenta confirmada.",
 		"link_needed": "En esta ciudad hay otra cuenta con su teléfono o correo. Entre con su contraseña o con un código."
 	},
-	"applying": {
-		"rejected": "Su solicitud no se ha aprobado",
-		"mend": "Cambie lo necesario y vuelva a solicitarlo.",
-		"again": "Volver a solicitar",
-		"unconfirmed": "Confirme que {contact} le pertenece.",
-		"confirm": "Confirmar con un código",
-		"code_next": "Después confirmará su móvil o correo con un código e indicará su nombre."
-	},
-	"account": {
-		"change_name": "Cambiar su nombre",
-		"save": "Guardar",
-		"change_password": "Cambiar la contraseña",
-		"old_password": "Contraseña actual",
-		"old_wrong": "Esta contraseña es incorrecta. Inténtelo de nuevo."
-	},
-	"push": {
-		"title": "Notificaciones",
-		"on": "Activadas",
-		"off": "Desactivadas",
-		"blocked": "Bloqueadas",
-		"on_about": "Este dispositivo recibe notificaciones, también con la aplicación cerrada.",
-		"off_about": "Reciba notificaciones en este dispositivo, también con la aplicación cerrada.",
-		"blocked_about": "Su navegador bloquea las notificaciones. Permítalas en el icono junto a la dirección o, si instaló la aplicación, en los ajustes del dispositivo.",
-		"unavailable_about": "Esta ciudad aún no puede enviar notificaciones.",
-		"needs_https_about": "Las notificaciones necesitan una dirección segura que empiece por https://.",
-		"needs_install_about": "En un iPhone o iPad, toque primero Compartir y luego «Añadir a pantalla de inicio». Abra la aplicación desde allí e inicie sesión.",
-		"unsupported_about": "Este navegador no puede mostrar notificaciones. Pruebe otro navegador o una ventana que no sea privada.",
-		"turn_on": "Activar notificaciones",
-		"turn_off": "Desactivar",
-		"not_now": "Ahora no",
-		"failed": "El navegador no pudo cambiar las notificaciones. Compruebe la conexión e inténtelo de nuevo.",
-		"test": "Enviarme una prueba",
-		"test_sent": "La prueba está en camino. Si no aparece nada, revise «No molestar» y los ajustes de notificaciones del dispositivo.",
-		"test_failed": "La prueba no se envió. Desactive y active las notificaciones e inténtelo de nuevo.",
-		"why_customer": "Reciba avisos de su pedido aunque cierre esta página.",
-		"why_kitchen": "Entérese de los pedidos nuevos aunque esta aplicación esté cerrada.",
-		"why_courier": "Reciba ofertas con el teléfono en el bolsillo.",
-		"why_desk": "Reciba alertas aunque esta página esté cerrada."
+	"courier-waiting": {
+		"title": "Entregas disponibles",
+		"take": "Aceptar entrega",
+		"take_back": "Recuperarla",
+		"gone": "Esta entrega ya no está libre. Quizá otro repartidor fue más rápido.",
+		"silent": "Su teléfono no envió la ubicación durante varios minutos. Durante la entrega, mantenga esta aplicación en pantalla o use un rastreador.",
+		"no_progress": "Pasó mucho tiempo sin acercarse o sin recoger la comida. Esto baja su puntuación de calidad.",
+		"kitchen_late": "El restaurante se retrasa, así que queda libre para otras entregas. Su puntuación de calidad no cambia.",
+		"removed": "El soporte dará esta entrega a otro repartidor.",
+		"shift_ended": "Su turno terminó antes de recoger la comida.",
+		"end_shift": "Devolver y terminar el turno",
+		"end_shift_detail": "Al terminar el turno devuelve todo lo que no ha recogido. Aún debe entregar lo que lleva en la bolsa."
 	},
 	"company": {
 		"terms": "Términos y condiciones",
@@ -554,6 +528,29 @@ export default {
 		"support": "Nuestro soporte",
 		"seller": "Pedido a través de",
 		"vat_id": "NIF"
+	},
+	"courier-meeting": {
+		"other_courier": "Otro repartidor",
+		"take_over": "Recoja la comida de este repartidor",
+		"arrived": "Estoy en el punto de encuentro",
+		"news_hand_over": "Otro repartidor irá a recoger {number}. Espere con la comida. Su turno ha terminado.",
+		"news_handed_over": "El relevo de {number} está hecho. Gracias.",
+		"news_not_needed": "La comida de {number} ya no hace falta. No la entregue."
+	},
+	"visits": {
+		"home_silent": "La ciudad donde se registró no responde. Inténtelo más tarde. Si ya ha usado aquí su cuenta confirmada, puede iniciar sesión con un código.",
+		"link_title": "¿Es esta su cuenta?",
+		"link_why": "En {city} ya hay una cuenta de {contact}. Confirme una vez que es suya. Conserva sus pedidos, y un solo inicio de sesión abrirá las dos.",
+		"link_password": "Contraseña en {city}",
+		"link_wrong": "Esta no es la contraseña de la cuenta de {city}.",
+		"link": "Vincular cuentas",
+		"link_not": "Entrar sin vincular",
+		"orders_silent": "{city} no responde. Sus pedidos de allí pueden faltar o no estar al día.",
+		"orders_need_login": "{city} mostrará sus pedidos cuando inicie sesión allí.",
+		"export_missing": "El archivo está incompleto. No incluye: {cities}. Descárguelo de nuevo más tarde.",
+		"erasure_pending": "Aún sin confirmar: {cities}. Los datos de allí se borrarán automáticamente cuando la ciudad responda y terminen los pedidos en curso.",
+		"in_all_cities": "Se aplica a todas las ciudades.",
+		"login_fresh": "Por su seguridad, vuelva a entrar. Lo que ha escrito se conserva."
 	},
 	"vehicles": {
 		"portions": {
@@ -598,41 +595,44 @@ export default {
 		"has_ended": "Su turno ha terminado.",
 		"finish_work": "Complete las entregas aceptadas."
 	},
-	"courier-waiting": {
-		"title": "Entregas disponibles",
-		"take": "Aceptar entrega",
-		"take_back": "Recuperarla",
-		"gone": "Esta entrega ya no está libre. Quizá otro repartidor fue más rápido.",
-		"silent": "Su teléfono no envió la ubicación durante varios minutos. Durante la entrega, mantenga esta aplicación en pantalla o use un rastreador.",
-		"no_progress": "Pasó mucho tiempo sin acercarse o sin recoger la comida. Esto baja su puntuación de calidad.",
-		"kitchen_late": "El restaurante se retrasa, así que queda libre para otras entregas. Su puntuación de calidad no cambia.",
-		"removed": "El soporte dará esta entrega a otro repartidor.",
-		"shift_ended": "Su turno terminó antes de recoger la comida.",
-		"end_shift": "Devolver y terminar el turno",
-		"end_shift_detail": "Al terminar el turno devuelve todo lo que no ha recogido. Aún debe entregar lo que lleva en la bolsa."
+	"applying": {
+		"rejected": "Su solicitud no se ha aprobado",
+		"mend": "Cambie lo necesario y vuelva a solicitarlo.",
+		"again": "Volver a solicitar",
+		"unconfirmed": "Confirme que {contact} le pertenece.",
+		"confirm": "Confirmar con un código",
+		"code_next": "Después confirmará su móvil o correo con un código e indicará su nombre."
 	},
-	"courier-meeting": {
-		"other_courier": "Otro repartidor",
-		"take_over": "Recoja la comida de este repartidor",
-		"arrived": "Estoy en el punto de encuentro",
-		"news_hand_over": "Otro repartidor irá a recoger {number}. Espere con la comida. Su turno ha terminado.",
-		"news_handed_over": "El relevo de {number} está hecho. Gracias.",
-		"news_not_needed": "La comida de {number} ya no hace falta. No la entregue."
+	"account": {
+		"change_name": "Cambiar su nombre",
+		"save": "Guardar",
+		"change_password": "Cambiar la contraseña",
+		"old_password": "Contraseña actual",
+		"old_wrong": "Esta contraseña es incorrecta. Inténtelo de nuevo."
 	},
-	"visits": {
-		"home_silent": "La ciudad donde se registró no responde. Inténtelo más tarde. Si ya ha usado aquí su cuenta confirmada, puede iniciar sesión con un código.",
-		"link_title": "¿Es esta su cuenta?",
-		"link_why": "En {city} ya hay una cuenta de {contact}. Confirme una vez que es suya. Conserva sus pedidos, y un solo inicio de sesión abrirá las dos.",
-		"link_password": "Contraseña en {city}",
-		"link_wrong": "Esta no es la contraseña de la cuenta de {city}.",
-		"link": "Vincular cuentas",
-		"link_not": "Entrar sin vincular",
-		"orders_silent": "{city} no responde. Sus pedidos de allí pueden faltar o no estar al día.",
-		"orders_need_login": "{city} mostrará sus pedidos cuando inicie sesión allí.",
-		"export_missing": "El archivo está incompleto. No incluye: {cities}. Descárguelo de nuevo más tarde.",
-		"erasure_pending": "Aún sin confirmar: {cities}. Los datos de allí se borrarán automáticamente cuando la ciudad responda y terminen los pedidos en curso.",
-		"in_all_cities": "Se aplica a todas las ciudades.",
-		"login_fresh": "Por su seguridad, vuelva a entrar. Lo que ha escrito se conserva."
+	"push": {
+		"title": "Notificaciones",
+		"on": "Activadas",
+		"off": "Desactivadas",
+		"blocked": "Bloqueadas",
+		"on_about": "Este dispositivo recibe notificaciones, también con la aplicación cerrada.",
+		"off_about": "Reciba notificaciones en este dispositivo, también con la aplicación cerrada.",
+		"blocked_about": "Su navegador bloquea las notificaciones. Permítalas en el icono junto a la dirección o, si instaló la aplicación, en los ajustes del dispositivo.",
+		"unavailable_about": "Esta ciudad aún no puede enviar notificaciones.",
+		"needs_https_about": "Las notificaciones necesitan una dirección segura que empiece por https://.",
+		"needs_install_about": "En un iPhone o iPad, toque primero Compartir y luego «Añadir a pantalla de inicio». Abra la aplicación desde allí e inicie sesión.",
+		"unsupported_about": "Este navegador no puede mostrar notificaciones. Pruebe otro navegador o una ventana que no sea privada.",
+		"turn_on": "Activar notificaciones",
+		"turn_off": "Desactivar",
+		"not_now": "Ahora no",
+		"failed": "El navegador no pudo cambiar las notificaciones. Compruebe la conexión e inténtelo de nuevo.",
+		"test": "Enviarme una prueba",
+		"test_sent": "La prueba está en camino. Si no aparece nada, revise «No molestar» y los ajustes de notificaciones del dispositivo.",
+		"test_failed": "La prueba no se envió. Desactive y active las notificaciones e inténtelo de nuevo.",
+		"why_customer": "Reciba avisos de su pedido aunque cierre esta página.",
+		"why_kitchen": "Entérese de los pedidos nuevos aunque esta aplicación esté cerrada.",
+		"why_courier": "Reciba ofertas con el teléfono en el bolsillo.",
+		"why_desk": "Reciba alertas aunque esta página esté cerrada."
 	},
 	"paged": {
 		"show_more": "Mostrar más"

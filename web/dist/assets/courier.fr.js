@@ -506,44 +506,18 @@ export default {
 		"home_unreachable": "Une autre ville doit le confirmer et ne répond pas. Réessayez plus tard. Pour vous connecter, un code suffit si votre compte confirmé a déjà servi ici.",
 		"link_needed": "Cette ville a un autre compte avec votre numéro ou e-mail. Connectez-vous avec son mot de passe ou un code."
 	},
-	"applying": {
-		"rejected": "Votre candidature n’a pas été validée",
-		"mend": "Modifiez ce qu’il faut, puis postulez à nouveau.",
-		"again": "Postuler à nouveau",
-		"unconfirmed": "Confirmez que {contact} vous appartient.",
-		"confirm": "Confirmer avec un code",
-		"code_next": "Vous confirmerez ensuite votre mobile ou e-mail avec un code et donnerez votre nom."
-	},
-	"account": {
-		"change_name": "Modifier votre nom",
-		"save": "Enregistrer",
-		"change_password": "Changer le mot de passe",
-		"old_password": "Mot de passe actuel",
-		"old_wrong": "Ce mot de passe est incorrect. Réessayez."
-	},
-	"push": {
-		"title": "Notifications",
-		"on": "Activées",
-		"off": "Désactivées",
-		"blocked": "Bloquées",
-		"on_about": "Cet appareil reçoit des notifications, même si l’application est fermée.",
-		"off_about": "Recevez des notifications sur cet appareil, même si l’application est fermée.",
-		"blocked_about": "Votre navigateur bloque les notifications. Autorisez-les par l’icône à côté de l’adresse ou, pour une application installée, dans les réglages de l’appareil.",
-		"unavailable_about": "Cette ville ne peut pas encore envoyer de notifications.",
-		"needs_https_about": "Les notifications demandent une adresse sécurisée qui commence par https://.",
-		"needs_install_about": "Sur iPhone ou iPad, touchez d’abord Partager, puis « Sur l’écran d’accueil ». Ouvrez-y l’application et connectez-vous.",
-		"unsupported_about": "Ce navigateur ne peut pas afficher de notifications. Essayez un autre navigateur ou une fenêtre non privée.",
-		"turn_on": "Activer les notifications",
-		"turn_off": "Désactiver",
-		"not_now": "Plus tard",
-		"failed": "Le navigateur n’a pas pu modifier les notifications. Vérifiez la connexion et réessayez.",
-		"test": "M’envoyer un test",
-		"test_sent": "Le test est en route. Si rien n’apparaît, vérifiez « Ne pas déranger » et les réglages de notification de l’appareil.",
-		"test_failed": "Le test n’a pas été envoyé. Désactivez puis réactivez les notifications, et réessayez.",
-		"why_customer": "Suivez votre commande, même après avoir fermé cette page.",
-		"why_kitchen": "Soyez averti des nouvelles commandes, même si cette application est fermée.",
-		"why_courier": "Recevez des offres avec le téléphone dans la poche.",
-		"why_desk": "Recevez les alertes, même si cette page est fermée."
+	"courier-waiting": {
+		"title": "Livraisons disponibles",
+		"take": "Prendre",
+		"take_back": "La reprendre",
+		"gone": "Cette livraison n’est plus libre. Un autre coursier a peut-être été plus rapide.",
+		"silent": "Votre téléphone n’a pas envoyé de position pendant plusieurs minutes. Pendant la livraison, gardez cette application à l’écran ou utilisez un traceur.",
+		"no_progress": "Pendant longtemps, vous n’avez pas avancé ou pas récupéré le repas. Votre note de qualité baisse.",
+		"kitchen_late": "Le restaurant est en retard, vous êtes donc libre pour d’autres livraisons. Votre note de qualité ne change pas.",
+		"removed": "L’assistance confie cette livraison à un autre coursier.",
+		"shift_ended": "Votre service s’est terminé avant le retrait du repas.",
+		"end_shift": "Rendre et terminer mon service",
+		"end_shift_detail": "En terminant votre service, vous rendez tout ce que vous n’avez pas récupéré. Vous livrez encore ce qui est dans votre sac."
 	},
 	"company": {
 		"terms": "Conditions générales",
@@ -554,6 +528,29 @@ export default {
 		"support": "Notre assistance",
 		"seller": "Commandé via",
 		"vat_id": "N° de TVA"
+	},
+	"courier-meeting": {
+		"other_courier": "Un autre livreur",
+		"take_over": "Récupérez le repas auprès de ce livreur",
+		"arrived": "Je suis au rendez-vous",
+		"news_hand_over": "Un autre livreur viendra chercher {number}. Veuillez attendre avec le repas. Votre service est terminé.",
+		"news_handed_over": "Le relais de {number} est fait. Merci.",
+		"news_not_needed": "Le repas de {number} n’est plus nécessaire. Ne le livrez pas."
+	},
+	"visits": {
+		"home_silent": "La ville de votre inscription ne répond pas. Réessayez plus tard. Si vous avez déjà utilisé votre compte confirmé ici, vous pouvez vous connecter avec un code.",
+		"link_title": "Est-ce votre compte ?",
+		"link_why": "{city} a déjà un compte pour {contact}. Confirmez une fois qu’il est à vous. Il garde ses commandes, et une seule connexion ouvrira les deux.",
+		"link_password": "Mot de passe ({city})",
+		"link_wrong": "Ce n’est pas le mot de passe de ce compte ({city}).",
+		"link": "Lier les comptes",
+		"link_not": "Se connecter sans lier",
+		"orders_silent": "{city} ne répond pas. Vos commandes dans cette ville peuvent manquer ou ne pas être à jour.",
+		"orders_need_login": "{city} affichera vos commandes après votre connexion dans cette ville.",
+		"export_missing": "Le fichier est incomplet. Il manque : {cities}. Téléchargez-le à nouveau plus tard.",
+		"erasure_pending": "Pas encore confirmé : {cities}. Les données y seront supprimées automatiquement dès que la ville répondra et que les commandes en cours seront terminées.",
+		"in_all_cities": "Cela vaut pour toutes les villes.",
+		"login_fresh": "Pour votre sécurité, reconnectez-vous. Votre saisie est conservée."
 	},
 	"vehicles": {
 		"portions": {
@@ -598,41 +595,44 @@ export default {
 		"has_ended": "Votre service est terminé.",
 		"finish_work": "Merci de terminer les livraisons acceptées."
 	},
-	"courier-waiting": {
-		"title": "Livraisons disponibles",
-		"take": "Prendre",
-		"take_back": "La reprendre",
-		"gone": "Cette livraison n’est plus libre. Un autre coursier a peut-être été plus rapide.",
-		"silent": "Votre téléphone n’a pas envoyé de position pendant plusieurs minutes. Pendant la livraison, gardez cette application à l’écran ou utilisez un traceur.",
-		"no_progress": "Pendant longtemps, vous n’avez pas avancé ou pas récupéré le repas. Votre note de qualité baisse.",
-		"kitchen_late": "Le restaurant est en retard, vous êtes donc libre pour d’autres livraisons. Votre note de qualité ne change pas.",
-		"removed": "L’assistance confie cette livraison à un autre coursier.",
-		"shift_ended": "Votre service s’est terminé avant le retrait du repas.",
-		"end_shift": "Rendre et terminer mon service",
-		"end_shift_detail": "En terminant votre service, vous rendez tout ce que vous n’avez pas récupéré. Vous livrez encore ce qui est dans votre sac."
+	"applying": {
+		"rejected": "Votre candidature n’a pas été validée",
+		"mend": "Modifiez ce qu’il faut, puis postulez à nouveau.",
+		"again": "Postuler à nouveau",
+		"unconfirmed": "Confirmez que {contact} vous appartient.",
+		"confirm": "Confirmer avec un code",
+		"code_next": "Vous confirmerez ensuite votre mobile ou e-mail avec un code et donnerez votre nom."
 	},
-	"courier-meeting": {
-		"other_courier": "Un autre livreur",
-		"take_over": "Récupérez le repas auprès de ce livreur",
-		"arrived": "Je suis au rendez-vous",
-		"news_hand_over": "Un autre livreur viendra chercher {number}. Veuillez attendre avec le repas. Votre service est terminé.",
-		"news_handed_over": "Le relais de {number} est fait. Merci.",
-		"news_not_needed": "Le repas de {number} n’est plus nécessaire. Ne le livrez pas."
+	"account": {
+		"change_name": "Modifier votre nom",
+		"save": "Enregistrer",
+		"change_password": "Changer le mot de passe",
+		"old_password": "Mot de passe actuel",
+		"old_wrong": "Ce mot de passe est incorrect. Réessayez."
 	},
-	"visits": {
-		"home_silent": "La ville de votre inscription ne répond pas. Réessayez plus tard. Si vous avez déjà utilisé votre compte confirmé ici, vous pouvez vous connecter avec un code.",
-		"link_title": "Est-ce votre compte ?",
-		"link_why": "{city} a déjà un compte pour {contact}. Confirmez une fois qu’il est à vous. Il garde ses commandes, et une seule connexion ouvrira les deux.",
-		"link_password": "Mot de passe ({city})",
-		"link_wrong": "Ce n’est pas le mot de passe de ce compte ({city}).",
-		"link": "Lier les comptes",
-		"link_not": "Se connecter sans lier",
-		"orders_silent": "{city} ne répond pas. Vos commandes dans cette ville peuvent manquer ou ne pas être à jour.",
-		"orders_need_login": "{city} affichera vos commandes après votre connexion dans cette ville.",
-		"export_missing": "Le fichier est incomplet. Il manque : {cities}. Téléchargez-le à nouveau plus tard.",
-		"erasure_pending": "Pas encore confirmé : {cities}. Les données y seront supprimées automatiquement dès que la ville répondra et que les commandes en cours seront terminées.",
-		"in_all_cities": "Cela vaut pour toutes les villes.",
-		"login_fresh": "Pour votre sécurité, reconnectez-vous. Votre saisie est conservée."
+	"push": {
+		"title": "Notifications",
+		"on": "Activées",
+		"off": "Désactivées",
+		"blocked": "Bloquées",
+		"on_about": "Cet appareil reçoit des notifications, même si l’application est fermée.",
+		"off_about": "Recevez des notifications sur cet appareil, même si l’application est fermée.",
+		"blocked_about": "Votre navigateur bloque les notifications. Autorisez-les par l’icône à côté de l’adresse ou, pour une application installée, dans les réglages de l’appareil.",
+		"unavailable_about": "Cette ville ne peut pas encore envoyer de notifications.",
+		"needs_https_about": "Les notifications demandent une adresse sécurisée qui commence par https://.",
+		"needs_install_about": "Sur iPhone ou iPad, touchez d’abord Partager, puis « Sur l’écran d’accueil ». Ouvrez-y l’application et connectez-vous.",
+		"unsupported_about": "Ce navigateur ne peut pas afficher de notifications. Essayez un autre navigateur ou une fenêtre non privée.",
+		"turn_on": "Activer les notifications",
+		"turn_off": "Désactiver",
+		"not_now": "Plus tard",
+		"failed": "Le navigateur n’a pas pu modifier les notifications. Vérifiez la connexion et réessayez.",
+		"test": "M’envoyer un test",
+		"test_sent": "Le test est en route. Si rien n’apparaît, vérifiez « Ne pas déranger » et les réglages de notification de l’appareil.",
+		"test_failed": "Le test n’a pas été envoyé. Désactivez puis réactivez les notifications, et réessayez.",
+		"why_customer": "Suivez votre commande, même après avoir fermé cette page.",
+		"why_kitchen": "Soyez averti des nouvelles commandes, même si cette application est fermée.",
+		"why_courier": "Recevez des offres avec le téléphone dans la poche.",
+		"why_desk": "Recevez les alertes, même si cette page est fermée."
 	},
 	"paged": {
 		"show_more": "Afficher plus"

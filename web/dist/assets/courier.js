@@ -1,24 +1,3 @@
-// src/core/clock.ts
-var difference = 0;
-var range = {
-	from: Number.NEGATIVE_INFINITY,
-	to: Number.POSITIVE_INFINITY
-};
-var now = () => Date.now() + difference;
-var learnTime = (date, asked, came) => {
-	const said = date ? Date.parse(date) : NaN;
-	if (Number.isNaN(said)) return;
-	const told = {
-		from: said - came,
-		to: said + 1e3 - asked
-	};
-	const both = {
-		from: Math.max(range.from, told.from),
-		to: Math.min(range.to, told.to)
-	};
-	range = both.from <= both.to ? both : told;
-	if (difference < range.from || difference > range.to) difference = (range.from + range.to) / 2;
-};
 // node_modules/preact/dist/preact.mjs
 var n$1;
 var t$13;
@@ -1103,7 +1082,26 @@ function F() {
 function M() {
 	if (1 === g.push(this)) (n$1.requestAnimationFrame || A)(F);
 }
-// src/core/device.ts
+// src/core/cities.ts
+var cities = y$1([]);
+var openCity$1 = y$1();
+var hasCities = () => cities.value.length > 1;
+var findCity = (name) => cities.value.find(({ slug, number }) => slug === name || `${number}` === `${name}`);
+var otherCity = (number) => number === openCity$1.peek()?.number ? void 0 : number;
+var BASE_32 = "0123456789abcdefghjkmnpqrstvwxyz";
+var cityOfId = (text = "") => {
+	const letters = /\b[a-z]{3}_([0-7]\w{3})\w{22}\b/.exec(text.toLowerCase())?.[1];
+	if (!letters) return void 0;
+	return [...letters].reduce((sum, letter) => sum * 32 + BASE_32.indexOf(letter), 0) >> 2;
+};
+var linkedCity = (address) => {
+	const [path, query] = address.split(/[?#]/);
+	return cityOfId(path) ?? new URLSearchParams(query).get("city")?.toLowerCase();
+};
+var inCity = (address) => hasCities() && openCity$1.value && linkedCity(address) === void 0 ? `${address}${address.includes("?") ? "&" : "?"}city=${openCity$1.value.slug}` : address;
+var startIn = (slug = "") => `/${location.pathname.split("/")[1]}/?city=${slug}`;
+var leavesCity = (address) => hasCities() && findCity(linkedCity(inCity(address)))?.number !== (openCity$1.value?.number ?? -1);
+// src/core/device/device.ts
 var COMMON = [
 	"cities",
 	"first-city",
@@ -1114,16 +1112,16 @@ var COMMON = [
 	"voice"
 ];
 var app$1 = "fd";
-var openCity$1;
+var openCity;
 var firstCity$1;
 var nameDevice = (name) => {
 	app$1 = name;
 };
 var keepForCity = (open, first) => {
-	openCity$1 = open;
+	openCity = open;
 	firstCity$1 = first;
 };
-var appIn = (city = openCity$1) => city === firstCity$1 ? app$1 : `${app$1}@${city}`;
+var appIn = (city = openCity) => city === firstCity$1 ? app$1 : `${app$1}@${city}`;
 var keptAs = (name, city) => `fd.${COMMON.includes(name) ? app$1 : appIn(city)}.${name}`;
 var small = {
 	read(name, city) {
@@ -1186,7 +1184,28 @@ var large = {
 	forget: (shelf, key) => within(shelf, "readwrite", (store) => store.delete(key)),
 	clear: (shelf, city) => within(shelf, "readwrite", (store) => store.clear(), city)
 };
-// src/core/ask-in-turn.ts
+// src/core/time/clock.ts
+var difference = 0;
+var range = {
+	from: Number.NEGATIVE_INFINITY,
+	to: Number.POSITIVE_INFINITY
+};
+var now = () => Date.now() + difference;
+var learnTime = (date, asked, came) => {
+	const said = date ? Date.parse(date) : NaN;
+	if (Number.isNaN(said)) return;
+	const told = {
+		from: said - came,
+		to: said + 1e3 - asked
+	};
+	const both = {
+		from: Math.max(range.from, told.from),
+		to: Math.min(range.to, told.to)
+	};
+	range = both.from <= both.to ? both : told;
+	if (difference < range.from || difference > range.to) difference = (range.from + range.to) / 2;
+};
+// src/core/api/ask-in-turn.ts
 var askInTurn = (all, how) => {
 	const answers = [];
 	const stop = new AbortController();
@@ -1213,7 +1232,7 @@ var askInTurn = (all, how) => {
 		askNext();
 	}).finally(() => stop.abort());
 };
-// src/core/call-error.ts
+// src/core/api/call-error.ts
 var CallError = class extends Error {
 	name = "CallError";
 	failure;
@@ -1229,26 +1248,7 @@ var CallError = class extends Error {
 	}
 };
 var isRefused = (error, ...codes) => error instanceof CallError && error.failure.kind === "refused" && (codes.length === 0 || codes.includes(error.failure.problem.code));
-// src/core/cities.ts
-var cities = y$1([]);
-var openCity = y$1();
-var hasCities = () => cities.value.length > 1;
-var findCity = (name) => cities.value.find(({ slug, number }) => slug === name || `${number}` === `${name}`);
-var otherCity = (number) => number === openCity.peek()?.number ? void 0 : number;
-var BASE_32 = "0123456789abcdefghjkmnpqrstvwxyz";
-var cityOfId = (text = "") => {
-	const letters = /\b[a-z]{3}_([0-7]\w{3})\w{22}\b/.exec(text.toLowerCase())?.[1];
-	if (!letters) return void 0;
-	return [...letters].reduce((sum, letter) => sum * 32 + BASE_32.indexOf(letter), 0) >> 2;
-};
-var linkedCity = (address) => {
-	const [path, query] = address.split(/[?#]/);
-	return cityOfId(path) ?? new URLSearchParams(query).get("city")?.toLowerCase();
-};
-var inCity = (address) => hasCities() && openCity.value && linkedCity(address) === void 0 ? `${address}${address.includes("?") ? "&" : "?"}city=${openCity.value.slug}` : address;
-var startIn = (slug = "") => `/${location.pathname.split("/")[1]}/?city=${slug}`;
-var leavesCity = (address) => hasCities() && findCity(linkedCity(inCity(address)))?.number !== (openCity.value?.number ?? -1);
-// src/core/connection.ts
+// src/core/api/connection.ts
 var QUIET_MS = 3e3;
 var state = y$1("on");
 var waiting$1;
@@ -1274,7 +1274,7 @@ if (typeof window !== "undefined") {
 		if (state.value === "off") state.value = "searching";
 	});
 }
-// src/core/patience.ts
+// src/core/api/patience.ts
 var PATIENCE = {
 	call_ms: 2e4,
 	node_ms: 12e3,
@@ -1314,7 +1314,7 @@ var findLanguage = (ofCity) => {
 	const first = (typeof navigator === "undefined" ? [] : navigator.languages ?? []).map(known$2).find((one) => one !== void 0);
 	speak$2(known$2(small.read("language")) ?? first ?? known$2(ofCity) ?? "en");
 };
-// src/core/requests.ts
+// src/core/api/requests.ts
 var pathOf = (route, path = {}, query = {}) => {
 	const filled = route.slice(route.indexOf(" ") + 1).replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(String(path[name])));
 	const given = Object.entries(query).filter(([, value]) => value !== void 0 && value !== null);
@@ -1349,7 +1349,7 @@ var sentOf = (route, asked = {}, after = 0) => {
 	};
 };
 var drawKey = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
-// src/core/nodes.ts
+// src/core/api/nodes.ts
 var NOT_DONE = [
 	"no_leader",
 	"behind",
@@ -1605,43 +1605,7 @@ var pauseFor = (ms, signal) => new Promise((resolve, reject) => {
 	}, ms * (.5 + Math.random() / 2));
 	signal?.addEventListener("abort", end, { once: true });
 });
-// src/core/codes.ts
-var NAME$5 = "code";
-var KEEP_MS$2 = 9e5;
-var awaited = y$1();
-var awaitedCode = awaited;
-var recallCode = () => {
-	const kept = small.read(NAME$5);
-	if (kept && kept.sent_at > now() - KEEP_MS$2) awaited.value = kept;
-	else forgetCode();
-	return awaited.peek() !== void 0;
-};
-var forgetCode = () => {
-	awaited.value = void 0;
-	small.forget(NAME$5);
-};
-var sendCode = async (typed, purpose) => {
-	let login = typed.trim();
-	if (purpose === "reset") await call("POST /v1/otp", {
-		body: {
-			login,
-			purpose
-		},
-		anonymous: true
-	});
-	else ({login} = await call("POST /v1/login/otp", {
-		body: { login },
-		anonymous: true
-	}));
-	awaited.value = {
-		contact: login,
-		purpose,
-		sent_at: now()
-	};
-	small.write(NAME$5, awaited.value);
-};
-var digitsOf = (typed) => typed.normalize("NFKC").replace(/[\s\p{Pd}\p{Cf}]/gu, "").match(/\d+/g)?.find((digits) => digits.length === 6);
-// src/core/until-answered.ts
+// src/core/api/until-answered.ts
 var FIRST_MS = 2e3;
 var LONGEST_MS = 15e3;
 var untilAnswered = async (ask, signal) => {
@@ -1654,8 +1618,8 @@ var untilAnswered = async (ask, signal) => {
 		await pauseFor(pause, signal);
 	}
 };
-// src/core/store.ts
-var KEEP_MS$1 = 12096e5;
+// src/core/api/store.ts
+var KEEP_MS$2 = 12096e5;
 var RECALL_MS = 50;
 var Content = class {
 	#name;
@@ -1760,10 +1724,46 @@ var forgetContent = async () => {
 var revision = y$1(0);
 var contentRevision = revision;
 var forgetOldContent = async () => {
-	const old = (await large.all("content", "").catch(() => [])).filter(({ at }) => at < now() - KEEP_MS$1);
+	const old = (await large.all("content", "").catch(() => [])).filter(({ at }) => at < now() - KEEP_MS$2);
 	await Promise.all(old.map(({ name }) => large.forget("content", name))).catch(() => void 0);
 };
-// src/core/tokens.ts
+// src/core/login/codes.ts
+var NAME$5 = "code";
+var KEEP_MS$1 = 9e5;
+var awaited = y$1();
+var awaitedCode = awaited;
+var recallCode = () => {
+	const kept = small.read(NAME$5);
+	if (kept && kept.sent_at > now() - KEEP_MS$1) awaited.value = kept;
+	else forgetCode();
+	return awaited.peek() !== void 0;
+};
+var forgetCode = () => {
+	awaited.value = void 0;
+	small.forget(NAME$5);
+};
+var sendCode = async (typed, purpose) => {
+	let login = typed.trim();
+	if (purpose === "reset") await call("POST /v1/otp", {
+		body: {
+			login,
+			purpose
+		},
+		anonymous: true
+	});
+	else ({login} = await call("POST /v1/login/otp", {
+		body: { login },
+		anonymous: true
+	}));
+	awaited.value = {
+		contact: login,
+		purpose,
+		sent_at: now()
+	};
+	small.write(NAME$5, awaited.value);
+};
+var digitsOf = (typed) => typed.normalize("NFKC").replace(/[\s\p{Pd}\p{Cf}]/gu, "").match(/\d+/g)?.find((digits) => digits.length === 6);
+// src/core/login/tokens.ts
 var SOON_MS = 3e4;
 var REFRESH_MS = 27e3;
 var OTHER_CITY_MS = 4e3;
@@ -1825,7 +1825,7 @@ var alone = (name, act) => {
 	turns$1.set(name, result);
 	return result;
 };
-// src/core/session.ts
+// src/core/login/session.ts
 var person = y$1();
 var asked = y$1();
 var personal = ["me", "last"];
@@ -2165,7 +2165,7 @@ var paletteOf = (brand) => {
 		"--act-soft": soft
 	};
 };
-// src/start/brand.ts
+// src/screens/brand.ts
 var coloured = [];
 var link$1 = (rel) => document.querySelector(`link[rel=${rel}]`);
 var applyBrand = ({ company, slug }) => {
@@ -2183,19 +2183,19 @@ var applyBrand = ({ company, slug }) => {
 	const manifest = link$1("manifest");
 	manifest?.setAttribute("href", `${manifest.getAttribute("href")?.split("?")[0]}?city=${slug}`);
 };
-// src/start/city.ts
+// src/screens/city.ts
 var known$1 = new Content("city");
 var city = () => known$1;
 var read$3 = () => answer("GET /v1/city");
 var loadCity = () => city().load(read$3);
 var followCity = () => {
-	const named = openCity.value?.slug ?? new URLSearchParams(location.search).get("city");
+	const named = openCity$1.value?.slug ?? new URLSearchParams(location.search).get("city");
 	if (named) knowNodes([], named);
 	lacksRegion.value = true;
 	x(() => {
 		const { value } = city();
 		if (!value) return;
-		knowNodes(!hasCities() || value.nodes.includes(location.origin) ? value.nodes : [], openCity.value?.slug ?? value.slug);
+		knowNodes(!hasCities() || value.nodes.includes(location.origin) ? value.nodes : [], openCity$1.value?.slug ?? value.slug);
 		setRegion(value.time_zone, value.country ?? void 0, value.currency, value.decimals);
 		findLanguage(value.language);
 		applyBrand(value);
@@ -2297,7 +2297,7 @@ var Icon = ({ name, filled }) => a$1("svg", {
 	"aria-hidden": "true",
 	children: a$1("path", { d: LINES[name] })
 });
-// src/ui/invalid.ts
+// src/ui/forms/invalid.ts
 var showInvalidField = (button) => {
 	const field = (button.closest("form, dialog") ?? document).querySelector("[data-invalid]:enabled, [type=date]:invalid");
 	if (!field) return false;
@@ -2307,7 +2307,7 @@ var showInvalidField = (button) => {
 	if (field.type === "date") field.reportValidity();
 	return true;
 };
-// src/ui/button.tsx
+// src/ui/forms/button.tsx
 var classOf = ({ kind = "plain", large, wide, icon, children }) => [
 	"button",
 	kind,
@@ -2367,42 +2367,6 @@ var ButtonLink = (props) => a$1("a", {
 	"aria-label": props.label,
 	children: [props.icon && a$1(Icon, { name: props.icon }), props.children]
 });
-// src/ui/row.tsx
-var Rows = ({ children, apart }) => a$1("ul", {
-	class: apart ? "rows apart" : "rows card",
-	children
-});
-var Row$1 = ({ title, detail, picture, end, href, onPress, pale }) => {
-	const inside = a$1($, { children: [
-		picture,
-		a$1("span", {
-			class: "grow",
-			children: [a$1("span", {
-				class: "title",
-				children: title
-			}), detail && a$1("span", {
-				class: "soft detail",
-				children: detail
-			})]
-		}),
-		end,
-		(href ?? onPress) && !end ? a$1(Icon, { name: "next" }) : null
-	] });
-	const look = pale ? "row pale" : "row";
-	return a$1("li", { children: href !== void 0 ? a$1("a", {
-		class: look,
-		href,
-		children: inside
-	}) : onPress ? a$1("button", {
-		type: "button",
-		class: look,
-		onClick: onPress,
-		children: inside
-	}) : a$1("div", {
-		class: look,
-		children: inside
-	}) });
-};
 // src/ui/badge.tsx
 var Badge = ({ kind = "plain", icon, children }) => a$1("span", {
 	class: `badge ${kind}`,
@@ -2412,7 +2376,7 @@ var Count = ({ value }) => a$1("span", {
 	class: "count number",
 	children: count$1(value)
 });
-// src/ui/connection-bar.tsx
+// src/ui/layout/connection-bar.tsx
 var ConnectionBar = ({ state, detail }) => a$1("div", {
 	class: "connection",
 	role: "status",
@@ -2428,7 +2392,7 @@ var ConnectionBar = ({ state, detail }) => a$1("div", {
 		]
 	})
 });
-// src/ui/toast.tsx
+// src/ui/layout/toast.tsx
 var SHOWN_MS$1 = 5e3;
 var WITH_ACTION_MS = 1e4;
 var SIGNS$1 = {
@@ -2490,7 +2454,7 @@ var Toasts = () => {
 		children: heard.value
 	})] });
 };
-// src/ui/shell.tsx
+// src/ui/layout/shell.tsx
 var Shell = (props) => {
 	const { title, app, ways = [], menu = "foot", head, tools, back, full } = props;
 	const heading = _$1(null);
@@ -2559,6 +2523,42 @@ var Shell = (props) => {
 		]
 	});
 };
+// src/ui/row.tsx
+var Rows = ({ children, apart }) => a$1("ul", {
+	class: apart ? "rows apart" : "rows card",
+	children
+});
+var Row$1 = ({ title, detail, picture, end, href, onPress, pale }) => {
+	const inside = a$1($, { children: [
+		picture,
+		a$1("span", {
+			class: "grow",
+			children: [a$1("span", {
+				class: "title",
+				children: title
+			}), detail && a$1("span", {
+				class: "soft detail",
+				children: detail
+			})]
+		}),
+		end,
+		(href ?? onPress) && !end ? a$1(Icon, { name: "next" }) : null
+	] });
+	const look = pale ? "row pale" : "row";
+	return a$1("li", { children: href !== void 0 ? a$1("a", {
+		class: look,
+		href,
+		children: inside
+	}) : onPress ? a$1("button", {
+		type: "button",
+		class: look,
+		onClick: onPress,
+		children: inside
+	}) : a$1("div", {
+		class: look,
+		children: inside
+	}) });
+};
 // src/core/history.ts
 var entry = () => history.state ?? {};
 var dialogs = [];
@@ -2622,7 +2622,7 @@ var goBack = () => {
 	if (steps) history.go(half === "second" ? -2 : -1);
 	return Boolean(steps);
 };
-// src/start/find-city.ts
+// src/screens/find-city.ts
 var START_POSITION_MS = 2e3;
 var POSITION_MS = 15e3;
 var positionOfDevice = () => new Promise((resolve, reject) => {
@@ -2656,7 +2656,7 @@ var cityOfDevice = async () => {
 };
 var update = (list) => {
 	if (!list) return;
-	const open = openCity.value;
+	const open = openCity$1.value;
 	const isSame = ({ slug, number }) => slug === open?.slug && number === open.number;
 	if (list.some(isSame)) cities.value = list;
 	else if ((open || list[0]) && JSON.stringify(small.read("cities")) === JSON.stringify(list)) location.reload();
@@ -2674,7 +2674,7 @@ var enterCity = async () => {
 		let city = hasCities() ? findCity(linked ?? small.read("last-city") ?? first) : listed;
 		if (linked === void 0) city ??= await atMost(START_POSITION_MS, cityOfDevice());
 		if (!city) return false;
-		openCity.value = city;
+		openCity$1.value = city;
 		keepForCity(city.number, first ?? listed.number);
 		small.write("first-city", first ?? listed.number);
 		small.write("last-city", city.number);
@@ -2683,7 +2683,7 @@ var enterCity = async () => {
 	fresh.then(update);
 	return true;
 };
-// src/start/city-list.tsx
+// src/screens/city-list.tsx
 var addressIn = ({ slug }) => linkedCity(location.href) === void 0 ? `${location.pathname}${location.search ? `${location.search}&` : "?"}city=${slug}` : startIn(slug);
 var CityList = () => {
 	const isLost = useSignal(false);
@@ -2726,7 +2726,7 @@ var CityList = () => {
 	});
 };
 var CitySwitch = ({ href = startIn() }) => {
-	const city = openCity.value?.name;
+	const city = openCity$1.value?.name;
 	return hasCities() && city ? a$1("div", {
 		class: "city-switch",
 		children: a$1(ButtonLink, {
@@ -2753,7 +2753,7 @@ var Empty = ({ icon, title, children, action }) => a$1("div", {
 		action
 	]
 });
-// src/start/lost.tsx
+// src/screens/lost.tsx
 var Lost = ({ start }) => a$1(Empty, {
 	icon: "map",
 	title: shared("page_unknown"),
@@ -2762,7 +2762,7 @@ var Lost = ({ start }) => a$1(Empty, {
 		children: shared("to_start")
 	})
 });
-// src/core/visits.ts
+// src/core/login/visits.ts
 var MOST_OFFERS = 3;
 var EXCHANGE_MS = 8e3;
 var newLogins = y$1(0);
@@ -2840,7 +2840,7 @@ var link = async (body) => adopt(await call("POST /v1/me/link", {
 	body,
 	loginOf: guest.value?.city
 }));
-// src/start/version.ts
+// src/screens/version.ts
 var LOOK_MS$2 = 36e5;
 var SETTLE_MS$1 = 3e5;
 var waiting = y$1();
@@ -2875,7 +2875,7 @@ var registerWorker = (path, scope = path) => {
 	policy ??= trustedTypes?.createPolicy("fd", { createScriptURL }) ?? { createScriptURL };
 	return navigator.serviceWorker.register(policy.createScriptURL(`${path}sw.js`), { scope });
 };
-// src/start/push/registration.ts
+// src/screens/push/registration.ts
 var bytesOf = (base64url) => Uint8Array.from(atob(base64url.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
 var registrationsOf = async (path) => (await navigator.serviceWorker.getRegistrations()).filter(({ scope }) => scope.startsWith(location.origin + path));
 var hasKey = ({ options }, key) => new Uint8Array(options.applicationServerKey ?? new ArrayBuffer(0)).join() === bytesOf(key).join();
@@ -2903,7 +2903,7 @@ var registrationFor = async (path, city, key) => {
 	if (held && !hasKey(held, key)) await held.unsubscribe();
 	return chosen;
 };
-// src/start/push/support.ts
+// src/screens/push/support.ts
 var obstacleOf = (browser) => {
 	if (!browser.isSecure) return "needs_https";
 	if (browser.hasPush) return void 0;
@@ -2915,7 +2915,7 @@ var thisBrowser = () => ({
 	standalone: navigator.standalone,
 	hasTouch: navigator.maxTouchPoints > 0
 });
-// src/start/push/device.ts
+// src/screens/push/device.ts
 var DEVICE = "push-device";
 var OFF = "push-off";
 var SUBSCRIBE_MS = 6e4;
@@ -3064,7 +3064,7 @@ var startPush = (name, path, open) => {
 		return () => stop.abort();
 	});
 };
-// src/start/start.tsx
+// src/screens/start.tsx
 var LOOK_MS$1 = 5e3;
 var isRecent = () => "any" in AbortSignal && "popover" in document.body && CSS.supports("color:light-dark(red,red)");
 var startApp = async ({ name, path, touch, page: Page, onStart }) => {
@@ -3106,92 +3106,9 @@ var Skeleton = ({ rows = 4, plain }) => a$1("div", {
 		children: shared("loading")
 	}), Array.from({ length: rows }, (_, row) => a$1("div", { class: plain ? "grey text" : "grey entry" }, row))]
 });
-// src/core/audio-session.ts
-var ignoreSilentMode = () => {
-	const { audioSession } = navigator;
-	if (audioSession) audioSession.type = "playback";
-};
-// src/courier/alarm.ts
-var NOTES = [
-	1319,
-	1760,
-	2217
-];
-var NOTE_S = .16;
-var EVERY_S = 1.8;
-var ONCE_MS = 1200;
-var VIBRATION = [
-	250,
-	100,
-	250,
-	100,
-	400
-];
-var context;
-var isLocked = y$1(true);
-var isSilent = isLocked;
-var unlock = async () => {
-	ignoreSilentMode();
-	context ??= new AudioContext();
-	await context.resume();
-	isLocked.value = context.state !== "running";
-	if (ringing === 0) await context.suspend();
-};
-var prepareSound = () => {
-	const touched = () => {
-		unlock().then(() => {
-			if (isLocked.value) return;
-			for (const kind of TOUCHES) document.removeEventListener(kind, touched);
-		}).catch(() => void 0);
-	};
-	for (const kind of TOUCHES) document.addEventListener(kind, touched);
-};
-var TOUCHES = ["pointerup", "keyup"];
-var ringing = 0;
-var ring = (seconds, signal) => {
-	ringing++;
-	const vibrate = () => navigator.vibrate?.(VIBRATION);
-	vibrate();
-	const timer = setInterval(vibrate, EVERY_S * 1e3);
-	const loud = context?.createGain();
-	if (context && loud) {
-		loud.connect(context.destination);
-		for (let at = 0; at < seconds; at += EVERY_S) chime(context, loud, context.currentTime + at);
-		context.resume();
-	}
-	const end = () => {
-		ringing--;
-		clearInterval(timer);
-		loud?.disconnect();
-		if (ringing > 0) return;
-		navigator.vibrate?.(0);
-		context?.suspend();
-	};
-	signal.addEventListener("abort", end, { once: true });
-};
-var ringOnce = () => {
-	if (ringing === 0) ring(NOTE_S, AbortSignal.timeout(ONCE_MS));
-};
-var testSound = () => {
-	unlock().catch(() => void 0);
-	ringOnce();
-};
-var chime = (on, to, from) => {
-	for (const [place, pitch] of NOTES.entries()) {
-		const begin = from + place * NOTE_S;
-		const note = on.createOscillator();
-		const volume = on.createGain();
-		note.type = "triangle";
-		note.frequency.value = pitch;
-		volume.gain.setValueAtTime(0, begin);
-		volume.gain.linearRampToValueAtTime(.9, begin + .01);
-		volume.gain.exponentialRampToValueAtTime(.001, begin + 2 * NOTE_S);
-		note.connect(volume).connect(to);
-		note.start(begin);
-		note.stop(begin + 2 * NOTE_S);
-	}
-};
-// src/core/support.ts
+// src/core/texts/problems/index.ts
+var problem$1 = speakLoaded("problems");
+// src/core/api/support.ts
 var CODES = [
 	"banned",
 	"order_declined",
@@ -3204,9 +3121,7 @@ var noteForSupport = (problem) => {
 	noted.add(problem);
 	needsSupport.value = true;
 };
-// src/core/texts/problems/index.ts
-var problem$1 = speakLoaded("problems");
-// src/core/problems.ts
+// src/core/api/problems.ts
 var SAME = {
 	refresh_reused: "token_expired",
 	session_unknown: "token_expired",
@@ -3291,222 +3206,150 @@ var fieldText = (pointer) => {
 	const last = FIELDS.find((name) => pointer.replace("support_", "").endsWith(`/${name}`));
 	return last ? problem$1(`field_${last}`) : problem$1("field");
 };
-// src/core/texts/applying/index.ts
-var a = speakLoaded("applying");
-// src/core/logins.ts
-var LOGOUT_MS = 3e3;
-var logIn = async (contact, password) => enter(await call("POST /v1/login", {
-	body: {
-		login: contact,
-		password
-	},
-	anonymous: true
-}));
-var enterCode = async (said) => {
-	const answer = await call("POST /v1/login/otp/verify", {
-		body: {
-			...said,
-			locale: language.peek()
-		},
-		anonymous: true
-	});
-	if (!answer.session) return answer.needs_name ? "name" : "password";
-	await enter(answer.session);
+// src/core/device/awake.ts
+var OCCASIONS = [
+	"visibilitychange",
+	"pointerup",
+	"click",
+	"keyup"
+];
+var refused$1 = y$1(false);
+var isLockRefused = refused$1;
+var canStayAwake = () => {
+	const { wakeLock, standalone, userAgent } = navigator;
+	const [, major, minor] = /OS (\d+)_(\d+)[_\d]* like Mac/.exec(userAgent) ?? [];
+	return wakeLock !== void 0 && !(standalone && Number(major) * 100 + Number(minor) < 1804);
 };
-var resetPassword = async (contact, code, password) => {
-	await enter(await call("POST /v1/password/reset", {
-		body: {
-			login: contact,
-			code,
-			password
-		},
-		anonymous: true
-	}));
-};
-var changePassword = async (old, password) => {
-	const city = guest.value?.city;
-	const tokens = await call("PUT /v1/me/password", {
-		body: {
-			old,
-			new: password
-		},
-		city
-	});
-	const held = loginIn(city);
-	if (held) keep({
-		...tokens,
-		account_id: held.account_id
-	}, city);
-	if (!city) newLogins.value++;
-};
-var logOut = async (where = "here") => {
-	if (where === "everywhere") await call("POST /v1/logout/all", { city: guest.value?.city });
-	else if (login.value) await endLogin();
-	await Promise.all(elsewhere.value.map(({ city }) => endLogin(city)));
-	await forgetEverywhere();
-};
-var endLogin = (city) => atMost(LOGOUT_MS, call("POST /v1/logout", {
-	within_ms: LOGOUT_MS,
-	city
-}));
-var usedCities = () => cities.value.map(({ number }) => number).filter((city) => otherCity(city) && personal.some((name) => small.read(name, city)));
-var forgetEverywhere = () => Promise.all([...usedCities(), void 0].map((city) => forget(city)));
-var enter = async (entered) => {
-	await adopt(entered);
-	const isStranger = (city) => small.read("last", city) && !(me.value?.contact && small.read("me", city)?.contact === me.value.contact);
-	const leave = async (city) => {
-		if (loginIn(city)) await endLogin(city);
-		await forget(city);
+var stayAwake = (signal) => {
+	if (!canStayAwake()) return;
+	let held;
+	const hold = async () => {
+		if (held || document.hidden) return;
+		const lock = await navigator.wakeLock.request("screen").catch(() => void 0);
+		if (held || signal.aborted) return lock?.release();
+		held = lock;
+		refused$1.value = !lock;
+		lock?.addEventListener("release", () => {
+			held = void 0;
+			refused$1.value = !(signal.aborted || document.hidden);
+		});
 	};
-	await Promise.all(usedCities().filter(isStranger).map(leave));
-	loginAsked.value?.answer(true);
-};
-// src/core/texts/account/index.ts
-var t$6 = speakLoaded("account");
-// src/ui/choice.tsx
-var OneOf = (props) => a$1(Options, {
-	...props,
-	type: "radio",
-	isChosen: (value) => value === props.value,
-	onToggle: (value) => props.onChange(value)
-});
-var AnyOf = (props) => {
-	const { values, most, onChange } = props;
-	const toggle = (value) => onChange(values.includes(value) ? values.filter((v) => v !== value) : [...values, value]);
-	const isFull = most !== void 0 && values.length >= most;
-	return a$1(Options, {
-		...props,
-		type: "checkbox",
-		isFull,
-		isChosen: (value) => values.includes(value),
-		onToggle: toggle
+	for (const kind of OCCASIONS) document.addEventListener(kind, hold, { signal });
+	signal.addEventListener("abort", () => {
+		refused$1.value = false;
+		held?.release();
 	});
+	hold();
 };
-var Options = (props) => {
-	const id = j$1();
-	const { label, hint, problem, options, chips, bare, type, isChosen, isFull, onToggle } = props;
-	return a$1("fieldset", {
-		class: chips ? "options chips" : "options",
-		"aria-describedby": hint || problem ? id : void 0,
-		children: [
-			a$1("legend", {
-				class: bare ? "heard" : "strong",
-				children: label
-			}),
-			(hint || problem) && a$1("p", {
-				id,
-				class: problem ? "problem" : "soft small",
-				children: problem ?? hint
-			}),
-			a$1("div", {
-				class: "all",
-				children: options.map(({ value, text, detail, end, disabled }) => a$1("label", {
-					class: "option",
-					children: [
-						a$1("input", {
-							type,
-							name: id,
-							checked: isChosen(value),
-							disabled: disabled || isFull && !isChosen(value),
-							onChange: () => onToggle(value)
-						}),
-						a$1("span", {
-							class: "grow",
-							children: [text, detail && a$1("span", {
-								class: "soft small detail",
-								children: detail
-							})]
-						}),
-						end && a$1("span", {
-							class: "number soft",
-							children: end
-						})
-					]
-				}, value))
-			})
-		]
+// src/ui/loaded.tsx
+var FRESH_MS$1 = 6e4;
+var Loaded = ({ value, at, problem, onRetry, waiting, children }) => {
+	const retry = a$1(Button, {
+		onPress: onRetry,
+		children: shared("try_again")
 	});
-};
-var Switch = (props) => a$1("label", {
-	class: "switch",
-	children: [a$1("span", {
-		class: "grow",
+	if (value === void 0 || lacksRegion.value) {
+		if (!problem) return a$1($, { children: waiting ?? a$1(Skeleton, {}) });
+		return a$1(Empty, {
+			icon: "alert",
+			title: problem,
+			action: retry
+		});
+	}
+	return a$1($, { children: [problem !== void 0 && at !== void 0 && now() - at > FRESH_MS$1 && a$1("p", {
+		class: "aged",
+		role: "status",
 		children: [a$1("span", {
-			class: "strong",
-			children: props.label
-		}), props.detail && a$1("span", {
-			class: "soft small detail",
-			children: props.detail
-		})]
-	}), a$1("input", {
-		type: "checkbox",
-		role: "switch",
-		"aria-checked": props.on,
-		checked: props.on,
-		disabled: props.disabled,
-		onChange: ({ currentTarget }) => props.onChange(currentTarget.checked)
-	})]
-});
-// src/ui/field.tsx
-var Field = (field) => {
-	const id = j$1();
-	const { label, value, hint, invalid, icon, lines, bare, optional } = field;
-	const problem = invalid || field.problem;
-	const onInput = ({ currentTarget }) => {
-		const text = lines || field.type === "password" ? currentTarget.value : currentTarget.value.replaceAll("	", " ");
-		value.value = text;
-		field.onInput?.(text);
+			class: "grow",
+			children: shared("as_of", { ago: ago(at) })
+		}), retry]
+	}), children(value)] });
+};
+// src/screens/shown.tsx
+var Shown = ({ name, read, waiting, children }) => {
+	const content = useContent(name, read);
+	const { value, at, error } = content;
+	return a$1(Loaded, {
+		value,
+		at,
+		problem: error === void 0 ? void 0 : explain(error).text,
+		onRetry: () => content.load(read),
+		waiting,
+		children
+	});
+};
+// src/ui/forms/pin-pad.tsx
+var KEYS$1 = [
+	"1",
+	"2",
+	"3",
+	"4",
+	"5",
+	"6",
+	"7",
+	"8",
+	"9",
+	"",
+	"0",
+	"delete"
+];
+var PinPad = ({ label, length = 4, value, onChange, onDone, problem }) => {
+	const press = (key) => {
+		if (key === "delete") return onChange(value.slice(0, -1));
+		if (value.length >= length) return;
+		onChange(value + key);
+		if (value.length + 1 === length) onDone?.(value + key);
 	};
-	const own = {
-		id,
-		onInput,
-		placeholder: field.placeholder,
-		maxLength: field.maxLength,
-		disabled: field.disabled,
-		value: value.value,
-		"data-invalid": invalid ? "" : void 0,
-		"aria-invalid": problem ? true : void 0,
-		"aria-describedby": hint || problem ? `${id}-more` : void 0
-	};
+	d$2(() => {
+		const type = (event) => {
+			const isTyping = event.target instanceof HTMLInputElement;
+			const key = event.key === "Backspace" ? "delete" : event.key;
+			if (!isTyping && (key === "delete" || /^\d$/.test(key))) press(key);
+		};
+		document.addEventListener("keydown", type);
+		return () => document.removeEventListener("keydown", type);
+	});
 	return a$1("div", {
-		class: problem ? "field wrong" : "field",
+		class: "pin-pad",
+		role: "group",
+		"aria-label": label,
 		children: [
-			a$1("label", {
-				for: id,
-				class: bare ? "heard" : "name",
-				children: [label, optional && a$1("span", {
-					class: "soft",
-					children: [
-						" (",
-						shared("optional"),
-						")"
-					]
-				})]
+			a$1("p", {
+				class: problem ? "digits wrong" : "digits",
+				"aria-live": "polite",
+				children: [a$1("span", {
+					class: "heard",
+					children: shared("digits_entered", {
+						count: value.length,
+						length
+					})
+				}), Array.from({ length }, (_, at) => a$1("span", {
+					class: "number",
+					"aria-hidden": "true",
+					children: value[at] ?? ""
+				}, at))]
+			}),
+			problem && a$1("p", {
+				class: "problem",
+				role: "alert",
+				children: [a$1(Icon, { name: "alert" }), problem]
 			}),
 			a$1("div", {
-				class: "box",
-				children: [icon && a$1(Icon, { name: icon }), lines ? a$1("textarea", {
-					...own,
-					rows: lines
-				}) : a$1("input", {
-					...own,
-					type: field.type ?? "text",
-					autocomplete: field.autocomplete,
-					inputMode: field.inputMode
-				})]
-			}),
-			(problem || hint) && a$1("p", {
-				id: `${id}-more`,
-				class: problem ? "problem" : "soft small",
-				children: [problem ? a$1(Icon, { name: "alert" }) : null, problem ?? hint]
+				class: "keys",
+				children: KEYS$1.map((key) => key === "" ? a$1("span", {}, "none") : a$1("button", {
+					type: "button",
+					class: "number",
+					"aria-label": key === "delete" ? shared("delete_digit") : void 0,
+					onClick: () => press(key),
+					children: key === "delete" ? a$1(Icon, { name: "erase" }) : key
+				}, key))
 			})
 		]
 	});
 };
-var useText = (first = "") => useSignal(first);
-// src/ui/sheet-end.ts
+// src/ui/layout/sheet-end.ts
 var SheetEnd = Q(null);
-// src/ui/sheet.tsx
+// src/ui/layout/sheet.tsx
 var FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file], [type=date])";
 var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 	const dialog = _$1(null);
@@ -3571,549 +3414,6 @@ var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 		})
 	});
 };
-// src/start/login/channels.ts
-var useChannels = () => useContent("login-channels", () => answer("GET /v1/login/channels", { anonymous: true })).value ?? {
-	sms: true,
-	email: true,
-	test_mode: false
-};
-var limitOf = ({ sms, email }) => {
-	if (sms) return email ? void 0 : shared("only_sms");
-	return shared(email ? "only_email" : "no_codes");
-};
-var whyNoCode = (channels, contact) => channels[contact.includes("@") ? "email" : "sms"] ? void 0 : limitOf(channels);
-// src/start/login/form.tsx
-var AccountForm = ({ action, onSend, children }) => {
-	const problems = useSignal({});
-	const isBusy = useSignal(false);
-	const form = _$1(null);
-	y$2(() => form.current?.querySelector("input")?.focus(), []);
-	const submit = async (event) => {
-		event.preventDefault();
-		if (isBusy.value) return;
-		isBusy.value = true;
-		problems.value = {};
-		try {
-			problems.value = await onSend() ?? {};
-		} catch (error) {
-			const { text, fields } = explain(error);
-			problems.value = Object.keys(fields).length > 0 ? fields : { "": text };
-		} finally {
-			isBusy.value = false;
-		}
-	};
-	return a$1("form", {
-		ref: form,
-		class: "stack",
-		onSubmit: submit,
-		children: [
-			children(problems.value),
-			problems.value[""] && a$1("p", {
-				class: "problem",
-				role: "alert",
-				children: problems.value[""]
-			}),
-			a$1(Submit, {
-				wide: true,
-				large: true,
-				busy: isBusy.value,
-				children: action
-			})
-		]
-	});
-};
-// src/core/texts/push/index.ts
-var t$5 = speakLoaded("push");
-// src/start/push/card.tsx
-var DISMISSED = "push-dismissed";
-var DISMISSED_MS = 2592e6;
-var textOf = (error) => error instanceof CallError ? explain(error).text : t$5("failed");
-var PushCard = ({ state = pushState(), first }) => {
-	const outcome = useSignal(first);
-	const run = (act) => async () => {
-		outcome.value = void 0;
-		await act().catch((error) => {
-			outcome.value = {
-				text: textOf(error),
-				isBad: true
-			};
-		});
-	};
-	const test = async () => {
-		const { sent, reason } = await sendPushTest();
-		outcome.value = {
-			text: t$5(sent ? "test_sent" : "test_failed"),
-			isBad: !sent,
-			reason
-		};
-	};
-	const { text, isBad, reason } = outcome.value ?? {};
-	return a$1("section", {
-		class: "card stack push-card",
-		children: [
-			a$1("div", {
-				class: "side wrap",
-				children: [a$1("h2", {
-					class: "grow",
-					children: t$5("title")
-				}), state === "on" ? a$1(Badge, {
-					kind: "good",
-					icon: "check",
-					children: t$5("on")
-				}) : a$1(Badge, {
-					kind: state === "blocked" ? "warm" : "plain",
-					children: t$5(state === "blocked" ? "blocked" : "off")
-				})]
-			}),
-			a$1("p", {
-				class: "soft",
-				children: t$5(`${state}_about`)
-			}),
-			state === "off" && a$1(Button, {
-				icon: "bell",
-				onPress: run(turnPushOn),
-				children: t$5("turn_on")
-			}),
-			state === "on" && a$1("div", {
-				class: "side wrap",
-				children: [a$1(Button, {
-					icon: "bell",
-					onPress: run(test),
-					children: t$5("test")
-				}), a$1(Button, {
-					kind: "quiet",
-					onPress: run(turnPushOff),
-					children: t$5("turn_off")
-				})]
-			}),
-			text && a$1("div", {
-				role: isBad ? "alert" : "status",
-				children: [a$1("p", {
-					class: isBad ? "problem" : void 0,
-					children: text
-				}), reason && a$1("p", {
-					class: "soft small",
-					lang: "en",
-					dir: "ltr",
-					children: reason
-				})]
-			})
-		]
-	});
-};
-var turnOn = async () => {
-	try {
-		await turnPushOn();
-		const state = pushState();
-		if (state === "on") toast({
-			text: t$5("on_about"),
-			kind: "good"
-		});
-		if (state === "blocked") toast({
-			text: t$5("blocked_about"),
-			kind: "bad"
-		});
-	} catch (error) {
-		toast({
-			text: textOf(error),
-			kind: "bad"
-		});
-	}
-};
-var Invitation = ({ app, state, onDismiss }) => a$1("div", {
-	class: "push-invitation stack",
-	children: [a$1("div", {
-		class: "side",
-		children: [a$1("p", {
-			class: "grow strong",
-			children: t$5(`why_${app}`)
-		}), a$1(Button, {
-			kind: "quiet",
-			icon: "close",
-			label: t$5("not_now"),
-			onPress: onDismiss
-		})]
-	}), state === "off" ? a$1(Button, {
-		icon: "bell",
-		onPress: turnOn,
-		children: t$5("turn_on")
-	}) : a$1("p", { children: t$5("needs_install_about") })]
-});
-var PushInvitation = ({ app }) => {
-	const dismissed = useSignal(small.read(DISMISSED) ?? 0);
-	const state = pushState();
-	if (!((state === "off" || state === "needs_install") && !isPushSettled() && account.value) || Date.now() - dismissed.value < DISMISSED_MS) return null;
-	const dismiss = () => {
-		dismissed.value = Date.now();
-		small.write(DISMISSED, dismissed.value);
-	};
-	return a$1(Invitation, {
-		app,
-		state,
-		onDismiss: dismiss
-	});
-};
-// src/start/account.tsx
-var AccountSettings = ({ onLogOut = () => logOut(), children }) => a$1("div", {
-	class: "stack",
-	children: [
-		a$1(CitySwitch, {}),
-		isLoggedIn() && a$1(Person, {}),
-		children,
-		isLoggedIn() && a$1(PushCard, {}),
-		a$1("section", {
-			class: "card",
-			children: a$1(OneOf, {
-				label: shared("language"),
-				value: language.value,
-				options: LANGUAGES.map((value) => ({
-					value,
-					text: a$1("span", {
-						lang: value,
-						children: NAMES[value]
-					})
-				})),
-				onChange: speak$1
-			})
-		}),
-		isLoggedIn() && a$1(Button, {
-			wide: true,
-			onPress: onLogOut,
-			children: shared("log_out")
-		})
-	]
-});
-var NAMES = {
-	en: "English",
-	de: "Deutsch",
-	es: "Español",
-	pt: "Português",
-	fr: "Français"
-};
-var complain$2 = (error) => toast({
-	text: explain(error).text,
-	kind: "bad"
-});
-var speak$1 = (chosen) => {
-	chooseLanguage(chosen);
-	const save = async () => isLoggedIn() && call("PATCH /v1/me", {
-		body: { locale: language.peek() },
-		city: guest.value?.city
-	});
-	untilAnswered(save).catch(complain$2);
-};
-var Person = () => {
-	const open = useSignal();
-	const channels = useChannels();
-	y$2(() => void untilAnswered(readUser).then(learnHome, () => void 0), []);
-	const show = (sheet) => () => {
-		open.value = sheet;
-	};
-	const contact = user()?.contact ?? "";
-	const setByCode = async () => {
-		open.value = void 0;
-		const why = whyNoCode(channels, contact);
-		if (why) toast({
-			text: why,
-			kind: "bad"
-		});
-		else await sendCode(contact, "reset").then(askForCode, complain$2);
-	};
-	const hasPassword = userHasPassword();
-	return a$1("section", {
-		class: "card stack",
-		children: [
-			a$1("div", {
-				class: "side",
-				children: [a$1("div", {
-					class: "grow",
-					children: [a$1("p", {
-						class: "strong",
-						children: a$1("bdi", { children: user()?.name })
-					}), a$1("p", {
-						class: "soft small",
-						children: a$1("bdi", { children: contact })
-					})]
-				}), a$1(Button, {
-					icon: "edit",
-					label: t$6("change_name"),
-					onPress: show("name")
-				})]
-			}),
-			a$1(Button, {
-				icon: "lock",
-				onPress: hasPassword ? show("password") : setByCode,
-				children: hasPassword ? t$6("change_password") : shared("set_password")
-			}),
-			open.value === "name" && a$1(NameSheet, { onClose: show() }),
-			open.value === "password" && a$1(PasswordSheet, {
-				onClose: show(),
-				onForgot: setByCode
-			})
-		]
-	});
-};
-var NameSheet = ({ onClose }) => {
-	const name = useText(user()?.name ?? "");
-	const save = async () => {
-		await call("PATCH /v1/me", {
-			body: { name: name.value.trim() },
-			city: guest.value?.city
-		});
-		await readUser();
-		onClose();
-	};
-	return a$1(Sheet, {
-		title: t$6("change_name"),
-		onClose,
-		children: a$1(AccountForm, {
-			action: t$6("save"),
-			onSend: save,
-			children: (problems) => a$1(Field, {
-				label: shared("your_name"),
-				autocomplete: "name",
-				maxLength: 200,
-				value: name,
-				invalid: name.value.trim() ? void 0 : problem$1("field_name"),
-				problem: problems["/name"]
-			})
-		})
-	});
-};
-var PasswordSheet = ({ onClose, onForgot }) => {
-	const old = useText();
-	const password = useText();
-	const save = async () => {
-		try {
-			await changePassword(old.value, password.value);
-		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "/old": t$6("old_wrong") };
-			throw error;
-		}
-		toast({
-			text: shared("password_saved"),
-			kind: "good"
-		});
-		onClose();
-	};
-	return a$1(Sheet, {
-		title: t$6("change_password"),
-		onClose,
-		children: [a$1(AccountForm, {
-			action: shared("save_password"),
-			onSend: save,
-			children: (problems) => a$1($, { children: [a$1(Field, {
-				label: t$6("old_password"),
-				type: "password",
-				autocomplete: "current-password",
-				value: old,
-				problem: problems["/old"]
-			}), a$1(Field, {
-				label: shared("new_password"),
-				type: "password",
-				autocomplete: "new-password",
-				value: password,
-				hint: shared("password_hint"),
-				problem: problems["/new"] && problem$1("field_password")
-			})] })
-		}), a$1(Button, {
-			kind: "quiet",
-			onPress: onForgot,
-			children: shared("forgot_password")
-		})]
-	});
-};
-// src/start/applicant.tsx
-var useUnconfirmed = () => {
-	const channels = useChannels();
-	const { contact, verified } = me.value ?? {};
-	return contact && verified === false && !whyNoCode(channels, contact) ? contact : void 0;
-};
-var ConfirmContact = () => {
-	const contact = useUnconfirmed();
-	if (!contact) return null;
-	const confirm = () => sendCode(contact, "login").then(askForCode, (error) => toast({
-		text: explain(error).text,
-		kind: "bad"
-	}));
-	return a$1("div", {
-		class: "stack applicant-note",
-		children: [a$1("p", { children: a("unconfirmed", { contact }) }), a$1(Button, {
-			onPress: confirm,
-			children: a("confirm")
-		})]
-	});
-};
-var Rejection = ({ reason }) => a$1($, { children: [
-	a$1("h2", { children: a("rejected") }),
-	a$1("blockquote", {
-		class: "applicant-note",
-		dir: "auto",
-		children: reason
-	}),
-	a$1("p", {
-		class: "soft",
-		children: a("mend")
-	})
-] });
-// src/core/phone.ts
-var NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
-var spacedPhone = (text) => text.replace(NUMBER, (_, country, rest) => `+${country} ${rest.replace(/\d{3}(?=\d\d)/g, "$& ")}`);
-// src/core/texts/company/index.ts
-var t$4 = speakLoaded("company");
-// src/start/company.tsx
-var company = () => city().value?.company;
-var hasSupport = () => Boolean(company()?.support_phone || company()?.support_email);
-var SupportContact = () => {
-	if (!hasSupport()) return null;
-	const { support_phone: phone, support_email: mail } = company() ?? {};
-	return a$1("p", {
-		class: "company-links support-contact",
-		children: [
-			a$1("b", { children: t$4("support") }),
-			phone && a$1("a", {
-				href: `tel:${phone}`,
-				children: [a$1(Icon, { name: "phone" }), a$1("bdi", { children: spacedPhone(phone) })]
-			}),
-			mail && a$1("a", {
-				href: `mailto:${mail.split("@").map(encodeURIComponent).join("@")}`,
-				children: [a$1(Icon, { name: "note" }), mail]
-			})
-		]
-	});
-};
-var SupportAfterError = () => {
-	if (!(needsSupport.value && hasSupport())) return null;
-	const close = () => {
-		needsSupport.value = false;
-	};
-	return a$1("div", {
-		class: "support-after-error side",
-		role: "status",
-		children: [a$1(SupportContact, {}), a$1(Button, {
-			kind: "quiet",
-			icon: "close",
-			label: shared("close"),
-			onPress: close
-		})]
-	});
-};
-var LegalLink = ({ page, version }) => {
-	const query = {
-		city: city().value?.slug,
-		lang: language.value,
-		version
-	};
-	return a$1("a", {
-		href: pathOf("GET /legal/{page}", { page }, query),
-		target: "_blank",
-		rel: "noopener",
-		children: t$4(page)
-	});
-};
-var LegalLinks = () => {
-	const pages = company()?.legal ?? [];
-	if (pages.length === 0) return null;
-	return a$1("p", {
-		class: "company-links small",
-		children: pages.map((page) => a$1(LegalLink, { page }, page))
-	});
-};
-var LegalConsent = () => {
-	const pages = ["terms", "privacy"].filter((it) => company()?.legal.includes(it));
-	if (pages.length === 0) return null;
-	return a$1("p", {
-		class: "soft small",
-		children: pages.map((page) => [t$4.parts(`consent_${page}`, { link: a$1(LegalLink, { page }) }), " "])
-	});
-};
-// src/core/router.ts
-var router = (base, pages) => {
-	const now = y$1(placeAt(base, pages, location.href));
-	const look = () => {
-		now.value = placeAt(base, pages, location.href);
-	};
-	const go = (address, how) => {
-		if (leavesCity(address)) return location[how ?? "assign"](address);
-		visit$1(inCity(address), how);
-		look();
-		if (!how) scrollTo(0, 0);
-	};
-	followHistory(look);
-	document.addEventListener("click", (event) => {
-		const address = linkOf(event, base);
-		if (address === void 0) return;
-		event.preventDefault();
-		if (event.target instanceof Element && event.target.closest("a.back") && cameFrom(address)) goBack();
-		else if (address !== location.href) go(address);
-	});
-	return {
-		now,
-		go,
-		to: (name, ...[values, query]) => inCity(addressOf(base, pages[name] ?? "", values, query)),
-		back: (otherwise) => {
-			if (!goBack()) go(otherwise, "replace");
-		}
-	};
-};
-var placeAt = (base, pages, address) => {
-	const { pathname, searchParams: query } = new URL(address);
-	const parts = pathname.slice(base.length).replace(/\/$/, "").split("/");
-	for (const [name, path] of Object.entries(pages)) {
-		const values = valuesOf(path.split("/"), parts);
-		if (values) return {
-			name,
-			values,
-			query
-		};
-	}
-	return {
-		name: "lost",
-		values: {},
-		query
-	};
-};
-var valuesOf = (path, parts) => {
-	if (path.length !== parts.length) return void 0;
-	const values = {};
-	for (const [at, wanted] of path.entries()) {
-		const part = parts[at] ?? "";
-		if (!wanted.startsWith(":")) {
-			if (wanted !== part) return void 0;
-		} else {
-			if (part === "") return void 0;
-			try {
-				values[wanted.slice(1)] = decodeURIComponent(part);
-			} catch {
-				return;
-			}
-		}
-	}
-	return values;
-};
-var addressOf = (base, path, values = {}, query = {}) => {
-	const filled = path.replace(/:(\w+)/g, (_, name) => encodeURIComponent(values[name] ?? ""));
-	const search = new URLSearchParams(query).toString();
-	return base + filled + (search && `?${search}`);
-};
-var linkOf = (event, base) => {
-	const isPlain = event.button === 0 && !(event.metaKey || event.ctrlKey || event.shiftKey);
-	if (event.defaultPrevented || !isPlain || !(event.target instanceof Element)) return void 0;
-	const link = event.target.closest("a");
-	if (!link?.href || link.target || link.hasAttribute("download")) return void 0;
-	const { origin, pathname, hash } = new URL(link.href);
-	return origin === location.origin && `${pathname}/`.startsWith(base) && hash === "" ? link.href : void 0;
-};
-// src/courier/pages.ts
-var pages = router("/courier/", {
-	shift: "",
-	pay: "pay",
-	payouts: "pay/payouts",
-	messages: "messages",
-	me: "me",
-	tracker: "me/tracker",
-	apply: "apply"
-});
 var EARTH_M = 40075017;
 var spotOf = ({ lat, lng }) => {
 	const sine = Math.sin(lat * Math.PI / 180);
@@ -4157,7 +3457,7 @@ var pointsOf = (corners, around) => {
 };
 // src/map/gestures.ts
 var STEP = 80;
-var KEYS$1 = {
+var KEYS = {
 	ArrowLeft: [STEP, 0],
 	ArrowRight: [-80, 0],
 	ArrowUp: [0, STEP],
@@ -4203,7 +3503,7 @@ var listen$2 = (element, { move, zoom }, signal) => {
 	};
 	const press = (event) => {
 		if (event.ctrlKey || event.metaKey || event.target !== element) return;
-		const step = KEYS$1[event.key];
+		const step = KEYS[event.key];
 		if (step) move(...step);
 		else if (event.key === "+" || event.key === "=") zoom(1);
 		else if (event.key === "-") zoom(-1);
@@ -4833,352 +4133,452 @@ var PinSign = (pin) => {
 		})
 	});
 };
-// src/core/texts/vehicles/index.ts
-var v = speakLoaded("vehicles");
-// src/courier/load.tsx
-var LARGE = 10;
-var OrderSize = ({ size }) => size ? a$1(Badge, {
-	kind: size >= LARGE ? "warm" : void 0,
-	icon: "bag",
-	children: size >= LARGE ? v("large_order", { count: size }) : v("portions", { count: size })
-}) : null;
-var read$2 = () => answer("GET /v1/delivery/{id}/vehicles", { path: { id: "me" } });
-var VehicleFacts = ({ vehicle }) => {
-	const limits = (useContent("vehicles", read$2).value?.data)?.find((one) => one.vehicle === vehicle)?.limits;
-	if (!limits) return null;
-	const { orders, portions, to_restaurant_m, to_door_m } = limits;
-	return a$1("p", {
-		class: "soft",
-		"aria-live": "polite",
-		children: [
-			v("load", {
-				count: orders,
-				portions: v("portions", { count: portions })
-			}),
-			" ",
-			v("range", {
-				kitchen: distance(to_restaurant_m),
-				door: distance(to_door_m)
-			}),
-			" ",
-			v("portion")
-		]
+// src/ui/stop-pins.ts
+var stopPins = (stops) => {
+	const isNumbered = stops.filter(({ isDoor }) => isDoor).length > 1 || stops.length > 2;
+	const pins = new Map();
+	for (const [index, { point, label, isDoor }] of stops.entries()) {
+		const name = `${point.lat},${point.lng}`;
+		const known = pins.get(name);
+		const mark = isNumbered ? `${index + 1}` : void 0;
+		const own = mark ? `${mark}. ${label}` : label;
+		pins.set(name, {
+			name,
+			at: point,
+			label: known ? `${known.label}, ${own}` : own,
+			mark: known?.mark ? `${known.mark.split("·")[0]}·${mark}` : mark,
+			icon: isDoor ? "home" : "pot",
+			kind: isDoor ? "good" : "plain"
+		});
+	}
+	return [...pins.values()];
+};
+// src/courier/route/guidance.ts
+var OFF_M = 40;
+var MISSES = 3;
+var FAR_M = 150;
+var STAY_M = 30;
+var lengthOf = (line) => line.reduce((sum, place, at) => sum + metresBetween(line[at - 1] ?? place, place), 0);
+var legsOf = ({ source, routes }, points) => points.slice(1).map((to, index) => {
+	const steps = source === "roads" ? routes[0]?.legs[index]?.steps ?? [] : [];
+	const line = [points[index] ?? to];
+	const turns = [];
+	for (const [at, { geometry, maneuver }] of steps.entries()) {
+		const places = placesOf(geometry);
+		line.push(...places.slice(0, 1));
+		const calls = steps[at - 1]?.voiceInstructions.map((it) => ({
+			before_m: it.distanceAlongGeometry,
+			text: it.announcement
+		})).sort((a, b) => b.before_m - a.before_m);
+		const { instruction, type, modifier } = maneuver;
+		if (calls) turns.push({
+			at_m: lengthOf(line),
+			instruction,
+			type,
+			modifier,
+			calls
+		});
+		line.push(...places.slice(1));
+	}
+	return {
+		line: [...line, to],
+		turns
+	};
+});
+var placesOf = (line) => typeof line === "string" ? [] : line.coordinates.map(([lng = 0, lat = 0]) => ({
+	lat,
+	lng
+}));
+var nearestOn = (a, b, place) => {
+	const [[ax, ay], [bx, by], [x, y]] = [
+		spotOf(a),
+		spotOf(b),
+		spotOf(place)
+	];
+	const square = (bx - ax) ** 2 + (by - ay) ** 2;
+	const along = square === 0 ? 0 : ((x - ax) * (bx - ax) + (y - ay) * (by - ay)) / square;
+	const share = Math.min(1, Math.max(0, along));
+	return {
+		lat: a.lat + (b.lat - a.lat) * share,
+		lng: a.lng + (b.lng - a.lng) * share
+	};
+};
+var progressOn = ({ line, turns }, here, before) => {
+	let best = {
+		cost: Number.POSITIVE_INFINITY,
+		off_m: 0,
+		along_m: 0,
+		on: here,
+		index: 0
+	};
+	let length_m = 0;
+	for (const [index, to] of line.entries()) {
+		const from = line[index - 1] ?? to;
+		const on = nearestOn(from, to, here);
+		const [off_m, along_m] = [metresBetween(on, here), length_m + metresBetween(from, on)];
+		const jump_m = Math.abs(along_m - (before?.along_m ?? 0));
+		const cost = off_m + Math.min(jump_m / 10, STAY_M);
+		if (cost < best.cost) best = {
+			cost,
+			off_m,
+			along_m,
+			on,
+			index
+		};
+		length_m += metresBetween(from, to);
+	}
+	const { off_m, along_m, on, index } = best;
+	const furthest_m = Math.max(before?.furthest_m ?? 0, off_m > OFF_M ? 0 : along_m);
+	const misses = off_m > OFF_M || along_m < furthest_m - OFF_M ? (before?.misses ?? 0) + 1 : 0;
+	return {
+		along_m,
+		furthest_m,
+		left_m: length_m - along_m,
+		misses,
+		isOff: misses >= MISSES || off_m > FAR_M,
+		rest: [on, ...line.slice(index)],
+		turn: turns.find(({ at_m }) => at_m > along_m) ?? turns.at(-1)
+	};
+};
+var metresToTurn = ({ turn, along_m }) => Math.max(0, (turn?.at_m ?? 0) - along_m);
+var EARLY_M = 5;
+var callOf = (progress) => {
+	if (progress.misses > 0) return void 0;
+	const metres = metresToTurn(progress);
+	return progress.turn?.calls.findLast(({ before_m }) => metres <= before_m + EARLY_M);
+};
+// src/courier/route/voice.ts
+var NAME$4 = "voice";
+var isOn = y$1(false);
+var canSpeak = () => "speechSynthesis" in globalThis;
+var isSpeaking = isOn;
+var startVoice = () => {
+	isOn.value = canSpeak() && small.read(NAME$4) === true;
+};
+var chooseVoice = (on) => {
+	small.write(NAME$4, on);
+	if (!on) speechSynthesis.cancel();
+	isOn.value = on;
+};
+var speak$1 = (text) => {
+	if (!isOn.peek()) return;
+	if (speechSynthesis.pending) speechSynthesis.cancel();
+	const sentence = new SpeechSynthesisUtterance(text);
+	sentence.lang = language.peek();
+	speechSynthesis.speak(sentence);
+};
+// src/courier/route/route-view.tsx
+var WayMap = ({ label, stops, here, line = [] }) => {
+	const pins = stopPins(stops);
+	if (here) pins.push({
+		name: "me",
+		at: here,
+		label: t$10("you_are_here"),
+		icon: "bike",
+		kind: "warm"
+	});
+	return a$1(MapView, {
+		label,
+		pins,
+		line,
+		fit: [...pins.map(({ at }) => at), ...line],
+		room: ROOM
 	});
 };
-// src/core/local.ts
-var ahead = (at, timeZone) => {
-	const shown = new Intl.DateTimeFormat("en-CA", {
-		timeZone,
-		hourCycle: "h23",
-		dateStyle: "short",
-		timeStyle: "medium"
-	}).format(at).replace(", ", "T");
-	return Date.parse(`${shown}Z`) - Math.floor(at / 1e3) * 1e3;
+var ROOM = {
+	top: 28,
+	right: 40,
+	bottom: 76,
+	left: 40
 };
-var momentOf = (date, time, timeZone) => {
-	const wanted = Date.parse(`${date}T${time}:00Z`);
-	const near = wanted - ahead(wanted, timeZone);
-	return new Date(wanted - ahead(near, timeZone)).toISOString();
+var visitText = ({ kind, number }) => t$10(`visit_${kind}`, { number });
+var RouteMap = ({ label, task: { guide, here } }) => {
+	return a$1(WayMap, {
+		label,
+		stops: (guide?.visits ?? []).map((visit) => ({
+			point: visit.point,
+			label: visitText(visit),
+			isDoor: visit.kind === "drop"
+		})),
+		here,
+		line: guide?.line
+	});
 };
-var localOf = (at, timeZone) => {
-	const moment = Date.parse(at);
-	const shown = new Date(moment + ahead(moment, timeZone)).toISOString();
-	return [shown.slice(0, 10), shown.slice(11, 16)];
+var metresTo = (stop, { guide, here }) => guide?.progress && !guide.progress.isOff ? guide.progress.left_m : here && stop && metresBetween(here, stop.point);
+var ARROWS = {
+	straight: "M12 21V4M6.500 9.500 12 4l5.500 5.500",
+	slight: "M8 21v-8l9-9M10 4h7v7",
+	turn: "M6 21v-9a3 3 0 0 1 3-3h11M15 4l5 5-5 5",
+	sharp: "M6 21V4l12 12M18 9v7h-7",
+	uturn: "M17 21V9a5 5 0 0 0-10 0v8M3 13l4 4 4-4",
+	roundabout: "M12 22v-5a4.500 4.500 0 1 0-.010 0M15.200 9.300 20 4.500M15.500 4h5v5",
+	arrive: "M6 21V4h12l-3 4 3 4H6"
 };
-// src/core/shifts.ts
-var MINUTE_MS = 6e4;
-var HOUR_MS = 60 * MINUTE_MS;
-var DAY_MS$1 = 24 * HOUR_MS;
-var iso = (at) => new Date(at).toISOString();
-var firstAfter = (start, time, zone) => {
-	const [date] = localOf(iso(start), zone);
-	const sameDay = momentOf(date, time, zone);
-	if (Date.parse(sameDay) > start) return sameDay;
-	return momentOf(iso(Date.parse(date) + DAY_MS$1).slice(0, 10), time, zone);
+var arrowOf = ({ type, modifier }) => {
+	if (type === "arrive" || type === "roundabout") return ARROWS[type];
+	const [word = "straight"] = modifier?.split(" ") ?? [];
+	return ARROWS[word] ?? ARROWS.turn;
 };
-var nextFullHour = (at, zone) => {
-	const minute = Number(localOf(iso(at), zone)[1].slice(3));
-	return at - at % MINUTE_MS + (60 - minute) * MINUTE_MS;
+var Arrow = ({ turn }) => {
+	return a$1("svg", {
+		class: turn.type !== "roundabout" && turn.modifier?.endsWith("left") ? "icon mirrored" : "icon",
+		viewBox: "0 0 24 24",
+		"aria-hidden": "true",
+		children: a$1("path", { d: arrowOf(turn) })
+	});
 };
-// src/core/texts/shifts/index.ts
-var t$3 = speakLoaded("shifts");
-// src/start/shift-times.tsx
-var USUAL_MS = 4 * HOUR_MS;
-var AHEAD_MS = 14 * DAY_MS$1;
-var JUST_PASSED_MS = 10 * MINUTE_MS;
-var period = ({ from, until }) => `${day(from)}, ${time(from)} – ${time(until)}`;
-var setEnd = (id, until) => call("PUT /v1/delivery/{id}/shift/end", {
-	path: { id },
-	body: { until }
-});
-var EndLine = ({ of: { shift_until: at }, onPress }) => a$1(TimeLine, {
-	name: t$3("end"),
-	text: at ? `${day(at)}, ${time(at)}` : t$3("no_end"),
-	onPress
-});
-var NextLine = ({ of: { next_shift: next }, onPress }) => a$1(TimeLine, {
-	name: t$3("next"),
-	text: next ? period(next) : t$3("not_announced"),
-	onPress
-});
-var TimeLine = ({ name, text, onPress }) => {
-	const words = a$1("span", {
-		class: "grow",
+var NextTurn = ({ task: { guide, here } }) => {
+	const progress = guide?.progress;
+	if (!progress?.turn) return here ? a$1("p", {
+		class: "soft small",
+		children: t$10("straight_line")
+	}) : null;
+	const { turn, isOff } = progress;
+	return a$1("section", {
+		class: isOff ? "next-turn off" : "next-turn",
+		"aria-label": t$10("next_turn"),
 		children: [
-			a$1("span", {
-				class: "soft",
-				children: name
+			!isOff && a$1(Arrow, { turn }),
+			a$1("p", {
+				class: "grow",
+				children: [!isOff && a$1("b", {
+					class: "number",
+					children: distance(metresToTurn(progress))
+				}), a$1("span", {
+					"aria-live": isSpeaking.value ? "off" : "polite",
+					children: isOff ? t$10("off_route") : a$1("bdi", { children: turn.instruction })
+				})]
 			}),
-			" ",
-			a$1("b", {
-				class: "number",
-				children: text
+			canSpeak() && a$1(Button, {
+				icon: "sound",
+				label: t$10("speak_turns"),
+				pressed: isSpeaking.value,
+				onPress: () => chooseVoice(!isSpeaking.value)
 			})
 		]
 	});
-	if (!onPress) return a$1("p", {
-		class: "shift-line",
-		children: words
-	});
-	return a$1("button", {
-		type: "button",
-		class: "shift-line",
-		onClick: onPress,
-		children: [words, a$1(Icon, { name: "next" })]
+};
+var LaterStops = ({ task: { guide, delivery } }) => {
+	const [, ...later] = guide?.visits ?? [];
+	if (later.every(({ order_id }) => order_id === delivery.order_id)) return null;
+	return a$1("ol", {
+		class: "later-stops",
+		"aria-label": t$10("later_stops"),
+		start: 2,
+		children: later.map((visit, at) => a$1("li", {
+			class: "side",
+			children: [
+				a$1("b", {
+					class: "mark number",
+					children: at + 2
+				}),
+				a$1("span", {
+					class: "grow",
+					children: [
+						a$1("b", { children: visitText(visit) }),
+						" ",
+						a$1("bdi", {
+							class: "soft",
+							children: visit.label
+						})
+					]
+				}),
+				visit.at && a$1("span", {
+					class: "number",
+					children: time(visit.at)
+				})
+			]
+		}, `${visit.key} ${visit.kind}`))
 	});
 };
-var Form$1 = ({ of, title, hint, save, removal, remove, onSaved, onClose, children }) => {
-	const problem = useSignal();
-	const send = (request) => async () => {
+// src/courier/delivery/next-step.tsx
+var SETTLE_MS = 600;
+var NextStep = ({ text, icon, disabled, onPress }) => {
+	const isSettled = useSignal(false);
+	const isBusy = useSignal(false);
+	y$2(() => {
+		isSettled.value = false;
+		const timer = setTimeout(() => {
+			isSettled.value = true;
+		}, SETTLE_MS);
+		return () => clearTimeout(timer);
+	}, [text, isSettled]);
+	const press = async () => {
+		if (!isSettled.value || isBusy.value || disabled) return;
+		isBusy.value = true;
 		try {
-			await request();
-			await onSaved();
-			onClose();
-		} catch (error) {
-			problem.value = explain(error).text;
+			await onPress();
+		} finally {
+			isBusy.value = false;
 		}
 	};
-	return a$1(Sheet, {
-		title,
-		onClose,
-		foot: a$1(Button, {
-			kind: "main",
-			wide: true,
-			onPress: send(save),
-			children: t$3("save")
-		}),
+	return a$1("button", {
+		type: "button",
+		class: "button main large wide",
+		disabled,
+		"aria-disabled": !isSettled.value || isBusy.value || void 0,
+		onClick: press,
+		children: [isBusy.value ? a$1("span", { class: "busy" }) : icon && a$1(Icon, { name: icon }), text]
+	});
+};
+// src/core/texts/courier-waiting/index.ts
+var w = speakLoaded("courier-waiting");
+// src/core/phone.ts
+var NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
+var spacedPhone = (text) => text.replace(NUMBER, (_, country, rest) => `+${country} ${rest.replace(/\d{3}(?=\d\d)/g, "$& ")}`);
+// src/core/texts/company/index.ts
+var t$6 = speakLoaded("company");
+// src/screens/company.tsx
+var company = () => city().value?.company;
+var hasSupport = () => Boolean(company()?.support_phone || company()?.support_email);
+var SupportContact = () => {
+	if (!hasSupport()) return null;
+	const { support_phone: phone, support_email: mail } = company() ?? {};
+	return a$1("p", {
+		class: "company-links support-contact",
 		children: [
-			of.name && a$1("bdi", {
-				class: "strong",
-				children: of.name
+			a$1("b", { children: t$6("support") }),
+			phone && a$1("a", {
+				href: `tel:${phone}`,
+				children: [a$1(Icon, { name: "phone" }), a$1("bdi", { children: spacedPhone(phone) })]
 			}),
-			children,
-			a$1("p", {
-				class: "soft",
-				children: hint
-			}),
-			removal && a$1(Button, {
-				onPress: send(remove),
-				children: removal
-			}),
-			problem.value && a$1("p", {
-				class: "problem",
-				role: "alert",
-				children: problem.value
+			mail && a$1("a", {
+				href: `mailto:${mail.split("@").map(encodeURIComponent).join("@")}`,
+				children: [a$1(Icon, { name: "note" }), mail]
 			})
 		]
 	});
 };
-var Until = ({ value, from }) => a$1(Field, {
-	type: "time",
-	label: t$3("until"),
-	value,
-	hint: value.value && value.value <= from ? t$3("next_day") : void 0,
-	invalid: value.value ? void 0 : t$3("enter_time")
-});
-var EndSheet = (dialog) => {
-	const { courier_id: id, shift_until } = dialog.of;
-	const zone = timeZone();
-	const until = useSignal(localOf(shift_until ?? iso(nextFullHour(now(), zone) + USUAL_MS), zone)[1]);
-	return a$1(Form$1, {
-		...dialog,
-		title: t$3("end"),
-		hint: t$3("end_hint"),
-		save: () => setEnd(id, firstAfter(now(), until.value, zone)),
-		removal: shift_until ? t$3("no_end") : void 0,
-		remove: () => call("DELETE /v1/delivery/{id}/shift/end", { path: { id } }),
-		children: a$1(Until, {
-			value: until,
-			from: localOf(iso(now()), zone)[1]
-		})
-	});
-};
-var NextSheet = (dialog) => {
-	const { courier_id: id, next_shift, online } = dialog.of;
-	const zone = timeZone();
-	const soon = nextFullHour(now() + (online ? DAY_MS$1 - HOUR_MS : 0), zone);
-	const first = next_shift ?? dialog.suggested ?? {
-		from: iso(soon),
-		until: iso(soon + USUAL_MS)
+var SupportAfterError = () => {
+	if (!(needsSupport.value && hasSupport())) return null;
+	const close = () => {
+		needsSupport.value = false;
 	};
-	const [firstDate, firstTime] = localOf(iso(Math.max(Date.parse(first.from), now())), zone);
-	const date = useSignal(firstDate);
-	const from = useSignal(firstTime);
-	const until = useSignal(localOf(first.until, zone)[1]);
-	const ahead = Date.parse(date.value) - Date.parse(localOf(iso(now()), zone)[0]);
-	const isDay = ahead >= 0 && ahead < AHEAD_MS;
-	const start = isDay && from.value ? Date.parse(momentOf(date.value, from.value, zone)) : now();
-	const passed = start <= now() - JUST_PASSED_MS ? t$3("has_passed") : void 0;
-	const save = () => {
-		const body = {
-			from: iso(start),
-			until: firstAfter(start, until.value, zone)
-		};
-		return call("PUT /v1/delivery/{id}/shift/next", {
-			path: { id },
-			body
-		});
-	};
-	return a$1(Form$1, {
-		...dialog,
-		title: t$3("next"),
-		hint: t$3("next_hint"),
-		save,
-		removal: next_shift ? t$3("withdraw") : void 0,
-		remove: () => call("DELETE /v1/delivery/{id}/shift/next", { path: { id } }),
-		children: [a$1(Field, {
-			type: "date",
-			label: t$3("day"),
-			value: date,
-			hint: day(start),
-			invalid: isDay ? void 0 : t$3("bad_day")
-		}), a$1("div", {
-			class: "shift-span",
-			children: [a$1(Field, {
-				type: "time",
-				label: t$3("from"),
-				value: from,
-				invalid: from.value ? passed : t$3("enter_time")
-			}), a$1(Until, {
-				value: until,
-				from: from.value
-			})]
+	return a$1("div", {
+		class: "support-after-error side",
+		role: "status",
+		children: [a$1(SupportContact, {}), a$1(Button, {
+			kind: "quiet",
+			icon: "close",
+			label: shared("close"),
+			onPress: close
 		})]
 	});
 };
-// src/courier/memory.ts
-var NAME$4 = "deliveries";
-var NOTHING = {
-	attempts: [],
-	needed: []
-};
-var kept = y$1({});
-var openMemory = () => {
-	kept.value = small.read(NAME$4) ?? {};
-};
-var memoryOf = (order_id) => kept.value[order_id] ?? NOTHING;
-var remember = (order_id, more) => {
-	write({
-		...kept.peek(),
-		[order_id]: {
-			...NOTHING,
-			...kept.peek()[order_id],
-			...more
-		}
+var LegalLink = ({ page, version }) => {
+	const query = {
+		city: city().value?.slug,
+		lang: language.value,
+		version
+	};
+	return a$1("a", {
+		href: pathOf("GET /legal/{page}", { page }, query),
+		target: "_blank",
+		rel: "noopener",
+		children: t$6(page)
 	});
 };
-var rememberOnly = (deliveries) => {
-	const own = deliveries.map(({ order_id, stops }) => {
-		const known = kept.peek()[order_id] ?? NOTHING;
-		return [order_id, {
-			...known,
-			kitchen: stops.find(isKitchen) ?? known.kitchen
-		}];
+var LegalLinks = () => {
+	const pages = company()?.legal ?? [];
+	if (pages.length === 0) return null;
+	return a$1("p", {
+		class: "company-links small",
+		children: pages.map((page) => a$1(LegalLink, { page }, page))
 	});
-	write(Object.fromEntries(own));
 };
-var isKitchen = ({ kind, from_courier }) => kind === "pickup" && !from_courier;
-var write = (memories) => {
-	if (JSON.stringify(memories) === JSON.stringify(kept.peek())) return;
-	kept.value = memories;
-	small.write(NAME$4, memories);
+var LegalConsent = () => {
+	const pages = ["terms", "privacy"].filter((it) => company()?.legal.includes(it));
+	if (pages.length === 0) return null;
+	return a$1("p", {
+		class: "soft small",
+		children: pages.map((page) => [t$6.parts(`consent_${page}`, { link: a$1(LegalLink, { page }) }), " "])
+	});
 };
-// src/courier/steps.ts
-var STATES = [
-	"assigned",
-	"at_store",
-	"picked_up",
-	"at_door",
-	"failed",
-	"returning"
-];
-var LAST = [
-	"delivered",
-	"returned",
-	"dropped"
-];
-var THERE = ["at_store", "at_door"];
-var isAtStop = ({ state }) => THERE.includes(state);
-var moved = (work, steps) => ({
-	...work,
-	deliveries: work.deliveries.flatMap((delivery) => {
-		const own = steps.filter(({ order_id, fence }) => order_id === delivery.order_id && fence === delivery.fence);
-		return own.some(({ status }) => LAST.includes(status)) ? [] : [own.reduce(further, delivery)];
-	})
+// src/ui/forms/choice.tsx
+var OneOf = (props) => a$1(Options, {
+	...props,
+	type: "radio",
+	isChosen: (value) => value === props.value,
+	onToggle: (value) => props.onChange(value)
 });
-var further = (delivery, { status }) => {
-	const to = STATES.indexOf(status);
-	const state = STATES[to];
-	if (!state || to <= STATES.indexOf(delivery.state)) return delivery;
-	const isCarried = to >= STATES.indexOf("picked_up");
-	const stops = delivery.stops.filter(({ kind }) => !(isCarried && kind === "pickup"));
-	return {
-		...delivery,
-		state,
-		stops
-	};
-};
-var nextOf = (deliveries, here, chosen, planned) => {
-	const own = deliveries.find(({ order_id }) => order_id === chosen);
-	const far = ({ stops: [stop] }) => here && stop ? metresBetween(here, stop.point) : 0;
-	const rank = (one) => planned?.indexOf(one.order_id) ?? far(one);
-	const sorted = [...deliveries].sort((a, b) => rank(a) - rank(b));
-	return own ?? sorted.find(isAtStop) ?? sorted[0];
-};
-var numberOf = (order_id) => order_id.slice(-4).toUpperCase();
-// src/courier/assignments.ts
-var assignments = () => contentOf("work");
-var since = [];
-var asking;
-var isOutdated$1 = false;
-var read$1 = async () => {
-	since = [];
-	const done = await answer("GET /v1/delivery/assignments");
-	rememberOnly(done.value.deliveries);
-	return {
-		...done,
-		value: moved(done.value, since)
-	};
-};
-var refresh$1 = () => {
-	isOutdated$1 = true;
-	asking ??= ask().finally(() => {
-		asking = void 0;
+var AnyOf = (props) => {
+	const { values, most, onChange } = props;
+	const toggle = (value) => onChange(values.includes(value) ? values.filter((v) => v !== value) : [...values, value]);
+	const isFull = most !== void 0 && values.length >= most;
+	return a$1(Options, {
+		...props,
+		type: "checkbox",
+		isFull,
+		isChosen: (value) => values.includes(value),
+		onToggle: toggle
 	});
-	return asking;
 };
-var ask = async () => {
-	while (isOutdated$1) {
-		isOutdated$1 = false;
-		await assignments().load(read$1);
-	}
+var Options = (props) => {
+	const id = j$1();
+	const { label, hint, problem, options, chips, bare, type, isChosen, isFull, onToggle } = props;
+	return a$1("fieldset", {
+		class: chips ? "options chips" : "options",
+		"aria-describedby": hint || problem ? id : void 0,
+		children: [
+			a$1("legend", {
+				class: bare ? "heard" : "strong",
+				children: label
+			}),
+			(hint || problem) && a$1("p", {
+				id,
+				class: problem ? "problem" : "soft small",
+				children: problem ?? hint
+			}),
+			a$1("div", {
+				class: "all",
+				children: options.map(({ value, text, detail, end, disabled }) => a$1("label", {
+					class: "option",
+					children: [
+						a$1("input", {
+							type,
+							name: id,
+							checked: isChosen(value),
+							disabled: disabled || isFull && !isChosen(value),
+							onChange: () => onToggle(value)
+						}),
+						a$1("span", {
+							class: "grow",
+							children: [text, detail && a$1("span", {
+								class: "soft small detail",
+								children: detail
+							})]
+						}),
+						end && a$1("span", {
+							class: "number soft",
+							children: end
+						})
+					]
+				}, value))
+			})
+		]
+	});
 };
-var taken = (steps) => {
-	since.push(...steps);
-	const { value, at } = assignments();
-	if (value) assignments().set(moved(value, steps), at);
-};
-// src/core/queue.ts
+var Switch = (props) => a$1("label", {
+	class: "switch",
+	children: [a$1("span", {
+		class: "grow",
+		children: [a$1("span", {
+			class: "strong",
+			children: props.label
+		}), props.detail && a$1("span", {
+			class: "soft small detail",
+			children: props.detail
+		})]
+	}), a$1("input", {
+		type: "checkbox",
+		role: "switch",
+		"aria-checked": props.on,
+		checked: props.on,
+		disabled: props.disabled,
+		onChange: ({ currentTarget }) => props.onChange(currentTarget.checked)
+	})]
+});
+// src/core/api/queue.ts
 var PAUSE_FIRST_MS$1 = 1e3;
 var PAUSE_LONGEST_MS$1 = 3e4;
 var Queue = class {
@@ -5298,7 +4698,119 @@ var Queue = class {
 		return `${this.#settings.name}/${key}`;
 	}
 };
-// src/courier/turns.ts
+// src/courier/work/memory.ts
+var NAME$3 = "deliveries";
+var NOTHING = {
+	attempts: [],
+	needed: []
+};
+var kept = y$1({});
+var openMemory = () => {
+	kept.value = small.read(NAME$3) ?? {};
+};
+var memoryOf = (order_id) => kept.value[order_id] ?? NOTHING;
+var remember = (order_id, more) => {
+	write({
+		...kept.peek(),
+		[order_id]: {
+			...NOTHING,
+			...kept.peek()[order_id],
+			...more
+		}
+	});
+};
+var rememberOnly = (deliveries) => {
+	const own = deliveries.map(({ order_id, stops }) => {
+		const known = kept.peek()[order_id] ?? NOTHING;
+		return [order_id, {
+			...known,
+			kitchen: stops.find(isKitchen) ?? known.kitchen
+		}];
+	});
+	write(Object.fromEntries(own));
+};
+var isKitchen = ({ kind, from_courier }) => kind === "pickup" && !from_courier;
+var write = (memories) => {
+	if (JSON.stringify(memories) === JSON.stringify(kept.peek())) return;
+	kept.value = memories;
+	small.write(NAME$3, memories);
+};
+// src/courier/work/steps.ts
+var STATES = [
+	"assigned",
+	"at_store",
+	"picked_up",
+	"at_door",
+	"failed",
+	"returning"
+];
+var LAST = [
+	"delivered",
+	"returned",
+	"dropped"
+];
+var THERE = ["at_store", "at_door"];
+var isAtStop = ({ state }) => THERE.includes(state);
+var moved = (work, steps) => ({
+	...work,
+	deliveries: work.deliveries.flatMap((delivery) => {
+		const own = steps.filter(({ order_id, fence }) => order_id === delivery.order_id && fence === delivery.fence);
+		return own.some(({ status }) => LAST.includes(status)) ? [] : [own.reduce(further, delivery)];
+	})
+});
+var further = (delivery, { status }) => {
+	const to = STATES.indexOf(status);
+	const state = STATES[to];
+	if (!state || to <= STATES.indexOf(delivery.state)) return delivery;
+	const isCarried = to >= STATES.indexOf("picked_up");
+	const stops = delivery.stops.filter(({ kind }) => !(isCarried && kind === "pickup"));
+	return {
+		...delivery,
+		state,
+		stops
+	};
+};
+var nextOf = (deliveries, here, chosen, planned) => {
+	const own = deliveries.find(({ order_id }) => order_id === chosen);
+	const far = ({ stops: [stop] }) => here && stop ? metresBetween(here, stop.point) : 0;
+	const rank = (one) => planned?.indexOf(one.order_id) ?? far(one);
+	const sorted = [...deliveries].sort((a, b) => rank(a) - rank(b));
+	return own ?? sorted.find(isAtStop) ?? sorted[0];
+};
+var numberOf = (order_id) => order_id.slice(-4).toUpperCase();
+// src/courier/work/assignments.ts
+var assignments = () => contentOf("work");
+var since = [];
+var asking;
+var isOutdated$1 = false;
+var read$2 = async () => {
+	since = [];
+	const done = await answer("GET /v1/delivery/assignments");
+	rememberOnly(done.value.deliveries);
+	return {
+		...done,
+		value: moved(done.value, since)
+	};
+};
+var refresh$1 = () => {
+	isOutdated$1 = true;
+	asking ??= ask().finally(() => {
+		asking = void 0;
+	});
+	return asking;
+};
+var ask = async () => {
+	while (isOutdated$1) {
+		isOutdated$1 = false;
+		await assignments().load(read$2);
+	}
+};
+var taken = (steps) => {
+	since.push(...steps);
+	const { value, at } = assignments();
+	if (value) assignments().set(moved(value, steps), at);
+};
+// src/courier/shift/turns.ts
 var OLD_MS = 6e5;
 var turns = new Queue({
 	name: "shift",
@@ -5317,137 +4829,161 @@ var turns = new Queue({
 });
 var turning = O(() => turns.waiting.value.findLast((entry) => entry.owner === owner.value)?.work.online);
 var isOnShift = () => turning.value !== false && (assignments().value?.online ?? false);
-// src/courier/shift-times.tsx
-var WARN_MS = 10 * MINUTE_MS;
-var TICK_MS = 1e4;
-var SUGGESTED = [
-	0,
-	1,
-	2,
-	3,
-	4,
-	5
+// src/core/texts/courier-meeting/index.ts
+var meeting = speakLoaded("courier-meeting");
+// src/courier/delivery/task.ts
+var PROOFS = [
+	"age_check",
+	"cash",
+	"pin",
+	"signature",
+	"photo"
 ];
-var EXTENSIONS_MINUTES = [30, 60];
-var clock = y$1(now());
-var confirmed = y$1(void 0);
-var nearEnd = O(() => {
-	const { shift_until: end, next_shift: next } = assignments().value ?? {};
-	if (!end || !isOnShift() || next && next.from <= end && next.until > end) return void 0;
-	const left = Date.parse(end) - clock.value;
-	return left <= WARN_MS && left > -6e4 ? end : void 0;
-});
-var watchShift = () => {
-	setInterval(() => {
-		clock.value = now();
-	}, TICK_MS);
-	let wasNear = false;
-	nearEnd.subscribe((end) => {
-		if (end) ringOnce();
-		const work = assignments().value;
-		if (wasNear && work && !work.online) {
-			const rest = work.deliveries.length > 0 ? ` ${t$3("finish_work")}` : "";
-			toast({ text: t$3("has_ended") + rest });
-		}
-		wasNear = end !== void 0;
-	});
+var NEAR_M = 150;
+var needsOf = ({ delivery, order, memory, here }) => {
+	const asked = new Set([...delivery.proof ?? [], ...memory.needed]);
+	const [door] = delivery.stops;
+	const isShown = [
+		"pin",
+		"signature",
+		"photo"
+	].some((proof) => asked.has(proof));
+	const isFar = here && door && metresBetween(here, door.point) > NEAR_M;
+	if (!isShown && isFar) asked.add("photo");
+	if (memory.tries_left === 0 && asked.delete("pin")) asked.add("photo");
+	if (order?.payment_state === "cash_due") asked.add("cash");
+	return PROOFS.filter((proof) => asked.has(proof));
 };
-var workUntil = async (at) => {
-	try {
-		await setEnd("me", iso(at));
-	} catch (error) {
-		toast({
-			text: explain(error).text,
-			kind: "bad"
-		});
-	}
-	await refresh$1();
+var kitchenOf = ({ delivery, memory }) => delivery.stops.find(({ kind }) => kind === "pickup") ?? memory.kitchen;
+var doorOf = ({ delivery }) => delivery.stops.find(({ kind }) => kind === "drop");
+var nameOf = ({ delivery }) => delivery.number || numberOf(delivery.order_id);
+var signOf = (stop, order) => {
+	if (stop?.from_courier) return [stop.label ?? meeting("other_courier"), meeting("take_over")];
+	const name = order?.restaurant_name;
+	const label = stop?.label ?? name ?? "";
+	if (name && label.startsWith(`${name}, `)) return [name, label.slice(name.length + 2)];
+	const comma = label.indexOf(", ");
+	return comma < 0 ? [label, ""] : [label.slice(0, comma), label.slice(comma + 2)];
 };
-var EndWarning = ({ end = nearEnd.value }) => {
-	if (!end || confirmed.value === end) return null;
-	const confirm = () => {
-		confirmed.value = end;
+var cashOf = ({ order }) => order?.payment_state === "cash_due" ? order.receipt.total : void 0;
+var arrivedAt = ({ order, memory }) => {
+	const step = order?.timeline.find(({ what }) => what === "delivery.at_door");
+	return memory.at_door ?? (step && Date.parse(step.occurred_at ?? step.at));
+};
+var isCooking = ({ order }) => order !== void 0 && ["accepted", "preparing"].includes(order.state);
+var callTo = (phone) => phone ? [{
+	text: t$10("call"),
+	icon: "phone",
+	href: `tel:${phone}`
+}] : [];
+// src/courier/delivery/problem-sheet.tsx
+var REASONS = [
+	"refused",
+	"wrong_address",
+	"unsafe",
+	"damaged",
+	"lost",
+	"accident",
+	"vehicle"
+];
+var ProblemSheet = ({ task, says, onClose, first }) => {
+	const reason = useSignal(first);
+	const report = async () => {
+		if (!reason.value) return;
+		await says.step("failed", { reason: reason.value });
+		onClose();
 	};
-	return a$1("section", {
-		class: "refusals shift-ends",
-		children: [a$1("b", {
-			role: "alert",
-			children: t$3("ends_soon", { time: time(end) })
-		}), a$1("div", {
-			class: "side",
-			children: [EXTENSIONS_MINUTES.map((more) => a$1(Button, {
-				label: t$3("extend_by", { time: minutes(more) }),
-				onPress: () => workUntil(Date.parse(end) + more * MINUTE_MS),
-				children: ["+", minutes(more)]
-			}, more)), a$1(Button, {
-				onPress: confirm,
-				children: t$3("keep_end")
+	const [kitchen] = signOf(kitchenOf(task), task.order);
+	return a$1(Sheet, {
+		title: t$10("what_is_wrong"),
+		onClose,
+		foot: a$1("div", {
+			class: "report",
+			children: [reason.value && a$1(Then, {
+				reason: reason.value,
+				kitchen
+			}), a$1(Button, {
+				kind: "main",
+				large: true,
+				wide: true,
+				disabled: !reason.value,
+				onPress: report,
+				children: t$10("report")
 			})]
+		}),
+		children: [a$1(Calls, { task }), a$1(OneOf, {
+			bare: true,
+			label: t$10("what_is_wrong"),
+			value: reason.value,
+			options: REASONS.map((value) => ({
+				value,
+				text: value === "vehicle" ? t$10("vehicle_broken") : t$10(value)
+			})),
+			onChange: (value) => {
+				reason.value = value;
+			}
 		})]
 	});
 };
-var ShiftTimes = ({ of: times, isOn }) => {
-	const sheet = useSignal();
-	const open = (name) => () => {
-		sheet.value = name;
-	};
-	const at = clock.value;
-	const next = times.next_shift && Date.parse(times.next_shift.until) > at ? times.next_shift : void 0;
-	const of = {
-		...times,
-		next_shift: next
-	};
-	const first = nextFullHour(at + HOUR_MS / 2, timeZone());
+var Calls = ({ task: { memory } }) => a$1($, { children: [memory.kitchen_phone && a$1(ButtonLink, {
+	wide: true,
+	icon: "phone",
+	href: `tel:${memory.kitchen_phone}`,
+	children: t$10("call_kitchen")
+}), a$1(SupportContact, {})] });
+var Then = ({ reason, kitchen }) => {
+	const isTheirs = reason === "refused" || reason === "wrong_address";
 	return a$1("div", {
-		class: "shift-times",
+		class: "then",
+		role: "status",
 		children: [
-			isOn && of.shift_until && a$1(EndLine, {
-				of,
-				onPress: open("end")
+			isTheirs && a$1("p", { children: t$10("paid_and_back", { kitchen }) }),
+			reason === "unsafe" && a$1("p", { children: t$10("then_unsafe") }),
+			reason === "accident" && a$1("p", {
+				class: "side wrap",
+				children: [a$1("span", {
+					class: "grow",
+					children: t$10("then_accident")
+				}), a$1("a", {
+					class: "button bad large",
+					href: "tel:112",
+					children: [a$1(Icon, { name: "phone" }), t$10("call_emergency")]
+				})]
 			}),
-			isOn && !of.shift_until && a$1("fieldset", { children: [
-				a$1("legend", {
-					class: "strong",
-					children: t$3("until_when")
-				}),
-				SUGGESTED.map((hours) => first + hours * 36e5).map((end) => a$1(Button, {
-					label: t$3("until_time", { time: time(end) }),
-					onPress: () => workUntil(end),
-					children: time(end)
-				}, end)),
-				a$1(Button, {
-					onPress: open("end"),
-					children: t$3("other_time")
-				})
-			] }),
-			a$1(NextLine, {
-				of,
-				onPress: open("next")
-			}),
-			!isOn && next && Date.parse(next.from) <= at && a$1("p", {
-				role: "status",
-				class: "strong",
-				children: t$3("is_due")
-			}),
-			sheet.value === "end" && a$1(EndSheet, {
-				of,
-				onSaved: refresh$1,
-				onClose: open()
-			}),
-			sheet.value === "next" && a$1(NextSheet, {
-				of,
-				onSaved: refresh$1,
-				onClose: open()
-			})
+			!isTheirs && reason !== "unsafe" && a$1("p", { children: t$10("then_unpaid") })
 		]
 	});
 };
-// src/courier/sound-test.ts
-var trySound = () => {
-	testSound();
-	toast({ text: t$10("test_sound_hint") });
-};
-// src/courier/stage.tsx
+var GiveBack = (props) => a$1(Sheet, {
+	title: t$10("problem"),
+	onClose: props.onClose,
+	foot: a$1($, { children: [a$1(Button, {
+		large: true,
+		wide: true,
+		onPress: props.onClose,
+		children: shared("cancel")
+	}), a$1(Button, {
+		kind: "bad",
+		large: true,
+		wide: true,
+		onPress: props.onGiveBack,
+		children: t$10("give_back")
+	})] }),
+	children: [
+		a$1(SupportContact, {}),
+		a$1("h3", { children: t$10("give_back") }),
+		a$1("p", { children: t$10("give_back_detail") }),
+		isOnShift() && a$1($, { children: [a$1("p", {
+			class: "soft",
+			children: w("end_shift_detail")
+		}), a$1(Button, {
+			wide: true,
+			onPress: () => turns.add(owner.value ?? "", { online: false }).then(props.onClose),
+			children: w("end_shift")
+		})] })
+	]
+});
+// src/courier/delivery/stage.tsx
 var Stage = ({ map, ways, foot, children }) => a$1("div", {
 	class: map ? "stage" : "stage bare",
 	children: [map, a$1("div", {
@@ -5465,13 +5001,13 @@ var Stage = ({ map, ways, foot, children }) => a$1("div", {
 		]
 	})]
 });
-// src/core/way-to.ts
+// src/core/device/way-to.ts
 var wayTo = ({ point: { lat, lng }, label }, agent) => {
 	const place = `${lat},${lng}`;
 	if (/iPhone|iPad|Macintosh/.test(agent)) return `maps:?daddr=${place}`;
 	return `geo:${place}?q=${place}(${encodeURIComponent(label ?? "")})`;
 };
-// src/courier/stop-head.tsx
+// src/courier/delivery/stop-head.tsx
 var StopHead = ({ what, small, far, aside, name, address, bell, note }) => a$1("div", {
 	class: small ? "stop-head small-head" : "stop-head",
 	children: [
@@ -5522,444 +5058,777 @@ var navigationTo = (stop) => ({
 	icon: "way",
 	href: wayTo(stop, navigator.userAgent)
 });
-// src/courier/tracker/links.ts
-var TRACKERS = {
-	traccar: {
-		name: "Traccar Client",
-		android: "org.traccar.client",
-		ios: "id843156974"
-	},
-	owntracks: {
-		name: "OwnTracks",
-		android: "org.owntracks.android",
-		ios: "id692424691"
-	}
-};
-var TRACCAR_START = "org.traccar.client://action/start";
-var TRACCAR_STOP = "org.traccar.client://action/stop";
-var OWNTRACKS_USER = "courier";
-var TRACCAR_EVERY_S = 5;
-var OWNTRACKS_EVERY_S = 10;
-var storesOf = (app) => ({
-	"Google Play": `https://play.google.com/store/apps/details?id=${TRACKERS[app].android}`,
-	"App Store": `https://apps.apple.com/app/${TRACKERS[app].ios}`
+// src/courier/delivery/back-stop.tsx
+var BackStop = ({ task, says }) => task.delivery.state === "failed" ? a$1(Failed, {
+	task,
+	says
+}) : a$1(Returning, {
+	task,
+	says
 });
-var serverOf = (app, origin, city) => `${origin}/v1/track/${app === "traccar" ? "osmand" : app}?${new URLSearchParams({ city })}`;
-var setupLink = (app, url, key) => {
-	if (app === "traccar") return `org.traccar.client://config?${new URLSearchParams({
-		url,
-		id: key,
-		accuracy: "highest",
-		distance: "0",
-		interval: `${TRACCAR_EVERY_S}`,
-		stop_detection: "false"
-	})}`;
-	return `owntracks:///config?inline=${encodeURIComponent(btoa(JSON.stringify({
-		_type: "configuration",
-		mode: 3,
-		monitoring: 2,
-		url,
-		auth: true,
-		username: OWNTRACKS_USER,
-		password: key,
-		deviceId: "phone",
-		tid: "fd",
-		locatorInterval: OWNTRACKS_EVERY_S,
-		moveModeLocatorInterval: OWNTRACKS_EVERY_S
-	})))}`;
-};
-// src/courier/shift.tsx
-var VEHICLES = [
-	"foot",
-	"bicycle",
-	"scooter",
-	"car"
-];
-var Shift = (shift) => {
-	const { isOn, city, here, today, vehicle, payHref, trouble, onVehicle } = shift;
-	const at = isOn && here || city.centre;
-	const me = {
-		name: "me",
-		at,
-		label: t$10("you_are_here"),
-		icon: "bike",
-		kind: "warm"
+var BackWays = ({ task }) => {
+	const stop = kitchenOf(task);
+	const isOpen = useSignal(false);
+	const open = (is) => () => {
+		isOpen.value = is;
 	};
-	const waitAt = isOn ? shift.waitAt : void 0;
-	const pins = isOn && here ? [me] : [];
-	if (waitAt) pins.push({
-		name: "wait",
-		at: waitAt.point,
-		label: waitAt.label,
-		icon: "pot"
-	});
+	return a$1($, { children: [a$1(Ways, { ways: [
+		...stop ? [navigationTo(stop)] : [],
+		...callTo(doorOf(task)?.phone).map((way) => ({
+			...way,
+			text: t$10("customer")
+		})),
+		{
+			text: t$10("problem"),
+			icon: "help",
+			onPress: open(true)
+		}
+	] }), isOpen.value && a$1(Sheet, {
+		title: t$10("problem"),
+		onClose: open(false),
+		children: a$1(Calls, { task })
+	})] });
+};
+var Failed = ({ task, says }) => {
+	const { order } = task;
+	const stop = kitchenOf(task);
+	const [name, address] = signOf(stop, order);
 	return a$1(Stage, {
-		map: a$1(MapView, {
-			label: city.name,
-			pins,
-			fit: waitAt ? [at, waitAt.point] : [at]
+		map: a$1(RouteMap, {
+			label: t$10("bring_back"),
+			task
 		}),
-		ways: waitAt && a$1(Ways, { ways: [navigationTo(waitAt)] }),
-		foot: a$1(ShiftSwitch, {
-			isOn,
-			onTurn: shift.onTurn
+		ways: a$1(BackWays, { task }),
+		foot: a$1(NextStep, {
+			text: t$10("riding_back"),
+			onPress: () => says.step("returning")
 		}),
 		children: [
-			isOn && a$1("p", {
-				class: "looking",
-				role: "status",
-				children: t$10("waiting")
+			a$1(NextTurn, { task }),
+			a$1(StopHead, {
+				what: t$10("bring_back"),
+				far: metresTo(stop, task),
+				name: name || (order?.restaurant_name ?? ""),
+				address
 			}),
-			isOn && shift.waiting,
-			a$1("a", {
-				class: "today",
-				href: payHref,
-				children: [
-					a$1("span", {
-						class: "grow",
-						children: [a$1("span", {
-							class: "soft",
-							children: t$10("today")
-						}), a$1("b", {
-							class: "number",
-							children: today ? money(today.earned) : "–"
-						})]
-					}),
-					a$1("span", {
-						class: "number",
-						children: today && t$10("deliveries", { count: today.deliveries })
-					}),
-					a$1(Icon, { name: "next" })
-				]
+			a$1("p", { children: t$10("bring_back_detail") }),
+			a$1(LaterStops, { task })
+		]
+	});
+};
+var Returning = ({ task, says }) => {
+	const [name, address] = signOf(kitchenOf(task), task.order);
+	const code = useSignal("");
+	const problem = useSignal();
+	const give = async () => {
+		const wrong = await says.number("returned", { proof: { code: code.value } });
+		problem.value = wrong && explainProblem(wrong).text;
+		code.value = "";
+	};
+	return a$1(Stage, {
+		ways: a$1(BackWays, { task }),
+		foot: a$1(NextStep, {
+			text: t$10("has_given_back"),
+			icon: "check",
+			disabled: code.value.length < 4,
+			onPress: give
+		}),
+		children: [
+			task.guide?.progress && a$1(NextTurn, { task }),
+			a$1(StopHead, {
+				small: true,
+				what: t$10("bring_back"),
+				name,
+				address
 			}),
-			trouble && a$1(Hint, {
-				icon: "place",
-				isBad: true,
-				title: t$10(`place_${trouble}`, { city: city.name }),
-				children: t$10(`place_${trouble}_detail`)
-			}),
-			a$1("div", {
-				"aria-live": "polite",
-				children: waitAt && a$1(Hint, {
-					icon: "place",
-					title: t$10("wait_near", { name: waitAt.label }),
-					children: [here && a$1("span", {
-						class: "number",
-						"aria-live": "off",
-						children: [
-							t$10("from_here", { distance: distance(metresBetween(here, waitAt.point)) }),
-							".",
-							" "
-						]
-					}), t$10("wait_near_detail")]
-				})
-			}),
-			shift.times && a$1(ShiftTimes, {
-				of: shift.times,
-				isOn
-			}),
-			a$1(PushInvitation, { app: "courier" }),
-			a$1(Hints, { ...shift }),
-			!isOn && vehicle && a$1(OneOf, {
-				chips: true,
-				label: t$10("vehicle"),
-				value: vehicle,
-				options: VEHICLES.map((value) => ({
-					value,
-					text: t$10(value)
-				})),
-				onChange: onVehicle
-			}),
-			!isOn && vehicle && a$1(VehicleFacts, { vehicle }),
-			!isOn && a$1(Button, {
-				kind: "quiet",
-				icon: "sound",
-				onPress: trySound,
-				children: t$10("test_sound")
+			a$1("p", { children: t$10("ask_return_number") }),
+			a$1(PinPad, {
+				label: t$10("kitchen_number"),
+				value: code.value,
+				problem: problem.value,
+				onChange: (value) => {
+					code.value = value;
+					if (value) problem.value = void 0;
+				}
 			})
 		]
 	});
 };
-var Hints = ({ isOn, trouble, isAwake, needsTap, isSilent, phone, tracker }) => a$1($, { children: [
-	tracker && a$1(TrackerHint, {
-		isOn,
-		...tracker
-	}),
-	!isOn && phone && a$1(Hint, {
-		icon: "phone",
-		children: [phone.number && `${t$10("own_phone_seen")} `, a$1("a", {
-			href: phone.href,
-			children: a$1("bdi", { children: phone.number ?? t$10("own_phone_missing") })
-		})]
-	}),
-	isOn && isSilent && a$1(Hint, {
-		icon: "bell",
-		children: t$10("is_silent")
-	}),
-	isOn && !trouble && a$1(Hint, {
-		icon: "sun",
-		children: [
-			t$10(isAwake ? "stays_on" : "goes_dark"),
-			" ",
-			needsTap && t$10("tap_for_screen")
-		]
-	})
-] });
-var TrackerHint = ({ isOn, app, href }) => {
-	if (app !== "traccar") {
-		const invitation = a$1("a", {
-			href,
-			children: t$8("invite")
-		});
-		return a$1(Hint, {
-			icon: "place",
-			children: app ? t$8("owntracks_modes") : invitation
-		});
-	}
-	const step = isOn ? "start" : "stop";
-	return a$1("div", {
-		class: "side wrap",
-		children: [a$1(ButtonLink, {
-			icon: isOn ? "play" : "pause",
-			href: isOn ? TRACCAR_START : TRACCAR_STOP,
-			children: t$8(step)
-		}), a$1("p", {
-			class: "tracker-hint soft small",
-			children: t$8(`${step}_about`)
-		})]
+// src/core/router.ts
+var router = (base, pages) => {
+	const now = y$1(placeAt(base, pages, location.href));
+	const look = () => {
+		now.value = placeAt(base, pages, location.href);
+	};
+	const go = (address, how) => {
+		if (leavesCity(address)) return location[how ?? "assign"](address);
+		visit$1(inCity(address), how);
+		look();
+		if (!how) scrollTo(0, 0);
+	};
+	followHistory(look);
+	document.addEventListener("click", (event) => {
+		const address = linkOf(event, base);
+		if (address === void 0) return;
+		event.preventDefault();
+		if (event.target instanceof Element && event.target.closest("a.back") && cameFrom(address)) goBack();
+		else if (address !== location.href) go(address);
 	});
-};
-var Hint = ({ icon, title, isBad, children }) => a$1("p", {
-	class: isBad ? "hint bad" : "hint",
-	role: isBad ? "alert" : void 0,
-	children: [a$1(Icon, { name: icon }), a$1("span", { children: [title && a$1("b", { children: title }), children] })]
-});
-var ShiftSwitch = ({ isOn, onTurn }) => {
-	const turned = useSignal();
-	const turn = async () => {
-		if (turned.value !== void 0) return;
-		turned.value = !isOn;
-		await Promise.resolve(onTurn(!isOn)).finally(() => {
-			turned.value = void 0;
-		});
-	};
-	const busy = turned.value === void 0 ? void 0 : t$10(turned.value ? "starting" : "ending");
-	return a$1("button", {
-		type: "button",
-		role: "switch",
-		class: "shift-switch",
-		"aria-checked": isOn,
-		"aria-disabled": busy !== void 0 || void 0,
-		onClick: turn,
-		children: [a$1("span", {
-			class: "grow",
-			children: [a$1("b", { children: busy ?? t$10(isOn ? "on_shift" : "off_shift") }), a$1("span", { children: t$10(isOn ? "on_detail" : "off_detail") })]
-		}), a$1("span", {
-			class: "track",
-			children: busy ? a$1("span", { class: "busy" }) : null
-		})]
-	});
-};
-// src/courier/welcome.tsx
-var Welcome = ({ city, centre, applyHref, onLogIn }) => a$1(Stage, {
-	map: centre && a$1(MapView, {
-		still: true,
-		label: city,
-		pins: [],
-		fit: [centre]
-	}),
-	ways: a$1(ButtonLink, {
-		large: true,
-		wide: true,
-		href: applyHref,
-		children: t$10("apply")
-	}),
-	foot: a$1(Button, {
-		kind: "main",
-		large: true,
-		wide: true,
-		onPress: onLogIn,
-		children: shared("log_in")
-	}),
-	children: a$1("div", {
-		class: "welcome",
-		children: [a$1("h2", { children: city ? t$10("welcome", { city }) : t$10("app") }), a$1("ul", { children: [
-			a$1(Point, {
-				icon: "map",
-				text: t$10("promise_pay")
-			}),
-			a$1(Point, {
-				icon: "heart",
-				text: t$10("promise_no")
-			}),
-			a$1(Point, {
-				icon: "wifi_off",
-				text: t$10("promise_offline")
-			})
-		] })]
-	})
-});
-var Point = ({ icon, text }) => a$1("li", { children: [a$1(Icon, { name: icon }), text] });
-var InReview = () => a$1(Stage, { children: a$1("div", {
-	class: "welcome alone",
-	children: [
-		a$1("span", {
-			class: "sign",
-			children: a$1(Icon, { name: "clock" })
-		}),
-		a$1("h2", { children: t$10("in_review") }),
-		a$1("p", {
-			class: "soft",
-			children: t$10("in_review_detail")
-		})
-	]
-}) });
-// src/core/awake.ts
-var OCCASIONS = [
-	"visibilitychange",
-	"pointerup",
-	"click",
-	"keyup"
-];
-var refused$1 = y$1(false);
-var isLockRefused = refused$1;
-var canStayAwake = () => {
-	const { wakeLock, standalone, userAgent } = navigator;
-	const [, major, minor] = /OS (\d+)_(\d+)[_\d]* like Mac/.exec(userAgent) ?? [];
-	return wakeLock !== void 0 && !(standalone && Number(major) * 100 + Number(minor) < 1804);
-};
-var stayAwake = (signal) => {
-	if (!canStayAwake()) return;
-	let held;
-	const hold = async () => {
-		if (held || document.hidden) return;
-		const lock = await navigator.wakeLock.request("screen").catch(() => void 0);
-		if (held || signal.aborted) return lock?.release();
-		held = lock;
-		refused$1.value = !lock;
-		lock?.addEventListener("release", () => {
-			held = void 0;
-			refused$1.value = !(signal.aborted || document.hidden);
-		});
-	};
-	for (const kind of OCCASIONS) document.addEventListener(kind, hold, { signal });
-	signal.addEventListener("abort", () => {
-		refused$1.value = false;
-		held?.release();
-	});
-	hold();
-};
-// src/core/event-frames.ts
-var frameReader = () => {
-	let rest = "";
-	return (piece) => {
-		const text = rest + piece;
-		const held = text.endsWith("\r") ? "\r" : "";
-		const frames = text.slice(0, text.length - held.length).replace(/\r\n?/g, "\n").split("\n\n");
-		rest = (frames.pop() ?? "") + held;
-		return frames.map(frame).filter((one) => one.data !== "" || one.id !== void 0);
+	return {
+		now,
+		go,
+		to: (name, ...[values, query]) => inCity(addressOf(base, pages[name] ?? "", values, query)),
+		back: (otherwise) => {
+			if (!goBack()) go(otherwise, "replace");
+		}
 	};
 };
-var frame = (text) => {
-	const found = {
-		type: "message",
-		data: ""
-	};
-	const data = [];
-	for (const line of text.split("\n")) {
-		const colon = line.indexOf(":");
-		const name = colon < 0 ? line : line.slice(0, colon);
-		const value = colon < 0 ? "" : line.slice(colon + 1).replace(/^ /, "");
-		if (name === "event") found.type = value;
-		else if (name === "data") data.push(value);
-		else if (name === "id") found.id = value;
+var placeAt = (base, pages, address) => {
+	const { pathname, searchParams: query } = new URL(address);
+	const parts = pathname.slice(base.length).replace(/\/$/, "").split("/");
+	for (const [name, path] of Object.entries(pages)) {
+		const values = valuesOf(path.split("/"), parts);
+		if (values) return {
+			name,
+			values,
+			query
+		};
 	}
-	found.data = data.join("\n");
-	return found;
+	return {
+		name: "lost",
+		values: {},
+		query
+	};
 };
-// src/core/follow.ts
-var SILENT_MS = 15e3;
-var PAUSE_FIRST_MS = 250;
-var PAUSE_LONGEST_MS = 5e3;
-var follow = async (route, asked, listener) => {
-	const { path, query, signal } = asked;
-	const address = pathOf(route, path, query);
-	let after;
-	for (let misses = 0; !signal.aborted;) {
-		const isOver = await readOnce(address, after, signal, listener, (id) => {
-			after = id;
-			misses = 0;
-		});
-		if (signal.aborted) return;
-		if (isOver === "again") continue;
-		listener.onLost?.();
-		missed$1();
-		leaveNode();
-		await pauseFor(Math.min(PAUSE_FIRST_MS * 2 ** misses++, PAUSE_LONGEST_MS), signal).catch(() => void 0);
-	}
-};
-var readOnce = async (address, after, signal, listener, onId) => {
-	if (!listener.whileHidden) await visible(signal);
-	const watch = new AbortController();
-	const stop = () => watch.abort();
-	const hide = () => document.hidden && stop();
-	signal.addEventListener("abort", stop);
-	if (!listener.whileHidden && typeof document !== "undefined") document.addEventListener("visibilitychange", hide);
-	let silence = setTimeout(stop, SILENT_MS);
-	try {
-		const { response, who } = await openStream(address, after, watch.signal);
-		if (!response.ok || !response.body) return await refused(response, who);
-		reached();
-		listener.onOpen?.();
-		const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
-		const frames = frameReader();
-		for (;;) {
-			const { done, value } = await reader.read();
-			if (done) return "lost";
-			clearTimeout(silence);
-			silence = setTimeout(stop, SILENT_MS);
-			listener.onAlive?.();
-			for (const { type, data, id } of frames(value)) {
-				if (id) onId(id);
-				if (type === "end") return await ended(JSON.parse(data), who);
-				if (type === "resync") return "again";
-				if (type === "position") listener.onPosition?.(JSON.parse(data));
-				else if (data) listener.onEvent(JSON.parse(data));
+var valuesOf = (path, parts) => {
+	if (path.length !== parts.length) return void 0;
+	const values = {};
+	for (const [at, wanted] of path.entries()) {
+		const part = parts[at] ?? "";
+		if (!wanted.startsWith(":")) {
+			if (wanted !== part) return void 0;
+		} else {
+			if (part === "") return void 0;
+			try {
+				values[wanted.slice(1)] = decodeURIComponent(part);
+			} catch {
+				return;
 			}
 		}
-	} catch (error) {
-		if (error instanceof CallError) throw error;
-		return typeof document !== "undefined" && document.hidden && !listener.whileHidden ? "again" : "lost";
-	} finally {
-		clearTimeout(silence);
-		signal.removeEventListener("abort", stop);
-		if (typeof document !== "undefined") document.removeEventListener("visibilitychange", hide);
 	}
+	return values;
 };
-var refused = async (response, who) => {
-	const problem = await response.json().catch(() => void 0);
-	return problem?.code ? ended(problem, who) : "lost";
+var addressOf = (base, path, values = {}, query = {}) => {
+	const filled = path.replace(/:(\w+)/g, (_, name) => encodeURIComponent(values[name] ?? ""));
+	const search = new URLSearchParams(query).toString();
+	return base + filled + (search && `?${search}`);
 };
-var ended = async (problem, who) => {
-	if (await renewed(who, problem.code)) return "again";
-	if (problem.retryable) return "lost";
-	throw new CallError({
-		kind: "refused",
-		problem
+var linkOf = (event, base) => {
+	const isPlain = event.button === 0 && !(event.metaKey || event.ctrlKey || event.shiftKey);
+	if (event.defaultPrevented || !isPlain || !(event.target instanceof Element)) return void 0;
+	const link = event.target.closest("a");
+	if (!link?.href || link.target || link.hasAttribute("download")) return void 0;
+	const { origin, pathname, hash } = new URL(link.href);
+	return origin === location.origin && `${pathname}/`.startsWith(base) && hash === "" ? link.href : void 0;
+};
+// src/courier/pages.ts
+var pages = router("/courier/", {
+	shift: "",
+	pay: "pay",
+	payouts: "pay/payouts",
+	messages: "messages",
+	me: "me",
+	tracker: "me/tracker",
+	apply: "apply"
+});
+// src/screens/frame.tsx
+var branded = (app) => {
+	const { name, company } = city().value ?? {};
+	if (!company?.brand || app === company.brand) return app;
+	return app === name ? company.brand : `${app} · ${company.brand}`;
+};
+var Frame = ({ login: Login, over, children, ...shell }) => {
+	y$2(() => {
+		needsSupport.value = false;
+	}, [shell.title]);
+	return a$1(SheetEnd.Provider, {
+		value: a$1(SupportAfterError, {}),
+		children: a$1(Shell, {
+			...shell,
+			app: branded(shell.app),
+			connection: connection.value,
+			over: a$1($, { children: [over, loginAsked.value && a$1(Login, { asked: loginAsked.value })] }),
+			children: [a$1("div", {
+				class: "page",
+				children
+			}, contentRevision.value), a$1(SupportAfterError, {})]
+		})
 	});
 };
-var visible = (signal) => new Promise((resolve) => {
-	if (typeof document === "undefined" || !document.hidden || signal.aborted) return resolve();
-	const look = () => {
-		if (document.hidden && !signal.aborted) return;
-		document.removeEventListener("visibilitychange", look);
-		signal.removeEventListener("abort", look);
-		resolve();
+// src/core/login/logins.ts
+var LOGOUT_MS = 3e3;
+var logIn = async (contact, password) => enter(await call("POST /v1/login", {
+	body: {
+		login: contact,
+		password
+	},
+	anonymous: true
+}));
+var enterCode = async (said) => {
+	const answer = await call("POST /v1/login/otp/verify", {
+		body: {
+			...said,
+			locale: language.peek()
+		},
+		anonymous: true
+	});
+	if (!answer.session) return answer.needs_name ? "name" : "password";
+	await enter(answer.session);
+};
+var resetPassword = async (contact, code, password) => {
+	await enter(await call("POST /v1/password/reset", {
+		body: {
+			login: contact,
+			code,
+			password
+		},
+		anonymous: true
+	}));
+};
+var changePassword = async (old, password) => {
+	const city = guest.value?.city;
+	const tokens = await call("PUT /v1/me/password", {
+		body: {
+			old,
+			new: password
+		},
+		city
+	});
+	const held = loginIn(city);
+	if (held) keep({
+		...tokens,
+		account_id: held.account_id
+	}, city);
+	if (!city) newLogins.value++;
+};
+var logOut = async (where = "here") => {
+	if (where === "everywhere") await call("POST /v1/logout/all", { city: guest.value?.city });
+	else if (login.value) await endLogin();
+	await Promise.all(elsewhere.value.map(({ city }) => endLogin(city)));
+	await forgetEverywhere();
+};
+var endLogin = (city) => atMost(LOGOUT_MS, call("POST /v1/logout", {
+	within_ms: LOGOUT_MS,
+	city
+}));
+var usedCities = () => cities.value.map(({ number }) => number).filter((city) => otherCity(city) && personal.some((name) => small.read(name, city)));
+var forgetEverywhere = () => Promise.all([...usedCities(), void 0].map((city) => forget(city)));
+var enter = async (entered) => {
+	await adopt(entered);
+	const isStranger = (city) => small.read("last", city) && !(me.value?.contact && small.read("me", city)?.contact === me.value.contact);
+	const leave = async (city) => {
+		if (loginIn(city)) await endLogin(city);
+		await forget(city);
 	};
-	document.addEventListener("visibilitychange", look);
-	signal.addEventListener("abort", look);
-});
-// src/courier/news.ts
+	await Promise.all(usedCities().filter(isStranger).map(leave));
+	loginAsked.value?.answer(true);
+};
+// src/core/texts/visits/index.ts
+var t$5 = speakLoaded("visits");
+// src/ui/forms/field.tsx
+var Field = (field) => {
+	const id = j$1();
+	const { label, value, hint, invalid, icon, lines, bare, optional } = field;
+	const problem = invalid || field.problem;
+	const onInput = ({ currentTarget }) => {
+		const text = lines || field.type === "password" ? currentTarget.value : currentTarget.value.replaceAll("	", " ");
+		value.value = text;
+		field.onInput?.(text);
+	};
+	const own = {
+		id,
+		onInput,
+		placeholder: field.placeholder,
+		maxLength: field.maxLength,
+		disabled: field.disabled,
+		value: value.value,
+		"data-invalid": invalid ? "" : void 0,
+		"aria-invalid": problem ? true : void 0,
+		"aria-describedby": hint || problem ? `${id}-more` : void 0
+	};
+	return a$1("div", {
+		class: problem ? "field wrong" : "field",
+		children: [
+			a$1("label", {
+				for: id,
+				class: bare ? "heard" : "name",
+				children: [label, optional && a$1("span", {
+					class: "soft",
+					children: [
+						" (",
+						shared("optional"),
+						")"
+					]
+				})]
+			}),
+			a$1("div", {
+				class: "box",
+				children: [icon && a$1(Icon, { name: icon }), lines ? a$1("textarea", {
+					...own,
+					rows: lines
+				}) : a$1("input", {
+					...own,
+					type: field.type ?? "text",
+					autocomplete: field.autocomplete,
+					inputMode: field.inputMode
+				})]
+			}),
+			(problem || hint) && a$1("p", {
+				id: `${id}-more`,
+				class: problem ? "problem" : "soft small",
+				children: [problem ? a$1(Icon, { name: "alert" }) : null, problem ?? hint]
+			})
+		]
+	});
+};
+var useText = (first = "") => useSignal(first);
+// src/screens/login/channels.ts
+var useChannels = () => useContent("login-channels", () => answer("GET /v1/login/channels", { anonymous: true })).value ?? {
+	sms: true,
+	email: true,
+	test_mode: false
+};
+var limitOf = ({ sms, email }) => {
+	if (sms) return email ? void 0 : shared("only_sms");
+	return shared(email ? "only_email" : "no_codes");
+};
+var whyNoCode = (channels, contact) => channels[contact.includes("@") ? "email" : "sms"] ? void 0 : limitOf(channels);
+// src/screens/login/form.tsx
+var AccountForm = ({ action, onSend, children }) => {
+	const problems = useSignal({});
+	const isBusy = useSignal(false);
+	const form = _$1(null);
+	y$2(() => form.current?.querySelector("input")?.focus(), []);
+	const submit = async (event) => {
+		event.preventDefault();
+		if (isBusy.value) return;
+		isBusy.value = true;
+		problems.value = {};
+		try {
+			problems.value = await onSend() ?? {};
+		} catch (error) {
+			const { text, fields } = explain(error);
+			problems.value = Object.keys(fields).length > 0 ? fields : { "": text };
+		} finally {
+			isBusy.value = false;
+		}
+	};
+	return a$1("form", {
+		ref: form,
+		class: "stack",
+		onSubmit: submit,
+		children: [
+			children(problems.value),
+			problems.value[""] && a$1("p", {
+				class: "problem",
+				role: "alert",
+				children: problems.value[""]
+			}),
+			a$1(Submit, {
+				wide: true,
+				large: true,
+				busy: isBusy.value,
+				children: action
+			})
+		]
+	});
+};
+// src/screens/login/code.tsx
+var useCodeSteps = ({ contact, purpose }) => {
+	const step = useSignal("code");
+	const code = useText();
+	const name = useText();
+	const password = useText();
+	const wrong = useSignal();
+	const isResent = useSignal(false);
+	const redeem = async (digits) => {
+		if (purpose === "reset") {
+			await resetPassword(contact, digits, password.value);
+			toast({
+				text: shared("password_saved"),
+				kind: "good"
+			});
+			return;
+		}
+		const missing = await enterCode({
+			login: contact,
+			code: digits,
+			name: step.value === "name" ? name.value.trim() : void 0,
+			password: step.value === "password" ? password.value : void 0
+		});
+		if (missing) step.value = missing;
+	};
+	const send = async () => {
+		const digits = digitsOf(code.value);
+		wrong.value = digits ? void 0 : shared("code_short");
+		try {
+			if (digits) await redeem(digits);
+		} catch (error) {
+			if (!isRefused(error, "code_wrong")) throw error;
+			step.value = "code";
+			wrong.value = explain(error).text;
+		}
+	};
+	const sendAgain = async () => {
+		isResent.value = false;
+		wrong.value = void 0;
+		try {
+			await sendCode(contact, purpose);
+			code.value = "";
+			isResent.value = true;
+		} catch (error) {
+			wrong.value = explain(error).text;
+		}
+	};
+	return {
+		step,
+		code,
+		name,
+		password,
+		wrong,
+		isResent,
+		send,
+		sendAgain
+	};
+};
+var CodeSteps = ({ awaited, isTest, children }) => {
+	const { step, code, name, password, wrong, isResent, send, sendAgain } = useCodeSteps(awaited);
+	const isReset = awaited.purpose === "reset";
+	const passwordField = (problem) => a$1(Field, {
+		label: shared(isReset ? "new_password" : "password"),
+		type: "password",
+		autocomplete: isReset ? "new-password" : "current-password",
+		value: password,
+		hint: shared("password_hint"),
+		problem
+	});
+	if (step.value === "name") return a$1(AccountForm, {
+		action: shared("create_account"),
+		onSend: send,
+		children: (problems) => a$1($, { children: [
+			a$1("p", { children: shared("welcome") }),
+			a$1(Field, {
+				label: shared("your_name"),
+				value: name,
+				autocomplete: "name",
+				maxLength: 200,
+				problem: problems["/name"]
+			}),
+			a$1(LegalConsent, {})
+		] })
+	}, "name");
+	if (step.value === "password") return a$1(AccountForm, {
+		action: shared("save_password"),
+		onSend: send,
+		children: (problems) => a$1($, { children: [a$1("p", { children: shared("keep_password") }), passwordField(problems["/password"])] })
+	}, "password");
+	const hint = isReset && !account.value ? "reset_hint" : "code_hint";
+	return a$1($, { children: [
+		a$1(AccountForm, {
+			action: shared(isReset ? "save_password" : "log_in"),
+			onSend: send,
+			children: (problems) => a$1($, { children: [
+				a$1(Field, {
+					label: shared("code", { contact: awaited.contact }),
+					value: code,
+					onInput: (typed) => {
+						code.value = digitsOf(typed) ?? typed;
+					},
+					hint: shared(isTest ? "test_codes" : hint),
+					problem: wrong.value,
+					inputMode: "numeric",
+					autocomplete: "one-time-code"
+				}),
+				isResent.value && a$1("p", {
+					role: "status",
+					children: shared("sent_again")
+				}),
+				isReset && passwordField(problems["/password"])
+			] })
+		}),
+		a$1(Button, {
+			kind: "quiet",
+			onPress: sendAgain,
+			children: shared("send_again")
+		}),
+		children
+	] });
+};
+// src/screens/login/link.tsx
+var LinkSheet = ({ asked, contact, onOther }) => {
+	const city = openCity$1.value?.name ?? "";
+	const channels = useChannels();
+	const isByCode = useSignal(false);
+	const unsent = useSignal();
+	const secret = useText();
+	const choose = (byCode) => {
+		isByCode.value = byCode;
+		secret.value = "";
+		unsent.value = void 0;
+	};
+	const sendCode = () => call("POST /v1/otp", {
+		body: {
+			login: contact,
+			purpose: "log_in"
+		},
+		anonymous: true
+	}).then(() => choose(true), (error) => {
+		unsent.value = explain(error).text;
+	});
+	const send = async () => {
+		const code = digitsOf(secret.value);
+		if (isByCode.value && !code) return { "/code": shared("code_short") };
+		try {
+			await link(isByCode.value ? { code } : { password: secret.value });
+		} catch (error) {
+			if (isRefused(error, "credentials_wrong")) return { "": t$5("link_wrong", { city }) };
+			throw error;
+		}
+		asked.answer(true);
+	};
+	return a$1(Sheet, {
+		title: t$5("link_title"),
+		onClose: () => asked.answer(false),
+		children: [
+			a$1("p", { children: t$5("link_why", {
+				city,
+				contact
+			}) }),
+			a$1(AccountForm, {
+				action: t$5("link"),
+				onSend: send,
+				children: (problems) => isByCode.value ? a$1(Field, {
+					label: shared("code", { contact }),
+					hint: shared(channels.test_mode ? "test_codes" : "code_hint"),
+					value: secret,
+					inputMode: "numeric",
+					autocomplete: "one-time-code",
+					problem: problems["/code"]
+				}) : a$1(Field, {
+					label: t$5("link_password", { city }),
+					type: "password",
+					value: secret,
+					autocomplete: "current-password",
+					problem: problems["/password"]
+				})
+			}, `${isByCode.value}`),
+			unsent.value && a$1("p", {
+				class: "problem",
+				role: "alert",
+				children: unsent.value
+			}),
+			!whyNoCode(channels, contact) && a$1(Button, {
+				kind: "quiet",
+				onPress: sendCode,
+				children: shared(isByCode.value ? "send_again" : "send_code")
+			}),
+			isByCode.value && a$1(Button, {
+				kind: "quiet",
+				onPress: () => choose(false),
+				children: shared("with_password")
+			}),
+			a$1(Button, {
+				kind: "quiet",
+				onPress: onOther,
+				children: t$5("link_not")
+			})
+		]
+	});
+};
+// src/screens/login/sheet.tsx
+var LoginSheet = ({ asked, first }) => {
+	const isTrying = useSignal(guest.peek() !== void 0 && !awaitedCode.peek());
+	const failure = useSignal();
+	const tryVisit = async () => {
+		try {
+			if (await visit()) return asked.answer(true);
+			failure.value = void 0;
+		} catch (error) {
+			failure.value = error;
+		}
+		isTrying.value = false;
+	};
+	y$2(() => void (isTrying.value && tryVisit()), []);
+	if (isTrying.value) return null;
+	const error = failure.value;
+	if (isRefused(error, "link_needed") && guest.value) {
+		const contact = guest.value.me?.contact ?? "";
+		const skip = () => {
+			failure.value = void 0;
+		};
+		return a$1(LinkSheet, {
+			asked,
+			contact,
+			onOther: skip
+		});
+	}
+	const isSilent = isHomeSilent(error);
+	return a$1(LoginSteps, {
+		asked,
+		first: isSilent ? void 0 : first,
+		children: (isSilent || error !== void 0 && !isLoginRefused(error)) && a$1($, { children: [a$1("p", {
+			role: "alert",
+			children: isSilent ? t$5("home_silent") : explain(error).text
+		}), a$1(Button, {
+			onPress: tryVisit,
+			children: shared("try_again")
+		})] })
+	});
+};
+var LoginSteps = ({ asked, first, children }) => {
+	const awaited = awaitedCode.value;
+	const way = useSignal(awaited?.purpose ?? first ?? "login");
+	const known = asked.why === "fresh" ? me.peek() : guest.peek()?.me;
+	const contact = useText(awaited?.contact ?? known?.contact ?? "");
+	const channels = useChannels();
+	const link = (to, text) => a$1(Button, {
+		kind: "quiet",
+		onPress: () => {
+			forgetCode();
+			way.value = to;
+		},
+		children: text
+	});
+	return a$1(Sheet, {
+		title: shared(way.value === "reset" ? "set_password" : "log_in"),
+		onClose: () => asked.answer(false),
+		children: [
+			asked.why === "ended" && a$1("p", {
+				class: "soft",
+				children: shared("login_ended")
+			}),
+			asked.why === "fresh" && a$1("p", { children: t$5("login_fresh") }),
+			!awaited && children,
+			awaited ? a$1(CodeSteps, {
+				awaited,
+				isTest: channels.test_mode,
+				children: (!account.value || asked.why === "fresh") && link(way.value, shared("other_contact"))
+			}) : way.value === "password" ? a$1($, { children: [
+				a$1(PasswordStep, { contact }),
+				link("reset", shared("forgot_password")),
+				link("login", shared("with_code"))
+			] }) : a$1($, { children: [a$1(ContactStep, {
+				contact,
+				purpose: way.value,
+				channels
+			}), link("password", shared("with_password"))] })
+		]
+	});
+};
+var ContactStep = ({ contact, purpose, channels }) => {
+	const { sms, email } = channels;
+	if (!(sms || email)) return a$1($, { children: [a$1("p", { children: limitOf(channels) }), a$1(SupportContact, {})] });
+	const send = async () => {
+		const why = whyNoCode(channels, contact.value);
+		if (!why) await sendCode(contact.value, purpose);
+		return { "/login": why };
+	};
+	return a$1(AccountForm, {
+		action: shared("send_code"),
+		onSend: send,
+		children: (problems) => a$1($, { children: [purpose === "login" && a$1("p", {
+			class: "soft",
+			children: shared("login_hint")
+		}), a$1(Field, {
+			label: shared(sms && email ? "contact" : sms ? "contact_sms" : "contact_email"),
+			value: contact,
+			hint: limitOf(channels),
+			inputMode: email ? "email" : "tel",
+			autocomplete: "username",
+			problem: problems["/login"]
+		})] })
+	});
+};
+var PasswordStep = ({ contact }) => {
+	const password = useText();
+	const send = () => logIn(contact.value, password.value);
+	return a$1(AccountForm, {
+		action: shared("log_in"),
+		onSend: send,
+		children: (problems) => a$1($, { children: [a$1(Field, {
+			label: shared("contact"),
+			value: contact,
+			inputMode: "email",
+			autocomplete: "username",
+			problem: problems["/login"]
+		}), a$1(Field, {
+			label: shared("password"),
+			type: "password",
+			value: password,
+			autocomplete: "current-password",
+			problem: problems["/password"]
+		})] })
+	});
+};
+// src/courier/news/messages.tsx
+var SIGNS = {
+	approved: "check",
+	banned: "alert",
+	unbanned: "check",
+	measured: "chart",
+	disposed: "bag",
+	lost: "bag",
+	hand_over: "people",
+	handed_over: "check",
+	not_needed: "bag",
+	resumed: "home",
+	unassigned: "close",
+	withdrawn: "close",
+	joined: "add",
+	swapped: "turn",
+	tipped: "heart",
+	delayed: "clock",
+	ready: "bag",
+	paid_out: "card"
+};
+var newsText = ({ kind, number = "", other = "", amount, until }) => {
+	switch (kind) {
+		case "tipped": return t$10("news_tipped", {
+			number,
+			amount: amount ? money(amount) : ""
+		});
+		case "paid_out":
+			if (!amount || amount.amount <= 0) return t$10("news_settled");
+			return t$10("news_paid_out", { amount: money(amount) });
+		case "delayed": return t$10("news_delayed", {
+			number,
+			time: until ? time(until) : ""
+		});
+		case "joined":
+		case "swapped": return t$10(`news_${kind}`, {
+			number,
+			other
+		});
+		case "hand_over":
+		case "handed_over":
+		case "not_needed": return meeting(`news_${kind}`, { number });
+		case "approved":
+		case "banned":
+		case "unbanned":
+		case "measured": return t$10(`news_${kind}`);
+		default: return t$10(`news_${kind}`, { number });
+	}
+};
+var Messages = ({ items }) => items.length === 0 ? a$1(Empty, {
+	icon: "bell",
+	title: t$10("no_messages"),
+	children: t$10("no_messages_detail")
+}) : a$1(Rows, { children: items.map((item) => a$1(Row$1, {
+	picture: a$1(Icon, { name: SIGNS[item.kind] }),
+	title: newsText(item),
+	detail: [ago(item.at), item.kind === "banned" && a$1(SupportContact, {}, "support")]
+}, item.id)) });
+// src/courier/news/news.ts
 var KINDS$1 = {
 	"courier.approved": "approved",
 	"courier.banned": "banned",
@@ -6060,7 +5929,117 @@ var markRead = () => {
 		read: newest.id
 	});
 };
-// src/courier/missed-news.ts
+// src/core/api/event-frames.ts
+var frameReader = () => {
+	let rest = "";
+	return (piece) => {
+		const text = rest + piece;
+		const held = text.endsWith("\r") ? "\r" : "";
+		const frames = text.slice(0, text.length - held.length).replace(/\r\n?/g, "\n").split("\n\n");
+		rest = (frames.pop() ?? "") + held;
+		return frames.map(frame).filter((one) => one.data !== "" || one.id !== void 0);
+	};
+};
+var frame = (text) => {
+	const found = {
+		type: "message",
+		data: ""
+	};
+	const data = [];
+	for (const line of text.split("\n")) {
+		const colon = line.indexOf(":");
+		const name = colon < 0 ? line : line.slice(0, colon);
+		const value = colon < 0 ? "" : line.slice(colon + 1).replace(/^ /, "");
+		if (name === "event") found.type = value;
+		else if (name === "data") data.push(value);
+		else if (name === "id") found.id = value;
+	}
+	found.data = data.join("\n");
+	return found;
+};
+// src/core/api/follow.ts
+var SILENT_MS = 15e3;
+var PAUSE_FIRST_MS = 250;
+var PAUSE_LONGEST_MS = 5e3;
+var follow = async (route, asked, listener) => {
+	const { path, query, signal } = asked;
+	const address = pathOf(route, path, query);
+	let after;
+	for (let misses = 0; !signal.aborted;) {
+		const isOver = await readOnce(address, after, signal, listener, (id) => {
+			after = id;
+			misses = 0;
+		});
+		if (signal.aborted) return;
+		if (isOver === "again") continue;
+		listener.onLost?.();
+		missed$1();
+		leaveNode();
+		await pauseFor(Math.min(PAUSE_FIRST_MS * 2 ** misses++, PAUSE_LONGEST_MS), signal).catch(() => void 0);
+	}
+};
+var readOnce = async (address, after, signal, listener, onId) => {
+	if (!listener.whileHidden) await visible(signal);
+	const watch = new AbortController();
+	const stop = () => watch.abort();
+	const hide = () => document.hidden && stop();
+	signal.addEventListener("abort", stop);
+	if (!listener.whileHidden && typeof document !== "undefined") document.addEventListener("visibilitychange", hide);
+	let silence = setTimeout(stop, SILENT_MS);
+	try {
+		const { response, who } = await openStream(address, after, watch.signal);
+		if (!response.ok || !response.body) return await refused(response, who);
+		reached();
+		listener.onOpen?.();
+		const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+		const frames = frameReader();
+		for (;;) {
+			const { done, value } = await reader.read();
+			if (done) return "lost";
+			clearTimeout(silence);
+			silence = setTimeout(stop, SILENT_MS);
+			listener.onAlive?.();
+			for (const { type, data, id } of frames(value)) {
+				if (id) onId(id);
+				if (type === "end") return await ended(JSON.parse(data), who);
+				if (type === "resync") return "again";
+				if (type === "position") listener.onPosition?.(JSON.parse(data));
+				else if (data) listener.onEvent(JSON.parse(data));
+			}
+		}
+	} catch (error) {
+		if (error instanceof CallError) throw error;
+		return typeof document !== "undefined" && document.hidden && !listener.whileHidden ? "again" : "lost";
+	} finally {
+		clearTimeout(silence);
+		signal.removeEventListener("abort", stop);
+		if (typeof document !== "undefined") document.removeEventListener("visibilitychange", hide);
+	}
+};
+var refused = async (response, who) => {
+	const problem = await response.json().catch(() => void 0);
+	return problem?.code ? ended(problem, who) : "lost";
+};
+var ended = async (problem, who) => {
+	if (await renewed(who, problem.code)) return "again";
+	if (problem.retryable) return "lost";
+	throw new CallError({
+		kind: "refused",
+		problem
+	});
+};
+var visible = (signal) => new Promise((resolve) => {
+	if (typeof document === "undefined" || !document.hidden || signal.aborted) return resolve();
+	const look = () => {
+		if (document.hidden && !signal.aborted) return;
+		document.removeEventListener("visibilitychange", look);
+		signal.removeEventListener("abort", look);
+		resolve();
+	};
+	document.addEventListener("visibilitychange", look);
+	signal.addEventListener("abort", look);
+});
+// src/courier/news/missed-news.ts
 var TYPES = "delivery.hand_over_began,delivery.hand_over_ended,order.remake_ordered";
 var ENTRIES = 3e3;
 var readMissedNews = async (currency, signal) => {
@@ -6077,14 +6056,177 @@ var readMissedNews = async (currency, signal) => {
 	});
 	noteMissed(events.filter(({ data }) => data.courier_id === me.peek()?.courier_id).filter(({ at }) => now() - Date.parse(at) < FATE_SHOWN_MS), currency);
 };
-// src/courier/outbox.ts
+// src/courier/route/track.ts
+var MOST$1 = 100;
+var Track = class {
+	#points;
+	constructor(points = []) {
+		this.#points = points;
+	}
+	get points() {
+		return this.#points;
+	}
+	add(point) {
+		this.#points = [...this.#points, point];
+		if (this.#points.length <= MOST$1) return;
+		this.#points = this.#points.filter((_, at) => at >= MOST$1 / 2 || at % 2 === 0);
+	}
+	forget(sent) {
+		this.#points = this.#points.filter((point) => !sent.includes(point));
+	}
+};
+// src/courier/route/riding.ts
+var EVERY_MS$1 = 5e3;
+var FRESH_MS = 4e3;
+var PATIENCE_MS = 4500;
+var CHECK_MS = 3e4;
+var STILL_MPS = 1;
+var SEND_MS = 1e4;
+var LOST_MS = 6e4;
+var COARSE_M = 200;
+var NAME$2 = "track";
+var fix = y$1();
+var problem = y$1();
+var isCoarse = O(() => (fix.value?.accuracy ?? 0) > COARSE_M);
+var reported = y$1();
+var here = O(() => {
+	const own = problem.value === "outside" ? void 0 : fix.value?.place;
+	return reported.value ?? own;
+});
+var trouble = O(() => reported.value ? void 0 : problem.value);
+var measured = () => {
+	const last = fix.peek();
+	return last && (last.isStill || Date.now() - last.at <= EVERY_MS$1) ? last.place : void 0;
+};
+var learnReported = async (signal) => {
+	const hasOwn = () => fix.peek() !== void 0 && problem.peek() === void 0;
+	const asked = {
+		path: { id: "me" },
+		signal,
+		within_ms: EVERY_MS$1
+	};
+	const known = hasOwn() ? void 0 : await call("GET /v1/delivery/{id}", asked).catch(() => void 0);
+	reported.value = (known?.age_ms ?? Number.POSITIVE_INFINITY) < CHECK_MS && !hasOwn() && known?.position || void 0;
+};
+var found$1 = ({ coords }) => {
+	const round = (degrees) => Math.round(degrees * 1e5) / 1e5;
+	const place = {
+		lat: round(coords.latitude),
+		lng: round(coords.longitude)
+	};
+	const isStill = !document.hidden && (coords.speed ?? 0) < STILL_MPS;
+	fix.value = {
+		place,
+		at: Date.now(),
+		accuracy: coords.accuracy,
+		isStill
+	};
+	if (problem.value !== "outside") problem.value = void 0;
+};
+var missed = ({ code, PERMISSION_DENIED, TIMEOUT }) => {
+	const last = fix.peek();
+	if (code === PERMISSION_DENIED) problem.value = "denied";
+	else if (code === TIMEOUT && last?.isStill) return;
+	else if (Date.now() - (last?.at ?? 0) > LOST_MS) problem.value = "lost";
+	if (last) fix.value = {
+		...last,
+		isStill: false
+	};
+};
+var look$1 = (enableHighAccuracy) => new Promise((resolve) => {
+	const options = {
+		enableHighAccuracy,
+		maximumAge: FRESH_MS,
+		timeout: PATIENCE_MS
+	};
+	navigator.geolocation.getCurrentPosition((position) => resolve(found$1(position)), (error) => resolve(missed(error)), options);
+});
+var askForPlace = () => look$1(false);
+var ride = (isCarrying, signal) => {
+	const track = new Track(small.read(NAME$2));
+	small.forget(NAME$2);
+	let isSending = false;
+	let checked = 0;
+	const tell = async () => {
+		const isOld = (than) => Date.now() - (fix.peek()?.at ?? 0) > than;
+		if (isOld(CHECK_MS) && Date.now() - checked > CHECK_MS) {
+			checked = Date.now();
+			await look$1(isExact.peek());
+		}
+		learnReported(signal);
+		const point = measured();
+		if (!point || signal.aborted) return;
+		track.add({
+			point,
+			occurred_at: new Date(now()).toISOString()
+		});
+		if (isSending) return;
+		isSending = true;
+		await send$1(track, signal);
+		isSending = false;
+	};
+	const keep = () => {
+		if (document.hidden && track.points.length > 0) small.write(NAME$2, track.points);
+		else small.forget(NAME$2);
+	};
+	const isExact = O(() => isCarrying.value || isCoarse.value);
+	const end = x(() => {
+		const options = {
+			enableHighAccuracy: isExact.value,
+			maximumAge: FRESH_MS
+		};
+		const watch = navigator.geolocation.watchPosition(found$1, missed, options);
+		return () => navigator.geolocation.clearWatch(watch);
+	});
+	const timer = setInterval(tell, EVERY_MS$1);
+	tell();
+	const doubt = () => {
+		const last = fix.peek();
+		if (!document.hidden) look$1(isExact.peek());
+		else if (last) fix.value = {
+			...last,
+			isStill: false
+		};
+	};
+	document.addEventListener("visibilitychange", keep, { signal });
+	document.addEventListener("visibilitychange", doubt, { signal });
+	signal.addEventListener("abort", () => {
+		clearInterval(timer);
+		reported.value = void 0;
+		const last = fix.peek();
+		if (last) fix.value = {
+			...last,
+			isStill: false
+		};
+		end();
+	});
+};
+var send$1 = async (track, signal) => {
+	const positions = track.points;
+	const isNow = ({ occurred_at }) => now() - Date.parse(occurred_at ?? "") < EVERY_MS$1;
+	const body = { positions: positions.length === 1 && positions.every(isNow) ? positions.map(({ point }) => ({ point })) : positions };
+	try {
+		await call("POST /v1/delivery/{id}/positions", {
+			path: { id: "me" },
+			body,
+			signal,
+			within_ms: SEND_MS
+		});
+		problem.value = void 0;
+	} catch (error) {
+		if (!(error instanceof CallError && error.failure.kind === "refused") || error.failure.problem.status === 401) return;
+		if (error.code === "field_invalid") problem.value = "outside";
+	}
+	track.forget(positions);
+};
+// src/courier/work/outbox.ts
 var MOST_STEPS = 100;
 var LAST_STEP = "last_step";
 var together = (waiting) => {
 	const other = waiting.findIndex(({ work }) => work.kind !== "step");
 	return Math.min(other < 0 ? waiting.length : other, MOST_STEPS);
 };
-var send$1 = async (entries, signal) => {
+var send = async (entries, signal) => {
 	try {
 		const [first] = entries;
 		if (!first || first.work.kind === "step") return await sendSteps(entries, signal);
@@ -6175,177 +6317,14 @@ var learn = ({ order_id }, problem) => {
 var outbox = new Queue({
 	name: "said",
 	most: together,
-	send: send$1
+	send
 });
 var momentOfStep = () => {
 	const at = Math.max(now(), (small.read(LAST_STEP) ?? 0) + 1);
 	small.write(LAST_STEP, at);
 	return new Date(at).toISOString();
 };
-// src/courier/track.ts
-var MOST$1 = 100;
-var Track = class {
-	#points;
-	constructor(points = []) {
-		this.#points = points;
-	}
-	get points() {
-		return this.#points;
-	}
-	add(point) {
-		this.#points = [...this.#points, point];
-		if (this.#points.length <= MOST$1) return;
-		this.#points = this.#points.filter((_, at) => at >= MOST$1 / 2 || at % 2 === 0);
-	}
-	forget(sent) {
-		this.#points = this.#points.filter((point) => !sent.includes(point));
-	}
-};
-// src/courier/riding.ts
-var EVERY_MS$1 = 5e3;
-var FRESH_MS$1 = 4e3;
-var PATIENCE_MS = 4500;
-var CHECK_MS = 3e4;
-var STILL_MPS = 1;
-var SEND_MS = 1e4;
-var LOST_MS = 6e4;
-var COARSE_M = 200;
-var NAME$3 = "track";
-var fix = y$1();
-var problem = y$1();
-var isCoarse = O(() => (fix.value?.accuracy ?? 0) > COARSE_M);
-var reported = y$1();
-var here = O(() => {
-	const own = problem.value === "outside" ? void 0 : fix.value?.place;
-	return reported.value ?? own;
-});
-var trouble = O(() => reported.value ? void 0 : problem.value);
-var measured = () => {
-	const last = fix.peek();
-	return last && (last.isStill || Date.now() - last.at <= EVERY_MS$1) ? last.place : void 0;
-};
-var learnReported = async (signal) => {
-	const hasOwn = () => fix.peek() !== void 0 && problem.peek() === void 0;
-	const asked = {
-		path: { id: "me" },
-		signal,
-		within_ms: EVERY_MS$1
-	};
-	const known = hasOwn() ? void 0 : await call("GET /v1/delivery/{id}", asked).catch(() => void 0);
-	reported.value = (known?.age_ms ?? Number.POSITIVE_INFINITY) < CHECK_MS && !hasOwn() && known?.position || void 0;
-};
-var found$1 = ({ coords }) => {
-	const round = (degrees) => Math.round(degrees * 1e5) / 1e5;
-	const place = {
-		lat: round(coords.latitude),
-		lng: round(coords.longitude)
-	};
-	const isStill = !document.hidden && (coords.speed ?? 0) < STILL_MPS;
-	fix.value = {
-		place,
-		at: Date.now(),
-		accuracy: coords.accuracy,
-		isStill
-	};
-	if (problem.value !== "outside") problem.value = void 0;
-};
-var missed = ({ code, PERMISSION_DENIED, TIMEOUT }) => {
-	const last = fix.peek();
-	if (code === PERMISSION_DENIED) problem.value = "denied";
-	else if (code === TIMEOUT && last?.isStill) return;
-	else if (Date.now() - (last?.at ?? 0) > LOST_MS) problem.value = "lost";
-	if (last) fix.value = {
-		...last,
-		isStill: false
-	};
-};
-var look$1 = (enableHighAccuracy) => new Promise((resolve) => {
-	const options = {
-		enableHighAccuracy,
-		maximumAge: FRESH_MS$1,
-		timeout: PATIENCE_MS
-	};
-	navigator.geolocation.getCurrentPosition((position) => resolve(found$1(position)), (error) => resolve(missed(error)), options);
-});
-var askForPlace = () => look$1(false);
-var ride = (isCarrying, signal) => {
-	const track = new Track(small.read(NAME$3));
-	small.forget(NAME$3);
-	let isSending = false;
-	let checked = 0;
-	const tell = async () => {
-		const isOld = (than) => Date.now() - (fix.peek()?.at ?? 0) > than;
-		if (isOld(CHECK_MS) && Date.now() - checked > CHECK_MS) {
-			checked = Date.now();
-			await look$1(isExact.peek());
-		}
-		learnReported(signal);
-		const point = measured();
-		if (!point || signal.aborted) return;
-		track.add({
-			point,
-			occurred_at: new Date(now()).toISOString()
-		});
-		if (isSending) return;
-		isSending = true;
-		await send(track, signal);
-		isSending = false;
-	};
-	const keep = () => {
-		if (document.hidden && track.points.length > 0) small.write(NAME$3, track.points);
-		else small.forget(NAME$3);
-	};
-	const isExact = O(() => isCarrying.value || isCoarse.value);
-	const end = x(() => {
-		const options = {
-			enableHighAccuracy: isExact.value,
-			maximumAge: FRESH_MS$1
-		};
-		const watch = navigator.geolocation.watchPosition(found$1, missed, options);
-		return () => navigator.geolocation.clearWatch(watch);
-	});
-	const timer = setInterval(tell, EVERY_MS$1);
-	tell();
-	const doubt = () => {
-		const last = fix.peek();
-		if (!document.hidden) look$1(isExact.peek());
-		else if (last) fix.value = {
-			...last,
-			isStill: false
-		};
-	};
-	document.addEventListener("visibilitychange", keep, { signal });
-	document.addEventListener("visibilitychange", doubt, { signal });
-	signal.addEventListener("abort", () => {
-		clearInterval(timer);
-		reported.value = void 0;
-		const last = fix.peek();
-		if (last) fix.value = {
-			...last,
-			isStill: false
-		};
-		end();
-	});
-};
-var send = async (track, signal) => {
-	const positions = track.points;
-	const isNow = ({ occurred_at }) => now() - Date.parse(occurred_at ?? "") < EVERY_MS$1;
-	const body = { positions: positions.length === 1 && positions.every(isNow) ? positions.map(({ point }) => ({ point })) : positions };
-	try {
-		await call("POST /v1/delivery/{id}/positions", {
-			path: { id: "me" },
-			body,
-			signal,
-			within_ms: SEND_MS
-		});
-		problem.value = void 0;
-	} catch (error) {
-		if (!(error instanceof CallError && error.failure.kind === "refused") || error.failure.problem.status === 401) return;
-		if (error.code === "field_invalid") problem.value = "outside";
-	}
-	track.forget(positions);
-};
-// src/courier/unasked.ts
+// src/courier/work/unasked.ts
 var restaurantOf = ({ stops }) => stops.find(({ kind }) => kind === "pickup")?.restaurant_id ?? void 0;
 var has = (all, { order_id }) => all.some((one) => one.order_id === order_id);
 var unaskedIn = (before, after) => after.deliveries.flatMap((delivery) => {
@@ -6360,7 +6339,7 @@ var unaskedIn = (before, after) => after.deliveries.flatMap((delivery) => {
 		other
 	}] : [];
 });
-// src/courier/work.ts
+// src/courier/work/work.ts
 var VERDICT_MS = 3e3;
 var WAITING_MS = 3e4;
 var checked = y$1();
@@ -6558,752 +6537,939 @@ var startWork = async (onNews) => {
 	tellUnasked(onNews);
 	window.addEventListener("online", () => void refresh$1());
 };
-// src/courier/apply.tsx
-var apply$1 = async (vehicle) => {
-	if (!account.peek()) {
-		if (!await needLogin() || me.peek()?.verified === false) return;
-	}
-	await call("POST /v1/delivery/signup", { body: { vehicle } });
-	await readMe();
-	pages.go(pages.to("shift"), "replace");
-};
-var reapply = async (vehicle) => {
-	await call("POST /v1/delivery/{id}/reapply", {
-		path: { id: "me" },
-		body: { vehicle }
-	});
-	await contentOf("courier").refresh(readCourier);
-};
-var Apply = () => {
+// src/courier/delivery/giving.tsx
+var KINDS = [
+	"hand_over",
+	"handed_over",
+	"not_needed"
+];
+var fateOf = (order_id) => news().value?.items.find((item) => item.order_id === order_id && KINDS.includes(item.kind));
+var Giving = () => {
+	const items = (news().value?.items ?? []).filter((item, at) => item === fateOf(item.order_id) && now() - Date.parse(item.at) < 72e5 && (item.kind === "hand_over" || item.kind === "not_needed" && at < unread()));
+	const isOutdated = work.value?.deliveries.some(({ order_id, stops }) => stops.length > 1 && items.some((item) => item.order_id === order_id));
 	y$2(() => {
-		if (account.peek()) learnMe();
-	}, []);
+		if (isOutdated) markRead();
+	}, [isOutdated]);
+	if (items.length === 0 || isOutdated) return null;
 	return a$1("div", {
-		class: "stack apply",
-		children: [
-			a$1("p", {
-				class: "soft",
-				children: t$10("apply_detail")
-			}),
-			a$1(Form, {
-				action: t$10("send_application"),
-				onSend: apply$1
-			}),
-			account.value ? a$1(AccountSettings, {}) : a$1("p", {
-				class: "soft",
-				children: a("code_next")
-			})
-		]
+		class: "refusals",
+		children: items.map((item) => a$1("section", {
+			class: "refusal",
+			children: [a$1("p", {
+				class: "strong",
+				children: newsText(item)
+			}), item.kind === "hand_over" ? a$1(SupportContact, {}) : a$1(Button, {
+				large: true,
+				wide: true,
+				onPress: markRead,
+				children: t$10("ok")
+			})]
+		}, item.id))
 	});
 };
-var Applied = ({ courier }) => courier.rejection == null ? a$1(InReview, {}) : a$1(Stage, { children: a$1("div", {
-	class: "stack apply",
-	children: [
-		a$1(Rejection, { reason: courier.rejection }),
-		a$1(Form, {
-			first: courier.vehicle,
-			action: a("again"),
-			onSend: reapply
-		}),
-		a$1(SupportContact, {})
-	]
-}) });
-var Form = ({ first, action, onSend }) => {
-	const vehicle = useSignal(first ?? small.read("vehicle") ?? "bicycle");
-	const isUnconfirmed = useUnconfirmed() !== void 0;
-	const send = () => onSend(vehicle.value).catch((error) => toast({
-		text: explain(error).text,
-		kind: "bad"
-	}));
-	return a$1($, { children: [
-		a$1(OneOf, {
-			label: t$10("vehicle"),
-			value: vehicle.value,
-			options: VEHICLES.map((value) => ({
-				value,
-				text: t$10(value)
-			})),
-			onChange: (value) => {
-				vehicle.value = value;
-				small.write("vehicle", value);
-			}
-		}),
-		a$1(ConfirmContact, {}),
-		a$1(Button, {
-			kind: "main",
-			wide: true,
-			large: true,
-			disabled: isUnconfirmed,
-			onPress: send,
-			children: action
-		})
-	] });
+// src/courier/work/taking.ts
+var EXPLAINED = [
+	"silent",
+	"no_progress",
+	"kitchen_late",
+	"removed",
+	"shift_ended"
+];
+var SHOWN_MS = 18e5;
+var MOST = 2;
+var NAME$1 = "losses read";
+var found = y$1([]);
+var dismissed = y$1([]);
+var heldOf = (order_id) => assigned.value?.deliveries.find((one) => one.order_id === order_id);
+var losses = O(() => found.value.filter(({ id, order_id }) => !dismissed.value.includes(id) && !heldOf(order_id)));
+var dismissLoss = ({ id }) => {
+	dismissed.value = [...dismissed.value.slice(-20), id];
+	small.write(NAME$1, dismissed.value);
 };
-// src/ui/loaded.tsx
-var FRESH_MS = 6e4;
-var Loaded = ({ value, at, problem, onRetry, waiting, children }) => {
-	const retry = a$1(Button, {
-		onPress: onRetry,
-		children: shared("try_again")
-	});
-	if (value === void 0 || lacksRegion.value) {
-		if (!problem) return a$1($, { children: waiting ?? a$1(Skeleton, {}) });
-		return a$1(Empty, {
-			icon: "alert",
-			title: problem,
-			action: retry
+var take = async (order_id) => {
+	try {
+		await call("POST /v1/delivery/{id}/order/{order_id}/take", { path: {
+			id: "me",
+			order_id
+		} });
+	} catch (error) {
+		toast({
+			text: isRefused(error, "offer_closed") ? w("gone") : explain(error).text,
+			kind: "bad"
 		});
 	}
-	return a$1($, { children: [problem !== void 0 && at !== void 0 && now() - at > FRESH_MS && a$1("p", {
-		class: "aged",
-		role: "status",
-		children: [a$1("span", {
-			class: "grow",
-			children: shared("as_of", { ago: ago(at) })
-		}), retry]
-	}), children(value)] });
+	await refresh$1();
+	await resume(order_id);
 };
-// src/start/shown.tsx
-var Shown = ({ name, read, waiting, children }) => {
-	const content = useContent(name, read);
-	const { value, at, error } = content;
-	return a$1(Loaded, {
-		value,
-		at,
-		problem: error === void 0 ? void 0 : explain(error).text,
-		onRetry: () => content.load(read),
-		waiting,
-		children
+var resume = async (order_id) => {
+	const fence = heldOf(order_id)?.fence;
+	if (fence === void 0) return;
+	for (const { key, owner, work } of outbox.refused.peek()) {
+		if (work.order_id !== order_id) continue;
+		if (!(work.kind === "step" && work.status === "dropped")) await outbox.add(owner, {
+			...work,
+			fence
+		});
+		await outbox.dismiss(key);
+	}
+};
+var read$1 = async ({ id, order_id = "", number = "" }, signal) => {
+	try {
+		const loss = await call("GET /v1/delivery/{id}/order/{order_id}/loss", {
+			path: {
+				id: "me",
+				order_id
+			},
+			signal
+		});
+		const reason = EXPLAINED.find((one) => one === loss.reason);
+		return reason ? [{
+			id,
+			order_id,
+			number,
+			reason,
+			may_take: loss.may_take
+		}] : [];
+	} catch (error) {
+		if (isRefused(error, "order_unknown")) dismissLoss({ id });
+		return found.peek().filter((known) => known.id === id);
+	}
+};
+var watchLosses = () => {
+	dismissed.value = small.read(NAME$1) ?? [];
+	const look = async (signal) => {
+		const all = news().value?.items.filter(({ kind }) => kind === "unassigned") ?? [];
+		const lost = all.filter((item) => item === all.find(({ order_id }) => order_id === item.order_id)).filter(({ id, at }) => now() - Date.parse(at) < SHOWN_MS && !dismissed.value.includes(id));
+		const answers = await Promise.all(lost.slice(0, MOST).map((item) => read$1(item, signal)));
+		if (!signal.aborted) found.value = answers.flat();
+	};
+	during(() => assigned.value ?? "nobody", (signal) => void look(signal));
+};
+// src/courier/delivery/loss.tsx
+var LossCard = ({ loss }) => a$1("div", {
+	class: "refusals",
+	role: "alert",
+	children: a$1("section", {
+		class: "card stack",
+		children: [
+			a$1("h2", { children: t$10("news_unassigned", { number: loss.number }) }),
+			a$1("p", { children: w(loss.reason) }),
+			a$1("div", {
+				class: "side",
+				children: [loss.may_take && loss.reason !== "kitchen_late" && a$1(Button, {
+					kind: "main",
+					wide: true,
+					onPress: () => take(loss.order_id),
+					children: w("take_back")
+				}), a$1(Button, {
+					onPress: () => dismissLoss(loss),
+					children: t$10("ok")
+				})]
+			})
+		]
+	})
+});
+// src/courier/delivery/refused.tsx
+var Refused = ({ entries, onAgain, onDismiss }) => {
+	const orders = [...new Set(entries.map(({ work }) => work.order_id))];
+	if (orders.length === 0) return null;
+	return a$1("div", {
+		class: "refusals",
+		role: "alert",
+		children: orders.map((order_id) => {
+			const first = entries.find(({ work }) => work.order_id === order_id);
+			if (!first?.refused) return null;
+			const { text, canRepeat } = adviceFor(first.refused, first.work);
+			return a$1("section", {
+				class: "refusal",
+				children: [
+					a$1("h2", { children: [
+						a$1(Icon, { name: "alert" }),
+						a$1("span", {
+							class: "grow",
+							children: titleOf$1(first.work)
+						}),
+						a$1("span", {
+							class: "number",
+							children: first.work.number
+						})
+					] }),
+					a$1("p", { children: text }),
+					!canRepeat && a$1(SupportContact, {}),
+					a$1("div", {
+						class: "side",
+						children: [canRepeat && a$1(Button, {
+							large: true,
+							wide: true,
+							onPress: () => onAgain(order_id),
+							children: t$10("send_again")
+						}), a$1(Button, {
+							large: true,
+							wide: true,
+							onPress: () => onDismiss(order_id),
+							children: t$10("ok")
+						})]
+					})
+				]
+			}, order_id);
+		})
 	});
 };
-// src/courier/days.ts
-var DAY_MS = 864e5;
-var aheadOf = (at, zone) => {
-	const format = new Intl.DateTimeFormat("en-GB", {
-		timeZone: zone,
+var titleOf$1 = (said) => {
+	if (said.kind !== "step") return t$10(said.kind === "picture" ? "step_picture" : "step_attempt");
+	const { status } = said;
+	return status === "accepted" || status === "declined" ? status : t$10(`step_${status}`);
+};
+var adviceFor = (problem, { number, order_id }) => {
+	const { code, errors = [] } = problem;
+	const isAbout = (field) => errors.some(({ pointer }) => pointer.endsWith(field));
+	const once = (text) => ({
+		text,
+		canRepeat: false
+	});
+	if (code === "not_yours" && fateOf(order_id)) return once(t$10("news_unassigned", { number }));
+	if (code === "not_yours" || code === "order_unknown") return once(t$10("do_bring_back"));
+	if (code === "proof_missing") return once(t$10("do_show"));
+	if (code === "pin_wrong") return once(t$10("do_pin"));
+	if (isAbout("/reason")) return once(t$10("do_wait"));
+	if (isAbout("/occurred_at")) return once(t$10("do_support", { number }));
+	if (code === "out_of_order" && problem.state !== "delivered") return {
+		text: t$10("do_ask_kitchen"),
+		canRepeat: true
+	};
+	return {
+		text: explainProblem(problem).text,
+		canRepeat: code !== "out_of_order"
+	};
+};
+// src/core/device/audio-session.ts
+var ignoreSilentMode = () => {
+	const { audioSession } = navigator;
+	if (audioSession) audioSession.type = "playback";
+};
+// src/courier/offers/alarm.ts
+var NOTES = [
+	1319,
+	1760,
+	2217
+];
+var NOTE_S = .16;
+var EVERY_S = 1.8;
+var ONCE_MS = 1200;
+var VIBRATION = [
+	250,
+	100,
+	250,
+	100,
+	400
+];
+var context;
+var isLocked = y$1(true);
+var isSilent = isLocked;
+var unlock = async () => {
+	ignoreSilentMode();
+	context ??= new AudioContext();
+	await context.resume();
+	isLocked.value = context.state !== "running";
+	if (ringing === 0) await context.suspend();
+};
+var prepareSound = () => {
+	const touched = () => {
+		unlock().then(() => {
+			if (isLocked.value) return;
+			for (const kind of TOUCHES) document.removeEventListener(kind, touched);
+		}).catch(() => void 0);
+	};
+	for (const kind of TOUCHES) document.addEventListener(kind, touched);
+};
+var TOUCHES = ["pointerup", "keyup"];
+var ringing = 0;
+var ring = (seconds, signal) => {
+	ringing++;
+	const vibrate = () => navigator.vibrate?.(VIBRATION);
+	vibrate();
+	const timer = setInterval(vibrate, EVERY_S * 1e3);
+	const loud = context?.createGain();
+	if (context && loud) {
+		loud.connect(context.destination);
+		for (let at = 0; at < seconds; at += EVERY_S) chime(context, loud, context.currentTime + at);
+		context.resume();
+	}
+	const end = () => {
+		ringing--;
+		clearInterval(timer);
+		loud?.disconnect();
+		if (ringing > 0) return;
+		navigator.vibrate?.(0);
+		context?.suspend();
+	};
+	signal.addEventListener("abort", end, { once: true });
+};
+var ringOnce = () => {
+	if (ringing === 0) ring(NOTE_S, AbortSignal.timeout(ONCE_MS));
+};
+var testSound = () => {
+	unlock().catch(() => void 0);
+	ringOnce();
+};
+var chime = (on, to, from) => {
+	for (const [place, pitch] of NOTES.entries()) {
+		const begin = from + place * NOTE_S;
+		const note = on.createOscillator();
+		const volume = on.createGain();
+		note.type = "triangle";
+		note.frequency.value = pitch;
+		volume.gain.setValueAtTime(0, begin);
+		volume.gain.linearRampToValueAtTime(.9, begin + .01);
+		volume.gain.exponentialRampToValueAtTime(.001, begin + 2 * NOTE_S);
+		note.connect(volume).connect(to);
+		note.start(begin);
+		note.stop(begin + 2 * NOTE_S);
+	}
+};
+// src/ui/countdown.tsx
+var Countdown = ({ until, urgent_s = 30, onEnd }) => {
+	const end = new Date(until).getTime();
+	const left = useSignal((end - now()) / 1e3);
+	y$2(() => {
+		let timer;
+		const tick = () => {
+			left.value = (end - now()) / 1e3;
+			if (left.value <= 0) return onEnd?.();
+			timer = setTimeout(tick, left.value * 1e3 % 1e3 || 1e3);
+		};
+		tick();
+		return () => clearTimeout(timer);
+	}, [end]);
+	return a$1("time", {
+		class: left.value <= urgent_s ? "countdown number urgent" : "countdown number",
+		dateTime: new Date(end).toISOString(),
+		title: time(end),
+		children: countdown(left.value)
+	});
+};
+// src/core/texts/vehicles/index.ts
+var v = speakLoaded("vehicles");
+// src/courier/offers/load.tsx
+var LARGE = 10;
+var OrderSize = ({ size }) => size ? a$1(Badge, {
+	kind: size >= LARGE ? "warm" : void 0,
+	icon: "bag",
+	children: size >= LARGE ? v("large_order", { count: size }) : v("portions", { count: size })
+}) : null;
+var read = () => answer("GET /v1/delivery/{id}/vehicles", { path: { id: "me" } });
+var VehicleFacts = ({ vehicle }) => {
+	const limits = (useContent("vehicles", read).value?.data)?.find((one) => one.vehicle === vehicle)?.limits;
+	if (!limits) return null;
+	const { orders, portions, to_restaurant_m, to_door_m } = limits;
+	return a$1("p", {
+		class: "soft",
+		"aria-live": "polite",
+		children: [
+			v("load", {
+				count: orders,
+				portions: v("portions", { count: portions })
+			}),
+			" ",
+			v("range", {
+				kitchen: distance(to_restaurant_m),
+				door: distance(to_door_m)
+			}),
+			" ",
+			v("portion")
+		]
+	});
+};
+// src/courier/offers/offer.tsx
+var wholeWay = (offer, here) => (wayToKitchen(offer, here) ?? 0) + wayToDoor(offer);
+var wayToKitchen = (offer, here) => offer.road_to_pickup_m ?? (here && metresBetween(here, offer.pickup.point));
+var wayToDoor = ({ pickup, drop, distance_m, road_distance_m }) => road_distance_m ?? (distance_m || metresBetween(pickup.point, drop.point));
+var Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }) => {
+	const { pickup, drop, expires_at, ready_at, pay } = offer;
+	const [name, address] = signOf(pickup);
+	const toKitchen = wayToKitchen(offer, here);
+	const isReady = Date.parse(ready_at) <= now();
+	const stops = [{
+		point: pickup.point,
+		label: t$10("kitchen"),
+		isDoor: false
+	}, {
+		point: drop.point,
+		label: t$10("customer"),
+		isDoor: true
+	}];
+	return a$1(Stage, {
+		map: a$1(WayMap, {
+			label: t$10("new_delivery"),
+			stops,
+			here
+		}),
+		foot: a$1($, { children: [a$1(Button, {
+			large: true,
+			onPress: onDecline,
+			children: t$10("decline")
+		}), a$1(NextStep, {
+			text: t$10("take"),
+			onPress: onTake
+		})] }),
+		children: a$1("div", {
+			class: "offer",
+			children: [
+				loss && a$1("p", {
+					class: "small",
+					role: "status",
+					children: [
+						a$1("b", { children: t$10("news_unassigned", { number: loss.number }) }),
+						" ",
+						w(loss.reason)
+					]
+				}),
+				a$1("p", {
+					class: "side",
+					children: [a$1("span", {
+						class: "grow",
+						children: a$1(Badge, {
+							kind: "warm",
+							icon: "bell",
+							children: t$10("new_delivery")
+						})
+					}), a$1(Countdown, {
+						until: expires_at,
+						urgent_s: 10,
+						onEnd
+					})]
+				}),
+				a$1("p", {
+					class: "side wrap",
+					children: [pay && a$1("b", {
+						class: "pay number",
+						children: money(pay)
+					}), a$1("span", {
+						class: "facts",
+						children: [a$1("b", { children: t$10("in_all", { distance: distance(wholeWay(offer, here)) }) }), a$1("span", { children: isReady ? t$10("ready") : t$10("ready_at", { time: time(ready_at) }) })]
+					})]
+				}),
+				a$1("p", {
+					class: "side wrap",
+					children: [a$1(OrderSize, { size: offer.size }), offer.cash && a$1(Badge, {
+						kind: "warm",
+						icon: "card",
+						children: t$10("take_cash", { amount: money(offer.cash) })
+					})]
+				}),
+				a$1("ol", {
+					class: "stops",
+					children: [a$1(Leg, {
+						icon: "pot",
+						name,
+						more: address,
+						children: toKitchen === void 0 ? void 0 : t$10("from_here", { distance: distance(toKitchen) })
+					}), a$1(Leg, {
+						icon: "home",
+						name: t$10("customer"),
+						children: t$10("further", { distance: distance(wayToDoor(offer)) })
+					})]
+				}),
+				a$1(Carried, {
+					offer,
+					carried
+				})
+			]
+		})
+	});
+};
+var Carried = ({ offer, carried }) => {
+	const together = carried.filter((one) => restaurantOf(one) === offer.pickup.restaurant_id);
+	if (together.length > 0) return a$1("p", { children: a$1(Badge, {
+		kind: "good",
+		icon: "bag",
+		children: t$10("same_kitchen", { numbers: list(together.map(({ number }) => number)) })
+	}) });
+	const count = carried.length;
+	if (count === 0) return null;
+	return a$1("p", {
+		class: "soft",
+		children: count === 1 ? t$10("you_carry_one") : t$10("you_carry_some", { count })
+	});
+};
+var Leg = ({ icon, name, more, children }) => a$1("li", {
+	class: "side",
+	children: [
+		a$1("span", {
+			class: "sign",
+			children: a$1(Icon, { name: icon })
+		}),
+		a$1("span", {
+			class: "grow",
+			children: [a$1("bdi", {
+				class: "strong",
+				children: name
+			}), more && a$1("span", {
+				class: "soft more",
+				children: a$1("bdi", { children: more })
+			})]
+		}),
+		a$1("span", {
+			class: "number",
+			children
+		})
+	]
+});
+// src/courier/offers/offers.ts
+var over = y$1([]);
+var GRACE_MS = 2e3;
+var offered = O(() => work.value?.offers.find(({ offer_id }) => !over.value.includes(offer_id)));
+var close = ({ offer_id, order_id }) => {
+	closeNotifications((one) => one.kind === "courier_offer" && one.order_id === order_id);
+	over.value = [...over.value.slice(-20), offer_id];
+};
+var reply = async (offer, status) => {
+	const { order_id, fence, expires_at } = offer;
+	const path = {
+		id: "me",
+		order_id
+	};
+	const within_ms = Math.max(Date.parse(expires_at) - now(), 0) + GRACE_MS;
+	try {
+		await call("PATCH /v1/delivery/{id}/order/{order_id}/status", {
+			path,
+			body: {
+				status,
+				fence
+			},
+			within_ms
+		});
+	} catch (error) {
+		const text = isRefused(error, "offer_closed", "not_offerable") ? t$10("offer_gone") : explain(error).text;
+		if (status === "accepted") toast({
+			text,
+			kind: "bad"
+		});
+	}
+	await refresh$1();
+	close(offer);
+	await resume(order_id);
+};
+var ringForOffers = () => {
+	const id = O(() => offered.value?.offer_id);
+	x(() => {
+		if (!id.value) return void 0;
+		const stop = new AbortController();
+		f$1(() => {
+			const offer = offered.peek();
+			if (!offer) return;
+			const { pay, expires_at } = offer;
+			announce(t$10("offer_heard", {
+				pay: pay ? money(pay) : "",
+				distance: t$10("in_all", { distance: distance(wholeWay(offer, here.peek())) })
+			}));
+			ring((Date.parse(expires_at) - now()) / 1e3, stop.signal);
+		});
+		return () => stop.abort();
+	});
+};
+// src/core/texts/shifts/index.ts
+var t$4 = speakLoaded("shifts");
+// src/core/time/local.ts
+var ahead = (at, timeZone) => {
+	const shown = new Intl.DateTimeFormat("en-CA", {
+		timeZone,
+		hourCycle: "h23",
 		dateStyle: "short",
 		timeStyle: "medium"
-	});
-	const { year = 0, month = 1, day, hour, minute, second } = Object.fromEntries(format.formatToParts(at).map(({ type, value }) => [type, +value]));
-	return Date.UTC(year, month - 1, day, hour, minute, second) - Math.floor(at / 1e3) * 1e3;
+	}).format(at).replace(", ", "T");
+	return Date.parse(`${shown}Z`) - Math.floor(at / 1e3) * 1e3;
 };
-var midnight = (at, zone, days = 0) => {
-	const local = Math.floor((at + aheadOf(at, zone)) / DAY_MS) * DAY_MS + days * DAY_MS;
-	return local - aheadOf(local - aheadOf(at, zone), zone);
+var momentOf = (date, time, timeZone) => {
+	const wanted = Date.parse(`${date}T${time}:00Z`);
+	const near = wanted - ahead(wanted, timeZone);
+	return new Date(wanted - ahead(near, timeZone)).toISOString();
 };
-var monday = (at, zone, weeks = 0) => {
-	return midnight(at, zone, -((new Date(at + aheadOf(at, zone)).getUTCDay() + 6) % 7) + weeks * 7);
+var localOf = (at, timeZone) => {
+	const moment = Date.parse(at);
+	const shown = new Date(moment + ahead(moment, timeZone)).toISOString();
+	return [shown.slice(0, 10), shown.slice(11, 16)];
 };
-// src/ui/pin-pad.tsx
-var KEYS = [
-	"1",
-	"2",
-	"3",
-	"4",
-	"5",
-	"6",
-	"7",
-	"8",
-	"9",
-	"",
-	"0",
-	"delete"
-];
-var PinPad = ({ label, length = 4, value, onChange, onDone, problem }) => {
-	const press = (key) => {
-		if (key === "delete") return onChange(value.slice(0, -1));
-		if (value.length >= length) return;
-		onChange(value + key);
-		if (value.length + 1 === length) onDone?.(value + key);
-	};
-	d$2(() => {
-		const type = (event) => {
-			const isTyping = event.target instanceof HTMLInputElement;
-			const key = event.key === "Backspace" ? "delete" : event.key;
-			if (!isTyping && (key === "delete" || /^\d$/.test(key))) press(key);
-		};
-		document.addEventListener("keydown", type);
-		return () => document.removeEventListener("keydown", type);
-	});
-	return a$1("div", {
-		class: "pin-pad",
-		role: "group",
-		"aria-label": label,
+// src/core/time/shifts.ts
+var MINUTE_MS = 6e4;
+var HOUR_MS = 60 * MINUTE_MS;
+var DAY_MS$1 = 24 * HOUR_MS;
+var iso = (at) => new Date(at).toISOString();
+var firstAfter = (start, time, zone) => {
+	const [date] = localOf(iso(start), zone);
+	const sameDay = momentOf(date, time, zone);
+	if (Date.parse(sameDay) > start) return sameDay;
+	return momentOf(iso(Date.parse(date) + DAY_MS$1).slice(0, 10), time, zone);
+};
+var nextFullHour = (at, zone) => {
+	const minute = Number(localOf(iso(at), zone)[1].slice(3));
+	return at - at % MINUTE_MS + (60 - minute) * MINUTE_MS;
+};
+// src/screens/shift-times.tsx
+var USUAL_MS = 4 * HOUR_MS;
+var AHEAD_MS = 14 * DAY_MS$1;
+var JUST_PASSED_MS = 10 * MINUTE_MS;
+var period = ({ from, until }) => `${day(from)}, ${time(from)} – ${time(until)}`;
+var setEnd = (id, until) => call("PUT /v1/delivery/{id}/shift/end", {
+	path: { id },
+	body: { until }
+});
+var EndLine = ({ of: { shift_until: at }, onPress }) => a$1(TimeLine, {
+	name: t$4("end"),
+	text: at ? `${day(at)}, ${time(at)}` : t$4("no_end"),
+	onPress
+});
+var NextLine = ({ of: { next_shift: next }, onPress }) => a$1(TimeLine, {
+	name: t$4("next"),
+	text: next ? period(next) : t$4("not_announced"),
+	onPress
+});
+var TimeLine = ({ name, text, onPress }) => {
+	const words = a$1("span", {
+		class: "grow",
 		children: [
-			a$1("p", {
-				class: problem ? "digits wrong" : "digits",
-				"aria-live": "polite",
-				children: [a$1("span", {
-					class: "heard",
-					children: shared("digits_entered", {
-						count: value.length,
-						length
-					})
-				}), Array.from({ length }, (_, at) => a$1("span", {
-					class: "number",
-					"aria-hidden": "true",
-					children: value[at] ?? ""
-				}, at))]
+			a$1("span", {
+				class: "soft",
+				children: name
 			}),
-			problem && a$1("p", {
+			" ",
+			a$1("b", {
+				class: "number",
+				children: text
+			})
+		]
+	});
+	if (!onPress) return a$1("p", {
+		class: "shift-line",
+		children: words
+	});
+	return a$1("button", {
+		type: "button",
+		class: "shift-line",
+		onClick: onPress,
+		children: [words, a$1(Icon, { name: "next" })]
+	});
+};
+var Form$1 = ({ of, title, hint, save, removal, remove, onSaved, onClose, children }) => {
+	const problem = useSignal();
+	const send = (request) => async () => {
+		try {
+			await request();
+			await onSaved();
+			onClose();
+		} catch (error) {
+			problem.value = explain(error).text;
+		}
+	};
+	return a$1(Sheet, {
+		title,
+		onClose,
+		foot: a$1(Button, {
+			kind: "main",
+			wide: true,
+			onPress: send(save),
+			children: t$4("save")
+		}),
+		children: [
+			of.name && a$1("bdi", {
+				class: "strong",
+				children: of.name
+			}),
+			children,
+			a$1("p", {
+				class: "soft",
+				children: hint
+			}),
+			removal && a$1(Button, {
+				onPress: send(remove),
+				children: removal
+			}),
+			problem.value && a$1("p", {
 				class: "problem",
 				role: "alert",
-				children: [a$1(Icon, { name: "alert" }), problem]
-			}),
-			a$1("div", {
-				class: "keys",
-				children: KEYS.map((key) => key === "" ? a$1("span", {}, "none") : a$1("button", {
-					type: "button",
-					class: "number",
-					"aria-label": key === "delete" ? shared("delete_digit") : void 0,
-					onClick: () => press(key),
-					children: key === "delete" ? a$1(Icon, { name: "erase" }) : key
-				}, key))
+				children: problem.value
 			})
 		]
 	});
 };
-// src/courier/next-step.tsx
-var SETTLE_MS = 600;
-var NextStep = ({ text, icon, disabled, onPress }) => {
-	const isSettled = useSignal(false);
-	const isBusy = useSignal(false);
-	y$2(() => {
-		isSettled.value = false;
-		const timer = setTimeout(() => {
-			isSettled.value = true;
-		}, SETTLE_MS);
-		return () => clearTimeout(timer);
-	}, [text, isSettled]);
-	const press = async () => {
-		if (!isSettled.value || isBusy.value || disabled) return;
-		isBusy.value = true;
-		try {
-			await onPress();
-		} finally {
-			isBusy.value = false;
-		}
-	};
-	return a$1("button", {
-		type: "button",
-		class: "button main large wide",
-		disabled,
-		"aria-disabled": !isSettled.value || isBusy.value || void 0,
-		onClick: press,
-		children: [isBusy.value ? a$1("span", { class: "busy" }) : icon && a$1(Icon, { name: icon }), text]
+var Until = ({ value, from }) => a$1(Field, {
+	type: "time",
+	label: t$4("until"),
+	value,
+	hint: value.value && value.value <= from ? t$4("next_day") : void 0,
+	invalid: value.value ? void 0 : t$4("enter_time")
+});
+var EndSheet = (dialog) => {
+	const { courier_id: id, shift_until } = dialog.of;
+	const zone = timeZone();
+	const until = useSignal(localOf(shift_until ?? iso(nextFullHour(now(), zone) + USUAL_MS), zone)[1]);
+	return a$1(Form$1, {
+		...dialog,
+		title: t$4("end"),
+		hint: t$4("end_hint"),
+		save: () => setEnd(id, firstAfter(now(), until.value, zone)),
+		removal: shift_until ? t$4("no_end") : void 0,
+		remove: () => call("DELETE /v1/delivery/{id}/shift/end", { path: { id } }),
+		children: a$1(Until, {
+			value: until,
+			from: localOf(iso(now()), zone)[1]
+		})
 	});
 };
-// src/core/texts/courier-waiting/index.ts
-var w = speakLoaded("courier-waiting");
-// src/core/texts/courier-meeting/index.ts
-var meeting = speakLoaded("courier-meeting");
-// src/courier/task.ts
-var PROOFS = [
-	"age_check",
-	"cash",
-	"pin",
-	"signature",
-	"photo"
-];
-var NEAR_M = 150;
-var needsOf = ({ delivery, order, memory, here }) => {
-	const asked = new Set([...delivery.proof ?? [], ...memory.needed]);
-	const [door] = delivery.stops;
-	const isShown = [
-		"pin",
-		"signature",
-		"photo"
-	].some((proof) => asked.has(proof));
-	const isFar = here && door && metresBetween(here, door.point) > NEAR_M;
-	if (!isShown && isFar) asked.add("photo");
-	if (memory.tries_left === 0 && asked.delete("pin")) asked.add("photo");
-	if (order?.payment_state === "cash_due") asked.add("cash");
-	return PROOFS.filter((proof) => asked.has(proof));
-};
-var kitchenOf = ({ delivery, memory }) => delivery.stops.find(({ kind }) => kind === "pickup") ?? memory.kitchen;
-var doorOf = ({ delivery }) => delivery.stops.find(({ kind }) => kind === "drop");
-var nameOf = ({ delivery }) => delivery.number || numberOf(delivery.order_id);
-var signOf = (stop, order) => {
-	if (stop?.from_courier) return [stop.label ?? meeting("other_courier"), meeting("take_over")];
-	const name = order?.restaurant_name;
-	const label = stop?.label ?? name ?? "";
-	if (name && label.startsWith(`${name}, `)) return [name, label.slice(name.length + 2)];
-	const comma = label.indexOf(", ");
-	return comma < 0 ? [label, ""] : [label.slice(0, comma), label.slice(comma + 2)];
-};
-var cashOf = ({ order }) => order?.payment_state === "cash_due" ? order.receipt.total : void 0;
-var arrivedAt = ({ order, memory }) => {
-	const step = order?.timeline.find(({ what }) => what === "delivery.at_door");
-	return memory.at_door ?? (step && Date.parse(step.occurred_at ?? step.at));
-};
-var isCooking = ({ order }) => order !== void 0 && ["accepted", "preparing"].includes(order.state);
-var callTo = (phone) => phone ? [{
-	text: t$10("call"),
-	icon: "phone",
-	href: `tel:${phone}`
-}] : [];
-// src/courier/problem-sheet.tsx
-var REASONS = [
-	"refused",
-	"wrong_address",
-	"unsafe",
-	"damaged",
-	"lost",
-	"accident",
-	"vehicle"
-];
-var ProblemSheet = ({ task, says, onClose, first }) => {
-	const reason = useSignal(first);
-	const report = async () => {
-		if (!reason.value) return;
-		await says.step("failed", { reason: reason.value });
-		onClose();
+var NextSheet = (dialog) => {
+	const { courier_id: id, next_shift, online } = dialog.of;
+	const zone = timeZone();
+	const soon = nextFullHour(now() + (online ? DAY_MS$1 - HOUR_MS : 0), zone);
+	const first = next_shift ?? dialog.suggested ?? {
+		from: iso(soon),
+		until: iso(soon + USUAL_MS)
 	};
-	const [kitchen] = signOf(kitchenOf(task), task.order);
-	return a$1(Sheet, {
-		title: t$10("what_is_wrong"),
-		onClose,
-		foot: a$1("div", {
-			class: "report",
-			children: [reason.value && a$1(Then, {
-				reason: reason.value,
-				kitchen
+	const [firstDate, firstTime] = localOf(iso(Math.max(Date.parse(first.from), now())), zone);
+	const date = useSignal(firstDate);
+	const from = useSignal(firstTime);
+	const until = useSignal(localOf(first.until, zone)[1]);
+	const ahead = Date.parse(date.value) - Date.parse(localOf(iso(now()), zone)[0]);
+	const isDay = ahead >= 0 && ahead < AHEAD_MS;
+	const start = isDay && from.value ? Date.parse(momentOf(date.value, from.value, zone)) : now();
+	const passed = start <= now() - JUST_PASSED_MS ? t$4("has_passed") : void 0;
+	const save = () => {
+		const body = {
+			from: iso(start),
+			until: firstAfter(start, until.value, zone)
+		};
+		return call("PUT /v1/delivery/{id}/shift/next", {
+			path: { id },
+			body
+		});
+	};
+	return a$1(Form$1, {
+		...dialog,
+		title: t$4("next"),
+		hint: t$4("next_hint"),
+		save,
+		removal: next_shift ? t$4("withdraw") : void 0,
+		remove: () => call("DELETE /v1/delivery/{id}/shift/next", { path: { id } }),
+		children: [a$1(Field, {
+			type: "date",
+			label: t$4("day"),
+			value: date,
+			hint: day(start),
+			invalid: isDay ? void 0 : t$4("bad_day")
+		}), a$1("div", {
+			class: "shift-span",
+			children: [a$1(Field, {
+				type: "time",
+				label: t$4("from"),
+				value: from,
+				invalid: from.value ? passed : t$4("enter_time")
+			}), a$1(Until, {
+				value: until,
+				from: from.value
+			})]
+		})]
+	});
+};
+// src/courier/shift/shift-times.tsx
+var WARN_MS = 10 * MINUTE_MS;
+var TICK_MS = 1e4;
+var SUGGESTED = [
+	0,
+	1,
+	2,
+	3,
+	4,
+	5
+];
+var EXTENSIONS_MINUTES = [30, 60];
+var clock = y$1(now());
+var confirmed = y$1(void 0);
+var nearEnd = O(() => {
+	const { shift_until: end, next_shift: next } = assignments().value ?? {};
+	if (!end || !isOnShift() || next && next.from <= end && next.until > end) return void 0;
+	const left = Date.parse(end) - clock.value;
+	return left <= WARN_MS && left > -6e4 ? end : void 0;
+});
+var watchShift = () => {
+	setInterval(() => {
+		clock.value = now();
+	}, TICK_MS);
+	let wasNear = false;
+	nearEnd.subscribe((end) => {
+		if (end) ringOnce();
+		const work = assignments().value;
+		if (wasNear && work && !work.online) {
+			const rest = work.deliveries.length > 0 ? ` ${t$4("finish_work")}` : "";
+			toast({ text: t$4("has_ended") + rest });
+		}
+		wasNear = end !== void 0;
+	});
+};
+var workUntil = async (at) => {
+	try {
+		await setEnd("me", iso(at));
+	} catch (error) {
+		toast({
+			text: explain(error).text,
+			kind: "bad"
+		});
+	}
+	await refresh$1();
+};
+var EndWarning = ({ end = nearEnd.value }) => {
+	if (!end || confirmed.value === end) return null;
+	const confirm = () => {
+		confirmed.value = end;
+	};
+	return a$1("section", {
+		class: "refusals shift-ends",
+		children: [a$1("b", {
+			role: "alert",
+			children: t$4("ends_soon", { time: time(end) })
+		}), a$1("div", {
+			class: "side",
+			children: [EXTENSIONS_MINUTES.map((more) => a$1(Button, {
+				label: t$4("extend_by", { time: minutes(more) }),
+				onPress: () => workUntil(Date.parse(end) + more * MINUTE_MS),
+				children: ["+", minutes(more)]
+			}, more)), a$1(Button, {
+				onPress: confirm,
+				children: t$4("keep_end")
+			})]
+		})]
+	});
+};
+var ShiftTimes = ({ of: times, isOn }) => {
+	const sheet = useSignal();
+	const open = (name) => () => {
+		sheet.value = name;
+	};
+	const at = clock.value;
+	const next = times.next_shift && Date.parse(times.next_shift.until) > at ? times.next_shift : void 0;
+	const of = {
+		...times,
+		next_shift: next
+	};
+	const first = nextFullHour(at + HOUR_MS / 2, timeZone());
+	return a$1("div", {
+		class: "shift-times",
+		children: [
+			isOn && of.shift_until && a$1(EndLine, {
+				of,
+				onPress: open("end")
+			}),
+			isOn && !of.shift_until && a$1("fieldset", { children: [
+				a$1("legend", {
+					class: "strong",
+					children: t$4("until_when")
+				}),
+				SUGGESTED.map((hours) => first + hours * 36e5).map((end) => a$1(Button, {
+					label: t$4("until_time", { time: time(end) }),
+					onPress: () => workUntil(end),
+					children: time(end)
+				}, end)),
+				a$1(Button, {
+					onPress: open("end"),
+					children: t$4("other_time")
+				})
+			] }),
+			a$1(NextLine, {
+				of,
+				onPress: open("next")
+			}),
+			!isOn && next && Date.parse(next.from) <= at && a$1("p", {
+				role: "status",
+				class: "strong",
+				children: t$4("is_due")
+			}),
+			sheet.value === "end" && a$1(EndSheet, {
+				of,
+				onSaved: refresh$1,
+				onClose: open()
+			}),
+			sheet.value === "next" && a$1(NextSheet, {
+				of,
+				onSaved: refresh$1,
+				onClose: open()
+			})
+		]
+	});
+};
+// src/courier/screen.tsx
+var Pending = () => {
+	const own = outbox.refused.value.filter((entry) => entry.owner === owner.value);
+	const dismiss = async (order_id) => {
+		const entries = own.filter(({ work: said }) => said.order_id === order_id);
+		await Promise.all(entries.map(({ key }) => outbox.dismiss(key)));
+	};
+	const final = own.filter(({ work: said }) => !losses.value.some((it) => it.may_take && it.order_id === said.order_id));
+	return a$1($, { children: [
+		owner.value && !account.value && a$1("section", {
+			class: "refusals",
+			children: [a$1("p", {
+				class: "refusal",
+				children: t$10("steps_wait_login")
 			}), a$1(Button, {
 				kind: "main",
 				large: true,
 				wide: true,
-				disabled: !reason.value,
-				onPress: report,
-				children: t$10("report")
+				onPress: needLogin,
+				children: shared("log_in")
 			})]
 		}),
-		children: [a$1(Calls, { task }), a$1(OneOf, {
-			bare: true,
-			label: t$10("what_is_wrong"),
-			value: reason.value,
-			options: REASONS.map((value) => ({
-				value,
-				text: value === "vehicle" ? t$10("vehicle_broken") : t$10(value)
-			})),
-			onChange: (value) => {
-				reason.value = value;
-			}
-		})]
-	});
+		!offered.value && losses.value.map((loss) => a$1(LossCard, { loss }, loss.id)),
+		!offered.value && a$1(Giving, {}),
+		a$1(Refused, {
+			entries: final,
+			onAgain: sayAgain,
+			onDismiss: dismiss
+		})
+	] });
 };
-var Calls = ({ task: { memory } }) => a$1($, { children: [memory.kitchen_phone && a$1(ButtonLink, {
-	wide: true,
-	icon: "phone",
-	href: `tel:${memory.kitchen_phone}`,
-	children: t$10("call_kitchen")
-}), a$1(SupportContact, {})] });
-var Then = ({ reason, kitchen }) => {
-	const isTheirs = reason === "refused" || reason === "wrong_address";
-	return a$1("div", {
-		class: "then",
-		role: "status",
-		children: [
-			isTheirs && a$1("p", { children: t$10("paid_and_back", { kitchen }) }),
-			reason === "unsafe" && a$1("p", { children: t$10("then_unsafe") }),
-			reason === "accident" && a$1("p", {
-				class: "side wrap",
-				children: [a$1("span", {
-					class: "grow",
-					children: t$10("then_accident")
-				}), a$1("a", {
-					class: "button bad large",
-					href: "tel:112",
-					children: [a$1(Icon, { name: "phone" }), t$10("call_emergency")]
-				})]
-			}),
-			!isTheirs && reason !== "unsafe" && a$1("p", { children: t$10("then_unpaid") })
-		]
-	});
-};
-var GiveBack = (props) => a$1(Sheet, {
-	title: t$10("problem"),
-	onClose: props.onClose,
-	foot: a$1($, { children: [a$1(Button, {
-		large: true,
-		wide: true,
-		onPress: props.onClose,
-		children: shared("cancel")
-	}), a$1(Button, {
-		kind: "bad",
-		large: true,
-		wide: true,
-		onPress: props.onGiveBack,
-		children: t$10("give_back")
-	})] }),
-	children: [
-		a$1(SupportContact, {}),
-		a$1("h3", { children: t$10("give_back") }),
-		a$1("p", { children: t$10("give_back_detail") }),
-		isOnShift() && a$1($, { children: [a$1("p", {
-			class: "soft",
-			children: w("end_shift_detail")
-		}), a$1(Button, {
-			wide: true,
-			onPress: () => turns.add(owner.value ?? "", { online: false }).then(props.onClose),
-			children: w("end_shift")
-		})] })
-	]
-});
-// src/ui/stop-pins.ts
-var stopPins = (stops) => {
-	const isNumbered = stops.filter(({ isDoor }) => isDoor).length > 1 || stops.length > 2;
-	const pins = new Map();
-	for (const [index, { point, label, isDoor }] of stops.entries()) {
-		const name = `${point.lat},${point.lng}`;
-		const known = pins.get(name);
-		const mark = isNumbered ? `${index + 1}` : void 0;
-		const own = mark ? `${mark}. ${label}` : label;
-		pins.set(name, {
-			name,
-			at: point,
-			label: known ? `${known.label}, ${own}` : own,
-			mark: known?.mark ? `${known.mark.split("·")[0]}·${mark}` : mark,
-			icon: isDoor ? "home" : "pot",
-			kind: isDoor ? "good" : "plain"
-		});
-	}
-	return [...pins.values()];
-};
-// src/courier/guidance.ts
-var OFF_M = 40;
-var MISSES = 3;
-var FAR_M = 150;
-var STAY_M = 30;
-var lengthOf = (line) => line.reduce((sum, place, at) => sum + metresBetween(line[at - 1] ?? place, place), 0);
-var legsOf = ({ source, routes }, points) => points.slice(1).map((to, index) => {
-	const steps = source === "roads" ? routes[0]?.legs[index]?.steps ?? [] : [];
-	const line = [points[index] ?? to];
-	const turns = [];
-	for (const [at, { geometry, maneuver }] of steps.entries()) {
-		const places = placesOf(geometry);
-		line.push(...places.slice(0, 1));
-		const calls = steps[at - 1]?.voiceInstructions.map((it) => ({
-			before_m: it.distanceAlongGeometry,
-			text: it.announcement
-		})).sort((a, b) => b.before_m - a.before_m);
-		const { instruction, type, modifier } = maneuver;
-		if (calls) turns.push({
-			at_m: lengthOf(line),
-			instruction,
-			type,
-			modifier,
-			calls
-		});
-		line.push(...places.slice(1));
-	}
-	return {
-		line: [...line, to],
-		turns
-	};
-});
-var placesOf = (line) => typeof line === "string" ? [] : line.coordinates.map(([lng = 0, lat = 0]) => ({
-	lat,
-	lng
-}));
-var nearestOn = (a, b, place) => {
-	const [[ax, ay], [bx, by], [x, y]] = [
-		spotOf(a),
-		spotOf(b),
-		spotOf(place)
-	];
-	const square = (bx - ax) ** 2 + (by - ay) ** 2;
-	const along = square === 0 ? 0 : ((x - ax) * (bx - ax) + (y - ay) * (by - ay)) / square;
-	const share = Math.min(1, Math.max(0, along));
-	return {
-		lat: a.lat + (b.lat - a.lat) * share,
-		lng: a.lng + (b.lng - a.lng) * share
-	};
-};
-var progressOn = ({ line, turns }, here, before) => {
-	let best = {
-		cost: Number.POSITIVE_INFINITY,
-		off_m: 0,
-		along_m: 0,
-		on: here,
-		index: 0
-	};
-	let length_m = 0;
-	for (const [index, to] of line.entries()) {
-		const from = line[index - 1] ?? to;
-		const on = nearestOn(from, to, here);
-		const [off_m, along_m] = [metresBetween(on, here), length_m + metresBetween(from, on)];
-		const jump_m = Math.abs(along_m - (before?.along_m ?? 0));
-		const cost = off_m + Math.min(jump_m / 10, STAY_M);
-		if (cost < best.cost) best = {
-			cost,
-			off_m,
-			along_m,
-			on,
-			index
-		};
-		length_m += metresBetween(from, to);
-	}
-	const { off_m, along_m, on, index } = best;
-	const furthest_m = Math.max(before?.furthest_m ?? 0, off_m > OFF_M ? 0 : along_m);
-	const misses = off_m > OFF_M || along_m < furthest_m - OFF_M ? (before?.misses ?? 0) + 1 : 0;
-	return {
-		along_m,
-		furthest_m,
-		left_m: length_m - along_m,
-		misses,
-		isOff: misses >= MISSES || off_m > FAR_M,
-		rest: [on, ...line.slice(index)],
-		turn: turns.find(({ at_m }) => at_m > along_m) ?? turns.at(-1)
-	};
-};
-var metresToTurn = ({ turn, along_m }) => Math.max(0, (turn?.at_m ?? 0) - along_m);
-var EARLY_M = 5;
-var callOf = (progress) => {
-	if (progress.misses > 0) return void 0;
-	const metres = metresToTurn(progress);
-	return progress.turn?.calls.findLast(({ before_m }) => metres <= before_m + EARLY_M);
-};
-// src/courier/voice.ts
-var NAME$2 = "voice";
-var isOn = y$1(false);
-var canSpeak = () => "speechSynthesis" in globalThis;
-var isSpeaking = isOn;
-var startVoice = () => {
-	isOn.value = canSpeak() && small.read(NAME$2) === true;
-};
-var chooseVoice = (on) => {
-	small.write(NAME$2, on);
-	if (!on) speechSynthesis.cancel();
-	isOn.value = on;
-};
-var speak = (text) => {
-	if (!isOn.peek()) return;
-	if (speechSynthesis.pending) speechSynthesis.cancel();
-	const sentence = new SpeechSynthesisUtterance(text);
-	sentence.lang = language.peek();
-	speechSynthesis.speak(sentence);
-};
-// src/courier/route-view.tsx
-var WayMap = ({ label, stops, here, line = [] }) => {
-	const pins = stopPins(stops);
-	if (here) pins.push({
-		name: "me",
-		at: here,
-		label: t$10("you_are_here"),
-		icon: "bike",
-		kind: "warm"
-	});
-	return a$1(MapView, {
-		label,
-		pins,
-		line,
-		fit: [...pins.map(({ at }) => at), ...line],
-		room: ROOM
-	});
-};
-var ROOM = {
-	top: 28,
-	right: 40,
-	bottom: 76,
-	left: 40
-};
-var visitText = ({ kind, number }) => t$10(`visit_${kind}`, { number });
-var RouteMap = ({ label, task: { guide, here } }) => {
-	return a$1(WayMap, {
-		label,
-		stops: (guide?.visits ?? []).map((visit) => ({
-			point: visit.point,
-			label: visitText(visit),
-			isDoor: visit.kind === "drop"
-		})),
-		here,
-		line: guide?.line
-	});
-};
-var metresTo = (stop, { guide, here }) => guide?.progress && !guide.progress.isOff ? guide.progress.left_m : here && stop && metresBetween(here, stop.point);
-var ARROWS = {
-	straight: "M12 21V4M6.500 9.500 12 4l5.500 5.500",
-	slight: "M8 21v-8l9-9M10 4h7v7",
-	turn: "M6 21v-9a3 3 0 0 1 3-3h11M15 4l5 5-5 5",
-	sharp: "M6 21V4l12 12M18 9v7h-7",
-	uturn: "M17 21V9a5 5 0 0 0-10 0v8M3 13l4 4 4-4",
-	roundabout: "M12 22v-5a4.500 4.500 0 1 0-.010 0M15.200 9.300 20 4.500M15.500 4h5v5",
-	arrive: "M6 21V4h12l-3 4 3 4H6"
-};
-var arrowOf = ({ type, modifier }) => {
-	if (type === "arrive" || type === "roundabout") return ARROWS[type];
-	const [word = "straight"] = modifier?.split(" ") ?? [];
-	return ARROWS[word] ?? ARROWS.turn;
-};
-var Arrow = ({ turn }) => {
-	return a$1("svg", {
-		class: turn.type !== "roundabout" && turn.modifier?.endsWith("left") ? "icon mirrored" : "icon",
-		viewBox: "0 0 24 24",
-		"aria-hidden": "true",
-		children: a$1("path", { d: arrowOf(turn) })
-	});
-};
-var NextTurn = ({ task: { guide, here } }) => {
-	const progress = guide?.progress;
-	if (!progress?.turn) return here ? a$1("p", {
-		class: "soft small",
-		children: t$10("straight_line")
-	}) : null;
-	const { turn, isOff } = progress;
-	return a$1("section", {
-		class: isOff ? "next-turn off" : "next-turn",
-		"aria-label": t$10("next_turn"),
-		children: [
-			!isOff && a$1(Arrow, { turn }),
-			a$1("p", {
-				class: "grow",
-				children: [!isOff && a$1("b", {
-					class: "number",
-					children: distance(metresToTurn(progress))
-				}), a$1("span", {
-					"aria-live": isSpeaking.value ? "off" : "polite",
-					children: isOff ? t$10("off_route") : a$1("bdi", { children: turn.instruction })
-				})]
-			}),
-			canSpeak() && a$1(Button, {
-				icon: "sound",
-				label: t$10("speak_turns"),
-				pressed: isSpeaking.value,
-				onPress: () => chooseVoice(!isSpeaking.value)
-			})
-		]
-	});
-};
-var LaterStops = ({ task: { guide, delivery } }) => {
-	const [, ...later] = guide?.visits ?? [];
-	if (later.every(({ order_id }) => order_id === delivery.order_id)) return null;
-	return a$1("ol", {
-		class: "later-stops",
-		"aria-label": t$10("later_stops"),
-		start: 2,
-		children: later.map((visit, at) => a$1("li", {
-			class: "side",
-			children: [
-				a$1("b", {
-					class: "mark number",
-					children: at + 2
-				}),
-				a$1("span", {
-					class: "grow",
-					children: [
-						a$1("b", { children: visitText(visit) }),
-						" ",
-						a$1("bdi", {
-							class: "soft",
-							children: visit.label
-						})
-					]
-				}),
-				visit.at && a$1("span", {
-					class: "number",
-					children: time(visit.at)
-				})
-			]
-		}, `${visit.key} ${visit.kind}`))
-	});
-};
-// src/courier/back-stop.tsx
-var BackStop = ({ task, says }) => task.delivery.state === "failed" ? a$1(Failed, {
-	task,
-	says
-}) : a$1(Returning, {
-	task,
-	says
-});
-var BackWays = ({ task }) => {
-	const stop = kitchenOf(task);
-	const isOpen = useSignal(false);
-	const open = (is) => () => {
-		isOpen.value = is;
-	};
-	return a$1($, { children: [a$1(Ways, { ways: [
-		...stop ? [navigationTo(stop)] : [],
-		...callTo(doorOf(task)?.phone).map((way) => ({
-			...way,
-			text: t$10("customer")
-		})),
+var Screen = ({ children, ...screen }) => {
+	const { name } = pages.now.value;
+	const ways = [
 		{
-			text: t$10("problem"),
-			icon: "help",
-			onPress: open(true)
+			text: t$10("shift"),
+			href: pages.to("shift"),
+			icon: "bike",
+			open: name === "shift",
+			count: work.value?.deliveries.length
+		},
+		{
+			text: t$10("pay"),
+			href: pages.to("pay"),
+			icon: "card",
+			open: name === "pay" || name === "payouts"
+		},
+		{
+			text: t$10("messages"),
+			href: pages.to("messages"),
+			icon: "bell",
+			open: name === "messages",
+			count: unread()
+		},
+		{
+			text: t$10("me"),
+			href: pages.to("me"),
+			icon: "person",
+			open: name === "me" || name === "tracker"
 		}
-	] }), isOpen.value && a$1(Sheet, {
-		title: t$10("problem"),
-		onClose: open(false),
-		children: a$1(Calls, { task })
-	})] });
-};
-var Failed = ({ task, says }) => {
-	const { order } = task;
-	const stop = kitchenOf(task);
-	const [name, address] = signOf(stop, order);
-	return a$1(Stage, {
-		map: a$1(RouteMap, {
-			label: t$10("bring_back"),
-			task
-		}),
-		ways: a$1(BackWays, { task }),
-		foot: a$1(NextStep, {
-			text: t$10("riding_back"),
-			onPress: () => says.step("returning")
-		}),
+	];
+	const waiting = outbox.waiting.value.filter((entry) => entry.owner === owner.value).length;
+	return a$1(Frame, {
+		login: LoginSheet,
+		app: city().value?.name ?? t$10("app"),
+		ways,
+		connectionDetail: waiting > 0 ? t$10("steps_wait", { count: waiting }) : void 0,
+		...screen,
 		children: [
-			a$1(NextTurn, { task }),
-			a$1(StopHead, {
-				what: t$10("bring_back"),
-				far: metresTo(stop, task),
-				name: name || (order?.restaurant_name ?? ""),
-				address
-			}),
-			a$1("p", { children: t$10("bring_back_detail") }),
-			a$1(LaterStops, { task })
+			a$1(Pending, {}),
+			!offered.value && a$1(EndWarning, {}),
+			children
 		]
 	});
 };
-var Returning = ({ task, says }) => {
-	const [name, address] = signOf(kitchenOf(task), task.order);
-	const code = useSignal("");
-	const problem = useSignal();
-	const give = async () => {
-		const wrong = await says.number("returned", { proof: { code: code.value } });
-		problem.value = wrong && explainProblem(wrong).text;
-		code.value = "";
-	};
-	return a$1(Stage, {
-		ways: a$1(BackWays, { task }),
-		foot: a$1(NextStep, {
-			text: t$10("has_given_back"),
-			icon: "check",
-			disabled: code.value.length < 4,
-			onPress: give
-		}),
-		children: [
-			task.guide?.progress && a$1(NextTurn, { task }),
-			a$1(StopHead, {
-				small: true,
-				what: t$10("bring_back"),
-				name,
-				address
-			}),
-			a$1("p", { children: t$10("ask_return_number") }),
-			a$1(PinPad, {
-				label: t$10("kitchen_number"),
-				value: code.value,
-				problem: problem.value,
-				onChange: (value) => {
-					code.value = value;
-					if (value) problem.value = void 0;
-				}
-			})
-		]
-	});
-};
-// src/courier/door-stop.tsx
+// src/courier/delivery/door-stop.tsx
 var ToDoor = ({ task, says }) => {
 	const { order } = task;
 	const stop = doorOf(task);
@@ -7357,7 +7523,7 @@ var ToDoor = ({ task, says }) => {
 		]
 	});
 };
-// src/ui/smaller-photo.ts
+// src/ui/forms/smaller-photo.ts
 var LONGEST_SIDE = 1600;
 var QUALITY = .82;
 var smallerPhoto = async (file) => {
@@ -7377,7 +7543,7 @@ var smallerPhoto = async (file) => {
 		canvas.toBlob((photo) => resolve(photo ?? void 0), "image/jpeg", QUALITY);
 	});
 };
-// src/ui/photo-input.tsx
+// src/ui/forms/photo-input.tsx
 var PhotoInput = ({ label, value, onChange, camera }) => {
 	const problem = useSignal();
 	const shown = useSignal();
@@ -7428,28 +7594,7 @@ var PhotoInput = ({ label, value, onChange, camera }) => {
 		]
 	});
 };
-// src/ui/countdown.tsx
-var Countdown = ({ until, urgent_s = 30, onEnd }) => {
-	const end = new Date(until).getTime();
-	const left = useSignal((end - now()) / 1e3);
-	y$2(() => {
-		let timer;
-		const tick = () => {
-			left.value = (end - now()) / 1e3;
-			if (left.value <= 0) return onEnd?.();
-			timer = setTimeout(tick, left.value * 1e3 % 1e3 || 1e3);
-		};
-		tick();
-		return () => clearTimeout(timer);
-	}, [end]);
-	return a$1("time", {
-		class: left.value <= urgent_s ? "countdown number urgent" : "countdown number",
-		dateTime: new Date(end).toISOString(),
-		title: time(end),
-		children: countdown(left.value)
-	});
-};
-// src/courier/nobody-sheet.tsx
+// src/courier/delivery/nobody-sheet.tsx
 var WAIT_MS = 48e4;
 var ATTEMPTS = 2;
 var NobodySheet = (props) => {
@@ -7522,7 +7667,7 @@ var Part = ({ title, isDone, children }) => a$1("li", {
 	class: isDone ? "done" : void 0,
 	children: [a$1("h3", { children: [isDone && a$1(Icon, { name: "check" }), title] }), children]
 });
-// src/courier/signature-field.tsx
+// src/courier/delivery/signature-field.tsx
 var WIDTH = 1e3;
 var HEIGHT = 400;
 var PEN = 7;
@@ -7591,7 +7736,7 @@ var listen = (canvas, line, onChange, signal) => {
 	canvas.addEventListener("pointerup", up, { signal });
 	canvas.addEventListener("pointercancel", up, { signal });
 };
-// src/courier/hand-over.tsx
+// src/courier/delivery/hand-over.tsx
 var HandOver = ({ task, says }) => {
 	const shown = useSignal([]);
 	const problem = useSignal();
@@ -7815,7 +7960,7 @@ var WithSupport = (step) => a$1(AtDoor, {
 		a$1(SupportContact, {})
 	]
 });
-// src/courier/kitchen-stop.tsx
+// src/courier/delivery/kitchen-stop.tsx
 var phoneAt = (task) => {
 	const stop = kitchenOf(task);
 	return stop?.from_courier ? stop.phone : task.memory.kitchen_phone;
@@ -7992,886 +8137,7 @@ var TakeEarly = ({ says, onBack }) => {
 		]
 	});
 };
-// src/start/frame.tsx
-var branded = (app) => {
-	const { name, company } = city().value ?? {};
-	if (!company?.brand || app === company.brand) return app;
-	return app === name ? company.brand : `${app} · ${company.brand}`;
-};
-var Frame = ({ login: Login, over, children, ...shell }) => {
-	y$2(() => {
-		needsSupport.value = false;
-	}, [shell.title]);
-	return a$1(SheetEnd.Provider, {
-		value: a$1(SupportAfterError, {}),
-		children: a$1(Shell, {
-			...shell,
-			app: branded(shell.app),
-			connection: connection.value,
-			over: a$1($, { children: [over, loginAsked.value && a$1(Login, { asked: loginAsked.value })] }),
-			children: [a$1("div", {
-				class: "page",
-				children
-			}, contentRevision.value), a$1(SupportAfterError, {})]
-		})
-	});
-};
-// src/core/texts/visits/index.ts
-var t$2 = speakLoaded("visits");
-// src/start/login/code.tsx
-var useCodeSteps = ({ contact, purpose }) => {
-	const step = useSignal("code");
-	const code = useText();
-	const name = useText();
-	const password = useText();
-	const wrong = useSignal();
-	const isResent = useSignal(false);
-	const redeem = async (digits) => {
-		if (purpose === "reset") {
-			await resetPassword(contact, digits, password.value);
-			toast({
-				text: shared("password_saved"),
-				kind: "good"
-			});
-			return;
-		}
-		const missing = await enterCode({
-			login: contact,
-			code: digits,
-			name: step.value === "name" ? name.value.trim() : void 0,
-			password: step.value === "password" ? password.value : void 0
-		});
-		if (missing) step.value = missing;
-	};
-	const send = async () => {
-		const digits = digitsOf(code.value);
-		wrong.value = digits ? void 0 : shared("code_short");
-		try {
-			if (digits) await redeem(digits);
-		} catch (error) {
-			if (!isRefused(error, "code_wrong")) throw error;
-			step.value = "code";
-			wrong.value = explain(error).text;
-		}
-	};
-	const sendAgain = async () => {
-		isResent.value = false;
-		wrong.value = void 0;
-		try {
-			await sendCode(contact, purpose);
-			code.value = "";
-			isResent.value = true;
-		} catch (error) {
-			wrong.value = explain(error).text;
-		}
-	};
-	return {
-		step,
-		code,
-		name,
-		password,
-		wrong,
-		isResent,
-		send,
-		sendAgain
-	};
-};
-var CodeSteps = ({ awaited, isTest, children }) => {
-	const { step, code, name, password, wrong, isResent, send, sendAgain } = useCodeSteps(awaited);
-	const isReset = awaited.purpose === "reset";
-	const passwordField = (problem) => a$1(Field, {
-		label: shared(isReset ? "new_password" : "password"),
-		type: "password",
-		autocomplete: isReset ? "new-password" : "current-password",
-		value: password,
-		hint: shared("password_hint"),
-		problem
-	});
-	if (step.value === "name") return a$1(AccountForm, {
-		action: shared("create_account"),
-		onSend: send,
-		children: (problems) => a$1($, { children: [
-			a$1("p", { children: shared("welcome") }),
-			a$1(Field, {
-				label: shared("your_name"),
-				value: name,
-				autocomplete: "name",
-				maxLength: 200,
-				problem: problems["/name"]
-			}),
-			a$1(LegalConsent, {})
-		] })
-	}, "name");
-	if (step.value === "password") return a$1(AccountForm, {
-		action: shared("save_password"),
-		onSend: send,
-		children: (problems) => a$1($, { children: [a$1("p", { children: shared("keep_password") }), passwordField(problems["/password"])] })
-	}, "password");
-	const hint = isReset && !account.value ? "reset_hint" : "code_hint";
-	return a$1($, { children: [
-		a$1(AccountForm, {
-			action: shared(isReset ? "save_password" : "log_in"),
-			onSend: send,
-			children: (problems) => a$1($, { children: [
-				a$1(Field, {
-					label: shared("code", { contact: awaited.contact }),
-					value: code,
-					onInput: (typed) => {
-						code.value = digitsOf(typed) ?? typed;
-					},
-					hint: shared(isTest ? "test_codes" : hint),
-					problem: wrong.value,
-					inputMode: "numeric",
-					autocomplete: "one-time-code"
-				}),
-				isResent.value && a$1("p", {
-					role: "status",
-					children: shared("sent_again")
-				}),
-				isReset && passwordField(problems["/password"])
-			] })
-		}),
-		a$1(Button, {
-			kind: "quiet",
-			onPress: sendAgain,
-			children: shared("send_again")
-		}),
-		children
-	] });
-};
-// src/start/login/link.tsx
-var LinkSheet = ({ asked, contact, onOther }) => {
-	const city = openCity.value?.name ?? "";
-	const channels = useChannels();
-	const isByCode = useSignal(false);
-	const unsent = useSignal();
-	const secret = useText();
-	const choose = (byCode) => {
-		isByCode.value = byCode;
-		secret.value = "";
-		unsent.value = void 0;
-	};
-	const sendCode = () => call("POST /v1/otp", {
-		body: {
-			login: contact,
-			purpose: "log_in"
-		},
-		anonymous: true
-	}).then(() => choose(true), (error) => {
-		unsent.value = explain(error).text;
-	});
-	const send = async () => {
-		const code = digitsOf(secret.value);
-		if (isByCode.value && !code) return { "/code": shared("code_short") };
-		try {
-			await link(isByCode.value ? { code } : { password: secret.value });
-		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "": t$2("link_wrong", { city }) };
-			throw error;
-		}
-		asked.answer(true);
-	};
-	return a$1(Sheet, {
-		title: t$2("link_title"),
-		onClose: () => asked.answer(false),
-		children: [
-			a$1("p", { children: t$2("link_why", {
-				city,
-				contact
-			}) }),
-			a$1(AccountForm, {
-				action: t$2("link"),
-				onSend: send,
-				children: (problems) => isByCode.value ? a$1(Field, {
-					label: shared("code", { contact }),
-					hint: shared(channels.test_mode ? "test_codes" : "code_hint"),
-					value: secret,
-					inputMode: "numeric",
-					autocomplete: "one-time-code",
-					problem: problems["/code"]
-				}) : a$1(Field, {
-					label: t$2("link_password", { city }),
-					type: "password",
-					value: secret,
-					autocomplete: "current-password",
-					problem: problems["/password"]
-				})
-			}, `${isByCode.value}`),
-			unsent.value && a$1("p", {
-				class: "problem",
-				role: "alert",
-				children: unsent.value
-			}),
-			!whyNoCode(channels, contact) && a$1(Button, {
-				kind: "quiet",
-				onPress: sendCode,
-				children: shared(isByCode.value ? "send_again" : "send_code")
-			}),
-			isByCode.value && a$1(Button, {
-				kind: "quiet",
-				onPress: () => choose(false),
-				children: shared("with_password")
-			}),
-			a$1(Button, {
-				kind: "quiet",
-				onPress: onOther,
-				children: t$2("link_not")
-			})
-		]
-	});
-};
-// src/start/login/sheet.tsx
-var LoginSheet = ({ asked, first }) => {
-	const isTrying = useSignal(guest.peek() !== void 0 && !awaitedCode.peek());
-	const failure = useSignal();
-	const tryVisit = async () => {
-		try {
-			if (await visit()) return asked.answer(true);
-			failure.value = void 0;
-		} catch (error) {
-			failure.value = error;
-		}
-		isTrying.value = false;
-	};
-	y$2(() => void (isTrying.value && tryVisit()), []);
-	if (isTrying.value) return null;
-	const error = failure.value;
-	if (isRefused(error, "link_needed") && guest.value) {
-		const contact = guest.value.me?.contact ?? "";
-		const skip = () => {
-			failure.value = void 0;
-		};
-		return a$1(LinkSheet, {
-			asked,
-			contact,
-			onOther: skip
-		});
-	}
-	const isSilent = isHomeSilent(error);
-	return a$1(LoginSteps, {
-		asked,
-		first: isSilent ? void 0 : first,
-		children: (isSilent || error !== void 0 && !isLoginRefused(error)) && a$1($, { children: [a$1("p", {
-			role: "alert",
-			children: isSilent ? t$2("home_silent") : explain(error).text
-		}), a$1(Button, {
-			onPress: tryVisit,
-			children: shared("try_again")
-		})] })
-	});
-};
-var LoginSteps = ({ asked, first, children }) => {
-	const awaited = awaitedCode.value;
-	const way = useSignal(awaited?.purpose ?? first ?? "login");
-	const known = asked.why === "fresh" ? me.peek() : guest.peek()?.me;
-	const contact = useText(awaited?.contact ?? known?.contact ?? "");
-	const channels = useChannels();
-	const link = (to, text) => a$1(Button, {
-		kind: "quiet",
-		onPress: () => {
-			forgetCode();
-			way.value = to;
-		},
-		children: text
-	});
-	return a$1(Sheet, {
-		title: shared(way.value === "reset" ? "set_password" : "log_in"),
-		onClose: () => asked.answer(false),
-		children: [
-			asked.why === "ended" && a$1("p", {
-				class: "soft",
-				children: shared("login_ended")
-			}),
-			asked.why === "fresh" && a$1("p", { children: t$2("login_fresh") }),
-			!awaited && children,
-			awaited ? a$1(CodeSteps, {
-				awaited,
-				isTest: channels.test_mode,
-				children: (!account.value || asked.why === "fresh") && link(way.value, shared("other_contact"))
-			}) : way.value === "password" ? a$1($, { children: [
-				a$1(PasswordStep, { contact }),
-				link("reset", shared("forgot_password")),
-				link("login", shared("with_code"))
-			] }) : a$1($, { children: [a$1(ContactStep, {
-				contact,
-				purpose: way.value,
-				channels
-			}), link("password", shared("with_password"))] })
-		]
-	});
-};
-var ContactStep = ({ contact, purpose, channels }) => {
-	const { sms, email } = channels;
-	if (!(sms || email)) return a$1($, { children: [a$1("p", { children: limitOf(channels) }), a$1(SupportContact, {})] });
-	const send = async () => {
-		const why = whyNoCode(channels, contact.value);
-		if (!why) await sendCode(contact.value, purpose);
-		return { "/login": why };
-	};
-	return a$1(AccountForm, {
-		action: shared("send_code"),
-		onSend: send,
-		children: (problems) => a$1($, { children: [purpose === "login" && a$1("p", {
-			class: "soft",
-			children: shared("login_hint")
-		}), a$1(Field, {
-			label: shared(sms && email ? "contact" : sms ? "contact_sms" : "contact_email"),
-			value: contact,
-			hint: limitOf(channels),
-			inputMode: email ? "email" : "tel",
-			autocomplete: "username",
-			problem: problems["/login"]
-		})] })
-	});
-};
-var PasswordStep = ({ contact }) => {
-	const password = useText();
-	const send = () => logIn(contact.value, password.value);
-	return a$1(AccountForm, {
-		action: shared("log_in"),
-		onSend: send,
-		children: (problems) => a$1($, { children: [a$1(Field, {
-			label: shared("contact"),
-			value: contact,
-			inputMode: "email",
-			autocomplete: "username",
-			problem: problems["/login"]
-		}), a$1(Field, {
-			label: shared("password"),
-			type: "password",
-			value: password,
-			autocomplete: "current-password",
-			problem: problems["/password"]
-		})] })
-	});
-};
-// src/courier/messages.tsx
-var SIGNS = {
-	approved: "check",
-	banned: "alert",
-	unbanned: "check",
-	measured: "chart",
-	disposed: "bag",
-	lost: "bag",
-	hand_over: "people",
-	handed_over: "check",
-	not_needed: "bag",
-	resumed: "home",
-	unassigned: "close",
-	withdrawn: "close",
-	joined: "add",
-	swapped: "turn",
-	tipped: "heart",
-	delayed: "clock",
-	ready: "bag",
-	paid_out: "card"
-};
-var newsText = ({ kind, number = "", other = "", amount, until }) => {
-	switch (kind) {
-		case "tipped": return t$10("news_tipped", {
-			number,
-			amount: amount ? money(amount) : ""
-		});
-		case "paid_out":
-			if (!amount || amount.amount <= 0) return t$10("news_settled");
-			return t$10("news_paid_out", { amount: money(amount) });
-		case "delayed": return t$10("news_delayed", {
-			number,
-			time: until ? time(until) : ""
-		});
-		case "joined":
-		case "swapped": return t$10(`news_${kind}`, {
-			number,
-			other
-		});
-		case "hand_over":
-		case "handed_over":
-		case "not_needed": return meeting(`news_${kind}`, { number });
-		case "approved":
-		case "banned":
-		case "unbanned":
-		case "measured": return t$10(`news_${kind}`);
-		default: return t$10(`news_${kind}`, { number });
-	}
-};
-var Messages = ({ items }) => items.length === 0 ? a$1(Empty, {
-	icon: "bell",
-	title: t$10("no_messages"),
-	children: t$10("no_messages_detail")
-}) : a$1(Rows, { children: items.map((item) => a$1(Row$1, {
-	picture: a$1(Icon, { name: SIGNS[item.kind] }),
-	title: newsText(item),
-	detail: [ago(item.at), item.kind === "banned" && a$1(SupportContact, {}, "support")]
-}, item.id)) });
-// src/courier/giving.tsx
-var KINDS = [
-	"hand_over",
-	"handed_over",
-	"not_needed"
-];
-var fateOf = (order_id) => news().value?.items.find((item) => item.order_id === order_id && KINDS.includes(item.kind));
-var Giving = () => {
-	const items = (news().value?.items ?? []).filter((item, at) => item === fateOf(item.order_id) && now() - Date.parse(item.at) < 72e5 && (item.kind === "hand_over" || item.kind === "not_needed" && at < unread()));
-	const isOutdated = work.value?.deliveries.some(({ order_id, stops }) => stops.length > 1 && items.some((item) => item.order_id === order_id));
-	y$2(() => {
-		if (isOutdated) markRead();
-	}, [isOutdated]);
-	if (items.length === 0 || isOutdated) return null;
-	return a$1("div", {
-		class: "refusals",
-		children: items.map((item) => a$1("section", {
-			class: "refusal",
-			children: [a$1("p", {
-				class: "strong",
-				children: newsText(item)
-			}), item.kind === "hand_over" ? a$1(SupportContact, {}) : a$1(Button, {
-				large: true,
-				wide: true,
-				onPress: markRead,
-				children: t$10("ok")
-			})]
-		}, item.id))
-	});
-};
-// src/courier/taking.ts
-var EXPLAINED = [
-	"silent",
-	"no_progress",
-	"kitchen_late",
-	"removed",
-	"shift_ended"
-];
-var SHOWN_MS = 18e5;
-var MOST = 2;
-var NAME$1 = "losses read";
-var found = y$1([]);
-var dismissed = y$1([]);
-var heldOf = (order_id) => assigned.value?.deliveries.find((one) => one.order_id === order_id);
-var losses = O(() => found.value.filter(({ id, order_id }) => !dismissed.value.includes(id) && !heldOf(order_id)));
-var dismissLoss = ({ id }) => {
-	dismissed.value = [...dismissed.value.slice(-20), id];
-	small.write(NAME$1, dismissed.value);
-};
-var take = async (order_id) => {
-	try {
-		await call("POST /v1/delivery/{id}/order/{order_id}/take", { path: {
-			id: "me",
-			order_id
-		} });
-	} catch (error) {
-		toast({
-			text: isRefused(error, "offer_closed") ? w("gone") : explain(error).text,
-			kind: "bad"
-		});
-	}
-	await refresh$1();
-	await resume(order_id);
-};
-var resume = async (order_id) => {
-	const fence = heldOf(order_id)?.fence;
-	if (fence === void 0) return;
-	for (const { key, owner, work } of outbox.refused.peek()) {
-		if (work.order_id !== order_id) continue;
-		if (!(work.kind === "step" && work.status === "dropped")) await outbox.add(owner, {
-			...work,
-			fence
-		});
-		await outbox.dismiss(key);
-	}
-};
-var read = async ({ id, order_id = "", number = "" }, signal) => {
-	try {
-		const loss = await call("GET /v1/delivery/{id}/order/{order_id}/loss", {
-			path: {
-				id: "me",
-				order_id
-			},
-			signal
-		});
-		const reason = EXPLAINED.find((one) => one === loss.reason);
-		return reason ? [{
-			id,
-			order_id,
-			number,
-			reason,
-			may_take: loss.may_take
-		}] : [];
-	} catch (error) {
-		if (isRefused(error, "order_unknown")) dismissLoss({ id });
-		return found.peek().filter((known) => known.id === id);
-	}
-};
-var watchLosses = () => {
-	dismissed.value = small.read(NAME$1) ?? [];
-	const look = async (signal) => {
-		const all = news().value?.items.filter(({ kind }) => kind === "unassigned") ?? [];
-		const lost = all.filter((item) => item === all.find(({ order_id }) => order_id === item.order_id)).filter(({ id, at }) => now() - Date.parse(at) < SHOWN_MS && !dismissed.value.includes(id));
-		const answers = await Promise.all(lost.slice(0, MOST).map((item) => read(item, signal)));
-		if (!signal.aborted) found.value = answers.flat();
-	};
-	during(() => assigned.value ?? "nobody", (signal) => void look(signal));
-};
-// src/courier/loss.tsx
-var LossCard = ({ loss }) => a$1("div", {
-	class: "refusals",
-	role: "alert",
-	children: a$1("section", {
-		class: "card stack",
-		children: [
-			a$1("h2", { children: t$10("news_unassigned", { number: loss.number }) }),
-			a$1("p", { children: w(loss.reason) }),
-			a$1("div", {
-				class: "side",
-				children: [loss.may_take && loss.reason !== "kitchen_late" && a$1(Button, {
-					kind: "main",
-					wide: true,
-					onPress: () => take(loss.order_id),
-					children: w("take_back")
-				}), a$1(Button, {
-					onPress: () => dismissLoss(loss),
-					children: t$10("ok")
-				})]
-			})
-		]
-	})
-});
-// src/courier/offer.tsx
-var wholeWay = (offer, here) => (wayToKitchen(offer, here) ?? 0) + wayToDoor(offer);
-var wayToKitchen = (offer, here) => offer.road_to_pickup_m ?? (here && metresBetween(here, offer.pickup.point));
-var wayToDoor = ({ pickup, drop, distance_m, road_distance_m }) => road_distance_m ?? (distance_m || metresBetween(pickup.point, drop.point));
-var Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }) => {
-	const { pickup, drop, expires_at, ready_at, pay } = offer;
-	const [name, address] = signOf(pickup);
-	const toKitchen = wayToKitchen(offer, here);
-	const isReady = Date.parse(ready_at) <= now();
-	const stops = [{
-		point: pickup.point,
-		label: t$10("kitchen"),
-		isDoor: false
-	}, {
-		point: drop.point,
-		label: t$10("customer"),
-		isDoor: true
-	}];
-	return a$1(Stage, {
-		map: a$1(WayMap, {
-			label: t$10("new_delivery"),
-			stops,
-			here
-		}),
-		foot: a$1($, { children: [a$1(Button, {
-			large: true,
-			onPress: onDecline,
-			children: t$10("decline")
-		}), a$1(NextStep, {
-			text: t$10("take"),
-			onPress: onTake
-		})] }),
-		children: a$1("div", {
-			class: "offer",
-			children: [
-				loss && a$1("p", {
-					class: "small",
-					role: "status",
-					children: [
-						a$1("b", { children: t$10("news_unassigned", { number: loss.number }) }),
-						" ",
-						w(loss.reason)
-					]
-				}),
-				a$1("p", {
-					class: "side",
-					children: [a$1("span", {
-						class: "grow",
-						children: a$1(Badge, {
-							kind: "warm",
-							icon: "bell",
-							children: t$10("new_delivery")
-						})
-					}), a$1(Countdown, {
-						until: expires_at,
-						urgent_s: 10,
-						onEnd
-					})]
-				}),
-				a$1("p", {
-					class: "side wrap",
-					children: [pay && a$1("b", {
-						class: "pay number",
-						children: money(pay)
-					}), a$1("span", {
-						class: "facts",
-						children: [a$1("b", { children: t$10("in_all", { distance: distance(wholeWay(offer, here)) }) }), a$1("span", { children: isReady ? t$10("ready") : t$10("ready_at", { time: time(ready_at) }) })]
-					})]
-				}),
-				a$1("p", {
-					class: "side wrap",
-					children: [a$1(OrderSize, { size: offer.size }), offer.cash && a$1(Badge, {
-						kind: "warm",
-						icon: "card",
-						children: t$10("take_cash", { amount: money(offer.cash) })
-					})]
-				}),
-				a$1("ol", {
-					class: "stops",
-					children: [a$1(Leg, {
-						icon: "pot",
-						name,
-						more: address,
-						children: toKitchen === void 0 ? void 0 : t$10("from_here", { distance: distance(toKitchen) })
-					}), a$1(Leg, {
-						icon: "home",
-						name: t$10("customer"),
-						children: t$10("further", { distance: distance(wayToDoor(offer)) })
-					})]
-				}),
-				a$1(Carried, {
-					offer,
-					carried
-				})
-			]
-		})
-	});
-};
-var Carried = ({ offer, carried }) => {
-	const together = carried.filter((one) => restaurantOf(one) === offer.pickup.restaurant_id);
-	if (together.length > 0) return a$1("p", { children: a$1(Badge, {
-		kind: "good",
-		icon: "bag",
-		children: t$10("same_kitchen", { numbers: list(together.map(({ number }) => number)) })
-	}) });
-	const count = carried.length;
-	if (count === 0) return null;
-	return a$1("p", {
-		class: "soft",
-		children: count === 1 ? t$10("you_carry_one") : t$10("you_carry_some", { count })
-	});
-};
-var Leg = ({ icon, name, more, children }) => a$1("li", {
-	class: "side",
-	children: [
-		a$1("span", {
-			class: "sign",
-			children: a$1(Icon, { name: icon })
-		}),
-		a$1("span", {
-			class: "grow",
-			children: [a$1("bdi", {
-				class: "strong",
-				children: name
-			}), more && a$1("span", {
-				class: "soft more",
-				children: a$1("bdi", { children: more })
-			})]
-		}),
-		a$1("span", {
-			class: "number",
-			children
-		})
-	]
-});
-// src/courier/offers.ts
-var over = y$1([]);
-var GRACE_MS = 2e3;
-var offered = O(() => work.value?.offers.find(({ offer_id }) => !over.value.includes(offer_id)));
-var close = ({ offer_id, order_id }) => {
-	closeNotifications((one) => one.kind === "courier_offer" && one.order_id === order_id);
-	over.value = [...over.value.slice(-20), offer_id];
-};
-var reply = async (offer, status) => {
-	const { order_id, fence, expires_at } = offer;
-	const path = {
-		id: "me",
-		order_id
-	};
-	const within_ms = Math.max(Date.parse(expires_at) - now(), 0) + GRACE_MS;
-	try {
-		await call("PATCH /v1/delivery/{id}/order/{order_id}/status", {
-			path,
-			body: {
-				status,
-				fence
-			},
-			within_ms
-		});
-	} catch (error) {
-		const text = isRefused(error, "offer_closed", "not_offerable") ? t$10("offer_gone") : explain(error).text;
-		if (status === "accepted") toast({
-			text,
-			kind: "bad"
-		});
-	}
-	await refresh$1();
-	close(offer);
-	await resume(order_id);
-};
-var ringForOffers = () => {
-	const id = O(() => offered.value?.offer_id);
-	x(() => {
-		if (!id.value) return void 0;
-		const stop = new AbortController();
-		f$1(() => {
-			const offer = offered.peek();
-			if (!offer) return;
-			const { pay, expires_at } = offer;
-			announce(t$10("offer_heard", {
-				pay: pay ? money(pay) : "",
-				distance: t$10("in_all", { distance: distance(wholeWay(offer, here.peek())) })
-			}));
-			ring((Date.parse(expires_at) - now()) / 1e3, stop.signal);
-		});
-		return () => stop.abort();
-	});
-};
-// src/courier/refused.tsx
-var Refused = ({ entries, onAgain, onDismiss }) => {
-	const orders = [...new Set(entries.map(({ work }) => work.order_id))];
-	if (orders.length === 0) return null;
-	return a$1("div", {
-		class: "refusals",
-		role: "alert",
-		children: orders.map((order_id) => {
-			const first = entries.find(({ work }) => work.order_id === order_id);
-			if (!first?.refused) return null;
-			const { text, canRepeat } = adviceFor(first.refused, first.work);
-			return a$1("section", {
-				class: "refusal",
-				children: [
-					a$1("h2", { children: [
-						a$1(Icon, { name: "alert" }),
-						a$1("span", {
-							class: "grow",
-							children: titleOf$1(first.work)
-						}),
-						a$1("span", {
-							class: "number",
-							children: first.work.number
-						})
-					] }),
-					a$1("p", { children: text }),
-					!canRepeat && a$1(SupportContact, {}),
-					a$1("div", {
-						class: "side",
-						children: [canRepeat && a$1(Button, {
-							large: true,
-							wide: true,
-							onPress: () => onAgain(order_id),
-							children: t$10("send_again")
-						}), a$1(Button, {
-							large: true,
-							wide: true,
-							onPress: () => onDismiss(order_id),
-							children: t$10("ok")
-						})]
-					})
-				]
-			}, order_id);
-		})
-	});
-};
-var titleOf$1 = (said) => {
-	if (said.kind !== "step") return t$10(said.kind === "picture" ? "step_picture" : "step_attempt");
-	const { status } = said;
-	return status === "accepted" || status === "declined" ? status : t$10(`step_${status}`);
-};
-var adviceFor = (problem, { number, order_id }) => {
-	const { code, errors = [] } = problem;
-	const isAbout = (field) => errors.some(({ pointer }) => pointer.endsWith(field));
-	const once = (text) => ({
-		text,
-		canRepeat: false
-	});
-	if (code === "not_yours" && fateOf(order_id)) return once(t$10("news_unassigned", { number }));
-	if (code === "not_yours" || code === "order_unknown") return once(t$10("do_bring_back"));
-	if (code === "proof_missing") return once(t$10("do_show"));
-	if (code === "pin_wrong") return once(t$10("do_pin"));
-	if (isAbout("/reason")) return once(t$10("do_wait"));
-	if (isAbout("/occurred_at")) return once(t$10("do_support", { number }));
-	if (code === "out_of_order" && problem.state !== "delivered") return {
-		text: t$10("do_ask_kitchen"),
-		canRepeat: true
-	};
-	return {
-		text: explainProblem(problem).text,
-		canRepeat: code !== "out_of_order"
-	};
-};
-// src/courier/screen.tsx
-var Pending = () => {
-	const own = outbox.refused.value.filter((entry) => entry.owner === owner.value);
-	const dismiss = async (order_id) => {
-		const entries = own.filter(({ work: said }) => said.order_id === order_id);
-		await Promise.all(entries.map(({ key }) => outbox.dismiss(key)));
-	};
-	const final = own.filter(({ work: said }) => !losses.value.some((it) => it.may_take && it.order_id === said.order_id));
-	return a$1($, { children: [
-		owner.value && !account.value && a$1("section", {
-			class: "refusals",
-			children: [a$1("p", {
-				class: "refusal",
-				children: t$10("steps_wait_login")
-			}), a$1(Button, {
-				kind: "main",
-				large: true,
-				wide: true,
-				onPress: needLogin,
-				children: shared("log_in")
-			})]
-		}),
-		!offered.value && losses.value.map((loss) => a$1(LossCard, { loss }, loss.id)),
-		!offered.value && a$1(Giving, {}),
-		a$1(Refused, {
-			entries: final,
-			onAgain: sayAgain,
-			onDismiss: dismiss
-		})
-	] });
-};
-var Screen = ({ children, ...screen }) => {
-	const { name } = pages.now.value;
-	const ways = [
-		{
-			text: t$10("shift"),
-			href: pages.to("shift"),
-			icon: "bike",
-			open: name === "shift",
-			count: work.value?.deliveries.length
-		},
-		{
-			text: t$10("pay"),
-			href: pages.to("pay"),
-			icon: "card",
-			open: name === "pay" || name === "payouts"
-		},
-		{
-			text: t$10("messages"),
-			href: pages.to("messages"),
-			icon: "bell",
-			open: name === "messages",
-			count: unread()
-		},
-		{
-			text: t$10("me"),
-			href: pages.to("me"),
-			icon: "person",
-			open: name === "me" || name === "tracker"
-		}
-	];
-	const waiting = outbox.waiting.value.filter((entry) => entry.owner === owner.value).length;
-	return a$1(Frame, {
-		login: LoginSheet,
-		app: city().value?.name ?? t$10("app"),
-		ways,
-		connectionDetail: waiting > 0 ? t$10("steps_wait", { count: waiting }) : void 0,
-		...screen,
-		children: [
-			a$1(Pending, {}),
-			!offered.value && a$1(EndWarning, {}),
-			children
-		]
-	});
-};
-// src/courier/delivery.tsx
+// src/courier/delivery/delivery.tsx
 var STEPS = {
 	assigned: {
 		title: "pick_up",
@@ -8934,7 +8200,820 @@ var Numbers = ({ all, open, onChoose }) => a$1("p", {
 		children: number
 	}, order_id))
 });
-// src/courier/earned.ts
+// src/core/texts/applying/index.ts
+var a = speakLoaded("applying");
+// src/core/texts/account/index.ts
+var t$3 = speakLoaded("account");
+// src/core/texts/push/index.ts
+var t$2 = speakLoaded("push");
+// src/screens/push/card.tsx
+var DISMISSED = "push-dismissed";
+var DISMISSED_MS = 2592e6;
+var textOf = (error) => error instanceof CallError ? explain(error).text : t$2("failed");
+var PushCard = ({ state = pushState(), first }) => {
+	const outcome = useSignal(first);
+	const run = (act) => async () => {
+		outcome.value = void 0;
+		await act().catch((error) => {
+			outcome.value = {
+				text: textOf(error),
+				isBad: true
+			};
+		});
+	};
+	const test = async () => {
+		const { sent, reason } = await sendPushTest();
+		outcome.value = {
+			text: t$2(sent ? "test_sent" : "test_failed"),
+			isBad: !sent,
+			reason
+		};
+	};
+	const { text, isBad, reason } = outcome.value ?? {};
+	return a$1("section", {
+		class: "card stack push-card",
+		children: [
+			a$1("div", {
+				class: "side wrap",
+				children: [a$1("h2", {
+					class: "grow",
+					children: t$2("title")
+				}), state === "on" ? a$1(Badge, {
+					kind: "good",
+					icon: "check",
+					children: t$2("on")
+				}) : a$1(Badge, {
+					kind: state === "blocked" ? "warm" : "plain",
+					children: t$2(state === "blocked" ? "blocked" : "off")
+				})]
+			}),
+			a$1("p", {
+				class: "soft",
+				children: t$2(`${state}_about`)
+			}),
+			state === "off" && a$1(Button, {
+				icon: "bell",
+				onPress: run(turnPushOn),
+				children: t$2("turn_on")
+			}),
+			state === "on" && a$1("div", {
+				class: "side wrap",
+				children: [a$1(Button, {
+					icon: "bell",
+					onPress: run(test),
+					children: t$2("test")
+				}), a$1(Button, {
+					kind: "quiet",
+					onPress: run(turnPushOff),
+					children: t$2("turn_off")
+				})]
+			}),
+			text && a$1("div", {
+				role: isBad ? "alert" : "status",
+				children: [a$1("p", {
+					class: isBad ? "problem" : void 0,
+					children: text
+				}), reason && a$1("p", {
+					class: "soft small",
+					lang: "en",
+					dir: "ltr",
+					children: reason
+				})]
+			})
+		]
+	});
+};
+var turnOn = async () => {
+	try {
+		await turnPushOn();
+		const state = pushState();
+		if (state === "on") toast({
+			text: t$2("on_about"),
+			kind: "good"
+		});
+		if (state === "blocked") toast({
+			text: t$2("blocked_about"),
+			kind: "bad"
+		});
+	} catch (error) {
+		toast({
+			text: textOf(error),
+			kind: "bad"
+		});
+	}
+};
+var Invitation = ({ app, state, onDismiss }) => a$1("div", {
+	class: "push-invitation stack",
+	children: [a$1("div", {
+		class: "side",
+		children: [a$1("p", {
+			class: "grow strong",
+			children: t$2(`why_${app}`)
+		}), a$1(Button, {
+			kind: "quiet",
+			icon: "close",
+			label: t$2("not_now"),
+			onPress: onDismiss
+		})]
+	}), state === "off" ? a$1(Button, {
+		icon: "bell",
+		onPress: turnOn,
+		children: t$2("turn_on")
+	}) : a$1("p", { children: t$2("needs_install_about") })]
+});
+var PushInvitation = ({ app }) => {
+	const dismissed = useSignal(small.read(DISMISSED) ?? 0);
+	const state = pushState();
+	if (!((state === "off" || state === "needs_install") && !isPushSettled() && account.value) || Date.now() - dismissed.value < DISMISSED_MS) return null;
+	const dismiss = () => {
+		dismissed.value = Date.now();
+		small.write(DISMISSED, dismissed.value);
+	};
+	return a$1(Invitation, {
+		app,
+		state,
+		onDismiss: dismiss
+	});
+};
+// src/screens/account.tsx
+var AccountSettings = ({ onLogOut = () => logOut(), children }) => a$1("div", {
+	class: "stack",
+	children: [
+		a$1(CitySwitch, {}),
+		isLoggedIn() && a$1(Person, {}),
+		children,
+		isLoggedIn() && a$1(PushCard, {}),
+		a$1("section", {
+			class: "card",
+			children: a$1(OneOf, {
+				label: shared("language"),
+				value: language.value,
+				options: LANGUAGES.map((value) => ({
+					value,
+					text: a$1("span", {
+						lang: value,
+						children: NAMES[value]
+					})
+				})),
+				onChange: speak
+			})
+		}),
+		isLoggedIn() && a$1(Button, {
+			wide: true,
+			onPress: onLogOut,
+			children: shared("log_out")
+		})
+	]
+});
+var NAMES = {
+	en: "English",
+	de: "Deutsch",
+	es: "Español",
+	pt: "Português",
+	fr: "Français"
+};
+var complain$2 = (error) => toast({
+	text: explain(error).text,
+	kind: "bad"
+});
+var speak = (chosen) => {
+	chooseLanguage(chosen);
+	const save = async () => isLoggedIn() && call("PATCH /v1/me", {
+		body: { locale: language.peek() },
+		city: guest.value?.city
+	});
+	untilAnswered(save).catch(complain$2);
+};
+var Person = () => {
+	const open = useSignal();
+	const channels = useChannels();
+	y$2(() => void untilAnswered(readUser).then(learnHome, () => void 0), []);
+	const show = (sheet) => () => {
+		open.value = sheet;
+	};
+	const contact = user()?.contact ?? "";
+	const setByCode = async () => {
+		open.value = void 0;
+		const why = whyNoCode(channels, contact);
+		if (why) toast({
+			text: why,
+			kind: "bad"
+		});
+		else await sendCode(contact, "reset").then(askForCode, complain$2);
+	};
+	const hasPassword = userHasPassword();
+	return a$1("section", {
+		class: "card stack",
+		children: [
+			a$1("div", {
+				class: "side",
+				children: [a$1("div", {
+					class: "grow",
+					children: [a$1("p", {
+						class: "strong",
+						children: a$1("bdi", { children: user()?.name })
+					}), a$1("p", {
+						class: "soft small",
+						children: a$1("bdi", { children: contact })
+					})]
+				}), a$1(Button, {
+					icon: "edit",
+					label: t$3("change_name"),
+					onPress: show("name")
+				})]
+			}),
+			a$1(Button, {
+				icon: "lock",
+				onPress: hasPassword ? show("password") : setByCode,
+				children: hasPassword ? t$3("change_password") : shared("set_password")
+			}),
+			open.value === "name" && a$1(NameSheet, { onClose: show() }),
+			open.value === "password" && a$1(PasswordSheet, {
+				onClose: show(),
+				onForgot: setByCode
+			})
+		]
+	});
+};
+var NameSheet = ({ onClose }) => {
+	const name = useText(user()?.name ?? "");
+	const save = async () => {
+		await call("PATCH /v1/me", {
+			body: { name: name.value.trim() },
+			city: guest.value?.city
+		});
+		await readUser();
+		onClose();
+	};
+	return a$1(Sheet, {
+		title: t$3("change_name"),
+		onClose,
+		children: a$1(AccountForm, {
+			action: t$3("save"),
+			onSend: save,
+			children: (problems) => a$1(Field, {
+				label: shared("your_name"),
+				autocomplete: "name",
+				maxLength: 200,
+				value: name,
+				invalid: name.value.trim() ? void 0 : problem$1("field_name"),
+				problem: problems["/name"]
+			})
+		})
+	});
+};
+var PasswordSheet = ({ onClose, onForgot }) => {
+	const old = useText();
+	const password = useText();
+	const save = async () => {
+		try {
+			await changePassword(old.value, password.value);
+		} catch (error) {
+			if (isRefused(error, "credentials_wrong")) return { "/old": t$3("old_wrong") };
+			throw error;
+		}
+		toast({
+			text: shared("password_saved"),
+			kind: "good"
+		});
+		onClose();
+	};
+	return a$1(Sheet, {
+		title: t$3("change_password"),
+		onClose,
+		children: [a$1(AccountForm, {
+			action: shared("save_password"),
+			onSend: save,
+			children: (problems) => a$1($, { children: [a$1(Field, {
+				label: t$3("old_password"),
+				type: "password",
+				autocomplete: "current-password",
+				value: old,
+				problem: problems["/old"]
+			}), a$1(Field, {
+				label: shared("new_password"),
+				type: "password",
+				autocomplete: "new-password",
+				value: password,
+				hint: shared("password_hint"),
+				problem: problems["/new"] && problem$1("field_password")
+			})] })
+		}), a$1(Button, {
+			kind: "quiet",
+			onPress: onForgot,
+			children: shared("forgot_password")
+		})]
+	});
+};
+// src/screens/applicant.tsx
+var useUnconfirmed = () => {
+	const channels = useChannels();
+	const { contact, verified } = me.value ?? {};
+	return contact && verified === false && !whyNoCode(channels, contact) ? contact : void 0;
+};
+var ConfirmContact = () => {
+	const contact = useUnconfirmed();
+	if (!contact) return null;
+	const confirm = () => sendCode(contact, "login").then(askForCode, (error) => toast({
+		text: explain(error).text,
+		kind: "bad"
+	}));
+	return a$1("div", {
+		class: "stack applicant-note",
+		children: [a$1("p", { children: a("unconfirmed", { contact }) }), a$1(Button, {
+			onPress: confirm,
+			children: a("confirm")
+		})]
+	});
+};
+var Rejection = ({ reason }) => a$1($, { children: [
+	a$1("h2", { children: a("rejected") }),
+	a$1("blockquote", {
+		class: "applicant-note",
+		dir: "auto",
+		children: reason
+	}),
+	a$1("p", {
+		class: "soft",
+		children: a("mend")
+	})
+] });
+// src/courier/offers/sound-test.ts
+var trySound = () => {
+	testSound();
+	toast({ text: t$10("test_sound_hint") });
+};
+// src/courier/tracker/links.ts
+var TRACKERS = {
+	traccar: {
+		name: "Traccar Client",
+		android: "org.traccar.client",
+		ios: "id843156974"
+	},
+	owntracks: {
+		name: "OwnTracks",
+		android: "org.owntracks.android",
+		ios: "id692424691"
+	}
+};
+var TRACCAR_START = "org.traccar.client://action/start";
+var TRACCAR_STOP = "org.traccar.client://action/stop";
+var OWNTRACKS_USER = "courier";
+var TRACCAR_EVERY_S = 5;
+var OWNTRACKS_EVERY_S = 10;
+var storesOf = (app) => ({
+	"Google Play": `https://play.google.com/store/apps/details?id=${TRACKERS[app].android}`,
+	"App Store": `https://apps.apple.com/app/${TRACKERS[app].ios}`
+});
+var serverOf = (app, origin, city) => `${origin}/v1/track/${app === "traccar" ? "osmand" : app}?${new URLSearchParams({ city })}`;
+var setupLink = (app, url, key) => {
+	if (app === "traccar") return `org.traccar.client://config?${new URLSearchParams({
+		url,
+		id: key,
+		accuracy: "highest",
+		distance: "0",
+		interval: `${TRACCAR_EVERY_S}`,
+		stop_detection: "false"
+	})}`;
+	return `owntracks:///config?inline=${encodeURIComponent(btoa(JSON.stringify({
+		_type: "configuration",
+		mode: 3,
+		monitoring: 2,
+		url,
+		auth: true,
+		username: OWNTRACKS_USER,
+		password: key,
+		deviceId: "phone",
+		tid: "fd",
+		locatorInterval: OWNTRACKS_EVERY_S,
+		moveModeLocatorInterval: OWNTRACKS_EVERY_S
+	})))}`;
+};
+// src/courier/shift/shift.tsx
+var VEHICLES = [
+	"foot",
+	"bicycle",
+	"scooter",
+	"car"
+];
+var Shift = (shift) => {
+	const { isOn, city, here, today, vehicle, payHref, trouble, onVehicle } = shift;
+	const at = isOn && here || city.centre;
+	const me = {
+		name: "me",
+		at,
+		label: t$10("you_are_here"),
+		icon: "bike",
+		kind: "warm"
+	};
+	const waitAt = isOn ? shift.waitAt : void 0;
+	const pins = isOn && here ? [me] : [];
+	if (waitAt) pins.push({
+		name: "wait",
+		at: waitAt.point,
+		label: waitAt.label,
+		icon: "pot"
+	});
+	return a$1(Stage, {
+		map: a$1(MapView, {
+			label: city.name,
+			pins,
+			fit: waitAt ? [at, waitAt.point] : [at]
+		}),
+		ways: waitAt && a$1(Ways, { ways: [navigationTo(waitAt)] }),
+		foot: a$1(ShiftSwitch, {
+			isOn,
+			onTurn: shift.onTurn
+		}),
+		children: [
+			isOn && a$1("p", {
+				class: "looking",
+				role: "status",
+				children: t$10("waiting")
+			}),
+			isOn && shift.waiting,
+			a$1("a", {
+				class: "today",
+				href: payHref,
+				children: [
+					a$1("span", {
+						class: "grow",
+						children: [a$1("span", {
+							class: "soft",
+							children: t$10("today")
+						}), a$1("b", {
+							class: "number",
+							children: today ? money(today.earned) : "–"
+						})]
+					}),
+					a$1("span", {
+						class: "number",
+						children: today && t$10("deliveries", { count: today.deliveries })
+					}),
+					a$1(Icon, { name: "next" })
+				]
+			}),
+			trouble && a$1(Hint, {
+				icon: "place",
+				isBad: true,
+				title: t$10(`place_${trouble}`, { city: city.name }),
+				children: t$10(`place_${trouble}_detail`)
+			}),
+			a$1("div", {
+				"aria-live": "polite",
+				children: waitAt && a$1(Hint, {
+					icon: "place",
+					title: t$10("wait_near", { name: waitAt.label }),
+					children: [here && a$1("span", {
+						class: "number",
+						"aria-live": "off",
+						children: [
+							t$10("from_here", { distance: distance(metresBetween(here, waitAt.point)) }),
+							".",
+							" "
+						]
+					}), t$10("wait_near_detail")]
+				})
+			}),
+			shift.times && a$1(ShiftTimes, {
+				of: shift.times,
+				isOn
+			}),
+			a$1(PushInvitation, { app: "courier" }),
+			a$1(Hints, { ...shift }),
+			!isOn && vehicle && a$1(OneOf, {
+				chips: true,
+				label: t$10("vehicle"),
+				value: vehicle,
+				options: VEHICLES.map((value) => ({
+					value,
+					text: t$10(value)
+				})),
+				onChange: onVehicle
+			}),
+			!isOn && vehicle && a$1(VehicleFacts, { vehicle }),
+			!isOn && a$1(Button, {
+				kind: "quiet",
+				icon: "sound",
+				onPress: trySound,
+				children: t$10("test_sound")
+			})
+		]
+	});
+};
+var Hints = ({ isOn, trouble, isAwake, needsTap, isSilent, phone, tracker }) => a$1($, { children: [
+	tracker && a$1(TrackerHint, {
+		isOn,
+		...tracker
+	}),
+	!isOn && phone && a$1(Hint, {
+		icon: "phone",
+		children: [phone.number && `${t$10("own_phone_seen")} `, a$1("a", {
+			href: phone.href,
+			children: a$1("bdi", { children: phone.number ?? t$10("own_phone_missing") })
+		})]
+	}),
+	isOn && isSilent && a$1(Hint, {
+		icon: "bell",
+		children: t$10("is_silent")
+	}),
+	isOn && !trouble && a$1(Hint, {
+		icon: "sun",
+		children: [
+			t$10(isAwake ? "stays_on" : "goes_dark"),
+			" ",
+			needsTap && t$10("tap_for_screen")
+		]
+	})
+] });
+var TrackerHint = ({ isOn, app, href }) => {
+	if (app !== "traccar") {
+		const invitation = a$1("a", {
+			href,
+			children: t$8("invite")
+		});
+		return a$1(Hint, {
+			icon: "place",
+			children: app ? t$8("owntracks_modes") : invitation
+		});
+	}
+	const step = isOn ? "start" : "stop";
+	return a$1("div", {
+		class: "side wrap",
+		children: [a$1(ButtonLink, {
+			icon: isOn ? "play" : "pause",
+			href: isOn ? TRACCAR_START : TRACCAR_STOP,
+			children: t$8(step)
+		}), a$1("p", {
+			class: "tracker-hint soft small",
+			children: t$8(`${step}_about`)
+		})]
+	});
+};
+var Hint = ({ icon, title, isBad, children }) => a$1("p", {
+	class: isBad ? "hint bad" : "hint",
+	role: isBad ? "alert" : void 0,
+	children: [a$1(Icon, { name: icon }), a$1("span", { children: [title && a$1("b", { children: title }), children] })]
+});
+var ShiftSwitch = ({ isOn, onTurn }) => {
+	const turned = useSignal();
+	const turn = async () => {
+		if (turned.value !== void 0) return;
+		turned.value = !isOn;
+		await Promise.resolve(onTurn(!isOn)).finally(() => {
+			turned.value = void 0;
+		});
+	};
+	const busy = turned.value === void 0 ? void 0 : t$10(turned.value ? "starting" : "ending");
+	return a$1("button", {
+		type: "button",
+		role: "switch",
+		class: "shift-switch",
+		"aria-checked": isOn,
+		"aria-disabled": busy !== void 0 || void 0,
+		onClick: turn,
+		children: [a$1("span", {
+			class: "grow",
+			children: [a$1("b", { children: busy ?? t$10(isOn ? "on_shift" : "off_shift") }), a$1("span", { children: t$10(isOn ? "on_detail" : "off_detail") })]
+		}), a$1("span", {
+			class: "track",
+			children: busy ? a$1("span", { class: "busy" }) : null
+		})]
+	});
+};
+// src/courier/join/welcome.tsx
+var Welcome = ({ city, centre, applyHref, onLogIn }) => a$1(Stage, {
+	map: centre && a$1(MapView, {
+		still: true,
+		label: city,
+		pins: [],
+		fit: [centre]
+	}),
+	ways: a$1(ButtonLink, {
+		large: true,
+		wide: true,
+		href: applyHref,
+		children: t$10("apply")
+	}),
+	foot: a$1(Button, {
+		kind: "main",
+		large: true,
+		wide: true,
+		onPress: onLogIn,
+		children: shared("log_in")
+	}),
+	children: a$1("div", {
+		class: "welcome",
+		children: [a$1("h2", { children: city ? t$10("welcome", { city }) : t$10("app") }), a$1("ul", { children: [
+			a$1(Point, {
+				icon: "map",
+				text: t$10("promise_pay")
+			}),
+			a$1(Point, {
+				icon: "heart",
+				text: t$10("promise_no")
+			}),
+			a$1(Point, {
+				icon: "wifi_off",
+				text: t$10("promise_offline")
+			})
+		] })]
+	})
+});
+var Point = ({ icon, text }) => a$1("li", { children: [a$1(Icon, { name: icon }), text] });
+var InReview = () => a$1(Stage, { children: a$1("div", {
+	class: "welcome alone",
+	children: [
+		a$1("span", {
+			class: "sign",
+			children: a$1(Icon, { name: "clock" })
+		}),
+		a$1("h2", { children: t$10("in_review") }),
+		a$1("p", {
+			class: "soft",
+			children: t$10("in_review_detail")
+		})
+	]
+}) });
+// src/courier/join/apply.tsx
+var apply$1 = async (vehicle) => {
+	if (!account.peek()) {
+		if (!await needLogin() || me.peek()?.verified === false) return;
+	}
+	await call("POST /v1/delivery/signup", { body: { vehicle } });
+	await readMe();
+	pages.go(pages.to("shift"), "replace");
+};
+var reapply = async (vehicle) => {
+	await call("POST /v1/delivery/{id}/reapply", {
+		path: { id: "me" },
+		body: { vehicle }
+	});
+	await contentOf("courier").refresh(readCourier);
+};
+var Apply = () => {
+	y$2(() => {
+		if (account.peek()) learnMe();
+	}, []);
+	return a$1("div", {
+		class: "stack apply",
+		children: [
+			a$1("p", {
+				class: "soft",
+				children: t$10("apply_detail")
+			}),
+			a$1(Form, {
+				action: t$10("send_application"),
+				onSend: apply$1
+			}),
+			account.value ? a$1(AccountSettings, {}) : a$1("p", {
+				class: "soft",
+				children: a("code_next")
+			})
+		]
+	});
+};
+var Applied = ({ courier }) => courier.rejection == null ? a$1(InReview, {}) : a$1(Stage, { children: a$1("div", {
+	class: "stack apply",
+	children: [
+		a$1(Rejection, { reason: courier.rejection }),
+		a$1(Form, {
+			first: courier.vehicle,
+			action: a("again"),
+			onSend: reapply
+		}),
+		a$1(SupportContact, {})
+	]
+}) });
+var Form = ({ first, action, onSend }) => {
+	const vehicle = useSignal(first ?? small.read("vehicle") ?? "bicycle");
+	const isUnconfirmed = useUnconfirmed() !== void 0;
+	const send = () => onSend(vehicle.value).catch((error) => toast({
+		text: explain(error).text,
+		kind: "bad"
+	}));
+	return a$1($, { children: [
+		a$1(OneOf, {
+			label: t$10("vehicle"),
+			value: vehicle.value,
+			options: VEHICLES.map((value) => ({
+				value,
+				text: t$10(value)
+			})),
+			onChange: (value) => {
+				vehicle.value = value;
+				small.write("vehicle", value);
+			}
+		}),
+		a$1(ConfirmContact, {}),
+		a$1(Button, {
+			kind: "main",
+			wide: true,
+			large: true,
+			disabled: isUnconfirmed,
+			onPress: send,
+			children: action
+		})
+	] });
+};
+// src/courier/offers/waiting.tsx
+var EVERY_MS = 1e4;
+var LiveWaiting = ({ here }) => {
+	const list = useSignal([]);
+	y$2(() => {
+		const stop = new AbortController();
+		const asked = {
+			path: { id: "me" },
+			signal: stop.signal,
+			within_ms: EVERY_MS
+		};
+		const read = async () => {
+			const found = await call("GET /v1/delivery/{id}/waiting", asked).catch(() => void 0);
+			if (!stop.signal.aborted) list.value = found?.data ?? [];
+		};
+		read();
+		const timer = setInterval(() => document.hidden || read(), EVERY_MS);
+		return () => {
+			clearInterval(timer);
+			stop.abort();
+		};
+	}, [assigned.value]);
+	return a$1(WaitingList, {
+		list: list.value,
+		here
+	});
+};
+var WaitingList = ({ list, here }) => list.length === 0 ? null : a$1("section", {
+	class: "stack",
+	"aria-label": w("title"),
+	children: [a$1("h2", { children: w("title") }), list.map((offer) => a$1(Row, {
+		offer,
+		here
+	}, offer.order_id))]
+});
+var Row = ({ offer, here }) => {
+	const { order_id, pickup, ready_at, pay, cash, size } = offer;
+	const [name, address] = signOf(pickup);
+	return a$1("article", {
+		class: "waiting-delivery",
+		"aria-label": name,
+		children: [
+			a$1("p", {
+				class: "side",
+				children: [a$1("b", {
+					class: "grow",
+					children: a$1("bdi", { children: name })
+				}), pay && a$1("b", {
+					class: "number",
+					children: money(pay)
+				})]
+			}),
+			a$1("p", {
+				class: "soft",
+				children: [
+					a$1("bdi", { children: address }),
+					a$1("br", {}),
+					t$10("in_all", { distance: distance(wholeWay(offer, here)) }),
+					" · ",
+					Date.parse(ready_at) <= now() ? t$10("ready") : t$10("ready_at", { time: time(ready_at) })
+				]
+			}),
+			a$1("p", {
+				class: "side wrap",
+				children: [a$1(OrderSize, { size }), cash && a$1(Badge, {
+					kind: "warm",
+					icon: "card",
+					children: t$10("take_cash", { amount: money(cash) })
+				})]
+			}),
+			a$1(Button, {
+				kind: "main",
+				wide: true,
+				onPress: () => take(order_id),
+				children: w("take")
+			})
+		]
+	});
+};
+// src/courier/pay/days.ts
+var DAY_MS = 864e5;
+var aheadOf = (at, zone) => {
+	const format = new Intl.DateTimeFormat("en-GB", {
+		timeZone: zone,
+		dateStyle: "short",
+		timeStyle: "medium"
+	});
+	const { year = 0, month = 1, day, hour, minute, second } = Object.fromEntries(format.formatToParts(at).map(({ type, value }) => [type, +value]));
+	return Date.UTC(year, month - 1, day, hour, minute, second) - Math.floor(at / 1e3) * 1e3;
+};
+var midnight = (at, zone, days = 0) => {
+	const local = Math.floor((at + aheadOf(at, zone)) / DAY_MS) * DAY_MS + days * DAY_MS;
+	return local - aheadOf(local - aheadOf(at, zone), zone);
+};
+var monday = (at, zone, weeks = 0) => {
+	return midnight(at, zone, -((new Date(at + aheadOf(at, zone)).getUTCDay() + 6) % 7) + weeks * 7);
+};
+// src/courier/pay/earned.ts
 var PARTS = [
 	"delivery_base",
 	"distance",
@@ -8974,7 +9053,7 @@ var payoutOf = ({ balance, cash }) => ({
 	amount: balance.amount - (cash?.amount ?? 0),
 	currency: balance.currency
 });
-// src/courier/itinerary.ts
+// src/courier/route/itinerary.ts
 var keyOf = ({ order_id, point }) => `${order_id} ${point.lat},${point.lng}`;
 var GOING_BACK = ["failed", "returning"];
 var visitsOf = (delivery, kitchen) => {
@@ -9012,7 +9091,7 @@ var itineraryOf = ({ deliveries, plan, here, chosen, kitchenOf }) => {
 		visits: first ? [first, ...planned.filter((one) => one !== first)] : planned
 	};
 };
-// src/courier/route.ts
+// src/courier/route/route.ts
 var AGAIN_MS = 5e3;
 var RETRY_MS = 2e4;
 var PLAN_MS = 6e4;
@@ -9065,13 +9144,13 @@ var followLeg = (signal) => {
 		const [place, before] = [here.value, progress.peek()];
 		const now = place && progressOn(own, place, before);
 		progress.value = now;
-		if (now?.isOff && !before?.isOff) speak(t$10("off_route"));
+		if (now?.isOff && !before?.isOff) speak$1(t$10("off_route"));
 	});
 	const tell = x(() => {
 		const due = isSpeaking.value && progress.value && callOf(progress.value);
 		if (!due || spoken.has(due)) return;
 		spoken.add(due);
-		speak(due.text);
+		speak$1(due.text);
 	});
 	signal.addEventListener("abort", () => {
 		follow();
@@ -9204,85 +9283,6 @@ var trackerApp = () => chosen$1.value ?? small.read("tracker-app") ?? "traccar";
 var chooseTrackerApp = (app) => {
 	chosen$1.value = app;
 	small.write("tracker-app", app);
-};
-// src/courier/waiting.tsx
-var EVERY_MS = 1e4;
-var LiveWaiting = ({ here }) => {
-	const list = useSignal([]);
-	y$2(() => {
-		const stop = new AbortController();
-		const asked = {
-			path: { id: "me" },
-			signal: stop.signal,
-			within_ms: EVERY_MS
-		};
-		const read = async () => {
-			const found = await call("GET /v1/delivery/{id}/waiting", asked).catch(() => void 0);
-			if (!stop.signal.aborted) list.value = found?.data ?? [];
-		};
-		read();
-		const timer = setInterval(() => document.hidden || read(), EVERY_MS);
-		return () => {
-			clearInterval(timer);
-			stop.abort();
-		};
-	}, [assigned.value]);
-	return a$1(WaitingList, {
-		list: list.value,
-		here
-	});
-};
-var WaitingList = ({ list, here }) => list.length === 0 ? null : a$1("section", {
-	class: "stack",
-	"aria-label": w("title"),
-	children: [a$1("h2", { children: w("title") }), list.map((offer) => a$1(Row, {
-		offer,
-		here
-	}, offer.order_id))]
-});
-var Row = ({ offer, here }) => {
-	const { order_id, pickup, ready_at, pay, cash, size } = offer;
-	const [name, address] = signOf(pickup);
-	return a$1("article", {
-		class: "waiting-delivery",
-		"aria-label": name,
-		children: [
-			a$1("p", {
-				class: "side",
-				children: [a$1("b", {
-					class: "grow",
-					children: a$1("bdi", { children: name })
-				}), pay && a$1("b", {
-					class: "number",
-					children: money(pay)
-				})]
-			}),
-			a$1("p", {
-				class: "soft",
-				children: [
-					a$1("bdi", { children: address }),
-					a$1("br", {}),
-					t$10("in_all", { distance: distance(wholeWay(offer, here)) }),
-					" · ",
-					Date.parse(ready_at) <= now() ? t$10("ready") : t$10("ready_at", { time: time(ready_at) })
-				]
-			}),
-			a$1("p", {
-				class: "side wrap",
-				children: [a$1(OrderSize, { size }), cash && a$1(Badge, {
-					kind: "warm",
-					icon: "card",
-					children: t$10("take_cash", { amount: money(cash) })
-				})]
-			}),
-			a$1(Button, {
-				kind: "main",
-				wide: true,
-				onPress: () => take(order_id),
-				children: w("take")
-			})
-		]
-	});
 };
 // src/courier/at-work.tsx
 var says = (delivery) => {
@@ -9446,7 +9446,7 @@ var turned = (key) => new Promise((resolve) => {
 		resolve();
 	});
 });
-// src/courier/look.ts
+// src/courier/me/look.ts
 var LOOKS = [
 	"auto",
 	"light",
@@ -9465,7 +9465,7 @@ var chooseLook = (next) => {
 	small.write(NAME, next);
 	apply(next);
 };
-// src/courier/own-phone.tsx
+// src/courier/me/own-phone.tsx
 var OwnPhone = () => {
 	const saved = me.value?.phone ?? "";
 	const phone = useText(saved);
@@ -9510,7 +9510,7 @@ var OwnPhone = () => {
 		})]
 	});
 };
-// src/courier/me.tsx
+// src/courier/me/me.tsx
 var Me = (props) => {
 	const { quality, notifications, onNotifications, onLogOut } = props;
 	return a$1("div", {
@@ -9681,7 +9681,7 @@ var Reach = (props) => {
 		})
 	});
 };
-// src/core/save.ts
+// src/core/device/save.ts
 var KEEP_MS = 6e4;
 var BYTE_ORDER_MARK = "﻿";
 var saveFile = (name, content) => {
@@ -9693,7 +9693,7 @@ var saveFile = (name, content) => {
 	link.click();
 	setTimeout(URL.revokeObjectURL, KEEP_MS, link.href);
 };
-// src/start/money/download.tsx
+// src/screens/money/download.tsx
 var Download = ({ name, read, ...look }) => {
 	const save = async () => {
 		try {
@@ -9727,7 +9727,7 @@ var Receipt = ({ lines }) => a$1("dl", {
 		})] }), a$1("dd", { children: a$1(Money, { of: amount }) })]
 	}, at))
 });
-// src/courier/pay.tsx
+// src/courier/pay/pay.tsx
 var Pay = ({ earnings, lacksAccount, table }) => {
 	const { total, deliveries, parts, rows } = earnedIn(earnings);
 	const lines = parts.map(({ name, amount }) => ({
@@ -9877,7 +9877,7 @@ var ibanFault = (text) => {
 	const digits = [...iban.slice(4), ...iban.slice(0, 4)].map((it) => Number.parseInt(it, 36));
 	return BigInt(digits.join("")) % 97n === 1n ? void 0 : { fault: "check" };
 };
-// src/start/money/bank-account.tsx
+// src/screens/money/bank-account.tsx
 var HOLDER_LETTERS = 70;
 var withFreshLogin = async (send) => {
 	const before = account.peek();
@@ -10011,7 +10011,7 @@ var BankCard = ({ of, title = t$9("account"), save, children }) => {
 		]
 	});
 };
-// src/core/periods.ts
+// src/core/time/periods.ts
 var CALENDAR = {
 	long: { dateStyle: "long" },
 	weekday: {
@@ -10031,7 +10031,7 @@ var CALENDAR = {
 var calendar = (from, style = "long", to = from) => times(`calendar ${style}`, CALENDAR[style], "UTC").formatRange(new Date(from), new Date(to));
 // src/core/texts/paged/index.ts
 var t$1 = speakLoaded("paged");
-// src/start/paged.tsx
+// src/screens/paged.tsx
 var EMPTY_PAGES = 20;
 var Paged = ({ name, read, children }) => {
 	const more = useSignal([]);
@@ -10067,12 +10067,12 @@ var Paged = ({ name, read, children }) => {
 	}, name);
 };
 speakLoaded("papers");
-// src/start/money/papers.tsx
+// src/screens/money/papers.tsx
 var readPdf = (id) => () => call("GET /v1/papers/{id}/pdf", {
 	path: { id },
 	slow: true
 });
-// src/start/money/parts.ts
+// src/screens/money/parts.ts
 var negative = ({ amount, currency }) => ({
 	amount: 0 - amount,
 	currency
@@ -10082,7 +10082,7 @@ var lineOf = ({ kind, amount }) => ({
 	amount
 });
 var linesOf = (parts) => parts.toSorted(({ amount: { amount: a } }, { amount: { amount: b } }) => a < 0 && b < 0 ? a - b : b - a).map(lineOf);
-// src/start/money/payouts.tsx
+// src/screens/money/payouts.tsx
 var wayOf = (way) => t$9.find(`way_${way ?? "by_hand"}`) ?? `${way}`;
 var PayoutState = ({ of }) => {
 	const state = of.state ?? "paid";
@@ -10195,7 +10195,7 @@ var Payouts = ({ payee, read }) => {
 		}, payee)]
 	});
 };
-// src/courier/payouts.tsx
+// src/courier/pay/payouts.tsx
 var path$1 = { id: "me" };
 var ACCOUNT = "payout-account";
 var readAccount = () => answer("GET /v1/delivery/{id}/payout-account", { path: path$1 });
@@ -10609,7 +10609,7 @@ var tell = (item) => {
 		"not_needed"
 	].includes(item.kind)) return;
 	ringOnce();
-	speak(text);
+	speak$1(text);
 };
 var onStart = () => {
 	startLook();

@@ -506,44 +506,18 @@ export default {
 		"home_unreachable": "Outra cidade tem de confirmar e não responde. Tente mais tarde. Para iniciar sessão, use um código se já usou aqui a sua conta confirmada.",
 		"link_needed": "Esta cidade tem outra conta com o seu número ou e-mail. Entre com a palavra-passe dela ou com um código."
 	},
-	"applying": {
-		"rejected": "A sua candidatura não foi aprovada",
-		"mend": "Altere o que for preciso e volte a candidatar-se.",
-		"again": "Voltar a candidatar-me",
-		"unconfirmed": "Confirme que {contact} lhe pertence.",
-		"confirm": "Confirmar com um código",
-		"code_next": "A seguir, confirma o telemóvel ou e-mail com um código e indica o seu nome."
-	},
-	"account": {
-		"change_name": "Alterar o seu nome",
-		"save": "Guardar",
-		"change_password": "Alterar palavra-passe",
-		"old_password": "Palavra-passe atual",
-		"old_wrong": "Esta palavra-passe está errada. Tente novamente."
-	},
-	"push": {
-		"title": "Notificações",
-		"on": "Ativadas",
-		"off": "Desativadas",
-		"blocked": "Bloqueadas",
-		"on_about": "Este dispositivo recebe notificações, mesmo com a aplicação fechada.",
-		"off_about": "Receba notificações neste dispositivo, mesmo com a aplicação fechada.",
-		"blocked_about": "O seu navegador bloqueia as notificações. Permita-as no ícone junto ao endereço ou, se instalou a aplicação, nas definições do dispositivo.",
-		"unavailable_about": "Esta cidade ainda não pode enviar notificações.",
-		"needs_https_about": "As notificações precisam de um endereço seguro que comece por https://.",
-		"needs_install_about": "Num iPhone ou iPad, toque primeiro em Partilhar e depois em «Adicionar ao ecrã principal». Abra aí a aplicação e inicie sessão.",
-		"unsupported_about": "Este navegador não consegue mostrar notificações. Tente outro navegador ou uma janela que não seja privada.",
-		"turn_on": "Ativar notificações",
-		"turn_off": "Desativar",
-		"not_now": "Agora não",
-		"failed": "O navegador não conseguiu alterar as notificações. Verifique a ligação e tente de novo.",
-		"test": "Enviar-me um teste",
-		"test_sent": "O teste está a caminho. Se nada aparecer, verifique «Não incomodar» e as definições de notificações do dispositivo.",
-		"test_failed": "O teste não foi enviado. Desative e volte a ativar as notificações e tente de novo.",
-		"why_customer": "Receba avisos do seu pedido, mesmo depois de fechar esta página.",
-		"why_kitchen": "Saiba dos novos pedidos, mesmo com esta aplicação fechada.",
-		"why_courier": "Receba ofertas com o telemóvel no bolso.",
-		"why_desk": "Receba alertas, mesmo com esta página fechada."
+	"courier-waiting": {
+		"title": "Entregas disponíveis",
+		"take": "Aceitar entrega",
+		"take_back": "Retomar",
+		"gone": "Esta entrega já não está livre. Talvez outro estafeta tenha sido mais rápido.",
+		"silent": "O seu telemóvel não enviou a localização durante vários minutos. Durante a entrega, mantenha esta aplicação no ecrã ou use um localizador.",
+		"no_progress": "Passou muito tempo sem se aproximar ou sem recolher a comida. Isto baixa a sua pontuação de qualidade.",
+		"kitchen_late": "O restaurante está atrasado, por isso fica livre para outras entregas. A sua pontuação de qualidade não muda.",
+		"removed": "O apoio vai dar esta entrega a outro estafeta.",
+		"shift_ended": "O seu turno terminou antes de recolher a comida.",
+		"end_shift": "Devolver e terminar o turno",
+		"end_shift_detail": "Ao terminar o turno, devolve tudo o que não recolheu. Ainda tem de entregar o que leva no saco."
 	},
 	"company": {
 		"terms": "Termos e condições",
@@ -554,6 +528,29 @@ export default {
 		"support": "O nosso apoio",
 		"seller": "Encomendado através de",
 		"vat_id": "NIF"
+	},
+	"courier-meeting": {
+		"other_courier": "Outro estafeta",
+		"take_over": "Recolha a comida junto deste estafeta",
+		"arrived": "Estou no ponto de encontro",
+		"news_hand_over": "Outro estafeta vai ter consigo para recolher {number}. Espere com a comida. O seu turno terminou.",
+		"news_handed_over": "A passagem de {number} está feita. Obrigado.",
+		"news_not_needed": "A comida de {number} já não é necessária. Não a entregue."
+	},
+	"visits": {
+		"home_silent": "A cidade onde se registou não responde. Tente mais tarde. Se já usou aqui a sua conta confirmada, pode iniciar sessão com um código.",
+		"link_title": "Esta conta é sua?",
+		"link_why": "{city} já tem uma conta de {contact}. Confirme uma vez que é sua. As encomendas mantêm-se, e um só início de sessão passa a abrir as duas.",
+		"link_password": "Palavra-passe ({city})",
+		"link_wrong": "Esta não é a palavra-passe desta conta ({city}).",
+		"link": "Associar contas",
+		"link_not": "Entrar sem associar",
+		"orders_silent": "{city} não responde. As suas encomendas nessa cidade podem faltar ou estar desatualizadas.",
+		"orders_need_login": "{city} mostra as suas encomendas depois de lá iniciar sessão.",
+		"export_missing": "O ficheiro está incompleto. Em falta: {cities}. Descarregue-o novamente mais tarde.",
+		"erasure_pending": "Ainda por confirmar: {cities}. Esses dados são apagados automaticamente assim que a cidade responder e as encomendas em curso terminarem.",
+		"in_all_cities": "Aplica-se a todas as cidades.",
+		"login_fresh": "Para sua segurança, entre de novo. O que escreveu é mantido."
 	},
 	"vehicles": {
 		"portions": {
@@ -598,41 +595,44 @@ export default {
 		"has_ended": "O seu turno terminou.",
 		"finish_work": "Conclua as entregas que aceitou."
 	},
-	"courier-waiting": {
-		"title": "Entregas disponíveis",
-		"take": "Aceitar entrega",
-		"take_back": "Retomar",
-		"gone": "Esta entrega já não está livre. Talvez outro estafeta tenha sido mais rápido.",
-		"silent": "O seu telemóvel não enviou a localização durante vários minutos. Durante a entrega, mantenha esta aplicação no ecrã ou use um localizador.",
-		"no_progress": "Passou muito tempo sem se aproximar ou sem recolher a comida. Isto baixa a sua pontuação de qualidade.",
-		"kitchen_late": "O restaurante está atrasado, por isso fica livre para outras entregas. A sua pontuação de qualidade não muda.",
-		"removed": "O apoio vai dar esta entrega a outro estafeta.",
-		"shift_ended": "O seu turno terminou antes de recolher a comida.",
-		"end_shift": "Devolver e terminar o turno",
-		"end_shift_detail": "Ao terminar o turno, devolve tudo o que não recolheu. Ainda tem de entregar o que leva no saco."
+	"applying": {
+		"rejected": "A sua candidatura não foi aprovada",
+		"mend": "Altere o que for preciso e volte a candidatar-se.",
+		"again": "Voltar a candidatar-me",
+		"unconfirmed": "Confirme que {contact} lhe pertence.",
+		"confirm": "Confirmar com um código",
+		"code_next": "A seguir, confirma o telemóvel ou e-mail com um código e indica o seu nome."
 	},
-	"courier-meeting": {
-		"other_courier": "Outro estafeta",
-		"take_over": "Recolha a comida junto deste estafeta",
-		"arrived": "Estou no ponto de encontro",
-		"news_hand_over": "Outro estafeta vai ter consigo para recolher {number}. Espere com a comida. O seu turno terminou.",
-		"news_handed_over": "A passagem de {number} está feita. Obrigado.",
-		"news_not_needed": "A comida de {number} já não é necessária. Não a entregue."
+	"account": {
+		"change_name": "Alterar o seu nome",
+		"save": "Guardar",
+		"change_password": "Alterar palavra-passe",
+		"old_password": "Palavra-passe atual",
+		"old_wrong": "Esta palavra-passe está errada. Tente novamente."
 	},
-	"visits": {
-		"home_silent": "A cidade onde se registou não responde. Tente mais tarde. Se já usou aqui a sua conta confirmada, pode iniciar sessão com um código.",
-		"link_title": "Esta conta é sua?",
-		"link_why": "{city} já tem uma conta de {contact}. Confirme uma vez que é sua. As encomendas mantêm-se, e um só início de sessão passa a abrir as duas.",
-		"link_password": "Palavra-passe ({city})",
-		"link_wrong": "Esta não é a palavra-passe desta conta ({city}).",
-		"link": "Associar contas",
-		"link_not": "Entrar sem associar",
-		"orders_silent": "{city} não responde. As suas encomendas nessa cidade podem faltar ou estar desatualizadas.",
-		"orders_need_login": "{city} mostra as suas encomendas depois de lá iniciar sessão.",
-		"export_missing": "O ficheiro está incompleto. Em falta: {cities}. Descarregue-o novamente mais tarde.",
-		"erasure_pending": "Ainda por confirmar: {cities}. Esses dados são apagados automaticamente assim que a cidade responder e as encomendas em curso terminarem.",
-		"in_all_cities": "Aplica-se a todas as cidades.",
-		"login_fresh": "Para sua segurança, entre de novo. O que escreveu é mantido."
+	"push": {
+		"title": "Notificações",
+		"on": "Ativadas",
+		"off": "Desativadas",
+		"blocked": "Bloqueadas",
+		"on_about": "Este dispositivo recebe notificações, mesmo com a aplicação fechada.",
+		"off_about": "Receba notificações neste dispositivo, mesmo com a aplicação fechada.",
+		"blocked_about": "O seu navegador bloqueia as notificações. Permita-as no ícone junto ao endereço ou, se instalou a aplicação, nas definições do dispositivo.",
+		"unavailable_about": "Esta cidade ainda não pode enviar notificações.",
+		"needs_https_about": "As notificações precisam de um endereço seguro que comece por https://.",
+		"needs_install_about": "Num iPhone ou iPad, toque primeiro em Partilhar e depois em «Adicionar ao ecrã principal». Abra aí a aplicação e inicie sessão.",
+		"unsupported_about": "Este navegador não consegue mostrar notificações. Tente outro navegador ou uma janela que não seja privada.",
+		"turn_on": "Ativar notificações",
+		"turn_off": "Desativar",
+		"not_now": "Agora não",
+		"failed": "O navegador não conseguiu alterar as notificações. Verifique a ligação e tente de novo.",
+		"test": "Enviar-me um teste",
+		"test_sent": "O teste está a caminho. Se nada aparecer, verifique «Não incomodar» e as definições de notificações do dispositivo.",
+		"test_failed": "O teste não foi enviado. Desative e volte a ativar as notificações e tente de novo.",
+		"why_customer": "Receba avisos do seu pedido, mesmo depois de fechar esta página.",
+		"why_kitchen": "Saiba dos novos pedidos, mesmo com esta aplicação fechada.",
+		"why_courier": "Receba ofertas com o telemóvel no bolso.",
+		"why_desk": "Receba alertas, mesmo com esta página fechada."
 	},
 	"paged": {
 		"show_more": "Mostrar mais"

@@ -1,5 +1,5 @@
 import { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, CitySwitch, Count, Cover, Doors, Empty, Facts as Facts$1, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, O, OTHER_CITY_MS, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS as STEPS$1, SheetEnd, Shown, Skeleton, Stars, Submit, SupportContact, Switch, T, Trip, UNITS, _, a, account, addressOf, ago, alone, amountOf, announce, answer, applyCoupon, askForCode, atMost, avoid, avoided, awaitedCode, blocksSamples, call, changesAt, checkoutOf, choose, chooseLanguage, chosen, cities, city, cityName, cityOfId, clearFilters, closeByBack, conditionsOf, contentOf, count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, d, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, elsewhere, endedAt, explain, explainProblem, f, favourites, findCity, forget, forgetCode, ground, guest, happeningOf, hasCities, hasFailed, header, inCity, inCurrency, isCancellable, isCarried, isFiltered, isOrderable, isOver, isRefused, j, keep, keptAs, lacksCourier, language, learnMe, leaveNode, linesOf as linesOf$1, list, loadCity, loadFavourites, loadOrders, login, loginAsked, loginIn, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onForget, onlyOrderable, openCity, openOrders, openPlaced, openStream, openUntil, opening, orderAgain, otherCity, otherDecimals, ownOrders, pages, pathOf, pauseFor, personal, photoOf, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, recallElsewhere, refresh, registerWorker, renewed, restaurantName, restaurantOf, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t as t$13, t$1 as t$12, taxRate, time, timeZone, times, toast, untilAnswered, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, x, y, y$1 } from "./customer.js";
-// src/core/visits.ts
+// src/core/login/visits.ts
 var MOST_OFFERS = 3;
 var EXCHANGE_MS = 8e3;
 var newLogins = y(0);
@@ -103,7 +103,7 @@ var callIn = async (number, route, ...[asked]) => {
 		throw error;
 	});
 };
-// src/core/logins.ts
+// src/core/login/logins.ts
 var LOGOUT_MS = 3e3;
 var logIn = async (contact, password) => enter(await call("POST /v1/login", {
 	body: {
@@ -182,7 +182,7 @@ var enter = async (entered) => {
 };
 // src/core/texts/visits/index.ts
 var t$11 = speakLoaded("visits");
-// src/ui/sheet.tsx
+// src/ui/layout/sheet.tsx
 var FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file], [type=date])";
 var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 	const dialog = _(null);
@@ -247,7 +247,7 @@ var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 		})
 	});
 };
-// src/start/login/channels.ts
+// src/screens/login/channels.ts
 var useChannels = () => useContent("login-channels", () => answer("GET /v1/login/channels", { anonymous: true })).value ?? {
 	sms: true,
 	email: true,
@@ -258,7 +258,7 @@ var limitOf = ({ sms, email }) => {
 	return shared(email ? "only_email" : "no_codes");
 };
 var whyNoCode = (channels, contact) => channels[contact.includes("@") ? "email" : "sms"] ? void 0 : limitOf(channels);
-// src/start/login/form.tsx
+// src/screens/login/form.tsx
 var AccountForm = ({ action, onSend, children }) => {
 	const problems = useSignal({});
 	const isBusy = useSignal(false);
@@ -298,7 +298,7 @@ var AccountForm = ({ action, onSend, children }) => {
 		]
 	});
 };
-// src/start/login/code.tsx
+// src/screens/login/code.tsx
 var useCodeSteps = ({ contact, purpose }) => {
 	const step = useSignal("code");
 	const code = useText();
@@ -419,7 +419,7 @@ var CodeSteps = ({ awaited, isTest, children }) => {
 		children
 	] });
 };
-// src/start/login/link.tsx
+// src/screens/login/link.tsx
 var LinkSheet = ({ asked, contact, onOther }) => {
 	const city = openCity.value?.name ?? "";
 	const channels = useChannels();
@@ -500,7 +500,7 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 		]
 	});
 };
-// src/start/login/sheet.tsx
+// src/screens/login/sheet.tsx
 var LoginSheet = ({ asked, first }) => {
 	const isTrying = useSignal(guest.peek() !== void 0 && !awaitedCode.peek());
 	const failure = useSignal();
@@ -626,7 +626,7 @@ var PasswordStep = ({ contact }) => {
 		})] })
 	});
 };
-// src/start/push/registration.ts
+// src/screens/push/registration.ts
 var bytesOf = (base64url) => Uint8Array.from(atob(base64url.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
 var registrationsOf = async (path) => (await navigator.serviceWorker.getRegistrations()).filter(({ scope }) => scope.startsWith(location.origin + path));
 var hasKey = ({ options }, key) => new Uint8Array(options.applicationServerKey ?? new ArrayBuffer(0)).join() === bytesOf(key).join();
@@ -654,7 +654,7 @@ var registrationFor = async (path, city, key) => {
 	if (held && !hasKey(held, key)) await held.unsubscribe();
 	return chosen;
 };
-// src/start/push/support.ts
+// src/screens/push/support.ts
 var obstacleOf = (browser) => {
 	if (!browser.isSecure) return "needs_https";
 	if (browser.hasPush) return void 0;
@@ -666,7 +666,7 @@ var thisBrowser = () => ({
 	standalone: navigator.standalone,
 	hasTouch: navigator.maxTouchPoints > 0
 });
-// src/start/push/device.ts
+// src/screens/push/device.ts
 var DEVICE = "push-device";
 var OFF = "push-off";
 var SUBSCRIBE_MS = 6e4;
@@ -818,7 +818,7 @@ var startPush = (name, path, open) => {
 		return () => stop.abort();
 	});
 };
-// src/core/contents.ts
+// src/core/food/contents.ts
 var ALLERGENS = [
 	"gluten",
 	"crustaceans",
@@ -1016,7 +1016,7 @@ var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
 };
 // src/core/texts/storefront/index.ts
 var t$9 = speakLoaded("storefront");
-// src/ui/dishes.ts
+// src/ui/pictures/dishes.ts
 var KINDS$3 = `pizza: *pizza margherita
 burger: *burger ^hamburguer ^hamburguesa
 francesinha: francesinha
@@ -1121,7 +1121,7 @@ var drawingOf = (title, { category = "", isVegetarian } = {}) => {
 	const name = kindOf(first) ?? last ?? group ?? (second ? void 0 : foodOf(dish));
 	return (isVegetarian || /\b(vegan|veget[ae]ri|veggie|tofu|seitan)/.test(words)) && ANIMAL.test(name ?? "") ? void 0 : name;
 };
-// src/customer/dish-picture.tsx
+// src/customer/menu/dish-picture.tsx
 var DishPicture = ({ photo, title, size, always, ...hints }) => {
 	const drawing = drawingOf(title, hints) ?? (always ? "cloche" : void 0);
 	return a(Picture, {
@@ -1130,7 +1130,7 @@ var DishPicture = ({ photo, title, size, always, ...hints }) => {
 		size
 	});
 };
-// src/core/polling.ts
+// src/core/api/polling.ts
 var POLL_MS = 15e3;
 var usePolling = (isWanted, load) => {
 	const newest = _(load);
@@ -1789,7 +1789,7 @@ var Edit = ({ door, onClose }) => {
 };
 // src/core/texts/customer-order/index.ts
 var t$6 = speakLoaded("customer-order");
-// src/customer/cards.ts
+// src/customer/pay/cards.ts
 var NAME$4 = "cards";
 var names = () => {
 	const kept = small.read(NAME$4);
@@ -2168,7 +2168,7 @@ var CardSheet = ({ card, onClose }) => {
 		})]
 	});
 };
-// src/core/save.ts
+// src/core/device/save.ts
 var KEEP_MS = 6e4;
 var BYTE_ORDER_MARK = "﻿";
 var saveFile = (name, content) => {
@@ -2180,7 +2180,7 @@ var saveFile = (name, content) => {
 	link.click();
 	setTimeout(URL.revokeObjectURL, KEEP_MS, link.href);
 };
-// src/start/city-names.ts
+// src/screens/city-names.ts
 var cityNames = (cities) => list(cities.map(({ number }) => cityName(number)));
 // src/customer/me/join-pages.ts
 var timeOf = (order) => order ? Date.parse(order.placed_at) : 0;
@@ -2497,7 +2497,7 @@ var Login = ({ session }) => {
 var t$5 = speakLoaded("account");
 // src/core/texts/push/index.ts
 var t$4 = speakLoaded("push");
-// src/start/push/card.tsx
+// src/screens/push/card.tsx
 var DISMISSED = "push-dismissed";
 var DISMISSED_MS = 2592e6;
 var textOf = (error) => error instanceof CallError ? explain(error).text : t$4("failed");
@@ -2626,7 +2626,7 @@ var PushInvitation = ({ app }) => {
 		onDismiss: dismiss
 	});
 };
-// src/start/account.tsx
+// src/screens/account.tsx
 var AccountSettings = ({ onLogOut = () => logOut(), children }) => a("div", {
 	class: "stack",
 	children: [
@@ -2796,7 +2796,7 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		})]
 	});
 };
-// src/core/options.ts
+// src/core/food/options.ts
 var isThere = (stock) => stock?.state !== "out_of_stock" && stock?.state !== "hidden" && stock?.left !== 0;
 var groupsOf = (menu, dish) => dish.option_group_ids.flatMap((id) => menu.option_groups.find((group) => group.option_group_id === id) ?? []);
 var dishOf = (menu, line) => menu.dishes.find(({ dish_id: id }) => id === line.dish_id);
@@ -2818,7 +2818,7 @@ var partsOf = (menu, line) => {
 	})];
 };
 var preselected = ({ options }) => options.filter((option) => option.default && isThere(option.stock));
-// src/core/week.ts
+// src/core/time/week.ts
 var DAYS = [
 	"monday",
 	"tuesday",
@@ -2863,7 +2863,7 @@ var isWithin = (hours, at) => {
 	});
 	return has(day, minute) || has(day + 6, minute + DAY_MINUTES);
 };
-// src/customer/prices.ts
+// src/customer/menu/prices.ts
 var priceOf = (dish, fulfilment, at) => {
 	return (dish.prices_by?.find((price) => (!price.fulfilment || price.fulfilment === fulfilment) && (!price.windows || isWithin(price.windows, at))) ?? dish).price.amount;
 };
@@ -2874,7 +2874,7 @@ var addedBy = (group, chosen) => {
 	}).sort((a, b) => a - b).slice(group.free ?? 0).reduce((sum, price) => sum + price, 0);
 };
 var unitOf = (menu, dish, chosen, fulfilment, at) => groupsOf(menu, dish).reduce((sum, group) => sum + addedBy(group, chosen), priceOf(dish, fulfilment, at));
-// src/customer/menus.ts
+// src/customer/menu/menus.ts
 var inWords = (words) => words?.[language.value] ?? Object.values(words ?? {})[0] ?? "";
 var whyNot = (menu, dish, at) => {
 	const has = groupsOf(menu, dish).every((group) => group.min === 0 || group.options.some((option) => isThere(option.stock)));
@@ -3329,7 +3329,7 @@ var OrderCard = ({ order }) => {
 };
 // src/core/texts/recommended/index.ts
 var t$3 = speakLoaded("recommended");
-// src/ui/stepper.tsx
+// src/ui/forms/stepper.tsx
 var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a("div", {
 	class: "stepper",
 	role: "group",
@@ -3847,7 +3847,7 @@ var Recommended = ({ menu, forBasket = false }) => {
 };
 // src/core/texts/paged/index.ts
 var t$2 = speakLoaded("paged");
-// src/start/paged.tsx
+// src/screens/paged.tsx
 var EMPTY_PAGES = 20;
 var Paged = ({ name, read, children }) => {
 	const more = useSignal([]);
@@ -4555,7 +4555,7 @@ var Dishes = ({ menu }) => {
 		}, dish.dish_id)
 	] });
 };
-// src/ui/smaller-photo.ts
+// src/ui/forms/smaller-photo.ts
 var LONGEST_SIDE = 1600;
 var QUALITY = .82;
 var smallerPhoto = async (file) => {
@@ -4575,7 +4575,7 @@ var smallerPhoto = async (file) => {
 		canvas.toBlob((photo) => resolve(photo ?? void 0), "image/jpeg", QUALITY);
 	});
 };
-// src/ui/photo-input.tsx
+// src/ui/forms/photo-input.tsx
 var PhotoInput = ({ label, value, onChange, camera }) => {
 	const problem = useSignal();
 	const shown = useSignal();
@@ -4626,31 +4626,6 @@ var PhotoInput = ({ label, value, onChange, camera }) => {
 		]
 	});
 };
-// src/customer/claims.ts
-var KINDS$2 = [
-	"missing",
-	"wrong",
-	"quality",
-	"allergy",
-	"late",
-	"never_came"
-];
-var LATE_MS = 12e5;
-var isAboutLines = (kind) => kind !== "late" && kind !== "never_came";
-var isLate = ({ promised, timeline }) => {
-	const came = timeline.findLast(({ what }) => what === "delivery.delivered");
-	return Date.parse(came?.occurred_at ?? came?.at ?? "") > Date.parse(promised.to) + LATE_MS;
-};
-var kindsFor = (order) => {
-	if (order.state !== "completed") return ["never_came"];
-	return KINDS$2.filter((kind) => kind !== "late" || isLate(order));
-};
-var askedFor = ({ receipt }, lines) => lines.reduce((sum, { line, quantity }) => {
-	const bought = receipt.lines[line];
-	if (!bought) return sum;
-	const paid = bought.total.amount - bought.discount.amount;
-	return sum + Math.round(paid * quantity / bought.quantity);
-}, 0);
 // src/customer/order/delay.tsx
 var moment = (at) => day(at) === day(Date.now()) ? time(at) : `${time(at)} (${day(at)})`;
 var FreeFrom = ({ at }) => a("p", { children: t$8("free_from", { time: moment(at) }) });
@@ -4759,7 +4734,7 @@ var Cancel = ({ order, status, onClose, onChange }) => {
 	});
 };
 // src/customer/order/claim-card.tsx
-var KINDS$1 = {
+var KINDS$2 = {
 	open: "warm",
 	contested: "warm",
 	settled: "good",
@@ -4786,7 +4761,7 @@ var ClaimCard = ({ claim, order }) => {
 					class: "grow",
 					children: t$6.find(`wrong_${kind}`) ?? kind
 				}), a(Badge, {
-					kind: KINDS$1[state] ?? "plain",
+					kind: KINDS$2[state] ?? "plain",
 					children: t$6.find(`claim_is_${state}`) ?? state
 				})]
 			}),
@@ -4810,13 +4785,38 @@ var ClaimCard = ({ claim, order }) => {
 		]
 	});
 };
-// src/core/way-to.ts
+// src/customer/order/claims.ts
+var KINDS$1 = [
+	"missing",
+	"wrong",
+	"quality",
+	"allergy",
+	"late",
+	"never_came"
+];
+var LATE_MS = 12e5;
+var isAboutLines = (kind) => kind !== "late" && kind !== "never_came";
+var isLate = ({ promised, timeline }) => {
+	const came = timeline.findLast(({ what }) => what === "delivery.delivered");
+	return Date.parse(came?.occurred_at ?? came?.at ?? "") > Date.parse(promised.to) + LATE_MS;
+};
+var kindsFor = (order) => {
+	if (order.state !== "completed") return ["never_came"];
+	return KINDS$1.filter((kind) => kind !== "late" || isLate(order));
+};
+var askedFor = ({ receipt }, lines) => lines.reduce((sum, { line, quantity }) => {
+	const bought = receipt.lines[line];
+	if (!bought) return sum;
+	const paid = bought.total.amount - bought.discount.amount;
+	return sum + Math.round(paid * quantity / bought.quantity);
+}, 0);
+// src/core/device/way-to.ts
 var wayTo = ({ point: { lat, lng }, label }, agent) => {
 	const place = `${lat},${lng}`;
 	if (/iPhone|iPad|Macintosh/.test(agent)) return `maps:?daddr=${place}`;
 	return `geo:${place}?q=${place}(${encodeURIComponent(label ?? "")})`;
 };
-// src/core/event-frames.ts
+// src/core/api/event-frames.ts
 var frameReader = () => {
 	let rest = "";
 	return (piece) => {
@@ -4844,7 +4844,7 @@ var frame = (text) => {
 	found.data = data.join("\n");
 	return found;
 };
-// src/core/follow.ts
+// src/core/api/follow.ts
 var SILENT_MS = 15e3;
 var PAUSE_FIRST_MS$1 = 250;
 var PAUSE_LONGEST_MS$1 = 5e3;
@@ -5281,66 +5281,9 @@ var Receipt = ({ lines }) => a("dl", {
 		})] }), a("dd", { children: a(Money, { of: amount }) })]
 	}, at))
 });
-// src/customer/rated.ts
-var NAME$1 = "rated";
-var MOST = 30;
-var known = y();
-var all = () => {
-	known.value ??= small.read(NAME$1) ?? [];
-	return known.value;
-};
-var isRated = (order_id) => all().includes(order_id);
-var rememberRated = (order_id) => {
-	known.value = [order_id, ...all().filter((one) => one !== order_id)].slice(0, MOST);
-	small.write(NAME$1, known.value);
-};
-// src/customer/receipt.ts
-var minus = ({ amount, currency }) => ({
-	amount: -amount,
-	currency
-});
-var feesOf = (bill, tip = 0) => {
-	const { currency } = bill.total;
-	const lines = [
-		[t$6("dishes"), bill.dishes],
-		[t$6("coupon"), minus(bill.discount)],
-		[t$6("delivery"), bill.delivery_fee],
-		[t$6("delivery_discount"), minus(bill.delivery_discount)],
-		[t$6("service_fee"), bill.service_fee],
-		[t$6("small_order_fee"), bill.small_order_fee],
-		[t$6("bag_fee"), bill.bag_fee],
-		[t$6("tax_added"), bill.tax_added],
-		[t$6("tip"), {
-			amount: bill.tip.amount + tip,
-			currency
-		}]
-	].filter(([, { amount }]) => amount !== 0).map(([text, amount]) => ({
-		text,
-		amount
-	}));
-	lines.push({
-		text: t$6("total"),
-		amount: {
-			amount: bill.total.amount + tip,
-			currency
-		},
-		total: true
-	});
-	return lines;
-};
-var belowDishes = (bill) => feesOf(bill).filter(({ text }) => text !== t$6("dishes"));
-var taxesOf = (bill) => bill.taxes.filter(({ tax }) => tax.amount !== 0).map(({ millionths, tax }) => ({
-	text: t$6("tax", { rate: taxRate(millionths) }),
-	amount: tax
-}));
-var costOf = (order) => {
-	if (!isOver(order) || order.state === "completed") return void 0;
-	const pays = order.bill?.customer_pays;
-	return !pays || pays.amount === 0 ? t$6("pays_nothing") : t$6("pays", { amount: money(pays) });
-};
 // src/core/texts/papers/index.ts
 var t$1 = speakLoaded("papers");
-// src/start/money/download.tsx
+// src/screens/money/download.tsx
 var Download = ({ name, read, ...look }) => {
 	const save = async () => {
 		try {
@@ -5359,7 +5302,7 @@ var Download = ({ name, read, ...look }) => {
 		onPress: save
 	});
 };
-// src/core/periods.ts
+// src/core/time/periods.ts
 var CALENDAR = {
 	long: { dateStyle: "long" },
 	weekday: {
@@ -5377,7 +5320,7 @@ var CALENDAR = {
 	}
 };
 var calendar = (from, style = "long", to = from) => times(`calendar ${style}`, CALENDAR[style], "UTC").formatRange(new Date(from), new Date(to));
-// src/start/money/papers.tsx
+// src/screens/money/papers.tsx
 var readPdf = (id) => () => call("GET /v1/papers/{id}/pdf", {
 	path: { id },
 	slow: true
@@ -5440,9 +5383,66 @@ var Papers = ({ order }) => {
 		children: t$1("get_receipt")
 	}), notes.length > 0 && a(PaperList, { of: notes })] });
 };
-// src/core/refunds.ts
+// src/customer/order/rated.ts
+var NAME$1 = "rated";
+var MOST = 30;
+var known = y();
+var all = () => {
+	known.value ??= small.read(NAME$1) ?? [];
+	return known.value;
+};
+var isRated = (order_id) => all().includes(order_id);
+var rememberRated = (order_id) => {
+	known.value = [order_id, ...all().filter((one) => one !== order_id)].slice(0, MOST);
+	small.write(NAME$1, known.value);
+};
+// src/customer/order/receipt.ts
+var minus = ({ amount, currency }) => ({
+	amount: -amount,
+	currency
+});
+var feesOf = (bill, tip = 0) => {
+	const { currency } = bill.total;
+	const lines = [
+		[t$6("dishes"), bill.dishes],
+		[t$6("coupon"), minus(bill.discount)],
+		[t$6("delivery"), bill.delivery_fee],
+		[t$6("delivery_discount"), minus(bill.delivery_discount)],
+		[t$6("service_fee"), bill.service_fee],
+		[t$6("small_order_fee"), bill.small_order_fee],
+		[t$6("bag_fee"), bill.bag_fee],
+		[t$6("tax_added"), bill.tax_added],
+		[t$6("tip"), {
+			amount: bill.tip.amount + tip,
+			currency
+		}]
+	].filter(([, { amount }]) => amount !== 0).map(([text, amount]) => ({
+		text,
+		amount
+	}));
+	lines.push({
+		text: t$6("total"),
+		amount: {
+			amount: bill.total.amount + tip,
+			currency
+		},
+		total: true
+	});
+	return lines;
+};
+var belowDishes = (bill) => feesOf(bill).filter(({ text }) => text !== t$6("dishes"));
+var taxesOf = (bill) => bill.taxes.filter(({ tax }) => tax.amount !== 0).map(({ millionths, tax }) => ({
+	text: t$6("tax", { rate: taxRate(millionths) }),
+	amount: tax
+}));
+var costOf = (order) => {
+	if (!isOver(order) || order.state === "completed") return void 0;
+	const pays = order.bill?.customer_pays;
+	return !pays || pays.amount === 0 ? t$6("pays_nothing") : t$6("pays", { amount: money(pays) });
+};
+// src/core/food/refunds.ts
 var refundsOfReceipt = ({ refunds = [], payments = [] }) => refunds.filter(({ state, payment_id: id }) => state !== "failed" && !payments.some((one) => one.tip_for && one.payment_id === id));
-// src/start/seller.tsx
+// src/screens/seller.tsx
 var details = ({ legal_name, brand, address, vat_id, legal, version }) => {
 	const lines = [
 		legal_name || brand,
@@ -5947,7 +5947,7 @@ var Refunds = ({ order: { refunds = [] } }) => a("ul", {
 		}), a(SupportContact, {})]
 	})]
 });
-// src/core/rescued.ts
+// src/core/food/rescued.ts
 var isRemade = ({ state, timeline }) => [
 	"accepted",
 	"preparing",
@@ -7068,22 +7068,6 @@ var Pin = ({ order: { door_pin: door, pickup_pin: counter } }) => {
 		]
 	});
 };
-// src/customer/tips.ts
-var STEP = 50;
-var SHARES = [
-	.05,
-	.1,
-	.15
-];
-var tipsFor = (dishes) => {
-	const step = STEP * 10 ** Math.max(0, String(dishes).length - 4);
-	const amounts = [];
-	for (const share of SHARES) {
-		const round = Math.round(dishes * share / step) * step;
-		amounts.push(Math.max(round, (amounts.at(-1) ?? 0) + step));
-	}
-	return amounts;
-};
 // src/customer/pay/entries.ts
 var entriesOf = (id) => {
 	const kept = checkoutOf(id);
@@ -7138,6 +7122,22 @@ var Part = ({ title, tools, problem, answers, children }) => {
 			children
 		]
 	});
+};
+// src/customer/pay/tips.ts
+var STEP = 50;
+var SHARES = [
+	.05,
+	.1,
+	.15
+];
+var tipsFor = (dishes) => {
+	const step = STEP * 10 ** Math.max(0, String(dishes).length - 4);
+	const amounts = [];
+	for (const share of SHARES) {
+		const round = Math.round(dishes * share / step) * step;
+		amounts.push(Math.max(round, (amounts.at(-1) ?? 0) + step));
+	}
+	return amounts;
 };
 // src/customer/pay/extras.tsx
 var CouponPart = ({ id, quote, answer, problem }) => {
@@ -7469,7 +7469,7 @@ var Thumbs = ({ order, dishes }) => a("ul", {
 		}, `${id}${at}`);
 	})
 });
-// src/customer/answers.ts
+// src/customer/pay/answers.ts
 var texts = (value) => Array.isArray(value) ? value.filter((one) => typeof one === "string") : [];
 var text = (value) => typeof value === "string" ? value : void 0;
 var soldOut = (basket, dishes, options) => {
@@ -7580,7 +7580,7 @@ var BY_CODE = {
 	field_invalid: (problem) => ofField(problem)
 };
 var answerTo = (problem, basket) => BY_CODE[problem.code]?.(problem, basket) ?? { about: "nothing" };
-// src/customer/attempt.ts
+// src/customer/pay/attempt.ts
 var NAME = "attempt";
 var PAUSE_FIRST_MS = 1e3;
 var PAUSE_LONGEST_MS = 8e3;

@@ -1,5 +1,5 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["customer-later.css"])))=>i.map(i=>d[i]);
-// src/core/device.ts
+// src/core/device/device.ts
 var COMMON = [
 	"cities",
 	"first-city",
@@ -1166,7 +1166,27 @@ function F() {
 function M() {
 	if (1 === g.push(this)) (n$1.requestAnimationFrame || A)(F);
 }
-// src/core/clock.ts
+// src/core/cities.ts
+var cities = y$1([]);
+var openCity = y$1();
+var hasCities = () => cities.value.length > 1;
+var findCity = (name) => cities.value.find(({ slug, number }) => slug === name || `${number}` === `${name}`);
+var cityName = (number) => findCity(number)?.name ?? `#${number}`;
+var otherCity = (number) => number === openCity.peek()?.number ? void 0 : number;
+var BASE_32 = "0123456789abcdefghjkmnpqrstvwxyz";
+var cityOfId = (text = "") => {
+	const letters = /\b[a-z]{3}_([0-7]\w{3})\w{22}\b/.exec(text.toLowerCase())?.[1];
+	if (!letters) return void 0;
+	return [...letters].reduce((sum, letter) => sum * 32 + BASE_32.indexOf(letter), 0) >> 2;
+};
+var linkedCity = (address) => {
+	const [path, query] = address.split(/[?#]/);
+	return cityOfId(path) ?? new URLSearchParams(query).get("city")?.toLowerCase();
+};
+var inCity = (address) => hasCities() && openCity.value && linkedCity(address) === void 0 ? `${address}${address.includes("?") ? "&" : "?"}city=${openCity.value.slug}` : address;
+var startIn = (slug = "") => `/${location.pathname.split("/")[1]}/?city=${slug}`;
+var leavesCity = (address) => hasCities() && findCity(linkedCity(inCity(address)))?.number !== (openCity.value?.number ?? -1);
+// src/core/time/clock.ts
 var difference = 0;
 var range = {
 	from: Number.NEGATIVE_INFINITY,
@@ -1187,7 +1207,7 @@ var learnTime = (date, asked, came) => {
 	range = both.from <= both.to ? both : told;
 	if (difference < range.from || difference > range.to) difference = (range.from + range.to) / 2;
 };
-// src/core/ask-in-turn.ts
+// src/core/api/ask-in-turn.ts
 var askInTurn = (all, how) => {
 	const answers = [];
 	const stop = new AbortController();
@@ -1214,7 +1234,7 @@ var askInTurn = (all, how) => {
 		askNext();
 	}).finally(() => stop.abort());
 };
-// src/core/call-error.ts
+// src/core/api/call-error.ts
 var CallError = class extends Error {
 	name = "CallError";
 	failure;
@@ -1230,27 +1250,7 @@ var CallError = class extends Error {
 	}
 };
 var isRefused = (error, ...codes) => error instanceof CallError && error.failure.kind === "refused" && (codes.length === 0 || codes.includes(error.failure.problem.code));
-// src/core/cities.ts
-var cities = y$1([]);
-var openCity = y$1();
-var hasCities = () => cities.value.length > 1;
-var findCity = (name) => cities.value.find(({ slug, number }) => slug === name || `${number}` === `${name}`);
-var cityName = (number) => findCity(number)?.name ?? `#${number}`;
-var otherCity = (number) => number === openCity.peek()?.number ? void 0 : number;
-var BASE_32 = "0123456789abcdefghjkmnpqrstvwxyz";
-var cityOfId = (text = "") => {
-	const letters = /\b[a-z]{3}_([0-7]\w{3})\w{22}\b/.exec(text.toLowerCase())?.[1];
-	if (!letters) return void 0;
-	return [...letters].reduce((sum, letter) => sum * 32 + BASE_32.indexOf(letter), 0) >> 2;
-};
-var linkedCity = (address) => {
-	const [path, query] = address.split(/[?#]/);
-	return cityOfId(path) ?? new URLSearchParams(query).get("city")?.toLowerCase();
-};
-var inCity = (address) => hasCities() && openCity.value && linkedCity(address) === void 0 ? `${address}${address.includes("?") ? "&" : "?"}city=${openCity.value.slug}` : address;
-var startIn = (slug = "") => `/${location.pathname.split("/")[1]}/?city=${slug}`;
-var leavesCity = (address) => hasCities() && findCity(linkedCity(inCity(address)))?.number !== (openCity.value?.number ?? -1);
-// src/core/connection.ts
+// src/core/api/connection.ts
 var QUIET_MS = 3e3;
 var state = y$1("on");
 var waiting$1;
@@ -1276,7 +1276,7 @@ if (typeof window !== "undefined") {
 		if (state.value === "off") state.value = "searching";
 	});
 }
-// src/core/patience.ts
+// src/core/api/patience.ts
 var PATIENCE = {
 	call_ms: 2e4,
 	node_ms: 12e3,
@@ -1316,7 +1316,7 @@ var findLanguage = (ofCity) => {
 	const first = (typeof navigator === "undefined" ? [] : navigator.languages ?? []).map(known$1).find((one) => one !== void 0);
 	speak(known$1(small.read("language")) ?? first ?? known$1(ofCity) ?? "en");
 };
-// src/core/requests.ts
+// src/core/api/requests.ts
 var pathOf = (route, path = {}, query = {}) => {
 	const filled = route.slice(route.indexOf(" ") + 1).replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(String(path[name])));
 	const given = Object.entries(query).filter(([, value]) => value !== void 0 && value !== null);
@@ -1351,7 +1351,7 @@ var sentOf = (route, asked = {}, after = 0) => {
 	};
 };
 var drawKey = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
-// src/core/nodes.ts
+// src/core/api/nodes.ts
 var NOT_DONE = [
 	"no_leader",
 	"behind",
@@ -1607,43 +1607,7 @@ var pauseFor = (ms, signal) => new Promise((resolve, reject) => {
 	}, ms * (.5 + Math.random() / 2));
 	signal?.addEventListener("abort", end, { once: true });
 });
-// src/core/codes.ts
-var NAME$3 = "code";
-var KEEP_MS$2 = 9e5;
-var awaited = y$1();
-var awaitedCode = awaited;
-var recallCode = () => {
-	const kept = small.read(NAME$3);
-	if (kept && kept.sent_at > now() - KEEP_MS$2) awaited.value = kept;
-	else forgetCode();
-	return awaited.peek() !== void 0;
-};
-var forgetCode = () => {
-	awaited.value = void 0;
-	small.forget(NAME$3);
-};
-var sendCode = async (typed, purpose) => {
-	let login = typed.trim();
-	if (purpose === "reset") await call("POST /v1/otp", {
-		body: {
-			login,
-			purpose
-		},
-		anonymous: true
-	});
-	else ({login} = await call("POST /v1/login/otp", {
-		body: { login },
-		anonymous: true
-	}));
-	awaited.value = {
-		contact: login,
-		purpose,
-		sent_at: now()
-	};
-	small.write(NAME$3, awaited.value);
-};
-var digitsOf = (typed) => typed.normalize("NFKC").replace(/[\s\p{Pd}\p{Cf}]/gu, "").match(/\d+/g)?.find((digits) => digits.length === 6);
-// src/core/until-answered.ts
+// src/core/api/until-answered.ts
 var FIRST_MS = 2e3;
 var LONGEST_MS = 15e3;
 var untilAnswered = async (ask, signal) => {
@@ -1656,8 +1620,8 @@ var untilAnswered = async (ask, signal) => {
 		await pauseFor(pause, signal);
 	}
 };
-// src/core/store.ts
-var KEEP_MS$1 = 12096e5;
+// src/core/api/store.ts
+var KEEP_MS$2 = 12096e5;
 var RECALL_MS = 50;
 var Content = class {
 	#name;
@@ -1762,10 +1726,46 @@ var forgetContent = async () => {
 var revision = y$1(0);
 var contentRevision = revision;
 var forgetOldContent = async () => {
-	const old = (await large.all("content", "").catch(() => [])).filter(({ at }) => at < now() - KEEP_MS$1);
+	const old = (await large.all("content", "").catch(() => [])).filter(({ at }) => at < now() - KEEP_MS$2);
 	await Promise.all(old.map(({ name }) => large.forget("content", name))).catch(() => void 0);
 };
-// src/core/tokens.ts
+// src/core/login/codes.ts
+var NAME$3 = "code";
+var KEEP_MS$1 = 9e5;
+var awaited = y$1();
+var awaitedCode = awaited;
+var recallCode = () => {
+	const kept = small.read(NAME$3);
+	if (kept && kept.sent_at > now() - KEEP_MS$1) awaited.value = kept;
+	else forgetCode();
+	return awaited.peek() !== void 0;
+};
+var forgetCode = () => {
+	awaited.value = void 0;
+	small.forget(NAME$3);
+};
+var sendCode = async (typed, purpose) => {
+	let login = typed.trim();
+	if (purpose === "reset") await call("POST /v1/otp", {
+		body: {
+			login,
+			purpose
+		},
+		anonymous: true
+	});
+	else ({login} = await call("POST /v1/login/otp", {
+		body: { login },
+		anonymous: true
+	}));
+	awaited.value = {
+		contact: login,
+		purpose,
+		sent_at: now()
+	};
+	small.write(NAME$3, awaited.value);
+};
+var digitsOf = (typed) => typed.normalize("NFKC").replace(/[\s\p{Pd}\p{Cf}]/gu, "").match(/\d+/g)?.find((digits) => digits.length === 6);
+// src/core/login/tokens.ts
 var SOON_MS = 3e4;
 var REFRESH_MS = 27e3;
 var OTHER_CITY_MS = 4e3;
@@ -1827,7 +1827,7 @@ var alone = (name, act) => {
 	turns.set(name, result);
 	return result;
 };
-// src/core/session.ts
+// src/core/login/session.ts
 var person = y$1();
 var asked = y$1();
 var personal = ["me", "last"];
@@ -2187,7 +2187,7 @@ var paletteOf = (brand) => {
 		"--act-soft": soft
 	};
 };
-// src/start/brand.ts
+// src/screens/brand.ts
 var coloured = [];
 var link = (rel) => document.querySelector(`link[rel=${rel}]`);
 var applyBrand = ({ company, slug }) => {
@@ -2205,7 +2205,7 @@ var applyBrand = ({ company, slug }) => {
 	const manifest = link("manifest");
 	manifest?.setAttribute("href", `${manifest.getAttribute("href")?.split("?")[0]}?city=${slug}`);
 };
-// src/start/city.ts
+// src/screens/city.ts
 var known = new Content("city");
 var city = () => known;
 var read$2 = () => answer("GET /v1/city");
@@ -2319,7 +2319,7 @@ var Icon = ({ name, filled }) => a("svg", {
 	"aria-hidden": "true",
 	children: a("path", { d: LINES[name] })
 });
-// src/ui/invalid.ts
+// src/ui/forms/invalid.ts
 var showInvalidField = (button) => {
 	const field = (button.closest("form, dialog") ?? document).querySelector("[data-invalid]:enabled, [type=date]:invalid");
 	if (!field) return false;
@@ -2329,7 +2329,7 @@ var showInvalidField = (button) => {
 	if (field.type === "date") field.reportValidity();
 	return true;
 };
-// src/ui/button.tsx
+// src/ui/forms/button.tsx
 var classOf = ({ kind = "plain", large, wide, icon, children }) => [
 	"button",
 	kind,
@@ -2389,42 +2389,6 @@ var ButtonLink = (props) => a("a", {
 	"aria-label": props.label,
 	children: [props.icon && a(Icon, { name: props.icon }), props.children]
 });
-// src/ui/row.tsx
-var Rows = ({ children, apart }) => a("ul", {
-	class: apart ? "rows apart" : "rows card",
-	children
-});
-var Row = ({ title, detail, picture, end, href, onPress, pale }) => {
-	const inside = a($, { children: [
-		picture,
-		a("span", {
-			class: "grow",
-			children: [a("span", {
-				class: "title",
-				children: title
-			}), detail && a("span", {
-				class: "soft detail",
-				children: detail
-			})]
-		}),
-		end,
-		(href ?? onPress) && !end ? a(Icon, { name: "next" }) : null
-	] });
-	const look = pale ? "row pale" : "row";
-	return a("li", { children: href !== void 0 ? a("a", {
-		class: look,
-		href,
-		children: inside
-	}) : onPress ? a("button", {
-		type: "button",
-		class: look,
-		onClick: onPress,
-		children: inside
-	}) : a("div", {
-		class: look,
-		children: inside
-	}) });
-};
 // src/ui/badge.tsx
 var Badge = ({ kind = "plain", icon, children }) => a("span", {
 	class: `badge ${kind}`,
@@ -2434,7 +2398,7 @@ var Count = ({ value }) => a("span", {
 	class: "count number",
 	children: count$1(value)
 });
-// src/ui/connection-bar.tsx
+// src/ui/layout/connection-bar.tsx
 var ConnectionBar = ({ state, detail }) => a("div", {
 	class: "connection",
 	role: "status",
@@ -2450,7 +2414,7 @@ var ConnectionBar = ({ state, detail }) => a("div", {
 		]
 	})
 });
-// src/ui/toast.tsx
+// src/ui/layout/toast.tsx
 var SHOWN_MS$1 = 5e3;
 var WITH_ACTION_MS = 1e4;
 var SIGNS = {
@@ -2512,7 +2476,7 @@ var Toasts = () => {
 		children: heard.value
 	})] });
 };
-// src/ui/shell.tsx
+// src/ui/layout/shell.tsx
 var Shell = (props) => {
 	const { title, app, ways = [], menu = "foot", head, tools, back, full } = props;
 	const heading = _$1(null);
@@ -2581,6 +2545,42 @@ var Shell = (props) => {
 		]
 	});
 };
+// src/ui/row.tsx
+var Rows = ({ children, apart }) => a("ul", {
+	class: apart ? "rows apart" : "rows card",
+	children
+});
+var Row = ({ title, detail, picture, end, href, onPress, pale }) => {
+	const inside = a($, { children: [
+		picture,
+		a("span", {
+			class: "grow",
+			children: [a("span", {
+				class: "title",
+				children: title
+			}), detail && a("span", {
+				class: "soft detail",
+				children: detail
+			})]
+		}),
+		end,
+		(href ?? onPress) && !end ? a(Icon, { name: "next" }) : null
+	] });
+	const look = pale ? "row pale" : "row";
+	return a("li", { children: href !== void 0 ? a("a", {
+		class: look,
+		href,
+		children: inside
+	}) : onPress ? a("button", {
+		type: "button",
+		class: look,
+		onClick: onPress,
+		children: inside
+	}) : a("div", {
+		class: look,
+		children: inside
+	}) });
+};
 // src/core/history.ts
 var entry = () => history.state ?? {};
 var dialogs = [];
@@ -2644,7 +2644,7 @@ var goBack = () => {
 	if (steps) history.go(half === "second" ? -2 : -1);
 	return Boolean(steps);
 };
-// src/start/find-city.ts
+// src/screens/find-city.ts
 var START_POSITION_MS = 2e3;
 var POSITION_MS = 15e3;
 var positionOfDevice = () => new Promise((resolve, reject) => {
@@ -2705,7 +2705,7 @@ var enterCity = async () => {
 	fresh.then(update);
 	return true;
 };
-// src/start/city-list.tsx
+// src/screens/city-list.tsx
 var addressIn = ({ slug }) => linkedCity(location.href) === void 0 ? `${location.pathname}${location.search ? `${location.search}&` : "?"}city=${slug}` : startIn(slug);
 var CityList = () => {
 	const isLost = useSignal(false);
@@ -2759,7 +2759,7 @@ var CitySwitch = ({ href = startIn() }) => {
 		})
 	}) : null;
 };
-// src/start/version.ts
+// src/screens/version.ts
 var LOOK_MS$1 = 36e5;
 var SETTLE_MS = 3e5;
 var waiting = y$1();
@@ -2794,7 +2794,7 @@ var registerWorker = (path, scope = path) => {
 	policy ??= trustedTypes?.createPolicy("fd", { createScriptURL }) ?? { createScriptURL };
 	return navigator.serviceWorker.register(policy.createScriptURL(`${path}sw.js`), { scope });
 };
-// src/start/start.tsx
+// src/screens/start.tsx
 var LOOK_MS = 5e3;
 var isRecent = () => "any" in AbortSignal && "popover" in document.body && CSS.supports("color:light-dark(red,red)");
 var startApp = async ({ name, path, touch, page: Page, onStart }) => {
@@ -3107,7 +3107,7 @@ var FromLater = ({ children }) => {
 		action: again
 	});
 };
-// src/core/support.ts
+// src/core/api/support.ts
 var CODES = [
 	"banned",
 	"order_declined",
@@ -3120,14 +3120,14 @@ var noteForSupport = (problem) => {
 	noted.add(problem);
 	needsSupport.value = true;
 };
-// src/ui/sheet-end.ts
+// src/ui/layout/sheet-end.ts
 var SheetEnd = Q(null);
 // src/core/phone.ts
 var NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
 var spacedPhone = (text) => text.replace(NUMBER, (_, country, rest) => `+${country} ${rest.replace(/\d{3}(?=\d\d)/g, "$& ")}`);
 // src/core/texts/company/index.ts
 var t$1 = speakLoaded("company");
-// src/start/company.tsx
+// src/screens/company.tsx
 var company = () => city().value?.company;
 var hasSupport = () => Boolean(company()?.support_phone || company()?.support_email);
 var Brand = () => {
@@ -3205,7 +3205,7 @@ var LegalConsent = () => {
 		children: pages.map((page) => [t$1.parts(`consent_${page}`, { link: a(LegalLink, { page }) }), " "])
 	});
 };
-// src/start/frame.tsx
+// src/screens/frame.tsx
 var branded = (app) => {
 	const { name, company } = city().value ?? {};
 	if (!company?.brand || app === company.brand) return app;
@@ -3242,7 +3242,7 @@ var like = async (restaurant_id, on) => {
 	else await call("DELETE /v1/me/favourites/restaurants/{id}", { path });
 	await loadFavourites();
 };
-// src/ui/in-view.ts
+// src/ui/pictures/in-view.ts
 var isPageUsed = y$1(false);
 for (const type of [
 	"scroll",
@@ -3275,7 +3275,7 @@ var useInView = () => {
 		isWanted
 	};
 };
-// src/ui/scenes.ts
+// src/ui/pictures/scenes.ts
 var TABLES = `vegan vegetarian organic: vegetables salad mezze: soup fruit juice bread
 salad healthy: salad poke: juice fruit soup
 portuguese madeiran azorean: sardines cod caldo chicken francesinha: nata olives bread croquettes
@@ -3372,7 +3372,7 @@ var sceneOf = (cuisines, seed) => {
 		seed
 	};
 };
-// src/ui/picture.tsx
+// src/ui/pictures/picture.tsx
 var DRAWINGS = "/assets/HASH/drawn-";
 var [TINTS, CLOTHS, LAYOUTS] = [
 	8,
@@ -3430,7 +3430,70 @@ var Drawing = ({ drawing, size }) => {
 var hide = ({ currentTarget }) => {
 	currentTarget.hidden = true;
 };
-// src/customer/order-state.ts
+// src/customer/wish.ts
+var NAME = "wish";
+var DOORS = "doors";
+var MOST_DOORS = 5;
+var kept = y$1({ fulfilment: "delivery" });
+var doors = y$1([]);
+var recallWish = () => {
+	read();
+	window.addEventListener("storage", ({ key }) => {
+		if (key === keptAs(NAME) || key === keptAs(DOORS)) read();
+	});
+};
+var read = () => {
+	kept.value = small.read(NAME) ?? { fulfilment: "delivery" };
+	doors.value = small.read(DOORS) ?? [];
+};
+var wish = () => {
+	const { at, ...rest } = kept.value;
+	return at && Date.parse(at) > now() ? {
+		...rest,
+		at
+	} : rest;
+};
+var missedTime = () => wish().at ? void 0 : kept.value.at;
+var wantedAt = () => {
+	const { at } = wish();
+	return at ? Date.parse(at) : now();
+};
+var wishFor = (change) => {
+	kept.value = {
+		...kept.value,
+		...change
+	};
+	small.write(NAME, kept.value);
+	if (change.door) remember(change.door);
+};
+var recentDoors = () => doors.value;
+onForget(() => {
+	doors.value = [];
+	wishFor({
+		door: void 0,
+		at: void 0,
+		fulfilment: "delivery"
+	});
+}, NAME, DOORS);
+var remember = (door) => {
+	doors.value = [door, ...doors.value.filter(({ street }) => street !== door.street)].slice(0, MOST_DOORS);
+	small.write(DOORS, doors.value);
+};
+var doorLines = ({ street, unit }) => [street, unit?.trim()].filter(Boolean).join(", ");
+var addressOf = (door) => ({
+	lines: doorLines(door),
+	point: door.point,
+	door_note: door.note?.trim() || void 0
+});
+var doorOf = (saved) => ({
+	street: saved.lines,
+	point: saved.point,
+	note: saved.door_note ?? void 0,
+	label: saved.label ?? void 0,
+	address_id: saved.address_id
+});
+var whenOf = ({ at }) => at ? { slot: at } : "asap";
+// src/customer/order/order-state.ts
 var STEPS = [
 	"taken",
 	"cooking",
@@ -3520,70 +3583,7 @@ var openUntil = (order) => {
 	};
 };
 var hasFailed = (happening) => happening === "stuck" || happening === "coming_back";
-// src/customer/wish.ts
-var NAME = "wish";
-var DOORS = "doors";
-var MOST_DOORS = 5;
-var kept = y$1({ fulfilment: "delivery" });
-var doors = y$1([]);
-var recallWish = () => {
-	read();
-	window.addEventListener("storage", ({ key }) => {
-		if (key === keptAs(NAME) || key === keptAs(DOORS)) read();
-	});
-};
-var read = () => {
-	kept.value = small.read(NAME) ?? { fulfilment: "delivery" };
-	doors.value = small.read(DOORS) ?? [];
-};
-var wish = () => {
-	const { at, ...rest } = kept.value;
-	return at && Date.parse(at) > now() ? {
-		...rest,
-		at
-	} : rest;
-};
-var missedTime = () => wish().at ? void 0 : kept.value.at;
-var wantedAt = () => {
-	const { at } = wish();
-	return at ? Date.parse(at) : now();
-};
-var wishFor = (change) => {
-	kept.value = {
-		...kept.value,
-		...change
-	};
-	small.write(NAME, kept.value);
-	if (change.door) remember(change.door);
-};
-var recentDoors = () => doors.value;
-onForget(() => {
-	doors.value = [];
-	wishFor({
-		door: void 0,
-		at: void 0,
-		fulfilment: "delivery"
-	});
-}, NAME, DOORS);
-var remember = (door) => {
-	doors.value = [door, ...doors.value.filter(({ street }) => street !== door.street)].slice(0, MOST_DOORS);
-	small.write(DOORS, doors.value);
-};
-var doorLines = ({ street, unit }) => [street, unit?.trim()].filter(Boolean).join(", ");
-var addressOf = (door) => ({
-	lines: doorLines(door),
-	point: door.point,
-	door_note: door.note?.trim() || void 0
-});
-var doorOf = (saved) => ({
-	street: saved.lines,
-	point: saved.point,
-	note: saved.door_note ?? void 0,
-	label: saved.label ?? void 0,
-	address_id: saved.address_id
-});
-var whenOf = ({ at }) => at ? { slot: at } : "asap";
-// src/customer/orders.ts
+// src/customer/order/orders.ts
 var LIMIT$3 = 20;
 var ownOrders = () => contentOf("orders");
 var loadOrders = async () => {
@@ -3678,7 +3678,7 @@ var ForYou = ({ point }) => {
 };
 // src/core/texts/problems/index.ts
 var problem = speakLoaded("problems");
-// src/core/problems.ts
+// src/core/api/problems.ts
 var SAME = {
 	refresh_reused: "token_expired",
 	session_unknown: "token_expired",
@@ -3787,7 +3787,7 @@ var Loaded = ({ value, at, problem, onRetry, waiting, children }) => {
 		}), retry]
 	}), children(value)] });
 };
-// src/start/shown.tsx
+// src/screens/shown.tsx
 var Shown = ({ name, read, waiting, children }) => {
 	const content = useContent(name, read);
 	const { value, at, error } = content;
@@ -3800,7 +3800,7 @@ var Shown = ({ name, read, waiting, children }) => {
 		children
 	});
 };
-// src/customer/arrival.ts
+// src/customer/order/arrival.ts
 var WINDOW_MIN = 10;
 var STEP_MIN = 5;
 var SOON_MIN = 90;
@@ -3862,7 +3862,7 @@ var queryAt = (point) => {
 };
 // src/core/texts/cuisines/index.ts
 var t = speakLoaded("cuisines");
-// src/core/cuisines.ts
+// src/core/food/cuisines.ts
 var MAIN_KEYS = new Map(`african west_african nigerian senegalese ghanaian south_african
 american diner southern soul_food cajun californian
 arab arabic yemeni iraqi
@@ -3932,7 +3932,7 @@ var cuisineKey = (cuisine) => {
 };
 var cuisineName = (cuisine) => t.find(cuisineKey(cuisine)) ?? spaced(cuisine).replace(/^./u, (first) => first.toUpperCase());
 var cuisineNames = (cuisines) => [...new Set(cuisines.map(cuisineName))].filter(Boolean).join(" · ");
-// src/ui/stars.tsx
+// src/ui/forms/stars.tsx
 var Rating = ({ value, people }) => a("span", {
 	class: "rating number",
 	children: [a("span", {
@@ -4247,7 +4247,7 @@ var Doors = ({ onChoose, takesOnly }) => {
 		onPress: () => onChoose(door)
 	}, `${door.address_id}${door.street}`)) });
 };
-// src/ui/choice.tsx
+// src/ui/forms/choice.tsx
 var OneOf = (props) => a(Options, {
 	...props,
 	type: "radio",
@@ -4404,7 +4404,7 @@ var Filters = ({ point, words }) => {
 		}) })
 	] });
 };
-// src/ui/field.tsx
+// src/ui/forms/field.tsx
 var Field = (field) => {
 	const id = j$1();
 	const { label, value, hint, invalid, icon, lines, bare, optional } = field;
@@ -4957,7 +4957,7 @@ var headOf = (place) => {
 		};
 	}
 };
-// src/start/lost.tsx
+// src/screens/lost.tsx
 var Lost = ({ start }) => a(Empty, {
 	icon: "map",
 	title: shared("page_unknown"),

@@ -1,7 +1,7 @@
 import { $, A, AccountForm, AnyOf, Badge, Button, ButtonLink, CallError, Cards, Choose as Choose$1, CitySwitch, Decide as Decide$2, Deed, Empty, Facts, Field, Icon, LANGUAGES, Later, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, OrdersOf, PERIODS as PERIODS$1, Parts, PersonContact, PushCard, Reason as Reason$1, Receipt, Row, Rows, SIGNS, Sheet, ShowContact, Shown, Skeleton, Submit, Switch, Table, Tabled, Until as Until$1, _, a, account, addressOf, ago, answer, askForCode, beginningOf, calendar, call, callIn, changePassword, checklist, chooseLanguage, cities, city, cityName, closeOver, contentOf as contentOf$2, count, countOwed, countdown, courierName, couriers, date, day, dayOf, daysBefore, daysOf, distance, drawKey, endOf, explain, faultOfDay, guest, hasCities, healthOf, inCity, inCurrency, instantsOf, isDay, isHomeSilent, isIn, isLoggedIn, isLoginRefused, isOptional, isRefused, j as j$1, j$1 as j, knownRestaurants, language, lastDayOf, learnHome, lengthOf, like, list, load as load$1, localOf, logInAgain, logOut, may, mayJudge, metresBetween, minutes, momentOf, money, nameOf as nameOf$5, now, numberIn, openOver, openingPage, otherCity, owedCount, pageOf as pageOf$1, pages, percent, placeOf, plusDays, problem, readApplications, readChecklist, readCouriers, readMe, readOwed, readUser, restaurant, restaurants, said, say as say$1, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t as t$20, t$1 as t$18, t$2 as t$19, taxRate, time, timeZone, toast, today, typedOf, unitOf, untilAnswered, useChannels, useComputed, useContent, useNow, usePeople, useRestaurants, useRows, useSignal, useText, useTold, user, userHasPassword, whyNoCode, y as y$1, y$1 as y } from "./desk.js";
 // src/core/texts/account/index.ts
 var t$17 = speakLoaded("account");
-// src/start/account.tsx
+// src/screens/account.tsx
 var AccountSettings = ({ onLogOut = () => logOut(), children }) => a("div", {
 	class: "stack",
 	children: [
@@ -186,7 +186,7 @@ var copyFrom = async (element) => {
 		return document.execCommand("copy");
 	}
 };
-// src/start/integrations/action.tsx
+// src/screens/integrations/action.tsx
 var textOf = (error) => {
 	const { text, fields } = explain(error);
 	return t$15.find(`wrong_${Object.keys(fields)[0]?.split("/")[1]}`) ?? text;
@@ -266,7 +266,7 @@ var Secret = ({ text }) => {
 		})
 	] });
 };
-// src/start/integrations/keys.tsx
+// src/screens/integrations/keys.tsx
 var SCOPES = [
 	"orders",
 	"menu",
@@ -387,7 +387,7 @@ var NewKey = ({ restaurant_id, old, ...dialog }) => {
 		]
 	});
 };
-// src/start/integrations/attempts.tsx
+// src/screens/integrations/attempts.tsx
 var resultOf = ({ taken, status, problem }) => {
 	if (taken) return t$15("taken");
 	if (status) return t$15("refused", { status });
@@ -434,7 +434,7 @@ var Attempts = ({ id, show }) => {
 		})
 	});
 };
-// src/start/integrations/webhooks.tsx
+// src/screens/integrations/webhooks.tsx
 var Webhooks = (owned) => {
 	const { restaurant_id, show } = owned;
 	const name = `webhooks/${restaurant_id ?? "city"}`;
@@ -584,7 +584,7 @@ var Form$2 = ({ restaurant_id, old, ...dialog }) => {
 		})]
 	});
 };
-// src/start/integrations/page.tsx
+// src/screens/integrations/page.tsx
 var Integrations = ({ restaurantId }) => {
 	const sheet = useSignal(null);
 	const show = (next) => {
@@ -1507,7 +1507,7 @@ var DraftField = ({ draft, at, most = 300, ...field }) => {
 		onInput: clear
 	});
 };
-// src/ui/smaller-photo.ts
+// src/ui/forms/smaller-photo.ts
 var LONGEST_SIDE = 1600;
 var QUALITY = .82;
 var smallerPhoto = async (file) => {
@@ -1527,7 +1527,7 @@ var smallerPhoto = async (file) => {
 		canvas.toBlob((photo) => resolve(photo ?? void 0), "image/jpeg", QUALITY);
 	});
 };
-// src/ui/photo-input.tsx
+// src/ui/forms/photo-input.tsx
 var PhotoInput = ({ label, value, onChange, camera }) => {
 	const problem = useSignal();
 	const shown = useSignal();
@@ -2825,7 +2825,7 @@ var DispatchPage = () => a(Terms, {
 		}, vehicle))
 	] })
 });
-// src/core/week.ts
+// src/core/time/week.ts
 var DAYS = [
 	"monday",
 	"tuesday",
@@ -3896,7 +3896,9 @@ var CityPage = ({ part = "zones" }) => {
 };
 // src/core/texts/desk-hours/index.ts
 var t$9 = speakLoaded("desk-hours");
-// src/core/shifts.ts
+// src/core/texts/shifts/index.ts
+var t$8 = speakLoaded("shifts");
+// src/core/time/shifts.ts
 var MINUTE_MS = 6e4;
 var HOUR_MS = 60 * MINUTE_MS;
 var DAY_MS = 24 * HOUR_MS;
@@ -3911,9 +3913,7 @@ var nextFullHour = (at, zone) => {
 	const minute = Number(localOf(iso(at), zone)[1].slice(3));
 	return at - at % MINUTE_MS + (60 - minute) * MINUTE_MS;
 };
-// src/core/texts/shifts/index.ts
-var t$8 = speakLoaded("shifts");
-// src/start/shift-times.tsx
+// src/screens/shift-times.tsx
 var USUAL_MS = 4 * HOUR_MS;
 var AHEAD_MS = 14 * DAY_MS;
 var JUST_PASSED_MS = 10 * MINUTE_MS;
@@ -4576,7 +4576,7 @@ var ibanFault = (text) => {
 };
 // src/core/texts/payouts/index.ts
 var t$5 = speakLoaded("payouts");
-// src/start/money/bank-account.tsx
+// src/screens/money/bank-account.tsx
 var HOLDER_LETTERS = 70;
 var withFreshLogin = async (send) => {
 	const before = account.peek();
@@ -4710,7 +4710,7 @@ var BankCard = ({ of, title = t$5("account"), save, children }) => {
 		]
 	});
 };
-// src/core/save.ts
+// src/core/device/save.ts
 var KEEP_MS = 6e4;
 var BYTE_ORDER_MARK = "﻿";
 var saveFile = (name, content) => {
@@ -4722,7 +4722,7 @@ var saveFile = (name, content) => {
 	link.click();
 	setTimeout(URL.revokeObjectURL, KEEP_MS, link.href);
 };
-// src/start/money/download.tsx
+// src/screens/money/download.tsx
 var Download = ({ name, read, ...look }) => {
 	const save = async () => {
 		try {
@@ -4741,7 +4741,7 @@ var Download = ({ name, read, ...look }) => {
 		onPress: save
 	});
 };
-// src/start/money/papers.tsx
+// src/screens/money/papers.tsx
 var readPdf = (id) => () => call("GET /v1/papers/{id}/pdf", {
 	path: { id },
 	slow: true
@@ -4786,7 +4786,7 @@ var PaperList = ({ of, partyOf = ({ issuer }) => issuer }) => a("ul", {
 		})]
 	}, paper.paper_id))
 });
-// src/start/money/parts.ts
+// src/screens/money/parts.ts
 var negative = ({ amount, currency }) => ({
 	amount: 0 - amount,
 	currency
@@ -4798,7 +4798,7 @@ var lineOf = ({ kind, amount }) => ({
 var linesOf = (parts) => parts.toSorted(({ amount: { amount: a } }, { amount: { amount: b } }) => a < 0 && b < 0 ? a - b : b - a).map(lineOf);
 // src/core/texts/paged/index.ts
 var t$4 = speakLoaded("paged");
-// src/start/paged.tsx
+// src/screens/paged.tsx
 var EMPTY_PAGES = 20;
 var Paged = ({ name, read, children }) => {
 	const more = useSignal([]);
@@ -4833,7 +4833,7 @@ var Paged = ({ name, read, children }) => {
 		}
 	}, name);
 };
-// src/start/money/payouts.tsx
+// src/screens/money/payouts.tsx
 var wayOf = (way) => t$5.find(`way_${way ?? "by_hand"}`) ?? `${way}`;
 var PayoutState = ({ of }) => {
 	const state = of.state ?? "paid";
@@ -5325,7 +5325,7 @@ var OrderPapers = ({ order }) => {
 var t$3 = speakLoaded("reports");
 // src/core/texts/periods/index.ts
 var t$2 = speakLoaded("periods");
-// src/ui/select.tsx
+// src/ui/forms/select.tsx
 var Select = ({ label, value, options, onChange }) => {
 	const id = j();
 	return a("div", {
@@ -5348,7 +5348,7 @@ var Select = ({ label, value, options, onChange }) => {
 		})]
 	});
 };
-// src/start/money/period.tsx
+// src/screens/money/period.tsx
 var CHOICES = [
 	"always",
 	...PERIODS$1,
@@ -5439,7 +5439,7 @@ var OwnDays = ({ days, onChange }) => {
 		})]
 	});
 };
-// src/start/money/paper-search.tsx
+// src/screens/money/paper-search.tsx
 var KINDS$2 = [
 	"receipt",
 	"credit_note",
@@ -5610,7 +5610,7 @@ var BarChart = ({ label, bars, show }) => {
 		})
 	});
 };
-// src/start/money/report-cards.tsx
+// src/screens/money/report-cards.tsx
 var MOST_DAYS = 62;
 var FIRST_ROWS = 6;
 var Card = ({ title, tools, children }) => a("section", {
@@ -5882,7 +5882,7 @@ var Times = ({ of: { total, delivery_times: all } }) => {
 		})]
 	});
 };
-// src/start/money/report.tsx
+// src/screens/money/report.tsx
 var nameOf$2 = (subject, days) => `report/${subject}/${fileDays(days)}`;
 var reader$1 = (read, days) => () => read(days);
 var SalesReport = (props) => {
@@ -8015,7 +8015,7 @@ var PeoplePage = ({ part = "restaurants" }) => {
 		}), a(Page, {})]
 	});
 };
-// src/start/city-names.ts
+// src/screens/city-names.ts
 var cityNames = (cities) => list(cities.map(({ number }) => cityName(number)));
 // src/desk/people/person.tsx
 var Person = ({ id }) => a(Shown, {
@@ -8380,7 +8380,7 @@ var en = {
 };
 // src/core/texts/cuisines/index.ts
 var t$1 = speakLoaded("cuisines");
-// src/core/cuisines.ts
+// src/core/food/cuisines.ts
 var CUISINES = Object.keys(en);
 var MAIN_KEYS = new Map(`african west_african nigerian senegalese ghanaian south_african
 american diner southern soul_food cajun californian
@@ -8453,7 +8453,7 @@ var cuisineName = (cuisine) => t$1.find(cuisineKey(cuisine)) ?? spaced(cuisine).
 var cuisineNames = (cuisines) => [...new Set(cuisines.map(cuisineName))].filter(Boolean).join(" · ");
 // src/core/texts/restaurant/index.ts
 var r = speakLoaded("restaurant");
-// src/start/restaurant/alert-phone.tsx
+// src/screens/restaurant/alert-phone.tsx
 var AlertPhoneCard = ({ id, canChange = true }) => {
 	const path = { id };
 	const content = useContent(`alert-phone/${id}`, () => answer("GET /v1/restaurant/{id}/alert-phone", { path }));
@@ -8499,7 +8499,7 @@ var AlertPhoneCard = ({ id, canChange = true }) => {
 		]
 	});
 };
-// src/start/restaurant/profile.ts
+// src/screens/restaurant/profile.ts
 var profileOf = (place) => ({
 	name: place.name,
 	address: place.address,
@@ -8530,7 +8530,7 @@ var withNumber = (street, typed) => {
 	const number = typed.split(/[\s,]+/).find(isNumber);
 	return number ? `${street} ${number}` : street;
 };
-// src/ui/in-view.ts
+// src/ui/pictures/in-view.ts
 var isPageUsed = y$1(false);
 for (const type of [
 	"scroll",
@@ -8631,7 +8631,7 @@ var hashOf = (text) => {
 	for (const letter of text) hash = Math.imul(hash ^ hash >>> 15 ^ letter.charCodeAt(0), 0x9e3779b1);
 	return hash >>> 12;
 };
-// src/ui/picture.tsx
+// src/ui/pictures/picture.tsx
 var DRAWINGS = "/assets/HASH/drawn-";
 var [TINTS, CLOTHS, LAYOUTS] = [
 	8,
@@ -8689,7 +8689,7 @@ var Drawing = ({ drawing, size }) => {
 var hide = ({ currentTarget }) => {
 	currentTarget.hidden = true;
 };
-// src/start/restaurant/cuisine-field.tsx
+// src/screens/restaurant/cuisine-field.tsx
 var COMMON = [
 	"regional",
 	"pizza",
@@ -8724,7 +8724,7 @@ var CuisineField = (props) => {
 		value: search
 	})] });
 };
-// src/start/restaurant/place-field.tsx
+// src/screens/restaurant/place-field.tsx
 var REST_MS = 200;
 var LEAST_LETTERS = 3;
 var LIMIT = 5;
@@ -8845,7 +8845,7 @@ var PlaceField = ({ address, position, isChecked, problem, onChange }) => {
 		})
 	] });
 };
-// src/start/restaurant/profile-form.tsx
+// src/screens/restaurant/profile-form.tsx
 var DEFAULTS = {
 	minimum: 0,
 	delivery_fee: 0,
@@ -9066,7 +9066,7 @@ var CapacityFields = ({ capacity }) => {
 		})
 	] });
 };
-// src/start/restaurant/editor.tsx
+// src/screens/restaurant/editor.tsx
 var NewRestaurant = (props) => {
 	const key = _(drawKey()).current;
 	const create = async (_, body) => props.onDone((await call("POST /v1/restaurant", {
@@ -9133,7 +9133,7 @@ var Editor = ({ place, capacity, onDone }) => {
 		children: a(AlertPhoneCard, { id: path.id })
 	});
 };
-// src/start/restaurant/staff.tsx
+// src/screens/restaurant/staff.tsx
 var ROLES = [
 	"kitchen",
 	"manager",

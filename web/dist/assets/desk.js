@@ -1118,7 +1118,7 @@ var linkedCity = (address) => {
 var inCity = (address) => hasCities() && openCity$1.value && linkedCity(address) === void 0 ? `${address}${address.includes("?") ? "&" : "?"}city=${openCity$1.value.slug}` : address;
 var startIn = (slug = "") => `/${location.pathname.split("/")[1]}/?city=${slug}`;
 var leavesCity = (address) => hasCities() && findCity(linkedCity(inCity(address)))?.number !== (openCity$1.value?.number ?? -1);
-// src/core/device.ts
+// src/core/device/device.ts
 var COMMON = [
 	"cities",
 	"first-city",
@@ -1201,30 +1201,28 @@ var large = {
 	forget: (shelf, key) => within(shelf, "readwrite", (store) => store.delete(key)),
 	clear: (shelf, city) => within(shelf, "readwrite", (store) => store.clear(), city)
 };
-// src/core/language.ts
-var LANGUAGES = [
-	"en",
-	"de",
-	"es",
-	"pt",
-	"fr"
-];
-var spoken = y$1("en");
-var language = spoken;
-var known$1 = (tag) => LANGUAGES.find((one) => tag?.toLowerCase().split("-")[0] === one);
-var chooseLanguage = (chosen) => {
-	small.write("language", chosen);
-	speak(chosen);
+// src/core/time/clock.ts
+var difference = 0;
+var range = {
+	from: Number.NEGATIVE_INFINITY,
+	to: Number.POSITIVE_INFINITY
 };
-var speak = (chosen) => {
-	spoken.value = chosen;
-	if (typeof document !== "undefined") document.documentElement.lang = chosen;
+var now = () => Date.now() + difference;
+var learnTime = (date, asked, came) => {
+	const said = date ? Date.parse(date) : NaN;
+	if (Number.isNaN(said)) return;
+	const told = {
+		from: said - came,
+		to: said + 1e3 - asked
+	};
+	const both = {
+		from: Math.max(range.from, told.from),
+		to: Math.min(range.to, told.to)
+	};
+	range = both.from <= both.to ? both : told;
+	if (difference < range.from || difference > range.to) difference = (range.from + range.to) / 2;
 };
-var findLanguage = (ofCity) => {
-	const first = (typeof navigator === "undefined" ? [] : navigator.languages ?? []).map(known$1).find((one) => one !== void 0);
-	speak(known$1(small.read("language")) ?? first ?? known$1(ofCity) ?? "en");
-};
-// src/core/ask-in-turn.ts
+// src/core/api/ask-in-turn.ts
 var askInTurn = (all, how) => {
 	const answers = [];
 	const stop = new AbortController();
@@ -1251,7 +1249,7 @@ var askInTurn = (all, how) => {
 		askNext();
 	}).finally(() => stop.abort());
 };
-// src/core/call-error.ts
+// src/core/api/call-error.ts
 var CallError = class extends Error {
 	name = "CallError";
 	failure;
@@ -1267,28 +1265,7 @@ var CallError = class extends Error {
 	}
 };
 var isRefused = (error, ...codes) => error instanceof CallError && error.failure.kind === "refused" && (codes.length === 0 || codes.includes(error.failure.problem.code));
-// src/core/clock.ts
-var difference = 0;
-var range = {
-	from: Number.NEGATIVE_INFINITY,
-	to: Number.POSITIVE_INFINITY
-};
-var now = () => Date.now() + difference;
-var learnTime = (date, asked, came) => {
-	const said = date ? Date.parse(date) : NaN;
-	if (Number.isNaN(said)) return;
-	const told = {
-		from: said - came,
-		to: said + 1e3 - asked
-	};
-	const both = {
-		from: Math.max(range.from, told.from),
-		to: Math.min(range.to, told.to)
-	};
-	range = both.from <= both.to ? both : told;
-	if (difference < range.from || difference > range.to) difference = (range.from + range.to) / 2;
-};
-// src/core/connection.ts
+// src/core/api/connection.ts
 var QUIET_MS = 3e3;
 var state = y$1("on");
 var waiting$2;
@@ -1314,7 +1291,7 @@ if (typeof window !== "undefined") {
 		if (state.value === "off") state.value = "searching";
 	});
 }
-// src/core/patience.ts
+// src/core/api/patience.ts
 var PATIENCE = {
 	call_ms: 2e4,
 	node_ms: 12e3,
@@ -1331,7 +1308,30 @@ var atMost = (ms, promise) => new Promise((resolve) => {
 	const timer = setTimeout(resolve, ms);
 	promise.then(resolve, () => resolve(void 0)).finally(() => clearTimeout(timer));
 });
-// src/core/requests.ts
+// src/core/language.ts
+var LANGUAGES = [
+	"en",
+	"de",
+	"es",
+	"pt",
+	"fr"
+];
+var spoken = y$1("en");
+var language = spoken;
+var known$1 = (tag) => LANGUAGES.find((one) => tag?.toLowerCase().split("-")[0] === one);
+var chooseLanguage = (chosen) => {
+	small.write("language", chosen);
+	speak(chosen);
+};
+var speak = (chosen) => {
+	spoken.value = chosen;
+	if (typeof document !== "undefined") document.documentElement.lang = chosen;
+};
+var findLanguage = (ofCity) => {
+	const first = (typeof navigator === "undefined" ? [] : navigator.languages ?? []).map(known$1).find((one) => one !== void 0);
+	speak(known$1(small.read("language")) ?? first ?? known$1(ofCity) ?? "en");
+};
+// src/core/api/requests.ts
 var pathOf$1 = (route, path = {}, query = {}) => {
 	const filled = route.slice(route.indexOf(" ") + 1).replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(String(path[name])));
 	const given = Object.entries(query).filter(([, value]) => value !== void 0 && value !== null);
@@ -1366,7 +1366,7 @@ var sentOf = (route, asked = {}, after = 0) => {
 	};
 };
 var drawKey = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
-// src/core/nodes.ts
+// src/core/api/nodes.ts
 var NOT_DONE = [
 	"no_leader",
 	"behind",
@@ -1622,43 +1622,7 @@ var pauseFor = (ms, signal) => new Promise((resolve, reject) => {
 	}, ms * (.5 + Math.random() / 2));
 	signal?.addEventListener("abort", end, { once: true });
 });
-// src/core/codes.ts
-var NAME = "code";
-var KEEP_MS$1 = 9e5;
-var awaited = y$1();
-var awaitedCode = awaited;
-var recallCode = () => {
-	const kept = small.read(NAME);
-	if (kept && kept.sent_at > now() - KEEP_MS$1) awaited.value = kept;
-	else forgetCode();
-	return awaited.peek() !== void 0;
-};
-var forgetCode = () => {
-	awaited.value = void 0;
-	small.forget(NAME);
-};
-var sendCode = async (typed, purpose) => {
-	let login = typed.trim();
-	if (purpose === "reset") await call("POST /v1/otp", {
-		body: {
-			login,
-			purpose
-		},
-		anonymous: true
-	});
-	else ({login} = await call("POST /v1/login/otp", {
-		body: { login },
-		anonymous: true
-	}));
-	awaited.value = {
-		contact: login,
-		purpose,
-		sent_at: now()
-	};
-	small.write(NAME, awaited.value);
-};
-var digitsOf = (typed) => typed.normalize("NFKC").replace(/[\s\p{Pd}\p{Cf}]/gu, "").match(/\d+/g)?.find((digits) => digits.length === 6);
-// src/core/until-answered.ts
+// src/core/api/until-answered.ts
 var FIRST_MS = 2e3;
 var LONGEST_MS = 15e3;
 var untilAnswered = async (ask, signal) => {
@@ -1671,8 +1635,8 @@ var untilAnswered = async (ask, signal) => {
 		await pauseFor(pause, signal);
 	}
 };
-// src/core/store.ts
-var KEEP_MS = 12096e5;
+// src/core/api/store.ts
+var KEEP_MS$1 = 12096e5;
 var RECALL_MS = 50;
 var Content$1 = class {
 	#name;
@@ -1777,10 +1741,46 @@ var forgetContent = async () => {
 var revision = y$1(0);
 var contentRevision = revision;
 var forgetOldContent = async () => {
-	const old = (await large.all("content", "").catch(() => [])).filter(({ at }) => at < now() - KEEP_MS);
+	const old = (await large.all("content", "").catch(() => [])).filter(({ at }) => at < now() - KEEP_MS$1);
 	await Promise.all(old.map(({ name }) => large.forget("content", name))).catch(() => void 0);
 };
-// src/core/tokens.ts
+// src/core/login/codes.ts
+var NAME = "code";
+var KEEP_MS = 9e5;
+var awaited = y$1();
+var awaitedCode = awaited;
+var recallCode = () => {
+	const kept = small.read(NAME);
+	if (kept && kept.sent_at > now() - KEEP_MS) awaited.value = kept;
+	else forgetCode();
+	return awaited.peek() !== void 0;
+};
+var forgetCode = () => {
+	awaited.value = void 0;
+	small.forget(NAME);
+};
+var sendCode = async (typed, purpose) => {
+	let login = typed.trim();
+	if (purpose === "reset") await call("POST /v1/otp", {
+		body: {
+			login,
+			purpose
+		},
+		anonymous: true
+	});
+	else ({login} = await call("POST /v1/login/otp", {
+		body: { login },
+		anonymous: true
+	}));
+	awaited.value = {
+		contact: login,
+		purpose,
+		sent_at: now()
+	};
+	small.write(NAME, awaited.value);
+};
+var digitsOf = (typed) => typed.normalize("NFKC").replace(/[\s\p{Pd}\p{Cf}]/gu, "").match(/\d+/g)?.find((digits) => digits.length === 6);
+// src/core/login/tokens.ts
 var SOON_MS = 3e4;
 var REFRESH_MS = 27e3;
 var OTHER_CITY_MS = 4e3;
@@ -1842,7 +1842,7 @@ var alone = (name, act) => {
 	turns.set(name, result);
 	return result;
 };
-// src/core/session.ts
+// src/core/login/session.ts
 var person = y$1();
 var asked = y$1();
 var personal = ["me", "last"];
@@ -1913,7 +1913,7 @@ var askLogin = (why) => {
 	});
 	return asking;
 };
-// src/core/visits.ts
+// src/core/login/visits.ts
 var MOST_OFFERS = 3;
 var EXCHANGE_MS = 8e3;
 var newLogins = y$1(0);
@@ -2007,7 +2007,7 @@ var callIn = async (number, route, ...[asked]) => {
 		throw error;
 	});
 };
-// src/core/logins.ts
+// src/core/login/logins.ts
 var LOGOUT_MS = 3e3;
 var logIn = async (contact, password) => enter(await call("POST /v1/login", {
 	body: {
@@ -2369,7 +2369,7 @@ var paletteOf = (brand) => {
 		"--act-soft": soft
 	};
 };
-// src/start/brand.ts
+// src/screens/brand.ts
 var coloured = [];
 var link = (rel) => document.querySelector(`link[rel=${rel}]`);
 var applyBrand = ({ company, slug }) => {
@@ -2387,7 +2387,7 @@ var applyBrand = ({ company, slug }) => {
 	const manifest = link("manifest");
 	manifest?.setAttribute("href", `${manifest.getAttribute("href")?.split("?")[0]}?city=${slug}`);
 };
-// src/start/city.ts
+// src/screens/city.ts
 var known = new Content$1("city");
 var city = () => known;
 var read$4 = () => answer("GET /v1/city");
@@ -2499,7 +2499,7 @@ var Icon = ({ name, filled }) => a("svg", {
 	"aria-hidden": "true",
 	children: a("path", { d: LINES[name] })
 });
-// src/ui/invalid.ts
+// src/ui/forms/invalid.ts
 var showInvalidField = (button) => {
 	const field = (button.closest("form, dialog") ?? document).querySelector("[data-invalid]:enabled, [type=date]:invalid");
 	if (!field) return false;
@@ -2509,7 +2509,7 @@ var showInvalidField = (button) => {
 	if (field.type === "date") field.reportValidity();
 	return true;
 };
-// src/ui/button.tsx
+// src/ui/forms/button.tsx
 var classOf = ({ kind = "plain", large, wide, icon, children }) => [
 	"button",
 	kind,
@@ -2569,42 +2569,6 @@ var ButtonLink = (props) => a("a", {
 	"aria-label": props.label,
 	children: [props.icon && a(Icon, { name: props.icon }), props.children]
 });
-// src/ui/row.tsx
-var Rows$1 = ({ children, apart }) => a("ul", {
-	class: apart ? "rows apart" : "rows card",
-	children
-});
-var Row = ({ title, detail, picture, end, href, onPress, pale }) => {
-	const inside = a($, { children: [
-		picture,
-		a("span", {
-			class: "grow",
-			children: [a("span", {
-				class: "title",
-				children: title
-			}), detail && a("span", {
-				class: "soft detail",
-				children: detail
-			})]
-		}),
-		end,
-		(href ?? onPress) && !end ? a(Icon, { name: "next" }) : null
-	] });
-	const look = pale ? "row pale" : "row";
-	return a("li", { children: href !== void 0 ? a("a", {
-		class: look,
-		href,
-		children: inside
-	}) : onPress ? a("button", {
-		type: "button",
-		class: look,
-		onClick: onPress,
-		children: inside
-	}) : a("div", {
-		class: look,
-		children: inside
-	}) });
-};
 // src/ui/badge.tsx
 var Badge = ({ kind = "plain", icon, children }) => a("span", {
 	class: `badge ${kind}`,
@@ -2614,7 +2578,7 @@ var Count = ({ value }) => a("span", {
 	class: "count number",
 	children: count$1(value)
 });
-// src/ui/connection-bar.tsx
+// src/ui/layout/connection-bar.tsx
 var ConnectionBar = ({ state, detail }) => a("div", {
 	class: "connection",
 	role: "status",
@@ -2630,7 +2594,7 @@ var ConnectionBar = ({ state, detail }) => a("div", {
 		]
 	})
 });
-// src/ui/toast.tsx
+// src/ui/layout/toast.tsx
 var SHOWN_MS = 5e3;
 var WITH_ACTION_MS = 1e4;
 var SIGNS$2 = {
@@ -2692,7 +2656,7 @@ var Toasts = () => {
 		children: heard.value
 	})] });
 };
-// src/ui/shell.tsx
+// src/ui/layout/shell.tsx
 var Shell = (props) => {
 	const { title, app, ways = [], menu = "foot", head, tools, back, full } = props;
 	const heading = _$1(null);
@@ -2761,6 +2725,42 @@ var Shell = (props) => {
 		]
 	});
 };
+// src/ui/row.tsx
+var Rows$1 = ({ children, apart }) => a("ul", {
+	class: apart ? "rows apart" : "rows card",
+	children
+});
+var Row = ({ title, detail, picture, end, href, onPress, pale }) => {
+	const inside = a($, { children: [
+		picture,
+		a("span", {
+			class: "grow",
+			children: [a("span", {
+				class: "title",
+				children: title
+			}), detail && a("span", {
+				class: "soft detail",
+				children: detail
+			})]
+		}),
+		end,
+		(href ?? onPress) && !end ? a(Icon, { name: "next" }) : null
+	] });
+	const look = pale ? "row pale" : "row";
+	return a("li", { children: href !== void 0 ? a("a", {
+		class: look,
+		href,
+		children: inside
+	}) : onPress ? a("button", {
+		type: "button",
+		class: look,
+		onClick: onPress,
+		children: inside
+	}) : a("div", {
+		class: look,
+		children: inside
+	}) });
+};
 // src/core/history.ts
 var entry = () => history.state ?? {};
 var dialogs = [];
@@ -2824,7 +2824,7 @@ var goBack = () => {
 	if (steps) history.go(half === "second" ? -2 : -1);
 	return Boolean(steps);
 };
-// src/start/find-city.ts
+// src/screens/find-city.ts
 var START_POSITION_MS = 2e3;
 var POSITION_MS = 15e3;
 var positionOfDevice = () => new Promise((resolve, reject) => {
@@ -2885,7 +2885,7 @@ var enterCity = async () => {
 	fresh.then(update);
 	return true;
 };
-// src/start/city-list.tsx
+// src/screens/city-list.tsx
 var addressIn = ({ slug }) => linkedCity(location.href) === void 0 ? `${location.pathname}${location.search ? `${location.search}&` : "?"}city=${slug}` : startIn(slug);
 var CityList = () => {
 	const isLost = useSignal(false);
@@ -2939,10 +2939,7 @@ var CitySwitch = ({ href = startIn() }) => {
 		})
 	}) : null;
 };
-// src/core/phone.ts
-var NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
-var spacedPhone = (text) => text.replace(NUMBER, (_, country, rest) => `+${country} ${rest.replace(/\d{3}(?=\d\d)/g, "$& ")}`);
-// src/core/support.ts
+// src/core/api/support.ts
 var CODES = [
 	"banned",
 	"order_declined",
@@ -2955,9 +2952,12 @@ var noteForSupport = (problem) => {
 	noted.add(problem);
 	needsSupport.value = true;
 };
+// src/core/phone.ts
+var NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
+var spacedPhone = (text) => text.replace(NUMBER, (_, country, rest) => `+${country} ${rest.replace(/\d{3}(?=\d\d)/g, "$& ")}`);
 // src/core/texts/company/index.ts
 var t$5 = speakLoaded("company");
-// src/start/company.tsx
+// src/screens/company.tsx
 var company = () => city().value?.company;
 var hasSupport = () => Boolean(company()?.support_phone || company()?.support_email);
 var SupportContact = () => {
@@ -3023,9 +3023,9 @@ var LegalConsent = () => {
 		children: pages.map((page) => [t$5.parts(`consent_${page}`, { link: a(LegalLink, { page }) }), " "])
 	});
 };
-// src/ui/sheet-end.ts
+// src/ui/layout/sheet-end.ts
 var SheetEnd = Q(null);
-// src/start/frame.tsx
+// src/screens/frame.tsx
 var branded = (app) => {
 	const { name, company } = city().value ?? {};
 	if (!company?.brand || app === company.brand) return app;
@@ -3051,7 +3051,7 @@ var Frame = ({ login: Login, over, children, ...shell }) => {
 };
 // src/core/texts/problems/index.ts
 var problem = speakLoaded("problems");
-// src/core/problems.ts
+// src/core/api/problems.ts
 var SAME = {
 	refresh_reused: "token_expired",
 	session_unknown: "token_expired",
@@ -3138,7 +3138,7 @@ var fieldText = (pointer) => {
 };
 // src/core/texts/visits/index.ts
 var t$4 = speakLoaded("visits");
-// src/ui/field.tsx
+// src/ui/forms/field.tsx
 var Field = (field) => {
 	const id = j$2();
 	const { label, value, hint, invalid, icon, lines, bare, optional } = field;
@@ -3195,7 +3195,7 @@ var Field = (field) => {
 	});
 };
 var useText = (first = "") => useSignal(first);
-// src/ui/sheet.tsx
+// src/ui/layout/sheet.tsx
 var FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file], [type=date])";
 var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 	const dialog = _$1(null);
@@ -3260,7 +3260,7 @@ var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 		})
 	});
 };
-// src/start/login/channels.ts
+// src/screens/login/channels.ts
 var useChannels = () => useContent("login-channels", () => answer("GET /v1/login/channels", { anonymous: true })).value ?? {
 	sms: true,
 	email: true,
@@ -3271,7 +3271,7 @@ var limitOf = ({ sms, email }) => {
 	return shared(email ? "only_email" : "no_codes");
 };
 var whyNoCode = (channels, contact) => channels[contact.includes("@") ? "email" : "sms"] ? void 0 : limitOf(channels);
-// src/start/login/form.tsx
+// src/screens/login/form.tsx
 var AccountForm = ({ action, onSend, children }) => {
 	const problems = useSignal({});
 	const isBusy = useSignal(false);
@@ -3311,7 +3311,7 @@ var AccountForm = ({ action, onSend, children }) => {
 		]
 	});
 };
-// src/start/login/code.tsx
+// src/screens/login/code.tsx
 var useCodeSteps = ({ contact, purpose }) => {
 	const step = useSignal("code");
 	const code = useText();
@@ -3432,7 +3432,7 @@ var CodeSteps = ({ awaited, isTest, children }) => {
 		children
 	] });
 };
-// src/start/login/link.tsx
+// src/screens/login/link.tsx
 var LinkSheet = ({ asked, contact, onOther }) => {
 	const city = openCity$1.value?.name ?? "";
 	const channels = useChannels();
@@ -3513,7 +3513,7 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 		]
 	});
 };
-// src/start/login/sheet.tsx
+// src/screens/login/sheet.tsx
 var LoginSheet = ({ asked, first }) => {
 	const isTrying = useSignal(guest.peek() !== void 0 && !awaitedCode.peek());
 	const failure = useSignal();
@@ -3654,7 +3654,7 @@ var Empty = ({ icon, title, children, action }) => a("div", {
 		action
 	]
 });
-// src/start/lost.tsx
+// src/screens/lost.tsx
 var Lost = ({ start }) => a(Empty, {
 	icon: "map",
 	title: shared("page_unknown"),
@@ -3663,7 +3663,7 @@ var Lost = ({ start }) => a(Empty, {
 		children: shared("to_start")
 	})
 });
-// src/start/version.ts
+// src/screens/version.ts
 var LOOK_MS$3 = 36e5;
 var SETTLE_MS = 3e5;
 var waiting$1 = y$1();
@@ -3698,7 +3698,7 @@ var registerWorker = (path, scope = path) => {
 	policy ??= trustedTypes?.createPolicy("fd", { createScriptURL }) ?? { createScriptURL };
 	return navigator.serviceWorker.register(policy.createScriptURL(`${path}sw.js`), { scope });
 };
-// src/start/push/registration.ts
+// src/screens/push/registration.ts
 var bytesOf = (base64url) => Uint8Array.from(atob(base64url.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
 var registrationsOf = async (path) => (await navigator.serviceWorker.getRegistrations()).filter(({ scope }) => scope.startsWith(location.origin + path));
 var hasKey = ({ options }, key) => new Uint8Array(options.applicationServerKey ?? new ArrayBuffer(0)).join() === bytesOf(key).join();
@@ -3726,7 +3726,7 @@ var registrationFor = async (path, city, key) => {
 	if (held && !hasKey(held, key)) await held.unsubscribe();
 	return chosen;
 };
-// src/start/push/support.ts
+// src/screens/push/support.ts
 var obstacleOf = (browser) => {
 	if (!browser.isSecure) return "needs_https";
 	if (browser.hasPush) return void 0;
@@ -3738,7 +3738,7 @@ var thisBrowser = () => ({
 	standalone: navigator.standalone,
 	hasTouch: navigator.maxTouchPoints > 0
 });
-// src/start/push/device.ts
+// src/screens/push/device.ts
 var DEVICE = "push-device";
 var OFF = "push-off";
 var SUBSCRIBE_MS = 6e4;
@@ -3887,7 +3887,7 @@ var startPush = (name, path, open) => {
 		return () => stop.abort();
 	});
 };
-// src/start/start.tsx
+// src/screens/start.tsx
 var LOOK_MS$2 = 5e3;
 var isRecent = () => "any" in AbortSignal && "popover" in document.body && CSS.supports("color:light-dark(red,red)");
 var startApp = async ({ name, path, touch, page: Page, onStart }) => {
@@ -4086,7 +4086,15 @@ var FindField = ({ text }) => {
 		}), a("kbd", { children: "Ctrl K" })]
 	});
 };
-// src/core/local.ts
+// src/core/texts/desk-words/say.ts
+var sayWith = (words) => {
+	const find = (kind, word) => words.find(`${kind}_${word}`);
+	const say = (kind, word) => find(kind, word) ?? words.find(word) ?? word.replaceAll("_", " ");
+	return Object.assign(say, { find });
+};
+// src/core/texts/desk-words/index.ts
+var say = sayWith(speakLoaded("desk-words"));
+// src/core/time/local.ts
 var ahead = (at, timeZone) => {
 	const shown = new Intl.DateTimeFormat("en-CA", {
 		timeZone,
@@ -4106,7 +4114,7 @@ var localOf = (at, timeZone) => {
 	const shown = new Date(moment + ahead(moment, timeZone)).toISOString();
 	return [shown.slice(0, 10), shown.slice(11, 16)];
 };
-// src/core/periods.ts
+// src/core/time/periods.ts
 var PERIODS = [
 	"today",
 	"yesterday",
@@ -4182,15 +4190,7 @@ var CALENDAR = {
 	}
 };
 var calendar = (from, style = "long", to = from) => times(`calendar ${style}`, CALENDAR[style], "UTC").formatRange(new Date(from), new Date(to));
-// src/core/texts/desk-words/say.ts
-var sayWith = (words) => {
-	const find = (kind, word) => words.find(`${kind}_${word}`);
-	const say = (kind, word) => find(kind, word) ?? words.find(word) ?? word.replaceAll("_", " ");
-	return Object.assign(say, { find });
-};
-// src/core/texts/desk-words/index.ts
-var say = sayWith(speakLoaded("desk-words"));
-// src/ui/choice.tsx
+// src/ui/forms/choice.tsx
 var OneOf = (props) => a(Options, {
 	...props,
 	type: "radio",
@@ -4400,7 +4400,7 @@ var More = ({ onPress }) => {
 		})
 	});
 };
-// src/core/event-frames.ts
+// src/core/api/event-frames.ts
 var frameReader = () => {
 	let rest = "";
 	return (piece) => {
@@ -4428,7 +4428,7 @@ var frame = (text) => {
 	found.data = data.join("\n");
 	return found;
 };
-// src/core/follow.ts
+// src/core/api/follow.ts
 var SILENT_MS$1 = 15e3;
 var PAUSE_FIRST_MS = 250;
 var PAUSE_LONGEST_MS = 5e3;
@@ -4713,7 +4713,7 @@ var Until = ({ label = t$6("until"), least, ...field }) => a(Field, {
 	type: "date",
 	invalid: faultOfDay(field.value.value, least ?? dayOf(new Date(now()).toISOString()))
 });
-// src/core/refunds.ts
+// src/core/food/refunds.ts
 var refundsOfReceipt = ({ refunds = [], payments = [] }) => refunds.filter(({ state, payment_id: id }) => state !== "failed" && !payments.some((one) => one.tip_for && one.payment_id === id));
 // src/desk/order/worth.ts
 var TAKEN$1 = [
@@ -5928,7 +5928,7 @@ var PinSign = (pin) => {
 };
 // src/core/texts/push/index.ts
 var t$2 = speakLoaded("push");
-// src/start/push/card.tsx
+// src/screens/push/card.tsx
 var DISMISSED = "push-dismissed";
 var DISMISSED_MS = 2592e6;
 var textOf$1 = (error) => error instanceof CallError ? explain(error).text : t$2("failed");
@@ -6722,7 +6722,7 @@ var useOpening = () => {
 		count
 	} : {};
 };
-// src/start/shown.tsx
+// src/screens/shown.tsx
 var Shown = ({ name, read, waiting, children }) => {
 	const content = useContent(name, read);
 	const { value, at, error } = content;
@@ -6962,7 +6962,7 @@ var ChangeDeed = ({ title, what, options, onDone }) => {
 };
 // src/core/texts/numbers/index.ts
 var t = speakLoaded("numbers");
-// src/start/number.ts
+// src/screens/number.ts
 var SCALES = {
 	percent: {
 		by: 1e4,
@@ -7031,7 +7031,7 @@ var numberOf = (typed, unit, currency) => {
 	const value = Math.round(read * by / 10 ** digits);
 	return unit === "factor" ? value + ONE : value;
 };
-// src/start/number-field.tsx
+// src/screens/number-field.tsx
 var NumberField = (props) => {
 	const { label, unit, value, onChange, empty, least, most, hint, problem, disabled } = props;
 	const { currency } = inCurrency(0);
@@ -7483,7 +7483,7 @@ var Paid = ({ order, onChange }) => {
 		]
 	});
 };
-// src/ui/stepper.tsx
+// src/ui/forms/stepper.tsx
 var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a("div", {
 	class: "stepper",
 	role: "group",
@@ -8245,7 +8245,7 @@ var Complaints = () => {
 		})]
 	});
 };
-// src/start/review-state.tsx
+// src/screens/review-state.tsx
 var ReviewState = ({ review }) => {
 	const { report, text_hidden: isHidden, reply_hidden: isReplyHidden } = review;
 	if (!(report || isHidden || isReplyHidden)) return null;

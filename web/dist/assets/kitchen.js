@@ -1121,28 +1121,26 @@ function F() {
 function M() {
 	if (1 === g.push(this)) (n$1.requestAnimationFrame || A)(F);
 }
-// src/core/clock.ts
-var difference = 0;
-var range = {
-	from: Number.NEGATIVE_INFINITY,
-	to: Number.POSITIVE_INFINITY
+// src/core/cities.ts
+var cities = y$1([]);
+var openCity$1 = y$1();
+var hasCities = () => cities.value.length > 1;
+var findCity = (name) => cities.value.find(({ slug, number }) => slug === name || `${number}` === `${name}`);
+var otherCity = (number) => number === openCity$1.peek()?.number ? void 0 : number;
+var BASE_32 = "0123456789abcdefghjkmnpqrstvwxyz";
+var cityOfId = (text = "") => {
+	const letters = /\b[a-z]{3}_([0-7]\w{3})\w{22}\b/.exec(text.toLowerCase())?.[1];
+	if (!letters) return void 0;
+	return [...letters].reduce((sum, letter) => sum * 32 + BASE_32.indexOf(letter), 0) >> 2;
 };
-var now = () => Date.now() + difference;
-var learnTime = (date, asked, came) => {
-	const said = date ? Date.parse(date) : NaN;
-	if (Number.isNaN(said)) return;
-	const told = {
-		from: said - came,
-		to: said + 1e3 - asked
-	};
-	const both = {
-		from: Math.max(range.from, told.from),
-		to: Math.min(range.to, told.to)
-	};
-	range = both.from <= both.to ? both : told;
-	if (difference < range.from || difference > range.to) difference = (range.from + range.to) / 2;
+var linkedCity = (address) => {
+	const [path, query] = address.split(/[?#]/);
+	return cityOfId(path) ?? new URLSearchParams(query).get("city")?.toLowerCase();
 };
-// src/core/device.ts
+var inCity = (address) => hasCities() && openCity$1.value && linkedCity(address) === void 0 ? `${address}${address.includes("?") ? "&" : "?"}city=${openCity$1.value.slug}` : address;
+var startIn = (slug = "") => `/${location.pathname.split("/")[1]}/?city=${slug}`;
+var leavesCity = (address) => hasCities() && findCity(linkedCity(inCity(address)))?.number !== (openCity$1.value?.number ?? -1);
+// src/core/device/device.ts
 var COMMON$1 = [
 	"cities",
 	"first-city",
@@ -1153,16 +1151,16 @@ var COMMON$1 = [
 	"voice"
 ];
 var app$1 = "fd";
-var openCity$1;
+var openCity;
 var firstCity$1;
 var nameDevice = (name) => {
 	app$1 = name;
 };
 var keepForCity = (open, first) => {
-	openCity$1 = open;
+	openCity = open;
 	firstCity$1 = first;
 };
-var appIn = (city = openCity$1) => city === firstCity$1 ? app$1 : `${app$1}@${city}`;
+var appIn = (city = openCity) => city === firstCity$1 ? app$1 : `${app$1}@${city}`;
 var keptAs = (name, city) => `fd.${COMMON$1.includes(name) ? app$1 : appIn(city)}.${name}`;
 var small = {
 	read(name, city) {
@@ -1225,7 +1223,28 @@ var large = {
 	forget: (shelf, key) => within(shelf, "readwrite", (store) => store.delete(key)),
 	clear: (shelf, city) => within(shelf, "readwrite", (store) => store.clear(), city)
 };
-// src/core/ask-in-turn.ts
+// src/core/time/clock.ts
+var difference = 0;
+var range = {
+	from: Number.NEGATIVE_INFINITY,
+	to: Number.POSITIVE_INFINITY
+};
+var now = () => Date.now() + difference;
+var learnTime = (date, asked, came) => {
+	const said = date ? Date.parse(date) : NaN;
+	if (Number.isNaN(said)) return;
+	const told = {
+		from: said - came,
+		to: said + 1e3 - asked
+	};
+	const both = {
+		from: Math.max(range.from, told.from),
+		to: Math.min(range.to, told.to)
+	};
+	range = both.from <= both.to ? both : told;
+	if (difference < range.from || difference > range.to) difference = (range.from + range.to) / 2;
+};
+// src/core/api/ask-in-turn.ts
 var askInTurn = (all, how) => {
 	const answers = [];
 	const stop = new AbortController();
@@ -1252,7 +1271,7 @@ var askInTurn = (all, how) => {
 		askNext();
 	}).finally(() => stop.abort());
 };
-// src/core/call-error.ts
+// src/core/api/call-error.ts
 var CallError = class extends Error {
 	name = "CallError";
 	failure;
@@ -1268,26 +1287,7 @@ var CallError = class extends Error {
 	}
 };
 var isRefused = (error, ...codes) => error instanceof CallError && error.failure.kind === "refused" && (codes.length === 0 || codes.includes(error.failure.problem.code));
-// src/core/cities.ts
-var cities = y$1([]);
-var openCity = y$1();
-var hasCities = () => cities.value.length > 1;
-var findCity = (name) => cities.value.find(({ slug, number }) => slug === name || `${number}` === `${name}`);
-var otherCity = (number) => number === openCity.peek()?.number ? void 0 : number;
-var BASE_32 = "0123456789abcdefghjkmnpqrstvwxyz";
-var cityOfId = (text = "") => {
-	const letters = /\b[a-z]{3}_([0-7]\w{3})\w{22}\b/.exec(text.toLowerCase())?.[1];
-	if (!letters) return void 0;
-	return [...letters].reduce((sum, letter) => sum * 32 + BASE_32.indexOf(letter), 0) >> 2;
-};
-var linkedCity = (address) => {
-	const [path, query] = address.split(/[?#]/);
-	return cityOfId(path) ?? new URLSearchParams(query).get("city")?.toLowerCase();
-};
-var inCity = (address) => hasCities() && openCity.value && linkedCity(address) === void 0 ? `${address}${address.includes("?") ? "&" : "?"}city=${openCity.value.slug}` : address;
-var startIn = (slug = "") => `/${location.pathname.split("/")[1]}/?city=${slug}`;
-var leavesCity = (address) => hasCities() && findCity(linkedCity(inCity(address)))?.number !== (openCity.value?.number ?? -1);
-// src/core/connection.ts
+// src/core/api/connection.ts
 var QUIET_MS = 3e3;
 var state = y$1("on");
 var waiting$2;
@@ -1313,7 +1313,7 @@ if (typeof window !== "undefined") {
 		if (state.value === "off") state.value = "searching";
 	});
 }
-// src/core/patience.ts
+// src/core/api/patience.ts
 var PATIENCE = {
 	call_ms: 2e4,
 	node_ms: 12e3,
@@ -1353,7 +1353,7 @@ var findLanguage = (ofCity) => {
 	const first = (typeof navigator === "undefined" ? [] : navigator.languages ?? []).map(known$2).find((one) => one !== void 0);
 	speak$1(known$2(small.read("language")) ?? first ?? known$2(ofCity) ?? "en");
 };
-// src/core/requests.ts
+// src/core/api/requests.ts
 var pathOf = (route, path = {}, query = {}) => {
 	const filled = route.slice(route.indexOf(" ") + 1).replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(String(path[name])));
 	const given = Object.entries(query).filter(([, value]) => value !== void 0 && value !== null);
@@ -1388,7 +1388,7 @@ var sentOf = (route, asked = {}, after = 0) => {
 	};
 };
 var drawKey = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
-// src/core/nodes.ts
+// src/core/api/nodes.ts
 var NOT_DONE = [
 	"no_leader",
 	"behind",
@@ -1644,43 +1644,7 @@ var pauseFor = (ms, signal) => new Promise((resolve, reject) => {
 	}, ms * (.5 + Math.random() / 2));
 	signal?.addEventListener("abort", end, { once: true });
 });
-// src/core/codes.ts
-var NAME = "code";
-var KEEP_MS$2 = 9e5;
-var awaited = y$1();
-var awaitedCode = awaited;
-var recallCode = () => {
-	const kept = small.read(NAME);
-	if (kept && kept.sent_at > now() - KEEP_MS$2) awaited.value = kept;
-	else forgetCode();
-	return awaited.peek() !== void 0;
-};
-var forgetCode = () => {
-	awaited.value = void 0;
-	small.forget(NAME);
-};
-var sendCode = async (typed, purpose) => {
-	let login = typed.trim();
-	if (purpose === "reset") await call("POST /v1/otp", {
-		body: {
-			login,
-			purpose
-		},
-		anonymous: true
-	});
-	else ({login} = await call("POST /v1/login/otp", {
-		body: { login },
-		anonymous: true
-	}));
-	awaited.value = {
-		contact: login,
-		purpose,
-		sent_at: now()
-	};
-	small.write(NAME, awaited.value);
-};
-var digitsOf = (typed) => typed.normalize("NFKC").replace(/[\s\p{Pd}\p{Cf}]/gu, "").match(/\d+/g)?.find((digits) => digits.length === 6);
-// src/core/until-answered.ts
+// src/core/api/until-answered.ts
 var FIRST_MS = 2e3;
 var LONGEST_MS = 15e3;
 var untilAnswered = async (ask, signal) => {
@@ -1693,8 +1657,8 @@ var untilAnswered = async (ask, signal) => {
 		await pauseFor(pause, signal);
 	}
 };
-// src/core/store.ts
-var KEEP_MS$1 = 12096e5;
+// src/core/api/store.ts
+var KEEP_MS$2 = 12096e5;
 var RECALL_MS = 50;
 var Content = class {
 	#name;
@@ -1799,10 +1763,46 @@ var forgetContent = async () => {
 var revision = y$1(0);
 var contentRevision = revision;
 var forgetOldContent = async () => {
-	const old = (await large.all("content", "").catch(() => [])).filter(({ at }) => at < now() - KEEP_MS$1);
+	const old = (await large.all("content", "").catch(() => [])).filter(({ at }) => at < now() - KEEP_MS$2);
 	await Promise.all(old.map(({ name }) => large.forget("content", name))).catch(() => void 0);
 };
-// src/core/tokens.ts
+// src/core/login/codes.ts
+var NAME = "code";
+var KEEP_MS$1 = 9e5;
+var awaited = y$1();
+var awaitedCode = awaited;
+var recallCode = () => {
+	const kept = small.read(NAME);
+	if (kept && kept.sent_at > now() - KEEP_MS$1) awaited.value = kept;
+	else forgetCode();
+	return awaited.peek() !== void 0;
+};
+var forgetCode = () => {
+	awaited.value = void 0;
+	small.forget(NAME);
+};
+var sendCode = async (typed, purpose) => {
+	let login = typed.trim();
+	if (purpose === "reset") await call("POST /v1/otp", {
+		body: {
+			login,
+			purpose
+		},
+		anonymous: true
+	});
+	else ({login} = await call("POST /v1/login/otp", {
+		body: { login },
+		anonymous: true
+	}));
+	awaited.value = {
+		contact: login,
+		purpose,
+		sent_at: now()
+	};
+	small.write(NAME, awaited.value);
+};
+var digitsOf = (typed) => typed.normalize("NFKC").replace(/[\s\p{Pd}\p{Cf}]/gu, "").match(/\d+/g)?.find((digits) => digits.length === 6);
+// src/core/login/tokens.ts
 var SOON_MS = 3e4;
 var REFRESH_MS = 27e3;
 var OTHER_CITY_MS = 4e3;
@@ -1864,7 +1864,7 @@ var alone = (name, act) => {
 	turns.set(name, result);
 	return result;
 };
-// src/core/session.ts
+// src/core/login/session.ts
 var person = y$1();
 var asked = y$1();
 var personal = ["me", "last"];
@@ -2128,7 +2128,7 @@ var loadTexts = async (script) => {
 };
 // src/core/texts/kitchen/index.ts
 var t$14 = speakLoaded("kitchen");
-// src/core/visits.ts
+// src/core/login/visits.ts
 var MOST_OFFERS = 3;
 var EXCHANGE_MS = 8e3;
 var newLogins = y$1(0);
@@ -2303,7 +2303,7 @@ var paletteOf = (brand) => {
 		"--act-soft": soft
 	};
 };
-// src/start/brand.ts
+// src/screens/brand.ts
 var coloured = [];
 var link = (rel) => document.querySelector(`link[rel=${rel}]`);
 var applyBrand = ({ company, slug }) => {
@@ -2321,19 +2321,19 @@ var applyBrand = ({ company, slug }) => {
 	const manifest = link("manifest");
 	manifest?.setAttribute("href", `${manifest.getAttribute("href")?.split("?")[0]}?city=${slug}`);
 };
-// src/start/city.ts
+// src/screens/city.ts
 var known$1 = new Content("city");
 var city = () => known$1;
 var read$5 = () => answer("GET /v1/city");
 var loadCity = () => city().load(read$5);
 var followCity = () => {
-	const named = openCity.value?.slug ?? new URLSearchParams(location.search).get("city");
+	const named = openCity$1.value?.slug ?? new URLSearchParams(location.search).get("city");
 	if (named) knowNodes([], named);
 	lacksRegion.value = true;
 	x(() => {
 		const { value } = city();
 		if (!value) return;
-		knowNodes(!hasCities() || value.nodes.includes(location.origin) ? value.nodes : [], openCity.value?.slug ?? value.slug);
+		knowNodes(!hasCities() || value.nodes.includes(location.origin) ? value.nodes : [], openCity$1.value?.slug ?? value.slug);
 		setRegion(value.time_zone, value.country ?? void 0, value.currency, value.decimals);
 		findLanguage(value.language);
 		applyBrand(value);
@@ -2351,7 +2351,7 @@ var follow$1 = (map) => {
 		load
 	});
 };
-// src/start/version.ts
+// src/screens/version.ts
 var LOOK_MS$3 = 36e5;
 var SETTLE_MS = 3e5;
 var waiting$1 = y$1();
@@ -2389,7 +2389,7 @@ var registerWorker = (path, scope = path) => {
 	policy ??= trustedTypes?.createPolicy("fd", { createScriptURL }) ?? { createScriptURL };
 	return navigator.serviceWorker.register(policy.createScriptURL(`${path}sw.js`), { scope });
 };
-// src/start/push/registration.ts
+// src/screens/push/registration.ts
 var bytesOf = (base64url) => Uint8Array.from(atob(base64url.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
 var registrationsOf = async (path) => (await navigator.serviceWorker.getRegistrations()).filter(({ scope }) => scope.startsWith(location.origin + path));
 var hasKey = ({ options }, key) => new Uint8Array(options.applicationServerKey ?? new ArrayBuffer(0)).join() === bytesOf(key).join();
@@ -2417,7 +2417,7 @@ var registrationFor = async (path, city, key) => {
 	if (held && !hasKey(held, key)) await held.unsubscribe();
 	return chosen;
 };
-// src/start/push/support.ts
+// src/screens/push/support.ts
 var obstacleOf = (browser) => {
 	if (!browser.isSecure) return "needs_https";
 	if (browser.hasPush) return void 0;
@@ -2429,7 +2429,7 @@ var thisBrowser = () => ({
 	standalone: navigator.standalone,
 	hasTouch: navigator.maxTouchPoints > 0
 });
-// src/start/push/device.ts
+// src/screens/push/device.ts
 var DEVICE = "push-device";
 var OFF = "push-off";
 var SUBSCRIBE_MS = 6e4;
@@ -2664,7 +2664,7 @@ var Icon = ({ name, filled }) => a$1("svg", {
 	"aria-hidden": "true",
 	children: a$1("path", { d: LINES[name] })
 });
-// src/ui/invalid.ts
+// src/ui/forms/invalid.ts
 var showInvalidField = (button) => {
 	const field = (button.closest("form, dialog") ?? document).querySelector("[data-invalid]:enabled, [type=date]:invalid");
 	if (!field) return false;
@@ -2674,7 +2674,7 @@ var showInvalidField = (button) => {
 	if (field.type === "date") field.reportValidity();
 	return true;
 };
-// src/ui/button.tsx
+// src/ui/forms/button.tsx
 var classOf = ({ kind = "plain", large, wide, icon, children }) => [
 	"button",
 	kind,
@@ -2734,42 +2734,6 @@ var ButtonLink = (props) => a$1("a", {
 	"aria-label": props.label,
 	children: [props.icon && a$1(Icon, { name: props.icon }), props.children]
 });
-// src/ui/row.tsx
-var Rows = ({ children, apart }) => a$1("ul", {
-	class: apart ? "rows apart" : "rows card",
-	children
-});
-var Row = ({ title, detail, picture, end, href, onPress, pale }) => {
-	const inside = a$1($, { children: [
-		picture,
-		a$1("span", {
-			class: "grow",
-			children: [a$1("span", {
-				class: "title",
-				children: title
-			}), detail && a$1("span", {
-				class: "soft detail",
-				children: detail
-			})]
-		}),
-		end,
-		(href ?? onPress) && !end ? a$1(Icon, { name: "next" }) : null
-	] });
-	const look = pale ? "row pale" : "row";
-	return a$1("li", { children: href !== void 0 ? a$1("a", {
-		class: look,
-		href,
-		children: inside
-	}) : onPress ? a$1("button", {
-		type: "button",
-		class: look,
-		onClick: onPress,
-		children: inside
-	}) : a$1("div", {
-		class: look,
-		children: inside
-	}) });
-};
 // src/ui/badge.tsx
 var Badge = ({ kind = "plain", icon, children }) => a$1("span", {
 	class: `badge ${kind}`,
@@ -2779,7 +2743,7 @@ var Count = ({ value }) => a$1("span", {
 	class: "count number",
 	children: count$1(value)
 });
-// src/ui/connection-bar.tsx
+// src/ui/layout/connection-bar.tsx
 var ConnectionBar = ({ state, detail }) => a$1("div", {
 	class: "connection",
 	role: "status",
@@ -2795,7 +2759,7 @@ var ConnectionBar = ({ state, detail }) => a$1("div", {
 		]
 	})
 });
-// src/ui/toast.tsx
+// src/ui/layout/toast.tsx
 var SHOWN_MS = 5e3;
 var WITH_ACTION_MS = 1e4;
 var SIGNS$1 = {
@@ -2857,7 +2821,7 @@ var Toasts = () => {
 		children: heard$1.value
 	})] });
 };
-// src/ui/shell.tsx
+// src/ui/layout/shell.tsx
 var Shell = (props) => {
 	const { title, app, ways = [], menu = "foot", head, tools, back, full } = props;
 	const heading = _$1(null);
@@ -2926,6 +2890,42 @@ var Shell = (props) => {
 		]
 	});
 };
+// src/ui/row.tsx
+var Rows = ({ children, apart }) => a$1("ul", {
+	class: apart ? "rows apart" : "rows card",
+	children
+});
+var Row = ({ title, detail, picture, end, href, onPress, pale }) => {
+	const inside = a$1($, { children: [
+		picture,
+		a$1("span", {
+			class: "grow",
+			children: [a$1("span", {
+				class: "title",
+				children: title
+			}), detail && a$1("span", {
+				class: "soft detail",
+				children: detail
+			})]
+		}),
+		end,
+		(href ?? onPress) && !end ? a$1(Icon, { name: "next" }) : null
+	] });
+	const look = pale ? "row pale" : "row";
+	return a$1("li", { children: href !== void 0 ? a$1("a", {
+		class: look,
+		href,
+		children: inside
+	}) : onPress ? a$1("button", {
+		type: "button",
+		class: look,
+		onClick: onPress,
+		children: inside
+	}) : a$1("div", {
+		class: look,
+		children: inside
+	}) });
+};
 // src/core/history.ts
 var entry = () => history.state ?? {};
 var dialogs = [];
@@ -2989,7 +2989,7 @@ var goBack = () => {
 	if (steps) history.go(half === "second" ? -2 : -1);
 	return Boolean(steps);
 };
-// src/start/find-city.ts
+// src/screens/find-city.ts
 var START_POSITION_MS = 2e3;
 var POSITION_MS$1 = 15e3;
 var positionOfDevice$1 = () => new Promise((resolve, reject) => {
@@ -3023,7 +3023,7 @@ var cityOfDevice = async () => {
 };
 var update = (list) => {
 	if (!list) return;
-	const open = openCity.value;
+	const open = openCity$1.value;
 	const isSame = ({ slug, number }) => slug === open?.slug && number === open.number;
 	if (list.some(isSame)) cities.value = list;
 	else if ((open || list[0]) && JSON.stringify(small.read("cities")) === JSON.stringify(list)) location.reload();
@@ -3041,7 +3041,7 @@ var enterCity = async () => {
 		let city = hasCities() ? findCity(linked ?? small.read("last-city") ?? first) : listed;
 		if (linked === void 0) city ??= await atMost(START_POSITION_MS, cityOfDevice());
 		if (!city) return false;
-		openCity.value = city;
+		openCity$1.value = city;
 		keepForCity(city.number, first ?? listed.number);
 		small.write("first-city", first ?? listed.number);
 		small.write("last-city", city.number);
@@ -3050,7 +3050,7 @@ var enterCity = async () => {
 	fresh.then(update);
 	return true;
 };
-// src/start/city-list.tsx
+// src/screens/city-list.tsx
 var addressIn = ({ slug }) => linkedCity(location.href) === void 0 ? `${location.pathname}${location.search ? `${location.search}&` : "?"}city=${slug}` : startIn(slug);
 var CityList = () => {
 	const isLost = useSignal(false);
@@ -3093,7 +3093,7 @@ var CityList = () => {
 	});
 };
 var CitySwitch = ({ href = startIn() }) => {
-	const city = openCity.value?.name;
+	const city = openCity$1.value?.name;
 	return hasCities() && city ? a$1("div", {
 		class: "city-switch",
 		children: a$1(ButtonLink, {
@@ -3104,7 +3104,7 @@ var CitySwitch = ({ href = startIn() }) => {
 		})
 	}) : null;
 };
-// src/start/start.tsx
+// src/screens/start.tsx
 var LOOK_MS$2 = 5e3;
 var isRecent = () => "any" in AbortSignal && "popover" in document.body && CSS.supports("color:light-dark(red,red)");
 var startApp = async ({ name, path, touch, page: Page, onStart }) => {
@@ -3137,7 +3137,7 @@ var startApp = async ({ name, path, touch, page: Page, onStart }) => {
 	if (document.readyState === "complete") later();
 	else window.addEventListener("load", later, { once: true });
 };
-// src/core/polling.ts
+// src/core/api/polling.ts
 var POLL_MS = 15e3;
 var usePolling = (isWanted, load) => {
 	const newest = _$1(load);
@@ -3153,7 +3153,9 @@ var usePolling = (isWanted, load) => {
 		};
 	}, [isWanted]);
 };
-// src/core/support.ts
+// src/core/texts/problems/index.ts
+var problem = speakLoaded("problems");
+// src/core/api/support.ts
 var CODES = [
 	"banned",
 	"order_declined",
@@ -3166,9 +3168,7 @@ var noteForSupport = (problem) => {
 	noted$1.add(problem);
 	needsSupport.value = true;
 };
-// src/core/texts/problems/index.ts
-var problem = speakLoaded("problems");
-// src/core/problems.ts
+// src/core/api/problems.ts
 var SAME = {
 	refresh_reused: "token_expired",
 	session_unknown: "token_expired",
@@ -3425,7 +3425,7 @@ var sayHowItIs = async (said) => {
 	});
 	await house.refresh();
 };
-// src/core/contents.ts
+// src/core/food/contents.ts
 var ALLERGENS = [
 	"gluten",
 	"crustaceans",
@@ -3611,7 +3611,7 @@ var touch = async (order) => {
 		touched.value = others;
 	}
 };
-// src/core/rescued.ts
+// src/core/food/rescued.ts
 var isRemade = ({ state, timeline }) => [
 	"accepted",
 	"preparing",
@@ -3987,9 +3987,9 @@ var Way = ({ order }) => {
 // src/core/phone.ts
 var NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
 var spacedPhone = (text) => text.replace(NUMBER, (_, country, rest) => `+${country} ${rest.replace(/\d{3}(?=\d\d)/g, "$& ")}`);
-// src/ui/sheet-end.ts
+// src/ui/layout/sheet-end.ts
 var SheetEnd = Q(null);
-// src/ui/sheet.tsx
+// src/ui/layout/sheet.tsx
 var FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file], [type=date])";
 var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 	const dialog = _$1(null);
@@ -4264,7 +4264,7 @@ var Delay = ({ order }) => {
 		]
 	});
 };
-// src/ui/choice.tsx
+// src/ui/forms/choice.tsx
 var OneOf = (props) => a$1(Options, {
 	...props,
 	type: "radio",
@@ -4348,7 +4348,7 @@ var Switch = (props) => a$1("label", {
 		onChange: ({ currentTarget }) => props.onChange(currentTarget.checked)
 	})]
 });
-// src/ui/pin-pad.tsx
+// src/ui/forms/pin-pad.tsx
 var KEYS$1 = [
 	"1",
 	"2",
@@ -4622,7 +4622,7 @@ var RejectSheet = ({ order, onClose }) => {
 		]
 	});
 };
-// src/core/options.ts
+// src/core/food/options.ts
 var isThere = (stock) => stock?.state !== "out_of_stock" && stock?.state !== "hidden" && stock?.left !== 0;
 var groupsOf = (menu, dish) => dish.option_group_ids.flatMap((id) => menu.option_groups.find((group) => group.option_group_id === id) ?? []);
 var dishOf$1 = (menu, line) => menu.dishes.find(({ dish_id: id }) => id === line.dish_id);
@@ -4644,7 +4644,7 @@ var partsOf = (menu, line) => {
 	})];
 };
 var preselected = ({ options }) => options.filter((option) => option.default && isThere(option.stock));
-// src/ui/field.tsx
+// src/ui/forms/field.tsx
 var Field = (field) => {
 	const id = j$2();
 	const { label, value, hint, invalid, icon, lines, bare, optional } = field;
@@ -4957,7 +4957,7 @@ var readAccess = async () => {
 var useAccess = () => useLooking(readAccess, !workplace(), `${account.value} ${me.value?.verified}`);
 // src/core/texts/company/index.ts
 var t$11 = speakLoaded("company");
-// src/start/company.tsx
+// src/screens/company.tsx
 var company = () => city().value?.company;
 var hasSupport = () => Boolean(company()?.support_phone || company()?.support_email);
 var Brand = () => {
@@ -5035,7 +5035,7 @@ var LegalConsent = () => {
 		children: pages.map((page) => [t$11.parts(`consent_${page}`, { link: a$1(LegalLink, { page }) }), " "])
 	});
 };
-// src/start/frame.tsx
+// src/screens/frame.tsx
 var branded = (app) => {
 	const { name, company } = city().value ?? {};
 	if (!company?.brand || app === company.brand) return app;
@@ -5059,7 +5059,7 @@ var Frame = ({ login: Login, over, children, ...shell }) => {
 		})
 	});
 };
-// src/core/logins.ts
+// src/core/login/logins.ts
 var LOGOUT_MS = 3e3;
 var logIn = async (contact, password) => enter(await call("POST /v1/login", {
 	body: {
@@ -5129,7 +5129,7 @@ var enter = async (entered) => {
 };
 // src/core/texts/visits/index.ts
 var t$10 = speakLoaded("visits");
-// src/start/login/channels.ts
+// src/screens/login/channels.ts
 var useChannels = () => useContent("login-channels", () => answer("GET /v1/login/channels", { anonymous: true })).value ?? {
 	sms: true,
 	email: true,
@@ -5140,7 +5140,7 @@ var limitOf = ({ sms, email }) => {
 	return shared(email ? "only_email" : "no_codes");
 };
 var whyNoCode = (channels, contact) => channels[contact.includes("@") ? "email" : "sms"] ? void 0 : limitOf(channels);
-// src/start/login/form.tsx
+// src/screens/login/form.tsx
 var AccountForm = ({ action, onSend, children }) => {
 	const problems = useSignal({});
 	const isBusy = useSignal(false);
@@ -5180,7 +5180,7 @@ var AccountForm = ({ action, onSend, children }) => {
 		]
 	});
 };
-// src/start/login/code.tsx
+// src/screens/login/code.tsx
 var useCodeSteps = ({ contact, purpose }) => {
 	const step = useSignal("code");
 	const code = useText();
@@ -5301,9 +5301,9 @@ var CodeSteps = ({ awaited, isTest, children }) => {
 		children
 	] });
 };
-// src/start/login/link.tsx
+// src/screens/login/link.tsx
 var LinkSheet = ({ asked, contact, onOther }) => {
-	const city = openCity.value?.name ?? "";
+	const city = openCity$1.value?.name ?? "";
 	const channels = useChannels();
 	const isByCode = useSignal(false);
 	const unsent = useSignal();
@@ -5382,7 +5382,7 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 		]
 	});
 };
-// src/start/login/sheet.tsx
+// src/screens/login/sheet.tsx
 var LoginSheet = ({ asked, first }) => {
 	const isTrying = useSignal(guest.peek() !== void 0 && !awaitedCode.peek());
 	const failure = useSignal();
@@ -5610,7 +5610,7 @@ var pages = router("/kitchen/", {
 	tablet: "tablet",
 	account: "account"
 });
-// src/core/awake.ts
+// src/core/device/awake.ts
 var OCCASIONS = [
 	"visibilitychange",
 	"pointerup",
@@ -5721,7 +5721,7 @@ var Cancellations = () => {
 var a = speakLoaded("applying");
 // src/core/texts/kitchen-join/index.ts
 var j = speakLoaded("kitchen-join");
-// src/start/applicant.tsx
+// src/screens/applicant.tsx
 var useUnconfirmed = () => {
 	const channels = useChannels();
 	const { contact, verified } = me.value ?? {};
@@ -5756,7 +5756,7 @@ var Rejection = ({ reason }) => a$1($, { children: [
 ] });
 // src/core/texts/restaurant/index.ts
 var r$1 = speakLoaded("restaurant");
-// src/start/shown.tsx
+// src/screens/shown.tsx
 var Shown = ({ name, read, waiting, children }) => {
 	const content = useContent(name, read);
 	const { value, at, error } = content;
@@ -5769,7 +5769,7 @@ var Shown = ({ name, read, waiting, children }) => {
 		children
 	});
 };
-// src/start/restaurant/alert-phone.tsx
+// src/screens/restaurant/alert-phone.tsx
 var AlertPhoneCard = ({ id, canChange = true }) => {
 	const path = { id };
 	const content = useContent(`alert-phone/${id}`, () => answer("GET /v1/restaurant/{id}/alert-phone", { path }));
@@ -5815,7 +5815,7 @@ var AlertPhoneCard = ({ id, canChange = true }) => {
 		]
 	});
 };
-// src/start/restaurant/profile.ts
+// src/screens/restaurant/profile.ts
 var profileOf = (place) => ({
 	name: place.name,
 	address: place.address,
@@ -5846,7 +5846,7 @@ var withNumber = (street, typed) => {
 	const number = typed.split(/[\s,]+/).find(isNumber);
 	return number ? `${street} ${number}` : street;
 };
-// src/ui/smaller-photo.ts
+// src/ui/forms/smaller-photo.ts
 var LONGEST_SIDE = 1600;
 var QUALITY = .82;
 var smallerPhoto = async (file) => {
@@ -5866,7 +5866,7 @@ var smallerPhoto = async (file) => {
 		canvas.toBlob((photo) => resolve(photo ?? void 0), "image/jpeg", QUALITY);
 	});
 };
-// src/ui/photo-input.tsx
+// src/ui/forms/photo-input.tsx
 var PhotoInput = ({ label, value, onChange, camera }) => {
 	const problem = useSignal();
 	const shown = useSignal();
@@ -5917,7 +5917,7 @@ var PhotoInput = ({ label, value, onChange, camera }) => {
 		]
 	});
 };
-// src/ui/in-view.ts
+// src/ui/pictures/in-view.ts
 var isPageUsed = y$1(false);
 for (const type of [
 	"scroll",
@@ -6018,7 +6018,7 @@ var hashOf = (text) => {
 	for (const letter of text) hash = Math.imul(hash ^ hash >>> 15 ^ letter.charCodeAt(0), 0x9e3779b1);
 	return hash >>> 12;
 };
-// src/ui/picture.tsx
+// src/ui/pictures/picture.tsx
 var DRAWINGS = "/assets/HASH/drawn-";
 var [TINTS, CLOTHS, LAYOUTS] = [
 	8,
@@ -6078,7 +6078,7 @@ var hide = ({ currentTarget }) => {
 };
 // src/core/texts/numbers/index.ts
 var t$9 = speakLoaded("numbers");
-// src/start/number.ts
+// src/screens/number.ts
 var SCALES = {
 	percent: {
 		by: 1e4,
@@ -6136,7 +6136,7 @@ var numberOf = (typed, unit, currency) => {
 	const value = Math.round(read * by / 10 ** digits);
 	return unit === "factor" ? value + ONE : value;
 };
-// src/start/number-field.tsx
+// src/screens/number-field.tsx
 var NumberField = (props) => {
 	const { label, unit, value, onChange, empty, least, most, hint, problem, disabled } = props;
 	const { currency } = inCurrency(0);
@@ -6333,7 +6333,7 @@ var en = {
 };
 // src/core/texts/cuisines/index.ts
 var t$8 = speakLoaded("cuisines");
-// src/core/cuisines.ts
+// src/core/food/cuisines.ts
 var CUISINES = Object.keys(en);
 var MAIN_KEYS = new Map(`african west_african nigerian senegalese ghanaian south_african
 american diner southern soul_food cajun californian
@@ -6403,7 +6403,7 @@ var cuisineKey = (cuisine) => {
 	return [key, key.replace(/s$/, "")].map((form) => MAIN_KEYS.get(form) ?? form).find((form) => t$8.find(form)) ?? key;
 };
 var cuisineName = (cuisine) => t$8.find(cuisineKey(cuisine)) ?? spaced(cuisine).replace(/^./u, (first) => first.toUpperCase());
-// src/start/restaurant/cuisine-field.tsx
+// src/screens/restaurant/cuisine-field.tsx
 var COMMON = [
 	"regional",
 	"pizza",
@@ -7152,7 +7152,7 @@ var PinSign = (pin) => {
 		})
 	});
 };
-// src/start/restaurant/place-field.tsx
+// src/screens/restaurant/place-field.tsx
 var REST_MS = 200;
 var LEAST_LETTERS = 3;
 var LIMIT = 5;
@@ -7272,7 +7272,7 @@ var PlaceField = ({ address, position, isChecked, problem, onChange }) => {
 		})
 	] });
 };
-// src/start/restaurant/profile-form.tsx
+// src/screens/restaurant/profile-form.tsx
 var DEFAULTS = {
 	minimum: 0,
 	delivery_fee: 0,
@@ -7493,7 +7493,7 @@ var CapacityFields = ({ capacity }) => {
 		})
 	] });
 };
-// src/start/restaurant/editor.tsx
+// src/screens/restaurant/editor.tsx
 var NewRestaurant = (props) => {
 	const key = _$1(drawKey()).current;
 	const create = async (_, body) => props.onDone((await call("POST /v1/restaurant", {
@@ -7730,7 +7730,7 @@ var closeAnswered = () => {
 	if (!isNews) return;
 	closeNotifications(({ kind, order_id }) => (kind === "kitchen_new" || kind === "kitchen_again") && answered.some((order) => order.order_id === order_id));
 };
-// src/core/audio-session.ts
+// src/core/device/audio-session.ts
 var ignoreSilentMode = () => {
 	const { audioSession } = navigator;
 	if (audioSession) audioSession.type = "playback";
@@ -7901,7 +7901,7 @@ var ring = (bell) => {
 var ringOnce = (bell) => {
 	start(bell, false);
 };
-// src/core/event-frames.ts
+// src/core/api/event-frames.ts
 var frameReader = () => {
 	let rest = "";
 	return (piece) => {
@@ -7929,7 +7929,7 @@ var frame = (text) => {
 	found.data = data.join("\n");
 	return found;
 };
-// src/core/follow.ts
+// src/core/api/follow.ts
 var SILENT_MS = 15e3;
 var PAUSE_FIRST_MS = 250;
 var PAUSE_LONGEST_MS = 5e3;
@@ -8703,7 +8703,7 @@ var copyFrom = async (element) => {
 		return document.execCommand("copy");
 	}
 };
-// src/start/integrations/action.tsx
+// src/screens/integrations/action.tsx
 var textOf$2 = (error) => {
 	const { text, fields } = explain(error);
 	return t$7.find(`wrong_${Object.keys(fields)[0]?.split("/")[1]}`) ?? text;
@@ -8783,7 +8783,7 @@ var Secret = ({ text }) => {
 		})
 	] });
 };
-// src/start/integrations/keys.tsx
+// src/screens/integrations/keys.tsx
 var SCOPES = [
 	"orders",
 	"menu",
@@ -8903,7 +8903,7 @@ var NewKey = ({ restaurant_id, old, ...dialog }) => {
 		]
 	});
 };
-// src/start/integrations/attempts.tsx
+// src/screens/integrations/attempts.tsx
 var resultOf = ({ taken, status, problem }) => {
 	if (taken) return t$7("taken");
 	if (status) return t$7("refused", { status });
@@ -8950,7 +8950,7 @@ var Attempts = ({ id, show }) => {
 		})
 	});
 };
-// src/start/integrations/webhooks.tsx
+// src/screens/integrations/webhooks.tsx
 var Webhooks = (owned) => {
 	const { restaurant_id, show } = owned;
 	const name = `webhooks/${restaurant_id ?? "city"}`;
@@ -9100,7 +9100,7 @@ var Form = ({ restaurant_id, old, ...dialog }) => {
 		})]
 	});
 };
-// src/start/integrations/page.tsx
+// src/screens/integrations/page.tsx
 var Integrations = ({ restaurantId }) => {
 	const sheet = useSignal(null);
 	const show = (next) => {
@@ -9125,7 +9125,7 @@ var Integrations = ({ restaurantId }) => {
 		]
 	});
 };
-// src/start/lost.tsx
+// src/screens/lost.tsx
 var Lost = ({ start }) => a$1(Empty, {
 	icon: "map",
 	title: shared("page_unknown"),
@@ -9577,7 +9577,7 @@ var NoRestaurant = () => pages.now.value.name === "register" ? a$1(RegisterPage,
 		]
 	})
 });
-// src/ui/select.tsx
+// src/ui/forms/select.tsx
 var Select = ({ label, value, options, onChange }) => {
 	const id = j$2();
 	return a$1("div", {
@@ -9906,7 +9906,7 @@ var Dishes$1 = ({ all }) => a$1("div", {
 		children: m("and_more", { count: all.length - SHOWN })
 	})]
 });
-// src/ui/dishes.ts
+// src/ui/pictures/dishes.ts
 var KINDS$1 = `pizza: *pizza margherita
 burger: *burger ^hamburguer ^hamburguesa
 francesinha: francesinha
@@ -10166,7 +10166,7 @@ var pictureOf = async ({ photo, keepsPicture }, known) => {
 	if (photo.value) return (await call("POST /v1/images", { body: photo.value })).hash;
 	return keepsPicture.value ? known?.image : null;
 };
-// src/ui/stepper.tsx
+// src/ui/forms/stepper.tsx
 var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a$1("div", {
 	class: "stepper",
 	role: "group",
@@ -11122,7 +11122,7 @@ var t$4 = speakLoaded("reports");
 var t$3 = speakLoaded("periods");
 // src/core/texts/paged/index.ts
 var t$2 = speakLoaded("paged");
-// src/start/paged.tsx
+// src/screens/paged.tsx
 var EMPTY_PAGES = 20;
 var Paged = ({ name, read, children }) => {
 	const more = useSignal([]);
@@ -11157,7 +11157,7 @@ var Paged = ({ name, read, children }) => {
 		}
 	}, name);
 };
-// src/core/save.ts
+// src/core/device/save.ts
 var KEEP_MS = 6e4;
 var BYTE_ORDER_MARK = "﻿";
 var saveFile = (name, content) => {
@@ -11169,7 +11169,7 @@ var saveFile = (name, content) => {
 	link.click();
 	setTimeout(URL.revokeObjectURL, KEEP_MS, link.href);
 };
-// src/start/money/download.tsx
+// src/screens/money/download.tsx
 var Download = ({ name, read, ...look }) => {
 	const save = async () => {
 		try {
@@ -11188,7 +11188,7 @@ var Download = ({ name, read, ...look }) => {
 		onPress: save
 	});
 };
-// src/core/local.ts
+// src/core/time/local.ts
 var ahead = (at, timeZone) => {
 	const shown = new Intl.DateTimeFormat("en-CA", {
 		timeZone,
@@ -11208,7 +11208,7 @@ var localOf = (at, timeZone) => {
 	const shown = new Date(moment + ahead(moment, timeZone)).toISOString();
 	return [shown.slice(0, 10), shown.slice(11, 16)];
 };
-// src/core/periods.ts
+// src/core/time/periods.ts
 var PERIODS = [
 	"today",
 	"yesterday",
@@ -11284,7 +11284,7 @@ var CALENDAR = {
 	}
 };
 var calendar = (from, style = "long", to = from) => times(`calendar ${style}`, CALENDAR[style], "UTC").formatRange(new Date(from), new Date(to));
-// src/start/money/papers.tsx
+// src/screens/money/papers.tsx
 var readPdf = (id) => () => call("GET /v1/papers/{id}/pdf", {
 	path: { id },
 	slow: true
@@ -11329,7 +11329,7 @@ var PaperList = ({ of, partyOf = ({ issuer }) => issuer }) => a$1("ul", {
 		})]
 	}, paper.paper_id))
 });
-// src/start/money/period.tsx
+// src/screens/money/period.tsx
 var CHOICES = [
 	"always",
 	...PERIODS,
@@ -11420,7 +11420,7 @@ var OwnDays = ({ days, onChange }) => {
 		})]
 	});
 };
-// src/start/money/paper-search.tsx
+// src/screens/money/paper-search.tsx
 var KINDS = [
 	"receipt",
 	"credit_note",
@@ -11533,7 +11533,7 @@ var FigureTable = ({ label, heads, rows, sum }) => a$1("section", {
 		]
 	})
 });
-// src/start/money/parts.ts
+// src/screens/money/parts.ts
 var negative = ({ amount, currency }) => ({
 	amount: 0 - amount,
 	currency
@@ -11615,7 +11615,7 @@ var Receipt = ({ lines }) => a$1("dl", {
 		})] }), a$1("dd", { children: a$1(Money, { of: amount }) })]
 	}, at))
 });
-// src/start/money/report-cards.tsx
+// src/screens/money/report-cards.tsx
 var MOST_DAYS = 62;
 var FIRST_ROWS = 6;
 var Card = ({ title, tools, children }) => a$1("section", {
@@ -11886,7 +11886,7 @@ var Times = ({ of: { total, delivery_times: all } }) => {
 		})]
 	});
 };
-// src/start/money/report.tsx
+// src/screens/money/report.tsx
 var nameOf$1 = (subject, days) => `report/${subject}/${fileDays(days)}`;
 var reader$1 = (read, days) => () => read(days);
 var SalesReport = (props) => {
@@ -12019,7 +12019,7 @@ var keyFiguresOf = (total, asked) => {
 		}
 	];
 };
-// src/ui/tabs.tsx
+// src/ui/layout/tabs.tsx
 var Tabs = ({ label, tabs, open, onOpen, children }) => {
 	const id = j$2();
 	const bar = _$1(null);
@@ -12070,7 +12070,7 @@ var Tabs = ({ label, tabs, open, onOpen, children }) => {
 		})]
 	});
 };
-// src/start/money/payouts.tsx
+// src/screens/money/payouts.tsx
 var wayOf = (way) => t$5.find(`way_${way ?? "by_hand"}`) ?? `${way}`;
 var PayoutState = ({ of }) => {
 	const state = of.state ?? "paid";
@@ -12378,7 +12378,7 @@ var ibanFault = (text) => {
 	const digits = [...iban.slice(4), ...iban.slice(0, 4)].map((it) => Number.parseInt(it, 36));
 	return BigInt(digits.join("")) % 97n === 1n ? void 0 : { fault: "check" };
 };
-// src/start/money/bank-account.tsx
+// src/screens/money/bank-account.tsx
 var HOLDER_LETTERS = 70;
 var withFreshLogin = async (send) => {
 	const before = account.peek();
@@ -12844,7 +12844,7 @@ var CountSheet = ({ line, onClose }) => {
 var t$1 = speakLoaded("account");
 // src/core/texts/push/index.ts
 var t = speakLoaded("push");
-// src/start/push/card.tsx
+// src/screens/push/card.tsx
 var DISMISSED = "push-dismissed";
 var DISMISSED_MS = 2592e6;
 var textOf$1 = (error) => error instanceof CallError ? explain(error).text : t("failed");
@@ -12973,7 +12973,7 @@ var PushInvitation = ({ app }) => {
 		onDismiss: dismiss
 	});
 };
-// src/start/account.tsx
+// src/screens/account.tsx
 var AccountSettings = ({ onLogOut = () => logOut(), children }) => a$1("div", {
 	class: "stack",
 	children: [
@@ -13404,7 +13404,7 @@ var RangeNote = ({ from, to }) => {
 		children: m("next_day")
 	}) : null;
 };
-// src/core/week.ts
+// src/core/time/week.ts
 var DAYS = [
 	"monday",
 	"tuesday",
@@ -13942,7 +13942,7 @@ var PastSheet = ({ order, onClose }) => {
 		]
 	});
 };
-// src/start/restaurant/staff.tsx
+// src/screens/restaurant/staff.tsx
 var ROLES = [
 	"kitchen",
 	"manager",
@@ -14245,7 +14245,7 @@ var Measured = ({ measure }) => a$1("section", {
 });
 // src/core/texts/reviews/index.ts
 var r = speakLoaded("reviews");
-// src/start/review-state.tsx
+// src/screens/review-state.tsx
 var ReviewState = ({ review }) => {
 	const { report, text_hidden: isHidden, reply_hidden: isReplyHidden } = review;
 	if (!(report || isHidden || isReplyHidden)) return null;
@@ -14271,7 +14271,7 @@ var ReviewState = ({ review }) => {
 		]
 	});
 };
-// src/ui/stars.tsx
+// src/ui/forms/stars.tsx
 var Rating = ({ value, people }) => a$1("span", {
 	class: "rating number",
 	children: [a$1("span", {

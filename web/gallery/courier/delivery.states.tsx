@@ -1,11 +1,11 @@
 import type { DeliveryState } from "../../src/core/schema.ts";
-import { Delivery } from "../../src/courier/delivery.tsx";
-import { legsOf, progressOn } from "../../src/courier/guidance.ts";
-import { itineraryOf } from "../../src/courier/itinerary.ts";
-import { NOTHING } from "../../src/courier/memory.ts";
-import { NobodySheet } from "../../src/courier/nobody-sheet.tsx";
-import { GiveBack, ProblemSheet } from "../../src/courier/problem-sheet.tsx";
-import type { Says, Task } from "../../src/courier/task.ts";
+import { Delivery } from "../../src/courier/delivery/delivery.tsx";
+import { NobodySheet } from "../../src/courier/delivery/nobody-sheet.tsx";
+import { GiveBack, ProblemSheet } from "../../src/courier/delivery/problem-sheet.tsx";
+import type { Says, Task } from "../../src/courier/delivery/task.ts";
+import { legsOf, progressOn } from "../../src/courier/route/guidance.ts";
+import { itineraryOf } from "../../src/courier/route/itinerary.ts";
+import { NOTHING } from "../../src/courier/work/memory.ts";
 import {
   assignedOf,
   ORDER_IDS,

@@ -1,13 +1,13 @@
 import type { ErrorCode } from "../../src/core/schema.ts";
-import { Apply } from "../../src/courier/apply.tsx";
-import { Me } from "../../src/courier/me.tsx";
-import { Messages } from "../../src/courier/messages.tsx";
-import type { Item } from "../../src/courier/news.ts";
-import type { Said, Waiting } from "../../src/courier/outbox.ts";
-import { Pay, PeriodBar } from "../../src/courier/pay.tsx";
-import { PayoutsPage } from "../../src/courier/payouts.tsx";
-import { Refused } from "../../src/courier/refused.tsx";
+import { Refused } from "../../src/courier/delivery/refused.tsx";
+import { Apply } from "../../src/courier/join/apply.tsx";
+import { Me } from "../../src/courier/me/me.tsx";
+import { Messages } from "../../src/courier/news/messages.tsx";
+import type { Item } from "../../src/courier/news/news.ts";
+import { Pay, PeriodBar } from "../../src/courier/pay/pay.tsx";
+import { PayoutsPage } from "../../src/courier/pay/payouts.tsx";
 import { Screen } from "../../src/courier/screen.tsx";
+import type { Said, Waiting } from "../../src/courier/work/outbox.ts";
 import { earningsOf, inMinutes, qualityOf } from "../../tests/stand-in/deliveries.ts";
 import type { States } from "../states.ts";
 

@@ -1,7 +1,7 @@
-import { Offer } from "../../src/courier/offer.tsx";
+import { InReview, Welcome } from "../../src/courier/join/welcome.tsx";
+import { Offer } from "../../src/courier/offers/offer.tsx";
 import { Screen } from "../../src/courier/screen.tsx";
-import { Shift } from "../../src/courier/shift.tsx";
-import { InReview, Welcome } from "../../src/courier/welcome.tsx";
+import { Shift } from "../../src/courier/shift/shift.tsx";
 import {
   assignedOf,
   euros,

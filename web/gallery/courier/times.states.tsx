@@ -1,6 +1,6 @@
 import { Screen } from "../../src/courier/screen.tsx";
-import { EndWarning, ShiftTimes } from "../../src/courier/shift-times.tsx";
-import { NextSheet } from "../../src/start/shift-times.tsx";
+import { EndWarning, ShiftTimes } from "../../src/courier/shift/shift-times.tsx";
+import { NextSheet } from "../../src/screens/shift-times.tsx";
 import { hourAt } from "../../tests/stand-in/shifts.ts";
 import type { States } from "../states.ts";
 

@@ -1,7 +1,7 @@
-import { LossCard } from "../../src/courier/loss.tsx";
-import "../../src/courier/refused.css";
-import type { Loss } from "../../src/courier/taking.ts";
-import { WaitingList } from "../../src/courier/waiting.tsx";
+import { LossCard } from "../../src/courier/delivery/loss.tsx";
+import "../../src/courier/delivery/refused.css";
+import { WaitingList } from "../../src/courier/offers/waiting.tsx";
+import type { Loss } from "../../src/courier/work/taking.ts";
 import { ORDER_IDS, offerOf, START } from "../../tests/stand-in/deliveries.ts";
 import type { States } from "../states.ts";
 

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
+import { contentOf } from "../../src/core/api/store.ts";
 import type { Order, OrderStatus, PaymentState } from "../../src/core/schema.ts";
-import { contentOf } from "../../src/core/store.ts";
 import { Ended } from "../../src/customer/order/ended.tsx";
 import { UnderWay } from "../../src/customer/order/order.tsx";
 import { ReceiptSheet } from "../../src/customer/order/receipt-sheet.tsx";

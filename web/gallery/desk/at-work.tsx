@@ -1,12 +1,12 @@
 /** Shows a page inside the frame of the app for operators, for a user with a given role. */
 
 import type { ComponentChild } from "preact";
-import { nameDevice, small } from "../../src/core/device.ts";
+import { contentOf } from "../../src/core/api/store.ts";
+import { nameDevice, small } from "../../src/core/device/device.ts";
+import { startSession } from "../../src/core/login/session.ts";
 import type { Courier, RestaurantSummary } from "../../src/core/schema.ts";
-import { startSession } from "../../src/core/session.ts";
-import { contentOf } from "../../src/core/store.ts";
 import type { Role } from "../../src/desk/rights.ts";
-import { Shell, type Way } from "../../src/ui/shell.tsx";
+import { Shell, type Way } from "../../src/ui/layout/shell.tsx";
 import { couriers, restaurants } from "../../tests/stand-in/desk/made.ts";
 import "../../src/desk/desk.css";
 

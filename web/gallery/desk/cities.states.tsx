@@ -1,12 +1,12 @@
 import type { ComponentChild } from "preact";
 import { useLayoutEffect } from "preact/hooks";
-import { CallError } from "../../src/core/call-error.ts";
+import { CallError } from "../../src/core/api/call-error.ts";
 import { cities, openCity } from "../../src/core/cities.ts";
 import type { ErrorCode } from "../../src/core/schema.ts";
 import { CityRow } from "../../src/desk/now/cities.tsx";
 import { BanDeed } from "../../src/desk/people/ban.tsx";
-import { CityList } from "../../src/start/city-list.tsx";
-import { LinkSheet } from "../../src/start/login/link.tsx";
+import { CityList } from "../../src/screens/city-list.tsx";
+import { LinkSheet } from "../../src/screens/login/link.tsx";
 import { Rows } from "../../src/ui/row.tsx";
 import type { States } from "../states.ts";
 import { atWork } from "./at-work.tsx";

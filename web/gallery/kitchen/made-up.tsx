@@ -2,9 +2,9 @@
 
 import { untracked } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { small } from "../../src/core/device.ts";
+import { small } from "../../src/core/device/device.ts";
+import { startSession } from "../../src/core/login/session.ts";
 import type { Order, Restaurant, Workplace } from "../../src/core/schema.ts";
-import { startSession } from "../../src/core/session.ts";
 import { Board } from "../../src/kitchen/board/board.tsx";
 import { cancellations } from "../../src/kitchen/board/ended.ts";
 import { orders } from "../../src/kitchen/board/orders.ts";

@@ -1,6 +1,6 @@
 import { OrderEarningsSheet } from "../../src/kitchen/money/order-earnings.tsx";
 import { pages } from "../../src/kitchen/pages.ts";
-import { BankSheet } from "../../src/start/money/bank-account.tsx";
+import { BankSheet } from "../../src/screens/money/bank-account.tsx";
 import { AT_BANK, madeAccount } from "../../tests/stand-in/money/made.ts";
 import type { States } from "../states.ts";
 import { at } from "./manage.states.tsx";

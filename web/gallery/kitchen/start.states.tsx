@@ -1,7 +1,7 @@
 import { untracked } from "@preact/signals";
-import { small } from "../../src/core/device.ts";
+import { small } from "../../src/core/device/device.ts";
+import { startSession } from "../../src/core/login/session.ts";
 import type { Workplace } from "../../src/core/schema.ts";
-import { startSession } from "../../src/core/session.ts";
 import { Quiet } from "../../src/kitchen/kitchen.tsx";
 import { Start } from "../../src/kitchen/shift/start.tsx";
 import type { States } from "../states.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cities, cityOfId, inCity, leavesCity, openCity } from "./cities.ts";
-import { keepForCity, keptAs } from "./device.ts";
+import { keepForCity, keptAs } from "./device/device.ts";
 
 const id = (letters: string) => `ord_${letters.padEnd(26, "z")}`;
 

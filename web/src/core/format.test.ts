@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { learnTime, now } from "./clock.ts";
 import * as format from "./format.ts";
 import { chooseLanguage } from "./language.ts";
+import { learnTime, now } from "./time/clock.ts";
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, " ");
 

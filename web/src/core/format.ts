@@ -4,8 +4,8 @@
  */
 
 import { computed, signal } from "@preact/signals";
-import { now } from "./clock.ts";
 import { language } from "./language.ts";
+import { now } from "./time/clock.ts";
 
 /** Amount in the smallest unit of its currency, for example in cents. */
 export type Amount = { amount: number; currency: string };

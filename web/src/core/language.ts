@@ -3,7 +3,7 @@
  */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
-import { small } from "./device.ts";
+import { small } from "./device/device.ts";
 
 export const LANGUAGES = ["en", "de", "es", "pt", "fr"] as const;
 export type Language = (typeof LANGUAGES)[number];

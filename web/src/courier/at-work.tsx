@@ -4,38 +4,47 @@
  */
 
 import { useEffect } from "preact/hooks";
-import { canStayAwake, isLockRefused } from "../core/awake.ts";
-import { now } from "../core/clock.ts";
-import { answer, call } from "../core/nodes.ts";
-import { explain, explainProblem } from "../core/problems.ts";
+import { answer, call } from "../core/api/nodes.ts";
+import { explain, explainProblem } from "../core/api/problems.ts";
+import { contentOf, useContent } from "../core/api/store.ts";
+import { canStayAwake, isLockRefused } from "../core/device/awake.ts";
+import { me } from "../core/login/session.ts";
 import type { Assigned, City, Courier, CourierStatus, Earnings } from "../core/schema.ts";
-import { me } from "../core/session.ts";
-import { contentOf, useContent } from "../core/store.ts";
 import { t } from "../core/texts/courier/index.ts";
-import { city } from "../start/city.ts";
-import { Shown } from "../start/shown.tsx";
+import { now } from "../core/time/clock.ts";
+import { city } from "../screens/city.ts";
+import { Shown } from "../screens/shown.tsx";
+import { toast } from "../ui/layout/toast.tsx";
 import { Skeleton } from "../ui/skeleton.tsx";
-import { toast } from "../ui/toast.tsx";
-import { isSilent } from "./alarm.ts";
-import { Applied } from "./apply.tsx";
-import { midnight } from "./days.ts";
-import { Delivery } from "./delivery.tsx";
-import { earnedIn } from "./earned.ts";
-import { memoryOf, remember } from "./memory.ts";
-import { Offer } from "./offer.tsx";
-import { close, offered, reply } from "./offers.ts";
+import { Delivery } from "./delivery/delivery.tsx";
+import type { Says } from "./delivery/task.ts";
+import { Applied } from "./join/apply.tsx";
+import { isSilent } from "./offers/alarm.ts";
+import { Offer } from "./offers/offer.tsx";
+import { close, offered, reply } from "./offers/offers.ts";
+import { LiveWaiting } from "./offers/waiting.tsx";
 import { pages } from "./pages.ts";
-import { askForPlace, here, trouble } from "./riding.ts";
-import { choose, guide, itinerary } from "./route.ts";
+import { midnight } from "./pay/days.ts";
+import { earnedIn } from "./pay/earned.ts";
+import { askForPlace, here, trouble } from "./route/riding.ts";
+import { choose, guide, itinerary } from "./route/route.ts";
 import { Screen } from "./screen.tsx";
-import { Shift, type Vehicle } from "./shift.tsx";
-import { numberOf } from "./steps.ts";
-import { losses } from "./taking.ts";
-import type { Says } from "./task.ts";
+import { Shift, type Vehicle } from "./shift/shift.tsx";
+import { isOnShift, turns } from "./shift/turns.ts";
 import { readTracker, TRACKER, type Tracker, trackerApp } from "./tracker/state.ts";
-import { isOnShift, turns } from "./turns.ts";
-import { LiveWaiting } from "./waiting.tsx";
-import { assigned, orderOf, readCourier, say, sayNumber, show, tellAttempt, work } from "./work.ts";
+import { memoryOf, remember } from "./work/memory.ts";
+import { numberOf } from "./work/steps.ts";
+import { losses } from "./work/taking.ts";
+import {
+  assigned,
+  orderOf,
+  readCourier,
+  say,
+  sayNumber,
+  show,
+  tellAttempt,
+  work,
+} from "./work/work.ts";
 
 const says = (delivery: Assigned): Says => {
   const { order_id } = delivery;

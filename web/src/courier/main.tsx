@@ -1,36 +1,36 @@
 /** Starts the courier app, selects the page, and runs everything that all pages need. */
 
-import { now } from "../core/clock.ts";
-import { account, me, needLogin, owner } from "../core/session.ts";
+import { account, me, needLogin, owner } from "../core/login/session.ts";
 import { t } from "../core/texts/courier/index.ts";
 import { t as payoutText } from "../core/texts/payouts/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { t as trackerText } from "../core/texts/tracker/index.ts";
-import { city } from "../start/city.ts";
-import { CitySwitch } from "../start/city-list.tsx";
-import { Lost } from "../start/lost.tsx";
-import { startPush } from "../start/push/device.ts";
-import { startApp } from "../start/start.tsx";
+import { now } from "../core/time/clock.ts";
+import { city } from "../screens/city.ts";
+import { CitySwitch } from "../screens/city-list.tsx";
+import { Lost } from "../screens/lost.tsx";
+import { startPush } from "../screens/push/device.ts";
+import { startApp } from "../screens/start.tsx";
+import { toast } from "../ui/layout/toast.tsx";
 import { Skeleton } from "../ui/skeleton.tsx";
-import { toast } from "../ui/toast.tsx";
-import { prepareSound, ringOnce } from "./alarm.ts";
-import { Apply } from "./apply.tsx";
 import { AtWork, OfferPage } from "./at-work.tsx";
-import { startLook } from "./look.ts";
-import { newsText } from "./messages.tsx";
-import type { Item } from "./news.ts";
-import { offered, ringForOffers } from "./offers.ts";
+import { Apply } from "./join/apply.tsx";
+import { Welcome } from "./join/welcome.tsx";
+import { startLook } from "./me/look.ts";
+import { newsText } from "./news/messages.tsx";
+import type { Item } from "./news/news.ts";
+import { prepareSound, ringOnce } from "./offers/alarm.ts";
+import { offered, ringForOffers } from "./offers/offers.ts";
 import { MePage, MessagesPage, PayPage } from "./other-pages.tsx";
 import { pages } from "./pages.ts";
-import { PayoutsPage } from "./payouts.tsx";
-import { startRoute } from "./route.ts";
+import { PayoutsPage } from "./pay/payouts.tsx";
+import { startRoute } from "./route/route.ts";
+import { speak, startVoice } from "./route/voice.ts";
 import { Screen } from "./screen.tsx";
-import { watchShift } from "./shift-times.tsx";
-import { watchLosses } from "./taking.ts";
+import { watchShift } from "./shift/shift-times.tsx";
 import { TrackerPage } from "./tracker/page.tsx";
-import { speak, startVoice } from "./voice.ts";
-import { Welcome } from "./welcome.tsx";
-import { isOpen, startWork, work } from "./work.ts";
+import { watchLosses } from "./work/taking.ts";
+import { isOpen, startWork, work } from "./work/work.ts";
 
 /** Maximum age of news that is shown at once. Older news is only listed on its own page. */
 const NEW_MS = 60_000;

@@ -2,25 +2,25 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { now } from "../core/clock.ts";
+import { answer, call } from "../core/api/nodes.ts";
+import { explain } from "../core/api/problems.ts";
+import { contentOf, useContent } from "../core/api/store.ts";
 import { day } from "../core/format.ts";
-import { localOf } from "../core/local.ts";
-import { logOut } from "../core/logins.ts";
-import { answer, call } from "../core/nodes.ts";
-import { explain } from "../core/problems.ts";
+import { logOut } from "../core/login/logins.ts";
 import type { Courier, Earnings, Notifications, Quality } from "../core/schema.ts";
-import { contentOf, useContent } from "../core/store.ts";
 import { t } from "../core/texts/courier/index.ts";
-import { city } from "../start/city.ts";
-import { Shown } from "../start/shown.tsx";
-import { toast } from "../ui/toast.tsx";
-import { midnight, monday } from "./days.ts";
-import { Me } from "./me.tsx";
-import { Messages } from "./messages.tsx";
-import { markRead, news } from "./news.ts";
-import { Pay, PeriodBar } from "./pay.tsx";
-import { ACCOUNT, readAccount } from "./payouts.tsx";
-import { assigned, readCourier } from "./work.ts";
+import { now } from "../core/time/clock.ts";
+import { localOf } from "../core/time/local.ts";
+import { city } from "../screens/city.ts";
+import { Shown } from "../screens/shown.tsx";
+import { toast } from "../ui/layout/toast.tsx";
+import { Me } from "./me/me.tsx";
+import { Messages } from "./news/messages.tsx";
+import { markRead, news } from "./news/news.ts";
+import { midnight, monday } from "./pay/days.ts";
+import { Pay, PeriodBar } from "./pay/pay.tsx";
+import { ACCOUNT, readAccount } from "./pay/payouts.tsx";
+import { assigned, readCourier } from "./work/work.ts";
 
 const path = { id: "me" };
 

@@ -1,24 +1,24 @@
 /** Frame of all pages of the courier app, with the menu and the changes that wait to be sent. */
 
 import type { ComponentProps } from "preact";
-import { account, needLogin, owner } from "../core/session.ts";
+import { account, needLogin, owner } from "../core/login/session.ts";
 import { t } from "../core/texts/courier/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
-import { city } from "../start/city.ts";
-import { Frame } from "../start/frame.tsx";
-import { LoginSheet } from "../start/login/sheet.tsx";
-import { Button } from "../ui/button.tsx";
-import type { Way } from "../ui/shell.tsx";
-import { Giving } from "./giving.tsx";
-import { LossCard } from "./loss.tsx";
-import { unread } from "./news.ts";
-import { offered } from "./offers.ts";
-import { outbox } from "./outbox.ts";
+import { city } from "../screens/city.ts";
+import { Frame } from "../screens/frame.tsx";
+import { LoginSheet } from "../screens/login/sheet.tsx";
+import { Button } from "../ui/forms/button.tsx";
+import type { Way } from "../ui/layout/shell.tsx";
+import { Giving } from "./delivery/giving.tsx";
+import { LossCard } from "./delivery/loss.tsx";
+import { Refused } from "./delivery/refused.tsx";
+import { unread } from "./news/news.ts";
+import { offered } from "./offers/offers.ts";
 import { pages } from "./pages.ts";
-import { Refused } from "./refused.tsx";
-import { EndWarning } from "./shift-times.tsx";
-import { losses } from "./taking.ts";
-import { sayAgain, work } from "./work.ts";
+import { EndWarning } from "./shift/shift-times.tsx";
+import { outbox } from "./work/outbox.ts";
+import { losses } from "./work/taking.ts";
+import { sayAgain, work } from "./work/work.ts";
 
 /** Shows on every page that changes wait for a login, or that the server has rejected some. */
 const Pending = () => {

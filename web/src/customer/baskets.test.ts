@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { giveStorage } from "../../tests/made-up-node.ts";
 import { baskets, countOf, linesOf, putLine, setQuantity } from "./baskets.ts";
-import { tipsFor } from "./tips.ts";
+import { tipsFor } from "./pay/tips.ts";
 
 giveStorage();
 

@@ -4,11 +4,11 @@
  */
 
 import { signal } from "@preact/signals";
-import { now } from "../core/clock.ts";
-import { keptAs, small } from "../core/device.ts";
+import { keptAs, small } from "../core/device/device.ts";
+import { onForget } from "../core/login/session.ts";
 import type { BasketLine, InvoiceTo } from "../core/schema.ts";
-import { onForget } from "../core/session.ts";
-import type { MeansChoice } from "./cards.ts";
+import { now } from "../core/time/clock.ts";
+import type { MeansChoice } from "./pay/cards.ts";
 
 /** Entries of the payment page. Address, time and pickup are in `wish.ts`. */
 export type Checkout = {

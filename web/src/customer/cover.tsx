@@ -1,10 +1,10 @@
 /** Picture of a restaurant: its own photo, or that of a dish, or drawings of its cuisine. */
 
-import { cuisineKey } from "../core/cuisines.ts";
+import { cuisineKey } from "../core/food/cuisines.ts";
 import type { RestaurantSummary } from "../core/schema.ts";
-import { city } from "../start/city.ts";
-import { Picture, type PictureSize } from "../ui/picture.tsx";
-import { sceneOf } from "../ui/scenes.ts";
+import { city } from "../screens/city.ts";
+import { Picture, type PictureSize } from "../ui/pictures/picture.tsx";
+import { sceneOf } from "../ui/pictures/scenes.ts";
 import { photoOf } from "./pictures.ts";
 
 /** Cuisine that "regional" means in a country. */

@@ -1,9 +1,9 @@
 /** Favourite restaurants of the customer. */
 
-import { answer, call } from "../core/nodes.ts";
+import { answer, call } from "../core/api/nodes.ts";
+import { type Content, contentOf } from "../core/api/store.ts";
+import { account, needLogin } from "../core/login/session.ts";
 import type { Favourites } from "../core/schema.ts";
-import { account, needLogin } from "../core/session.ts";
-import { type Content, contentOf } from "../core/store.ts";
 
 export const favourites = (): Content<Favourites> => contentOf<Favourites>("favourites");
 

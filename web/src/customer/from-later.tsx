@@ -6,8 +6,8 @@ import { useEffect } from "preact/hooks";
 import { t } from "../core/texts/customer/index.ts";
 import { loadTexts } from "../core/texts/files.ts";
 import { shared } from "../core/texts/shared/index.ts";
-import { Button } from "../ui/button.tsx";
 import { Empty } from "../ui/empty.tsx";
+import { Button } from "../ui/forms/button.tsx";
 import { Skeleton } from "../ui/skeleton.tsx";
 import { pages } from "./pages.ts";
 

@@ -1,8 +1,8 @@
 /** Head of each page, with its title, a back button, and a button for one action. */
 
 import type { ComponentChildren } from "preact";
+import { contentOf } from "../core/api/store.ts";
 import type { Order } from "../core/schema.ts";
-import { contentOf } from "../core/store.ts";
 import { t } from "../core/texts/customer/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { Icon } from "../ui/icon.tsx";

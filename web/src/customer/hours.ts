@@ -2,7 +2,7 @@
 
 import { timeZone } from "../core/format.ts";
 import type { Hours } from "../core/schema.ts";
-import { DAYS } from "../core/week.ts";
+import { DAYS } from "../core/time/week.ts";
 
 const DAY_MINUTES = 1_440;
 

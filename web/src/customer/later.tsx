@@ -3,9 +3,9 @@
  * page.
  */
 
-export { returnToCity } from "../core/visits.ts";
-export { LoginSheet } from "../start/login/sheet.tsx";
-export { startPush } from "../start/push/device.ts";
+export { returnToCity } from "../core/login/visits.ts";
+export { LoginSheet } from "../screens/login/sheet.tsx";
+export { startPush } from "../screens/push/device.ts";
 export { FilterSheet } from "./find/filter-sheet.tsx";
 export { Found } from "./find/found.tsx";
 export { Liked } from "./find/liked.tsx";

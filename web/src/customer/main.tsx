@@ -1,8 +1,8 @@
 /** Starts the customer app. Also continues an order that has no answer yet. */
 
-import { small } from "../core/device.ts";
-import { guest } from "../core/session.ts";
-import { startApp } from "../start/start.tsx";
+import { small } from "../core/device/device.ts";
+import { guest } from "../core/login/session.ts";
+import { startApp } from "../screens/start.tsx";
 import { recallAvoided } from "./avoid.ts";
 import { recallBaskets } from "./baskets.ts";
 import { loadLater } from "./from-later.tsx";

@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { guest, needLogin } from "../core/session.ts";
+import { guest, needLogin } from "../core/login/session.ts";
 import { Skeleton } from "../ui/skeleton.tsx";
 import { AddressesPage } from "./me/addresses.tsx";
 import { CardsPage } from "./me/cards.tsx";

@@ -1,15 +1,15 @@
 /** Selects the page for the current address and adds the frame of the app. */
 
 import { useEffect } from "preact/hooks";
-import { type Asking, account } from "../core/session.ts";
+import { type Asking, account } from "../core/login/session.ts";
 import { t } from "../core/texts/customer/index.ts";
-import { city } from "../start/city.ts";
-import { Frame } from "../start/frame.tsx";
-import type { Way } from "../ui/shell.tsx";
+import { city } from "../screens/city.ts";
+import { Frame } from "../screens/frame.tsx";
+import type { Way } from "../ui/layout/shell.tsx";
 import { loadFavourites } from "./favourites.ts";
 import { FromLater } from "./from-later.tsx";
 import { headOf } from "./heads.tsx";
-import { loadOrders, openOrders } from "./orders.ts";
+import { loadOrders, openOrders } from "./order/orders.ts";
 import { pages } from "./pages.ts";
 import { Screen } from "./screen.tsx";
 import "./customer.css";

@@ -1,6 +1,6 @@
 /** Addresses of a photo in all its widths, as properties of `Picture`. */
 
-import { addressOf } from "../core/nodes.ts";
+import { addressOf } from "../core/api/nodes.ts";
 import type { Picture } from "../core/schema.ts";
 
 export const photoOf = (picture: Picture | null | undefined) => ({

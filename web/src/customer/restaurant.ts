@@ -1,8 +1,8 @@
 /** Data of a restaurant and its menu, which several pages share. */
 
-import { answer } from "../core/nodes.ts";
+import { answer } from "../core/api/nodes.ts";
+import { type Content, contentOf, type Read } from "../core/api/store.ts";
 import type { Menu, Restaurant } from "../core/schema.ts";
-import { type Content, contentOf, type Read } from "../core/store.ts";
 import { wish } from "./wish.ts";
 
 /**

@@ -3,7 +3,7 @@
  * loaded in the background.
  */
 
-import { Lost } from "../start/lost.tsx";
+import { Lost } from "../screens/lost.tsx";
 import { Find } from "./find/find.tsx";
 import { FromLater } from "./from-later.tsx";
 import { pages } from "./pages.ts";

@@ -1,14 +1,14 @@
 /** Says that couriers are busy or missing, and offers pickup or a later time. */
 
+import { usePolling } from "../core/api/polling.ts";
+import { contentOf, type Read } from "../core/api/store.ts";
 import { day, time } from "../core/format.ts";
-import { usePolling } from "../core/polling.ts";
 import type { CourierShortage, RestaurantSummary } from "../core/schema.ts";
-import { contentOf, type Read } from "../core/store.ts";
 import { t } from "../core/texts/availability/index.ts";
 import { t as first } from "../core/texts/customer/index.ts";
-import { Button } from "../ui/button.tsx";
+import { Button } from "../ui/forms/button.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { lacksCourier } from "./arrival.ts";
+import { lacksCourier } from "./order/arrival.ts";
 import { useSlots } from "./slots.ts";
 import { wish, wishFor } from "./wish.ts";
 

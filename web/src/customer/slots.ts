@@ -1,11 +1,11 @@
 /** Free time slots of a restaurant. They change with the couriers' work and shifts. */
 
 import { useEffect } from "preact/hooks";
-import { now } from "../core/clock.ts";
-import { answer } from "../core/nodes.ts";
-import { usePolling } from "../core/polling.ts";
+import { answer } from "../core/api/nodes.ts";
+import { usePolling } from "../core/api/polling.ts";
+import { contentOf } from "../core/api/store.ts";
 import type { Slots } from "../core/schema.ts";
-import { contentOf } from "../core/store.ts";
+import { now } from "../core/time/clock.ts";
 import { wish } from "./wish.ts";
 
 /** Returns the starts of the slots for the current address. `undefined` until they are loaded. */

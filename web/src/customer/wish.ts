@@ -1,10 +1,10 @@
 /** Address and time for the next order. All pages use them, and they are stored on the device. */
 
 import { signal } from "@preact/signals";
-import { now } from "../core/clock.ts";
-import { keptAs, small } from "../core/device.ts";
+import { keptAs, small } from "../core/device/device.ts";
+import { onForget } from "../core/login/session.ts";
 import type { Address, Point, SavedAddress, When } from "../core/schema.ts";
-import { onForget } from "../core/session.ts";
+import { now } from "../core/time/clock.ts";
 
 /** Address that the customer has entered. */
 export type Door = {

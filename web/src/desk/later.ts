@@ -1,6 +1,6 @@
 /** Pages that are not needed first. They are in a second script, which is loaded when needed. */
 
-export { AccountSettings } from "../start/account.tsx";
+export { AccountSettings } from "../screens/account.tsx";
 export { CityPage } from "./city/page.tsx";
 export { ShiftLines } from "./hours/couriers.tsx";
 export { PlanTabs } from "./hours/page.tsx";

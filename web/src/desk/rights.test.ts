@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { giveStorage } from "../../tests/made-up-node.ts";
 
 const kept = giveStorage();
-const { startSession } = await import("../core/session.ts");
+const { startSession } = await import("../core/login/session.ts");
 const { isOwn, may, mayJudge } = await import("./rights.ts");
 
 const be = (operator: string | null) => {

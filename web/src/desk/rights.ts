@@ -1,6 +1,6 @@
 /** Rights of the logged-in user. Buttons for actions without permission are hidden. */
 
-import { me } from "../core/session.ts";
+import { me } from "../core/login/session.ts";
 
 const ROLES = ["auditor", "support", "operator"];
 export type Role = "auditor" | "support" | "operator";

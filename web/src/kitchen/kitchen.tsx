@@ -2,17 +2,17 @@
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { now } from "../core/clock.ts";
 import { day, time } from "../core/format.ts";
 import { t } from "../core/texts/kitchen/index.ts";
 import { m } from "../core/texts/kitchen-manage/index.ts";
-import { CitySwitch } from "../start/city-list.tsx";
-import { Brand, LegalLinks, SupportContact } from "../start/company.tsx";
-import { Frame } from "../start/frame.tsx";
-import { LoginSheet } from "../start/login/sheet.tsx";
+import { now } from "../core/time/clock.ts";
+import { CitySwitch } from "../screens/city-list.tsx";
+import { Brand, LegalLinks, SupportContact } from "../screens/company.tsx";
+import { Frame } from "../screens/frame.tsx";
+import { LoginSheet } from "../screens/login/sheet.tsx";
 import { Badge, Count } from "../ui/badge.tsx";
-import { Button, ButtonLink } from "../ui/button.tsx";
-import type { Way } from "../ui/shell.tsx";
+import { Button, ButtonLink } from "../ui/forms/button.tsx";
+import type { Way } from "../ui/layout/shell.tsx";
 import { pages } from "./pages.ts";
 import { Bars } from "./shift/bars.tsx";
 import { minuteNow } from "./shift/clock.ts";

@@ -1,10 +1,10 @@
 /** Starts the kitchen app, with its pages and the tasks that run during a shift. */
 
 import { useEffect } from "preact/hooks";
-import { account } from "../core/session.ts";
+import { account } from "../core/login/session.ts";
 import { t } from "../core/texts/kitchen/index.ts";
-import { startPush } from "../start/push/device.ts";
-import { startApp } from "../start/start.tsx";
+import { startPush } from "../screens/push/device.ts";
+import { startApp } from "../screens/start.tsx";
 import { Board } from "./board/board.tsx";
 import { useAccess } from "./join/access.ts";
 import { OnBoard, Quiet } from "./kitchen.tsx";

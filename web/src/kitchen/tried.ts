@@ -1,7 +1,7 @@
 /** Marks the empty fields of a dialog only after the user has tried to save it. */
 
 import { useEffect, useState } from "preact/hooks";
-import { showInvalidField } from "../ui/invalid.ts";
+import { showInvalidField } from "../ui/forms/invalid.ts";
 
 /** Returns whether saving was tried, and a function that notes it and shows the first fault. */
 export const useTried = (): [isTried: boolean, showFaults: () => void] => {

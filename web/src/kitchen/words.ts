@@ -1,7 +1,7 @@
 /** Selects a text such as the name of a dish from its translations. */
 
 import { language } from "../core/language.ts";
-import { city } from "../start/city.ts";
+import { city } from "../screens/city.ts";
 
 export type Words = Record<string, string>;
 

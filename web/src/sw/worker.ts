@@ -100,7 +100,7 @@ type Push = Partial<
     string
   >
 > & { urgent?: boolean };
-/** Data of a notification. `start/push/device.ts` reads it too. */
+/** Data of a notification. `screens/push/device.ts` reads it too. */
 type Shown = Pick<Push, "id" | "kind" | "city" | "order_id"> & { address: string; turn: number };
 
 /** Pauses before each attempt to report a receipt. The node waits for 30 s. */

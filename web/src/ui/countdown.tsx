@@ -5,8 +5,8 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { now } from "../core/clock.ts";
 import { countdown, time } from "../core/format.ts";
+import { now } from "../core/time/clock.ts";
 import "./countdown.css";
 
 type Countdown = {

@@ -1,11 +1,11 @@
 /** Content that is loaded, in all its states: loading, loaded, outdated, failed or empty. */
 
 import type { ComponentChildren } from "preact";
-import { now } from "../core/clock.ts";
 import { ago, lacksRegion } from "../core/format.ts";
 import { shared } from "../core/texts/shared/index.ts";
-import { Button } from "./button.tsx";
+import { now } from "../core/time/clock.ts";
 import { Empty } from "./empty.tsx";
+import { Button } from "./forms/button.tsx";
 import { Skeleton } from "./skeleton.tsx";
 import "./loaded.css";
 

@@ -7,10 +7,10 @@
 
 import assert from "node:assert/strict";
 import { after, describe } from "node:test";
-import { cuisineName } from "../../src/core/cuisines.ts";
+import { cuisineName } from "../../src/core/food/cuisines.ts";
 import { minutes } from "../../src/core/format.ts";
 import { chooseLanguage, LANGUAGES } from "../../src/core/language.ts";
-import { dayName } from "../../src/core/week.ts";
+import { dayName } from "../../src/core/time/week.ts";
 import { Devices, loginOf, MARKUP, PHONE, skip, told } from "../city/devices.ts";
 import { inTurn } from "../city/in-turn.ts";
 import { Phone } from "./phone.ts";

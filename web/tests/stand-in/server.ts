@@ -8,7 +8,7 @@
 
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import type { Route, StreamRoute } from "../../src/core/requests.ts";
+import type { Route, StreamRoute } from "../../src/core/api/requests.ts";
 import type { CourierOnMap, ErrorCode, Event, Problem, Routes } from "../../src/core/schema.ts";
 
 /** Request to the fake server, with parameters and body of its route. */

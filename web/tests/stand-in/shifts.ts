@@ -1,7 +1,7 @@
 /** Answers of the fake server about shifts and the coming hours. */
 
 import type { ComingHours, Courier, CourierShifts } from "../../src/core/schema.ts";
-import { HOUR_MS, iso } from "../../src/core/shifts.ts";
+import { HOUR_MS, iso } from "../../src/core/time/shifts.ts";
 import type { Part } from "./server.ts";
 
 /** Start of the hour that lies this many after the current one. */

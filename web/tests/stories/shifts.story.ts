@@ -2,9 +2,9 @@
 
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import { localOf } from "../../src/core/local.ts";
 import type { City } from "../../src/core/schema.ts";
-import { iso, MINUTE_MS } from "../../src/core/shifts.ts";
+import { localOf } from "../../src/core/time/local.ts";
+import { iso, MINUTE_MS } from "../../src/core/time/shifts.ts";
 import { cityPart } from "../stand-in/city.ts";
 import { courierCity } from "../stand-in/courier-city.ts";
 import { START } from "../stand-in/deliveries.ts";

@@ -9,6 +9,7 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { build, transformWithOxc } from "vite";
 import { APPS, type App } from "./apps.ts";
+import { DRAWINGS } from "./drawings.ts";
 import { textFiles } from "./texts.ts";
 
 /** Files that the build has written for an app, without its HTML page. */
@@ -36,9 +37,7 @@ const wanted = process.argv.slice(2);
 if (wanted.length === 0) rmSync("dist", { recursive: true, force: true });
 mkdirSync("dist/assets", { recursive: true });
 // The service workers do not fetch these. Browsers keep those that they have shown.
-for (const file of readdirSync("src/ui/drawings")) {
-  cpSync(`src/ui/drawings/${file}`, `dist/assets/drawn-${file}`);
-}
+for (const [name, source] of DRAWINGS) cpSync(source, `dist/assets/${name}`);
 for (const app of APPS) {
   if (wanted.length > 0 && !wanted.includes(app.name)) continue;
   for (const file of filesOf(app.name)) rmSync(`dist/assets/${file}`);

@@ -26,7 +26,7 @@ export type Document = {
 };
 
 const METHODS = ["get", "post", "put", "patch", "delete"];
-/** Headers that `core/nodes.ts` adds to requests. */
+/** Headers that `core/api/nodes.ts` adds to requests. */
 const OWN_HEADERS = ["Idempotency-Key", "Last-Event-ID", "Accept-Language"];
 const HEAD = `// Written by \`npm run schema\` from the OpenAPI document of a node. Do not edit.
 

@@ -2,19 +2,19 @@
 
 import { signal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
+import { call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
+import { contentOf } from "../../core/api/store.ts";
 import { day, time } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
-import { onForget } from "../../core/session.ts";
-import { contentOf } from "../../core/store.ts";
+import { onForget } from "../../core/login/session.ts";
 import { t } from "../../core/texts/tracker/index.ts";
-import { city } from "../../start/city.ts";
-import { Shown } from "../../start/shown.tsx";
+import { city } from "../../screens/city.ts";
+import { Shown } from "../../screens/shown.tsx";
 import { Badge } from "../../ui/badge.tsx";
-import { Button, ButtonLink } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
 import { copyFrom } from "../../ui/copy.ts";
-import { toast } from "../../ui/toast.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import {
   OWNTRACKS_USER,
   serverOf,

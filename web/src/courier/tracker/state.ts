@@ -1,10 +1,10 @@
 /** State of the courier's tracker key, and the tracker app of this phone. */
 
 import { signal } from "@preact/signals";
-import { small } from "../../core/device.ts";
-import { answer } from "../../core/nodes.ts";
+import { answer } from "../../core/api/nodes.ts";
+import { small } from "../../core/device/device.ts";
+import { me } from "../../core/login/session.ts";
 import type { Routes } from "../../core/schema.ts";
-import { me } from "../../core/session.ts";
 import type { TrackerApp } from "./links.ts";
 
 export type Tracker = Routes["GET /v1/delivery/{id}/tracker"]["answer"];

@@ -1,14 +1,14 @@
 /** List of restaurants that deliver to the customer's address, open ones first, with filters. */
 
 import { useSignal } from "@preact/signals";
-import { answer, call } from "../../core/nodes.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { contentOf } from "../../core/api/store.ts";
 import type { Page_RestaurantSummary, Point, RestaurantSummary } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/customer/index.ts";
-import { Shown } from "../../start/shown.tsx";
-import { Button } from "../../ui/button.tsx";
-import { lacksCourier } from "../arrival.ts";
+import { Shown } from "../../screens/shown.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { FromLater } from "../from-later.tsx";
+import { lacksCourier } from "../order/arrival.ts";
 import { wish } from "../wish.ts";
 import { chosen, LIKED, queryAt } from "./chosen.ts";
 import { RestaurantList } from "./restaurant-row.tsx";

@@ -1,10 +1,10 @@
 /** List of the addresses that a customer has used before. */
 
 import { useEffect } from "preact/hooks";
-import { answer } from "../../core/nodes.ts";
+import { answer } from "../../core/api/nodes.ts";
+import { contentOf } from "../../core/api/store.ts";
+import { account } from "../../core/login/session.ts";
 import type { SavedAddresses } from "../../core/schema.ts";
-import { account } from "../../core/session.ts";
-import { contentOf } from "../../core/store.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { type Door, doorLines, doorOf, recentDoors } from "../wish.ts";

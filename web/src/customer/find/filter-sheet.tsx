@@ -1,14 +1,14 @@
 /** Dialog with the sort order and all filters except the cuisine. */
 
 import { useEffect } from "preact/hooks";
-import { ALLERGENS } from "../../core/contents.ts";
+import { ALLERGENS } from "../../core/food/contents.ts";
 import { amountOf, count, decimalsOf, inCurrency, minutes } from "../../core/format.ts";
 import { t as first } from "../../core/texts/customer/index.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { AnyOf, OneOf, Switch } from "../../ui/choice.tsx";
-import { Field, useText } from "../../ui/field.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { AnyOf, OneOf, Switch } from "../../ui/forms/choice.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { avoid, avoided } from "../avoid.ts";
 import { DIETS } from "../menu/allergens.ts";
 import { wish } from "../wish.ts";

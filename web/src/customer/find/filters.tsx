@@ -1,17 +1,17 @@
 /** Row of the cuisines near the address, with a button for all other filters. */
 
 import { useSignal } from "@preact/signals";
-import { cuisineKey, cuisineName } from "../../core/cuisines.ts";
-import { answer } from "../../core/nodes.ts";
+import { answer } from "../../core/api/nodes.ts";
+import { useContent } from "../../core/api/store.ts";
+import { cuisineKey, cuisineName } from "../../core/food/cuisines.ts";
+import { account } from "../../core/login/session.ts";
 import type { Cuisines, Point } from "../../core/schema.ts";
-import { account } from "../../core/session.ts";
-import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/customer/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
-import { Picture } from "../../ui/picture.tsx";
-import { signOf } from "../../ui/scenes.ts";
+import { Picture } from "../../ui/pictures/picture.tsx";
+import { signOf } from "../../ui/pictures/scenes.ts";
 import { FromLater } from "../from-later.tsx";
 import { wish } from "../wish.ts";
 import { choose, chosen, countChosen, LIKED } from "./chosen.ts";

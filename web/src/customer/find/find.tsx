@@ -4,19 +4,26 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { hasCities, openCity } from "../../core/cities.ts";
 import { money, span, time } from "../../core/format.ts";
+import { account } from "../../core/login/session.ts";
 import type { Order, Point } from "../../core/schema.ts";
-import { account } from "../../core/session.ts";
 import { t } from "../../core/texts/customer/index.ts";
-import { city } from "../../start/city.ts";
-import { CitySwitch } from "../../start/city-list.tsx";
-import { Brand, LegalLinks, SupportContact } from "../../start/company.tsx";
-import { Button } from "../../ui/button.tsx";
+import { city } from "../../screens/city.ts";
+import { CitySwitch } from "../../screens/city-list.tsx";
+import { Brand, LegalLinks, SupportContact } from "../../screens/company.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { Picture } from "../../ui/picture.tsx";
+import { Picture } from "../../ui/pictures/picture.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { baskets, countOf } from "../baskets.ts";
 import { FromLater } from "../from-later.tsx";
-import { lastOrder, loadOrders, openOrders, orderAgain, stateOf, summaryOf } from "../orders.ts";
+import {
+  lastOrder,
+  loadOrders,
+  openOrders,
+  orderAgain,
+  stateOf,
+  summaryOf,
+} from "../order/orders.ts";
 import { pages } from "../pages.ts";
 import { ForYou } from "../recommended/for-you.tsx";
 import { wish, wishFor } from "../wish.ts";

@@ -1,10 +1,10 @@
 /** List of favourite restaurants, with fees and times for the current address. */
 
 import { useEffect } from "preact/hooks";
-import { call, type Done } from "../../core/nodes.ts";
+import { call, type Done } from "../../core/api/nodes.ts";
 import type { Point, RestaurantSummary } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer/index.ts";
-import { Shown } from "../../start/shown.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { favourites, loadFavourites } from "../favourites.ts";

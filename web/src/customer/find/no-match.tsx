@@ -1,8 +1,8 @@
 /** Shown if the filters or the customer's allergens leave no result. */
 
 import { t } from "../../core/texts/customer/index.ts";
-import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { avoided } from "../avoid.ts";
 import { clearFilters, isFiltered } from "./chosen.ts";
 

@@ -1,15 +1,15 @@
 /** Explains why the list has no open restaurant, and offers the next step. */
 
+import { answer } from "../../core/api/nodes.ts";
 import { inCity } from "../../core/cities.ts";
 import { day, time } from "../../core/format.ts";
-import { answer } from "../../core/nodes.ts";
 import type { Page_RestaurantSummary, Point, RestaurantSummary } from "../../core/schema.ts";
 import { t as first } from "../../core/texts/customer/index.ts";
 import { t } from "../../core/texts/storefront/index.ts";
-import { city } from "../../start/city.ts";
-import { Shown } from "../../start/shown.tsx";
-import { Button } from "../../ui/button.tsx";
+import { city } from "../../screens/city.ts";
+import { Shown } from "../../screens/shown.tsx";
 import { Empty } from "../../ui/empty.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { wish, wishFor } from "../wish.ts";
 import { countChosen, isFiltered } from "./chosen.ts";
 import { NoMatch } from "./no-match.tsx";

@@ -2,16 +2,16 @@
 
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
-import { CallError } from "../../core/call-error.ts";
+import { CallError } from "../../core/api/call-error.ts";
+import { call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
 import { hasCities, otherCity, startIn } from "../../core/cities.ts";
-import { call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
 import type { PlaceFound } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer/index.ts";
-import { city } from "../../start/city.ts";
-import { cityAt, positionOfDevice } from "../../start/find-city.ts";
-import { Button } from "../../ui/button.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { city } from "../../screens/city.ts";
+import { cityAt, positionOfDevice } from "../../screens/find-city.ts";
+import { Button } from "../../ui/forms/button.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { FromLater } from "../from-later.tsx";

@@ -1,13 +1,13 @@
 /** Restaurant in a list, with its picture, delivery time, delivery fee and rating. */
 
-import { cuisineNames } from "../../core/cuisines.ts";
+import { cuisineNames } from "../../core/food/cuisines.ts";
 import { day, distance, money, time } from "../../core/format.ts";
 import type { Restaurant, RestaurantSummary } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer/index.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Rating } from "../../ui/stars.tsx";
-import { lacksCourier, minutesRange } from "../arrival.ts";
+import { Rating } from "../../ui/forms/stars.tsx";
 import { Cover } from "../cover.tsx";
+import { lacksCourier, minutesRange } from "../order/arrival.ts";
 import { pages } from "../pages.ts";
 import { wish } from "../wish.ts";
 import { offerWords } from "./offer.ts";

@@ -2,10 +2,10 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { call } from "../../core/nodes.ts";
+import { call } from "../../core/api/nodes.ts";
 import type { Point } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer/index.ts";
-import { Field, useText } from "../../ui/field.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { pages } from "../pages.ts";
 import { choose } from "./chosen.ts";

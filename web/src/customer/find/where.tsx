@@ -1,12 +1,12 @@
 /** Dialog for the address and the time of the delivery. */
 
 import { useSignal } from "@preact/signals";
-import { now } from "../../core/clock.ts";
 import { t } from "../../core/texts/customer/index.ts";
-import { CitySwitch } from "../../start/city-list.tsx";
-import { Button } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
+import { now } from "../../core/time/clock.ts";
+import { CitySwitch } from "../../screens/city-list.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { type Door, wish, wishFor } from "../wish.ts";
 import { Doors } from "./doors.tsx";
 import { PlaceSearch } from "./place-search.tsx";

@@ -1,8 +1,8 @@
 /** Takes an address as it was typed, in a city that has no map in which to look it up. */
 
 import { t } from "../../core/texts/storefront/index.ts";
-import { city } from "../../start/city.ts";
-import { Button } from "../../ui/button.tsx";
+import { city } from "../../screens/city.ts";
+import { Button } from "../../ui/forms/button.tsx";
 import type { Door } from "../wish.ts";
 
 type WithoutMap = { street: string; onChoose: (door: Door) => void };

@@ -1,18 +1,18 @@
 /** Saved addresses, at most 20. Each has a name and a note for the courier. */
 
 import { type Signal, useSignal } from "@preact/signals";
-import { answer, call } from "../../core/nodes.ts";
-import { type Explained, explain } from "../../core/problems.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { type Explained, explain } from "../../core/api/problems.ts";
+import { contentOf } from "../../core/api/store.ts";
 import type { SavedAddresses } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
-import { Shown } from "../../start/shown.tsx";
-import { Button } from "../../ui/button.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { Empty } from "../../ui/empty.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { Icon } from "../../ui/icon.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
 import { PlaceSearch } from "../find/place-search.tsx";
 import { type Door, doorLines, doorOf } from "../wish.ts";
 

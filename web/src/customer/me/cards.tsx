@@ -1,16 +1,16 @@
 /** Saved cards. The default card pays all orders that name no other card. */
 
 import { useSignal } from "@preact/signals";
-import { answer, call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
 import type { SavedPaymentMethod, SavedPaymentMethods } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
-import { Shown } from "../../start/shown.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
 import { cardName, loadCards } from "../pay/means.tsx";
 
 export const CardsPage = () => {

@@ -2,15 +2,15 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { isRefused } from "../../core/call-error.ts";
+import { isRefused } from "../../core/api/call-error.ts";
+import { call } from "../../core/api/nodes.ts";
+import { contentOf } from "../../core/api/store.ts";
 import { cityOfId, otherCity } from "../../core/cities.ts";
 import { otherDecimals } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
+import { callIn, isLoginRefused, knownCities, learnHome } from "../../core/login/visits.ts";
 import type { Page_Order } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
-import { callIn, isLoginRefused, knownCities, learnHome } from "../../core/visits.ts";
-import { isOver } from "../order-state.ts";
-import { ownOrders } from "../orders.ts";
+import { isOver } from "../order/order-state.ts";
+import { ownOrders } from "../order/orders.ts";
 import { joinPages } from "./join-pages.ts";
 
 const LIMIT = 20;

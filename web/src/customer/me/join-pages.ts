@@ -1,7 +1,7 @@
 /** Joins lists of orders of which only the newest pages are loaded. */
 
 import type { Order } from "../../core/schema.ts";
-import { isOver } from "../order-state.ts";
+import { isOver } from "../order/order-state.ts";
 
 type Loaded = { orders: Order[]; next?: string };
 

@@ -1,18 +1,18 @@
 /** Favourite dishes: the button in a dish's dialog, and their list in the account. */
 
-import { answer, call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
+import { useContent } from "../../core/api/store.ts";
+import { needLogin } from "../../core/login/session.ts";
 import type { FavouriteDish, Favourites } from "../../core/schema.ts";
-import { needLogin } from "../../core/session.ts";
-import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
-import { Shown } from "../../start/shown.tsx";
-import { Button } from "../../ui/button.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { Shown } from "../../screens/shown.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { favourites, loadFavourites } from "../favourites.ts";
-import { inWords } from "../menus.ts";
+import { inWords } from "../menu/menus.ts";
 import { pages } from "../pages.ts";
 import { menuName, readMenu, readRestaurant, restaurantName } from "../restaurant.ts";
 

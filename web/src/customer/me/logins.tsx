@@ -1,18 +1,18 @@
 /** Devices on which the customer is logged in. */
 
+import { answer, call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
+import { contentOf } from "../../core/api/store.ts";
 import { ago } from "../../core/format.ts";
-import { logOut } from "../../core/logins.ts";
-import { answer, call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
+import { logOut } from "../../core/login/logins.ts";
+import { guest } from "../../core/login/session.ts";
 import type { Session, Sessions } from "../../core/schema.ts";
-import { guest } from "../../core/session.ts";
-import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
-import { Shown } from "../../start/shown.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
-import { toast } from "../../ui/toast.tsx";
 import { deviceName } from "./device-name.ts";
 
 const NAME = "sessions";

@@ -4,12 +4,12 @@
  */
 
 import { useSignal } from "@preact/signals";
-import { needLogin } from "../../core/session.ts";
+import { needLogin } from "../../core/login/session.ts";
+import { isLoggedIn } from "../../core/login/visits.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
-import { isLoggedIn } from "../../core/visits.ts";
-import { AccountSettings } from "../../start/account.tsx";
-import { LegalLinks, SupportContact } from "../../start/company.tsx";
-import { Button } from "../../ui/button.tsx";
+import { AccountSettings } from "../../screens/account.tsx";
+import { LegalLinks, SupportContact } from "../../screens/company.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { pages } from "../pages.ts";

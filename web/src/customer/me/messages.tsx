@@ -1,16 +1,16 @@
 /** Settings for messages about orders: channels, and times without messages. */
 
 import { useSignal } from "@preact/signals";
-import { answer, call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
+import { contentOf } from "../../core/api/store.ts";
 import type { Notifications } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
-import { PushCard } from "../../start/push/card.tsx";
-import { Shown } from "../../start/shown.tsx";
-import { AnyOf, Switch } from "../../ui/choice.tsx";
-import { Field, useText } from "../../ui/field.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { PushCard } from "../../screens/push/card.tsx";
+import { Shown } from "../../screens/shown.tsx";
+import { AnyOf, Switch } from "../../ui/forms/choice.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 
 const NAME = "notifications";
 const CHANNELS = ["push", "sms", "email"] as const;

@@ -1,25 +1,25 @@
 /** All orders of the customer: current ones first, then the receipts of earlier ones. */
 
 import { useEffect } from "preact/hooks";
-import { isRefused } from "../../core/call-error.ts";
+import { isRefused } from "../../core/api/call-error.ts";
+import { explain } from "../../core/api/problems.ts";
 import { cityName, cityOfId, findCity, hasCities, openCity, otherCity } from "../../core/cities.ts";
 import { date, money, span } from "../../core/format.ts";
-import { explain } from "../../core/problems.ts";
+import { account, needLogin } from "../../core/login/session.ts";
+import { isLoggedIn, knownCities } from "../../core/login/visits.ts";
 import type { Order } from "../../core/schema.ts";
-import { account, needLogin } from "../../core/session.ts";
 import { t as customerText } from "../../core/texts/customer/index.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { t as visitText } from "../../core/texts/visits/index.ts";
-import { isLoggedIn, knownCities } from "../../core/visits.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Button, ButtonLink } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
-import { DishPicture } from "../dish-picture.tsx";
-import { isOver } from "../order-state.ts";
-import { loadOrders, orderAgain, ownOrders, stateOf, summaryOf } from "../orders.ts";
+import { DishPicture } from "../menu/dish-picture.tsx";
+import { isOver } from "../order/order-state.ts";
+import { loadOrders, orderAgain, ownOrders, stateOf, summaryOf } from "../order/orders.ts";
 import { pages } from "../pages.ts";
 import { loadOrdersIn, useAllOrders, zoneOf } from "./city-orders.ts";
 

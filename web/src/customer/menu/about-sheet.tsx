@@ -1,16 +1,16 @@
 /** Dialog with the address, contact, opening hours, legal details and reviews of a restaurant. */
 
+import { answer } from "../../core/api/nodes.ts";
 import { date, weekday } from "../../core/format.ts";
-import { answer } from "../../core/nodes.ts";
 import { spacedPhone } from "../../core/phone.ts";
 import type { Hours, Restaurant, Review, Reviews } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { t as store } from "../../core/texts/storefront/index.ts";
-import { DAYS } from "../../core/week.ts";
-import { Paged } from "../../start/paged.tsx";
+import { DAYS } from "../../core/time/week.ts";
+import { Paged } from "../../screens/paged.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 
 /** Some Monday. The names of the weekdays are formatted from the days after it. */
 const MONDAY = Date.UTC(2024, 0, 1, 12);

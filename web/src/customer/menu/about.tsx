@@ -1,17 +1,17 @@
 /** Head of a menu: picture, time and fee, offers, and why the restaurant takes no orders. */
 
 import { useSignal } from "@preact/signals";
-import { cuisineNames } from "../../core/cuisines.ts";
+import { usePolling } from "../../core/api/polling.ts";
+import { cuisineNames } from "../../core/food/cuisines.ts";
 import { day, money, time } from "../../core/format.ts";
-import { usePolling } from "../../core/polling.ts";
 import type { OpenState, Restaurant } from "../../core/schema.ts";
 import { t as first } from "../../core/texts/customer/index.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { t as store } from "../../core/texts/storefront/index.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Rating } from "../../ui/forms/stars.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { Rating } from "../../ui/stars.tsx";
 import { Cover } from "../cover.tsx";
 import { opening, Trip } from "../find/restaurant-row.tsx";
 import { isOrderable } from "../find/sample.ts";

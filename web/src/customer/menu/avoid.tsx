@@ -1,11 +1,11 @@
 /** Dialog for allergens and diets. The menu then hides dishes that do not suit the customer. */
 
 import { useSignal } from "@preact/signals";
-import { ALLERGENS } from "../../core/contents.ts";
+import { ALLERGENS } from "../../core/food/contents.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { AnyOf } from "../../ui/choice.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { AnyOf } from "../../ui/forms/choice.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { avoid, avoided, countAvoided } from "../avoid.ts";
 import { DIETS } from "./allergens.ts";
 

@@ -6,16 +6,16 @@
 import { inCurrency, money } from "../../core/format.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { Count } from "../../ui/badge.tsx";
-import { ButtonLink } from "../../ui/button.tsx";
-import { Stepper } from "../../ui/stepper.tsx";
+import { ButtonLink } from "../../ui/forms/button.tsx";
+import { Stepper } from "../../ui/forms/stepper.tsx";
 import { countOf, linesOf, MOST_OF_ONE, setQuantity } from "../baskets.ts";
 import { isOrderable } from "../find/sample.ts";
-import { shownLines, sumOf } from "../menus.ts";
 import { pages } from "../pages.ts";
 import { menuOf, restaurantOf } from "../restaurant.ts";
 import { wantedAt, wish } from "../wish.ts";
 import { ContentsNote } from "./contents-note.tsx";
 import { contentsOfLine } from "./fit.ts";
+import { shownLines, sumOf } from "./menus.ts";
 
 export const BasketBar = ({ id }: { id: string }) => {
   const menu = menuOf(id).value;

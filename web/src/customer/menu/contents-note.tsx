@@ -1,6 +1,6 @@
 /** Allergens and minimum age of food in words, and warnings for customers who avoid allergens. */
 
-import { type Contents, foundIn, isFreeOf } from "../../core/contents.ts";
+import { type Contents, foundIn, isFreeOf } from "../../core/food/contents.ts";
 import { list } from "../../core/format.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { Icon } from "../../ui/icon.tsx";

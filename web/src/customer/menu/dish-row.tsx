@@ -1,23 +1,23 @@
 /** Dish on the menu. A tap adds it to the basket, or opens a dialog for options and warnings. */
 
-import { contentsOf } from "../../core/contents.ts";
+import { contentsOf } from "../../core/food/contents.ts";
+import { groupsOf } from "../../core/food/options.ts";
 import { inCurrency, money } from "../../core/format.ts";
-import { groupsOf } from "../../core/options.ts";
 import type { Dish, Menu } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { Badge, Count } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { announce } from "../../ui/toast.tsx";
+import { announce } from "../../ui/layout/toast.tsx";
 import { avoided } from "../avoid.ts";
 import { countOf, linesOf, putLine } from "../baskets.ts";
-import { DishPicture } from "../dish-picture.tsx";
 import { isOrderable } from "../find/sample.ts";
-import { inWords, whyNot } from "../menus.ts";
-import { priceOf } from "../prices.ts";
 import { restaurantOf } from "../restaurant.ts";
 import { wantedAt, wish } from "../wish.ts";
 import { Caution, ContentsNote, isRisky } from "./contents-note.tsx";
+import { DishPicture } from "./dish-picture.tsx";
 import { hasRiskyOptions } from "./fit.ts";
+import { inWords, whyNot } from "./menus.ts";
+import { priceOf } from "./prices.ts";
 
 type Shown = {
   menu: Menu;

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { contentsOf, isFreeOf } from "../../core/contents.ts";
-import { withRefusals } from "../../core/options.ts";
+import { contentsOf, isFreeOf } from "../../core/food/contents.ts";
+import { withRefusals } from "../../core/food/options.ts";
 import type {
   Allergen,
   BasketLine,

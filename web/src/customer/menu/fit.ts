@@ -1,7 +1,7 @@
 /** Compares dishes and baskets with the allergens and diets that a customer has chosen. */
 
-import { type Contents, contentsOf, foundIn, isFreeOf } from "../../core/contents.ts";
-import { groupsOf, isThere, partsOf, preselected } from "../../core/options.ts";
+import { type Contents, contentsOf, foundIn, isFreeOf } from "../../core/food/contents.ts";
+import { groupsOf, isThere, partsOf, preselected } from "../../core/food/options.ts";
 import type { BasketLine, Dish, Menu, OptionGroup, ReceiptLine } from "../../core/schema.ts";
 import type { Avoided } from "../avoid.ts";
 

@@ -2,15 +2,14 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { contentsOf } from "../../core/contents.ts";
+import { contentsOf } from "../../core/food/contents.ts";
 import type { Dish, Menu, Restaurant } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
-import { Shown } from "../../start/shown.tsx";
-import { Button } from "../../ui/button.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { Empty } from "../../ui/empty.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { avoided } from "../avoid.ts";
 import { isOrderable } from "../find/sample.ts";
-import { inWords } from "../menus.ts";
 import { pages } from "../pages.ts";
 import { Recommended } from "../recommended/recommended.tsx";
 import { menuName, readMenu, readRestaurant, restaurantName, restaurantOf } from "../restaurant.ts";
@@ -20,6 +19,7 @@ import { CategoryBar, sectionId } from "./category-bar.tsx";
 import { DishRow } from "./dish-row.tsx";
 import { DishSheet } from "./dish-sheet.tsx";
 import { isFit } from "./fit.ts";
+import { inWords } from "./menus.ts";
 import "./menu.css";
 
 export const MenuPage = ({ id }: { id: string }) => (

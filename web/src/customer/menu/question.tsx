@@ -3,16 +3,16 @@
  * once.
  */
 
-import { contentsOf } from "../../core/contents.ts";
+import { contentsOf } from "../../core/food/contents.ts";
+import { isThere, preselected } from "../../core/food/options.ts";
 import { inCurrency, money } from "../../core/format.ts";
-import { isThere, preselected } from "../../core/options.ts";
 import type { DishOption, OptionGroup } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
-import { AnyOf, OneOf, type Option } from "../../ui/choice.tsx";
-import { Stepper } from "../../ui/stepper.tsx";
-import { inWords } from "../menus.ts";
-import type { Chosen } from "../prices.ts";
+import { AnyOf, OneOf, type Option } from "../../ui/forms/choice.tsx";
+import { Stepper } from "../../ui/forms/stepper.tsx";
 import { ContentsNote } from "./contents-note.tsx";
+import { inWords } from "./menus.ts";
+import type { Chosen } from "./prices.ts";
 
 /** Options that are selected by default. */
 export const defaultsOf = (group: OptionGroup): Chosen[] =>

@@ -2,9 +2,9 @@
 
 import type { Restaurant } from "../../core/schema.ts";
 import { t } from "../../core/texts/storefront/index.ts";
-import { city } from "../../start/city.ts";
-import { Button } from "../../ui/button.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { city } from "../../screens/city.ts";
+import { Button } from "../../ui/forms/button.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { pages } from "../pages.ts";
 
 const share = async ({ restaurant_id: id, name: title }: Restaurant) => {

@@ -2,14 +2,14 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
 import { money } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
 import type { Bill, Order, OrderStatus } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { FreeFrom, freeNow } from "./delay.tsx";
 

@@ -1,11 +1,11 @@
 /** Ways to reach the courier, the restaurant and the support, and the place of a pickup. */
 
+import { wayTo } from "../../core/device/way-to.ts";
 import { spacedPhone } from "../../core/phone.ts";
 import type { Order, OrderStatus } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { wayTo } from "../../core/way-to.ts";
-import { SupportContact } from "../../start/company.tsx";
-import { ButtonLink } from "../../ui/button.tsx";
+import { SupportContact } from "../../screens/company.tsx";
+import { ButtonLink } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { useRestaurantOf } from "./live.ts";

@@ -1,11 +1,11 @@
 /** Says what an order waits for, and from when cancelling it is free. */
 
-import { now } from "../../core/clock.ts";
 import { day, time } from "../../core/format.ts";
 import type { Order, OrderStatus } from "../../core/schema.ts";
 import { t } from "../../core/texts/availability/index.ts";
 import { t as orderText } from "../../core/texts/customer-order/index.ts";
-import { Button } from "../../ui/button.tsx";
+import { now } from "../../core/time/clock.ts";
+import { Button } from "../../ui/forms/button.tsx";
 
 /** Names a time, with its day unless that is today. */
 const moment = (at: string) =>

@@ -4,23 +4,23 @@
  */
 
 import { useSignal } from "@preact/signals";
-import { now } from "../../core/clock.ts";
 import { date, money, time } from "../../core/format.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { SupportContact } from "../../start/company.tsx";
+import { now } from "../../core/time/clock.ts";
+import { SupportContact } from "../../screens/company.tsx";
 import { Badge } from "../../ui/badge.tsx";
-import { Button, ButtonLink } from "../../ui/button.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
-import { endedAt, happeningOf, openUntil } from "../order-state.ts";
-import { orderAgain } from "../orders.ts";
 import { pages } from "../pages.ts";
-import { isRated } from "../rated.ts";
-import { belowDishes, costOf } from "../receipt.ts";
 import { wishFor } from "../wish.ts";
+import { endedAt, happeningOf, openUntil } from "./order-state.ts";
+import { orderAgain } from "./orders.ts";
 import { Papers } from "./papers.tsx";
+import { isRated } from "./rated.ts";
+import { belowDishes, costOf } from "./receipt.ts";
 import { ReceiptSheet } from "./receipt-sheet.tsx";
 import { mayTip, Tips } from "./tips.tsx";
 

@@ -4,29 +4,29 @@
 
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { now } from "../../core/clock.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
+import { drawKey } from "../../core/api/requests.ts";
+import { contentOf } from "../../core/api/store.ts";
 import { day, inCurrency, money, span } from "../../core/format.ts";
-import { answer, call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
-import { drawKey } from "../../core/requests.ts";
 import type { Claim, LineCount, Order } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { Submit } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { now } from "../../core/time/clock.ts";
+import { Submit } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { PhotoInput } from "../../ui/forms/photo-input.tsx";
+import { Stepper } from "../../ui/forms/stepper.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
-import { PhotoInput } from "../../ui/photo-input.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
-import { Stepper } from "../../ui/stepper.tsx";
-import { askedFor, isAboutLines, type Kind, kindsFor } from "../claims.ts";
-import { happeningOf, isCancellable, isOver, openUntil } from "../order-state.ts";
 import { pages } from "../pages.ts";
 import { Cancel } from "./cancel.tsx";
 import { ClaimCard } from "./claim-card.tsx";
+import { askedFor, isAboutLines, type Kind, kindsFor } from "./claims.ts";
 import { Contacts } from "./contact.tsx";
 import { type LiveOrder, useLiveOrder } from "./live.ts";
+import { happeningOf, isCancellable, isOver, openUntil } from "./order-state.ts";
 
 export const HelpPage = ({ id }: { id: string }) => {
   const live = useLiveOrder(id);

@@ -4,13 +4,13 @@
 
 import { type ReadonlySignal, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { now } from "../../core/clock.ts";
-import { follow } from "../../core/follow.ts";
-import { answer } from "../../core/nodes.ts";
+import { follow } from "../../core/api/follow.ts";
+import { answer } from "../../core/api/nodes.ts";
+import { type Content, contentOf, useContent } from "../../core/api/store.ts";
 import type { CourierOnMap, Order, OrderStatus, Point, Restaurant } from "../../core/schema.ts";
-import { type Content, contentOf, useContent } from "../../core/store.ts";
-import { isOver } from "../order-state.ts";
-import { loadOrders } from "../orders.ts";
+import { now } from "../../core/time/clock.ts";
+import { isOver } from "./order-state.ts";
+import { loadOrders } from "./orders.ts";
 
 /** Position of the courier, with the time at which it was received. */
 export type Seen = { at: Point; since: number };

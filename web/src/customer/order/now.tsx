@@ -2,15 +2,16 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { now } from "../../core/clock.ts";
+import { changesCourier, isRemade } from "../../core/food/rescued.ts";
 import { ago, day, minutes, span } from "../../core/format.ts";
-import { changesCourier, isRemade } from "../../core/rescued.ts";
 import type { Order, OrderStatus } from "../../core/schema.ts";
 import { t as courierText } from "../../core/texts/availability/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { rescued } from "../../core/texts/rescued/index.ts";
-import { announce } from "../../ui/toast.tsx";
-import { minutesLeft } from "../arrival.ts";
+import { now } from "../../core/time/clock.ts";
+import { announce } from "../../ui/layout/toast.tsx";
+import { minutesLeft } from "./arrival.ts";
+import type { Seen } from "./live.ts";
 import {
   type Happening,
   happeningOf,
@@ -18,8 +19,7 @@ import {
   PICKUP_STEPS,
   STEPS,
   stepOf,
-} from "../order-state.ts";
-import type { Seen } from "./live.ts";
+} from "./order-state.ts";
 
 const TICK_MS = 5_000;
 

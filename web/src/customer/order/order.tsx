@@ -2,16 +2,15 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { explain } from "../../core/api/problems.ts";
 import { money } from "../../core/format.ts";
-import { explain } from "../../core/problems.ts";
 import type { Order, OrderStatus } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { PushInvitation } from "../../start/push/card.tsx";
-import { Button, ButtonLink } from "../../ui/button.tsx";
+import { PushInvitation } from "../../screens/push/card.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
-import { savePaidCard } from "../cards.ts";
-import { happeningOf, hasFailed, isCancellable, isCarried, isOver } from "../order-state.ts";
 import { pages } from "../pages.ts";
+import { savePaidCard } from "../pay/cards.ts";
 import { Cancel } from "./cancel.tsx";
 import { PickupPlace } from "./contact.tsx";
 import { Delay } from "./delay.tsx";
@@ -19,6 +18,7 @@ import { Ended } from "./ended.tsx";
 import { type LiveOrder, type Seen, useLiveOrder } from "./live.ts";
 import { Now } from "./now.tsx";
 import { OrderMap } from "./order-map.tsx";
+import { happeningOf, hasFailed, isCancellable, isCarried, isOver } from "./order-state.ts";
 import { PayAgain } from "./pay-again.tsx";
 import { Proposal } from "./proposal.tsx";
 import { ReceiptSheet } from "./receipt-sheet.tsx";

@@ -1,11 +1,11 @@
 /** Receipts and credit notes of an ended order, as PDF. */
 
-import { answer, call } from "../../core/nodes.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { useContent } from "../../core/api/store.ts";
 import type { Order } from "../../core/schema.ts";
-import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/papers/index.ts";
-import { Download } from "../../start/money/download.tsx";
-import { PaperList } from "../../start/money/papers.tsx";
+import { Download } from "../../screens/money/download.tsx";
+import { PaperList } from "../../screens/money/papers.tsx";
 
 export const Papers = ({ order }: { order: Order }) => {
   const { order_id, number, state, refunds = [] } = order;

@@ -5,18 +5,18 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { isRefused } from "../../core/call-error.ts";
+import { isRefused } from "../../core/api/call-error.ts";
+import { call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
+import { drawKey } from "../../core/api/requests.ts";
 import { money } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
-import { drawKey } from "../../core/requests.ts";
 import type { Order, PaymentShown } from "../../core/schema.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { city, loadCity } from "../../start/city.ts";
-import { Button } from "../../ui/button.tsx";
+import { city, loadCity } from "../../screens/city.ts";
+import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { paymentOf, saveWhenPaid } from "../cards.ts";
+import { paymentOf, saveWhenPaid } from "../pay/cards.ts";
 import { hasNoWay, useWallet, Ways } from "../pay/means.tsx";
 import { confirmPayment, isConfirmedHere } from "../pay/stripe.ts";
 

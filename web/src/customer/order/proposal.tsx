@@ -4,15 +4,15 @@
  */
 
 import { useSignal } from "@preact/signals";
-import { type Contents, contentsOf } from "../../core/contents.ts";
+import { call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
+import { useContent } from "../../core/api/store.ts";
+import { type Contents, contentsOf } from "../../core/food/contents.ts";
 import { list, money } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
 import type { Menu, Order, Substitution } from "../../core/schema.ts";
-import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { Button } from "../../ui/button.tsx";
 import { Countdown } from "../../ui/countdown.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { allergenWords } from "../menu/allergens.ts";
 import { ContentsNote, isRisky, RiskWarning } from "../menu/contents-note.tsx";

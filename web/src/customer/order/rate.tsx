@@ -1,21 +1,21 @@
 /** Form for a rating: stars, single dishes, a text, and a tip. Each part is optional. */
 
 import { type Signal, useSignal } from "@preact/signals";
+import { answer, call } from "../../core/api/nodes.ts";
 import { inCurrency, money } from "../../core/format.ts";
-import { answer, call } from "../../core/nodes.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { Shown } from "../../start/shown.tsx";
-import { Button } from "../../ui/button.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { Shown } from "../../screens/shown.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { Stars } from "../../ui/forms/stars.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { Stars } from "../../ui/stars.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { pages } from "../pages.ts";
 import { TipChoice } from "../pay/extras.tsx";
 import { Ways } from "../pay/means.tsx";
 import { useTipQuestion } from "../pay/tip-question.tsx";
-import { rememberRated } from "../rated.ts";
+import { rememberRated } from "./rated.ts";
 import { explainTip, mayTip, useTipping } from "./tips.tsx";
 
 export const RatePage = ({ id }: { id: string }) => (

@@ -1,16 +1,16 @@
 /** Receipt of an order with prices and taxes. It can be printed. */
 
+import { refundsOfReceipt } from "../../core/food/refunds.ts";
 import { date, time } from "../../core/format.ts";
-import { refundsOfReceipt } from "../../core/refunds.ts";
 import type { Order, Restaurant } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { Seller } from "../../start/seller.tsx";
-import { Button } from "../../ui/button.tsx";
+import { Seller } from "../../screens/seller.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Receipt } from "../../ui/money.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
-import { happeningOf } from "../order-state.ts";
-import { belowDishes, costOf, taxesOf } from "../receipt.ts";
 import { useRestaurantOf } from "./live.ts";
+import { happeningOf } from "./order-state.ts";
+import { belowDishes, costOf, taxesOf } from "./receipt.ts";
 
 const Business = ({ of }: { of: Restaurant }) => (
   <p class="soft small">

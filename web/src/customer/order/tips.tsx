@@ -2,21 +2,21 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { CallError, isRefused } from "../../core/call-error.ts";
-import { now } from "../../core/clock.ts";
+import { CallError, isRefused } from "../../core/api/call-error.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
+import { drawKey } from "../../core/api/requests.ts";
 import { inCurrency, money } from "../../core/format.ts";
-import { answer, call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
-import { drawKey } from "../../core/requests.ts";
 import type { Order, PaymentShown } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
+import { now } from "../../core/time/clock.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { type Means, paymentOf, savePaidCard, saveWhenPaid } from "../cards.ts";
-import { openUntil } from "../order-state.ts";
+import { type Means, paymentOf, savePaidCard, saveWhenPaid } from "../pay/cards.ts";
 import { takesCards, useWallet, Ways } from "../pay/means.tsx";
 import { orderOf } from "./live.ts";
+import { openUntil } from "./order-state.ts";
 import { Confirm, declineOf } from "./pay-again.tsx";
 
 /** Time between two requests for an open tip. The stream of an order ends with the order. */

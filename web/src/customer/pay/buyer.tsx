@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { InvoiceTo } from "../../core/schema.ts";
 import { t } from "../../core/texts/checkout/index.ts";
 import { t as companyText } from "../../core/texts/company/index.ts";
-import { Field } from "../../ui/field.tsx";
+import { Field } from "../../ui/forms/field.tsx";
 import { checkoutOf, putCheckout } from "../baskets.ts";
 
 /** Maximum lengths, as the server allows them. */

@@ -1,6 +1,6 @@
 /** Choices that are not possible together, or not any more. The customer decides what changes. */
 
-import type { Contents } from "../../core/contents.ts";
+import type { Contents } from "../../core/food/contents.ts";
 import { t } from "../../core/texts/checkout/index.ts";
 import { checkoutOf } from "../baskets.ts";
 import { missedTime, wish } from "../wish.ts";

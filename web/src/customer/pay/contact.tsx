@@ -3,10 +3,10 @@
 import { useEffect, useRef } from "preact/hooks";
 import { t } from "../../core/texts/checkout/index.ts";
 import { problem } from "../../core/texts/problems/index.ts";
-import { Field } from "../../ui/field.tsx";
-import { showInvalidField } from "../../ui/invalid.ts";
-import type { Answer } from "../answers.ts";
+import { Field } from "../../ui/forms/field.tsx";
+import { showInvalidField } from "../../ui/forms/invalid.ts";
 import { wish } from "../wish.ts";
+import type { Answer } from "./answers.ts";
 import { entriesOf, entryOf } from "./entries.ts";
 import { Part } from "./part.tsx";
 

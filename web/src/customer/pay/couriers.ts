@@ -1,12 +1,12 @@
 /** Keeps the payment page up to date with couriers who come and go. */
 
 import { useEffect } from "preact/hooks";
-import { usePolling } from "../../core/polling.ts";
+import { usePolling } from "../../core/api/polling.ts";
 import type { CourierShortage } from "../../core/schema.ts";
-import type { Answer } from "../answers.ts";
-import { lacksCourier } from "../arrival.ts";
+import { lacksCourier } from "../order/arrival.ts";
 import { readRestaurant, restaurantOf } from "../restaurant.ts";
 import { wish } from "../wish.ts";
+import type { Answer } from "./answers.ts";
 import type { Pricing } from "./pricing.ts";
 
 /** Returns the shortage for this basket, or that of the restaurant while there is no price. */

@@ -1,8 +1,8 @@
 /** Connects the fields of the payment page to the entries that are kept with the basket. */
 
-import { me } from "../../core/session.ts";
+import { me } from "../../core/login/session.ts";
 import { type Checkout, checkoutOf, putCheckout } from "../baskets.ts";
-import { ownOrders } from "../orders.ts";
+import { ownOrders } from "../order/orders.ts";
 
 /** Value that a field reads and writes. A signal is one, too. */
 export type Entry<T> = { value: T };

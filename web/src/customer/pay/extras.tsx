@@ -5,16 +5,16 @@ import { amountOf, decimalsOf, inCurrency, money } from "../../core/format.ts";
 import type { Quote } from "../../core/schema.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
-import { Field } from "../../ui/field.tsx";
-import type { Answer } from "../answers.ts";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { Field } from "../../ui/forms/field.tsx";
 import { applyCoupon, couponOf } from "../baskets.ts";
 import { conditionsOf, discountOf, offersOf } from "../find/offer.ts";
 import { restaurantOf } from "../restaurant.ts";
-import { tipsFor } from "../tips.ts";
+import type { Answer } from "./answers.ts";
 import { type Entry, entryOf } from "./entries.ts";
 import { Part } from "./part.tsx";
+import { tipsFor } from "./tips.ts";
 
 type CouponPart = {
   id: string;

@@ -3,24 +3,24 @@
  */
 
 import { useSignal } from "@preact/signals";
-import type { Contents } from "../../core/contents.ts";
+import type { Contents } from "../../core/food/contents.ts";
 import { inCurrency, list, money } from "../../core/format.ts";
 import type { Menu, Money, ReceiptLine } from "../../core/schema.ts";
 import { t as menuText } from "../../core/texts/customer-menu/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { Button, ButtonLink } from "../../ui/button.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
+import { Stepper } from "../../ui/forms/stepper.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { Stepper } from "../../ui/stepper.tsx";
-import type { Answer, LineTrouble } from "../answers.ts";
 import { linesOf, MOST_OF_ONE, putLines, setQuantity } from "../baskets.ts";
 import { allergenWords } from "../menu/allergens.ts";
 import { ContentsNote } from "../menu/contents-note.tsx";
 import { DishSheet } from "../menu/dish-sheet.tsx";
-import { type ShownLine, shownLines, whyNot } from "../menus.ts";
-import { changesAt } from "../orders.ts";
+import { type ShownLine, shownLines, whyNot } from "../menu/menus.ts";
+import { changesAt } from "../order/orders.ts";
 import { pages } from "../pages.ts";
 import { menuOf, restaurantOf } from "../restaurant.ts";
 import { wantedAt, wish } from "../wish.ts";
+import type { Answer, LineTrouble } from "./answers.ts";
 import { Part } from "./part.tsx";
 
 type Lines = {

@@ -2,14 +2,14 @@
 
 import { type ReadonlySignal, type Signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
+import { answer } from "../../core/api/nodes.ts";
+import { contentOf } from "../../core/api/store.ts";
 import { language } from "../../core/language.ts";
-import { answer } from "../../core/nodes.ts";
+import { account } from "../../core/login/session.ts";
 import type { SavedPaymentMethod, SavedPaymentMethods } from "../../core/schema.ts";
-import { account } from "../../core/session.ts";
-import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { city } from "../../start/city.ts";
-import { OneOf, type Option, Switch } from "../../ui/choice.tsx";
+import { city } from "../../screens/city.ts";
+import { OneOf, type Option, Switch } from "../../ui/forms/choice.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import {
   type Means,
@@ -18,7 +18,7 @@ import {
   TEST_CARDS,
   type TestCard,
   testCardsOf,
-} from "../cards.ts";
+} from "./cards.ts";
 import type { Entry } from "./entries.ts";
 import { type CardElement, readCard, showCardForm } from "./stripe.ts";
 

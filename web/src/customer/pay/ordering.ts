@@ -1,13 +1,13 @@
 /** Creates an order from the data on the payment page, and handles errors. */
 
 import type { OrderPlaced, Payment, PlaceOrderRequest } from "../../core/schema.ts";
-import { loadCity } from "../../start/city.ts";
-import { answerTo } from "../answers.ts";
-import { placeOrder } from "../attempt.ts";
+import { loadCity } from "../../screens/city.ts";
 import { linesOf } from "../baskets.ts";
-import { type Means, paymentOf, preferCard } from "../cards.ts";
-import { openPlaced } from "../orders.ts";
+import { openPlaced } from "../order/orders.ts";
+import { answerTo } from "./answers.ts";
+import { placeOrder } from "./attempt.ts";
 import { buyerOf } from "./buyer.tsx";
+import { type Means, paymentOf, preferCard } from "./cards.ts";
 import { entriesOf } from "./entries.ts";
 import type { Wallet } from "./means.tsx";
 import { type Pricing, refusalOf } from "./pricing.ts";

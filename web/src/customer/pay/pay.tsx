@@ -5,19 +5,17 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { withRefusals } from "../../core/options.ts";
-import { explain, explainProblem } from "../../core/problems.ts";
+import { explain, explainProblem } from "../../core/api/problems.ts";
+import { withRefusals } from "../../core/food/options.ts";
+import { account, needLogin } from "../../core/login/session.ts";
 import type { CourierShortage, Menu, Quote, QuoteRequest, Restaurant } from "../../core/schema.ts";
-import { account, needLogin } from "../../core/session.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { Shown } from "../../start/shown.tsx";
-import { Button, ButtonLink } from "../../ui/button.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { Empty } from "../../ui/empty.tsx";
-import { Field } from "../../ui/field.tsx";
-import { toast } from "../../ui/toast.tsx";
-import { type Answer, answerTo } from "../answers.ts";
-import { isChecking } from "../attempt.ts";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
+import { Field } from "../../ui/forms/field.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { applyCoupon, checkoutOf, linesOf } from "../baskets.ts";
 import { contentsOfLine } from "../menu/fit.ts";
 import { pages } from "../pages.ts";
@@ -32,6 +30,8 @@ import {
 } from "../restaurant.ts";
 import { ShortageNotice } from "../shortage.tsx";
 import { addressOf, type Door, whenOf, wish } from "../wish.ts";
+import { type Answer, answerTo } from "./answers.ts";
+import { isChecking } from "./attempt.ts";
 import { BuyerPart } from "./buyer.tsx";
 import { conflictsOf } from "./conflicts.ts";
 import { ContactPart, missingContact } from "./contact.tsx";

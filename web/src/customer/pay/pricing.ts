@@ -5,11 +5,11 @@
 
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { CallError, type Refusal } from "../../core/call-error.ts";
-import { now } from "../../core/clock.ts";
-import { call } from "../../core/nodes.ts";
+import { CallError, type Refusal } from "../../core/api/call-error.ts";
+import { call } from "../../core/api/nodes.ts";
+import { account } from "../../core/login/session.ts";
 import type { Money, Quote, QuoteRequest } from "../../core/schema.ts";
-import { account } from "../../core/session.ts";
+import { now } from "../../core/time/clock.ts";
 
 const REST_MS = 350;
 /** Time before the end of a quote at which the next one is requested. */

@@ -1,8 +1,8 @@
 /** Continues an order that has no answer yet. */
 
-import { finish, openAttempt } from "../attempt.ts";
-import { openPlaced } from "../orders.ts";
+import { openPlaced } from "../order/orders.ts";
 import { pages } from "../pages.ts";
+import { finish, openAttempt } from "./attempt.ts";
 
 /** Finds out whether an order was placed, if the page was closed before the answer arrived. */
 export const resumeOrder = async () => {

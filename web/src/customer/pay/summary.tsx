@@ -1,20 +1,20 @@
 /** Fees, total price, and the button for ordering. They are always visible. */
 
-import type { Contents } from "../../core/contents.ts";
+import type { Contents } from "../../core/food/contents.ts";
 import { inCurrency, money, span } from "../../core/format.ts";
+import { account } from "../../core/login/session.ts";
 import type { CourierShortage, Quote } from "../../core/schema.ts";
-import { account } from "../../core/session.ts";
 import { t as courierText } from "../../core/texts/availability/index.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { LegalConsent } from "../../start/company.tsx";
-import { Button } from "../../ui/button.tsx";
+import { LegalConsent } from "../../screens/company.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { linesOf } from "../baskets.ts";
 import { RiskWarning } from "../menu/contents-note.tsx";
-import { shownLines, sumOf } from "../menus.ts";
-import { feesOf } from "../receipt.ts";
+import { shownLines, sumOf } from "../menu/menus.ts";
+import { feesOf } from "../order/receipt.ts";
 import { menuOf, restaurantOf } from "../restaurant.ts";
 import { shortageWords } from "../shortage.tsx";
 import { wantedAt, wish } from "../wish.ts";

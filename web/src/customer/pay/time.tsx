@@ -8,14 +8,14 @@ import { day, span, time } from "../../core/format.ts";
 import type { Quote } from "../../core/schema.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
-import type { Answer } from "../answers.ts";
-import { lacksCourier } from "../arrival.ts";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
 import { Times } from "../find/times.tsx";
+import { lacksCourier } from "../order/arrival.ts";
 import { restaurantOf } from "../restaurant.ts";
 import { useSlots } from "../slots.ts";
 import { missedTime, wish, wishFor } from "../wish.ts";
+import type { Answer } from "./answers.ts";
 import { Part } from "./part.tsx";
 
 const OFFERED = 3;

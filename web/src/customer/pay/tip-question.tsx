@@ -3,8 +3,8 @@
 import { useSignal } from "@preact/signals";
 import { inCurrency, money } from "../../core/format.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 
 type Asked = { amount: string; total: string; resolve: (isMeant: boolean) => void };
 

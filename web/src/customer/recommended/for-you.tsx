@@ -2,9 +2,9 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { answer } from "../../core/nodes.ts";
+import { answer } from "../../core/api/nodes.ts";
+import { useContent } from "../../core/api/store.ts";
 import type { Point, Recommendations } from "../../core/schema.ts";
-import { useContent } from "../../core/store.ts";
 import { avoided } from "../avoid.ts";
 import { FromLater } from "../from-later.tsx";
 import { wish } from "../wish.ts";

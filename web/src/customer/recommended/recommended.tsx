@@ -2,19 +2,19 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { contentsOf } from "../../core/contents.ts";
-import { answer } from "../../core/nodes.ts";
-import { groupsOf } from "../../core/options.ts";
+import { answer } from "../../core/api/nodes.ts";
+import { contentOf } from "../../core/api/store.ts";
+import { contentsOf } from "../../core/food/contents.ts";
+import { groupsOf } from "../../core/food/options.ts";
 import type { Menu, Recommendation, Recommendations } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
 import { t as menuText } from "../../core/texts/customer-menu/index.ts";
 import { t } from "../../core/texts/recommended/index.ts";
-import { announce } from "../../ui/toast.tsx";
+import { announce } from "../../ui/layout/toast.tsx";
 import { avoided } from "../avoid.ts";
 import { linesOf, putLine } from "../baskets.ts";
 import { DishSheet } from "../menu/dish-sheet.tsx";
 import { isFit } from "../menu/fit.ts";
-import { inWords, whyNot } from "../menus.ts";
+import { inWords, whyNot } from "../menu/menus.ts";
 import { pages } from "../pages.ts";
 import { menuOf, readMenu } from "../restaurant.ts";
 import { wantedAt } from "../wish.ts";

@@ -7,8 +7,8 @@ import { t } from "../../core/texts/recommended/index.ts";
 import { Badge, Count } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { countOf, linesOf } from "../baskets.ts";
-import { DishPicture } from "../dish-picture.tsx";
-import { inWords } from "../menus.ts";
+import { DishPicture } from "../menu/dish-picture.tsx";
+import { inWords } from "../menu/menus.ts";
 import { menuOf } from "../restaurant.ts";
 import "./shelf.css";
 

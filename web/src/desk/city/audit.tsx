@@ -4,16 +4,16 @@
  */
 
 import { useSignal } from "@preact/signals";
+import { answer, call } from "../../core/api/nodes.ts";
 import { date, time } from "../../core/format.ts";
-import { answer, call } from "../../core/nodes.ts";
 import type { AuditEntry, Role, SignedHead } from "../../core/schema.ts";
 import { en as COMMANDS } from "../../core/texts/desk-actions/en.ts";
 import { t as actions } from "../../core/texts/desk-actions/index.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
-import { Shown } from "../../start/shown.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { Badge } from "../../ui/badge.tsx";
-import { Submit } from "../../ui/button.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { Submit } from "../../ui/forms/button.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { numberIn } from "../find/wanted.ts";
 import { pageOf } from "../pages.ts";
 import { Choose } from "../parts/choose.tsx";

@@ -5,13 +5,13 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { isRefused } from "../../core/call-error.ts";
-import { call } from "../../core/nodes.ts";
+import { isRefused } from "../../core/api/call-error.ts";
+import { call } from "../../core/api/nodes.ts";
 import type { Coupon, CouponTerms } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
-import { OneOf, Switch } from "../../ui/choice.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { OneOf, Switch } from "../../ui/forms/choice.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { Deed } from "../parts/deed.tsx";
 import { Draft } from "../parts/draft.ts";
 import { Fields, SETTING_WORDS } from "../parts/fields.tsx";

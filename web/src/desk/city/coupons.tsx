@@ -1,13 +1,13 @@
 /** List of coupons with their discounts, conditions, and the number of uses. */
 
+import { call } from "../../core/api/nodes.ts";
 import { count, date, money, taxRate } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { Coupon } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
-import { city } from "../../start/city.ts";
+import { city } from "../../screens/city.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { Tabled } from "../parts/listed.tsx";
 import { useTold } from "../parts/live.ts";
 import { openOver } from "../parts/over.ts";

@@ -1,12 +1,12 @@
 /** Settings for deliveries, with the load and range of each vehicle. */
 
-import { call } from "../../core/nodes.ts";
+import { call } from "../../core/api/nodes.ts";
 import type { DispatchTerms } from "../../core/schema.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
 import { v } from "../../core/texts/vehicles/index.ts";
-import { unitOf } from "../../start/number.ts";
-import { NumberField } from "../../start/number-field.tsx";
-import { Switch } from "../../ui/choice.tsx";
+import { unitOf } from "../../screens/number.ts";
+import { NumberField } from "../../screens/number-field.tsx";
+import { Switch } from "../../ui/forms/choice.tsx";
 import { Terms } from "./terms.tsx";
 
 const SWITCHES = ["refuse_without_courier", "road_fees"] as const;

@@ -1,12 +1,12 @@
 /** Settings for fees: delivery, service, small orders, bags and busy hours. */
 
 import { useRef } from "preact/hooks";
-import { answer, call } from "../../core/nodes.ts";
+import { answer, call } from "../../core/api/nodes.ts";
 import type { DeliveryFee, Fees, Peak } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
-import { NumberField } from "../../start/number-field.tsx";
-import { Button } from "../../ui/button.tsx";
+import { NumberField } from "../../screens/number-field.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { Fields } from "../parts/fields.tsx";
 import { Terms } from "./terms.tsx";
 import { Week } from "./week.tsx";

@@ -1,11 +1,11 @@
 /** Public holidays, on which the holiday hours of restaurants apply. */
 
+import { answer, call } from "../../core/api/nodes.ts";
 import { date } from "../../core/format.ts";
-import { answer, call } from "../../core/nodes.ts";
 import type { Holidays } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { beginningOf } from "../parts/local.ts";
 import { faultOfDay } from "../parts/until.tsx";

@@ -2,17 +2,17 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { call, healthOf } from "../../core/api/nodes.ts";
 import { hasCities } from "../../core/cities.ts";
 import { count, date, time } from "../../core/format.ts";
-import { call, healthOf } from "../../core/nodes.ts";
 import type { CityLevel, ClusterStatus, ColdStatus, Health } from "../../core/schema.ts";
 import { t as cityText } from "../../core/texts/desk-cities/index.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
-import { city } from "../../start/city.ts";
+import { city } from "../../screens/city.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { useNow } from "../parts/clock.ts";
 import { Deed } from "../parts/deed.tsx";

@@ -1,8 +1,8 @@
 /** Pages about the whole city: settings, audit log and nodes. */
 
 import { t } from "../../core/texts/desk-city/index.ts";
-import { Integrations } from "../../start/integrations/page.tsx";
-import { Lost } from "../../start/lost.tsx";
+import { Integrations } from "../../screens/integrations/page.tsx";
+import { Lost } from "../../screens/lost.tsx";
 import { OpeningPage } from "../opening/page.tsx";
 import { pages } from "../pages.ts";
 import { Parts } from "../parts/parts.tsx";

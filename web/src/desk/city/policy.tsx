@@ -1,6 +1,6 @@
 /** Settings for late orders, refunds and tips. */
 
-import { answer, call } from "../../core/nodes.ts";
+import { answer, call } from "../../core/api/nodes.ts";
 import type { Policy } from "../../core/schema.ts";
 import { Fields } from "../parts/fields.tsx";
 import { Terms } from "./terms.tsx";

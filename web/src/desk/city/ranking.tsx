@@ -1,6 +1,6 @@
 /** Weights by which the customers' search sorts its results. */
 
-import { call } from "../../core/nodes.ts";
+import { call } from "../../core/api/nodes.ts";
 import type { SearchWeights } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { Fields } from "../parts/fields.tsx";

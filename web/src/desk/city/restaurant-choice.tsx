@@ -1,8 +1,8 @@
 /** Choice of several restaurants. In a large city they are found by name. */
 
 import { t } from "../../core/texts/desk/index.ts";
-import { AnyOf } from "../../ui/choice.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { AnyOf } from "../../ui/forms/choice.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { Listed } from "../parts/listed.tsx";
 import { useRows } from "../parts/rows.ts";
 import { like, restaurants } from "../people/restaurants.ts";

@@ -2,16 +2,16 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { isRefused } from "../../core/call-error.ts";
+import { isRefused } from "../../core/api/call-error.ts";
+import { call } from "../../core/api/nodes.ts";
 import { count } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { FraudRule, RuleSet } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
-import { NumberField } from "../../start/number-field.tsx";
-import { Button } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
-import { useText } from "../../ui/field.tsx";
+import { NumberField } from "../../screens/number-field.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { useText } from "../../ui/forms/field.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { Deed, Reason } from "../parts/deed.tsx";
 import { Draft } from "../parts/draft.ts";

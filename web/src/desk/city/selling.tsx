@@ -1,17 +1,17 @@
 /** Settings for sales: who sells the food, the tax on the commission, cash, and tax invoices. */
 
 import { useSignal } from "@preact/signals";
+import { answer, call } from "../../core/api/nodes.ts";
+import { useContent } from "../../core/api/store.ts";
 import { taxRate } from "../../core/format.ts";
-import { answer, call } from "../../core/nodes.ts";
 import type { Seller, Selling } from "../../core/schema.ts";
-import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/desk-money/index.ts";
 import { t as openingText } from "../../core/texts/desk-opening/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
-import { city } from "../../start/city.ts";
-import { Button } from "../../ui/button.tsx";
-import { OneOf, Switch } from "../../ui/choice.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { city } from "../../screens/city.ts";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf, Switch } from "../../ui/forms/choice.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { checklist, openingPage, readChecklist } from "../opening/checklist.ts";
 import { pages } from "../pages.ts";
 import { Fresh } from "../parts/fresh.tsx";

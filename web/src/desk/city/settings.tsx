@@ -1,6 +1,6 @@
 /** Settings for time limits, commissions and the pay of couriers. */
 
-import { answer, call } from "../../core/nodes.ts";
+import { answer, call } from "../../core/api/nodes.ts";
 import type { Settings } from "../../core/schema.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
 import { Fields } from "../parts/fields.tsx";

@@ -1,14 +1,14 @@
 /** Tax settings: rates for each class of dishes, and whether prices include taxes. */
 
 import { useSignal } from "@preact/signals";
+import { answer, call } from "../../core/api/nodes.ts";
 import { taxRate } from "../../core/format.ts";
-import { answer, call } from "../../core/nodes.ts";
 import type { Taxes } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
-import { NumberField } from "../../start/number-field.tsx";
-import { Button } from "../../ui/button.tsx";
-import { OneOf, Switch } from "../../ui/choice.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { NumberField } from "../../screens/number-field.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf, Switch } from "../../ui/forms/choice.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { Deed } from "../parts/deed.tsx";
 import { openOver } from "../parts/over.ts";
 import { Terms } from "./terms.tsx";

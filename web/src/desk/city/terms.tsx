@@ -6,14 +6,14 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
-import { isRefused } from "../../core/call-error.ts";
+import { isRefused } from "../../core/api/call-error.ts";
 import { count, date, money, time } from "../../core/format.ts";
 import type { DryRun, TermsPut } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
-import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
-import { useText } from "../../ui/field.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { useText } from "../../ui/forms/field.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { Deed } from "../parts/deed.tsx";
 import { Draft } from "../parts/draft.ts";

@@ -5,8 +5,8 @@ import { useEffect } from "preact/hooks";
 import { language } from "../../core/language.ts";
 import type { Hours } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
-import { DAYS } from "../../core/week.ts";
-import { Field } from "../../ui/field.tsx";
+import { DAYS } from "../../core/time/week.ts";
+import { Field } from "../../ui/forms/field.tsx";
 
 /** Some Monday. The names of the weekdays are formatted from the days after it. */
 const FIRST = Date.UTC(2024, 0, 1, 12);

@@ -2,15 +2,15 @@
 
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { answer, call } from "../../core/nodes.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { useContent } from "../../core/api/store.ts";
 import type { Point, Zone, Zones } from "../../core/schema.ts";
-import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { isIn } from "../../map/areas.ts";
-import { city } from "../../start/city.ts";
-import { Button } from "../../ui/button.tsx";
-import { Field } from "../../ui/field.tsx";
-import { showInvalidField } from "../../ui/invalid.ts";
+import { city } from "../../screens/city.ts";
+import { Button } from "../../ui/forms/button.tsx";
+import { Field } from "../../ui/forms/field.tsx";
+import { showInvalidField } from "../../ui/forms/invalid.ts";
 import { MapView } from "../../ui/map-view.tsx";
 import type { Draft } from "../parts/draft.ts";
 import { Fields } from "../parts/fields.tsx";

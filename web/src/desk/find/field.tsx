@@ -2,7 +2,7 @@
 
 import { useEffect, useRef } from "preact/hooks";
 import { t } from "../../core/texts/desk/index.ts";
-import { Field, useText } from "../../ui/field.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { pageOf, pages } from "../pages.ts";
 import { wanted } from "./wanted.ts";
 import "./field.css";

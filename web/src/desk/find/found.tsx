@@ -2,8 +2,8 @@
 
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
+import { call } from "../../core/api/nodes.ts";
 import { date } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { Empty } from "../../ui/empty.tsx";

@@ -1,6 +1,6 @@
 /** Search for people. Each request is recorded in the audit log. */
 
-import { call } from "../../core/nodes.ts";
+import { call } from "../../core/api/nodes.ts";
 import type { PersonFound } from "../../core/schema.ts";
 import { type Rows, useRows } from "../parts/rows.ts";
 

@@ -3,7 +3,7 @@
 import type { CourierShifts, NextShift } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-hours/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { EndLine, EndSheet, NextLine, NextSheet, type Times } from "../../start/shift-times.tsx";
+import { EndLine, EndSheet, NextLine, NextSheet, type Times } from "../../screens/shift-times.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { pageOf } from "../pages.ts";
 import { closeOver, openOver } from "../parts/over.ts";

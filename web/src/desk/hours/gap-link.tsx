@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { call } from "../../core/nodes.ts";
+import { call } from "../../core/api/nodes.ts";
 import { t } from "../../core/texts/desk-gaps/index.ts";
 import { pages } from "../pages.ts";
 import { useNow } from "../parts/clock.ts";

@@ -1,7 +1,7 @@
 /** Finds the coming hours in which couriers are missing. */
 
 import type { ComingHour, NextShift } from "../../core/schema.ts";
-import { HOUR_MS, iso } from "../../core/shifts.ts";
+import { HOUR_MS, iso } from "../../core/time/shifts.ts";
 
 export type Gap = NextShift & { missing: number };
 

@@ -1,16 +1,16 @@
 /** Page with the coming hours: orders expected, couriers needed and there, and whom to call. */
 
 import { useSignal } from "@preact/signals";
+import { answer } from "../../core/api/nodes.ts";
+import { contentOf } from "../../core/api/store.ts";
 import { day, minutes, time } from "../../core/format.ts";
-import { answer } from "../../core/nodes.ts";
 import type { ComingHours, CourierShifts } from "../../core/schema.ts";
-import { HOUR_MS, iso } from "../../core/shifts.ts";
-import { contentOf } from "../../core/store.ts";
 import { t as desk } from "../../core/texts/desk/index.ts";
 import { t } from "../../core/texts/desk-hours/index.ts";
-import { period } from "../../start/shift-times.tsx";
-import { Shown } from "../../start/shown.tsx";
-import { OneOf } from "../../ui/choice.tsx";
+import { HOUR_MS, iso } from "../../core/time/shifts.ts";
+import { period } from "../../screens/shift-times.tsx";
+import { Shown } from "../../screens/shown.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { pages } from "../pages.ts";
 import { useNow } from "../parts/clock.ts";

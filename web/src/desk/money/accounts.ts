@@ -1,8 +1,8 @@
 /** Reads and changes the payout account of the company, a restaurant or a courier. */
 
-import { answer, call } from "../../core/nodes.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { contentOf } from "../../core/api/store.ts";
 import type { BankAccountRequest, PayoutAccount } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
 
 export const accountOf = (owner: string) => {
   const [name, path] = [`payout-account/${owner}`, { owner }];

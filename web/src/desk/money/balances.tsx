@@ -1,19 +1,19 @@
 /** Balances of the city, of restaurants and couriers; payments of tax; all payouts. */
 
 import { useSignal } from "@preact/signals";
+import { call } from "../../core/api/nodes.ts";
 import { type Amount, day, inCurrency, money } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { BalanceRow, PayoutShown } from "../../core/schema.ts";
 import { t as deskText } from "../../core/texts/desk/index.ts";
 import { t } from "../../core/texts/desk-money/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
 import { t as payoutText } from "../../core/texts/payouts/index.ts";
-import { negative } from "../../start/money/parts.ts";
-import { NumberField } from "../../start/number-field.tsx";
-import { Button } from "../../ui/button.tsx";
-import { Switch } from "../../ui/choice.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { negative } from "../../screens/money/parts.ts";
+import { NumberField } from "../../screens/number-field.tsx";
 import { type KeyFigure, KeyFigures } from "../../ui/figures.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Switch } from "../../ui/forms/choice.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { pageOf } from "../pages.ts";
 import { Deed, Reason } from "../parts/deed.tsx";
 import { Fresh } from "../parts/fresh.tsx";

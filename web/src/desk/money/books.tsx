@@ -4,16 +4,16 @@
  */
 
 import { useComputed } from "@preact/signals";
+import { call } from "../../core/api/nodes.ts";
 import { day, money, time } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
-import { instantsOf } from "../../core/periods.ts";
 import type { LedgerRow } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
 import { t as periodText } from "../../core/texts/periods/index.ts";
-import { Download } from "../../start/money/download.tsx";
-import { fileDays, filtersOf, PeriodChoice, periodOf } from "../../start/money/period.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { instantsOf } from "../../core/time/periods.ts";
+import { Download } from "../../screens/money/download.tsx";
+import { fileDays, filtersOf, PeriodChoice, periodOf } from "../../screens/money/period.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { pageOf, pages } from "../pages.ts";
 import { Choose } from "../parts/choose.tsx";
 import { Tabled } from "../parts/listed.tsx";

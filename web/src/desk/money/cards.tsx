@@ -1,20 +1,20 @@
 /** Cards about money on the pages of a restaurant, a courier and an order. */
 
 import { useSignal } from "@preact/signals";
+import { answer, call } from "../../core/api/nodes.ts";
+import { useContent } from "../../core/api/store.ts";
 import { inCurrency, taxRate } from "../../core/format.ts";
-import { answer, call } from "../../core/nodes.ts";
 import type { Order, PayoutAccount } from "../../core/schema.ts";
-import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/desk-money/index.ts";
 import { t as paperText } from "../../core/texts/papers/index.ts";
-import { BankCard } from "../../start/money/bank-account.tsx";
-import { Download } from "../../start/money/download.tsx";
-import { PaperList } from "../../start/money/papers.tsx";
-import { negative } from "../../start/money/parts.ts";
-import { Payouts } from "../../start/money/payouts.tsx";
-import { NumberField } from "../../start/number-field.tsx";
-import { Shown } from "../../start/shown.tsx";
-import { Button, ButtonLink } from "../../ui/button.tsx";
+import { BankCard } from "../../screens/money/bank-account.tsx";
+import { Download } from "../../screens/money/download.tsx";
+import { PaperList } from "../../screens/money/papers.tsx";
+import { negative } from "../../screens/money/parts.ts";
+import { Payouts } from "../../screens/money/payouts.tsx";
+import { NumberField } from "../../screens/number-field.tsx";
+import { Shown } from "../../screens/shown.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { pages } from "../pages.ts";
 import { Deed } from "../parts/deed.tsx";

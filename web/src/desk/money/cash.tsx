@@ -1,14 +1,14 @@
 /** Refunds of cash orders that are still owed, and the cash that couriers hold. */
 
 import { useSignal } from "@preact/signals";
+import { call } from "../../core/api/nodes.ts";
 import { type Amount, day, money, time } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { BalanceRow, OwedRefund } from "../../core/schema.ts";
 import { t as deskText } from "../../core/texts/desk/index.ts";
 import { t } from "../../core/texts/desk-money/index.ts";
-import { NumberField } from "../../start/number-field.tsx";
-import { Button } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
+import { NumberField } from "../../screens/number-field.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
 import { pageOf } from "../pages.ts";
 import { Deed } from "../parts/deed.tsx";
 import { Tabled } from "../parts/listed.tsx";

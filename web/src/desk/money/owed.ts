@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { call } from "../../core/nodes.ts";
+import { call } from "../../core/api/nodes.ts";
 import { useTold } from "../parts/live.ts";
 import { PAGE } from "../parts/rows.ts";
 

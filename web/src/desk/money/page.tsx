@@ -1,17 +1,17 @@
 /** Pages about the city's money: reports, payouts, cash, papers, balances and the ledger. */
 
-import { answer } from "../../core/nodes.ts";
+import { answer } from "../../core/api/nodes.ts";
 import type { PaperRow } from "../../core/schema.ts";
 import { t as cityText } from "../../core/texts/desk-city/index.ts";
 import { t } from "../../core/texts/desk-money/index.ts";
 import { t as paperText } from "../../core/texts/papers/index.ts";
 import { t as payoutText } from "../../core/texts/payouts/index.ts";
 import { t as reportText } from "../../core/texts/reports/index.ts";
-import { Lost } from "../../start/lost.tsx";
-import { PaperSearch } from "../../start/money/paper-search.tsx";
-import { filtersOf, PeriodChoice, periodOf } from "../../start/money/period.tsx";
-import { SalesReport } from "../../start/money/report.tsx";
-import { Select } from "../../ui/select.tsx";
+import { Lost } from "../../screens/lost.tsx";
+import { PaperSearch } from "../../screens/money/paper-search.tsx";
+import { filtersOf, PeriodChoice, periodOf } from "../../screens/money/period.tsx";
+import { SalesReport } from "../../screens/money/report.tsx";
+import { Select } from "../../ui/forms/select.tsx";
 import { pages } from "../pages.ts";
 import { Parts } from "../parts/parts.tsx";
 import { knownRestaurants, nameOf, useRestaurants } from "../people/restaurants.ts";

@@ -1,7 +1,7 @@
 /** Balances of the ledger, and what the city owes restaurants and couriers by them. */
 
+import { call } from "../../core/api/nodes.ts";
 import type { Amount } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { BalanceRow } from "../../core/schema.ts";
 import { PAGE } from "../parts/rows.ts";
 

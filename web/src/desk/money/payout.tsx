@@ -1,13 +1,13 @@
 /** Columns for payouts, and what operators can do about one of them. */
 
+import { call } from "../../core/api/nodes.ts";
 import { money } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { FailureRequest, PayoutShown } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-money/index.ts";
-import { PayoutSheet, PayoutState, wayOf } from "../../start/money/payouts.tsx";
-import { Button, ButtonLink } from "../../ui/button.tsx";
-import { useText } from "../../ui/field.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { PayoutSheet, PayoutState, wayOf } from "../../screens/money/payouts.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
+import { useText } from "../../ui/forms/field.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { pageOf, pages } from "../pages.ts";
 import { Deed, Reason } from "../parts/deed.tsx";
 import { closeOver, openOver } from "../parts/over.ts";

@@ -1,13 +1,13 @@
 /** Page for paying out: unfinished runs, the next run, the company's account and earlier runs. */
 
+import { call } from "../../core/api/nodes.ts";
 import { count, date, money } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
-import { calendar } from "../../core/periods.ts";
 import type { PayoutAccount, RunView } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-money/index.ts";
 import { t as payoutText } from "../../core/texts/payouts/index.ts";
-import { BankCard } from "../../start/money/bank-account.tsx";
-import { Shown } from "../../start/shown.tsx";
+import { calendar } from "../../core/time/periods.ts";
+import { BankCard } from "../../screens/money/bank-account.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { pages } from "../pages.ts";

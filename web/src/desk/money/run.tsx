@@ -1,22 +1,22 @@
 /** Page of a payout run: the steps that are left, and its payouts. */
 
 import { useRef } from "preact/hooks";
-import { isRefused } from "../../core/call-error.ts";
+import { isRefused } from "../../core/api/call-error.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { drawKey } from "../../core/api/requests.ts";
+import { contentOf } from "../../core/api/store.ts";
+import { saveFile } from "../../core/device/save.ts";
 import { date, inCurrency, money, time } from "../../core/format.ts";
-import { answer, call } from "../../core/nodes.ts";
-import { calendar } from "../../core/periods.ts";
-import { drawKey } from "../../core/requests.ts";
-import { saveFile } from "../../core/save.ts";
 import type { PayoutShown, RunView } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/desk-money/index.ts";
 import { t as payoutText } from "../../core/texts/payouts/index.ts";
 import { t as periodText } from "../../core/texts/periods/index.ts";
-import { Download } from "../../start/money/download.tsx";
-import { Shown } from "../../start/shown.tsx";
+import { calendar } from "../../core/time/periods.ts";
+import { Download } from "../../screens/money/download.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { Deed } from "../parts/deed.tsx";
 import { useTold } from "../parts/live.ts";
 import { openOver } from "../parts/over.ts";

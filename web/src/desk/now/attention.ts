@@ -2,7 +2,7 @@
 
 import { useEffect, useRef } from "preact/hooks";
 import { t } from "../../core/texts/desk/index.ts";
-import { toast } from "../../ui/toast.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { pages } from "../pages.ts";
 import { isUrgent, load, overview } from "./overview.ts";
 

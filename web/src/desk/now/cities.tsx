@@ -2,13 +2,13 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { isRefused } from "../../core/call-error.ts";
+import { isRefused } from "../../core/api/call-error.ts";
 import { cities, type ListedCity, otherCity } from "../../core/cities.ts";
 import { count } from "../../core/format.ts";
+import { callIn, isHomeSilent, isLoginRefused } from "../../core/login/visits.ts";
 import type { Overview } from "../../core/schema.ts";
 import { t as deskText } from "../../core/texts/desk/index.ts";
 import { t } from "../../core/texts/desk-cities/index.ts";
-import { callIn, isHomeSilent, isLoginRefused } from "../../core/visits.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";

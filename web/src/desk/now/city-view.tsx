@@ -1,11 +1,11 @@
 /** Map with all couriers on shift and the places of current problems. */
 
 import { useRef } from "preact/hooks";
+import { useContent } from "../../core/api/store.ts";
 import type { Courier, Need, Point } from "../../core/schema.ts";
-import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { city } from "../../start/city.ts";
+import { city } from "../../screens/city.ts";
 import type { IconName } from "../../ui/icon.tsx";
 import { MapView, type Pin } from "../../ui/map-view.tsx";
 import { pageOf, pages } from "../pages.ts";

@@ -1,16 +1,16 @@
 /** List of current problems, each with a button for the most useful action. */
 
 import type { ComponentChild } from "preact";
+import { call } from "../../core/api/nodes.ts";
 import { minutes } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { Need } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { PushInvitation } from "../../start/push/card.tsx";
+import { PushInvitation } from "../../screens/push/card.tsx";
 import { Badge } from "../../ui/badge.tsx";
-import { Button, ButtonLink } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { AnswerDeed, nextOf } from "../order/answer.tsx";
 import { DirectDeed } from "../order/carrying.tsx";
 import { pageOf, pages } from "../pages.ts";

@@ -5,9 +5,9 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { explain } from "../../core/problems.ts";
+import { explain } from "../../core/api/problems.ts";
+import { useContent } from "../../core/api/store.ts";
 import type { Counts, Overview } from "../../core/schema.ts";
-import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { Loaded } from "../../ui/loaded.tsx";
 import { GapLink } from "../hours/gap-link.tsx";

@@ -1,8 +1,8 @@
 /** Current orders, problems and positions of couriers, for all pages. */
 
-import { answer } from "../../core/nodes.ts";
+import { answer } from "../../core/api/nodes.ts";
+import { type Content, contentOf } from "../../core/api/store.ts";
 import type { Courier, Need, Overview } from "../../core/schema.ts";
-import { type Content, contentOf } from "../../core/store.ts";
 
 /** Age of the last position from which a courier cannot be reached, as on the server. */
 export const SILENT_MS = 3 * 60_000;

@@ -1,9 +1,9 @@
 /** Notice that the city is closed after a restore, with the button that opens it. */
 
-import { answer, call } from "../../core/nodes.ts";
-import { useContent } from "../../core/store.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { useContent } from "../../core/api/store.ts";
 import { t } from "../../core/texts/desk/index.ts";
-import { Button } from "../../ui/button.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { Deed } from "../parts/deed.tsx";
 import { openOver } from "../parts/over.ts";
 import { may } from "../rights.ts";

@@ -1,12 +1,12 @@
 /** Step that decides whether deliveries are refused while no courier can bring them. */
 
 import { useSignal } from "@preact/signals";
-import { call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
+import { call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
 import { t } from "../../core/texts/desk-opening/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { pages } from "../pages.ts";
 import { Fresh } from "../parts/fresh.tsx";
 import { may } from "../rights.ts";

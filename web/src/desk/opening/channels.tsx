@@ -1,14 +1,14 @@
 /** Shows how each channel sends messages, and sends a test on it. */
 
 import { useSignal } from "@preact/signals";
+import { call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
 import { list } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
 import type { NoticeChannel, Routes } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-channels/index.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Submit } from "../../ui/button.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { Submit } from "../../ui/forms/button.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { pages } from "../pages.ts";
 import { Fresh } from "../parts/fresh.tsx";
 import { may } from "../rights.ts";

@@ -1,10 +1,10 @@
 /** Loads the opening checklist, and leads the operator of a new city to it. */
 
 import { useEffect } from "preact/hooks";
-import { answer } from "../../core/nodes.ts";
+import { answer } from "../../core/api/nodes.ts";
+import { contentOf } from "../../core/api/store.ts";
 import type { OpeningChecklist } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
-import type { Way } from "../../ui/shell.tsx";
+import type { Way } from "../../ui/layout/shell.tsx";
 import { pages } from "../pages.ts";
 import { may } from "../rights.ts";
 

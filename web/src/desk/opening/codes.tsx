@@ -1,7 +1,7 @@
 /** One-time codes and other messages of a city that sends none yet. */
 
+import { call } from "../../core/api/nodes.ts";
 import { time } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { OpeningStep } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-opening/index.ts";
 import { Fresh } from "../parts/fresh.tsx";

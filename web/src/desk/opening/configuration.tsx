@@ -3,7 +3,7 @@
 import { inCity } from "../../core/cities.ts";
 import type { City } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-opening/index.ts";
-import { city } from "../../start/city.ts";
+import { city } from "../../screens/city.ts";
 import { may } from "../rights.ts";
 import { ChannelsLink } from "./channels.tsx";
 import { openingPage } from "./checklist.ts";

@@ -3,9 +3,9 @@
 import { useRef } from "preact/hooks";
 import { inCity } from "../../core/cities.ts";
 import { t } from "../../core/texts/desk-opening/index.ts";
-import { Button } from "../../ui/button.tsx";
 import { copyFrom } from "../../ui/copy.ts";
-import { toast } from "../../ui/toast.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 
 /** Link to an app. The desk's own host name may serve no other app. */
 export const appLink = (publicUrl: string, app: string) => inCity(`${publicUrl}/${app}/`);

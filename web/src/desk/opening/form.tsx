@@ -2,16 +2,16 @@
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, ComponentProps } from "preact";
-import { isRefused } from "../../core/call-error.ts";
-import { call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
+import { isRefused } from "../../core/api/call-error.ts";
+import { call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
+import { account } from "../../core/login/session.ts";
 import type { CompanyWithTexts } from "../../core/schema.ts";
-import { account } from "../../core/session.ts";
 import { t } from "../../core/texts/desk-opening/index.ts";
-import { city } from "../../start/city.ts";
-import { Submit } from "../../ui/button.tsx";
-import { Field } from "../../ui/field.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { city } from "../../screens/city.ts";
+import { Submit } from "../../ui/forms/button.tsx";
+import { Field } from "../../ui/forms/field.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { pages } from "../pages.ts";
 import { Fresh } from "../parts/fresh.tsx";
 import { may } from "../rights.ts";

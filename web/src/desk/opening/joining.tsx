@@ -1,7 +1,7 @@
 /** Steps for the first restaurant and the first courier. */
 
 import { t } from "../../core/texts/desk-opening/index.ts";
-import { ButtonLink } from "../../ui/button.tsx";
+import { ButtonLink } from "../../ui/forms/button.tsx";
 import { pages } from "../pages.ts";
 import { appLink, Copyable } from "./copyable.tsx";
 import type { StepProps } from "./steps.ts";

@@ -1,13 +1,13 @@
 /** Field for the logo, which also becomes the icon of the installed apps. */
 
 import { type Signal, useSignal } from "@preact/signals";
-import { addressOf, call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
+import { addressOf, call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
 import { t } from "../../core/texts/desk-opening/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { PhotoInput } from "../../ui/photo-input.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { PhotoInput } from "../../ui/forms/photo-input.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 
 /** Size of the icon that manifests state, in pixels. */
 const SIDE = 640;

@@ -1,12 +1,12 @@
 /** Steps for taxes and fees: their current values, which operators keep or change. */
 
+import { call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
 import { inCurrency, money, taxRate } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
 import type { OpeningStep } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-opening/index.ts";
-import { Button, ButtonLink } from "../../ui/button.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { pages } from "../pages.ts";
 import { Facts } from "../parts/facts.tsx";
 import { Fresh } from "../parts/fresh.tsx";

@@ -4,13 +4,13 @@
  */
 
 import { useSignal } from "@preact/signals";
+import { call } from "../../core/api/nodes.ts";
 import { minutes } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { StaffStatus, StaffStatusPatch } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { t as own } from "../../core/texts/desk-order/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { OneOf } from "../../ui/choice.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
 import { load } from "../now/overview.ts";
 import { Choose } from "../parts/choose.tsx";
 import { Deed } from "../parts/deed.tsx";

@@ -2,9 +2,9 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { CallError } from "../../core/call-error.ts";
+import { CallError } from "../../core/api/call-error.ts";
+import { call } from "../../core/api/nodes.ts";
 import { money } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { AdminCancelRequest, Bill, Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { t as own } from "../../core/texts/desk-order/index.ts";

@@ -1,12 +1,12 @@
 /** Dialog for deciding about a failed delivery. */
 
 import { useSignal } from "@preact/signals";
-import { call } from "../../core/nodes.ts";
+import { call } from "../../core/api/nodes.ts";
 import type { DirectRequest } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { OneOf } from "../../ui/choice.tsx";
-import { useText } from "../../ui/field.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { useText } from "../../ui/forms/field.tsx";
 import { load } from "../now/overview.ts";
 import { Deed, Reason } from "../parts/deed.tsx";
 

@@ -1,14 +1,14 @@
 /** Changes to an order that is being cooked, which a kitchen or a customer tells by phone. */
 
 import { useSignal } from "@preact/signals";
-import { now } from "../../core/clock.ts";
+import { call } from "../../core/api/nodes.ts";
 import { list, minutes } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { Order, Substitution } from "../../core/schema.ts";
 import { t as desk } from "../../core/texts/desk/index.ts";
 import { t } from "../../core/texts/desk-order/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
+import { now } from "../../core/time/clock.ts";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
 import { Deed } from "../parts/deed.tsx";
 import { openOver } from "../parts/over.ts";
 

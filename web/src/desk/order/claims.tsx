@@ -1,9 +1,9 @@
 /** List of the complaints about an order. */
 
-import { answer } from "../../core/nodes.ts";
+import { answer } from "../../core/api/nodes.ts";
+import { contentOf } from "../../core/api/store.ts";
 import type { Claim, Order } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
-import { Shown } from "../../start/shown.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { useTold } from "../parts/live.ts";
 import { ClaimCard } from "../queues/claim.tsx";
 

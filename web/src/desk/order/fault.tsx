@@ -4,7 +4,7 @@ import { type Signal, useSignal } from "@preact/signals";
 import type { RefundRequest } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { OneOf } from "../../ui/choice.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
 
 type Fault = RefundRequest["fault"];
 const FAULTS: Fault[] = ["restaurant", "courier", "platform", "customer"];

@@ -1,15 +1,15 @@
 /** Table of orders, the newest first. It can be filtered by day, person, restaurant or lateness. */
 
-import { now } from "../../core/clock.ts";
+import { call } from "../../core/api/nodes.ts";
 import { day, date as fullDate, minutes, money, span, time } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
-import { isDay } from "../../core/periods.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
+import { now } from "../../core/time/clock.ts";
+import { isDay } from "../../core/time/periods.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { OneOf } from "../../ui/choice.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { pageOf, pages } from "../pages.ts";
 import { minutesSince } from "../parts/clock.ts";
 import { Tabled } from "../parts/listed.tsx";

@@ -1,16 +1,16 @@
 /** Page of an order: history, people, price and position. */
 
 import { useEffect } from "preact/hooks";
+import { answer } from "../../core/api/nodes.ts";
+import { contentOf } from "../../core/api/store.ts";
 import { date, span } from "../../core/format.ts";
-import { answer } from "../../core/nodes.ts";
 import type { Order } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { Shown } from "../../start/shown.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
-import { announce } from "../../ui/toast.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { announce } from "../../ui/layout/toast.tsx";
 import { useNow } from "../parts/clock.ts";
 import { Later } from "../parts/later.tsx";
 import { useTold } from "../parts/live.ts";

@@ -5,7 +5,7 @@ import type { Order, Receipt as Priced_, ReceiptLine } from "../../core/schema.t
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { Later } from "../parts/later.tsx";
 import { openOver } from "../parts/over.ts";

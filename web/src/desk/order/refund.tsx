@@ -1,14 +1,14 @@
 /** Dialog for a refund of single dishes, an amount, the fees or a tip. */
 
 import { type Signal, useSignal } from "@preact/signals";
+import { call } from "../../core/api/nodes.ts";
 import { amountOf, money } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
-import { typedOf } from "../../start/number.ts";
-import { OneOf } from "../../ui/choice.tsx";
-import { Field, useText } from "../../ui/field.tsx";
-import { Stepper } from "../../ui/stepper.tsx";
+import { typedOf } from "../../screens/number.ts";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { Stepper } from "../../ui/forms/stepper.tsx";
 import { Deed, Reason } from "../parts/deed.tsx";
 import { FaultChoice, useFault } from "./fault.tsx";
 import { feesLeft, refundable, tipsLeft, worthOf } from "./worth.ts";

@@ -2,13 +2,13 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { follow } from "../../core/follow.ts";
+import { follow } from "../../core/api/follow.ts";
+import { call } from "../../core/api/nodes.ts";
 import { ago } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { CourierOnMap, Order, OrderParty } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { Button } from "../../ui/button.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { MapView, type Pin } from "../../ui/map-view.tsx";
 import { couriers, readCouriers } from "../now/overview.ts";
 import { pageOf } from "../pages.ts";

@@ -1,7 +1,7 @@
 /** Calculates possible refunds of an order from its receipt, in the same way as the server. */
 
+import { refundsOfReceipt } from "../../core/food/refunds.ts";
 import type { Amount } from "../../core/format.ts";
-import { refundsOfReceipt } from "../../core/refunds.ts";
 import type { LineCount, Order, Receipt } from "../../core/schema.ts";
 
 /**

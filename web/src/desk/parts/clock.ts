@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { now } from "../../core/clock.ts";
+import { now } from "../../core/time/clock.ts";
 
 /**
  * Returns the current time and updates it regularly while the page is visible. `act` is called at

@@ -6,15 +6,15 @@
 import { type Signal, useSignal } from "@preact/signals";
 import { type ComponentChildren, isValidElement } from "preact";
 import { useRef } from "preact/hooks";
-import { CallError } from "../../core/call-error.ts";
+import { CallError } from "../../core/api/call-error.ts";
 
-import { drawKey } from "../../core/requests.ts";
+import { drawKey } from "../../core/api/requests.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
-import { Button, Submit } from "../../ui/button.tsx";
-import { Field } from "../../ui/field.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { Button, Submit } from "../../ui/forms/button.tsx";
+import { Field } from "../../ui/forms/field.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { closeOver, openOver } from "./over.ts";
 import { type FieldWords, said } from "./said.ts";
 import "./deed.css";

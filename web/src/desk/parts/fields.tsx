@@ -3,8 +3,8 @@
 import { inCurrency } from "../../core/format.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
-import { isOptional, SIGNS, typedOf, unitOf } from "../../start/number.ts";
-import { NumberField } from "../../start/number-field.tsx";
+import { isOptional, SIGNS, typedOf, unitOf } from "../../screens/number.ts";
+import { NumberField } from "../../screens/number-field.tsx";
 import type { FieldWords } from "./said.ts";
 
 /** Names and units of the numbers in the city's settings. */

@@ -3,7 +3,7 @@
  * shared.
  */
 
-import { large } from "../../core/device.ts";
+import { large } from "../../core/device/device.ts";
 
 /**
  * Deletes all stored content whose name contains an id, such as `order/ord_..`, and the names of

@@ -3,8 +3,8 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { now } from "../../core/clock.ts";
-import { explain } from "../../core/problems.ts";
+import { explain } from "../../core/api/problems.ts";
+import { now } from "../../core/time/clock.ts";
 import { Loaded } from "../../ui/loaded.tsx";
 
 type Fresh<T> = {

@@ -4,7 +4,7 @@
  */
 
 import { useEffect, useRef } from "preact/hooks";
-import { follow } from "../../core/follow.ts";
+import { follow } from "../../core/api/follow.ts";
 import type { Event } from "../../core/schema.ts";
 
 /**

@@ -1,8 +1,8 @@
 /** Converts dates and times that users enter in the time zone of the city. */
 
-import { localOf, momentOf } from "../../core/local.ts";
-import { isDay } from "../../core/periods.ts";
-import { city } from "../../start/city.ts";
+import { localOf, momentOf } from "../../core/time/local.ts";
+import { isDay } from "../../core/time/periods.ts";
+import { city } from "../../screens/city.ts";
 
 const DAY_MS = 86_400_000;
 

@@ -1,8 +1,8 @@
 /** Error message for operators: the text for the error, and the rule that a field violates. */
 
-import { CallError } from "../../core/call-error.ts";
+import { CallError } from "../../core/api/call-error.ts";
+import { explain } from "../../core/api/problems.ts";
 import { count } from "../../core/format.ts";
-import { explain } from "../../core/problems.ts";
 import { t } from "../../core/texts/desk/index.ts";
 
 /** Names the fields of a form, and formats their numbers. */

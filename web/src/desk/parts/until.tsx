@@ -1,11 +1,11 @@
 /** Field for a date at which something begins or ends. It can be empty. */
 
 import type { Signal } from "@preact/signals";
-import { now } from "../../core/clock.ts";
 import { date } from "../../core/format.ts";
-import { isDay } from "../../core/periods.ts";
 import { t } from "../../core/texts/desk/index.ts";
-import { Field } from "../../ui/field.tsx";
+import { now } from "../../core/time/clock.ts";
+import { isDay } from "../../core/time/periods.ts";
+import { Field } from "../../ui/forms/field.tsx";
 import { beginningOf, dayOf } from "./local.ts";
 
 type Until = {

@@ -1,13 +1,13 @@
 /** The applicant behind a new restaurant or courier, and the buttons to approve or reject. */
 
-import { answer, call } from "../../core/nodes.ts";
+import { answer, call } from "../../core/api/nodes.ts";
 import type { StaffMember } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { j } from "../../core/texts/desk-join/index.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
-import { useText } from "../../ui/field.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { useText } from "../../ui/forms/field.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { load } from "../now/overview.ts";
 import { pageOf } from "../pages.ts";
 import { Deed, Reason } from "../parts/deed.tsx";

@@ -2,18 +2,18 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { call } from "../../core/api/nodes.ts";
+import { contentOf } from "../../core/api/store.ts";
 import { cityName, hasCities } from "../../core/cities.ts";
 import { date } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { Ban, PeopleFound } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { t as cityText } from "../../core/texts/desk-cities/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
-import { Switch } from "../../ui/choice.tsx";
-import { useText } from "../../ui/field.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Switch } from "../../ui/forms/choice.tsx";
+import { useText } from "../../ui/forms/field.tsx";
 import { Deed, Reason } from "../parts/deed.tsx";
 import { useTold } from "../parts/live.ts";
 import { endOf } from "../parts/local.ts";

@@ -1,12 +1,12 @@
 /** List of current bans of people, restaurants, couriers, devices and cards. */
 
 import { useSignal } from "@preact/signals";
+import { call } from "../../core/api/nodes.ts";
 import { date } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { Ban } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { OneOf } from "../../ui/choice.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
 import { pageOf } from "../pages.ts";
 import { Tabled } from "../parts/listed.tsx";
 import { useTold } from "../parts/live.ts";

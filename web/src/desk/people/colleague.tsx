@@ -2,10 +2,10 @@
 
 import type { PersonFound } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
-import { Submit } from "../../ui/button.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { Submit } from "../../ui/forms/button.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
 import { usePeople } from "../find/people.ts";
 import { pages } from "../pages.ts";
 import { Listed } from "../parts/listed.tsx";

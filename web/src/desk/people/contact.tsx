@@ -1,11 +1,11 @@
 /** Button that shows phone numbers and e-mail addresses. They are never stored on the device. */
 
 import { useSignal } from "@preact/signals";
-import { call } from "../../core/nodes.ts";
+import { call } from "../../core/api/nodes.ts";
 import { spacedPhone } from "../../core/phone.ts";
 import type { ContactCard, OrderParty } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-order/index.ts";
-import { Button } from "../../ui/button.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { said } from "../parts/said.ts";
 import { may } from "../rights.ts";
 import "./contact.css";

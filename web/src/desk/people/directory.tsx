@@ -1,14 +1,14 @@
 /** List of all restaurants and couriers, with a search field. */
 
+import { useContent } from "../../core/api/store.ts";
 import { count } from "../../core/format.ts";
 import type { Courier, RestaurantSummary } from "../../core/schema.ts";
-import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { j } from "../../core/texts/desk-join/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { readCouriers, SILENT_MS } from "../now/overview.ts";
 import { pageOf } from "../pages.ts";
 import { Later } from "../parts/later.tsx";

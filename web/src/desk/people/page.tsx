@@ -1,7 +1,7 @@
 /** Pages about people: restaurants and couriers, bans, roles and quality. */
 
 import { t } from "../../core/texts/desk/index.ts";
-import { Lost } from "../../start/lost.tsx";
+import { Lost } from "../../screens/lost.tsx";
 import { pages } from "../pages.ts";
 import { Parts } from "../parts/parts.tsx";
 import { Bans } from "./bans.tsx";

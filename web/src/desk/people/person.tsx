@@ -1,22 +1,22 @@
 /** Page of a person: debts, roles, work, orders, and requests about personal data. */
 
 import { useSignal } from "@preact/signals";
+import { answer, call } from "../../core/api/nodes.ts";
 import { cityName, hasCities } from "../../core/cities.ts";
+import { saveFile } from "../../core/device/save.ts";
 import { count, date, money } from "../../core/format.ts";
-import { answer, call } from "../../core/nodes.ts";
-import { saveFile } from "../../core/save.ts";
 import type { PeopleFound, PersonFound, Role, Tab } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { t as cityText } from "../../core/texts/desk-cities/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { t as visitText } from "../../core/texts/visits/index.ts";
-import { cityNames } from "../../start/city-names.ts";
-import { Shown } from "../../start/shown.tsx";
-import { Button } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
+import { cityNames } from "../../screens/city-names.ts";
+import { Shown } from "../../screens/shown.tsx";
 import { Empty } from "../../ui/empty.tsx";
-import { Field, useText } from "../../ui/field.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { couriers, readCouriers } from "../now/overview.ts";
 import { OrdersOf } from "../order/orders.tsx";
 import { pageOf } from "../pages.ts";

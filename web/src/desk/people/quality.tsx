@@ -1,15 +1,15 @@
 /** Quality of restaurants and couriers, with the reasons for lost points and possible measures. */
 
 import { useSignal } from "@preact/signals";
+import { call } from "../../core/api/nodes.ts";
 import { count, date } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { Action, Quality } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
-import { useText } from "../../ui/field.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { useText } from "../../ui/forms/field.tsx";
 import { pageOf } from "../pages.ts";
 import { Deed, Reason } from "../parts/deed.tsx";
 import { Tabled } from "../parts/listed.tsx";

@@ -1,25 +1,25 @@
 /** Profile, staff, hours and menu of a restaurant, and the dialogs to create or change one. */
 
-import { cuisineNames } from "../../core/cuisines.ts";
+import { addressOf, answer } from "../../core/api/nodes.ts";
+import { useContent } from "../../core/api/store.ts";
+import { cuisineNames } from "../../core/food/cuisines.ts";
 import { distance, money, taxRate } from "../../core/format.ts";
 import { language } from "../../core/language.ts";
-import { addressOf, answer } from "../../core/nodes.ts";
 import { spacedPhone } from "../../core/phone.ts";
 import type { Dish, Menu, Restaurant } from "../../core/schema.ts";
-import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { j } from "../../core/texts/desk-join/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { r } from "../../core/texts/restaurant/index.ts";
-import { DAYS, dayName } from "../../core/week.ts";
-import { NewRestaurant, ProfileEditor } from "../../start/restaurant/editor.tsx";
-import { StaffList } from "../../start/restaurant/staff.tsx";
-import { Shown } from "../../start/shown.tsx";
+import { DAYS, dayName } from "../../core/time/week.ts";
+import { NewRestaurant, ProfileEditor } from "../../screens/restaurant/editor.tsx";
+import { StaffList } from "../../screens/restaurant/staff.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { MapView } from "../../ui/map-view.tsx";
-import { Picture } from "../../ui/picture.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
+import { Picture } from "../../ui/pictures/picture.tsx";
 import { pages } from "../pages.ts";
 import { Facts } from "../parts/facts.tsx";
 import { closeOver, openOver } from "../parts/over.ts";

@@ -4,11 +4,11 @@
  */
 
 import { useEffect } from "preact/hooks";
-import { now } from "../../core/clock.ts";
-import { call } from "../../core/nodes.ts";
+import { call } from "../../core/api/nodes.ts";
+import { type Content, contentOf } from "../../core/api/store.ts";
 import type { RestaurantSummary } from "../../core/schema.ts";
-import { type Content, contentOf } from "../../core/store.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
+import { now } from "../../core/time/clock.ts";
 import { PAGE } from "../parts/rows.ts";
 import { shortOf } from "../parts/short.ts";
 import { courierName } from "../plans/courier-name.ts";

@@ -1,7 +1,7 @@
 /** Titles of the pages of people, couriers and restaurants. */
 
+import { contentOf } from "../../core/api/store.ts";
 import type { PeopleFound, Restaurant } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { courierName } from "../plans/courier-name.ts";
 

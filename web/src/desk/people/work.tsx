@@ -1,11 +1,11 @@
 /** Page of a restaurant or courier: state, quality and orders. */
 
-import { answer } from "../../core/nodes.ts";
+import { answer } from "../../core/api/nodes.ts";
+import { contentOf, useContent } from "../../core/api/store.ts";
 import type { Courier, Quality, Restaurant } from "../../core/schema.ts";
-import { contentOf, useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { Shown } from "../../start/shown.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { MapView } from "../../ui/map-view.tsx";
 import { PayeeMoney } from "../money/cards.tsx";
 import { couriers, readCouriers } from "../now/overview.ts";

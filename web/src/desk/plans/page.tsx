@@ -1,13 +1,13 @@
 /** Page with the next stops of all couriers, as the leader plans them. */
 
 import { useSignal } from "@preact/signals";
+import { call } from "../../core/api/nodes.ts";
 import { ago, time } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { CourierPlan, PlanStop, Plans } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-plans/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { MapView, type Pin } from "../../ui/map-view.tsx";
 import { stopPins } from "../../ui/stop-pins.ts";
 import { pageOf, pages } from "../pages.ts";

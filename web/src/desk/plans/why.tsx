@@ -1,13 +1,13 @@
 /** Reasons for which a courier got a delivery, with the other couriers who were compared. */
 
+import { answer } from "../../core/api/nodes.ts";
+import { contentOf } from "../../core/api/store.ts";
 import { countdown, distance, time } from "../../core/format.ts";
-import { answer } from "../../core/nodes.ts";
 import type { CourierCandidate, CourierReasons, UnfitCourier } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/desk-plans/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { v } from "../../core/texts/vehicles/index.ts";
-import { Shown } from "../../start/shown.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { pageOf } from "../pages.ts";
 import { useNow } from "../parts/clock.ts";

@@ -1,15 +1,15 @@
 /** Page for deciding about a complaint. */
 
 import { useSignal } from "@preact/signals";
+import { call } from "../../core/api/nodes.ts";
 import { money, time } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { Claim } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { NumberField } from "../../start/number-field.tsx";
+import { NumberField } from "../../screens/number-field.tsx";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
-import { useText } from "../../ui/field.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { useText } from "../../ui/forms/field.tsx";
 import { FaultChoice, useFault } from "../order/fault.tsx";
 import { pageOf } from "../pages.ts";
 import { Deed, Reason } from "../parts/deed.tsx";

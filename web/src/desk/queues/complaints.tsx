@@ -1,10 +1,10 @@
 /** List of complaints, with the requested refund and the answer of the restaurant. */
 
 import { useSignal } from "@preact/signals";
-import { call } from "../../core/nodes.ts";
+import { call } from "../../core/api/nodes.ts";
 import type { Claim } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
-import { OneOf } from "../../ui/choice.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
 import { Cards } from "../parts/cards.tsx";
 import { useTold } from "../parts/live.ts";
 import { useRows } from "../parts/rows.ts";

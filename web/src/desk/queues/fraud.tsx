@@ -1,16 +1,16 @@
 /** Orders that may be fraud, with the rules that apply to them. An operator decides about each. */
 
 import { useSignal } from "@preact/signals";
+import { call } from "../../core/api/nodes.ts";
 import { count, money } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { Case, DecideRequest } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Button, ButtonLink } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
 import { Countdown } from "../../ui/countdown.tsx";
-import { useText } from "../../ui/field.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { useText } from "../../ui/forms/field.tsx";
 import { pageOf, pages } from "../pages.ts";
 import { Cards } from "../parts/cards.tsx";
 import { Deed, Reason } from "../parts/deed.tsx";

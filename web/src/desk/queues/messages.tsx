@@ -1,14 +1,14 @@
 /** Messages that could not be sent, and those that will be sent again. */
 
 import { useSignal } from "@preact/signals";
+import { call } from "../../core/api/nodes.ts";
 import { ago, count } from "../../core/format.ts";
 import { language } from "../../core/language.ts";
-import { call } from "../../core/nodes.ts";
 import type { Notice } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
 import { sendAgain } from "../now/needs.tsx";
 import { CodesLink } from "../opening/codes.tsx";
 import { pageOf } from "../pages.ts";

@@ -4,7 +4,7 @@ import { useEffect } from "preact/hooks";
 import type { Counts } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { r } from "../../core/texts/reviews/index.ts";
-import { Lost } from "../../start/lost.tsx";
+import { Lost } from "../../screens/lost.tsx";
 import { load, overview } from "../now/overview.ts";
 import { pages } from "../pages.ts";
 import { Later } from "../parts/later.tsx";

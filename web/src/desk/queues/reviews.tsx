@@ -2,15 +2,15 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { call } from "../../core/api/nodes.ts";
 import { date } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { ModeratedReview, RestaurantSummary } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { r } from "../../core/texts/reviews/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
-import { ReviewState } from "../../start/review-state.tsx";
-import { Button } from "../../ui/button.tsx";
-import { useText } from "../../ui/field.tsx";
+import { ReviewState } from "../../screens/review-state.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { useText } from "../../ui/forms/field.tsx";
 import { load } from "../now/overview.ts";
 import { pageOf } from "../pages.ts";
 import { Cards } from "../parts/cards.tsx";

@@ -4,12 +4,12 @@
  */
 
 import { useSignal } from "@preact/signals";
+import { call } from "../../core/api/nodes.ts";
 import { ago, money } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { Attempt, ReconcileReport } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { Button } from "../../ui/button.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { PaymentSheet } from "../order/payment.tsx";
 import { pageOf } from "../pages.ts";
 import { Facts } from "../parts/facts.tsx";

@@ -1,6 +1,6 @@
 /** Actions that an operator has for a delivery, by its state. */
 
-import { call } from "../../core/nodes.ts";
+import { call } from "../../core/api/nodes.ts";
 import type { DeliveryCouriers, Point } from "../../core/schema.ts";
 
 export type Action = "offer" | "unassign" | "hand_over" | "remake" | "cancel" | "lost";

@@ -1,13 +1,13 @@
 /** Couriers in the dialog of a delivery: those to choose from, and those to call. */
 
 import type { Signal } from "@preact/signals";
-import { now } from "../../core/clock.ts";
 import { ago, distance } from "../../core/format.ts";
 import type { CourierOption } from "../../core/schema.ts";
 import { t as desk } from "../../core/texts/desk/index.ts";
 import { t } from "../../core/texts/desk-rescue/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { OneOf } from "../../ui/choice.tsx";
+import { now } from "../../core/time/clock.ts";
+import { OneOf } from "../../ui/forms/choice.tsx";
 import { SILENT_MS } from "../now/overview.ts";
 import { shortOf } from "../parts/short.ts";
 import { ShowContact } from "../people/contact.tsx";

@@ -3,10 +3,10 @@
 import { type Signal, useSignal } from "@preact/signals";
 import type { Point } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-rescue/index.ts";
-import { city } from "../../start/city.ts";
-import { useSuggestions } from "../../start/restaurant/place-field.tsx";
-import { withNumber } from "../../start/restaurant/profile.ts";
-import { Field, useText } from "../../ui/field.tsx";
+import { city } from "../../screens/city.ts";
+import { useSuggestions } from "../../screens/restaurant/place-field.tsx";
+import { withNumber } from "../../screens/restaurant/profile.ts";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { MapView } from "../../ui/map-view.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 

@@ -2,15 +2,15 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { call } from "../../core/api/nodes.ts";
 import { money } from "../../core/format.ts";
-import { call } from "../../core/nodes.ts";
 import type { DeliveryCouriers, Point } from "../../core/schema.ts";
 import { t as desk } from "../../core/texts/desk/index.ts";
 import { t } from "../../core/texts/desk-rescue/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { OneOf, Switch } from "../../ui/choice.tsx";
-import { useText } from "../../ui/field.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { OneOf, Switch } from "../../ui/forms/choice.tsx";
+import { useText } from "../../ui/forms/field.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { load } from "../now/overview.ts";
 import { useNow } from "../parts/clock.ts";
 import { Deed, Reason } from "../parts/deed.tsx";

@@ -2,8 +2,8 @@
 
 import { useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
-import { usePolling } from "../../core/polling.ts";
-import { explain } from "../../core/problems.ts";
+import { usePolling } from "../../core/api/polling.ts";
+import { explain } from "../../core/api/problems.ts";
 import type { Order } from "../../core/schema.ts";
 import { Loaded } from "../../ui/loaded.tsx";
 import { minuteNow } from "../shift/clock.ts";

@@ -1,10 +1,10 @@
 /** Orders that others ended. Each stays on every page until somebody confirms it. */
 
-import { explain } from "../../core/problems.ts";
+import { explain } from "../../core/api/problems.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { cancellations, confirmEnds, dishLine, endingOf, whyEnded } from "./ended.ts";
 import { numberOf } from "./view.ts";
 

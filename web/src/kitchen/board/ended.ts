@@ -1,7 +1,7 @@
 /** Orders that have left the kitchen, and cancellations that it has not confirmed yet. */
 
 import { signal } from "@preact/signals";
-import { answer, call } from "../../core/nodes.ts";
+import { answer, call } from "../../core/api/nodes.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { followed } from "../shift/followed.ts";

@@ -1,11 +1,11 @@
 /** Current orders of the restaurant, and functions to change their state. */
 
 import { signal } from "@preact/signals";
-import { now } from "../../core/clock.ts";
-import { answer, call, type Done } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
+import { answer, call, type Done } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
 import type { Instead, Order, OrderState, StaffStatusPatch } from "../../core/schema.ts";
-import { toast } from "../../ui/toast.tsx";
+import { now } from "../../core/time/clock.ts";
+import { toast } from "../../ui/layout/toast.tsx";
 import { followed } from "../shift/followed.ts";
 import { here } from "../shift/tablet.ts";
 import { rings } from "./view.ts";

@@ -3,9 +3,9 @@
 import { useSignal } from "@preact/signals";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { AnyOf } from "../../ui/choice.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { AnyOf } from "../../ui/forms/choice.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { into } from "../into.ts";
 import { takeOff } from "../stock/stock.ts";
 import { say } from "./orders.ts";

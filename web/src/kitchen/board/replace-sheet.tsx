@@ -2,18 +2,18 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { contentsOf } from "../../core/contents.ts";
+import { explain } from "../../core/api/problems.ts";
+import { contentsOf } from "../../core/food/contents.ts";
+import { partsOf, withRefusals } from "../../core/food/options.ts";
 import { list, money } from "../../core/format.ts";
-import { partsOf, withRefusals } from "../../core/options.ts";
-import { explain } from "../../core/problems.ts";
 import type { Dish, Instead, Menu, Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { AnyOf } from "../../ui/choice.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { AnyOf } from "../../ui/forms/choice.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
 import { into } from "../into.ts";
 import { allergen, contentsWords } from "../menu/allergens.ts";
 import { firstAnswers, newAllergens, questions, sold, substitutes } from "../menu/sold.ts";

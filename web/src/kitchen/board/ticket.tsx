@@ -2,8 +2,8 @@
 
 import { useComputed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
+import { isRemade } from "../../core/food/rescued.ts";
 import { minutes, time } from "../../core/format.ts";
-import { isRemade } from "../../core/rescued.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { rescued } from "../../core/texts/rescued/index.ts";

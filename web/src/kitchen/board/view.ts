@@ -2,7 +2,7 @@
  * Rules of the order page as pure functions, without user interface and network. Each has a test.
  */
 
-import { contentsOf } from "../../core/contents.ts";
+import { contentsOf } from "../../core/food/contents.ts";
 import type { Order } from "../../core/schema.ts";
 
 /** Minutes that can be chosen when an order is accepted. */

@@ -1,16 +1,16 @@
 /** Dialog for a coupon of the restaurant: code, discount, days and limits. */
 
 import { useSignal } from "@preact/signals";
+import { explain } from "../../core/api/problems.ts";
 import { decimalsOf, timeZone } from "../../core/format.ts";
-import { explain } from "../../core/problems.ts";
 import type { Coupon, CouponGives, CouponTerms } from "../../core/schema.ts";
 import { c } from "../../core/texts/kitchen-coupons/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { NumberField } from "../../start/number-field.tsx";
-import { Button } from "../../ui/button.tsx";
-import { OneOf, Switch } from "../../ui/choice.tsx";
-import { Field, useText } from "../../ui/field.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
+import { NumberField } from "../../screens/number-field.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf, Switch } from "../../ui/forms/choice.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Problem } from "../board/problem.tsx";
 import { AMOUNT_MOST, currency } from "../manage/amount.ts";
 import { lastDayFault } from "../manage/last-day.ts";

@@ -2,17 +2,17 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { now } from "../../core/clock.ts";
+import { explain } from "../../core/api/problems.ts";
 import { count, date, inCurrency, money, taxRate } from "../../core/format.ts";
-import { explain } from "../../core/problems.ts";
 import type { Coupon } from "../../core/schema.ts";
 import { c } from "../../core/texts/kitchen-coupons/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
+import { now } from "../../core/time/clock.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
-import { toast } from "../../ui/toast.tsx";
 import { Fact } from "../board/detail-sheet.tsx";
 import { into } from "../into.ts";
 import { house } from "../shift/house.ts";

@@ -1,8 +1,8 @@
 /** The restaurant's own coupons, and the requests that change them. */
 
-import { isRefused } from "../../core/call-error.ts";
-import { answer, call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
+import { isRefused } from "../../core/api/call-error.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
 import type { Coupon, CouponTerms, OwnCoupons } from "../../core/schema.ts";
 import { c } from "../../core/texts/kitchen-coupons/index.ts";
 import { followed } from "../shift/followed.ts";

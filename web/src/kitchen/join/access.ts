@@ -1,8 +1,8 @@
 /** Keeps the user's restaurants current, and accepts their invitations. */
 
 import { useEffect } from "preact/hooks";
-import { call } from "../../core/nodes.ts";
-import { account, me, readMe } from "../../core/session.ts";
+import { call } from "../../core/api/nodes.ts";
+import { account, me, readMe } from "../../core/login/session.ts";
 import { changeTablet, isOnShift, workplace } from "../shift/tablet.ts";
 
 /** Time between two looks while the user waits for an invitation or an approval. */

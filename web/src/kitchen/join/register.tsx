@@ -1,11 +1,11 @@
 /** Pages for people without a restaurant, and for registering one. */
 
-import { me, needLogin, readMe } from "../../core/session.ts";
+import { me, needLogin, readMe } from "../../core/login/session.ts";
 import { j } from "../../core/texts/kitchen-join/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
-import { ConfirmContact } from "../../start/applicant.tsx";
-import { NewRestaurant } from "../../start/restaurant/editor.tsx";
-import { Button, ButtonLink } from "../../ui/button.tsx";
+import { ConfirmContact } from "../../screens/applicant.tsx";
+import { NewRestaurant } from "../../screens/restaurant/editor.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { pages } from "../pages.ts";
 import { changeTablet, isOnShift, workplace } from "../shift/tablet.ts";
 import "./join.css";

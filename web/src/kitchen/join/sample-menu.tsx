@@ -1,11 +1,11 @@
 /** Tells the owner of an imported restaurant that its menu is invented, and offers two ways out. */
 
 import { useSignal } from "@preact/signals";
-import { call } from "../../core/nodes.ts";
+import { call } from "../../core/api/nodes.ts";
 import { j } from "../../core/texts/kitchen-join/index.ts";
-import { AccountForm } from "../../start/login/form.tsx";
-import { Button } from "../../ui/button.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
+import { AccountForm } from "../../screens/login/form.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { menu } from "../menu/menu.ts";
 import { house } from "../shift/house.ts";
 import { here } from "../shift/tablet.ts";

@@ -1,21 +1,21 @@
 /** State of a restaurant's application, and the steps that are left. */
 
 import { useEffect, useRef } from "preact/hooks";
-import { answer, call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
+import { readMe } from "../../core/login/session.ts";
 import type { Restaurant, RestaurantSetup } from "../../core/schema.ts";
-import { readMe } from "../../core/session.ts";
 import { a } from "../../core/texts/applying/index.ts";
 import { j } from "../../core/texts/kitchen-join/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { ConfirmContact, Rejection } from "../../start/applicant.tsx";
-import { city } from "../../start/city.ts";
-import { ProfileEditor } from "../../start/restaurant/editor.tsx";
+import { ConfirmContact, Rejection } from "../../screens/applicant.tsx";
+import { city } from "../../screens/city.ts";
+import { ProfileEditor } from "../../screens/restaurant/editor.tsx";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
-import { toast } from "../../ui/toast.tsx";
 import { pages } from "../pages.ts";
 import { followed } from "../shift/followed.ts";
 import { house } from "../shift/house.ts";

@@ -1,8 +1,8 @@
 /** The user's account, the support contact and the legal texts. */
 
-import { logOut } from "../../core/logins.ts";
-import { AccountSettings } from "../../start/account.tsx";
-import { LegalLinks, SupportContact } from "../../start/company.tsx";
+import { logOut } from "../../core/login/logins.ts";
+import { AccountSettings } from "../../screens/account.tsx";
+import { LegalLinks, SupportContact } from "../../screens/company.tsx";
 import { pages } from "../pages.ts";
 import { endShift } from "../shift/shift.ts";
 import "./cards.css";

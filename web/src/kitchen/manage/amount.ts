@@ -2,7 +2,7 @@
 
 import { type Amount, amountOf, count, decimalsOf } from "../../core/format.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { city } from "../../start/city.ts";
+import { city } from "../../screens/city.ts";
 
 /** Highest amount that the city accepts, in the smallest unit of the currency. */
 export const AMOUNT_MOST = 100_000_000;

@@ -4,18 +4,18 @@
  */
 
 import { useSignal } from "@preact/signals";
+import { answer, call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
+import { contentOf, useContent } from "../../core/api/store.ts";
 import { ago, date, money } from "../../core/format.ts";
-import { answer, call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
 import type { Claim, Order, Page_Claim } from "../../core/schema.ts";
-import { contentOf, useContent } from "../../core/store.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { Paged } from "../../start/paged.tsx";
+import { Paged } from "../../screens/paged.tsx";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
-import { Field, useText } from "../../ui/field.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { numberOf } from "../board/view.ts";
 import { here } from "../shift/tablet.ts";
 import "./cards.css";

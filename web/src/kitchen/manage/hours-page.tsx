@@ -1,15 +1,15 @@
 /** Opening hours for each weekday, for public holidays, and for single dates. */
 
 import { type Signal, useSignal } from "@preact/signals";
+import { call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
 import { language } from "../../core/language.ts";
-import { call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
 import type { Day as NextDay, Restaurant } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { OneOf, Switch } from "../../ui/choice.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf, Switch } from "../../ui/forms/choice.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
-import { toast } from "../../ui/toast.tsx";
 import { Problem } from "../board/problem.tsx";
 import { house } from "../shift/house.ts";
 import { here } from "../shift/tablet.ts";

@@ -1,8 +1,8 @@
 /** Checks the last day of a closing or a coupon. */
 
-import { now } from "../../core/clock.ts";
 import { timeZone } from "../../core/format.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
+import { now } from "../../core/time/clock.ts";
 import { dateAt } from "./period.ts";
 
 /** Reason why a period cannot end on this date. `undefined` if it can, or if it has no end. */

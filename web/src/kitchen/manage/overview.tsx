@@ -1,10 +1,10 @@
 /** List of all management pages, each with its current state, such as open complaints. */
 
 import type { ComponentChild } from "preact";
+import { answer } from "../../core/api/nodes.ts";
+import { useContent } from "../../core/api/store.ts";
 import { ago, count, money } from "../../core/format.ts";
-import { answer } from "../../core/nodes.ts";
 import type { Page_Claim, Quality, Restaurant } from "../../core/schema.ts";
-import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Badge } from "../../ui/badge.tsx";

@@ -1,17 +1,17 @@
 /** Orders that have left the kitchen, newest first, each with its details. */
 
 import { useSignal } from "@preact/signals";
+import { answer } from "../../core/api/nodes.ts";
 import { day, money, time } from "../../core/format.ts";
-import { answer } from "../../core/nodes.ts";
 import type { Order, OrderState } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { type Page, Paged } from "../../start/paged.tsx";
+import { type Page, Paged } from "../../screens/paged.tsx";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
 import { Fact } from "../board/detail-sheet.tsx";
 import { dishLine, endingOf, whyEnded } from "../board/ended.ts";
 import { Dishes, Note } from "../board/ticket.tsx";

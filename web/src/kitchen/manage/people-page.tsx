@@ -2,7 +2,7 @@
 
 import { j } from "../../core/texts/kitchen-join/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { StaffList } from "../../start/restaurant/staff.tsx";
+import { StaffList } from "../../screens/restaurant/staff.tsx";
 import { lacksApproval } from "../join/setup.tsx";
 import { here, workplace } from "../shift/tablet.ts";
 

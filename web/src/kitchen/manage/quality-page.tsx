@@ -1,10 +1,10 @@
 /** Quality score of the restaurant, with the reasons for lost points and their consequences. */
 
+import { answer } from "../../core/api/nodes.ts";
 import { count, date, percent } from "../../core/format.ts";
-import { answer } from "../../core/nodes.ts";
 import type { Measure, Quality } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { Shown } from "../../start/shown.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { here } from "../shift/tablet.ts";
 import "./cards.css";

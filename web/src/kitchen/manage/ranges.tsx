@@ -4,7 +4,7 @@
  */
 
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { Button } from "../../ui/button.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import type { Range } from "./week.ts";
 
 type Ranges = {

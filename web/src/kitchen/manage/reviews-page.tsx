@@ -1,22 +1,22 @@
 /** Reviews of customers. The restaurant can publish one answer to each, and report it. */
 
 import { useSignal } from "@preact/signals";
+import { answer, call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
 import { date } from "../../core/format.ts";
-import { answer, call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
 import type { ModeratedReview, ReportReason } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { r } from "../../core/texts/reviews/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
-import { type Page, Paged } from "../../start/paged.tsx";
-import { ReviewState } from "../../start/review-state.tsx";
-import { Button } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
+import { type Page, Paged } from "../../screens/paged.tsx";
+import { ReviewState } from "../../screens/review-state.tsx";
 import { Empty } from "../../ui/empty.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { Rating } from "../../ui/forms/stars.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
-import { Rating } from "../../ui/stars.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Problem } from "../board/problem.tsx";
 import { into } from "../into.ts";
 import { house } from "../shift/house.ts";

@@ -2,9 +2,9 @@
 
 import { t } from "../../core/texts/kitchen/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { AlertPhoneCard } from "../../start/restaurant/alert-phone.tsx";
-import { Button } from "../../ui/button.tsx";
-import { Switch } from "../../ui/choice.tsx";
+import { AlertPhoneCard } from "../../screens/restaurant/alert-phone.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Switch } from "../../ui/forms/choice.tsx";
 import { pages } from "../pages.ts";
 import { endShift } from "../shift/shift.ts";
 import { ringOnce } from "../shift/sound.ts";

@@ -2,7 +2,7 @@
 
 import type { Hours } from "../../core/schema.ts";
 
-import { DAYS, type Day, dayName } from "../../core/week.ts";
+import { DAYS, type Day, dayName } from "../../core/time/week.ts";
 
 export { DAYS, dayName };
 

@@ -2,7 +2,7 @@
  * Names of diets and of the 14 allergens that must be declared in the EU, in the user's language.
  */
 
-import type { Contents } from "../../core/contents.ts";
+import type { Contents } from "../../core/food/contents.ts";
 import { list } from "../../core/format.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";

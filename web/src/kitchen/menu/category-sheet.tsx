@@ -3,9 +3,9 @@
 import { useSignal } from "@preact/signals";
 import type { Category, CategoryInput } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { Field, useText } from "../../ui/field.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { named } from "../words.ts";
 import { dropCategory, putCategory } from "./edit.ts";
 import { rewritten, written } from "./language.ts";

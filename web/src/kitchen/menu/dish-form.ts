@@ -1,9 +1,9 @@
 /** State of the form for a dish, and the conversion to the dish that is sent. */
 
 import { useSignal } from "@preact/signals";
-import { call } from "../../core/nodes.ts";
+import { call } from "../../core/api/nodes.ts";
 import type { Diet, Dish, DishInput, DishSize, Menu } from "../../core/schema.ts";
-import { useText } from "../../ui/field.tsx";
+import { useText } from "../../ui/forms/field.tsx";
 import { read, typed } from "../manage/amount.ts";
 import { keyOf, type Statement, writtenOf } from "./edit.ts";
 import { rewritten, written } from "./language.ts";

@@ -3,7 +3,7 @@
 import { signal } from "@preact/signals";
 import { language } from "../../core/language.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { city } from "../../start/city.ts";
+import { city } from "../../screens/city.ts";
 import { type Words, wordsIn } from "../words.ts";
 
 const chosen = signal<string | undefined>();

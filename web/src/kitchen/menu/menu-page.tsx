@@ -2,20 +2,20 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { addressOf } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
 import { money } from "../../core/format.ts";
-import { addressOf } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
 import type { Category, Dish, Menu } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Button, ButtonLink } from "../../ui/button.tsx";
-import { drawingOf } from "../../ui/dishes.ts";
 import { Empty } from "../../ui/empty.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
+import { Select } from "../../ui/forms/select.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
-import { Picture } from "../../ui/picture.tsx";
+import { drawingOf } from "../../ui/pictures/dishes.ts";
+import { Picture } from "../../ui/pictures/picture.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
-import { Select } from "../../ui/select.tsx";
-import { toast } from "../../ui/toast.tsx";
 import { SampleMenu } from "../join/sample-menu.tsx";
 import { pages } from "../pages.ts";
 import { named } from "../words.ts";

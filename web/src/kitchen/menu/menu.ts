@@ -1,8 +1,8 @@
 /** Menu for editing, with hidden dishes and with all languages. */
 
-import { isRefused } from "../../core/call-error.ts";
-import { answer, call, type Done } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
+import { isRefused } from "../../core/api/call-error.ts";
+import { answer, call, type Done } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
 import type { Menu, MenuInput, Taxes } from "../../core/schema.ts";
 import { followed } from "../shift/followed.ts";
 import { here } from "../shift/tablet.ts";

@@ -1,11 +1,11 @@
 /** Fields of an option below its name: allergens, its dish, and whether it is preselected. */
 
 import { useSignal } from "@preact/signals";
-import { type Contents, contentsOf } from "../../core/contents.ts";
+import { type Contents, contentsOf } from "../../core/food/contents.ts";
 import type { Allergen, Dish, Menu, OptionInput } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { Switch } from "../../ui/choice.tsx";
-import { Select } from "../../ui/select.tsx";
+import { Switch } from "../../ui/forms/choice.tsx";
+import { Select } from "../../ui/forms/select.tsx";
 import { named } from "../words.ts";
 import { contentsWords } from "./allergens.ts";
 import { dishesInOrder } from "./edit.ts";

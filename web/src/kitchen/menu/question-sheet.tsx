@@ -3,11 +3,11 @@
 import { type Signal, useSignal } from "@preact/signals";
 import type { Allergen, Menu, OptionGroup, OptionInput } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { Switch } from "../../ui/choice.tsx";
-import { Field, useText } from "../../ui/field.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
-import { Stepper } from "../../ui/stepper.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Switch } from "../../ui/forms/choice.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { Stepper } from "../../ui/forms/stepper.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Problem } from "../board/problem.tsx";
 import { into } from "../into.ts";
 import { priceFault, read, typed } from "../manage/amount.ts";

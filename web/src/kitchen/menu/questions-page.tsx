@@ -2,11 +2,11 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { explain } from "../../core/problems.ts";
+import { explain } from "../../core/api/problems.ts";
 import type { Menu, OptionGroup } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { named } from "../words.ts";

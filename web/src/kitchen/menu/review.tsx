@@ -1,13 +1,13 @@
 /** Shows which dishes and options need a look at their allergens, and leads through them. */
 
 import { useSignal } from "@preact/signals";
-import { contentsOf } from "../../core/contents.ts";
-import { groupsOf } from "../../core/options.ts";
+import { contentsOf } from "../../core/food/contents.ts";
+import { groupsOf } from "../../core/food/options.ts";
 import type { Dish, DishOption, Menu } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/button.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Problem } from "../board/problem.tsx";
 import { named } from "../words.ts";
 import { dishesInOrder, putStatements, type Statement } from "./edit.ts";

@@ -3,7 +3,7 @@
 import type { Signal } from "@preact/signals";
 import type { Dish, DishSize } from "../../core/schema.ts";
 import { s } from "../../core/texts/dish-sizes/index.ts";
-import { Select } from "../../ui/select.tsx";
+import { Select } from "../../ui/forms/select.tsx";
 import { into } from "../into.ts";
 
 const SIZES = ["auto", "tiny", "small", "half", "regular", "large", "tray"] as const;

@@ -1,8 +1,8 @@
 /** Menu as customers see it. It is used to find replacements for missing dishes. */
 
-import type { Contents } from "../../core/contents.ts";
-import { answer } from "../../core/nodes.ts";
-import { groupsOf, isThere, preselected } from "../../core/options.ts";
+import { answer } from "../../core/api/nodes.ts";
+import type { Contents } from "../../core/food/contents.ts";
+import { groupsOf, isThere, preselected } from "../../core/food/options.ts";
 import type { Dish, Menu, OptionGroup, ReceiptLine } from "../../core/schema.ts";
 import { followed } from "../shift/followed.ts";
 import { here } from "../shift/tablet.ts";

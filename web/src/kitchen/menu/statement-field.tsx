@@ -1,10 +1,10 @@
 /** Field for the allergens of a dish or option: not stated, none, or a list. */
 
-import { ALLERGENS } from "../../core/contents.ts";
+import { ALLERGENS } from "../../core/food/contents.ts";
 import { list } from "../../core/format.ts";
 import type { Allergen } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { AnyOf } from "../../ui/choice.tsx";
+import { AnyOf } from "../../ui/forms/choice.tsx";
 import { allergen } from "./allergens.ts";
 import type { Statement } from "./edit.ts";
 import "./menu-page.css";

@@ -1,15 +1,15 @@
 /** Changes of the restaurant's balance in a period. An order opens its way to the payout. */
 
 import { useSignal } from "@preact/signals";
+import { answer, call } from "../../core/api/nodes.ts";
 import { day, time } from "../../core/format.ts";
-import { answer, call } from "../../core/nodes.ts";
-import { instantsOf } from "../../core/periods.ts";
 import type { Earnings, EarningsRow } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { t as periodText } from "../../core/texts/periods/index.ts";
-import { Download } from "../../start/money/download.tsx";
-import { fileDays, filtersOf, PeriodChoice, periodOf } from "../../start/money/period.tsx";
-import { Paged } from "../../start/paged.tsx";
+import { instantsOf } from "../../core/time/periods.ts";
+import { Download } from "../../screens/money/download.tsx";
+import { fileDays, filtersOf, PeriodChoice, periodOf } from "../../screens/money/period.tsx";
+import { Paged } from "../../screens/paged.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Money } from "../../ui/money.tsx";
 import { Row, Rows } from "../../ui/row.tsx";

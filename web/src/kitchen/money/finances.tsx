@@ -1,14 +1,14 @@
 /** Tabs about the restaurant's money: sales, single orders, payouts and papers. */
 
-import { answer } from "../../core/nodes.ts";
+import { answer } from "../../core/api/nodes.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { t as paperText } from "../../core/texts/papers/index.ts";
 import { t as payoutText } from "../../core/texts/payouts/index.ts";
 import { t as reportText } from "../../core/texts/reports/index.ts";
-import { PaperSearch } from "../../start/money/paper-search.tsx";
-import { filtersOf, PeriodChoice, periodOf } from "../../start/money/period.tsx";
-import { SalesReport } from "../../start/money/report.tsx";
-import { Tabs } from "../../ui/tabs.tsx";
+import { PaperSearch } from "../../screens/money/paper-search.tsx";
+import { filtersOf, PeriodChoice, periodOf } from "../../screens/money/period.tsx";
+import { SalesReport } from "../../screens/money/report.tsx";
+import { Tabs } from "../../ui/layout/tabs.tsx";
 import { pages } from "../pages.ts";
 import { here } from "../shift/tablet.ts";
 import { EarningsPage } from "./earnings-page.tsx";

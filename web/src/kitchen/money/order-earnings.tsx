@@ -1,18 +1,18 @@
 /** One order, step by step from its menu prices to the payout that includes it. */
 
+import { answer } from "../../core/api/nodes.ts";
 import { date, day, money, time } from "../../core/format.ts";
-import { answer } from "../../core/nodes.ts";
 import type { OrderEarnings, OrderEntry } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { t as paperText } from "../../core/texts/papers/index.ts";
 import { t as payoutText } from "../../core/texts/payouts/index.ts";
-import { PaperList } from "../../start/money/papers.tsx";
-import { lineOf } from "../../start/money/parts.ts";
-import { PayoutState, Statement } from "../../start/money/payouts.tsx";
-import { Shown } from "../../start/shown.tsx";
+import { PaperList } from "../../screens/money/papers.tsx";
+import { lineOf } from "../../screens/money/parts.ts";
+import { PayoutState, Statement } from "../../screens/money/payouts.tsx";
+import { Shown } from "../../screens/shown.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Money, Receipt } from "../../ui/money.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
 import { numberOf } from "../board/view.ts";
 import { here } from "../shift/tablet.ts";
 import { arranged } from "./steps.ts";

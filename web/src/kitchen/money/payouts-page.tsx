@@ -2,20 +2,20 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { now } from "../../core/clock.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { contentOf, useContent } from "../../core/api/store.ts";
 import { money, taxRate } from "../../core/format.ts";
-import { answer, call } from "../../core/nodes.ts";
 import type { BankAccountRequest, Earnings, PayoutAccount } from "../../core/schema.ts";
-import { contentOf, useContent } from "../../core/store.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { t } from "../../core/texts/payouts/index.ts";
-import { BankCard, explainAccount, withFreshLogin } from "../../start/money/bank-account.tsx";
-import { negative } from "../../start/money/parts.ts";
-import { Payouts } from "../../start/money/payouts.tsx";
-import { filtersOf } from "../../start/money/period.tsx";
-import { Shown } from "../../start/shown.tsx";
-import { Button } from "../../ui/button.tsx";
+import { now } from "../../core/time/clock.ts";
+import { BankCard, explainAccount, withFreshLogin } from "../../screens/money/bank-account.tsx";
+import { negative } from "../../screens/money/parts.ts";
+import { Payouts } from "../../screens/money/payouts.tsx";
+import { filtersOf } from "../../screens/money/period.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { KeyFigures } from "../../ui/figures.tsx";
+import { Button } from "../../ui/forms/button.tsx";
 import { pages } from "../pages.ts";
 import { here, workplace } from "../shift/tablet.ts";
 

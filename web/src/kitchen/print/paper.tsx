@@ -1,7 +1,7 @@
 /** Printed ticket for the kitchen and the bag, in black on paper that is 72 mm wide. */
 
+import { isRemade } from "../../core/food/rescued.ts";
 import { day, money, time } from "../../core/format.ts";
-import { isRemade } from "../../core/rescued.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { rescued } from "../../core/texts/rescued/index.ts";

@@ -4,7 +4,7 @@
  */
 
 import { render } from "preact";
-import { small } from "../../core/device.ts";
+import { small } from "../../core/device/device.ts";
 import type { Order } from "../../core/schema.ts";
 import { Paper } from "./paper.tsx";
 

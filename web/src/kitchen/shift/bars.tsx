@@ -1,15 +1,15 @@
 /** Warnings that the staff must see on every page, each with a button to solve the problem. */
 
 import type { ComponentChildren } from "preact";
-import { isLockRefused } from "../../core/awake.ts";
+import { explain } from "../../core/api/problems.ts";
+import { isLockRefused } from "../../core/device/awake.ts";
 import { minutes, time } from "../../core/format.ts";
-import { explain } from "../../core/problems.ts";
-import { needLogin } from "../../core/session.ts";
+import { needLogin } from "../../core/login/session.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
-import { Button, ButtonLink } from "../../ui/button.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
-import { toast } from "../../ui/toast.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { Cancellations } from "../board/cancellations.tsx";
 import { orders } from "../board/orders.ts";
 import { SetupBar } from "../join/setup.tsx";

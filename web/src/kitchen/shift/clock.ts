@@ -1,7 +1,7 @@
 /** Current server time as a signal that changes every second. All deadlines on the pages use it. */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
-import { now } from "../../core/clock.ts";
+import { now } from "../../core/time/clock.ts";
 
 const SECOND_MS = 1_000;
 

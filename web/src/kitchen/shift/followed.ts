@@ -3,9 +3,9 @@
  * two tablets can never show different results.
  */
 
-import { isRefused } from "../../core/call-error.ts";
-import { pauseFor } from "../../core/nodes.ts";
-import { type Content, contentOf, type Read } from "../../core/store.ts";
+import { isRefused } from "../../core/api/call-error.ts";
+import { pauseFor } from "../../core/api/nodes.ts";
+import { type Content, contentOf, type Read } from "../../core/api/store.ts";
 
 /** Pause before loading is repeated after a failure. The event that caused it is sent only once. */
 const AGAIN_MS = 2_000;

@@ -3,7 +3,7 @@
  * paused.
  */
 
-import { answer, call } from "../../core/nodes.ts";
+import { answer, call } from "../../core/api/nodes.ts";
 import type { Availability, Restaurant } from "../../core/schema.ts";
 import { followed } from "./followed.ts";
 import { here } from "./tablet.ts";

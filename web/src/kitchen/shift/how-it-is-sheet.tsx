@@ -4,14 +4,14 @@
  */
 
 import { useSignal } from "@preact/signals";
-import { now } from "../../core/clock.ts";
+import { explain } from "../../core/api/problems.ts";
 import { minutes, time } from "../../core/format.ts";
-import { explain } from "../../core/problems.ts";
 import type { Availability } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
-import { Button } from "../../ui/button.tsx";
-import { OneOf } from "../../ui/choice.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
+import { now } from "../../core/time/clock.ts";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Problem } from "../board/problem.tsx";
 import { into } from "../into.ts";
 import { sayHowItIs } from "./house.ts";

@@ -1,10 +1,10 @@
 /** Opens the restaurant that a notification concerns, and closes those of answered orders. */
 
 import { effect, untracked } from "@preact/signals";
-import { me } from "../../core/session.ts";
+import { me } from "../../core/login/session.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
-import { closeNotifications } from "../../start/push/device.ts";
-import { toast } from "../../ui/toast.tsx";
+import { closeNotifications } from "../../screens/push/device.ts";
+import { toast } from "../../ui/layout/toast.tsx";
 import { orders } from "../board/orders.ts";
 import { pages } from "../pages.ts";
 import { changeTablet, isOnShift, tablet } from "./tablet.ts";

@@ -3,11 +3,11 @@
  */
 
 import { computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
-import { stayAwake } from "../../core/awake.ts";
-import { small } from "../../core/device.ts";
+import { stayAwake } from "../../core/device/awake.ts";
+import { small } from "../../core/device/device.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
-import { changeOverWhen } from "../../start/version.ts";
-import { announce } from "../../ui/toast.tsx";
+import { changeOverWhen } from "../../screens/version.ts";
+import { announce } from "../../ui/layout/toast.tsx";
 import { isCancellationRinging } from "../board/ended.ts";
 import { isRinging, orders } from "../board/orders.ts";
 import { placesOf } from "../board/view.ts";

@@ -4,8 +4,8 @@
  */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
-import { ignoreSilentMode } from "../../core/audio-session.ts";
-import { pauseFor } from "../../core/nodes.ts";
+import { pauseFor } from "../../core/api/nodes.ts";
+import { ignoreSilentMode } from "../../core/device/audio-session.ts";
 import { type Bell, samplesOf } from "./bells.ts";
 
 const PATIENCE_MS = 1_000;

@@ -4,20 +4,20 @@
  */
 
 import { useSignal } from "@preact/signals";
-import { canStayAwake } from "../../core/awake.ts";
-import { answer } from "../../core/nodes.ts";
+import { answer } from "../../core/api/nodes.ts";
+import { useContent } from "../../core/api/store.ts";
+import { canStayAwake } from "../../core/device/awake.ts";
+import { account, me, needLogin } from "../../core/login/session.ts";
 import type { AlertPhone, Workplace } from "../../core/schema.ts";
-import { account, me, needLogin } from "../../core/session.ts";
-import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
-import { PushInvitation } from "../../start/push/card.tsx";
-import { Button, ButtonLink } from "../../ui/button.tsx";
-import { OneOf, Switch } from "../../ui/choice.tsx";
+import { PushInvitation } from "../../screens/push/card.tsx";
 import { Empty } from "../../ui/empty.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
+import { OneOf, Switch } from "../../ui/forms/choice.tsx";
 import { Icon } from "../../ui/icon.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
-import { toast } from "../../ui/toast.tsx";
 import { NoRestaurant, RegisterButton } from "../join/register.tsx";
 import { lacksApproval, Setup } from "../join/setup.tsx";
 import { startShift } from "./shift.ts";

@@ -1,9 +1,9 @@
 /** Settings of this tablet: its restaurant, whether it prints, and whether a shift is running. */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
-import { small } from "../../core/device.ts";
+import { small } from "../../core/device/device.ts";
+import { me } from "../../core/login/session.ts";
 import type { Workplace } from "../../core/schema.ts";
-import { me } from "../../core/session.ts";
 
 export type Tablet = {
   restaurant_id: string;

@@ -7,11 +7,11 @@
  */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
-import { follow } from "../../core/follow.ts";
-import { pauseFor } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
+import { follow } from "../../core/api/follow.ts";
+import { pauseFor } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
+import { readMe } from "../../core/login/session.ts";
 import type { Event } from "../../core/schema.ts";
-import { readMe } from "../../core/session.ts";
 import { cancellations } from "../board/ended.ts";
 import { orders } from "../board/orders.ts";
 import { menu } from "../menu/menu.ts";

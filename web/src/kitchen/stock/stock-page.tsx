@@ -5,18 +5,18 @@
 
 import { useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
+import { explain } from "../../core/api/problems.ts";
 import { day, time } from "../../core/format.ts";
-import { explain } from "../../core/problems.ts";
 import type { StockLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
-import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { Stepper } from "../../ui/forms/stepper.tsx";
 import { Icon } from "../../ui/icon.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
-import { Stepper } from "../../ui/stepper.tsx";
-import { toast } from "../../ui/toast.tsx";
 import { Problem } from "../board/problem.tsx";
 import { named } from "../words.ts";
 import { bringBack, changeStock, idOf, isOut, sorted, stock, UNTIL_MORNING } from "./stock.ts";

@@ -1,7 +1,7 @@
 /** Availability of all dishes and options, and functions to change it. */
 
-import { answer, call } from "../../core/nodes.ts";
-import { explain, explainProblem } from "../../core/problems.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { explain, explainProblem } from "../../core/api/problems.ts";
 import type { ErrorCode, StockChange, StockLine } from "../../core/schema.ts";
 import { followed } from "../shift/followed.ts";
 import { here } from "../shift/tablet.ts";

@@ -1,10 +1,10 @@
 /** Calculates prices in the fake city, and rejects invalid orders. */
 
-import { contentsOf } from "../../../src/core/contents.ts";
-import { groupsOf, partsOf } from "../../../src/core/options.ts";
+import { contentsOf } from "../../../src/core/food/contents.ts";
+import { groupsOf, partsOf } from "../../../src/core/food/options.ts";
 import type { QuoteRequest, Receipt, ReceiptLine } from "../../../src/core/schema.ts";
-import { inWords } from "../../../src/customer/menus.ts";
-import { unitOf } from "../../../src/customer/prices.ts";
+import { inWords } from "../../../src/customer/menu/menus.ts";
+import { unitOf } from "../../../src/customer/menu/prices.ts";
 import { refuse } from "../server.ts";
 import { menuOf } from "./menus.ts";
 import { eur, inMinutes, restaurantOf } from "./restaurants.ts";

@@ -13,7 +13,7 @@ import type {
   QuoteRequest,
   TimelineWhat,
 } from "../../../src/core/schema.ts";
-import { isOver } from "../../../src/customer/order-state.ts";
+import { isOver } from "../../../src/customer/order/order-state.ts";
 import { refuse, type Stream } from "../server.ts";
 import { CENTRE, placeAt } from "../streets.ts";
 import { billOf } from "./bills.ts";

@@ -1,0 +1,86 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { setRegion } from "../format.ts";
+import { chooseLanguage } from "../language.ts";
+import { CallError, type Refusal } from "./call-error.ts";
+import { explain } from "./problems.ts";
+
+const CODES = new URL("../../../../released/contract/error-codes.json", import.meta.url);
+/**
+ * Error codes that only faulty programs cause, and not users. The text of the server is shown for
+ * them.
+ */
+const OF_PROGRAMS = [
+  "body_malformed",
+  "city_founded",
+  "city_wrong",
+  "cursor_expired",
+  "field_unknown",
+  "id_reused",
+  "if_match_missing",
+  "key_invalid",
+  "key_missing",
+  "media_type_unsupported",
+  "method_not_allowed",
+  "not_due",
+  "param_invalid",
+  "replays_too_many",
+  "scope_missing",
+  "signature_wrong",
+  "url_refused",
+];
+const refused = (code: string, more: object = {}) => {
+  const problem = { type: "", title: "title", status: 409, retryable: false, code, ...more };
+  return new CallError({ kind: "refused", problem: problem as Refusal });
+};
+
+test("every error code that users can meet has a text in the app", () => {
+  const codes: Record<string, { status: number }> = JSON.parse(readFileSync(CODES, "utf8"));
+  const details = { debt: { amount: 1, currency: "EUR" }, left: { amount: 1, currency: "EUR" } };
+  const more = {
+    ...details,
+    minimum: details.debt,
+    from: "2026-03-02T18:00:00Z",
+    detail: "detail",
+  };
+  const without = Object.entries(codes).flatMap(([code, { status }]) =>
+    explain(refused(code, { ...more, status })).text === "detail" ? [code] : [],
+  );
+  assert.deepEqual(without, OF_PROGRAMS);
+});
+
+test("text for a rejected request contains its times and amounts", () => {
+  setRegion("Europe/Madrid", "ES");
+  chooseLanguage("es");
+  const minimum = { amount: 1250, currency: "EUR" };
+  assert.match(explain(refused("below_minimum", { minimum })).text, /12,50\s€/);
+  assert.match(explain(refused("below_minimum", { minimum: 1250 })).text, /12,50\s€/);
+  chooseLanguage("en");
+  const at = new Date(Date.now() + 86_400_000).toISOString();
+  const closed = explain(refused("restaurant_closed", { next_open: at })).text;
+  assert.match(closed, /^The restaurant is closed\. It opens tomorrow at \d\d:\d\d\.$/);
+  assert.equal(
+    explain(refused("restaurant_closed", { next_open: null })).text,
+    "The restaurant is closed.",
+  );
+  assert.match(explain(refused("pin_wrong", { tries_left: 1 })).text, /One attempt left/);
+});
+
+test("error in a field is assigned to the field by its JSON pointer", () => {
+  const errors = [
+    { pointer: "/phone", code: "field_invalid", detail: "is a phone number" },
+    { pointer: "/basket/0", code: "field_invalid", detail: "is too much" },
+  ];
+  assert.deepEqual(explain(refused("field_invalid", { errors })).fields, {
+    "/phone": "Enter a valid phone number.",
+    "/basket/0": "Please check this field.",
+  });
+});
+
+test("unknown result is never described as a failure", () => {
+  const unknown = new CallError({ kind: "unknown", last: "lost" });
+  assert.match(explain(unknown).text, /will not be sent twice/);
+  const offline = new CallError({ kind: "not_done", last: "no network" });
+  assert.match(explain(offline).text, /Nothing was sent/);
+});

@@ -1,0 +1,87 @@
+/** Logs in and out. A device has one user, who may be logged in in several cities. */
+
+import { call } from "../api/nodes.ts";
+import { atMost } from "../api/patience.ts";
+import { cities, otherCity } from "../cities.ts";
+import { small } from "../device/device.ts";
+import { language } from "../language.ts";
+import type { CodeLoginRequest, Erased, LoginAnswer, Me } from "../schema.ts";
+import { forget, guest, loginAsked, me, personal } from "./session.ts";
+import { elsewhere, keep, login, loginIn } from "./tokens.ts";
+import { adopt, newLogins } from "./visits.ts";
+
+const LOGOUT_MS = 3_000;
+
+/** Logs in with a password. */
+export const logIn = async (contact: string, password: string): Promise<void> =>
+  enter(await call("POST /v1/login", { body: { login: contact, password }, anonymous: true }));
+
+/** Logs in with a code, or returns the field with which the request must be repeated. */
+export const enterCode = async (
+  said: CodeLoginRequest,
+): Promise<"name" | "password" | undefined> => {
+  const body = { ...said, locale: language.peek() };
+  const answer = await call("POST /v1/login/otp/verify", { body, anonymous: true });
+  if (!answer.session) return answer.needs_name ? "name" : "password";
+  await enter(answer.session);
+  return undefined;
+};
+
+/** Sets a new password with a code for `reset`. All other logins of the account end. */
+export const resetPassword = async (contact: string, code: string, password: string) => {
+  const body = { login: contact, code, password };
+  await enter(await call("POST /v1/password/reset", { body, anonymous: true }));
+};
+
+/** Changes the password. All other logins of the account end. */
+export const changePassword = async (old: string, password: string): Promise<void> => {
+  const city = guest.value?.city;
+  const tokens = await call("PUT /v1/me/password", { body: { old, new: password }, city });
+  const held = loginIn(city);
+  if (held) keep({ ...tokens, account_id: held.account_id }, city);
+  if (!city) newLogins.value++;
+};
+
+/**
+ * Ends the logins in all cities, on this device or on all devices. Changes that wait on the device
+ * are sent after the next login.
+ */
+export const logOut = async (where: "here" | "everywhere" = "here"): Promise<void> => {
+  if (where === "everywhere") await call("POST /v1/logout/all", { city: guest.value?.city });
+  else if (login.value) await endLogin();
+  await Promise.all(elsewhere.value.map(({ city }) => endLogin(city)));
+  await forgetEverywhere();
+};
+
+/** Deletes the account: the server deletes the user's personal data, and so does this device. */
+export const leaveForGood = async (password: string): Promise<Erased> => {
+  const erased = await call("DELETE /v1/me", { body: { password }, city: guest.value?.city });
+  await forgetEverywhere();
+  return erased;
+};
+
+/** Tells a city of a logout. Even without its answer, the login ends on this device. */
+const endLogin = (city?: number) =>
+  atMost(LOGOUT_MS, call("POST /v1/logout", { within_ms: LOGOUT_MS, city }));
+
+/** Numbers of the other cities for which the device has data of a user. */
+const usedCities = (): number[] =>
+  cities.value
+    .map(({ number }) => number)
+    .filter((city) => otherCity(city) && personal.some((name) => small.read(name, city)));
+
+const forgetEverywhere = () =>
+  Promise.all([...usedCities(), undefined].map((city) => forget(city)));
+
+const enter = async (entered: LoginAnswer): Promise<void> => {
+  await adopt(entered);
+  const isStranger = (city: number) =>
+    small.read("last", city) &&
+    !(me.value?.contact && small.read<Me>("me", city)?.contact === me.value.contact);
+  const leave = async (city: number) => {
+    if (loginIn(city)) await endLogin(city);
+    await forget(city);
+  };
+  await Promise.all(usedCities().filter(isStranger).map(leave));
+  loginAsked.value?.answer(true);
+};

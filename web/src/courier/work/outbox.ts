@@ -1,0 +1,128 @@
+/**
+ * Queue for everything that a courier reports about deliveries. It is stored on the phone first,
+ * and then sent in order and only once, however long there is no network.
+ */
+
+import { CallError, type Refusal } from "../../core/api/call-error.ts";
+import { call } from "../../core/api/nodes.ts";
+import { type Entry, Queue, type Results } from "../../core/api/queue.ts";
+import { small } from "../../core/device/device.ts";
+import type { BatchEvent, BatchResult, Point, ProofKind } from "../../core/schema.ts";
+import { now } from "../../core/time/clock.ts";
+import { refresh, taken } from "./assignments.ts";
+import { memoryOf, remember } from "./memory.ts";
+
+/** Maximum number of steps in one request. */
+const MOST_STEPS = 100;
+const LAST_STEP = "last_step";
+
+/** Delivery that a report is about, with the short number of its order. */
+type About = { order_id: string; fence: number; number: string };
+export type Told = Pick<BatchEvent, "status" | "occurred_at" | "proof" | "reason">;
+export type Said = About &
+  /** `place` is the position at which the food was handed over. */
+  (
+    | ({ kind: "step"; place?: Point } & Told)
+    | { kind: "picture"; shows: ProofKind; image: Blob }
+    /** The courier rang the bell or called. */
+    | { kind: "attempt" }
+  );
+export type Waiting = Entry<Said>;
+
+const together = (waiting: Waiting[]): number => {
+  const other = waiting.findIndex(({ work }) => work.kind !== "step");
+  return Math.min(other < 0 ? waiting.length : other, MOST_STEPS);
+};
+
+const send = async (entries: Waiting[], signal: AbortSignal): Promise<Results> => {
+  try {
+    const [first] = entries;
+    if (!first || first.work.kind === "step") return await sendSteps(entries, signal);
+    await sendOne(first, signal);
+    return [];
+  } catch (error) {
+    // The login has expired, which is not an answer to a step. The steps wait for the next login.
+    const isRefused = error instanceof CallError && error.failure.kind === "refused";
+    if (isRefused && error.failure.problem.status === 401) throw new Error(error.code);
+    throw error;
+  }
+};
+
+const sendOne = async ({ key, work }: Waiting, signal: AbortSignal): Promise<void> => {
+  const { order_id, fence } = work;
+  const path = { id: "me", order_id };
+  if (work.kind === "picture") {
+    const query = { kind: work.shows, fence };
+    const asked = { path, query, body: work.image, key, signal };
+    await call("POST /v1/delivery/{id}/order/{order_id}/proof", asked);
+  } else {
+    const asked = { path, body: { event_id: key, fence }, key, signal };
+    await call("POST /v1/delivery/{id}/order/{order_id}/contact", asked);
+  }
+};
+
+/**
+ * Sends the positions at which food was handed over. The server compares the last position that it
+ * knows with the door, and after a ride without a network that one is old.
+ */
+const sendPlaces = async (entries: Waiting[], signal: AbortSignal): Promise<void> => {
+  const positions = entries.flatMap(({ work }) =>
+    work.kind === "step" && work.place ? { point: work.place, occurred_at: work.occurred_at } : [],
+  );
+  if (positions.length === 0) return;
+  const asked = { path: { id: "me" }, body: { positions }, signal };
+  await call("POST /v1/delivery/{id}/positions", asked).catch((error: unknown) => {
+    // The steps are valid without a position.
+    if (!(error instanceof CallError && error.failure.kind === "refused")) throw error;
+  });
+};
+
+const sendSteps = async (entries: Waiting[], signal: AbortSignal): Promise<Results> => {
+  await sendPlaces(entries, signal);
+  const ask = async (): Promise<BatchResult[]> => {
+    const body = { events: entries.flatMap(eventOf) };
+    const path = { id: "me" };
+    return (await call("POST /v1/delivery/{id}/batch", { path, body, signal })).results;
+  };
+  let results = await ask();
+  // The phone has just learned the server time from the answer, so the steps can be sent again.
+  if (results.some(isAtWrongTime)) results = await ask();
+  const again = results.find(({ problem }) => problem?.retryable);
+  if (again) throw new Error(again.problem?.code);
+  const problems = results.map(({ problem }) => (problem ?? undefined) as Refusal | undefined);
+  taken(entries.flatMap(eventOf).filter((_, at) => !problems[at]));
+  for (const [at, { work }] of entries.entries()) learn(work, problems[at]);
+  void refresh();
+  return problems;
+};
+
+/** Converts an entry to events for the server. None of them has a time in the future. */
+const eventOf = ({ key, work }: Waiting): BatchEvent[] => {
+  if (work.kind !== "step") return [];
+  const { order_id, fence, status, proof, reason } = work;
+  const occurred_at = new Date(Math.min(Date.parse(work.occurred_at), now())).toISOString();
+  return [{ event_id: key, order_id, fence, status, occurred_at, proof, reason }];
+};
+
+const isAtWrongTime = ({ problem }: BatchResult) =>
+  problem?.errors?.some(({ pointer }) => pointer.endsWith("/occurred_at")) ?? false;
+
+/** Stores what an error says about the proof for the next attempt. */
+const learn = ({ order_id }: Said, problem: Refusal | undefined) => {
+  if (problem?.code === "pin_wrong") remember(order_id, { tries_left: Number(problem.tries_left) });
+  if (problem?.code === "proof_missing" && Array.isArray(problem.needed)) {
+    const needed = new Set([...memoryOf(order_id).needed, ...problem.needed.map(String)]);
+    remember(order_id, { needed: [...needed] });
+  }
+};
+
+export const outbox = new Queue<Said>({ name: "said", most: together, send });
+
+/**
+ * Time of a new step. It is never before the previous one, even if the phone's clock was set back.
+ */
+export const momentOfStep = (): string => {
+  const at = Math.max(now(), (small.read<number>(LAST_STEP) ?? 0) + 1);
+  small.write(LAST_STEP, at);
+  return new Date(at).toISOString();
+};

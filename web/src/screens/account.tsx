@@ -1,0 +1,186 @@
+/** Settings of the user's account, for all apps: name, password, push, language, logging out. */
+
+import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { useEffect } from "preact/hooks";
+import { isRefused } from "../core/api/call-error.ts";
+import { call } from "../core/api/nodes.ts";
+import { explain } from "../core/api/problems.ts";
+import { untilAnswered } from "../core/api/until-answered.ts";
+import { chooseLanguage, LANGUAGES, type Language, language } from "../core/language.ts";
+import { sendCode } from "../core/login/codes.ts";
+import { changePassword, logOut } from "../core/login/logins.ts";
+import { askForCode, guest } from "../core/login/session.ts";
+import { isLoggedIn, learnHome, readUser, user, userHasPassword } from "../core/login/visits.ts";
+import { t } from "../core/texts/account/index.ts";
+import { problem } from "../core/texts/problems/index.ts";
+import { shared } from "../core/texts/shared/index.ts";
+import { Button } from "../ui/forms/button.tsx";
+import { OneOf } from "../ui/forms/choice.tsx";
+import { Field, useText } from "../ui/forms/field.tsx";
+import { Sheet } from "../ui/layout/sheet.tsx";
+import { toast } from "../ui/layout/toast.tsx";
+import { CitySwitch } from "./city-list.tsx";
+import { useChannels, whyNoCode } from "./login/channels.ts";
+import { AccountForm } from "./login/form.tsx";
+import { PushCard } from "./push/card.tsx";
+
+type AccountSettings = {
+  /** Replaces `logOut`, for an app that has more to end, such as a shift. */
+  onLogOut?: () => unknown;
+  /** Settings of the app, which are shown below the name. */
+  children?: ComponentChildren;
+};
+
+/** Shows only the language while nobody is logged in. */
+export const AccountSettings = ({ onLogOut = () => logOut(), children }: AccountSettings) => (
+  <div class="stack">
+    <CitySwitch />
+    {isLoggedIn() && <Person />}
+    {children}
+    {isLoggedIn() && <PushCard />}
+    <section class="card">
+      <OneOf
+        label={shared("language")}
+        value={language.value}
+        options={LANGUAGES.map((value) => ({
+          value,
+          text: <span lang={value}>{NAMES[value]}</span>,
+        }))}
+        onChange={speak}
+      />
+    </section>
+    {isLoggedIn() && (
+      <Button wide onPress={onLogOut}>
+        {shared("log_out")}
+      </Button>
+    )}
+  </div>
+);
+
+/** Name of each language in that language, so that everybody finds their own. */
+const NAMES: Record<Language, string> = {
+  en: "English",
+  de: "Deutsch",
+  es: "Español",
+  pt: "Português",
+  fr: "Français",
+};
+
+const complain = (error: unknown) => toast({ text: explain(error).text, kind: "bad" });
+
+/** Changes the language of the page, and also that of messages. */
+const speak = (chosen: Language) => {
+  chooseLanguage(chosen);
+  const save = async () =>
+    isLoggedIn() &&
+    call("PATCH /v1/me", { body: { locale: language.peek() }, city: guest.value?.city });
+  void untilAnswered(save).catch(complain);
+};
+
+const Person = () => {
+  const open = useSignal<"name" | "password" | undefined>();
+  const channels = useChannels();
+  // A password may have been set on another device.
+  useEffect(() => void untilAnswered(readUser).then(learnHome, () => undefined), []);
+  const show = (sheet?: "name" | "password") => () => {
+    open.value = sheet;
+  };
+  const contact = user()?.contact ?? "";
+  const setByCode = async () => {
+    open.value = undefined;
+    const why = whyNoCode(channels, contact);
+    if (why) toast({ text: why, kind: "bad" });
+    else await sendCode(contact, "reset").then(askForCode, complain);
+  };
+  const hasPassword = userHasPassword();
+  return (
+    <section class="card stack">
+      <div class="side">
+        <div class="grow">
+          <p class="strong">
+            <bdi>{user()?.name}</bdi>
+          </p>
+          <p class="soft small">
+            <bdi>{contact}</bdi>
+          </p>
+        </div>
+        <Button icon="edit" label={t("change_name")} onPress={show("name")} />
+      </div>
+      <Button icon="lock" onPress={hasPassword ? show("password") : setByCode}>
+        {hasPassword ? t("change_password") : shared("set_password")}
+      </Button>
+      {open.value === "name" && <NameSheet onClose={show()} />}
+      {open.value === "password" && <PasswordSheet onClose={show()} onForgot={setByCode} />}
+    </section>
+  );
+};
+
+const NameSheet = ({ onClose }: { onClose: () => void }) => {
+  const name = useText(user()?.name ?? "");
+  const save = async () => {
+    await call("PATCH /v1/me", { body: { name: name.value.trim() }, city: guest.value?.city });
+    await readUser();
+    onClose();
+  };
+  return (
+    <Sheet title={t("change_name")} onClose={onClose}>
+      <AccountForm action={t("save")} onSend={save}>
+        {(problems) => (
+          <Field
+            label={shared("your_name")}
+            autocomplete="name"
+            maxLength={200}
+            value={name}
+            invalid={name.value.trim() ? undefined : problem("field_name")}
+            problem={problems["/name"]}
+          />
+        )}
+      </AccountForm>
+    </Sheet>
+  );
+};
+
+const PasswordSheet = ({ onClose, onForgot }: { onClose: () => void; onForgot: () => unknown }) => {
+  const old = useText();
+  const password = useText();
+  const save = async () => {
+    try {
+      await changePassword(old.value, password.value);
+    } catch (error) {
+      if (isRefused(error, "credentials_wrong")) return { "/old": t("old_wrong") };
+      throw error;
+    }
+    toast({ text: shared("password_saved"), kind: "good" });
+    onClose();
+    return undefined;
+  };
+  return (
+    <Sheet title={t("change_password")} onClose={onClose}>
+      <AccountForm action={shared("save_password")} onSend={save}>
+        {(problems) => (
+          <>
+            <Field
+              label={t("old_password")}
+              type="password"
+              autocomplete="current-password"
+              value={old}
+              problem={problems["/old"]}
+            />
+            <Field
+              label={shared("new_password")}
+              type="password"
+              autocomplete="new-password"
+              value={password}
+              hint={shared("password_hint")}
+              problem={problems["/new"] && problem("field_password")}
+            />
+          </>
+        )}
+      </AccountForm>
+      <Button kind="quiet" onPress={onForgot}>
+        {shared("forgot_password")}
+      </Button>
+    </Sheet>
+  );
+};

@@ -1,0 +1,168 @@
+/** Login dialog of all apps: contact, code, then the name of a new user. Or a password. */
+
+import { type Signal, useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { useEffect } from "preact/hooks";
+import { isRefused } from "../../core/api/call-error.ts";
+import { explain } from "../../core/api/problems.ts";
+import { awaitedCode, forgetCode, type Purpose, sendCode } from "../../core/login/codes.ts";
+import { logIn } from "../../core/login/logins.ts";
+import { type Asking, account, guest, me } from "../../core/login/session.ts";
+import { isHomeSilent, isLoginRefused, visit } from "../../core/login/visits.ts";
+import type { LoginChannels } from "../../core/schema.ts";
+import { shared } from "../../core/texts/shared/index.ts";
+import { t } from "../../core/texts/visits/index.ts";
+import { Button } from "../../ui/forms/button.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
+import { SupportContact } from "../company.tsx";
+import { limitOf, useChannels, whyNoCode } from "./channels.ts";
+import { CodeSteps } from "./code.tsx";
+import { AccountForm } from "./form.tsx";
+import { LinkSheet } from "./link.tsx";
+
+type Way = Purpose | "password";
+
+type LoginSheet = { asked: Asking; first?: "password" };
+
+/** Tries a guest's login from another city first, and opens only if that is not enough. */
+export const LoginSheet = ({ asked, first }: LoginSheet) => {
+  const isTrying = useSignal(guest.peek() !== undefined && !awaitedCode.peek());
+  const failure = useSignal<unknown>();
+  const tryVisit = async () => {
+    try {
+      if (await visit()) return asked.answer(true);
+      failure.value = undefined;
+    } catch (error) {
+      failure.value = error;
+    }
+    isTrying.value = false;
+  };
+  useEffect(() => void (isTrying.value && tryVisit()), []);
+  if (isTrying.value) return null;
+  const error = failure.value;
+  if (isRefused(error, "link_needed") && guest.value) {
+    const contact = guest.value.me?.contact ?? "";
+    const skip = () => {
+      failure.value = undefined;
+    };
+    return <LinkSheet asked={asked} contact={contact} onOther={skip} />;
+  }
+  const isSilent = isHomeSilent(error);
+  return (
+    <LoginSteps asked={asked} first={isSilent ? undefined : first}>
+      {(isSilent || (error !== undefined && !isLoginRefused(error))) && (
+        <>
+          <p role="alert">{isSilent ? t("home_silent") : explain(error).text}</p>
+          <Button onPress={tryVisit}>{shared("try_again")}</Button>
+        </>
+      )}
+    </LoginSteps>
+  );
+};
+
+const LoginSteps = ({ asked, first, children }: LoginSheet & { children: ComponentChildren }) => {
+  const awaited = awaitedCode.value;
+  const way = useSignal<Way>(awaited?.purpose ?? first ?? "login");
+  const known = asked.why === "fresh" ? me.peek() : guest.peek()?.me;
+  const contact = useText(awaited?.contact ?? known?.contact ?? "");
+  const channels = useChannels();
+  const link = (to: Way, text: string) => (
+    <Button
+      kind="quiet"
+      onPress={() => {
+        forgetCode();
+        way.value = to;
+      }}
+    >
+      {text}
+    </Button>
+  );
+  const title = shared(way.value === "reset" ? "set_password" : "log_in");
+  return (
+    <Sheet title={title} onClose={() => asked.answer(false)}>
+      {asked.why === "ended" && <p class="soft">{shared("login_ended")}</p>}
+      {asked.why === "fresh" && <p>{t("login_fresh")}</p>}
+      {!awaited && children}
+      {awaited ? (
+        <CodeSteps awaited={awaited} isTest={channels.test_mode}>
+          {(!account.value || asked.why === "fresh") && link(way.value, shared("other_contact"))}
+        </CodeSteps>
+      ) : way.value === "password" ? (
+        <>
+          <PasswordStep contact={contact} />
+          {link("reset", shared("forgot_password"))}
+          {link("login", shared("with_code"))}
+        </>
+      ) : (
+        <>
+          <ContactStep contact={contact} purpose={way.value} channels={channels} />
+          {link("password", shared("with_password"))}
+        </>
+      )}
+    </Sheet>
+  );
+};
+
+type ContactStep = { contact: Signal<string>; purpose: Purpose; channels: LoginChannels };
+
+const ContactStep = ({ contact, purpose, channels }: ContactStep) => {
+  const { sms, email } = channels;
+  if (!(sms || email)) {
+    return (
+      <>
+        <p>{limitOf(channels)}</p>
+        <SupportContact />
+      </>
+    );
+  }
+  const send = async () => {
+    const why = whyNoCode(channels, contact.value);
+    if (!why) await sendCode(contact.value, purpose);
+    return { "/login": why };
+  };
+  return (
+    <AccountForm action={shared("send_code")} onSend={send}>
+      {(problems) => (
+        <>
+          {purpose === "login" && <p class="soft">{shared("login_hint")}</p>}
+          <Field
+            label={shared(sms && email ? "contact" : sms ? "contact_sms" : "contact_email")}
+            value={contact}
+            hint={limitOf(channels)}
+            inputMode={email ? "email" : "tel"}
+            autocomplete="username"
+            problem={problems["/login"]}
+          />
+        </>
+      )}
+    </AccountForm>
+  );
+};
+
+const PasswordStep = ({ contact }: { contact: Signal<string> }) => {
+  const password = useText();
+  const send = () => logIn(contact.value, password.value);
+  return (
+    <AccountForm action={shared("log_in")} onSend={send}>
+      {(problems) => (
+        <>
+          <Field
+            label={shared("contact")}
+            value={contact}
+            inputMode="email"
+            autocomplete="username"
+            problem={problems["/login"]}
+          />
+          <Field
+            label={shared("password")}
+            type="password"
+            value={password}
+            autocomplete="current-password"
+            problem={problems["/password"]}
+          />
+        </>
+      )}
+    </AccountForm>
+  );
+};

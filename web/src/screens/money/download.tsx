@@ -1,0 +1,26 @@
+/** Button that saves an answer of the API as a file. A link could not send the login. */
+
+import type { ComponentProps } from "preact";
+import { explain } from "../../core/api/problems.ts";
+import { saveFile } from "../../core/device/save.ts";
+import { Button } from "../../ui/forms/button.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
+
+type Download = Omit<ComponentProps<typeof Button>, "onPress"> & {
+  /** Name of the file. */
+  name: string;
+  /** Requests the file. With `format=csv` the answer is a text, unlike the type of its route. */
+  read: () => Promise<unknown>;
+};
+
+export const Download = ({ name, read, ...look }: Download) => {
+  const save = async () => {
+    try {
+      const content = await read();
+      saveFile(name, content instanceof Blob ? content : String(content));
+    } catch (error) {
+      toast({ text: explain(error).text, kind: "bad" });
+    }
+  };
+  return <Button icon="download" {...look} onPress={save} />;
+};

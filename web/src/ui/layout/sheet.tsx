@@ -1,0 +1,89 @@
+/**
+ * Dialog above the page. On a phone it comes from below, and on a wide screen it is in the middle.
+ * Escape and Back close it, and the focus returns to the element that opened it.
+ */
+
+import type { ComponentChildren } from "preact";
+import { useContext, useEffect, useId, useLayoutEffect, useRef } from "preact/hooks";
+import { closeByBack } from "../../core/history.ts";
+import { shared } from "../../core/texts/shared/index.ts";
+import { Icon } from "../icon.tsx";
+import { SheetEnd } from "./sheet-end.ts";
+import "./sheet.css";
+
+type Sheet = {
+  title: string;
+  onClose: () => void;
+  children: ComponentChildren;
+  /** Content that stays visible at the bottom, such as the main button. */
+  foot?: ComponentChildren;
+  /** Picture or map above the title, in full width. */
+  head?: ComponentChildren;
+  /**
+   * Whether the dialog is at the side, so that the page stays visible, as for orders in the app for
+   * operators.
+   */
+  aside?: boolean;
+};
+
+const FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file], [type=date])";
+
+/** Shows the dialog as long as it is rendered: `{open.value && <Sheet ..>}`. */
+export const Sheet = ({ title, onClose, children, foot, head, aside }: Sheet) => {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const id = useId();
+  const end = useContext(SheetEnd);
+  const close = useRef(onClose);
+  close.current = onClose;
+  useLayoutEffect(() => closeByBack(() => close.current()), []);
+  useEffect(() => {
+    const { current } = dialog;
+    const opener = document.activeElement;
+    if (!current?.open) current?.showModal();
+    // The first field gets the focus, unless it is a note below choices: on a phone the
+    // keyboard would cover them. Otherwise it is the title, where screen readers then begin.
+    const field = current?.querySelector<HTMLElement>(FIELD);
+    const isBelow = field?.matches("textarea") && current?.querySelector("input");
+    const first = field && !isBelow ? field : current?.querySelector("h2");
+    first?.focus();
+    return () => {
+      current?.close();
+      if (opener instanceof HTMLElement) opener.focus();
+    };
+  }, []);
+  const closeOutside = (event: MouseEvent) => {
+    if (event.target === dialog.current) onClose();
+  };
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes it, as every dialog
+    <dialog
+      ref={dialog}
+      class={aside ? "sheet aside" : "sheet"}
+      aria-labelledby={id}
+      onClick={closeOutside}
+      onCancel={(event) => {
+        // Leaving the file picker of a photo field sends this event, too.
+        if (event.target !== dialog.current) return;
+        event.preventDefault();
+        onClose();
+      }}
+    >
+      <div class="inside">
+        {head}
+        <header class="side">
+          <h2 id={id} class="grow" tabIndex={-1}>
+            {title}
+          </h2>
+          <button type="button" class="shut" aria-label={shared("close")} onClick={onClose}>
+            <Icon name="close" />
+          </button>
+        </header>
+        <div class="body stack">
+          {children}
+          {end}
+        </div>
+        {foot && <footer class="side">{foot}</footer>}
+      </div>
+    </dialog>
+  );
+};
