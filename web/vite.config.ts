@@ -45,7 +45,10 @@ const laterScripts: Plugin = {
   load: (id) => (id.includes("vite/preload-helper") ? LATER : null),
 };
 
-/** Settings for a bundle. It is not minified, because the files are committed. */
+/**
+ * Settings for a bundle. The gallery is not minified, because that would remove the marks of
+ * `gallery/own-styles.ts`.
+ */
 const bundle = (name: string, input: string, outDir: string): UserConfig => ({
   ...shared,
   plugins: [laterScripts],
@@ -54,8 +57,8 @@ const bundle = (name: string, input: string, outDir: string): UserConfig => ({
     outDir,
     emptyOutDir: false,
     target: ["chrome123", "firefox125", "safari17.5"],
-    minify: false,
-    cssMinify: false,
+    minify: name !== "gallery",
+    cssMinify: name !== "gallery",
     cssCodeSplit: name !== "gallery",
     assetsInlineLimit: 0,
     modulePreload: false,
@@ -64,8 +67,6 @@ const bundle = (name: string, input: string, outDir: string): UserConfig => ({
       input,
       checks: { pluginTimings: false },
       output: {
-        // Keeps the names of the sources in exports between the first script and the later one.
-        minifyInternalExports: false,
         comments: { annotation: false, jsdoc: false, legal: true },
         entryFileNames: `${name}.js`,
         chunkFileNames: `${name}-[name].js`,

@@ -7,7 +7,7 @@
  */
 
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { build, transformWithOxc } from "vite";
+import { build, minify, transformWithOxc } from "vite";
 import { APPS, type App } from "./apps.ts";
 import { DRAWINGS } from "./drawings.ts";
 import { textFiles } from "./texts.ts";
@@ -15,6 +15,18 @@ import { textFiles } from "./texts.ts";
 /** Files that the build has written for an app, without its HTML page. */
 const filesOf = (name: string): string[] =>
   readdirSync("dist/assets").filter((file) => new RegExp(`^${name}[.-]`).test(file));
+
+/** Compiles and minifies a service worker. */
+const workerScript = async (source: string): Promise<string> => {
+  const script = await transformWithOxc(source, "sw.ts", { sourcemap: false });
+  // Compression computes constants, and could so take apart the placeholders that the node fills in.
+  const { code, errors } = await minify("sw.js", script.code, {
+    compress: false,
+    mangle: { toplevel: true },
+  });
+  if (errors.length > 0) throw new Error(`cannot minify sw.js: ${errors[0]?.message}`);
+  return code;
+};
 
 const writeApp = async ({ name, path }: App) => {
   await build({ mode: name, logLevel: "warn", plugins: [textFiles()] });
@@ -30,7 +42,7 @@ const writeApp = async ({ name, path }: App) => {
     .replace('"APP_NAME"', `"${name}"`)
     .replace('"APP_PATH"', `"${path}"`)
     .replace('"APP_LATER"', later.map((file) => `"${file}"`).join(", "));
-  writeFileSync(`${to}/sw.js`, (await transformWithOxc(own, "sw.ts", { sourcemap: false })).code);
+  writeFileSync(`${to}/sw.js`, await workerScript(own));
 };
 
 const wanted = process.argv.slice(2);

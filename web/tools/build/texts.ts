@@ -15,7 +15,7 @@ const sourceOf = async (areas: string[], language: string): Promise<string> => {
   for (const area of areas) {
     texts[area] = (await import(`../../src/core/texts/${area}/${language}.ts`))[language];
   }
-  return `export default ${JSON.stringify(texts, undefined, "\t")};\n`;
+  return `export default ${JSON.stringify(texts)};\n`;
 };
 
 export const textFiles = (): Plugin => {
