@@ -62,6 +62,8 @@ export class CityMap {
     this.#ground = ground;
     ground?.listen(() => this.#draw(), this.#end.signal);
     this.#canvas.setAttribute("aria-hidden", "true");
+    // The first painting gives it its size and place. Shown before, it would jump.
+    this.#canvas.hidden = true;
     host.prepend(this.#canvas);
     this.#inks = inksOf(host);
     const restyle = () => {
@@ -229,6 +231,7 @@ export class CityMap {
     const height = this.#height + 2 * this.#edge;
     const context = this.#canvas.getContext("2d", { alpha: false });
     if (!context || this.#width === 0) return;
+    this.#canvas.hidden = false;
     this.#canvas.width = width * sharp;
     this.#canvas.height = height * sharp;
     const { style } = this.#canvas;
