@@ -180,9 +180,16 @@ const orderPart = (orders: Orders): Part => {
   };
 };
 
-/** Creates the answers. `step_ms` is the time until an order gets its next state. */
-export const customerPart = ({ step_ms = STEP_MS }: { step_ms?: number } = {}): Part => {
-  const orders = new Orders(step_ms);
+type Pace = {
+  /** Time until an order gets its next state. */
+  step_ms?: number;
+  /** Number of states after which an order stays as it is. Without it, the order is delivered. */
+  steps?: number;
+};
+
+/** Creates the answers. */
+export const customerPart = ({ step_ms = STEP_MS, steps }: Pace = {}): Part => {
+  const orders = new Orders(step_ms, steps);
   orders.remember("ord_past", {});
   return { ...browsePart(), ...orderPart(orders), ...ownPart(orders) };
 };

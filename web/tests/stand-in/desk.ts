@@ -29,6 +29,7 @@ const PEOPLE = [
 
 export const deskPart = (): Part => {
   const all = new Map(orders.map((order) => [order.order_id, order]));
+  const banned = [...bans];
   const streams = new Set<Stream>();
   const tell = (type: string, data: object) => {
     for (const stream of streams) stream.tell({ type: type as Event["type"], data });
@@ -197,12 +198,12 @@ export const deskPart = (): Part => {
     }),
     "GET /v1/admin/bans": ({ query }) =>
       page(
-        bans.filter(({ kind }) => kind === query.kind),
+        banned.filter(({ kind }) => kind === query.kind),
         query,
       ),
     "POST /v1/admin/bans": ({ body }) => {
       const subject = body.account_id ?? body.restaurant_id ?? body.courier_id ?? "";
-      bans.unshift({
+      banned.unshift({
         kind: "account",
         subject,
         reason: body.reason,

@@ -90,7 +90,9 @@ test("order button stays disabled while the price is for earlier data", { skip }
   await page.getByRole("link", { name: /2 dishes are in your basket/ }).click();
   const held = await first;
   // The first price arrives after a change, and before the page asks for the next one.
-  await context.clock.pauseAt(await page.evaluate(() => Date.now() + 2_000));
+  const pause = async () => context.clock.pauseAt(await page.evaluate(() => Date.now() + 2_000));
+  // On a busy machine that moment can have passed. The first attempt has stopped the clock even so.
+  await pause().catch(pause);
   await page.getByLabel("Note for the courier").fill("Ring twice");
   await context.clock.runFor(200);
   await held.continue();

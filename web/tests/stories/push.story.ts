@@ -109,7 +109,9 @@ test("push is switched on by a tap, renewed, tested, and ended by a logout", {
   const push = await worker("/app/");
   await push.deliver({ ...OFFER, kind: "order_delivered", urgent: false, order_id: "ord_past" });
   await push.until((all) => all[0]?.requireInteraction === false);
-  assert.deepEqual(await push.tap("ntc_1"), { focused: page.url() });
+  // The tap changes the address of the page.
+  const focused = page.url();
+  assert.deepEqual(await push.tap("ntc_1"), { focused });
   await page.waitForURL(/\/app\/order\/ord_past\?city=marisol$/);
 
   await page.goBack();
@@ -174,7 +176,7 @@ test("push that is refused says how to allow it, and its invitation can be dismi
 test("push is offered to a customer who has ordered", { skip }, async (t) => {
   const { open, context } = await openApps(
     t,
-    [withPushKey(), customerPart({ step_ms: 3_000 })],
+    [withPushKey(), customerPart({ step_ms: 300, steps: 1 })],
     PHONE,
   );
   await fakeSubscriptions(context);

@@ -44,13 +44,15 @@ const confirmationOf = (token: string) =>
 
 export class Orders {
   readonly #stepMs: number;
+  readonly #life: Step[];
   readonly #quotes = new Map<string, { quote: Quote; request: QuoteRequest }>();
   readonly #byKey = new Map<string, string>();
   readonly all = new Map<string, Order>();
   readonly #streams = new Map<string, Set<Stream>>();
 
-  constructor(stepMs: number) {
+  constructor(stepMs: number, steps = LIFE.length) {
     this.#stepMs = stepMs;
+    this.#life = LIFE.slice(0, steps);
   }
 
   quote(request: QuoteRequest): Quote {
@@ -144,7 +146,7 @@ export class Orders {
   }
 
   #live(order: Order, at: number) {
-    const step = LIFE[at];
+    const step = this.#life[at];
     if (!step || isOver(order)) return;
     const timer = setTimeout(() => {
       if (isOver(order)) return;
