@@ -25,16 +25,28 @@ const SOURCE_CHECKS: [&str; 3] = ["lint", "types", "test"];
 /// that the installation is complete.
 const STAMP: &str = "node_modules/installed";
 
-/// Builds the apps. `--check` changes nothing: it checks the sources and the bundle.
-/// `--check sources` and `--check bundle` run one part.
+/// One part of `--check`.
+type Check = fn() -> Result<()>;
+/// Parts of `--check` by name, in the order in which they run if none is named.
+const CHECKS: [(&str, Check); 3] =
+    [("sources", check_sources), ("stories", check_stories), ("bundle", check_bundle)];
+
+/// Builds the apps. `--check` changes nothing and runs all checks. Names after it, such as
+/// `--check sources stories`, select parts.
 pub(crate) fn web(args: &[&str]) -> Result<()> {
     match args {
         [] => make(),
-        ["--check"] => check(&[check_sources, check_bundle]),
-        ["--check", "sources"] => check(&[check_sources]),
-        ["--check", "bundle"] => check(&[check_bundle]),
-        _ => bail!("web takes nothing, `--check`, `--check sources` or `--check bundle`"),
+        ["--check"] => check(&CHECKS.map(|(_, part)| part)),
+        ["--check", names @ ..] => {
+            check(&names.iter().copied().map(check_named).collect::<Result<Vec<_>>>()?)
+        }
+        _ => bail!("web takes nothing, or `--check` with any of `sources`, `stories`, `bundle`"),
     }
+}
+
+fn check_named(name: &str) -> Result<Check> {
+    let part = CHECKS.iter().find(|(known, _)| *known == name).map(|(_, part)| *part);
+    part.with_context(|| format!("`{name}` is none of `sources`, `stories`, `bundle`"))
 }
 
 fn make() -> Result<()> {
@@ -44,7 +56,7 @@ fn make() -> Result<()> {
 }
 
 /// Runs all parts, also after one has failed. They are skipped without Node, which fails CI.
-fn check(parts: &[fn() -> Result<()>]) -> Result<()> {
+fn check(parts: &[Check]) -> Result<()> {
     if let Err(why) = has_node() {
         return skip("the checks of the web apps", &format!("{why:#}"));
     }
@@ -60,8 +72,14 @@ fn check_sources() -> Result<()> {
     in_browser("gallery")
 }
 
-/// Checks that the types of the API and `web/dist` are up to date. Then checks the performance
-/// budgets and keyboard use of the bundle.
+/// Runs the browser stories that measure no time. They can run beside the Rust tests, but not
+/// beside [`check_bundle`], which builds `web/dist` again.
+fn check_stories() -> Result<()> {
+    in_browser("stories:untimed")
+}
+
+/// Checks that the types of the API and `web/dist` are up to date. Then runs the browser stories
+/// that measure time, which need a quiet machine.
 fn check_bundle() -> Result<()> {
     schema(&["--check"])?;
     let folder = run::root()?.join(BUNDLE);
@@ -76,7 +94,7 @@ fn check_bundle() -> Result<()> {
         bail!("{BUNDLE} is old: run `cargo xtask web` and commit it. It differs in {differ}");
     }
     eprintln!("xtask: {BUNDLE} is what its sources give");
-    in_browser("essentials")
+    in_browser("stories:timed")
 }
 
 /// Runs an npm script that needs a browser. It is skipped without one, which fails CI.

@@ -1,55 +1,11 @@
-/** Tests of the kitchen app in a browser, with two tablets of one restaurant. */
+/** Tests of the kitchen app in a browser. */
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Page } from "playwright-core";
-import { hearBells, rings, rungOnce } from "../bells.ts";
+import { hearBells, rings } from "../bells.ts";
 import { madeKitchen } from "../stand-in/kitchen.ts";
 import { openApps, skip } from "./opened.ts";
-
-const LANDSCAPE = { viewport: { width: 1280, height: 800 } };
-/** Maximum time during which two tablets may show different states. */
-const SECOND_MS = 1_000;
-
-const begin = async (page: Page) => {
-  await page.getByRole("button", { name: "Log in" }).click();
-  await page.getByRole("button", { name: "Use a password" }).click();
-  await page.getByLabel("Mobile number or e-mail").fill("kitchen@marisol.example");
-  await page.getByLabel("Password").fill("ramen ramen");
-  await page.getByLabel("Password").press("Enter");
-  await page.getByRole("button", { name: "Start the shift" }).click();
-  await page.getByRole("heading", { name: "New" }).waitFor();
-};
-const ticket = (page: Page, number: string) =>
-  page.getByRole("article", { name: `Order ${number}` });
-const column = (page: Page, name: string) => page.getByRole("region", { name });
-
-test("two tablets ring for an order, and both stop when one accepts it", { skip }, async (t) => {
-  const kitchen = madeKitchen();
-  const { open, context } = await openApps(t, [kitchen.part], LANDSCAPE);
-  await hearBells(context);
-  const one = await open("/kitchen/");
-  await begin(one);
-  assert.equal(await rungOnce(one), 1, "a test");
-  const other = await open("/kitchen/");
-  // The shift continues in this browser. Any tap allows the page to play sounds again.
-  await other.getByRole("button", { name: /The sound is off/ }).click();
-  await rings(one, false);
-
-  kitchen.place("K7P2", { note: "Soy alérgica a los cacahuetes" });
-  await Promise.all([rings(one, true), rings(other, true)]);
-  await ticket(one, "K7P2").getByText("Allergy:").waitFor();
-
-  await ticket(one, "K7P2").getByText("Tonkotsu ramen").click();
-  await Promise.all([rings(one, false), rings(other, false)]);
-
-  await ticket(one, "K7P2").getByRole("button", { name: "20 min" }).click();
-  await column(one, "Preparing").getByText("K7P2").waitFor();
-  await column(other, "Preparing").getByText("K7P2").waitFor({ timeout: SECOND_MS });
-  await ticket(other, "K7P2").getByRole("button", { name: "Ready", exact: true }).click();
-  await column(other, "Ready").getByText("K7P2").waitFor();
-  await column(one, "Ready").getByText("K7P2").waitFor({ timeout: SECOND_MS });
-});
+import { begin, column, LANDSCAPE, ticket } from "./tablet.ts";
 
 test("order can be accepted and handed over with the keyboard alone", { skip }, async (t) => {
   const kitchen = madeKitchen();
@@ -148,34 +104,4 @@ test("one tablet prints each ticket once on paper of 72 mm", { skip }, async (t)
   await page.reload();
   await column(page, "Preparing").getByText("K7P2").waitFor();
   await printed(0);
-});
-
-test("sold-out dish is shown on every tablet, and a menu can be imported from a file", {
-  skip,
-}, async (t) => {
-  const kitchen = madeKitchen();
-  const { open } = await openApps(t, [kitchen.part], LANDSCAPE);
-  const one = await open("/kitchen/");
-  await begin(one);
-  const other = await open("/kitchen/stock");
-  await one.getByRole("link", { name: /Sold out/ }).click();
-  const gyoza = { name: /Gyoza, 6 piezas Available/ };
-  await other.getByRole("button", gyoza).waitFor();
-  await one.getByRole("button", gyoza).click();
-  await one.getByRole("button", { name: /Gyoza, 6 piezas Sold out/ }).waitFor();
-  await other
-    .getByRole("button", { name: /Gyoza, 6 piezas Sold out/ })
-    .waitFor({ timeout: SECOND_MS });
-
-  await one.getByRole("link", { name: "Menu", exact: true }).click();
-  await one.getByRole("link", { name: "Import", exact: true }).click();
-  const file = { name: "carta.csv", mimeType: "text/csv", buffer: Buffer.from("Plato;Precio") };
-  await one.locator("input[type=file]").setInputFiles(file);
-  await one.getByText("2 cells need a correction").waitFor();
-  await one.getByText("4 dishes have no allergen statement").waitFor();
-  await one.getByText(/columns were not read: .?Precio terraza/).waitFor();
-  await one.getByText("may be about prices").waitFor();
-  await one.getByRole("row", { name: /Cerveza.*Vegan.*18.*drinks.*gluten.*Not stated/ }).waitFor();
-  await one.getByRole("button", { name: /valid dishes/ }).click();
-  await one.getByRole("heading", { name: "Menu", exact: true }).waitFor();
 });

@@ -15,9 +15,10 @@ export const skip =
 let opened: Promise<Browser> | undefined;
 after(async () => (await opened)?.close());
 
-/** Opens a new profile in the browser that all tests of a file share. */
+/** Opens a new profile in the browser that all stories share. */
 export const newDevice = async (look?: BrowserContextOptions) => {
-  opened ??= openBrowser();
+  // The headless shell of Chromium needs a third less processor time.
+  opened ??= openBrowser(["chromium-headless-shell"]);
   const context = await (await opened).newContext({ locale: "en-GB", ...look });
   // The compiler `tsx` adds calls of this function to functions that a test sends to the page.
   await context.addInitScript({ content: "globalThis.__name ??= (it) => it" });
@@ -38,6 +39,11 @@ export const openApps = async (
   const context = await newDevice(look);
   const complaints: string[] = [];
   t.after(async () => {
+    // A route that still waits for the server would fail when its profile is closed. The pages are
+    // closed first, so that no request leaves without its route.
+    const pages = context.pages();
+    await Promise.all(pages.map((page) => page.close()));
+    if (pages.length > 0) await context.unrouteAll({ behavior: "ignoreErrors" });
     await context.close();
     await node.close();
     assert.deepEqual(complaints, []);

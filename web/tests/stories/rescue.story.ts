@@ -98,5 +98,4 @@ test("order that is free to cancel is not called late before its promise", { ski
   await page.reload();
   await page.getByText("You can cancel free of charge.", { exact: true }).waitFor();
   assert.equal(await page.getByRole("button", { name: /^Cancel/ }).count(), 1);
-  await context.unrouteAll({ behavior: "ignoreErrors" });
 });

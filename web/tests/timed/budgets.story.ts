@@ -12,10 +12,10 @@ import { deskPart } from "../stand-in/desk.ts";
 import { distFiles } from "../stand-in/dist.ts";
 import { type Files, type Part, refuse } from "../stand-in/server.ts";
 import { standIn } from "../stand-in.ts";
-import { newDevice, skip } from "./opened.ts";
+import { newDevice, skip } from "../stories/opened.ts";
 
-const CUSTOMER_BYTES = 60_000;
-const DESK_BYTES = 100_000;
+const CUSTOMER_BYTES = 51_000;
+const DESK_BYTES = 70_000;
 /** Maximum processor time of the page's main thread. Waiting does not count. */
 const THREAD_MS = 300;
 const LAYOUT_SHIFT = 0.05;
