@@ -15,6 +15,7 @@ const OF_PROGRAMS = [
   "body_malformed",
   "city_founded",
   "city_wrong",
+  "cold_off",
   "cursor_expired",
   "field_unknown",
   "id_reused",
@@ -30,6 +31,18 @@ const OF_PROGRAMS = [
   "signature_wrong",
   "url_refused",
 ];
+/** Error codes that only one screen meets, each with the file that has its text or its dialog. */
+const OF_SCREENS: Record<string, string> = {
+  file_downloaded: "desk/money/run.tsx",
+  gateway_silent: "core/texts/payouts/en.ts",
+  login_not_fresh: "core/texts/payouts/en.ts",
+  method_off: "core/texts/checkout/en.ts",
+  payout_moved_on: "core/texts/desk/en.ts",
+  run_not_released: "core/texts/desk/en.ts",
+};
+const hasOwnText = (code: string) =>
+  code in OF_SCREENS &&
+  readFileSync(new URL(`../../${OF_SCREENS[code]}`, import.meta.url), "utf8").includes(code);
 const refused = (code: string, more: object = {}) => {
   const problem = { type: "", title: "title", status: 409, retryable: false, code, ...more };
   return new CallError({ kind: "refused", problem: problem as Refusal });
@@ -41,13 +54,17 @@ test("every error code that users can meet has a text in the app", () => {
   const more = {
     ...details,
     minimum: details.debt,
+    at_most: details.debt,
     from: "2026-03-02T18:00:00Z",
     detail: "detail",
   };
   const without = Object.entries(codes).flatMap(([code, { status }]) =>
     explain(refused(code, { ...more, status })).text === "detail" ? [code] : [],
   );
-  assert.deepEqual(without, OF_PROGRAMS);
+  assert.deepEqual(
+    without.filter((code) => !hasOwnText(code)),
+    OF_PROGRAMS,
+  );
 });
 
 test("text for a rejected request contains its times and amounts", () => {
