@@ -29,7 +29,7 @@ use node_live::tracking::Tracking;
 use node_outbound::cities::OtherCities;
 use node_people::contacts::Contacts;
 use node_people::key_check;
-use node_people::passwords::Passwords;
+use node_people::passwords::{HashingFailed, Passwords};
 use node_people::pictures::Pictures;
 use node_people::vault::{CityKeys, People, Vault};
 use node_process::backup_state::BackupState;
@@ -51,6 +51,9 @@ use tokio_util::task::TaskTracker;
 /// Timeout for running requests when the node stops.
 const DRAIN: Duration = Duration::from_secs(10);
 
+/// Function that starts the threads for passwords.
+type StartHashing = fn(CityKeys) -> Result<Passwords, HashingFailed>;
+
 /// A running node.
 #[derive(Debug)]
 pub struct Node {
@@ -68,15 +71,16 @@ pub struct Node {
 
 impl Node {
     /// Starts a node for a test, which no signal interrupts. All its parts read this clock, so that
-    /// hours can pass.
+    /// hours can pass, and it hashes passwords cheaply.
     ///
     /// # Errors
     /// As [`Self::start_until`].
     pub async fn start_by(config: Config, clock: WallClock) -> anyhow::Result<Self> {
         let given = GivenClock::of(clock.clone());
         let threads = Threads::following(given.clone())?;
-        let start =
-            async move { Self::start_until(config, clock, &CancellationToken::new()).await };
+        let start = async move {
+            Self::start(config, clock, Passwords::cheap_for_tests, &CancellationToken::new()).await
+        };
         let node = threads.handle().spawn(Box::pin(start)).await??;
         Ok(Self { given: Some((given, threads)), ..node })
     }
@@ -98,9 +102,18 @@ impl Node {
         clock: WallClock,
         ended: &CancellationToken,
     ) -> anyhow::Result<Self> {
+        Self::start(config, clock, Passwords::new, ended).await
+    }
+
+    async fn start(
+        config: Config,
+        clock: WallClock,
+        hashing: StartHashing,
+        ended: &CancellationToken,
+    ) -> anyhow::Result<Self> {
         let (room, https) = (settings::room(&config)?, settings::https(&config)?);
         let (map, roads) = (CityMap::of(&config)?, CityRoads::default());
-        let (city_key, keys, passwords, found) = read_secrets(&config).await?;
+        let (city_key, keys, passwords, found) = read_secrets(&config, hashing).await?;
         let (writer, reader, vault) = open_data(&config, &keys)?;
         let (tokens, metrics) = (settings::tokens(&config, &keys)?, Metrics::new());
         let (cities, recent) = (OtherCities::of(&config, &tokens, &metrics)?, reader.recent());
@@ -262,10 +275,11 @@ fn store(config: &Config) -> anyhow::Result<(storage::Writer, Reader)> {
 /// the commands that found the city.
 async fn read_secrets(
     config: &Config,
+    hashing: StartHashing,
 ) -> anyhow::Result<([u8; 32], CityKeys, Passwords, Vec<FoundCity>)> {
     let (city_key, password) = secrets::of_city(config)?;
     let keys = CityKeys::new(&city_key);
-    let passwords = Passwords::new(keys.clone())?;
+    let passwords = hashing(keys.clone())?;
     let found = founding::wishes(config, password, &keys, &passwords).await?;
     Ok((city_key, keys, passwords, found))
 }

@@ -100,7 +100,21 @@ impl Passwords {
     /// # Errors
     /// If the parameters of the hash are invalid.
     pub fn new(keys: CityKeys) -> Result<Self, HashingFailed> {
-        let nobody = encoded(&params()?, &[0; 16], &[0; HASH_BYTES]);
+        Self::with_memory(keys, MEMORY_KIB)
+    }
+
+    /// Starts like [`Self::new`], but makes hashes that protect nothing. No configuration selects
+    /// this.
+    ///
+    /// # Errors
+    /// As [`Self::new`].
+    pub fn cheap_for_tests(keys: CityKeys) -> Result<Self, HashingFailed> {
+        Self::with_memory(keys, Params::MIN_M_COST)
+    }
+
+    fn with_memory(keys: CityKeys, memory_kib: u32) -> Result<Self, HashingFailed> {
+        let params = params(memory_kib)?;
+        let nobody = encoded(&params, &[0; 16], &[0; HASH_BYTES]);
         let nobody = nobody.map_err(|_| HashingFailed::Failed)?.to_string();
         let (queue, jobs) = mpsc::unbounded_channel::<HashJob>();
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
@@ -109,11 +123,11 @@ impl Passwords {
         let finished = Arc::new(AtomicU64::new(0));
         for _ in 0..threads {
             let (jobs, finished, hasher) =
-                (Arc::clone(&jobs), Arc::clone(&finished), Hasher::new()?);
+                (Arc::clone(&jobs), Arc::clone(&finished), Hasher::new(&params));
             spawn("passwords", move || work_off(&jobs, &finished, hasher))?;
         }
         let (stuck, jobs) = mpsc::unbounded_channel();
-        spawn("passwords-help", move || help_out(jobs))?;
+        spawn("passwords-help", move || help_out(jobs, &params))?;
         let places = Arc::new(Semaphore::new(WAITING));
         Ok(Self {
             keys,
@@ -231,19 +245,14 @@ fn work_off(
 
 /// Runs the jobs that other threads did not begin in time, until the queue is closed. Those threads
 /// cannot raise their own priority instead, because on Linux only root may do that.
-fn help_out(mut jobs: mpsc::UnboundedReceiver<HashJob>) {
+fn help_out(mut jobs: mpsc::UnboundedReceiver<HashJob>, params: &Params) {
     if let Ok(priority) = ThreadPriorityValue::try_from(HELPERS_PRIORITY) {
         set_priority(ThreadPriority::Crossplatform(priority), NormalThreadSchedulePolicy::Other);
     }
     // Created at the first use, since most nodes never need it.
     let mut hasher = None;
     while let Some(job) = jobs.blocking_recv() {
-        if hasher.is_none() {
-            hasher = Hasher::new().ok();
-        }
-        if let Some(hasher) = &mut hasher {
-            job(hasher);
-        }
+        job(hasher.get_or_insert_with(|| Hasher::new(params)));
     }
 }
 
@@ -255,10 +264,9 @@ struct Hasher {
 }
 
 impl Hasher {
-    fn new() -> Result<Self, HashingFailed> {
-        let params = params()?;
+    fn new(params: &Params) -> Self {
         let memory = vec![Block::default(); params.block_count()];
-        Ok(Self { argon2: Argon2::new(Algorithm::Argon2id, Version::V0x13, params), memory })
+        Self { argon2: Argon2::new(Algorithm::Argon2id, Version::V0x13, params.clone()), memory }
     }
 
     fn hash(&mut self, keys: &CityKeys, password: &str) -> Result<String, HashingFailed> {
@@ -297,8 +305,8 @@ impl Hasher {
     }
 }
 
-fn params() -> Result<Params, HashingFailed> {
-    Params::new(MEMORY_KIB, PASSES, LANES, Some(HASH_BYTES)).map_err(|_| HashingFailed::Failed)
+fn params(memory_kib: u32) -> Result<Params, HashingFailed> {
+    Params::new(memory_kib, PASSES, LANES, Some(HASH_BYTES)).map_err(|_| HashingFailed::Failed)
 }
 
 /// Puts a hash into the form in which it is stored, with its parameters and its salt.
@@ -349,7 +357,7 @@ mod tests {
     fn stuck_passwords() -> (Passwords, mpsc::UnboundedReceiver<HashJob>) {
         let (queue, jobs) = mpsc::unbounded_channel();
         let (stuck, helps) = mpsc::unbounded_channel();
-        spawn("passwords-help", move || help_out(helps)).unwrap();
+        spawn("passwords-help", move || help_out(helps, &params(MEMORY_KIB).unwrap())).unwrap();
         let places = Arc::new(Semaphore::new(2));
         let (keys, finished) = (CityKeys::new(&[1; 32]), Arc::default());
         let (arrived, nobody) = (Arc::default(), String::new().into());
