@@ -52,7 +52,7 @@ usage: cargo xtask <command>
   package           build a Debian package with services and alerts
   prepare           check this machine and build RocksDB into the user's cache
   web [--check]     lint, check, test and build the web apps; needs Node 20 or newer
-                    `--check sources` and `--check bundle` run one part of the check
+                    `--check sources`, `stories` or `bundle` runs one part of the check
   peers             set up other programs that slow tests need; starts no service
 
 `bench <name> --optimized` and `package --optimized` build a faster node. They compile it twice
