@@ -7,33 +7,34 @@
 //!
 //! # Opening a city
 //!
-//! `http/site/opening.rs` is the checklist of the desk and of `fdctl doctor`. `domain/src/platform/company`
-//! keeps every version of the company, and the newest again without its legal texts, so that an
-//! order decodes no long text.
+//! `http/site/opening.rs` is the checklist of the desk and of `fdctl doctor`.
+//! `domain/src/platform/company` keeps every version of the company, and the newest again without
+//! its legal texts, so that an order decodes no long text.
 //!
 //! # Visiting another city
 //!
 //! `node/outbound/src/cities` follows the directory's list and the cities' keys, and signs calls.
 //! `http/request/auth/visitor` checks a foreign token before any handler and asks its home;
-//! `domain/src/people/account/visit/admit.rs` then opens a local session. `http/accounts/anywhere` passes
-//! logins to the home. When an account changes, `domain/src/people/account/visit/revocation/outbox.rs`
-//! adds a record for each visited city, and `node/leader/src/revocations` asks that city to read
-//! the person again (docs/adr/0029-one-login.md).
+//! `domain/src/people/account/visit/admit.rs` then opens a local session. `http/accounts/anywhere`
+//! passes logins to the home. When an account changes,
+//! `domain/src/people/account/visit/revocation/outbox.rs` adds a record for each visited city, and
+//! `node/leader/src/revocations` asks that city to read the person again
+//! (docs/adr/0029-one-login.md).
 //!
 //! # Backing up and restoring
 //!
 //! The leader writes the log to the backup (`backup/log.rs`), and one follower a snapshot now and
 //! then (`backup/base.rs`). `fdnode restore` needs no running node: `backup/restore.rs` fetches a
 //! snapshot, and `raft/src/recovery/replay.rs` applies the log after it with the code that every
-//! node uses. `domain/src/platform/city/restore.rs` keeps the city closed until an operator opens it
-//! (docs/adr/0024-backup.md).
+//! node uses. `domain/src/platform/city/restore.rs` keeps the city closed until an operator opens
+//! it (docs/adr/0024-backup.md).
 //!
 //! # Moving old records
 //!
-//! On the leader, `cold/mover.rs` uploads a batch and reads it back. `domain/src/platform/cold/moving.rs`
-//! then replaces its unchanged records with stubs. Views of `storage` read them from the files, and
-//! `raft/src/write/recall.rs` brings one back when a command needs it
-//! (docs/adr/0031-cold-storage.md).
+//! On the leader, `cold/mover.rs` uploads a batch and reads it back.
+//! `domain/src/platform/cold/moving.rs` then replaces its unchanged records with stubs. Views of
+//! `storage` read them from the files, and `raft/src/write/recall.rs` brings one back when a
+//! command needs it (docs/adr/0031-cold-storage.md).
 
 mod background;
 pub mod backup;

@@ -6,10 +6,10 @@
 //! `indexing.rs` updates the search index from the events, and the crate `search` answers queries.
 //! `lists/door.rs` says what each restaurant offers at the customer's address. It uses arrays of
 //! all restaurants (`lists/table.rs`), opening times that are computed days ahead
-//! (`lists/opening.rs`), and the delivery fee of `domain/src/ordering/pricing/fees.rs`, as a quote does.
-//! Pages are put together from prepared JSON (`lists/pieces.rs`, `lists/cards.rs`).
-//! `GET /restaurants` reads the same arrays. A request that needs little work is answered on the
-//! thread of its connection (`node/src/http/middleware/brief_reads.rs`).
+//! (`lists/opening.rs`), and the delivery fee of `domain/src/ordering/pricing/fees.rs`, as a quote
+//! does. Pages are put together from prepared JSON (`lists/pieces.rs`, `lists/cards.rs`). `GET
+//! /restaurants` reads the same arrays. A request that needs little work is answered on the thread
+//! of its connection (`node/src/http/middleware/brief_reads.rs`).
 //!
 //! # Recommending dishes
 //!
@@ -21,8 +21,8 @@
 //!
 //! `eta/learner.rs` learns from finished orders on every node. `supply/` lays the waiting
 //! deliveries onto the couriers on shift, and tries a new one there. The node that receives an
-//! order adds its forecast to the command, and `domain/src/ordering/order/sale.rs` makes it the promised
-//! time.
+//! order adds its forecast to the command, and `domain/src/ordering/order/sale.rs` makes it the
+//! promised time.
 //!
 //! # Forecasting demand
 //!

@@ -8,17 +8,17 @@
 //!
 //! `dispatcher/watch.rs` frees food from couriers who are silent, and couriers from late kitchens.
 //! `node/src/http/admin/stranded.rs` computes the desk's tasks on any node.
-//! `domain/src/delivering/delivery/rescue.rs` takes food from its courier after the pickup, and starts the
-//! usual search again.
+//! `domain/src/delivering/delivery/rescue.rs` takes food from its courier after the pickup, and
+//! starts the usual search again.
 //!
 //! # Closing a week
 //!
-//! The entry that ends an order or books money also adds to the daily sums (`domain/src/finance/sales`) and
-//! issues its numbered papers (`domain/src/finance/paper`); any node draws them with the crate `papers`.
-//! `node/src/http/money/books/preview.rs` computes a payout run, and `domain/src/finance/payout/run.rs`
-//! checks that no balance was paid meanwhile. `payouts.rs` waits until the backup has the run, and
-//! then makes its transfers. `books.rs` proposes the monthly invoices, and the sums of an upgraded
-//! city's past.
+//! The entry that ends an order or books money also adds to the daily sums
+//! (`domain/src/finance/sales`) and issues its numbered papers (`domain/src/finance/paper`); any
+//! node draws them with the crate `papers`. `node/src/http/money/books/preview.rs` computes a
+//! payout run, and `domain/src/finance/payout/run.rs` checks that no balance was paid meanwhile.
+//! `payouts.rs` waits until the backup has the run, and then makes its transfers. `books.rs`
+//! proposes the monthly invoices, and the sums of an upgraded city's past.
 //!
 //! # Getting a certificate
 //!

@@ -1,5 +1,5 @@
-//! Fills the open tables. `api/src/cluster/cold/tables.txt` lists their columns. Nothing that a person has
-//! typed gets in, except the titles of dishes and restaurants.
+//! Fills the open tables. `api/src/cluster/cold/tables.txt` lists their columns. Nothing that a
+//! person has typed gets in, except the titles of dishes and restaurants.
 
 use anyhow::ensure;
 use api::cold::{CATALOG, ColdTable, ColumnKind, TABLES};

@@ -18,8 +18,9 @@ pub(crate) fn codes(source: &str) -> Value {
     Value::Object(source.lines().filter_map(row).collect())
 }
 
-/// Reads the types of events from the rows of `domain/src/machine/event.rs`, each with its readers and its
-/// data: `OrderSeen = "order.seen" of order_id by order_id to [restaurant] { order_id: OrderId }`.
+/// Reads the types of events from the rows of `domain/src/machine/event.rs`, each with its readers
+/// and its data: `OrderSeen = "order.seen" of order_id by order_id to [restaurant] { order_id:
+/// OrderId }`.
 pub(crate) fn events(source: &str) -> Value {
     let code: Vec<&str> =
         source.lines().map(|line| line.split("//").next().unwrap_or_default().trim()).collect();

@@ -36,7 +36,8 @@ struct Test {
 }
 
 impl Test {
-    /// Completes a command that runs the test's program, as cargo would. The caller adds test names.
+    /// Completes a command that runs the test's program, as cargo would. The caller adds test
+    /// names.
     fn program_command(&self, mut command: Command, options: &TestOptions) -> Command {
         command.current_dir(&self.target.folder).env("CARGO_MANIFEST_DIR", &self.target.folder);
         command.env("CARGO_PKG_NAME", &self.target.package);

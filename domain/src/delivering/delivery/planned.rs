@@ -40,15 +40,15 @@ commands! {
         /// Offers a delivery to a courier, and stores the reasons.
         Offer(c: PlannedDelivery) = "offer_planned_delivery", since Level::TWO,
             about text(c.pairing.delivery_id) => offer(city, stamp, c);
-        /// Assigns a delivery without asking. The courier's rules must allow it, and the courier must
-        /// be due at the same restaurant for another delivery.
+        /// Assigns a delivery without asking. The courier's rules must allow it, and the courier
+        /// must be due at the same restaurant for another delivery.
         Join(c: PlannedDelivery) = "join_delivery", since Level::TWO,
             about text(c.pairing.delivery_id) => join(city, stamp, c);
         /// Ends an open offer. Unlike after a decline, the courier may be asked again.
         Withdraw(c: DeliveryPairing) = "withdraw_offer", since Level::TWO,
             about text(c.delivery_id) => withdraw(city, stamp, c);
-        /// Exchanges two accepted deliveries of one restaurant before their pick-up. The rules of both
-        /// couriers must allow it. Each pairing names what a courier gives away.
+        /// Exchanges two accepted deliveries of one restaurant before their pick-up. The rules of
+        /// both couriers must allow it. Each pairing names what a courier gives away.
         Swap(c: [DeliveryPairing; 2]) = "swap_deliveries", since Level::TWO,
             about text(c[0].delivery_id) => swap(city, stamp, c);
         /// Changes what a courier accepts without being asked.

@@ -39,8 +39,8 @@ commands! {
     /// The steps of a restore.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum RestoreCommand {
-        /// Closes the city and deletes all events, since readers of the feed may have seen some that
-        /// the restored city does not have. The first log entry after the restore.
+        /// Closes the city and deletes all events, since readers of the feed may have seen some
+        /// that the restored city does not have. The first log entry after the restore.
         Begin {
             /// Index of the last log entry that was restored from the backup.
             kept: u64,

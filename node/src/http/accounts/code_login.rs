@@ -37,7 +37,8 @@ pub(super) async fn login_channels(State(providers): State<Providers>) -> impl I
 /// refused with `field_invalid`.
 #[utoipa::path(post, path = "/login/otp", tag = "accounts", request_body = shape::LoginCodeRequest,
     security(()),
-    responses((status = 202, body = shape::LoginCodeAnswer, description = "The code is being sent")))]
+    responses((status = 202, body = shape::LoginCodeAnswer,
+        description = "The code is being sent")))]
 pub(super) async fn send_login_code(
     desk: LoginContext,
     Json(body): Json<shape::LoginCodeRequest>,

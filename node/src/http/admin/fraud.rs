@@ -93,7 +93,8 @@ pub(super) async fn decide(
 
 /// Get the rules that hold or refuse suspicious orders
 #[utoipa::path(get, path = "/fraud/rules", tag = "admin",
-    responses((status = 200, body = shape::Rules, description = "The rules; ETag is their version")))]
+    responses((status = 200, body = shape::Rules,
+        description = "The rules; ETag is their version")))]
 pub(super) async fn rules(_: Operator, reads: Reads) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     let rules = of_city(&view)?;

@@ -116,7 +116,8 @@ pub(super) async fn show(
 #[utoipa::path(post, path = "/quality/{id}/action", tag = "admin",
     params(("id" = String, Path, description = "Id of a restaurant or courier, res_.. or cou_..")),
     request_body = shape::ActionRequest,
-    responses((status = 200, body = shape::Quality, description = "The score and the new measure")))]
+    responses((status = 200, body = shape::Quality,
+        description = "The score and the new measure")))]
 pub(super) async fn act(
     operator: Operator<Writes>,
     log: Log,

@@ -79,7 +79,8 @@ pub(super) async fn show(
 /// Then read the hash of each node in `nodes` with `GET /v1/admin/cluster/hash?node=..&at=..`,
 /// where `at` is the `index` of this answer. Only the newest comparison is kept.
 #[utoipa::path(post, path = "/cluster/hash", tag = "admin",
-    responses((status = 200, body = shape::Comparison, description = "The log entry to compare at")))]
+    responses((status = 200, body = shape::Comparison,
+        description = "The log entry to compare at")))]
 pub(super) async fn keep(
     State(parts): State<AppState>,
     _: Operator,

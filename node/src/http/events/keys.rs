@@ -47,7 +47,8 @@ fn owner(restaurant_id: Option<RestaurantId>) -> KeyOwner {
 /// ends when your role ends. The secret is shown only in this answer, because the city stores just
 /// a hash. Repeating the request returns the key without its secret.
 #[utoipa::path(post, path = "/keys", tag = "keys", request_body = shape::NewKey,
-    responses((status = 201, body = shape::NewKeyAnswer, description = "The key, with its secret")))]
+    responses((status = 201, body = shape::NewKeyAnswer,
+        description = "The key, with its secret")))]
 pub(super) async fn make(
     State(city): State<CityNumber>,
     State(vault): State<Vault>,

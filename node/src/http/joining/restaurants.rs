@@ -28,7 +28,8 @@ use storage::PAGE;
 
 /// List restaurants that wait for approval or were rejected
 #[utoipa::path(get, path = "/applications", tag = "admin",
-    responses((status = 200, body = shape::RestaurantApplications, description = "The restaurants")))]
+    responses((status = 200, body = shape::RestaurantApplications,
+        description = "The restaurants")))]
 pub(super) async fn applications(
     State(vault): State<Vault>,
     State(kitchens): State<Arc<Kitchens>>,

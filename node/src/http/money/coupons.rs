@@ -67,7 +67,8 @@ pub(super) async fn list(
 /// Get a coupon and how often it was used
 #[utoipa::path(get, path = "/coupons/{id}", tag = "admin",
     params(("id" = String, Path, description = "Coupon id, cpn_..")),
-    responses((status = 200, body = shape::Coupon, description = "The coupon; ETag is its version")))]
+    responses((status = 200, body = shape::Coupon,
+        description = "The coupon; ETag is its version")))]
 pub(super) async fn show(
     State(facts): State<Arc<CityFacts>>,
     _: Operator,

@@ -113,7 +113,8 @@ pub(super) async fn show(
 /// after 15 minutes, and reports all other differences. With `dry_run` nothing changes.
 #[utoipa::path(post, path = "/payments/reconcile", tag = "admin",
     request_body = shape::ReconcileRequest,
-    responses((status = 200, body = shape::ReconcileReport, description = "The differences found")))]
+    responses((status = 200, body = shape::ReconcileReport,
+        description = "The differences found")))]
 pub(super) async fn compare(
     operator: Operator,
     reconciler: Reconciler,

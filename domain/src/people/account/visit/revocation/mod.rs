@@ -106,7 +106,8 @@ commands! {
             => Ok(follow::follow_home(view, stamp, &c)?);
         LogOut(c: LogOutAtHome) = "log_out_at_home", since Level::THREE, about text(c.account_id)
             => Ok(logout::log_out_at_home(view, stamp, &c)?);
-        /// Makes the restored city `own` and each of `others` read all visitors from each other again.
+        /// Makes the restored city `own` and each of `others` read all visitors from each other
+        /// again.
         ReadAll { own: CityNumber, others: Vec<CityNumber> } = "read_all_visitors",
             since Level::THREE, about text(own) => Ok(outbox::read_all(view, stamp, own, &others)?);
         /// Makes the city `own` read all its visitors from a `home` that was restored.
