@@ -1,6 +1,7 @@
 //! Starts cities behind a directory, all in this process. City 1 is Marisol, and each further one
 //! lies a degree further east. Each has its own key, and a founder with the usual login.
 
+use super::trust::trusts;
 use crate::city::{CitySetup, TestCity, own_ports, until};
 use crate::http::{Api, http};
 use crate::people::{self, DOOR, KITCHEN, TestKitchen, point};
@@ -48,12 +49,13 @@ impl Network {
         Self { cities, directory: None, dir, port, nodes, http: http(), _ports: kept }
     }
 
-    /// Starts the directory, then all cities.
+    /// Starts the directory, then all cities, and waits until each has the keys of the others.
     pub(crate) async fn start_all(&mut self) {
         let numbers: Vec<usize> = (1..=self.cities.len()).collect();
         self.start_directory(&numbers).await;
         join_all(self.cities.iter_mut().map(TestCity::start_all)).await;
         join_all(numbers.iter().map(|number| self.reachable(*number))).await;
+        join_all(numbers.iter().map(|number| trusts(self, *number, numbers.len() - 1))).await;
     }
 
     /// Writes the directory's file with these cities, and returns its path.

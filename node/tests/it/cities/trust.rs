@@ -39,15 +39,6 @@ pub(super) async fn trusts(network: &Network, city: usize, others: usize) {
     .await;
 }
 
-/// Starts cities, and waits until each has the keys of all others.
-pub(super) async fn connected(cities: usize) -> Network {
-    let network = Network::start(cities).await;
-    for city in 1..=cities {
-        trusts(&network, city, cities - 1).await;
-    }
-    network
-}
-
 /// Signs with the key of the test city `owner`, in the name of the city `number`.
 fn signer(owner: u8, number: u16) -> Tokens {
     let keys = CityKeys::new(&[owner - 1; 32]);
@@ -72,7 +63,7 @@ async fn call(network: &Network, jwt: &str) -> u16 {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn call_with_wrong_audience_type_content_age_or_key_is_refused() {
-    let network = connected(2).await;
+    let network = Network::start(2).await;
     let ribera = signer(2, 2);
     let signed = |shift_s: i64, to, path, body: &str| {
         let at = clock::now().plus_ms(shift_s * 1_000);
@@ -177,7 +168,7 @@ async fn city_whose_directory_never_ran_refuses_unknown_logins_as_before() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn data_of_a_city_without_the_table_cities_calls_nobody_and_has_nobody() {
-    let mut network = connected(2).await;
+    let mut network = Network::start(2).await;
     let ana = sign_up(&network.at(2), ANA, PASSWORD).await.ok(201);
     sign_up(&network.at(1), "bea@example.org", PASSWORD).await.ok(201);
     network.at(1).with(token(&ana)).get("/v1/me").await.ok(200);

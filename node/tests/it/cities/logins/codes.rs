@@ -2,7 +2,6 @@
 
 use super::{ANA, NOBODY, OTHER_PASSWORD, city_of, log_in, sign_up, token};
 use crate::cities::network::Network;
-use crate::cities::trust::connected;
 use crate::city::until;
 use crate::http::Api;
 use crate::people::PASSWORD;
@@ -41,7 +40,7 @@ impl Outbox {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn home_sends_and_checks_the_codes_for_logins_and_resets() {
-    let network = connected(2).await;
+    let network = Network::start(2).await;
     let (home, anywhere, abroad) =
         (Outbox::of(&network, 2).await, network.anywhere(), network.at(1));
     sign_up(&network.at(2), ANA, PASSWORD).await.ok(201);
@@ -74,7 +73,7 @@ async fn home_sends_and_checks_the_codes_for_logins_and_resets() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn visitor_who_verifies_the_contact_in_an_app_keeps_the_account_and_its_order() {
-    let network = connected(2).await;
+    let network = Network::start(2).await;
     let (home, abroad) = (Outbox::of(&network, 2).await, network.at(1));
     let (_, order) = network.kitchen(1).await;
     let before = abroad.with(token(&sign_up(&network.at(2), ANA, PASSWORD).await.ok(201)));
@@ -96,7 +95,7 @@ async fn visitor_who_verifies_the_contact_in_an_app_keeps_the_account_and_its_or
 
 #[tokio::test(flavor = "multi_thread")]
 async fn verified_visitors_and_new_people_use_local_codes_while_the_home_is_down() {
-    let mut network = connected(2).await;
+    let mut network = Network::start(2).await;
     let code = Outbox::of(&network, 2).await.code(&network.at(2), ANA, None).await;
     let joined =
         network.at(2).post(VERIFY, json!({"login": ANA, "code": code, "name": "Ana"})).await;

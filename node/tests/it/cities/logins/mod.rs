@@ -3,7 +3,7 @@
 mod codes;
 
 use super::network::Network;
-use super::trust::{calls, connected, trusts};
+use super::trust::{calls, trusts};
 use crate::city::{CitySetup, until};
 use crate::http::{Api, HttpResponse, send};
 use crate::people::PASSWORD;
@@ -42,7 +42,7 @@ fn city_of(answer: &Value) -> u16 {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn login_gets_tokens_of_the_named_city_or_else_of_the_home() {
-    let network = connected(2).await;
+    let network = Network::start(2).await;
     for (home, other, login) in [(1, 2, ANA), (2, 1, "bea@example.org")] {
         sign_up(&network.at(home), login, PASSWORD).await.ok(201);
         let answer = log_in(&network.anywhere(), &login.to_uppercase(), PASSWORD).await;
@@ -67,7 +67,7 @@ async fn login_gets_tokens_of_the_named_city_or_else_of_the_home() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn staff_and_couriers_find_their_home_and_have_only_local_roles() {
-    let network = connected(2).await;
+    let network = Network::start(2).await;
     let founder = network.city(2).founder().await;
     let (staff, courier) =
         (network.kitchen(2).await.0.staff, network.city(2).courier(&founder).await);
@@ -89,7 +89,7 @@ async fn staff_and_couriers_find_their_home_and_have_only_local_roles() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn each_password_of_a_contact_with_two_homes_opens_its_own_account() {
-    let mut network = connected(2).await;
+    let mut network = Network::start(2).await;
     network.stop_directory().await;
     for (city, password) in [(1, PASSWORD), (2, OTHER_PASSWORD)] {
         sign_up(&network.city(city).at(1), ANA, password).await.ok(201);
@@ -108,7 +108,7 @@ async fn each_password_of_a_contact_with_two_homes_opens_its_own_account() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn silent_city_stops_only_unknown_logins_and_no_sign_up() {
-    let mut network = connected(3).await;
+    let mut network = Network::start(3).await;
     network.kill_city(1).await;
     let first = sign_up(&network.at(2), ANA, PASSWORD).await.ok(201);
     assert_eq!(log_in(&network.at(2), NOBODY, PASSWORD).await.code(), Code::HomeUnreachable);
@@ -127,7 +127,7 @@ async fn silent_city_stops_only_unknown_logins_and_no_sign_up() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn home_counts_wrong_passwords_of_all_cities_by_the_callers_network() {
-    let network = connected(3).await;
+    let network = Network::start(3).await;
     sign_up(&network.at(2), ANA, PASSWORD).await.ok(201);
     for guess in 0..domain::limits::LOGIN_TRIES {
         let at = network.at(1 + guess % 3);
@@ -178,7 +178,7 @@ async fn national_number_logs_in_abroad_and_no_refusal_or_log_reveals_it() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn visitor_changes_the_password_at_home_and_stays_logged_in() {
-    let network = connected(2).await;
+    let network = Network::start(2).await;
     let home = sign_up(&network.at(1), ANA, PASSWORD).await.ok(201);
     let visit = log_in(&network.at(2), ANA, PASSWORD).await.ok(200);
     let visitor = network.at(2).with(token(&visit));
