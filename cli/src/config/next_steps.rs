@@ -57,7 +57,7 @@ fn for_other_cities(config: &Config, directory: &DirectoryConfig) -> String {
     if let Some(address) = proxy_address(directory) {
         step += &format!("Also add \"{address}\" to `proxies` under [limits].\n");
     }
-    step + "Its people can travel once `fdctl city level` shows level 3 there."
+    step + "Its people can travel once `fdctl city level` shows level 3 or higher there."
 }
 
 fn warnings(config: &Config, directory: &DirectoryConfig) -> Vec<String> {

@@ -17,8 +17,9 @@
 //! | `while_closed` | whether a restored city takes it before it opens | only from operators |
 //! | `=>` | the call of its handler | |
 //!
-//! A row with `in Table` in place of a name contains a nested table of the same form, which has the
-//! columns that the row leaves out.
+//! A row with `in Table` in place of a name contains a nested table, which has the columns that the
+//! row leaves out. The signatures below each table give the type of `about`, and the arguments that
+//! its handlers can use.
 //!
 //! **A new field of an old command** belongs to a level too, because old programs ignore it. So
 //! does a new variant of an enum in a field. Make the field optional, write `since c.since()`, and
@@ -162,8 +163,8 @@ commands! {
             about text(c.coupon_id) => coupon::put::put_coupon(city, stamp, actor, *c);
         PutImage(c: Box<image::PutImage>) = "put_image", since Level::ONE, about text(c.hash)
             => image::put::put_image(city, stamp, actor, *c);
-        Webhook(c: Box<WebhookCommand>) in WebhookCommand, about text(c.webhook_id()),
-            scope Webhooks => c.decide(city, stamp, actor);
+        Webhook(c: Box<WebhookCommand>) in WebhookCommand, about text(c.webhook_id())
+            => c.decide(city, stamp, actor);
         Notice(c: Box<NoticeCommand>) in NoticeCommand => c.decide(city, stamp, actor);
         SeenOrder(c: order::SeenOrder) = "seen_order", since Level::ONE, about text(c.order_id),
             scope Orders => order::mark_seen::seen_order(city, stamp, actor, c);
@@ -206,8 +207,7 @@ commands! {
         RaiseLevel(c: level::RaiseLevel) = "raise_level", since c.to.before(), while_closed true
             => level::raise_level(city, stamp, actor, c);
         Operate(c: Operate) in Operate => city::operate::operate(city, stamp, actor, &c);
-        Restore(c: RestoreCommand) in RestoreCommand, while_closed true
-            => c.decide(city, stamp, actor);
+        Restore(c: RestoreCommand) in RestoreCommand => c.decide(city, stamp, actor);
         Dispatch(c: Box<DispatchCommand>) in DispatchCommand
             => delivery::planned::apply_dispatch(city, stamp, actor, *c);
         Tracking(c: Box<TrackingCommand>) in TrackingCommand => c.decide(city, stamp, actor);

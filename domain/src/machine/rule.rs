@@ -42,7 +42,7 @@ rules! {
     ApprovalBeforePrograms since TWO;
     /// Operators decide nothing that concerns themselves.
     NoJudgeInOwnCase since TWO;
-    /// The bytes and pictures that a person may store in a day depend on their role.
+    /// A person may store only so many bytes a day, and only approved roles raise their limits.
     DailyUploadLimits since TWO;
     /// A restored city is closed until an operator opens it.
     ClosedAfterRestore since TWO;
@@ -111,7 +111,7 @@ rules! {
     LateOrdersCancelFree since THREE;
     /// An order that ends in the kitchen is marked until the staff has seen that.
     UnseenEndings since THREE;
-    /// A courier's pay follows the way by road, and is stored with the order.
+    /// An order stores its way by road and the courier's pay for it. The fee may follow it too.
     PayByRoad since THREE;
     /// Dishes without allergens differ from those whose allergens are not stated.
     StatedAllergens since THREE;

@@ -66,7 +66,9 @@ fn functions(source: &Source) -> Vec<(usize, String, usize)> {
 
 /// Whether the body of a function is a single `match` without any statement.
 fn is_table(body: &str) -> bool {
-    body[1..].trim_start().starts_with("match ") && !body.contains(';')
+    let inside = body[1..body.len() - 1].trim();
+    let end = inside.find('{').and_then(|open| closing_brace(inside, open));
+    inside.starts_with("match ") && end == Some(inside.len()) && !inside.contains(';')
 }
 
 /// Position of the brace that opens the body of a function. `None` for a declaration in a trait.
@@ -108,6 +110,8 @@ mod tests {
         let table =
             |arm: &str| format!("fn a() {{\n    match b {{\n{}    }}\n}}\n", arm.repeat(80));
         assert!(found(&table("        1 => c,\n"), "").is_empty());
+        let chained = table("        1 => c,\n").replace("    }\n}", "    }.map(d)\n}");
+        assert_eq!(found(&chained, "").len(), 1);
         assert_eq!(found(&table("        1 => { c(); }\n"), "").len(), 1);
     }
 

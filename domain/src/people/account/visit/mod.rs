@@ -106,7 +106,7 @@ commands! {
             while_closed true => exchange::exchange_token(city, stamp, actor, c);
         Release(c: Box<ReleaseContact>) = "release_contact", since Level::THREE,
             about text(c.owner.account_id) => link::release_contact(city, stamp, actor, *c);
-        Revocation(c: RevocationCommand) in RevocationCommand, while_closed true
+        Revocation(c: RevocationCommand) in RevocationCommand
             => apply_revocation(city, stamp, actor, c);
     }
 
