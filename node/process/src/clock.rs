@@ -6,14 +6,25 @@ pub use crate::given_clock::GivenClock;
 use crate::pacer::Pacer;
 use domain::time::Timestamp;
 use raft::{CityHandle, WallClock};
+use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::{SystemTime, UNIX_EPOCH};
+
+/// Milliseconds that [`skip`] has added to the machine's clock.
+static SKIPPED_MS: AtomicI64 = AtomicI64::new(0);
 
 /// The present time by the clock of this thread's node.
 pub fn now() -> Timestamp {
     Timestamp(GivenClock::now_ms().unwrap_or_else(|| {
         let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-        i64::try_from(since.as_millis()).unwrap_or(i64::MAX)
+        let machine_ms = i64::try_from(since.as_millis()).unwrap_or(i64::MAX);
+        machine_ms.saturating_add(SKIPPED_MS.load(Ordering::Relaxed))
     }))
+}
+
+/// Moves [`now`] forward for all threads of the process that follow the machine's clock.
+#[deprecated(note = "it moves the time of other tests too: give the node a clock")]
+pub fn skip(ms: i64) {
+    SKIPPED_MS.fetch_add(ms, Ordering::Relaxed);
 }
 
 /// Clocks for the tasks of the leader. They follow the machine's clock, except in tests.
@@ -59,5 +70,12 @@ mod tests {
         let reads = node.handle().spawn(async { Threads::of_long_reads() }).await.unwrap().unwrap();
         assert_eq!(LongReads::on(&reads).block(now).await, Some(Timestamp(7)));
         assert!(now() > Timestamp(7));
+    }
+
+    #[test]
+    fn given_clock_can_be_built_on_that_of_the_machine() {
+        let before = now();
+        GivenClock::of(WallClock::of(|| now().0 + 1_000_000)).follow();
+        assert!((1_000_000..2_000_000).contains(&now().ms_since(before)));
     }
 }

@@ -10,6 +10,28 @@ use tokio::sync::{mpsc, oneshot};
 /// Request for one more round of a task. The task drops it when that round has ended.
 pub(crate) type RoundRequest = oneshot::Sender<()>;
 
+/// Pacers of periodic tasks, the oldest first.
+#[derive(Debug, Default)]
+pub(crate) struct Pacers(pub(crate) Mutex<Vec<mpsc::Sender<RoundRequest>>>);
+
+impl Pacers {
+    pub(crate) fn add(&self, requests: mpsc::Sender<RoundRequest>) {
+        let mut pacers = self.0.lock();
+        pacers.retain(|pacer| !pacer.is_closed());
+        pacers.push(requests);
+    }
+
+    pub(crate) async fn run_rounds(&self) {
+        let pacers = self.0.lock().clone();
+        for pacer in pacers {
+            let (request, ended) = oneshot::channel();
+            if pacer.send(request).await.is_ok() {
+                let _ = ended.await;
+            }
+        }
+    }
+}
+
 thread_local! {
     /// Clock that this thread follows. `None` for the machine's.
     static GIVEN: RefCell<Option<GivenClock>> = const { RefCell::new(None) };
@@ -19,8 +41,7 @@ thread_local! {
 #[derive(Clone, Debug)]
 pub struct GivenClock {
     time: WallClock,
-    /// Pacers of the periodic tasks, the oldest first.
-    pacers: Arc<Mutex<Vec<mpsc::Sender<RoundRequest>>>>,
+    pub(crate) pacers: Arc<Pacers>,
 }
 
 impl GivenClock {
@@ -42,24 +63,15 @@ impl GivenClock {
 
     /// Lets each periodic task run one round, one after the other.
     pub async fn run_rounds(&self) {
-        let pacers = self.pacers.lock().clone();
-        for pacer in pacers {
-            let (request, ended) = oneshot::channel();
-            if pacer.send(request).await.is_ok() {
-                let _ = ended.await;
-            }
-        }
-    }
-
-    /// Adds a periodic task to those that [`Self::run_rounds`] wakes.
-    pub(crate) fn add_pacer(&self, requests: mpsc::Sender<RoundRequest>) {
-        let mut pacers = self.pacers.lock();
-        pacers.retain(|pacer| !pacer.is_closed());
-        pacers.push(requests);
+        self.pacers.run_rounds().await;
     }
 
     /// Time of the clock that the calling thread follows. `None` for the machine's.
     pub(crate) fn now_ms() -> Option<i64> {
-        GIVEN.with_borrow(|given| given.as_ref().map(|it| it.time.now_ms()))
+        // Taken out meanwhile, so that a given clock can itself be built on the machine's.
+        let given = GIVEN.take();
+        let now_ms = given.as_ref().map(|it| it.time.now_ms());
+        GIVEN.set(given);
+        now_ms
     }
 }

@@ -1,16 +1,18 @@
 //! Pauses of periodic tasks. A test that skips time ends them early, and so plays an hour in
 //! seconds.
 
-use crate::given_clock::{GivenClock, RoundRequest};
+use crate::given_clock::{GivenClock, Pacers, RoundRequest};
+use parking_lot::Mutex;
 use std::time::Duration;
 use tokio::sync::mpsc;
+
+/// Pacers of the whole process.
+static ALL: Pacers = Pacers(Mutex::new(Vec::new()));
 
 /// Timer for the pauses between the rounds of one task.
 #[derive(Debug)]
 pub struct Pacer {
     requests: mpsc::Receiver<RoundRequest>,
-    /// Keeps `requests` open if no test can send any.
-    _sender: mpsc::Sender<RoundRequest>,
     running: Option<RoundRequest>,
 }
 
@@ -18,9 +20,10 @@ impl Default for Pacer {
     fn default() -> Self {
         let (sender, requests) = mpsc::channel(1);
         if let Some(clock) = GivenClock::current() {
-            clock.add_pacer(sender.clone());
+            clock.pacers.add(sender.clone());
         }
-        Self { requests, _sender: sender, running: None }
+        ALL.add(sender);
+        Self { requests, running: None }
     }
 }
 
@@ -30,4 +33,10 @@ impl Pacer {
         self.running = None;
         self.running = tokio::time::timeout(time, self.requests.recv()).await.ok().flatten();
     }
+}
+
+/// Lets each periodic task of this process run one round, one after the other.
+#[deprecated(note = "it wakes the nodes of other tests too: use `Node::run_rounds`")]
+pub async fn run_rounds() {
+    ALL.run_rounds().await;
 }
