@@ -9,11 +9,13 @@ use crate::clock::{TestClock, TokenRenewal};
 use crate::http::{Api, http};
 use cluster_config::{Config, Secrets};
 use node::node::Node;
+use raft::WallClock;
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use std::time::Duration;
 use tempfile::TempDir;
+use tokio_util::sync::CancellationToken;
 
 /// Maximum time that a test waits for anything, on a busy machine.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(40);
@@ -37,6 +39,9 @@ pub(crate) struct CitySetup {
     pub(crate) clock: TestClock,
     /// True if the test is about several nodes.
     pub(crate) has_three_nodes: bool,
+    /// True if the test needs passwords that take their real time. Its nodes then read the
+    /// machine's clock.
+    pub(crate) has_real_hashes: bool,
 }
 
 impl CitySetup {
@@ -65,6 +70,7 @@ pub(crate) struct TestCity {
     nodes: Vec<Option<TestNode>>,
     configs: Vec<Config>,
     clock: TestClock,
+    has_real_hashes: bool,
     renewal: OnceLock<Option<TokenRenewal>>,
     urls: Vec<String>,
     http: reqwest::Client,
@@ -106,8 +112,18 @@ impl TestCity {
         let configs: Vec<_> = (1..=3).map(|id| config(dir.path(), id, &ports, setup)).collect();
         let (clock, nodes) = (setup.clock.clone(), vec![None, None, None]);
         let urls = ports[..3].iter().map(|port| format!("http://127.0.0.1:{port}")).collect();
-        let renewal = OnceLock::new();
-        Self { dir, nodes, configs, clock, renewal, urls, http: http(), _ports: ports_kept }
+        let (renewal, has_real_hashes) = (OnceLock::new(), setup.has_real_hashes);
+        Self {
+            dir,
+            nodes,
+            configs,
+            clock,
+            has_real_hashes,
+            renewal,
+            urls,
+            http: http(),
+            _ports: ports_kept,
+        }
     }
 
     /// Starts a city of one node that uses this currency. The numbers 1, 2 and 3 all reach it.
@@ -120,11 +136,19 @@ impl TestCity {
 
     /// Starts all nodes at once and waits until they are ready.
     pub(crate) async fn start_all(&mut self) {
-        let start = |config: &Config| Node::start_by(config.clone(), self.clock.for_node());
+        let start = |config: &Config| self.started(config.clone(), &self.clock);
         let starts = self.configs.iter().map(start);
         let nodes = futures_util::future::try_join_all(starts).await.unwrap();
         self.nodes = nodes.into_iter().map(|node| Some(self.register(node))).collect();
         self.ready().await;
+    }
+
+    async fn started(&self, config: Config, clock: &TestClock) -> anyhow::Result<Node> {
+        if self.has_real_hashes {
+            let never = CancellationToken::new();
+            return Box::pin(Node::start_until(config, WallClock::default(), &never)).await;
+        }
+        Node::start_by(config, clock.for_node()).await
     }
 
     fn register(&self, node: Node) -> TestNode {
@@ -286,7 +310,7 @@ impl TestCity {
         clock: &TestClock,
     ) -> anyhow::Result<()> {
         let config = self.configs[node - 1].clone();
-        let started = Node::start_by(config, clock.for_node()).await?;
+        let started = self.started(config, clock).await?;
         self.nodes[node - 1] = Some(self.register(started));
         Ok(())
     }

@@ -133,7 +133,8 @@ async fn each_reminder_is_sent_once_even_if_the_leader_changes() {
 #[tokio::test(flavor = "multi_thread")]
 async fn two_tablets_ring_until_the_order_is_seen_and_print_one_ticket() {
     let relay = Relay::start().await;
-    let (city, setup) = city(&relay).await;
+    let setup = setup_for(&relay).on_three_nodes();
+    let city = TestCity::start_as(&setup).await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let ana = city.somebody().await;

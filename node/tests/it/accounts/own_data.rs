@@ -23,7 +23,7 @@ async fn over(api: &Api, seen: &str, body: Value) -> crate::http::HttpResponse {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn name_is_not_changed_if_somebody_else_changed_it_first() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let ana = city.somebody().await;
     let own = city.by(2, &ana);
     let first = own.get("/v1/me").await;

@@ -73,7 +73,8 @@ async fn support_staff_cannot_change_nodes_and_changes_by_operators_are_audited(
 /// counted.
 #[tokio::test(flavor = "multi_thread")]
 async fn correct_password_after_many_wrong_ones_is_rejected() {
-    let city = TestCity::start().await;
+    let setup = CitySetup { has_real_hashes: true, ..CitySetup::default() };
+    let city = TestCity::start_as(&setup.on_three_nodes()).await;
     let ana = city.somebody().await;
     let works = json!({"login": ana.login, "password": PASSWORD});
     // A person without a restaurant gets another error, but only if the password is correct.
@@ -329,7 +330,8 @@ async fn guest_can_log_in_while_a_stranger_exhausts_login_attempts_for_their_pho
 #[tokio::test(flavor = "multi_thread")]
 async fn one_time_codes_to_unverified_numbers_have_a_limit_for_the_whole_city() {
     let tables = "[limits]\ncodes_to_strangers = 4".to_owned();
-    let city = TestCity::start_as(&CitySetup { tables, ..CitySetup::default() }).await;
+    let city =
+        TestCity::start_as(&CitySetup { tables, ..CitySetup::default() }.on_three_nodes()).await;
     let (founder, ana) = (city.founder().await, city.somebody().await);
     let ask = async |n: usize| {
         let request = city.at(n % 3 + 1).request(Method::POST, "/v1/otp");

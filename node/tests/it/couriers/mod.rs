@@ -135,7 +135,7 @@ async fn report_of_a_delivery_without_pickup_is_rejected() {
 /// the right times.
 #[tokio::test(flavor = "multi_thread")]
 async fn delivery_steps_recorded_offline_count_once_if_they_are_uploaded_twice() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let (ana, bea) = (city.somebody().await, city.somebody().await);

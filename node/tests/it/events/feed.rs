@@ -236,7 +236,7 @@ async fn both_tablets_of_a_restaurant_stop_ringing_when_a_new_order_is_seen_on_o
 /// begin after a position that this node has not reached yet.
 #[tokio::test(flavor = "multi_thread")]
 async fn waiting_request_for_events_is_answered_as_soon_as_there_are_some() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let ana = city.somebody().await;

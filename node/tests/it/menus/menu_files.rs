@@ -28,7 +28,7 @@ fn counts(answer: &Value) -> [u64; 4] {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn uploaded_menu_file_changes_the_dishes_that_it_lists_and_keeps_all_others() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let staff = city.by(2, &kitchen.staff);

@@ -68,7 +68,7 @@ async fn upload(api: &Api, query: &str, kind: &str, bytes: Vec<u8>) -> HttpRespo
 
 #[tokio::test(flavor = "multi_thread")]
 async fn menu_can_be_replaced_patched_and_read_in_several_languages() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let staff = city.by(2, &kitchen.staff);

@@ -50,7 +50,7 @@ async fn paid(city: &TestCity, ana: &TestPerson, id: &str, state: &str) -> Value
 /// cards, and only one of them is charged.
 #[tokio::test(flavor = "multi_thread")]
 async fn order_with_a_declined_card_is_hidden_from_the_restaurant_until_another_card_pays() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let ana = city.somebody().await;

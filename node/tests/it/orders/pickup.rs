@@ -35,7 +35,7 @@ async fn ready(city: &TestCity, kitchen: &TestKitchen, ana: &TestPerson, body: V
 /// card is charged.
 #[tokio::test(flavor = "multi_thread")]
 async fn pickup_order_is_handed_over_with_its_pin() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let ana = city.somebody().await;

@@ -12,7 +12,7 @@ use std::time::Duration;
 #[tokio::test(flavor = "multi_thread")]
 async fn courier_stays_logged_in_after_two_idle_days_or_a_lost_answer_to_a_token_refresh() {
     let setup = CitySetup::default();
-    let city = TestCity::start_as(&setup).await;
+    let city = TestCity::start_as(&setup.on_three_nodes()).await;
     let founder = city.founder().await;
     let courier = city.courier(&founder).await;
     let login = json!({"login": courier.person.login, "password": PASSWORD});

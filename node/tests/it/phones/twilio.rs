@@ -229,7 +229,7 @@ async fn relay_serves_until_the_city_is_at_level_three_and_a_channel_without_one
 
 #[tokio::test(flavor = "multi_thread")]
 async fn repeated_test_is_sent_once() {
-    let (twilio, _, city, cast) = start("").await;
+    let (twilio, _, city, cast) = start_on("", true).await;
     twilio.reacts([Reaction::Takes(Duration::from_secs(600))]);
     let test = async |node: usize| {
         let request = city.by(node, &cast.founder).request(Method::POST, "/v1/admin/notices/test");

@@ -93,7 +93,7 @@ async fn order_after_closing_is_rejected_with_the_next_opening_time() {
 /// on every node.
 #[tokio::test(flavor = "multi_thread")]
 async fn closed_days_are_shown_and_can_be_removed() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let staff = city.by(1, &kitchen.staff);

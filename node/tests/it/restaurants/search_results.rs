@@ -152,7 +152,7 @@ async fn delivery_fee_in_lists_equals_the_one_in_the_price_quote() {
 /// Reads the pages of a list at different nodes, while restaurants of the list pause.
 #[tokio::test(flavor = "multi_thread")]
 async fn pages_have_no_gaps_or_repeats_while_restaurants_pause() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let mut kitchens = Vec::new();
     for name in ["Uno", "Dos", "Tres", "Cuatro", "Cinco"] {
@@ -336,7 +336,7 @@ async fn changed_ranking_weights_reorder_search_results_at_all_nodes_and_after_a
 
 #[tokio::test(flavor = "multi_thread")]
 async fn search_answer_is_compressed_and_a_matching_etag_gets_status_304() {
-    let city = TestCity::start().await;
+    let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let mut index = 0;
     for name in ["Uno", "Dos", "Tres"] {
