@@ -163,7 +163,7 @@ test("cost is shown before an order is cancelled", { skip }, async (t) => {
   await sheet.getByText("You can cancel free of charge.").waitFor();
   await sheet.getByRole("button", { name: "Cancel the order" }).click();
   await page.getByText("You pay nothing.").waitFor();
-  await page.getByRole("button", { name: "Receipt" }).click();
+  await page.getByRole("button", { name: "Receipt", exact: true }).click();
   await sheet.getByText("You pay nothing.").waitFor();
   assert.equal(await sheet.getByText(/Total|%/).count(), 0, "no total and no tax");
 });
