@@ -2,6 +2,7 @@
 
 use crate::text::printable;
 use domain::limits::NAME_LETTERS;
+use serde::{Deserialize, Serialize};
 use std::fmt;
 
 /// Number of letters of a cell that are looked at. No valid text is that long, even with markup.
@@ -93,7 +94,7 @@ pub(crate) fn beginning(text: &str, letters: usize) -> &str {
 }
 
 /// Place of a row or a cell in a file.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CellPosition {
     /// Name of the sheet, if a workbook has several.
     pub sheet: Option<String>,

@@ -6,6 +6,7 @@ use crate::text::{bare, lines};
 use crate::words::{PHRASE_WORDS, is_blank, list, only_number, yes_or_no};
 use domain::limits::{ALCOHOL_AGE, MINIMUM_AGE, TEXT_LETTERS};
 use domain::menu::{Allergen, Contents, Diet};
+use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Allergens with the names of their lists in `words.txt`.
@@ -42,7 +43,7 @@ const ALCOHOL_FREE_PERCENT: f64 = 0.5;
 const ROW_PROBLEMS: usize = 4;
 
 /// Statements of a file about a dish or one of its sizes. The default states nothing.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FileContents {
     /// Declared allergens.
     pub allergens: BTreeSet<Allergen>,

@@ -20,7 +20,6 @@ mod headings;
 mod item;
 mod markup;
 mod price;
-mod records;
 mod repeats;
 mod sale;
 mod size_limits;
@@ -41,11 +40,12 @@ use currency::Currency;
 use delimited::Delimited;
 use domain::city::Taxes;
 use domain::money::Money;
+use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 /// Information about the city and the file that is needed to read the file.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct ReadOptions {
     /// Currency of the city, for example `EUR`. Prices are returned in its minor unit.
     pub currency: String,
@@ -59,6 +59,7 @@ pub struct ReadOptions {
     /// Tax rules of the city. They decide between prices with and without tax.
     pub taxes: Taxes,
     /// Set by another thread to end the reading with [`FileError::Cancelled`].
+    #[serde(skip)]
     pub cancelled: Arc<AtomicBool>,
 }
 
@@ -70,7 +71,7 @@ impl ReadOptions {
 }
 
 /// Menu that was read from a file.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MenuFile {
     /// Format of the file, for example `text in windows-1252, with semicolons`.
     pub read_as: String,
@@ -87,7 +88,7 @@ pub struct MenuFile {
 }
 
 /// A dish that was read from a file. Values that are not in the file are `None` or empty.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FileDish {
     /// First row of the dish.
     pub place: CellPosition,
@@ -121,7 +122,7 @@ pub struct FileDish {
 }
 
 /// One of several variations of a dish.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Variation {
     /// Name, for example `Large`.
     pub name: String,
@@ -132,7 +133,7 @@ pub struct Variation {
 }
 
 /// A mistake or note about a file or one of its cells.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Remark {
     /// Row or cell that the remark is about. `None` for the whole file.
     pub place: Option<CellPosition>,
@@ -183,7 +184,8 @@ pub enum FileError {
     Cancelled,
 }
 
-/// Reads a menu.
+/// Reads a menu. A small workbook can need any amount of memory, so read the files of strangers in
+/// a process with caps, as nodes do.
 ///
 /// # Errors
 /// If the file contains no menu. Mistakes in single rows are in [`MenuFile::problems`].

@@ -2,7 +2,6 @@
 //! result that was saved in the file is used.
 
 use crate::cells::{Cell, Row, Sheet};
-use crate::records;
 use crate::size_limits::{self, COLUMNS, ROWS, SHEETS, SizeBudget};
 use crate::text::{printable, same_name};
 use crate::{FileError, ReadOptions, Remark};
@@ -45,11 +44,15 @@ pub(crate) fn read(bytes: &[u8], options: &ReadOptions) -> Result<ParsedWorkbook
     Ok((read_as, sheets, notes))
 }
 
-/// Detects the format of a workbook. Checks first that it is small enough to be opened.
+/// Detects the format of a workbook. Checks first that a package is small enough unpacked.
 fn kind(bytes: &[u8]) -> Result<&'static str, FileError> {
     if bytes.starts_with(COMPOUND) {
-        records::check(bytes)?;
-        return Ok("xls");
+        let file = cfb::CompoundFile::open(Cursor::new(bytes)).map_err(|_| FileError::Damaged)?;
+        if file.is_stream("/EncryptedPackage") {
+            return Err(FileError::Locked);
+        }
+        let has_book = file.is_stream("/Workbook") || file.is_stream("/Book");
+        return if has_book { Ok("xls") } else { Err(FileError::NoTable { what: "no workbook" }) };
     }
     let parts = size_limits::check_package(bytes)?;
     let has = |name: &str| parts.iter().any(|part| part.eq_ignore_ascii_case(name));
@@ -60,7 +63,7 @@ fn kind(bytes: &[u8]) -> Result<&'static str, FileError> {
         return Ok("xlsx");
     }
     if has("content.xml") {
-        size_limits::check_repeats(bytes)?;
+        size_limits::check_spaces(bytes)?;
         return Ok("ods");
     }
     let is_numbers = parts.iter().any(|part| part.ends_with(".iwa"));

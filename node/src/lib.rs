@@ -55,3 +55,9 @@ mod settings;
 pub use node_payments::{sandbox, signature};
 pub use node_process::logs;
 pub use node_process::private::keep_private;
+
+/// Lets nodes start this program again to parse an uploaded file. Call it first in `main`: in such
+/// a child it does the work and exits.
+pub fn parse_upload_if_child() {
+    node_process::parsers::serve_if_child(&[http::MENU_PARSER, node_people::pictures::PARSER]);
+}

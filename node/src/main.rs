@@ -47,8 +47,13 @@ enum Command {
     ColdPrune(ColdPrune),
 }
 
+fn main() -> ExitCode {
+    node::parse_upload_if_child();
+    run_and_report()
+}
+
 #[tokio::main]
-async fn main() -> ExitCode {
+async fn run_and_report() -> ExitCode {
     match run().await {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {

@@ -2,12 +2,14 @@
 //! place where they were taken.
 //!
 //! A small file can claim to be a huge picture. So its size is checked before it is decoded, and
-//! only a few pictures are decoded at a time, on threads that answer no requests.
+//! only a few pictures are decoded at a time, each in a child process.
 
 mod completeness;
 mod jpeg_scans;
 
 use crate::vault::{SealError, Vault};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
 use completeness::is_whole;
 use domain::ids::{AccountId, OrderId};
 use domain::image::{Image, ImageHash, PutImage, Variant};
@@ -16,12 +18,17 @@ use domain::sealed::Sealed;
 use image::codecs::jpeg::JpegEncoder;
 use image::imageops::FilterType;
 use image::{DynamicImage, ImageDecoder, ImageError, ImageFormat, ImageReader, Limits, RgbImage};
+use node_process::parsers::{ParseError, Parser};
+use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
-use std::io::Cursor;
+use std::io::{self, Cursor};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Semaphore;
 
+/// Converter of pictures, which runs in a child process. The pixels are limited, so a slow
+/// conversion means a slow machine, and must not be reported as a picture that is too large.
+pub const PARSER: Parser = Parser { name: "picture", seconds: 30, parse };
 /// Maximum size of an upload in bytes.
 pub const UPLOAD_BYTES: usize = 8 << 20;
 /// Maximum number of pixels of an uploaded picture. Enough for photos from phones.
@@ -47,7 +54,7 @@ pub struct Pictures {
 }
 
 /// Reason why an upload is rejected.
-#[derive(Debug, thiserror::Error)]
+#[derive(Debug, thiserror::Error, Serialize, Deserialize)]
 pub enum PictureError {
     /// The file is damaged, or not a JPEG, PNG or WebP picture.
     #[error("the file is not a readable JPEG, PNG or WebP picture")]
@@ -55,7 +62,7 @@ pub enum PictureError {
     /// The file is incomplete.
     #[error("the picture is incomplete: send the whole file again")]
     Cut,
-    /// The picture has too many pixels, or stays too large at the lowest quality.
+    /// The picture has too many pixels, exceeds a cap, or stays too large at the lowest quality.
     #[error("a picture can have at most 25 million pixels, and at most 16384 on each side")]
     TooLarge,
     /// Too many pictures are being converted. A retry may succeed.
@@ -63,9 +70,11 @@ pub enum PictureError {
     Busy,
     /// A private picture could not be encrypted.
     #[error(transparent)]
+    #[serde(skip)]
     Closed(#[from] SealError),
     /// The thread that decoded the picture panicked.
     #[error("a picture could not be decoded")]
+    #[serde(skip)]
     Failed(#[source] tokio::task::JoinError),
 }
 
@@ -162,14 +171,27 @@ impl Pictures {
         let Ok(Ok(turn)) = turn.await else {
             return Err(PictureError::Busy);
         };
-        let ready = tokio::task::spawn_blocking(move || {
-            let ready = make_ready(&upload);
-            // Released only after the work, even if the request was cancelled.
-            drop(turn);
-            ready
-        });
-        ready.await.map_err(PictureError::Failed)?
+        let result =
+            Box::pin(PARSER.run(upload.into(), turn)).await.map_err(|error| match error {
+                ParseError::TooCostly => PictureError::TooLarge,
+                ParseError::Damaged => PictureError::Unreadable,
+                ParseError::Unavailable(_) => PictureError::Busy,
+                ParseError::Thread(error) => PictureError::Failed(error),
+            })?;
+        let files: EncodedFiles =
+            serde_json::from_slice(&result).map_err(|_| PictureError::Unreadable)?;
+        let decode = |(width, text)| Some(ScaledJpeg { width, bytes: STANDARD.decode(text).ok()? });
+        files?.into_iter().map(decode).collect::<Option<_>>().ok_or(PictureError::Unreadable)
     }
+}
+
+/// Result of a child process: the width of each file, and its bytes in Base64.
+type EncodedFiles = Result<Vec<(u32, String)>, PictureError>;
+
+fn parse(upload: &[u8]) -> io::Result<Vec<u8>> {
+    let encode = |file: ScaledJpeg| (file.width, STANDARD.encode(file.bytes));
+    let files: EncodedFiles = make_ready(upload).map(|all| all.into_iter().map(encode).collect());
+    Ok(serde_json::to_vec(&files)?)
 }
 
 /// Returns the file that fits a wanted width: the widest one that is not wider, or else the

@@ -8,6 +8,7 @@ mod given_clock;
 pub mod logs;
 pub mod metrics;
 pub mod pacer;
+pub mod parsers;
 pub mod ping_counts;
 pub mod private;
 pub mod secrets;

@@ -23,6 +23,7 @@ mod subject;
 
 pub(crate) use cluster::hashes::SavedStateHash;
 pub(crate) use cluster::members::answer_peer;
+pub(crate) use menus::menu_upload::MENU_PARSER;
 pub(crate) use middleware::brief_reads::BriefReads;
 pub(crate) use middleware::limits::Limits;
 pub(crate) use middleware::origins::{NodeUrls, cors};

@@ -4,7 +4,7 @@ mod menu_edit;
 pub(crate) mod menu_input;
 mod menu_part;
 mod menu_patch;
-mod menu_upload;
+pub(super) mod menu_upload;
 mod menu_view;
 pub(super) mod routes;
 mod stock;
@@ -109,6 +109,7 @@ fn shown(
     let tag = format!("\"{}-{content}\"", graph.menu.version);
     let mut answer = (FdIndex(read.index), [(header::ETAG, tag.clone())]).into_response();
     answer.headers_mut().insert(header::VARY, HeaderValue::from_static("accept-language"));
+    answer.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-cache"));
     if let Ok(used) = HeaderValue::from_str(&languages.used()) {
         answer.headers_mut().insert(header::CONTENT_LANGUAGE, used);
     }

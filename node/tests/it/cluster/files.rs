@@ -1,10 +1,11 @@
-//! Tests a node whose system lets it open fewer files and connections than it has clients.
+//! Tests a node whose system lets it open fewer files and connections than it has clients, and
+//! one whose own file is replaced.
 
 use crate::city::{FOUNDER, FOUNDER_PASSWORD, PATIENCE, own_ports, until};
-use crate::http::{Api, http};
+use crate::http::{Api, http, send};
 use futures_util::future::join_all;
 use serde_json::json;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -28,8 +29,8 @@ impl Drop for Program {
     }
 }
 
-/// Creates the command that starts a node under a limit of `ulimit`, such as `-n 1024`.
-fn command(dir: &Path, ports: &[u16], limit: &str) -> Command {
+/// Writes the configuration of a node, and returns its path.
+fn write_config(dir: &Path, ports: &[u16]) -> PathBuf {
     let (http, raft) = (ports[0], ports[1]);
     std::fs::write(dir.join("key"), "A".repeat(43) + "=").unwrap();
     std::fs::write(dir.join("password"), FOUNDER_PASSWORD).unwrap();
@@ -52,11 +53,47 @@ fn command(dir: &Path, ports: &[u16], limit: &str) -> Command {
         cluster_config::SAMPLE_CITY
     );
     std::fs::write(dir.join("node.toml"), text).unwrap();
+    dir.join("node.toml")
+}
+
+/// Creates the command that starts a node under a limit of `ulimit`, such as `-n 1024`.
+fn command(dir: &Path, ports: &[u16], limit: &str) -> Command {
     let mut command = Command::new("sh");
     command.args(["-c", "ulimit $0 && exec \"$@\"", limit]);
-    command.arg(env!("CARGO_BIN_EXE_fdnode")).arg("--config").arg(dir.join("node.toml"));
+    command.arg(env!("CARGO_BIN_EXE_fdnode")).arg("--config").arg(write_config(dir, ports));
     command.stdin(Stdio::null());
     command
+}
+
+/// Waits until the founder can log in.
+async fn founder_at(url: &str) -> Api {
+    let founder = Api::new(http(), url.to_owned());
+    let token = until("the founder can log in", async || {
+        let body = json!({"login": FOUNDER, "password": FOUNDER_PASSWORD});
+        let request = founder.request(reqwest::Method::POST, "/login").json(&body);
+        let answer = request.send().await.ok()?.json::<serde_json::Value>().await.ok()?;
+        Some(answer["access_token"].as_str()?.to_owned())
+    })
+    .await;
+    founder.with(&token)
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn node_converts_pictures_after_its_program_was_replaced_on_disk() {
+    let dir = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let ((_kept, ports), file) = (own_ports(), dir.path().join("fdnode"));
+    std::fs::hard_link(env!("CARGO_BIN_EXE_fdnode"), &file).unwrap();
+    let mut node = Command::new(&file);
+    node.arg("--config").arg(write_config(dir.path(), &ports)).stderr(Stdio::null());
+    let _program = Program(node.spawn().unwrap());
+    let founder = founder_at(&format!("http://127.0.0.1:{}", ports[0])).await;
+    std::fs::remove_file(&file).unwrap();
+    std::fs::write(&file, "another version").unwrap();
+
+    let mut png = std::io::Cursor::new(Vec::new());
+    image::RgbImage::new(8, 8).write_to(&mut png, image::ImageFormat::Png).unwrap();
+    let upload = founder.request(reqwest::Method::POST, "/v1/images").body(png.into_inner());
+    send(upload.header("content-type", "image/png")).await.ok(201);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -67,15 +104,7 @@ async fn node_survives_more_clients_than_connections_it_may_open() {
     let mut node = command(dir.path(), &ports, &format!("-n {FILES}"));
     let mut program = Program(node.stderr(Stdio::null()).spawn().unwrap());
     let url = format!("http://127.0.0.1:{}", ports[0]);
-    let founder = Api::new(http(), url.clone());
-    let token = until("the founder can log in", async || {
-        let body = json!({"login": FOUNDER, "password": FOUNDER_PASSWORD});
-        let request = founder.request(reqwest::Method::POST, "/login").json(&body);
-        let answer = request.send().await.ok()?.json::<serde_json::Value>().await.ok()?;
-        Some(answer["access_token"].as_str()?.to_owned())
-    })
-    .await;
-    let founder = founder.with(&token);
+    let founder = founder_at(&url).await;
 
     // All clients connect at once. Those that find no room time out.
     let connect = || timeout(CONNECT_WITHIN, TcpStream::connect(("127.0.0.1", ports[0])));

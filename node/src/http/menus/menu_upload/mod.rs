@@ -35,12 +35,16 @@ use menu_files::{CellPosition, FileError, MenuFile, ReadOptions, Remark};
 use merge::MergePlan;
 use node_process::clock;
 use node_process::facts::CityFacts;
+use node_process::parsers::{ParseError, Parser};
 use serde::Deserialize;
+use std::io;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tokio::sync::Semaphore;
 
+/// Parser of menu files, which runs in a child process.
+pub(crate) const MENU_PARSER: Parser = Parser { name: "menu", seconds: 8, parse };
 /// Limits the number of files that are parsed at the same time. A workbook can need several hundred
 /// megabytes of memory.
 static TURNS: Semaphore = Semaphore::const_new(1);
@@ -141,7 +145,7 @@ pub(super) async fn take(
         language: language.clone(),
         sheet: asked.sheet.clone(),
         taxes: taxes(&reads.newest().await?)?,
-        cancelled: Arc::clone(&request.0),
+        cancelled: Arc::default(),
     };
     let file = Arc::new(read(expected, bytes).await?);
     let is_good = file.problems.is_empty() || (asked.leave_out && !file.dishes.is_empty());
@@ -232,14 +236,36 @@ async fn read(expected: ReadOptions, bytes: Bytes) -> ApiResult<MenuFile> {
         let why = "other menus are being read";
         return Err(ApiError::because(Code::Shedding, why).retry_after_ms(1_000));
     };
-    let read = tokio::task::spawn_blocking(move || {
-        let read = menu_files::read(&bytes, &expected);
-        // Held until parsing has stopped, so that two files are never in memory.
-        drop(turn);
-        read
+    let options = serde_json::to_vec(&expected).map_err(|error| failed(&error))?;
+    let input = [&options[..], b"\n", &bytes[..]].concat();
+    let result = MENU_PARSER.run(input, turn).await.map_err(|error| match error {
+        ParseError::TooCostly => ApiError::because(Code::TooLarge, error.to_string()),
+        ParseError::Damaged => unreadable(FileError::Damaged),
+        ParseError::Unavailable(_) => {
+            ApiError::because(Code::Shedding, error.to_string()).retry_after_ms(1_000)
+        }
+        ParseError::Thread(_) => failed(&error),
+    })?;
+    let decoding = tokio::task::spawn_blocking(move || {
+        let read = serde_json::from_slice::<Result<MenuFile, Problem>>(&result);
+        read.map_err(|error| failed(&error))?.map_err(ApiError::from)
     });
-    let read = read.await.map_err(|error| ApiError::internal("reading a menu", &error))?;
-    read.map_err(unreadable)
+    decoding.await.map_err(|error| failed(&error))?
+}
+
+fn failed(error: &(dyn std::error::Error + 'static)) -> ApiError {
+    ApiError::internal("reading a menu", error)
+}
+
+/// Converts a line of options and the file after it to the menu or the refusal, as JSON.
+fn parse(input: &[u8]) -> io::Result<Vec<u8>> {
+    let mut parts = input.splitn(2, |byte| *byte == b'\n');
+    let options = serde_json::from_slice(parts.next().unwrap_or_default())?;
+    let read = match menu_files::read(parts.next().unwrap_or_default(), &options) {
+        Ok(menu) => Ok(menu),
+        Err(error) => Err(unreadable(error).problem("", "")),
+    };
+    Ok(serde_json::to_vec(&read)?)
 }
 
 fn unreadable(error: FileError) -> ApiError {
