@@ -16,6 +16,9 @@ use std::io;
 use std::sync::Arc;
 use storage::{CityView, PAGE};
 
+/// Characters beside the comma at which spreadsheet programs begin a new cell or row.
+const OTHER_SEPARATORS: [char; 5] = [';', '\t', '|', '\r', '\n'];
+
 /// Whether the client asks for CSV, with `?format=csv` or the `Accept` header.
 pub(crate) fn wants_csv(format: Option<&str>, headers: &HeaderMap) -> ApiResult<bool> {
     match format {
@@ -95,12 +98,25 @@ impl IntoResponse for CsvChunk {
 /// Escapes a text so that a spreadsheet program neither runs it as a formula nor splits it. Numbers
 /// stay numbers, including negative ones.
 fn plain_cell(text: &str) -> String {
-    let computes = text.starts_with(['=', '+', '-', '@', '\t', '\r']);
-    let mark = if computes && text.parse::<f64>().is_err() { "'" } else { "" };
-    if text.contains([',', '"', '\r', '\n']) {
-        return format!("\"{mark}{}\"", text.replace('"', "\"\""));
+    if text.parse::<f64>().is_ok() {
+        return text.to_owned();
     }
-    format!("{mark}{text}")
+    // A program that splits at another separator than the comma ignores our quotation marks, so
+    // each part may begin a cell.
+    let mut cell = String::with_capacity(text.len());
+    for part in text.split_inclusive(OTHER_SEPARATORS) {
+        let start = part.trim_start_matches(|letter: char| letter.is_whitespace() || letter == '"');
+        if start.starts_with(['=', '+', '-', '@'])
+            || (cell.is_empty() && part.starts_with(['\t', '\r']))
+        {
+            cell.push('\'');
+        }
+        cell.push_str(part);
+    }
+    if cell.contains([',', '"']) || cell.contains(OTHER_SEPARATORS) {
+        return format!("\"{}\"", cell.replace('"', "\"\""));
+    }
+    cell
 }
 
 fn csv(body: impl IntoResponse) -> Response {
@@ -175,8 +191,11 @@ mod tests {
             ("=1+1", "'=1+1"),
             ("@SUM(A1)", "'@SUM(A1)"),
             ("+34 600", "'+34 600"),
-            ("-cmd|x", "'-cmd|x"),
+            ("-cmd|x", "\"'-cmd|x\""),
             ("=A1,B1", "\"'=A1,B1\""),
+            ("a; b", "\"a; b\""),
+            ("x\t@A1|+1\r\n-A1", "\"x\t'@A1|'+1\r\n'-A1\""),
+            ("x; \"=1", "\"x;' \"\"=1\""),
             ("-1250", "-1250"),
             ("-12.50", "-12.50"),
             ("say \"hi\"", "\"say \"\"hi\"\"\""),

@@ -93,3 +93,17 @@ async fn papers_are_equal_on_all_nodes_and_names_stay_text_in_pdf_csv_and_xml() 
     assert!(desk.get(&format!("{run}?format=csv")).await.text().contains(&cell));
     city.end().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn invoice_address_is_no_formula_with_any_separator_and_papers_are_not_cached() {
+    let (city, business, restaurant) = Business::start(&CitySetup::default()).await;
+    let buyer = json!({"invoice_to": {"name": "x|=1+1", "address": "x;=2+2"}});
+    let id = business.sell(&restaurant, &[("meal", 1)], buyer).await;
+    let table = business.desk.get("/v1/admin/papers?format=csv").await;
+    assert!(table.text().contains("\"x;'=2+2\""), "{}", table.text());
+    assert!(!table.text().split([',', ';', '|', '"']).any(|cell| cell.starts_with('=')));
+    for paper in [table, business.desk.get(&format!("/v1/order/{id}/receipt.pdf")).await] {
+        assert_eq!((paper.status, paper.header("cache-control")), (200, Some("no-store")));
+    }
+    city.end().await;
+}
