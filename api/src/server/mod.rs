@@ -17,7 +17,7 @@ pub use https::{CertificateError, CertificateFiles, Https};
 use axum::Router;
 use axum::body::Body;
 use axum::extract::ConnectInfo;
-use axum::http::Request;
+use axum::http::{HeaderValue, Request, header};
 use connection_limits::ConnectionPermit;
 use counted_stream::CountedStream;
 use https::speaks_http2;
@@ -52,6 +52,8 @@ const BACKLOG: u32 = 4096;
 const HTTP2: &[u8; 24] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 /// Pause before the next attempt if the system cannot accept a connection.
 const AGAIN: Duration = Duration::from_millis(100);
+/// Tells browsers to use only HTTPS for this host name, for a year.
+const ONLY_HTTPS: HeaderValue = HeaderValue::from_static("max-age=31536000");
 
 /// A port that is bound but refuses connections, so that clients try another server at once.
 /// Another program can still take the port until it is opened.
@@ -238,10 +240,18 @@ async fn connection(
 ) {
     // Sends small packets immediately. An answer is often a single one.
     let _ = stream.set_nodelay(true);
+    let is_https = protocols.https.is_some();
     let service = hyper::service::service_fn(move |request: Request<Incoming>| {
         let mut request = request.map(Body::new);
         request.extensions_mut().insert(ConnectInfo(peer));
-        router.clone().call(request)
+        let answering = router.clone().call(request);
+        async move {
+            let Ok(mut answer) = answering.await;
+            if is_https {
+                answer.headers_mut().insert(header::STRICT_TRANSPORT_SECURITY, ONLY_HTTPS);
+            }
+            Ok::<_, std::convert::Infallible>(answer)
+        }
     });
     let counted = |stream| CountedStream::new(stream, place, WRITE_WITHIN);
     let served = match &protocols.https {

@@ -30,6 +30,7 @@ use std::time::{Duration, Instant};
 
 const REQUEST_ID: HeaderName = HeaderName::from_static("request-id");
 const CITY: HeaderName = HeaderName::from_static("fd-city");
+const NO_STORE: HeaderValue = HeaderValue::from_static("no-store");
 /// Longest request id that a client may send, in bytes.
 const REQUEST_ID_BYTES: usize = 64;
 /// Time limit of a handler. Streams begin their answer long before.
@@ -86,6 +87,8 @@ pub(crate) async fn frame(
     if let Ok(value) = HeaderValue::from_str(&id) {
         response.headers_mut().insert(REQUEST_ID, value);
     }
+    // Most answers are personal, so a handler must allow caching by a header of its own.
+    response.headers_mut().entry(header::CACHE_CONTROL).or_insert(NO_STORE);
     if let Some(slug) = frame.parts.facts.slug_in_urls().and_then(|slug| slug.parse().ok()) {
         // A login that named no city may have the tokens of another one.
         response.headers_mut().entry(CITY).or_insert(slug);

@@ -7,6 +7,7 @@ use crate::http::request::params::{self, Params};
 use api::choices;
 use api::search as shape;
 use axum::extract::State;
+use axum::http::header::CACHE_CONTROL;
 use axum::response::IntoResponse;
 use node_derived::lists::kitchens::Kitchens;
 use node_process::facts::CityFacts;
@@ -58,5 +59,5 @@ pub(super) async fn autocomplete(
     };
     let suggestions = index.suggest_by_dish(&asked.q, limit, &worth);
     let suggestions = suggestions.into_iter().map(|suggestion| suggestion.text).collect();
-    Ok(axum::Json(shape::Suggestions { suggestions }))
+    Ok(([(CACHE_CONTROL, "no-cache")], axum::Json(shape::Suggestions { suggestions })))
 }
