@@ -36,7 +36,8 @@ const SENT_WITHIN: Duration = Duration::from_secs(2);
 ///
 /// They get a message with the link to the kitchen app, and need no account yet. The invitation
 /// holds for 14 days, and only for a person who has confirmed that contact with a code. An
-/// operator's invitation gives such a person the role at once.
+/// operator's invitation gives such a person the role at once. A restaurant can send 40
+/// invitations a day.
 #[utoipa::path(post, path = "/restaurant/{id}/invitations", tag = "restaurants",
     params(("id" = String, Path, description = "Restaurant id, res_..")),
     request_body = shape::InviteRequest,
@@ -54,6 +55,7 @@ pub(super) async fn invite(
     let login = logins.login_of(&contact).await?;
     // Messages cost money, so a restaurant's invitations are limited like the attempts of a login.
     logins.limits.login(logins.origin, &logins.vault.digest(&restaurant_id.0))?;
+    logins.limits.may_invite(restaurant_id)?;
     let hint = logins.vault.seal_for_city(house(restaurant_id), &hint(&contact.text))?;
     let command = JoinCommand::Invite(InviteStaff { restaurant_id, login, hint, role });
     let (done, _) = propose(&logins.log, staff.caller.actor(), command).await?;
@@ -77,7 +79,9 @@ pub(super) async fn invite(
     let letter = letter.signed(logins.reads.here().company()?.as_deref(), language);
     // Twilio knows no keys, and would send it again.
     let is_paid = logins.parts.providers.of(&letter) == Ok(NoticeProvider::Twilio);
-    let sent = (done.changed || !is_paid) && send(&logins, letter).await;
+    let sent = (done.changed || !is_paid)
+        && logins.limits.count_invitation(restaurant_id)
+        && send(&logins, letter).await;
     Ok((done, axum::Json(shape::InviteAnswer { joined, sent, link })))
 }
 

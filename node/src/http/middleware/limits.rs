@@ -1,8 +1,8 @@
 //! Rate limits of this node, with a bucket for each address, account, API key and login.
 //!
 //! A bucket is one number: the moment at which it will be empty again (GCRA). Each request moves
-//! that moment further ahead. If it would be more than a minute away, the request is rejected.
-//! Empty buckets are deleted.
+//! that moment further ahead. If it would be further away than the quota's period, the request is
+//! rejected. Empty buckets are deleted.
 
 use crate::http::request::auth::{PREFIX, good_key};
 use crate::http::request::error::ApiError;
@@ -12,6 +12,7 @@ use api::server::name_of;
 use axum::extract::{ConnectInfo, FromRequestParts, Request};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, header};
+use domain::ids::{AccountId, RestaurantId};
 use domain::sealed::Digest;
 use node_outbound::cities::{CALL_PATH, OtherCities};
 use node_people::tokens::Tokens;
@@ -27,8 +28,14 @@ use storage::Reader;
 const POLICY: HeaderName = HeaderName::from_static("ratelimit-policy");
 const LEFT: HeaderName = HeaderName::from_static("ratelimit");
 
-/// Period to which a quota applies.
+/// Period to which the configured quotas apply.
 const WINDOW: Duration = Duration::from_secs(60);
+/// Most wrong coupon codes of one account in an hour.
+const WRONG_COUPONS: u32 = 20;
+/// Most wrong coupon codes from one address in an hour, since anybody can make more accounts.
+const WRONG_COUPONS_FROM: u32 = 200;
+/// Most invitations of one restaurant in a day. Each costs the city a message.
+const INVITATIONS_A_DAY: u32 = 40;
 /// Number of shards of the map of rate limit counters. Each has its own lock, so that requests
 /// rarely wait for each other.
 const PARTS: usize = 64;
@@ -66,6 +73,9 @@ enum Scope {
     Key,
     LoginsFrom,
     LoginsOf,
+    WrongCoupons,
+    WrongCouponsFrom,
+    Invitations,
 }
 
 impl Scope {
@@ -77,6 +87,23 @@ impl Scope {
             Self::Key => "key",
             Self::LoginsFrom => "logins-from",
             Self::LoginsOf => "logins-of",
+            Self::WrongCoupons => "wrong-coupons",
+            Self::WrongCouponsFrom => "wrong-coupons-from",
+            Self::Invitations => "invitations",
+        }
+    }
+
+    /// Period to which the quota applies, and its name in messages.
+    fn period(self) -> (Duration, &'static str) {
+        match self {
+            Self::Address
+            | Self::Files
+            | Self::Account
+            | Self::Key
+            | Self::LoginsFrom
+            | Self::LoginsOf => (WINDOW, "a minute"),
+            Self::WrongCoupons | Self::WrongCouponsFrom => (Duration::from_hours(1), "an hour"),
+            Self::Invitations => (Duration::from_hours(24), "a day"),
         }
     }
 }
@@ -198,6 +225,35 @@ impl Limits {
         refused(self.take(Scope::LoginsOf, who))
     }
 
+    /// Admits a coupon code, and counts it if it is wrong.
+    ///
+    /// # Errors
+    /// `rate_limited` after too many wrong codes. A right one gets it too, or it would stand out.
+    pub(crate) fn coupon(
+        &self,
+        origin: Origin,
+        by: AccountId,
+        is_wrong: bool,
+    ) -> Result<(), ApiError> {
+        let now = self.inner.began.elapsed();
+        let admit = |scope, who| refused(self.bucket_at(now, scope, who, is_wrong));
+        admit(Scope::WrongCoupons, by.0)?;
+        origin.0.map_or(Ok(()), |address| admit(Scope::WrongCouponsFrom, name_of(address)))
+    }
+
+    /// Checks that a restaurant has an invitation left, without counting one.
+    ///
+    /// # Errors
+    /// `rate_limited` if the quota is used up.
+    pub(crate) fn may_invite(&self, id: RestaurantId) -> Result<(), ApiError> {
+        refused(self.bucket_at(self.inner.began.elapsed(), Scope::Invitations, id.0, false))
+    }
+
+    /// Counts an invitation, and returns whether it is within the quota.
+    pub(crate) fn count_invitation(&self, id: RestaurantId) -> bool {
+        self.take(Scope::Invitations, id.0).wait.is_none()
+    }
+
     /// Counts a request that [`Self::count`] has left out against its IP address.
     ///
     /// # Errors
@@ -217,6 +273,11 @@ impl Limits {
     }
 
     fn take_at(&self, now: Duration, scope: Scope, who: [u8; 16]) -> Bucket {
+        self.bucket_at(now, scope, who, true)
+    }
+
+    /// Returns a bucket as it is after one more request, and stores it if that request `counts`.
+    fn bucket_at(&self, now: Duration, scope: Scope, who: [u8; 16], counts: bool) -> Bucket {
         let config = &self.inner.config;
         let quota = match scope {
             Scope::Address => config.per_address,
@@ -225,8 +286,12 @@ impl Limits {
             Scope::Key => config.per_key,
             Scope::LoginsFrom => config.logins_per_address,
             Scope::LoginsOf => config.logins_per_account,
+            Scope::WrongCoupons => WRONG_COUPONS,
+            Scope::WrongCouponsFrom => WRONG_COUPONS_FROM,
+            Scope::Invitations => INVITATIONS_A_DAY,
         };
-        let each = WINDOW / quota;
+        let (window, _) = scope.period();
+        let each = window / quota;
         let part = &self.inner.parts[usize::from(who[15] ^ who[0]) % PARTS];
         let mut part = part.lock();
         if part.len() >= BUCKETS {
@@ -234,14 +299,14 @@ impl Limits {
         }
         let empty_at = part.get(&(scope, who)).copied().unwrap_or(now).max(now);
         let after = empty_at + each;
-        let wait = (after > now + WINDOW).then(|| after - now - WINDOW);
+        let wait = (after > now + window).then(|| after - now - window);
         let empty_at = if wait.is_some() { empty_at } else { after };
-        if part.len() < BUCKETS {
+        if counts && part.len() < BUCKETS {
             part.insert((scope, who), empty_at);
         }
         let full_in = empty_at - now;
-        let left = (WINDOW.saturating_sub(full_in)).as_nanos() / each.as_nanos().max(1);
-        let next_in = (full_in + each).saturating_sub(WINDOW);
+        let left = (window.saturating_sub(full_in)).as_nanos() / each.as_nanos().max(1);
+        let next_in = (full_in + each).saturating_sub(window);
         Bucket { scope, quota, left: u32::try_from(left).unwrap_or(u32::MAX), next_in, wait }
     }
 
@@ -314,7 +379,8 @@ impl CountedRequest {
 fn refused(bucket: Bucket) -> Result<(), ApiError> {
     let Some(wait) = bucket.wait else { return Ok(()) };
     let ms = u64::try_from(wait.as_micros().div_ceil(1_000)).unwrap_or(u64::MAX).max(1);
-    let what = format!("{} requests a minute ({})", bucket.quota, bucket.scope.name());
+    let (_, period) = bucket.scope.period();
+    let what = format!("{} requests {period} ({})", bucket.quota, bucket.scope.name());
     Err(ApiError::because(Code::RateLimited, what).retry_after_ms(ms))
 }
 
@@ -419,6 +485,14 @@ mod tests {
         assert!(limits.login(from("203.0.113.7"), &login).is_ok(), "its owner is not");
         assert!(limits.login(from("198.51.100.4"), &Digest([8; 32])).is_ok(), "nor another login");
         assert!((0..100).all(|_| limits.login(Origin(None), &login).is_ok()));
+    }
+
+    #[test]
+    fn wrong_coupon_codes_of_many_accounts_are_limited_by_their_address() {
+        let (limits, from) = (limits(&[]), Origin(Some("198.51.100.4".parse().unwrap())));
+        let admitted =
+            (0..=255).filter(|it| limits.coupon(from, AccountId([*it; 16]), true).is_ok());
+        assert_eq!(admitted.count(), 200);
     }
 
     /// Covers a few cases. `api::caller` has the full table of proxies and forwarded addresses.

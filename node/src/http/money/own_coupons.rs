@@ -1,6 +1,7 @@
 //! Restaurants create and change coupons at their own cost.
 
 use super::coupons::{merged, shown, told};
+use crate::http::middleware::limits::{Limits, Origin};
 use crate::http::request::auth::Staff;
 use crate::http::request::body::{RawJson, parse};
 use crate::http::request::error::{ApiError, ApiResult};
@@ -60,6 +61,8 @@ pub(super) async fn list_own(
 pub(super) async fn make_own(
     State(facts): State<Arc<CityFacts>>,
     State(city): State<CityNumber>,
+    State(limits): State<Limits>,
+    origin: Origin,
     staff: Staff,
     log: Log,
     reads: Reads,
@@ -76,7 +79,13 @@ pub(super) async fn make_own(
     let coupon_id = CouponId::of(city, &terms.code);
     let restaurant_id = Some(staff.restaurant_id);
     let wish = PutCoupon { coupon_id, terms: told(terms), if_version: Some(0), restaurant_id };
-    Ok((StatusCode::CREATED, put(facts, staff, log, reads, wish).await?))
+    let by = staff.caller.account_id();
+    let made = put(facts, staff, log, reads, wish).await;
+    // A refusal tells whether the code exists, so it counts as a guess.
+    if made.as_ref().is_err_and(|error| error.status().is_client_error()) {
+        limits.coupon(origin, by, true)?;
+    }
+    Ok((StatusCode::CREATED, made?))
 }
 
 /// Change or end a restaurant's own coupon

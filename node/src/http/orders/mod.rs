@@ -4,6 +4,7 @@ mod basket_input;
 mod cancellations;
 pub(crate) mod claims;
 pub(crate) mod contact;
+mod coupon_guesses;
 pub(crate) mod endings;
 mod kitchen;
 mod menu_line;

@@ -4,6 +4,7 @@
 //! checks session and ban before it recognises a repeat, and then the saved addresses and cards.
 
 use super::basket_input::{BasketInput, convert_basket};
+use super::coupon_guesses::CouponGuesses;
 use super::{contact, render, samples, shortage};
 use crate::http::AppState;
 use crate::http::accounts::addresses::note;
@@ -63,6 +64,7 @@ impl FromRequestParts<AppState> for Customer {
 pub(crate) struct PlaceContext {
     customer: Customer,
     device: Device,
+    guesses: CouponGuesses,
     log: Log,
     reads: Reads,
     #[from_request(via(State))]
@@ -97,6 +99,13 @@ impl PlaceContext {
         if self.node.refuses_order(order_id) {
             let why = "the city is too busy for new orders: try again in a moment";
             return Err(ApiError::because(Code::Shedding, why).retry_after_ms(BUSY_AGAIN_MS));
+        }
+        // A repeated request still gets its order.
+        if let Err(refusal) =
+            self.guesses.admit(self.customer.0.account.id, body.coupon_code.as_deref())
+            && self.reads.here().order(order_id)?.is_none_or(|order| order.request != request)
+        {
+            return Err(refusal);
         }
         let verdict = if body.address_id.is_some() || body.payment.is_none() {
             Box::pin(self.with_saved(body, order_id, request)).await?

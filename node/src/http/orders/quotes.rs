@@ -1,6 +1,7 @@
 //! Quotes: the price of a basket, valid for a limited time.
 
 use super::basket_input::{BasketInput, convert_basket};
+use super::coupon_guesses::CouponGuesses;
 use super::{render, shortage};
 use crate::http::middleware::frame::Key;
 use crate::http::request::auth::Person;
@@ -17,7 +18,7 @@ use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use domain::Command;
-use domain::ids::{CityNumber, QuoteId};
+use domain::ids::QuoteId;
 use domain::quote::MakeQuote;
 use node_derived::eta::Eta;
 use node_derived::lists::kitchens::Kitchens;
@@ -35,19 +36,19 @@ use storage::CityView;
     responses((status = 201, body = shape::Quote, description = "The quote")))]
 pub(super) async fn make(
     State(vault): State<Vault>,
-    State(city): State<CityNumber>,
     State(facts): State<Arc<CityFacts>>,
     State(kitchens): State<Arc<Kitchens>>,
     State(roads): State<CityRoads>,
     State(eta): State<Arc<Eta>>,
     Person { caller, .. }: Person,
+    guesses: CouponGuesses,
     log: Log,
     reads: Reads,
     KeyedJson { body, key, request }: KeyedJson<shape::QuoteRequest>,
 ) -> ApiResult<impl IntoResponse> {
     let key = Key::or_drawn(key, &vault)?;
     let customer = caller.account_id();
-    let quote_id = QuoteId::derive(city, &[&customer.0, key.text.as_bytes()]);
+    let quote_id = QuoteId::derive(facts.city_number, &[&customer.0, key.text.as_bytes()]);
     let mut saved = None;
     if body.address_id.is_some() {
         let view = reads.newest().await?.view;
@@ -60,6 +61,7 @@ pub(super) async fn make(
         }
         saved = view.belongings(customer)?;
     }
+    guesses.admit(customer, body.coupon_code.as_deref())?;
     let said = BasketInput {
         restaurant_id: body.restaurant_id,
         basket: body.basket,
