@@ -17,7 +17,7 @@ use utoipa::{PartialSchema, ToSchema};
 /// Domain enums that do not provide a list of their own values, so this file has to list them.
 mod known {
     pub(super) use crate::orders::WaitsFor;
-    pub(super) use crate::payouts::{PayoutStatus, PayoutWay, StepName};
+    pub(super) use crate::payouts::{PayeeFlag, PayoutStatus, PayoutWay, StepName};
     pub(super) use crate::plans::{ReasonSource, StopCommitment};
     pub(super) use crate::shifts::{DemandBasis, ShiftState};
     pub(super) use crate::waiting::LossReason;
@@ -34,7 +34,7 @@ mod known {
     };
     pub(super) use domain::paper::NoInvoice;
     pub(super) use domain::payment::{DifferenceKind, TipRecipient};
-    pub(super) use domain::payout::Obstacle;
+    pub(super) use domain::payout::{Obstacle, UncollectedCause};
     pub(super) use domain::pricing::IfUnavailable;
     pub(super) use domain::quality::{MeasureLevel, ScoreCategory};
     pub(super) use domain::rating::ReportReason;
@@ -198,12 +198,17 @@ choices! {
     PayoutState = all!(PayoutStatus: InTransit Refused Paid Failed), as "paid";
     /// Reason why a payout run leaves somebody out.
     PayoutObstacle = all!(Obstacle: NoAccount OnHold NoCompanyAccount NotEuro OwnMatter Negative
-        RunFull), as "no_account";
+        RunFull Uncollected), as "no_account";
+    /// Reason why no money came in for the pay of an order.
+    UncollectedCause = all!(UncollectedCause: Unpaid NotCharged Coupon CashWithCourier Refunded
+        Disputed), as "unpaid";
+    /// Change since a payee's last payout, or a contact of theirs that no code has confirmed.
+    PayeeFlag = all!(PayeeFlag: NewAccount NewOwner UnconfirmedContact), as "new_account";
     /// Why a ledger entry was written.
     LedgerWhat = all!(LedgerKind: OrderEnded Captured CapturedUnowed CashCollected TipCaptured
         Refunded RefundedByHand RefundReturned DisputeOpened DisputeWon DisputeLost DebtPaid
         DebtForgiven PaidOut Rescued PayoutSettled PayoutFailed CashHandedIn RefundHandedOver
-        TaxPaid), as "order_ended";
+        TaxPaid PayRefused DebtMoved), as "order_ended";
     /// Type of a difference between a payment and the gateway's record.
     DifferenceKind = all!(DifferenceKind: OnlyTheirs OnlyOurs Status Captured Refunded Refused
         Inquiry), as "captured";

@@ -91,6 +91,9 @@ codes! {
     LoginNotFresh "login_not_fresh" 403 false
         "This needs a recent login"
         "Log in again with a password or a code, and repeat the request within 15 minutes.";
+    RoleTooNew "role_too_new" 403 false
+        "The role is too new to change where money goes"
+        "Wait two days, or ask an owner or operator to log in afresh and give you the role again.";
     Forbidden "forbidden" 403 false
         "Your role does not allow this"
         "Use an account with the role that `detail` names.";
@@ -260,6 +263,9 @@ codes! {
     OrdersOpen "orders_open" 409 false
         "The account has open orders or a platform role"
         "Wait until all orders have ended, or cancel them. An operator's role must end first.";
+    CashHeld "cash_held" 409 false
+        "The courier still holds cash"
+        "Hand the cash in, or have it set off in a payout. Then repeat the request.";
     OrderMovedOn "order_moved_on" 409 false
         "The order's current state does not allow this"
         "`state` is the current state. Read the order again.";

@@ -23,6 +23,13 @@ pub struct RejectApplicationRequest {
 pub struct RestaurantApplications {
     /// At most 200 restaurants; those that wait come before the rejected ones.
     pub data: Vec<RestaurantApplication>,
+    /// `cursor` for the next page; absent on the last one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "waiting.res_0004hnq5w1k60vy4q8d3j2m7zc")]
+    pub next_cursor: Option<String>,
+    /// Whether there are more pages.
+    #[serde(default)]
+    pub has_more: bool,
 }
 
 /// A restaurant that is not approved.

@@ -144,6 +144,8 @@ hot! {
     webhooks_of: WebhooksOf, 1;
     api_keys: ApiKeys, 2;
     roster: Roster, 1;
+    teams: Team, 0;
+    erased_contacts: ErasedContact, 0;
     trails: Trail, 0;
     level: CityLevel, 1;
     cold: ColdProgress, 1;

@@ -148,6 +148,8 @@ pub(crate) enum KeyKind {
     PeriodDishes = 130,
     ColdProgress = 141,
     ColdBatch = 142,
+    Team = 147,
+    ErasedContact = 148,
     // menus
     Restaurant = 32,
     Menu = 33,

@@ -94,7 +94,7 @@ impl CityView {
         old.take(limit.clamp(1, PAGE)).map(id).collect()
     }
 
-    /// Returns up to `limit` people (at most [`PAGE`]) with a role at a restaurant, ordered by id.
+    /// Returns up to `limit` people with a role at a restaurant, ordered by id.
     ///
     /// # Errors
     /// The database could not be read.
@@ -107,7 +107,7 @@ impl CityView {
     /// # Errors
     /// The database could not be read.
     pub fn operators(&self, limit: usize) -> Result<Vec<AccountId>, Error> {
-        self.people(RowKey::new(KeyKind::Operators).bytes(&[0; 16]), limit)
+        self.people(RowKey::new(KeyKind::Operators).bytes(&[0; 16]), limit.min(PAGE))
     }
 
     fn people(&self, list: RowKey, limit: usize) -> Result<Vec<AccountId>, Error> {
@@ -116,6 +116,6 @@ impl CityView {
             let (key, _) = row?;
             account::person(&key).ok_or_else(|| corrupt_row(&key))
         };
-        rows.take(limit.clamp(1, PAGE)).map(id).collect()
+        rows.take(limit.max(1)).map(id).collect()
     }
 }

@@ -46,8 +46,9 @@ pub struct CodeLoginRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "Ana")]
     pub name: Option<String>,
-    /// Password to use from now on, after an answer with `needs_password`; ignored otherwise. It
-    /// may be the present one.
+    /// Password to use from now on, after an answer with `needs_password`; ignored otherwise. With
+    /// the present one, the account stays as it is. Another one also removes its bank accounts,
+    /// addresses, cards, API keys and webhooks, and the staff that it has appointed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 8, example = "correct horse battery")]
     pub password: Option<String>,
@@ -55,6 +56,10 @@ pub struct CodeLoginRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "pt")]
     pub locale: Option<String>,
+    /// True if `password` is meant to be the present one. Another one then gets
+    /// `credentials_wrong`, and the code stays valid.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub keep: bool,
 }
 
 /// Answer to `POST /v1/login/otp/verify` with a correct code.
@@ -68,4 +73,8 @@ pub struct CodeLoginAnswer {
     /// Account and tokens. Absent while a name or a password is needed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub session: Option<LoginAnswer>,
+    /// True with `needs_password` if the next request may have `keep`. Older releases refuse that
+    /// field.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub can_keep: bool,
 }

@@ -96,3 +96,12 @@ pub struct Keys {
     /// All keys of the restaurant or the city, oldest first.
     pub data: Vec<Key>,
 }
+
+/// Answer to `GET /v1/me/integrations`.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+pub struct OwnIntegrations {
+    /// Valid API keys that your account has made.
+    pub keys: Vec<Key>,
+    /// Active webhooks that your account is responsible for.
+    pub webhooks: Vec<crate::webhooks::Webhook>,
+}

@@ -110,6 +110,10 @@ pub struct Workplace {
     pub name: String,
     #[schema(value_type = choices::StaffRole)]
     pub role: StaffRole,
+    /// True if an owner has added you without asking. To agree, send your own id and this role to
+    /// `POST /v1/restaurant/{id}/staff`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unasked: bool,
 }
 
 /// The answer to `POST /delivery/login`.
@@ -332,4 +336,8 @@ pub struct StaffMember {
     pub name: Option<String>,
     #[schema(value_type = choices::StaffRole)]
     pub role: StaffRole,
+    /// Time from which this new owner may change payouts; absent if they may. Giving them the role
+    /// again with a fresh login ends the wait.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub payouts_from: Option<Time>,
 }

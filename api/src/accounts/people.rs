@@ -237,6 +237,9 @@ pub struct Archive {
     /// data, too. Absent if the export is complete.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub missing: Vec<OtherCity>,
+    /// Your work as a courier; absent if you are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub courier_work: Option<CourierWork>,
 }
 
 /// A ban of the person.
@@ -307,4 +310,26 @@ pub struct ArchivedRating {
     pub text: Option<String>,
     /// When the rating was given.
     pub rated_at: Time,
+}
+
+/// Deliveries and earnings of a courier, oldest first.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+pub struct CourierWork {
+    /// Deliveries with pay or cash.
+    pub deliveries: Vec<ArchivedDelivery>,
+    /// Pay, tips and payouts.
+    pub earnings: Vec<crate::money::EarningsRow>,
+    /// Collected cash as negative amounts, and cash that was handed in.
+    pub cash: Vec<crate::money::EarningsRow>,
+}
+
+/// A delivery in a courier's export, without the data of its customer.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ArchivedDelivery {
+    #[schema(value_type = String, example = "ord_0004hnq5w1k60vy4q8d3j2m7zc")]
+    pub order_id: OrderId,
+    /// End of your work on it.
+    pub at: Time,
+    /// Your way. It is stored for 30 days.
+    pub trail: Vec<crate::trails::TrailPoint>,
 }

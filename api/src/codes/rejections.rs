@@ -80,6 +80,8 @@ decided! {
     Rejection::FulfilmentOff => FulfilmentOff,
     Rejection::CashOff => MethodOff,
     Rejection::LoginNotFresh => LoginNotFresh,
+    Rejection::RoleTooNew { .. } => RoleTooNew,
+    Rejection::CashHeld => CashHeld,
     Rejection::RefundUnknown => RefundUnknown,
     Rejection::PayoutUnknown => PayoutUnknown,
     Rejection::PayoutMovedOn { .. } => PayoutMovedOn,

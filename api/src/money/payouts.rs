@@ -8,7 +8,7 @@ use crate::wire::{Money, Time};
 use domain::calendar::LocalDate;
 use domain::city::Seller;
 use domain::ids::{AccountId, BookingId, OrderId, RefundId, RestaurantId, RunId};
-use domain::payout::Obstacle;
+use domain::payout::{Obstacle, UncollectedCause};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -85,6 +85,10 @@ pub struct PayoutAccount {
     pub commission_millionths: Option<i64>,
     /// True if that is not the commission of the city.
     pub has_own_commission: bool,
+    /// Part of the balance for which no money came in; absent if there is none. Above a small
+    /// allowance it waits for an operator.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub uncollected: Option<Money>,
 }
 
 /// Page of the payment gateway at which a restaurant enters its details.
@@ -153,6 +157,72 @@ pub struct PreviewLine {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "the account is closed")]
     pub failed_before: Option<String>,
+    /// Part of the balance for which no money came in; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub uncollected: Option<Uncollected>,
+    /// Part of that which is not in `amount`, and waits for an operator's decision.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub withheld: Option<Money>,
+    /// Reasons to look at the payee before paying.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<choices::PayeeFlag>)]
+    pub flags: Vec<PayeeFlag>,
+}
+
+/// Reason to look at a payee before a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PayeeFlag {
+    NewAccount,
+    NewOwner,
+    UnconfirmedContact,
+}
+
+/// Part of a payee's balance for which no money came in.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct Uncollected {
+    /// Sum of `orders`.
+    pub amount: Money,
+    /// Oldest first. An order can have a row for each cause.
+    pub orders: Vec<UncollectedOrder>,
+}
+
+/// Pay for one order for which no money came in.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct UncollectedOrder {
+    /// Absent in a sum of the orders after the first 100.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, example = "ord_0004hnq5w1k60vy4q8d3j2m7zc")]
+    pub order_id: Option<OrderId>,
+    /// Short number of the order, as people say it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "K7M2")]
+    pub number: Option<String>,
+    pub amount: Money,
+    #[schema(value_type = choices::UncollectedCause)]
+    pub cause: UncollectedCause,
+}
+
+/// Request body of `POST /v1/admin/uncollected-pay`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct UncollectedDecision {
+    /// Id of the restaurant or courier.
+    #[schema(example = "res_0004hnq5w1k60vy4q8d3j2m7zc")]
+    pub payee: String,
+    /// Order to decide about; all of the payee's if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, example = "ord_0004hnq5w1k60vy4q8d3j2m7zc")]
+    pub order_id: Option<OrderId>,
+    /// Their sum in the preview, in minor units (cents). If it has changed, the answer is
+    /// `version_changed`.
+    #[schema(example = 11520)]
+    pub amount: i64,
+    /// True lets the next run pay it. False takes it out of the balance for good.
+    pub pay: bool,
+    /// Reason for the audit chain.
+    #[schema(example = "the kitchen has cooked it")]
+    pub reason: String,
 }
 
 /// Request body of `POST /v1/admin/payout-runs`: the confirmation of a preview.

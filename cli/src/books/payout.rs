@@ -11,11 +11,11 @@ use crate::output::{Columns, amount, facts, name, or_dash, table};
 use api::client::ApiCall;
 use api::money::PayoutView;
 use api::payouts::{
-    BankAccountRequest, FailureRequest, FileRequest, PayoutAccount, PreviewLine, RunPreview,
-    RunRequest, RunView,
+    BankAccountRequest, Booked, FailureRequest, FileRequest, PayoutAccount, PreviewLine,
+    RunPreview, RunRequest, RunView, UncollectedDecision,
 };
 use domain::calendar::LocalDate;
-use domain::ids::{PayoutId, RunId};
+use domain::ids::{OrderId, PayoutId, RunId};
 use domain::payout::Obstacle;
 use std::path::PathBuf;
 
@@ -38,6 +38,8 @@ pub(crate) enum Command {
         #[arg(long, default_value = "")]
         reason: String,
     },
+    /// Allow or refuse pay for which no money came in
+    Decide(DecideArgs),
     /// List runs, newest first
     List {
         #[command(flatten)]
@@ -101,6 +103,28 @@ pub(crate) struct AccountArgs {
     bic: Option<String>,
 }
 
+/// The arguments of `payout decide`.
+#[derive(Debug, clap::Args)]
+pub(crate) struct DecideArgs {
+    /// Id of the restaurant (res_..) or courier (cou_..)
+    payee: String,
+    /// Decide only about this order
+    #[arg(long)]
+    order: Option<OrderId>,
+    /// Uncollected sum that `fdctl payout preview` has shown, such as 115.20
+    #[arg(long, value_parser = crate::amount::not_negative)]
+    amount: TypedAmount,
+    /// Let the next run pay it
+    #[arg(long, required_unless_present = "refuse")]
+    pay: bool,
+    /// Take it out of the balance for good
+    #[arg(long, conflicts_with = "pay")]
+    refuse: bool,
+    /// Reason for the audit chain
+    #[arg(long)]
+    reason: String,
+}
+
 /// Choices for a run and its preview.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Choices {
@@ -160,6 +184,13 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             let body = RunRequest { through, upto, total, keep_cash, by_hand, reason };
             let run: RunView = city.send(ApiCall::post(RUNS, &body).drawn_key()).await?;
             output.value(&run, || run_text(&run))?;
+        }
+        Command::Decide(DecideArgs { payee, order, amount: sum, pay, reason, .. }) => {
+            let sum = sum.minor(&city.currency().await?)?;
+            let body = UncollectedDecision { payee, order_id: order, amount: sum, pay, reason };
+            let call = ApiCall::post("/v1/admin/uncollected-pay", &body).drawn_key();
+            let booked: Booked = city.send(call).await?;
+            output.value(&booked, || facts(vec![("balance", amount(&booked.left))]))?;
         }
         Command::List { listing } => return listing.print(&city, output, RUNS, &[], &RUN).await,
         Command::Show { run, csv: true } => {
@@ -246,12 +277,35 @@ async fn preview(city: &CityClient, choices: &Choices) -> anyhow::Result<RunPrev
 
 fn preview_text(preview: &RunPreview) -> String {
     let rows = preview.lines.iter().map(|line| {
+        let flags: Vec<_> = line.flags.iter().map(name).collect();
         let [earned, cash, pays] = [&line.earned, &line.cash, &line.amount].map(amount);
-        [line.payee.clone(), line.name.clone(), earned, cash, pays, way(line)]
+        [
+            line.payee.clone(),
+            line.name.clone(),
+            earned,
+            cash,
+            pays,
+            way(line),
+            or_dash(Some(flags.join(", ")).filter(|it| !it.is_empty())),
+        ]
     });
-    let lines = table(["payee", "name", "earned", "cash kept", "amount", "way"], rows);
+    let lines = table(["payee", "name", "earned", "cash kept", "amount", "way", "unusual"], rows);
     let sums = vec![("through", preview.through.to_string()), ("total", amount(&preview.total))];
-    format!("{lines}\n\n{}", facts(sums))
+    let uncollected: String = preview.lines.iter().filter_map(uncollected_text).collect();
+    format!("{lines}\n\n{uncollected}{}", facts(sums))
+}
+
+/// Lists the orders of a payee for which no money came in. `None` if the run withholds nothing.
+fn uncollected_text(line: &PreviewLine) -> Option<String> {
+    let (all, withheld) = line.uncollected.as_ref().zip(line.withheld.as_ref())?;
+    let rows =
+        all.orders.iter().map(|it| [or_dash(it.order_id), amount(&it.amount), name(&it.cause)]);
+    let (sum, withheld) = (amount(&all.amount), amount(withheld));
+    Some(format!(
+        "No money came in for {sum} of {}. {withheld} wait for `fdctl payout decide`.\n{}\n\n",
+        line.payee,
+        table(["order", "pay", "cause"], rows)
+    ))
 }
 
 /// Names the way of a payout, or its obstacle and the remedy.
@@ -267,6 +321,7 @@ fn way(line: &PreviewLine) -> String {
         Obstacle::OwnMatter => "your own matter; another operator pays it",
         Obstacle::Negative => "owes the city",
         Obstacle::RunFull => "the run is full; make another one",
+        Obstacle::Uncollected => "no money came in; use `payout decide`",
         Obstacle::OnHold => {
             return format!("left out: new account, until {}", or_dash(line.held_until.map(local)));
         }

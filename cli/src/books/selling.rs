@@ -1,6 +1,7 @@
 //! `fdctl selling`: the seller of the food, cash, and the commission of single restaurants.
 
 use super::payout::account_facts;
+use crate::amount::TypedAmount;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{facts, name};
@@ -9,6 +10,8 @@ use api::payouts::{CommissionRequest, PayoutAccount};
 use api::terms::{Selling, TermsPut, TermsSection};
 use domain::city::Seller;
 use domain::ids::RestaurantId;
+use domain::limits::UNCOLLECTED_ALLOWANCE;
+use domain::money::Money;
 
 const SELLING: &str = "/v1/admin/selling";
 
@@ -49,6 +52,9 @@ pub(crate) struct SetArgs {
     /// false if tax invoices come from other software, so that papers say that they are none
     #[arg(long)]
     tax_invoices: Option<bool>,
+    /// Pay for which no money came in that one run gives one payee, such as 50.00
+    #[arg(long, value_parser = crate::amount::not_negative)]
+    uncollected_allowance: Option<TypedAmount>,
 }
 
 /// Runs a command of `fdctl selling`.
@@ -57,9 +63,17 @@ pub(crate) struct SetArgs {
 /// If the request is rejected, or no node answers.
 pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Result<Exit> {
     let city = CityClient::open(global).await?;
+    let api::city::CityInfo { currency, .. } = city.get("/v1/city", &[]).await?;
     match command {
         Command::Show => {}
-        Command::Set(SetArgs { seller, commission_class, cash, tax_invoices }) => {
+        Command::Set(SetArgs {
+            seller,
+            commission_class,
+            cash,
+            tax_invoices,
+            uncollected_allowance,
+        }) => {
+            let allowance = uncollected_allowance.map(|it| it.minor(&currency)).transpose()?;
             let before: TermsSection<Selling> = city.get(SELLING, &[]).await?;
             let now = before.now;
             let body = Selling {
@@ -67,6 +81,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
                 commission_class: commission_class.or(now.commission_class),
                 cash: cash.unwrap_or(now.cash),
                 tax_invoices: tax_invoices.or(now.tax_invoices),
+                uncollected_allowance: allowance.or(now.uncollected_allowance),
                 effective_from: None,
             };
             let _: TermsPut =
@@ -82,11 +97,12 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
     }
     let section: TermsSection<Selling> = city.get(SELLING, &[]).await?;
     let taxes: TermsSection<api::terms::Taxes> = city.get("/v1/admin/taxes", &[]).await?;
-    global.output().value(&section, || shown(&section.now, &taxes.now))?;
+    global.output().value(&section, || shown(&section.now, &taxes.now, &currency))?;
     Ok(Exit::Yes)
 }
 
-fn shown(selling: &Selling, taxes: &api::terms::Taxes) -> String {
+fn shown(selling: &Selling, taxes: &api::terms::Taxes, currency: &str) -> String {
+    let allowance = Money(selling.uncollected_allowance.unwrap_or(UNCOLLECTED_ALLOWANCE));
     let class = selling.commission_class.as_deref().unwrap_or("standard");
     let rate = taxes.classes.get(class).or(taxes.classes.get("standard")).copied().unwrap_or(0);
     let yes_or_no = |yes| if yes { "yes" } else { "no" };
@@ -99,6 +115,7 @@ fn shown(selling: &Selling, taxes: &api::terms::Taxes) -> String {
         ),
         ("cash", yes_or_no(selling.cash).to_owned()),
         ("invoices", selling.tax_invoices.map_or(by_zone, yes_or_no).to_owned()),
+        ("allowance", format!("{} {currency} of uncollected pay", allowance.in_units(currency))),
     ])
 }
 

@@ -102,7 +102,15 @@ async fn reject(id: RestaurantId, reason: &str, global: &GlobalOptions) -> anyho
 
 async fn applications(global: &GlobalOptions) -> anyhow::Result<Exit> {
     let city = CityClient::open(global).await?;
-    let all: RestaurantApplications = city.get("/v1/admin/applications", &[]).await?;
+    let path = "/v1/admin/applications";
+    let mut all: RestaurantApplications = city.get(path, &[]).await?;
+    while let Some(cursor) = all.next_cursor {
+        let page: RestaurantApplications = city.get(path, &[("cursor", cursor.clone())]).await?;
+        let is_new = page.next_cursor != Some(cursor);
+        anyhow::ensure!(is_new, "the city keeps returning the same page of the list");
+        all.data.extend(page.data);
+        all.next_cursor = page.next_cursor;
+    }
     let lines = all.data.iter().map(|it| {
         [
             it.restaurant_id.to_string(),

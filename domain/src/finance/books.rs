@@ -1,5 +1,4 @@
-//! Commands for closing the books, and the record of how far that has come. All of them need
-//! feature level 3.
+//! Commands for closing the books, and the record of how far that has come.
 
 use crate::calendar::LocalDate;
 use crate::city::City;
@@ -103,6 +102,9 @@ commands! {
             => count_past(city, stamp, actor, c);
         IssueInvoices(c: IssueInvoices) = "issue_invoices", since Level::THREE
             => issue_invoices(city, stamp, actor, c);
+        DecideUncollected(c: DecideUncollected) = "decide_uncollected_pay", since Level::FOUR,
+            about text(c.payee.holder()), because &*c.reason
+            => uncollected::decide_uncollected(city, stamp, actor, c);
     }
 
     /// Id of the thing that the command changes, for the audit chain.

@@ -198,7 +198,7 @@ pub(crate) fn is_own_matter(
     Ok(judge.is_some_and(|judge| {
         concerned.iter().any(|concerned| match concerned {
             AffectedParty::Account(id) => judge.id == *id,
-            AffectedParty::Restaurant(id) => judge.staff.contains_key(id),
+            AffectedParty::Restaurant(id) => judge.agreed_staff().any(|(it, _)| it == id),
             AffectedParty::Courier(id) => judge.courier == Some(*id),
         })
     }))

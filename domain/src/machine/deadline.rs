@@ -88,6 +88,8 @@ pub enum Due {
     TrailEnds(OrderId),
     /// Ends a shift at its announced time, or joins it with the next. Exists since feature level 3.
     ShiftEnds(CourierId),
+    /// Deletes the keyed hash of an erased contact. Exists since feature level 4.
+    ErasedContactEnds(Digest),
 }
 
 impl Due {
@@ -124,6 +126,7 @@ impl Due {
             | Self::TraceEnds { .. } => Level::ONE,
             Self::TrailEnds { .. } => Level::TWO,
             Self::ShiftEnds { .. } => Level::THREE,
+            Self::ErasedContactEnds { .. } => Level::FOUR,
         }
     }
 
@@ -163,6 +166,7 @@ impl Due {
             // Audit entries are permanent, and whoever has them could find the address by trying
             // all of them.
             Self::TraceEnds(TraceKey::Address(_)) => "door".to_owned(),
+            Self::ErasedContactEnds(_) => "contact".to_owned(),
         }
     }
 }

@@ -497,4 +497,8 @@ events! {
     RatingReplied = "rating.replied" of order_id by order_id to [customer, restaurant] {
         order_id: OrderId, restaurant_id: RestaurantId
     }
+    /// An operator has allowed or refused pay for which no money came in.
+    UncollectedDecided = "payout.uncollected_decided" of booking_id to [] {
+        booking_id: BookingId, amount: Money, paid: bool
+    }
 }

@@ -2,6 +2,7 @@
 
 use crate::account::attempts::forget_attempts;
 use crate::account::erase::continue_erasure;
+use crate::account::erased_contact::forget_contact;
 use crate::account::session::end_session;
 use crate::authority::require_system;
 use crate::claim::answer::decide_unanswered_claim;
@@ -84,6 +85,7 @@ pub(crate) fn fire_deadline(
         Due::ErasureGoesOn(account_id, done) => {
             continue_erasure(city, stamp, deadline, account_id, done)
         }
+        Due::ErasedContactEnds(login) => forget_contact(city, stamp, deadline, login),
         Due::TraceEnds(key) => forget_trace(city, stamp, deadline, key),
         Due::TrailEnds(order_id) => end_trail(city, stamp, deadline, order_id),
         Due::BanAftermath(order_id) => apply_ban_to_order(city, stamp, deadline, order_id),

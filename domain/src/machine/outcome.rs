@@ -160,6 +160,9 @@ pub enum Write {
     DropLedgerBlock(LedgerOwner, u64),
     /// Deletes the audit entries from the first log index up to, but without, the second.
     CutAudit(u64, u64),
+    Team(Arc<Team>),
+    ErasedContact(Arc<ErasedContact>),
+    DropErasedContact(Digest),
 }
 
 /// Reason to stop deciding a command. Functions return it with `?`, and `apply` turns it into an

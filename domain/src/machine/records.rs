@@ -2,7 +2,7 @@
 //! crate `storage` are generated from this list, so none of them can lack a kind.
 
 pub use crate::account::visit::{Revocation, Visitor};
-pub use crate::account::{Account, Attempts, Belongings, Session, Tab};
+pub use crate::account::{Account, Attempts, Belongings, ErasedContact, Session, Tab, Team};
 pub use crate::books::Books;
 pub use crate::city::{Certificates, City, CityTerms};
 pub use crate::claim::Claim;
@@ -207,6 +207,11 @@ macro_rules! records {
             /// An old order or paper that waits to be moved.
             cold_waiting: cold_waiting(id: ColdId) -> ColdWaiting = id,
                 [ColdWaiting(it) = it.id, DropColdWaiting(id)];
+            /// Appointments at a restaurant. `None` if there were none.
+            teams: team(id: RestaurantId) -> Team = id, [Team(it) = it.restaurant_id];
+            /// Erased account of a contact, by the keyed hash of that.
+            erased_contacts: erased_contact(login: Digest) -> ErasedContact = login,
+                [ErasedContact(it) = it.login, DropErasedContact(login)];
         }
     };
 }

@@ -329,6 +329,10 @@ pub enum Rejection {
     CashOff,
     #[error("this needs a login of the last 15 minutes: log in again, then repeat it")]
     LoginNotFresh,
+    #[error("your role is too new: wait until {until}, or have it confirmed with a fresh login")]
+    RoleTooNew { until: Timestamp },
+    #[error("the courier still holds cash of customers: hand it in first")]
+    CashHeld,
     #[error("there is no such refund of a cash order")]
     RefundUnknown,
     #[error("there is no such payout or run")]

@@ -133,6 +133,23 @@ rules! {
     CompanyDetails since THREE;
     /// New payments and customers have the city's tag at the gateway.
     GatewayTags since THREE;
+
+    /// An account can have only a few restaurants that wait for their approval.
+    FewOpenApplications since FOUR;
+    /// Runs pay only a small allowance of earnings for which no money came in.
+    UncollectedPayWaits since FOUR;
+    /// A courier is paid once for a delivery, however often they lose it and take it again.
+    OnePayPerCourier since FOUR;
+    /// A role remembers who gave it, with which login, and whether the person has agreed.
+    Appointments since FOUR;
+    /// A visitor's session is as old as the login at home.
+    VisitorsKeepLoginTime since FOUR;
+    /// The first code of an account removes what a stranger may have set up in it.
+    TakeoverClearsAccount since FOUR;
+    /// An operator whom another one has removed counts for the rule of two for a week.
+    RemovedOperatorsCount since FOUR;
+    /// An erasure waits for a courier's cash, and a contact keeps its debt and used coupons.
+    ErasureKeepsDebts since FOUR;
 }
 
 impl Level {

@@ -67,6 +67,8 @@ pub struct MemoryCity {
     pub notices: BTreeMap<NoticeId, Arc<Notice>>,
     pub notified: Option<Arc<Notified>>,
     pub sent_today: Option<Arc<SentToday>>,
+    pub teams: BTreeMap<RestaurantId, Arc<Team>>,
+    pub erased_contacts: BTreeMap<Digest, Arc<ErasedContact>>,
     pub certificates: Option<Arc<Certificates>>,
     pub webhooks: BTreeMap<WebhookId, Arc<Webhook>>,
     pub webhooks_of: BTreeMap<WebhookOwner, Arc<WebhooksOf>>,

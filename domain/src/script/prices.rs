@@ -133,6 +133,7 @@ impl Script {
                 commission_class: words.get("class").map(str::to_owned),
                 refuses_cash: words.has("no_cash"),
                 tax_invoices: words.has("invoices").then_some(true),
+                uncollected_allowance: words.number("allowance").map(Money),
             }),
             "policy" => TermsSection::Policy(policy(words)),
             _ => words.wrong("section"),

@@ -386,3 +386,21 @@ pub const COLD_KEPT_MS: i64 = 365 * crate::time::DAY_MS;
 pub const PICTURES_AT_ONCE: usize = 16;
 /// Number of a person's newest orders that are searched for one that needs a picture.
 pub const PICTURE_ORDERS: usize = 1_000;
+
+/// Default of the uncollected pay that one run gives one payee, in minor units.
+pub const UNCOLLECTED_ALLOWANCE: i64 = 5_000;
+/// Cash with one courier counts as collected up to this many times the allowance.
+pub const TRUSTED_CASH_ALLOWANCES: i64 = 10;
+/// Number of rows of a payee's uncollected pay above which further orders are only summed.
+pub const UNCOLLECTED_ROWS: usize = 100;
+/// Time for which a removed owner or operator is warned of new bank accounts, and for which such an
+/// operator counts for the rule of two.
+pub const RECENTLY_REMOVED_MS: i64 = 7 * DAY_MS;
+/// Maximum number of appointed staff and recently removed owners of a restaurant.
+pub const TEAM_MEMBERS: usize = 250;
+/// Maximum number of unconfirmed accounts to which an appointment is traced back.
+pub const APPOINTERS: usize = 8;
+/// Time after an erasure for which the contact keeps its debt and its used coupons.
+pub const ERASED_CONTACT_MS: i64 = 365 * DAY_MS;
+/// Maximum number of erased accounts whose coupons count for a contact.
+pub const EARLIER_ACCOUNTS: usize = 32;

@@ -4,7 +4,7 @@
 use crate::accounts::codes::code;
 use crate::city::{CitySetup, TestCity, until};
 use crate::http::{Api, HttpResponse, send};
-use crate::people::{TestPerson, menu, profile};
+use crate::people::{PASSWORD, TestPerson, menu, profile};
 use domain::ids::{CityNumber, RestaurantId};
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -46,7 +46,7 @@ async fn rejected_restaurant_reads_the_reason_and_applies_again() {
     let city = TestCity::one_node_in("EUR", &CitySetup::default()).await;
     let founder = city.founder().await;
     let operator = city.by(1, &founder);
-    let owner = city.by(1, &city.somebody().await);
+    let owner = city.by(1, &city.confirmed(&city.somebody().await, PASSWORD).await);
     let mut form = profile("Tasca");
     form["phone"] = json!("12");
     let refused = owner.post("/v1/restaurant", form.clone()).await.ok(422);
@@ -59,10 +59,10 @@ async fn rejected_restaurant_reads_the_reason_and_applies_again() {
 
     operator.post(&format!("{admin}/reject"), json!({"reason": " "})).await.ok(422);
     operator.post(&format!("{admin}/reject"), json!({"reason": "No menu"})).await.ok(200);
-    assert!(message(&operator, 1).await.contains("Tasca"));
+    assert!(message(&operator, 2).await.contains("Tasca"));
     let listed = operator.get("/v1/admin/applications").await.ok(200);
     assert_eq!(listed["data"][0]["owners"][0]["name"], "Ana");
-    assert_eq!(listed["data"][0]["owners"][0]["verified"], false);
+    assert_eq!(listed["data"][0]["owners"][0]["verified"], true);
     assert_eq!(waiting(&operator, "restaurants_unapproved").await, 0);
     assert_eq!(owner.get(&format!("{own}/setup")).await.ok(200)["rejection"], "No menu");
 
@@ -76,7 +76,7 @@ async fn rejected_restaurant_reads_the_reason_and_applies_again() {
     assert!(operator.get("/v1/admin/applications").await.ok(200)["data"][0]["rejection"].is_null());
     assert_eq!(waiting(&operator, "restaurants_unapproved").await, 1);
     operator.post(&format!("{admin}/approve"), json!({})).await.ok(200);
-    assert!(message(&operator, 2).await.contains("Tasca Nova"));
+    assert!(message(&operator, 3).await.contains("Tasca Nova"));
     city.end().await;
 }
 
@@ -183,10 +183,11 @@ async fn rejected_or_erased_courier_leaves_the_queue() {
     let listed = async || operator.get("/v1/admin/couriers").await.ok(200)["data"][0].clone();
     assert_eq!(listed().await["name"], "Ana");
     assert_eq!(listed().await["verified"], false);
+    let courier = city.by(1, &city.confirmed(&person, PASSWORD).await);
 
     let reject = format!("/v1/admin/courier/{}/reject", made["courier_id"].as_str().unwrap());
     operator.post(&reject, json!({"reason": "Too slow"})).await.ok(200);
-    message(&operator, 1).await;
+    message(&operator, 2).await;
     assert_eq!(waiting(&operator, "couriers_unapproved").await, 0);
     assert_eq!(courier.get("/v1/delivery/me").await.ok(200)["rejection"], "Too slow");
     assert_eq!(courier.get("/v1/me/export").await.ok(200)["courier_rejection"], "Too slow");

@@ -1,6 +1,7 @@
 //! Creates the people and restaurants of the tests: an operator, a restaurant, customers and
 //! couriers.
 
+use crate::accounts::code_login::login_code;
 use crate::city::{FOUNDER, FOUNDER_PASSWORD, TestCity};
 use crate::http::Api;
 use domain::ids::{CityNumber, RestaurantId};
@@ -70,6 +71,14 @@ impl TestCity {
         let body = json!({"name": "Ana", "phone": login, "password": PASSWORD});
         let answer = self.at(1 + number as usize % 3).post("/signup", body).await.ok(201);
         person(&answer, &login)
+    }
+
+    /// Confirms a person's contact with a code and a password, and returns their new login. With
+    /// another password than [`PASSWORD`], that is a takeover.
+    pub(crate) async fn confirmed(&self, who: &TestPerson, password: &str) -> TestPerson {
+        let code = login_code(self, &self.founder().await, &who.login).await;
+        let said = json!({"login": who.login, "code": code, "password": password});
+        person(&self.at(1).post("/v1/login/otp/verify", said).await.ok(200)["session"], &who.login)
     }
 
     /// Transfers leadership to a node. Asks again if the node was too slow and another one won.

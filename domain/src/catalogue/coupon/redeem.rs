@@ -79,17 +79,22 @@ pub(crate) fn find_coupon(
     if let Some(problem) = problem {
         return Err(problem.into());
     }
-    if terms.first_order && tab_of(city, account_id)?.charged_orders > 0 {
+    let tab = tab_of(city, account_id)?;
+    if terms.first_order && tab.charged_orders > 0 {
         return Err(CouponProblem::FirstOrderOnly.into());
     }
     let used = city.coupon_use(coupon_id, account_id)?;
     let used = used
         .map_or(CouponUse { coupon_id, account_id, count: 0, revision: 0 }, Arc::unwrap_or_clone);
+    let mut count = used.count;
+    for earlier in tab.earlier {
+        count = count.saturating_add(city.coupon_use(coupon_id, earlier)?.map_or(0, |it| it.count));
+    }
     // Open orders are not charged yet, but they use up a first-order coupon too.
-    if terms.first_order && used.count > 0 {
+    if terms.first_order && count > 0 {
         return Err(CouponProblem::FirstOrderOnly.into());
     }
-    if terms.per_person.is_some_and(|bound| used.count >= bound) {
+    if terms.per_person.is_some_and(|bound| count >= bound) {
         return Err(CouponProblem::UsedByPerson.into());
     }
     Ok(Redemption { coupon, used, amount: Money::ZERO })

@@ -8,6 +8,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::RestaurantId;
+use crate::joining::check_open_applications;
 use crate::level::Level;
 use crate::limits::{
     ABOUT_LETTERS, CUISINES, DELIVERY_RADIUS_M, NAME_LETTERS, READY_LATEST_MS, READY_SOONEST_MS,
@@ -82,8 +83,9 @@ pub(crate) fn put_restaurant(
     if approved {
         changes.event(Event::RestaurantApproved { restaurant_id });
     } else {
+        check_open_applications(city, stamp, actor)?;
         let account = city.account(account_id)?.ok_or(Rejection::AccountUnknown)?;
-        if account.staff.len() >= STAFF_OF {
+        if account.agreed_staff().count() >= STAFF_OF {
             return Err(Rejection::Forbidden.into());
         }
         let mut account = Arc::unwrap_or_clone(account);

@@ -37,7 +37,7 @@ use crate::position::Position;
 use crate::sealed::Digest;
 use crate::time::Timestamp;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Transport of one order from the restaurant to the customer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -115,6 +115,9 @@ pub struct Delivery {
     pub meeting: Option<Box<Meeting>>,
     /// Log index of the last change.
     pub revision: u64,
+    /// Pay for a wasted trip that couriers got when they lost the delivery.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub called_out: BTreeMap<CourierId, crate::money::Money>,
 }
 
 fn is_zero<T: Default + PartialEq>(number: &T) -> bool {

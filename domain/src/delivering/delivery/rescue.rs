@@ -6,6 +6,7 @@
 
 use super::release::release_at_shift_end;
 use super::{Delivery, DeliveryState, DeliveryStatus, StoredProof};
+use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{require_operator, require_other_judge};
 use crate::city::DispatchTerms;
@@ -250,8 +251,13 @@ impl OrderCase {
         is_meal_lost: bool,
     ) -> Result<(), Unreadable> {
         let mut draft = self.draft(LedgerKind::Rescued);
-        if let Some(courier) = courier.map(Holder::Courier) {
-            draft.owe(Holder::Platform, courier, PostingKind::CallOut, self.rules().callout_fee);
+        let is_paid = |id: &_| self.delivery().is_some_and(|it| it.called_out.contains_key(id));
+        if let Some(id) = courier.filter(|id| !is_paid(id)) {
+            let fee = self.rules().callout_fee;
+            draft.owe(Holder::Platform, Holder::Courier(id), PostingKind::CallOut, fee);
+            if self.level().has(Rule::OnePayPerCourier) {
+                self.change_delivery(|delivery| delivery.called_out.extend([(id, fee)]));
+            }
         }
         if is_meal_lost {
             let (order, level) = (self.order(), self.level());
@@ -262,6 +268,7 @@ impl OrderCase {
             draft.owe(Holder::Platform, restaurant, PostingKind::Loss, meal);
             charge_commission(&mut draft, order, settled.commission);
         }
+        self.cover_rescue(city, &draft, courier)?;
         self.book(city, draft)
     }
 }

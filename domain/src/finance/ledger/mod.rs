@@ -7,11 +7,13 @@
 //! [`LedgerDraft::owe`] always posts both sides, so an entry cannot be unbalanced.
 
 pub(crate) mod booking;
+mod cover;
 pub(crate) mod order_end;
 pub(crate) mod payout;
 pub(crate) mod refund;
 
 pub use booking::{Booking, HandInCash, PayTax};
+pub use cover::Cover;
 pub use payout::{MakePayout, Payee, Payout};
 
 use crate::Rule;
@@ -20,6 +22,7 @@ use crate::money::Money;
 use crate::order::Order;
 use crate::order::case::OrderCase;
 use crate::outcome::{Changes, Write};
+use crate::payout::{PaidSpan, UncollectedPay};
 use crate::refund::PaidPart;
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
@@ -129,6 +132,11 @@ pub enum LedgerKind {
     /// A customer has received the refund of a cash order.
     RefundHandedOver,
     TaxPaid,
+    /// An operator has refused pay for which no money came in. This and the following kind are
+    /// written from feature level 4 on.
+    PayRefused,
+    /// The debt of an erased account has passed to a new one with the same contact.
+    DebtMoved,
 }
 
 /// An entry of the ledger.
@@ -171,6 +179,12 @@ pub struct Balance {
     /// level 3 are missing.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub unpaid: Earnings,
+    /// Pay of a restaurant or courier for which no money had come in, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub uncollected: Vec<UncollectedPay>,
+    /// Paid debts of a customer, or cash that a courier has handed in. `None` before the first.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub paid: Option<PaidSpan>,
 }
 
 /// Amounts that a restaurant or courier has earned, by purpose. Costs are negative.
@@ -197,8 +211,15 @@ impl LedgerKind {
 
 /// Balance of a holder. Zero if no entry names them.
 pub(crate) fn balance_of(city: &impl View, holder: Holder) -> Result<Balance, Unreadable> {
-    let none =
-        Balance { holder, amount: Money::ZERO, entries: 0, revision: 0, unpaid: Earnings::new() };
+    let none = Balance {
+        holder,
+        amount: Money::ZERO,
+        entries: 0,
+        revision: 0,
+        unpaid: Earnings::new(),
+        uncollected: Vec::new(),
+        paid: None,
+    };
     Ok(city.balance(holder)?.map_or(none, Arc::unwrap_or_clone))
 }
 
@@ -289,6 +310,7 @@ impl Changes {
             if counted && !what.is_payout() && Payee::of(*holder).is_some() {
                 add_earning(&mut balance.unpaid, *kind, -amount.0);
             }
+            balance.note_payment(city, &stamp, what)?;
             if last != Some(*holder) {
                 balance.entries += 1;
                 balance.revision = stamp.index;

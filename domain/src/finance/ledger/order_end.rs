@@ -111,7 +111,13 @@ impl OrderCase {
         pay_kitchen(&mut draft, self.order(), bill, settlement, self.level());
         if let Some(courier) = courier {
             pay_courier(&mut draft, self.order(), bill, self.rules(), courier);
+            // A courier who has lost the delivery before was paid for a wasted trip then.
+            let before = self.delivery().and_then(|it| it.called_out.get(&courier).copied());
+            let twice =
+                Money(settlement.courier_pay.0 + bill.callout.0).min(before.unwrap_or_default());
+            draft.owe(Holder::Courier(courier), Holder::Platform, PostingKind::CallOut, twice);
         }
+        self.cover_end(city, &draft, bill, courier)?;
         self.book(city, draft)
     }
 

@@ -180,7 +180,10 @@ pub(crate) fn make_payout(
     };
     if stamp.level.has(Rule::Books) {
         let mut details = PayoutDetails::of_single(&payout, &founded(city)?.time_zone);
-        details.earnings = std::mem::take(&mut changes.balance_mut(city, payee.holder())?.unpaid);
+        let balance = changes.balance_mut(city, payee.holder())?;
+        details.earnings = std::mem::take(&mut balance.unpaid);
+        // The operator has named the whole balance, and so has decided.
+        balance.uncollected.clear();
         payout.details = Some(Box::new(details));
         changes.issue_statement(city, &payout)?;
         changes.note_payout(city)?;

@@ -9,6 +9,7 @@ use crate::money::Money;
 use crate::order::Fault;
 use crate::order::case::OrderCase;
 use crate::payment::{Purpose, TipRecipient};
+use crate::payout::UncollectedCause;
 use crate::refund::make::standing_refunds;
 use crate::refund::{Refund, RefundSplit, RefundStatus};
 use crate::view::{Unreadable, View};
@@ -39,7 +40,7 @@ impl OrderCase {
         self.book(city, draft)
     }
 
-    fn tipped(&self, to: TipRecipient) -> Holder {
+    pub(super) fn tipped(&self, to: TipRecipient) -> Holder {
         match to {
             TipRecipient::Kitchen => Holder::Restaurant(self.order().restaurant_id),
             TipRecipient::Courier => self.carrier().map_or(Holder::Platform, Holder::Courier),
@@ -52,7 +53,8 @@ impl OrderCase {
         let taker = self.carrier().map_or(counter, Holder::CourierCash);
         let mut draft = self.draft(LedgerKind::CashCollected);
         draft.owe(taker, Holder::Customer(self.order().customer_id), PostingKind::Cash, amount);
-        self.book(city, draft)
+        self.book(city, draft)?;
+        self.cover_cash(city, amount)
     }
 
     /// Posts a completed or returned refund by its split. Without one, the state returns the
@@ -80,6 +82,9 @@ impl OrderCase {
         if let Some(split) = &refund.split {
             self.post_split(&mut draft, refund, split, way, source);
             draft.refunded = Some(split.parts.clone());
+            if way == RefundDirection::Back {
+                self.cover_refund(city, &draft, (refund.amount, refund.fault))?;
+            }
             self.book(city, draft)?;
             return self.issue_credit_notes(city, refund, split, way);
         }
@@ -181,6 +186,7 @@ impl OrderCase {
         match what {
             LedgerKind::DisputeWon => {
                 draft.owe(Holder::Gateway, Holder::Disputed, PostingKind::Dispute, amount);
+                self.regain_cover(city, amount)?;
             }
             LedgerKind::DisputeLost => {
                 draft.owe(Holder::Platform, Holder::Disputed, PostingKind::Loss, amount);
@@ -202,8 +208,11 @@ impl OrderCase {
             | LedgerKind::CashHandedIn
             | LedgerKind::RefundHandedOver
             | LedgerKind::TaxPaid
+            | LedgerKind::PayRefused
+            | LedgerKind::DebtMoved
             | LedgerKind::PaidOut => {
                 draft.owe(Holder::Disputed, Holder::Gateway, PostingKind::Dispute, amount);
+                self.lose_cover(city, amount, UncollectedCause::Disputed)?;
             }
         }
         self.book(city, draft)

@@ -1,15 +1,19 @@
 //! Accounts that payouts go to and come from, and the commission of single restaurants.
 
+use crate::Rule;
+use crate::account::session::is_fresh;
+use crate::account::team::{Team, waits_until};
 use crate::account::{OperatorRole, StaffRole};
 use crate::authority::{
-    AffectedParty, is_courier, require_operator, require_other_judge, require_staff, require_system,
+    AffectedParty, is_courier, person, require_operator, require_other_judge, require_staff,
+    require_system,
 };
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
-use crate::ids::RestaurantId;
+use crate::ids::{AccountId, RestaurantId};
 use crate::ledger::{Holder, Payee};
-use crate::limits::{FRESH_LOGIN_MS, PAYOUT_HOLD_MS, TOKEN_LETTERS};
+use crate::limits::{PAYOUT_HOLD_MS, TEAM_MEMBERS, TOKEN_LETTERS};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::sealed::{Digest, Sealed};
@@ -31,6 +35,13 @@ pub struct PayeeTerms {
     pub held_until: Option<Timestamp>,
     /// Log index of the last change.
     pub revision: u64,
+    /// Last change of the destination. `None` if there was none since feature level 4.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub changed_at: Option<Timestamp>,
+    /// Owners without a confirmed contact to whom a restaurant's accounts go back. `None` if that
+    /// is unknown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub set_through: Option<Vec<AccountId>>,
 }
 
 /// A bank account.
@@ -93,6 +104,8 @@ impl PayeeTerms {
             connect: None,
             held_until: None,
             revision: 0,
+            changed_at: None,
+            set_through: None,
         };
         Ok(city.payee(owner)?.map_or(none, Arc::unwrap_or_clone))
     }
@@ -164,13 +177,15 @@ fn require_owner(
         None if owner == Holder::Bank => require_operator(city, actor, OperatorRole::Operator)?,
         None => return Err(Rejection::Forbidden.into()),
     }
-    let Actor::Account { session_id: Some(id), .. } = actor else {
-        return Err(Rejection::LoginNotFresh.into());
+    let waits = match Payee::of(owner) {
+        Some(Payee::Restaurant(id)) => waits_until(city, now, actor, Some(id))?,
+        Some(Payee::Courier(id)) if is_courier(city, actor, id)? => None,
+        Some(Payee::Courier(_)) | None => waits_until(city, now, actor, None)?,
     };
-    // Exchanging a token opens a session without a password or code.
-    let session = city.session(*id)?.filter(|it| it.parent.is_none());
-    let is_fresh = session.is_some_and(|it| now.ms_since(it.opened_at) <= FRESH_LOGIN_MS);
-    if is_fresh { Ok(()) } else { Err(Rejection::LoginNotFresh.into()) }
+    if let Some(until) = waits {
+        return Err(Rejection::RoleTooNew { until }.into());
+    }
+    if is_fresh(city, now, actor)? { Ok(()) } else { Err(Rejection::LoginNotFresh.into()) }
 }
 
 pub(crate) fn set_bank(
@@ -187,7 +202,7 @@ pub(crate) fn set_bank(
         terms.bank = Some(bank);
     }
     terms.connect.iter_mut().for_each(|connect| connect.is_chosen = false);
-    Ok(store(stamp, &before, terms))
+    store(city, stamp, actor, &before, terms)
 }
 
 pub(crate) fn set_connect(
@@ -202,7 +217,7 @@ pub(crate) fn set_connect(
     let before = PayeeTerms::of(city, owner)?;
     let is_ready = before.connect.as_ref().is_some_and(|it| it.id == id && it.is_ready);
     let connect = Some(ConnectAccount { id, is_ready, is_chosen: true });
-    Ok(store(stamp, &before, PayeeTerms { connect, ..before.clone() }))
+    store(city, stamp, actor, &before, PayeeTerms { connect, ..before.clone() })
 }
 
 pub(crate) fn confirm(
@@ -215,19 +230,42 @@ pub(crate) fn confirm(
     let before = PayeeTerms::of(city, Holder::Restaurant(restaurant_id))?;
     let mut terms = before.clone();
     terms.connect.as_mut().filter(|it| it.id == id).ok_or(Rejection::NotDue)?.is_ready = true;
-    Ok(store(stamp, &before, terms))
+    store(city, stamp, actor, &before, terms)
 }
 
 /// Stores changed accounts. The owner is told of a new destination, and payouts wait if it replaces
 /// another one.
-fn store(stamp: &Stamp, before: &PayeeTerms, mut terms: PayeeTerms) -> Outcome {
+fn store(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    before: &PayeeTerms,
+    mut terms: PayeeTerms,
+) -> Result<Outcome, Stop> {
     if terms == *before {
-        return Outcome::unchanged(before.revision);
+        return Ok(Outcome::unchanged(before.revision));
+    }
+    let is_traced = stamp.level.has(Rule::Appointments);
+    if let (true, Holder::Restaurant(id), Some(by)) = (is_traced, terms.owner, person(actor)) {
+        let stays =
+            before.connect.is_some() || (before.bank.is_some() && before.bank == terms.bank);
+        if !stays {
+            terms.set_through = Some(Vec::new());
+        }
+        if let Some(all) = &mut terms.set_through {
+            let mut more = Team::of(city, id)?.behind(city, by)?;
+            more.retain(|it| !all.contains(it));
+            all.extend(more);
+            all.truncate(TEAM_MEMBERS);
+        }
     }
     let mut changes = Changes::new(stamp);
     if terms.destination() != before.destination() {
         let payee = Payee::of(terms.owner);
-        if payee.is_some() && before.destination() != (None, None) {
+        terms.changed_at = is_traced.then_some(stamp.at);
+        // A takeover may have removed the account before.
+        let replaces = before.destination() != (None, None) || before.changed_at.is_some();
+        if payee.is_some() && replaces {
             terms.held_until = Some(stamp.at.plus_ms(PAYOUT_HOLD_MS));
         }
         changes.event(match payee {
@@ -238,5 +276,27 @@ fn store(stamp: &Stamp, before: &PayeeTerms, mut terms: PayeeTerms) -> Outcome {
     }
     terms.revision = stamp.index;
     changes.write(Write::PayeeTerms(Arc::new(terms)));
-    changes.yes()
+    Ok(changes.yes())
+}
+
+/// Removes the accounts of a payee, if this unconfirmed person may have set them.
+pub(crate) fn drop_accounts_of(
+    city: &impl View,
+    changes: &mut Changes,
+    payee: Payee,
+    person: AccountId,
+) -> Result<(), Unreadable> {
+    let terms = PayeeTerms::of(city, payee.holder())?;
+    let is_theirs = match (payee, &terms.set_through) {
+        (Payee::Courier(_), _) => true,
+        (Payee::Restaurant(_), Some(all)) => all.contains(&person),
+        // The account is older than every appointment.
+        (Payee::Restaurant(id), None) => !Team::of(city, id)?.members.contains_key(&person),
+    };
+    if is_theirs && (terms.bank.is_some() || terms.connect.is_some()) {
+        let (changed_at, revision) = (Some(changes.stamp().at), changes.stamp().index);
+        let terms = PayeeTerms { bank: None, connect: None, changed_at, revision, ..terms };
+        changes.write(Write::PayeeTerms(Arc::new(terms)));
+    }
+    Ok(())
 }

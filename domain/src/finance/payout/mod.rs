@@ -15,6 +15,7 @@ pub(crate) mod file;
 pub(crate) mod run;
 pub(crate) mod settle;
 pub(crate) mod transfer;
+pub(crate) mod uncollected;
 
 pub use account::{
     BankAccount, ConfirmConnectAccount, ConnectAccount, PayeeTerms, SetBankAccount, SetCommission,
@@ -24,6 +25,7 @@ pub use file::{DownloadFile, FileDownload, ReleaseRun};
 pub use run::{MakeRun, Obstacle, PayoutRun, RunLine, route_of};
 pub use settle::{SettlePayout, SettleRun};
 pub use transfer::{RESTORED, RecordTransfer, RetryTransfer, TransferAnswer, UNKNOWN_TRANSFER};
+pub use uncollected::{DecideUncollected, PaidSpan, UncollectedCause, UncollectedPay};
 
 use crate::calendar::LocalDate;
 use crate::ids::RunId;

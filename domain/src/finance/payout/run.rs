@@ -14,7 +14,7 @@ use crate::field;
 use crate::ids::{AccountId, PayoutId, RunId};
 use crate::ledger::payout::standing;
 use crate::ledger::{
-    Earnings, Holder, LedgerDraft, LedgerKind, Payee, Payout, PostingKind, add_earning,
+    Earnings, Holder, LedgerDraft, LedgerKind, Payee, Payout, PostingKind, add_earning, balance_of,
 };
 use crate::limits::{REFERENCE_LETTERS, RUN_PAYOUTS};
 use crate::money::Money;
@@ -98,6 +98,8 @@ pub enum Obstacle {
     Negative,
     /// The run has as many payouts as it can take.
     RunFull,
+    /// No money came in for the whole balance, so it waits for an operator's decision.
+    Uncollected,
 }
 
 /// Finds the way of a payout, or the reason why it has none.
@@ -180,7 +182,7 @@ pub(crate) fn make_run(
     let mut total = Money::ZERO;
     for line in lines {
         let route = route_of(city, stamp, actor, &line, by_hand)?.map_err(|_| outdated())?;
-        if is_checked && !is_covered(city, &line)? {
+        if is_checked && !is_covered(city, stamp.at, &line)? {
             return Err(outdated().into());
         }
         if matches!(route, PayoutRoute::Sepa(_)) && run.debtor.is_none() {
@@ -197,12 +199,14 @@ pub(crate) fn make_run(
 }
 
 /// Returns whether the payee's balances hold what a line takes from them.
-fn is_covered(city: &impl View, line: &RunLine) -> Result<bool, Unreadable> {
-    let (earned, cash, _) = standing(city, line.payee)?;
+fn is_covered(city: &impl View, now: Timestamp, line: &RunLine) -> Result<bool, Unreadable> {
+    let (_, cash, _) = standing(city, line.payee)?;
+    let payable =
+        balance_of(city, line.payee.holder())?.payable(city, now, (line.earned, line.upto))?;
     let taken = line.amount.checked_add(line.cash).unwrap_or_default();
     Ok(line.amount >= Money::ZERO
         && (Money::ZERO..=cash).contains(&line.cash)
-        && (Money(1)..=earned.min(line.earned)).contains(&taken))
+        && (Money(1)..=payable).contains(&taken))
 }
 
 fn begin_payout(
@@ -219,8 +223,9 @@ fn begin_payout(
     }
     draft.owe(payee.holder(), Holder::InTransit, PostingKind::Payout, amount);
     changes.book(city, draft)?;
-    let unpaid = &mut changes.balance_mut(city, payee.holder())?.unpaid;
-    earnings.iter().for_each(|(kind, amount)| add_earning(unpaid, *kind, -amount.0));
+    let balance = changes.balance_mut(city, payee.holder())?;
+    balance.use_allowance(city, run.made_at, upto)?;
+    earnings.iter().for_each(|(kind, amount)| add_earning(&mut balance.unpaid, *kind, -amount.0));
     let is_done = route == PayoutRoute::SetOff;
     let details = PayoutDetails {
         run_id: Some(run.id),

@@ -99,6 +99,9 @@ impl DayTally {
         let sign = i64::from(is_refund) - i64::from(entry.what == LedgerKind::RefundReturned);
         for posting in &entry.postings {
             tally.sums.count_posting(entry.what, posting, order, sign != 0);
+            if let (LedgerKind::PayRefused, Holder::Restaurant(id)) = (entry.what, posting.holder) {
+                tally.restaurant_id = Some(id);
+            }
         }
         let Some(order) = order.filter(|_| sign != 0) else { return tally };
         let parts = refunded.map_or_else(|| estimated_parts(entry, order), <[_]>::to_vec);

@@ -31,7 +31,8 @@ pub fn choose_channel(
             Channel::Sms | Channel::Voice => ear.phone,
             Channel::Email => ear.mail,
         };
-        let is_wanted = wanted.contains(channel) || kind.reach() == NoticeReach::Document;
+        let is_wanted =
+            wanted.contains(channel) || kind.reach() == NoticeReach::Document || kind.is_warning();
         reachable && is_wanted && offered.contains(channel)
     };
     let tried: &[Channel] = match kind.reach() {
@@ -64,7 +65,9 @@ pub fn not_before(
     at: Timestamp,
     time_zone: &str,
 ) -> Timestamp {
-    let Some(quiet) = preferences.quiet.filter(|_| !kind.is_urgent()) else { return at };
+    let Some(quiet) = preferences.quiet.filter(|_| !kind.is_urgent() && !kind.is_warning()) else {
+        return at;
+    };
     let Range { from, to } = quiet;
     let nights = WeeklyHours(std::array::from_fn(|_| vec![Range { from, to }]));
     let night = nights.state_at(at, time_zone);

@@ -153,9 +153,18 @@ kinds! {
 }
 
 impl NoticeKind {
+    /// Returns whether this warns of a new account for payouts. A thief could switch it off or
+    /// receive it in an app, so it always goes to the person's contact too.
+    pub fn is_warning(self) -> bool {
+        matches!(
+            self,
+            Self::KitchenAccountSet | Self::CourierAccountSet | Self::OperatorsAccountSet
+        )
+    }
+
     /// Returns whether another channel follows a push message that no app confirms.
     pub fn needs_receipt(self) -> bool {
-        self.is_urgent() && self.reach() == NoticeReach::Person
+        self.is_urgent() && self.reach() == NoticeReach::Person && !self.is_warning()
     }
 }
 

@@ -35,15 +35,24 @@ pub(super) fn end_webhook(
     if webhook.is_kept(city, stamp.at)? {
         return Err(Rejection::NotDue.into());
     }
-    let account_id = webhook.keeper().account_id;
-    let mut webhook = Webhook::clone(&webhook);
-    let why = OffReason::RightEnded;
-    webhook.state = WebhookState::Off { why, at: stamp.at };
-    webhook.failing = None;
-    webhook.revision = stamp.index;
-    let restaurant_id = webhook.owner.restaurant_id();
     let mut changes = Changes::new(stamp);
-    changes.write(Write::Webhook(Arc::new(webhook)));
-    changes.event(Event::WebhookTurnedOff { webhook_id, restaurant_id, account_id, why });
+    webhook.end(&mut changes);
     Ok(changes.yes())
+}
+
+impl Webhook {
+    /// Disables the webhook, because its keeper is no longer responsible for it.
+    pub(crate) fn end(&self, changes: &mut Changes) {
+        let (Stamp { at, index, .. }, why) = (changes.stamp(), OffReason::RightEnded);
+        let state = WebhookState::Off { why, at };
+        let ended = Self { state, failing: None, revision: index, ..self.clone() };
+        changes.write(Write::Webhook(Arc::new(ended)));
+        let (restaurant_id, account_id) = (self.owner.restaurant_id(), self.keeper().account_id);
+        changes.event(Event::WebhookTurnedOff {
+            webhook_id: self.id,
+            restaurant_id,
+            account_id,
+            why,
+        });
+    }
 }

@@ -3,6 +3,7 @@
 
 use super::make::price_of;
 use super::{Claim, ClaimLine, ClaimStatus};
+use crate::Rule;
 use crate::account::StaffRole;
 use crate::authority::require_staff;
 use crate::deadline::{Deadline, Due};
@@ -40,11 +41,17 @@ pub(crate) fn answer_claim(
     let claim = city.claim(claim_id)?.filter(|claim| claim.restaurant_id == restaurant_id);
     let claim = claim.ok_or(Rejection::ClaimUnknown)?;
     check(accept, text.as_deref())?;
+    let accepted = Some(text.clone().unwrap_or_default());
     match claim.status {
         ClaimStatus::Open { .. } => {}
         // Repeating the answer that settled the claim changes nothing.
         ClaimStatus::Settled { .. }
             if accept && claim.decision.is_none() && claim.answer == text =>
+        {
+            return Ok(Outcome::unchanged(claim.revision));
+        }
+        ClaimStatus::Contested
+            if claim.answer == accepted && stamp.level.has(Rule::UncollectedPayWaits) =>
         {
             return Ok(Outcome::unchanged(claim.revision));
         }
@@ -100,7 +107,7 @@ pub(crate) fn decide_unanswered_claim(
 
 impl OrderCase {
     /// Accepts the claim at the restaurant's cost. Refunds the claimed amount, less earlier
-    /// refunds.
+    /// refunds. Operators decide if the restaurant's balance cannot bear it.
     fn concede(&mut self, city: &impl View, claim: Claim, taken: &[ClaimLine]) -> Result<(), Stop> {
         // An operator has refunded these lines already.
         if !claim.lines.is_empty() && price_of(&self.order().receipt, taken, &claim.lines).is_err()
@@ -108,6 +115,11 @@ impl OrderCase {
             return Err(Rejection::OverCaptured { left: 0 }.into());
         }
         let amount = claim.asked.min(self.refundable());
+        if !self.covers_cash_refund(city, amount)? {
+            // An answer, even an empty one, makes a repeat recognisable.
+            self.contest(Claim { answer: Some(claim.answer.unwrap_or_default()), ..claim });
+            return Ok(());
+        }
         let gift = NewRefund {
             refund_id: RefundId::of(claim.id),
             amount,

@@ -214,6 +214,9 @@ pub struct Order {
     pub timeline: Vec<OrderStep>,
     /// Log index of the last change.
     pub revision: u64,
+    /// Money that covers the pay. Set at the end, from feature level 4 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cover: Option<crate::ledger::Cover>,
 }
 
 /// Way in which the customer gets the food.
@@ -376,6 +379,7 @@ impl Order {
             ended_at: None,
             bill: None,
             settlement: None,
+            cover: None,
             claims: Vec::new(),
             refunds: Vec::new(),
             flaws: BTreeSet::new(),

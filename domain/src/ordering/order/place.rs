@@ -407,5 +407,6 @@ fn new_delivery(
         assigned_at: None,
         choice: None,
         revision: stamp.index,
+        called_out: Default::default(),
     }
 }

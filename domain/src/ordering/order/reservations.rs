@@ -10,6 +10,7 @@ use crate::event::Event;
 use crate::ids::AccountId;
 use crate::money::Money;
 use crate::outcome::Write;
+use crate::payout::UncollectedCause;
 use crate::slot::hold::SlotReservation;
 use crate::stock::{Stock, StockHold};
 use crate::view::{Unreadable, View};
@@ -109,7 +110,7 @@ impl OrderCase {
             tab.debt = tab.debt.checked_add(owed).unwrap_or(tab.debt);
         })?;
         self.event(Event::DebtAdded { account_id, order_id, amount: owed });
-        Ok(())
+        self.lose_cover(city, owed, UncollectedCause::Unpaid)
     }
 
     fn count_charge(&mut self, city: &impl View) -> Result<(), Unreadable> {
@@ -148,7 +149,7 @@ impl OrderCase {
 /// Loads the debt record (tab) of a customer. Empty if they were never charged.
 pub(crate) fn tab_of(city: &impl View, account_id: AccountId) -> Result<Tab, Unreadable> {
     Ok(city.tab(account_id)?.map_or(
-        Tab { account_id, charged_orders: 0, debt: Money::ZERO, revision: 0 },
+        Tab { account_id, charged_orders: 0, debt: Money::ZERO, revision: 0, earlier: Vec::new() },
         Arc::unwrap_or_clone,
     ))
 }

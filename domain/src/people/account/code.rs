@@ -3,8 +3,10 @@
 //! generates a code sends it; the log contains only a keyed hash.
 
 use super::attempts::{Attempts, load_attempts, since_from};
+use super::erased_contact::inherit;
 use super::session::{NewSession, open};
 use super::sign_up::{SignUp, create_account};
+use super::takeover::clear_account;
 use super::unverified::{self, UnverifiedLimit};
 use super::visit::link::end_unproven_link;
 use super::{Account, NO_REQUEST};
@@ -23,6 +25,7 @@ use crate::sealed::{Digest, Sealed};
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
 use std::sync::Arc;
 
 /// Purpose of a one-time code. The code is valid for no other purpose.
@@ -93,7 +96,11 @@ pub struct UseCode {
 
 impl UseCode {
     pub(crate) fn since(&self) -> Level {
-        since_from(self.from)
+        if matches!(self.wish, CodeAction::Confirm(_)) {
+            Level::FOUR
+        } else {
+            since_from(self.from)
+        }
     }
 }
 
@@ -105,12 +112,15 @@ pub enum CodeAction {
     SignUp(Box<SignUp>),
     /// Set this password, a PHC string, and end all other sessions.
     Reset(String),
+    /// Log in and keep the account as it is, since the person knows its password too. Holds the
+    /// SHA-256 of the stored hash that the node has checked. All other sessions end.
+    Confirm(Digest),
 }
 
 impl CodeAction {
     fn purpose(&self) -> CodePurpose {
         match self {
-            Self::LogIn => CodePurpose::LogIn,
+            Self::LogIn | Self::Confirm(_) => CodePurpose::LogIn,
             Self::SignUp(_) => CodePurpose::SignUp,
             Self::Reset(_) => CodePurpose::Reset,
         }
@@ -324,6 +334,8 @@ fn redeem_code(
         Some(id) => city.account(id)?.filter(|account| account.is_anybody()),
         None => None,
     };
+    let is_unconfirmed = known.as_ref().is_some_and(|it| it.verified_at.is_none());
+    let is_takeover = is_unconfirmed && !matches!(wish, CodeAction::Confirm(_));
     let mut account = match (wish, known) {
         (CodeAction::SignUp(wish), None) => {
             let account = create_account(city, &stamp, *wish)?;
@@ -335,8 +347,17 @@ fn redeem_code(
         (CodeAction::SignUp(_), Some(_)) => return Err(Rejection::ContactTaken.into()),
         // The same answer as for a wrong code, so that it does not reveal whether the account
         // exists.
-        (CodeAction::LogIn | CodeAction::Reset(_), None) => return Err(Rejection::CodeWrong.into()),
+        (CodeAction::LogIn | CodeAction::Reset(_) | CodeAction::Confirm(_), None) => {
+            return Err(Rejection::CodeWrong.into());
+        }
         (CodeAction::LogIn, Some(account)) => mark_verified(Arc::unwrap_or_clone(account)),
+        (CodeAction::Confirm(checked), Some(account)) => {
+            if checked != Digest(Sha256::digest(account.password.as_bytes()).into()) {
+                return Err(Rejection::CredentialsWrong.into());
+            }
+            changes.event(Event::SessionsClosed { account_id: account.id });
+            Account { epoch: account.epoch + 1, ..Arc::unwrap_or_clone(account) }
+        }
         (CodeAction::Reset(password), Some(account)) => {
             field::letters("/password", &password, 1..=NAME_LETTERS)?;
             let mut account = Arc::unwrap_or_clone(account);
@@ -352,6 +373,10 @@ fn redeem_code(
     }
     if account.created_index == stamp.index {
         changes.event(Event::AccountSignedUp { account_id: account.id });
+        inherit(city, &mut changes, &account)?;
+    }
+    if is_takeover {
+        clear_account(city, &mut changes, &mut account)?;
     }
     end_unproven_link(city, &mut changes, &mut account)?;
     account.verified_at = account.verified_at.or(Some(stamp.at));

@@ -5,8 +5,10 @@
 //! log, snapshots and backups cannot be decrypted without the key (docs/adr/0018-vault.md).
 
 use super::attempts::{may_use_password, since_from};
+use super::erased_contact::remember;
 use super::visit::{Home, SeenAtHome};
-use super::{Account, Erasure, NO_REQUEST, OperatorRole};
+use super::{Account, Erasure, NO_REQUEST, OperatorRole, Team};
+use crate::Rule;
 use crate::authority::{is_operator, person};
 use crate::cold::{ColdId, ListedStub, hot_order, stub_of};
 use crate::courier::online::end_shift;
@@ -18,6 +20,7 @@ use crate::field;
 use crate::fraud::{TraceKey, Traces};
 use crate::ids::{AccountId, RatingId};
 use crate::image::ImageHash;
+use crate::ledger::{Holder, balance_of};
 use crate::level::Level;
 use crate::limits::{OWN_ORDERS_LOOKED_AT, TEXT_LETTERS};
 use crate::moderation::Ban;
@@ -78,8 +81,8 @@ pub(crate) fn erase_person(
         may_use_password(city, stamp, &account, from)?;
     }
     field::letters("/reason", reason.as_deref().unwrap_or(""), 0..=TEXT_LETTERS)?;
-    if !is_erasable(city, &account)? {
-        return Err(Rejection::OrdersOpen.into());
+    if let Some(why) = erasure_obstacle(city, &account)? {
+        return Err(why.into());
     }
     Ok(erase(city, stamp, account)?)
 }
@@ -104,13 +107,17 @@ pub(crate) fn erase(
         courier.tracker = None;
         courier.revision = stamp.index;
         changes.write(Write::Courier(Arc::new(courier)));
-        let owner = crate::ledger::Holder::Courier(courier_id);
+        let owner = Holder::Courier(courier_id);
         if city.payee(owner)?.is_some() {
             changes.write(Write::DropPayeeTerms(owner));
         }
     }
     for restaurant_id in account.staff.keys() {
         drop_phone_of(city, &mut changes, &account, *restaurant_id)?;
+        let mut team = Team::of(city, *restaurant_id)?;
+        if team.members.remove(&account_id).is_some() {
+            changes.write(Write::Team(Arc::new(team)));
+        }
     }
     if city.preferences(account_id)?.is_some() {
         // Also removes the registered apps, so that no more notifications are sent.
@@ -122,6 +129,7 @@ pub(crate) fn erase(
     }
     remove_personal_texts(city, &mut changes, account_id, 0)?;
     remove_fraud_traces(city, &mut changes, &account)?;
+    remember(city, &mut changes, &account)?;
     changes.write(Write::Account(Arc::new(without_personal_data(
         stamp,
         Arc::unwrap_or_clone(account),
@@ -130,11 +138,22 @@ pub(crate) fn erase(
     Ok(changes.yes())
 }
 
-/// Returns false for people with open orders or deliveries, and for operators.
+/// Returns false for people with open orders, deliveries or cash, and for operators.
 ///
 /// # Errors
 /// If the state cannot be read.
 pub fn is_erasable(city: &impl View, account: &Account) -> Result<bool, Unreadable> {
+    Ok(erasure_obstacle(city, account)?.is_none())
+}
+
+/// Returns the reason why a person cannot be erased now. `None` if they can.
+///
+/// # Errors
+/// If the state cannot be read.
+pub fn erasure_obstacle(
+    city: &impl View,
+    account: &Account,
+) -> Result<Option<Rejection>, Unreadable> {
     let mut eats = false;
     for id in city.newest_orders(OrderOwner::Customer(account.id), OWN_ORDERS_LOOKED_AT)? {
         eats |= hot_order(city, id)?.is_some_and(|order| !order.status.state().is_terminal());
@@ -144,8 +163,13 @@ pub fn is_erasable(city: &impl View, account: &Account) -> Result<bool, Unreadab
         None => None,
     };
     let carries = courier.is_some_and(|courier| !courier.carrying.is_empty());
-    let is_busy = eats || carries || account.operator.is_some();
-    Ok(!is_busy)
+    if eats || carries || account.operator.is_some() {
+        return Ok(Some(Rejection::OrdersOpen));
+    }
+    let cash = account.courier.map(|id| balance_of(city, Holder::CourierCash(id))).transpose()?;
+    let waits =
+        cash.is_some_and(|it| it.amount.0 > 0) && Level::of(city)?.has(Rule::ErasureKeepsDebts);
+    Ok(waits.then_some(Rejection::CashHeld))
 }
 
 /// Removes personal data from the next batch of the person's orders.
@@ -297,6 +321,7 @@ fn without_personal_data(stamp: &Stamp, account: Account) -> Account {
         // The ban stays in force without its reason and appeal, which are personal data.
         ban: account.ban.map(|ban| Ban { reason: String::new(), appeal: None, ..ban }),
         staff: Default::default(),
+        unasked: Default::default(),
         operator: None,
         home: account.home.map(|home| Home { seen: SeenAtHome::default(), ..home }),
         admitted: Vec::new(),

@@ -5,6 +5,7 @@ pub(crate) mod ban;
 pub(crate) mod belongings;
 pub(crate) mod code;
 pub(crate) mod erase;
+pub(crate) mod erased_contact;
 pub(crate) mod export;
 pub(crate) mod find;
 pub(crate) mod own_account;
@@ -15,6 +16,8 @@ pub(crate) mod show_contact;
 pub(crate) mod sign_up;
 pub(crate) mod staff;
 pub(crate) mod tab;
+pub(crate) mod takeover;
+pub(crate) mod team;
 pub(crate) mod unverified;
 pub mod visit;
 
@@ -26,7 +29,8 @@ pub use belongings::{
     SavedPaymentMethod, SetFavourite,
 };
 pub use code::{CodeAction, CodePurpose, OneTimeCode, SendCode, UseCode, is_awaited};
-pub use erase::{ErasePerson, is_erasable};
+pub use erase::{ErasePerson, erasure_obstacle, is_erasable};
+pub use erased_contact::ErasedContact;
 pub use export::ExportPerson;
 pub use find::FindPeople;
 pub use own_account::OwnCommand;
@@ -37,6 +41,7 @@ pub use show_contact::ShowContact;
 pub use sign_up::SignUp;
 pub use staff::GrantStaff;
 pub use tab::{ClearDebt, DebtSettlement, Tab};
+pub use team::{Appointment, Team, recently_removed};
 pub use unverified::{UnverifiedLimit, is_to_be_sent};
 
 use crate::ids::{AccountId, CityNumber, CourierId, RestaurantId, SessionId};
@@ -107,12 +112,23 @@ pub struct Account {
     pub admitted: Vec<SessionId>,
     /// Log index of the last change.
     pub revision: u64,
+    /// Restaurants in `staff` whose owners have added the person without their consent.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub unasked: BTreeSet<RestaurantId>,
+    /// True if the contact was confirmed by somebody who did not give the password.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub taken_over: bool,
 }
 
 impl Account {
     /// Whether the account belongs to a person, and was not erased.
     pub fn is_anybody(&self) -> bool {
         self.erased.is_none()
+    }
+
+    /// Roles at restaurants, without those that the person was given without being asked.
+    pub fn agreed_staff(&self) -> impl Iterator<Item = (&RestaurantId, &StaffRole)> {
+        self.staff.iter().filter(|(id, _)| !self.unasked.contains(id))
     }
 
     pub fn is_banned_at(&self, at: Timestamp) -> bool {
@@ -183,6 +199,17 @@ pub struct Session {
     pub parent: Option<SessionId>,
     /// Log index of the last change.
     pub revision: u64,
+    /// Time of a visitor's login in the other city. `None` if the login was at `opened_at`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub login_at: Option<Timestamp>,
+}
+
+impl Session {
+    /// Time at which the person gave a password or code. `None` if a token opened the session, and
+    /// that time is unknown.
+    pub fn logged_in_at(&self) -> Option<Timestamp> {
+        self.parent.is_none().then_some(self.login_at.unwrap_or(self.opened_at))
+    }
 }
 
 /// The refresh token that was replaced last.

@@ -10,10 +10,11 @@ use crate::event::Event;
 use crate::field;
 use crate::ids::{AccountId, SessionId};
 use crate::level::Level;
-use crate::limits::{REFRESH_GRACE_MS, SESSION_MS, SESSIONS, SESSIONS_LOOKED_AT};
+use crate::limits::{FRESH_LOGIN_MS, REFRESH_GRACE_MS, SESSION_MS, SESSIONS, SESSIONS_LOOKED_AT};
 use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
 use crate::rejection::Rejection;
 use crate::sealed::{Digest, Sealed};
+use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -101,6 +102,17 @@ pub(crate) fn open_session(
     Ok(changes.yes())
 }
 
+/// Returns whether the actor has given a password or code in the last minutes.
+pub(crate) fn is_fresh(
+    city: &impl View,
+    now: Timestamp,
+    actor: &Actor,
+) -> Result<bool, Unreadable> {
+    let Actor::Account { session_id: Some(id), .. } = actor else { return Ok(false) };
+    let login = city.session(*id)?.and_then(|session| session.logged_in_at());
+    Ok(login.is_some_and(|at| now.ms_since(at) <= FRESH_LOGIN_MS))
+}
+
 /// Data of a new session.
 pub(crate) struct NewSession {
     pub session_id: SessionId,
@@ -142,6 +154,7 @@ pub(crate) fn open_with(
         home: None,
         parent: None,
         revision: stamp.index,
+        login_at: None,
     };
     adjust(&mut session);
     changes.write(Write::Deadline(end_of(&session)));

@@ -3,6 +3,7 @@
 
 use super::{Account, Attempts};
 use crate::Rule;
+use crate::account::erased_contact::inherit;
 use crate::entry::Stamp;
 use crate::event::Event;
 use crate::field;
@@ -57,6 +58,7 @@ pub(crate) fn sign_up(city: &impl View, stamp: &Stamp, command: SignUp) -> Resul
         changes.write(Write::Attempts(Arc::new(attempts)));
     }
     changes.event(Event::AccountSignedUp { account_id: account.id });
+    inherit(city, &mut changes, &account)?;
     changes.write(Write::Account(Arc::new(account)));
     Ok(changes.yes())
 }
@@ -110,5 +112,7 @@ pub(crate) fn new_account(stamp: &Stamp, wish: SignUp) -> Account {
         admitted: Vec::new(),
         phone: None,
         revision: stamp.index,
+        unasked: Default::default(),
+        taken_over: false,
     }
 }

@@ -1,7 +1,9 @@
 //! Manages the staff of restaurants.
 
-use super::{OperatorRole, StaffRole};
-use crate::authority::{is_staff, require_operator};
+use super::team::{Appointer, Team, appoint, is_trusted};
+use super::{Account, OperatorRole, StaffRole};
+use crate::Rule;
+use crate::authority::{is_operator, is_staff, person, require_operator};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -15,7 +17,7 @@ use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// Gives somebody a role at a restaurant, or removes it (`role: None`). Allowed for owners and
-/// operators.
+/// operators. People may also name their own role to agree to it, or remove it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GrantStaff {
     pub restaurant_id: RestaurantId,
@@ -30,27 +32,46 @@ pub(crate) fn grant_staff(
     command: GrantStaff,
 ) -> Result<Outcome, Stop> {
     let GrantStaff { restaurant_id, account_id, role } = command;
-    if city.restaurant(restaurant_id)?.is_none() {
-        return Err(Rejection::RestaurantUnknown.into());
-    }
-    if !is_staff(city, actor, restaurant_id, StaffRole::Owner)? {
+    let restaurant = city.restaurant(restaurant_id)?.ok_or(Rejection::RestaurantUnknown)?;
+    let id = person(actor).ok_or(Rejection::Forbidden)?;
+    let account = city.account(account_id)?.filter(|it| it.is_anybody());
+    let had = account.as_ref().and_then(|it| it.staff.get(&restaurant_id).copied());
+    let asks = stamp.level.has(Rule::Appointments);
+    let is_own = asks && id == account_id && matches!(actor, Actor::Account { .. });
+    let is_owner = is_staff(city, actor, restaurant_id, StaffRole::Owner)?;
+    let agrees_or_leaves = is_own && had.is_some() && (role == had || role.is_none());
+    if !is_owner && !agrees_or_leaves {
         require_operator(city, actor, OperatorRole::Operator)?;
     }
-    let account =
-        city.account(account_id)?.filter(|it| it.is_anybody()).ok_or(Rejection::AccountUnknown)?;
-    if account.staff.get(&restaurant_id).copied() == role {
-        return Ok(Outcome::unchanged(account.revision));
+    let before = account.ok_or(Rejection::AccountUnknown)?;
+    let by_operator = is_operator(city, actor, OperatorRole::Operator)?;
+    // Otherwise the application would count for nobody's limit.
+    let loses_owner = asks && had == Some(StaffRole::Owner) && role < had && !by_operator;
+    if loses_owner
+        && restaurant.awaits_approval()
+        && !Team::of(city, restaurant_id)?.members.contains_key(&account_id)
+    {
+        return Err(field::invalid("/role", "owner, until the application is decided").into());
     }
-    let mut changes = Changes::new(stamp);
-    if role.is_none() {
-        drop_phone_of(city, &mut changes, &account, restaurant_id)?;
-    }
-    let mut account = Arc::unwrap_or_clone(account);
+    let (mut account, mut changes) = (Account::clone(&before), Changes::new(stamp));
+    let by = Appointer { id, is_trusted: is_trusted(city, stamp, actor, Some(restaurant_id))? };
+    let is_appointed = appoint(city, &mut changes, &before, (restaurant_id, role), by)?;
     match role {
         Some(role) => account.staff.insert(restaurant_id, role),
         None => account.staff.remove(&restaurant_id),
     };
-    if account.staff.len() > STAFF_OF {
+    if role.is_none() || is_own || by_operator {
+        account.unasked.remove(&restaurant_id);
+    } else if asks && had.is_none() {
+        account.unasked.insert(restaurant_id);
+    }
+    if account == *before && !is_appointed {
+        return Ok(Outcome::unchanged(account.revision));
+    }
+    if role.is_none() {
+        drop_phone_of(city, &mut changes, &account, restaurant_id)?;
+    }
+    if account.agreed_staff().count().max(account.unasked.len()) > STAFF_OF {
         let rule = format!("nobody works at more than {STAFF_OF} restaurants");
         return Err(field::invalid("/account_id", rule).into());
     }

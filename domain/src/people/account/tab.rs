@@ -26,6 +26,9 @@ pub struct Tab {
     /// cash until it is settled.
     pub debt: Money,
     pub revision: u64,
+    /// Erased accounts with the same contact, newest first. Their coupons count as used.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub earlier: Vec<AccountId>,
 }
 
 /// Marks a debt as paid or waived. Allowed for support staff and operators.
@@ -82,6 +85,9 @@ pub(crate) fn clear_debt(
     let mut draft = LedgerDraft::new(what);
     draft.owe(bearer, Holder::Customer(account_id), kind, debt);
     changes.book(city, draft)?;
+    for earlier in &tab.earlier {
+        changes.balance_mut(city, Holder::Customer(*earlier))?.note_payment(city, stamp, what)?;
+    }
     changes.write(Write::Tab(Arc::new(tab)));
     changes.event(Event::DebtCleared { account_id, amount: debt });
     Ok(changes.yes())

@@ -1,9 +1,9 @@
-//! Rejects applications of restaurants and couriers, and lets them apply again.
+//! Limits and rejects applications, and lets restaurants and couriers apply again.
 
 use super::save_restaurant;
 use crate::Rule;
 use crate::account::{OperatorRole, StaffRole};
-use crate::authority::{require_courier, require_operator, require_staff};
+use crate::authority::{is_operator, person, require_courier, require_operator, require_staff};
 use crate::courier::{Courier, Vehicle};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
@@ -16,6 +16,9 @@ use crate::sealed::Sealed;
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
+
+/// Most restaurants of one owner that wait for approval.
+pub const OPEN_APPLICATIONS: u32 = 5;
 
 /// An operator's answer to an application. The applicant gets a message about it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -63,6 +66,29 @@ pub struct ReapplyCourier {
     pub vehicle: Vehicle,
 }
 
+/// Checks that the sender may let one more restaurant wait for approval.
+pub(crate) fn check_open_applications(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+) -> Result<(), Stop> {
+    if !stamp.level.has(Rule::FewOpenApplications)
+        || is_operator(city, actor, OperatorRole::Operator)?
+    {
+        return Ok(());
+    }
+    let account_id = person(actor).ok_or(Rejection::Forbidden)?;
+    let account = city.account(account_id)?.ok_or(Rejection::AccountUnknown)?;
+    let mut open = 0;
+    for (id, _) in account.agreed_staff().filter(|(_, role)| **role == StaffRole::Owner) {
+        open += u32::from(city.restaurant(*id)?.is_some_and(|it| it.awaits_approval()));
+    }
+    if open >= OPEN_APPLICATIONS {
+        return Err(Rejection::LimitReached { at_most: OPEN_APPLICATIONS }.into());
+    }
+    Ok(())
+}
+
 fn check_rejection(approved: bool, reason: &Sealed) -> Result<(), Rejection> {
     if approved {
         return Err(field::invalid("/reason", "already approved: use a ban instead"));
@@ -99,6 +125,7 @@ pub(super) fn reapply_restaurant(
     if restaurant.approved || restaurant.decision.is_none() {
         return Ok(Outcome::unchanged(restaurant.revision));
     }
+    check_open_applications(city, stamp, actor)?;
     let restaurant = Restaurant { decision: None, ..Arc::unwrap_or_clone(restaurant) };
     Ok(save_restaurant(stamp, restaurant, Event::RestaurantPut { restaurant_id }).yes())
 }

@@ -2,6 +2,7 @@
 //! which need not have an account. Only a person who has confirmed that contact gets the role.
 
 use super::save_restaurant;
+use crate::account::team::{Appointer, appoint, is_trusted};
 use crate::account::{Account, OperatorRole, StaffRole};
 use crate::authority::{is_operator, person, require_staff};
 use crate::entry::{Actor, Stamp};
@@ -36,6 +37,9 @@ pub struct Invitation {
     pub role: StaffRole,
     pub by: AccountId,
     pub expires_at: Timestamp,
+    /// True if the sender could not have changed the payouts themselves.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub by_old_login: bool,
 }
 
 /// Invites a contact. Allowed for operators, and for owners of an approved restaurant. An
@@ -90,14 +94,21 @@ pub(super) fn invite(
         return Err(field::invalid("/contact", "invite people after the approval").into());
     }
     field::sealed("/contact", &hint)?;
+    let is_trusted = is_trusted(city, stamp, actor, Some(restaurant_id))?;
     if let Some(id) = city.account_by_login(login)?
         && let Some(account) = city.account(id)?
     {
-        if account.staff.get(&restaurant_id) >= Some(&role) {
+        if account.agreed_staff().any(|(id, held)| *id == restaurant_id && *held >= role) {
             return Ok(Outcome::unchanged(account.revision));
         }
         if by_operator && account.verified_at.is_some() {
-            return employ(stamp, restaurant, account, role);
+            return employ(
+                city,
+                stamp,
+                (restaurant, role),
+                account,
+                Appointer { id: by, is_trusted },
+            );
         }
     }
     let mut invitations = restaurant.open_invitations(city, stamp.at)?;
@@ -110,7 +121,8 @@ pub(super) fn invite(
         return Err(field::invalid("/contact", rule).into());
     }
     let expires_at = stamp.at.plus_ms(INVITATION_MS);
-    invitations.push(Invitation { number: stamp.index, login, hint, role, by, expires_at });
+    let (number, by_old_login) = (stamp.index, !is_trusted);
+    invitations.push(Invitation { number, login, hint, role, by, expires_at, by_old_login });
     let restaurant = Restaurant { invitations, ..Arc::unwrap_or_clone(restaurant) };
     Ok(save_restaurant(stamp, restaurant, Event::InvitationsChanged { restaurant_id }).yes())
 }
@@ -144,23 +156,28 @@ pub(super) fn accept(
     let account = account.ok_or(Rejection::Forbidden)?;
     let open = restaurant.open_invitations(city, stamp.at)?;
     match open.iter().find(|it| it.login == account.login) {
-        Some(invitation) => employ(stamp, restaurant, account, invitation.role),
+        Some(invitation) => {
+            let by = Appointer { id: invitation.by, is_trusted: !invitation.by_old_login };
+            employ(city, stamp, (restaurant, invitation.role), account, by)
+        }
         None => Ok(Outcome::unchanged(account.revision)),
     }
 }
 
 /// Gives a person a role, unless they have a higher one, and removes their invitation.
 fn employ(
+    city: &impl View,
     stamp: &Stamp,
-    restaurant: Arc<Restaurant>,
-    account: Arc<Account>,
-    role: StaffRole,
+    (restaurant, role): (Arc<Restaurant>, StaffRole),
+    before: Arc<Account>,
+    by: Appointer,
 ) -> Result<Outcome, Stop> {
-    let (restaurant_id, account_id) = (restaurant.id, account.id);
-    let mut account = Arc::unwrap_or_clone(account);
+    let (restaurant_id, account_id) = (restaurant.id, before.id);
+    let mut account = Account::clone(&before);
+    account.unasked.remove(&restaurant_id);
     let held = account.staff.entry(restaurant_id).or_insert(role);
     *held = role.max(*held);
-    if account.staff.len() > STAFF_OF {
+    if account.agreed_staff().count() > STAFF_OF {
         let rule = format!("nobody works at more than {STAFF_OF} restaurants");
         return Err(field::invalid("/contact", rule).into());
     }
@@ -169,6 +186,9 @@ fn employ(
     restaurant.invitations.retain(|it| it.login != account.login);
     let mut changes =
         save_restaurant(stamp, restaurant, Event::InvitationsChanged { restaurant_id });
+    if before.staff.get(&restaurant_id) <= Some(&role) {
+        appoint(city, &mut changes, &before, (restaurant_id, Some(role)), by)?;
+    }
     changes.write(Write::Account(Arc::new(account)));
     changes.event(Event::StaffGranted { restaurant_id, account_id });
     Ok(changes.yes())

@@ -6,7 +6,10 @@ mod invitation;
 pub(crate) mod notice;
 pub(crate) mod sample;
 
-pub use application::{ApplicationDecision, ReapplyCourier, RejectCourier, RejectRestaurant};
+pub(crate) use application::check_open_applications;
+pub use application::{
+    ApplicationDecision, OPEN_APPLICATIONS, ReapplyCourier, RejectCourier, RejectRestaurant,
+};
 pub use invitation::{INVITATION_MS, INVITATIONS, Invitation, InviteStaff};
 
 use crate::command_table::{commands, text};

@@ -2,12 +2,13 @@
 
 use super::{Grant, Roster, settle};
 use crate::account::OperatorRole;
+use crate::account::team::{is_trusted, recently_removed};
 use crate::authority::{is_operator, person};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::AccountId;
-use crate::limits::{OPERATORS, ROLE_WISH_MS, TEXT_LETTERS};
+use crate::limits::{OPERATORS, PAYOUT_HOLD_MS, ROLE_WISH_MS, TEXT_LETTERS};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::time::Timestamp;
@@ -39,8 +40,13 @@ pub(super) fn grant_role(
     }
     let mut roster = Roster::of(city)?;
     let before = roster.grants.get(&account_id).cloned();
+    let is_trusted = is_trusted(city, stamp, actor, None)?;
     if let Some(there) = before.as_ref().filter(|it| it.role == role && it.until == until) {
-        return Ok(Outcome::unchanged(there.index));
+        if there.payouts_from.is_none() || !is_trusted {
+            return Ok(Outcome::unchanged(there.index));
+        }
+        roster.grants.insert(account_id, Grant { payouts_from: None, ..there.clone() });
+        return Ok(settle(city, stamp, roster, (account_id, before))?.yes());
     }
     check(until, &reason, stamp)?;
     let for_good = role == OperatorRole::Operator && until.is_none();
@@ -48,8 +54,13 @@ pub(super) fn grant_role(
         return Err(Rejection::LastOperator.into());
     }
     roster.wishes.retain(|_, wish| stamp.at.ms_since(wish.at) <= ROLE_WISH_MS);
-    let grant = Grant { role, until, by, at: stamp.at, reason, index: stamp.index };
-    if role == OperatorRole::Operator && roster.count_other_operators(by) > 0 {
+    let is_full = role == OperatorRole::Operator;
+    let payouts_from = (is_full && !is_trusted).then(|| stamp.at.plus_ms(PAYOUT_HOLD_MS));
+    let grant = Grant { role, until, by, at: stamp.at, reason, index: stamp.index, payouts_from };
+    // A removal by mistake can be taken back at once.
+    let missed: Vec<_> = recently_removed(&roster.removed, stamp.at).collect();
+    let is_missed = !missed.is_empty() && !missed.contains(&account_id);
+    if is_full && (is_missed || roster.count_other_operators(by) > 0) {
         let wished = roster.wishes.get(&account_id);
         let wished = wished.filter(|wish| wish.role == role && wish.until == until);
         match wished {
@@ -60,6 +71,11 @@ pub(super) fn grant_role(
         }
     }
     roster.wishes.remove(&account_id);
+    if for_good {
+        roster.removed.remove(&account_id);
+    } else {
+        roster.note_removal(stamp, account_id, before.as_ref(), by);
+    }
     roster.grants.insert(account_id, grant);
     if roster.grants.len() > OPERATORS {
         let rule = format!("{OPERATORS} people have a role already: remove one first");

@@ -1,8 +1,8 @@
 //! Operator roles: granted with a reason, permanently or for some time.
 //!
 //! The highest role requires two operators: a second one must confirm the request within a day. A
-//! city with a single operator needs no confirmation. One permanent operator always remains, so
-//! that every city can be managed.
+//! city with a single operator needs no confirmation, unless another one was removed in the last
+//! week. One permanent operator always remains, so that every city can be managed.
 
 pub(crate) mod command;
 mod grant;
@@ -19,6 +19,7 @@ use crate::account::{Account, OperatorRole};
 use crate::deadline::{Deadline, Due};
 use crate::entry::Stamp;
 use crate::ids::AccountId;
+use crate::limits::RECENTLY_REMOVED_MS;
 use crate::outcome::{Changes, Stop, Write};
 use crate::rejection::Rejection;
 use crate::time::Timestamp;
@@ -36,6 +37,9 @@ pub struct Roster {
     pub wishes: BTreeMap<AccountId, Grant>,
     /// Log index of the last change.
     pub revision: u64,
+    /// Operators whom another one has removed, with the time of that.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub removed: BTreeMap<AccountId, Timestamp>,
 }
 
 /// An operator role that a person has, or a pending request to grant one.
@@ -51,6 +55,9 @@ pub struct Grant {
     pub reason: String,
     /// Log index of the entry that granted or requested the role.
     pub index: u64,
+    /// Time from which the person may change payouts. `None` if a fresh login gave the role.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub payouts_from: Option<Timestamp>,
 }
 
 impl Roster {
@@ -73,6 +80,7 @@ impl Roster {
             at: founder.created_at,
             reason: "founded the city".to_owned(),
             index: founder.created_index,
+            payouts_from: None,
         };
         Self { grants: [(founder.id, grant)].into(), ..Self::default() }
     }
@@ -91,6 +99,15 @@ impl Roster {
             **holder != id && grant.role == OperatorRole::Operator
         };
         self.grants.iter().filter(full).count()
+    }
+
+    /// Notes that `by` has ended the role that an account had, if that was the role `Operator`.
+    fn note_removal(&mut self, stamp: &Stamp, id: AccountId, had: Option<&Grant>, by: AccountId) {
+        let was_operator = had.is_some_and(|grant| grant.role == OperatorRole::Operator);
+        if was_operator && id != by && stamp.level.has(Rule::RemovedOperatorsCount) {
+            self.removed.retain(|_, at| stamp.at.ms_since(*at) < RECENTLY_REMOVED_MS);
+            self.removed.insert(id, stamp.at);
+        }
     }
 
     /// Removes the pending role requests of people who are no longer operators. Otherwise one

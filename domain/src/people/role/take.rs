@@ -2,7 +2,7 @@
 
 use super::{Roster, settle};
 use crate::account::OperatorRole;
-use crate::authority::require_operator;
+use crate::authority::{person, require_operator};
 use crate::deadline::{Deadline, Due};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
@@ -41,6 +41,12 @@ pub(super) fn take_role(
     if before.is_some() && !roster.has_other_permanent_operator(account_id) {
         return Err(Rejection::LastOperator.into());
     }
+    roster.note_removal(
+        stamp,
+        account_id,
+        before.as_ref(),
+        person(actor).ok_or(Rejection::Forbidden)?,
+    );
     let mut changes = settle(city, stamp, roster, (account_id, before))?;
     changes.event(Event::RoleTaken { account_id });
     Ok(changes.yes())

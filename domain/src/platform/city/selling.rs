@@ -2,6 +2,7 @@
 
 use super::{STANDARD, Taxes};
 use crate::field;
+use crate::money::Money;
 use crate::rejection::Rejection;
 use serde::{Deserialize, Serialize};
 
@@ -35,6 +36,9 @@ pub struct Selling {
     pub refuses_cash: bool,
     /// True if papers may serve as tax invoices. `None` to decide by the city's time zone.
     pub tax_invoices: Option<bool>,
+    /// Pay for which no money came in that one run gives one payee. `None` for the default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub uncollected_allowance: Option<Money>,
 }
 
 /// Tax on the commission of an order that its restaurant sells.
@@ -60,6 +64,7 @@ impl Selling {
     }
 
     pub(super) fn check(&self, taxes: &Taxes) -> Result<(), Rejection> {
+        field::amount("/uncollected_allowance", self.uncollected_allowance.unwrap_or_default())?;
         if self.commission_class.as_ref().is_none_or(|class| taxes.classes.contains_key(class)) {
             return Ok(());
         }

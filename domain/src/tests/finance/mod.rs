@@ -1,6 +1,7 @@
 //! Tests of payments, refunds, the ledger and the books.
 
 mod books;
+mod collusion;
 mod ledger;
 mod money;
 mod money_random;

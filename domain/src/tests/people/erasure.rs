@@ -130,3 +130,21 @@ fn erasure_cleans_older_orders_in_batches() {
         assert_eq!(order.destination.as_ref().unwrap().position.lat_e7 % 100_000, 0);
     }
 }
+
+#[test]
+fn hash_of_an_erased_contact_is_deleted_after_a_year() {
+    let mut script = crate::script::Script::new();
+    script.run(
+        "12:00 open r1
+        12:00 place o1 at r1 by alice cash pickup: 2 ramen
+        12:00 accept o1 by r1
+        12:00 start o1 by r1
+        12:00 cancel o1 by alice
+        12:00 erase alice password argon2
+        12:00 erase r1 password argon2
+        8771:59 due -",
+    );
+    assert_eq!(script.city.erased_contacts.len(), 1, "only of somebody who was charged");
+    script.run("8772:00 due -");
+    assert!(script.city.erased_contacts.is_empty());
+}

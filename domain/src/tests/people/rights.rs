@@ -280,3 +280,26 @@ fn unapproved_restaurant_has_the_upload_limit_of_a_customer() {
     assert!(matches!(verdict, Verdict::Yes { .. }), "{verdict:?}");
     assert!(script.line("12:00 key k1 by mia for r1: orders").contains("yes KeyMade"));
 }
+
+#[test]
+fn one_of_two_removed_operators_gets_the_role_back_at_once() {
+    let mut script = Script::new();
+    script.run(
+        "10:00 role mia operator
+        10:00 role sam operator
+        10:00 role sam operator by mia
+        10:00 unrole mia
+        10:00 unrole sam",
+    );
+    assert!(script.line("10:01 role eve operator").contains("RoleWished"));
+    assert!(script.line("10:01 role mia operator").contains("RoleGranted"));
+}
+
+#[test]
+fn applicant_stays_the_owner_until_the_application_is_decided() {
+    let mut script = Script::new();
+    script.run("10:00 put r7 by eve");
+    assert!(script.line("10:01 grant eve at r7 by eve").contains("FieldInvalid"));
+    script.run("10:02 approve r7");
+    assert!(script.line("10:03 grant eve at r7 by eve").contains("StaffGranted"));
+}

@@ -43,7 +43,11 @@ impl Notifier {
         let (twilio, permit) = (providers.twilio()?, providers.reserve(letter, true).ok()?);
         let attempt = Some(NoticeAttempt { id: notice.id, tries: notice.tries });
         let nonce = u64::from_le_bytes(self.desk.vault.random().ok()?);
-        let begin = BeginSending { nonce, attempt, daily_limit: twilio.daily_limit() };
+        let daily_limit = match notice.about.order_id {
+            Some(_) => twilio.daily_limit(),
+            None => twilio.limit_without_reserve(),
+        };
+        let begin = BeginSending { nonce, attempt, daily_limit };
         let command = Command::Notice(Box::new(NoticeCommand::Begin(begin)));
         let answer = match self.desk.propose("notifier", command).await? {
             Verdict::Yes { .. } if began.elapsed() > BEGINS_WITHIN => {
@@ -51,8 +55,13 @@ impl Notifier {
                 return Some(TryResult::Later { next_at: self.desk.clock.now(), error });
             }
             Verdict::Yes { .. } => providers.send_paid(permit, letter, attempt).await.map(drop),
+            // A thief can use up the day's messages, but payouts are held for two days.
+            Verdict::No(Rejection::TooOften { until }) if notice.kind.is_warning() => {
+                let error = providers.limit_reached(permit, daily_limit).to_string();
+                return Some(TryResult::Later { next_at: until, error });
+            }
             Verdict::No(Rejection::TooOften { .. }) => {
-                Err(providers.limit_reached(permit, twilio.daily_limit()))
+                Err(providers.limit_reached(permit, daily_limit))
             }
             Verdict::No(_) => return None,
         };

@@ -4,9 +4,9 @@
 use super::placeholders::{Language, Placeholders, day_and_time, filled, time_of_day};
 use super::{OutgoingMessage, Providers, PushDetails, PushReceipt, test_text};
 use api::texts::one_line;
-use domain::account::{Account, OperatorRole, StaffRole};
+use domain::account::{Account, OperatorRole, StaffRole, recently_removed};
 use domain::ids::{AccountId, DeliveryId, DeviceId, NoticeId, RestaurantId};
-use domain::limits::{CONTACTS_BEFORE_ABSENT, NOTICE_PEOPLE};
+use domain::limits::{CONTACTS_BEFORE_ABSENT, NOTICE_PEOPLE, TEAM_MEMBERS};
 use domain::notice::{
     Channel, Device, Notice, NoticeDetails, NoticeKind, NoticeReach, PlannedNotice, Preferences,
     Reachability, Recipient, RecipientGroup, choose_after_push, choose_channel, is_wanted,
@@ -93,11 +93,32 @@ impl People<'_> {
             return Ok(all);
         }
         for person in self.people(kind, whom)? {
+            let reaches_contact = self.may_write_to(&person.account, &about)?;
             for (to, channel, at) in self.ways_to(&person, kind, by_order, offered)? {
-                add(to, channel, at);
+                if reaches_contact || channel == Channel::Push {
+                    add(to, channel, at);
+                }
             }
         }
         Ok(all)
+    }
+
+    /// Returns whether a message may go to an account's contact. Anybody can sign up with another
+    /// person's contact, or add them to a new restaurant whose name is an advertisement.
+    fn may_write_to(
+        &self,
+        account: &Account,
+        about: &NoticeDetails,
+    ) -> Result<bool, storage::Error> {
+        if about.order_id.is_some() {
+            return Ok(true);
+        }
+        let is_known = account.verified_at.is_some() || account.operator.is_some();
+        let is_stranger = |id: &_| account.agreed_staff().all(|(own, _)| own != id);
+        Ok(match about.restaurant_id.filter(is_stranger) {
+            Some(id) => is_known && self.view.restaurant(id)?.is_some_and(|it| it.approved),
+            None => is_known,
+        })
     }
 
     /// Chooses the recipient, channel and time of each message to one person. `by_order` says
@@ -130,6 +151,11 @@ impl People<'_> {
             return Ok(vec![(Recipient::Account(account.id), channel, then)]);
         }
         let pushes = devices.iter().map(|it| (Recipient::Device(account.id, it.id), channel, then));
+        if kind.is_warning() {
+            let also = choose(Reachability { app: false, ..ear });
+            let also = also.map(|next| (Recipient::Account(account.id), next, then));
+            return Ok(pushes.chain(also).collect());
+        }
         // Apps behind a relay send no receipts.
         let follows = choose_after_push(kind, preferences, ear, &offered)
             .filter(|_| devices.iter().all(|device| device.app.is_some()))
@@ -321,7 +347,11 @@ impl People<'_> {
                 self.view.courier(id)?.map(|courier| courier.account_id).into_iter().collect()
             }
             RecipientGroup::Kitchen(id) | RecipientGroup::Deciders(id) => {
-                self.view.staff_of(id, NOTICE_PEOPLE)?
+                // New staff must not push the owners out of a warning.
+                self.view.staff_of(
+                    id,
+                    NOTICE_PEOPLE + if kind.is_warning() { TEAM_MEMBERS } else { 0 },
+                )?
             }
             RecipientGroup::Operators => self.view.operators(NOTICE_PEOPLE)?,
         };
@@ -349,10 +379,38 @@ impl People<'_> {
                 people.retain(|it| it.account.staff.get(&id) >= manager);
             }
         }
+        if kind.is_warning() {
+            // A ban must not silence the warning either.
+            self.add_removed(whom, &mut people)?;
+            return Ok(people);
+        }
         people.retain(|it| {
             !it.account.is_banned_at(self.now) || matches!(whom, RecipientGroup::Customer(_))
         });
         Ok(people)
+    }
+
+    /// Adds the owners or operators who have recently lost their role.
+    fn add_removed(
+        &self,
+        whom: RecipientGroup,
+        people: &mut Vec<Addressee>,
+    ) -> Result<(), storage::Error> {
+        let removed = match whom {
+            RecipientGroup::Kitchen(id) | RecipientGroup::Deciders(id) => {
+                self.view.team(id)?.map(|it| it.removed.clone())
+            }
+            RecipientGroup::Operators => self.view.roster()?.map(|it| it.removed.clone()),
+            RecipientGroup::Customer(_)
+            | RecipientGroup::Person(_)
+            | RecipientGroup::Courier(_) => None,
+        };
+        for id in recently_removed(&removed.unwrap_or_default(), self.now) {
+            if people.iter().all(|it| it.account.id != id) {
+                people.extend(self.person(id)?);
+            }
+        }
+        Ok(())
     }
 
     fn person(&self, id: AccountId) -> Result<Option<Addressee>, storage::Error> {

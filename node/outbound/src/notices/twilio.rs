@@ -74,6 +74,13 @@ impl Twilio {
         self.config.daily_limit
     }
 
+    /// Daily limit for messages that are not about an order, which anybody can cause.
+    pub fn limit_without_reserve(&self) -> u32 {
+        /// One part in this many of the daily limit is kept for messages about orders.
+        const KEPT_FOR_ORDERS: u32 = 5;
+        self.daily_limit() - self.daily_limit() / KEPT_FOR_ORDERS
+    }
+
     /// Countries whose numbers get messages.
     pub fn countries(&self) -> &[String] {
         &self.config.countries

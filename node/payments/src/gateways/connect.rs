@@ -9,6 +9,7 @@ use domain::ids::{PayoutId, RestaurantId};
 use domain::ledger::Payout;
 use domain::money::Money;
 use domain::payout::{PayoutRoute, PayoutState, RESTORED, TransferAnswer, UNKNOWN_TRANSFER};
+use domain::time::Timestamp;
 use storage::{CityView, Reader};
 
 /// Start of the ids of connected accounts at the test gateways.
@@ -67,10 +68,20 @@ fn is_paid_since(view: &CityView, payout: &Payout, index: u64) -> Result<bool, s
 impl Gateway {
     /// Creates a connected account for a restaurant, and returns its id.
     pub async fn open_account(&self, restaurant_id: RestaurantId) -> Result<String, NoAnswer> {
+        self.open_account_after(restaurant_id, None).await
+    }
+
+    /// Opens a connected account that differs from all that were opened before the restaurant's
+    /// destination last changed. One of those may belong to a stranger.
+    pub async fn open_account_after(
+        &self,
+        restaurant_id: RestaurantId,
+        changed_at: Option<Timestamp>,
+    ) -> Result<String, NoAnswer> {
         match self {
             Self::None => Err(no_gateway()),
             Self::Embedded(_) | Self::Sandbox(_) => Ok(format!("{TEST_ACCOUNT}{restaurant_id}")),
-            Self::Stripe(stripe) => stripe.open_account(restaurant_id).await,
+            Self::Stripe(stripe) => stripe.open_account(restaurant_id, changed_at).await,
         }
     }
 

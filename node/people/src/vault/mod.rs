@@ -178,6 +178,8 @@ pub fn signed_up(writer: &storage::Writer, number: u64, id: AccountId, name: Sea
         admitted: Vec::new(),
         phone: None,
         revision: number,
+        unasked: Default::default(),
+        taken_over: false,
     };
     let stamp = domain::Stamp::newest(number, Timestamp(0));
     let proposal = domain::Proposal {

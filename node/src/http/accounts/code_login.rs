@@ -1,5 +1,4 @@
-//! One login for new and known people: contact, code, then the name if the contact is new. It is
-//! made of the commands for codes that every level has.
+//! One login for new and known people: contact, code, then the name if the contact is new.
 
 use super::anywhere::{self, LoginAttempt, LoginOutcome, LoginReply};
 use super::codes::{self, Newcomer};
@@ -14,10 +13,10 @@ use api::code_login as shape;
 use api::codes::Code;
 use axum::extract::State;
 use axum::response::IntoResponse;
-use domain::Actor;
 use domain::account::{Account, CodeAction, CodePurpose};
 use domain::notice::Channel;
 use domain::sealed::{Digest, Sealed};
+use domain::{Actor, Rule};
 use node_outbound::notices::Providers;
 
 /// List the channels by which the city sends one-time codes
@@ -134,10 +133,11 @@ pub(super) async fn verify_here(
         Some(account) if account.verified_at.is_none() && !account.password.is_empty() => {
             let Some(password) = body.password else {
                 answer.needs_password = true;
+                answer.can_keep = desk.reads.here().has_rule(Rule::TakeoverClearsAccount)?;
                 return Ok(LoginReply::ByLoginCode(answer).unwritten());
             };
-            let hash = desk.parts.passwords.hash(password).await?;
-            let (tokens, done) = confirm_with_password(desk, &account, &digits, hash).await?;
+            let (tokens, done) =
+                confirm_with_password(desk, &account, &digits, (password, body.keep)).await?;
             (account.id, tokens, done)
         }
         Some(account) => {
@@ -169,14 +169,26 @@ async fn check_code(
     Err(ApiError::new(Code::CodeWrong))
 }
 
-/// Uses the first code of an account, which removes its password, and then sets the given one.
+/// Uses the first code of an account, which stays as it is if the password is its own. Otherwise
+/// the code clears it, and the password is set, unless the person has asked to `keep` the account.
 async fn confirm_with_password(
     desk: &LoginContext,
     account: &Account,
     digits: &str,
-    hash: String,
+    (password, keep): (String, bool),
 ) -> ApiResult<(Tokens, WriteResult)> {
     let device = desk.device(account.id);
+    if keep {
+        desk.confirm(account, password.clone()).await?;
+    }
+    let (passwords, stored) = (&desk.parts.passwords, Some(account.password.clone()));
+    let can_confirm = desk.reads.here().has_rule(Rule::TakeoverClearsAccount)?;
+    if can_confirm && (keep || passwords.check(password.clone(), stored).await?) {
+        let wish = CodeAction::Confirm(hashed(account.password.as_bytes()));
+        let (_, tokens, done) = desk.use_code(account.login, digits, wish, device).await?;
+        return Ok((tokens, done));
+    }
+    let hash = passwords.hash(password).await?;
     let (account_id, tokens, _) =
         desk.use_code(account.login, digits, CodeAction::LogIn, device).await?;
     let ended = || ApiError::new(Code::SessionUnknown);

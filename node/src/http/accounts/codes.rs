@@ -158,8 +158,9 @@ pub(super) fn send(
 ///
 /// A code for `sign_up` creates an account without a password. When an e-mail address or phone
 /// number is confirmed for the first time, an older password is removed and all other logins end,
-/// because somebody else may have signed up with it. Set a new password with a code for `reset`.
-/// `POST /v1/login/otp/verify` asks for the password instead of removing it.
+/// because somebody else may have signed up with it. Bank accounts, saved data, API keys, webhooks
+/// and appointed staff are removed too. Set a new password with a code for `reset`.
+/// `POST /v1/login/otp/verify` asks for the password instead, and keeps all that.
 #[utoipa::path(post, path = "/otp/verify", tag = "accounts", request_body = shape::VerifyRequest,
     security(()),
     responses((status = 200, body = shape::LoginAnswer, description = "Logged in")))]
@@ -250,7 +251,8 @@ pub(super) async fn newcomer(
 
 /// Reset a password with a one-time code
 ///
-/// Ends all other logins and logs in.
+/// Ends all other logins and logs in. If this is the first code of the account, it is cleared as
+/// by `POST /v1/otp/verify`.
 #[utoipa::path(post, path = "/password/reset", tag = "accounts", security(()),
     request_body = shape::ResetRequest,
     responses((status = 200, body = shape::LoginAnswer,

@@ -3,6 +3,7 @@
 use super::login::LoginContext;
 use super::{addresses, favourites, notices, profile, sessions};
 use crate::http::cities::revocations::{self, CityLinks, erasure};
+use crate::http::couriers::export::work_of;
 use crate::http::joining::rejection;
 use crate::http::money::books::sealing;
 use crate::http::money::payment_methods;
@@ -45,7 +46,9 @@ const PAGES: usize = 100;
 /// Destroys the encryption key of your personal data on a majority of the nodes before the answer,
 /// and on the others before they answer requests again. What remains in logs and snapshots can then
 /// never be read. Amounts, dates and ids are kept for accounting, and so are the names on receipts
-/// and statements, and the bank accounts of past payouts. Refused while you have an open order. If
+/// and statements, and the bank accounts of past payouts. For a year, a keyed hash of your contact
+/// keeps your debt and the coupons that you have used. Refused while you have an open order, or
+/// hold cash as a courier. If
 /// you log in with codes, set a password first with a code for `reset`.
 ///
 /// With several cities, your home and every city that you have visited erase you. `pending` lists
@@ -248,6 +251,7 @@ impl ExportContext {
             ban,
             shift_until: courier.as_ref().and_then(|it| it.shift_until).map(Time),
             next_shift: courier.as_ref().and_then(|it| it.next_shift).map(Into::into),
+            courier_work: courier.as_ref().map(|it| work_of(facts, vault, view, it)).transpose()?,
             courier_rejection: courier.and_then(|it| rejection(vault, id, it.decision.as_ref())),
             notifications: notices::render_preferences(&preferences),
             devices: devices.collect(),

@@ -123,10 +123,11 @@ fn of_restaurant(view: &CityView, vault: &Vault, id: RestaurantId) -> ApiResult<
     };
     let mut cards = vec![own(restaurant.profile.phone.clone()), own(for_alerts)];
     cards.dedup_by(|a, b| a.phone == b.phone);
-    for account_id in view.staff_of(id, PEOPLE_FOUND)? {
+    for account_id in view.staff_of(id, usize::MAX)? {
         let account = view.account(account_id)?;
         let manager = account.filter(|it| it.staff.get(&id) >= Some(&StaffRole::Manager));
         cards.extend(manager.map(|account| card(vault, &account)));
     }
+    cards.truncate(PEOPLE_FOUND);
     Ok(cards)
 }

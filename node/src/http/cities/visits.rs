@@ -61,6 +61,8 @@ async fn visit(
         person,
         verified: account.verified_at.is_some(),
         seen: SeenAtHome::of(&account),
+        login_at: session.logged_in_at(),
+        taken_over: account.taken_over,
     })))
 }
 
@@ -78,6 +80,7 @@ fn referral(account: &Account, session: &Session, asking: CityNumber) -> Option<
         login: session.home,
         verified,
         epoch: home.seen.epoch,
+        login_at: session.logged_in_at(),
     })
 }
 

@@ -17,6 +17,7 @@ use api::wire::Confirmation;
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use domain::Command;
+use domain::account::OperatorRole;
 use domain::delivery::{AttachProof, LogContact, StoredProof};
 use domain::ids::{DeliveryId, OrderId};
 use domain::image::ImageHash;
@@ -104,7 +105,7 @@ pub(super) async fn proof(
 
 /// Get the photo or signature that proves a delivery
 ///
-/// For the order's customer, its courier and operators. The restaurant cannot see it.
+/// For the order's customer, its courier and operators. The restaurant and auditors cannot see it.
 #[utoipa::path(get, path = "/order/{order_id}/proof/{kind}", tag = "orders",
     params(("order_id" = String, Path, description = "Order id, ord_.."),
         ("kind" = String, Path,
@@ -122,7 +123,15 @@ pub(super) async fn shown(
 ) -> ApiResult<Response> {
     let ReadSnapshot { view, .. } = reads.current().await?;
     let (order, eyes) = visible(&view, &person.account, &order_id)?;
+    let delivery = view.delivery(DeliveryId::of(order.id))?;
+    let holder = delivery.as_ref().and_then(|delivery| delivery.status.holder());
+    let has_carried = holder.is_some() && holder == person.account.courier;
+    let is_auditor = person.account.operator == Some(OperatorRole::Auditor);
     match eyes {
+        OrderAudience::Operator if is_auditor && !has_carried => {
+            let why = "auditors cannot see the proof of delivery";
+            return Err(ApiError::because(Code::Forbidden, why));
+        }
         OrderAudience::Customer | OrderAudience::Operator | OrderAudience::Courier => {}
         OrderAudience::Kitchen => {
             return Err(ApiError::because(
@@ -131,7 +140,6 @@ pub(super) async fn shown(
             ));
         }
     }
-    let delivery = view.delivery(DeliveryId::of(order.id))?;
     let hash = delivery.and_then(|delivery| named(&kind, &delivery.proven));
     let image = hash.map(|hash| view.image(hash)).transpose()?.flatten();
     images::closed(&parts, image, asked.width).await

@@ -4,6 +4,7 @@ mod batch;
 mod courier_socket;
 mod deliveries;
 mod doorstep;
+pub(crate) mod export;
 mod fleet;
 mod meeting;
 mod nav;

@@ -142,7 +142,7 @@ fn may(view: &CityView, person: &Person, owner: KeyOwner) -> ApiResult<()> {
     }
 }
 
-fn shown(owner: KeyOwner, key: &ApiKey) -> shape::Key {
+pub(super) fn shown(owner: KeyOwner, key: &ApiKey) -> shape::Key {
     shape::Key {
         key_id: key.id,
         label: key.label.clone(),

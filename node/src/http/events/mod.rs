@@ -1,5 +1,6 @@
 //! Pages of the event feed: all events that the caller may see, in order, from any cursor.
 
+mod integrations;
 mod keys;
 pub(super) mod routes;
 pub(crate) mod sockets;

@@ -1,6 +1,6 @@
 //! Lists the routes for event streams, webhooks and API keys.
 
-use super::{keys, sockets, streams, webhooks};
+use super::{integrations, keys, sockets, streams, webhooks};
 use crate::http::events;
 use crate::http::route_macro::routes;
 use crate::http::subject::SubjectRoutes;
@@ -17,6 +17,7 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(webhooks::attempts))
             .routes(routes!(keys::make, keys::list))
             .routes(routes!(keys::revoke))
+            .routes(routes!(integrations::own_integrations))
             .routes(routes!(streams::of_order))
             .routes(routes!(sockets::of_order))
             .routes(routes!(streams::of_restaurant))

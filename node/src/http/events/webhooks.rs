@@ -403,7 +403,7 @@ fn opened(vault: &Vault, webhook: &Webhook, sealed: &domain::sealed::Sealed) -> 
     vault.open(webhook.made_by, sealed).unwrap_or_default()
 }
 
-fn shown(vault: &Vault, webhook: &Webhook) -> shape::Webhook {
+pub(super) fn shown(vault: &Vault, webhook: &Webhook) -> shape::Webhook {
     let (state, off) = match webhook.state {
         WebhookState::On => (shape::WebhookState::On, None),
         WebhookState::Off { why, at } => {

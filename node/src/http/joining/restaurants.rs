@@ -4,11 +4,11 @@ use super::{checked_reason, propose, rejection};
 use crate::http::request::auth::{FullAccess, Operator, Staff};
 use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
-use crate::http::request::params;
+use crate::http::request::params::{self, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::Log;
 use crate::http::restaurants::search::{DerivedIndex, reach, warm};
-use crate::http::restaurants::staff_members;
+use crate::http::restaurants::{explain_limit, staff_members};
 use api::codes::Code;
 use api::joining as shape;
 use api::wire::{Confirmation, Time};
@@ -16,6 +16,7 @@ use axum::extract::{Path, State};
 use axum::response::IntoResponse;
 use domain::Viewer;
 use domain::account::StaffRole;
+use domain::ids::RestaurantId;
 use domain::joining::{JoinCommand, RejectRestaurant};
 use domain::restaurant::Restaurant;
 use domain::slot::Capacity;
@@ -23,11 +24,34 @@ use node_derived::lists::kitchens::Kitchens;
 use node_outbound::notices::house;
 use node_people::vault::Vault;
 use node_process::clock;
+use serde::Deserialize;
 use std::sync::Arc;
 use storage::PAGE;
 
+/// Query of the list of applications.
+#[derive(Debug, Deserialize)]
+pub(super) struct ApplicationsQuery {
+    limit: Option<usize>,
+    cursor: Option<String>,
+}
+
+/// Parts of the list of applications in their order, as cursors name them.
+const SECTIONS: [&str; 2] = ["waiting", "rejected"];
+
+/// Parses a cursor into the section and the id of a page's last row.
+fn last_row(cursor: &str) -> ApiResult<(usize, RestaurantId)> {
+    let (section, id) = cursor.split_once('.').unwrap_or_default();
+    let row = SECTIONS.iter().position(|it| *it == section).zip(id.parse().ok());
+    row.ok_or_else(|| {
+        ApiError::field(Code::ParamInvalid, "cursor", "must be a cursor from this list")
+    })
+}
+
 /// List restaurants that wait for approval or were rejected
 #[utoipa::path(get, path = "/applications", tag = "admin",
+    params(("limit" = Option<usize>, Query, description = "Rows of a page; 200 if absent or more"),
+        ("cursor" = Option<String>, Query,
+            description = "`next_cursor` of the previous page; the first page if absent")),
     responses((status = 200, body = shape::RestaurantApplications,
         description = "The restaurants")))]
 pub(super) async fn applications(
@@ -36,14 +60,24 @@ pub(super) async fn applications(
     State(reached): State<DerivedIndex>,
     _: Operator,
     reads: Reads,
+    Params(asked): Params<ApplicationsQuery>,
 ) -> ApiResult<impl IntoResponse> {
+    let after = asked.cursor.as_deref().map(last_row).transpose()?;
+    let limit = asked.limit.unwrap_or(PAGE).clamp(1, PAGE);
     warm(&reached)?;
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     reach(&reached, index).await;
-    let mut ids = kitchens.ids_where(Restaurant::awaits_approval);
-    ids.extend(kitchens.ids_where(|it| !it.approved && !it.awaits_approval()));
+    let waiting = kitchens.ids_where(Restaurant::awaits_approval).into_iter().map(|id| (0, id));
+    let rejected = kitchens.ids_where(|it| !it.approved && !it.awaits_approval());
+    let rows = waiting.chain(rejected.into_iter().map(|id| (1, id)));
+    let mut rows: Vec<_> = rows.filter(|row| Some(*row) > after).collect();
+    rows.sort_unstable();
+    let has_more = rows.len() > limit;
+    rows.truncate(limit);
+    let last = rows.last().filter(|_| has_more);
+    let next_cursor = last.map(|(section, id)| format!("{}.{id}", SECTIONS[*section]));
     let mut data = Vec::new();
-    for id in ids.into_iter().take(PAGE) {
+    for (_, id) in rows {
         let Some(restaurant) = view.restaurant(id)?.filter(|it| !it.approved) else { continue };
         let mut owners = staff_members(&vault, &view, id)?;
         owners.retain(|member| member.role == StaffRole::Owner);
@@ -56,7 +90,7 @@ pub(super) async fn applications(
             rejection: rejection(&vault, house(id), restaurant.decision.as_ref()),
         });
     }
-    Ok((FdIndex(index), axum::Json(shape::RestaurantApplications { data })))
+    Ok((FdIndex(index), axum::Json(shape::RestaurantApplications { data, next_cursor, has_more })))
 }
 
 /// Reject a restaurant that has signed up
@@ -85,7 +119,7 @@ pub(super) async fn reject_restaurant(
     responses((status = 200, body = Confirmation, description = "No longer rejected")))]
 pub(super) async fn reapply_restaurant(staff: Staff, log: Log) -> ApiResult<impl IntoResponse> {
     let command = JoinCommand::ReapplyRestaurant { restaurant_id: staff.restaurant_id };
-    propose(&log, staff.caller.actor(), command).await
+    propose(&log, staff.caller.actor(), command).await.map_err(explain_limit)
 }
 
 /// Confirm that the dishes, prices and allergens of an imported menu are true

@@ -179,7 +179,7 @@ fn gather(
 
 /// Converts a ledger entry to a row of a restaurant's or courier's earnings. Amounts that the city
 /// owes them are positive.
-pub(super) fn row(facts: &CityFacts, entry: &LedgerEntry, holder: Holder) -> shape::EarningsRow {
+pub(crate) fn row(facts: &CityFacts, entry: &LedgerEntry, holder: Holder) -> shape::EarningsRow {
     let own = entry.postings.iter().filter(|posting| posting.holder == holder);
     let parts: Vec<shape::AmountPart> =
         own.map(|posting| part(facts, posting.kind, -posting.amount.0)).collect();

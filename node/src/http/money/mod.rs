@@ -3,7 +3,7 @@
 pub(crate) mod books;
 mod coupons;
 mod debts;
-mod earnings;
+pub(crate) mod earnings;
 mod inbox;
 mod ledger;
 mod own_coupons;

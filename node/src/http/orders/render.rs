@@ -70,6 +70,7 @@ pub(crate) fn workplaces(view: &CityView, account: &Account) -> ApiResult<Vec<Wo
             restaurant_id: *restaurant_id,
             name: name.unwrap_or_default(),
             role: *role,
+            unasked: account.unasked.contains(restaurant_id),
         });
     }
     Ok(places)

@@ -204,7 +204,9 @@ impl From<Rejection> for ApiError {
                 let ms = until.ms_since(node_process::clock::now()).max(1);
                 fail.retry_after_ms(u64::try_from(ms).unwrap_or(1))
             }
-            Rejection::RestaurantPaused { until } => fail.with("until", json!(until.to_string())),
+            Rejection::RestaurantPaused { until } | Rejection::RoleTooNew { until } => {
+                fail.with("until", json!(until.to_string()))
+            }
             Rejection::CourierPaused { until } => {
                 fail.with("until", json!(until.map(|until| until.to_string())))
             }

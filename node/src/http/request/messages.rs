@@ -8,10 +8,6 @@ use domain::notice::{BeginSending, NoticeCommand};
 use domain::{Actor, Command, Rejection};
 use node_outbound::notices::{OutgoingMessage, SendError, TwilioId};
 
-/// One part in this many of the daily limit is kept for messages about orders, because anybody can
-/// ask for codes.
-const KEPT_FOR_ORDERS: u32 = 5;
-
 /// Sends a message once. One for Twilio is counted in the log first, and its id is returned.
 /// With `once`, a repeat at any node with the same number is not sent to Twilio.
 ///
@@ -32,7 +28,7 @@ pub(crate) async fn send_now(
     let permit = providers.reserve(letter, false)?;
     let nonce = parts.vault.random().map_err(|error| uncounted(&error.to_string()))?;
     let nonce = u64::from_le_bytes(once.unwrap_or(nonce));
-    let daily_limit = twilio.daily_limit() - twilio.daily_limit() / KEPT_FOR_ORDERS;
+    let daily_limit = twilio.limit_without_reserve();
     let begin = NoticeCommand::Begin(BeginSending { nonce, attempt: None, daily_limit });
     match log.decide(Actor::System, Command::Notice(Box::new(begin))).await {
         Ok(Ok(done)) if once.is_some() && !done.changed => {

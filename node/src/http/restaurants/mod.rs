@@ -58,7 +58,6 @@ use node_process::facts::CityFacts;
 use search::{reach, warm};
 use serde::Deserialize;
 use std::sync::Arc;
-use storage::PAGE;
 
 /// Query parameters of the list of restaurants: the customer's position and the page.
 #[derive(Debug, Deserialize)]
@@ -204,7 +203,7 @@ pub(super) async fn show(
 /// Sign up a restaurant
 ///
 /// It can take orders after an operator has approved it. A restaurant that an operator creates is
-/// approved at once.
+/// approved at once. At most 5 restaurants of one owner can wait for approval.
 #[utoipa::path(post, path = "/restaurant", tag = "restaurants", request_body = shape::Profile,
     responses((status = 201, body = shape::RestaurantCreated, description = "Created")))]
 pub(super) async fn create(
@@ -222,9 +221,21 @@ pub(super) async fn create(
     let area = places::CityArea::of(&kitchens, &facts);
     let wish = restaurant_wish(area, &contacts, restaurant_id, body, "")?;
     let command = Command::PutRestaurant(Box::new(wish));
-    let done = log.propose(caller.actor(), command).await?;
+    let done = log.propose(caller.actor(), command).await.map_err(explain_limit)?;
     let answer = axum::Json(shape::RestaurantCreated { restaurant_id });
     Ok((StatusCode::CREATED, [(KEY, key.text)], done, answer))
+}
+
+/// Replaces the advice to delete something, since an applicant can only wait.
+pub(super) fn explain_limit(error: ApiError) -> ApiError {
+    if !error.is(Code::LimitReached) {
+        return error;
+    }
+    let most = domain::joining::OPEN_APPLICATIONS;
+    let why = format!("{most} of your restaurants wait for approval: wait for a decision first");
+    ApiError::because(Code::LimitReached, why)
+        .with("at_most", most.into())
+        .with("why", "applications".into())
 }
 
 /// Replace a restaurant's profile, such as its address and opening hours
@@ -251,6 +262,10 @@ pub(super) async fn update(
 }
 
 /// Give a person a role at a restaurant, or remove the role
+///
+/// The name of somebody whom an owner adds stays hidden until they agree, by sending their own id
+/// and role here. Everybody can remove their own role. A new owner can change payouts after two
+/// days, or at once if your login is at most 15 minutes old.
 #[utoipa::path(post, path = "/restaurant/{id}/staff", tag = "restaurants",
     params(("id" = String, Path,
             description = "Restaurant id, res_..")), request_body = StaffRequest,
@@ -294,17 +309,22 @@ pub(super) fn staff_members(
     view: &storage::CityView,
     restaurant_id: RestaurantId,
 ) -> ApiResult<Vec<StaffMember>> {
-    let mut data = Vec::new();
-    for id in view.staff_of(restaurant_id, PAGE)? {
+    let (mut data, team) = (Vec::new(), view.team(restaurant_id)?);
+    for id in view.staff_of(restaurant_id, usize::MAX)? {
         let account = view.account(id)?.filter(|account| account.is_anybody());
         data.extend(account.and_then(|account| {
             let role = *account.staff.get(&restaurant_id)?;
-            let name = vault.open(id, &account.name).filter(|name| !name.is_empty());
+            let has_agreed = !account.unasked.contains(&restaurant_id);
+            let name = vault.open(id, &account.name).filter(|name| has_agreed && !name.is_empty());
+            let waits = team.as_ref().and_then(|it| it.members.get(&id)?.payouts_from);
             Some(StaffMember {
                 account_id: id,
                 name,
                 role,
-                verified: account.verified_at.is_some(),
+                verified: has_agreed && account.verified_at.is_some(),
+                payouts_from: waits
+                    .filter(|until| node_process::clock::now() < *until)
+                    .map(api::wire::Time),
             })
         }));
     }

@@ -14,12 +14,14 @@ async fn city_with(tables: &str) -> TestCity {
     TestCity::one_node_in("EUR", &setup).await
 }
 
-async fn login_code(city: &TestCity, founder: &TestPerson, login: &str) -> String {
+pub(crate) async fn login_code(city: &TestCity, founder: &TestPerson, login: &str) -> String {
     let before = outbox(city, founder, 1).await.len();
     city.at(1).post(ASK, json!({"login": login})).await.ok(202);
     let sent = until("the code is sent", async || {
         let sent = outbox(city, founder, 1).await;
-        (sent.len() > before).then(|| sent[0]["text"].as_str().unwrap()[..6].to_owned())
+        let mut new =
+            sent[..sent.len() - before].iter().filter_map(|it| it["text"].as_str()?.get(..6));
+        new.find(|it| it.parse::<u32>().is_ok()).map(str::to_owned)
     });
     sent.await
 }
@@ -54,7 +56,7 @@ async fn founder_keeps_the_password_after_logging_in_by_code() {
     let by_password = json!({"login": FOUNDER, "password": FOUNDER_PASSWORD});
     let mut said = json!({"login": FOUNDER, "code": login_code(&city, &founder, FOUNDER).await});
     let asked = city.at(1).post(VERIFY, said.clone()).await.ok(200);
-    assert_eq!(asked, json!({"needs_name": false, "needs_password": true}));
+    assert_eq!(asked, json!({"needs_name": false, "needs_password": true, "can_keep": true}));
     said["password"] = json!("short");
     assert_eq!(city.at(1).post(VERIFY, said.clone()).await.code(), Code::FieldInvalid);
     city.at(1).post("/login", by_password.clone()).await.ok(200);

@@ -28,7 +28,8 @@ fn part<'a>(quality: &'a Value, name: &str) -> &'a Value {
 async fn restaurant_with_a_low_quality_score_is_paused_until_an_operator_ends_the_pause() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
-    let kitchen = city.kitchen(&founder, "Casa Marisol").await;
+    let mut kitchen = city.kitchen(&founder, "Casa Marisol").await;
+    kitchen.staff = city.confirmed(&kitchen.staff, crate::people::PASSWORD).await;
     let other = city.kitchen(&founder, "Noodle Bar").await;
     let ana = city.somebody().await;
     let own = format!("/v1/restaurant/{}/quality", kitchen.id);

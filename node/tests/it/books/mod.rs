@@ -1,11 +1,13 @@
 //! Tests reports, papers, payout runs and cash over HTTP. Prices include tax: 10 % for a meal, 21 %
 //! for wine, the fees and the commission, none for bread. The commission is 20 %.
 
+mod access;
 mod cash;
 mod connect;
 mod counterparts;
 mod model;
 mod runs;
+mod uncollected;
 mod week;
 
 use crate::city::{CitySetup, TestCity, until};

@@ -3,6 +3,7 @@
 use super::{Business, IBANS, RUNS, cents, messages, rows, text};
 use crate::city::{CitySetup, until};
 use crate::cluster::backup::{fdnode, make_base, place, shipped};
+use crate::people::PASSWORD;
 use api::codes::Code;
 use futures_util::future::join_all;
 use serde_json::{Value, json};
@@ -18,7 +19,7 @@ async fn bank_account_is_checked_needs_a_fresh_login_and_holds_payouts_if_it_is_
     let (city, business, casa) = Business::start(&setup).await;
     business.sell(&casa, &[("meal", 2)], card()).await;
     let path = format!("/v1/restaurant/{}/payout-account", casa.kitchen.id);
-    let owner = business.by(&casa.kitchen.staff);
+    let owner = business.by(&city.confirmed(&casa.kitchen.staff, PASSWORD).await);
     let bank = |iban: &str| json!({"holder": "Casa Marisol", "iban": iban});
     for (iban, cause) in [("DE89370400440532013001", "mistyped"), ("DE8937040044053201300", "22")] {
         let refused = owner.put(&path, bank(iban)).await;

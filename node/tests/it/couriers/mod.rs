@@ -312,7 +312,11 @@ async fn photo_of_a_contactless_delivery_is_visible_to_those_involved() {
     for who in [&ben, &other.person] {
         assert_eq!(city.by(3, who).get(&path).await.code(), Code::OrderUnknown);
     }
-    assert_eq!(city.by(1, &kitchen.staff).get(&path).await.code(), Code::Forbidden);
+    let role = format!("/v1/admin/roles/{}", ben.account_id);
+    city.by(1, &founder).put(&role, json!({"role": "auditor", "reason": "yearly"})).await.ok(200);
+    for who in [&kitchen.staff, &ben] {
+        assert_eq!(city.by(1, who).get(&path).await.code(), Code::Forbidden);
+    }
     assert_eq!(city.at(1).get(&path).await.code(), Code::TokenMissing);
     let signature = format!("/v1/order/{id}/proof/signature");
     assert_eq!(city.by(1, &ana).get(&signature).await.code(), Code::ImageUnknown);

@@ -264,6 +264,11 @@ async fn trail_is_stored_after_the_delivery_audited_when_read_and_erased_with_th
     assert!(audited.contains(&founder.account_id) && audited.contains("read_trail"), "{audited}");
     assert!(has(&read.ok(200), DOOR));
 
+    let work =
+        city.by(1, &courier.person).get("/v1/me/export").await.ok(200)["courier_work"].take();
+    assert_eq!(work["deliveries"][0]["trail"], stored["points"]);
+    assert_eq!(work["earnings"][0]["order_id"], **order_id);
+
     city.by(1, &courier.person).delete("/v1/me", json!({"password": PASSWORD})).await.ok(200);
     for node in 1..=3 {
         assert_eq!(trail_at(node).await["points"], json!([]), "node {node}");

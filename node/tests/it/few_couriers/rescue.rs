@@ -263,3 +263,23 @@ fn hand_over_that_nobody_takes_ends_at_no_cost_to_customer_or_kitchen() {
         }
     });
 }
+
+#[test]
+fn courier_who_takes_a_handed_over_order_back_is_paid_once() {
+    Town::play(async |town| {
+        let (courier, id) = with_food(town).await;
+        town.rides_to(&courier, away(1_400.0, 0.0), 25.0).await;
+        let mut pay = Value::Null;
+        for _ in 0..2 {
+            desk_does(town, &id, "hand-over", json!({"reason": "flat tyre"})).await.ok(200);
+            assert_eq!(earnings(town, &courier).await["balance"]["amount"], 300);
+            town.shift(&courier, json!({"online": true})).await.ok(200);
+            pay = town.offered(&courier, &id, 60).await["pay"].take();
+            for status in ["accepted", "picked_up"] {
+                town.says(&courier, &id, status).await.ok(200);
+            }
+        }
+        town.says(&courier, &id, "delivered").await.ok(200);
+        assert_eq!(earnings(town, &courier).await["balance"], pay);
+    });
+}

@@ -253,6 +253,9 @@ async fn numbers_are_sealed_exported_and_erased_and_in_no_event_or_log() {
     town.report(&carl, &id, &["delivered"]).await;
 
     let contact = format!("/v1/admin/order/{id}/contact");
+    let cash = town.by(&carl.person).get("/v1/delivery/me/earnings").await.ok(200)["cash"].take();
+    let hand_in = format!("/v1/admin/courier/{}/cash", carl.courier_id);
+    desk.post_keyed(&hand_in, "all", &json!({"amount": cash["amount"]})).await.ok(201);
     for (person, party, phone) in
         [(&town.ana, "customer", PHONE), (&carl.person, "courier", COURIER_PHONE)]
     {

@@ -169,7 +169,7 @@ async fn other_countries_and_messages_beyond_the_daily_limit_get_no_request() {
 #[tokio::test(flavor = "multi_thread")]
 async fn codes_and_tests_leave_a_fifth_of_the_daily_limit_to_orders() {
     keep_clear_of(0);
-    let (twilio, _, city, cast) = start("daily_limit = 5").await;
+    let (twilio, setup, city, cast) = start("daily_limit = 5").await;
     for number in 1..=4 {
         let login = json!({"login": format!("+3460099900{number}")});
         city.at(1).post("/v1/login/otp", login).await.ok(202);
@@ -177,8 +177,16 @@ async fn codes_and_tests_leave_a_fifth_of_the_daily_limit_to_orders() {
     }
     let test = cast.tests(&city, "sms", Some("+34600999001")).await;
     assert!(test["reason"].as_str().unwrap().contains("used up"), "{test}");
+    // An operator with a phone number is warned of the company's account, which is no order.
+    let (desk, colleague) = (city.by(1, &cast.founder), city.somebody().await);
+    let role = json!({"role": "support", "reason": "a test"});
+    desk.put(&format!("/v1/admin/roles/{}", colleague.account_id), role).await.ok(200);
+    let bank = json!({"holder": "Reparto", "iban": "DE89370400440532013000"});
+    desk.put("/v1/admin/payout-accounts/company", bank).await.ok(200);
     cast.answered(&city, "rejected").await;
     assert_eq!(twilio.request(5).await.form["To"], cast.ana.login);
+    setup.clock.forward(Duration::from_secs(25 * 3_600));
+    assert_eq!(twilio.request(6).await.form["To"], colleague.login);
     city.end().await;
 }
 

@@ -1,9 +1,85 @@
 //! Commands, fields and rules that began with level 4. Each new one is sent here.
 
-use super::scene::{SAME, Scene};
+use super::logins::{send_code, use_code};
+use super::scene::{SAME, Scene, YES};
+use domain::account::{AttemptCommand, CodeAction, CodePurpose};
+use domain::books::BooksCommand;
+use domain::ids::BookingId;
+use domain::ledger::Payee;
 use domain::level::RaiseLevel;
+use domain::money::Money;
+use domain::payout::DecideUncollected;
+use domain::script::{NUMBER, digest};
 use domain::{Command, Level};
 
 pub(super) fn tell(scene: &mut Scene<'_>) {
     scene.send("system", Command::RaiseLevel(RaiseLevel { to: Level::FOUR }), SAME);
+    super::open_applications::tell(scene);
+    scene.lines(&["open r1-own", "courier carl-own", "terms selling restaurant allowance 100"]);
+    uncollected_pay(scene);
+    erasures(scene);
+    first_codes(scene);
+}
+
+fn uncollected_pay(scene: &mut Scene<'_>) {
+    let payee = Payee::Restaurant(scene.script.restaurant_id("r1-own"));
+    for (order, pay) in [("o1-own", true), ("o2-own", false)] {
+        let lines = "place # at r1-own by ann-# cash pickup: 2 ramen; accept # by r1-own; \
+            start # by r1-own; cancel # by ann-#";
+        lines.replace('#', order).split("; ").for_each(|line| scene.line(line, YES));
+        let sum = scene.script.city.balances[&payee.holder()].uncollected[0].amount.0;
+        for (by, amount, expected) in [
+            ("r1-own", sum, "Forbidden"),
+            ("op", sum + 1, "VersionChanged"),
+            ("op", sum, YES),
+            ("op", sum, SAME),
+        ] {
+            let wish = BooksCommand::DecideUncollected(DecideUncollected {
+                booking_id: BookingId::derive(NUMBER, &[order.as_bytes()]),
+                payee,
+                order_id: None,
+                amount: Money(amount),
+                pay,
+                reason: "checked".to_owned(),
+                request: digest(order),
+            });
+            scene.send(by, Command::Books(Box::new(wish)), expected);
+        }
+    }
+}
+
+fn erasures(scene: &mut Scene<'_>) {
+    scene.lines(&[
+        "place o3-own at r1-own by bob-own cash: 2 ramen",
+        "accept o3-own by r1-own",
+        "ready o3-own by r1-own",
+    ]);
+    let fetch =
+        ["offer o3-own to carl-own", "take o3-own by carl-own", "pick_up o3-own by carl-own"];
+    scene.lines(&[&fetch[..], &["meet o3-own", "online carl-own"], &fetch].concat());
+    scene.lines(&["deliver o3-own by carl-own", "erase ann-o1-own password argon2"]);
+    scene.line("erase carl-own password argon2", "CashHeld");
+    let mut again = scene.script.sign_up_of("new-own");
+    again.login = scene.script.sign_up_of("ann-o1-own").login;
+    scene.send("anyone", Command::SignUp(again), YES);
+    scene.line("place o4-own at r1-own by new-own cash: 2 ramen", "CashBarred");
+}
+
+fn first_codes(scene: &mut Scene<'_>) {
+    for (name, wish, expected) in [
+        ("eve-own", CodeAction::LogIn, "Forbidden"),
+        ("mia-own", CodeAction::Confirm(digest("argon2")), YES),
+    ] {
+        scene.line(&format!("grant {name} at r1-own owner"), YES);
+        scene.line(&format!("grant pal-own at r1-own owner by {name}"), YES);
+        scene.send("anyone", send_code(name, CodePurpose::LogIn, None, None), YES);
+        let mut command = use_code(name, None, name);
+        if let Command::Attempt(attempt) = &mut command
+            && let AttemptCommand::UseCode(it) = &mut **attempt
+        {
+            it.wish = wish;
+        }
+        scene.send("anyone", command, YES);
+        scene.line("grant pal-own at r1-own owner by pal-own", expected);
+    }
 }

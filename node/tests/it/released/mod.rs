@@ -12,6 +12,7 @@ mod level_four;
 mod level_three;
 mod level_two;
 mod logins;
+mod open_applications;
 mod people;
 mod scene;
 mod story;

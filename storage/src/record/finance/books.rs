@@ -111,6 +111,8 @@ mod tests {
             connect: Some(ConnectAccount { id: "a".to_owned(), is_ready: true, is_chosen: false }),
             held_until: Some(Timestamp(2)),
             revision: 3,
+            changed_at: None,
+            set_through: None,
         };
         let (id, holder) = (BookingId([b'b'; 16]), Holder::RefundsOwed);
         let booking = Booking { id, holder, made_index: 1, request: digest };

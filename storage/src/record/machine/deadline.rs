@@ -42,6 +42,7 @@ const ERASURE_GOES_ON: u8 = 46;
 const TRACE_ENDS: u8 = 47;
 const TRAIL_ENDS: u8 = 48;
 const SHIFT_ENDS: u8 = 60;
+const ERASED_CONTACT_ENDS: u8 = 61;
 
 /// Returns the key of a deadline in the queue.
 pub(crate) fn row(deadline: &Deadline) -> RowKey {
@@ -73,6 +74,7 @@ pub(crate) fn row(deadline: &Deadline) -> RowKey {
         Due::ScoreMoved(of) => quality::with_of(row.byte(SCORE_MOVED), of),
         Due::MeasureEnds(of) => quality::with_of(row.byte(MEASURE_ENDS), of),
         Due::ShiftEnds(id) => row.byte(SHIFT_ENDS).bytes(&id.0),
+        Due::ErasedContactEnds(login) => row.byte(ERASED_CONTACT_ENDS).bytes(&login.0),
         Due::RoleEnds(id) => row.byte(ROLE_ENDS).bytes(&id.0),
         Due::ErasureGoesOn(id, done) => row.byte(ERASURE_GOES_ON).bytes(&id.0).short(done),
         Due::TraceEnds(key) => trace::with_key(row.byte(TRACE_ENDS), key),
@@ -131,6 +133,7 @@ pub(crate) fn deadline_of(row: &[u8]) -> Option<Deadline> {
         SCORE_MOVED => Due::ScoreMoved(quality::of(&mut parts)?),
         MEASURE_ENDS => Due::MeasureEnds(quality::of(&mut parts)?),
         SHIFT_ENDS => Due::ShiftEnds(CourierId(parts.array()?)),
+        ERASED_CONTACT_ENDS => Due::ErasedContactEnds(Digest(parts.array()?)),
         ROLE_ENDS => Due::RoleEnds(AccountId(parts.array()?)),
         ERASURE_GOES_ON => Due::ErasureGoesOn(AccountId(parts.array()?), parts.short()?),
         TRACE_ENDS => Due::TraceEnds(trace::key(&mut parts)?),
@@ -192,6 +195,7 @@ mod tests {
             Due::TraceEnds(TraceKey::Address(AddressMark(id))),
             Due::TrailEnds(OrderId(id)),
             Due::ShiftEnds(CourierId(id)),
+            Due::ErasedContactEnds(Digest([9; 32])),
         ];
         let mut text = String::new();
         for due in all {
@@ -238,6 +242,7 @@ mod tests {
             5080000000010203042f0407070707070707070707070707070707
             5080000000010203043007070707070707070707070707070707
             5080000000010203043c07070707070707070707070707070707
+            5080000000010203043d0909090909090909090909090909090909090909090909090909090909090909
         "#]]
         .assert_eq(&text);
     }

@@ -137,6 +137,7 @@ pub(crate) fn tab() -> Tab {
         charged_orders: 3,
         debt: bill().customer_pays,
         revision: 35,
+        earlier: Vec::new(),
     }
 }
 
@@ -233,7 +234,15 @@ pub(crate) fn ledger_entry() -> LedgerEntry {
 
 pub(crate) fn balance() -> Balance {
     let holder = Holder::CourierCash(CourierId(id(b'c')));
-    Balance { holder, amount: Money(-1_350), entries: 3, revision: 44, unpaid: [].into() }
+    Balance {
+        holder,
+        amount: Money(-1_350),
+        entries: 3,
+        revision: 44,
+        unpaid: [].into(),
+        uncollected: Vec::new(),
+        paid: None,
+    }
 }
 
 pub(crate) fn payout() -> Payout {
@@ -345,10 +354,12 @@ pub(crate) fn roster() -> Roster {
         at: Timestamp(370),
         reason: "holidays".to_owned(),
         index: 44,
+        payouts_from: None,
     };
     Roster {
         grants: [(AccountId(id(b's')), grant(OperatorRole::Support, Some(Timestamp(990))))].into(),
         wishes: [(AccountId(id(b'o')), grant(OperatorRole::Operator, None))].into(),
         revision: 44,
+        removed: [].into(),
     }
 }

@@ -94,6 +94,8 @@ pub(crate) fn account() -> Account {
         admitted: Vec::new(),
         phone: None,
         revision: 15,
+        unasked: Default::default(),
+        taken_over: false,
     }
 }
 
@@ -125,6 +127,7 @@ pub(crate) fn session() -> Session {
         home: None,
         parent: None,
         revision: 16,
+        login_at: None,
     }
 }
 
@@ -542,6 +545,7 @@ pub(crate) fn order() -> Order {
             },
         ],
         revision: 9,
+        cover: None,
     }
 }
 
@@ -620,6 +624,7 @@ pub(crate) fn delivery() -> Delivery {
         assigned_at: None,
         choice: None,
         revision: 10,
+        called_out: Default::default(),
     }
 }
 

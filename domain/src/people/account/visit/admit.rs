@@ -3,10 +3,13 @@
 use super::link::{drop_saved, follow_verification, set_aside, unlisted_login};
 use super::revocation::{SeenAtHome, read_again};
 use super::{Home, HomeLogin, NO_REFRESH, Visitor};
+use crate::Rule;
 use crate::account::attempts::may_use_password;
 use crate::account::code::{CodePurpose, check_code, mark_verified};
+use crate::account::erased_contact::inherit;
 use crate::account::session::{NewSession, open_with};
 use crate::account::sign_up::{check, new_account};
+use crate::account::takeover::clear_account;
 use crate::account::{Account, SignUp};
 use crate::authority::require_system;
 use crate::entry::{Actor, Stamp};
@@ -17,6 +20,7 @@ use crate::limits::ADMITTED_SESSIONS;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::sealed::{Digest, Sealed};
+use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -45,6 +49,13 @@ pub struct AdmitVisitor {
     pub from: Option<Digest>,
     /// Name of the device, encrypted for `account` or for the account that was found.
     pub device: Sealed,
+    /// Time at which the person gave a password or code in the other city. `None` if that is
+    /// unknown. Ignored below feature level 4, like `taken_over`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub login_at: Option<Timestamp>,
+    /// Value of [`Account::taken_over`] at home.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub taken_over: bool,
 }
 
 /// Proof that a visitor owns the local account with their contact.
@@ -163,7 +174,11 @@ pub(super) fn admit_visitor(
     let device = if is_readable { command.device } else { Sealed::default() };
     let home = (account.id != command.home_id).then_some(command.login);
     let opening = NewSession { session_id, refresh: NO_REFRESH, device };
-    open_with(city, &mut changes, &account, opening, |session| session.home = home)?;
+    let is_by_token = command.proof.is_none() && stamp.level.has(Rule::VisitorsKeepLoginTime);
+    let login_at = is_by_token.then(|| command.login_at.unwrap_or_default().min(stamp.at));
+    open_with(city, &mut changes, &account, opening, |it| {
+        (it.home, it.login_at) = (home, login_at)
+    })?;
     if home.is_some() {
         // The home may have banned or erased the person since it answered.
         read_again(city, &mut changes, &account)?;
@@ -208,7 +223,7 @@ fn resume(
     }
     let mut account = Arc::unwrap_or_clone(account);
     if command.verified {
-        follow_verification(city, changes, &mut account)?;
+        follow_verification(city, changes, &mut account, command.taken_over)?;
     }
     if let Some(home) = &mut account.home {
         home.ended = false;
@@ -229,6 +244,7 @@ fn take_over(
         account = mark_verified(account);
         account.verified_at = Some(changes.stamp().at);
         drop_saved(city, changes, &mut account)?;
+        clear_account(city, changes, &mut account)?;
     }
     Ok(account)
 }
@@ -262,5 +278,6 @@ fn create(
     account.verified_at = (command.verified || command.has_code()).then_some(stamp.at);
     command.link(changes, &mut account, false);
     changes.event(Event::AccountSignedUp { account_id: account.id });
+    inherit(city, changes, &account)?;
     Ok(account)
 }

@@ -1,6 +1,7 @@
 //! Separates the owner of a contact from a stranger who has signed up with it in another city.
 
 use crate::account::sign_up::{check, new_account};
+use crate::account::takeover::clear_account;
 use crate::account::{Account, CodePurpose, SignUp, is_awaited};
 use crate::authority::require_system;
 use crate::entry::{Actor, Stamp};
@@ -102,12 +103,13 @@ fn unlink(changes: &mut Changes, account: &mut Account) {
 
 /// Notes that the home has verified the contact. The account there may have passed from a stranger
 /// to the owner. So a visitor account loses its sessions, devices and number for calls, and an
-/// unverified local account its link: `home` is then `None`. Saved items stay, as they do at home.
-/// The caller writes the account.
+/// unverified local account its link: `home` is then `None`. The rest goes if it went at home,
+/// which `taken_over` says. The caller writes the account.
 pub(crate) fn follow_verification(
     city: &impl View,
     changes: &mut Changes,
     account: &mut Account,
+    taken_over: bool,
 ) -> Result<(), Unreadable> {
     let Some(home) = account.home.as_mut().filter(|home| !home.verified) else { return Ok(()) };
     home.verified = true;
@@ -127,11 +129,11 @@ pub(crate) fn follow_verification(
         let kept = Preferences { devices: Vec::new(), revision, ..Arc::unwrap_or_clone(known) };
         changes.write(Write::Preferences(Arc::new(kept)));
     }
-    Ok(())
+    if taken_over { clear_account(city, changes, account) } else { Ok(()) }
 }
 
 /// Removes addresses, cards, favourites, devices and the number for calls.
-pub(super) fn drop_saved(
+pub(crate) fn drop_saved(
     city: &impl View,
     changes: &mut Changes,
     account: &mut Account,

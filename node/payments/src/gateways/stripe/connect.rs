@@ -11,6 +11,7 @@ use super::{MISSING, Stripe};
 use domain::ids::{PayoutId, RestaurantId};
 use domain::limits::TOKEN_LETTERS;
 use domain::payout::TransferAnswer;
+use domain::time::Timestamp;
 use node_process::clock;
 use serde_json::Value;
 
@@ -29,6 +30,7 @@ impl Stripe {
     pub(in super::super) async fn open_account(
         &self,
         restaurant_id: RestaurantId,
+        changed_at: Option<Timestamp>,
     ) -> Result<String, NoAnswer> {
         let (tag, restaurant) = (self.tag.text()?, restaurant_id.to_string());
         let form = [
@@ -39,7 +41,8 @@ impl Stripe {
             ("metadata[restaurant_id]", restaurant.as_str()),
             (TAG_PARAMETER, tag),
         ];
-        let key = tagged(Some(tag), format!("{restaurant}-account"));
+        let after = changed_at.map(|at| format!("-{}", at.0)).unwrap_or_default();
+        let key = tagged(Some(tag), format!("{restaurant}-account{after}"));
         field_of(self.api.change("/v1/accounts", &key, &form).await?, "/id")
     }
 

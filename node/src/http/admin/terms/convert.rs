@@ -176,13 +176,21 @@ pub(super) fn parse_selling(
         seller,
         commission_class,
         refuses_cash: !cash,
+        uncollected_allowance: body.uncollected_allowance.map(Money),
         tax_invoices,
     }))
 }
 
 pub(super) fn render_selling(selling: &Selling, effective_from: Option<Time>) -> shape::Selling {
-    let Selling { seller, commission_class, refuses_cash, tax_invoices } = selling.clone();
-    shape::Selling { seller, commission_class, cash: !refuses_cash, tax_invoices, effective_from }
+    let Selling { seller, commission_class, refuses_cash, tax_invoices, .. } = selling.clone();
+    shape::Selling {
+        seller,
+        commission_class,
+        cash: !refuses_cash,
+        tax_invoices,
+        effective_from,
+        uncollected_allowance: selling.uncollected_allowance.map(|it| it.0),
+    }
 }
 
 pub(super) fn parse_dispatch(

@@ -11,9 +11,9 @@ use crate::http::request::writing::WriteResult;
 use api::codes::Code;
 use api::people::ErasureReceipt;
 use axum::Json;
-use domain::account::{Account, ErasePerson, OperatorRole, is_erasable};
+use domain::Actor;
+use domain::account::{Account, ErasePerson, OperatorRole, erasure_obstacle};
 use domain::ids::{AccountId, CityNumber};
-use domain::{Actor, Rejection};
 use futures_util::future::join_all;
 use node_outbound::cities::CallError;
 use serde::{Deserialize, Serialize};
@@ -208,9 +208,11 @@ pub(super) async fn may_erase(
     FromCity { city, body }: FromCity<VisitorQuestion>,
 ) -> ApiResult<Json<()>> {
     let Some(account) = links.visitor(city, body.home_id).await? else { return Ok(Json(())) };
-    let may = is_erasable(&links.reads.here(), &account);
-    if !may.map_err(|error| ApiError::internal("looking for open orders", &error))? {
-        let why = format!("in {}: {}", links.parts.facts.slug, Rejection::OrdersOpen);
+    let found = erasure_obstacle(&links.reads.here(), &account);
+    if let Some(why) =
+        found.map_err(|error| ApiError::internal("looking for open orders", &error))?
+    {
+        let why = format!("in {}: {why}", links.parts.facts.slug);
         return Err(
             ApiError::because(Code::OrdersOpen, why).with("city", links.parts.number.0.into())
         );

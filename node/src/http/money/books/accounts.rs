@@ -2,6 +2,7 @@
 
 use super::BooksContext;
 use super::sealing::{open_bank, seal_bank};
+use super::uncollected;
 use crate::http::money::earnings::require_manager;
 use crate::http::request::auth::{CourierSelf, FullAccess, Operator, Staff};
 use crate::http::request::body::Json;
@@ -170,6 +171,7 @@ pub(super) async fn connect(
         return Err(ApiError::because(Code::MethodOff, why));
     }
     let mut id = view.payee(owner)?.and_then(|it| it.connect.clone()).map(|it| it.id);
+    let changed_at = view.payee(owner)?.and_then(|it| it.changed_at);
     drop(view);
     if let Some(known) = &id
         && gateway.account_state(known).await.map_err(unanswered)? == AccountState::Missing
@@ -178,7 +180,7 @@ pub(super) async fn connect(
     }
     let id = match id {
         Some(id) => id,
-        None => gateway.open_account(restaurant_id).await.map_err(unanswered)?,
+        None => gateway.open_account_after(restaurant_id, changed_at).await.map_err(unanswered)?,
     };
     let wish = SetConnectAccount { restaurant_id, id: id.clone() };
     context.write(actor, BooksCommand::SetConnectAccount(wish)).await?;
@@ -296,7 +298,9 @@ fn shown(context: &BooksContext, view: &CityView, owner: Holder) -> ApiResult<Pa
     let bank = terms.and_then(|it| it.bank.as_ref());
     let bank = bank.map(|bank| open_bank(&context.vault, &bank.sealed)).transpose()?;
     let connected = terms.and_then(|it| it.connected()).map(|_| PayoutWay::Connect);
+    let uncollected = uncollected::of(context, view, owner)?;
     Ok(PayoutAccount {
+        uncollected: uncollected.map(|it| it.amount),
         owner: if owner == Holder::Bank { COMPANY.to_owned() } else { owner.to_string() },
         way: connected.or(bank.as_ref().map(|_| PayoutWay::Sepa)),
         bank: bank.map(|it| BankAccountView { iban: it.masked_iban(), holder: it.holder }),

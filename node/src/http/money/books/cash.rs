@@ -63,7 +63,7 @@ pub(super) async fn pay_tax(
     book(&context, operator.caller, key, Holder::Tax, wish).await
 }
 
-async fn book(
+pub(super) async fn book(
     context: &BooksContext,
     caller: Caller,
     key: Option<String>,
@@ -75,7 +75,8 @@ async fn book(
     let booking_id = BookingId::derive(context.facts.city_number, &parts);
     let (done, view) = context.write(caller.actor(), wish(booking_id)).await?;
     let balance = view.balance(holder)?.map_or(0, |balance| balance.amount.0);
-    let left = context.facts.money(Money(if holder == Holder::Tax { -balance } else { balance }));
+    let is_cash = matches!(holder, Holder::CourierCash(_));
+    let left = context.facts.money(Money(if is_cash { balance } else { -balance }));
     let booked = axum::Json(Booked { booking_id, left });
     Ok((StatusCode::CREATED, [(KEY, key.text)], done, booked).into_response())
 }

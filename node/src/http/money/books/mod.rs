@@ -12,6 +12,7 @@ mod reports;
 pub(super) mod routes;
 mod runs;
 pub(crate) mod sealing;
+mod uncollected;
 
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::{self, Paging};

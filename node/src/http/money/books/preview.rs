@@ -4,17 +4,18 @@
 //! number of payees and on the time since that index, and not on the length of the ledger.
 
 use super::payouts::way_of;
-use super::{BooksContext, day, name_of};
+use super::{BooksContext, day, name_of, uncollected};
 use crate::http::request::auth::Operator;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::Params;
 use crate::http::request::reading::{FdIndex, ReadSnapshot};
 use api::codes::Code;
-use api::payouts::{PreviewLine, RunPreview};
+use api::payouts::{PayeeFlag, PreviewLine, RunPreview};
 use api::wire::Time;
 use axum::response::IntoResponse;
+use domain::account::StaffRole;
 use domain::calendar::LocalDate;
-use domain::ledger::{Earnings, Holder, Payee, Payout, add_earning};
+use domain::ledger::{Balance, Earnings, Holder, Payee, Payout, add_earning};
 use domain::limits::RUN_PAYOUTS;
 use domain::money::Money;
 use domain::payout::{Obstacle, PayoutRoute, PayoutState, RunLine, route_of};
@@ -116,7 +117,7 @@ pub(super) fn plan(
     let stamp = Stamp::newest(*index, context.clock.now());
     let next = view.ledger(Some((choices.upto, u32::MAX)), 1)?.pop();
     let (time_zone, next_at) = (&*context.facts.time_zone, next.map(|entry| entry.at));
-    let cut = LedgerCut { view, time_zone, upto: choices.upto, next_at };
+    let cut = LedgerCut { view, time_zone, upto: choices.upto, next_at, now: stamp.at };
     let groups = [HolderGroup::Restaurants, HolderGroup::Couriers].into_iter();
     let (mut planned, mut payouts) = (Vec::new(), 0);
     for balance in groups.flat_map(|group| view.balances_of(group, None)) {
@@ -124,11 +125,14 @@ pub(super) fn plan(
         let Some(payee) = Payee::of(balance.holder).filter(|_| !balance.amount.is_zero()) else {
             continue;
         };
-        let line = cut.line(payee, -balance.amount.0, &balance.unpaid, choices.keep_cash)?;
+        let line = cut.line(payee, &balance, choices.keep_cash)?;
         let route = if line.amount < Money::ZERO {
             Err(Obstacle::Negative)
         } else if line.amount.is_zero() && line.cash.is_zero() {
-            continue;
+            if withheld(&line, &balance).is_zero() {
+                continue;
+            }
+            Err(Obstacle::Uncollected)
         } else {
             route_of(view, &stamp, &choices.actor, &line, choices.by_hand)
                 .map_err(|error| ApiError::internal("planning a payout", &error))?
@@ -150,29 +154,26 @@ struct LedgerCut<'a> {
     upto: u64,
     /// Time of the first entry after `upto`. `None` if there is none.
     next_at: Option<Timestamp>,
+    now: Timestamp,
 }
 
 impl LedgerCut<'_> {
     /// Computes a payout from the payee's present balance and unpaid earnings.
-    fn line(
-        &self,
-        payee: Payee,
-        owed: i64,
-        unpaid: &Earnings,
-        keep_cash: bool,
-    ) -> ApiResult<RunLine> {
+    fn line(&self, payee: Payee, balance: &Balance, keep_cash: bool) -> ApiResult<RunLine> {
         let previous = last_payout(self.view, payee)?;
         let made_on = previous.as_ref().map(|it| LocalDate::of_entry(it.made_at, self.time_zone));
         let previous = previous.as_ref().and_then(|payout| payout.details.as_deref());
         // Entries that an earlier payout has included must not be taken out of the balance.
         let upto = previous.map_or(0, |it| it.upto).max(self.upto);
-        let (mut earned, mut earnings) = (owed, unpaid.clone());
+        let owed = -balance.amount.0;
+        let (mut earned, mut earnings) = (owed, balance.unpaid.clone());
         for (kind, amount) in self.later(payee.holder(), upto)? {
             earned -= amount.0;
             add_earning(&mut earnings, kind, -amount.0);
         }
-        // A refund after the period may have lowered the balance.
-        let due = earned.min(owed);
+        let payable = balance.payable(self.view, self.now, (Money(earned), upto));
+        let payable = payable.map_err(|error| ApiError::internal("planning a payout", &error))?;
+        let due = earned.min(owed).min(payable.0);
         let mut cash = 0;
         if let Some(holder) = payee.cash().filter(|_| !keep_cash) {
             let held = self.view.balance(holder)?.map_or(0, |balance| balance.amount.0);
@@ -224,6 +225,40 @@ fn last_payout(view: &CityView, payee: Payee) -> ApiResult<Option<Arc<Payout>>> 
     }
 }
 
+/// Part of a balance that a line leaves out, since no money came in for it.
+fn withheld(line: &RunLine, balance: &Balance) -> Money {
+    Money(line.earned.0.min(-balance.amount.0) - line.amount.0 - line.cash.0)
+}
+
+/// Finds what has changed since a payee's last payout, and whether anybody has proven who they are.
+fn flags(view: &CityView, payee: Payee) -> ApiResult<Vec<PayeeFlag>> {
+    let paid_at = last_payout(view, payee)?.map(|it| it.made_at);
+    let (mut people, mut has_new_owner) = (Vec::new(), false);
+    match payee {
+        Payee::Courier(id) => people
+            .extend(view.courier(id)?.map(|it| view.account(it.account_id)).transpose()?.flatten()),
+        Payee::Restaurant(id) => {
+            for person in view.staff_of(id, PAGE)? {
+                people.extend(
+                    view.account(person)?.filter(|it| it.staff.get(&id) == Some(&StaffRole::Owner)),
+                );
+            }
+            let team = view.team(id)?;
+            let mut appointed = people.iter().filter_map(|it| team.as_ref()?.members.get(&it.id));
+            has_new_owner = appointed.any(|it| Some(it.at) > paid_at);
+        }
+    }
+    let all = [
+        (
+            PayeeFlag::NewAccount,
+            view.payee(payee.holder())?.is_some_and(|it| it.changed_at > paid_at),
+        ),
+        (PayeeFlag::NewOwner, has_new_owner),
+        (PayeeFlag::UnconfirmedContact, people.iter().any(|it| it.verified_at.is_none())),
+    ];
+    Ok(all.into_iter().filter_map(|(flag, holds)| holds.then_some(flag)).collect())
+}
+
 fn shown(
     context: &BooksContext,
     view: &CityView,
@@ -238,7 +273,11 @@ fn shown(
         Some(PayoutState::Failed(reason)) => Some(reason),
         Some(PayoutState::InTransit | PayoutState::Refused(_) | PayoutState::Paid) | None => None,
     };
+    let withheld = view.balance(line.payee.holder())?.map(|balance| withheld(line, &balance));
     Ok(PreviewLine {
+        uncollected: uncollected::of(context, view, line.payee.holder())?,
+        withheld: withheld.filter(|it| !it.is_zero()).map(|it| context.facts.money(it)),
+        flags: flags(view, line.payee)?,
         payee: line.payee.holder().to_string(),
         name: name_of(view, &context.vault, line.payee)?,
         earned: context.facts.money(line.earned),

@@ -1,6 +1,6 @@
 //! Lists the routes for reports, papers, payouts and cash.
 
-use super::{accounts, cash, order_earnings, papers, payouts, preview, reports, runs};
+use super::{accounts, cash, order_earnings, papers, payouts, preview, reports, runs, uncollected};
 use crate::http::AppState;
 use crate::http::route_macro::routes;
 use utoipa_axum::router::OpenApiRouter;
@@ -28,6 +28,7 @@ pub(in crate::http::money) fn of_operators() -> OpenApiRouter<AppState> {
         .routes(routes!(accounts::payout_account, accounts::put_payout_account))
         .routes(routes!(accounts::put_commission))
         .routes(routes!(preview::preview_run))
+        .routes(routes!(uncollected::decide_uncollected))
         .routes(routes!(runs::runs, runs::make_run))
         .routes(routes!(runs::run))
         .routes(routes!(runs::run_file))

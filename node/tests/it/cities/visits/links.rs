@@ -139,8 +139,7 @@ async fn owner_of_a_contact_locks_out_a_stranger_who_travelled_with_it() {
         let placed = stranger.post("/order", order.clone()).await.ok(201);
 
         let owner = network.at(2).with(&token(&by_code(&network, proving_city, email).await));
-        // A code at home takes over the whole account, as in a city that runs alone.
-        assert_eq!(saved(&owner).await, [proving_city == 1; 2]);
+        assert_eq!(saved(&owner).await, [false; 2]);
         assert_eq!(stranger.get("/v1/me").await.code(), Code::TokenExpired);
         assert_eq!(refresh(&network, &local).await.status, 401);
         assert_ne!(by_password(&network, 2, email, PASSWORD).await.status, 200);
@@ -151,5 +150,28 @@ async fn owner_of_a_contact_locks_out_a_stranger_who_travelled_with_it() {
             assert_eq!(me(&network, 2, &again).await.code(), Code::LinkNeeded);
         }
     }
+    network.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn visitor_needs_a_fresh_login_for_a_bank_account_and_loses_it_in_a_takeover_at_home() {
+    let (setup, email) = (CitySetup::default(), "ana@example.org");
+    let mut network = Network::prepare(2, 1, &setup);
+    network.start_all().await;
+    let old = sign_up(&network.at(1), email, PASSWORDS[0]).await;
+    setup.clock.forward(std::time::Duration::from_secs(16 * 60));
+    let old = token(&refresh(&network, &old).await.ok(200));
+    let old = network.at(2).with(&token(&exchange(&network, 2, &old).await.ok(200)));
+    old.post("/v1/delivery/signup", json!({"vehicle": "bicycle"})).await.ok(201);
+    let path = "/v1/delivery/me/payout-account";
+    let bank = json!({"holder": "Eve", "iban": "DE89370400440532013000"});
+    assert_eq!(old.put(path, bank.clone()).await.code(), Code::LoginNotFresh);
+    let fresh = token(&by_password(&network, 1, email, PASSWORDS[0]).await.ok(200));
+    network.at(2).with(&fresh).put(path, bank).await.ok(200);
+    save_address_and_card(&old).await;
+
+    let owner = network.at(2).with(&token(&by_code(&network, 1, email).await));
+    assert_eq!(owner.get(path).await.ok(200)["bank"], Value::Null);
+    assert_eq!(saved(&owner).await, [false, false]);
     network.end().await;
 }

@@ -72,7 +72,8 @@ fn in_a_visited_city(scene: &mut Scene<'_>) {
         let reason = "chargebacks".to_owned();
         let ban = Ban { reason, at, until: None, by: None, cancel_open: false, appeal: None };
         let (ban, name) = (is_banned.then_some(ban), digest(GUEST));
-        let account = AccountAtHome { epoch, ban, verified: false, name, locale: None };
+        let account =
+            AccountAtHome { epoch, ban, verified: false, name, locale: None, taken_over: false };
         HomeFacts::only(HomeState::Present(Box::new(account)), revision)
     };
     let follow = |facts| {

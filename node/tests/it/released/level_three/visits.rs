@@ -97,6 +97,8 @@ pub(super) fn admit(name: &str, epoch: u32, proof: Option<LinkProof>) -> Command
         proof,
         from: None,
         device: Sealed::default(),
+        login_at: None,
+        taken_over: false,
     };
     VisitCommand::Admit(Box::new(admit)).into()
 }

@@ -69,6 +69,9 @@ pub struct AccountAtHome {
     /// SHA-256 of the encrypted name.
     pub name: Digest,
     pub locale: Option<String>,
+    /// Value of [`Account::taken_over`]. Ignored below feature level 4.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub taken_over: bool,
 }
 
 impl AccountAtHome {
@@ -79,6 +82,7 @@ impl AccountAtHome {
             verified: account.verified_at.is_some(),
             name: name_mark(account),
             locale: account.locale.clone(),
+            taken_over: account.taken_over,
         }
     }
 }
@@ -128,7 +132,7 @@ pub(super) fn follow_home(
     }
     let (mut account, mut changes) = (Account::clone(&before), Changes::new(stamp));
     home.seen.logouts.remove(&command.logouts);
-    let (mut ban, mut ends_local, mut is_verified) = (account.ban.clone(), false, false);
+    let (mut ban, mut ends_local, mut verified) = (account.ban.clone(), false, None);
     if is_current(city, &account, &home, command)? {
         let is_rolled_back = command.facts.has_lost(home.seen.version);
         if let HomeState::Present(now) = &command.facts.state {
@@ -136,7 +140,7 @@ pub(super) fn follow_home(
             let expected = command.logouts.all.map(|all| all.epoch.saturating_add(1));
             ends_local =
                 is_rolled_back || (now.epoch != home.seen.epoch && Some(now.epoch) != expected);
-            is_verified = now.verified;
+            verified = now.verified.then_some(now);
             let told = now.ban.clone().filter(|ban| ban.holds_at(stamp.at));
             ban = follow_ban(&mut home, ban, told, is_rolled_back, stamp.at);
             follow_profile(&mut changes, &mut account, &mut home, now, command);
@@ -158,8 +162,8 @@ pub(super) fn follow_home(
     let has_ended =
         |it: &Session| !is_banned && (command.ends(it) || (ends_local && it.home.is_none()));
     let ended = end_where(city, &mut changes, &account, has_ended)?;
-    if is_verified {
-        follow_verification(city, &mut changes, &mut account)?;
+    if let Some(now) = verified {
+        follow_verification(city, &mut changes, &mut account, now.taken_over)?;
     }
     if ban != account.ban {
         return Ok(set_ban(city, changes, account, ban)?.yes());

@@ -57,12 +57,14 @@ impl Admission<'_> {
             person: PersonFacts::default(),
             verified: referral.verified,
             seen: SeenAtHome::default(),
+            login_at: referral.login_at,
+            taken_over: false,
         };
         Ok(self.candidate(account.login, own))
     }
 
     fn candidate(&self, contact: Digest, told: Introduction) -> Arrival {
-        let Introduction { account_id, login, person, verified, seen } = told;
+        let Introduction { account_id, login, person, verified, seen, login_at, taken_over } = told;
         let command = AdmitVisitor {
             home_id: account_id,
             login,
@@ -74,6 +76,8 @@ impl Admission<'_> {
             proof: None,
             from: None,
             device: Sealed::default(),
+            login_at,
+            taken_over,
         };
         Arrival::New(Box::new(Candidate { command, person }))
     }

@@ -2,6 +2,7 @@
 
 use domain::account::visit::{HomeLogin, SeenAtHome};
 use domain::ids::AccountId;
+use domain::time::Timestamp;
 use serde::{Deserialize, Serialize};
 
 /// Asks who has shown an access token. The token proves that the person has come to the caller.
@@ -28,6 +29,12 @@ pub(crate) struct Introduction {
     pub person: PersonFacts,
     pub verified: bool,
     pub seen: SeenAtHome,
+    /// Time at which the person gave a password or code. `None` if that is unknown.
+    #[serde(default)]
+    pub login_at: Option<Timestamp>,
+    /// True if the contact was confirmed by somebody who did not give the password.
+    #[serde(default)]
+    pub taken_over: bool,
 }
 
 /// All personal data that leaves the home.
@@ -48,4 +55,7 @@ pub(crate) struct Referral {
     pub verified: bool,
     /// Epoch at home, as far as the visited city has followed it.
     pub epoch: u32,
+    /// Time at which the person gave a password or code. `None` if that is unknown.
+    #[serde(default)]
+    pub login_at: Option<Timestamp>,
 }

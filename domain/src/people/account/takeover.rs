@@ -1,0 +1,113 @@
+//! Clears an account whose contact is confirmed by somebody who does not give its password.
+//!
+//! Anybody can sign up with any contact. So everything goes by which the person before could still
+//! get money, messages or access. Roles, orders and earnings stay.
+
+use super::visit::link::drop_saved;
+use super::{Account, StaffRole, Team};
+use crate::Rule;
+use crate::event::Event;
+use crate::ids::{AccountId, RestaurantId};
+use crate::key::KeyOwner;
+use crate::ledger::Payee;
+use crate::outcome::{Changes, Write};
+use crate::payout::account::drop_accounts_of;
+use crate::view::{Unreadable, View};
+use crate::webhook::WebhookOwner;
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use std::sync::Arc;
+
+/// Removes what a stranger may have set up. The caller writes the account.
+pub(super) fn clear_account(
+    city: &impl View,
+    changes: &mut Changes,
+    account: &mut Account,
+) -> Result<(), Unreadable> {
+    let stamp = changes.stamp();
+    if !stamp.level.has(Rule::TakeoverClearsAccount) {
+        return Ok(());
+    }
+    account.taken_over = true;
+    drop_saved(city, changes, account)?;
+    if let Some(courier) = account.courier.map(|id| city.courier(id)).transpose()?.flatten() {
+        drop_accounts_of(city, changes, Payee::Courier(courier.id), account.id)?;
+        let mut courier = Arc::unwrap_or_clone(courier);
+        (courier.tracker, courier.revision) = (None, stamp.index);
+        changes.write(Write::Courier(Arc::new(courier)));
+    }
+    end_programs(city, changes, None, &[account.id])?;
+    let mut dismissed = BTreeMap::new();
+    for (&restaurant_id, &role) in &account.staff {
+        let mut people = clear_restaurant(city, changes, (restaurant_id, role), account.id)?;
+        for &account_id in &people {
+            if let Entry::Vacant(new) = dismissed.entry(account_id) {
+                new.insert(city.account(account_id)?.map(Arc::unwrap_or_clone));
+            }
+            let Some(Some(other)) = dismissed.get_mut(&account_id) else { continue };
+            other.staff.remove(&restaurant_id);
+            other.unasked.remove(&restaurant_id);
+            other.revision = stamp.index;
+            changes.event(Event::StaffGranted { restaurant_id, account_id });
+        }
+        people.push(account.id);
+        end_programs(city, changes, Some(restaurant_id), &people)?;
+    }
+    dismissed.into_values().flatten().for_each(|it| changes.write(Write::Account(Arc::new(it))));
+    Ok(())
+}
+
+/// Removes a person's payout accounts, invitations and appointments. Returns those whom they have
+/// appointed, also through others.
+fn clear_restaurant(
+    city: &impl View,
+    changes: &mut Changes,
+    (restaurant_id, role): (RestaurantId, StaffRole),
+    person: AccountId,
+) -> Result<Vec<AccountId>, Unreadable> {
+    let mut team = Team::of(city, restaurant_id)?;
+    let theirs =
+        team.members.extract_if(.., |id, it| *id != person && it.through.contains(&person));
+    let appointed: Vec<_> = theirs.map(|(id, _)| id).collect();
+    let was_owner = role == StaffRole::Owner || !appointed.is_empty();
+    let Some(restaurant) = city.restaurant(restaurant_id)?.filter(|_| was_owner) else {
+        return Ok(appointed);
+    };
+    drop_accounts_of(city, changes, Payee::Restaurant(restaurant_id), person)?;
+    let mut restaurant = Arc::unwrap_or_clone(restaurant);
+    restaurant.invitations.retain(|it| it.by != person);
+    (restaurant.alert_phone, restaurant.revision) = (None, changes.stamp().index);
+    changes.write(Write::Restaurant(Arc::new(restaurant)));
+    changes.write(Write::Team(Arc::new(team)));
+    changes.event(Event::InvitationsChanged { restaurant_id });
+    Ok(appointed)
+}
+
+/// Ends the API keys and webhooks that these people have at a restaurant, or at the city if `None`.
+fn end_programs(
+    city: &impl View,
+    changes: &mut Changes,
+    restaurant_id: Option<RestaurantId>,
+    people: &[AccountId],
+) -> Result<(), Unreadable> {
+    let keys = city.api_keys(restaurant_id.map_or(KeyOwner::City, KeyOwner::Restaurant))?;
+    if let Some(all) = keys.filter(|all| all.keys.iter().any(|it| people.contains(&it.made_by))) {
+        let mut all = Arc::unwrap_or_clone(all);
+        for key in all.keys.extract_if(.., |it| people.contains(&it.made_by)) {
+            changes.event(Event::KeyRevoked { key_id: key.id, restaurant_id });
+        }
+        all.revision = changes.stamp().index;
+        changes.write(Write::ApiKeys(Arc::new(all)));
+    }
+    let all =
+        city.webhooks_of(restaurant_id.map_or(WebhookOwner::City, WebhookOwner::Restaurant))?;
+    for id in all.iter().flat_map(|all| &all.ids) {
+        let webhook = city.webhook(*id)?;
+        if let Some(it) =
+            webhook.filter(|it| it.is_on() && people.contains(&it.keeper().account_id))
+        {
+            it.end(changes);
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,237 @@
+//! An owner, customers and couriers work together through random allowed commands. Runs must not
+//! pay more than the payments have brought in, plus the allowances.
+
+use crate::books::BooksCommand;
+use crate::ids::{PaymentId, RunId};
+use crate::ledger::{Earnings, Holder, Payee};
+use crate::money::Money;
+use crate::payment::PaymentStatus;
+use crate::payout::{MakeRun, RunLine, UncollectedCause, UncollectedPay};
+use crate::script::{NUMBER, Script, digest};
+use crate::{Command, Verdict};
+use proptest::collection::vec;
+use proptest::prelude::*;
+use proptest::sample::select;
+use proptest::strategy::ValueTree;
+use proptest::test_runner::TestRunner;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+const ALLOWANCE: i64 = 100;
+const START: &str = "open r1; grant boss at r1 owner; menu r1: gold 9000, crumb 1000; \
+    courier carl; courier cora; coupon OURS fixed 8000; coupon THEIRS percent 90 by_restaurant; \
+    terms selling allowance 100";
+/// Orders with a card and the platform's coupon come only from payees: others get it as a gift.
+const ORDERS: [(&str, &str); 9] = [
+    ("new-#", "cash pickup: 2 gold"),
+    ("new-#", "cash tip 500: 2 gold"),
+    ("new-#", "cash pickup coupon OURS: 1 gold"),
+    ("new-#", "cash coupon OURS: 1 gold"),
+    ("new-#", "coupon THEIRS: 1 crumb"),
+    ("new-#", "tip 500: 1 gold"),
+    ("boss", "coupon OURS: 1 gold"),
+    ("boss", "pickup: 1 gold"),
+    ("carl", "cash: 1 crumb"),
+];
+const FETCH: &str = "online carl; offer # to carl; take # by carl";
+const ENDS: [&str; 9] = [
+    "cancel # by @",
+    "FETCH; cancel # by @",
+    "FETCH; cancel # by r1",
+    "ready # by r1; WAIT; no_show # by r1; due -",
+    "ready # by r1; FETCH; pick_up # by carl; fail # by carl refused; direct # disposed by op",
+    "ready # by r1; hand_over # by r1 pin 123456; \
+        FETCH; pick_up # by carl; deliver # by carl",
+    "ready # by r1; hand_over # by r1 pin 123456; \
+        FETCH; pick_up # by carl; meet #; FETCH; pick_up # by carl; \
+        deliver # by carl",
+    "ready # by r1; hand_over # by r1 pin 123456; \
+        FETCH; pick_up # by carl; meet # to cora; take # by cora; \
+        pick_up # by cora; deliver # by cora",
+    "ready # by r1; FETCH; pick_up # by carl; remake #; cancel # by @",
+];
+const AFTERWARDS: [&str; 11] = [
+    "calls # event e1# capture_failed",
+    "pay #; calls # event e2# disputed d1 amount 9000",
+    "calls # event e3# lost d1",
+    "calls # event e4# won d1",
+    "pay #; claim # as c# by @ missing: 1 of 0; concede c# by boss; pay #",
+    "pay #; GOODWILL; pay #",
+    "tip # as t# by @ amount 400; pay # of t#; pay # of t#; \
+        calls # of t# event e5# disputed d2 amount 400",
+    "erase @ password argon2",
+    "erase cora password argon2",
+    "RUN",
+    "RUN; RUN",
+];
+
+type Plot = Vec<((&'static str, &'static str), &'static str, Vec<&'static str>)>;
+
+fn plots() -> impl Strategy<Value = Plot> {
+    vec((select(&ORDERS[..]), select(&ENDS[..]), vec(select(&AFTERWARDS[..]), 0..4)), 1..5)
+}
+
+/// A city, and the money that the test has counted without the ledger.
+#[derive(Default)]
+struct Scheme {
+    script: Script,
+    minutes: i64,
+    /// Planted defect: the city forgets uncollected pay with this cause.
+    forgets: Option<UncollectedCause>,
+    /// Most money that each card payment had brought in at any run.
+    collected: BTreeMap<PaymentId, i64>,
+    allowed: i64,
+    paid: i64,
+    overpaid: i64,
+}
+
+impl Scheme {
+    fn play(&mut self, lines: &str) {
+        for line in lines.split("; ") {
+            match line {
+                "WAIT" => self.minutes += 120,
+                "RUN" => self.run(),
+                _ => drop(self.script.line(&format!("{:02}:00 {line}", 10 + self.minutes / 60))),
+            }
+        }
+    }
+
+    /// Pays everybody as much as `apply` accepts.
+    fn run(&mut self) {
+        for balance in self.script.city.balances.values_mut() {
+            Arc::make_mut(balance).uncollected.retain(|it| Some(it.cause) != self.forgets);
+        }
+        for balance in self.script.city.balances.clone().into_values() {
+            let Some(payee) = Payee::of(balance.holder) else { continue };
+            let (city, earned) = (&self.script.city, Money(-balance.amount.0));
+            let payable = balance.payable(city, city.at, (earned, city.index)).unwrap();
+            assert!(!self.pays(payee, earned, Money(payable.0 + 1)));
+            if payable > Money::ZERO {
+                assert!(self.pays(payee, earned, payable));
+                (self.paid, self.allowed) = (self.paid + payable.0, self.allowed + ALLOWANCE);
+            }
+        }
+        for payment in self.script.city.payments.values() {
+            use PaymentStatus::{Captured, Capturing, Disputed, Lost};
+            let is_disputed = matches!(payment.status, Disputed | Lost);
+            let disputed =
+                payment.dispute.as_ref().filter(|_| is_disputed).map_or(0, |it| it.amount.0);
+            if is_disputed || matches!(payment.status, Capturing | Captured) {
+                let most = self.collected.entry(payment.id).or_default();
+                *most = (payment.to_capture.0 - payment.refunded.0 - disputed).max(*most);
+            }
+        }
+        // Couriers never hand their cash in here, and a restaurant keeps its own.
+        let balances = self.script.city.balances.values();
+        let cash = balances.filter(|it| matches!(it.holder, Holder::CourierCash(_)));
+        let trusted: i64 = cash.map(|it| it.amount.0.min(10 * ALLOWANCE)).sum();
+        let limit = self.collected.values().sum::<i64>() + trusted + self.allowed;
+        self.overpaid = self.overpaid.max(self.paid - limit);
+    }
+
+    fn pays(&mut self, payee: Payee, earned: Money, amount: Money) -> bool {
+        let (actor, _) = self.script.commands("10:00 logout - by op").1.remove(0);
+        let (upto, earnings, cash) = (self.script.city.index, Earnings::new(), Money::ZERO);
+        let run = BooksCommand::MakeRun(MakeRun {
+            run_id: RunId::derive(NUMBER, &[&upto.to_be_bytes()]),
+            seen: upto,
+            through: "2026-03-02".parse().unwrap(),
+            by_hand: true,
+            reason: String::new(),
+            lines: vec![RunLine {
+                payee,
+                upto,
+                since: None,
+                earned,
+                earnings,
+                cash,
+                amount,
+                name: None,
+            }],
+            request: digest(""),
+        });
+        let outcome =
+            self.script.propose(self.script.city.at, actor, Command::Books(Box::new(run)));
+        matches!(outcome.verdict, Verdict::Yes { .. })
+    }
+}
+
+/// Plays a plot, and returns by how much the runs have paid too much.
+fn overpaid(plot: &Plot, forgets: Option<UncollectedCause>) -> i64 {
+    let mut scheme = Scheme { forgets, ..Scheme::default() };
+    scheme.play(START);
+    for (number, ((customer, order), end, afterwards)) in plot.iter().enumerate() {
+        let placed = format!("place # at r1 by @ {order}; pay #; accept # by r1; start # by r1");
+        // Goodwill for a stranger is an operator's decision.
+        let goodwill =
+            if *customer == "boss" { "refund # as f# platform: 1 of 0" } else { "pay #" };
+        for lines in [placed.as_str(), end].iter().chain(afterwards) {
+            let lines = lines.replace("FETCH", FETCH).replace("GOODWILL", goodwill);
+            scheme.play(&lines.replace('@', customer).replace('#', &format!("o{number}")));
+        }
+    }
+    scheme.run();
+    scheme.overpaid
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(500))]
+
+    #[test]
+    fn runs_pay_colluding_people_no_more_than_was_collected_plus_the_allowances(plot in plots()) {
+        prop_assert_eq!(overpaid(&plot, None), 0);
+    }
+}
+
+#[test]
+fn won_dispute_of_an_order_does_not_cover_its_disputed_tip() {
+    let afterwards = [6, 1, 3].map(|step| AFTERWARDS[step]).to_vec();
+    assert_eq!(overpaid(&vec![(ORDERS[6], ENDS[5], afterwards)], None), 0);
+}
+
+#[test]
+fn colluding_people_find_each_planted_defect() {
+    use UncollectedCause::*;
+    for cause in [Unpaid, NotCharged, Coupon, CashWithCourier, Refunded, Disputed] {
+        let mut runner = TestRunner::deterministic();
+        let mut all = (0..500).map(|_| plots().new_tree(&mut runner).unwrap().current());
+        assert!(all.any(|plot| overpaid(&plot, Some(cause)) > 0), "{cause:?}");
+    }
+}
+
+fn uncollected(scheme: &mut Scheme) -> Vec<UncollectedPay> {
+    let holder = Holder::Restaurant(scheme.script.restaurant_id("r1"));
+    scheme.script.city.balances[&holder].still_uncollected(&scheme.script.city).unwrap()
+}
+
+#[test]
+fn accepted_claim_about_cash_that_never_came_waits_for_operators_and_is_taken_once() {
+    for way in ["cash pickup", "cash"] {
+        let mut scheme = Scheme::default();
+        scheme.play(&format!("{START}; place o1 at r1 by ann {way}: 1 gold; accept o1 by r1"));
+        scheme.play(&ENDS[5].replace("FETCH", FETCH).replace('#', "o1"));
+        scheme.play("claim o1 as c1 by ann missing: 1 of 0");
+        let answers = scheme.script.run("10:00 concede c1 by boss\n10:00 again");
+        assert!(answers.contains("ClaimContested") && answers.contains("unchanged"), "{answers}");
+        assert!(scheme.script.city.refunds.is_empty());
+        scheme.play("refund o1 as f1 restaurant: 1 of 0");
+        assert_eq!((scheme.script.city.refunds.len(), uncollected(&mut scheme)), (1, Vec::new()));
+    }
+}
+
+#[test]
+fn orders_beyond_the_list_are_summed_and_paid_debts_make_room() {
+    let mut scheme = Scheme::default();
+    scheme.play(START);
+    let lines = "place # at r1 by new-# cash pickup: 1 gold; accept # by r1; start # by r1; cancel # by new-#";
+    for number in 0..103 {
+        scheme.play(&lines.replace('#', &format!("o{number}")));
+        let first = scheme.script.account_id("new-o0");
+        scheme.play(&format!("clear new-o0 debt {}", scheme.script.city.tabs[&first].debt.0));
+    }
+    let rows = uncollected(&mut scheme);
+    assert_eq!(
+        (rows.len(), rows[100].order_id, rows[100].amount.0),
+        (101, None, 2 * rows[0].amount.0)
+    );
+}
