@@ -70,6 +70,7 @@ export type Archive = {
   cities?: ArchivePart[];
   claims: Claim[];
   courier_rejection?: string | null;
+  courier_work?: CourierWork | null;
   debt: Money;
   devices: ArchivedDevice[];
   favourites?: Favourites;
@@ -97,6 +98,11 @@ export type ArchivedBan = {
   at: Time;
   reason: string;
   until?: Time | null;
+};
+export type ArchivedDelivery = {
+  at: Time;
+  order_id: string;
+  trail: TrailPoint[];
 };
 export type ArchivedDevice = {
   device_id: string;
@@ -483,12 +489,14 @@ export type ClusterStatus = {
   term: number;
 };
 export type CodeLoginAnswer = {
+  can_keep?: boolean;
   needs_name: boolean;
   needs_password: boolean;
   session?: LoginAnswer | null;
 };
 export type CodeLoginRequest = {
   code: string;
+  keep?: boolean;
   locale?: string | null;
   login: string;
   name?: string | null;
@@ -808,6 +816,11 @@ export type CourierStatusPatch = {
   reason?: FailReason | null;
   status: CourierStatus;
 };
+export type CourierWork = {
+  cash: EarningsRow[];
+  deliveries: ArchivedDelivery[];
+  earnings: EarningsRow[];
+};
 export type CuisineCount = {
   cuisine: string;
   restaurants: number;
@@ -1031,7 +1044,7 @@ export type Erased = {
   index: number;
   pending?: OtherCity[];
 };
-export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
+export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
 export type EtaWindow = {
   from: Time;
   to: Time;
@@ -1550,6 +1563,11 @@ export type EventData = {
     amount: number;
     booking_id: string;
   };
+  "payout.uncollected_decided"?: {
+    amount: number;
+    booking_id: string;
+    paid: boolean;
+  };
   "quote.made"?: {
     quote_id: string;
     restaurant_id: string;
@@ -1713,7 +1731,7 @@ export type EventPage = {
   next: string;
   oldest: string;
 };
-export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied";
+export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied" | "payout.uncollected_decided";
 export type Evidence = {
   contacts: number;
   delivery_id?: string | null;
@@ -1942,7 +1960,7 @@ export type LedgerRow = {
   postings: PostingShown[];
   what: LedgerWhat;
 };
-export type LedgerWhat = "order_ended" | "captured" | "captured_unowed" | "cash_collected" | "tip_captured" | "refunded" | "refunded_by_hand" | "refund_returned" | "dispute_opened" | "dispute_won" | "dispute_lost" | "debt_paid" | "debt_forgiven" | "paid_out" | "rescued" | "payout_settled" | "payout_failed" | "cash_handed_in" | "refund_handed_over" | "tax_paid";
+export type LedgerWhat = "order_ended" | "captured" | "captured_unowed" | "cash_collected" | "tip_captured" | "refunded" | "refunded_by_hand" | "refund_returned" | "dispute_opened" | "dispute_won" | "dispute_lost" | "debt_paid" | "debt_forgiven" | "paid_out" | "rescued" | "payout_settled" | "payout_failed" | "cash_handed_in" | "refund_handed_over" | "tax_paid" | "pay_refused" | "debt_moved";
 export type LegalPage = "terms" | "privacy" | "imprint";
 export type LineCount = {
   line: number;
@@ -2476,6 +2494,10 @@ export type OwnCoupons = {
   data: Coupon[];
   running_limit: number;
 };
+export type OwnIntegrations = {
+  keys: Key[];
+  webhooks: Webhook[];
+};
 export type Page_AuditEntry = {
   data: AuditEntry[];
   has_more: boolean;
@@ -2601,6 +2623,7 @@ export type PasswordRequest = {
   new: string;
   old: string;
 };
+export type PayeeFlag = "new_account" | "new_owner" | "unconfirmed_contact";
 export type Payer = "platform" | "restaurant";
 export type Payment = {
   method: PaymentMethod;
@@ -2639,9 +2662,10 @@ export type PayoutAccount = {
   has_own_commission: boolean;
   held_until?: Time | null;
   owner: string;
+  uncollected?: Money | null;
   way?: PayoutWay | null;
 };
-export type PayoutObstacle = "no_account" | "on_hold" | "no_company_account" | "not_euro" | "own_matter" | "negative" | "run_full";
+export type PayoutObstacle = "no_account" | "on_hold" | "no_company_account" | "not_euro" | "own_matter" | "negative" | "run_full" | "uncollected";
 export type PayoutRequest = {
   amount: number;
   payee: string;
@@ -2791,11 +2815,14 @@ export type PreviewLine = {
   cash: Money;
   earned: Money;
   failed_before?: string | null;
+  flags?: PayeeFlag[];
   held_until?: Time | null;
   name: string;
   obstacle?: PayoutObstacle | null;
   payee: string;
+  uncollected?: Uncollected | null;
   way?: PayoutWay | null;
+  withheld?: Money | null;
 };
 export type PriceBy = {
   fulfilment?: Fulfilment | null;
@@ -3166,6 +3193,8 @@ export type RestaurantApplication = {
 };
 export type RestaurantApplications = {
   data: RestaurantApplication[];
+  has_more?: boolean;
+  next_cursor?: string | null;
 };
 export type RestaurantCreated = {
   restaurant_id: string;
@@ -3393,6 +3422,7 @@ export type Selling = {
   effective_from?: Time | null;
   seller?: Seller | null;
   tax_invoices?: boolean | null;
+  uncollected_allowance?: number | null;
 };
 export type Session = {
   device?: string | null;
@@ -3477,6 +3507,7 @@ export type StaffLoginAnswer = Tokens & {
 export type StaffMember = {
   account_id: string;
   name?: string | null;
+  payouts_from?: Time | null;
   role: StaffRole;
   verified?: boolean;
 };
@@ -3690,6 +3721,24 @@ export type UnbanRequest = {
   reason: string;
   restaurant_id?: string | null;
 };
+export type Uncollected = {
+  amount: Money;
+  orders: UncollectedOrder[];
+};
+export type UncollectedCause = "unpaid" | "not_charged" | "coupon" | "cash_with_courier" | "refunded" | "disputed";
+export type UncollectedDecision = {
+  amount: number;
+  order_id?: string | null;
+  pay: boolean;
+  payee: string;
+  reason: string;
+};
+export type UncollectedOrder = {
+  amount: Money;
+  cause: UncollectedCause;
+  number?: string | null;
+  order_id?: string | null;
+};
 export type UnfitCourier = {
   courier_id: string;
   limits: VehicleLimits;
@@ -3820,6 +3869,7 @@ export type Workplace = {
   name: string;
   restaurant_id: string;
   role: StaffRole;
+  unasked?: boolean;
 };
 export type Workplaces = {
   restaurants: Workplace[];
@@ -3895,7 +3945,7 @@ export type Routes = {
   };
   "GET /v1/admin/applications": {
     path: None;
-    query: None;
+    query: { limit?: number; cursor?: string };
     headers: None;
     body: undefined;
     answer: RestaurantApplications;
@@ -4768,6 +4818,13 @@ export type Routes = {
     body: Taxes;
     answer: TermsPut;
   };
+  "POST /v1/admin/uncollected-pay": {
+    path: None;
+    query: None;
+    headers: None;
+    body: UncollectedDecision;
+    answer: Booked;
+  };
   "GET /v1/admin/zones": {
     path: None;
     query: None;
@@ -5271,6 +5328,13 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: undefined;
+  };
+  "GET /v1/me/integrations": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: OwnIntegrations;
   };
   "POST /v1/me/invitations/accept": {
     path: None;

@@ -28,7 +28,7 @@ export const isOwn = ({ account_id, restaurant_id, courier_id }: Concerned): boo
   return (
     own.account_id === account_id ||
     (courier_id != null && own.courier_id === courier_id) ||
-    own.restaurants.some((place) => place.restaurant_id === restaurant_id)
+    own.restaurants.some((place) => place.restaurant_id === restaurant_id && !place.unasked)
   );
 };
 

@@ -10,7 +10,7 @@ import { untilAnswered } from "../core/api/until-answered.ts";
 import { chooseLanguage, LANGUAGES, type Language, language } from "../core/language.ts";
 import { sendCode } from "../core/login/codes.ts";
 import { changePassword, logOut } from "../core/login/logins.ts";
-import { askForCode, guest } from "../core/login/session.ts";
+import { askForCode, guest, me } from "../core/login/session.ts";
 import { isLoggedIn, learnHome, readUser, user, userHasPassword } from "../core/login/visits.ts";
 import { t } from "../core/texts/account/index.ts";
 import { problem } from "../core/texts/problems/index.ts";
@@ -21,8 +21,10 @@ import { Field, useText } from "../ui/forms/field.tsx";
 import { Sheet } from "../ui/layout/sheet.tsx";
 import { toast } from "../ui/layout/toast.tsx";
 import { CitySwitch } from "./city-list.tsx";
+import { ExportCard } from "./export.tsx";
 import { useChannels, whyNoCode } from "./login/channels.ts";
 import { AccountForm } from "./login/form.tsx";
+import { IntegrationList } from "./own-integrations.tsx";
 import { PushCard } from "./push/card.tsx";
 
 type AccountSettings = {
@@ -30,13 +32,20 @@ type AccountSettings = {
   onLogOut?: () => unknown;
   /** Settings of the app, which are shown below the name. */
   children?: ComponentChildren;
+  /** True if the app offers the export of personal data on another page. */
+  hasDataPage?: boolean;
 };
 
 /** Shows only the language while nobody is logged in. */
-export const AccountSettings = ({ onLogOut = () => logOut(), children }: AccountSettings) => (
+export const AccountSettings = ({
+  onLogOut = () => logOut(),
+  hasDataPage,
+  children,
+}: AccountSettings) => (
   <div class="stack">
     <CitySwitch />
     {isLoggedIn() && <Person />}
+    {!!(me.value?.operator || me.value?.restaurants.length) && <IntegrationList />}
     {children}
     {isLoggedIn() && <PushCard />}
     <section class="card">
@@ -50,6 +59,7 @@ export const AccountSettings = ({ onLogOut = () => logOut(), children }: Account
         onChange={speak}
       />
     </section>
+    {isLoggedIn() && !hasDataPage && <ExportCard />}
     {isLoggedIn() && (
       <Button wide onPress={onLogOut}>
         {shared("log_out")}

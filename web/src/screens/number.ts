@@ -25,7 +25,7 @@ const FIELDS: [unit: Unit, names: string][] = [
   [
     "money",
     `base per_100m free_from service service_at_most small_below small_fee bag minimum budget amount
-      up_to pin_from callout_fee courier_base courier_per_km claim_limit`,
+      up_to pin_from callout_fee courier_base courier_per_km claim_limit uncollected_allowance`,
   ],
   ["minutes", "late_cancel_ms no_courier_cancel_ms"],
   ["factor", "factor_millionths"],

@@ -1,7 +1,10 @@
 /** Tests of the login dialog that all apps share. */
 
+import assert from "node:assert/strict";
 import { test } from "node:test";
 import { press, shows } from "../city/people.ts";
+import { peoplePart } from "../stand-in/people.ts";
+import { type Part, refuse } from "../stand-in/server.ts";
 import { openApps, skip } from "./opened.ts";
 
 test("forgotten password is set by a code in a city that sends only e-mail", {
@@ -21,10 +24,38 @@ test("forgotten password is set by a code in a city that sends only e-mail", {
   await contact.fill("kitchen@marisol.example");
   await press(page, "Send code");
   await press(page, "Send again");
-  await shows(page, "Only the newest code works.");
+  await shows(page, "Only the newest code works.", "this removes saved addresses");
   await page.reload();
   await page.getByLabel("Six-digit code").fill("123456 is your code.");
   await page.getByLabel("New password").fill("correct horse battery");
   await press(page, "Save password");
   await shows(page, "Your password is saved", "Start the shift");
+});
+
+test("mistyped password at the first code does not clear the account", { skip }, async (t) => {
+  const unconfirmed: Part = {
+    "POST /v1/login/otp/verify": (ask) => {
+      if (!ask.body.password) return { needs_name: false, needs_password: true, can_keep: true };
+      if (ask.body.keep) throw refuse(401, "credentials_wrong");
+      return peoplePart()["POST /v1/login/otp/verify"]?.(ask) ?? assert.fail("no route");
+    },
+  };
+  const { open } = await openApps(t, [unconfirmed]);
+  const page = await open("/kitchen/");
+  await press(page, "Log in");
+  await page.getByRole("dialog").getByRole("textbox").fill("kitchen@marisol.example");
+  await press(page, "Send code");
+  for (const [label, typed] of Object.entries({
+    "Six-digit code": "123456",
+    Password: "mistyped it",
+  })) {
+    await page.getByLabel(label).fill(typed);
+    await page.keyboard.press("Enter");
+  }
+  await page.getByRole("dialog").getByRole("alert").waitFor();
+  await press(page, "Forgot password?");
+  await shows(page, "this removes saved addresses");
+  await page.getByLabel("New password").fill("correct horse battery");
+  await press(page, "Save password");
+  await shows(page, "Start the shift");
 });

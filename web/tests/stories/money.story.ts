@@ -148,3 +148,42 @@ test("money: city without cards takes cash, with a name on the receipt", { skip 
   assert.deepEqual(payment, { method: "cash" });
   assert.deepEqual(invoice_to, { name: "Nowak Design", address: "Calle Mayor 3", vat_id: "" });
 });
+
+test("money: operator refuses the pay for one order that nobody paid", { skip }, async (t) => {
+  const euros = (amount: number) => ({ amount, currency: "EUR" });
+  let orders = [11_520, 3_600_000].map((amount, at) => ({
+    order_id: `ord_${at}`,
+    number: `K7M${at}`,
+    amount: euros(amount),
+    cause: "unpaid" as const,
+  }));
+  const waiting: Part = {
+    "GET /v1/admin/payout-preview": ({ query: { through = "" } }) => {
+      const sum = orders.reduce((all, order) => all + order.amount.amount, 0);
+      const [earned, cash, amount] = [euros(sum), euros(0), euros(5000)];
+      const held = { withheld: euros(sum - 5000), uncollected: { amount: earned, orders } };
+      const line = { payee: "res_9", name: "Casa Oro", earned, cash, amount, ...held };
+      return {
+        through,
+        upto: 1,
+        total: amount,
+        lines: [{ ...line, way: "sepa", flags: ["new_owner"] }],
+        follows_restore: false,
+      };
+    },
+    "POST /v1/admin/uncollected-pay": ({ body }) => {
+      assert.deepEqual([body.amount, body.pay], [3_600_000, false]);
+      orders = orders.filter(({ order_id }) => order_id !== body.order_id);
+      return { booking_id: "bok_1", left: euros(11_520) };
+    },
+  };
+  const page = await openDesk(t, [waiting, moneyPart()]);
+  await follow(page, "Finances");
+  await follow(page, "Payouts");
+  await shows(page, "New owner");
+  await press(page, "Do not pay");
+  await page.getByRole("dialog").getByText("K7M1").click();
+  await page.getByLabel("Reason").fill("invented");
+  await confirm(page, "Do not pay");
+  await shows(page, "€115.20, of which €65.20 is held back");
+});

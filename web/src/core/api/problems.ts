@@ -46,7 +46,10 @@ const WITH_VALUES: Record<string, (problem: Refusal) => string | undefined> = {
   below_minimum: ({ minimum }) => withAmount(minimum, (amount) => say("below_minimum", { amount })),
   tip_too_high: ({ at_most }) => withAmount(at_most, (amount) => say("tip_too_high", { amount })),
   pin_wrong: ({ tries_left: left }) => say("pin_wrong", { count: Number(left ?? 0) }),
-  limit_reached: ({ at_most: most }) => say("limit_reached", { count: Number(most ?? 0) }),
+  limit_reached: ({ at_most: most, why }) =>
+    why === "applications"
+      ? say("applications_waiting")
+      : say("limit_reached", { count: Number(most ?? 0) }),
   internal: ({ request_id: request }) => say("internal", { request: request ?? "–" }),
   rate_limited: ({ retry_after_ms: wait }) =>
     wait && wait > 60_000 ? say("rate_limited_until", { time: time(now() + wait) }) : undefined,

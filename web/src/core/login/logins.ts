@@ -5,7 +5,7 @@ import { atMost } from "../api/patience.ts";
 import { cities, otherCity } from "../cities.ts";
 import { small } from "../device/device.ts";
 import { language } from "../language.ts";
-import type { CodeLoginRequest, Erased, LoginAnswer, Me } from "../schema.ts";
+import type { CodeLoginAnswer, CodeLoginRequest, Erased, LoginAnswer, Me } from "../schema.ts";
 import { forget, guest, loginAsked, me, personal } from "./session.ts";
 import { elsewhere, keep, login, loginIn } from "./tokens.ts";
 import { adopt, newLogins } from "./visits.ts";
@@ -16,13 +16,11 @@ const LOGOUT_MS = 3_000;
 export const logIn = async (contact: string, password: string): Promise<void> =>
   enter(await call("POST /v1/login", { body: { login: contact, password }, anonymous: true }));
 
-/** Logs in with a code, or returns the field with which the request must be repeated. */
-export const enterCode = async (
-  said: CodeLoginRequest,
-): Promise<"name" | "password" | undefined> => {
+/** Logs in with a code, or returns the answer that names what the request still needs. */
+export const enterCode = async (said: CodeLoginRequest): Promise<CodeLoginAnswer | undefined> => {
   const body = { ...said, locale: language.peek() };
   const answer = await call("POST /v1/login/otp/verify", { body, anonymous: true });
-  if (!answer.session) return answer.needs_name ? "name" : "password";
+  if (!answer.session) return answer;
   await enter(answer.session);
   return undefined;
 };

@@ -7,16 +7,16 @@ import { call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
 import { drawKey } from "../../core/api/requests.ts";
 import { hasCities } from "../../core/cities.ts";
-import { saveFile } from "../../core/device/save.ts";
 import { digitsOf, sendCode } from "../../core/login/codes.ts";
 import { leaveForGood, resetPassword } from "../../core/login/logins.ts";
-import { askForCode, guest } from "../../core/login/session.ts";
+import { askForCode } from "../../core/login/session.ts";
 import { learnHome, user, userHasPassword } from "../../core/login/visits.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
 import { problem as refusal } from "../../core/texts/problems/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { t as visitText } from "../../core/texts/visits/index.ts";
 import { cityNames } from "../../screens/city-names.ts";
+import { ExportCard } from "../../screens/export.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
@@ -32,20 +32,7 @@ const pendingIn = signal("");
 
 export const DataPage = () => {
   const isLeaving = useSignal(false);
-  const problem = useSignal<string | undefined>();
   useEffect(() => void learnHome(), []);
-  const take = async () => {
-    problem.value = undefined;
-    try {
-      const archive = await call("POST /v1/me/export", { city: guest.value?.city });
-      saveFile("my-data.json", JSON.stringify(archive, null, 2));
-      if (archive.missing?.length) {
-        problem.value = visitText("export_missing", { cities: cityNames(archive.missing) });
-      }
-    } catch (error) {
-      problem.value = explain(error).text;
-    }
-  };
   if (pendingIn.value && !user()) {
     return (
       <Empty icon="clock" title={t("left")}>
@@ -55,18 +42,7 @@ export const DataPage = () => {
   }
   return (
     <div class="column stack">
-      <section class="card stack">
-        <h2>{t("export")}</h2>
-        <p class="soft">{t("export_hint")}</p>
-        <Button icon="receipt" onPress={take}>
-          {t("download")}
-        </Button>
-        {problem.value && (
-          <p class="problem" role="alert">
-            {problem.value}
-          </p>
-        )}
-      </section>
+      <ExportCard />
       <section class="card stack">
         <h2>{t("leave")}</h2>
         <p class="soft">{t("leave_hint")}</p>

@@ -19,7 +19,7 @@ import "./me.css";
 
 export const MePage = () => (
   <div class="column stack">
-    <AccountSettings>{isLoggedIn() ? <Links /> : <LoggedOut />}</AccountSettings>
+    <AccountSettings hasDataPage>{isLoggedIn() ? <Links /> : <LoggedOut />}</AccountSettings>
     <SupportContact />
     <LegalLinks />
   </div>

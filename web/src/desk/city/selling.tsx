@@ -14,6 +14,7 @@ import { OneOf, Switch } from "../../ui/forms/choice.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { checklist, openingPage, readChecklist } from "../opening/checklist.ts";
 import { pages } from "../pages.ts";
+import { Fields } from "../parts/fields.tsx";
 import { Fresh } from "../parts/fresh.tsx";
 import { said } from "../parts/said.ts";
 import { may } from "../rights.ts";
@@ -21,6 +22,9 @@ import { Terms } from "./terms.tsx";
 
 const SELLERS: Seller[] = ["restaurant", "platform"];
 const INVOICES = { auto: undefined, true: true, false: false };
+
+/** The server's default of `uncollected_allowance`, in minor units. */
+const ALLOWANCE = 5000;
 
 const read = () => call("GET /v1/admin/selling");
 
@@ -88,6 +92,11 @@ const SellingFields = (edits: Edits) => {
             disabled,
           }))}
           onChange={(value) => onChange({ tax_invoices: INVOICES[value] })}
+        />
+        <Fields<Selling>
+          {...edits}
+          of={{ ...of, uncollected_allowance: of.uncollected_allowance ?? ALLOWANCE }}
+          names={["uncollected_allowance"]}
         />
       </div>
     </div>

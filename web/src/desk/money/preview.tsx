@@ -25,6 +25,7 @@ import { useTold } from "../parts/live.ts";
 import { closeOver, openOver } from "../parts/over.ts";
 import { may } from "../rights.ts";
 import { accountOf } from "./accounts.ts";
+import { UncollectedPay } from "./uncollected.tsx";
 
 /** Length of a reference, as the server allows it. */
 const REFERENCE_LETTERS = 100;
@@ -136,6 +137,15 @@ const Preview = ({ onMended, ...run }: Confirmed & { onMended: () => void }) => 
           sum={[t("recipients", { count: paid.length }), money(total)]}
         />
       )}
+      {lines.some((line) => line.uncollected) && (
+        <div class="stack">
+          <h3>{t("no_money")}</h3>
+          <p class="soft small">{t("no_money_about")}</p>
+          {lines.map((line) => (
+            <UncollectedPay key={line.payee} of={line} onDone={onMended} />
+          ))}
+        </div>
+      )}
       {paid.length > 0 && may("operator") && (
         <div class="side ends">
           <Button kind="main" large onPress={() => openOver(<RunDeed {...run} />)}>
@@ -168,6 +178,9 @@ const cellsOf = (line: PreviewLine) => {
   return [
     <Payee key="name" of={line}>
       {[wayOf(way), less, cause && t("failed_before", { cause })].filter(Boolean).join(" · ")}
+      {line.flags && (
+        <b> · {line.flags.map((flag) => t.find(`flag_${flag}`) ?? flag).join(" · ")}</b>
+      )}
     </Payee>,
     <b key="amount">{money(amount)}</b>,
   ];
@@ -176,7 +189,10 @@ const cellsOf = (line: PreviewLine) => {
 const leftOut = (line: PreviewLine) => {
   const { held_until: until, amount } = line;
   const wait = until && t("waits_until", { date: date(until), time: time(until) });
-  return { text: <Payee of={line}>{wait}</Payee>, amount };
+  return {
+    text: <Payee of={line}>{wait}</Payee>,
+    amount: (line.obstacle === "uncollected" && line.withheld) || amount,
+  };
 };
 
 /** Button that removes an obstacle, if the operator can do that. */

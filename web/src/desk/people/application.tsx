@@ -17,7 +17,18 @@ import { shortOf } from "../parts/short.ts";
 import { may } from "../rights.ts";
 import { ShowContact } from "./contact.tsx";
 
-export const readApplications = () => answer("GET /v1/admin/applications");
+/** Reads all pages of the restaurants that wait for approval or were rejected. */
+export const readApplications = async () => {
+  const first = await answer("GET /v1/admin/applications");
+  const data = [...first.value.data];
+  let cursor = first.value.next_cursor;
+  while (cursor) {
+    const page = await call("GET /v1/admin/applications", { query: { cursor } });
+    data.push(...page.data);
+    cursor = page.next_cursor;
+  }
+  return { ...first, value: { data } };
+};
 
 export type Person = Pick<StaffMember, "account_id" | "name" | "verified">;
 

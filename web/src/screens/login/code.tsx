@@ -6,7 +6,7 @@ import { isRefused } from "../../core/api/call-error.ts";
 import { explain } from "../../core/api/problems.ts";
 import { type AwaitedCode, digitsOf, sendCode } from "../../core/login/codes.ts";
 import { enterCode, resetPassword } from "../../core/login/logins.ts";
-import { account } from "../../core/login/session.ts";
+import { account, me } from "../../core/login/session.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
@@ -15,13 +15,14 @@ import { LegalConsent } from "../company.tsx";
 import { AccountForm } from "./form.tsx";
 
 const useCodeSteps = ({ contact, purpose }: AwaitedCode) => {
-  const step = useSignal<"code" | "name" | "password">("code");
+  const step = useSignal<"code" | "name" | "password" | "new_password">("code");
   const code = useText();
   const name = useText();
   const password = useText();
   /** Error at the code's field. A code can also expire during a later step. */
   const wrong = useSignal<string | undefined>();
   const isResent = useSignal(false);
+  const canKeep = useSignal(false);
   const redeem = async (digits: string) => {
     if (purpose === "reset") {
       await resetPassword(contact, digits, password.value);
@@ -32,9 +33,11 @@ const useCodeSteps = ({ contact, purpose }: AwaitedCode) => {
       login: contact,
       code: digits,
       name: step.value === "name" ? name.value.trim() : undefined,
-      password: step.value === "password" ? password.value : undefined,
+      password: step.value.endsWith("password") ? password.value : undefined,
+      keep: (canKeep.value && step.value === "password") || undefined,
     });
-    if (missing) step.value = missing;
+    canKeep.value = !!missing?.can_keep;
+    if (missing) step.value = missing.needs_name ? "name" : "password";
   };
   const send = async () => {
     const digits = digitsOf(code.value);
@@ -66,11 +69,12 @@ type CodeSteps = { awaited: AwaitedCode; isTest: boolean; children: ComponentChi
 export const CodeSteps = ({ awaited, isTest, children }: CodeSteps) => {
   const { step, code, name, password, wrong, isResent, send, sendAgain } = useCodeSteps(awaited);
   const isReset = awaited.purpose === "reset";
+  const isNew = isReset || step.value === "new_password";
   const passwordField = (problem: string | undefined) => (
     <Field
-      label={shared(isReset ? "new_password" : "password")}
+      label={shared(isNew ? "new_password" : "password")}
       type="password"
-      autocomplete={isReset ? "new-password" : "current-password"}
+      autocomplete={isNew ? "new-password" : "current-password"}
       value={password}
       hint={shared("password_hint")}
       problem={problem}
@@ -95,13 +99,23 @@ export const CodeSteps = ({ awaited, isTest, children }: CodeSteps) => {
       </AccountForm>
     );
   }
-  if (step.value === "password") {
+  if (step.value !== "code") {
+    const other = () => {
+      step.value = isNew ? "password" : "new_password";
+    };
     return (
-      <AccountForm key="password" action={shared("save_password")} onSend={send}>
+      <AccountForm
+        key={step.value}
+        action={shared(isNew ? "save_password" : "log_in")}
+        onSend={send}
+      >
         {(problems) => (
           <>
-            <p>{shared("keep_password")}</p>
+            <p>{shared(isNew ? "clears_account" : "keep_password")}</p>
             {passwordField(problems["/password"])}
+            <Button kind="quiet" onPress={other}>
+              {shared(isNew ? "back" : "forgot_password")}
+            </Button>
           </>
         )}
       </AccountForm>
@@ -126,6 +140,7 @@ export const CodeSteps = ({ awaited, isTest, children }: CodeSteps) => {
             />
             {isResent.value && <p role="status">{shared("sent_again")}</p>}
             {isReset && passwordField(problems["/password"])}
+            {isReset && !me.value?.verified && <p class="soft small">{shared("clears_account")}</p>}
           </>
         )}
       </AccountForm>

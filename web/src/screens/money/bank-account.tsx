@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { CallError, isRefused } from "../../core/api/call-error.ts";
 import { explain } from "../../core/api/problems.ts";
-import { date, time } from "../../core/format.ts";
+import { date, money, time } from "../../core/format.ts";
 import { compact, ibanFault } from "../../core/iban.ts";
 import { account, logInAgain } from "../../core/login/session.ts";
 import type { BankAccountRequest, PayoutAccount } from "../../core/schema.ts";
@@ -132,6 +132,9 @@ export const BankCard = ({ of, title = t("account"), save, children }: BankCard)
         <p class="soft">{t("no_account")}</p>
       )}
       {held && <p class="money-note">{t("held", { date: date(held), time: time(held) })}</p>}
+      {of.uncollected && (
+        <p class="money-note">{t("uncollected", { amount: money(of.uncollected) })}</p>
+      )}
       {save && (
         <Button wide icon={way ? "edit" : "add"} onPress={show(true)}>
           {t(bank && way !== "connect" ? "change_account" : "add_account")}

@@ -7,7 +7,7 @@ import { answer, call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
 import { contentOf } from "../../core/api/store.ts";
 import { date } from "../../core/format.ts";
-import { account, readMe } from "../../core/login/session.ts";
+import { account, logInAgain, readMe } from "../../core/login/session.ts";
 import type { Invitation, InviteAnswer, StaffMember, StaffRole } from "../../core/schema.ts";
 import { problem } from "../../core/texts/problems/index.ts";
 import { r } from "../../core/texts/restaurant/index.ts";
@@ -89,6 +89,7 @@ const Team = ({ id, canChange, show, members, invitations }: StaffList & People)
           <div class="grow">
             <p class="soft small">{r(`role_${member.role}`)}</p>
             {show?.(member) ?? <bdi class="strong">{nameOf(member)}</bdi>}
+            <NewOwner id={id} member={member} canChange={canChange} />
           </div>
           {canChange && !isFixed(member) && (
             <Button
@@ -130,6 +131,26 @@ const Team = ({ id, canChange, show, members, invitations }: StaffList & People)
         <MemberSheet id={id} member={opened.value} onClose={open()} />
       )}
     </div>
+  );
+};
+
+/** Says that an owner cannot change payouts yet. Another owner or an operator can end the wait. */
+const NewOwner = ({ id, member, canChange }: StaffList & { member: StaffMember }) => {
+  const { account_id, role, payouts_from: from } = member;
+  if (!from) return null;
+  const confirm = async () => {
+    const before = account.peek();
+    if (!(await logInAgain()) || account.peek() !== before) return;
+    await call("POST /v1/restaurant/{id}/staff", { path: { id }, body: { account_id, role } });
+    await refresh(id);
+  };
+  return (
+    <>
+      <p class="soft small">{r("payouts_from", { date: date(from) })}</p>
+      {canChange && account_id !== account.value && (
+        <Button onPress={() => confirm().catch(complain)}>{r("confirm_owner")}</Button>
+      )}
+    </>
   );
 };
 

@@ -56,9 +56,6 @@ export const de: Translation<typeof en> = {
   log_out_everywhere: "Auf allen Geräten abmelden",
   password: "Passwort",
   my_data: "Meine Daten",
-  export: "Ihre Daten herunterladen",
-  export_hint: "Bestellungen, Adressen, Bewertungen, Nachrichten und Anmeldungen in einer Datei.",
-  download: "Herunterladen",
   leave: "Mein Konto löschen",
   leave_hint: "Ihre Daten werden endgültig gelöscht.",
   leave_what:

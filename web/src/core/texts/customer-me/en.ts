@@ -62,9 +62,6 @@ export const en = {
   password: "Password",
   // Personal data.
   my_data: "My data",
-  export: "Download your data",
-  export_hint: "Orders, addresses, ratings, messages and logins in one file.",
-  download: "Download",
   leave: "Delete my account",
   leave_hint: "Your data is permanently deleted.",
   leave_what: "Your addresses, cards, orders and ratings will be deleted. This cannot be undone.",

@@ -56,9 +56,6 @@ export const es: Translation<typeof en> = {
   log_out_everywhere: "Cerrar sesión en todos los dispositivos",
   password: "Contraseña",
   my_data: "Mis datos",
-  export: "Descargar sus datos",
-  export_hint: "Pedidos, direcciones, opiniones, mensajes y sesiones en un archivo.",
-  download: "Descargar",
   leave: "Eliminar mi cuenta",
   leave_hint: "Sus datos se eliminan de forma definitiva.",
   leave_what:

@@ -57,9 +57,6 @@ export const fr: Translation<typeof en> = {
   log_out_everywhere: "Se déconnecter de tous les appareils",
   password: "Mot de passe",
   my_data: "Mes données",
-  export: "Télécharger vos données",
-  export_hint: "Commandes, adresses, avis, messages et connexions dans un fichier.",
-  download: "Télécharger",
   leave: "Supprimer mon compte",
   leave_hint: "Vos données sont supprimées définitivement.",
   leave_what:

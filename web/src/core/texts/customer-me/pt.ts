@@ -56,9 +56,6 @@ export const pt: Translation<typeof en> = {
   log_out_everywhere: "Terminar sessão em todos os dispositivos",
   password: "Palavra-passe",
   my_data: "Os meus dados",
-  export: "Descarregar os seus dados",
-  export_hint: "Encomendas, moradas, avaliações, mensagens e sessões num ficheiro.",
-  download: "Descarregar",
   leave: "Eliminar a minha conta",
   leave_hint: "Os seus dados são eliminados definitivamente.",
   leave_what:

@@ -186,4 +186,5 @@ export const de: Translation<typeof en> = {
   note_cold_storage: "Archiv: Status vermerken",
   date_pictures: "Bilder: datieren",
   drop_pictures: "Bilder: alte löschen",
+  decide_uncollected_pay: "Nicht eingegangenes Geld: entscheiden",
 };

@@ -183,4 +183,5 @@ export const en = {
   note_cold_storage: "Cold storage: note status",
   date_pictures: "Pictures: add dates",
   drop_pictures: "Pictures: delete old ones",
+  decide_uncollected_pay: "Uncollected pay: decide",
 } as const;

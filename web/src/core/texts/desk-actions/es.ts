@@ -186,4 +186,5 @@ export const es: Translation<typeof en> = {
   note_cold_storage: "Archivo: anotar el estado",
   date_pictures: "Imágenes: fechar",
   drop_pictures: "Imágenes: borrar las antiguas",
+  decide_uncollected_pay: "Dinero no cobrado: decidir",
 };

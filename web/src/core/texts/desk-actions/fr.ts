@@ -186,4 +186,5 @@ export const fr: Translation<typeof en> = {
   note_cold_storage: "Archives\u00a0: noter l’état",
   date_pictures: "Images\u00a0: dater",
   drop_pictures: "Images\u00a0: supprimer les anciennes",
+  decide_uncollected_pay: "Argent non encaissé\u00a0: décider",
 };

@@ -186,4 +186,5 @@ export const pt: Translation<typeof en> = {
   note_cold_storage: "Arquivo: registar o estado",
   date_pictures: "Imagens: datar",
   drop_pictures: "Imagens: apagar as antigas",
+  decide_uncollected_pay: "Dinheiro não cobrado: decidir",
 };

@@ -150,4 +150,28 @@ export const de: Translation<typeof en> = {
   all_payouts: "Alle Auszahlungen",
   failed_before: "Die letzte Auszahlung schlug fehl: {cause}. Prüfen Sie das Konto.",
   less_cash: "{earned} verdient, abzüglich {cash} Bargeld",
+  no_money: "Kein Geld eingegangen",
+  no_money_about:
+    "Ein Lauf zahlt davon jedem Empfänger nur einen kleinen Freibetrag. Der Rest wartet, bis das Geld kommt oder Sie entscheiden.",
+  uncollected: "Dafür ist kein Geld eingegangen. Entscheiden Sie oben darüber.",
+  uncollected_of: "{amount}, davon {withheld} zurückgehalten",
+  includes_uncollected:
+    "Darin sind {amount}, für die kein Geld eingegangen ist. Die Vorschau des nächsten Laufs nennt die Bestellungen.",
+  more_orders: "Weitere Bestellungen",
+  all_orders: "Alle Bestellungen",
+  decide_for: "Entscheiden für",
+  allow_pay: "Trotzdem zahlen",
+  refuse_pay: "Nicht zahlen",
+  allow_what: "Der nächste Lauf zahlt {amount} auf Kosten Ihrer Firma.",
+  refuse_what:
+    "{amount} werden vom Guthaben abgezogen. Das lässt sich nicht rückgängig machen. Warten Sie im Zweifel ab.",
+  why_unpaid: "Der Kunde hat nicht gezahlt",
+  why_not_charged: "Dem Kunden nicht berechnet",
+  why_coupon: "Ihr Gutschein, für einen Kunden, der der Empfänger sein könnte",
+  why_cash_with_courier: "Der Kurier hat das Bargeld nicht abgegeben",
+  why_refunded: "Dem Kunden erstattet",
+  why_disputed: "Die Bank des Kunden hat das Geld zurückgeholt",
+  flag_new_account: "Neues Konto",
+  flag_new_owner: "Neuer Inhaber",
+  flag_unconfirmed_contact: "Kontakt nicht bestätigt",
 };

@@ -146,4 +146,28 @@ export const en = {
   all_payouts: "All payouts",
   failed_before: "The last payout failed: {cause}. Check the account.",
   less_cash: "{earned} earned, less {cash} in cash",
+  no_money: "No money came in",
+  no_money_about:
+    "A run pays each recipient only a small allowance of this. The rest waits until the money comes or you decide.",
+  uncollected: "No money came in for this. Allow or refuse it above.",
+  uncollected_of: "{amount}, of which {withheld} is held back",
+  includes_uncollected:
+    "This includes {amount} for which no money came in. The preview of the next run lists the orders.",
+  more_orders: "Further orders",
+  all_orders: "All orders",
+  decide_for: "Decide for",
+  allow_pay: "Pay anyway",
+  refuse_pay: "Do not pay",
+  allow_what: "The next run pays {amount} at your company's cost.",
+  refuse_what:
+    "{amount} is taken out of their balance. You cannot undo this. If you are not sure, let it wait.",
+  why_unpaid: "The customer has not paid",
+  why_not_charged: "The customer was not charged for this",
+  why_coupon: "Your coupon, for a customer who may be the recipient",
+  why_cash_with_courier: "The courier has not handed in the cash",
+  why_refunded: "Refunded to the customer",
+  why_disputed: "The customer's bank took the money back",
+  flag_new_account: "New account",
+  flag_new_owner: "New owner",
+  flag_unconfirmed_contact: "Contact not confirmed",
 } as const;

@@ -144,4 +144,28 @@ export const es: Translation<typeof en> = {
   all_payouts: "Todas las liquidaciones",
   failed_before: "El último pago falló: {cause}. Compruebe la cuenta.",
   less_cash: "{earned} ganados, menos {cash} en efectivo",
+  no_money: "Dinero no cobrado",
+  no_money_about:
+    "Cada destinatario recibe solo un pequeño margen de este importe. El resto espera hasta que llegue el dinero o usted decida.",
+  uncollected: "Este importe no se ha cobrado. Autorícelo o deniéguelo arriba.",
+  uncollected_of: "{amount}, de los que se retienen {withheld}",
+  includes_uncollected:
+    "Incluye {amount} que no se han cobrado. La vista previa de los pagos muestra los pedidos.",
+  more_orders: "Otros pedidos",
+  all_orders: "Todos los pedidos",
+  decide_for: "Decidir sobre",
+  allow_pay: "Pagar de todos modos",
+  refuse_pay: "No pagar",
+  allow_what: "El próximo pago incluirá {amount} a cargo de su empresa.",
+  refuse_what:
+    "Se descuentan {amount} de su saldo. No se puede deshacer. En caso de duda, déjelo en espera.",
+  why_unpaid: "El cliente no ha pagado",
+  why_not_charged: "No se cobró al cliente",
+  why_coupon: "Su cupón, para un cliente que podría ser el destinatario",
+  why_cash_with_courier: "El repartidor no ha entregado el efectivo",
+  why_refunded: "Reembolsado al cliente",
+  why_disputed: "El banco del cliente retiró el dinero",
+  flag_new_account: "Cuenta nueva",
+  flag_new_owner: "Nuevo propietario",
+  flag_unconfirmed_contact: "Contacto sin confirmar",
 };

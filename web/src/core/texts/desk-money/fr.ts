@@ -151,4 +151,28 @@ export const fr: Translation<typeof en> = {
   all_payouts: "Tous les versements",
   failed_before: "Le dernier versement a échoué : {cause}. Vérifiez le compte.",
   less_cash: "{earned} gagnés, moins {cash} en espèces",
+  no_money: "Argent non encaissé",
+  no_money_about:
+    "Chaque bénéficiaire n’en reçoit qu’une petite franchise. Le reste attend l’arrivée de l’argent ou votre décision.",
+  uncollected: "Ce montant n’a pas été encaissé. Autorisez-le ou refusez-le ci-dessus.",
+  uncollected_of: "{amount}, dont {withheld} retenus",
+  includes_uncollected:
+    "Cela comprend {amount} non encaissés. L’aperçu des versements indique les commandes.",
+  more_orders: "Autres commandes",
+  all_orders: "Toutes les commandes",
+  decide_for: "Décider pour",
+  allow_pay: "Payer quand même",
+  refuse_pay: "Ne pas payer",
+  allow_what: "Le prochain versement comprendra {amount} aux frais de votre entreprise.",
+  refuse_what:
+    "{amount} sont retirés de son solde. C’est irréversible. En cas de doute, laissez en attente.",
+  why_unpaid: "Le client n’a pas payé",
+  why_not_charged: "Non facturé au client",
+  why_coupon: "Votre coupon, pour un client qui pourrait être le bénéficiaire",
+  why_cash_with_courier: "Le livreur n’a pas remis les espèces",
+  why_refunded: "Remboursé au client",
+  why_disputed: "La banque du client a repris l’argent",
+  flag_new_account: "Nouveau compte",
+  flag_new_owner: "Nouveau propriétaire",
+  flag_unconfirmed_contact: "Contact non confirmé",
 };

@@ -148,4 +148,28 @@ export const pt: Translation<typeof en> = {
   all_payouts: "Todos os pagamentos",
   failed_before: "O último pagamento falhou: {cause}. Verifique a conta.",
   less_cash: "{earned} ganhos, menos {cash} em dinheiro",
+  no_money: "Dinheiro não cobrado",
+  no_money_about:
+    "Cada destinatário recebe apenas uma pequena margem deste valor. O resto aguarda a chegada do dinheiro ou a sua decisão.",
+  uncollected: "Este valor não foi cobrado. Autorize-o ou recuse-o acima.",
+  uncollected_of: "{amount}, dos quais {withheld} ficam retidos",
+  includes_uncollected:
+    "Inclui {amount} que não foram cobrados. A pré-visualização dos pagamentos mostra as encomendas.",
+  more_orders: "Outras encomendas",
+  all_orders: "Todas as encomendas",
+  decide_for: "Decidir sobre",
+  allow_pay: "Pagar mesmo assim",
+  refuse_pay: "Não pagar",
+  allow_what: "O próximo pagamento incluirá {amount} a cargo da sua empresa.",
+  refuse_what:
+    "São retirados {amount} do saldo. Não é possível anular. Em caso de dúvida, deixe em espera.",
+  why_unpaid: "O cliente não pagou",
+  why_not_charged: "Não foi cobrado ao cliente",
+  why_coupon: "O seu cupão, para um cliente que pode ser o destinatário",
+  why_cash_with_courier: "O estafeta não entregou o dinheiro",
+  why_refunded: "Reembolsado ao cliente",
+  why_disputed: "O banco do cliente retirou o dinheiro",
+  flag_new_account: "Conta nova",
+  flag_new_owner: "Novo proprietário",
+  flag_unconfirmed_contact: "Contacto não confirmado",
 };

@@ -211,4 +211,9 @@ export const de: Translation<typeof en> = {
   field_commission_class: "MwSt. auf die Provision",
   field_cash: "Kunden dürfen bar zahlen",
   field_tax_invoices: "Belege als Steuerrechnungen",
+  ledger_pay_refused: "Zahlung abgelehnt",
+  ledger_debt_moved: "Schuld auf neues Konto übertragen",
+  field_uncollected_allowance: "Ohne Geldeingang auszahlen bis",
+  hint_uncollected_allowance:
+    "Je Empfänger und Lauf. Zehnmal so viel Bargeld bei einem Kurier gilt als eingegangen.",
 };

@@ -211,4 +211,9 @@ export const en = {
   field_commission_class: "VAT on the commission",
   field_cash: "Customers may pay in cash",
   field_tax_invoices: "Receipts as tax invoices",
+  ledger_pay_refused: "Pay refused",
+  ledger_debt_moved: "Debt moved to a new account",
+  field_uncollected_allowance: "Pay without money coming in, up to",
+  hint_uncollected_allowance:
+    "For each recipient and run. Ten times as much cash with one courier counts as collected.",
 } as const;

@@ -211,4 +211,9 @@ export const es: Translation<typeof en> = {
   field_commission_class: "IVA de la comisión",
   field_cash: "Los clientes pueden pagar en efectivo",
   field_tax_invoices: "Recibos como facturas",
+  ledger_pay_refused: "Pago denegado",
+  ledger_debt_moved: "Deuda trasladada a una cuenta nueva",
+  field_uncollected_allowance: "Pagar sin haber cobrado hasta",
+  hint_uncollected_allowance:
+    "Por destinatario y pago. Diez veces este importe en efectivo con un repartidor cuenta como cobrado.",
 };

@@ -211,4 +211,9 @@ export const fr: Translation<typeof en> = {
   field_commission_class: "TVA sur la commission",
   field_cash: "Les clients peuvent payer en espèces",
   field_tax_invoices: "Reçus valant factures",
+  ledger_pay_refused: "Paiement refusé",
+  ledger_debt_moved: "Dette reportée sur un nouveau compte",
+  field_uncollected_allowance: "Verser sans encaissement jusqu’à",
+  hint_uncollected_allowance:
+    "Par bénéficiaire et versement. Dix fois ce montant en espèces chez un livreur compte comme encaissé.",
 };

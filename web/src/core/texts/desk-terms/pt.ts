@@ -211,4 +211,9 @@ export const pt: Translation<typeof en> = {
   field_commission_class: "IVA da comissão",
   field_cash: "Os clientes podem pagar em dinheiro",
   field_tax_invoices: "Recibos como faturas",
+  ledger_pay_refused: "Pagamento recusado",
+  ledger_debt_moved: "Dívida transferida para uma conta nova",
+  field_uncollected_allowance: "Pagar sem ter cobrado até",
+  hint_uncollected_allowance:
+    "Por destinatário e pagamento. Dez vezes este valor em dinheiro com um estafeta conta como cobrado.",
 };

@@ -77,4 +77,6 @@ export const de: Translation<typeof en> = {
     "Der Link zu Stripe ist abgelaufen. Fahren Sie fort, um einen neuen zu erhalten.",
   gateway_silent:
     "Stripe hat das nicht ausgeführt. Versuchen Sie es später erneut, und sagen Sie unserem Support Bescheid, wenn es so bleibt.",
+  uncollected:
+    "Für {amount} des Guthabens ist kein Geld eingegangen. Dieser Teil wartet eventuell auf eine Prüfung.",
 };

@@ -72,4 +72,6 @@ export const es: Translation<typeof en> = {
   connect_expired: "El enlace a Stripe ha caducado. Continúe para obtener uno nuevo.",
   gateway_silent:
     "Stripe no lo ha hecho. Inténtelo más tarde y avise a nuestro soporte si sigue igual.",
+  uncollected:
+    "No se han cobrado {amount} del saldo. Esa parte puede quedar pendiente de revisión.",
 };

@@ -76,4 +76,6 @@ export const fr: Translation<typeof en> = {
   connect_expired: "Le lien vers Stripe a expiré. Continuez pour en obtenir un nouveau.",
   gateway_silent:
     "Stripe ne l’a pas fait. Réessayez plus tard et prévenez notre assistance si cela persiste.",
+  uncollected:
+    "{amount} du solde n’ont pas été encaissés. Cette partie peut attendre une vérification.",
 };

@@ -73,4 +73,5 @@ export const pt: Translation<typeof en> = {
     "A Stripe ainda não permite pagamentos. Precisa de mais dados ou está a verificá-los.",
   connect_expired: "A ligação à Stripe expirou. Continue para obter uma nova.",
   gateway_silent: "A Stripe não o fez. Tente mais tarde e avise o nosso apoio se continuar assim.",
+  uncollected: "Não foram cobrados {amount} do saldo. Essa parte pode aguardar uma verificação.",
 };

@@ -68,6 +68,7 @@ export const de: Translation<typeof en> = {
   proof_missing: "Der Zustellnachweis fehlt. Bitte fügen Sie ihn hinzu.",
   proposal_open: "Der Kunde hat den letzten Vorschlag noch nicht beantwortet. Bitte warten Sie.",
   case_closed: "Das wurde schon entschieden.",
+  applications_waiting: "Warten Sie erst die Entscheidung über Ihre anderen Restaurants ab.",
   limit_reached: {
     one: "Sie können nur eines speichern. Löschen Sie es zuerst.",
     other: "Sie können höchstens {count} speichern. Löschen Sie zuerst eines.",
@@ -101,4 +102,7 @@ export const de: Translation<typeof en> = {
     "Eine andere Stadt muss das bestätigen und antwortet nicht. Versuchen Sie es später. Zum Anmelden genügt ein Code, wenn Sie Ihr bestätigtes Konto hier schon benutzt haben.",
   link_needed:
     "In dieser Stadt gibt es ein anderes Konto mit Ihrer Nummer oder E-Mail. Melden Sie sich mit dessen Passwort oder einem Code an.",
+  role_too_new:
+    "Ihre Rolle ist dafür zu neu. Warten Sie zwei Tage, oder lassen Sie sie bestätigen.",
+  cash_held: "Zuerst muss das Bargeld der Kunden abgegeben werden.",
 };

@@ -61,6 +61,7 @@ export const en = {
   proof_missing: "Proof of delivery is missing. Please add it.",
   proposal_open: "The customer has not answered the last suggestion yet. Please wait.",
   case_closed: "This has already been decided.",
+  applications_waiting: "Wait for a decision on your other restaurants first.",
   limit_reached: {
     one: "You can save only one. Delete it first.",
     other: "You can save up to {count}. Delete one first.",
@@ -92,4 +93,6 @@ export const en = {
     "Another city must confirm this, and does not answer. Try again later. To log in, use a code if you have used your confirmed account here.",
   link_needed:
     "This city has another account with your number or e-mail. Log in with its password or a code.",
+  role_too_new: "Your role is too new for this. Wait two days, or ask who gave it to confirm it.",
+  cash_held: "Cash from customers must be handed in first.",
 } as const;

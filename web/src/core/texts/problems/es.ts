@@ -58,6 +58,7 @@ export const es: Translation<typeof en> = {
   proof_missing: "Falta la prueba de entrega. Añádala.",
   proposal_open: "El cliente aún no ha respondido a la última propuesta. Espere.",
   case_closed: "Esto ya está decidido.",
+  applications_waiting: "Espere primero la decisión sobre sus otros restaurantes.",
   limit_reached: {
     one: "Solo se puede guardar uno. Bórrelo antes.",
     other: "Se pueden guardar {count} como máximo. Borre uno antes.",
@@ -88,4 +89,6 @@ export const es: Translation<typeof en> = {
     "Otra ciudad debe confirmarlo y no responde. Inténtelo más tarde. Para iniciar sesión, use un código si ya usó aquí su cuenta confirmada.",
   link_needed:
     "En esta ciudad hay otra cuenta con su teléfono o correo. Entre con su contraseña o con un código.",
+  role_too_new: "Su rol es demasiado reciente. Espere dos días o pida que se lo confirmen.",
+  cash_held: "Primero hay que entregar el efectivo de los clientes.",
 };

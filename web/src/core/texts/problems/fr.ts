@@ -61,6 +61,7 @@ export const fr: Translation<typeof en> = {
   proof_missing: "Il manque la preuve de livraison. Ajoutez-la.",
   proposal_open: "Le client n’a pas encore répondu à la dernière proposition. Patientez.",
   case_closed: "C’est déjà décidé.",
+  applications_waiting: "Attendez d’abord la décision sur vos autres restaurants.",
   limit_reached: {
     one: "Vous ne pouvez en enregistrer qu’un. Supprimez-le d’abord.",
     other: "Vous pouvez en enregistrer {count} au plus. Supprimez-en un d’abord.",
@@ -92,4 +93,6 @@ export const fr: Translation<typeof en> = {
     "Une autre ville doit le confirmer et ne répond pas. Réessayez plus tard. Pour vous connecter, un code suffit si votre compte confirmé a déjà servi ici.",
   link_needed:
     "Cette ville a un autre compte avec votre numéro ou e-mail. Connectez-vous avec son mot de passe ou un code.",
+  role_too_new: "Votre rôle est trop récent. Attendez deux jours, ou faites-le confirmer.",
+  cash_held: "Il faut d’abord remettre les espèces des clients.",
 };

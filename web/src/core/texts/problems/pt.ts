@@ -58,6 +58,7 @@ export const pt: Translation<typeof en> = {
   proof_missing: "Falta a prova de entrega. Adicione-a.",
   proposal_open: "O cliente ainda não respondeu à última proposta. Aguarde.",
   case_closed: "Isto já está decidido.",
+  applications_waiting: "Aguarde primeiro a decisão sobre os seus outros restaurantes.",
   limit_reached: {
     one: "Só pode guardar um. Apague-o primeiro.",
     other: "Pode guardar no máximo {count}. Apague um primeiro.",
@@ -88,4 +89,6 @@ export const pt: Translation<typeof en> = {
     "Outra cidade tem de confirmar e não responde. Tente mais tarde. Para iniciar sessão, use um código se já usou aqui a sua conta confirmada.",
   link_needed:
     "Esta cidade tem outra conta com o seu número ou e-mail. Entre com a palavra-passe dela ou com um código.",
+  role_too_new: "A sua função é demasiado recente. Aguarde dois dias ou peça que a confirmem.",
+  cash_held: "Primeiro é preciso entregar o dinheiro dos clientes.",
 };

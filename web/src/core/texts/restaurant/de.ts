@@ -65,4 +65,6 @@ export const de: Translation<typeof en> = {
   invited_until: "{role} · eingeladen bis {date}",
   too_many: "Zu viele Einladungen sind offen. Bitte zuerst eine zurückziehen.",
   withdraw: "Einladung zurückziehen",
+  payouts_from: "Kann das Bankkonto ab {date} ändern.",
+  confirm_owner: "Anmelden und sofort erlauben",
 };

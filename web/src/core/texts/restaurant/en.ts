@@ -62,4 +62,6 @@ export const en = {
   invited_until: "{role} · invited until {date}",
   too_many: "Too many invitations are open. Please withdraw one first.",
   withdraw: "Withdraw the invitation",
+  payouts_from: "Can change the bank account from {date}.",
+  confirm_owner: "Log in and allow it now",
 } as const;

@@ -63,4 +63,6 @@ export const es: Translation<typeof en> = {
   invited_until: "{role} · invitación válida hasta el {date}",
   too_many: "Hay demasiadas invitaciones abiertas. Retire una primero.",
   withdraw: "Retirar la invitación",
+  payouts_from: "Podrá cambiar la cuenta bancaria desde el {date}.",
+  confirm_owner: "Acceder y permitirlo ahora",
 };

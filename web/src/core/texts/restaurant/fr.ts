@@ -63,4 +63,6 @@ export const fr: Translation<typeof en> = {
   invited_until: "{role} · invitation valable jusqu’au {date}",
   too_many: "Trop d’invitations sont en attente. Retirez-en une d’abord.",
   withdraw: "Retirer l’invitation",
+  payouts_from: "Pourra changer le compte bancaire à partir du {date}.",
+  confirm_owner: "Se connecter et l’autoriser",
 };

@@ -63,4 +63,6 @@ export const pt: Translation<typeof en> = {
   invited_until: "{role} · convite válido até {date}",
   too_many: "Há demasiados convites pendentes. Anule um primeiro.",
   withdraw: "Anular o convite",
+  payouts_from: "Pode alterar a conta bancária a partir de {date}.",
+  confirm_owner: "Entrar e permitir já",
 };

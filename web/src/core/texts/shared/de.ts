@@ -61,8 +61,7 @@ export const de: Translation<typeof en> = {
   sent_again: "Erneut gesendet. Nur der neueste Code gilt.",
   welcome: "Willkommen! Wie heißen Sie?",
   create_account: "Konto erstellen",
-  keep_password:
-    "Sie melden sich zum ersten Mal mit Code an. Geben Sie Ihr Passwort ein, um es zu behalten, oder wählen Sie ein neues.",
+  keep_password: "Sie melden sich zum ersten Mal mit Code an. Geben Sie auch Ihr Passwort ein.",
   forgot_password: "Passwort vergessen?",
   set_password: "Passwort festlegen",
   new_password: "Neues Passwort",
@@ -71,4 +70,6 @@ export const de: Translation<typeof en> = {
   password_saved: "Ihr Passwort ist gespeichert",
   too_old:
     "Dieser Browser ist zu alt. Aktualisieren Sie ihn oder nutzen Sie einen anderen. Ein iPhone braucht iOS 17.5.",
+  clears_account:
+    "Wenn Sie noch nie einen Code benutzt haben, entfernt das Adressen, Karten, Bankkonten, API-Schlüssel und hinzugefügtes Personal.",
 };

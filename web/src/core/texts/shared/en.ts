@@ -60,8 +60,7 @@ export const en = {
   sent_again: "Sent again. Only the newest code works.",
   welcome: "Welcome! What is your name?",
   create_account: "Create account",
-  keep_password:
-    "This is your first login by code. Enter your password to keep it, or choose a new one.",
+  keep_password: "This is your first login by code. Enter your password too.",
   forgot_password: "Forgot password?",
   set_password: "Set a password",
   new_password: "New password",
@@ -69,4 +68,6 @@ export const en = {
   save_password: "Save password",
   password_saved: "Your password is saved",
   too_old: "This browser is too old. Update it, or use another one. An iPhone needs iOS 17.5.",
+  clears_account:
+    "If you never used a code before, this removes saved addresses, cards, bank accounts, API keys and added staff.",
 } as const;

@@ -61,8 +61,7 @@ export const es: Translation<typeof en> = {
   sent_again: "Enviado de nuevo. Solo vale el último código.",
   welcome: "¡Le damos la bienvenida! ¿Cómo se llama?",
   create_account: "Crear cuenta",
-  keep_password:
-    "Es su primer acceso con código. Escriba su contraseña para conservarla o elija una nueva.",
+  keep_password: "Es su primer acceso con código. Escriba también su contraseña.",
   forgot_password: "¿Ha olvidado la contraseña?",
   set_password: "Crear una contraseña",
   new_password: "Nueva contraseña",
@@ -71,4 +70,6 @@ export const es: Translation<typeof en> = {
   password_saved: "Contraseña guardada",
   too_old:
     "Este navegador es demasiado antiguo. Actualícelo o use otro. Un iPhone necesita iOS 17.5.",
+  clears_account:
+    "Si nunca ha usado un código, se eliminan direcciones, tarjetas, cuentas bancarias, claves de API y personal añadido.",
 };

@@ -59,8 +59,7 @@ export const fr: Translation<typeof en> = {
   sent_again: "Code renvoyé. Seul le dernier est valable.",
   welcome: "Bienvenue ! Quel est votre nom ?",
   create_account: "Créer le compte",
-  keep_password:
-    "C’est votre première connexion par code. Saisissez votre mot de passe pour le garder, ou choisissez-en un nouveau.",
+  keep_password: "C’est votre première connexion par code. Saisissez aussi votre mot de passe.",
   forgot_password: "Mot de passe oublié ?",
   set_password: "Définir un mot de passe",
   new_password: "Nouveau mot de passe",
@@ -69,4 +68,6 @@ export const fr: Translation<typeof en> = {
   password_saved: "Mot de passe enregistré",
   too_old:
     "Ce navigateur est trop ancien. Mettez-le à jour ou utilisez-en un autre. Un iPhone demande iOS 17.5.",
+  clears_account:
+    "Si vous n’avez jamais utilisé de code, cela supprime adresses, cartes, comptes bancaires, clés d’API et personnel ajouté.",
 };

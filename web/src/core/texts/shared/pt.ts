@@ -60,8 +60,7 @@ export const pt: Translation<typeof en> = {
   sent_again: "Enviado novamente. Só o último código é válido.",
   welcome: "Boas-vindas! Como se chama?",
   create_account: "Criar conta",
-  keep_password:
-    "É a primeira vez que entra com um código. Escreva a sua palavra-passe para a manter ou escolha uma nova.",
+  keep_password: "É a primeira vez que entra com um código. Escreva também a sua palavra-passe.",
   forgot_password: "Esqueceu-se da palavra-passe?",
   set_password: "Definir palavra-passe",
   new_password: "Nova palavra-passe",
@@ -70,4 +69,6 @@ export const pt: Translation<typeof en> = {
   password_saved: "Palavra-passe guardada",
   too_old:
     "Este navegador é demasiado antigo. Atualize-o ou use outro. Um iPhone precisa do iOS 17.5.",
+  clears_account:
+    "Se nunca usou um código, são removidos moradas, cartões, contas bancárias, chaves de API e pessoal adicionado.",
 };
