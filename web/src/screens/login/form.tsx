@@ -20,8 +20,12 @@ export const AccountForm = ({ action, onSend, children }: AccountForm) => {
   const problems = useSignal<Problems>({});
   const isBusy = useSignal(false);
   const form = useRef<HTMLFormElement>(null);
-  // The field with the focus went away with the step before.
-  useEffect(() => form.current?.querySelector("input")?.focus(), []);
+  // The field with the focus went away with the step before. This can run late, when the user is
+  // already typing a password into another field.
+  useEffect(() => {
+    if (form.current?.querySelector("input:focus")) return;
+    form.current?.querySelector("input")?.focus();
+  }, []);
   const submit = async (event: Event) => {
     event.preventDefault();
     if (isBusy.value) return;
