@@ -67,8 +67,9 @@ test("lost answer and a reloaded page lead to only one order", { skip }, async (
   await page.getByRole("link", { name: /2 dishes are in your basket/ }).click();
   await page.getByRole("button", { name: /^Order and pay ·/ }).click();
   await page.getByText("Checking your order").waitFor();
-  isLost = false;
+  // The old page repeats its request too, and must not get the answer while it is being replaced.
   await page.reload();
+  isLost = false;
   await page.getByText(/^Order K7P/).waitFor();
   assert.ok(keys.length > 1 && new Set(keys).size === 1, keys.join());
   await page.goto(`${new URL(page.url()).origin}/app/orders`);
