@@ -21,6 +21,7 @@ mod known {
     pub(super) use crate::plans::{ReasonSource, StopCommitment};
     pub(super) use crate::shifts::{DemandBasis, ShiftState};
     pub(super) use crate::waiting::LossReason;
+    pub(super) use domain::account::security::FactorKind;
     pub(super) use domain::account::{CodePurpose, DebtSettlement, OperatorRole, StaffRole};
     pub(super) use domain::city::{Misfit, Seller};
     pub(super) use domain::claim::ClaimKind;
@@ -130,6 +131,8 @@ choices! {
     /// Reason why a courier no longer has an offer or a delivery.
     LossReason = all!(LossReason: Missed Declined GaveBack Removed ShiftEnded Silent NoProgress
         KitchenLate), as "silent";
+    /// Kind of a second factor: a passkey, or an app that shows time-based codes.
+    FactorKind = all!(FactorKind: Passkey Authenticator), as "authenticator";
     /// Vehicle of a courier.
     Vehicle = all!(Vehicle: Foot Bicycle Scooter Car), as "bicycle";
     /// Why a delivery does not fit a vehicle: its size, its distance, or the other orders on board.

@@ -91,6 +91,18 @@ codes! {
     LoginNotFresh "login_not_fresh" 403 false
         "This needs a recent login"
         "Log in again with a password or a code, and repeat the request within 15 minutes.";
+    SecondFactorNeeded "second_factor_needed" 403 false
+        "This login needs its second factor"
+        "Repeat the request with a code or a passkey's answer in the header `Fd-Second-Factor`.";
+    SecondFactorWrong "second_factor_wrong" 403 false
+        "The second factor is wrong or already used"
+        "Try the app's next code. Before `locked_until`, use a passkey or a recovery code.";
+    SecondFactorMissing "second_factor_missing" 403 false
+        "This needs an account with a second factor"
+        "Add one in the account's settings in an app, or with `POST /v1/me/second-factor/setup`.";
+    ContactUnconfirmed "contact_unconfirmed" 403 false
+        "This needs a confirmed phone number or e-mail address"
+        "Confirm it in the account's settings in an app, or with `POST /v1/me/contacts/code`.";
     RoleTooNew "role_too_new" 403 false
         "The role is too new to change where money goes"
         "Wait two days, or ask an owner or operator to log in afresh and give you the role again.";
@@ -263,6 +275,9 @@ codes! {
     OrdersOpen "orders_open" 409 false
         "The account has open orders or a platform role"
         "Wait until all orders have ended, or cancel them. An operator's role must end first.";
+    DebtOpen "debt_open" 409 false
+        "The person owes money for a cash order"
+        "Ask support to settle the debt, and repeat the request.";
     CashHeld "cash_held" 409 false
         "The courier still holds cash"
         "Hand the cash in, or have it set off in a payout. Then repeat the request.";

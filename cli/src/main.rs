@@ -66,7 +66,7 @@ use std::process::ExitCode;
 ///
 /// Authentication: run `fdctl login`; or keep FD_LOGIN and FD_PASSWORD set, which log in once for
 /// many calls; or set FD_TOKEN to an access token. They are sent only to the URLs in --url or
-/// FD_URL.
+/// FD_URL. A second factor is asked for in a terminal, or read from FD_SECOND_FACTOR.
 #[derive(Debug, Parser)]
 #[command(name = "fdctl", version = VERSION, propagate_version = true)]
 #[command(subcommand_required = true)]

@@ -49,6 +49,7 @@ pub mod mutant;
 pub mod node;
 mod peers;
 mod progress;
+pub mod recovering;
 pub mod restoring;
 mod settings;
 

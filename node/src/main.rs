@@ -7,6 +7,7 @@ use clap::{Parser, Subcommand};
 use cluster_config::Config;
 use node::backup::{BackupCommand, ColdPrune};
 use node::node::Node;
+use node::recovering::Recover;
 use node::restoring::Restore;
 use raft::{StartError, WallClock};
 use sd_notify::NotifyState;
@@ -43,6 +44,7 @@ struct Args {
 enum Command {
     Restore(Restore),
     Backup(BackupCommand),
+    Recover(Recover),
     #[command(hide = true)]
     ColdPrune(ColdPrune),
 }
@@ -79,6 +81,7 @@ async fn run() -> anyhow::Result<()> {
         Some(Command::Restore(restore)) => return restore.run().await,
         Some(Command::Backup(backup)) => return backup.run().await,
         Some(Command::ColdPrune(prune)) => return prune.run().await,
+        Some(Command::Recover(recover)) => return recover.run(),
         None => {}
     }
     let file = args.config.context("--config is missing")?;

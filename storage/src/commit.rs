@@ -147,16 +147,14 @@ impl Batch {
         Ok(())
     }
 
-    /// Writes an account, and updates the key that finds it by its login.
+    /// Writes an account, and updates the keys that find it by its logins.
     fn account(&mut self, account: Arc<Account>) -> Result<(), Error> {
         let (state, overlay) = (&self.state, &mut self.overlay);
-        let (login, id, anybody) = (account.login, account.id, account.is_anybody());
+        let (logins, id, anybody) = (account.logins(), account.id, account.is_anybody());
         let before = overlay.accounts.put(state, &mut self.store.decided, id, Some(account))?;
-        if let Some(before) = before.filter(|before| before.login != login) {
-            overlay.logins.insert(before.login, None);
-        }
+        overlay.logins.extend(before.iter().flat_map(|it| it.logins()).map(|login| (login, None)));
         if anybody {
-            overlay.logins.insert(login, Some(id));
+            overlay.logins.extend(logins.map(|login| (login, Some(id))));
         }
         Ok(())
     }

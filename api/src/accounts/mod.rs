@@ -5,6 +5,7 @@ pub mod code_login;
 pub mod keys;
 pub mod notices;
 pub mod people;
+pub mod security;
 pub mod visits;
 
 use crate::choices;
@@ -284,13 +285,21 @@ pub struct Me {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(value_type = Vec<u16>, example = json!([2]))]
     pub visited_cities: Vec<CityNumber>,
+    /// Confirmed phone number or e-mail address besides `contact`. Only the home has it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "+351912345678")]
+    pub second_contact: Option<String>,
+    /// True if the role in `operator` is of no use until the person adds a second factor.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_second_factor: bool,
 }
 
 /// `PATCH /v1/me`: fields that are not sent stay as they are.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct MeChange {
-    /// Number for calls. It does not change the login. An empty text removes it.
+    /// Number for calls. An empty text removes it. Logins and SMS use the number of
+    /// `POST /v1/me/contacts` instead.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "+351912345678")]
     pub phone: Option<String>,

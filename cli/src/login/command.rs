@@ -1,7 +1,7 @@
 //! `fdctl login` and `fdctl logout`.
 
 use super::stored_logins::{LockedFile, Password, StoredLogin, all_for, end_of, file_for};
-use super::{Access, MARK, end, fresh, given};
+use super::{Access, MARK, end, fresh, given, send_login};
 use crate::cities::{CITY_HEADER, ChosenCity, ListedCity, of_directory};
 use crate::connection::GlobalOptions;
 use crate::exit::Exit;
@@ -147,7 +147,7 @@ async fn link(global: &GlobalOptions, login: &str, password: &str) -> anyhow::Re
     let client = global.client()?;
     client.set_token(Some(token));
     let body = serde_json::json!({ "password": password.trim_start_matches(MARK) });
-    Ok(client.send(ApiCall::post("/v1/me/link", &body)).await?.value)
+    Ok(send_login(&client, "/v1/me/link", &body).await?)
 }
 
 /// Gets tokens of a city, and prints the person's role there. Returns the numbers of the cities

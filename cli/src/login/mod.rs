@@ -6,6 +6,7 @@
 
 mod command;
 mod other_cities;
+mod second_factor;
 mod stored_logins;
 
 pub(crate) use command::{LogIn, log_in, log_out};
@@ -15,6 +16,7 @@ use crate::exit::{LoginEnded, NoCredentials};
 use api::accounts::{LoginAnswer, RefreshRequest, Tokens};
 use api::client::{ApiCall, CallError, Client};
 use other_cities::city_of_token;
+use second_factor::send_login;
 use serde::de::IgnoredAny;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
@@ -145,6 +147,23 @@ impl Access {
         }
     }
 
+    /// Logs in again for a request that needs a recent login. `None` without a password.
+    ///
+    /// # Errors
+    /// If the login is rejected, or no node answers.
+    pub(crate) async fn fresh_token(&self, client: &Client) -> anyhow::Result<Option<String>> {
+        let Credential::Password { login, password } = &self.who else { return Ok(None) };
+        let tokens = fresh(client, login, password).await?.tokens;
+        let Some((path, old)) = self.stored(self.city()).next() else {
+            self.pass_with(client, tokens.clone());
+            return Ok(Some(tokens.access_token));
+        };
+        // The new login is valid even if ending the old one fails.
+        let _ = end(client, old.tokens.clone()).await;
+        let file = LockedFile::open(&path, self.global.timeout()).await?;
+        Ok(Some(self.keep(client, file, old.with(tokens))))
+    }
+
     /// Whether a rejected access token can be replaced by a new one.
     pub(crate) fn can_renew(&self) -> bool {
         !matches!(self.who, Credential::Token(_))
@@ -239,10 +258,11 @@ impl Access {
 async fn fresh(client: &Client, login: &str, password: &str) -> Result<LoginAnswer, CallError> {
     client.set_token(None);
     let plain = password.trim_start_matches(MARK);
-    match client.login(login, plain).await {
+    let body = |password| serde_json::json!({ "login": login, "password": password });
+    match send_login(client, "/v1/login", &body(plain)).await {
         // The first release read the byte order mark as part of the first operator's password.
         Err(CallError::Refused(problem)) if problem.status == 401 && plain != password => {
-            client.login(login, password).await
+            send_login(client, "/v1/login", &body(password)).await
         }
         done => done,
     }

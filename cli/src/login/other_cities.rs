@@ -6,7 +6,7 @@ use super::{Access, Credential};
 use crate::cities::{ChosenCity, ListedCity};
 use anyhow::Context;
 use api::accounts::Tokens;
-use api::client::{ApiCall, CallError, Client};
+use api::client::{CallError, Client};
 use api::codes::Code;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -69,10 +69,10 @@ impl Access {
         }
         client.set_token(None);
         let body = json!({ "subject_token": token });
-        let answer = client.send::<_, Tokens>(ApiCall::post("/v1/token/exchange", &body)).await;
+        let answer = super::send_login::<Tokens>(client, "/v1/token/exchange", &body).await;
         let answer = answer.map_err(|error| explained(error, &source.login, &chosen.city.slug))?;
         let (urls, city, via) = (self.global.urls(), self.city(), source.city());
-        let kept = StoredLogin { urls, city, via, ..source }.with(answer.value);
+        let kept = StoredLogin { urls, city, via, ..source }.with(answer);
         Ok(Some(self.keep(client, file, kept)))
     }
 }

@@ -6,6 +6,8 @@ use crate::login::{Access, TemporaryLogin};
 use crate::output::Output;
 use anyhow::{Context, ensure};
 use api::client::{ApiCall, CallError, Client};
+use api::codes::Code;
+use api::problem::Problem;
 use api::texts::shown_lines;
 use api::wire::{Money, Page};
 use serde::de::{DeserializeOwned, IgnoredAny};
@@ -251,7 +253,7 @@ impl CityClient {
         match self.client.send(call.clone()).await {
             // An access token is valid for minutes, and a stored login can be ended elsewhere. A
             // request that was rejected for its token had no effect, so repeating it is safe.
-            Err(CallError::Refused(problem)) if problem.status == 401 && self.renew().await => {
+            Err(CallError::Refused(problem)) if self.renew(&problem).await => {
                 Ok(self.client.send(call).await?.value)
             }
             done => Ok(done?.value),
@@ -267,7 +269,7 @@ impl CityClient {
         call: ApiCall<'_, B>,
     ) -> Result<Vec<u8>, CallError> {
         match self.client.send_for_bytes(call.clone()).await {
-            Err(CallError::Refused(problem)) if problem.status == 401 && self.renew().await => {
+            Err(CallError::Refused(problem)) if self.renew(&problem).await => {
                 Ok(self.client.send_for_bytes(call).await?.value)
             }
             done => Ok(done?.value),
@@ -276,13 +278,18 @@ impl CityClient {
 
     /// Gets a new access token after the current one was rejected. Returns `false` if that is not
     /// possible.
-    async fn renew(&self) -> bool {
+    async fn renew(&self, problem: &Problem) -> bool {
         let refused = self.client.token();
-        if !self.access.can_renew() {
-            return false;
-        }
-        match self.access.token(&self.client, refused.as_deref()).await {
-            Ok(token) => {
+        let renewed = if problem.code == Code::LoginNotFresh.as_str() {
+            Box::pin(self.access.fresh_token(&self.client)).await
+        } else if problem.status == 401 && self.access.can_renew() {
+            self.access.token(&self.client, refused.as_deref()).await.map(Some)
+        } else {
+            Ok(None)
+        };
+        match renewed {
+            Ok(None) => false,
+            Ok(Some(token)) => {
                 self.client.set_token(Some(token));
                 true
             }

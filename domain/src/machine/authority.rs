@@ -2,6 +2,7 @@
 //! state when a command is applied, so a change of them takes effect with the next log entry.
 
 use crate::Rule;
+use crate::account::security::{require_owner_factor, require_strong_login};
 use crate::account::{OperatorRole, StaffRole};
 use crate::command::Command;
 use crate::entry::{Actor, Stamp};
@@ -34,14 +35,15 @@ pub(crate) fn standing(
         return Err(Rejection::SessionEnded.into());
     }
     let Some(session_id) = session_id else {
-        return Ok(());
+        return require_strong_login(city, stamp, (actor, &account), false, command);
     };
-    let open = city.session(*session_id)?.is_some_and(|session| {
+    let open = city.session(*session_id)?.filter(|session| {
         session.account_id == *account_id
             && session.epoch == account.epoch
             && stamp.at < session.ends_at
     });
-    if open { Ok(()) } else { Err(Rejection::SessionEnded.into()) }
+    let is_short = open.ok_or(Rejection::SessionEnded)?.short;
+    require_strong_login(city, stamp, (actor, &account), is_short, command)
 }
 
 /// The person behind the actor. For an API key, the person who created it.
@@ -144,8 +146,10 @@ pub(crate) fn require_staff(
     restaurant_id: RestaurantId,
     at_least: StaffRole,
 ) -> Result<(), Stop> {
-    let is_staff = is_staff(city, actor, restaurant_id, at_least)?;
-    if is_staff { Ok(()) } else { Err(Rejection::Forbidden.into()) }
+    if !is_staff(city, actor, restaurant_id, at_least)? {
+        return Err(Rejection::Forbidden.into());
+    }
+    if at_least == StaffRole::Owner { require_owner_factor(city, actor) } else { Ok(()) }
 }
 
 /// Rejects the command unless its actor is this courier.

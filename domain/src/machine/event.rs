@@ -501,4 +501,8 @@ events! {
     UncollectedDecided = "payout.uncollected_decided" of booking_id to [] {
         booking_id: BookingId, amount: Money, paid: bool
     }
+    /// A contact, a second factor or the recovery codes have changed.
+    LoginChanged = "account.login_changed" of account_id for account_id to [account] {
+        account_id: AccountId
+    }
 }

@@ -3,6 +3,7 @@
 
 use crate::coupon::CouponProblem;
 use crate::delivery::{DeliveryState, ProofNeeded};
+use crate::ids::AccountId;
 use crate::ids::{DishId, OptionId, OrderId};
 use crate::key::Scope;
 use crate::level::Level;
@@ -333,6 +334,14 @@ pub enum Rejection {
     RoleTooNew { until: Timestamp },
     #[error("the courier still holds cash of customers: hand it in first")]
     CashHeld,
+    #[error("this login needs its second factor")]
+    SecondFactorNeeded { account_id: AccountId },
+    #[error("this needs a second factor: add a passkey or an authenticator app to your account")]
+    SecondFactorMissing,
+    #[error("confirm your phone number or e-mail address with a code first")]
+    ContactUnconfirmed,
+    #[error("you still owe money for a cash order: settle that with support first")]
+    DebtOpen,
     #[error("there is no such refund of a cash order")]
     RefundUnknown,
     #[error("there is no such payout or run")]

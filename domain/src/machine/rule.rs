@@ -150,6 +150,8 @@ rules! {
     RemovedOperatorsCount since FOUR;
     /// An erasure waits for a courier's cash, and a contact keeps its debt and used coupons.
     ErasureKeepsDebts since FOUR;
+    /// Wrong passwords count for an hour, and visitors follow the home's second factor and contact.
+    LoginSecurity since FOUR;
 }
 
 impl Level {

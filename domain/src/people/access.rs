@@ -2,6 +2,7 @@
 //! operators.
 
 use crate::account::find::find_people;
+use crate::account::security::SecurityCommand;
 use crate::account::show_contact::show_contact;
 use crate::account::staff::grant_staff;
 use crate::account::visit::VisitCommand;
@@ -31,6 +32,7 @@ commands! {
         ShowContact(c: ShowContact) = "show_contact", since Level::THREE, about c.subject()
             => show_contact(city, stamp, actor, &c);
         Visit(c: VisitCommand) in VisitCommand => c.decide(city, stamp, actor);
+        Security(c: Box<SecurityCommand>) in SecurityCommand => c.decide(city, stamp, actor);
     }
 
     /// Id of the account, key or role that the command changes, for the audit chain.

@@ -130,10 +130,11 @@ impl MemoryCity {
 
     /// Stores an account, so that it can be found by its id and its login.
     fn keep_account(&mut self, it: Arc<Account>) {
-        let before = self.accounts.get(&it.id).map(|before| before.login);
-        let _ = before.and_then(|login| self.logins.remove(&login));
+        for login in self.accounts.get(&it.id).into_iter().flat_map(|before| before.logins()) {
+            self.logins.remove(&login);
+        }
         if it.is_anybody() {
-            self.logins.insert(it.login, it.id);
+            self.logins.extend(it.logins().map(|login| (login, it.id)));
         }
         self.accounts.insert(it.id, it);
     }

@@ -78,6 +78,24 @@ pub const LOGIN_TRIES: usize = 10;
 pub const LOGIN_TRIES_OF_ALL: usize = 30;
 /// Period in which wrong passwords are counted.
 pub const LOGIN_WINDOW_MS: i64 = MINUTE_MS;
+/// An hour allows as many wrong passwords as this number of such periods.
+pub const LOGIN_WINDOWS_AN_HOUR: usize = 4;
+/// Maximum number of a person's passkeys and authenticator apps.
+pub const FACTORS: u16 = 10;
+/// Maximum number of changes of a person's contacts and second factors in 24 hours.
+pub const LOGIN_CHANGES_A_DAY: usize = 15;
+/// Maximum size of a stored passkey in bytes.
+pub const FACTOR_BYTES: usize = 8 << 10;
+/// Number of recovery codes that a person gets at once.
+pub const RECOVERY_CODES: usize = 10;
+/// Numbers of wrong second factors, each with its period, after which codes of apps are refused.
+pub const WRONG_FACTORS: [(usize, i64); 2] = [(5, 15 * MINUTE_MS), (20, DAY_MS)];
+/// Maximum number of one person's logins that can be between their two factors at once.
+pub const CHECKED_SESSIONS: usize = 4;
+/// Time in which a password of `fdnode recover` must be used for the first time.
+pub const RECOVERY_PASSWORD_MS: i64 = 15 * MINUTE_MS;
+/// Time without use after which a short session, such as one of the desk, ends.
+pub const SHORT_SESSION_MS: i64 = DAY_MS;
 /// Maximum number of one-time codes for one purpose that are sent to one login in an hour.
 pub const CODES_AN_HOUR: usize = 5;
 /// Maximum number of one-time codes for one login in an hour from all IP networks together.

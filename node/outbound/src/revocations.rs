@@ -40,4 +40,7 @@ pub struct FactsAnswer {
     pub facts: HomeFacts,
     /// `None` if the person is gone, or the answering node lacks their key.
     pub name: Option<String>,
+    /// `None` like the name, and if the person has never replaced their contact.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contact: Option<String>,
 }

@@ -46,6 +46,8 @@ const OWNERS: &[(&str, &[&str])] = &[
     ("axum", &["api", "node", "node-live", "node-payments", "directory"]),
     ("tokio-rustls", &["api"]),
     ("argon2", &["node-people"]),
+    ("totp-rs", &["node-people"]),
+    ("webauthn-rs", &["node-people"]),
     // For compressing the web apps.
     ("brotli", &["node"]),
     ("flate2", &["archive", "city-map", "node"]),

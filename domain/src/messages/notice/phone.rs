@@ -65,7 +65,7 @@ pub(crate) fn drop_phone_of(
         return Ok(());
     }
     let is_theirs = |restaurant: &Arc<Restaurant>| {
-        restaurant.alert_phone.as_ref().is_some_and(|phone| phone.digest == account.login)
+        restaurant.alert_phone.as_ref().is_some_and(|phone| account.has_login(phone.digest))
     };
     if let Some(restaurant) = city.restaurant(restaurant_id)?.filter(is_theirs) {
         let mut restaurant = Arc::unwrap_or_clone(restaurant);

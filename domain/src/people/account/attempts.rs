@@ -14,7 +14,9 @@ use crate::command_table::commands;
 use crate::deadline::{Deadline, Due};
 use crate::entry::{Actor, Stamp};
 use crate::level::Level;
-use crate::limits::{ATTEMPTS_KEPT_MS, LOGIN_TRIES, LOGIN_TRIES_OF_ALL, LOGIN_WINDOW_MS};
+use crate::limits::{
+    ATTEMPTS_KEPT_MS, LOGIN_TRIES, LOGIN_TRIES_OF_ALL, LOGIN_WINDOW_MS, LOGIN_WINDOWS_AN_HOUR,
+};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::sealed::Digest;
@@ -29,7 +31,8 @@ pub struct Attempts {
     /// Keyed hash of the phone number or e-mail address, alone or together with the client's IP
     /// network.
     pub login: Digest,
-    /// Wrong passwords within the last minute, oldest first.
+    /// Wrong passwords within the last hour, oldest first. Below feature level 4, within the last
+    /// minute.
     pub wrong: Vec<Timestamp>,
     /// Times at which one-time codes were requested within the last hour, oldest first. Replaced by
     /// `asked_for` from feature level 2 on.
@@ -56,9 +59,12 @@ impl Attempts {
     }
 
     fn locked_until_after(&self, most: usize, now: Timestamp) -> Option<Timestamp> {
-        let lately = self.wrong.iter().filter(|at| now.ms_since(**at) < LOGIN_WINDOW_MS);
-        let oldest = lately.clone().next().filter(|_| lately.count() >= most)?;
-        Some(oldest.plus_ms(LOGIN_WINDOW_MS))
+        let hourly = (most * LOGIN_WINDOWS_AN_HOUR, ATTEMPTS_KEPT_MS);
+        limit_end(&self.wrong, (most, LOGIN_WINDOW_MS), now).max(limit_end(
+            &self.wrong,
+            hourly,
+            now,
+        ))
     }
 
     /// When a one-time code for this purpose can be requested again. `None` if it can be requested
@@ -95,6 +101,17 @@ impl Attempts {
     fn deadline(&self) -> Deadline {
         Deadline { due_at: self.look_at, due: Due::AttemptsGone(self.login) }
     }
+}
+
+/// End of the wait after `most` of these times within `window_ms`. `None` if there were fewer.
+pub(super) fn limit_end(
+    times: &[Timestamp],
+    (most, window_ms): (usize, i64),
+    now: Timestamp,
+) -> Option<Timestamp> {
+    let lately = times.iter().filter(|at| now.ms_since(**at) < window_ms);
+    let oldest = lately.clone().next().filter(|_| lately.count() >= most)?;
+    Some(oldest.plus_ms(window_ms))
 }
 
 commands! {
@@ -147,9 +164,11 @@ fn count_wrong_password(
         return Err(Rejection::TooOften { until }.into());
     }
     let mut changes = Changes::new(stamp);
+    let kept_ms =
+        if stamp.level.has(Rule::LoginSecurity) { ATTEMPTS_KEPT_MS } else { LOGIN_WINDOW_MS };
     for tried in std::iter::once(login).chain(from) {
         let mut attempts = load_attempts(city, &mut changes, tried)?;
-        attempts.wrong.retain(|at| stamp.at.ms_since(*at) < LOGIN_WINDOW_MS);
+        attempts.wrong.retain(|at| stamp.at.ms_since(*at) < kept_ms);
         attempts.wrong.push(stamp.at);
         changes.write(Write::Attempts(Arc::new(attempts)));
     }

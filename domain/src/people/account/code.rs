@@ -4,6 +4,7 @@
 
 use super::attempts::{Attempts, load_attempts, since_from};
 use super::erased_contact::inherit;
+use super::security::require_checked;
 use super::session::{NewSession, open};
 use super::sign_up::{SignUp, create_account};
 use super::takeover::clear_account;
@@ -371,6 +372,7 @@ fn redeem_code(
     if account.is_banned_at(stamp.at) {
         return Err(Rejection::Banned.into());
     }
+    require_checked(&account, opening.session_id)?;
     if account.created_index == stamp.index {
         changes.event(Event::AccountSignedUp { account_id: account.id });
         inherit(city, &mut changes, &account)?;

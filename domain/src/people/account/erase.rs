@@ -5,7 +5,7 @@
 //! log, snapshots and backups cannot be decrypted without the key (docs/adr/0018-vault.md).
 
 use super::attempts::{may_use_password, since_from};
-use super::erased_contact::remember;
+use super::erased_contact::remember_login;
 use super::visit::{Home, SeenAtHome};
 use super::{Account, Erasure, NO_REQUEST, OperatorRole, Team};
 use crate::Rule;
@@ -129,7 +129,9 @@ pub(crate) fn erase(
     }
     remove_personal_texts(city, &mut changes, account_id, 0)?;
     remove_fraud_traces(city, &mut changes, &account)?;
-    remember(city, &mut changes, &account)?;
+    for login in account.logins() {
+        remember_login(city, &mut changes, account_id, login)?;
+    }
     changes.write(Write::Account(Arc::new(without_personal_data(
         stamp,
         Arc::unwrap_or_clone(account),
@@ -314,6 +316,8 @@ fn without_personal_data(stamp: &Stamp, account: Account) -> Account {
         contact: Sealed::default(),
         name: Sealed::default(),
         phone: None,
+        second_factor: None,
+        second_contact: None,
         password: String::new(),
         locale: None,
         request: NO_REQUEST,

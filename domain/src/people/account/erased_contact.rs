@@ -1,5 +1,6 @@
 //! Keeps the debt and the used coupons of an erased account for a year, under the keyed hash of its
-//! contact. A new account with that contact takes them over.
+//! contact. A new account with that contact takes them over. A replaced contact keeps the
+//! coupons in the same way.
 
 use super::{Account, Tab};
 use crate::Rule;
@@ -18,7 +19,7 @@ use crate::view::{OrderOwner, Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Leads from a contact to its erased account.
+/// Leads from a contact to the erased account that had it, or to the one that has given it up.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ErasedContact {
     /// Keyed hash of the contact, as in [`Account::login`].
@@ -38,17 +39,18 @@ impl ErasedContact {
     }
 }
 
-/// Remembers the contact of an account that is being erased, if it was ever charged.
-pub(super) fn remember(
+/// Remembers a contact that an account gives up, if that account was ever charged.
+pub(super) fn remember_login(
     city: &impl View,
     changes: &mut Changes,
-    account: &Account,
+    account_id: AccountId,
+    login: Digest,
 ) -> Result<(), Unreadable> {
     let stamp = changes.stamp();
-    if stamp.level.has(Rule::ErasureKeepsDebts) && city.tab(account.id)?.is_some() {
-        city.erased_contact(account.login)?.iter().for_each(|older| older.forget(changes));
-        let ends_at = stamp.at.plus_ms(ERASED_CONTACT_MS);
-        let kept = ErasedContact { login: account.login, account_id: account.id, ends_at };
+    if stamp.level.has(Rule::ErasureKeepsDebts) && city.tab(account_id)?.is_some() {
+        city.erased_contact(login)?.iter().for_each(|older| older.forget(changes));
+        let kept =
+            ErasedContact { login, account_id, ends_at: stamp.at.plus_ms(ERASED_CONTACT_MS) };
         changes.write(Write::Deadline(kept.end()));
         changes.write(Write::ErasedContact(Arc::new(kept)));
     }
@@ -61,19 +63,49 @@ pub(super) fn inherit(
     changes: &mut Changes,
     account: &Account,
 ) -> Result<(), Unreadable> {
-    let Some(kept) = city.erased_contact(account.login)? else { return Ok(()) };
+    inherit_from(city, changes, account.id, account.login)
+}
+
+/// Adds the used coupons of a contact to an account, and its debt if nobody else answers for that.
+pub(super) fn inherit_from(
+    city: &impl View,
+    changes: &mut Changes,
+    account_id: AccountId,
+    login: Digest,
+) -> Result<(), Unreadable> {
+    let Some(kept) = city.erased_contact(login)? else { return Ok(()) };
     kept.forget(changes);
-    let (old, revision) = (tab_of(city, kept.account_id)?, changes.stamp().index);
-    let mut new = Tab { account_id: account.id, revision, ..old.clone() };
-    // Accounts without orders must not push the others out of the list.
-    if !city.newest_orders(OrderOwner::Customer(old.account_id), 1)?.is_empty() {
-        new.earlier.insert(0, old.account_id);
-        new.earlier.truncate(EARLIER_ACCOUNTS);
+    if kept.account_id == account_id {
+        return Ok(());
     }
+    let is_erased = city.account(kept.account_id)?.is_none_or(|it| !it.is_anybody());
+    pass_tab(city, changes, (kept.account_id, account_id), is_erased)
+}
+
+/// Lets the coupons of the account `from` count as used by the account `to`, and may move its debt.
+pub(super) fn pass_tab(
+    city: &impl View,
+    changes: &mut Changes,
+    (from, to): (AccountId, AccountId),
+    with_debt: bool,
+) -> Result<(), Unreadable> {
+    let (old, revision) = (tab_of(city, from)?, changes.stamp().index);
+    let mut new = Tab { revision, ..tab_of(city, to)? };
+    new.charged_orders = new.charged_orders.max(old.charged_orders);
+    // Accounts without orders must not push the others out of the list.
+    let has_ordered = !city.newest_orders(OrderOwner::Customer(from), 1)?.is_empty();
+    for id in has_ordered.then_some(&from).into_iter().chain(&old.earlier) {
+        if *id != to && !new.earlier.contains(id) {
+            new.earlier.push(*id);
+        }
+    }
+    new.earlier.truncate(EARLIER_ACCOUNTS);
     let mut draft = LedgerDraft::new(LedgerKind::DebtMoved);
-    let [to, from] = [account.id, old.account_id].map(Holder::Customer);
-    draft.owe(to, from, PostingKind::Debt, old.debt);
-    changes.write(Write::Tab(Arc::new(Tab { debt: Money::ZERO, revision, ..old })));
+    if with_debt {
+        new.debt = Money(new.debt.0.saturating_add(old.debt.0));
+        draft.owe(Holder::Customer(to), Holder::Customer(from), PostingKind::Debt, old.debt);
+        changes.write(Write::Tab(Arc::new(Tab { debt: Money::ZERO, revision, ..old })));
+    }
     changes.write(Write::Tab(Arc::new(new)));
     changes.book(city, draft)
 }

@@ -11,6 +11,7 @@ pub(crate) mod find;
 pub(crate) mod own_account;
 pub(crate) mod password;
 pub(crate) mod profile;
+pub mod security;
 pub(crate) mod session;
 pub(crate) mod show_contact;
 pub(crate) mod sign_up;
@@ -36,7 +37,7 @@ pub use find::FindPeople;
 pub use own_account::OwnCommand;
 pub use password::SetPassword;
 pub use profile::ChangeProfile;
-pub use session::{CloseAllSessions, CloseSession, OpenSession, RotateSession};
+pub use session::{CloseAllSessions, CloseSession, OpenSession, RotateSession, is_fresh};
 pub use show_contact::ShowContact;
 pub use sign_up::SignUp;
 pub use staff::GrantStaff;
@@ -48,6 +49,7 @@ use crate::ids::{AccountId, CityNumber, CourierId, RestaurantId, SessionId};
 use crate::moderation::Ban;
 use crate::sealed::{Digest, KeyName, Sealed};
 use crate::time::Timestamp;
+use security::{OwnContact, SecondFactor};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use visit::{Home, HomeLogin};
@@ -118,6 +120,21 @@ pub struct Account {
     /// True if the contact was confirmed by somebody who did not give the password.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub taken_over: bool,
+    /// `None` if the person has never been asked for a second factor here.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub second_factor: Option<Box<SecondFactor>>,
+    /// Confirmed contact of the other kind than `contact`. `None` if there is only one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub second_contact: Option<OwnContact>,
+    /// Log index at which `contact` was last replaced. `None` if it is that of the sign-up.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contacts_index: Option<u64>,
+    /// Time at which the last used password of `fdnode recover` was made.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub recovered_at: Option<Timestamp>,
+    /// Times of the person's last changes of contacts and second factors, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub login_changes: Vec<Timestamp>,
 }
 
 impl Account {
@@ -202,6 +219,9 @@ pub struct Session {
     /// Time of a visitor's login in the other city. `None` if the login was at `opened_at`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub login_at: Option<Timestamp>,
+    /// True if the session ends after a day without a refresh.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub short: bool,
 }
 
 impl Session {

@@ -1,6 +1,7 @@
 //! Sessions: opened with a password that the node has checked, and kept open with refresh tokens.
 
 use super::attempts::{may_use_password, since_from};
+use super::security::require_checked;
 use super::visit::revocation::{pass_on_logout, pass_on_logout_of_all};
 use super::{Account, PreviousRefresh, Session};
 use crate::authority::person;
@@ -10,7 +11,9 @@ use crate::event::Event;
 use crate::field;
 use crate::ids::{AccountId, SessionId};
 use crate::level::Level;
-use crate::limits::{FRESH_LOGIN_MS, REFRESH_GRACE_MS, SESSION_MS, SESSIONS, SESSIONS_LOOKED_AT};
+use crate::limits::{
+    FRESH_LOGIN_MS, REFRESH_GRACE_MS, SESSION_MS, SESSIONS, SESSIONS_LOOKED_AT, SHORT_SESSION_MS,
+};
 use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
 use crate::rejection::Rejection;
 use crate::sealed::{Digest, Sealed};
@@ -97,17 +100,17 @@ pub(crate) fn open_session(
             session.revision,
         );
     }
+    require_checked(&account, session_id)?;
     let mut changes = Changes::new(stamp);
     open(city, &mut changes, &account, NewSession { session_id, refresh, device })?;
     Ok(changes.yes())
 }
 
 /// Returns whether the actor has given a password or code in the last minutes.
-pub(crate) fn is_fresh(
-    city: &impl View,
-    now: Timestamp,
-    actor: &Actor,
-) -> Result<bool, Unreadable> {
+///
+/// # Errors
+/// If the state cannot be read.
+pub fn is_fresh(city: &impl View, now: Timestamp, actor: &Actor) -> Result<bool, Unreadable> {
     let Actor::Account { session_id: Some(id), .. } = actor else { return Ok(false) };
     let login = city.session(*id)?.and_then(|session| session.logged_in_at());
     Ok(login.is_some_and(|at| now.ms_since(at) <= FRESH_LOGIN_MS))
@@ -155,7 +158,11 @@ pub(crate) fn open_with(
         parent: None,
         revision: stamp.index,
         login_at: None,
+        short: account.operator.is_some() && account.has_second_factor(),
     };
+    if session.short {
+        session.ends_at = stamp.at.plus_ms(SHORT_SESSION_MS);
+    }
     adjust(&mut session);
     changes.write(Write::Deadline(end_of(&session)));
     changes.write(Write::Session(Arc::new(session)));
@@ -223,9 +230,34 @@ pub(crate) fn rotate_session(
     session.refresh = next;
     session.seen_at = Some(stamp.at);
     session.revision = stamp.index;
+    Ok(used(stamp, session))
+}
+
+/// Writes a session that is in use. A short one lasts for another day.
+fn used(stamp: &Stamp, mut session: Session) -> Outcome {
     let mut changes = Changes::new(stamp);
+    let ends_at = stamp.at.plus_ms(SHORT_SESSION_MS).min(session.opened_at.plus_ms(SESSION_MS));
+    if session.short && ends_at != session.ends_at {
+        changes.write(Write::DropDeadline(end_of(&session)));
+        session.ends_at = ends_at;
+        changes.write(Write::Deadline(end_of(&session)));
+    }
     changes.write(Write::Session(Arc::new(session)));
-    Ok(changes.yes())
+    changes.yes()
+}
+
+pub(super) fn shorten_session(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    session_id: SessionId,
+) -> Result<Outcome, Stop> {
+    let session = city.session(session_id)?.filter(|it| person(actor) == Some(it.account_id));
+    let session = Arc::unwrap_or_clone(session.ok_or(Rejection::SessionUnknown)?);
+    if session.short {
+        return Ok(Outcome::unchanged(session.revision));
+    }
+    Ok(used(stamp, Session { short: true, revision: stamp.index, ..session }))
 }
 
 pub(crate) fn close_session(
@@ -329,6 +361,17 @@ pub(super) fn end_where(
         end(changes, session);
     }
     Ok(chosen.len())
+}
+
+/// Ends all sessions of an account but that of the actor.
+pub(super) fn end_other_sessions(
+    city: &impl View,
+    changes: &mut Changes,
+    account: &Account,
+    actor: &Actor,
+) -> Result<usize, Unreadable> {
+    let own = if let Actor::Account { session_id, .. } = actor { *session_id } else { None };
+    end_where(city, changes, account, |session| Some(session.id) != own)
 }
 
 fn end(changes: &mut Changes, session: &Session) {

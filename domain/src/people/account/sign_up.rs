@@ -114,5 +114,10 @@ pub(crate) fn new_account(stamp: &Stamp, wish: SignUp) -> Account {
         revision: stamp.index,
         unasked: Default::default(),
         taken_over: false,
+        second_factor: None,
+        second_contact: None,
+        contacts_index: None,
+        recovered_at: None,
+        login_changes: Vec::new(),
     }
 }

@@ -1,5 +1,6 @@
 //! Manages the staff of restaurants.
 
+use super::security::require_owner_factor;
 use super::team::{Appointer, Team, appoint, is_trusted};
 use super::{Account, OperatorRole, StaffRole};
 use crate::Rule;
@@ -39,6 +40,9 @@ pub(crate) fn grant_staff(
     let asks = stamp.level.has(Rule::Appointments);
     let is_own = asks && id == account_id && matches!(actor, Actor::Account { .. });
     let is_owner = is_staff(city, actor, restaurant_id, StaffRole::Owner)?;
+    if is_owner && person(actor) != Some(account_id) {
+        require_owner_factor(city, actor)?;
+    }
     let agrees_or_leaves = is_own && had.is_some() && (role == had || role.is_none());
     if !is_owner && !agrees_or_leaves {
         require_operator(city, actor, OperatorRole::Operator)?;

@@ -155,7 +155,7 @@ pub(super) fn accept(
     let account = city.account(account_id)?.filter(|it| it.verified_at.is_some());
     let account = account.ok_or(Rejection::Forbidden)?;
     let open = restaurant.open_invitations(city, stamp.at)?;
-    match open.iter().find(|it| it.login == account.login) {
+    match open.iter().filter(|it| account.has_login(it.login)).max_by_key(|it| it.role) {
         Some(invitation) => {
             let by = Appointer { id: invitation.by, is_trusted: !invitation.by_old_login };
             employ(city, stamp, (restaurant, invitation.role), account, by)
@@ -183,7 +183,7 @@ fn employ(
     }
     account.revision = stamp.index;
     let mut restaurant = Arc::unwrap_or_clone(restaurant);
-    restaurant.invitations.retain(|it| it.login != account.login);
+    restaurant.invitations.retain(|it| !account.has_login(it.login));
     let mut changes =
         save_restaurant(stamp, restaurant, Event::InvitationsChanged { restaurant_id });
     if before.staff.get(&restaurant_id) <= Some(&role) {

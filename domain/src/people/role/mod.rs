@@ -15,6 +15,7 @@ pub use take::TakeRole;
 pub(crate) use take::end_role;
 
 use crate::Rule;
+use crate::account::security::FactorRequirement;
 use crate::account::{Account, OperatorRole};
 use crate::deadline::{Deadline, Due};
 use crate::entry::Stamp;
@@ -40,6 +41,9 @@ pub struct Roster {
     /// Operators whom another one has removed, with the time of that.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub removed: BTreeMap<AccountId, Timestamp>,
+    /// People who must have a second factor. `None` until operators choose.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub second_factor: Option<FactorRequirement>,
 }
 
 /// An operator role that a person has, or a pending request to grant one.

@@ -74,6 +74,7 @@ pub(super) fn replace_lost_key(
     account.name = Sealed::default();
     account.contact = Sealed::default();
     account.phone = None;
+    account.second_contact = None;
     account.revision = stamp.index;
     changes.write(Write::Account(Arc::new(account)));
     changes.event(Event::AccountRenamed { account_id });

@@ -61,6 +61,7 @@ impl Revocations {
     ) -> Result<FactsAnswer, storage::Error> {
         let (account_id, mut ended, mut name) =
             (question.account_id, question.logins.clone(), None);
+        let mut contact = None;
         let (state, revision) = match view.account(account_id)? {
             Some(account) if !account.is_anybody() => (HomeState::Erased, account.revision),
             Some(account) if account.visited.contains(&asking) => {
@@ -69,10 +70,18 @@ impl Revocations {
                     ended.retain(|login| *login != live);
                 }
                 name = self.vault.open(account_id, &account.name);
+                contact = account
+                    .contacts_index
+                    .and_then(|_| self.vault.open(account_id, &account.contact));
                 (HomeState::Present(Box::new(AccountAtHome::of(&account))), account.revision)
             }
             Some(_) | None => (HomeState::Unknown, 0),
         };
-        Ok(FactsAnswer { account_id, facts: HomeFacts { state, revision, restored, ended }, name })
+        Ok(FactsAnswer {
+            account_id,
+            facts: HomeFacts { state, revision, restored, ended },
+            name,
+            contact,
+        })
     }
 }

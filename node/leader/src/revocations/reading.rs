@@ -2,6 +2,7 @@
 
 use super::{Revocations, logged};
 use domain::account::Account;
+use domain::account::security::OwnContact;
 use domain::account::visit::{FollowHome, HomeFacts, HomeState, Revocation, RevocationCommand};
 use domain::ids::{AccountId, CityNumber};
 use futures_util::future::{BoxFuture, join_all};
@@ -84,12 +85,30 @@ impl Revocations {
             (account.id, home.account_id, home.seen.logouts.clone());
         if home.seen.erased {
             let facts = HomeFacts::only(HomeState::Erased, home.seen.version);
-            return Some(FollowHome { account_id, home_id, facts, name: None, logouts });
+            return Some(FollowHome {
+                account_id,
+                home_id,
+                facts,
+                name: None,
+                logouts,
+                contact: None,
+            });
         }
         let answer = answers.iter().find(|it| it.account_id == home_id)?;
         // A missing key must not hold up a ban.
         let name = answer.name.as_ref().and_then(|name| self.vault.seal(account_id, name).ok());
-        Some(FollowHome { account_id, home_id, facts: answer.facts.clone(), name, logouts })
+        let contact = answer.contact.as_ref().and_then(|text| {
+            let contact = self.vault.seal(account_id, text).ok()?;
+            Some(OwnContact { login: self.vault.lookup(text), contact })
+        });
+        Some(FollowHome {
+            account_id,
+            home_id,
+            facts: answer.facts.clone(),
+            name,
+            logouts,
+            contact,
+        })
     }
 
     /// Destroys the key of an erased visitor. `None` while they are not erased, or no majority of

@@ -12,6 +12,62 @@ pub fn code_text(language: Language, digits: Option<&str>) -> (String, String) {
     }
 }
 
+/// Change of an account about which its contacts are warned.
+#[derive(Clone, Copy, Debug)]
+pub enum LoginChange {
+    Contact,
+    SecondFactor,
+    /// A password of `fdnode recover` was used.
+    Recovered,
+}
+
+/// Returns the title and text of a warning about a change of the login.
+pub fn login_change_text(language: Language, change: LoginChange) -> (String, String) {
+    let [title, contact, factor, recovered, advice] = match language {
+        Language::En => [
+            "Your login has changed",
+            "The phone number or e-mail address of your account has changed.",
+            "The second factor of your account has changed.",
+            "Your password and second factor were reset on the server.",
+            "If you did not ask for this, contact support now.",
+        ],
+        Language::De => [
+            "Ihre Anmeldung wurde geändert",
+            "Die Telefonnummer oder E-Mail-Adresse Ihres Kontos wurde geändert.",
+            "Der zweite Faktor Ihres Kontos wurde geändert.",
+            "Ihr Passwort und Ihr zweiter Faktor wurden am Server zurückgesetzt.",
+            "Wenn Sie das nicht wollten, wenden Sie sich sofort an den Support.",
+        ],
+        Language::Es => [
+            "Tu acceso ha cambiado",
+            "El teléfono o el correo de tu cuenta ha cambiado.",
+            "El segundo factor de tu cuenta ha cambiado.",
+            "Tu contraseña y tu segundo factor se han restablecido en el servidor.",
+            "Si no lo has pedido, avisa ya a soporte.",
+        ],
+        Language::Pt => [
+            "O seu acesso mudou",
+            "O telefone ou o e-mail da sua conta mudou.",
+            "O segundo fator da sua conta mudou.",
+            "A sua palavra-passe e o segundo fator foram repostos no servidor.",
+            "Se não o pediu, contacte já o apoio.",
+        ],
+        Language::Fr => [
+            "Votre connexion a changé",
+            "Le téléphone ou l'e-mail de votre compte a changé.",
+            "Le second facteur de votre compte a changé.",
+            "Votre mot de passe et votre second facteur ont été réinitialisés sur le serveur.",
+            "Si vous ne l'avez pas demandé, contactez vite l'assistance.",
+        ],
+    };
+    let what = match change {
+        LoginChange::Contact => contact,
+        LoginChange::SecondFactor => factor,
+        LoginChange::Recovered => recovered,
+    };
+    (title.to_owned(), format!("{what} {advice}"))
+}
+
 /// Returns the title and text of a message that tests a channel.
 pub fn test_text(language: Language) -> (String, String) {
     let (title, text) = match language {

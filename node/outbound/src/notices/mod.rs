@@ -23,7 +23,7 @@ mod relay;
 mod texts;
 mod twilio;
 
-pub use codes::{code_text, test_text};
+pub use codes::{LoginChange, code_text, login_change_text, test_text};
 pub use company::company_lines;
 pub use embedded::StoredMessage;
 pub use health::{Permit, ProviderProblem};

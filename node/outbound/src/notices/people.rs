@@ -16,7 +16,7 @@ use domain::order::{Order, OrderState, OrderTiming};
 use domain::restaurant::Restaurant;
 use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
 use domain::{Cursor, Unreadable};
-use node_people::contacts::{OrderContact, reached_at};
+use node_people::contacts::{OrderContact, contacts_of, reached_at};
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
 use std::collections::BTreeSet;
@@ -215,8 +215,9 @@ impl People<'_> {
                 phone.map(|phone| (reached_at(phone), language, None))
             }
             Recipient::Account(id) => self.person(id)?.and_then(|person| {
+                let fits = |it: &String| it.contains('@') == (notice.channel == Channel::Email);
                 let contact =
-                    order_phone.or_else(|| self.vault.open(id, &person.account.contact))?;
+                    order_phone.or_else(|| contacts_of(self.vault, &person.account).find(fits))?;
                 Some((reached_at(contact), self.language(&person), None))
             }),
             Recipient::Device(id, device_id) => {
@@ -421,8 +422,13 @@ impl People<'_> {
     }
 
     fn ear(&self, account: &Account, app: bool) -> Reachability {
-        let contact = self.vault.open(account.id, &account.contact).unwrap_or_default();
-        Reachability { app, phone: contact.starts_with('+'), mail: contact.contains('@') }
+        let (mails, others): (Vec<_>, Vec<_>) =
+            contacts_of(self.vault, account).partition(|it| it.contains('@'));
+        Reachability {
+            app,
+            phone: others.iter().any(|it| it.starts_with('+')),
+            mail: !mails.is_empty(),
+        }
     }
 
     fn language(&self, person: &Addressee) -> Language {

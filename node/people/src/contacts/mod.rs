@@ -9,7 +9,7 @@ mod phone;
 mod stored;
 
 pub use phone::country_of_number;
-pub use stored::{OrderContact, phone_of};
+pub use stored::{OrderContact, contacts_of, phone_of};
 
 use std::sync::Arc;
 

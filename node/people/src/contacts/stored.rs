@@ -38,6 +38,13 @@ impl std::fmt::Debug for OrderContact {
 
 /// Returns the number that a person gave for calls, or else the one that they log in with.
 pub fn phone_of(vault: &Vault, account: &Account) -> Option<String> {
-    let text = vault.open(account.id, account.phone.as_ref().unwrap_or(&account.contact))?;
-    (text.starts_with('+') && !text.contains('@')).then(|| reached_at(text))
+    let given = account.phone.iter().filter_map(|it| vault.open(account.id, it));
+    let mut all = given.chain(contacts_of(vault, account));
+    all.find(|text| text.starts_with('+') && !text.contains('@')).map(reached_at)
+}
+
+/// Decrypts the one or two contacts with which a person logs in.
+pub fn contacts_of(vault: &Vault, account: &Account) -> impl Iterator<Item = String> {
+    let second = account.second_contact.as_ref().map(|it| &it.contact);
+    std::iter::once(&account.contact).chain(second).filter_map(|it| vault.open(account.id, it))
 }

@@ -180,6 +180,11 @@ pub fn signed_up(writer: &storage::Writer, number: u64, id: AccountId, name: Sea
         revision: number,
         unasked: Default::default(),
         taken_over: false,
+        second_factor: None,
+        second_contact: None,
+        contacts_index: None,
+        recovered_at: None,
+        login_changes: Vec::new(),
     };
     let stamp = domain::Stamp::newest(number, Timestamp(0));
     let proposal = domain::Proposal {

@@ -50,14 +50,8 @@ pub(super) async fn send_here(
     body: shape::LoginCodeRequest,
 ) -> ApiResult<LoginOutcome> {
     let (to, login) = codes::contact(desk, &body.login).await?;
-    let channel = codes::channel_of(&to);
-    if !desk.parts.providers.offered().contains(&channel) {
-        let how =
-            format!("this city sends no {}; use another contact or a password", channel.name());
-        return Err(ApiError::field(Code::FieldInvalid, "/login", how));
-    }
-    if desk.parts.providers.of_contact(channel, &to).is_err() {
-        let how = "this city sends no SMS to this country; use another contact or a password";
+    if let Some(why) = codes::why_unreachable(desk, &to) {
+        let how = format!("{why}; use another contact or a password");
         return Err(ApiError::field(Code::FieldInvalid, "/login", how));
     }
     desk.limits.login(desk.origin, &login)?;

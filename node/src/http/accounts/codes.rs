@@ -104,7 +104,7 @@ pub(super) async fn is_stored(
 }
 
 /// Chooses the language of the account, or else of the request, or else of the city.
-fn language_of(desk: &LoginContext, account: Option<&Account>) -> Language {
+pub(super) fn language_of(desk: &LoginContext, account: Option<&Account>) -> Language {
     let own = account.and_then(|account| account.locale.as_deref());
     let tags = own.into_iter().chain(desk.languages.split(','));
     Language::first_of(tags.chain([desk.parts.facts.language.as_str()]))
@@ -113,6 +113,16 @@ fn language_of(desk: &LoginContext, account: Option<&Account>) -> Language {
 /// Returns the channel that reaches a normalized contact.
 pub(crate) fn channel_of(contact: &str) -> Channel {
     if contact.contains('@') { Channel::Email } else { Channel::Sms }
+}
+
+/// Explains why no code can reach a normalised contact. `None` if one can.
+pub(super) fn why_unreachable(desk: &LoginContext, to: &str) -> Option<String> {
+    let (providers, channel) = (&desk.parts.providers, channel_of(to));
+    if !providers.offered().contains(&channel) {
+        return Some(format!("this city sends no {}", channel.name()));
+    }
+    let is_refused = providers.of_contact(channel, to).is_err();
+    is_refused.then(|| "this city sends no SMS to this country".to_owned())
 }
 
 /// Chooses the message for a person who requested a one-time code. `Some(Some(digits))` contains

@@ -100,7 +100,8 @@ pub(super) async fn link_account(
     body: ApiResult<Json<shape::LinkRequest>>,
 ) -> ApiResult<Response> {
     let token = bearer(&headers)?;
-    let admission = Admission::new(&parts, &desk.log, desk.device_name());
+    let admission =
+        Admission::new(&parts, &desk.log, desk.device_name()).with_factor(desk.factor.clone());
     let is_local = parts.tokens.check(clock::now(), token).is_ok();
     if is_local {
         admission.person(token).await?;

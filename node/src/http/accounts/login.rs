@@ -1,8 +1,10 @@
 //! Logs people in with a password or a one-time code, and creates their session and tokens.
 
 use super::NewAccount;
+use super::security::recover;
 use crate::http::AppState;
 use crate::http::middleware::limits::{Limits, Origin};
+use crate::http::request::auth::second_factor::FactorAnswer;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::headers::device_name;
 use crate::http::request::reading::Reads;
@@ -24,6 +26,7 @@ use domain::sealed::{Digest, Sealed};
 use domain::time::Timestamp;
 use domain::{Actor, Command, Level, Rejection, Rule};
 use node_people::contacts::{Contact, Contacts};
+use node_people::factors::recovery;
 use node_people::tokens::ACCESS_TOKEN_S;
 use node_people::vault::Vault;
 use node_process::clock;
@@ -54,6 +57,7 @@ pub(crate) struct LoginContext {
     pub(super) is_forwarded: bool,
     /// Whether requests for codes are only counted, because another city sends the code.
     pub(super) is_muted: bool,
+    pub(crate) factor: FactorAnswer,
 }
 
 /// The sender of a request, as one city describes them to another.
@@ -62,6 +66,8 @@ pub(crate) struct LoginClient {
     origin: Origin,
     device: String,
     languages: String,
+    #[serde(default)]
+    factor: FactorAnswer,
 }
 
 impl FromRequestParts<AppState> for LoginContext {
@@ -86,6 +92,7 @@ impl FromRequestParts<AppState> for LoginContext {
             names_city: !headers.contains_key(CITY_GUESSED),
             is_forwarded: headers.contains_key(api::caller::FORWARDED_FOR),
             is_muted: false,
+            factor: FactorAnswer::of(headers),
         })
     }
 }
@@ -94,13 +101,13 @@ impl LoginContext {
     /// Describes the sender of the request for another city.
     pub(crate) fn client(&self) -> LoginClient {
         let (device, languages) = (self.device.clone(), self.languages.clone());
-        LoginClient { origin: self.origin, device, languages }
+        LoginClient { origin: self.origin, device, languages, factor: self.factor.clone() }
     }
 
     /// Acts for the sender whom another city describes, so that attempts count for their network.
     pub(crate) fn for_client(self, client: LoginClient) -> Self {
-        let LoginClient { origin, device, languages } = client;
-        Self { origin, device, languages, ..self }
+        let LoginClient { origin, device, languages, factor } = client;
+        Self { origin, device, languages, factor, ..self }
     }
 
     /// Finds the account of a typed contact on this replica. `None` also if it is no valid contact.
@@ -137,12 +144,18 @@ impl LoginContext {
             .map_err(|why| ApiError::field(Code::FieldInvalid, "/login", why.to_string()))?;
         // Always reads the newest data. An older replica would reject a password that was just
         // changed.
-        let view = self.reads.newest().await?.view;
+        let mut view = self.reads.newest().await?.view;
         if view.city()?.is_none() {
             return Err(Rejection::CityUnknown.into());
         }
-        let (login, account) = self.found(&view, &contact, contact.as_typed(&body.login))?;
+        let (login, mut account) = self.found(&view, &contact, contact.as_typed(&body.login))?;
+        // Both contacts of an account share its attempts.
+        let login = account.as_ref().map_or(login, |it| it.login);
         self.limits.login(self.origin, &login)?;
+        if let Some(made_at) = recovery::made_at(&self.vault, &contact.text, &body.password) {
+            account = Box::pin(recover(self, account, &body.password, made_at)).await?;
+            view = self.reads.here();
+        }
         let phc = account.as_ref().map(|account| account.password.clone());
         self.try_password(&view, login, phc, body.password).await?;
         let account = account.ok_or_else(|| ApiError::new(Code::CredentialsWrong))?;
@@ -321,7 +334,7 @@ impl LoginContext {
             device: self.device(account.id),
             from: self.network_at(account.login)?,
         });
-        let done = self.log.propose(Actor::Anyone, command).await?;
+        let done = self.propose_login(session_id, command).await?;
         // The client uses the token at once, so this node waits until it knows the session.
         self.reads.after_write(done.index).await?;
         Ok((self.tokens_of(account.id, session_id, account.epoch, &secret), done))
@@ -346,12 +359,16 @@ impl LoginContext {
         let from = self.network_at(login)?;
         let wish = UseCode { login, code, wish, session_id, refresh, device, from };
         let command = Command::Attempt(Box::new(AttemptCommand::UseCode(wish)));
-        let done = self.log.propose(Actor::Anyone, command).await?;
+        let done = self.propose_login(session_id, command).await?;
         let view = self.reads.after_write(done.index).await?.view;
         // A wrong code is written to the log, but creates no session.
         let session = view.session(session_id)?.ok_or_else(|| ApiError::new(Code::CodeWrong))?;
         let tokens = self.tokens_of(session.account_id, session_id, session.epoch, &secret);
         Ok((session.account_id, tokens, done))
+    }
+
+    async fn propose_login(&self, id: SessionId, command: Command) -> ApiResult<WriteResult> {
+        self.factor.propose((&self.parts, &self.log), id, Actor::Anyone, command).await
     }
 
     /// Signs the tokens of a session.
@@ -419,8 +436,8 @@ pub(super) fn too_often(until: Timestamp) -> ApiError {
     ApiError::from(Rejection::TooOften { until })
 }
 
-/// Returns the account id of a contact, and the account if it exists. After an erasure, the same
-/// contact gets a new id.
+/// Returns the account id of a contact, and the account if it exists. A contact that was erased or
+/// given up gets a new id.
 fn named(
     view: &CityView,
     city: CityNumber,
@@ -428,7 +445,7 @@ fn named(
 ) -> ApiResult<(AccountId, Option<Arc<Account>>)> {
     let mut id = AccountId::derive(city, &[&lookup.0]);
     while let Some(account) = view.account(id)? {
-        if account.is_anybody() {
+        if account.is_anybody() && account.has_login(lookup) {
             return Ok((id, Some(account)));
         }
         id = AccountId::derive(city, &[&lookup.0, &id.0]);

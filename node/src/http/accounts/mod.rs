@@ -14,6 +14,7 @@ pub(super) mod people;
 mod profile;
 mod refresh_tokens;
 pub(super) mod routes;
+pub(crate) mod security;
 pub(crate) mod sessions;
 
 use super::cities::revocations::CityLinks;

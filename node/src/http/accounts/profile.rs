@@ -4,6 +4,7 @@ use crate::http::cities::revocations::{CityLinks, profile::pass_on};
 use crate::http::orders::contact::typed_phone;
 use crate::http::orders::render::workplaces;
 use crate::http::request::auth::Person;
+use crate::http::request::auth::second_factor::needs_second_factor;
 use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params;
@@ -116,6 +117,11 @@ pub(super) fn render_profile(
         courier_id: account.courier,
         restaurants: workplaces(view, account)?,
         operator,
+        second_contact: account
+            .second_contact
+            .as_ref()
+            .and_then(|it| vault.open(account.id, &it.contact)),
+        needs_second_factor: needs_second_factor(view, account)?,
         has_password: !account.password.is_empty(),
         home_city: account.home_city(),
         visited_cities: account.visited.iter().copied().collect(),

@@ -1,8 +1,9 @@
 //! Lists the routes for logins, and for a person's own account and data.
 
+use super::security::{admin, contacts, factors};
 use super::{
     addresses, code_login, codes, exchange, favourites, notice_checks, notice_reports, notices,
-    people, profile, sessions,
+    people, profile, security, sessions,
 };
 use crate::http::accounts;
 use crate::http::route_macro::routes;
@@ -33,6 +34,14 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(sessions::end))
             .routes(routes!(sessions::end_all))
             .routes(routes!(sessions::put_password))
+            .routes(routes!(sessions::shorten))
+            .routes(routes!(security::show_login))
+            .routes(routes!(factors::set_up_factor))
+            .routes(routes!(factors::add_factor))
+            .routes(routes!(factors::drop_factor))
+            .routes(routes!(factors::new_recovery_codes))
+            .routes(routes!(contacts::send_contact_code))
+            .routes(routes!(contacts::set_contact, contacts::drop_contact))
             .routes(routes!(people::export_own, people::show_own))
             .routes(routes!(addresses::list, addresses::add))
             .routes(routes!(addresses::change, addresses::remove))
@@ -49,6 +58,8 @@ pub(crate) fn all() -> SubjectRoutes {
         admin: OpenApiRouter::new()
             .routes(routes!(people::erase))
             .routes(routes!(people::export))
+            .routes(routes!(admin::show_requirement, admin::put_requirement))
+            .routes(routes!(admin::reset_factors))
             .routes(routes!(notices::list))
             .routes(routes!(notices::retry))
             .routes(routes!(notice_checks::channels))

@@ -16,6 +16,7 @@ use axum::extract::{Path, State};
 use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use domain::Command;
+use domain::account::security::SecurityCommand;
 use domain::account::{Account, CloseAllSessions, CloseSession, OwnCommand};
 use domain::ids::SessionId;
 use node_people::passwords::{Passwords, weakness};
@@ -76,6 +77,17 @@ pub(super) async fn end(
     let done = log.propose(person.caller.actor(), command).await?;
     links.read_home(person.account.id).await;
     Ok((StatusCode::NO_CONTENT, done, ()))
+}
+
+/// End this login after a day without use
+///
+/// Each refresh of its tokens counts as use. Payouts, roles, keys and exports then need a login of
+/// the last 15 minutes. This cannot be undone.
+#[utoipa::path(post, path = "/me/short-session", tag = "accounts",
+    responses((status = 204, description = "The login is short")))]
+pub(super) async fn shorten(person: Person, log: Log) -> ApiResult<impl IntoResponse> {
+    let wish = SecurityCommand::ShortenSession { session_id: person.caller.session_id() };
+    Ok((StatusCode::NO_CONTENT, log.propose(person.caller.actor(), wish.into()).await?, ()))
 }
 
 /// Log out on all devices

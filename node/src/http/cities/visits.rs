@@ -70,7 +70,8 @@ async fn visit(
 /// logins of a linked account too, if the asking city knows it as such or the link is unverified.
 fn referral(account: &Account, session: &Session, asking: CityNumber) -> Option<Referral> {
     let home = account.home.as_ref()?;
-    let verified = account.verified_at.is_some();
+    // A contact that was chosen here says nothing about the one at home.
+    let verified = account.verified_at.is_some() && account.contacts_index.is_none();
     let is_own = home.linked && session.home.is_none() && asking != home.city();
     if is_own && (account.visited.contains(&asking) || !(verified && home.verified)) {
         return None;
@@ -80,6 +81,8 @@ fn referral(account: &Account, session: &Session, asking: CityNumber) -> Option<
         login: session.home,
         verified,
         epoch: home.seen.epoch,
+        second_factor: home.seen.second_factor && account.factors().is_empty(),
+        contacts_index: home.seen.contacts_index,
         login_at: session.logged_in_at(),
     })
 }
@@ -100,7 +103,8 @@ pub(crate) async fn log_in(
     desk: &LoginContext,
     access_token: &str,
 ) -> ApiResult<(Arc<Account>, Tokens, WriteResult)> {
-    let admission = Admission::new(parts, &desk.log, desk.device_name());
+    let admission =
+        Admission::new(parts, &desk.log, desk.device_name()).with_factor(desk.factor.clone());
     issue_tokens(desk, admission.person(access_token).await?).await
 }
 

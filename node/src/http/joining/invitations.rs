@@ -147,7 +147,10 @@ pub(super) async fn accept_invitations(
         reach(&reached, read.index).await;
         let now = clock::now();
         let inviting = kitchens.ids_where(|restaurant| {
-            restaurant.invitations.iter().any(|it| it.login == account.login && now < it.expires_at)
+            restaurant
+                .invitations
+                .iter()
+                .any(|it| account.has_login(it.login) && now < it.expires_at)
         });
         for restaurant_id in inviting {
             let command = JoinCommand::AcceptInvitation { restaurant_id };

@@ -13,8 +13,10 @@ use crate::http::request::writing::Log;
 use api::company::{ConfirmStepRequest, OpeningChecklist, OpeningStep};
 use axum::extract::State;
 use axum::response::IntoResponse;
+use domain::account::OperatorRole;
 use domain::city::CityTerms;
 use domain::company::{CompanyCommand, ConfirmOpeningStep, LegalPage};
+use domain::limits::NOTICE_PEOPLE;
 use domain::{Command, Rule};
 use node_process::clock;
 use node_process::facts::TestSetting;
@@ -59,6 +61,7 @@ fn checklist(parts: &AppState, view: &CityView) -> ApiResult<OpeningChecklist> {
     steps.extend(price_steps(view)?);
     steps.push(availability_step(view)?);
     steps.extend(node_steps(parts));
+    steps.extend(login_steps(view)?);
     steps.extend(cash_step(parts, view)?);
     steps.extend([
         step("restaurant", has_restaurant(view)?, "approve a restaurant with a menu of its own"),
@@ -140,6 +143,23 @@ fn availability_step(view: &CityView) -> ApiResult<OpeningStep> {
     let advice = "refuse deliveries without a courier in the desk, or accept them with \
         `fdctl company confirm availability`";
     Ok(step(name, refuses(view)? || accepts, advice))
+}
+
+/// Comes after the step for messages, since confirming a contact needs one.
+fn login_steps(view: &CityView) -> ApiResult<Vec<OpeningStep>> {
+    if !view.has_rule(Rule::LoginSecurity)? {
+        return Ok(Vec::new());
+    }
+    let mut is_reachable = false;
+    for id in view.operators(NOTICE_PEOPLE)? {
+        let operator = view.account(id)?.filter(|it| it.operator == Some(OperatorRole::Operator));
+        is_reachable |= operator.is_some_and(|it| it.verified_at.is_some());
+    }
+    let is_chosen = view.roster()?.is_some_and(|it| it.second_factor.is_some());
+    Ok(vec![
+        step("contact", is_reachable, "confirm your real e-mail address or phone in the desk"),
+        step("second_factor", is_chosen, "add a second factor in the desk, and require it there"),
+    ])
 }
 
 fn node_steps(parts: &AppState) -> Vec<OpeningStep> {

@@ -41,9 +41,9 @@ impl Record for Account {
     }
 
     fn index(&self, into: &mut Vec<IndexRow>) {
-        let value = RowKey::empty().bytes(&self.id.0);
-        if self.is_anybody() {
-            into.push(IndexRow { column: Column::Accounts, row: login_row(self.login), value });
+        for login in self.logins().filter(|_| self.is_anybody()) {
+            let value = RowKey::empty().bytes(&self.id.0);
+            into.push(IndexRow { column: Column::Accounts, row: login_row(login), value });
         }
         for restaurant_id in self.staff.keys() {
             let row = staff_of(*restaurant_id).bytes(&self.id.0);

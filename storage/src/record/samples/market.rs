@@ -361,5 +361,6 @@ pub(crate) fn roster() -> Roster {
         wishes: [(AccountId(id(b'o')), grant(OperatorRole::Operator, None))].into(),
         revision: 44,
         removed: [].into(),
+        second_factor: None,
     }
 }

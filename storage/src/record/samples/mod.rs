@@ -96,6 +96,11 @@ pub(crate) fn account() -> Account {
         revision: 15,
         unasked: Default::default(),
         taken_over: false,
+        second_factor: None,
+        second_contact: None,
+        contacts_index: None,
+        recovered_at: None,
+        login_changes: Vec::new(),
     }
 }
 
@@ -128,6 +133,7 @@ pub(crate) fn session() -> Session {
         parent: None,
         revision: 16,
         login_at: None,
+        short: false,
     }
 }
 

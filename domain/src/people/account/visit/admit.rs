@@ -7,6 +7,7 @@ use crate::Rule;
 use crate::account::attempts::may_use_password;
 use crate::account::code::{CodePurpose, check_code, mark_verified};
 use crate::account::erased_contact::inherit;
+use crate::account::security::require_checked;
 use crate::account::session::{NewSession, open_with};
 use crate::account::sign_up::{check, new_account};
 use crate::account::takeover::clear_account;
@@ -56,6 +57,10 @@ pub struct AdmitVisitor {
     /// Value of [`Account::taken_over`] at home.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub taken_over: bool,
+    /// True if the visited city, from which one of this city's people returns, asks them for the
+    /// second factor of this city.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub second_factor: bool,
 }
 
 /// Proof that a visitor owns the local account with their contact.
@@ -123,7 +128,10 @@ impl AdmitVisitor {
 
     /// Links the account to the person's home.
     fn link(&self, changes: &mut Changes, account: &mut Account, linked: bool) {
-        let (verified, seen) = (self.verified || self.has_code(), self.seen.clone());
+        let (verified, mut seen) = (self.verified || self.has_code(), self.seen.clone());
+        if !changes.stamp().level.has(Rule::LoginSecurity) {
+            (seen.second_factor, seen.contacts_index) = (false, None);
+        }
         account.home =
             Some(Home { account_id: self.home_id, verified, linked, ended: false, seen });
         let visitor = Visitor { home_id: self.home_id, account_id: account.id };
@@ -163,6 +171,11 @@ pub(super) fn admit_visitor(
     }
     if account.admitted.contains(&session_id) {
         return Err(Rejection::SessionEnded.into());
+    }
+    // A login at home has shown the factor of the home, but not that of a linked account.
+    let has_shown = account.id == command.home_id && command.second_factor;
+    if !has_shown && !account.factors().is_empty() {
+        require_checked(&account, session_id)?;
     }
     if account.admitted.len() >= ADMITTED_SESSIONS {
         account.admitted.remove(0);

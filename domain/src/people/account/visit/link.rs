@@ -1,5 +1,6 @@
 //! Separates the owner of a contact from a stranger who has signed up with it in another city.
 
+use crate::account::erased_contact::pass_tab;
 use crate::account::sign_up::{check, new_account};
 use crate::account::takeover::clear_account;
 use crate::account::{Account, CodePurpose, SignUp, is_awaited};
@@ -51,6 +52,10 @@ pub(super) fn release_contact(
     }
     check(&owner)?;
     let mut changes = Changes::new(stamp);
+    // Nor must the owner lose what the contact has brought along from an erased account.
+    if city.tab(holder.id)?.is_some_and(|tab| !tab.earlier.is_empty()) {
+        pass_tab(city, &mut changes, (holder.id, owner.account_id), true)?;
+    }
     set_aside(&mut changes, holder);
     let account = Account { verified_at: Some(stamp.at), ..new_account(stamp, owner) };
     changes.event(Event::AccountSignedUp { account_id: account.id });
@@ -68,6 +73,7 @@ pub(super) fn unlisted_login(account_id: AccountId) -> Digest {
 pub(super) fn set_aside(changes: &mut Changes, account: Arc<Account>) {
     let mut account = Arc::unwrap_or_clone(account);
     account.login = unlisted_login(account.id);
+    account.second_contact = None;
     if let Some(home) = &mut account.home {
         home.ended = true;
     }
@@ -92,6 +98,13 @@ pub(crate) fn end_unproven_link(
         drop_saved(city, changes, account)?;
     }
     Ok(())
+}
+
+/// Removes the link to an unverified home, and returns whether there was one. The caller ends the
+/// sessions and writes the account.
+pub(crate) fn drop_unproven_link(changes: &mut Changes, account: &mut Account) -> bool {
+    let home = account.home.take_if(|home| !home.verified);
+    home.map(|home| changes.write(Write::DropVisitor(home.account_id))).is_some()
 }
 
 fn unlink(changes: &mut Changes, account: &mut Account) {

@@ -88,6 +88,11 @@ impl Account {
         self.home.as_ref().is_some_and(|home| !home.linked && !home.verified)
     }
 
+    /// Whether the account began with a sign-up in this city.
+    pub fn is_resident(&self) -> bool {
+        self.home.as_ref().is_none_or(|home| home.linked)
+    }
+
     fn has_role(&self) -> bool {
         self.operator.is_some() || self.courier.is_some() || !self.staff.is_empty()
     }

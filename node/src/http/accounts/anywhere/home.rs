@@ -1,7 +1,6 @@
 //! Answers the calls about logins that other cities make to a person's home.
 
 use super::attempt::{LoginAttempt, LoginOutcome};
-use super::is_resident;
 use crate::http::AppState;
 use crate::http::accounts::login::{LoginClient, LoginContext, hashed, split_refresh};
 use crate::http::accounts::password;
@@ -36,7 +35,7 @@ pub(super) struct HomeAnswer {
 pub(super) struct ResidentContact {
     /// The spelling by which it was found.
     pub spelling: String,
-    /// Its normalised form, which every city can read.
+    /// The person's first contact in normalised form, by which visited cities know them.
     pub contact: String,
 }
 
@@ -73,8 +72,13 @@ async fn find_home(
     for spelling in body.spellings.into_iter().flatten() {
         let Ok(contact) = desk.contacts.login(&spelling) else { continue };
         is_valid = true;
-        if desk.holder(&spelling)?.is_some_and(|account| is_resident(&account)) {
-            let resident = Some(ResidentContact { spelling, contact: contact.text });
+        if let Some(account) = desk.holder(&spelling)?.filter(|it| it.is_resident()) {
+            let first = account
+                .second_contact
+                .as_ref()
+                .and_then(|_| desk.vault.open(account.id, &account.contact));
+            let resident =
+                Some(ResidentContact { spelling, contact: first.unwrap_or(contact.text) });
             return Ok(Json(HomeAnswer { is_valid, resident }));
         }
     }
@@ -90,7 +94,7 @@ async fn log_in(
         desk.reads.newest().await?;
     }
     // No other city can create an account here, or use one of a visitor.
-    if !desk.holder(attempt.login())?.is_some_and(|account| is_resident(&account)) {
+    if !desk.holder(attempt.login())?.is_some_and(|account| account.is_resident()) {
         return Err(ApiError::new(Code::AccountUnknown));
     }
     attempt.run_here(&desk).await.map(Json)

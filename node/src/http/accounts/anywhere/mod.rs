@@ -73,11 +73,6 @@ pub(super) async fn change_password(
     Ok((tokens, done))
 }
 
-/// Returns whether the account began with a sign-up in this city.
-fn is_resident(account: &Account) -> bool {
-    account.home.as_ref().is_none_or(|home| home.linked)
-}
-
 /// Converts the failure of a call to the answer for the person.
 fn refusal(error: CallError) -> ApiError {
     match error {

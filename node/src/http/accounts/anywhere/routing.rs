@@ -3,12 +3,13 @@
 use super::attempt::{LoginAttempt, LoginOutcome, LoginReply, LoginRole};
 use super::home::{HomeQuestion, LoginQuestion, ResidentContact};
 use super::search::HomeSearch;
-use super::{HOME_WITHIN, home_unreachable, is_resident, password_home, refusal};
+use super::{HOME_WITHIN, home_unreachable, password_home, refusal};
 use crate::http::accounts::login::LoginContext;
 use crate::http::cities::visits;
 use crate::http::request::error::{ApiError, ApiResult};
 use api::accounts::LoginAnswer;
 use api::codes::Code;
+use axum::http::StatusCode;
 use domain::account::{Account, CodePurpose};
 use domain::ids::CityNumber;
 use domain::sealed::Digest;
@@ -79,7 +80,7 @@ impl<'a> RoutedLogin<'a> {
 
     /// Refuses a contact that has a home. Silent cities do not prevent a sign-up.
     async fn sign_up(&mut self) -> ApiResult<LoginOutcome> {
-        if self.holder.as_deref().is_some_and(|it| is_resident(it) || self.desk.names_city) {
+        if self.holder.as_deref().is_some_and(|it| it.is_resident() || self.desk.names_city) {
             return self.here().await;
         }
         let Some((city, home)) = self.search().next().await else { return self.here().await };
@@ -123,7 +124,7 @@ impl<'a> RoutedLogin<'a> {
         let mut search = self.search();
         match self.try_homes(&mut search).await {
             Some(Ok(outcome)) => Ok(outcome),
-            Some(Err(other)) if other.is(Code::Banned) || other.is(Code::Forbidden) => Err(other),
+            Some(Err(other)) if other.status() == StatusCode::FORBIDDEN => Err(other),
             Some(Err(_)) | None => Err(fail),
         }
     }
@@ -211,7 +212,7 @@ impl<'a> RoutedLogin<'a> {
             // A first code of this city would separate the person from their orders and roles.
             let verifies_at_home = is_from_app && account.is_unproven_visitor();
             (logs_in_here && !verifies_at_home)
-                || is_resident(account)
+                || account.is_resident()
                 || password_home(self.desk, account).is_none()
         })
     }

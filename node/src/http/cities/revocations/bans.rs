@@ -66,8 +66,14 @@ pub(crate) async fn everywhere(
         None if is_lifted => {
             // No home will ever lift its ban, so this city takes it over.
             let facts = HomeFacts::only(HomeState::Unknown, home.seen.version);
-            let wish =
-                FollowHome { account_id, home_id, facts, name: None, logouts: Logouts::default() };
+            let wish = FollowHome {
+                account_id,
+                home_id,
+                facts,
+                name: None,
+                logouts: Logouts::default(),
+                contact: None,
+            };
             links
                 .log
                 .propose(Actor::System, RevocationCommand::Follow(Box::new(wish)).into())

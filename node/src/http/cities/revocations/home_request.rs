@@ -2,8 +2,8 @@
 //! that token and the caller's role itself, since no city may vouch for another's people.
 
 use crate::http::AppState;
-use crate::http::request::auth::bearer;
 use crate::http::request::auth::visitor::{Admission, Arrival, home_unreachable};
+use crate::http::request::auth::{Person, bearer};
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::reading::Reads;
 use crate::http::request::writing::Log;
@@ -25,18 +25,18 @@ use std::sync::Arc;
 use std::time::Duration;
 
 /// Longest wait for a home that asks further cities itself.
-pub(super) const HOME_WITHIN: Duration = Duration::from_secs(7);
+pub(crate) const HOME_WITHIN: Duration = Duration::from_secs(7);
 /// Longest wait of a request for work that the leader repeats anyway.
 pub(super) const COURTESY_WAIT: Duration = Duration::from_secs(1);
 
 /// Request about a person to their home. It has no `Debug`, so that it reaches no log.
 #[derive(Serialize, Deserialize)]
-pub(super) struct HomeRequest<T> {
+pub(crate) struct HomeRequest<T> {
     /// Access token of the person or an operator.
     token: String,
     /// The person's account at home.
     account_id: AccountId,
-    pub(super) wish: T,
+    pub(crate) wish: T,
 }
 
 /// Question of a home about one of its people.
@@ -130,7 +130,7 @@ impl CityLinks {
     ///
     /// # Errors
     /// The home's refusal, or `home_unreachable`, after which the wish may have been carried out.
-    pub(super) async fn ask_home<T: Serialize, A: DeserializeOwned>(
+    pub(crate) async fn ask_home<T: Serialize, A: DeserializeOwned>(
         &self,
         account_id: AccountId,
         name: &str,
@@ -171,6 +171,35 @@ impl CityLinks {
         Err(ApiError::because(Code::Forbidden, why).with("home_account_id", json!(id)))
     }
 
+    /// Returns the person who has sent a request about their own login, with their session here.
+    ///
+    /// # Errors
+    /// As [`Self::received`]; `forbidden` for operators too.
+    pub(crate) async fn own_sender<T>(
+        &self,
+        city: CityNumber,
+        request: &HomeRequest<T>,
+    ) -> ApiResult<Person> {
+        let (account, _) = self.received(city, request).await?;
+        let person = Box::pin(self.logged_in(&request.token)).await?;
+        if person.account.id == account.id {
+            Ok(person)
+        } else {
+            Err(ApiError::new(Code::Forbidden))
+        }
+    }
+
+    /// Finds or opens the session of one of this city's people.
+    async fn logged_in(&self, token: &str) -> ApiResult<Person> {
+        match Admission::new(&self.parts, &self.log, String::new()).person(token).await {
+            Err(fail) if fail.is(Code::LinkNeeded) || fail.is(Code::SecondFactorNeeded) => {
+                let how = format!("log in to your home, {}, for this", self.parts.facts.slug);
+                Err(ApiError::because(Code::Forbidden, how))
+            }
+            found => found,
+        }
+    }
+
     /// Resolves a token without creating an account. `None` unless it is that of `about` or of an
     /// operator.
     async fn sender(&self, token: &str, about: &Account) -> ApiResult<Option<Actor>> {
@@ -184,6 +213,10 @@ impl CityLinks {
             Arrival::Known(claims) => claims,
             // They have logged in with a code or password of the visited city.
             Arrival::New(new) if new.command.home_id == about.id => {
+                // That may have been a contact which they have given up, or without their factor.
+                if about.has_second_factor() || about.contacts_index.is_some() {
+                    return Ok(Some(self.logged_in(token).await?.caller.actor()));
+                }
                 let (account_id, epoch) = (about.id, about.epoch);
                 return Ok(Some(Actor::Account { account_id, session_id: None, epoch }));
             }

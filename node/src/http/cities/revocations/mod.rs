@@ -6,7 +6,7 @@ pub(crate) mod export;
 mod home_request;
 pub(crate) mod profile;
 
-pub(crate) use home_request::CityLinks;
+pub(crate) use home_request::{CityLinks, HOME_WITHIN, HomeRequest};
 
 use super::FromCity;
 use crate::http::AppState;

@@ -7,6 +7,7 @@
 
 mod audience;
 mod program;
+pub(crate) mod second_factor;
 pub(crate) mod visitor;
 
 pub(crate) use audience::Audience;
@@ -21,16 +22,17 @@ use super::headers::device_name;
 use super::writing::Log;
 use crate::http::AppState;
 use api::codes::Code;
-use axum::extract::{FromRef, FromRequestParts, RawPathParams};
+use axum::extract::{FromRef, FromRequestParts, MatchedPath, RawPathParams};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, header};
 use domain::account::{Account, OperatorRole, StaffRole};
 use domain::ids::{AccountId, CourierId, RestaurantId};
-use domain::{Actor, Viewer};
+use domain::{Actor, Rejection, Viewer};
 use futures_util::future::BoxFuture;
 use node_people::tokens::{Claims, TokenError};
 use node_process::clock;
 use raft::CityHandle;
+use second_factor::{FactorAnswer, needs_second_factor};
 use std::marker::PhantomData;
 use std::sync::Arc;
 use std::time::Duration;
@@ -83,6 +85,8 @@ pub(crate) struct Person {
 const KNOWN_FOR: Duration = Duration::from_secs(1);
 /// Longest wait for this replica to become current again. A change of leader takes less.
 const CURRENT_WITHIN: Duration = Duration::from_secs(2);
+/// Starts of the paths that an operator can use before they have a required second factor.
+const OWN_ROUTES: [&str; 2] = ["/v1/me", "/v1/logout"];
 /// Reason for refusing an API key outside of its restaurant.
 const OTHER_RESTAURANT: &str = "this API key is for another restaurant";
 
@@ -203,6 +207,7 @@ fn visiting(parts: &mut Parts, node: AppState) -> BoxFuture<'_, ApiResult<Caller
         }
         let log = Log::from_request_parts(parts, &node).await?;
         let admission = visitor::Admission::new(&node, &log, device_name(&parts.headers));
+        let admission = admission.with_factor(FactorAnswer::of(&parts.headers));
         let caller = Caller { claims: admission.resolve(bearer(&parts.headers)?).await? };
         parts.extensions.insert(caller);
         Ok(caller)
@@ -297,8 +302,20 @@ where
             login = known(&reader, &caller)?;
         }
         let account = in_good_standing(&caller, login)?;
+        let route = parts.extensions.get().map_or("", MatchedPath::as_str);
+        if !OWN_ROUTES.iter().any(|start| route.starts_with(start)) {
+            require_factor(&reader, &account)?;
+        }
         Ok(Self(Person { caller, account }))
     }
+}
+
+/// Refuses an operator who lacks the second factor that the city requires.
+fn require_factor(reader: &Reader, account: &Account) -> ApiResult<()> {
+    if account.operator.is_some() && needs_second_factor(&reader.view(), account)? {
+        return Err(Rejection::SecondFactorMissing.into());
+    }
+    Ok(())
 }
 
 /// Account of a login. `None` if this replica lacks the login or the account.
@@ -338,7 +355,10 @@ fn in_good_standing(caller: &Caller, login: Option<Arc<Account>>) -> ApiResult<A
 /// checked.
 pub(crate) fn still_there(reader: &Reader, caller: &Principal) -> Result<Arc<Account>, ApiError> {
     match caller {
-        Principal::Person(caller) => in_good_standing(caller, known(reader, caller)?),
+        Principal::Person(caller) => {
+            let account = in_good_standing(caller, known(reader, caller)?)?;
+            require_factor(reader, &account).map(|()| account)
+        }
         Principal::Program(program) => program::still_good(reader, program),
     }
 }

@@ -72,13 +72,27 @@ fn in_a_visited_city(scene: &mut Scene<'_>) {
         let reason = "chargebacks".to_owned();
         let ban = Ban { reason, at, until: None, by: None, cancel_open: false, appeal: None };
         let (ban, name) = (is_banned.then_some(ban), digest(GUEST));
-        let account =
-            AccountAtHome { epoch, ban, verified: false, name, locale: None, taken_over: false };
+        let account = AccountAtHome {
+            epoch,
+            ban,
+            verified: false,
+            name,
+            locale: None,
+            taken_over: false,
+            second_factor: false,
+            contacts_index: None,
+        };
         HomeFacts::only(HomeState::Present(Box::new(account)), revision)
     };
     let follow = |facts| {
-        let wish =
-            FollowHome { account_id, home_id, facts, name: None, logouts: Logouts::default() };
+        let wish = FollowHome {
+            account_id,
+            home_id,
+            facts,
+            name: None,
+            logouts: Logouts::default(),
+            contact: None,
+        };
         Command::from(RevocationCommand::Follow(Box::new(wish)))
     };
     let restored = Some(LastRestore { kept: 35, from: 1 << 32, closed: false, at: None });

@@ -99,6 +99,7 @@ pub(super) fn admit(name: &str, epoch: u32, proof: Option<LinkProof>) -> Command
         device: Sealed::default(),
         login_at: None,
         taken_over: false,
+        second_factor: false,
     };
     VisitCommand::Admit(Box::new(admit)).into()
 }

@@ -4,8 +4,9 @@ use super::outbox::read_again;
 use super::{HomeBan, Logouts, name_mark};
 use crate::account::ban::set_ban;
 use crate::account::erase::{erase, is_erasable};
+use crate::account::security::OwnContact;
 use crate::account::session::{end_where, live_sessions};
-use crate::account::visit::link::{follow_verification, set_aside};
+use crate::account::visit::link::{follow_verification, set_aside, unlisted_login};
 use crate::account::visit::{Home, HomeLogin};
 use crate::account::{Account, Session};
 use crate::city::LastRestore;
@@ -17,6 +18,7 @@ use crate::outcome::{Changes, Outcome, Write};
 use crate::sealed::{Digest, Sealed};
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
+use crate::{Level, Rule};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -72,6 +74,12 @@ pub struct AccountAtHome {
     /// Value of [`Account::taken_over`]. Ignored below feature level 4.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub taken_over: bool,
+    /// True if the home asks for a second factor. Ignored below feature level 4.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub second_factor: bool,
+    /// Value of [`Account::contacts_index`]. Ignored below feature level 4.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contacts_index: Option<u64>,
 }
 
 impl AccountAtHome {
@@ -82,6 +90,8 @@ impl AccountAtHome {
             verified: account.verified_at.is_some(),
             name: name_mark(account),
             locale: account.locale.clone(),
+            second_factor: account.has_second_factor(),
+            contacts_index: account.contacts_index,
             taken_over: account.taken_over,
         }
     }
@@ -99,6 +109,10 @@ pub struct FollowHome {
     pub name: Option<Sealed>,
     /// Logouts that the home has carried out before it told the facts.
     pub logouts: Logouts,
+    /// Contact at home, for the account in this city. `None` if it was never replaced, or a key is
+    /// missing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contact: Option<OwnContact>,
 }
 
 impl FollowHome {
@@ -107,7 +121,8 @@ impl FollowHome {
     /// # Errors
     /// If the state cannot be read.
     pub fn is_needed(&self, city: &impl View, now: Timestamp) -> Result<bool, Unreadable> {
-        Ok(!follow_home(city, &Stamp::newest(0, now), self)?.writes.is_empty())
+        let stamp = Stamp { level: Level::of(city)?, ..Stamp::newest(0, now) };
+        Ok(!follow_home(city, &stamp, self)?.writes.is_empty())
     }
 
     fn ends(&self, session: &Session) -> bool {
@@ -144,6 +159,9 @@ pub(super) fn follow_home(
             let told = now.ban.clone().filter(|ban| ban.holds_at(stamp.at));
             ban = follow_ban(&mut home, ban, told, is_rolled_back, stamp.at);
             follow_profile(&mut changes, &mut account, &mut home, now, command);
+            if stamp.level.has(Rule::LoginSecurity) {
+                ends_local |= follow_login(city, &mut account, &mut home, now, command)?;
+            }
         } else {
             // Somebody else may sign up there with the contact, and get the same id.
             home.ended = true;
@@ -192,6 +210,31 @@ fn is_current(
         !command.ends(it) && it.home.is_some_and(|login| login.epoch > now.epoch)
     };
     Ok(!live_sessions(city, account)?.iter().any(is_newer))
+}
+
+/// Takes over the home's second factor and new contact. A linked account keeps its own contact.
+/// Returns whether logins with this city's codes and passwords must end.
+fn follow_login(
+    city: &impl View,
+    account: &mut Account,
+    home: &mut Home,
+    now: &AccountAtHome,
+    command: &FollowHome,
+) -> Result<bool, Unreadable> {
+    let is_first_factor = now.second_factor && !home.seen.second_factor;
+    home.seen.second_factor = now.second_factor;
+    if home.linked || home.seen.contacts_index == now.contacts_index {
+        return Ok(is_first_factor);
+    }
+    // The old contact must not log in, even if the new one is unknown or another account has it.
+    account.login = unlisted_login(account.id);
+    if let Some(new) = &command.contact {
+        if city.account_by_login(new.login)?.is_none_or(|holder| holder == account.id) {
+            account.login = new.login;
+        }
+        (account.contact, home.seen.contacts_index) = (new.contact.clone(), now.contacts_index);
+    }
+    Ok(true)
 }
 
 /// Takes over a name or language that has changed at home, unless a restore has changed it back.

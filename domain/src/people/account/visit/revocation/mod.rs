@@ -44,6 +44,12 @@ pub struct SeenAtHome {
     pub erased: bool,
     /// Logouts in this city that the home has not confirmed.
     pub logouts: Logouts,
+    /// True if the home asks for a second factor.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub second_factor: bool,
+    /// Value of [`Account::contacts_index`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contacts_index: Option<u64>,
 }
 
 impl SeenAtHome {
@@ -54,6 +60,8 @@ impl SeenAtHome {
             epoch: account.epoch,
             name: Some(name_mark(account)),
             locale: account.locale.clone(),
+            second_factor: account.has_second_factor(),
+            contacts_index: account.contacts_index,
             ..Self::default()
         }
     }

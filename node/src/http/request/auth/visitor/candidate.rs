@@ -55,12 +55,17 @@ impl Admission<'_> {
             account_id: account.id,
             login: shown,
             person: PersonFacts::default(),
-            verified: referral.verified,
+            // A contact that the person has given up proves nothing any more.
+            verified: referral.verified && referral.contacts_index == account.contacts_index,
             seen: SeenAtHome::default(),
             login_at: referral.login_at,
             taken_over: false,
         };
-        Ok(self.candidate(account.login, own))
+        let mut arrival = self.candidate(account.login, own);
+        if let Arrival::New(new) = &mut arrival {
+            new.command.second_factor = referral.second_factor;
+        }
+        Ok(arrival)
     }
 
     fn candidate(&self, contact: Digest, told: Introduction) -> Arrival {
@@ -78,6 +83,7 @@ impl Admission<'_> {
             device: Sealed::default(),
             login_at,
             taken_over,
+            second_factor: false,
         };
         Arrival::New(Box::new(Candidate { command, person }))
     }
@@ -113,8 +119,9 @@ impl Admission<'_> {
                 (command.account, command.device) = (Some(account), device);
             }
         }
-        let command = VisitCommand::Admit(Box::new(command));
-        let done = self.log.propose(Actor::System, command.into()).await?;
+        let (session_id, command) = (command.session_id, VisitCommand::Admit(Box::new(command)));
+        let node = (self.parts, self.log);
+        let done = self.factor.propose(node, session_id, Actor::System, command.into()).await?;
         self.reads.after_write(done.index).await?;
         let missing = || if has_proof { ApiError::new(Code::CodeWrong) } else { ended() };
         admitted(self.parts, login)?.ok_or_else(missing)

@@ -7,6 +7,7 @@ mod messages;
 pub(crate) use candidate::{Candidate, sealed_account};
 pub(crate) use messages::{Introduction, PersonFacts, Referral, VisitAnswer, VisitQuestion};
 
+use super::second_factor::FactorAnswer;
 use super::{AsKnown, Caller, Person, bearer, ended, in_good_standing, known};
 use crate::http::AppState;
 use crate::http::request::error::{ApiError, ApiResult};
@@ -86,11 +87,18 @@ pub(crate) struct Admission<'a> {
     log: &'a Log,
     reads: Reads,
     device: String,
+    factor: FactorAnswer,
 }
 
 impl<'a> Admission<'a> {
     pub(crate) fn new(parts: &'a AppState, log: &'a Log, device: String) -> Self {
-        Self { parts, log, reads: Reads::plain(parts.city.clone(), parts.reader.clone()), device }
+        let reads = Reads::plain(parts.city.clone(), parts.reader.clone());
+        Self { parts, log, reads, device, factor: FactorAnswer::default() }
+    }
+
+    /// Answers with this second factor if the local account has one of its own.
+    pub(crate) fn with_factor(self, factor: FactorAnswer) -> Self {
+        Self { factor, ..self }
     }
 
     /// Returns the person behind a token of any city, checked against the newest data.
@@ -232,7 +240,7 @@ fn refusal(city: CityNumber, error: &CallError) -> ApiError {
     } else if error.is(Code::FeatureWaits) {
         let why = format!("the people of city {city} can visit once it is at feature level 3");
         ApiError::because(Code::FeatureWaits, why)
-    } else if error.is(Code::LinkNeeded) {
+    } else if error.is(Code::LinkNeeded) || error.is(Code::SecondFactorNeeded) {
         ApiError::because(Code::TokenInvalid, format!("log in to your home, city {city}, first"))
     } else if matches!(error, CallError::Unlisted | CallError::Alone) {
         ApiError::because(Code::TokenInvalid, format!("city {city} does not share its logins"))

@@ -1,0 +1,141 @@
+//! Decides who must have a second factor, and which commands need a fresh login.
+//!
+//! Released programs log in once with a password. So all of this holds only for a city, a person or
+//! a session that has chosen it.
+
+use super::{existing, require_fresh};
+use crate::account::{Account, OperatorRole};
+use crate::authority::{person, require_operator};
+use crate::command::Command;
+use crate::entry::{Actor, Stamp};
+use crate::outcome::{Changes, Outcome, Stop, Write};
+use crate::rejection::Rejection;
+use crate::role::Roster;
+use crate::view::{Unreadable, View};
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+
+/// Commands that pay out money, give lasting access, or export or erase personal data.
+const NEED_FRESH_LOGIN: [&str; 19] = [
+    "add_node",
+    "change_webhook",
+    "decide_uncollected_pay",
+    "download_payout_file",
+    "erase_person",
+    "export_person",
+    "grant_role",
+    "grant_staff",
+    "invite_staff",
+    "make_key",
+    "make_payout",
+    "make_payout_run",
+    "put_webhook",
+    "release_payout_run",
+    "retry_transfer",
+    "set_commission",
+    "settle_payout",
+    "settle_payout_run",
+    "take_role",
+];
+
+/// Commands that remain for an operator who lacks a required second factor.
+const NEED_NO_FACTOR: [&str; 8] = [
+    "add_second_factor",
+    "change_profile",
+    "close_all_sessions",
+    "close_session",
+    "exchange_token",
+    "set_contact",
+    "set_password",
+    "shorten_session",
+];
+
+/// People who must have a second factor.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FactorRequirement {
+    /// Everybody with a role at the platform. Without a factor they can only add one.
+    pub operators: bool,
+    /// Owners of restaurants. Without a factor they can change neither bank accounts nor staff.
+    pub owners: bool,
+}
+
+impl FactorRequirement {
+    /// Reads the city's choice.
+    ///
+    /// # Errors
+    /// If the state cannot be read.
+    pub fn of(city: &impl View) -> Result<Self, Unreadable> {
+        Ok(city.roster()?.and_then(|it| it.second_factor).unwrap_or_default())
+    }
+}
+
+/// Whether the account has a role at the platform, which it cannot use until it has a factor.
+///
+/// # Errors
+/// If the state cannot be read.
+pub fn lacks_required_factor(city: &impl View, account: &Account) -> Result<bool, Unreadable> {
+    let lacks = account.operator.is_some() && !account.has_second_factor();
+    Ok(lacks && FactorRequirement::of(city)?.operators)
+}
+
+/// Rejects a command for which the person lacks a second factor or a fresh login.
+pub(crate) fn require_strong_login(
+    city: &impl View,
+    stamp: &Stamp,
+    (actor, account): (&Actor, &Account),
+    is_short_session: bool,
+    command: &Command,
+) -> Result<(), Stop> {
+    if lacks_required_factor(city, account)? && !NEED_NO_FACTOR.contains(&command.name()) {
+        return Err(Rejection::SecondFactorMissing.into());
+    }
+    let has_chosen = is_short_session || account.has_second_factor();
+    if has_chosen && NEED_FRESH_LOGIN.contains(&command.name()) {
+        require_fresh(city, stamp, actor)?;
+    }
+    Ok(())
+}
+
+/// Rejects an actor who uses the rights of an owner without the second factor that those need.
+pub(crate) fn require_owner_factor(city: &impl View, actor: &Actor) -> Result<(), Stop> {
+    if FactorRequirement::of(city)?.owners { require_factor(city, actor) } else { Ok(()) }
+}
+
+fn require_factor(city: &impl View, actor: &Actor) -> Result<(), Stop> {
+    let account = existing(city, person(actor).ok_or(Rejection::Forbidden)?)?;
+    if account.has_second_factor() { Ok(()) } else { Err(Rejection::SecondFactorMissing.into()) }
+}
+
+pub(super) fn set_requirement(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    wanted: FactorRequirement,
+) -> Result<Outcome, Stop> {
+    require_operator(city, actor, OperatorRole::Operator)?;
+    let mut roster = Roster::of(city)?;
+    if roster.second_factor == Some(wanted) {
+        return Ok(Outcome::unchanged(roster.revision));
+    }
+    // Anybody among the operators may decline at first, which completes the checklist's step.
+    if roster.second_factor.unwrap_or_default() != wanted {
+        require_factor(city, actor)?;
+    }
+    require_fresh(city, stamp, actor)?;
+    (roster.second_factor, roster.revision) = (Some(wanted), stamp.index);
+    let mut changes = Changes::new(stamp);
+    changes.write(Write::Roster(Arc::new(roster)));
+    Ok(changes.yes())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn listed_commands_exist() {
+        for name in NEED_FRESH_LOGIN.iter().chain(&NEED_NO_FACTOR) {
+            assert!(Command::ALL_NAMES.contains(name), "{name}");
+        }
+    }
+}
