@@ -6,6 +6,7 @@ pub mod pings;
 pub mod plans;
 pub mod rescue;
 pub mod shifts;
+pub mod trackers;
 pub mod trails;
 pub mod vehicles;
 pub mod waiting;

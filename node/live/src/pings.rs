@@ -8,8 +8,6 @@ mod gossip;
 mod message;
 mod trackers;
 
-pub use trackers::{TrackerPoint, osmand, owntracks};
-
 pub use crate::tracking::DeviceState;
 
 use crate::tracking::Tracking;

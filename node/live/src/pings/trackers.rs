@@ -1,19 +1,15 @@
-//! Takes positions from tracker apps, which report while the screen is off. `osmand.rs` and
-//! `owntracks.rs` read their requests.
+//! Takes positions from tracker apps, which report while the screen is off.
+//! [`api::couriers::trackers`] reads their requests.
 //!
 //! A tracker repeats a refused point for ever, and all newer ones wait behind it. So nothing here
 //! is an error: a point that cannot be used is dropped.
 
-pub mod osmand;
-pub mod owntracks;
-
 use super::{DeviceState, Pings};
+use api::couriers::trackers::TrackerPoint;
 use domain::ids::CourierId;
-use domain::position::Position;
 use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
 use geo_index::{OFFLINE_MS, Ping, PingOutcome, Stamp};
 use node_process::ping_counts::PingCounts;
-use serde_json::Value;
 
 /// Time after a position of the courier's own app in which the tracker is ignored. Two sources can
 /// look like faked positions.
@@ -22,21 +18,6 @@ const OWN_APP_MS: i64 = 10 * SECOND_MS;
 const CLOCK_AHEAD_MS: i64 = 5 * MINUTE_MS;
 /// Worst accuracy of a usable point, in metres. Worse guesses indoors look like faking.
 const VAGUE_M: f64 = 100.0;
-/// Number from which a time counts milliseconds and not seconds.
-const MILLISECONDS_FROM: f64 = 1e11;
-
-/// One position of a tracker app.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct TrackerPoint {
-    pub position: Position,
-    /// `None` if the request has no time.
-    pub at: Option<Timestamp>,
-    pub speed_mps: Option<f64>,
-    pub heading_deg: Option<f64>,
-    pub accuracy_m: Option<f64>,
-    /// True if an app on the phone simulates the position.
-    pub is_mocked: bool,
-}
 
 impl Pings {
     /// Notes that a courier's tracker has sent a request, with or without a position.
@@ -100,26 +81,3 @@ impl Pings {
         self.take(slot, &ping).ok()
     }
 }
-
-/// Reads a number that may be written as text.
-fn number(value: &Value) -> Option<f64> {
-    value.as_f64().or_else(|| value.as_str()?.trim().parse().ok()).filter(|it: &f64| it.is_finite())
-}
-
-/// Reads a time in seconds, in milliseconds, or in the form of RFC 3339. The outer `None` means
-/// that it cannot be read, the inner one that there is none.
-fn time(value: &Value) -> Option<Option<Timestamp>> {
-    if value.is_null() {
-        return Some(None);
-    }
-    let counted = number(value).map(|it| if it < MILLISECONDS_FROM { it * 1_000.0 } else { it });
-    let at = counted.map(|ms| Timestamp(ms as i64)).or_else(|| value.as_str()?.parse().ok())?;
-    Some(Some(at))
-}
-
-fn position(lat: &Value, lon: &Value) -> Option<Position> {
-    Position::from_degrees(number(lat)?, number(lon)?).ok()
-}
-
-#[cfg(test)]
-mod tests;
