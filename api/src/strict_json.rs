@@ -4,6 +4,9 @@
 //! values, because their order would then matter. An integer may be written as `250.0`, because
 //! some programs store all numbers as floats.
 
+pub mod cards;
+pub mod control_chars;
+
 use serde::Deserializer;
 use serde::de::{
     DeserializeOwned, DeserializeSeed, EnumAccess, Error, MapAccess, SeqAccess, VariantAccess,

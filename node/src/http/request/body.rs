@@ -1,9 +1,8 @@
 //! Parses JSON request bodies. An error contains a pointer to the wrong field.
 
 use super::error::ApiError;
-use super::{cards, control_chars};
 use api::codes::Code;
-use api::strict_json::{escaped, read, read_value};
+use api::strict_json::{cards, control_chars, escaped, read, read_value};
 use axum::body::Bytes;
 use axum::extract::{FromRef, FromRequest, Request};
 use axum::http::{HeaderMap, header};

@@ -1,14 +1,14 @@
 //! Rejects control characters in every body. Terminals would execute them when somebody reads a
 //! note or a log. Line breaks and tabs are allowed.
 
-use api::strict_json::escaped;
+use super::escaped;
 use serde_json::Value;
 
 /// Password fields, whose text nobody reads. Old passwords may contain any character.
 const UNREAD: [&str; 3] = ["password", "old", "new"];
 
 /// Returns a JSON pointer to a control character in the body.
-pub(super) fn place(body: &[u8]) -> Option<String> {
+pub fn place(body: &[u8]) -> Option<String> {
     // Most bodies have none, so they are not parsed a second time.
     if !may_hold(body) {
         return None;

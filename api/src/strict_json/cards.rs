@@ -4,7 +4,7 @@
 //! Other numbers have the same length. So only numbers that a card issuer could have assigned are
 //! rejected. Fields with a restaurant's own keys are skipped, since tills number dishes freely.
 
-use api::strict_json::escaped;
+use super::escaped;
 use serde::de::{Deserialize, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 use serde_json::Value;
 use std::ops::Range;
@@ -22,7 +22,7 @@ const OWN_KEYS: [&str; 5] = ["ref", "dish", "dishes", "option_groups", "categori
 
 /// Whether the text consists of a card number only: 13 to 19 digits with a valid Luhn checksum,
 /// with any spacing.
-pub(crate) fn is_one(text: &str) -> bool {
+pub fn is_one(text: &str) -> bool {
     let digits: Vec<u8> = text.bytes().filter(u8::is_ascii_digit).map(|d| d - b'0').collect();
     let only_digits = text.chars().all(|c| c.is_ascii_digit() || separates(c));
     only_digits && DIGITS.contains(&digits.len()) && luhn(&digits)
@@ -30,7 +30,7 @@ pub(crate) fn is_one(text: &str) -> bool {
 
 /// Returns a JSON pointer to a card number in the body. It is empty, for the whole body, if the
 /// exact place is unknown. Texts are examined after escape sequences are decoded.
-pub(super) fn place(body: &[u8]) -> Option<String> {
+pub fn place(body: &[u8]) -> Option<String> {
     // Most bodies are not parsed a second time. Only JSON escape sequences can hide a run.
     if !has_long_run(body) && !body.contains(&b'\\') {
         return None;
