@@ -7,10 +7,12 @@
 //!   radius.
 //! - [`Zones`]: the polygons that contain a point.
 //! - [`Area`]: the square area of a city and the flat plane for its distances.
+//! - [`message`]: the form in which nodes send each other positions.
 
 mod area;
 mod couriers;
 mod error;
+pub mod message;
 mod zones;
 
 pub use area::{Area, MAX_HALF_SIDE_M, haversine_m};

@@ -5,10 +5,9 @@
 
 mod devices;
 mod gossip;
-mod message;
 mod trackers;
 
-pub use crate::tracking::DeviceState;
+pub use geo_index::message::DeviceState;
 
 use crate::tracking::Tracking;
 use api::pings::Motion;

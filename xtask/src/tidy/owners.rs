@@ -41,7 +41,7 @@ const OWNERS: &[(&str, &[&str])] = &[
     // For two services: the log between replicas, and positions of couriers between nodes.
     ("tonic", &["raft"]),
     ("tonic-prost", &["raft"]),
-    ("prost", &["raft", "node-live"]),
+    ("prost", &["raft", "geo-index"]),
     // `api` contains the server that both programs use.
     ("axum", &["api", "node", "node-live", "node-payments", "directory"]),
     ("tokio-rustls", &["api"]),

@@ -4,14 +4,13 @@
 //! it, and a node that starts asks the others for all positions.
 
 use super::Pings;
-use super::message::{Layout, PositionsMessage, WireDevice};
 use bytes::Bytes;
 use domain::Rule;
 use domain::time::{SECOND_MS, Timestamp};
+use geo_index::message::{Layout, PositionsMessage, WireDevice};
 use geo_index::{OFFLINE_MS, Ping, PingOrigin, PingOutcome};
 use node_process::clock;
 use node_process::pacer::Pacer;
-use prost::Message;
 use raft::CityHandle;
 use std::ops::Range;
 use std::time::Duration;
@@ -103,7 +102,7 @@ impl Gossip {
             if count == 0 && message.devices.is_empty() && !message.asks && !message.answers {
                 return;
             }
-            let bytes = std::mem::take(&mut message).encode_to_vec();
+            let bytes = std::mem::take(&mut message).to_bytes();
             self.pings.metrics.positions_gossiped(bytes.len());
             self.city.tell_all(bytes.into());
             tokio::task::yield_now().await;
@@ -121,7 +120,7 @@ impl Gossip {
     /// Handles a message from another node. Invalid positions are ignored, although only nodes of
     /// this city can send such messages.
     fn hear(&mut self, bytes: Bytes) {
-        let Ok(message) = PositionsMessage::decode(bytes) else {
+        let Some(message) = PositionsMessage::from_bytes(bytes) else {
             tracing::warn!("courier positions from another node cannot be read");
             return;
         };

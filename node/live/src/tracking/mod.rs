@@ -29,6 +29,7 @@ use domain::time::{SECOND_MS, Timestamp};
 use domain::tracking::RecordArrival;
 use fan_out::Mailboxes;
 use fix::Fix;
+use geo_index::message::DeviceState;
 use geo_index::{Area, Couriers, MAX_COURIERS, Ping, PingOrigin};
 use leg::Leg;
 use node_process::clock;
@@ -114,18 +115,6 @@ impl std::fmt::Debug for Tracking {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("Tracking").field("settings", &self.shared.settings).finish_non_exhaustive()
     }
-}
-
-/// Statement of a courier's device about the quality of its positions.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct DeviceState {
-    /// True if an app on the device simulates the positions.
-    pub mock_location: bool,
-    /// Accuracy of the positions in metres. `None` if it is unknown.
-    pub accuracy_m: Option<u8>,
-    /// Time of the last position from a tracker app. `None` if the courier's own app has reported
-    /// since.
-    pub tracker_at: Option<Timestamp>,
 }
 
 impl Tracking {

@@ -2,12 +2,11 @@
 //!
 //! The first release knows only the field `positions`, and ignores the others.
 
-use super::DeviceState;
+use crate::{Ping, Stamp};
 use bytes::Bytes;
 use domain::ids::CourierId;
 use domain::position::Position;
 use domain::time::Timestamp;
-use geo_index::{Ping, Stamp};
 use prost::Message;
 
 /// Bytes of a packed position. Its little-endian fields are the courier's id (16), the stamp (2 and
@@ -17,9 +16,21 @@ const RECORD: usize = 38;
 /// Value of the heading in a packed position if it is unknown.
 const NO_HEADING: u16 = u16::MAX;
 
+/// Statement of a courier's device about the quality of its positions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct DeviceState {
+    /// True if an app on the device simulates the positions.
+    pub mock_location: bool,
+    /// Accuracy of the positions in metres. `None` if it is unknown.
+    pub accuracy_m: Option<u8>,
+    /// Time of the last position from a tracker app. `None` if the courier's own app has reported
+    /// since.
+    pub tracker_at: Option<Timestamp>,
+}
+
 /// Form of the positions in a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Layout {
+pub enum Layout {
     /// One nested message for each position. Every release reads it.
     Fields,
     /// Records of fixed size, which need no allocation for each position. Nodes read them from
@@ -29,7 +40,7 @@ pub(super) enum Layout {
 
 /// Message with courier positions from one node to the others.
 #[derive(Clone, PartialEq, Message)]
-pub(super) struct PositionsMessage {
+pub struct PositionsMessage {
     /// Positions in the layout [`Layout::Fields`].
     #[prost(message, repeated, tag = "1")]
     pub positions: Vec<WirePosition>,
@@ -51,7 +62,7 @@ pub(super) struct PositionsMessage {
 
 /// A position in the layout [`Layout::Fields`].
 #[derive(Clone, PartialEq, Message)]
-pub(super) struct WirePosition {
+pub struct WirePosition {
     #[prost(bytes = "vec", tag = "1")]
     courier: Vec<u8>,
     #[prost(uint32, tag = "2")]
@@ -72,7 +83,7 @@ pub(super) struct WirePosition {
 
 /// A courier's id with the fields of [`DeviceState`].
 #[derive(Clone, PartialEq, Message)]
-pub(super) struct WireDevice {
+pub struct WireDevice {
     #[prost(bytes = "vec", tag = "1")]
     courier: Vec<u8>,
     #[prost(bool, tag = "2")]
@@ -84,8 +95,18 @@ pub(super) struct WireDevice {
 }
 
 impl PositionsMessage {
+    /// Decodes a message. `None` if the bytes are malformed.
+    pub fn from_bytes(bytes: Bytes) -> Option<Self> {
+        Self::decode(bytes).ok()
+    }
+
+    /// Encodes the message.
+    pub fn to_bytes(&self) -> Vec<u8> {
+        self.encode_to_vec()
+    }
+
     /// Sets the positions of the message, and returns their number.
-    pub(super) fn put_positions(
+    pub fn put_positions(
         &mut self,
         layout: Layout,
         now: Timestamp,
@@ -106,7 +127,7 @@ impl PositionsMessage {
     }
 
     /// Lists the valid positions of both layouts.
-    pub(super) fn pings(&self) -> impl Iterator<Item = Ping> {
+    pub fn pings(&self) -> impl Iterator<Item = Ping> {
         let (records, _) = self.packed.as_chunks::<RECORD>();
         let packed = records.iter().map(|record| unpack(record, Timestamp(self.packed_at_ms)));
         self.positions.iter().filter_map(WirePosition::ping).chain(packed)
@@ -183,7 +204,7 @@ impl From<(CourierId, DeviceState)> for WireDevice {
 
 impl WireDevice {
     /// Returns the courier and the state of their device. `None` if the id is invalid.
-    pub(super) fn read(&self) -> Option<(CourierId, DeviceState)> {
+    pub fn read(&self) -> Option<(CourierId, DeviceState)> {
         let courier = CourierId(self.courier.as_slice().try_into().ok()?);
         let accuracy_m = self.accuracy_m.map(|metres| u8::try_from(metres).unwrap_or(u8::MAX));
         let tracker_at = self.tracker_at_ms.map(Timestamp);
