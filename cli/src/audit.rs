@@ -322,7 +322,7 @@ fn line(entry: &AuditEntry) -> [String; 7] {
         entry.command.clone(),
         or_dash(entry.subject.as_deref()),
         entry.verdict.clone(),
-        or_dash(entry.reason.as_deref()),
+        or_dash(entry.reason_text.as_deref().or(entry.reason.as_deref())),
     ]
 }
 

@@ -42,10 +42,20 @@ pub struct AuditEntry {
     /// Id of the order, account or other record that the change is about.
     #[schema(example = "ord_0004hnq5w1k60vy4q8d3j2m7zc")]
     pub subject: Option<String>,
-    /// Reason that the caller gave, if the command takes one.
+    /// Reason that the caller gave, if the command takes one. A reason about a person is hashed
+    /// encrypted, as `sealed:..`. The list of the chain has that form here, a search has the text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "letter of 2026-03-01")]
     pub reason: Option<String>,
+    /// In the list of the chain: text of an encrypted `reason`, empty after the person's erasure.
+    /// The hash does not cover it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "letter of 2026-03-01")]
+    pub reason_text: Option<String>,
+    /// In a search: encrypted form of `reason`, which the hash covers in its place.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "sealed:AAEC")]
+    pub reason_sealed: Option<String>,
     /// Result: `yes` if the change was made, `repeat` if it had been made before, or the error code
     /// of the rejection.
     #[schema(example = "yes")]
@@ -136,6 +146,8 @@ impl From<&audit::AuditEntry> for AuditEntry {
             key_for: key.and_then(|(_, owner)| owner.restaurant_id()),
             subject: entry.subject.clone(),
             reason: entry.reason.clone(),
+            reason_text: None,
+            reason_sealed: None,
             verdict,
             request_id: entry.request_id.clone(),
             proposal: hex(&entry.proposal),

@@ -1,11 +1,12 @@
 //! Checks of single fields. Each rejection names the field by its JSON pointer in the request body.
 
 use crate::calendar::WeeklyHours;
-use crate::limits::{AMOUNT, RANGES_PER_DAY, SEALED_BYTES};
+use crate::limits::{AMOUNT, RANGES_PER_DAY, SEALED_BYTES, SEALED_REASON_BYTES, TEXT_LETTERS};
 use crate::money::Money;
 use crate::position::Position;
 use crate::rejection::Rejection;
-use crate::sealed::Sealed;
+use crate::sealed::{SEALED_REASON, Sealed};
+use crate::{Level, Rule};
 use std::ops::RangeInclusive;
 
 /// Rejects a field with the rule that it breaks.
@@ -25,6 +26,15 @@ pub(crate) fn letters(
         return Ok(());
     }
     Err(invalid(field, format!("from {} to {} letters", range.start(), range.end())))
+}
+
+/// Checks the length of a reason about a person. Nodes count its letters before they encrypt it.
+pub(crate) fn reason(level: Level, text: &str, at_least: usize) -> Result<(), Rejection> {
+    let is_sealed = level.has(Rule::SealedReasons) && text.starts_with(SEALED_REASON);
+    if is_sealed && text.len() <= SEALED_REASON_BYTES {
+        return Ok(());
+    }
+    letters("/reason", text, at_least..=TEXT_LETTERS)
 }
 
 /// Checks that a price, fee or tip is neither negative nor too high.

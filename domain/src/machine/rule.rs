@@ -136,6 +136,8 @@ rules! {
 
     /// An account can have only a few restaurants that wait for their approval.
     FewOpenApplications since FOUR;
+    /// Reasons of bans, refunds, settled claims and cleared debts are encrypted for their person.
+    SealedReasons since FOUR;
     /// Runs pay only a small allowance of earnings for which no money came in.
     UncollectedPayWaits since FOUR;
     /// A courier is paid once for a delivery, however often they lose it and take it again.

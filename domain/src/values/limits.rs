@@ -26,6 +26,8 @@ pub const ABOUT_LETTERS: usize = 500;
 pub const TEXT_LETTERS: usize = 2_000;
 /// Maximum number of bytes of an encrypted value.
 pub const SEALED_BYTES: usize = 8_192;
+/// Bytes of an encrypted reason as text. Enough for [`TEXT_LETTERS`] letters of four bytes.
+pub const SEALED_REASON_BYTES: usize = 11_000;
 /// Maximum number of cuisines of one restaurant.
 pub const CUISINES: usize = 12;
 /// Maximum number of opening ranges in one weekday.

@@ -3,6 +3,9 @@
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
+/// Start of a reason that is encrypted. It stays a text, since the audit chain hashes it as one.
+pub const SEALED_REASON: &str = "sealed:";
+
 /// An encrypted value. Names, contacts, addresses and notes enter the log only in this form.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]

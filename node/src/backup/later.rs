@@ -6,6 +6,7 @@ use crate::cold::{Places, attach_reader};
 use archive::Archive;
 use domain::audit::{AuditEntry, AuditVerdict};
 use domain::ids::AccountId;
+use domain::sealed::SEALED_REASON;
 use domain::time::Timestamp;
 use raft::{Replay, ReplayLimit};
 use std::collections::{BTreeMap, BTreeSet};
@@ -226,8 +227,9 @@ impl LaterChanges {
         let mut words = vec![entry.at.to_string(), entry.command.clone()];
         words.extend(entry.subject.clone());
         words.extend(self.amounts.get(&entry.index).cloned());
+        let reason = entry.reason.as_ref().filter(|it| !it.starts_with(SEALED_REASON));
         // Quoted, so that a reason cannot look like another line.
-        words.extend(entry.reason.as_ref().map(|reason| format!("{reason:?}")));
+        words.extend(reason.map(|reason| format!("{reason:?}")));
         words.join(" ")
     }
 }

@@ -14,7 +14,7 @@ use crate::fraud::CounterKind;
 use crate::ids::{OrderId, PaymentId, RefundId};
 use crate::ledger::refund::RefundDirection;
 use crate::level::Level;
-use crate::limits::{AMOUNT, ORDER_REFUNDS, TEXT_LETTERS};
+use crate::limits::{AMOUNT, ORDER_REFUNDS};
 use crate::money::Money;
 use crate::order::case::OrderCase;
 use crate::order::{Fault, Order, StepKind};
@@ -256,7 +256,7 @@ impl OrderCase {
 
     /// Checks whether the refund is possible, and returns its first status.
     fn may_give(&self, gift: &NewRefund) -> Result<RefundStatus, Rejection> {
-        field::letters("/reason", &gift.reason, 1..=TEXT_LETTERS)?;
+        field::reason(self.level(), &gift.reason, 1)?;
         field::number("/amount", gift.amount.0, 1..=AMOUNT)?;
         let status = match self.payment().status {
             PaymentStatus::Capturing | PaymentStatus::Captured => RefundStatus::Pending,

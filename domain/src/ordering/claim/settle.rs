@@ -7,7 +7,6 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{ClaimId, RefundId};
-use crate::limits::TEXT_LETTERS;
 use crate::money::Money;
 use crate::order::Fault;
 use crate::order::case::OrderCase;
@@ -55,7 +54,7 @@ pub(crate) fn settle_claim(
             return Err(Rejection::ClaimClosed.into());
         }
     }
-    field::letters("/reason", &reason, 1..=TEXT_LETTERS)?;
+    field::reason(stamp.level, &reason, 1)?;
     field::amount("/amount", amount)?;
     if amount > Money::ZERO && city.refund(refund_id)?.is_some() {
         return Err(Rejection::IdReused.into());

@@ -8,7 +8,6 @@ use crate::event::Event;
 use crate::field;
 use crate::fraud::TraceKey;
 use crate::ids::AccountId;
-use crate::limits::TEXT_LETTERS;
 use crate::moderation::{Ban, BanSubject, check_ban, follow_orders, move_end};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
@@ -55,7 +54,7 @@ pub(crate) fn ban_account(
     if local.as_ref().is_some_and(|ban| ban.says(&reason, until, cancel_open)) {
         return Ok(Outcome::unchanged(account.revision));
     }
-    check_ban(stamp.at, &reason, until)?;
+    check_ban(stamp, &reason, until)?;
     let (at, by) = (stamp.at, person(actor));
     let mut ban = Ban { reason, at, until, by, cancel_open, appeal: None };
     let mut account = Arc::unwrap_or_clone(account);
@@ -116,7 +115,7 @@ pub(crate) fn unban_account(
     if account.ban.is_none() {
         return Ok(Outcome::unchanged(account.revision));
     }
-    field::letters("/reason", &reason, 1..=TEXT_LETTERS)?;
+    field::reason(stamp.level, &reason, 1)?;
     let mut account = Arc::unwrap_or_clone(account);
     let mut left = None;
     if let Some(both) = account.home_ban_mut().filter(|it| !it.lost && it.ban.holds_at(stamp.at)) {

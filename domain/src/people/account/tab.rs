@@ -7,7 +7,6 @@ use crate::event::Event;
 use crate::field;
 use crate::ids::AccountId;
 use crate::ledger::{Holder, LedgerDraft, LedgerKind, PostingKind};
-use crate::limits::TEXT_LETTERS;
 use crate::money::Money;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
@@ -64,7 +63,7 @@ pub(crate) fn clear_debt(
     require_operator(city, actor, OperatorRole::Support)?;
     let account = city.account(account_id)?.ok_or(Rejection::AccountUnknown)?;
     require_other_judge(city, stamp, actor, &[AffectedParty::Account(account_id)])?;
-    field::letters("/reason", &reason, 0..=TEXT_LETTERS)?;
+    field::reason(stamp.level, &reason, 0)?;
     let Some(tab) = city.tab(account_id)? else {
         return Ok(Outcome::unchanged(account.created_index));
     };

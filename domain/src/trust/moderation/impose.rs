@@ -11,7 +11,6 @@ use crate::event::Event;
 use crate::field;
 use crate::fraud::{Trace, TraceKey};
 use crate::ids::{CourierId, RestaurantId};
-use crate::limits::TEXT_LETTERS;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::time::Timestamp;
@@ -42,7 +41,7 @@ pub(crate) fn impose_ban(
         return ban_account(city, stamp, actor, wish);
     }
     require_operator(city, actor, OperatorRole::Operator)?;
-    check_ban(stamp.at, &reason, until)?;
+    check_ban(stamp, &reason, until)?;
     let (at, by) = (stamp.at, person(actor));
     let ban = Ban { reason, at, until, by, cancel_open, appeal: None };
     match subject {
@@ -56,12 +55,12 @@ pub(crate) fn impose_ban(
 
 /// Checks that the ban has a reason, and that its end is in the future.
 pub(crate) fn check_ban(
-    now: Timestamp,
+    stamp: &Stamp,
     reason: &str,
     until: Option<Timestamp>,
 ) -> Result<(), Rejection> {
-    field::letters("/reason", reason, 1..=TEXT_LETTERS)?;
-    if until.is_some_and(|until| until <= now) {
+    field::reason(stamp.level, reason, 1)?;
+    if until.is_some_and(|until| until <= stamp.at) {
         return Err(field::invalid("/until", "a time in the future"));
     }
     Ok(())

@@ -9,7 +9,6 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::fraud::TraceKey;
-use crate::limits::TEXT_LETTERS;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::time::Timestamp;
@@ -43,7 +42,7 @@ pub(crate) fn lift_ban(
         BanSubject::Device(_) | BanSubject::Card(_) => None,
     };
     require_other_judge(city, stamp, actor, concerned.as_slice())?;
-    field::letters("/reason", &reason, 1..=TEXT_LETTERS)?;
+    field::reason(stamp.level, &reason, 1)?;
     lift(city, stamp, subject, None)
 }
 

@@ -73,7 +73,11 @@ impl Revocations {
                 contact = account
                     .contacts_index
                     .and_then(|_| self.vault.open(account_id, &account.contact));
-                (HomeState::Present(Box::new(AccountAtHome::of(&account))), account.revision)
+                let mut told = AccountAtHome::of(&account);
+                if let Some(ban) = &mut told.ban {
+                    ban.reason = self.vault.open_reason(&ban.reason);
+                }
+                (HomeState::Present(Box::new(told)), account.revision)
             }
             Some(_) | None => (HomeState::Unknown, 0),
         };

@@ -1,10 +1,12 @@
 //! Reads visitors from their home, and proposes what follows from the facts.
 
 use super::{Revocations, logged};
+use domain::Rule;
 use domain::account::Account;
 use domain::account::security::OwnContact;
 use domain::account::visit::{FollowHome, HomeFacts, HomeState, Revocation, RevocationCommand};
 use domain::ids::{AccountId, CityNumber};
+use domain::moderation::Ban;
 use futures_util::future::{BoxFuture, join_all};
 use node_outbound::revocations::{FactsAnswer, FactsQuestion, PEOPLE_IN_CALL, READ_PEOPLE};
 use node_payments::gateways::GatewayDeletion;
@@ -101,14 +103,29 @@ impl Revocations {
             let contact = self.vault.seal(account_id, text).ok()?;
             Some(OwnContact { login: self.vault.lookup(text), contact })
         });
-        Some(FollowHome {
-            account_id,
-            home_id,
-            facts: answer.facts.clone(),
-            name,
-            logouts,
-            contact,
-        })
+        let mut facts = answer.facts.clone();
+        if let HomeState::Present(now) = &mut facts.state
+            && let Some(ban) = &mut now.ban
+        {
+            ban.reason = self.stored_reason(account, ban)?;
+        }
+        Some(FollowHome { account_id, home_id, facts, name, logouts, contact })
+    }
+
+    /// Returns the reason of the home's ban as this city stores it.
+    fn stored_reason(&self, account: &Account, told: &Ban) -> Option<String> {
+        // An upgrade, or a key that a node of the home lacks, must not look like a new ban.
+        let is_same = |known: &&Ban| {
+            known.at == told.at
+                && (told.reason.is_empty() || self.vault.open_reason(&known.reason) == told.reason)
+        };
+        if let Some(known) = account.home_ban().map(|it| &it.ban).filter(is_same) {
+            return Some(known.reason.clone());
+        }
+        if !logged(self.reader.view().has_rule(Rule::SealedReasons))? {
+            return Some(told.reason.clone());
+        }
+        self.vault.seal_reason(Some(account.id), &told.reason).ok()
     }
 
     /// Destroys the key of an erased visitor. `None` while they are not erased, or no majority of

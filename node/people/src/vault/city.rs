@@ -99,6 +99,14 @@ impl CityKeys {
         close(&self.keys.random, &self.keys.seal, BY_THE_CITY, label, plain)
     }
 
+    pub(super) fn seal_repeatably(
+        &self,
+        label: AccountId,
+        plain: &[u8],
+    ) -> Result<Sealed, NoRandomness> {
+        close_repeatably(&self.keys.seal, BY_THE_CITY, label, plain)
+    }
+
     pub(super) fn open_bytes_of_city(&self, label: AccountId, sealed: &Sealed) -> Option<Vec<u8>> {
         open(&self.keys.seal, BY_THE_CITY, label, sealed)
     }
@@ -190,6 +198,30 @@ pub(super) fn close(
 ) -> Result<Sealed, NoRandomness> {
     let mut nonce = [0; NONCE_LEN];
     random.fill(&mut nonce).map_err(|_| NoRandomness)?;
+    close_with(nonce, key, format, label, plain)
+}
+
+/// Encrypts like [`close`], but equal values give equal results. The nonce is a keyed hash of the
+/// value. Its key derives from `key`, so no guess can be checked once that is destroyed.
+pub(super) fn close_repeatably(
+    key: &LessSafeKey,
+    format: u8,
+    label: AccountId,
+    plain: &[u8],
+) -> Result<Sealed, NoRandomness> {
+    let secret = close_with([0; NONCE_LEN], key, format, label, &[0; 32])?;
+    let hash = digest_with(&hmac::Key::new(hmac::HMAC_SHA256, &secret.0), plain);
+    let nonce = *hash.0.first_chunk().expect("a hash is longer than a nonce");
+    close_with(nonce, key, format, label, plain)
+}
+
+fn close_with(
+    nonce: [u8; NONCE_LEN],
+    key: &LessSafeKey,
+    format: u8,
+    label: AccountId,
+    plain: &[u8],
+) -> Result<Sealed, NoRandomness> {
     let mut body = plain.to_vec();
     key.seal_in_place_append_tag(
         Nonce::assume_unique_for_key(nonce),

@@ -11,6 +11,7 @@ mod city;
 mod copies;
 mod peers;
 mod people;
+mod reasons;
 mod slots;
 mod wrapping;
 

@@ -1,7 +1,7 @@
 //! Manages the encryption keys of people on this node. Each person's data is encrypted with a key
 //! of their own.
 
-use super::city::{NoRandomness, close, open};
+use super::city::{NoRandomness, close, close_repeatably, open};
 use super::copies::KeyState;
 use super::slots::{KeySlot, Slots};
 use super::wrapping::{WrappedKey, WrappingKeys};
@@ -142,6 +142,17 @@ impl People {
         let Some(name) = account.key else { return Ok(None) };
         let key = self.key(owner, name).ok_or(SealError::KeyMissing)?;
         Ok(Some(self.close(&key, owner, plain)?))
+    }
+
+    /// Encrypts so that equal values give equal results. `None` if this node has no key for it.
+    pub(super) fn seal_repeatably(&self, owner: AccountId, plain: &[u8]) -> Option<Sealed> {
+        let name = self.inner.reader.view().account(owner).ok()??.key?;
+        close_repeatably(&*self.key(owner, name)?, BY_THE_PERSON, owner, plain).ok()
+    }
+
+    /// Whether the person has an account that is not erased.
+    pub(super) fn exists(&self, id: AccountId) -> bool {
+        self.inner.reader.view().account(id).ok().flatten().is_some_and(|it| it.is_anybody())
     }
 
     pub(super) fn close(

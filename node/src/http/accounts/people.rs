@@ -236,7 +236,7 @@ impl ExportContext {
         let tab = view.tab(id)?;
         let orders = orders_of(view, id)?;
         let ban = account.ban.as_ref().map(|ban| shape::ArchivedBan {
-            reason: ban.reason.clone(),
+            reason: vault.open_reason(&ban.reason),
             at: Time(ban.at),
             until: ban.until.map(Time),
         });

@@ -15,6 +15,7 @@ use axum::response::IntoResponse;
 use data_encoding::HEXLOWER;
 use domain::ids::{AccountId, CityNumber};
 use node_people::tokens::Tokens;
+use node_people::vault::Vault;
 use node_process::clock;
 use serde::Deserialize;
 use std::ops::Range;
@@ -49,6 +50,7 @@ pub(super) struct AuditRangeQuery {
             description = "Rows per page, 1 to 200; 20 if absent", minimum = 1, maximum = 200)),
     responses((status = 200, body = Vec<AuditEntry>, description = "Entries, in order")))]
 pub(super) async fn list(
+    State(vault): State<Vault>,
     _: Operator,
     reads: Reads,
     Params(asked): Params<AuditRangeQuery>,
@@ -62,8 +64,14 @@ pub(super) async fn list(
         let next = format!("</v1/admin/audit?from={from}&limit={limit}>; rel=\"next\"");
         [(header::LINK, next)]
     });
-    let shown: Vec<_> = entries.iter().map(AuditEntry::from).collect();
+    let shown: Vec<_> = entries.iter().map(|entry| with_text(&vault, entry.into())).collect();
     Ok((FdIndex(index), next, axum::Json(shown)))
+}
+
+/// Adds the text of an encrypted reason.
+fn with_text(vault: &Vault, entry: AuditEntry) -> AuditEntry {
+    let text = entry.reason.as_deref().map(|stored| vault.open_reason(stored));
+    if text == entry.reason { entry } else { AuditEntry { reason_text: text, ..entry } }
 }
 
 /// Search filters. A missing one matches every entry.
@@ -120,6 +128,7 @@ impl AuditSearchQuery {
     /// Collects the matches among the next entries.
     fn page(
         &self,
+        vault: &Vault,
         mut entries: impl Iterator<Item = Result<domain::audit::AuditEntry, storage::Error>>,
     ) -> ApiResult<Page<AuditEntry>> {
         let limit = self.limit.unwrap_or(PAGE_USUAL).clamp(1, PAGE_MOST);
@@ -127,6 +136,10 @@ impl AuditSearchQuery {
         for entry in entries.by_ref().take(LOOKED_THROUGH) {
             let shown = AuditEntry::from(&entry?);
             if self.is(&shown) {
+                let mut shown = with_text(vault, shown);
+                if let Some(text) = shown.reason_text.take() {
+                    shown.reason_sealed = shown.reason.replace(text);
+                }
                 data.push(shown);
             }
             if data.len() == limit {
@@ -169,6 +182,7 @@ impl AuditSearchQuery {
             description = "`next_cursor` of the previous page; the first page if absent")),
     responses((status = 200, body = Page<AuditEntry>, description = "Entries, in order")))]
 pub(super) async fn find(
+    State(vault): State<Vault>,
     _: Operator,
     reads: Reads,
     Params(asked): Params<AuditSearchQuery>,
@@ -178,9 +192,9 @@ pub(super) async fn find(
     let looked = tokio::task::spawn_blocking(move || {
         let indexes = asked.indexes(&view, index)?;
         if asked.newest_first {
-            asked.page(view.audit_backwards(indexes))
+            asked.page(&vault, view.audit_backwards(indexes))
         } else {
-            asked.page(view.audit_forwards(indexes))
+            asked.page(&vault, view.audit_forwards(indexes))
         }
     });
     let page = looked.await.map_err(|e| ApiError::internal("reading the chain", &e))??;

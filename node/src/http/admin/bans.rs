@@ -208,7 +208,7 @@ fn shown(vault: &Vault, view: &CityView, subject: BanSubject, ban: &Ban) -> ApiR
     Ok(shape::Ban {
         kind: subject.kind(),
         subject: subject.to_string(),
-        reason: ban.reason.clone(),
+        reason: vault.open_reason(&ban.reason),
         banned_at: Time(ban.at),
         expires_at: ban.until.map(Time),
         by: ban.by,

@@ -291,7 +291,7 @@ pub(crate) fn render_claim(facts: &CityFacts, vault: &Vault, claim: &Claim) -> s
         state: claim.status.state(),
         answer_by,
         answer: claim.answer.clone(),
-        decision: claim.decision.clone(),
+        decision: claim.decision.as_deref().map(|reason| vault.open_reason(reason)),
         amount: settled.map(|(amount, _, _)| facts.money(amount)),
         fault: settled.map(|(_, fault, _)| fault),
         refund_id: settled.and_then(|(_, _, refund_id)| refund_id),

@@ -4,6 +4,7 @@ use super::auth::Caller;
 use super::error::ApiError;
 use super::headers::{FD_INDEX, REPLAYED, RequestId};
 use super::next_level::explained;
+use super::reasons;
 use super::upload_quota::{UploadPermit, UploadQuota, UploadSize};
 use axum::extract::{FromRef, FromRequestParts};
 use axum::http::request::Parts;
@@ -12,6 +13,7 @@ use domain::city::Operate;
 use domain::ids::AccountId;
 use domain::time::Timestamp;
 use domain::{Actor, Command, Proposal, Rejection, Rule, Verdict};
+use node_people::vault::Vault;
 use raft::CityHandle;
 use std::time::Duration;
 use storage::Reader;
@@ -28,6 +30,7 @@ const LARGE_BYTES: u64 = 64 << 10;
 pub(crate) struct Log {
     city: CityHandle,
     reader: Reader,
+    vault: Vault,
     uncounted: UploadQuota,
     request_id: RequestId,
 }
@@ -60,13 +63,15 @@ where
     CityHandle: FromRef<S>,
     Reader: FromRef<S>,
     UploadQuota: FromRef<S>,
+    Vault: FromRef<S>,
 {
     type Rejection = ApiError;
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, ApiError> {
         let Ok(request_id) = RequestId::from_request_parts(parts, state).await;
         let (city, reader) = (CityHandle::from_ref(state), Reader::from_ref(state));
-        Ok(Self { city, reader, uncounted: UploadQuota::from_ref(state), request_id })
+        let (vault, uncounted) = (Vault::from_ref(state), UploadQuota::from_ref(state));
+        Ok(Self { city, reader, vault, uncounted, request_id })
     }
 }
 
@@ -122,8 +127,13 @@ impl Log {
     pub(crate) async fn decide(
         &self,
         actor: Actor,
-        command: Command,
+        mut command: Command,
     ) -> Result<Result<WriteResult, Rejection>, ApiError> {
+        if let Some((subject, reason)) = reasons::of(&mut command) {
+            // A replica that is behind may not know the person or the feature level.
+            self.city.read_barrier(VERDICT_WITHIN).await?;
+            reasons::seal(&self.vault, &self.reader.view(), subject, reason)?;
+        }
         let by = match &actor {
             Actor::Account { account_id, .. } | Actor::Key { account_id, .. } => Some(*account_id),
             Actor::Anyone | Actor::System => None,

@@ -6,6 +6,7 @@ mod cash;
 mod connect;
 mod counterparts;
 mod model;
+mod reasons;
 mod runs;
 mod uncollected;
 mod week;

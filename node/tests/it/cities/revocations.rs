@@ -3,6 +3,7 @@
 use super::network::Network;
 use super::visits::links::by_code;
 use super::visits::{exchange, me, operator, refresh, sign_up, text, token};
+use crate::accounts::vault::holding;
 use crate::city::{CitySetup, until};
 use crate::cluster::backup::fdnode;
 use crate::http::Api;
@@ -72,6 +73,9 @@ async fn home_ban_reaches_each_city_when_it_answers_and_leaves_local_bans() {
     local["expires_at"] = json!("2099-01-01T00:00:00.000Z");
     desk.post(BANS, local).await.ok(200);
     until_bans(&desk, &["chargebacks"]).await;
+    for city in 1..=3 {
+        assert!(holding(network.city(city).dir(), b"chargebacks").is_empty());
+    }
     home.delete(BANS, about(&ana.account_id, "appeal")).await.ok(200);
     until_bans(&desk, &["rude"]).await;
     until_refused(&second, Code::TokenExpired).await;

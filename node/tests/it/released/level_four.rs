@@ -2,7 +2,7 @@
 
 use super::logins::{send_code, use_code};
 use super::scene::{SAME, Scene, YES};
-use domain::account::{AttemptCommand, CodeAction, CodePurpose};
+use domain::account::{AttemptCommand, BanAccount, CodeAction, CodePurpose};
 use domain::books::BooksCommand;
 use domain::ids::BookingId;
 use domain::ledger::Payee;
@@ -17,6 +17,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     super::open_applications::tell(scene);
     scene.lines(&["open r1-own", "courier carl-own", "terms selling restaurant allowance 100"]);
     uncollected_pay(scene);
+    sealed_reasons(scene);
     erasures(scene);
     first_codes(scene);
 }
@@ -45,6 +46,15 @@ fn uncollected_pay(scene: &mut Scene<'_>) {
             });
             scene.send(by, Command::Books(Box::new(wish)), expected);
         }
+    }
+}
+
+fn sealed_reasons(scene: &mut Scene<'_>) {
+    let account_id = scene.script.account_id("ann-o2-own");
+    for (bytes, expected) in [(11_001, "FieldInvalid"), (11_000, YES), (11_000, SAME)] {
+        let reason = format!("{:A<bytes$}", "sealed:");
+        let ban = BanAccount { account_id, reason, until: None, cancel_open: false };
+        scene.send("op", Command::BanAccount(ban), expected);
     }
 }
 

@@ -104,7 +104,7 @@ pub(super) async fn owed_refunds(
             restaurant_id: order.restaurant_id,
             customer_id: order.customer_id,
             amount: context.facts.money(refund.amount),
-            reason: refund.reason.clone(),
+            reason: context.vault.open_reason(&refund.reason),
             made_at: Time(refund.made_at),
         })
     };
