@@ -257,6 +257,9 @@ codes! {
     CashBarred "cash_barred" 409 false
         "An earlier cash order is not paid yet"
         "Pay by card, or settle the `debt` first.";
+    CashLimit "cash_limit" 409 false
+        "Your open cash orders would exceed the `limit` for an unconfirmed contact"
+        "Confirm the contact by logging in with a code, or pay by card.";
     NotDeliverable "not_deliverable" 409 false
         "The restaurant does not deliver to this address"
         "Choose another restaurant or address.";

@@ -324,6 +324,11 @@ pub struct Selling {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = 5000)]
     pub uncollected_allowance: Option<i64>,
+    /// Highest sum of the open cash orders of a customer who has not confirmed their contact, in
+    /// minor units (cents); no limit if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = 5000)]
+    pub unconfirmed_cash_limit: Option<i64>,
 }
 
 /// Limits for late orders, refunds and tips. Shares are in millionths: 1000000 is 100 %.

@@ -93,6 +93,7 @@ decided! {
     Rejection::RunNotReleased => RunNotReleased,
     Rejection::FileDownloaded { .. } => FileDownloaded,
     Rejection::CashBarred { .. } => CashBarred,
+    Rejection::CashLimit { .. } => CashLimit,
     Rejection::TooEarly { .. } => TooEarly,
     Rejection::PinWrong { .. } => PinWrong,
     Rejection::ProofMissing { .. } => ProofMissing,

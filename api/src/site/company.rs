@@ -152,7 +152,7 @@ pub struct OpeningStep {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ConfirmStepRequest {
-    /// `taxes`, `fees` or `availability`.
+    /// `taxes`, `fees`, `availability` or `cash_limit`.
     #[schema(example = "taxes")]
     pub step: String,
 }

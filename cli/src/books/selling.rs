@@ -55,6 +55,12 @@ pub(crate) struct SetArgs {
     /// Pay for which no money came in that one run gives one payee, such as 50.00
     #[arg(long, value_parser = crate::amount::not_negative)]
     uncollected_allowance: Option<TypedAmount>,
+    /// Highest sum of the open cash orders of a customer without a confirmed contact, such as 50.00
+    #[arg(long, value_parser = crate::amount::not_negative)]
+    unconfirmed_cash_limit: Option<TypedAmount>,
+    /// Remove that limit
+    #[arg(long, conflicts_with = "unconfirmed_cash_limit")]
+    no_cash_limit: bool,
 }
 
 /// Runs a command of `fdctl selling`.
@@ -72,8 +78,11 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             cash,
             tax_invoices,
             uncollected_allowance,
+            unconfirmed_cash_limit,
+            no_cash_limit,
         }) => {
             let allowance = uncollected_allowance.map(|it| it.minor(&currency)).transpose()?;
+            let limit = unconfirmed_cash_limit.map(|it| it.minor(&currency)).transpose()?;
             let before: TermsSection<Selling> = city.get(SELLING, &[]).await?;
             let now = before.now;
             let body = Selling {
@@ -82,6 +91,9 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
                 cash: cash.unwrap_or(now.cash),
                 tax_invoices: tax_invoices.or(now.tax_invoices),
                 uncollected_allowance: allowance.or(now.uncollected_allowance),
+                unconfirmed_cash_limit: limit
+                    .or(now.unconfirmed_cash_limit)
+                    .filter(|_| !no_cash_limit),
                 effective_from: None,
             };
             let _: TermsPut =
@@ -107,6 +119,9 @@ fn shown(selling: &Selling, taxes: &api::terms::Taxes, currency: &str) -> String
     let rate = taxes.classes.get(class).or(taxes.classes.get("standard")).copied().unwrap_or(0);
     let yes_or_no = |yes| if yes { "yes" } else { "no" };
     let by_zone = "yes, except in Portugal, Spain and Italy";
+    let limit = selling.unconfirmed_cash_limit.map_or("none".to_owned(), |it| {
+        format!("{} {currency} without a confirmed contact", Money(it).in_units(currency))
+    });
     facts(vec![
         ("seller", selling.seller.map_or("platform, until you choose".to_owned(), |it| name(&it))),
         (
@@ -114,6 +129,7 @@ fn shown(selling: &Selling, taxes: &api::terms::Taxes, currency: &str) -> String
             format!("taxed with {} (class {class}) if restaurants sell", super::percent(rate)),
         ),
         ("cash", yes_or_no(selling.cash).to_owned()),
+        ("cash limit", limit),
         ("invoices", selling.tax_invoices.map_or(by_zone, yes_or_no).to_owned()),
         ("allowance", format!("{} {currency} of uncollected pay", allowance.in_units(currency))),
     ])

@@ -328,6 +328,11 @@ pub enum Rejection {
     // ---- cash and payouts ----
     #[error("this city takes no cash: pay by card")]
     CashOff,
+    #[error("this is too much cash for an unconfirmed contact: log in with a code, or pay by card")]
+    CashLimit {
+        /// Highest sum of the customer's open cash orders, in minor units.
+        limit: i64,
+    },
     #[error("this needs a login of the last 15 minutes: log in again, then repeat it")]
     LoginNotFresh,
     #[error("your role is too new: wait until {until}, or have it confirmed with a fresh login")]

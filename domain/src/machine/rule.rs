@@ -138,6 +138,8 @@ rules! {
     FewOpenApplications since FOUR;
     /// Reasons of bans, refunds, settled claims and cleared debts are encrypted for their person.
     SealedReasons since FOUR;
+    /// A city can limit the cash orders of customers without a confirmed contact.
+    UnconfirmedCashLimit since FOUR;
     /// Runs pay only a small allowance of earnings for which no money came in.
     UncollectedPayWaits since FOUR;
     /// A courier is paid once for a delivery, however often they lose it and take it again.

@@ -134,6 +134,7 @@ impl Script {
                 refuses_cash: words.has("no_cash"),
                 tax_invoices: words.has("invoices").then_some(true),
                 uncollected_allowance: words.number("allowance").map(Money),
+                unconfirmed_cash_limit: words.number("cash_limit").map(Money),
             }),
             "policy" => TermsSection::Policy(policy(words)),
             _ => words.wrong("section"),

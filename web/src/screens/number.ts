@@ -25,7 +25,8 @@ const FIELDS: [unit: Unit, names: string][] = [
   [
     "money",
     `base per_100m free_from service service_at_most small_below small_fee bag minimum budget amount
-      up_to pin_from callout_fee courier_base courier_per_km claim_limit uncollected_allowance`,
+      up_to pin_from callout_fee courier_base courier_per_km claim_limit uncollected_allowance
+      unconfirmed_cash_limit`,
   ],
   ["minutes", "late_cancel_ms no_courier_cancel_ms"],
   ["factor", "factor_millionths"],
@@ -39,7 +40,10 @@ export const unitOf = (field: string): Unit =>
   FIELDS.find(([, names]) => names.split(/\s+/).includes(field))?.[0] ??
   (field.endsWith("millionths") ? "percent" : "count");
 
-const OPTIONAL = "base free_from service_at_most pin_from per_person total budget up_to".split(" ");
+const OPTIONAL =
+  "base free_from service_at_most pin_from per_person total budget up_to unconfirmed_cash_limit".split(
+    " ",
+  );
 
 /** Whether a field may be empty, which means that there is no limit. */
 export const isOptional = (field: string): boolean => OPTIONAL.includes(field);

@@ -10,7 +10,7 @@ use crate::fraud::{AssessedOrder, AssessmentRequest, FraudVerdict, Marks, check_
 use crate::ids::{OrderId, PaymentId};
 use crate::limits::ORDER_ATTEMPTS;
 use crate::order::case::{OrderCase, inconsistent};
-use crate::order::place::{cash_allowed, check_method};
+use crate::order::place::{cash_allowed, check_cash_limit, check_method};
 use crate::order::{Order, OrderStatus};
 use crate::outcome::{Outcome, Stop, repeated};
 use crate::rejection::Rejection;
@@ -63,6 +63,7 @@ pub(crate) fn retry_payment(
     check_method(&method)?;
     field::length("/attempts", order.attempts.len() + 1, 1..=ORDER_ATTEMPTS)?;
     cash_allowed(city, stamp, order.customer_id, &method)?;
+    check_cash_limit(city, stamp, (order_id, order.customer_id), &method, order.receipt.total)?;
     // Marks of the earlier attempt still count, so leaving them out does not avoid the fraud rules.
     let marks = marks.or(order.marks);
     check_bans(city, stamp, &marks)?;

@@ -7,6 +7,7 @@ use super::tip_limit::check_tip_limit;
 use super::{Destination, Fulfilment, Order, OrderStatus, Pins, Reservations, RoadDistance};
 use crate::authority::person;
 use crate::city::{City, Rules};
+use crate::cold::hot_order;
 use crate::coupon::redeem::Redemption;
 use crate::deadline::Due;
 use crate::delivery::{Delivery, DeliveryStatus, StoredProof};
@@ -16,7 +17,7 @@ use crate::field;
 use crate::fraud::{AssessedOrder, AssessmentRequest, FraudVerdict, Marks, check_bans, judge};
 use crate::ids::{AccountId, DeliveryId, OrderId, PaymentId, QuoteId, RestaurantId};
 use crate::level::Level;
-use crate::limits::TOKEN_LETTERS;
+use crate::limits::{OWN_ORDERS_LOOKED_AT, TOKEN_LETTERS};
 use crate::money::Money;
 use crate::outcome::{Outcome, Stop, Write, repeated};
 use crate::payment::{Method, Payment, PaymentStatus, Purpose, Work};
@@ -26,7 +27,7 @@ use crate::rejection::{BasketProblem, Rejection};
 use crate::restaurant::Restaurant;
 use crate::sealed::{Digest, Sealed};
 use crate::time::Timestamp;
-use crate::view::{Unreadable, View};
+use crate::view::{OrderOwner, Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -188,6 +189,7 @@ pub(crate) fn place_order(
         let receipt = Box::new(receipt);
         return Err(Rejection::PriceChanged { receipt }.into());
     }
+    check_cash_limit(city, stamp, (order_id, customer_id), &command.method, receipt.total)?;
     sale.receipt = receipt;
     let judged = look_at(city, &founded, stamp, customer_id, &command, &wanted, &sale)?;
     if judged.verdict() == FraudVerdict::Deny {
@@ -286,6 +288,39 @@ pub(crate) fn cash_allowed(
     }
     let debt = city.tab(customer_id)?.map_or(Money::ZERO, |tab| tab.debt);
     if debt > Money::ZERO { Err(Rejection::CashBarred { debt: debt.0 }.into()) } else { Ok(()) }
+}
+
+/// Rejects cash if the open cash orders of a customer without a confirmed contact would together
+/// exceed the city's limit.
+pub(crate) fn check_cash_limit(
+    city: &impl View,
+    stamp: &Stamp,
+    (order_id, customer_id): (OrderId, AccountId),
+    method: &Method,
+    total: Money,
+) -> Result<(), Stop> {
+    if *method != Method::Cash {
+        return Ok(());
+    }
+    let limit = city.terms()?.and_then(|it| it.selling.at(stamp.at).unconfirmed_cash_limit);
+    let Some(Money(limit)) = limit else { return Ok(()) };
+    if city.account(customer_id)?.is_some_and(|it| it.verified_at.is_some()) {
+        return Ok(());
+    }
+    let newest = city.newest_orders(OrderOwner::Customer(customer_id), OWN_ORDERS_LOOKED_AT)?;
+    let mut sum = total.0;
+    for id in newest.iter().filter(|id| **id != order_id) {
+        if let Some(open) = hot_order(city, *id)?.filter(|it| !it.status.state().is_terminal())
+            && city.payment(open.payment_id)?.is_some_and(|it| it.method == Method::Cash)
+        {
+            sum += open.receipt.total.0;
+        }
+    }
+    // A full list may hide open orders behind cancelled ones.
+    if sum > limit || newest.len() >= OWN_ORDERS_LOOKED_AT {
+        return Err(Rejection::CashLimit { limit }.into());
+    }
+    Ok(())
 }
 
 /// Creates the records of a new order. If no payment is needed, the kitchen gets it in this log

@@ -39,6 +39,10 @@ pub struct Selling {
     /// Pay for which no money came in that one run gives one payee. `None` for the default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub uncollected_allowance: Option<Money>,
+    /// Highest sum of the open cash orders of a customer without a confirmed contact. `None` for no
+    /// limit.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unconfirmed_cash_limit: Option<Money>,
 }
 
 /// Tax on the commission of an order that its restaurant sells.
@@ -65,6 +69,7 @@ impl Selling {
 
     pub(super) fn check(&self, taxes: &Taxes) -> Result<(), Rejection> {
         field::amount("/uncollected_allowance", self.uncollected_allowance.unwrap_or_default())?;
+        field::amount("/unconfirmed_cash_limit", self.unconfirmed_cash_limit.unwrap_or_default())?;
         if self.commission_class.as_ref().is_none_or(|class| taxes.classes.contains_key(class)) {
             return Ok(());
         }

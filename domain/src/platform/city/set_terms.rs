@@ -61,6 +61,7 @@ impl SetTerms {
             | TermsSection::Holidays(_)
             | TermsSection::Rules(_) => Level::ONE,
             TermsSection::Search(_) => Level::TWO,
+            TermsSection::Selling(ref it) if it.unconfirmed_cash_limit.is_some() => Level::FOUR,
             TermsSection::Selling(ref it) if it.uncollected_allowance.is_some() => Level::FOUR,
             TermsSection::Policy(_) | TermsSection::Dispatch(_) | TermsSection::Selling(_) => {
                 Level::THREE

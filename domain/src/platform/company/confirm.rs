@@ -1,5 +1,6 @@
 //! Records that operators keep the defaults at a step of the opening checklist.
 
+use crate::Rule;
 use crate::entry::Stamp;
 use crate::field;
 use crate::outcome::{Changes, Outcome, Stop, Write};
@@ -9,7 +10,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Steps that have defaults. Another one needs the open feature level.
-pub const CONFIRMABLE_STEPS: [&str; 3] = ["taxes", "fees", "availability"];
+pub const CONFIRMABLE_STEPS: [&str; 4] = ["taxes", "fees", "availability", "cash_limit"];
 
 /// Steps of the opening checklist whose defaults operators have confirmed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -30,8 +31,10 @@ pub(super) fn confirm_step(
     stamp: &Stamp,
     command: ConfirmOpeningStep,
 ) -> Result<Outcome, Stop> {
-    if !CONFIRMABLE_STEPS.contains(&command.step.as_str()) {
-        return Err(field::invalid("/step", CONFIRMABLE_STEPS.join(" or ")).into());
+    let count = if stamp.level.has(Rule::UnconfirmedCashLimit) { 4 } else { 3 };
+    let steps = &CONFIRMABLE_STEPS[..count];
+    if !steps.contains(&command.step.as_str()) {
+        return Err(field::invalid("/step", steps.join(" or ")).into());
     }
     let mut confirmed = Arc::unwrap_or_clone(city.confirmed_steps()?.unwrap_or_default());
     if !confirmed.steps.insert(command.step) {

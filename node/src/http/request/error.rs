@@ -219,6 +219,7 @@ impl From<Rejection> for ApiError {
             }
             Rejection::CouponRefused { problem } => fail.with("why", json!(problem)),
             Rejection::CashBarred { debt } => fail.with("debt", json!(debt)),
+            Rejection::CashLimit { limit } => fail.with("limit", json!(limit)),
             Rejection::FileDownloaded { at } => {
                 fail.with("downloaded_at", json!(at.map(|at| at.to_string())))
             }

@@ -58,6 +58,7 @@ pub(super) async fn confirm(
 fn checklist(parts: &AppState, view: &CityView) -> ApiResult<OpeningChecklist> {
     let mut steps = company_steps(view)?;
     steps.push(seller_step(view)?);
+    steps.extend(cash_limit_step(view)?);
     steps.extend(price_steps(view)?);
     steps.push(availability_step(view)?);
     steps.extend(node_steps(parts));
@@ -113,6 +114,20 @@ fn seller_step(view: &CityView) -> ApiResult<OpeningStep> {
     let advice = "choose who sells the food in the desk, or with `fdctl selling set --seller \
         restaurant`, which suits most cities";
     Ok(step("seller", is_chosen, advice))
+}
+
+/// The step is done once operators limit cash for unconfirmed contacts, or have chosen not to.
+fn cash_limit_step(view: &CityView) -> ApiResult<Option<OpeningStep>> {
+    let name = "cash_limit";
+    let is_limited = view.terms()?.is_some_and(|terms| {
+        let selling = terms.selling.at(clock::now());
+        selling.refuses_cash || selling.unconfirmed_cash_limit.is_some()
+    });
+    let declines = view.confirmed_steps()?.is_some_and(|it| it.steps.contains(name));
+    let advice = "run `fdctl selling set --unconfirmed-cash-limit 50`, or take any amount from \
+        unconfirmed contacts with `fdctl company confirm cash_limit`";
+    let is_possible = view.has_rule(Rule::UnconfirmedCashLimit)?;
+    Ok(is_possible.then(|| step(name, is_limited || declines, advice)))
 }
 
 /// The step appears only while customers have no way to pay.

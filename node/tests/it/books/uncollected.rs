@@ -54,6 +54,27 @@ impl Business {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn open_cash_orders_are_limited_together_until_the_contact_is_confirmed() {
+    let (city, mut business, casa) = Business::start(&CitySetup::default()).await;
+    let pickup = || json!({"fulfilment": "pickup"});
+    business.sell(&casa, &[("bread", 9)], pickup()).await;
+    let selling = json!({"seller": "restaurant", "cash": true, "unconfirmed_cash_limit": 5_000});
+    put(&business.desk, "selling", selling).await.ok(200);
+    let list = business.get("/v1/opening").await;
+    assert!(rows(&list["steps"]).iter().any(|it| it["step"] == "cash_limit" && it["done"] == true));
+
+    let refused = business.order(&casa, &[("bread", 6)], pickup()).await;
+    assert_eq!((refused.code(), &refused.json()["limit"]), (Code::CashLimit, &json!(5_000)));
+    let card = json!({"payment": {"method": "card", "token": "tok_visa"}});
+    business.order(&casa, &[("bread", 6)], card).await.ok(201);
+    business.order(&casa, &[("bread", 3)], pickup()).await.ok(201);
+    assert_eq!(business.order(&casa, &[("meal", 2)], pickup()).await.code(), Code::CashLimit);
+    business.customer = city.confirmed(&business.customer, PASSWORD).await;
+    business.order(&casa, &[("bread", 7)], pickup()).await.ok(201);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn unpaid_orders_are_paid_up_to_the_allowance_and_the_rest_waits_for_a_decision() {
     let (city, mut business, casa) = Business::start(&CitySetup::default()).await;
     let payee = casa.kitchen.id.as_str();

@@ -4,6 +4,7 @@ use super::logins::{send_code, use_code};
 use super::scene::{SAME, Scene, YES};
 use domain::account::{AttemptCommand, BanAccount, CodeAction, CodePurpose};
 use domain::books::BooksCommand;
+use domain::company::{CompanyCommand, ConfirmOpeningStep};
 use domain::ids::BookingId;
 use domain::ledger::Payee;
 use domain::level::RaiseLevel;
@@ -18,6 +19,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     scene.lines(&["open r1-own", "courier carl-own", "terms selling restaurant allowance 100"]);
     uncollected_pay(scene);
     sealed_reasons(scene);
+    cash_limit(scene);
     erasures(scene);
     first_codes(scene);
 }
@@ -56,6 +58,22 @@ fn sealed_reasons(scene: &mut Scene<'_>) {
         let ban = BanAccount { account_id, reason, until: None, cancel_open: false };
         scene.send("op", Command::BanAccount(ban), expected);
     }
+}
+
+fn cash_limit(scene: &mut Scene<'_>) {
+    scene.line("place o1-cap at r1-own by ann-cap cash: 2 ramen", YES);
+    let id = scene.script.order_id("o1-cap");
+    let both = 2 * scene.script.city.orders[&id].receipt.total.0;
+    scene.lines(&["place o2-cap at r1-own by ann-cap: 2 ramen", "pay o2-cap declined"]);
+    for (limit, expected) in [(both - 1, "CashLimit"), (both, YES)] {
+        scene.line(&format!("terms selling restaurant cash_limit {limit}"), YES);
+        scene.line("retry o2-cap as p2-cap by ann-cap cash", expected);
+        scene.line("place o3-cap at r1-own by ann-cap cash: 2 ramen", "CashLimit");
+    }
+    scene.lines(&["cancel o1-cap by ann-cap", "cancel o2-cap by ann-cap"]);
+    scene.line("terms selling restaurant allowance 100", YES);
+    let step = ConfirmOpeningStep { step: "cash_limit".to_owned() };
+    scene.send("op", Command::Company(CompanyCommand::Confirm(step)), YES);
 }
 
 fn erasures(scene: &mut Scene<'_>) {

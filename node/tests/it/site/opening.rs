@@ -23,11 +23,11 @@ async fn checklist_follows_the_city_and_operators_read_the_codes_of_every_node()
     let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let operator = city.by(1, &founder);
-    let all = "company support legal seller taxes fees availability payments! messages! \
+    let all = "company support legal seller cash_limit taxes fees availability payments! messages! \
         backup restaurant courier";
     assert_eq!(steps_left(&city).await, all);
     change(&operator, 0, company()).await.ok(200);
-    for step in ["taxes", "fees", "availability"] {
+    for step in ["taxes", "fees", "availability", "cash_limit"] {
         operator.post("/v1/admin/opening/confirm", json!({"step": step})).await.ok(200);
     }
     let selling = json!({"seller": "restaurant", "cash": true});

@@ -42,6 +42,7 @@ const WITH_VALUES: Record<string, (problem: Refusal) => string | undefined> = {
     isText(until) ? say("restaurant_paused_until", { time: time(until) }) : undefined,
   too_early: ({ from }) => (isText(from) ? say("too_early", { time: time(from) }) : undefined),
   cash_barred: ({ debt }) => withAmount(debt, (amount) => say("cash_barred", { amount })),
+  cash_limit: ({ limit }) => withAmount(limit, (amount) => say("cash_limit", { amount })),
   over_captured: ({ left }) => withAmount(left, (amount) => say("over_captured", { amount })),
   below_minimum: ({ minimum }) => withAmount(minimum, (amount) => say("below_minimum", { amount })),
   tip_too_high: ({ at_most }) => withAmount(at_most, (amount) => say("tip_too_high", { amount })),

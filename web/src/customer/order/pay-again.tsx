@@ -13,6 +13,7 @@ import { money } from "../../core/format.ts";
 import type { Order, PaymentShown } from "../../core/schema.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
+import { ConfirmContact } from "../../screens/applicant.tsx";
 import { city, loadCity } from "../../screens/city.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -90,6 +91,7 @@ export const Confirm = ({ url, hint, waits = false, onChange }: Confirm) => {
 const AnotherCard = ({ order, payment, onChange }: PayAgain & { payment: PaymentShown }) => {
   const wallet = useWallet({ cash: !order.contactless, named: true });
   const problem = useSignal<string | undefined>();
+  const needsCode = useSignal(false);
   /** The key stays the same until the payment has an answer, so that it is not sent twice. */
   const key = useRef(drawKey());
   const pay = async () => {
@@ -110,6 +112,7 @@ const AnotherCard = ({ order, payment, onChange }: PayAgain & { payment: Payment
       key.current = drawKey();
       await onChange();
     } catch (error) {
+      needsCode.value = isRefused(error, "cash_limit");
       const isOff = isRefused(error, "method_off");
       problem.value = isOff ? checkoutText("method_off") : explain(error).text;
       if (isOff) await loadCity();
@@ -127,6 +130,7 @@ const AnotherCard = ({ order, payment, onChange }: PayAgain & { payment: Payment
           {problem.value}
         </p>
       )}
+      {needsCode.value && <ConfirmContact />}
       <Button kind="main" large wide disabled={hasNoWay(wallet)} onPress={pay}>
         {t("pay_amount", { amount: money(payment.amount) })}
       </Button>

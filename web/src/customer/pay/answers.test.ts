@@ -74,6 +74,7 @@ test("every error code of an order has an answer on the page", () => {
     "coupon_refused",
     "coupon_unknown",
     "cash_barred",
+    "cash_limit",
     "not_deliverable",
     "out_of_stock",
     "price_changed",

@@ -113,6 +113,7 @@ const BY_CODE: Record<string, (problem: Refusal, basket: BasketLine[]) => Answer
   }),
   tip_too_high: () => ({ about: "tip" }),
   cash_barred: () => ({ about: "means", cashIsBarred: true }),
+  cash_limit: () => ({ about: "means" }),
   method_off: () => ({ about: "means" }),
   payment_method_unknown: () => ({ about: "means" }),
   quote_used: ({ order_id: id }) =>

@@ -7,10 +7,11 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { explain, explainProblem } from "../../core/api/problems.ts";
 import { withRefusals } from "../../core/food/options.ts";
-import { account, needLogin } from "../../core/login/session.ts";
+import { account, me, needLogin } from "../../core/login/session.ts";
 import type { CourierShortage, Menu, Quote, QuoteRequest, Restaurant } from "../../core/schema.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
+import { ConfirmContact } from "../../screens/applicant.tsx";
 import { Shown } from "../../screens/shown.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
@@ -96,6 +97,10 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
   useEffect(() => {
     if (isMenuOld) void menuOf(id).refresh(readMenu(id));
   }, [isMenuOld, quote]);
+  const needsCode = problem?.code === "cash_limit";
+  useEffect(() => {
+    if (needsCode) pricing.refused.value = undefined;
+  }, [me.value?.verified]);
   if (isChecking.value) return <Checking />;
   if (linesOf(id).length === 0) return <NothingThere id={id} />;
   const priced = pricing.isCurrent ? quote?.receipt.lines : undefined;
@@ -131,7 +136,7 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
             <Part
               title={t("pay_with")}
               problem={conflicts.cash ?? conflicts.card ?? about("means")}
-              answers={conflicts.cash && <InPerson id={id} />}
+              answers={conflicts.cash ? <InPerson id={id} /> : needsCode && <ConfirmContact />}
             >
               <Ways wallet={wallet} />
             </Part>

@@ -96,7 +96,7 @@ const SellingFields = (edits: Edits) => {
         <Fields<Selling>
           {...edits}
           of={{ ...of, uncollected_allowance: of.uncollected_allowance ?? ALLOWANCE }}
-          names={["uncollected_allowance"]}
+          names={["uncollected_allowance", "unconfirmed_cash_limit"]}
         />
       </div>
     </div>

@@ -4,6 +4,7 @@ import type { ComponentType } from "preact";
 import type { OpeningStep } from "../../core/schema.ts";
 import { SellerStep, SellingPage } from "../city/selling.tsx";
 import { AvailabilityStep } from "./availability.tsx";
+import { CashLimitStep } from "./cash-limit.tsx";
 import { CompanyStep, LegalStep, SupportStep } from "./company.tsx";
 import { ConfigurationStep } from "./configuration.tsx";
 import { JoiningStep } from "./joining.tsx";
@@ -18,6 +19,7 @@ export const STEPS: Record<string, ComponentType<StepProps>> = {
   taxes: TaxesStep,
   seller: SellerStep,
   cash: SellingPage,
+  cash_limit: CashLimitStep,
   fees: FeesStep,
   availability: AvailabilityStep,
   payments: ConfigurationStep,

@@ -177,6 +177,7 @@ pub(super) fn parse_selling(
         commission_class,
         refuses_cash: !cash,
         uncollected_allowance: body.uncollected_allowance.map(Money),
+        unconfirmed_cash_limit: body.unconfirmed_cash_limit.map(Money),
         tax_invoices,
     }))
 }
@@ -190,6 +191,7 @@ pub(super) fn render_selling(selling: &Selling, effective_from: Option<Time>) ->
         tax_invoices,
         effective_from,
         uncollected_allowance: selling.uncollected_allowance.map(|it| it.0),
+        unconfirmed_cash_limit: selling.unconfirmed_cash_limit.map(|it| it.0),
     }
 }
 

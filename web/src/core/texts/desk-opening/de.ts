@@ -23,6 +23,9 @@ export const de: Translation<typeof en> = {
   taxes_about: "Prüfen Sie die Sätze Ihres Landes für Speisen, Getränke und Gebühren.",
   fees: "Gebühren",
   fees_about: "Prüfen Sie, was Kunden und Restaurants zahlen und Kuriere verdienen.",
+  cash_limit: "Bargeldgrenze",
+  cash_limit_about:
+    "Begrenzen Sie Barbestellungen von Kunden, die ihren Kontakt nicht bestätigt haben.",
   availability: "Bestellungen ohne Kurier",
   availability_about:
     "Entscheiden Sie, ob Lieferungen angenommen werden, wenn kein Kurier verfügbar ist.",

@@ -22,6 +22,8 @@ export const en = {
   taxes_about: "Check the rates for food, drinks and fees in your country.",
   fees: "Fees",
   fees_about: "Check what customers and restaurants pay, and what couriers earn.",
+  cash_limit: "Cash limit",
+  cash_limit_about: "Limit the cash orders of customers who have not confirmed their contact.",
   availability: "Orders without a courier",
   availability_about: "Decide whether to take deliveries while no courier is available.",
   refuse: "Refuse them (recommended)",

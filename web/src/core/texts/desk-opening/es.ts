@@ -23,6 +23,8 @@ export const es: Translation<typeof en> = {
   taxes_about: "Revise los tipos de su país para comida, bebidas y gastos.",
   fees: "Gastos",
   fees_about: "Revise qué pagan clientes y restaurantes, y qué ganan los repartidores.",
+  cash_limit: "Límite de efectivo",
+  cash_limit_about: "Limite los pedidos en efectivo de clientes que no han confirmado su contacto.",
   availability: "Pedidos sin repartidor",
   availability_about: "Decida si acepta entregas cuando no hay repartidores disponibles.",
   refuse: "Rechazarlos (recomendado)",

@@ -23,6 +23,9 @@ export const fr: Translation<typeof en> = {
   taxes_about: "Vérifiez les taux de votre pays pour les plats, boissons et frais.",
   fees: "Frais",
   fees_about: "Vérifiez ce que paient clients et restaurants, et ce que gagnent les livreurs.",
+  cash_limit: "Plafond des espèces",
+  cash_limit_about:
+    "Plafonnez les commandes en espèces des clients qui n’ont pas confirmé leur contact.",
   availability: "Commandes sans livreur",
   availability_about:
     "Décidez si vous acceptez des livraisons quand aucun livreur n’est disponible.",

@@ -23,6 +23,8 @@ export const pt: Translation<typeof en> = {
   taxes_about: "Verifique o IVA do seu país para comida, bebidas e serviços.",
   fees: "Taxas",
   fees_about: "Verifique o que pagam clientes e restaurantes e o que ganham os estafetas.",
+  cash_limit: "Limite de dinheiro",
+  cash_limit_about: "Limite as encomendas em dinheiro de clientes que não confirmaram o contacto.",
   availability: "Encomendas sem estafeta",
   availability_about: "Decida se aceita entregas quando não há estafetas disponíveis.",
   refuse: "Recusar (recomendado)",

@@ -213,6 +213,9 @@ export const de: Translation<typeof en> = {
   field_tax_invoices: "Belege als Steuerrechnungen",
   ledger_pay_refused: "Zahlung abgelehnt",
   ledger_debt_moved: "Schuld auf neues Konto übertragen",
+  field_unconfirmed_cash_limit: "Bar ohne bestätigten Kontakt bis",
+  hint_unconfirmed_cash_limit:
+    "Für alle offenen Barbestellungen eines Kunden zusammen. Leer bedeutet keine Grenze.",
   field_uncollected_allowance: "Ohne Geldeingang auszahlen bis",
   hint_uncollected_allowance:
     "Je Empfänger und Lauf. Zehnmal so viel Bargeld bei einem Kurier gilt als eingegangen.",

@@ -213,6 +213,9 @@ export const en = {
   field_tax_invoices: "Receipts as tax invoices",
   ledger_pay_refused: "Pay refused",
   ledger_debt_moved: "Debt moved to a new account",
+  field_unconfirmed_cash_limit: "Cash without a confirmed contact, up to",
+  hint_unconfirmed_cash_limit:
+    "For all open cash orders of a customer together. Leave it empty for no limit.",
   field_uncollected_allowance: "Pay without money coming in, up to",
   hint_uncollected_allowance:
     "For each recipient and run. Ten times as much cash with one courier counts as collected.",

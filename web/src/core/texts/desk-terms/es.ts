@@ -213,6 +213,9 @@ export const es: Translation<typeof en> = {
   field_tax_invoices: "Recibos como facturas",
   ledger_pay_refused: "Pago denegado",
   ledger_debt_moved: "Deuda trasladada a una cuenta nueva",
+  field_unconfirmed_cash_limit: "Efectivo sin contacto confirmado hasta",
+  hint_unconfirmed_cash_limit:
+    "Para la suma de los pedidos en efectivo en curso de un cliente. Vacío significa sin límite.",
   field_uncollected_allowance: "Pagar sin haber cobrado hasta",
   hint_uncollected_allowance:
     "Por destinatario y pago. Diez veces este importe en efectivo con un repartidor cuenta como cobrado.",

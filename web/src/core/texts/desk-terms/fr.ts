@@ -213,6 +213,9 @@ export const fr: Translation<typeof en> = {
   field_tax_invoices: "Reçus valant factures",
   ledger_pay_refused: "Paiement refusé",
   ledger_debt_moved: "Dette reportée sur un nouveau compte",
+  field_unconfirmed_cash_limit: "Espèces sans contact confirmé jusqu’à",
+  hint_unconfirmed_cash_limit:
+    "Pour l’ensemble des commandes en espèces en cours d’un client. Vide signifie sans plafond.",
   field_uncollected_allowance: "Verser sans encaissement jusqu’à",
   hint_uncollected_allowance:
     "Par bénéficiaire et versement. Dix fois ce montant en espèces chez un livreur compte comme encaissé.",

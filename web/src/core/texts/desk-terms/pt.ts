@@ -213,6 +213,9 @@ export const pt: Translation<typeof en> = {
   field_tax_invoices: "Recibos como faturas",
   ledger_pay_refused: "Pagamento recusado",
   ledger_debt_moved: "Dívida transferida para uma conta nova",
+  field_unconfirmed_cash_limit: "Dinheiro sem contacto confirmado até",
+  hint_unconfirmed_cash_limit:
+    "Para a soma das encomendas em dinheiro em curso de um cliente. Vazio significa sem limite.",
   field_uncollected_allowance: "Pagar sem ter cobrado até",
   hint_uncollected_allowance:
     "Por destinatário e pagamento. Dez vezes este valor em dinheiro com um estafeta conta como cobrado.",

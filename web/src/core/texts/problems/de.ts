@@ -38,6 +38,8 @@ export const de: Translation<typeof en> = {
   coupon_refused: "Dieser Gutschein gilt für diese Bestellung nicht.",
   cash_barred:
     "Für eine frühere Barbestellung sind noch {amount} offen. Zahlen Sie mit Karte, oder begleichen Sie den Betrag zuerst.",
+  cash_limit:
+    "Bestätigen Sie für offene Barbestellungen über insgesamt {amount} Ihren Kontakt mit einem Code. Oder zahlen Sie mit Karte.",
   not_deliverable:
     "Das Restaurant liefert nicht an diese Adresse. Wählen Sie eine andere Adresse oder Abholung.",
   out_of_stock:

@@ -32,6 +32,8 @@ export const pt: Translation<typeof en> = {
   coupon_refused: "Este cupão não é válido para esta encomenda.",
   cash_barred:
     "Ainda deve {amount} de uma encomenda em dinheiro. Pague com cartão ou liquide-a primeiro.",
+  cash_limit:
+    "Para encomendas em dinheiro em curso acima de {amount} no total, confirme o seu contacto com um código. Ou pague com cartão.",
   not_deliverable: "O restaurante não entrega nesta morada. Escolha outra ou a recolha.",
   out_of_stock: "Algo no seu carrinho está esgotado. Retire-o ou escolha outra coisa.",
   price_changed: "O preço mudou. Verifique o novo total.",
