@@ -413,6 +413,8 @@ pub const UNCOLLECTED_ALLOWANCE: i64 = 5_000;
 pub const TRUSTED_CASH_ALLOWANCES: i64 = 10;
 /// Number of rows of a payee's uncollected pay above which further orders are only summed.
 pub const UNCOLLECTED_ROWS: usize = 100;
+/// Periods of paid debts, between forgiven ones, that a customer's balance remembers.
+pub const PAID_SPANS: usize = 16;
 /// Time for which a removed owner or operator is warned of new bank accounts, and for which such an
 /// operator counts for the rule of two.
 pub const RECENTLY_REMOVED_MS: i64 = 7 * DAY_MS;

@@ -10,6 +10,7 @@ use crate::ids::{BookingId, CourierId};
 use crate::limits::{BOOKED_AMOUNT, TEXT_LETTERS};
 use crate::money::Money;
 use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
+use crate::payout::uncollected::require_other_collector;
 use crate::rejection::Rejection;
 use crate::sealed::Digest;
 use crate::view::{Unreadable, View};
@@ -61,6 +62,7 @@ pub(crate) fn hand_in_cash(
         return repeated(made.holder == holder && made.request == request, made.made_index);
     }
     city.courier(courier_id)?.ok_or(Rejection::CourierUnknown)?;
+    require_other_collector(city, actor, &[holder])?;
     let held = balance_of(city, holder)?.amount;
     require_amount(city, amount, held, "the courier holds")?;
     let mut draft = LedgerDraft::new(LedgerKind::CashHandedIn);

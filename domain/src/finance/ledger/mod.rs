@@ -182,9 +182,9 @@ pub struct Balance {
     /// Pay of a restaurant or courier for which no money had come in, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub uncollected: Vec<UncollectedPay>,
-    /// Paid debts of a customer, or cash that a courier has handed in. `None` before the first.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub paid: Option<PaidSpan>,
+    /// Paid debts of a customer, or cash that a courier has handed in, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub paid: Vec<PaidSpan>,
 }
 
 /// Amounts that a restaurant or courier has earned, by purpose. Costs are negative.
@@ -218,7 +218,7 @@ pub(crate) fn balance_of(city: &impl View, holder: Holder) -> Result<Balance, Un
         revision: 0,
         unpaid: Earnings::new(),
         uncollected: Vec::new(),
-        paid: None,
+        paid: Vec::new(),
     };
     Ok(city.balance(holder)?.map_or(none, Arc::unwrap_or_clone))
 }

@@ -3,7 +3,7 @@
 
 use crate::Rule;
 use crate::account::OperatorRole;
-use crate::authority::{require_operator, require_other_judge};
+use crate::authority::{person, require_operator, require_other_judge};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -12,7 +12,7 @@ use crate::ledger::{
     Balance, Booking, Holder, LedgerDraft, LedgerKind, Payee, PostingKind, balance_of,
 };
 use crate::limits::{
-    TEXT_LETTERS, TRUSTED_CASH_ALLOWANCES, UNCOLLECTED_ALLOWANCE, UNCOLLECTED_ROWS,
+    PAID_SPANS, TEXT_LETTERS, TRUSTED_CASH_ALLOWANCES, UNCOLLECTED_ALLOWANCE, UNCOLLECTED_ROWS,
 };
 use crate::money::Money;
 use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
@@ -58,7 +58,7 @@ pub enum UncollectedCause {
 }
 
 /// Log indexes between which everything that a customer or courier came to owe has been paid.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PaidSpan {
     pub after: u64,
     pub before: u64,
@@ -139,9 +139,14 @@ impl Balance {
             && what.is_payout()
             && self.amount <= trusted_cash(city, stamp.at)?;
         if is_handed_in || (is_customer && what == LedgerKind::DebtPaid) {
-            self.paid.get_or_insert_default().before = stamp.index;
+            let after = self.paid.pop().map_or(0, |last| last.after);
+            self.paid.push(PaidSpan { after, before: stamp.index });
         } else if is_customer && what == LedgerKind::DebtForgiven {
-            self.paid.get_or_insert_default().after = stamp.index;
+            self.paid.retain(|it| it.after < it.before);
+            self.paid.push(PaidSpan { after: stamp.index, before: stamp.index });
+            if self.paid.len() > PAID_SPANS {
+                self.paid.remove(0);
+            }
         }
         Ok(())
     }
@@ -154,8 +159,8 @@ impl Balance {
         let mut rows = Vec::new();
         for row in &self.uncollected {
             let debtor = row.debtor.map(|debtor| city.balance(debtor)).transpose()?.flatten();
-            let paid = debtor.and_then(|it| it.paid).unwrap_or_default();
-            if !(paid.after..paid.before).contains(&row.index) {
+            let mut paid = debtor.iter().flat_map(|it| &it.paid);
+            if !paid.any(|it| (it.after..it.before).contains(&row.index)) {
                 rows.push(*row);
             }
         }
@@ -197,6 +202,26 @@ impl Balance {
         self.uncollected.retain(|it| !it.amount.is_zero());
         Ok(())
     }
+}
+
+/// Rejects somebody who records a payment of these debtors for which their own pay waits.
+pub(crate) fn require_other_collector(
+    city: &impl View,
+    actor: &Actor,
+    debtors: &[Holder],
+) -> Result<(), Stop> {
+    let Some(account) = person(actor).map(|id| city.account(id)).transpose()?.flatten() else {
+        return Ok(());
+    };
+    let restaurants = account.agreed_staff().map(|(id, _)| Holder::Restaurant(*id));
+    for payee in restaurants.chain(account.courier.map(Holder::Courier)) {
+        // There are no such rows below feature level 4.
+        let rows = balance_of(city, payee)?.still_uncollected(city)?;
+        if rows.iter().filter_map(|it| it.debtor).any(|it| debtors.contains(&it)) {
+            return Err(Rejection::OwnMatter.into());
+        }
+    }
+    Ok(())
 }
 
 pub(crate) fn decide_uncollected(

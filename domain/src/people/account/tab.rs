@@ -9,6 +9,7 @@ use crate::ids::AccountId;
 use crate::ledger::{Holder, LedgerDraft, LedgerKind, PostingKind};
 use crate::money::Money;
 use crate::outcome::{Changes, Outcome, Stop, Write};
+use crate::payout::uncollected::require_other_collector;
 use crate::rejection::Rejection;
 use crate::view::View;
 use serde::{Deserialize, Serialize};
@@ -73,6 +74,8 @@ pub(crate) fn clear_debt(
     if tab.debt != debt {
         return Err(Rejection::VersionChanged { version: tab.revision }.into());
     }
+    let debtors = tab.earlier.iter().copied().chain([account_id]).map(Holder::Customer);
+    require_other_collector(city, actor, &Vec::from_iter(debtors))?;
     let mut tab = Arc::unwrap_or_clone(tab);
     tab.debt = Money::ZERO;
     tab.revision = stamp.index;

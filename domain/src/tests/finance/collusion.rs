@@ -2,13 +2,13 @@
 //! pay more than the payments have brought in, plus the allowances.
 
 use crate::books::BooksCommand;
-use crate::ids::{PaymentId, RunId};
-use crate::ledger::{Earnings, Holder, Payee};
+use crate::ids::{BookingId, PaymentId, RunId};
+use crate::ledger::{Earnings, HandInCash, Holder, Payee};
 use crate::money::Money;
 use crate::payment::PaymentStatus;
 use crate::payout::{MakeRun, RunLine, UncollectedCause, UncollectedPay};
 use crate::script::{NUMBER, Script, digest};
-use crate::{Command, Verdict};
+use crate::{Command, Rejection, Verdict};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -234,4 +234,44 @@ fn orders_beyond_the_list_are_summed_and_paid_debts_make_room() {
         (rows.len(), rows[100].order_id, rows[100].amount.0),
         (101, None, 2 * rows[0].amount.0)
     );
+}
+
+/// Lets `ann` cancel a cash order late, and returns the answer to clearing her debt.
+fn clear_new_debt(scheme: &mut Scheme, order: &str, how: &str) -> String {
+    let lines = "place # at r1 by ann cash pickup: 1 gold; accept # by r1; start # by r1; \
+        cancel # by ann";
+    scheme.play(&lines.replace('#', order));
+    let ann = scheme.script.account_id("ann");
+    let debt = scheme.script.city.tabs[&ann].debt.0;
+    scheme.script.line(&format!("10:00 clear ann debt {debt} {how}"))
+}
+
+#[test]
+fn forgiven_debt_withholds_only_its_own_order() {
+    let mut scheme = Scheme::default();
+    scheme.play(START);
+    for (order, how) in [("o1", "by op"), ("o2", "forgiven"), ("o3", "by op")] {
+        assert!(clear_new_debt(&mut scheme, order, how).contains("DebtCleared"));
+    }
+    let orders = Vec::from_iter(uncollected(&mut scheme).iter().map(|it| it.order_id));
+    assert_eq!(orders, [Some(scheme.script.order_id("o2"))]);
+}
+
+#[test]
+fn support_cannot_record_the_debt_or_cash_for_which_their_own_pay_waits() {
+    let mut scheme = Scheme::default();
+    scheme.play(&format!("{START}; role boss support; role sam support"));
+    assert!(clear_new_debt(&mut scheme, "o1", "by sam").contains("DebtCleared"));
+    assert!(clear_new_debt(&mut scheme, "o2", "by boss").contains("OwnMatter"));
+    scheme.play("place o3 at r1 by bob cash: 1 gold; accept o3 by r1");
+    scheme.play(&ENDS[5].replace("FETCH", FETCH).replace('#', "o3"));
+    let (at, mut lines) = scheme.script.commands("10:00 logout - by boss");
+    let wish = BooksCommand::HandInCash(HandInCash {
+        booking_id: BookingId([1; 16]),
+        courier_id: scheme.script.courier_id("carl"),
+        amount: Money(9_000),
+        request: digest(""),
+    });
+    let outcome = scheme.script.propose(at, lines.remove(0).0, Command::Books(Box::new(wish)));
+    assert_eq!(outcome.verdict, Verdict::No(Rejection::OwnMatter));
 }

@@ -104,7 +104,13 @@ async fn unpaid_orders_are_paid_up_to_the_allowance_and_the_rest_waits_for_a_dec
         business.desk.post_keyed("/v1/admin/uncollected-pay", &amount.to_string(), &body).await
     };
     assert_eq!(decide(None, 22_740, true).await.code(), Code::VersionChanged);
-    decide(Some(&first), 2_580, true).await.ok(201);
+    let program = std::path::Path::new(env!("CARGO_BIN_EXE_fdnode")).with_file_name("fdctl");
+    let mut fdctl = tokio::process::Command::new(program);
+    let words = format!("payout decide {payee} --order {first} --amount 25.80 --pay --reason seen");
+    fdctl.args(words.split(' ')).env_clear().env("HOME", city.dir()).env("FD_URL", city.url(1));
+    let founder = city.founder().await;
+    let output = fdctl.env("FD_TOKEN", &founder.token).output().await.unwrap();
+    assert!(output.status.success(), "{output:?}");
     for _ in 0..2 {
         assert_eq!(cents(&decide(None, 15_160, false).await.ok(201)["left"]), 2_580);
     }

@@ -241,7 +241,7 @@ pub(crate) fn balance() -> Balance {
         revision: 44,
         unpaid: [].into(),
         uncollected: Vec::new(),
-        paid: None,
+        paid: Vec::new(),
     }
 }
 
