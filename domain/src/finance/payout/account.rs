@@ -5,8 +5,8 @@ use crate::account::session::is_fresh;
 use crate::account::team::{Team, waits_until};
 use crate::account::{OperatorRole, StaffRole};
 use crate::authority::{
-    AffectedParty, is_courier, person, require_operator, require_other_judge, require_staff,
-    require_system,
+    AffectedParty, is_courier, is_operator, person, require_operator, require_other_judge,
+    require_staff, require_system,
 };
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
@@ -38,8 +38,8 @@ pub struct PayeeTerms {
     /// Last change of the destination. `None` if there was none since feature level 4.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub changed_at: Option<Timestamp>,
-    /// Owners without a confirmed contact to whom a restaurant's accounts go back. `None` if that
-    /// is unknown.
+    /// Owners who have set a restaurant's accounts, and the unconfirmed ones who appointed them.
+    /// `None` if that is unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub set_through: Option<Vec<AccountId>>,
 }
@@ -254,6 +254,9 @@ fn store(
         }
         if let Some(all) = &mut terms.set_through {
             let mut more = Team::of(city, id)?.behind(city, by)?;
+            if !more.contains(&by) && !is_operator(city, actor, OperatorRole::Operator)? {
+                more.push(by);
+            }
             more.retain(|it| !all.contains(it));
             all.extend(more);
             all.truncate(TEAM_MEMBERS);
@@ -279,7 +282,22 @@ fn store(
     Ok(changes.yes())
 }
 
-/// Removes the accounts of a payee, if this unconfirmed person may have set them.
+/// Returns whether there are such people, and none of them owns the restaurant any more.
+fn have_all_left(
+    city: &impl View,
+    id: RestaurantId,
+    people: &[AccountId],
+) -> Result<bool, Unreadable> {
+    for person in people {
+        if city.account(*person)?.is_some_and(|it| it.staff.get(&id) == Some(&StaffRole::Owner)) {
+            return Ok(false);
+        }
+    }
+    Ok(!people.is_empty())
+}
+
+/// Removes the accounts of a payee, if this unconfirmed person may have set them, also from another
+/// account that has handed the restaurant over.
 pub(crate) fn drop_accounts_of(
     city: &impl View,
     changes: &mut Changes,
@@ -289,7 +307,9 @@ pub(crate) fn drop_accounts_of(
     let terms = PayeeTerms::of(city, payee.holder())?;
     let is_theirs = match (payee, &terms.set_through) {
         (Payee::Courier(_), _) => true,
-        (Payee::Restaurant(_), Some(all)) => all.contains(&person),
+        (Payee::Restaurant(id), Some(all)) => {
+            all.contains(&person) || have_all_left(city, id, all)?
+        }
         // The account is older than every appointment.
         (Payee::Restaurant(id), None) => !Team::of(city, id)?.members.contains_key(&person),
     };

@@ -37,6 +37,7 @@ impl Webhook {
         if let Some((owner, key_id)) = key {
             let keys = city.api_keys(owner)?;
             let key = keys.as_ref().and_then(|keys| keys.get(key_id));
+            let key = key.filter(|it| !it.predates_takeover(&account));
             if !key.is_some_and(|it| it.is_good_at(at) && it.scopes.contains(&Scope::Webhooks)) {
                 return Ok(false);
             }

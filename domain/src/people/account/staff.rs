@@ -66,7 +66,8 @@ pub(crate) fn grant_staff(
     };
     if role.is_none() || is_own || by_operator {
         account.unasked.remove(&restaurant_id);
-    } else if asks && had.is_none() {
+    } else if asks && had.is_none() && !Team::of(city, restaurant_id)?.agreed.contains(&account_id)
+    {
         account.unasked.insert(restaurant_id);
     }
     if account == *before && !is_appointed {

@@ -14,7 +14,7 @@ use crate::role::Roster;
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// Appointments at a restaurant. The person who registered it has none, nor has anybody who got
@@ -25,6 +25,10 @@ pub struct Team {
     pub members: BTreeMap<AccountId, Appointment>,
     /// Former owners, with the time at which they lost the role.
     pub removed: BTreeMap<AccountId, Timestamp>,
+    /// People with a role at the platform who had agreed to work here when somebody else removed
+    /// them. Their consent still holds if they are added again.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub agreed: BTreeSet<AccountId>,
 }
 
 /// Origin of a person's role.
@@ -51,7 +55,12 @@ impl Team {
     /// # Errors
     /// If the state cannot be read.
     pub fn of(city: &impl View, restaurant_id: RestaurantId) -> Result<Self, Unreadable> {
-        let none = Self { restaurant_id, members: BTreeMap::new(), removed: BTreeMap::new() };
+        let none = Self {
+            restaurant_id,
+            members: BTreeMap::new(),
+            removed: BTreeMap::new(),
+            agreed: BTreeSet::new(),
+        };
         Ok(city.team(restaurant_id)?.map_or(none, Arc::unwrap_or_clone))
     }
 
@@ -138,6 +147,12 @@ pub(crate) fn appoint(
         }
     } else if role.is_none() {
         team.members.remove(&account.id);
+        let had_agreed = had.is_some() && !account.unasked.contains(&restaurant_id);
+        if by.id == account.id {
+            team.agreed.remove(&account.id);
+        } else if had_agreed && account.operator.is_some() && team.agreed.len() < TEAM_MEMBERS {
+            team.agreed.insert(account.id);
+        }
     } else if let Some(known) = team.members.get_mut(&account.id).filter(|_| by.is_trusted) {
         known.payouts_from = None;
     }

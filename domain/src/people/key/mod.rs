@@ -14,7 +14,7 @@ pub use make::MakeKey;
 pub use revoke::RevokeKey;
 pub use scope::Scope;
 
-use crate::account::{OperatorRole, StaffRole};
+use crate::account::{Account, OperatorRole, StaffRole};
 use crate::authority::{is_operator, is_staff};
 use crate::command::Command;
 use crate::entry::{Actor, Stamp};
@@ -95,6 +95,12 @@ impl ApiKey {
     pub fn is_good_at(&self, at: Timestamp) -> bool {
         self.expires_at.is_none_or(|end| at < end)
     }
+
+    /// Whether the key is older than the takeover of its maker's account. The takeover deletes only
+    /// the keys that it finds, and an operator can have made some for any restaurant.
+    pub fn predates_takeover(&self, maker: &Account) -> bool {
+        maker.taken_over && maker.verified_at.is_some_and(|at| self.made_at < at)
+    }
 }
 
 /// Whether this person can create and revoke keys of that owner. API keys cannot create keys: see
@@ -120,8 +126,10 @@ pub(crate) fn standing(
     let key = key
         .filter(|key| key.made_by == account_id && key.is_good_at(stamp.at))
         .ok_or(Rejection::KeyInvalid)?;
-    let maker =
-        city.account(account_id)?.filter(|it| it.is_anybody()).ok_or(Rejection::KeyInvalid)?;
+    let maker = city
+        .account(account_id)?
+        .filter(|it| it.is_anybody() && !key.predates_takeover(it))
+        .ok_or(Rejection::KeyInvalid)?;
     if maker.is_banned_at(stamp.at) {
         return Err(Rejection::Banned.into());
     }

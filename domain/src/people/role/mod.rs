@@ -44,6 +44,10 @@ pub struct Roster {
     /// People who must have a second factor. `None` until operators choose.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub second_factor: Option<FactorRequirement>,
+    /// Operators who have given up the role, with the time of that. They still get warnings, since
+    /// a stolen session may have done it.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub resigned: BTreeMap<AccountId, Timestamp>,
 }
 
 /// An operator role that a person has, or a pending request to grant one.
@@ -108,9 +112,11 @@ impl Roster {
     /// Notes that `by` has ended the role that an account had, if that was the role `Operator`.
     fn note_removal(&mut self, stamp: &Stamp, id: AccountId, had: Option<&Grant>, by: AccountId) {
         let was_operator = had.is_some_and(|grant| grant.role == OperatorRole::Operator);
-        if was_operator && id != by && stamp.level.has(Rule::RemovedOperatorsCount) {
-            self.removed.retain(|_, at| stamp.at.ms_since(*at) < RECENTLY_REMOVED_MS);
-            self.removed.insert(id, stamp.at);
+        if was_operator && stamp.level.has(Rule::RemovedOperatorsCount) {
+            self.resigned.remove(&id);
+            let list = if id == by { &mut self.resigned } else { &mut self.removed };
+            list.retain(|_, at| stamp.at.ms_since(*at) < RECENTLY_REMOVED_MS);
+            list.insert(id, stamp.at);
         }
     }
 

@@ -6,3 +6,4 @@ mod codes;
 mod erasure;
 mod keys;
 mod rights;
+mod takeovers;

@@ -93,7 +93,12 @@ impl People<'_> {
             return Ok(all);
         }
         for person in self.people(kind, whom)? {
-            let reaches_contact = self.may_write_to(&person.account, &about)?;
+            // An owner can add anybody by their id, and then cause messages with orders.
+            let is_unasked = matches!(whom,
+                RecipientGroup::Kitchen(id) | RecipientGroup::Deciders(id)
+                if person.account.unasked.contains(&id));
+            let reaches_contact =
+                (kind.is_warning() || !is_unasked) && self.may_write_to(&person.account, &about)?;
             for (to, channel, at) in self.ways_to(&person, kind, by_order, offered)? {
                 if reaches_contact || channel == Channel::Push {
                     add(to, channel, at);
@@ -372,7 +377,8 @@ impl People<'_> {
                 // highest role.
                 let loud = matches!(kind.reach(), NoticeReach::Sms | NoticeReach::Call);
                 let role = |it: &Addressee| it.account.staff.get(&id).copied();
-                let highest = people.iter().filter_map(role).max().filter(|_| loud);
+                let agreed = people.iter().filter(|it| !it.account.unasked.contains(&id));
+                let highest = agreed.filter_map(role).max().filter(|_| loud);
                 people.retain(|it| role(it) >= highest);
             }
             RecipientGroup::Deciders(id) => {
@@ -401,7 +407,10 @@ impl People<'_> {
             RecipientGroup::Kitchen(id) | RecipientGroup::Deciders(id) => {
                 self.view.team(id)?.map(|it| it.removed.clone())
             }
-            RecipientGroup::Operators => self.view.roster()?.map(|it| it.removed.clone()),
+            RecipientGroup::Operators => self.view.roster()?.map(|it| {
+                let both = it.removed.iter().chain(&it.resigned);
+                both.map(|(id, at)| (*id, *at)).collect()
+            }),
             RecipientGroup::Customer(_)
             | RecipientGroup::Person(_)
             | RecipientGroup::Courier(_) => None,

@@ -90,6 +90,34 @@ async fn warning_reaches_a_silenced_and_removed_owner_and_no_contact_that_a_stra
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn staff_who_have_not_agreed_get_no_sms_about_the_restaurant() {
+    let (city, business, casa) = Business::start(&CitySetup::default()).await;
+    let owner = city.confirmed(&casa.kitchen.staff, PASSWORD).await;
+    let other = city.confirmed(&business.customer, PASSWORD).await;
+    business.appoint(&owner, &casa, &other, "manager").await;
+    let path = format!("/v1/admin/quality/{}/action", casa.kitchen.id);
+    business.desk.post(&path, json!({"action": "warn", "reason": "late"})).await.ok(200);
+    let sent = async || Some(messages(&city, "too many orders go").await).filter(|it| *it > 0);
+    assert_eq!(until("the owner is told", sent).await, 1);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn operator_who_has_given_up_the_role_is_still_warned() {
+    let (city, business, _) = Business::start(&CitySetup::default()).await;
+    let second = city.confirmed(&business.customer, PASSWORD).await;
+    let path = format!("/v1/admin/roles/{}", second.account_id);
+    business.desk.put(&path, json!({"role": "operator", "reason": "joins"})).await.ok(200);
+    business.by(&second).delete(&path, json!({"reason": "leaves"})).await.ok(200);
+    business.set_bank("company", "Holder", IBANS[0]).await.ok(200);
+    until("both are warned", async || {
+        (messages(&city, "payouts was set").await == 2).then_some(())
+    })
+    .await;
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn first_code_clears_the_bank_account_and_saved_data_of_a_courier_without_the_password() {
     let (city, business, _) = Business::start(&CitySetup::default()).await;
     let (founder, account) = (city.founder().await, "/v1/delivery/me/payout-account");
@@ -199,6 +227,14 @@ async fn operator_whom_an_owner_adds_keeps_their_rights_and_name_until_they_agre
         );
         let refund = business.desk.post_keyed(&path, &by.account_id, &body).await;
         assert_eq!(refund.status, if has_agreed { 403 } else { 201 });
+    }
+    // Only they themselves can withdraw their consent.
+    for (by, status) in [(owner, 403), (&founder, 201)] {
+        business.appoint(by, &casa, &founder, "").await;
+        business.appoint(owner, &casa, &founder, "kitchen").await;
+        let body = json!({"amount": 100, "fault": "restaurant", "reason": "cold"});
+        let path = format!("/v1/admin/order/{id}/refund");
+        business.desk.post_keyed(&path, "added again", &body).await.ok(status);
     }
     city.end().await;
 }

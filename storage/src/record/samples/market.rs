@@ -362,5 +362,6 @@ pub(crate) fn roster() -> Roster {
         revision: 44,
         removed: [].into(),
         second_factor: None,
+        resigned: [].into(),
     }
 }

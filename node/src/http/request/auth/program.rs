@@ -178,9 +178,9 @@ pub(super) fn still_good(reader: &Reader, program: &Program) -> Result<Arc<Accou
     let keys = view.api_keys(program.owner)?;
     let key = keys.as_ref().and_then(|keys| keys.get(program.key_id));
     let now = clock::now();
-    key.filter(|key| key.is_good_at(now)).ok_or_else(invalid)?;
+    let key = key.filter(|key| key.is_good_at(now)).ok_or_else(invalid)?;
     let account = view.account(program.account_id)?.filter(|it| it.is_anybody());
-    let account = account.ok_or_else(invalid)?;
+    let account = account.filter(|it| !key.predates_takeover(it)).ok_or_else(invalid)?;
     match account.is_banned_at(now) {
         true => Err(ApiError::new(Code::Banned)),
         false => Ok(account),
