@@ -8,6 +8,7 @@ mod chaos;
 mod commands;
 mod compat;
 mod debian;
+mod fuzz;
 mod metadata;
 mod old_programs;
 mod optimize;
@@ -47,6 +48,8 @@ usage: cargo xtask <command>
   simulate [args]   run simulated cities that a seed makes repeatable; see `--help`;
                     with --lints also clippy, with --no-run only the build,
                     with --optimized a build that takes longer and runs faster
+  fuzz [target]     run libFuzzer on menus, addresses, trackers, positions and json, or on one;
+                    `--seconds N` for each instead of 600; `fuzz <target> <file>` repeats an input
   tidy              check the project rules
   release           write data of this version into `released/`, to test later versions with it
   package           build a Debian package with services and alerts
@@ -84,6 +87,7 @@ fn dispatch(args: &[&str]) -> Result<()> {
         ["chaos", rest @ ..] => chaos::chaos(rest),
         ["compat", rest @ ..] => compat::compat(rest),
         ["simulate", rest @ ..] => simulate::simulate(rest),
+        ["fuzz", rest @ ..] => fuzz::fuzz(rest),
         ["tidy"] => tidy::run(),
         ["prepare"] => prepare::prepare().map(|_| ()),
         ["package"] => package::package(Profile::Release),

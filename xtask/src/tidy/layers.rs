@@ -117,6 +117,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("jepsen-style-tests", &["api", "cluster-config", "domain", "raft", "storage"]),
     ("benches", ALL),
     ("xtask", &[]),
+    ("fuzz", &["api", "city-map", "domain", "geo-index", "menu-files", "search"]),
     ("test-features", &[]),
     ("test-needs", &[]),
 ];

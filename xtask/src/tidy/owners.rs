@@ -16,7 +16,8 @@ const OWNERS: &[(&str, &[&str])] = &[
     // For search, and for names in menu files, on maps and on papers.
     ("unicode-normalization", &["search", "menu-files", "cli", "papers"]),
     ("calamine", &["menu-files"]),
-    ("cfb", &["menu-files"]),
+    // `fuzz` packs mutated sheets into valid workbooks, with this and with `zip`.
+    ("cfb", &["menu-files", "fuzz"]),
     ("chardetng", &["menu-files"]),
     ("csv", &["menu-files"]),
     ("encoding_rs", &["menu-files"]),
@@ -24,7 +25,7 @@ const OWNERS: &[(&str, &[&str])] = &[
     ("htmlescape", &["menu-files", "node"]),
     // For reading workbooks, and for writing the files for banks.
     ("quick-xml", &["menu-files", "papers"]),
-    ("zip", &["menu-files"]),
+    ("zip", &["menu-files", "fuzz"]),
     ("dejavu", &["papers"]),
     ("deunicode", &["papers"]),
     ("iban_validate", &["papers"]),
