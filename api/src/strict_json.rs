@@ -118,9 +118,15 @@ impl<'de, D: Deserializer<'de>> Deserializer<'de> for StrictDeserializer<D> {
         Anything: deserialize_any deserialize_bool deserialize_f32 deserialize_f64 deserialize_char
             deserialize_str deserialize_string deserialize_bytes deserialize_byte_buf
             deserialize_option deserialize_unit deserialize_seq deserialize_map
-            deserialize_identifier deserialize_ignored_any;
+            deserialize_identifier;
         WholeNumber: deserialize_i8 deserialize_i16 deserialize_i32 deserialize_i64 deserialize_i128
             deserialize_u8 deserialize_u16 deserialize_u32 deserialize_u64 deserialize_u128;
+    }
+
+    /// Parses an ignored value like any other. Skipping it would accept `1e999` or invalid UTF-8,
+    /// and so a body that [`cards`] and [`control_chars`] cannot parse.
+    fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, D::Error> {
+        self.deserialize_any(visitor)
     }
 
     fn deserialize_unit_struct<V: Visitor<'de>>(
@@ -403,6 +409,20 @@ mod tests {
         assert_eq!(read::<Profile>(radius.as_bytes()).unwrap_err().pointer, "/delivery_radius_m");
         let optional: Fees = read(br#"{"service_at_most": 299.0}"#).unwrap();
         assert_eq!(optional.service_at_most, Some(299));
+    }
+
+    #[test]
+    fn invalid_json_in_an_ignored_member_is_rejected() {
+        let item = |ignored: &[u8]| {
+            let known = br#"{"op": "put_menu", "restaurant_id": "res_0004hnq5w1k60vy4q8d3j2m7zc",
+                "menu": {"categories": [], "dishes": []}, "x": "#;
+            read::<crate::admin::BulkItem>(&[known, ignored, b"}"].concat())
+        };
+        assert!(item(br#"[1.5, null, {"a": "b"}]"#).is_ok());
+        let deep = "[".repeat(200) + &"]".repeat(200);
+        for wrong in [deep.as_bytes(), b"[1e999]", br#""\ud800""#, b"{\"\xff\": 1}"] {
+            assert!(item(wrong).unwrap_err().why.is_syntax(), "{wrong:?}");
+        }
     }
 
     #[test]
