@@ -18,7 +18,7 @@ use crate::{FileError, MenuFile, ReadOptions, Remark, item, price, repeats, unre
 use domain::city::Taxes;
 use domain::limits::{MENU_CATEGORIES, MENU_DISHES, NAME_LETTERS, TEXT_LETTERS};
 use std::collections::{BTreeMap, BTreeSet};
-use titles::alone;
+use titles::{alone, is_valid_title};
 
 /// Minimum length of the id that a till adds to the title of a category.
 const CATEGORY_ID_LETTERS: usize = 12;
@@ -151,7 +151,7 @@ impl<'a> DishTable<'a> {
         // used, since some menus have one sheet for each category.
         let above = columns.row.checked_sub(1).filter(|_| has_parts);
         let above = above.and_then(|row| alone(&cells.rows[row])).map(|(_, title)| title);
-        let category = above.or_else(|| sheet.clone());
+        let category = above.into_iter().chain(sheet.clone()).find(|title| is_valid_title(title));
         let category = category.filter(|_| columns.get(ColumnKind::Category).is_none());
         Self {
             sheet,
@@ -472,5 +472,6 @@ fn first_category(list: &str) -> String {
     let all: Vec<&str> = list.split(',').map(str::trim).filter(|one| !one.is_empty()).collect();
     let top = all.iter().find(|category| !category.contains('>'));
     let first = top.or(all.first()).copied().unwrap_or(&list);
-    first.rsplit('>').next().unwrap_or(first).trim().replace('\n', ",")
+    let title = first.rsplit('>').map(str::trim).find(|title| !title.is_empty());
+    title.unwrap_or(first).replace('\n', ",")
 }

@@ -22,8 +22,7 @@ impl DishTable<'_> {
     /// the row needs no further processing.
     pub(super) fn is_title(&mut self, row: &Row, below: &[&Row]) -> bool {
         let Some((column, text)) = alone(row) else { return false };
-        let is_text = (1..=NAME_LETTERS).contains(&text.chars().count()) && wrong(&text).is_none();
-        let fits = is_text && self.is_title_column(column);
+        let fits = is_valid_title(&text) && self.is_title_column(column);
         let has_column = self.columns.get(ColumnKind::Category).is_some();
         if is_remark(&text) {
             let is_subtitle = self.title.is_some() && is_only_remark(&text);
@@ -108,6 +107,11 @@ pub(super) fn alone(row: &Row) -> Option<(usize, String)> {
     let mut used = row.used();
     let (Some((column, Cell::Text(text))), None) = (used.next(), used.next()) else { return None };
     Some((column, line(text)))
+}
+
+/// Whether a menu accepts this text as the title of a category.
+pub(super) fn is_valid_title(text: &str) -> bool {
+    (1..=NAME_LETTERS).contains(&text.chars().count()) && wrong(text).is_none()
 }
 
 /// Whether a text is a remark about the menu, for example about taxes or allergens.

@@ -226,3 +226,17 @@ fn x_beside_ticks_is_a_problem() {
         assert_eq!(places.collect::<Vec<_>>(), ["C3"], "{heading}");
     }
 }
+
+#[test]
+fn category_path_with_an_empty_end_gives_its_last_title() {
+    let file = of("Token,Item Name,Variation Name,Categories,Price\nA,Pie,Regular,Food > Hot >,8");
+    assert_eq!(shown(&file.dishes), ["Hot: Pie 800"]);
+}
+
+#[test]
+fn invalid_text_above_the_first_headings_is_no_category() {
+    for text in ["a\u{1b}b", "\u{200b}", &"a".repeat(201)] {
+        let file = of(&format!("{text}\nName,Price\nSoup,5\nMains\nName,Price\nStew,9"));
+        assert_eq!(shown(&file.dishes), ["-: Soup 500", "Mains: Stew 900"], "{text:?}");
+    }
+}
