@@ -2,6 +2,7 @@
 //! note or a log. Line breaks and tabs are allowed.
 
 use super::escaped;
+use serde::de::IgnoredAny;
 use serde_json::Value;
 
 /// Password fields, whose text nobody reads. Old passwords may contain any character.
@@ -13,7 +14,12 @@ pub fn place(body: &[u8]) -> Option<String> {
     if !may_hold(body) {
         return None;
     }
-    within(&serde_json::from_slice(body).ok()?)
+    match serde_json::from_slice(body) {
+        Ok(value) => within(&value),
+        // A `Value` cannot hold all JSON: serde_json reserves a name for itself, for example. Such
+        // a body must not pass unsearched.
+        Err(_) => serde_json::from_slice::<IgnoredAny>(body).ok().map(|_| String::new()),
+    }
 }
 
 /// Quick check for escape sequences and bytes that may be control characters.
@@ -70,6 +76,12 @@ mod tests {
         ] {
             assert_eq!(place(body.as_bytes()).as_deref(), Some(pointer), "{body}");
         }
+    }
+
+    #[test]
+    fn control_character_is_found_in_json_that_no_value_can_hold() {
+        assert!(place(br#"{"x":1e999,"a":"\b"}"#).is_some());
+        assert!(place(br#"{"$serde_json::private::RawValue":1,"a":"\b"}"#).is_some());
     }
 
     #[test]
