@@ -2,7 +2,9 @@
 
 pub(crate) mod code_login;
 pub(crate) mod codes;
-mod notices;
+mod contacts;
+pub(crate) mod notices;
 mod own_data;
+pub(crate) mod second_factor;
 mod sessions;
 pub(crate) mod vault;

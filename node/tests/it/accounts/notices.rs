@@ -21,7 +21,7 @@ async fn city(relay: &Relay) -> (TestCity, CitySetup) {
     (TestCity::start_as(&setup).await, setup)
 }
 
-fn setup_for(relay: &Relay) -> CitySetup {
+pub(crate) fn setup_for(relay: &Relay) -> CitySetup {
     let files = vec![("token", TOKEN.to_owned())];
     CitySetup { tables: relay.tables(), files, ..CitySetup::default() }
 }
@@ -33,7 +33,7 @@ async fn has_app(city: &TestCity, node: usize, person: &TestPerson, token: &str)
     device["device_id"].as_str().unwrap().to_owned()
 }
 
-async fn places(city: &TestCity, kitchen: &TestKitchen, ana: &TestPerson) -> String {
+pub(super) async fn places(city: &TestCity, kitchen: &TestKitchen, ana: &TestPerson) -> String {
     let placed = city.by(1, ana).post("/order", order(kitchen, 1)).await.ok(201);
     let id = placed["order_id"].as_str().unwrap().to_owned();
     state_is(&city.by(city.running()[0], ana), &id, "placed").await;

@@ -1,6 +1,7 @@
 //! Tests bank accounts, runs by SEPA file, and what an owner sees of them.
 
 use super::{Business, IBANS, RUNS, cents, messages, rows, text};
+use crate::accounts::second_factor::Authenticator;
 use crate::city::{CitySetup, until};
 use crate::cluster::backup::{fdnode, make_base, place, shipped};
 use crate::people::PASSWORD;
@@ -167,5 +168,32 @@ async fn restored_city_warns_of_its_file_and_numbers_papers_in_a_new_series() {
     let papers = business.get("/v1/admin/papers?kind=receipt").await;
     let series = rows(&papers["data"]).iter().map(|paper| text(&paper["series"]));
     assert_eq!(series.collect::<std::collections::BTreeSet<_>>().len(), 4, "{papers}");
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn run_needs_a_fresh_login_only_with_a_factor_or_a_short_session() {
+    let setup = CitySetup::default();
+    let (city, business, casa) = Business::start(&setup).await;
+    business.sell(&casa, &[("meal", 2)], card()).await;
+    for (owner, iban) in [("company", IBANS[0]), (&casa.kitchen.id, IBANS[1])] {
+        business.set_bank(owner, "Holder", iban).await.ok(200);
+    }
+    let (short, ben) = (business.by(&city.founder().await), city.somebody().await);
+    short.post("/v1/me/short-session", json!({})).await.ok(204);
+    let role = json!({"role": "operator", "reason": "a test"});
+    short.put(&format!("/v1/admin/roles/{}", ben.account_id), role).await.ok(200);
+    let colleague = business.by(&city.confirmed(&ben, PASSWORD).await);
+    Authenticator::enrol(&colleague).await;
+
+    setup.clock.forward(Duration::from_secs(16 * 60));
+    let body = business.confirmation("").await;
+    for desk in [&short, &colleague] {
+        assert_eq!(desk.post_keyed(RUNS, "late", &body).await.code(), Code::LoginNotFresh);
+    }
+    let run = business.run("").await;
+    business.file(&run, "first", false).await;
+    let file = short.post_keyed(&format!("{run}/file"), "late", &json!({"again": true})).await;
+    assert_eq!(file.code(), Code::LoginNotFresh);
     city.end().await;
 }

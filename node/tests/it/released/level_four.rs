@@ -22,6 +22,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     cash_limit(scene);
     erasures(scene);
     first_codes(scene);
+    super::login_security::tell(scene);
 }
 
 fn uncollected_pay(scene: &mut Scene<'_>) {

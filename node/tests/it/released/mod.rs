@@ -11,6 +11,7 @@ mod folder;
 mod level_four;
 mod level_three;
 mod level_two;
+mod login_security;
 mod logins;
 mod open_applications;
 mod people;

@@ -24,7 +24,7 @@ async fn checklist_follows_the_city_and_operators_read_the_codes_of_every_node()
     let founder = city.founder().await;
     let operator = city.by(1, &founder);
     let all = "company support legal seller cash_limit taxes fees availability payments! messages! \
-        backup restaurant courier";
+        backup contact second_factor restaurant courier";
     assert_eq!(steps_left(&city).await, all);
     change(&operator, 0, company()).await.ok(200);
     for step in ["taxes", "fees", "availability", "cash_limit"] {
@@ -34,7 +34,7 @@ async fn checklist_follows_the_city_and_operators_read_the_codes_of_every_node()
     crate::orders::prices::put(&operator, "selling", selling).await.ok(200);
     city.kitchen(&founder, "Casa").await;
     let courier = city.courier(&founder).await;
-    assert_eq!(steps_left(&city).await, "payments! messages! backup");
+    assert_eq!(steps_left(&city).await, "payments! messages! backup contact second_factor");
 
     let request = json!({"login": "+34611222987", "purpose": "sign_up"});
     assert_eq!(city.at(3).post("/v1/otp", request).await.status, 202);
@@ -71,7 +71,8 @@ async fn invented_menu_cannot_be_ordered_once_payments_are_real() {
     std::fs::write(city.dir().join("stripe-key"), "sk_live_1").unwrap();
     city.start_node(1).await;
     assert_eq!(ana.get("/v1/city").await.ok(200)["samples_blocked"], true);
-    assert!(steps_left(&city).await.ends_with("availability messages! backup restaurant courier"));
+    let last = "availability messages! backup contact second_factor restaurant courier";
+    assert!(steps_left(&city).await.ends_with(last));
     let quoted = json!({"quote_id": quote["quote_id"], "payment": body["payment"]});
     let again = format!("/v1/order/{}/reorder", early["order_id"].as_str().unwrap());
     for (path, body) in [

@@ -1,6 +1,7 @@
 //! Tests logins and sign-ups through other cities than the person's home.
 
 mod codes;
+mod security;
 
 use super::network::Network;
 use super::trust::{calls, trusts};
