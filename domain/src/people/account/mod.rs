@@ -222,6 +222,9 @@ pub struct Session {
     /// True if the session ends after a day without a refresh.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub short: bool,
+    /// True if a visitor has logged in here, and their home has accepted the second factor.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub home_factor: bool,
 }
 
 impl Session {

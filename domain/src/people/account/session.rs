@@ -158,7 +158,10 @@ pub(crate) fn open_with(
         parent: None,
         revision: stamp.index,
         login_at: None,
-        short: account.operator.is_some() && account.has_second_factor(),
+        home_factor: account.factors().is_empty()
+            && account.has_second_factor()
+            && account.is_checked_for(session_id),
+        short: has_short_sessions(account),
     };
     if session.short {
         session.ends_at = stamp.at.plus_ms(SHORT_SESSION_MS);
@@ -168,6 +171,10 @@ pub(crate) fn open_with(
     changes.write(Write::Session(Arc::new(session)));
     changes.event(Event::SessionOpened { account_id: account.id, session_id });
     Ok(())
+}
+
+fn has_short_sessions(account: &Account) -> bool {
+    account.operator.is_some() && account.has_second_factor()
 }
 
 /// Deletes sessions that are invalid because of a ban or a logout everywhere, and the oldest ones
@@ -228,6 +235,8 @@ pub(crate) fn rotate_session(
         }
     }
     session.refresh = next;
+    // The role or the factor may be newer than the session.
+    session.short |= has_short_sessions(&account);
     session.seen_at = Some(stamp.at);
     session.revision = stamp.index;
     Ok(used(stamp, session))

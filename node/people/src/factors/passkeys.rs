@@ -1,6 +1,6 @@
 //! Registers passkeys and checks their signatures (WebAuthn).
 //!
-//! A passkey belongs to the host name of the page that has made it, and is accepted only from there.
+//! A passkey belongs to the host name of the page that has made it, and works only there.
 //! So the city needs no setting, and a page on another host gains nothing by asking for it.
 
 use domain::ids::AccountId;

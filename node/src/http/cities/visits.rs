@@ -70,8 +70,7 @@ async fn visit(
 /// logins of a linked account too, if the asking city knows it as such or the link is unverified.
 fn referral(account: &Account, session: &Session, asking: CityNumber) -> Option<Referral> {
     let home = account.home.as_ref()?;
-    // A contact that was chosen here says nothing about the one at home.
-    let verified = account.verified_at.is_some() && account.contacts_index.is_none();
+    let verified = account.verified_at.is_some();
     let is_own = home.linked && session.home.is_none() && asking != home.city();
     if is_own && (account.visited.contains(&asking) || !(verified && home.verified)) {
         return None;
@@ -81,7 +80,7 @@ fn referral(account: &Account, session: &Session, asking: CityNumber) -> Option<
         login: session.home,
         verified,
         epoch: home.seen.epoch,
-        second_factor: home.seen.second_factor && account.factors().is_empty(),
+        second_factor: session.home_factor,
         contacts_index: home.seen.contacts_index,
         login_at: session.logged_in_at(),
     })

@@ -57,7 +57,7 @@ pub(super) fn explained(city: &CityHandle, error: ProposeError) -> ApiError {
 }
 
 /// Creates the error `feature_waits`, which says what the upgrade is waiting for.
-pub(super) fn waiting_for_level(city: &CityHandle) -> ApiError {
+pub(crate) fn waiting_for_level(city: &CityHandle) -> ApiError {
     let Ok(levels) = city.levels() else { return ApiError::new(Code::FeatureWaits) };
     let waiting = format!(
         "the city is still at feature level {}. The next level waits for {}",

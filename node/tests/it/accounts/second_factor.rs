@@ -90,6 +90,8 @@ async fn every_way_to_log_in_asks_for_the_factor_and_a_refused_reset_changes_not
     let (at, own, login) = (city.at(2), city.by(1, &ana), ana.login.as_str());
     let early = own.post(SETUP, json!({"kind": "authenticator"})).await;
     assert_eq!(early.code(), Code::ContactUnconfirmed);
+    let swapped = relay.set_contact(&own, "stranger@example.org").await;
+    assert_eq!(swapped.code(), Code::ContactUnconfirmed, "an owner must prove the old contact");
     relay.set_contact(&own, login).await.ok(200);
     own.post("/v1/delivery/signup", json!({"vehicle": "bicycle"})).await.ok(201);
     let app = Authenticator::enrol(&own).await;
@@ -283,7 +285,9 @@ async fn operator_resets_the_factor_of_another_person_only() {
     assert_eq!(reset(&own, &ana.account_id).await.code(), Code::Forbidden);
     assert_eq!(reset(&desk, &founder.account_id).await.code(), Code::Forbidden);
     reset(&desk, &ana.account_id).await.ok(204);
-    assert_eq!(audited(&desk, "reset_second_factor").await[0], ana.account_id);
+    // The chain has the refused attempt too.
+    let subjects = json!([founder.account_id, ana.account_id]);
+    assert_eq!(audited(&desk, "reset_second_factor").await, subjects);
     assert_eq!(own.get("/v1/me").await.status, 401);
     let back = client(&city, &log_in(&city, &ana.login, PASSWORD).await.ok(200));
     reset(&desk, &ana.account_id).await.ok(204);
@@ -339,5 +343,22 @@ async fn fdnode_recover_opens_one_account_once_within_15_minutes_and_is_audited(
     let expired = log_in(&city, &ana.login, &late).await;
     assert!(expired.text().contains("has expired"), "{}", expired.text());
     log_in(&city, &ana.login, PASSWORD).await.ok(200);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn session_in_which_an_operator_enrols_becomes_short() {
+    let city = TestCity::start().await;
+    city.founder().await;
+    let first = log_in(&city, FOUNDER, FOUNDER_PASSWORD).await.ok(200);
+    Authenticator::enrol(&client(&city, &first)).await;
+    let refresh = async |tokens: &Value| {
+        city.at(1)
+            .post("/v1/token/refresh", json!({"refresh_token": tokens["refresh_token"]}))
+            .await
+    };
+    let second = refresh(&first).await.ok(200);
+    pass_minutes(24 * 60 + 1);
+    assert_eq!(refresh(&second).await.status, 401);
     city.end().await;
 }

@@ -29,3 +29,24 @@ async fn people_use_the_apps() {
     run_stories(stories).await;
     city.end().await;
 }
+
+mod second_factor {
+    use super::*;
+
+    /// Runs `web/tests/launch/factors.story.ts`.
+    #[tokio::test(flavor = "multi_thread")]
+    async fn people_use_the_apps() {
+        let Some(web) = web_folder().await else { return };
+        let city = TestCity::start().await;
+        let url = city.url(1);
+        let mut stories = Command::new("npm");
+        stories
+            .args(["run", "factors"])
+            .current_dir(web)
+            .env("FD_NODES", format!("{},{url}", url.replace("127.0.0.1", "localhost")))
+            .envs([("FD_OPERATOR", FOUNDER), ("FD_OPERATOR_PASSWORD", FOUNDER_PASSWORD)])
+            .env("FD_MARKUP", MARKUP);
+        run_stories(stories).await;
+        city.end().await;
+    }
+}

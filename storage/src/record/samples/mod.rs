@@ -134,6 +134,7 @@ pub(crate) fn session() -> Session {
         revision: 16,
         login_at: None,
         short: false,
+        home_factor: false,
     }
 }
 

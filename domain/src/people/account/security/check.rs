@@ -1,8 +1,8 @@
 //! Asks for the second factor at a login.
 //!
-//! A command that would open a session is rejected with `SecondFactorNeeded` once its password, code
-//! or token is found right. A rejection writes nothing, so the node proposes [`CheckFactor`] and then
-//! the same command again.
+//! A command that would open a session is rejected with `SecondFactorNeeded` once its password,
+//! code or token is found right. A rejection writes nothing, so the node proposes [`CheckFactor`]
+//! and then the same command again.
 
 use super::{FactorKind, SecondFactor, existing};
 use crate::account::Account;

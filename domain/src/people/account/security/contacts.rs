@@ -4,8 +4,8 @@ use super::{own_account, require_fresh, save_own};
 use crate::account::code::check_code;
 use crate::account::erased_contact::{inherit_from, remember_login};
 use crate::account::session::end_other_sessions;
-use crate::account::visit::link::drop_unproven_link;
-use crate::account::{Account, CodePurpose, NO_REQUEST};
+use crate::account::visit::link::drop_link;
+use crate::account::{Account, CodePurpose, NO_REQUEST, StaffRole};
 use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::AccountId;
@@ -76,6 +76,13 @@ pub(super) fn set_contact(
     }
     require_fresh(city, stamp, actor)?;
     field::sealed("/contact", &new.contact)?;
+    // A visited city of an older release would take the old contact for confirmed. And a
+    // stranger must not move a restaurant out of the reach of the contact's real owner.
+    let is_bound =
+        !account.visited.is_empty() || account.staff.values().any(|it| *it == StaffRole::Owner);
+    if !is_own && !is_confirmed && is_bound && account.operator.is_none() {
+        return Err(Rejection::ContactUnconfirmed.into());
+    }
     if seen != account.contacts_index {
         return Err(Rejection::VersionChanged { version: account.revision }.into());
     }
@@ -99,7 +106,8 @@ pub(super) fn set_contact(
     if let Some(login) = released {
         release(city, &mut changes, &account, login)?;
     }
-    if drop_unproven_link(&mut changes, &mut account) || released.is_some() || !is_confirmed {
+    if released.is_some() || !is_confirmed {
+        drop_link(&mut changes, &mut account);
         end_other_sessions(city, &mut changes, &account, actor)?;
     }
     save_own(changes, account)
@@ -123,6 +131,7 @@ pub(super) fn drop_contact(
     }
     let mut changes = Changes::new(stamp);
     release(city, &mut changes, &account, command.login)?;
+    drop_link(&mut changes, &mut account);
     end_other_sessions(city, &mut changes, &account, actor)?;
     save_own(changes, account)
 }

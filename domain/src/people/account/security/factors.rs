@@ -38,7 +38,7 @@ pub struct Factor {
     /// Shared secret or public key, encrypted with the city's key, so that a lost key of the person
     /// does not lock them out.
     pub secret: Sealed,
-    /// Time of the last accepted code or challenge. Only a later one is accepted, so each works once.
+    /// Time of the last accepted code or challenge. The next must be later, so each works once.
     pub used_at: Timestamp,
 }
 

@@ -44,7 +44,8 @@ commands! {
         SetRecoveryCodes(c: SetRecoveryCodes) = "set_recovery_codes", since Level::FOUR,
             about text(c.account_id) => factors::set_recovery_codes(city, stamp, actor, c);
         CheckFactor(c: CheckFactor) = "check_second_factor", since Level::FOUR,
-            about text(c.account_id), while_closed true => check::check_factor(city, stamp, actor, c);
+            about text(c.account_id), while_closed true
+            => check::check_factor(city, stamp, actor, c);
         ResetFactors(c: ResetFactors) = "reset_second_factor", since Level::FOUR,
             about text(c.account_id), because &*c.reason
             => reset::reset_factors(city, stamp, actor, &c);
@@ -90,8 +91,8 @@ fn require_fresh(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<(), S
     if is_fresh(city, stamp.at, actor)? { Ok(()) } else { Err(Rejection::LoginNotFresh.into()) }
 }
 
-/// Writes a person's own change like [`save`], unless they have made too many. Each sends a warning,
-/// which may cost money.
+/// Writes a person's own change like [`save`], unless they have made too many. Each sends a
+/// warning, which may cost money.
 fn save_own(changes: Changes, mut account: Account) -> Result<Outcome, Stop> {
     let now = changes.stamp().at;
     if let Some(until) = limit_end(&account.login_changes, (LOGIN_CHANGES_A_DAY, DAY_MS), now) {

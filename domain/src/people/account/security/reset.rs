@@ -1,6 +1,7 @@
 //! Lets people back in who have lost their second factor, or their password too.
 
 use super::{existing, require_fresh, save};
+use crate::account::visit::link::drop_link;
 use crate::account::{Account, Attempts, NO_REQUEST, OperatorRole};
 use crate::authority::{AffectedParty, require_operator, require_other_judge, require_system};
 use crate::entry::{Actor, Stamp};
@@ -44,7 +45,7 @@ pub(super) fn reset_factors(
     require_operator(city, actor, OperatorRole::Operator)?;
     let account = existing(city, command.account_id)?;
     require_other_judge(city, stamp, actor, &[AffectedParty::Account(account.id)])?;
-    if account.factors().is_empty() {
+    if !account.has_second_factor() {
         return Ok(Outcome::unchanged(account.revision));
     }
     require_fresh(city, stamp, actor)?;
@@ -77,13 +78,14 @@ pub(super) fn recover_account(
     }
     (account.password, account.request) = (password, NO_REQUEST);
     account.recovered_at = Some(made_at);
-    // The home may be gone for good. If it is not, the next reading brings its factor back.
-    account.home.iter_mut().for_each(|home| home.seen.second_factor = false);
     changes.event(Event::PasswordSet { account_id });
     Ok(without_factors(changes, account))
 }
 
-fn without_factors(mut changes: Changes, account: Account) -> Outcome {
+fn without_factors(mut changes: Changes, mut account: Account) -> Outcome {
+    drop_link(&mut changes, &mut account);
+    // The home may be gone for good. If it is not, the next reading brings its factor back.
+    account.home.iter_mut().for_each(|home| home.seen.second_factor = false);
     changes.event(Event::SessionsClosed { account_id: account.id });
     save(
         changes,

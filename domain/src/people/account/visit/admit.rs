@@ -8,7 +8,7 @@ use crate::account::attempts::may_use_password;
 use crate::account::code::{CodePurpose, check_code, mark_verified};
 use crate::account::erased_contact::inherit;
 use crate::account::security::require_checked;
-use crate::account::session::{NewSession, open_with};
+use crate::account::session::{NewSession, end_where, open_with};
 use crate::account::sign_up::{check, new_account};
 use crate::account::takeover::clear_account;
 use crate::account::{Account, SignUp};
@@ -57,8 +57,7 @@ pub struct AdmitVisitor {
     /// Value of [`Account::taken_over`] at home.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub taken_over: bool,
-    /// True if the visited city, from which one of this city's people returns, asks them for the
-    /// second factor of this city.
+    /// True if one of this city's people has shown its second factor in a visited city.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub second_factor: bool,
 }
@@ -130,7 +129,7 @@ impl AdmitVisitor {
     fn link(&self, changes: &mut Changes, account: &mut Account, linked: bool) {
         let (verified, mut seen) = (self.verified || self.has_code(), self.seen.clone());
         if !changes.stamp().level.has(Rule::LoginSecurity) {
-            (seen.second_factor, seen.contacts_index) = (false, None);
+            (seen.second_factor, seen.factors, seen.contacts_index) = (false, Vec::new(), None);
         }
         account.home =
             Some(Home { account_id: self.home_id, verified, linked, ended: false, seen });
@@ -162,6 +161,9 @@ pub(super) fn admit_visitor(
         Placement::Link(account) => {
             let mut account = take_over(city, &mut changes, &command, account)?;
             command.link(&mut changes, &mut account, true);
+            if account.has_second_factor() && account.factors().is_empty() {
+                end_where(city, &mut changes, &account, |_| true)?;
+            }
             account
         }
         Placement::Create(holder) => create(city, &mut changes, &command, holder)?,
@@ -173,8 +175,8 @@ pub(super) fn admit_visitor(
         return Err(Rejection::SessionEnded.into());
     }
     // A login at home has shown the factor of the home, but not that of a linked account.
-    let has_shown = account.id == command.home_id && command.second_factor;
-    if !has_shown && !account.factors().is_empty() {
+    let is_back = account.id == command.home_id;
+    if (is_back && !command.second_factor) || (!is_back && !account.factors().is_empty()) {
         require_checked(&account, session_id)?;
     }
     if account.admitted.len() >= ADMITTED_SESSIONS {

@@ -100,11 +100,12 @@ pub(crate) fn end_unproven_link(
     Ok(())
 }
 
-/// Removes the link to an unverified home, and returns whether there was one. The caller ends the
-/// sessions and writes the account.
-pub(crate) fn drop_unproven_link(changes: &mut Changes, account: &mut Account) -> bool {
-    let home = account.home.take_if(|home| !home.verified);
-    home.map(|home| changes.write(Write::DropVisitor(home.account_id))).is_some()
+/// Removes the link of a local account, which a thief may have made to a home of their own. The
+/// caller ends the sessions and writes the account.
+pub(crate) fn drop_link(changes: &mut Changes, account: &mut Account) {
+    if let Some(home) = account.home.take_if(|home| home.linked) {
+        changes.write(Write::DropVisitor(home.account_id));
+    }
 }
 
 fn unlink(changes: &mut Changes, account: &mut Account) {

@@ -62,7 +62,9 @@ pub(crate) async fn reset_factors(
     let account_id = desk.reads.local_account(params::id(&id, Code::AccountUnknown)?).await?;
     let account = desk.reads.newest().await?.view.account(account_id)?;
     let account = account.ok_or(Rejection::AccountUnknown)?;
-    if account.has_second_factor() && account.factors().is_empty() {
+    let home = account.home.as_ref().filter(|home| !home.linked && !home.ended);
+    let listed = home.and_then(|home| desk.parts.cities.as_ref()?.get(home.city()));
+    if account.has_second_factor() && listed.is_some() {
         let how = "the person's home city has their second factor: ask an operator there";
         return Err(ApiError::because(Code::Forbidden, how));
     }

@@ -28,7 +28,7 @@ pub(super) fn warn(desk: &LoginContext, before: &Account, change: LoginChange) -
         let letter = OutgoingMessage::new(key, (channel_of(&to), to), text, language, DAY_MS);
         let letter = letter.signed(company.as_deref(), language);
         let (parts, log) = (desk.parts.clone(), desk.log.clone());
-        let stop = parts.stop.clone();
+        let stop = parts.live.stop.clone();
         tokio::spawn(stop.run_until_cancelled_owned(async move {
             for pause in PAUSES_S {
                 tokio::time::sleep(Duration::from_secs(pause)).await;

@@ -80,6 +80,7 @@ fn in_a_visited_city(scene: &mut Scene<'_>) {
             locale: None,
             taken_over: false,
             second_factor: false,
+            factors: Vec::new(),
             contacts_index: None,
         };
         HomeFacts::only(HomeState::Present(Box::new(account)), revision)

@@ -4,6 +4,7 @@ use super::outbox::read_again;
 use super::{HomeBan, Logouts, name_mark};
 use crate::account::ban::set_ban;
 use crate::account::erase::{erase, is_erasable};
+use crate::account::erased_contact::{inherit_from, remember_login};
 use crate::account::security::OwnContact;
 use crate::account::session::{end_where, live_sessions};
 use crate::account::visit::link::{follow_verification, set_aside, unlisted_login};
@@ -80,6 +81,9 @@ pub struct AccountAtHome {
     /// Value of [`Account::contacts_index`]. Ignored below feature level 4.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contacts_index: Option<u64>,
+    /// Ids of the second factors at home, which show that one was removed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub factors: Vec<u32>,
 }
 
 impl AccountAtHome {
@@ -91,6 +95,7 @@ impl AccountAtHome {
             name: name_mark(account),
             locale: account.locale.clone(),
             second_factor: account.has_second_factor(),
+            factors: account.factors().iter().map(|it| it.id).collect(),
             contacts_index: account.contacts_index,
             taken_over: account.taken_over,
         }
@@ -160,7 +165,8 @@ pub(super) fn follow_home(
             ban = follow_ban(&mut home, ban, told, is_rolled_back, stamp.at);
             follow_profile(&mut changes, &mut account, &mut home, now, command);
             if stamp.level.has(Rule::LoginSecurity) {
-                ends_local |= follow_login(city, &mut account, &mut home, now, command)?;
+                ends_local |=
+                    follow_login(city, &mut changes, &mut account, &mut home, now, command)?;
             }
         } else {
             // Somebody else may sign up there with the contact, and get the same id.
@@ -216,21 +222,27 @@ fn is_current(
 /// Returns whether logins with this city's codes and passwords must end.
 fn follow_login(
     city: &impl View,
+    changes: &mut Changes,
     account: &mut Account,
     home: &mut Home,
     now: &AccountAtHome,
     command: &FollowHome,
 ) -> Result<bool, Unreadable> {
     let is_first_factor = now.second_factor && !home.seen.second_factor;
-    home.seen.second_factor = now.second_factor;
+    let has_lost_one = home.seen.factors.iter().any(|id| !now.factors.contains(id));
+    (home.seen.second_factor, home.seen.factors) = (now.second_factor, now.factors.clone());
     if home.linked || home.seen.contacts_index == now.contacts_index {
-        return Ok(is_first_factor);
+        return Ok(is_first_factor || has_lost_one);
+    }
+    if command.contact.as_ref().is_none_or(|new| new.login != account.login) {
+        remember_login(city, changes, account.id, account.login)?;
     }
     // The old contact must not log in, even if the new one is unknown or another account has it.
     account.login = unlisted_login(account.id);
     if let Some(new) = &command.contact {
         if city.account_by_login(new.login)?.is_none_or(|holder| holder == account.id) {
             account.login = new.login;
+            inherit_from(city, changes, account.id, new.login)?;
         }
         (account.contact, home.seen.contacts_index) = (new.contact.clone(), now.contacts_index);
     }

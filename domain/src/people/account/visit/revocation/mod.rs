@@ -50,6 +50,9 @@ pub struct SeenAtHome {
     /// Value of [`Account::contacts_index`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contacts_index: Option<u64>,
+    /// Ids of the second factors at home, which show that one was removed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub factors: Vec<u32>,
 }
 
 impl SeenAtHome {
@@ -61,6 +64,7 @@ impl SeenAtHome {
             name: Some(name_mark(account)),
             locale: account.locale.clone(),
             second_factor: account.has_second_factor(),
+            factors: account.factors().iter().map(|it| it.id).collect(),
             contacts_index: account.contacts_index,
             ..Self::default()
         }

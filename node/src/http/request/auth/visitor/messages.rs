@@ -58,7 +58,7 @@ pub(crate) struct Referral {
     /// Time at which the person gave a password or code. `None` if that is unknown.
     #[serde(default)]
     pub login_at: Option<Timestamp>,
-    /// True if the visited city asks for the home's second factor at each login.
+    /// True if this login has shown the home's second factor.
     #[serde(default)]
     pub second_factor: bool,
     /// Last change of the home's contact that the visited city has followed.
