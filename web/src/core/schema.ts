@@ -182,6 +182,8 @@ export type AuditEntry = {
   prev: string;
   proposal: string;
   reason?: string | null;
+  reason_sealed?: string | null;
+  reason_text?: string | null;
   request_id: string;
   session_id?: string | null;
   subject?: string | null;
@@ -1044,7 +1046,7 @@ export type Erased = {
   index: number;
   pending?: OtherCity[];
 };
-export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
+export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "second_factor_needed" | "second_factor_wrong" | "second_factor_missing" | "contact_unconfirmed" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "debt_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
 export type EtaWindow = {
   from: Time;
   to: Time;
@@ -1066,6 +1068,9 @@ export type EventData = {
     account_id: string;
   };
   "account.exported"?: {
+    account_id: string;
+  };
+  "account.login_changed"?: {
     account_id: string;
   };
   "account.password_set"?: {
@@ -1731,7 +1736,7 @@ export type EventPage = {
   next: string;
   oldest: string;
 };
-export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied" | "payout.uncollected_decided";
+export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied" | "payout.uncollected_decided" | "account.login_changed";
 export type Evidence = {
   contacts: number;
   delivery_id?: string | null;
@@ -1760,6 +1765,23 @@ export type ExchangeRequest = {
 export type Explained = {
   found: FoundExplained[];
   words: WordExplained[];
+};
+export type FactorKind = "passkey" | "authenticator";
+export type FactorRequirement = {
+  operators: boolean;
+  owners: boolean;
+};
+export type FactorResetRequest = {
+  reason: string;
+};
+export type FactorSetup = {
+  passkey?: Record<string, unknown> | null;
+  secret?: string | null;
+  setup: string;
+  uri?: string | null;
+};
+export type FactorSetupRequest = {
+  kind: FactorKind;
 };
 export type FailReason = "customer_absent" | "wrong_address" | "refused" | "unsafe" | "damaged" | "lost" | "accident" | "vehicle";
 export type FailureRequest = {
@@ -1970,6 +1992,12 @@ export type LinkRequest = {
   code?: string | null;
   password?: string | null;
 };
+export type ListedFactor = {
+  factor_id: number;
+  kind: FactorKind;
+  name: string;
+  used_at: Time;
+};
 export type LoginAnswer = Tokens & {
   account_id: string;
   home_city?: number | null;
@@ -1988,6 +2016,12 @@ export type LoginCodeRequest = {
 export type LoginRequest = {
   login: string;
   password: string;
+};
+export type LoginWays = {
+  contacts: string[];
+  factors: ListedFactor[];
+  recovery_codes_left: number;
+  verified: boolean;
 };
 export type LossReason = "missed" | "declined" | "gave_back" | "removed" | "shift_ended" | "silent" | "no_progress" | "kitchen_late";
 export type LostKeysRequest = {
@@ -2015,9 +2049,11 @@ export type Me = {
   home_city?: number | null;
   locale?: string | null;
   name?: string | null;
+  needs_second_factor?: boolean;
   operator?: OperatorRole | null;
   phone?: string | null;
   restaurants: Workplace[];
+  second_contact?: string | null;
   verified?: boolean;
   visited_cities?: number[];
 };
@@ -2218,6 +2254,15 @@ export type Need = {
   title: string;
 };
 export type NeedKind = "delivery_failed" | "pin_locked" | "courier_left" | "courier_silent" | "hand_over_stuck" | "courier_missing" | "kitchen_silent" | "order_late" | "fraud_case" | "claim" | "failed_notice";
+export type NewContactRequest = {
+  code: string;
+  contact: string;
+};
+export type NewFactorRequest = {
+  answer: string;
+  name?: string;
+  setup: string;
+};
 export type NewKey = {
   expires_at?: Time | null;
   fleet?: boolean;
@@ -2489,6 +2534,9 @@ export type OwedRefund = {
   reason: string;
   refund_id: string;
   restaurant_id: string;
+};
+export type OwnContactRequest = {
+  contact: string;
 };
 export type OwnCoupons = {
   data: Coupon[];
@@ -3035,6 +3083,9 @@ export type ReconcileReport = {
 export type ReconcileRequest = {
   dry_run?: boolean;
   since_s?: number | null;
+};
+export type RecoveryCodes = {
+  recovery_codes: string[];
 };
 export type RefreshRequest = {
   refresh_token: string;
@@ -3937,6 +3988,13 @@ export type Routes = {
     body: ClearDebtRequest;
     answer: Done;
   };
+  "POST /v1/admin/accounts/{id}/reset-second-factor": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: FactorResetRequest;
+    answer: undefined;
+  };
   "GET /v1/admin/accounts/{id}/tab": {
     path: { id: string };
     query: None;
@@ -4770,6 +4828,20 @@ export type Routes = {
     body: SearchWeights;
     answer: TermsPut;
   };
+  "GET /v1/admin/second-factor": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: FactorRequirement;
+  };
+  "PUT /v1/admin/second-factor": {
+    path: None;
+    query: None;
+    headers: None;
+    body: FactorRequirement;
+    answer: FactorRequirement;
+  };
   "GET /v1/admin/selling": {
     path: None;
     query: None;
@@ -5253,6 +5325,27 @@ export type Routes = {
     body: undefined;
     answer: undefined;
   };
+  "POST /v1/me/contacts": {
+    path: None;
+    query: None;
+    headers: None;
+    body: NewContactRequest;
+    answer: LoginWays;
+  };
+  "DELETE /v1/me/contacts": {
+    path: None;
+    query: None;
+    headers: None;
+    body: OwnContactRequest;
+    answer: LoginWays;
+  };
+  "POST /v1/me/contacts/code": {
+    path: None;
+    query: None;
+    headers: None;
+    body: OwnContactRequest;
+    answer: LoginCodeAnswer;
+  };
   "GET /v1/me/devices": {
     path: None;
     query: None;
@@ -5351,6 +5444,13 @@ export type Routes = {
     body: LinkRequest;
     answer: ExchangeAnswer;
   };
+  "GET /v1/me/login": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: LoginWays;
+  };
   "GET /v1/me/notifications": {
     path: None;
     query: None;
@@ -5400,6 +5500,34 @@ export type Routes = {
     body: undefined;
     answer: SavedPaymentMethod;
   };
+  "POST /v1/me/recovery-codes": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: RecoveryCodes;
+  };
+  "POST /v1/me/second-factor": {
+    path: None;
+    query: None;
+    headers: None;
+    body: NewFactorRequest;
+    answer: RecoveryCodes;
+  };
+  "POST /v1/me/second-factor/setup": {
+    path: None;
+    query: None;
+    headers: None;
+    body: FactorSetupRequest;
+    answer: FactorSetup;
+  };
+  "DELETE /v1/me/second-factor/{factor_id}": {
+    path: { factor_id: number };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: LoginWays;
+  };
   "GET /v1/me/sessions": {
     path: None;
     query: None;
@@ -5409,6 +5537,13 @@ export type Routes = {
   };
   "DELETE /v1/me/sessions/{session_id}": {
     path: { session_id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: undefined;
+  };
+  "POST /v1/me/short-session": {
+    path: None;
     query: None;
     headers: None;
     body: undefined;

@@ -1,7 +1,7 @@
 /** Selects the page for the current address and adds the frame of the app. */
 
 import { useEffect } from "preact/hooks";
-import { type Asking, account } from "../core/login/session.ts";
+import { type Asking, account, type FactorAsking } from "../core/login/session.ts";
 import { t } from "../core/texts/customer/index.ts";
 import { city } from "../screens/city.ts";
 import { Frame } from "../screens/frame.tsx";
@@ -14,7 +14,7 @@ import { pages } from "./pages.ts";
 import { Screen } from "./screen.tsx";
 import "./customer.css";
 
-const Login = ({ asked }: { asked: Asking }) => (
+const Login = ({ asked }: { asked: Asking | FactorAsking }) => (
   <FromLater>{({ LoginSheet }) => <LoginSheet asked={asked} />}</FromLater>
 );
 

@@ -1,9 +1,12 @@
 /** Starts the app for operators, with its pages and its menu. */
 
 import { useEffect } from "preact/hooks";
+import { call } from "../core/api/nodes.ts";
+import { untilAnswered } from "../core/api/until-answered.ts";
 import { hasCities } from "../core/cities.ts";
 import { logOut } from "../core/login/logins.ts";
 import { account, learnMe, me, needLogin, readMe } from "../core/login/session.ts";
+import { newLogins } from "../core/login/visits.ts";
 import { t as cityText } from "../core/texts/cities/index.ts";
 import { t } from "../core/texts/desk/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
@@ -132,6 +135,7 @@ const Door = () => {
   }
   // The roles of the user are not loaded yet.
   if (me.value === undefined) return <Skeleton />;
+  if (me.value.needs_second_factor) return <Later page="FactorNeeded" />;
   const actions = (
     <>
       <Button kind="main" onPress={learnMe}>
@@ -152,9 +156,19 @@ const Door = () => {
 
 const Login: typeof LoginSheet = ({ asked }) => <LoginSheet asked={asked} first="password" />;
 
+/** Lets each login that is used for the desk end after a day without use. */
+const useShortSession = (hasRole: boolean) =>
+  useEffect(() => {
+    if (!hasRole) return;
+    const end = new AbortController();
+    untilAnswered(() => call("POST /v1/me/short-session"), end.signal).catch(() => undefined);
+    return () => end.abort();
+  }, [hasRole, newLogins.value]);
+
 const Page = () => {
   const place = pages.now.value;
-  const isAtWork = me.value?.operator != null;
+  const isAtWork = me.value?.operator != null && !me.value.needs_second_factor;
+  useShortSession(me.value?.operator != null);
   useEffect(() => {
     if (!isAtWork) return;
     const end = new AbortController();

@@ -26,6 +26,7 @@ import { useChannels, whyNoCode } from "./login/channels.ts";
 import { AccountForm } from "./login/form.tsx";
 import { IntegrationList } from "./own-integrations.tsx";
 import { PushCard } from "./push/card.tsx";
+import { SecurityCards } from "./security/cards.tsx";
 
 type AccountSettings = {
   /** Replaces `logOut`, for an app that has more to end, such as a shift. */
@@ -47,6 +48,7 @@ export const AccountSettings = ({
     {isLoggedIn() && <Person />}
     {!!(me.value?.operator || me.value?.restaurants.length) && <IntegrationList />}
     {children}
+    {me.value && <SecurityCards />}
     {isLoggedIn() && <PushCard />}
     <section class="card">
       <OneOf

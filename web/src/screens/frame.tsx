@@ -8,7 +8,7 @@ import { useEffect } from "preact/hooks";
 import { connection } from "../core/api/connection.ts";
 import { contentRevision } from "../core/api/store.ts";
 import { needsSupport } from "../core/api/support.ts";
-import { type Asking, loginAsked } from "../core/login/session.ts";
+import { type Asking, type FactorAsking, factorAsked, loginAsked } from "../core/login/session.ts";
 import { SheetEnd } from "../ui/layout/sheet-end.ts";
 import { Shell } from "../ui/layout/shell.tsx";
 import { city } from "./city.ts";
@@ -16,7 +16,7 @@ import { SupportAfterError } from "./company.tsx";
 
 type Frame = Omit<ComponentProps<typeof Shell>, "connection"> & {
   /** Login dialog. Each app names it, so that it can be in a later script. */
-  login: ComponentType<{ asked: Asking }>;
+  login: ComponentType<{ asked: Asking | FactorAsking }>;
 };
 
 /** Puts the brand in place of the city's name, or after any other name. */
@@ -40,6 +40,7 @@ export const Frame = ({ login: Login, over, children, ...shell }: Frame) => {
           <>
             {over}
             {loginAsked.value && <Login asked={loginAsked.value} />}
+            {factorAsked.value && <Login asked={factorAsked.value} />}
           </>
         }
       >

@@ -1,5 +1,6 @@
 /** Texts of the apps, by which the story finds its buttons in any language. */
 
+export { t as account } from "../../src/core/texts/account/index.ts";
 export { a as applying } from "../../src/core/texts/applying/index.ts";
 export { t as checkout } from "../../src/core/texts/checkout/index.ts";
 export { t as company } from "../../src/core/texts/company/index.ts";
@@ -18,7 +19,9 @@ export { m as managing } from "../../src/core/texts/kitchen-manage/index.ts";
 export { t as papers } from "../../src/core/texts/papers/index.ts";
 export { t as payouts } from "../../src/core/texts/payouts/index.ts";
 export { t as periods } from "../../src/core/texts/periods/index.ts";
+export { problem } from "../../src/core/texts/problems/index.ts";
 export { t as recommended } from "../../src/core/texts/recommended/index.ts";
 export { t as reports } from "../../src/core/texts/reports/index.ts";
 export { r as profile } from "../../src/core/texts/restaurant/index.ts";
 export { shared } from "../../src/core/texts/shared/index.ts";
+export { t as visits } from "../../src/core/texts/visits/index.ts";

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect } from "node:net";
+import { loginOf } from "../city/devices.ts";
 import type { Phone } from "./phone.ts";
 import {
   managing,
@@ -14,6 +15,7 @@ import {
   periods,
   reports,
   riding,
+  shared,
 } from "./texts.ts";
 
 export type People = Record<"desk" | "owner" | "courier" | "guest", Phone>;
@@ -81,6 +83,10 @@ export const readSales = async ({ desk, owner, guest }: People, restaurant: stri
   assertPdf(await guest.download(papers("get_receipt")));
   await guest.sees(order("same_again"));
   await passNight(desk, owner);
+  // The desk's login has ended after a day without use, and the owner's goes on.
+  const { login, password } = loginOf("FD_OPERATOR", "FD_OPERATOR_PASSWORD");
+  await desk.fill({ [shared("contact")]: login, [shared("password")]: password });
+  await desk.finish(shared("log_in"));
   await openFinances(owner);
   await readYesterday(owner);
   await seesAmounts(owner, MENU_PRICE, EARNED);

@@ -56,6 +56,13 @@ export const peoplePart = (): Part => {
     "POST /v1/token/refresh": ({ body }) => tokens(body.refresh_token.replace("refresh-", "")),
     "POST /v1/logout": () => undefined,
     "POST /v1/logout/all": () => undefined,
+    "POST /v1/me/short-session": () => undefined,
+    "GET /v1/me/login": ({ account = "" }) => ({
+      contacts: [account],
+      verified: true,
+      factors: [],
+      recovery_codes_left: 0,
+    }),
     "GET /v1/me/integrations": () => ({ keys: [], webhooks: [] }),
     "GET /v1/me": ({ account }) => {
       if (!account) throw refuse(401, "token_missing");

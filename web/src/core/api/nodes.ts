@@ -52,6 +52,11 @@ export type Identity = {
    * Replaces a login whose `Authorization` header was rejected. Returns whether there is a new one.
    */
   renew: (refused: string, city?: number) => Promise<boolean>;
+  /**
+   * Asks the user for a fresh login or a second factor, if the refusal is about that. Returns the
+   * headers with which the request is repeated, or `undefined`.
+   */
+  prove?: (problem: Refusal, city?: number) => Promise<Record<string, string> | undefined>;
 };
 
 const here = typeof location === "undefined" ? [] : [location.origin];
@@ -104,6 +109,12 @@ const ask = async (route: string, options: unknown[]): Promise<Done<unknown>> =>
     try {
       return await atAnyNode(sent, who);
     } catch (error) {
+      const failure = error instanceof CallError ? error.failure : undefined;
+      const proof = failure?.kind === "refused" && (await identity.prove?.(failure.problem, city));
+      if (proof) {
+        Object.assign(sent.headers, proof);
+        continue;
+      }
       const over = error instanceof CallError && LOGIN_OVER.includes(error.code ?? "");
       if (!(over && who && !asked?.loginOf && (await identity.renew(who, city)))) throw error;
     }

@@ -1,6 +1,7 @@
 /** Login of the user: who they are, the dialog that asks them, and their data on the device. */
 
 import { computed, type ReadonlySignal, signal } from "@preact/signals";
+import type { Refusal } from "../api/call-error.ts";
 import { call, speakFor } from "../api/nodes.ts";
 import { forgetContent } from "../api/store.ts";
 import { untilAnswered } from "../api/until-answered.ts";
@@ -26,6 +27,10 @@ const clearers = new Set<() => void>();
 
 /** Reason for the open login dialog, and the function that gets its result. */
 export type Asking = { why: "needed" | "ended" | "fresh"; answer: (isLoggedIn: boolean) => void };
+
+/** Refusal for which the dialog asks for a second factor, and the function that gets the answer. */
+export type FactorAsking = { why: "factor"; problem: Refusal; answer: (text?: string) => void };
+export const factorAsked = signal<FactorAsking | undefined>();
 
 /** Id of the account that is logged in on this device. */
 export const account: ReadonlySignal<string | undefined> = computed(() => login.value?.account_id);
@@ -56,7 +61,7 @@ export const startSession = () => {
   login.value = small.read("login");
   person.value = small.read<Me>("me");
   recallElsewhere();
-  speakFor({ header, renew });
+  speakFor({ header, renew, prove });
   if (recallCode()) askForCode();
   if (typeof window === "undefined") return;
   // Another tab has logged in, logged out or replaced the token.
@@ -118,6 +123,25 @@ const renew = async (refused: string, city?: number): Promise<boolean> => {
   const isBack = await askLogin("ended");
   // A request must not continue if another user has logged in.
   return isBack && account.peek() === before;
+};
+
+const prove = async (
+  problem: Refusal,
+  city?: number,
+): Promise<Record<string, string> | undefined> => {
+  if (problem.code === "login_not_fresh" && !city) {
+    const before = account.peek();
+    return (await logInAgain()) && account.peek() === before ? {} : undefined;
+  }
+  // The city may have begun to require one, and the desk then asks for it.
+  if (problem.code === "second_factor_missing") void learnMe();
+  // Only the refusal of a login says which answers there are.
+  if (!("authenticator" in problem) || factorAsked.peek()) return undefined;
+  const text = await new Promise<string | undefined>((answer) => {
+    factorAsked.value = { why: "factor", problem, answer };
+  });
+  factorAsked.value = undefined;
+  return text ? { "Fd-Second-Factor": text } : undefined;
 };
 
 let asking: Promise<boolean> | undefined;

@@ -8,6 +8,7 @@ import { CashLimitStep } from "./cash-limit.tsx";
 import { CompanyStep, LegalStep, SupportStep } from "./company.tsx";
 import { ConfigurationStep } from "./configuration.tsx";
 import { JoiningStep } from "./joining.tsx";
+import { ContactStep, FactorStep } from "./logins.tsx";
 import { FeesStep, TaxesStep } from "./prices.tsx";
 
 export type StepProps = { step: OpeningStep; publicUrl: string };
@@ -27,6 +28,8 @@ export const STEPS: Record<string, ComponentType<StepProps>> = {
   map: ConfigurationStep,
   backup: ConfigurationStep,
   webhooks: ConfigurationStep,
+  contact: ContactStep,
+  second_factor: FactorStep,
   restaurant: JoiningStep,
   courier: JoiningStep,
 };

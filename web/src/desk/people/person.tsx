@@ -27,7 +27,7 @@ import { closeOver, openOver } from "../parts/over.ts";
 import { useRows } from "../parts/rows.ts";
 import { shortOf } from "../parts/short.ts";
 import { courierName } from "../plans/courier-name.ts";
-import { may } from "../rights.ts";
+import { may, mayJudge } from "../rights.ts";
 import { BanState } from "./ban.tsx";
 import { ShowContact } from "./contact.tsx";
 import { EndRoleDeed, RoleDeed } from "./roles.tsx";
@@ -100,6 +100,11 @@ const PersonView = ({ id, of }: { id: string; of: PersonFound }) => {
               onPress={() => openOver(<EndRoleDeed id={id} onDone={() => roles.again()} />)}
             >
               {t("end_role")}
+            </Button>
+          )}
+          {mayJudge("operator", { account_id: id }) && (
+            <Button onPress={() => openOver(<FactorDeed id={id} />)}>
+              {cityText("reset_factor")}
             </Button>
           )}
           {may("operator") && <Data id={id} name={name} />}
@@ -192,6 +197,29 @@ const ExportDeed = ({ id }: { id: string }) => {
       onDo={read}
     >
       <Reason value={reason} hint={t("letter")} />
+    </Deed>
+  );
+};
+
+const FactorDeed = ({ id }: { id: string }) => {
+  const reason = useText();
+  const reset = () =>
+    call("POST /v1/admin/accounts/{id}/reset-second-factor", {
+      path: { id },
+      body: { reason: reason.value },
+    });
+  const title = cityText("reset_factor");
+  return (
+    <Deed
+      bad
+      title={title}
+      what={cityText("reset_factor_what")}
+      act={title}
+      done={t("decided")}
+      waits={!reason.value.trim()}
+      onDo={reset}
+    >
+      <Reason value={reason} />
     </Deed>
   );
 };

@@ -9,7 +9,7 @@ import type { BankAccountRequest, Earnings, PayoutAccount } from "../../core/sch
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { t } from "../../core/texts/payouts/index.ts";
 import { now } from "../../core/time/clock.ts";
-import { BankCard, explainAccount, withFreshLogin } from "../../screens/money/bank-account.tsx";
+import { BankCard, explainAccount } from "../../screens/money/bank-account.tsx";
 import { negative } from "../../screens/money/parts.ts";
 import { Payouts } from "../../screens/money/payouts.tsx";
 import { filtersOf } from "../../screens/money/period.tsx";
@@ -86,9 +86,7 @@ const Connect = ({ of }: { of: PayoutAccount }) => {
     await kept().refresh(readAccount);
   });
   const connect = attempt(async () => {
-    const { url, account } = await withFreshLogin(() =>
-      call("POST /v1/restaurant/{id}/payout-account/connect", asked),
-    );
+    const { url, account } = await call("POST /v1/restaurant/{id}/payout-account/connect", asked);
     kept().set(account);
     if (url) location.assign(url);
   });

@@ -7,7 +7,7 @@ import { isRefused } from "../../core/api/call-error.ts";
 import { explain } from "../../core/api/problems.ts";
 import { awaitedCode, forgetCode, type Purpose, sendCode } from "../../core/login/codes.ts";
 import { logIn } from "../../core/login/logins.ts";
-import { type Asking, account, guest, me } from "../../core/login/session.ts";
+import { type Asking, account, type FactorAsking, guest, me } from "../../core/login/session.ts";
 import { isHomeSilent, isLoginRefused, visit } from "../../core/login/visits.ts";
 import type { LoginChannels } from "../../core/schema.ts";
 import { shared } from "../../core/texts/shared/index.ts";
@@ -18,6 +18,7 @@ import { Sheet } from "../../ui/layout/sheet.tsx";
 import { SupportContact } from "../company.tsx";
 import { limitOf, useChannels, whyNoCode } from "./channels.ts";
 import { CodeSteps } from "./code.tsx";
+import { FactorSheet } from "./factor.tsx";
 import { AccountForm } from "./form.tsx";
 import { LinkSheet } from "./link.tsx";
 
@@ -25,8 +26,21 @@ type Way = Purpose | "password";
 
 type LoginSheet = { asked: Asking; first?: "password" };
 
+export const LoginSheet = ({
+  asked,
+  first,
+}: {
+  asked: Asking | FactorAsking;
+  first?: "password";
+}) =>
+  asked.why === "factor" ? (
+    <FactorSheet asked={asked} />
+  ) : (
+    <FirstFactor asked={asked} first={first} />
+  );
+
 /** Tries a guest's login from another city first, and opens only if that is not enough. */
-export const LoginSheet = ({ asked, first }: LoginSheet) => {
+const FirstFactor = ({ asked, first }: LoginSheet) => {
   const isTrying = useSignal(guest.peek() !== undefined && !awaitedCode.peek());
   const failure = useSignal<unknown>();
   const tryVisit = async () => {

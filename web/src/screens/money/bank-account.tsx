@@ -2,11 +2,10 @@
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { CallError, isRefused } from "../../core/api/call-error.ts";
+import { CallError } from "../../core/api/call-error.ts";
 import { explain } from "../../core/api/problems.ts";
 import { date, money, time } from "../../core/format.ts";
 import { compact, ibanFault } from "../../core/iban.ts";
-import { account, logInAgain } from "../../core/login/session.ts";
 import type { BankAccountRequest, PayoutAccount } from "../../core/schema.ts";
 import { t } from "../../core/texts/payouts/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
@@ -19,21 +18,9 @@ import "./money.css";
 /** Length of a holder's name in a SEPA file. */
 const HOLDER_LETTERS = 70;
 
-/** Sends a request that needs a recent login. If it lacks one, the user logs in and it is repeated. */
-export const withFreshLogin = async <T,>(send: () => Promise<T>): Promise<T> => {
-  const before = account.peek();
-  try {
-    return await send();
-  } catch (error) {
-    const isBack = isRefused(error, "login_not_fresh") && (await logInAgain());
-    if (!isBack || account.peek() !== before) throw error;
-    return send();
-  }
-};
-
 export const explainAccount = (error: unknown): string => {
   const code = error instanceof CallError ? error.code : undefined;
-  return code === "login_not_fresh" || code === "gateway_silent" ? t(code) : explain(error).text;
+  return code === "gateway_silent" ? t(code) : explain(error).text;
 };
 
 const ibanProblem = (iban: string): string | undefined => {
@@ -65,7 +52,7 @@ export const BankSheet = ({ of, title = t("account"), save, onClose }: BankSheet
     };
     if (Object.values(typed).some(Boolean)) return typed;
     try {
-      await withFreshLogin(() => save(body));
+      await save(body);
     } catch (error) {
       const { fields } = explain(error);
       const found = Object.entries(REFUSED).find(([pointer]) => pointer in fields);

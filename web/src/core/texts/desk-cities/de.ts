@@ -22,4 +22,7 @@ export const de: Translation<typeof en> = {
     "Hält eine Kopie für eine Übernahme. Er hat keine Stimme und erhält keine Anfragen.",
   round_trip: "Umlaufzeit",
   ban_here: "Die Person kann diese Stadt nicht mehr nutzen. Andere Städte bleiben ihr offen.",
+  reset_factor: "Zweiten Faktor zurücksetzen",
+  reset_factor_what:
+    "Danach öffnet ein Passwort oder Code allein dieses Konto. Prüfen Sie zuerst, wer fragt, etwa durch einen Rückruf.",
 };

@@ -18,4 +18,7 @@ export const en = {
   standby_hint: "Keeps a copy for a takeover. It has no vote and gets no requests.",
   round_trip: "Round trip",
   ban_here: "They can no longer use this city. Other cities stay open to them.",
+  reset_factor: "Reset second factor",
+  reset_factor_what:
+    "A password or code alone then opens this account. First make sure who is asking, for example by calling back.",
 } as const;

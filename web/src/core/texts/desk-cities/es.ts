@@ -21,4 +21,7 @@ export const es: Translation<typeof en> = {
   standby_hint: "Guarda una copia para un relevo. No vota ni recibe peticiones.",
   round_trip: "Ida y vuelta",
   ban_here: "Ya no podrá usar el servicio en esta ciudad, pero sí en las demás.",
+  reset_factor: "Restablecer segundo factor",
+  reset_factor_what:
+    "Después bastará una contraseña o un código para entrar. Comprueba antes quién lo pide, por ejemplo con una llamada.",
 };

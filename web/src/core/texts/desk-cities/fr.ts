@@ -22,4 +22,7 @@ export const fr: Translation<typeof en> = {
   round_trip: "Aller-retour",
   ban_here:
     "Cette personne ne pourra plus utiliser le service dans cette ville, mais le pourra ailleurs.",
+  reset_factor: "Réinitialiser le second facteur",
+  reset_factor_what:
+    "Un mot de passe ou un code suffira ensuite. Vérifiez d’abord qui le demande, par exemple en rappelant.",
 };

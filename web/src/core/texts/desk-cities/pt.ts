@@ -21,4 +21,7 @@ export const pt: Translation<typeof en> = {
   standby_hint: "Guarda uma cópia para assumir o serviço. Não vota nem recebe pedidos.",
   round_trip: "Ida e volta",
   ban_here: "A pessoa deixa de poder usar o serviço nesta cidade, mas não nas outras.",
+  reset_factor: "Repor segundo fator",
+  reset_factor_what:
+    "Depois basta uma palavra-passe ou um código para entrar. Confirme primeiro quem o pede, por exemplo com uma chamada.",
 };

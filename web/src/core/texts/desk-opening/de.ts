@@ -111,4 +111,18 @@ export const de: Translation<typeof en> = {
   cash_about:
     "Diese Stadt nimmt weder Karten noch Bargeld, daher kann niemand bestellen. Erlauben Sie Bargeld.",
   without_cards: "Um stattdessen nur Bargeld zu nehmen, setzen Sie:",
+  contact: "Ihr eigener Kontakt",
+  contact_about:
+    "Bestätigen Sie eine echte E-Mail-Adresse oder Telefonnummer, damit Warnungen und Codes Sie erreichen.",
+  second_factor: "Zweiter Faktor",
+  second_factor_about: "Schützen Sie Ihre Anmeldung, und wählen Sie, wer das noch tun muss.",
+  factor_required: "Pflicht für",
+  factor_operators: "Betreiber, Support und Prüfer",
+  factor_operators_about:
+    "Ohne ihn können sie nicht arbeiten. Auch Skripte mit ihrem Passwort stoppen, API-Schlüssel laufen weiter.",
+  factor_owners: "Inhaber von Restaurants",
+  factor_owners_about:
+    "Ohne ihn können sie weder Bankkonto noch Personal ändern. Bestellungen laufen weiter.",
+  factor_first:
+    "Diese Stadt verlangt für Ihre Rolle einen zweiten Faktor. Richten Sie einen ein, um fortzufahren.",
 };

@@ -105,4 +105,16 @@ export const en = {
   cash: "A way to pay",
   cash_about: "This city takes neither cards nor cash, so nobody can order. Allow cash.",
   without_cards: "To take only cash instead, set:",
+  contact: "Your own contact",
+  contact_about:
+    "Confirm a real e-mail address or phone number, so that alerts and codes reach you.",
+  second_factor: "Second factor",
+  second_factor_about: "Protect your own login, and choose who else must do so.",
+  factor_required: "Required for",
+  factor_operators: "Operators, support and auditors",
+  factor_operators_about:
+    "Without one they cannot work. Scripts with their password stop too, and API keys go on.",
+  factor_owners: "Owners of restaurants",
+  factor_owners_about: "Without one they can change neither bank account nor staff. Orders go on.",
+  factor_first: "This city requires a second factor for your role. Add one to go on.",
 } as const;

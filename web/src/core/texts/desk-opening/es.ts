@@ -107,4 +107,16 @@ export const es: Translation<typeof en> = {
   cash_about:
     "Esta ciudad no acepta tarjetas ni efectivo, así que nadie puede pedir. Permita el efectivo.",
   without_cards: "Para aceptar solo efectivo, configure:",
+  contact: "Tu propio contacto",
+  contact_about: "Confirma un correo o teléfono real para recibir avisos y códigos.",
+  second_factor: "Segundo factor",
+  second_factor_about: "Protege tu acceso y elige quién más debe hacerlo.",
+  factor_required: "Obligatorio para",
+  factor_operators: "Operadores, soporte y auditores",
+  factor_operators_about:
+    "Sin él no pueden trabajar. Los scripts con su contraseña también se paran, y las claves de API siguen.",
+  factor_owners: "Propietarios de restaurantes",
+  factor_owners_about:
+    "Sin él no pueden cambiar la cuenta bancaria ni el personal. Los pedidos siguen.",
+  factor_first: "Esta ciudad exige un segundo factor para tu rol. Añade uno para seguir.",
 };

@@ -109,4 +109,17 @@ export const fr: Translation<typeof en> = {
   cash_about:
     "Cette ville n’accepte ni cartes ni espèces\u00a0: personne ne peut commander. Autorisez les espèces.",
   without_cards: "Pour n’accepter que les espèces, indiquez\u00a0:",
+  contact: "Votre propre contact",
+  contact_about: "Confirmez un vrai e-mail ou téléphone pour recevoir alertes et codes.",
+  second_factor: "Second facteur",
+  second_factor_about: "Protégez votre connexion, et choisissez qui d’autre doit le faire.",
+  factor_required: "Obligatoire pour",
+  factor_operators: "Opérateurs, assistance et auditeurs",
+  factor_operators_about:
+    "Sans lui, ils ne peuvent pas travailler. Les scripts avec leur mot de passe s’arrêtent aussi, pas les clés API.",
+  factor_owners: "Propriétaires de restaurants",
+  factor_owners_about:
+    "Sans lui, ils ne peuvent changer ni compte bancaire ni personnel. Les commandes continuent.",
+  factor_first:
+    "Cette ville exige un second facteur pour votre rôle. Ajoutez-en un pour continuer.",
 };

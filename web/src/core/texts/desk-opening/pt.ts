@@ -107,4 +107,16 @@ export const pt: Translation<typeof en> = {
   cash_about:
     "Esta cidade não aceita cartões nem dinheiro, por isso ninguém pode encomendar. Permita dinheiro.",
   without_cards: "Para aceitar só dinheiro, defina:",
+  contact: "O seu próprio contacto",
+  contact_about: "Confirme um e-mail ou telefone real para receber avisos e códigos.",
+  second_factor: "Segundo fator",
+  second_factor_about: "Proteja o seu acesso e escolha quem mais o deve fazer.",
+  factor_required: "Obrigatório para",
+  factor_operators: "Operadores, apoio e auditores",
+  factor_operators_about:
+    "Sem ele não podem trabalhar. Os scripts com a sua palavra-passe também param, e as chaves de API continuam.",
+  factor_owners: "Donos de restaurantes",
+  factor_owners_about:
+    "Sem ele não podem mudar a conta bancária nem a equipa. Os pedidos continuam.",
+  factor_first: "Esta cidade exige um segundo fator para a sua função. Adicione um para continuar.",
 };

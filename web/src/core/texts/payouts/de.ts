@@ -64,8 +64,6 @@ export const de: Translation<typeof en> = {
   held: "Das Konto wurde geändert. Auszahlungen warten bis {date}, {time}.",
   save: "Konto speichern",
   saved: "Das Konto ist gespeichert.",
-  login_not_fresh:
-    "Nichts wurde geändert. Dafür müssen Sie sich erneut mit demselben Konto anmelden.",
   only_owners: "Nur ein Inhaber des Restaurants kann das ändern.",
   connected: "Auszahlungen gehen an das verbundene Stripe-Konto.",
   connect: "Über Stripe auszahlen lassen",

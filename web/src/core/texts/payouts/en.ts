@@ -60,7 +60,6 @@ export const en = {
   held: "The account was changed. Payouts wait until {date}, {time}.",
   save: "Save the account",
   saved: "The account is saved.",
-  login_not_fresh: "Nothing was changed. You must log in again with the same account for this.",
   only_owners: "Only an owner of the restaurant can change this.",
   connected: "Payouts go to the connected Stripe account.",
   connect: "Get paid through Stripe",

@@ -62,7 +62,6 @@ export const es: Translation<typeof en> = {
   held: "La cuenta ha cambiado. Las liquidaciones esperan hasta el {date}, {time}.",
   save: "Guardar la cuenta",
   saved: "La cuenta está guardada.",
-  login_not_fresh: "No se ha cambiado nada. Para esto debe volver a entrar con la misma cuenta.",
   only_owners: "Solo un propietario del restaurante puede cambiarlo.",
   connected: "Las liquidaciones van a la cuenta de Stripe conectada.",
   connect: "Cobrar con Stripe",

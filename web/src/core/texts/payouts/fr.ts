@@ -65,7 +65,6 @@ export const fr: Translation<typeof en> = {
   held: "Le compte a changé. Les versements attendent jusqu’au {date}, {time}.",
   save: "Enregistrer le compte",
   saved: "Le compte est enregistré.",
-  login_not_fresh: "Rien n’a changé. Pour cela, reconnectez-vous avec le même compte.",
   only_owners: "Seul un propriétaire du restaurant peut le modifier.",
   connected: "Les versements vont sur le compte Stripe connecté.",
   connect: "Être payé via Stripe",

@@ -63,7 +63,6 @@ export const pt: Translation<typeof en> = {
   held: "A conta foi alterada. Os pagamentos esperam até {date}, {time}.",
   save: "Guardar a conta",
   saved: "A conta foi guardada.",
-  login_not_fresh: "Nada foi alterado. Para isto tem de entrar de novo com a mesma conta.",
   only_owners: "Só um proprietário do restaurante pode alterar isto.",
   connected: "Os pagamentos vão para a conta Stripe ligada.",
   connect: "Receber pela Stripe",

@@ -12,6 +12,8 @@ export const de: Translation<typeof en> = {
   token_expired: "Sie wurden abgemeldet. Bitte melden Sie sich wieder an.",
   credentials_wrong:
     "Telefonnummer, E-Mail oder Passwort ist falsch. Bitte versuchen Sie es noch einmal.",
+  login_not_fresh:
+    "Nichts wurde geändert. Dafür müssen Sie sich erneut mit demselben Konto anmelden.",
   code_wrong: "Dieser Code ist falsch oder abgelaufen. Fordern Sie einen neuen an.",
   forbidden: "Dazu haben Sie keine Berechtigung.",
   order_declined:
@@ -107,4 +109,9 @@ export const de: Translation<typeof en> = {
   role_too_new:
     "Ihre Rolle ist dafür zu neu. Warten Sie zwei Tage, oder lassen Sie sie bestätigen.",
   cash_held: "Zuerst muss das Bargeld der Kunden abgegeben werden.",
+  second_factor_needed: "Diese Anmeldung braucht Ihren zweiten Faktor.",
+  second_factor_wrong: "Dieser Code ist falsch oder schon benutzt. Nehmen Sie den nächsten.",
+  second_factor_missing: "Richten Sie zuerst in Ihrem Konto einen zweiten Faktor ein.",
+  contact_unconfirmed: "Bestätigen Sie zuerst Ihre Telefonnummer oder E-Mail.",
+  debt_open: "Eine Bestellung ist noch unbezahlt. Wenden Sie sich an den Support.",
 };

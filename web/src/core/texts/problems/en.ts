@@ -11,6 +11,7 @@ export const en = {
   token_missing: "Please log in first.",
   token_expired: "You have been logged out. Please log in again.",
   credentials_wrong: "The phone number, e-mail or password is wrong. Please try again.",
+  login_not_fresh: "Nothing was changed. You must log in again with the same account for this.",
   code_wrong: "This code is wrong or has expired. Request a new one.",
   forbidden: "You do not have permission to do this.",
   order_declined:
@@ -97,4 +98,9 @@ export const en = {
     "This city has another account with your number or e-mail. Log in with its password or a code.",
   role_too_new: "Your role is too new for this. Wait two days, or ask who gave it to confirm it.",
   cash_held: "Cash from customers must be handed in first.",
+  second_factor_needed: "This login needs your second factor.",
+  second_factor_wrong: "This code is wrong or already used. Try the next one.",
+  second_factor_missing: "Add a second factor in your account first.",
+  contact_unconfirmed: "Confirm your phone number or e-mail first.",
+  debt_open: "An order is still unpaid. Contact our support.",
 } as const;

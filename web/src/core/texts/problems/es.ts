@@ -9,6 +9,7 @@ export const es: Translation<typeof en> = {
   token_missing: "Inicie sesión primero.",
   token_expired: "Su sesión ha caducado. Vuelva a iniciarla.",
   credentials_wrong: "El teléfono, el correo o la contraseña no son correctos. Inténtelo de nuevo.",
+  login_not_fresh: "No se ha cambiado nada. Para esto debe volver a entrar con la misma cuenta.",
   code_wrong: "Este código es incorrecto o ha caducado. Pida otro.",
   forbidden: "No tiene permiso para hacerlo.",
   order_declined:
@@ -93,4 +94,9 @@ export const es: Translation<typeof en> = {
     "En esta ciudad hay otra cuenta con su teléfono o correo. Entre con su contraseña o con un código.",
   role_too_new: "Su rol es demasiado reciente. Espere dos días o pida que se lo confirmen.",
   cash_held: "Primero hay que entregar el efectivo de los clientes.",
+  second_factor_needed: "Este acceso necesita tu segundo factor.",
+  second_factor_wrong: "El código es incorrecto o ya se usó. Prueba el siguiente.",
+  second_factor_missing: "Añade primero un segundo factor en tu cuenta.",
+  contact_unconfirmed: "Confirma primero tu teléfono o correo.",
+  debt_open: "Hay un pedido sin pagar. Contacta con soporte.",
 };

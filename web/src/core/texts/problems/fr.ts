@@ -9,6 +9,7 @@ export const fr: Translation<typeof en> = {
   token_missing: "Connectez-vous d’abord.",
   token_expired: "Votre session a expiré. Reconnectez-vous.",
   credentials_wrong: "Le numéro, l’e-mail ou le mot de passe est incorrect. Réessayez.",
+  login_not_fresh: "Rien n’a changé. Pour cela, reconnectez-vous avec le même compte.",
   code_wrong: "Ce code est incorrect ou a expiré. Demandez-en un autre.",
   forbidden: "Vous n’avez pas l’autorisation de faire cela.",
   order_declined:
@@ -97,4 +98,9 @@ export const fr: Translation<typeof en> = {
     "Cette ville a un autre compte avec votre numéro ou e-mail. Connectez-vous avec son mot de passe ou un code.",
   role_too_new: "Votre rôle est trop récent. Attendez deux jours, ou faites-le confirmer.",
   cash_held: "Il faut d’abord remettre les espèces des clients.",
+  second_factor_needed: "Cette connexion demande votre second facteur.",
+  second_factor_wrong: "Ce code est faux ou déjà utilisé. Essayez le suivant.",
+  second_factor_missing: "Ajoutez d’abord un second facteur à votre compte.",
+  contact_unconfirmed: "Confirmez d’abord votre téléphone ou e-mail.",
+  debt_open: "Une commande reste impayée. Contactez l’assistance.",
 };

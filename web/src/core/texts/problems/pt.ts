@@ -9,6 +9,7 @@ export const pt: Translation<typeof en> = {
   token_missing: "Inicie sessão primeiro.",
   token_expired: "A sua sessão expirou. Inicie-a novamente.",
   credentials_wrong: "O telefone, o e-mail ou a palavra-passe está errado. Tente novamente.",
+  login_not_fresh: "Nada foi alterado. Para isto tem de entrar de novo com a mesma conta.",
   code_wrong: "Este código está errado ou expirou. Peça outro.",
   forbidden: "Não tem permissão para fazer isto.",
   order_declined:
@@ -93,4 +94,9 @@ export const pt: Translation<typeof en> = {
     "Esta cidade tem outra conta com o seu número ou e-mail. Entre com a palavra-passe dela ou com um código.",
   role_too_new: "A sua função é demasiado recente. Aguarde dois dias ou peça que a confirmem.",
   cash_held: "Primeiro é preciso entregar o dinheiro dos clientes.",
+  second_factor_needed: "Este acesso precisa do seu segundo fator.",
+  second_factor_wrong: "O código está errado ou já foi usado. Tente o seguinte.",
+  second_factor_missing: "Adicione primeiro um segundo fator na sua conta.",
+  contact_unconfirmed: "Confirme primeiro o seu telefone ou e-mail.",
+  debt_open: "Há um pedido por pagar. Contacte o apoio.",
 };

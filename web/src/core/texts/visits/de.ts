@@ -19,4 +19,12 @@ export const de: Translation<typeof en> = {
     "Noch nicht bestätigt: {cities}. Die Daten dort werden automatisch gelöscht, sobald die Stadt antwortet und offene Bestellungen beendet sind.",
   in_all_cities: "Das gilt für alle Städte.",
   login_fresh: "Melden Sie sich zu Ihrer Sicherheit erneut an. Ihre Eingaben bleiben erhalten.",
+  second_factor: "Zweiter Faktor",
+  use_passkey: "Passkey verwenden",
+  passkey_failed: "Das Gerät hat keinen Passkey geliefert. Versuchen Sie es erneut oder anders.",
+  factor_code: "Code Ihrer Authenticator-App oder Notfallcode",
+  recovery_code: "Notfallcode",
+  factor_lost: "Wenn Sie alles verloren haben, kann der Betreiber den zweiten Faktor zurücksetzen.",
+  factor_locked:
+    "Zu viele falsche Codes. Nehmen Sie einen Passkey oder Notfallcode, oder warten Sie.",
 };

@@ -15,4 +15,11 @@ export const en = {
     "Not confirmed yet: {cities}. The data there is deleted automatically, once the city answers and its open orders have ended.",
   in_all_cities: "This applies to all cities.",
   login_fresh: "For your safety, log in again. What you have entered is kept.",
+  second_factor: "Second factor",
+  use_passkey: "Use a passkey",
+  passkey_failed: "The device gave no passkey. Try again, or choose another way.",
+  factor_code: "Code of your authenticator app, or recovery code",
+  recovery_code: "Recovery code",
+  factor_lost: "If you have lost everything, an operator can reset your second factor.",
+  factor_locked: "Too many wrong codes. Use a passkey or a recovery code, or try later.",
 } as const;

@@ -19,4 +19,12 @@ export const es: Translation<typeof en> = {
     "Aún sin confirmar: {cities}. Los datos de allí se borrarán automáticamente cuando la ciudad responda y terminen los pedidos en curso.",
   in_all_cities: "Se aplica a todas las ciudades.",
   login_fresh: "Por su seguridad, vuelva a entrar. Lo que ha escrito se conserva.",
+  second_factor: "Segundo factor",
+  use_passkey: "Usar llave de acceso",
+  passkey_failed: "El dispositivo no dio una llave de acceso. Reinténtalo o elige otra forma.",
+  factor_code: "Código de tu app de autenticación o de recuperación",
+  recovery_code: "Código de recuperación",
+  factor_lost: "Si lo has perdido todo, un operador puede restablecer tu segundo factor.",
+  factor_locked:
+    "Demasiados códigos incorrectos. Usa una llave de acceso o un código de recuperación, o espera.",
 };

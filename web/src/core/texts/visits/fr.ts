@@ -20,4 +20,12 @@ export const fr: Translation<typeof en> = {
     "Pas encore confirmé : {cities}. Les données y seront supprimées automatiquement dès que la ville répondra et que les commandes en cours seront terminées.",
   in_all_cities: "Cela vaut pour toutes les villes.",
   login_fresh: "Pour votre sécurité, reconnectez-vous. Votre saisie est conservée.",
+  second_factor: "Second facteur",
+  use_passkey: "Utiliser une clé d’accès",
+  passkey_failed:
+    "L’appareil n’a fourni aucune clé d’accès. Réessayez ou choisissez un autre moyen.",
+  factor_code: "Code de l’appli d’authentification ou code de secours",
+  recovery_code: "Code de secours",
+  factor_lost: "Si vous avez tout perdu, un opérateur peut réinitialiser votre second facteur.",
+  factor_locked: "Trop de codes faux. Utilisez une clé d’accès ou un code de secours, ou attendez.",
 };

@@ -20,4 +20,12 @@ export const pt: Translation<typeof en> = {
     "Ainda por confirmar: {cities}. Esses dados são apagados automaticamente assim que a cidade responder e as encomendas em curso terminarem.",
   in_all_cities: "Aplica-se a todas as cidades.",
   login_fresh: "Para sua segurança, entre de novo. O que escreveu é mantido.",
+  second_factor: "Segundo fator",
+  use_passkey: "Usar chave de acesso",
+  passkey_failed: "O dispositivo não deu uma chave de acesso. Tente de novo ou de outra forma.",
+  factor_code: "Código da app de autenticação ou de recuperação",
+  recovery_code: "Código de recuperação",
+  factor_lost: "Se perdeu tudo, um operador pode repor o seu segundo fator.",
+  factor_locked:
+    "Demasiados códigos errados. Use uma chave de acesso ou um código de recuperação, ou aguarde.",
 };
