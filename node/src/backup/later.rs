@@ -8,7 +8,9 @@ use domain::audit::{AuditEntry, AuditVerdict};
 use domain::ids::AccountId;
 use domain::sealed::SEALED_REASON;
 use domain::time::Timestamp;
+use node_people::vault::Vault;
 use raft::{Replay, ReplayLimit};
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
@@ -55,6 +57,14 @@ const LISTED: [(&str, &[&str]); 4] = [
             "take_role",
             "grant_staff",
             "close_all_sessions",
+            "add_second_factor",
+            "drop_second_factor",
+            "reset_second_factor",
+            "require_second_factor",
+            "set_recovery_codes",
+            "set_contact",
+            "drop_contact",
+            "recover_account",
             "put_webhook",
             "change_webhook",
             "rotate_webhook",
@@ -199,6 +209,17 @@ impl LaterChanges {
         Ok(())
     }
 
+    /// Decrypts the reasons of listed changes. Those whose key is missing or erased are left out.
+    pub(super) fn open_reasons(&mut self, vault: impl FnOnce() -> anyhow::Result<Vault>) {
+        let vault = LazyCell::new(vault);
+        for entry in self.listed.values_mut() {
+            if let Some(sealed) = entry.reason.take_if(|it| it.starts_with(SEALED_REASON)) {
+                let text = vault.as_ref().ok().map(|vault| vault.open_reason(&sealed));
+                entry.reason = text.filter(|text| !text.is_empty());
+            }
+        }
+    }
+
     /// Describes the changes that the restore undoes, as lines.
     pub(super) fn in_words(&self) -> Vec<String> {
         let mut lines = Vec::new();
@@ -227,9 +248,8 @@ impl LaterChanges {
         let mut words = vec![entry.at.to_string(), entry.command.clone()];
         words.extend(entry.subject.clone());
         words.extend(self.amounts.get(&entry.index).cloned());
-        let reason = entry.reason.as_ref().filter(|it| !it.starts_with(SEALED_REASON));
         // Quoted, so that a reason cannot look like another line.
-        words.extend(reason.map(|reason| format!("{reason:?}")));
+        words.extend(entry.reason.as_ref().map(|reason| format!("{reason:?}")));
         words.join(" ")
     }
 }

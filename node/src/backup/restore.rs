@@ -14,7 +14,7 @@ use domain::ids::AccountId;
 use domain::level::RaiseLevel;
 use domain::time::Timestamp;
 use domain::{Command, Level};
-use node_people::vault::MergedKeys;
+use node_people::vault::{CityKeys, MergedKeys, People, Vault};
 use node_process::secrets;
 use raft::{Replay, ReplayLimit, RestoredCity};
 use std::collections::BTreeSet;
@@ -131,8 +131,8 @@ impl FromBackup {
             secrets::of_city(config).and_then(|(key, _)| crate::cold::Places::of(config, &key));
         let cold = cold.ok().flatten();
         let then = RestoredMoment { state: &replay, incarnation: of, currency, cold, scratch };
-        let (later, opened) = self.later(config, &archive, opened, &then).await?;
-        let mut notes = later.in_words();
+        let (mut later, opened) = self.later(config, &archive, opened, &then).await?;
+        let mut notes = Vec::new();
         match read_vault(config, &opened, &mut people).await {
             Ok(problems) => notes.extend(problems),
             Err(error) if self.without_keys => notes.push(format!("{error:#}")),
@@ -164,6 +164,12 @@ impl FromBackup {
             }
         }
         put_keys(&key_file, &people)?;
+        later.open_reasons(|| {
+            let keys = CityKeys::new(&secrets::of_city(config)?.0);
+            let wrapping = settings::vault_keys(config, &keys)?;
+            Ok(Vault::new(keys, People::open(&key_file, &wrapping, reader.clone())?))
+        });
+        let notes = [later.in_words(), notes].concat();
         let (dir, erased) = (dir.to_owned(), erased.len() - not_erased.len());
         Ok(RestoreReport { dir, index, at, hash, incarnation, erased, not_erased, notes })
     }

@@ -5521,8 +5521,8 @@ export type Routes = {
     body: FactorSetupRequest;
     answer: FactorSetup;
   };
-  "DELETE /v1/me/second-factor/{factor_id}": {
-    path: { factor_id: number };
+  "DELETE /v1/me/second-factor/{factor}": {
+    path: { factor: number };
     query: None;
     headers: None;
     body: undefined;

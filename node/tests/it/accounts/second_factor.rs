@@ -86,7 +86,11 @@ async fn audited(desk: &Api, command: &str) -> Value {
 #[tokio::test(flavor = "multi_thread")]
 async fn every_way_to_log_in_asks_for_the_factor_and_a_refused_reset_changes_nothing() {
     let (city, relay, _) = start().await;
-    let ana = city.kitchen(&city.founder().await, "Casa").await.staff;
+    let founder = city.founder().await;
+    let kitchen = city.kitchen(&founder, "Casa").await;
+    let ana = kitchen.staff;
+    let grant = json!({"account_id": ana.account_id, "role": "owner"});
+    city.by(1, &founder).post(&format!("/v1/restaurant/{}/staff", kitchen.id), grant).await.ok(200);
     let (at, own, login) = (city.at(2), city.by(1, &ana), ana.login.as_str());
     let early = own.post(SETUP, json!({"kind": "authenticator"})).await;
     assert_eq!(early.code(), Code::ContactUnconfirmed);

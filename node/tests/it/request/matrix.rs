@@ -120,7 +120,7 @@ impl MatrixActors {
             .replace("{dish_id}", &DishId::derive(city, made_up).to_string())
             .replace("{session_id}", &SessionId::derive(city, made_up).to_string())
             .replace("{device_id}", &DeviceId::derive(city, made_up).to_string())
-            .replace("{factor_id}", "7")
+            .replace("{factor}", "7")
             .replace("{id}", &thing);
         // Other parameters get a name that does not exist.
         while let (Some(from), Some(to)) = (path.find('{'), path.find('}')) {

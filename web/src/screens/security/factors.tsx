@@ -40,7 +40,7 @@ export const FactorList = ({ ways: { factors, recovery_codes_left } }: { ways: L
   };
   const remove = (factor: ListedFactor) => () => {
     const send = () =>
-      call("DELETE /v1/me/second-factor/{factor_id}", { path: { factor_id: factor.factor_id } });
+      call("DELETE /v1/me/second-factor/{factor}", { path: { factor: factor.factor_id } });
     sheet.value = <RemoveSheet name={nameOf(factor)} remove={send} onClose={close} />;
   };
   return (

@@ -36,7 +36,7 @@ export const WayRow = ({ name, detail, onRemove }: WayRow) => (
       </p>
       {detail && <p class="soft small">{detail}</p>}
     </div>
-    {onRemove && <Button icon="erase" label={`${t("remove")}: ${name}`} onPress={onRemove} />}
+    {onRemove && <Button icon="close" label={`${t("remove")}: ${name}`} onPress={onRemove} />}
   </div>
 );
 

@@ -55,8 +55,8 @@ pub(crate) async fn add_factor(
 /// Remove a passkey or an authenticator app
 ///
 /// Needs a login of the last 15 minutes, and ends all others.
-#[utoipa::path(delete, path = "/me/second-factor/{factor_id}", tag = "accounts",
-    params(("factor_id" = u32, Path, description = "Id from GET /v1/me/login")),
+#[utoipa::path(delete, path = "/me/second-factor/{factor}", tag = "accounts",
+    params(("factor" = u32, Path, description = "`factor_id` from GET /v1/me/login")),
     responses((status = 200, body = shape::LoginWays, description = "Removed")))]
 pub(crate) async fn drop_factor(own: OwnLogin, Path(id): Path<String>) -> ApiResult<Response> {
     own.answer(LoginWish::DropFactor(params::id(&id, Code::ParamInvalid)?)).await
