@@ -142,8 +142,10 @@ const changeContact = async () => {
   await desk.fill({ [shared("contact")]: CONTACT });
   await desk.press(shared("send_code"));
   await desk.sees(account("replaces", { contact: founder().login }));
-  const outbox = await desk.page.context().newPage();
-  await outbox.goto(stepUrl("codes"));
+  const [outbox] = await Promise.all([
+    desk.page.context().waitForEvent("page"),
+    desk.open(account("read_code")),
+  ]);
   const code = await outbox.locator(".opening-message p", { hasText: /\b\d{6}\b/ }).innerText();
   await outbox.close();
   await desk.fill({ [shared("code", { contact: CONTACT })]: code });
@@ -154,6 +156,33 @@ const changeContact = async () => {
   await isIn(9);
 };
 
+/** Holds the answer back until the desk has found its old tokens ended. */
+const changePassword = async () => {
+  await desk.page.goto(`${site()}/desk/account`);
+  await desk.press(account("change_password"));
+  await desk.fill({
+    [account("old_password")]: founder().password,
+    [shared("new_password")]: "wrong horse stable",
+  });
+  await desk.page.route("**/v1/me/password", async (route) => {
+    const refused = desk.page.waitForResponse("**/v1/token/refresh");
+    const response = await route.fetch();
+    await refused;
+    await route.fulfill({ response });
+  });
+  await desk.finish(shared("save_password"));
+  await desk.page.reload();
+  await isIn(9);
+};
+
+const useAddress = async () => {
+  const named = desk;
+  desk = new Phone(await devices.open(`${told("FD_NODES").split(",")[1]}/desk/`, PHONE));
+  await givePassword();
+  await desk.sees(visits("passkey_elsewhere"));
+  desk = named;
+};
+
 describe("an operator protects their login", { skip }, () => {
   after(async () => {
     await devices.close();
@@ -162,7 +191,9 @@ describe("an operator protects their login", { skip }, () => {
   const story = inTurn();
   story("they add a passkey, and require a second factor of everybody", enrol);
   story("the passkey logs them in, once for each signature and only on its page", usePasskey);
+  story("a page without a host name says why it offers no passkey", useAddress);
   story("a recovery code lets them in without the passkey", recover);
   story("each code of an authenticator app logs them in once", useApp);
   story("they replace the founder's address by a real one", changeContact);
+  story("a new password leaves the desk logged in", changePassword);
 });

@@ -297,8 +297,8 @@ const rate = async () => {
   await guest.open(order("receipt"));
   await guest.sees("PT500000000", "PT200000000");
   await goToDesk(operating("city"));
-  // Payments, messages and the backup are set in the nodes' files.
-  await desk.page.locator(".opening progress[value='10']").waitFor();
+  // Payments, messages and the backup are set in the nodes' files. `factors.story.ts` has the logins.
+  await desk.page.locator(".opening progress[value='11']").waitFor();
   await desk.sees(opening("still_testing"));
 };
 

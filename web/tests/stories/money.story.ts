@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
+import { shared } from "../../src/core/texts/shared/index.ts";
 import { press, shows, toPay } from "../city/people.ts";
 import { cityPart } from "../stand-in/city.ts";
 import { customerPart } from "../stand-in/customer.ts";
@@ -66,6 +67,11 @@ test("money: operator enters an account after a new login, and pays out", { skip
   await page.getByLabel("IBAN").fill(IBAN);
   await press(page, "Save the account");
   const login = page.getByRole("dialog", { name: "Log in" });
+  // Another contact would open a new account.
+  await login.getByRole("button", { name: shared("with_code") }).click();
+  await login.getByRole("textbox").fill("new@example.org");
+  await login.getByRole("button", { name: shared("send_code") }).click();
+  await shows(page, "Log in with the contact that your account has now");
   await login.getByRole("button", { name: "Close" }).click();
   await shows(page, "Nothing was changed.");
   await press(page, "Save the account");

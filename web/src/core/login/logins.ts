@@ -7,7 +7,7 @@ import { small } from "../device/device.ts";
 import { language } from "../language.ts";
 import type { CodeLoginAnswer, CodeLoginRequest, Erased, LoginAnswer, Me } from "../schema.ts";
 import { forget, guest, loginAsked, me, personal } from "./session.ts";
-import { elsewhere, keep, login, loginIn } from "./tokens.ts";
+import { elsewhere, login, loginIn, replaceTokens } from "./tokens.ts";
 import { adopt, newLogins } from "./visits.ts";
 
 const LOGOUT_MS = 3_000;
@@ -34,9 +34,7 @@ export const resetPassword = async (contact: string, code: string, password: str
 /** Changes the password. All other logins of the account end. */
 export const changePassword = async (old: string, password: string): Promise<void> => {
   const city = guest.value?.city;
-  const tokens = await call("PUT /v1/me/password", { body: { old, new: password }, city });
-  const held = loginIn(city);
-  if (held) keep({ ...tokens, account_id: held.account_id }, city);
+  await replaceTokens(call("PUT /v1/me/password", { body: { old, new: password }, city }), city);
   if (!city) newLogins.value++;
 };
 

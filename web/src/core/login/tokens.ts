@@ -65,6 +65,16 @@ export const header = async (city?: number): Promise<string | undefined> => {
   return headerOf(loginIn(city));
 };
 
+let replacing: Promise<unknown> = Promise.resolve();
+/** Stores the tokens with which a request replaces those of the login. */
+export const replaceTokens = (answer: Promise<Tokens>, city?: number): Promise<unknown> => {
+  replacing = answer.then((tokens) => {
+    const held = loginIn(city);
+    if (held) keep({ ...tokens, account_id: held.account_id }, city);
+  });
+  return replacing;
+};
+
 /**
  * Replaces the token in one tab at a time. The other tabs use its result. Returns whether the login
  * is still valid.
@@ -83,8 +93,11 @@ export const refresh = (old: Login, city?: number): Promise<boolean> =>
       if (isRefused(error)) return undefined;
       throw error;
     });
+    // A new password ends the old tokens before its answer brings the new ones.
+    if (!tokens) await atMost(OTHER_CITY_MS, replacing);
     // The user may have logged out meanwhile.
     if (loginIn(city)?.account_id !== held.account_id) return false;
+    if (loginIn(city)?.refresh !== held.refresh) return true;
     keep(tokens && { ...tokens, account_id: held.account_id }, city);
     return tokens !== undefined;
   });

@@ -15,7 +15,7 @@ type Challenge = { ticket: string; options: PublicKeyCredentialRequestOptionsJSO
 
 export const FactorSheet = ({ asked: { problem, answer } }: { asked: FactorAsking }) => {
   const passkey = hasPasskeys() ? (problem.passkey as Challenge | undefined) : undefined;
-  const isTyping = useSignal(!passkey);
+  const isTyping = useSignal(!passkey || problem.code === "second_factor_wrong");
   const wrong = problem.code === "second_factor_wrong" ? say(problem.code) : undefined;
   const note = useSignal(problem.locked_until ? t("factor_locked") : wrong);
   const code = useText();
@@ -40,6 +40,7 @@ export const FactorSheet = ({ asked: { problem, answer } }: { asked: FactorAskin
           {note.value}
         </p>
       )}
+      {!(passkey || problem.authenticator) && <p>{t("passkey_elsewhere")}</p>}
       {passkey && (
         <Button
           kind={isTyping.value ? "plain" : "main"}

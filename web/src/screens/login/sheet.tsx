@@ -9,7 +9,7 @@ import { awaitedCode, forgetCode, type Purpose, sendCode } from "../../core/logi
 import { logIn } from "../../core/login/logins.ts";
 import { type Asking, account, type FactorAsking, guest, me } from "../../core/login/session.ts";
 import { isHomeSilent, isLoginRefused, visit } from "../../core/login/visits.ts";
-import type { LoginChannels } from "../../core/schema.ts";
+import type { LoginChannels, Me } from "../../core/schema.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { t } from "../../core/texts/visits/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
@@ -110,7 +110,12 @@ const LoginSteps = ({ asked, first, children }: LoginSheet & { children: Compone
         </>
       ) : (
         <>
-          <ContactStep contact={contact} purpose={way.value} channels={channels} />
+          <ContactStep
+            contact={contact}
+            purpose={way.value}
+            channels={channels}
+            own={asked.why === "fresh" ? known : undefined}
+          />
           {link("password", shared("with_password"))}
         </>
       )}
@@ -118,9 +123,10 @@ const LoginSteps = ({ asked, first, children }: LoginSheet & { children: Compone
   );
 };
 
-type ContactStep = { contact: Signal<string>; purpose: Purpose; channels: LoginChannels };
+/** With `own`, only a contact of that user is taken, since another would open a new account. */
+type ContactStep = { own?: Me; contact: Signal<string>; purpose: Purpose; channels: LoginChannels };
 
-const ContactStep = ({ contact, purpose, channels }: ContactStep) => {
+const ContactStep = ({ contact, purpose, channels, own }: ContactStep) => {
   const { sms, email } = channels;
   if (!(sms || email)) {
     return (
@@ -131,6 +137,10 @@ const ContactStep = ({ contact, purpose, channels }: ContactStep) => {
     );
   }
   const send = async () => {
+    const typed = contact.value.replace(/\s/g, "").toLowerCase();
+    const all = [own?.contact, own?.second_contact].flatMap((one) => one?.toLowerCase() ?? []);
+    if (all.length > 0 && !all.includes(typed))
+      return { "/login": t("own_contact", { contact: all.join(", ") }) };
     const why = whyNoCode(channels, contact.value);
     if (!why) await sendCode(contact.value, purpose);
     return { "/login": why };
@@ -139,7 +149,7 @@ const ContactStep = ({ contact, purpose, channels }: ContactStep) => {
     <AccountForm action={shared("send_code")} onSend={send}>
       {(problems) => (
         <>
-          {purpose === "login" && <p class="soft">{shared("login_hint")}</p>}
+          {purpose === "login" && !own && <p class="soft">{shared("login_hint")}</p>}
           <Field
             label={shared(sms && email ? "contact" : sms ? "contact_sms" : "contact_email")}
             value={contact}

@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
 import { isRefused } from "../../core/api/call-error.ts";
 import { call } from "../../core/api/nodes.ts";
+import { inCity } from "../../core/cities.ts";
 import { digitsOf } from "../../core/login/codes.ts";
 import { me } from "../../core/login/session.ts";
 import type { LoginWays } from "../../core/schema.ts";
@@ -100,6 +101,11 @@ const ContactSheet = ({ ways: { contacts, verified }, first, onClose }: ContactS
                 autocomplete="one-time-code"
                 problem={problems["/code"]}
               />
+              {channels.test_mode && me.value?.operator === "operator" && (
+                <a href={inCity("/desk/city/opening?step=codes")} target="_blank" rel="noopener">
+                  {t("read_code")}
+                </a>
+              )}
               {old && old !== contact && <p>{t("replaces", { contact: old })}</p>}
               <Button kind="quiet" onPress={back}>
                 {shared("back")}

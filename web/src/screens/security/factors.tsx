@@ -54,6 +54,7 @@ export const FactorList = ({ ways: { factors, recovery_codes_left } }: { ways: L
           onRemove={remove(one)}
         />
       ))}
+      {!hasPasskeys() && <p class="soft small">{t("no_passkeys")}</p>}
       {hasPasskeys() && (
         <Button icon="shield" onPress={add("passkey")}>
           {t("add_passkey")}

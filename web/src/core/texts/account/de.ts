@@ -42,4 +42,7 @@ export const de: Translation<typeof en> = {
   codes_left: "Unbenutzte Notfallcodes: {left}",
   new_codes: "Neue Notfallcodes erzeugen",
   new_codes_hint: "Ihre bisherigen Notfallcodes werden ungültig.",
+  no_passkeys:
+    "Passkeys brauchen einen aktuellen Browser und eine Adresse mit HTTPS oder localhost.",
+  read_code: "Code in einem neuen Tab lesen",
 };

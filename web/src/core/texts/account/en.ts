@@ -40,4 +40,6 @@ export const en = {
   codes_left: "Unused recovery codes: {left}",
   new_codes: "Make new recovery codes",
   new_codes_hint: "Your present recovery codes stop working.",
+  no_passkeys: "Passkeys need a recent browser, and an address with HTTPS or localhost.",
+  read_code: "Read the code in a new tab",
 } as const;

@@ -41,4 +41,7 @@ export const es: Translation<typeof en> = {
   codes_left: "Códigos de recuperación sin usar: {left}",
   new_codes: "Crear nuevos códigos de recuperación",
   new_codes_hint: "Tus códigos de recuperación actuales dejarán de valer.",
+  no_passkeys:
+    "Las llaves de acceso necesitan un navegador reciente y una dirección con HTTPS o localhost.",
+  read_code: "Leer el código en otra pestaña",
 };

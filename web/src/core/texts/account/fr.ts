@@ -41,4 +41,7 @@ export const fr: Translation<typeof en> = {
   codes_left: "Codes de secours inutilisés\u00a0: {left}",
   new_codes: "Créer de nouveaux codes de secours",
   new_codes_hint: "Vos codes de secours actuels ne fonctionneront plus.",
+  no_passkeys:
+    "Les clés d’accès demandent un navigateur récent et une adresse en HTTPS ou localhost.",
+  read_code: "Lire le code dans un nouvel onglet",
 };

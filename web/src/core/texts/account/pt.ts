@@ -41,4 +41,7 @@ export const pt: Translation<typeof en> = {
   codes_left: "Códigos de recuperação por usar: {left}",
   new_codes: "Criar novos códigos de recuperação",
   new_codes_hint: "Os códigos de recuperação atuais deixam de funcionar.",
+  no_passkeys:
+    "As chaves de acesso precisam de um navegador recente e de um endereço com HTTPS ou localhost.",
+  read_code: "Ler o código noutro separador",
 };

@@ -27,4 +27,6 @@ export const de: Translation<typeof en> = {
   factor_lost: "Wenn Sie alles verloren haben, kann der Betreiber den zweiten Faktor zurücksetzen.",
   factor_locked:
     "Zu viele falsche Codes. Nehmen Sie einen Passkey oder Notfallcode, oder warten Sie.",
+  own_contact: "Melden Sie sich mit dem bisherigen Kontakt Ihres Kontos an: {contact}",
+  passkey_elsewhere: "Ihr Passkey gilt nur unter der Adresse, unter der Sie ihn angelegt haben.",
 };

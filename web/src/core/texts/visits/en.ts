@@ -22,4 +22,6 @@ export const en = {
   recovery_code: "Recovery code",
   factor_lost: "If you have lost everything, an operator can reset your second factor.",
   factor_locked: "Too many wrong codes. Use a passkey or a recovery code, or try later.",
+  own_contact: "Log in with the contact that your account has now: {contact}",
+  passkey_elsewhere: "Your passkey works only at the address where you added it.",
 } as const;

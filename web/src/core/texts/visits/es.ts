@@ -27,4 +27,6 @@ export const es: Translation<typeof en> = {
   factor_lost: "Si lo has perdido todo, un operador puede restablecer tu segundo factor.",
   factor_locked:
     "Demasiados códigos incorrectos. Usa una llave de acceso o un código de recuperación, o espera.",
+  own_contact: "Entra con el contacto actual de tu cuenta: {contact}",
+  passkey_elsewhere: "Tu llave de acceso solo vale en la dirección donde la añadiste.",
 };

@@ -28,4 +28,6 @@ export const fr: Translation<typeof en> = {
   recovery_code: "Code de secours",
   factor_lost: "Si vous avez tout perdu, un opérateur peut réinitialiser votre second facteur.",
   factor_locked: "Trop de codes faux. Utilisez une clé d’accès ou un code de secours, ou attendez.",
+  own_contact: "Connectez-vous avec le contact actuel de votre compte\u00a0: {contact}",
+  passkey_elsewhere: "Votre clé d’accès ne vaut qu’à l’adresse où vous l’avez ajoutée.",
 };

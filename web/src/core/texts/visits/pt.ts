@@ -28,4 +28,6 @@ export const pt: Translation<typeof en> = {
   factor_lost: "Se perdeu tudo, um operador pode repor o seu segundo fator.",
   factor_locked:
     "Demasiados códigos errados. Use uma chave de acesso ou um código de recuperação, ou aguarde.",
+  own_contact: "Entre com o contacto atual da sua conta: {contact}",
+  passkey_elsewhere: "A sua chave de acesso só vale no endereço onde a adicionou.",
 };
