@@ -8,7 +8,8 @@ use crate::exit::Exit;
 use crate::ledger::PAYOUT;
 use crate::listing::Listing;
 use crate::output::{Columns, amount, facts, name, or_dash, table};
-use api::client::ApiCall;
+use api::client::{ApiCall, CallError};
+use api::codes::Code;
 use api::money::PayoutView;
 use api::payouts::{
     BankAccountRequest, Booked, FailureRequest, FileRequest, PayoutAccount, PreviewLine,
@@ -189,7 +190,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             let sum = sum.minor(&city.currency().await?)?;
             let body = UncollectedDecision { payee, order_id: order, amount: sum, pay, reason };
             let call = ApiCall::post("/v1/admin/uncollected-pay", &body).drawn_key();
-            let booked: Booked = city.send(call).await?;
+            let booked: Booked = city.send(call).await.map_err(explain_sum)?;
             output.value(&booked, || facts(vec![("balance", amount(&booked.left))]))?;
         }
         Command::List { listing } => return listing.print(&city, output, RUNS, &[], &RUN).await,
@@ -295,6 +296,18 @@ fn preview_text(preview: &RunPreview) -> String {
     format!("{lines}\n\n{uncollected}{}", facts(sums))
 }
 
+/// Says which sum a decision needs, if it has named another.
+fn explain_sum(mut error: CallError) -> CallError {
+    if let CallError::Refused(problem) = &mut error
+        && problem.code == Code::VersionChanged.as_str()
+    {
+        let how = "--amount must be all pay for which no money came in, or that of --order: \
+            see `fdctl payout preview`";
+        problem.detail = Some(how.to_owned());
+    }
+    error
+}
+
 /// Lists the orders of a payee for which no money came in. `None` if the run withholds nothing.
 fn uncollected_text(line: &PreviewLine) -> Option<String> {
     let (all, withheld) = line.uncollected.as_ref().zip(line.withheld.as_ref())?;
@@ -302,7 +315,8 @@ fn uncollected_text(line: &PreviewLine) -> Option<String> {
         all.orders.iter().map(|it| [or_dash(it.order_id), amount(&it.amount), name(&it.cause)]);
     let (sum, withheld) = (amount(&all.amount), amount(withheld));
     Some(format!(
-        "No money came in for {sum} of {}. {withheld} wait for `fdctl payout decide`.\n{}\n\n",
+        "No money came in for {sum} of {}. {withheld} wait for `fdctl payout decide`, whose \
+        --amount is the first sum, or the pay of one --order.\n{}\n\n",
         line.payee,
         table(["order", "pay", "cause"], rows)
     ))

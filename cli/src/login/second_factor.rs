@@ -18,8 +18,8 @@ pub(super) async fn send_login<T: DeserializeOwned>(
             if problem.code == Code::SecondFactorNeeded.as_str() =>
         {
             let Some(code) = given("FD_SECOND_FACTOR").or_else(asked_for) else {
-                let how = "set FD_SECOND_FACTOR to the code of your authenticator app, or run \
-                    `fdctl login` in a terminal";
+                let how = "set FD_SECOND_FACTOR to the code of an authenticator app or a recovery \
+                    code, or run `fdctl login` in a terminal";
                 problem.detail = Some(how.to_owned());
                 return Err(CallError::Refused(problem));
             };
@@ -31,11 +31,11 @@ pub(super) async fn send_login<T: DeserializeOwned>(
     }
 }
 
-/// Reads a code from the terminal. A pipe is left alone, since it may hold a command's input.
+/// Reads a code from the terminal. That works also if stdin has a password or a command's input.
 fn asked_for() -> Option<String> {
-    if !std::io::stdin().is_terminal() {
+    if !std::io::stderr().is_terminal() {
         return None;
     }
     eprint!("Code of your authenticator app, or a recovery code: ");
-    std::io::stdin().lines().next()?.ok().filter(|line| !line.trim().is_empty())
+    console::Term::stderr().read_line().ok().filter(|line| !line.trim().is_empty())
 }

@@ -17,7 +17,7 @@ use domain::limits::PEOPLE_FOUND;
 use domain::order::Order;
 use domain::{AccessCommand, Actor, Command};
 use node_outbound::notices::house;
-use node_people::contacts::{OrderContact, phone_of, reached_at};
+use node_people::contacts::{OrderContact, contacts_of, phone_of, reached_at};
 use node_people::vault::Vault;
 use storage::CityView;
 
@@ -88,7 +88,8 @@ async fn audited(
 }
 
 fn card(vault: &Vault, account: &Account) -> ContactCard {
-    let login = vault.open(account.id, &account.contact).map(reached_at);
+    // Of two contacts, the number is shown as the phone.
+    let login = contacts_of(vault, account).max_by_key(|it| it.contains('@')).map(reached_at);
     ContactCard {
         account_id: Some(account.id),
         name: vault.open(account.id, &account.name),

@@ -90,6 +90,10 @@ async fn second_contact_logs_in_and_gets_messages_until_it_is_removed() {
     let own = city.by(1, &ana);
     let remove = |contact: &str| own.delete(CONTACTS, json!({"contact": contact}));
     assert_eq!(relay.set_contact(&own, MAIL).await.ok(200)["contacts"], json!([ana.login, MAIL]));
+    let path = format!("/v1/admin/people/{}/contact", ana.account_id);
+    let card =
+        city.by(1, &city.founder().await).post(&path, json!({})).await.ok(200)["data"][0].take();
+    assert_eq!([&card["phone"], &card["login"]], [&json!(ana.login), &json!(MAIL)]);
     for _ in 0..2 {
         assert_eq!(remove(&ana.login).await.ok(200)["contacts"], json!([MAIL]));
     }

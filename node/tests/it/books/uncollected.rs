@@ -111,6 +111,8 @@ async fn unpaid_orders_are_paid_up_to_the_allowance_and_the_rest_waits_for_a_dec
     let founder = city.founder().await;
     let output = fdctl.env("FD_TOKEN", &founder.token).output().await.unwrap();
     assert!(output.status.success(), "{output:?}");
+    let again = fdctl.output().await.unwrap();
+    assert!(String::from_utf8_lossy(&again.stderr).contains("--amount must be"), "{again:?}");
     for _ in 0..2 {
         assert_eq!(cents(&decide(None, 15_160, false).await.ok(201)["left"]), 2_580);
     }

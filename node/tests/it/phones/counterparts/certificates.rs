@@ -119,6 +119,9 @@ async fn three_new_nodes_serve_https_and_a_wrong_name_blocks_no_other() {
 
     let before = certificate(&public.health(2, "node2.fd.test").await);
     public.city.stop_all().await;
+    // These nodes share a process, whose end would otherwise free their ports.
+    let port = public.city.config(2).node.raft_listen;
+    until("the port is free", async || std::net::TcpListener::bind(port).ok().map(drop)).await;
     public.city.try_start_node(2).await.unwrap();
     assert_eq!(certificate(&public.health(2, "node2.fd.test").await), before, "without a leader");
     public.city.end().await;
