@@ -55,7 +55,7 @@ async fn visit(
         contact: readable(&parts, &account, &account.contact)?,
         locale: account.locale.clone(),
     };
-    Ok(Json(VisitAnswer::Home(Introduction {
+    Ok(Json(VisitAnswer::Home(Box::new(Introduction {
         account_id: account.id,
         login: HomeLogin { session_id: session.id, epoch: caller.claims().epoch },
         person,
@@ -63,7 +63,7 @@ async fn visit(
         seen: SeenAtHome::of(&account),
         login_at: session.logged_in_at(),
         taken_over: account.taken_over,
-    })))
+    }))))
 }
 
 /// Names the home of a visitor. `None` if this city answers as the home. It does so for the own

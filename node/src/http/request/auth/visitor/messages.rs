@@ -16,7 +16,7 @@ pub(crate) struct VisitQuestion {
 #[serde(rename_all = "snake_case")]
 pub(crate) enum VisitAnswer {
     /// The called city is the home, and has recorded the visit.
-    Home(Introduction),
+    Home(Box<Introduction>),
     /// The person only visits the called city.
     Visitor(Referral),
 }

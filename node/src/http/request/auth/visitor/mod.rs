@@ -177,7 +177,7 @@ impl<'a> Admission<'a> {
             return Ok(Arrival::Known(claims));
         }
         let referral = match self.ask(city, token, ANSWER_WITHIN).await? {
-            VisitAnswer::Home(person) => return self.introduced(claims.account_id, person),
+            VisitAnswer::Home(person) => return self.introduced(claims.account_id, *person),
             VisitAnswer::Visitor(referral) => referral,
         };
         let home_id = referral.home_id;
@@ -191,7 +191,7 @@ impl<'a> Admission<'a> {
         }
         // The home checks the token itself, so no city can vouch for another's people.
         match self.ask(home_id.city(), token, ANSWER_WITHIN).await? {
-            VisitAnswer::Home(person) => self.introduced(home_id, person),
+            VisitAnswer::Home(person) => self.introduced(home_id, *person),
             VisitAnswer::Visitor(_) => Err(ApiError::new(Code::TokenInvalid)),
         }
     }
