@@ -98,6 +98,7 @@ const sizesOf = (page: Page) => {
     const size = async () => {
       const response = await request.response();
       assert.ok(response);
+      if (response.status() === 204) return { type: request.resourceType(), bytes: 0 };
       const isPacked = response.headers()["content-encoding"] === "br";
       const bytes = isPacked
         ? Number(response.headers()["content-length"])
