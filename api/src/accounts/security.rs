@@ -57,7 +57,7 @@ pub struct FactorSetup {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP")]
     pub secret: Option<String>,
-    /// The same key as a link, for a QR code.
+    /// Link with the key, for a QR code.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "otpauth://totp/fd:ana?secret=JBSWY3DPEHPK3PXP&issuer=fd")]
     pub uri: Option<String>,

@@ -109,7 +109,7 @@ pub(super) fn alone(row: &Row) -> Option<(usize, String)> {
     Some((column, line(text)))
 }
 
-/// Whether a menu accepts this text as the title of a category.
+/// Returns whether a menu accepts this text as the title of a category.
 pub(super) fn is_valid_title(text: &str) -> bool {
     (1..=NAME_LETTERS).contains(&text.chars().count()) && wrong(text).is_none()
 }

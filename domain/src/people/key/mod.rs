@@ -96,8 +96,8 @@ impl ApiKey {
         self.expires_at.is_none_or(|end| at < end)
     }
 
-    /// Whether the key is older than the takeover of its maker's account. The takeover deletes only
-    /// the keys that it finds, and an operator can have made some for any restaurant.
+    /// Returns whether the key is older than the takeover of its maker's account. The takeover
+    /// deletes only the keys that it finds, and an operator can have made some for any restaurant.
     pub fn predates_takeover(&self, maker: &Account) -> bool {
         maker.taken_over && maker.verified_at.is_some_and(|at| self.made_at < at)
     }

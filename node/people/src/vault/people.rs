@@ -150,7 +150,7 @@ impl People {
         close_repeatably(&*self.key(owner, name)?, BY_THE_PERSON, owner, plain).ok()
     }
 
-    /// Whether the person has an account that is not erased.
+    /// Returns whether the person has an account that is not erased.
     pub(super) fn exists(&self, id: AccountId) -> bool {
         self.inner.reader.view().account(id).ok().flatten().is_some_and(|it| it.is_anybody())
     }

@@ -1,7 +1,7 @@
 //! Encrypts the reasons that operators give for decisions about a person.
 //!
 //! The result is a text with the person's id in it, so it fits wherever plain reasons are stored.
-//! The same reason always gives the same text, so a repeated command is still recognised.
+//! Equal reasons give equal texts, so a repeated command is still recognised.
 
 use super::{NoRandomness, Vault};
 use base64::Engine;

@@ -63,7 +63,7 @@ impl SecondFactor {
 }
 
 impl Account {
-    /// Whether this session may open, as far as the second factor is concerned.
+    /// Returns whether this session may open, as far as the second factor is concerned.
     pub fn is_checked_for(&self, session_id: SessionId) -> bool {
         !self.has_second_factor()
             || self.second_factor.as_ref().is_some_and(|it| it.checked.contains(&session_id))

@@ -32,7 +32,7 @@ impl Account {
         std::iter::once(self.login).chain(self.second_contact.as_ref().map(|it| it.login))
     }
 
-    /// Whether one of the person's contacts has this keyed hash.
+    /// Returns whether one of the person's contacts has this keyed hash.
     pub fn has_login(&self, login: Digest) -> bool {
         self.logins().any(|it| it == login)
     }

@@ -57,7 +57,7 @@ impl Account {
         self.second_factor.as_ref().map_or(&[], |it| &it.factors)
     }
 
-    /// Whether a login needs a second factor, of this city or of the person's home.
+    /// Returns whether a login needs a second factor, of this city or of the person's home.
     pub fn has_second_factor(&self) -> bool {
         !self.factors().is_empty() || self.home.as_ref().is_some_and(|it| it.seen.second_factor)
     }

@@ -69,7 +69,8 @@ impl FactorRequirement {
     }
 }
 
-/// Whether the account has a role at the platform, which it cannot use until it has a factor.
+/// Returns whether the account has a role at the platform, which it cannot use until it has a
+/// factor.
 ///
 /// # Errors
 /// If the state cannot be read.

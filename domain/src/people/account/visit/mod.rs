@@ -88,7 +88,7 @@ impl Account {
         self.home.as_ref().is_some_and(|home| !home.linked && !home.verified)
     }
 
-    /// Whether the account began with a sign-up in this city.
+    /// Returns whether the account began with a sign-up in this city.
     pub fn is_resident(&self) -> bool {
         self.home.as_ref().is_none_or(|home| home.linked)
     }

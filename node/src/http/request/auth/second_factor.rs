@@ -184,7 +184,8 @@ pub(crate) fn stored_passkeys(vault: &Vault, account: &Account) -> Vec<String> {
     passkeys.filter_map(|it| vault.open(account.id, &it.secret)).collect()
 }
 
-/// Whether the account has a role at the platform, which it cannot use until it has a factor.
+/// Returns whether the account has a role at the platform, which it cannot use until it has a
+/// factor.
 ///
 /// # Errors
 /// The state cannot be read.

@@ -110,7 +110,7 @@ async fn link_ends_logins_without_the_factor_and_ends_itself_with_the_shared_con
     let (bea, visiting) = (home.with(token(&at_home)), abroad.with(token(&at_home)));
     relay.set_contact(&bea, BEA).await.ok(200);
     let app = Authenticator::enrol(&bea).await;
-    // Somebody who can read her mail adds the address to an account in the other city.
+    // A thief with access to her mail adds the address to an account in the other city.
     let other = sign_up(&abroad, PHONE, PASSWORD).await.ok(201);
     let local = abroad.with(token(&other));
     for contact in [PHONE, BEA] {
