@@ -297,6 +297,9 @@ pub struct Settings {
 }
 
 /// The seller of the food, and the ways to pay. An order keeps the seller of its placing.
+///
+/// Without `?with_limits=true`, an answer has neither allowance nor cash limit, and a request that
+/// lacks them keeps them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Selling {

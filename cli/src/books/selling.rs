@@ -70,6 +70,7 @@ pub(crate) struct SetArgs {
 pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Result<Exit> {
     let city = CityClient::open(global).await?;
     let api::city::CityInfo { currency, .. } = city.get("/v1/city", &[]).await?;
+    let limits = [("with_limits", "true".to_owned())];
     match command {
         Command::Show => {}
         Command::Set(SetArgs {
@@ -83,7 +84,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         }) => {
             let allowance = uncollected_allowance.map(|it| it.minor(&currency)).transpose()?;
             let limit = unconfirmed_cash_limit.map(|it| it.minor(&currency)).transpose()?;
-            let before: TermsSection<Selling> = city.get(SELLING, &[]).await?;
+            let before: TermsSection<Selling> = city.get(SELLING, &limits).await?;
             let now = before.now;
             let body = Selling {
                 seller: seller.or(now.seller),
@@ -96,8 +97,9 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
                     .filter(|_| !no_cash_limit),
                 effective_from: None,
             };
-            let _: TermsPut =
-                city.send(ApiCall::put(SELLING, &body).if_version(before.version)).await?;
+            let _: TermsPut = city
+                .send(ApiCall::put(SELLING, &body).query(&limits).if_version(before.version))
+                .await?;
         }
         Command::Commission { restaurant, percent, .. } => {
             let path = format!("/v1/admin/restaurant/{restaurant}/commission");
@@ -107,7 +109,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             return Ok(Exit::Yes);
         }
     }
-    let section: TermsSection<Selling> = city.get(SELLING, &[]).await?;
+    let section: TermsSection<Selling> = city.get(SELLING, &limits).await?;
     let taxes: TermsSection<api::terms::Taxes> = city.get("/v1/admin/taxes", &[]).await?;
     global.output().value(&section, || shown(&section.now, &taxes.now, &currency))?;
     Ok(Exit::Yes)

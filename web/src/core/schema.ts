@@ -4844,14 +4844,14 @@ export type Routes = {
   };
   "GET /v1/admin/selling": {
     path: None;
-    query: None;
+    query: { with_limits?: boolean };
     headers: None;
     body: undefined;
     answer: TermsSection_Selling;
   };
   "PUT /v1/admin/selling": {
     path: None;
-    query: { dry_run?: boolean };
+    query: { with_limits?: boolean; dry_run?: boolean };
     headers: { "If-Match": string };
     body: Selling;
     answer: TermsPut;

@@ -20,7 +20,8 @@ use axum::response::{IntoResponse, Response};
 use convert::{
     parse_dispatch, parse_fees, parse_holidays, parse_policy, parse_selling, parse_settings,
     parse_taxes, parse_weights, parse_zones, render_dispatch, render_fees, render_holidays,
-    render_policy, render_selling, render_settings, render_taxes, render_weights, render_zones,
+    render_policy, render_selling, render_selling_limits, render_settings, render_taxes,
+    render_weights, render_zones,
 };
 use domain::city::{CityTerms, ScheduledValue, SetTerms, TermsSection, ZoneFound};
 use domain::money::Money;
@@ -50,6 +51,15 @@ struct TermsContext {
     reads: Reads,
     headers: HeaderMap,
     dry_run: bool,
+    limits: bool,
+}
+
+/// Query parameter `?with_limits=` of clients that know the cash limit and the allowance. Released
+/// programs refuse answers with those fields, and must not remove them by leaving them out.
+#[derive(Debug, Default, Deserialize)]
+pub(super) struct WithLimits {
+    #[serde(default, rename = "with_limits")]
+    limits: bool,
 }
 
 /// Query parameter `?dry_run=`: shows the effect of a change of the city's terms without saving it.
@@ -61,21 +71,30 @@ pub(crate) struct DryRun {
 
 macro_rules! sections {
     ($($(#[doc = $doc:literal])* $show:ident $(#[doc = $put_doc:literal])* $put:ident
-        $path:literal $section:ident $shape:ident $parse:path, $render:path;)*) => {
+        $path:literal $section:ident $shape:ident $parse:path, $render:path
+        $(, with $limits:tt $render_all:path)?;)*) => {
         $(
             $(#[doc = $doc])*
             #[utoipa::path(get, path = $path, tag = "admin",
+                $(params(($limits = Option<bool>, Query,
+                    description = "Also show the cash limit and the allowance")),)?
                 responses((status = 200, body = shape::TermsSection<shape::$shape>,
                         description = "The current and the planned terms; ETag is the version")))]
-            pub(super) async fn $show(_: Operator, reads: Reads) -> ApiResult<impl IntoResponse> {
+            pub(super) async fn $show(
+                _: Operator,
+                reads: Reads,
+                Params(_asked): Params<WithLimits>,
+            ) -> ApiResult<impl IntoResponse> {
+                let render = $render;
+                $(let render = if _asked.limits { $render_all } else { render };)?
                 let ReadSnapshot { view, index, .. } = reads.current().await?;
                 let terms = terms(&view)?;
                 let now = clock::now();
                 let (holds, planned) = parts(&terms.$section, now);
                 let answer = shape::TermsSection {
                     version: terms.version,
-                    now: $render(holds, None),
-                    next: planned.map(|(from, next)| $render(next, Some(Time(from)))),
+                    now: render(holds, None),
+                    next: planned.map(|(from, next)| render(next, Some(Time(from)))),
                 };
                 let tag = [(header::ETAG, params::etag(terms.version))];
                 Ok((FdIndex(index), tag, axum::Json(answer)))
@@ -88,6 +107,8 @@ macro_rules! sections {
             #[utoipa::path(put, path = $path, tag = "admin",
                 params(("If-Match" = String, Header,
                     description = "ETag from your last GET; refused if the data has changed since"),
+                    $(($limits = Option<bool>, Query,
+                        description = "Reset the cash limit and the allowance if absent"),)?
                     ("dry_run" = Option<bool>, Query,
                         description = "Change nothing; show what the newest orders would cost")),
                 request_body = shape::$shape,
@@ -99,11 +120,13 @@ macro_rules! sections {
                 log: Log,
                 reads: Reads,
                 headers: HeaderMap,
+                Params(WithLimits { limits }): Params<WithLimits>,
                 Params(DryRun { dry_run }): Params<DryRun>,
                 Json(body): Json<shape::$shape>,
             ) -> ApiResult<Response> {
                 let area = kitchens.area();
-                let asked = TermsContext { facts, area, operator, log, reads, headers, dry_run };
+                let asked =
+                    TermsContext { facts, area, operator, log, reads, headers, dry_run, limits };
                 let from = body.effective_from.map(|time| time.0);
                 let before = terms(&asked.reads.newest().await?.view)?;
                 let section = $parse(&asked, &before, body)?;
@@ -141,7 +164,8 @@ sections! {
     /// Get the seller of the food, and the ways to pay
     selling
     /// Replace the seller of the food, and the ways to pay
-    put_selling "/selling" selling Selling parse_selling, render_selling;
+    put_selling "/selling" selling Selling parse_selling, render_selling,
+        with "with_limits" render_selling_limits;
     /// Get the city's settings for deliveries, with the load and range of vehicles
     dispatch_terms
     /// Replace the city's settings for deliveries, with the load and range of vehicles
@@ -157,7 +181,7 @@ async fn put(
     section: TermsSection,
     from: Option<Timestamp>,
 ) -> ApiResult<Response> {
-    let TermsContext { facts, area: _, operator, log, reads, headers, dry_run } = asked;
+    let TermsContext { facts, operator, log, reads, headers, dry_run, .. } = asked;
     let seen = if_match(&headers)?.ok_or_else(|| ApiError::new(Code::IfMatchMissing))?;
     let wish = SetTerms { if_version: Some(seen), effective_from: from, section };
     let actor = operator.caller.actor();

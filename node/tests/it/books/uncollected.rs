@@ -181,3 +181,22 @@ async fn erasure_waits_for_cash_and_a_contact_keeps_its_debt_and_used_coupons() 
     }
     city.end().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn released_program_neither_sees_nor_removes_the_cash_limit_and_the_allowance() {
+    let city = crate::city::TestCity::start().await;
+    let desk = city.by(1, &city.founder().await);
+    let read = async |query: &str| {
+        desk.get(&format!("/v1/admin/selling{query}")).await.ok(200)["now"].take()
+    };
+    let mut all = json!({"cash": true, "unconfirmed_cash_limit": 50, "uncollected_allowance": 0});
+    put(&desk, "selling", all.clone()).await.ok(200);
+    let released = json!({"seller": "restaurant", "cash": true});
+    put(&desk, "selling", released.clone()).await.ok(200);
+    assert_eq!(read("").await, released);
+    all["seller"] = json!("restaurant");
+    assert_eq!(read("?with_limits=true").await, all);
+    put(&desk, "selling?with_limits=true", released.clone()).await.ok(200);
+    assert_eq!(read("?with_limits=true").await, released);
+    city.end().await;
+}

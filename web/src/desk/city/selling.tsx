@@ -26,7 +26,8 @@ const INVOICES = { auto: undefined, true: true, false: false };
 /** The server's default of `uncollected_allowance`, in minor units. */
 const ALLOWANCE = 5000;
 
-const read = () => call("GET /v1/admin/selling");
+const query = { with_limits: true };
+const read = () => call("GET /v1/admin/selling", { query });
 
 type Edits = { of: Selling; onChange: (members: Partial<Selling>) => void; disabled: boolean };
 
@@ -106,7 +107,10 @@ const SellingFields = (edits: Edits) => {
 export const SellingPage = () => (
   <Terms<Selling>
     read={read}
-    put={async (asked) => (await answer("PUT /v1/admin/selling", asked)).value}
+    put={async (asked) =>
+      (await answer("PUT /v1/admin/selling", { ...asked, query: { ...asked.query, ...query } }))
+        .value
+    }
   >
     {(draft, isFixed) => (
       <SellingFields

@@ -16,7 +16,8 @@ import type { StepProps } from "./steps.ts";
 /** Recommended limit, in minor units. */
 const RECOMMENDED = 5000;
 
-const read = () => call("GET /v1/admin/selling");
+const query = { with_limits: true };
+const read = () => call("GET /v1/admin/selling", { query });
 
 const Choose = ({ first }: { first?: number }) => {
   const chosen = useSignal<{ unconfirmed_cash_limit?: number }>({ unconfirmed_cash_limit: first });
@@ -26,7 +27,7 @@ const Choose = ({ first }: { first?: number }) => {
       for (const terms of next ? [now, next] : [now]) {
         const headers = { "If-Match": `"${version}"` };
         const body = { ...terms, ...chosen.value };
-        ({ version } = await call("PUT /v1/admin/selling", { headers, body }));
+        ({ version } = await call("PUT /v1/admin/selling", { headers, query, body }));
       }
       const body = { step: "cash_limit" };
       checklist().set(await call("POST /v1/admin/opening/confirm", { body }));

@@ -164,7 +164,7 @@ pub(super) fn render_policy(policy: &Policy, effective_from: Option<Time>) -> sh
 
 pub(super) fn parse_selling(
     asked: &TermsContext,
-    _: &CityTerms,
+    before: &CityTerms,
     body: shape::Selling,
 ) -> ApiResult<TermsSection> {
     if !body.cash && !asked.facts.takes_cards {
@@ -172,12 +172,15 @@ pub(super) fn parse_selling(
         return Err(ApiError::field(Code::FieldInvalid, "/cash", rule));
     }
     let shape::Selling { seller, commission_class, cash, tax_invoices, .. } = body;
+    let now = before.selling.at(node_process::clock::now());
+    let or_kept =
+        |sent: Option<i64>, old: Option<Money>| sent.map(Money).or(old.filter(|_| !asked.limits));
     Ok(TermsSection::Selling(Selling {
         seller,
         commission_class,
         refuses_cash: !cash,
-        uncollected_allowance: body.uncollected_allowance.map(Money),
-        unconfirmed_cash_limit: body.unconfirmed_cash_limit.map(Money),
+        uncollected_allowance: or_kept(body.uncollected_allowance, now.uncollected_allowance),
+        unconfirmed_cash_limit: or_kept(body.unconfirmed_cash_limit, now.unconfirmed_cash_limit),
         tax_invoices,
     }))
 }
@@ -190,8 +193,16 @@ pub(super) fn render_selling(selling: &Selling, effective_from: Option<Time>) ->
         cash: !refuses_cash,
         tax_invoices,
         effective_from,
+        uncollected_allowance: None,
+        unconfirmed_cash_limit: None,
+    }
+}
+
+pub(super) fn render_selling_limits(selling: &Selling, from: Option<Time>) -> shape::Selling {
+    shape::Selling {
         uncollected_allowance: selling.uncollected_allowance.map(|it| it.0),
         unconfirmed_cash_limit: selling.unconfirmed_cash_limit.map(|it| it.0),
+        ..render_selling(selling, from)
     }
 }
 
