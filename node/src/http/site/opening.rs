@@ -124,7 +124,7 @@ fn cash_limit_step(view: &CityView) -> ApiResult<Option<OpeningStep>> {
         selling.refuses_cash || selling.unconfirmed_cash_limit.is_some()
     });
     let declines = view.confirmed_steps()?.is_some_and(|it| it.steps.contains(name));
-    let advice = "run `fdctl selling set --unconfirmed-cash-limit 50`, or take any amount from \
+    let advice = "run `fdctl selling set --unconfirmed-cash-limit 50.00`, or take any amount from \
         unconfirmed contacts with `fdctl company confirm cash_limit`";
     let is_possible = view.has_rule(Rule::UnconfirmedCashLimit)?;
     Ok(is_possible.then(|| step(name, is_limited || declines, advice)))
