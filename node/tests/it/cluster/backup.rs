@@ -47,12 +47,16 @@ pub(crate) fn fdnode(config: &Config, words: &[&str]) -> Result<String, String> 
 /// Backs up the whole state from one node, and returns its last log entry.
 pub(crate) async fn make_base(city: &TestCity, node: usize, founder: &TestPerson) -> u64 {
     let own = city.by(node, founder);
+    let applied = city.log(node).applied();
     own.post(BACKUP, json!({})).await.ok(200);
-    until("the state is backed up", async || {
+    let status = until("the state is backed up", async || {
         let status = own.get(BACKUP).await.ok(200);
-        if status["making"] == json!(true) { None } else { status["base"].as_u64() }
+        (status["making"] != json!(true) && status["base"].is_u64()).then_some(status)
     })
-    .await
+    .await;
+    let base = status["base"].as_u64().unwrap();
+    assert!(base >= applied, "the backup ends before entry {applied}: {status}");
+    base
 }
 
 /// Waits until the log is backed up to this entry.
