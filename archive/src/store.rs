@@ -7,6 +7,7 @@ use crate::tar_file::TarFile;
 use bytes::Bytes;
 use futures_util::TryStreamExt;
 use object_store::aws::{AmazonS3Builder, AmazonS3ConfigKey};
+use object_store::client::{HttpError, HttpErrorKind};
 use object_store::local::LocalFileSystem;
 use object_store::path::Path as ObjectPath;
 use object_store::prefix::PrefixStore;
@@ -153,7 +154,16 @@ impl BackupStore {
         };
         let options = PutOptions { mode: PutMode::Create, ..PutOptions::default() };
         let (at, bytes) = (ObjectPath::from(name), PutPayload::from(bytes));
-        match store.put_opts(&at, bytes, options).await {
+        let put = || store.put_opts(&at, bytes.clone(), options.clone());
+        let mut answer = put().await;
+        // MinIO closes a connection after it has refused a write, which may reset the next one.
+        // The library repeats only unconditional writes after a reset.
+        for _ in 0..RETRIES {
+            if answer.as_ref().is_err_and(|error| is_interrupted(error)) {
+                answer = put().await;
+            }
+        }
+        match answer {
             Ok(put) => {
                 self.saw(put.version.as_deref());
                 Ok(true)
@@ -282,6 +292,11 @@ impl BackupStore {
             Err(error) => Err(Error::io("delete", name)(error)),
         }
     }
+}
+
+fn is_interrupted(error: &(dyn std::error::Error + 'static)) -> bool {
+    error.downcast_ref::<HttpError>().is_some_and(|it| it.kind() == HttpErrorKind::Interrupted)
+        || error.source().is_some_and(is_interrupted)
 }
 
 fn check_folder(path: &Path) -> Result<(), Error> {

@@ -3,6 +3,8 @@
 #![allow(clippy::unwrap_used)] // tests may panic
 
 use archive::{Archive, BaseBackup, Depth, Destination, Keys, Owner, Segment};
+use std::io::{Read, Write};
+use std::net::TcpListener;
 use std::sync::Arc;
 use test_needs::S3Server;
 
@@ -50,4 +52,30 @@ async fn backup_written_to_an_s3_bucket_is_complete() {
     archive.mark_open(0).await.unwrap();
     archive.prune(30).await.unwrap();
     assert_eq!(archive.incarnations().await.unwrap(), [0]);
+}
+
+#[tokio::test]
+async fn conditional_write_is_repeated_if_the_store_resets_the_connection() {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let at = Destination {
+        to: "s3://fd-backup/marisol".into(),
+        endpoint: Some(format!("http://{}", listener.local_addr().unwrap())),
+        region: None,
+        credentials: Some(S3Server::CREDENTIALS.into()),
+    };
+    let store = std::thread::spawn(move || {
+        for resets in [true, false, true, true, false] {
+            let (mut socket, _) = listener.accept().unwrap();
+            // Closing a socket with unread bytes resets it.
+            socket.read_exact(&mut [0]).unwrap();
+            if !resets {
+                let head = "HTTP/1.1 200 OK\r\nETag: 1\r\nConnection: close\r\nContent-Length: 0";
+                write!(socket, "{head}\r\n\r\n").unwrap();
+                socket.read_to_end(&mut Vec::new()).unwrap();
+            }
+        }
+    });
+    let archive = Archive::open(&at, Arc::new(Keys::new(&[[1; 32]])), "0.2.0").unwrap();
+    archive.mark_open(0).await.unwrap();
+    tokio::task::spawn_blocking(|| store.join().unwrap()).await.unwrap();
 }
