@@ -234,7 +234,7 @@ codes! {
         "No courier can bring this order"
         "Choose pickup or one of the `slots`. `why` is `nobody`, `too_large` or `too_far`.";
     SlotFull "slot_full" 409 false
-        "The kitchen has no capacity left for this time"
+        "The kitchen cannot have the order ready for this time"
         "Choose one of the `slots`.";
     CouponRefused "coupon_refused" 409 false
         "The coupon cannot be used for this order"

@@ -89,8 +89,8 @@ pub struct StockChange {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(maximum = 1_000_000)]
     pub quantity: Option<u32>,
-    /// When the dish is in stock again: a time within 31 days, or `next_reset` for the next 05:00
-    /// in the city.
+    /// When the dish is in stock again: a time within 31 days, or `next_reset` for after the
+    /// kitchen's working day. That is 05:00, unless it closes after midnight or opens earlier.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "next_reset")]
     pub until: Option<String>,

@@ -25,8 +25,8 @@ pub(crate) struct Stock {
     /// hidden or a number of portions
     #[arg(long = "set", value_name = "WHAT=STATE", value_parser = read_change)]
     changes: Vec<StockChange>,
-    /// When the dish is in stock again, such as 2026-03-01T18:30:00Z, or next_reset for the next
-    /// 05:00 in the city
+    /// When the dish is in stock again, such as 2026-03-01T18:30:00Z, or next_reset for after
+    /// the kitchen's working day
     #[arg(long, requires = "changes", value_parser = read_until)]
     until: Option<String>,
 }

@@ -134,6 +134,10 @@ rules! {
     /// New payments and customers have the city's tag at the gateway.
     GatewayTags since THREE;
 
+    /// The kitchen is open from the start of the cooking until the time slot.
+    SlotsAfterCooking since FOUR;
+    /// Pauses and sold-out dishes "for today" follow opening hours past midnight.
+    DayEndsAtClosing since FOUR;
     /// An account can have only a few restaurants that wait for their approval.
     FewOpenApplications since FOUR;
     /// Reasons of bans, refunds, settled claims and cleared debts are encrypted for their person.

@@ -50,3 +50,19 @@ test("missing couriers are named early, and pages recover when one comes", { ski
   await courierComes();
   await canPay();
 });
+
+test("a closed restaurant offers its first slot, not its opening time", { skip }, async (t) => {
+  const id = restaurants.find(({ name }) => name === "Plaza Burger")?.restaurant_id ?? "";
+  const from = `${inMinutes(240).slice(0, 13)}:15:00.000Z`;
+  const days = [{ date: from.slice(0, 10), slots: [{ from, to: from.replace(":15", ":30") }] }];
+  const slots: Part = {
+    "GET /v1/restaurants/{id}/slots": () => ({ restaurant_id: id, fulfilment: "delivery", days }),
+  };
+  const { open } = await openApps(t, [slots], { serviceWorkers: "block" });
+  const page = await open("/app/");
+  await returns(page);
+  await page.getByRole("link", { name: /Plaza Burger/ }).click();
+  const asked = page.waitForRequest((it) => new URL(it.url()).searchParams.get("at") === from);
+  await page.getByRole("button", { name: "Order for later" }).click();
+  await asked;
+});

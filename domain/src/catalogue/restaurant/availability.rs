@@ -1,6 +1,7 @@
 //! Pauses restaurants, and sets their busy mode.
 
 use super::Availability;
+use super::day_end::DayEnd;
 use crate::account::StaffRole;
 use crate::authority::require_staff;
 use crate::deadline::{Deadline, Due};
@@ -36,7 +37,7 @@ pub enum AvailabilityMode {
 pub struct SetAvailability {
     pub restaurant_id: RestaurantId,
     pub mode: AvailabilityMode,
-    /// End of `Busy` or `Paused`. `None` for the end of the local day.
+    /// End of `Busy` or `Paused`. `None` for the end of the kitchen's working day.
     pub until: Option<Timestamp>,
     pub delivery: bool,
     pub pickup: bool,
@@ -55,9 +56,9 @@ pub(crate) fn set_availability(
     let until = match mode {
         AvailabilityMode::Open => None,
         AvailabilityMode::Busy { .. } | AvailabilityMode::Paused => {
-            // A pause without an end lasts until midnight, in case nobody remembers to end it.
-            let midnight = || crate::calendar::next_local_minute(stamp.at, 0, &founded.time_zone);
-            Some(until.unwrap_or_else(midnight))
+            // A pause without an end lasts for the day, in case nobody remembers to end it.
+            let end = DayEnd::of(city, &founded, restaurant_id, (stamp.at, stamp.level))?;
+            Some(until.unwrap_or(end.pause))
         }
     };
     let wanted = Availability { mode, until, delivery, pickup };

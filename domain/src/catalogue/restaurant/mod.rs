@@ -2,6 +2,7 @@
 
 pub(crate) mod approve;
 pub(crate) mod availability;
+pub(crate) mod day_end;
 pub(crate) mod hours;
 pub(crate) mod put;
 
@@ -10,11 +11,13 @@ pub use availability::{AvailabilityMode, SetAvailability};
 pub use hours::{DropDatedHours, HoursCommand, PutDatedHours, SetHours};
 pub use put::PutRestaurant;
 
+use crate::Rule;
 use crate::area::Polygon;
 use crate::calendar::{Calendar, DatedHours, LocalDate, Range, WeeklyHours};
 use crate::ids::RestaurantId;
 use crate::image::ImageHash;
 use crate::joining::{ApplicationDecision, Invitation};
+use crate::level::Level;
 use crate::limits::LIMITED_ORDERS;
 use crate::moderation::Ban;
 use crate::money::Money;
@@ -213,6 +216,13 @@ impl Restaurant {
     /// Preparation time of an order that is started at this moment, in milliseconds.
     pub fn preparation_ms_at(&self, at: Timestamp) -> i64 {
         self.profile.preparation_ms.saturating_add(self.busy_ms_at(at))
+    }
+
+    /// Preparation time of an order for the slot at `start`, with a ride of `way_ms`. Busy mode
+    /// counts if it still lasts when the cooking would begin.
+    pub(crate) fn slot_preparation_ms(&self, start: Timestamp, way_ms: i64, level: Level) -> i64 {
+        let begins = start.plus_ms(-self.profile.preparation_ms.saturating_add(way_ms));
+        self.preparation_ms_at(if level.has(Rule::SlotsAfterCooking) { begins } else { start })
     }
 
     /// Time that busy mode adds to each order at this moment. 0 if the kitchen is not busy.

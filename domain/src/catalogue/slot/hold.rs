@@ -54,31 +54,33 @@ pub(crate) fn take(
     wanted: &OrderRequest,
     plan: &OrderPlan,
     receipt: &Receipt,
-    now: Timestamp,
+    &Stamp { at: now, level, .. }: &Stamp,
 ) -> Result<Option<SlotReservation>, Stop> {
     let way_ms = wanted.way_ms();
-    let (start, in_time) = match wanted.when {
+    let start = match wanted.when {
         OrderTiming::Asap if restaurant.capacity_at(now).is_none() => return Ok(None),
-        OrderTiming::Asap => (slot_of(plan.ready_at), true),
-        OrderTiming::Slot { start } => (start, in_time(restaurant, now, start, way_ms)),
+        OrderTiming::Asap => slot_of(plan.ready_at),
+        OrderTiming::Slot { start } => start,
     };
     let dishes = receipt.lines.iter().fold(0_u32, |sum, line| sum.saturating_add(line.quantity));
     let held = SlotHold { start, dishes, money: receipt.dishes };
     let before = city.slot(restaurant.id, start)?;
     let capacity = restaurant.capacity_at(now).unwrap_or_default();
-    if !in_time || !capacity.has_room(before.as_deref(), &held) {
-        let sought = SlotQuery {
-            fulfilment: wanted.fulfilment,
-            way_ms,
-            dishes,
-            money: receipt.dishes,
-            now,
-            from: start.plus_ms(SLOT_MS),
-            to: Timestamp(i64::MAX),
-            at_most: NAMED,
-            looks: SLOTS_LOOKED_AT,
-        };
-        let terms = terms_of(city, founded)?;
+    let sought = SlotQuery {
+        fulfilment: wanted.fulfilment,
+        way_ms,
+        dishes,
+        money: receipt.dishes,
+        now,
+        from: start.plus_ms(SLOT_MS),
+        to: Timestamp(i64::MAX),
+        at_most: NAMED,
+        looks: SLOTS_LOOKED_AT,
+    };
+    let terms = terms_of(city, founded)?;
+    let is_late = wanted.when != OrderTiming::Asap
+        && !in_time((founded, &terms, level), restaurant, &sought, start);
+    if is_late || !capacity.has_room(before.as_deref(), &held) {
         let next = free_slots(city, founded, &terms, restaurant, &sought)?;
         return Err(Rejection::SlotFull { next }.into());
     }

@@ -1,7 +1,9 @@
 //! Finds free time slots, for the list shown to customers and for orders that came too late.
 
 use super::{SlotHold, slot_of};
+use crate::Rule;
 use crate::city::{City, CityTerms};
+use crate::level::Level;
 use crate::limits::{SCHEDULED_MS, SLOT_MS};
 use crate::money::Money;
 use crate::order::Fulfilment;
@@ -38,7 +40,8 @@ pub fn free_slots(
     restaurant: &Restaurant,
     sought: &SlotQuery,
 ) -> Result<Vec<Timestamp>, Unreadable> {
-    let SlotQuery { fulfilment, now, way_ms, .. } = *sought;
+    let SlotQuery { fulfilment, now, .. } = *sought;
+    let rules = (founded, terms, Level::of(city)?);
     let capacity = restaurant.capacity_at(now).unwrap_or_default();
     let mut start = at_or_after(sought.from.max(now.plus_ms(*SCHEDULED_MS.start())));
     let end = sought.to.min(now.plus_ms(*SCHEDULED_MS.end() + 1));
@@ -65,7 +68,7 @@ pub fn free_slots(
         }
         looks += 1;
         let held = SlotHold { start, dishes: sought.dishes, money: sought.money };
-        if in_time(restaurant, now, start, way_ms)
+        if in_time(rules, restaurant, sought, start)
             && capacity.has_room(city.slot(restaurant.id, start)?.as_deref(), &held)
         {
             free.push(start);
@@ -75,14 +78,23 @@ pub fn free_slots(
     Ok(free)
 }
 
-/// Whether an order that the kitchen starts now can be ready, and delivered, when the slot begins.
-pub(crate) fn in_time(
+/// Returns whether an order can be cooked and delivered by `start`. The kitchen must take orders
+/// without a break from the start of the cooking on.
+pub(super) fn in_time(
+    (founded, terms, level): (&City, &CityTerms, Level),
     restaurant: &Restaurant,
-    now: Timestamp,
+    &SlotQuery { fulfilment, now, way_ms, .. }: &SlotQuery,
     start: Timestamp,
-    way_ms: i64,
 ) -> bool {
-    start.ms_since(now) >= restaurant.preparation_ms_at(start).saturating_add(way_ms)
+    let lead_ms = restaurant.slot_preparation_ms(start, way_ms, level).saturating_add(way_ms);
+    let cooks_at = start.plus_ms(-lead_ms);
+    let stays_open = || {
+        let (zone, holidays) = (&founded.time_zone, terms.holidays.at(cooks_at));
+        let closes = restaurant.calendar(fulfilment, zone, holidays).state_at(cooks_at).until;
+        restaurant.taking_orders(cooks_at, fulfilment, zone, holidays).is_ok()
+            && closes.is_none_or(|closes| closes > start)
+    };
+    cooks_at >= now && (!level.has(Rule::SlotsAfterCooking) || stays_open())
 }
 
 /// Start of the first slot at or after this moment.

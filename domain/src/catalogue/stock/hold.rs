@@ -1,16 +1,15 @@
 //! Reserves portions for orders, and returns them unless the kitchen has started.
 
 use super::{Stock, StockHold, StockTarget, Supply};
-use crate::calendar::next_local_minute;
 use crate::deadline::{Deadline, Due};
 use crate::event::Event;
 use crate::ids::{DishId, OptionId, RestaurantId};
-use crate::limits::STOCK_RESET_MINUTE;
 use crate::mutant::{Mutant, is_planted};
 use crate::order::case::OrderCase;
 use crate::outcome::{Stop, Write};
 use crate::pricing::Receipt;
 use crate::rejection::Rejection;
+use crate::restaurant::day_end::DayEnd;
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 use std::collections::BTreeMap;
@@ -100,7 +99,7 @@ pub(crate) fn reserve(
 }
 
 impl OrderCase {
-    /// Marks missing dishes as out of stock until the next morning.
+    /// Marks missing dishes as out of stock for the rest of the kitchen's day.
     pub(crate) fn run_out(
         &mut self,
         city: &impl View,
@@ -108,7 +107,8 @@ impl OrderCase {
     ) -> Result<(), Unreadable> {
         let Some(founded) = city.city()? else { return Ok(()) };
         let restaurant_id = self.order().restaurant_id;
-        let returns_at = next_local_minute(self.at(), STOCK_RESET_MINUTE, &founded.time_zone);
+        let returns_at =
+            DayEnd::of(city, &founded, restaurant_id, (self.at(), self.level()))?.stock;
         let mut targets: Vec<StockTarget> = dishes.into_iter().map(StockTarget::Dish).collect();
         targets.sort_unstable();
         targets.dedup();

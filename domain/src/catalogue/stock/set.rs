@@ -4,15 +4,15 @@ use super::hold::new_stock;
 use super::{Stock, StockTarget, Supply};
 use crate::account::StaffRole;
 use crate::authority::require_staff;
-use crate::calendar::next_local_minute;
 use crate::deadline::{Deadline, Due};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::RestaurantId;
-use crate::limits::{STOCK_LINES, STOCK_QUANTITY, STOCK_RESET_MINUTE, UNTIL_MS};
+use crate::limits::{STOCK_LINES, STOCK_QUANTITY, UNTIL_MS};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
+use crate::restaurant::day_end::DayEnd;
 use crate::sealed::Digest;
 use crate::time::Timestamp;
 use crate::view::View;
@@ -49,7 +49,7 @@ pub struct StockChange {
 #[serde(rename_all = "snake_case")]
 pub enum StockExpiry {
     At(Timestamp),
-    /// Ends at the next 05:00 local time.
+    /// Ends after the kitchen's working day, usually at 05:00 local time.
     NextReset,
 }
 
@@ -68,13 +68,14 @@ pub(crate) fn set_stock(
     field::length("/lines", lines.len(), 1..=STOCK_LINES)?;
     each_once(&lines)?;
     on_the_menu(city, restaurant_id, &lines)?;
+    let reset = DayEnd::of(city, &founded, restaurant_id, (stamp.at, stamp.level))?.stock;
     let mut changes = Changes::new(stamp);
     let (mut targets, mut written, mut done_at) = (Vec::new(), false, 0);
     for (place, line) in lines.iter().enumerate() {
         let before = city.stock(restaurant_id, line.target)?;
         let before =
             before.map_or_else(|| new_stock(restaurant_id, line.target), |stock| (*stock).clone());
-        let wanted = match line.applied(&before, stamp.at, &founded.time_zone) {
+        let wanted = match line.applied(&before, reset) {
             Ok(wanted) => Stock { set_by: request, ..wanted },
             Err(why) => return Err(why.at(place).into()),
         };
@@ -112,12 +113,7 @@ impl InvalidStockField {
 
 impl StockChange {
     /// Returns a copy of the stock record with this change applied.
-    fn applied(
-        &self,
-        before: &Stock,
-        now: Timestamp,
-        time_zone: &str,
-    ) -> Result<Stock, InvalidStockField> {
+    fn applied(&self, before: &Stock, reset: Timestamp) -> Result<Stock, InvalidStockField> {
         let mut stock = before.clone();
         match (self.supply, self.quantity) {
             (Supply::Quantity, Some(quantity)) if quantity <= STOCK_QUANTITY => {
@@ -142,7 +138,7 @@ impl StockChange {
         stock.supply = self.supply;
         stock.returns_at = self.until.map(|until| match until {
             StockExpiry::At(moment) => moment,
-            StockExpiry::NextReset => next_local_minute(now, STOCK_RESET_MINUTE, time_zone),
+            StockExpiry::NextReset => reset,
         });
         Ok(stock)
     }

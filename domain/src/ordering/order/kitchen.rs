@@ -3,6 +3,7 @@
 use super::case::OrderCase;
 use super::schedule::OrderTiming;
 use super::{Fulfilment, OrderState, OrderStatus};
+use crate::Rule;
 use crate::account::StaffRole;
 use crate::authority::require_staff;
 use crate::city::{City, CityTerms};
@@ -78,6 +79,7 @@ impl OrderCase {
             OrderTiming::Asap => at,
             OrderTiming::Slot { .. } => {
                 let (zone, holidays) = (&founded.time_zone, terms.holidays.at(at));
+                let at = self.after_pause(restaurant);
                 restaurant.calendar(self.order().fulfilment, zone, holidays).after_open_ms(at, 0)
             }
         }
@@ -92,6 +94,7 @@ impl OrderCase {
             OrderTiming::Slot { .. } => {
                 let (zone, holidays) = (&founded.time_zone, terms.holidays.at(at));
                 let calendar = restaurant.calendar(self.order().fulfilment, zone, holidays);
+                let at = self.after_pause(restaurant);
                 let open = calendar.after_open_ms(at, SCHEDULED_ACCEPT_MS);
                 // An order for the first slot of the morning waits until the kitchen opens.
                 let soon = calendar.after_open_ms(at, accept_ms);
@@ -100,9 +103,22 @@ impl OrderCase {
         }
     }
 
+    /// Returns the time from which a scheduled order waits for an answer. The staff of a paused
+    /// kitchen may have gone home.
+    fn after_pause(&self, restaurant: &Restaurant) -> Timestamp {
+        let pause = restaurant.paused_until(self.at());
+        let counts = |until: &Timestamp| {
+            self.level().has(Rule::SlotsAfterCooking) && *until <= self.order().kitchen_at
+        };
+        pause.filter(counts).unwrap_or(self.at())
+    }
+
     /// When the food is ready by the usual preparation time.
     pub(crate) fn planned_ready(&self, restaurant: &Restaurant) -> Timestamp {
-        let from_now = self.at().plus_ms(restaurant.preparation_ms_at(self.at()));
+        // Busy mode may end before a scheduled order is cooked.
+        let is_by_plan = self.level().has(Rule::SlotsAfterCooking);
+        let begins = if is_by_plan { self.order().kitchen_at.max(self.at()) } else { self.at() };
+        let from_now = self.at().plus_ms(restaurant.preparation_ms_at(begins));
         match self.order().when {
             OrderTiming::Asap => from_now,
             OrderTiming::Slot { .. } => {

@@ -67,7 +67,12 @@ pub(crate) fn sell(
     if receipt.dishes < restaurant.profile.minimum {
         return Err(Rejection::BelowMinimum { minimum: restaurant.profile.minimum.0 }.into());
     }
-    let preparation_ms = restaurant.preparation_ms_at(sold_at);
+    let preparation_ms = match wanted.when {
+        OrderTiming::Asap => restaurant.preparation_ms_at(stamp.at),
+        OrderTiming::Slot { start } => {
+            restaurant.slot_preparation_ms(start, wanted.way_ms(), stamp.level)
+        }
+    };
     let mut plan = plan(stamp.at, wanted.when, preparation_ms, wanted.way_ms());
     let learnt = wanted.forecast.and_then(|forecast| forecast.window);
     if let (OrderTiming::Asap, Some(window)) = (wanted.when, learnt) {
@@ -75,7 +80,7 @@ pub(crate) fn sell(
         plan.promised = window.after(stamp.at.plus_ms(restaurant.busy_ms_at(stamp.at)))?;
     }
     let stock = reserve(city, restaurant.id, &portions(&receipt), plan.kitchen_at)?;
-    let slot = take(city, founded, &restaurant, wanted, &plan, &receipt, stamp.at)?;
+    let slot = take(city, founded, &restaurant, wanted, &plan, &receipt, stamp)?;
     let coupon = redemption.map(|found| redeem(found, &receipt)).transpose()?;
     Ok(Sale { restaurant, terms, receipt, plan, stock, slot, coupon, road })
 }

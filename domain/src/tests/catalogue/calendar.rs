@@ -157,7 +157,7 @@ fn order_after_closing_is_rejected_with_and_without_a_quote() {
         22:02:00  place   o1 from q1 by alice                   => no  RestaurantClosed next_open=58:00:00
         22:02:00  quote   q2 at r1 by alice: 1 ramen            => no  RestaurantClosed next_open=58:00:00
         22:02:00  place   o1 at r1 by alice slot 34:00: 1 ramen => no  RestaurantClosed next_open=58:00:00
-        22:02:00  place   o1 at r1 by alice slot 58:00: 1 ramen => yes OrderPending o1 total=1598
+        22:02:00  place   o1 at r1 by alice slot 58:30: 1 ramen => yes OrderPending o1 total=1598
     "#]]);
 }
 
@@ -212,22 +212,21 @@ fn free(script: &mut Script, at: &str) -> Vec<String> {
 }
 
 #[test]
-fn first_free_slot_is_the_opening_time_or_if_already_open_follows_the_preparation_time() {
+fn first_free_slot_follows_the_opening_or_the_present_by_the_preparation_time() {
     let mut script = Script::new();
     script.run("09:00 open r1 auto\n 09:00 hours r1: 11:00-12:00, 18:00-19:00");
-    let both = ["11:00", "11:15", "11:30", "11:45", "18:00", "18:15", "18:30", "18:45"];
+    let both = ["11:15", "11:30", "11:45", "18:15", "18:30", "18:45"];
     assert_eq!(free(&mut script, "2026-03-02T10:30:00Z"), both);
-    assert_eq!(free(&mut script, "2026-03-02T11:04:00Z"), [&["11:45"], &both[4..]].concat());
+    assert_eq!(free(&mut script, "2026-03-02T11:04:00Z"), [&["11:45"], &both[3..]].concat());
     script.run("11:04 busy r1 minutes 30 until 18:15");
-    // The kitchen needs 15 minutes and the slot 30, so 11:45 is too soon. Evening slots are not
-    // affected.
+    // The busy kitchen needs 45 minutes, so 11:45 and 18:15 are too soon.
     assert_eq!(free(&mut script, "2026-03-02T11:04:00Z"), both[4..]);
     script.check(expect![[r#"
         11:05:00  place   o1 at r1 by alice cash: 1 ramen            => yes OrderPending o1 total=1598
                                                                         OrderPlaced o1 accept_by=11:10:00
                                                                         OrderAccepted o1 ready_at=11:50:00
                                                                         DeliveryOpened o1
-        11:05:00  place   o2 at r1 by alice cash pickup slot 11:45: 1 ramen => no  SlotFull next=18:00:00 18:15:00 18:30:00
+        11:05:00  place   o2 at r1 by alice cash pickup slot 11:45: 1 ramen => no  SlotFull next=18:30:00 18:45:00 35:15:00
         18:00:00  place   o3 at r1 by alice cash: 1 ramen            => yes OrderPending o3 total=1598
                                                                         OrderPlaced o3 accept_by=18:05:00
                                                                         OrderAccepted o3 ready_at=18:45:00
@@ -392,7 +391,7 @@ fn slot_with_capacity_ten_accepts_ten_of_100_orders() {
             Verdict::No(Rejection::SlotFull { next }) => {
                 // 19:45, and the next two on the following day.
                 let next: Vec<String> = next.iter().map(|at| at.to_string()).collect();
-                let named = ["03-02T19:45", "03-03T10:00", "03-03T10:15"];
+                let named = ["03-02T19:45", "03-03T10:30", "03-03T10:45"];
                 let named = named.map(|at| format!("2026-{at}:00.000Z"));
                 assert_eq!(next, named);
             }
@@ -408,7 +407,7 @@ fn slot_with_capacity_ten_accepts_ten_of_100_orders() {
                                                                        DeliveryCancelled o3
         12:01:00  place  p1 at r1 by carol cash slot 19:30: 1 ramen => yes OrderPending p1 total=1598
                                                                        OrderPlaced p1 accept_by=12:31:00
-        12:01:00  place  p2 at r1 by dave cash slot 19:30: 1 ramen  => no  SlotFull next=19:45:00 34:00:00 34:15:00
+        12:01:00  place  p2 at r1 by dave cash slot 19:30: 1 ramen  => no  SlotFull next=19:45:00 34:30:00 34:45:00
     "#]]);
 }
 
@@ -444,8 +443,8 @@ fn scheduled_order_must_be_answered_within_30_minutes_while_restaurant_is_open()
                                                                         OrderPlaced o2 accept_by=12:07:00
         21:50:00  place   o3 at r1 by alice cash slot 44:00: 1 ramen => yes OrderPending o3 total=1598
                                                                         OrderPlaced o3 accept_by=34:20:00
-        23:00:00  place   o4 at r1 by alice cash slot 34:00: 1 ramen => yes OrderPending o4 total=1598
-                                                                        OrderPlaced o4 accept_by=34:05:00
+        23:00:00  place   o4 at r1 by alice cash slot 34:30: 1 ramen => yes OrderPending o4 total=1598
+                                                                        OrderPlaced o4 accept_by=34:07:00
         23:00:00  closing c1 at r1 on 2026-03-03                     => yes HoursChanged r1
         23:01:00  place   o5 at r1 by alice cash slot 68:00: 1 ramen => yes OrderPending o5 total=1598
                                                                         OrderPlaced o5 accept_by=58:30:00

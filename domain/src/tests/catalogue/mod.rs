@@ -4,5 +4,6 @@ mod calendar;
 mod coupons;
 mod kitchens;
 mod menus;
+mod slots_random;
 mod stock;
 mod stock_random;

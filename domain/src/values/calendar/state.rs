@@ -150,6 +150,24 @@ impl<'a> Calendar<'a> {
         closed(None)
     }
 
+    /// Returns the calendar that stays open after the last order, until the kitchen closes.
+    pub(crate) fn until_closing(self) -> Self {
+        Self { last_order_ms: 0, ..self }
+    }
+
+    /// Returns the end of the working day that begins `days` after the date of `at`. That is
+    /// midnight, unless the day's hours last longer.
+    pub(crate) fn day_end(&self, at: Timestamp, days: i64) -> Option<Timestamp> {
+        let local = self.zone.to_datetime(jiff::Timestamp::from_millisecond(at.0).ok()?);
+        let date = LocalDate(local.date()).plus_days(days)?;
+        let times = Days { zone: &self.zone, today: date.0 };
+        let last = self.day(date).1.iter().map(|range| minutes(*range).1).max();
+        let end = times.opens(DAY_MINUTES).max(last.and_then(|minute| times.closes(minute)))?;
+        // A night can also be written as two ranges, such as 18:00-24:00 and 00:00-02:00.
+        let (night, noon) = (self.state_at(end.plus_ms(-1)), times.opens(DAY_MINUTES * 3 / 2)?);
+        Some(night.until.filter(|closes| night.open && *closes <= noon).unwrap_or(end))
+    }
+
     /// The moment at which the restaurant has been open for `open_ms`, counted from `at`. Stops at
     /// the last opening if there are no more.
     pub(crate) fn after_open_ms(&self, at: Timestamp, open_ms: i64) -> Timestamp {

@@ -49,9 +49,10 @@ pub(super) struct SlotsQuery {
 
 /// List a restaurant's free time slots for delivery or pickup
 ///
-/// From half an hour to six days ahead, while the restaurant is open and has capacity. Cooking and
-/// delivery time are included; without a location, the longest delivery time of the restaurant is
-/// assumed. Deliveries lack the slots that the couriers' work or announced shifts rule out.
+/// From half an hour to six days ahead, while the restaurant is open and has capacity. The first
+/// slot after an opening or a pause leaves time for the cooking and the ride; without a location,
+/// the longest ride of the restaurant is assumed.
+/// Deliveries lack the slots that the couriers' work or announced shifts rule out.
 #[utoipa::path(get, path = "/restaurants/{id}/slots", tag = "browse", security(()),
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("fulfilment" = Option<choices::Fulfilment>, Query,

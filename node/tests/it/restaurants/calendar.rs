@@ -24,7 +24,7 @@ fn range(from: u16, to: u16) -> String {
     format!("{}-{}", clock(from), clock(to))
 }
 
-fn every_day(ranges: &[String]) -> Value {
+pub(super) fn every_day(ranges: &[impl serde::Serialize]) -> Value {
     let days =
         ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"].into_iter();
     days.map(|day| (day.to_owned(), json!(ranges))).collect::<serde_json::Map<_, _>>().into()

@@ -5,6 +5,7 @@ mod allergen_words;
 mod calendar;
 mod finding_scan;
 mod imports;
+mod kitchen_day;
 mod recommendations;
 pub(crate) mod search_results;
 mod tax_classes;

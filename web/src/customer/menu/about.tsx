@@ -18,6 +18,7 @@ import { isOrderable } from "../find/sample.ts";
 import { Where } from "../find/where.tsx";
 import { readRestaurant, restaurantOf } from "../restaurant.ts";
 import { ShortageNotice } from "../shortage.tsx";
+import { useSlots } from "../slots.ts";
 import { wish, wishFor } from "../wish.ts";
 import { AboutSheet } from "./about-sheet.tsx";
 import { Avoid } from "./avoid.tsx";
@@ -108,6 +109,8 @@ const Closed = ({ of, state }: { of: Restaurant; state: OpenState }) => {
   const { fulfilment } = wish();
   const other = fulfilment === "pickup" ? "delivery" : "pickup";
   const isOtherOpen = of[other].open;
+  // The first order is ready only some time after the opening.
+  const at = useSlots(of.restaurant_id, Boolean(state.next_open))?.[0];
   return (
     <div class="card stack notice" role="status">
       <p class="strong">
@@ -118,8 +121,8 @@ const Closed = ({ of, state }: { of: Restaurant; state: OpenState }) => {
         {isOtherOpen && (
           <Button onPress={() => wishFor({ fulfilment: other })}>{t(`take_${other}`)}</Button>
         )}
-        {state.next_open && (
-          <Button onPress={() => wishFor({ at: state.next_open ?? undefined })}>
+        {state.next_open && at && (
+          <Button onPress={() => wishFor({ at })}>
             {t("order_for_later")}
           </Button>
         )}
