@@ -48,6 +48,7 @@ mod terminal;
 mod terms;
 mod webhook;
 
+use api::terms::{DayStart, Policy, Settings};
 use requests::{connection, everywhere, members, request_key};
 use terminal::{amount, city_time, exit, files, listing, normalize, output, word};
 
@@ -163,6 +164,9 @@ enum Noun {
     /// Show or replace the city's limits for late orders, refunds and tips
     #[command(subcommand)]
     Policy(terms::SectionCommand),
+    /// Show or replace the hour at which the city's day begins in reports
+    #[command(subcommand)]
+    DayStart(terms::SectionCommand),
     /// Show or replace the city's settings for deliveries, with the load and range of vehicles
     #[command(subcommand)]
     Dispatch(terms::SectionCommand),
@@ -245,12 +249,15 @@ async fn obey(noun: Noun, global: &GlobalOptions) -> anyhow::Result<Exit> {
         Noun::Fees(command) => terms::fees(command, global).await,
         Noun::Tax(command) => terms::tax(command, global).await,
         Noun::Holiday(command) => terms::holiday(command, global).await,
-        Noun::Settings(command) => terms::settings(command, global).await,
+        Noun::Settings(it) => terms::section::<Settings>("/v1/admin/settings", it, global).await,
         Noun::Report(args) => books::report::run(args, global).await,
         Noun::Payout(command) => books::payout::run(command, global).await,
         Noun::Paper(command) => books::paper::run(command, global).await,
         Noun::Selling(command) => books::selling::run(command, global).await,
-        Noun::Policy(command) => terms::policy(command, global).await,
+        Noun::Policy(command) => {
+            terms::section::<Policy>("/v1/admin/policy", command, global).await
+        }
+        Noun::DayStart(it) => terms::section::<DayStart>("/v1/admin/day-start", it, global).await,
         Noun::Dispatch(command) => terms::dispatch(command, global).await,
         Noun::Feed(command) => feed::run(command, global).await,
         Noun::Config(command) => config::run(command, global.output()),

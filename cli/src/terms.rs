@@ -6,8 +6,7 @@ use crate::exit::Exit;
 use crate::files;
 use anyhow::Context;
 use api::terms::{
-    DispatchTerms, Fees, Holidays, Policy, SearchWeights, Settings, Taxes, TermsPut, TermsSection,
-    Zones,
+    DispatchTerms, Fees, Holidays, SearchWeights, Taxes, TermsPut, TermsSection, Zones,
 };
 use domain::calendar::LocalDate;
 use serde::Serialize;
@@ -97,33 +96,18 @@ pub(crate) async fn tax(command: SectionCommand, global: &GlobalOptions) -> anyh
     }
 }
 
-/// Runs a command of `fdctl settings`.
+/// Shows or replaces the section of the terms at `path`.
 ///
 /// # Errors
 /// If the request is rejected, or no node answers.
-pub(crate) async fn settings(
+pub(crate) async fn section<T: Serialize + DeserializeOwned>(
+    path: &str,
     command: SectionCommand,
     global: &GlobalOptions,
 ) -> anyhow::Result<Exit> {
-    const PATH: &str = "/v1/admin/settings";
     match command {
-        SectionCommand::Show => show::<Settings>(global, PATH).await,
-        SectionCommand::Put(file) => put::<Settings>(global, PATH, &file).await,
-    }
-}
-
-/// Runs a command of `fdctl policy`.
-///
-/// # Errors
-/// If the request is rejected, or no node answers.
-pub(crate) async fn policy(
-    command: SectionCommand,
-    global: &GlobalOptions,
-) -> anyhow::Result<Exit> {
-    const PATH: &str = "/v1/admin/policy";
-    match command {
-        SectionCommand::Show => show::<Policy>(global, PATH).await,
-        SectionCommand::Put(file) => put::<Policy>(global, PATH, &file).await,
+        SectionCommand::Show => show::<T>(global, path).await,
+        SectionCommand::Put(file) => put::<T>(global, path, &file).await,
     }
 }
 

@@ -231,6 +231,7 @@ pub(crate) fn describe_city(
         },
         company: None,
         samples_blocked: false,
+        day_begins_hour: None,
         push_key: None,
         nodes: Vec::new(),
         version: VERSION.to_owned(),

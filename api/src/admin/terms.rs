@@ -334,6 +334,18 @@ pub struct Selling {
     pub unconfirmed_cash_limit: Option<i64>,
 }
 
+/// Start of the city's day in reports, payouts and commission invoices.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DayStart {
+    /// Local hour at which a day begins, from 0 to 12. Earlier sales count for the day before.
+    #[schema(example = 5, maximum = 12)]
+    pub begins_hour: u8,
+    /// When the change takes effect; at once if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub effective_from: Option<Time>,
+}
+
 /// Limits for late orders, refunds and tips. Shares are in millionths: 1000000 is 100 %.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

@@ -53,6 +53,10 @@ pub struct CityInfo {
     /// True if restaurants that are marked `sample` take no orders, because payments are real.
     #[serde(default)]
     pub samples_blocked: bool,
+    /// Local hour at which the day of reports and earnings begins; midnight if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = 5)]
+    pub day_begins_hour: Option<u8>,
     /// Public key for subscribing to Web Push (`applicationServerKey`), in base64url; absent if it
     /// is switched off, and below feature level 3.
     #[serde(default, skip_serializing_if = "Option::is_none")]

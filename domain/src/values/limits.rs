@@ -221,6 +221,8 @@ pub const MENU_NEW_IMAGES: usize = 200;
 pub const STOCK_LINES: usize = 500;
 /// The largest quantity in stock.
 pub const STOCK_QUANTITY: u32 = 1_000_000;
+/// Latest local hour at which the day of reports can begin.
+pub const DAY_START_HOUR: u8 = 12;
 /// Local minute of the day at which sold-out dishes return.
 pub const STOCK_RESET_MINUTE: u16 = 5 * 60;
 /// Length of a time slot.

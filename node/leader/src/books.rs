@@ -63,7 +63,8 @@ fn next_command(view: &CityView, now: Timestamp) -> Result<Option<BooksCommand>,
             payouts.last().map_or(PastCursor::Done, |id| PastCursor::Payouts(Some(*id)))
         }
         PastCursor::Done => {
-            let today = LocalDate::of_entry(now, &city.time_zone);
+            let day = view.terms()?.map(|terms| *terms.day.at(now)).unwrap_or_default();
+            let today = day.date_of(now, &city.time_zone);
             let month = next_invoices.filter(|month| month.month_end() < today);
             return month.map(|month| invoices(view, month)).transpose();
         }

@@ -1,5 +1,6 @@
 import { untracked } from "@preact/signals";
 import type { ComponentChild } from "preact";
+import { DayStartPage } from "../../src/desk/city/day-start.tsx";
 import { SellingPage } from "../../src/desk/city/selling.tsx";
 import { PayeeMoney } from "../../src/desk/money/cards.tsx";
 import { MoneyPage } from "../../src/desk/money/page.tsx";
@@ -48,6 +49,7 @@ export const MONEY = {
   cash: part("cash"),
   papers: part("papers"),
   balances: part("balances"),
+  "day-start": inDesk(() => <DayStartPage />),
   selling: inDesk(() => <SellingPage />),
   "of a restaurant": inDesk(() => <PayeeMoney id={restaurants[0]?.restaurant_id ?? ""} />),
   confirmation: inDesk(

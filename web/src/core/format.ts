@@ -20,6 +20,8 @@ export const otherDecimals = new Map<string, number>();
 
 /** Whether the app still waits for its city. Until then it can neither show nor read an amount. */
 export const lacksRegion = signal(false);
+/** Local hour at which the day of reports and earnings begins. */
+export const dayBeginsHour = signal(0);
 
 /** Sets the city's time zone, country, currency and its decimals, which all formats use. */
 export const setRegion = (

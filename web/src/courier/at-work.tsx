@@ -24,7 +24,7 @@ import { Offer } from "./offers/offer.tsx";
 import { close, offered, reply } from "./offers/offers.ts";
 import { LiveWaiting } from "./offers/waiting.tsx";
 import { pages } from "./pages.ts";
-import { midnight } from "./pay/days.ts";
+import { dayStart } from "./pay/days.ts";
 import { earnedIn } from "./pay/earned.ts";
 import { askForPlace, here, trouble } from "./route/riding.ts";
 import { choose, guide, itinerary } from "./route/route.ts";
@@ -131,7 +131,7 @@ const LiveShift = ({
   courier: Courier;
   city: City;
 }) => {
-  const from = new Date(midnight(now(), time_zone)).toISOString();
+  const from = new Date(dayStart(now(), time_zone)).toISOString();
   const today = contentOf<Earnings>(`earned/${from}`);
   // This page opens before the server has the last step. The assignments change once it has, and
   // after each event, such as a tip.

@@ -17,7 +17,7 @@ import { toast } from "../ui/layout/toast.tsx";
 import { Me } from "./me/me.tsx";
 import { Messages } from "./news/messages.tsx";
 import { markRead, news } from "./news/news.ts";
-import { midnight, monday } from "./pay/days.ts";
+import { dayStart, monday } from "./pay/days.ts";
 import { Pay, PeriodBar } from "./pay/pay.tsx";
 import { ACCOUNT, readAccount } from "./pay/payouts.tsx";
 import { assigned, readCourier } from "./work/work.ts";
@@ -28,7 +28,7 @@ export const PayPage = () => {
   const unit = useSignal<"day" | "week">("day");
   const back = useSignal(0);
   const zone = city().value?.time_zone ?? "UTC";
-  const begin = unit.value === "day" ? midnight : monday;
+  const begin = unit.value === "day" ? dayStart : monday;
   const [from, to] = [begin(now(), zone, -back.value), begin(now(), zone, 1 - back.value)];
   const query = { from: new Date(from).toISOString(), to: new Date(to).toISOString() };
   const name = `earned/${query.from}/${unit.value}`;

@@ -4,7 +4,7 @@ import { effect } from "@preact/signals";
 import { answer, knowNodes, loadFile } from "../core/api/nodes.ts";
 import { Content } from "../core/api/store.ts";
 import { hasCities, openCity } from "../core/cities.ts";
-import { lacksRegion, setRegion } from "../core/format.ts";
+import { dayBeginsHour, lacksRegion, setRegion } from "../core/format.ts";
 import { findLanguage } from "../core/language.ts";
 import type { City, CityMap } from "../core/schema.ts";
 import { Ground, ground, type TileFile } from "../map/tiles.ts";
@@ -38,6 +38,7 @@ export const followCity = (): Promise<void> => {
     const isUsable = !hasCities() || value.nodes.includes(location.origin);
     knowNodes(isUsable ? value.nodes : [], openCity.value?.slug ?? value.slug);
     setRegion(value.time_zone, value.country ?? undefined, value.currency, value.decimals);
+    dayBeginsHour.value = value.day_begins_hour ?? 0;
     findLanguage(value.language);
     applyBrand(value);
     follow(value.map ?? undefined);

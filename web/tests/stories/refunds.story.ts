@@ -8,7 +8,7 @@ import { deskPart } from "../stand-in/desk.ts";
 import type { Part } from "../stand-in/server.ts";
 import { openApps, skip } from "./opened.ts";
 
-test("operator refunds a part of a tip and lowers the limit for tips", { skip }, async (t) => {
+test("operator refunds a part of a tip and changes terms of the city", { skip }, async (t) => {
   const order = orders.find(({ state }) => state === "completed") as Order;
   const amount = { amount: 2_000, currency: "EUR" };
   const tip = { payment_id: "pay_tip", amount, state: "captured", tip_for: "courier" } as const;
@@ -42,4 +42,11 @@ test("operator refunds a part of a tip and lowers the limit for tips", { skip },
   await page.getByText("The changes were saved.").first().waitFor();
   const { now } = await (await fetch(`${node.url}/v1/admin/policy`)).json();
   assert.equal(now.tip_limit_millionths, 500_000);
+
+  await page.getByRole("link", { name: "Start of the day" }).click();
+  await page.getByRole("combobox", { name: "Start of the day" }).selectOption("5");
+  await page.getByRole("button", { name: "Apply changes" }).click();
+  const saved = page.waitForResponse((it) => it.url().endsWith("/day-start") && it.request().method() === "PUT");
+  await sheet.getByRole("button", { name: "Apply changes" }).click();
+  assert.deepEqual((await saved).request().postDataJSON(), { begins_hour: 5 });
 });

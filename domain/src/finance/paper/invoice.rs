@@ -5,6 +5,7 @@ use super::{LineItem, NoInvoice, Paper, PaperKind, PaperLine, PaperSubject, Reci
 use crate::authority::require_system;
 use crate::books::{Books, founded};
 use crate::calendar::LocalDate;
+use crate::city::DayStart;
 use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::{PaperId, RestaurantId};
@@ -39,7 +40,7 @@ pub(crate) fn issue_invoices(
     require_system(actor)?;
     field::length("/restaurants", restaurants.len(), 0..=INVOICES_AT_ONCE)?;
     let books = Books::of(city)?;
-    let today = LocalDate::of_entry(stamp.at, &founded(city)?.time_zone);
+    let today = DayStart::at(city, stamp.at)?.date_of(stamp.at, &founded(city)?.time_zone);
     if books.next_invoices != Some(month) || today <= month.month_end() {
         return Err(Rejection::NotDue.into());
     }

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::books::founded;
 use crate::calendar::LocalDate;
-use crate::city::Seller;
+use crate::city::{DayStart, Seller};
 use crate::delivery::DeliveryState;
 use crate::ids::RestaurantId;
 use crate::ledger::{Holder, LedgerEntry, LedgerKind, Posting, PostingKind, add_earning};
@@ -200,7 +200,8 @@ impl Changes {
         order: Option<&Order>,
         refunded: Option<&[PaidPart]>,
     ) -> Result<(), Unreadable> {
-        self.add_tally(city, &DayTally::of_entry(entry, order, refunded, &founded(city)?.time_zone))
+        let tally = DayTally::of_entry(entry, order, refunded, &founded(city)?.time_zone);
+        self.add_tally(city, &DayTally { date: DayStart::booking_date(city, entry.at)?, ..tally })
     }
 }
 
@@ -210,6 +211,8 @@ impl OrderCase {
         self.order_mut().counted = true;
         let is_cash = self.payment().method == Method::Cash;
         let (changes, order) = self.changes_and_order();
-        changes.add_tally(city, &DayTally::of_order(order, is_cash, &founded(city)?.time_zone))
+        let tally = DayTally::of_order(order, is_cash, &founded(city)?.time_zone);
+        let date = DayStart::booking_date(city, order.ended_at.unwrap_or(order.placed_at))?;
+        changes.add_tally(city, &DayTally { date, ..tally })
     }
 }

@@ -1,6 +1,7 @@
 //! The city: its record, and the rules that operators can change.
 
 pub(crate) mod certificates;
+pub(crate) mod day_start;
 mod dispatch;
 pub(crate) mod founding;
 pub(crate) mod lost_key;
@@ -17,6 +18,7 @@ pub use certificates::{
     AcmeAccount, CertificateFailure, CertificateOrder, Certificates, HostCertificate,
     IssuedCertificate,
 };
+pub use day_start::DayStart;
 pub use dispatch::{DispatchTerms, Misfit, TRIP_ORDERS, VehicleLimits};
 pub use founding::FoundCity;
 pub use lost_key::{RecoverContact, ReplaceLostKey};

@@ -2,7 +2,7 @@
 
 use super::founding::check_rules;
 use super::terms::{CityTerms, DeliveryFee, Fees, STANDARD, ScheduledValue, Taxes, Zone};
-use super::{DispatchTerms, Policy, Rules, SearchWeights, Selling, terms_of};
+use super::{DayStart, DispatchTerms, Policy, Rules, SearchWeights, Selling, terms_of};
 use crate::account::OperatorRole;
 use crate::authority::require_operator;
 use crate::calendar::LocalDate;
@@ -11,8 +11,8 @@ use crate::event::Event;
 use crate::field;
 use crate::level::Level;
 use crate::limits::{
-    DELIVERY_RADIUS_M, HOLIDAYS, NAME_LETTERS, PEAK_MILLIONTHS, PEAKS, TAX_CLASSES, TERMS_AHEAD_MS,
-    ZONES,
+    DAY_START_HOUR, DELIVERY_RADIUS_M, HOLIDAYS, NAME_LETTERS, PEAK_MILLIONTHS, PEAKS, TAX_CLASSES,
+    TERMS_AHEAD_MS, ZONES,
 };
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
@@ -50,6 +50,7 @@ pub enum TermsSection {
     Policy(Policy),
     Dispatch(DispatchTerms),
     Selling(Selling),
+    Day(DayStart),
 }
 
 impl SetTerms {
@@ -61,6 +62,7 @@ impl SetTerms {
             | TermsSection::Holidays(_)
             | TermsSection::Rules(_) => Level::ONE,
             TermsSection::Search(_) => Level::TWO,
+            TermsSection::Day(_) => Level::FOUR,
             TermsSection::Selling(ref it) if it.unconfirmed_cash_limit.is_some() => Level::FOUR,
             TermsSection::Selling(ref it) if it.uncollected_allowance.is_some() => Level::FOUR,
             TermsSection::Policy(_) | TermsSection::Dispatch(_) | TermsSection::Selling(_) => {
@@ -95,6 +97,7 @@ pub(crate) fn set_terms(
         TermsSection::Rules(rules) => plan(&mut terms.rules, from, rules),
         TermsSection::Search(weights) => plan(&mut terms.search, from, weights),
         TermsSection::Policy(policy) => plan(&mut terms.policy, from, policy),
+        TermsSection::Day(day) => plan(&mut terms.day, from, day),
         TermsSection::Dispatch(dispatch) => plan(&mut terms.dispatch, from, dispatch),
         TermsSection::Selling(selling) => {
             selling.check(before.taxes.at(from.unwrap_or(stamp.at)))?;
@@ -138,6 +141,7 @@ fn rolled(terms: CityTerms, at: Timestamp) -> CityTerms {
         policy: terms.policy.rolled(at),
         dispatch: terms.dispatch.rolled(at),
         selling: terms.selling.rolled(at),
+        day: terms.day.rolled(at),
         revision: terms.revision,
     }
 }
@@ -151,6 +155,9 @@ fn check(section: &TermsSection) -> Result<(), Rejection> {
         TermsSection::Rules(rules) => check_rules("", rules),
         TermsSection::Search(weights) => weights.check(),
         TermsSection::Policy(policy) => policy.check(),
+        TermsSection::Day(day) => {
+            field::number("/begins_hour", i64::from(day.begins_hour), 0..=i64::from(DAY_START_HOUR))
+        }
         TermsSection::Dispatch(dispatch) => dispatch.check(),
         // Its only check needs the current taxes.
         TermsSection::Selling(_) => Ok(()),

@@ -3,7 +3,7 @@
 //! All are one record with one version, and each receipt names the version it was priced with. Each
 //! section can have one planned successor.
 
-use super::{City, DispatchTerms, Policy, Rules, SearchWeights, Selling};
+use super::{City, DayStart, DispatchTerms, Policy, Rules, SearchWeights, Selling};
 use crate::area::Polygon;
 use crate::calendar::{LocalDate, WeeklyHours};
 use crate::ids::ZoneId;
@@ -31,6 +31,8 @@ pub struct CityTerms {
     pub dispatch: ScheduledValue<DispatchTerms>,
     #[serde(default, skip_serializing_if = "ScheduledValue::is_default")]
     pub selling: ScheduledValue<Selling>,
+    #[serde(default, skip_serializing_if = "ScheduledValue::is_default")]
+    pub day: ScheduledValue<DayStart>,
     /// Log index of the last change.
     pub revision: u64,
 }
@@ -172,6 +174,7 @@ impl CityTerms {
             policy: ScheduledValue::default(),
             dispatch: ScheduledValue::default(),
             selling: ScheduledValue::default(),
+            day: ScheduledValue::default(),
             revision: 0,
         }
     }

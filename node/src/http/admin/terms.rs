@@ -18,10 +18,10 @@ use axum::extract::State;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use convert::{
-    parse_dispatch, parse_fees, parse_holidays, parse_policy, parse_selling, parse_settings,
-    parse_taxes, parse_weights, parse_zones, render_dispatch, render_fees, render_holidays,
-    render_policy, render_selling, render_selling_limits, render_settings, render_taxes,
-    render_weights, render_zones,
+    parse_day, parse_dispatch, parse_fees, parse_holidays, parse_policy, parse_selling,
+    parse_settings, parse_taxes, parse_weights, parse_zones, render_day, render_dispatch,
+    render_fees, render_holidays, render_policy, render_selling, render_selling_limits,
+    render_settings, render_taxes, render_weights, render_zones,
 };
 use domain::city::{CityTerms, ScheduledValue, SetTerms, TermsSection, ZoneFound};
 use domain::money::Money;
@@ -161,6 +161,10 @@ sections! {
     policy
     /// Replace the city's limits for late orders, refunds and tips
     put_policy "/policy" policy Policy parse_policy, render_policy;
+    /// Get the hour at which the city's day begins in reports
+    day_start
+    /// Replace the hour at which the city's day begins in reports
+    put_day_start "/day-start" day DayStart parse_day, render_day;
     /// Get the seller of the food, and the ways to pay
     selling
     /// Replace the seller of the food, and the ways to pay

@@ -70,6 +70,8 @@ pub(super) async fn show(
     let mut city = shape::CityInfo { company, samples_blocked, push_key, ..about.now(&map) };
     let now = node_process::clock::now();
     city.payment.no_cash = reader.view().terms()?.is_some_and(|it| it.selling.at(now).refuses_cash);
+    let hour = reader.view().terms()?.map(|it| it.day.at(now).begins_hour);
+    city.day_begins_hour = hour.filter(|hour| *hour > 0);
     let body = serde_json::to_vec(&city)
         .map_err(|error| ApiError::internal("telling of the city", &error))?;
     let content = Sha256::digest(&body);

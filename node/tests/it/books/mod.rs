@@ -5,6 +5,7 @@ mod access;
 mod cash;
 mod connect;
 mod counterparts;
+mod day_start;
 mod model;
 mod reasons;
 mod runs;

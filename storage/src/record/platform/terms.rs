@@ -20,6 +20,14 @@ mod tests {
     use crate::record::{round_trip, samples};
 
     #[test]
+    fn golden_bytes_of_the_start_of_the_day_do_not_change() {
+        let mut terms = samples::terms();
+        terms.day.now.begins_hour = 5;
+        let bytes = round_trip(&terms).replace('\n', "");
+        assert!(bytes.contains(r"\a3day\82\a3now\81\abbegins_hour\05\a4next\c0"), "{bytes}");
+    }
+
+    #[test]
     fn golden_bytes_of_search_weights_do_not_change() {
         let mut terms = samples::terms();
         terms.search.now.half_score_m = 900;

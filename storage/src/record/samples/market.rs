@@ -63,6 +63,7 @@ pub(crate) fn terms() -> CityTerms {
     };
     CityTerms {
         selling: ScheduledValue::default(),
+        day: ScheduledValue::default(),
         version: 2,
         zones: ScheduledValue { now: Vec::new(), next: Some((Timestamp(500), vec![zone])) },
         fees: ScheduledValue::just(fees()),

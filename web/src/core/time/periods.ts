@@ -1,6 +1,6 @@
 /** Periods of whole days in the city's time zone. Dates have the form `2026-03-29`. */
 
-import { times, timeZone } from "../format.ts";
+import { dayBeginsHour, times, timeZone } from "../format.ts";
 import { now } from "./clock.ts";
 import { localOf, momentOf } from "./local.ts";
 
@@ -15,7 +15,11 @@ const DAY_MS = 86_400_000;
 export const isDay = (date: string): boolean =>
   /^2\d{3}-\d\d-\d\d$/.test(date) && !Number.isNaN(Date.parse(date));
 
-export const today = (): string => localOf(new Date(now()).toISOString(), timeZone())[0];
+/** Date of the day that began at the last such hour. */
+export const today = (hour = dayBeginsHour.value): string => {
+  const [date, clock] = localOf(new Date(now()).toISOString(), timeZone());
+  return plusDays(date, Number.parseInt(clock, 10) < hour ? -1 : 0);
+};
 
 export const plusDays = (date: string, days: number): string =>
   new Date(Date.parse(date) + days * DAY_MS).toISOString().slice(0, 10);
@@ -23,6 +27,7 @@ export const plusDays = (date: string, days: number): string =>
 export const lengthOf = ({ from, to }: Days): number =>
   (Date.parse(to) - Date.parse(from)) / DAY_MS + 1;
 
+const dayStart = () => `${String(dayBeginsHour.value).padStart(2, "0")}:00`;
 const firstOfMonth = (date: string) => `${date.slice(0, 8)}01`;
 
 /** Days of a named period, which end on `day` at the latest. Weeks begin on Monday. */
@@ -53,8 +58,8 @@ export const daysBefore = (days: Days, day = today()): Days | undefined => {
 
 /** Timestamps of the start of the first day and the end of the last. */
 export const instantsOf = ({ from, to }: Days, zone = timeZone()): Days => ({
-  from: momentOf(from, "00:00", zone),
-  to: momentOf(plusDays(to, 1), "00:00", zone),
+  from: momentOf(from, dayStart(), zone),
+  to: momentOf(plusDays(to, 1), dayStart(), zone),
 });
 
 const CALENDAR = {

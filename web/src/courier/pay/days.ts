@@ -1,8 +1,10 @@
 /** Start of days and weeks in the time zone of the city, whatever the time zone of the phone is. */
 
+import { dayBeginsHour } from "../../core/format.ts";
+
 const DAY_MS = 86_400_000;
 
-/** Difference between the local time of a time zone and UTC at this moment, in milliseconds. */
+/** Milliseconds by which the city's day is ahead of a day in UTC, at this moment. */
 const aheadOf = (at: number, zone: string): number => {
   const format = new Intl.DateTimeFormat("en-GB", {
     timeZone: zone,
@@ -14,13 +16,13 @@ const aheadOf = (at: number, zone: string): number => {
   );
   const { year = 0, month = 1, day, hour, minute, second } = part;
   const local = Date.UTC(year, month - 1, day, hour, minute, second);
-  return local - Math.floor(at / 1_000) * 1_000;
+  return local - Math.floor(at / 1_000) * 1_000 - dayBeginsHour.value * 3_600_000;
 };
 
 /**
- * Returns the last midnight before this moment, or the midnight a number of days later or earlier.
+ * Returns the start of the city's day at this moment, or of a day that many days later or earlier.
  */
-export const midnight = (at: number, zone: string, days = 0): number => {
+export const dayStart = (at: number, zone: string, days = 0): number => {
   const local = Math.floor((at + aheadOf(at, zone)) / DAY_MS) * DAY_MS + days * DAY_MS;
   // The clocks may have changed between both moments.
   const guess = local - aheadOf(at, zone);
@@ -30,5 +32,5 @@ export const midnight = (at: number, zone: string, days = 0): number => {
 /** Returns the start of the Monday before this moment, or that of a later or earlier week. */
 export const monday = (at: number, zone: string, weeks = 0): number => {
   const weekday = new Date(at + aheadOf(at, zone)).getUTCDay();
-  return midnight(at, zone, -((weekday + 6) % 7) + weeks * 7);
+  return dayStart(at, zone, -((weekday + 6) % 7) + weeks * 7);
 };

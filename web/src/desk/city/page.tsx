@@ -9,6 +9,7 @@ import { Parts } from "../parts/parts.tsx";
 import { may } from "../rights.ts";
 import { Audit } from "./audit.tsx";
 import { Coupons } from "./coupons.tsx";
+import { DayStartPage } from "./day-start.tsx";
 import { DispatchPage } from "./dispatch.tsx";
 import { FeesPage } from "./fees.tsx";
 import { HolidaysPage } from "./holidays.tsx";
@@ -31,6 +32,7 @@ const PARTS = {
   taxes: TaxesPage,
   selling: SellingPage,
   holidays: HolidaysPage,
+  day_start: DayStartPage,
   coupons: Coupons,
   rules: Rules,
   ranking: RankingPage,

@@ -1,5 +1,6 @@
 /** Page with the papers of the city or of a restaurant, by kind and period. */
 
+import { today } from "../../core/time/periods.ts";
 import type { ComponentChildren, ComponentProps } from "preact";
 import type { Done } from "../../core/api/nodes.ts";
 import type { PaperKind, PaperRow } from "../../core/schema.ts";
@@ -27,7 +28,8 @@ type PaperSearch = Pick<ComponentProps<typeof PaperList>, "partyOf"> & {
 };
 
 export const PaperSearch = ({ subject, filters, read, partyOf, children }: PaperSearch) => {
-  const period = periodOf(filters, "always");
+  // Papers have the date of the calendar.
+  const period = periodOf(filters, "always", today(0));
   const kind = KINDS.find((one) => one === filters.get("kind"));
   const query = { ...period.days, kind };
   const name = `papers/${subject}/${kind}/${fileDays(period.days)}`;

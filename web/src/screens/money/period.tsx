@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import { t } from "../../core/texts/periods/index.ts";
-import { type Days, daysOf, isDay, lengthOf, PERIODS } from "../../core/time/periods.ts";
+import { type Days, daysOf, isDay, lengthOf, PERIODS, today } from "../../core/time/periods.ts";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field } from "../../ui/forms/field.tsx";
 import { Select } from "../../ui/forms/select.tsx";
@@ -47,11 +47,12 @@ const isUsable = (days: Days) => isDay(days.from) && isDay(days.to) && !faultOf(
 export const periodOf = <Usual extends Exclude<Choice, "other">>(
   filters: Filters,
   usual: Usual,
+  day = today(),
 ) => {
   const own = { from: filters.get("from") ?? "", to: filters.get("to") ?? "" };
   const named = PERIODS.find((name) => name === filters.get("period")) ?? usual;
   const choice: Choice = isUsable(own) ? "other" : named;
-  const days = choice === "always" ? undefined : choice === "other" ? own : daysOf(choice);
+  const days = choice === "always" ? undefined : choice === "other" ? own : daysOf(choice, day);
   return { filters, usual, choice, days: days as Usual extends "always" ? Days | undefined : Days };
 };
 

@@ -105,6 +105,8 @@ export const cityTerms = (onChange: (version: number) => void): Part => {
     "PUT /v1/admin/settings": (ask) => put("settings", ask),
     "GET /v1/admin/dispatch": () => ({ version, now: held.dispatch }),
     "PUT /v1/admin/dispatch": (ask) => put("dispatch", ask),
+    "GET /v1/admin/day-start": () => ({ version, now: held.day }),
+    "PUT /v1/admin/day-start": (ask) => put("day", ask),
     "GET /v1/admin/policy": () => ({ version, now: held.policy }),
     "PUT /v1/admin/policy": (ask) => put("policy", ask),
     "GET /v1/admin/selling": () => ({ version, now: held.selling }),

@@ -5,6 +5,7 @@ import type {
   DispatchTerms,
   Fees,
   Holidays,
+  DayStart,
   Policy,
   RuleSet,
   Selling,
@@ -23,6 +24,7 @@ export type Terms = {
   holidays: Holidays;
   settings: Settings;
   policy: Policy;
+  day: DayStart;
   selling: Selling;
   dispatch: DispatchTerms;
 };
@@ -68,6 +70,7 @@ export const terms = (): Terms => ({
   holidays: { holidays: ["2026-12-25", "2027-01-01", "2027-01-06"] },
   dispatch: { refuse_without_courier: false, road_fees: false, ...LIMITS },
   selling: { seller: "restaurant", cash: true },
+  day: { begins_hour: 0 },
   policy: {
     late_cancel_ms: 1_200_000,
     no_courier_cancel_ms: 0,

@@ -9,8 +9,8 @@ use api::restaurants::Hours;
 use api::terms as shape;
 use api::wire::Time;
 use domain::city::{
-    CityTerms, DeliveryFee, DispatchTerms, Fees, Peak, Policy, Rules, SearchWeights, Selling,
-    Taxes, TermsSection, Zone,
+    CityTerms, DayStart, DeliveryFee, DispatchTerms, Fees, Peak, Policy, Rules, SearchWeights,
+    Selling, Taxes, TermsSection, Zone,
 };
 use domain::ids::ZoneId;
 use domain::money::Money;
@@ -135,6 +135,18 @@ pub(super) fn render_holidays(
     effective_from: Option<Time>,
 ) -> shape::Holidays {
     shape::Holidays { holidays: days.clone(), effective_from }
+}
+
+pub(super) fn parse_day(
+    _: &TermsContext,
+    _: &CityTerms,
+    body: shape::DayStart,
+) -> ApiResult<TermsSection> {
+    Ok(TermsSection::Day(DayStart { begins_hour: body.begins_hour }))
+}
+
+pub(super) fn render_day(day: &DayStart, effective_from: Option<Time>) -> shape::DayStart {
+    shape::DayStart { begins_hour: day.begins_hour, effective_from }
 }
 
 pub(super) fn parse_policy(

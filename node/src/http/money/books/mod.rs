@@ -25,6 +25,7 @@ use axum::http::header;
 use axum::response::{IntoResponse, Response};
 use domain::books::BooksCommand;
 use domain::calendar::LocalDate;
+use domain::city::DayStart;
 use domain::ledger::Payee;
 use domain::{Actor, Command};
 use node_people::vault::Vault;
@@ -72,6 +73,10 @@ impl BooksContext {
         let context = self.clone();
         let done = self.long_reads.block(move || (work(&context, read), place).0);
         done.await.ok_or_else(busy)?
+    }
+
+    fn day_start(&self, view: &CityView) -> ApiResult<DayStart> {
+        Ok(view.terms()?.map(|terms| *terms.day.at(self.clock.now())).unwrap_or_default())
     }
 
     fn today(&self) -> LocalDate {

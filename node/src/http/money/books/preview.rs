@@ -93,7 +93,8 @@ pub(super) fn last_index(
     through: LocalDate,
     code: Code,
 ) -> ApiResult<u64> {
-    let end = through.plus_days(1).and_then(|next| next.begins(&context.facts.time_zone));
+    let day = context.day_start(&read.view)?;
+    let end = through.plus_days(1).and_then(|next| day.start_of(next, &context.facts.time_zone));
     let is_recent = through.plus_days(OLDEST_DAYS) >= Some(context.today());
     let Some(end) = end.filter(|_| is_recent && through <= context.today()) else {
         let name = if code == Code::ParamInvalid { "through" } else { "/through" };

@@ -90,7 +90,9 @@ async fn answer(
 ) -> ApiResult<Response> {
     let table = ReportTable::named(asked.table.as_deref())?;
     let table = wants_csv(asked.format.as_deref(), headers)?.then_some(table);
-    let to = day("to", asked.to.as_deref())?.unwrap_or_else(|| context.today());
+    let today =
+        context.day_start(&read.view)?.date_of(context.clock.now(), &context.facts.time_zone);
+    let to = day("to", asked.to.as_deref())?.unwrap_or(today);
     let from = day("from", asked.from.as_deref())?.or(to.plus_days(-6)).unwrap_or(to);
     if !(0..REPORT_DAYS).contains(&to.days_since(from)) {
         let rule = format!("must be on or before {to}, for a period of at most {REPORT_DAYS} days");
