@@ -44,6 +44,7 @@ fn proposal(city: &MemoryCity, like: &Order, order_id: OrderId, tip: i64) -> Pro
     let payment = &city.payments[&like.payment_id];
     let command = Command::PlaceOrder(Box::new(PlaceOrder {
         buyer: None,
+        allergies: None,
         order_id,
         forecast: None,
         goods: OrderContent::Basket(OrderRequest {

@@ -309,6 +309,7 @@ impl PlaceBench {
         };
         let command = Command::PlaceOrder(Box::new(PlaceOrder {
             buyer: None,
+            allergies: None,
             order_id: OrderId(bytes(7, self.pick(u64::MAX))),
             forecast: None,
             goods: OrderContent::Basket(wanted),

@@ -86,6 +86,35 @@ impl OrderFilter {
 }
 
 impl CityView {
+    /// Returns true if cold storage or an erasure has rounded the door of an order. It stays
+    /// rounded when the order comes back.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn has_rounded_door(&self, order: &Order) -> Result<bool, Error> {
+        let Some(door) = order.destination.as_ref().filter(|it| it.looks_rounded()) else {
+            return Ok(false);
+        };
+        let (id, is_erased) = (ColdId::Order(order.id), door.address.0.is_empty());
+        Ok(is_erased || self.stub(id)?.is_some() || self.cold_waiting(id)?.is_some())
+    }
+
+    /// Returns the ids of up to a page of a customer's newest orders, without those in cold storage
+    /// that were placed before `since`. Reads no cold storage.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn latest_order_ids(&self, of: AccountId, since: Timestamp) -> Result<Vec<OrderId>, Error> {
+        let rows = |from: RowKey, end| self.rows(Column::Index, from, end);
+        let mut ids = Vec::new();
+        for (Reverse(placed_at), id) in newest(OrderOwner::Customer(of), PAGE, rows)? {
+            if placed_at >= since || self.stub(ColdId::Order(id))?.is_none() {
+                ids.push(id);
+            }
+        }
+        Ok(ids)
+    }
+
     /// Returns a page of merged lists. If cold storage fails, the page ends before its first moved
     /// order, so that the newer ones are still seen.
     pub(crate) fn order_page(

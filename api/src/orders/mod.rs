@@ -2,6 +2,7 @@
 
 mod arrival;
 pub mod claims;
+mod courier_status;
 pub mod quotes;
 pub mod ratings;
 pub mod receipts;
@@ -9,10 +10,10 @@ pub mod substitutions;
 pub mod timeline;
 
 pub use arrival::{Arrival, WaitsFor};
+pub use courier_status::{CourierStatus, CourierStatusPatch};
 
 use crate::choices;
 pub use crate::deliveries::CourierOnMap;
-use crate::deliveries::Proof;
 use crate::quotes::BasketLine;
 pub use crate::receipts::{Receipt, ReceiptLine, ReceiptOption, TaxLine, UsedCoupon};
 pub use crate::refunds::CancelRequest;
@@ -20,10 +21,11 @@ use crate::refunds::{Bill, Refund};
 use crate::substitutions::Substitution;
 pub use crate::timeline::TimelineStep;
 use crate::wire::{Point, Time};
-use domain::delivery::{DeliveryState, FailReason};
+use domain::delivery::DeliveryState;
 use domain::ids::{
     AccountId, AddressId, ClaimId, CourierId, DeliveryId, OrderId, QuoteId, RestaurantId,
 };
+use domain::menu::Allergen;
 use domain::order::{CancelReason, Fault, Fulfilment, OrderState, RejectReason};
 use domain::payment::PaymentStatus;
 use serde::{Deserialize, Serialize};
@@ -92,6 +94,11 @@ pub struct PlaceOrderRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "no onions")]
     pub note: Option<String>,
+    /// Allergens that the customer must avoid, for the restaurant. If absent, the quote of a
+    /// reorder passes on those of the earlier order. Below feature level 4 they join the `note`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Vec<choices::Allergen>>, example = json!(["peanuts"]))]
+    pub allergies: Option<Vec<Allergen>>,
     /// The total that the customer saw, in minor units. If it has changed, the answer is
     /// `price_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -280,7 +287,12 @@ pub struct Order {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "Ana Sousa")]
     pub recipient: Option<String>,
-    /// Delivery address; not shown to the restaurant.
+    /// Allergens that the customer must avoid. Shown to the customer, and to the restaurant and
+    /// operators while the order runs or has a claim. API keys also get them at the top of `note`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<choices::Allergen>, example = json!(["peanuts"]))]
+    pub allergies: Vec<Allergen>,
+    /// Delivery address; not shown to the restaurant. Cold storage rounds its point to 0.01°.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub address: Option<Address>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -445,48 +457,6 @@ pub enum StaffStatus {
 pub struct DelayRequest {
     /// New time at which the food will be ready.
     pub ready_at: Time,
-}
-
-/// Request body of `PATCH /delivery/{id}/order/{order_id}/status`.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct CourierStatusPatch {
-    #[schema(example = "/v1/order/ord_0004hnq5w1k60vy4q8d3j2m7zc/status")]
-    pub status: CourierStatus,
-    /// Fencing token (`fence`) of the offer or assignment; the current one if absent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub fence: Option<u32>,
-    /// Time of the step, if the phone was offline.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub occurred_at: Option<Time>,
-    /// Reason; required with `failed`. `customer_absent` needs 8 minutes at the door and two
-    /// attempts to reach the customer.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<choices::FailReason>)]
-    pub reason: Option<FailReason>,
-    /// An id that the app chooses for this step. Repeating it is safe.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(example = "3f6c1a52-9f0b-4f2e-8d53-1c5c2b0f7a11", min_length = 1, max_length = 100)]
-    pub event_id: Option<String>,
-    /// Proof, with `picked_up`, `delivered` or `returned`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub proof: Option<Proof>,
-}
-
-/// Delivery statuses that a courier can report.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum CourierStatus {
-    Accepted,
-    Declined,
-    Dropped,
-    AtStore,
-    PickedUp,
-    AtDoor,
-    Delivered,
-    Failed,
-    Returning,
-    Returned,
 }
 
 /// Message from a tablet over `/v1/restaurant/{id}/live`: somebody has seen the alert.

@@ -77,6 +77,10 @@ pub struct Reorder {
     /// Lines of the quote that may contain allergens which the original order did not declare.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub allergen_warnings: Vec<AllergenWarning>,
+    /// Allergies of the original order. The new order gets them too, unless it names its own.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<choices::Allergen>, example = json!(["peanuts"]))]
+    pub allergies: Vec<Allergen>,
 }
 
 /// A reordered dish with further allergens, or whose allergens are no longer stated.

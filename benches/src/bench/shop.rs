@@ -291,6 +291,7 @@ fn write_orders(
         let door = travel::near(cluster.founding.centre, 1_500.0, &mut random);
         let request = PlaceOrderRequest {
             invoice_to: None,
+            allergies: None,
             quote_id: None,
             restaurant_id: Some(menu.restaurant_id),
             basket: Some(basket),

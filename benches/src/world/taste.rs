@@ -120,6 +120,7 @@ impl Taste {
         let address = (self.fulfilment == Fulfilment::Delivery).then_some(address);
         let mut request = PlaceOrderRequest {
             invoice_to: None,
+            allergies: None,
             quote_id: None,
             restaurant_id: Some(restaurant),
             basket: Some(basket),

@@ -181,6 +181,7 @@ fn known(order: &Order) -> Vec<(&'static str, String)> {
     known.extend(order.reject_reason.as_ref().map(|reason| ("rejected", name(reason))));
     known.extend(order.cancel_reason.as_ref().map(|reason| ("cancelled", name(reason))));
     known.extend(order.fault.as_ref().map(|fault| ("fault", name(fault))));
+    known.extend(order.allergies.iter().map(|allergen| ("allergy", name(allergen))));
     known.extend(order.claim_ids.iter().map(|claim| ("claim", claim.to_string())));
     known
 }

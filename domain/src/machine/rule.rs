@@ -160,6 +160,10 @@ rules! {
     ErasureKeepsDebts since FOUR;
     /// Wrong passwords count for an hour, and visitors follow the home's second factor and contact.
     LoginSecurity since FOUR;
+    /// An order has the customer's allergies, apart from its note.
+    OrderAllergies since FOUR;
+    /// The encrypted address of an order includes its exact point.
+    SealedDoorPoints since FOUR;
 }
 
 impl Level {

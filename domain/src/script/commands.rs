@@ -464,6 +464,7 @@ impl Script {
         Command::MakeQuote(Box::new(MakeQuote {
             quote_id: self.quote_id(words.subject),
             wanted: self.wanted(words),
+            allergies: words.get("allergies").map(sealed),
             request: digest(&format!("{:?}", words.list)),
         }))
     }
@@ -478,6 +479,7 @@ impl Script {
         let (pickup, door, handover) = (pin("123456"), pin("1234"), pin("4321"));
         Command::PlaceOrder(Box::new(PlaceOrder {
             buyer: words.get("buyer").map(sealed),
+            allergies: words.get("allergies").map(sealed),
             order_id: self.order_id(words.subject),
             forecast: None,
             goods,

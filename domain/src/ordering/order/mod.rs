@@ -6,6 +6,7 @@ pub(crate) mod bill;
 pub(crate) mod cancel;
 pub(crate) mod case;
 pub(crate) mod delay;
+mod destination;
 pub(crate) mod ending;
 pub(crate) mod expire;
 pub(crate) mod hand_over;
@@ -32,6 +33,7 @@ pub use alert::{Alert, AlertStep, AlertTimes};
 pub use bill::{Bill, Settlement, Situation};
 pub use cancel::{CancelOrder, CancelReason, cancellation, fault_by_platform, late_cancellation};
 pub use delay::DelayOrder;
+pub use destination::Destination;
 pub use hand_over::HandOverOrder;
 pub use late::late_party;
 pub use mark_seen::SeenOrder;
@@ -57,7 +59,6 @@ use crate::entry::Stamp;
 use crate::fraud::{Assessment, Marks};
 use crate::ids::{AccountId, ClaimId, DeliveryId, OrderId, PaymentId, RefundId, RestaurantId};
 use crate::money::Money;
-use crate::position::Position;
 use crate::pricing::Receipt;
 use crate::quality::Flaw;
 use crate::sealed::{Digest, Sealed};
@@ -155,6 +156,9 @@ pub struct Order {
     /// Name and address for the receipts, encrypted for the city. The order's end moves them there.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub buyer: Option<Sealed>,
+    /// Allergens that the customer must avoid, encrypted. `None` if they have named none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub allergies: Option<Sealed>,
     /// True if the entry that ended the order has added it to the daily sums.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub counted: bool,
@@ -270,14 +274,6 @@ pub struct Reservations {
     pub coupon: Option<CouponHold>,
 }
 
-/// Destination of a delivery. Dispatch needs the position; the address is encrypted.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Destination {
-    pub position: Position,
-    /// Street, number, floor and note for the courier, encrypted.
-    pub address: Sealed,
-}
-
 /// Status of an order. The crate's documentation has the state diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum OrderStatus {
@@ -364,6 +360,7 @@ impl Order {
             company_version: None,
             commission_tax: None,
             buyer: None,
+            allergies: None,
             counted: false,
             contact: None,
             kitchen_at: stamp.at,

@@ -59,6 +59,10 @@ pub struct PlaceOrder {
     /// Name and address for the receipts, encrypted for the city. `None` for receipts without.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub buyer: Option<Sealed>,
+    /// Allergens that the customer must avoid, encrypted. `None` takes those of the quote, and an
+    /// empty value removes them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub allergies: Option<Sealed>,
     /// Whether the courier leaves the food at the door.
     pub contactless: bool,
     /// Whether the customer wants a PIN at the door. The city's rules can require one as well.
@@ -112,6 +116,7 @@ impl PlaceOrder {
     /// Lowest feature level that the command needs.
     pub(crate) fn since(&self) -> Level {
         match &self.goods {
+            _ if self.allergies.is_some() => Level::FOUR,
             _ if self.contact.is_some() || self.forecast.is_some() => Level::THREE,
             _ if self.saved_revision.is_some() || self.buyer.is_some() => Level::THREE,
             OrderContent::Quote(_) => self.method.since(),
@@ -198,6 +203,8 @@ pub(crate) fn place_order(
     let held = judged.verdict() == FraudVerdict::Review;
     let mut case = open_case(stamp, &founded, customer_id, &wanted, sale, &command, held);
     case.order_mut().company_version = city.company()?.map(|company| company.version);
+    let allergies = command.allergies.as_ref().or_else(|| quote.as_ref()?.allergies.as_ref());
+    case.order_mut().allergies = allergies.filter(|it| !it.0.is_empty()).cloned();
     case.measure_delivery(city)?;
     case.fix_pay();
     judged.keep(city, stamp, &mut case)?;
@@ -240,6 +247,9 @@ fn check(wish: &PlaceOrder) -> Result<(), Rejection> {
     }
     if let Some(buyer) = &wish.buyer {
         field::sealed("/invoice_to", buyer)?;
+    }
+    if let Some(allergies) = &wish.allergies {
+        field::sealed("/allergies", allergies)?;
     }
     check_method(&wish.method)
 }

@@ -15,7 +15,7 @@ use crate::order::sale::sell;
 use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
 use crate::pricing::Receipt;
 use crate::rejection::Rejection;
-use crate::sealed::Digest;
+use crate::sealed::{Digest, Sealed};
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -26,12 +26,15 @@ pub struct MakeQuote {
     pub quote_id: QuoteId,
     pub wanted: OrderRequest,
     pub request: Digest,
+    /// Allergies of the order that the quote repeats, encrypted. `None` if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub allergies: Option<Sealed>,
 }
 
 impl MakeQuote {
     /// Lowest feature level that the command needs.
     pub(crate) fn since(&self) -> Level {
-        self.wanted.since()
+        if self.allergies.is_some() { Level::FOUR } else { self.wanted.since() }
     }
 }
 
@@ -41,7 +44,7 @@ pub(crate) fn make_quote(
     actor: &Actor,
     command: MakeQuote,
 ) -> Result<Outcome, Stop> {
-    let MakeQuote { quote_id, wanted, request } = command;
+    let MakeQuote { quote_id, wanted, request, allergies } = command;
     let customer_id = person(actor).ok_or(Rejection::Forbidden)?;
     if let Some(quote) = city.quote(quote_id)? {
         return repeated(
@@ -71,6 +74,7 @@ pub(crate) fn make_quote(
         made_index: stamp.index,
         expires_at: stamp.at.plus_ms(quote_ms),
         used_by: None,
+        allergies,
         request,
     };
     let mut changes = Changes::new(stamp);

@@ -9,7 +9,7 @@ use crate::order::{
     Destination, Forecast, Fulfilment, OrderRequest, OrderTiming, RoadDistance, Window,
 };
 use crate::pricing::{BasketLine, Receipt};
-use crate::sealed::Digest;
+use crate::sealed::{Digest, Sealed};
 use crate::time::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -51,6 +51,9 @@ pub struct Quote {
     pub expires_at: Timestamp,
     pub used_by: Option<OrderId>,
     pub request: Digest,
+    /// Allergies of the order that the quote repeats, encrypted. `None` if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub allergies: Option<Sealed>,
 }
 
 impl Quote {

@@ -268,6 +268,7 @@ pub(crate) fn clear_order(order: &mut Order) {
     }
     order.note = Sealed::default();
     order.contact = None;
+    order.allergies = None;
 }
 
 /// Removes the customer's personal data from a delivery.

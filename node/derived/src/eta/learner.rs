@@ -263,7 +263,8 @@ impl Learner {
         }
         let survey = self.eta.survey();
         let (facts, steps) = survey.food().facts_of(order)?;
-        let trip = order.delivery_id.and_then(|id| {
+        let is_exact = !view.has_rounded_door(order).ok()?;
+        let trip = order.delivery_id.filter(|_| is_exact).and_then(|id| {
             let delivery = view.delivery(id).ok()??;
             let courier = view.courier(delivery.status.holder()?).ok()??;
             let [pickup, drop] = [delivery.pickup, delivery.drop].map(|it| survey.point(it));

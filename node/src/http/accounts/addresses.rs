@@ -18,7 +18,6 @@ use api::wire::Point;
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
-use domain::Command;
 use domain::account::{
     AddAddress, Belongings, BelongingsChange, ChangeAddress, ChangeBelongings, DropAddress,
     OwnCommand, SavedAddress,
@@ -28,6 +27,7 @@ use domain::limits::TEXT_LETTERS;
 use domain::order::Destination;
 use domain::position::Position;
 use domain::sealed::Sealed;
+use domain::{Command, Rule};
 use node_derived::lists::kitchens::Kitchens;
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
@@ -194,7 +194,7 @@ pub(crate) fn opened_text(vault: &Vault, owner: AccountId, closed: &Sealed) -> A
 }
 
 /// Lists all saved addresses of a person, decrypted for showing them to that person.
-pub(super) fn all_shown(vault: &Vault, all: &Belongings) -> ApiResult<Vec<shape::SavedAddress>> {
+pub(crate) fn all_shown(vault: &Vault, all: &Belongings) -> ApiResult<Vec<shape::SavedAddress>> {
     all.addresses.iter().map(|address| shown(vault, all.account_id, address)).collect()
 }
 
@@ -231,12 +231,14 @@ pub(crate) fn chosen(
 
 /// Builds the destination of an order. The address is encrypted, the coordinates are not.
 pub(crate) fn destination(
+    view: &storage::CityView,
     vault: &Vault,
     customer: AccountId,
     address: &Address,
 ) -> ApiResult<Destination> {
     let position = checked("/address", address)?;
-    let door = DoorDetails { lines: address.lines.clone(), note: address.door_note.clone() };
+    let point = view.has_rule(Rule::SealedDoorPoints)?.then_some(address.point);
+    let door = DoorDetails { lines: address.lines.clone(), note: address.door_note.clone(), point };
     let text =
         serde_json::to_string(&door).map_err(|e| ApiError::internal("closing an address", &e))?;
     Ok(Destination { position, address: vault.seal(customer, &text)? })

@@ -236,7 +236,10 @@ fn try_out(
     while sum.orders < DRY_RUN_ORDERS {
         let page = view.recent().orders(&[], cursor, DRY_RUN_PAGE)?;
         for order in &page.orders {
-            sum.add(order, again(facts, view, &terms, (moment, level), order)?);
+            // A rounded door may lie in another zone.
+            if !view.has_rounded_door(order)? {
+                sum.add(order, again(facts, view, &terms, (moment, level), order)?);
+            }
         }
         cursor = page.next;
         if cursor.is_none() {

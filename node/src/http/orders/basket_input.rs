@@ -1,7 +1,8 @@
 //! Converts a basket with its address and time to the types of the domain. Quotes and orders share
 //! this.
 
-use crate::http::accounts::addresses::{chosen, destination, note};
+use super::rounded_door;
+use crate::http::accounts::addresses::{chosen, note};
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::reading::Reads;
 use api::codes::Code;
@@ -46,7 +47,9 @@ pub(super) async fn convert_basket(
     let address = chosen(vault, customer, saved, address, address_id)?;
     let fulfilment = fulfilment.unwrap_or_default();
     let destination = match (&address, fulfilment) {
-        (Some(address), _) => Some(destination(vault, customer, address)?),
+        (Some(address), _) => {
+            Some(rounded_door::of_request(&reads.here(), vault, customer, address)?)
+        }
         (None, Fulfilment::Pickup) => None,
         (None, Fulfilment::Delivery) => {
             return Err(ApiError::field(

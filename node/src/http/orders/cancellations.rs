@@ -35,7 +35,7 @@ pub(super) async fn unconfirmed(
     let (cursor, limit) = (paging.order_cursor()?, paging.limit()?);
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     let page = view.unseen_ends(staff.restaurant_id, cursor, limit)?;
-    let reader = staff.caller.account_id();
+    let reader = &staff.caller;
     let render = |order: Arc<Order>| render::kitchen_order(&facts, &vault, &view, &order, reader);
     Ok((FdIndex(index), axum::Json(order_page(page, render)?)))
 }

@@ -66,7 +66,7 @@ pub(super) async fn orders(
     let mut page = view.orders_of_restaurant(staff.restaurant_id, &states, cursor, limit)?;
     // Orders that ended while they were pending stay hidden too, as in the event feed.
     page.orders.retain(|order| order.came_to_the_kitchen());
-    let reader = staff.caller.account_id();
+    let reader = &staff.caller;
     let render = |order: Arc<Order>| {
         let mut shown = render::kitchen_order(&facts, &vault, &view, &order, reader)?;
         shortage::add_collection(&eta, &view, &order, &mut shown).map(|()| shown)
@@ -135,7 +135,7 @@ pub(super) async fn patch_status(
         let tries_left = order.pins.tries_left(PinKind::Pickup);
         return Err(Rejection::PinWrong { tries_left }.into());
     }
-    let reader = staff.caller.account_id();
+    let reader = &staff.caller;
     Ok((done, axum::Json(render::kitchen_order(&facts, &vault, &view, &order, reader)?)))
 }
 

@@ -15,6 +15,13 @@ pub(super) struct MenuLine {
     groups: Vec<Arc<OptionGroup>>,
 }
 
+/// Allergens of a dish with the options of a line.
+pub(super) struct LineAllergens {
+    pub(super) declared: BTreeSet<Allergen>,
+    /// Allergens that the words of the menu name.
+    pub(super) named: BTreeSet<Allergen>,
+}
+
 impl MenuLine {
     /// Reads the dish. `None` if it is unknown, removed or hidden.
     pub(super) fn read(view: &CityView, at: RestaurantId, id: DishId) -> ApiResult<Option<Self>> {
@@ -38,25 +45,23 @@ impl MenuLine {
         self.groups.iter().filter(adds).map(|group| group.id).collect()
     }
 
-    /// Allergens that the words of the dish and of the line's options name.
-    pub(super) fn named_allergens(
-        &self,
-        view: &CityView,
-        line: &BasketLine,
-    ) -> ApiResult<BTreeSet<Allergen>> {
+    /// Collects the allergens of the dish and of the line's options.
+    pub(super) fn allergens(&self, view: &CityView, line: &BasketLine) -> ApiResult<LineAllergens> {
         let menu = view.menu(self.dish.restaurant_id)?;
         let wording = MenuWording::new(menu.as_ref().map_or(&[], |menu| &menu.categories));
         let mut named = wording.named_by_dish(&self.dish);
+        let mut declared = self.dish.allergens.clone();
         for group in &self.groups {
             let defaults = adds_defaults(group, line);
             let all = group.options.iter();
             for option in all.filter(|it| (defaults && it.default) || is_chosen(it.id, line)) {
                 let dish = option.dish_id.map(|id| view.dish(group.restaurant_id, id));
                 let dish = dish.transpose()?.flatten();
+                declared.extend(option.contents(dish.as_deref()).allergens);
                 named.extend(wording.named_by_option(option, dish.as_deref()));
             }
         }
-        Ok(named)
+        Ok(LineAllergens { declared, named })
     }
 }
 

@@ -1,5 +1,6 @@
 //! A customer's orders: placing, following and listing them.
 
+mod allergies;
 mod basket_input;
 mod cancellations;
 pub(crate) mod claims;
@@ -14,6 +15,7 @@ mod ratings;
 pub(crate) mod render;
 mod reorder;
 mod reviews;
+mod rounded_door;
 pub(super) mod routes;
 mod samples;
 pub(crate) mod shortage;

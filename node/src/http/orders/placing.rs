@@ -5,9 +5,8 @@
 
 use super::basket_input::{BasketInput, convert_basket};
 use super::coupon_guesses::CouponGuesses;
-use super::{contact, render, samples, shortage};
+use super::{allergies, contact, render, samples, shortage};
 use crate::http::AppState;
-use crate::http::accounts::addresses::note;
 use crate::http::money::books::sealing::sealed_buyer;
 use crate::http::money::payment_methods;
 use crate::http::request::auth::{AsKnown, Person, Principal, still_there};
@@ -172,7 +171,7 @@ impl PlaceContext {
         payment_methods::require_taken(&self.facts, &method)?;
         let buyer = body.invoice_to.as_ref().map(|to| sealed_buyer(vault, to)).transpose()?;
         let marks = marks_of(vault, *city, &person.account, device, &method);
-        let note = vault.seal(customer, note("/note", body.note.as_deref())?)?;
+        let (note, allergies) = allergies::seal_with_note(vault, reads, customer, &body)?;
         let contact = contact::sealed(vault, contacts, reads, customer, &body)?;
         let (tip, expected_total) = (Money(body.tip.unwrap_or(0)), body.expected_total.map(Money));
         let (contactless, pin_at_door) = (body.contactless, body.pin_at_door);
@@ -193,6 +192,7 @@ impl PlaceContext {
             note,
             contact,
             buyer,
+            allergies,
             contactless,
             pin_at_door,
             pins: vault.draw_pins(order_id, customer)?,

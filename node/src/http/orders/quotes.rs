@@ -74,7 +74,8 @@ pub(super) async fn make(
     let saved = saved.as_deref();
     let wanted = convert_basket(&vault, &kitchens, &roads, &reads, customer, saved, said).await?;
     let wanted = eta.with_forecast(wanted);
-    let command = Command::MakeQuote(Box::new(MakeQuote { quote_id, wanted, request }));
+    let wish = MakeQuote { quote_id, wanted, request, allergies: None };
+    let command = Command::MakeQuote(Box::new(wish));
     super::samples::refuse_sample(&facts, &reads, &command).await?;
     shortage::refuse_unserved(&eta, &reads, caller.actor(), || command.clone()).await?;
     let done = log.propose(caller.actor(), command).await?;

@@ -15,13 +15,15 @@ use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use domain::Command;
 use domain::ids::{AccountId, CourierId, OrderId, RatingId, RestaurantId};
-use domain::limits::TEXT_LETTERS;
+use domain::limits::{RATE_WITHIN_MS, RATING_EDIT_MS, TEXT_LETTERS};
 use domain::order::{Order, OrderState};
 use domain::rating::{RateOrder, Rating, ReplyRating, Stars, holds_contact};
 use domain::sealed::Sealed;
+use domain::time::DAY_MS;
 use node_derived::lists::stars::rating;
 use node_people::vault::Vault;
-use storage::{CityView, PAGE, RatingCursor};
+use node_process::clock;
+use storage::{CityView, RatingCursor};
 
 /// Rate a restaurant
 ///
@@ -311,7 +313,8 @@ fn newest_carried(
     customer: AccountId,
     courier_id: CourierId,
 ) -> ApiResult<Option<OrderId>> {
-    for order in view.recent().orders_of_customer(customer, None, PAGE)?.orders {
+    for id in rateable_orders(view, customer)? {
+        let Some(order) = view.order(id)? else { continue };
         let ended = order.status.state().is_terminal();
         if ended && carrier(view, &order)? == Some(courier_id) {
             return Ok(Some(order.id));
@@ -325,8 +328,8 @@ fn newest_unrated(
     customer: AccountId,
     restaurant: RestaurantId,
 ) -> ApiResult<Option<OrderId>> {
-    let page = view.recent().orders_of_customer(customer, None, PAGE)?;
-    for order in page.orders {
+    for id in rateable_orders(view, customer)? {
+        let Some(order) = view.order(id)? else { continue };
         let ended = order.restaurant_id == restaurant
             && matches!(order.status.state(), OrderState::Completed | OrderState::NoShow);
         if ended && view.rating(RatingId::of(order.id))?.is_none() {
@@ -334,4 +337,11 @@ fn newest_unrated(
         }
     }
     Ok(None)
+}
+
+/// Lists the orders that may still be rated, newest first, also if they are in cold storage.
+fn rateable_orders(view: &CityView, customer: AccountId) -> ApiResult<Vec<OrderId>> {
+    // A scheduled order ends up to a week after it was placed.
+    let oldest_ms = 7 * DAY_MS + RATE_WITHIN_MS + RATING_EDIT_MS;
+    Ok(view.latest_order_ids(customer, clock::now().plus_ms(-oldest_ms))?)
 }

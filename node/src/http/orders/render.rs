@@ -1,22 +1,24 @@
 //! Converts orders and restaurants to their form in the API, with only the data that each audience
 //! may see.
 
+use super::allergies;
 use super::contact;
 use super::delivery_of;
 use super::endings;
 use crate::http::joining;
 use crate::http::money::refunds;
+use crate::http::request::auth::Principal;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::restaurants::hours::{self, Holidays, open_state};
 use api::accounts::Workplace;
 use api::codes::Code;
 use api::hours::OpenState;
 use api::substitutions::Substitution;
-use api::wire::{Money, Time};
+use api::wire::{Money, Point, Time};
 use api::{couriers, orders, restaurants};
 use domain::account::Account;
 use domain::area::Polygon;
-use domain::ids::{AccountId, OrderId};
+use domain::ids::OrderId;
 use domain::order::{CancelReason, Fault, Fulfilment, Order, OrderStatus, PinKind, RejectReason};
 use domain::payment::Payment;
 use domain::restaurant::{AvailabilityMode, Restaurant};
@@ -30,12 +32,23 @@ use node_process::facts::CityFacts;
 use serde::{Deserialize, Serialize};
 use storage::CityView;
 
-/// Encrypted part of an order's destination: the address without its position.
+/// Encrypted part of an order's destination.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct DoorDetails {
     pub(crate) lines: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) note: Option<String>,
+    /// Exact point, which outlasts the rounding of the position. `None` below feature level 4.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) point: Option<Point>,
+}
+
+impl DoorDetails {
+    /// Decrypts the details. `None` for pickup, and without the customer's key.
+    pub(super) fn of(vault: &Vault, order: &Order) -> Option<Self> {
+        let text = vault.open(order.customer_id, &order.destination.as_ref()?.address)?;
+        serde_json::from_str(&text).ok()
+    }
 }
 
 /// Role of the reader of an order, which decides which of its details are shown.
@@ -240,13 +253,24 @@ pub(super) fn links(id: OrderId) -> orders::OrderLinks {
 /// Decrypts the address of an order.
 pub(crate) fn address(vault: &Vault, order: &Order) -> Option<orders::Address> {
     let destination = order.destination.as_ref()?;
-    let text = vault.open(order.customer_id, &destination.address)?;
-    let door: DoorDetails = serde_json::from_str(&text).ok()?;
+    let door = DoorDetails::of(vault, order)?;
     let point = destination.position.into();
     Some(orders::Address { point, lines: door.lines, door_note: door.note })
 }
 
 pub(crate) fn order(
+    facts: &CityFacts,
+    vault: &Vault,
+    view: &CityView,
+    order: &Order,
+    eyes: OrderAudience,
+) -> ApiResult<orders::Order> {
+    let mut shown = without_allergies(facts, vault, view, order, eyes)?;
+    allergies::show(vault, order, eyes, &mut shown);
+    Ok(shown)
+}
+
+fn without_allergies(
     facts: &CityFacts,
     vault: &Vault,
     view: &CityView,
@@ -260,8 +284,7 @@ pub(crate) fn order(
     let carries = eyes == OrderAudience::Courier && !order.status.state().is_terminal();
     let sees_door = carries || matches!(eyes, OrderAudience::Customer | OrderAudience::Operator);
     let sees_alert = matches!(eyes, OrderAudience::Kitchen | OrderAudience::Operator);
-    let sees_note =
-        matches!(eyes, OrderAudience::Customer | OrderAudience::Operator | OrderAudience::Kitchen);
+    let sees_note = sees_alert || eyes == OrderAudience::Customer;
     let refunds = match sees_note && !order.refunds.is_empty() {
         true => view.refunds_of_order(order.id)?,
         false => Vec::new(),
@@ -296,6 +319,7 @@ pub(crate) fn order(
         recipient: contact.recipient,
         address: if sees_door { address(vault, order) } else { None },
         note: note.filter(|_| sees_note),
+        allergies: Vec::new(),
         courier_id: delivery.and_then(|delivery| delivery.status.holder()),
         reject_reason,
         cancel_reason,
@@ -323,10 +347,13 @@ pub(super) fn kitchen_order(
     vault: &Vault,
     view: &CityView,
     order: &Order,
-    reader: AccountId,
+    reader: &Principal,
 ) -> ApiResult<orders::Order> {
     let mut shown = self::order(facts, vault, view, order, OrderAudience::Kitchen)?;
-    contact::add_for_staff(view, vault, order, reader, &mut shown)?;
+    contact::add_for_staff(view, vault, order, reader.account_id(), &mut shown)?;
+    if !matches!(reader, Principal::Person(_)) {
+        allergies::repeat_in_note(&mut shown);
+    }
     Ok(shown)
 }
 

@@ -2,7 +2,7 @@
 
 use super::basket_input::measured;
 use super::menu_line::MenuLine;
-use super::quotes;
+use super::{allergies, quotes, rounded_door};
 use crate::http::AppState;
 use crate::http::middleware::frame::Key;
 use crate::http::request::auth::Caller;
@@ -18,7 +18,7 @@ use axum::http::{HeaderMap, StatusCode};
 use axum::response::IntoResponse;
 use domain::ids::{CityNumber, OrderId, QuoteId};
 use domain::menu::Allergen;
-use domain::order::{Order, OrderRequest, OrderTiming};
+use domain::order::{Destination, Order, OrderRequest, OrderTiming};
 use domain::pricing::{BasketLine, BasketOption, ReceiptLine, ReceiptOption};
 use domain::quote::MakeQuote;
 use domain::{Command, Rejection, Rule};
@@ -32,7 +32,7 @@ use storage::CityView;
 /// Get a quote for the dishes of an earlier order, to order them again
 ///
 /// Creates a quote for the dishes that are still available, at today's prices, and lists what has
-/// changed.
+/// changed. The quote keeps the address and the allergies of that order.
 #[utoipa::path(post, path = "/order/{order_id}/reorder", tag = "orders",
     params(("order_id" = String, Path, description = "Order id, ord_.."),
         ("Idempotency-Key" = Option<String>, Header,
@@ -66,15 +66,20 @@ pub(super) async fn reorder(
             None => changes.push(change(&facts, was, DishChangeKind::Gone)),
         }
     }
+    let door = rounded_door::of_reorder(&view, &vault, &order)
+        .map_err(|unknown| unknown.with("changes", serde_json::json!(changes)))?;
+    let allergies = allergies::of_order(&vault, &order)?;
     drop(view);
     // The menu does not say what is sold out. Each rejection removes such lines, so the loop ends.
     let done: WriteResult = loop {
         if kept.is_empty() {
             return Err(ApiError::new(Code::OutOfStock).with("changes", serde_json::json!(changes)));
         }
-        let wanted = measured(&node.kitchens, &node.roads, &reads, again(&order, &kept)).await?;
-        let wanted = eta.with_forecast(wanted);
-        let command = Command::MakeQuote(Box::new(MakeQuote { quote_id, wanted, request }));
+        let wanted = again(&order, door.clone(), &kept);
+        let wanted =
+            eta.with_forecast(measured(&node.kitchens, &node.roads, &reads, wanted).await?);
+        let wish = MakeQuote { quote_id, wanted, request, allergies: order.allergies.clone() };
+        let command = Command::MakeQuote(Box::new(wish));
         super::samples::refuse_sample(&facts, &reads, &command).await?;
         let why = match log.decide(caller.actor(), command).await? {
             Ok(done) => break done,
@@ -98,7 +103,7 @@ pub(super) async fn reorder(
         }
     }
     let quote = quotes::render_quote(&facts, &eta, &view, &quote)?;
-    let answer = Reorder { quote, changes, allergen_warnings };
+    let answer = Reorder { quote, changes, allergen_warnings, allergies };
     Ok((StatusCode::CREATED, [(KEY, key.text)], done, axum::Json(answer)))
 }
 
@@ -129,7 +134,7 @@ impl<'a> RepeatedLine<'a> {
         if view.has_rule(Rule::StatedAllergens)? {
             wanted.none_of = on_menu.unasked_extras(&wanted);
         }
-        let named_allergens = on_menu.named_allergens(view, &wanted)?;
+        let named_allergens = on_menu.allergens(view, &wanted)?.named;
         Ok(Some(Self { was, wanted, named_allergens }))
     }
 
@@ -154,13 +159,13 @@ impl<'a> RepeatedLine<'a> {
 }
 
 /// Builds a quote request that repeats these lines of an order as soon as possible.
-fn again(order: &Order, lines: &[RepeatedLine<'_>]) -> OrderRequest {
+fn again(order: &Order, door: Option<Destination>, lines: &[RepeatedLine<'_>]) -> OrderRequest {
     OrderRequest {
         restaurant_id: order.restaurant_id,
         basket: lines.iter().map(|line| line.wanted.clone()).collect(),
         fulfilment: order.fulfilment,
         when: OrderTiming::Asap,
-        destination: order.destination.clone(),
+        destination: door,
         distance_m: order.distance_m,
         road: None,
         coupon_code: None,

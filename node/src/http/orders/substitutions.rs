@@ -1,6 +1,7 @@
 //! Substitutions for missing dishes: the kitchen proposes, the customer answers. Also records that
 //! alerts were seen.
 
+use super::allergies;
 use super::basket_input::lines;
 use super::menu_line::MenuLine;
 use super::render;
@@ -19,7 +20,7 @@ use axum::extract::{Path, State};
 use axum::response::IntoResponse;
 use domain::ids::OrderId;
 use domain::order::{
-    AnswerSubstitution, ItemChange, ProposeSubstitution, SeenOrder, SubstitutionAnswer,
+    AnswerSubstitution, ItemChange, OrderStatus, ProposeSubstitution, SeenOrder, SubstitutionAnswer,
 };
 use domain::{Command, Rule};
 use node_people::vault::Vault;
@@ -31,6 +32,7 @@ use std::sync::Arc;
 ///
 /// Offers the customer something else for one line of an order, at no higher price. One proposal
 /// can be open at a time. If the customer does not answer, the line's own `if_unavailable` applies.
+/// A dish that contains one of the order's `allergies` is refused.
 #[utoipa::path(post, path = "/restaurant/{id}/order/{order_id}/substitution",
     tag = "restaurants",
     params(("id" = String, Path, description = "Restaurant id, res_.."),
@@ -62,7 +64,15 @@ pub(super) async fn propose(
         if view.has_rule(Rule::StatedAllergens)?
             && let Some(on_menu) = MenuLine::read(&view, restaurant_id, line.dish_id)?
         {
-            named_allergens = on_menu.named_allergens(&view, line)?;
+            let found = on_menu.allergens(&view, line)?;
+            // `apply` cannot read allergies. It rejects the orders that are skipped here.
+            if let Some(order) = view.recent().order(order_id)?
+                && order.restaurant_id == restaurant_id
+                && matches!(order.status, OrderStatus::Accepted | OrderStatus::Preparing)
+            {
+                allergies::check_substitute(&vault, &order, &(&found.declared | &found.named))?;
+            }
+            named_allergens = found.named;
         }
     }
     let line = body.line;
@@ -71,7 +81,7 @@ pub(super) async fn propose(
     let done = log.propose(staff.caller.actor(), command).await?;
     let view = reads.after_write(done.index).await?.view;
     let order = view.order(order_id)?.ok_or_else(|| ApiError::new(Code::OrderUnknown))?;
-    let reader = staff.caller.account_id();
+    let reader = &staff.caller;
     Ok((done, axum::Json(render::kitchen_order(&facts, &vault, &view, &order, reader)?)))
 }
 

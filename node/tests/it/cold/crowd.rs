@@ -129,6 +129,7 @@ impl Crowd {
             note: Sealed::default(),
             contact: None,
             buyer: None,
+            allergies: None,
             contactless: false,
             pin_at_door: false,
             pins: Pins { handover, ..Pins::default() },

@@ -7,6 +7,7 @@ mod crowd;
 mod faults;
 mod pictures;
 mod recalls;
+mod reorders;
 mod restores;
 mod years;
 

@@ -230,3 +230,66 @@ async fn unanswered_substitute_is_accepted_only_if_it_is_stated_to_bring_nothing
     }
     bistro.city.end().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn allergies_reach_only_those_who_need_them_and_hold_for_substitutes_and_reorders() {
+    let bistro = Bistro::open().await;
+    let (city, kitchen) = (&bistro.city, &bistro.kitchen);
+    let (ana, courier) = (city.somebody().await, city.courier(&bistro.founder).await);
+    let [own, staff, desk] = [&ana, &kitchen.staff, &bistro.founder].map(|it| city.by(1, it));
+    let mut body = bistro.order(&["Potato", "Rice"]);
+    (body["note"], body["allergies"]) = (json!("no salt"), json!(["kiwi"]));
+    assert_eq!(own.post("/order", body.clone()).await.code(), Code::FieldInvalid);
+    body["allergies"] = json!(["nuts", "milk", "gluten", "nuts"]);
+    let id = own.post("/order", body).await.ok(201)["order_id"].as_str().unwrap().to_owned();
+    let (path, named) = (format!("/v1/order/{id}"), json!(["gluten", "milk", "nuts"]));
+    state_is(&own, &id, "placed").await;
+    for reader in [&own, &staff, &desk] {
+        let seen = reader.get(&path).await.ok(200);
+        assert_eq!((&seen["allergies"], &seen["note"]), (&named, &json!("no salt")));
+    }
+    let key = json!({"label": "till", "restaurant_id": kitchen.id, "scopes": ["orders"]});
+    let key = desk.post("/v1/keys", key).await.ok(201);
+    let till = city.at(1).with(key["bearer"].as_str().unwrap());
+    let listed = till.get(&format!("/restaurant/{}/orders", kitchen.id)).await.ok(200);
+    assert_eq!(listed["data"][0]["allergies"], named);
+    assert_eq!(listed["data"][0]["note"], "ALLERGY: gluten, milk, nuts.\nno salt");
+
+    let rides = city.rides(1, &courier, DOOR);
+    kitchen_says(city, 1, kitchen, &id, json!({"status": "accepted"})).await.ok(200);
+    let propose = async |instead: &str| {
+        let body = json!({"line": 0, "instead": {"replace": bistro.line(instead)}});
+        staff.post(&format!("/v1/restaurant/{}/order/{id}/substitution", kitchen.id), body).await
+    };
+    for instead in ["Ale", "Lunch,+Ale", "Rice with cashews", "Potato,-Dip"] {
+        let refused = propose(instead).await.text();
+        assert!(refused.contains("the customer is allergic"), "{instead}: {refused}");
+    }
+    let open = propose("Potato,-Topping").await.ok(200);
+    let yes = json!({"answer": "accept", "revision": open["substitution"]["revision"]});
+    assert_eq!(own.post(&format!("{path}/substitution"), yes).await.ok(200)["allergies"], named);
+
+    kitchen_says(city, 1, kitchen, &id, json!({"status": "ready"})).await.ok(200);
+    takes(city, &courier, &id).await;
+    assert_eq!(city.by(1, &courier.person).get(&path).await.ok(200).get("allergies"), None);
+    for status in ["picked_up", "delivered"] {
+        says(city, 1, &courier, &id, json!({"status": status})).await.ok(200);
+    }
+    for reader in [&staff, &desk] {
+        assert_eq!(reader.get(&path).await.ok(200).get("allergies"), None);
+    }
+    assert_eq!(own.get("/v1/me/export").await.ok(200)["orders"][0]["allergies"], named);
+
+    let fish = json!(["fish"]);
+    for (sent, kept) in [(&Value::Null, &named), (&fish, &fish), (&json!([]), &Value::Null)] {
+        let again = own.post(&format!("{path}/reorder"), json!({})).await.ok(201);
+        assert_eq!(again["allergies"], named);
+        let body = json!({"quote_id": again["quote"]["quote_id"], "allergies": sent,
+            "payment": order(kitchen, 1)["payment"]});
+        let placed = own.post("/order", body).await.ok(201);
+        let seen = own.get(placed["links"]["order"].as_str().unwrap()).await.ok(200);
+        assert_eq!(&seen["allergies"], kept);
+    }
+    drop(rides);
+    bistro.city.end().await;
+}

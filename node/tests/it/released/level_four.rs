@@ -20,6 +20,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     uncollected_pay(scene);
     sealed_reasons(scene);
     cash_limit(scene);
+    allergies(scene);
     erasures(scene);
     first_codes(scene);
     super::login_security::tell(scene);
@@ -75,6 +76,20 @@ fn cash_limit(scene: &mut Scene<'_>) {
     scene.line("terms selling restaurant allowance 100", YES);
     let step = ConfirmOpeningStep { step: "cash_limit".to_owned() };
     scene.send("op", Command::Company(CompanyCommand::Confirm(step)), YES);
+}
+
+fn allergies(scene: &mut Scene<'_>) {
+    scene.lines(&[
+        "quote q-nut at r1-own by ann-nut allergies nuts: 2 ramen",
+        "place o1-nut from q-nut by ann-nut cash",
+        "place o2-nut at r1-own by ann-nut cash allergies milk: 2 ramen",
+        "cancel o1-nut by ann-nut",
+        "cancel o2-nut by ann-nut",
+    ]);
+    let ids = ["o1-nut", "o2-nut"].map(|name| scene.script.order_id(name));
+    assert!(ids.iter().all(|id| scene.script.city.orders[id].allergies.is_some()));
+    scene.line("erase ann-nut password argon2", YES);
+    assert!(ids.iter().all(|id| scene.script.city.orders[id].allergies.is_none()));
 }
 
 fn erasures(scene: &mut Scene<'_>) {

@@ -20,6 +20,16 @@ mod tests {
     use crate::record::{round_trip, samples};
 
     #[test]
+    fn golden_bytes_of_allergies_do_not_change() {
+        let (mut quote, mut order) = (samples::quote(), samples::order());
+        quote.allergies = Some(domain::sealed::Sealed(b"nuts".to_vec()));
+        order.allergies.clone_from(&quote.allergies);
+        for bytes in [round_trip(&quote), round_trip(&order)] {
+            assert!(bytes.replace('\n', "").contains(r"\a9allergies\c4\04nuts"), "{bytes}");
+        }
+    }
+
+    #[test]
     fn golden_bytes_of_a_quote_do_not_change() {
         expect_test::expect![[r#"
             \01\01\de\00\10\a2id\c4\10qqqqqqqqqqqqqqqq\abcustomer_id\c4\10aaaaaaaaaaaaaaaa\ad

@@ -418,6 +418,7 @@ fn basket_line() -> BasketLine {
 pub(crate) fn quote() -> Quote {
     Quote {
         id: QuoteId(id(b'q')),
+        allergies: None,
         customer_id: AccountId(id(b'a')),
         restaurant_id: RestaurantId(id(b'r')),
         basket: vec![basket_line()],
@@ -481,6 +482,7 @@ pub(crate) fn order() -> Order {
     Order {
         commission_tax: None,
         buyer: None,
+        allergies: None,
         counted: false,
         id: OrderId(id(b'o')),
         customer_id: AccountId(id(b'a')),
