@@ -5,12 +5,13 @@
 
 use crate::city_time::{in_message, local};
 use crate::connection::{CityClient, GlobalOptions};
-use crate::exit::{Exit, WrongLine};
+use crate::exit::{Exit, UnknownOutcome, WrongLine};
 use crate::output::{facts, or_dash};
 use anyhow::{Context, bail, ensure};
 use api::backups::BackupStatus;
 use api::client::{ApiCall, CallError};
 use api::wire::Time;
+use futures_util::future::join_all;
 use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::Stdio;
@@ -21,6 +22,8 @@ use tokio::time::{Instant, MissedTickBehavior, interval};
 const PATH: &str = "/v1/admin/cluster/backup";
 /// Interval for checking whether the node has finished.
 const LOOK: Duration = Duration::from_millis(500);
+/// Timeout for the status of further nodes.
+const OTHERS_WITHIN: Duration = Duration::from_secs(2);
 /// Timeout for a backup of the whole state.
 const DONE_WITHIN: Duration = Duration::from_secs(6 * 3_600);
 
@@ -120,7 +123,18 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
 }
 
 async fn status(global: &GlobalOptions) -> anyhow::Result<Exit> {
-    let status: BackupStatus = CityClient::open(global).await?.get(PATH, &[]).await?;
+    let city = CityClient::open(global).await?;
+    let mut status: BackupStatus = city.get(PATH, &[]).await?;
+    if status.configured && status.problem.is_none() {
+        // Each node knows only its own problems, and only the leader those of the log.
+        let others = global.node_clients()?.into_iter().map(|node| {
+            node.set_token(city.client().token());
+            let node = node.with_deadline(OTHERS_WITHIN);
+            async move { node.send::<(), BackupStatus>(ApiCall::get(PATH)).await }
+        });
+        let mut others = join_all(others).await.into_iter().flatten().map(|it| it.value);
+        status = others.find(|it| it.problem.is_some()).unwrap_or(status);
+    }
     global.output().value(&status, || shown(&status))?;
     Ok(if status.configured && status.problem.is_none() { Exit::Yes } else { Exit::No })
 }
@@ -154,14 +168,23 @@ async fn create(global: &GlobalOptions, copy: Option<(String, PathBuf)>) -> anyh
     let city = CityClient::open(global).await?;
     let node = global.node_clients()?.into_iter().next().context("--url is empty")?;
     node.set_token(city.client().token());
-    let mut seen: BackupStatus = node.send(ApiCall::post(PATH, &())).await?.value;
+    let asked = node.send::<(), BackupStatus>(ApiCall::post(PATH, &())).await?;
+    let (wanted, older, mut seen) = (asked.index, asked.value.base_at, asked.value);
     ensure!(seen.configured, "{NO_PLACE}");
     let id = seen.node_id;
-    let give_up = Instant::now() + DONE_WITHIN;
+    eprintln!("node {id} backs up the state ...");
+    let (give_up, mut healthy_at) = (Instant::now() + DONE_WITHIN, Instant::now());
     let mut looks = interval(LOOK);
     looks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     while seen.making {
         ensure!(Instant::now() < give_up, "node {id} has not finished: see `fdctl backup status`");
+        match &seen.problem {
+            None => healthy_at = Instant::now(),
+            Some(_) if healthy_at.elapsed() < global.timeout() => {}
+            Some(problem) => {
+                bail!(UnknownOutcome(format!("node {id} has not finished the backup: {problem}")));
+            }
+        }
         looks.tick().await;
         seen = match node.send::<(), BackupStatus>(ApiCall::get(PATH)).await {
             Ok(done) => done.value,
@@ -178,6 +201,15 @@ async fn create(global: &GlobalOptions, copy: Option<(String, PathBuf)>) -> anyh
     if let Some(problem) = seen.problem {
         bail!("node {id} could not back up the state: {problem}");
     }
+    // Nodes up to release 0.3 name no entry.
+    let is_new = match wanted {
+        Some(_) => seen.base >= wanted,
+        None => seen.base_at.map(|at| at.0) > older.map(|at| at.0),
+    };
+    ensure!(
+        is_new,
+        "node {id} has made no new backup, and may have restarted: see its log, and run this again"
+    );
     eprintln!("the backup has the whole state at entry {}", or_dash(seen.base));
     seen.warnings.iter().for_each(|warning| eprintln!("warning: {warning}"));
     match copy {

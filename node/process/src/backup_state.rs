@@ -10,6 +10,7 @@ use tokio::sync::Notify;
 const LOSS_SHOWN: Duration = Duration::from_secs(24 * 3_600);
 const LOSS: &str = "objects have vanished from the backup in the last day, and nodes have written \
     new ones. Find out what deletes them; `fdctl backup verify --full` shows what can be restored";
+const OVERDUE: &str = "its store does not answer, or is too slow. Check it and the network";
 
 /// Warns that the bucket in a setting, such as `backup.vault`, keeps deleted objects.
 pub fn versions_warning(setting: &str) -> String {
@@ -25,6 +26,9 @@ pub fn versions_warning(setting: &str) -> String {
 pub struct BackupState {
     known: Arc<Mutex<BackupProgress>>,
     wanted: Arc<Notify>,
+    log_wanted: Arc<Notify>,
+    /// Time by which the running step of each part should end.
+    due: Arc<Mutex<BTreeMap<BackupPart, Instant>>>,
 }
 
 /// Part of the backup that has its own task.
@@ -80,8 +84,39 @@ pub struct BackupProgress {
 }
 
 impl BackupState {
+    /// Returns the progress. A step that is overdue counts as a problem of its part.
     pub fn known(&self) -> BackupProgress {
-        self.known.lock().clone()
+        let mut known = self.known.lock().clone();
+        for (part, _) in self.due.lock().iter().filter(|(_, due)| **due < Instant::now()) {
+            known.problems.entry(*part).or_insert_with(|| format!("{}: {OVERDUE}", part.failure()));
+        }
+        known
+    }
+
+    /// Runs a step, which is overdue after `within` but goes on. Readers compare the time, since a
+    /// network disk that hangs would block a timer of the same task.
+    pub async fn watch<T>(
+        &self,
+        part: BackupPart,
+        within: Duration,
+        step: impl Future<Output = T>,
+    ) -> T {
+        self.due.lock().insert(part, Instant::now() + within);
+        let done = step.await;
+        self.due.lock().remove(&part);
+        done
+    }
+
+    /// Asks the leader to upload the log now, unless that fails at present.
+    pub fn want_log(&self) {
+        if !self.known.lock().problems.contains_key(&BackupPart::Log) {
+            self.log_wanted.notify_one();
+        }
+    }
+
+    /// Waits until somebody requests an upload of the log.
+    pub async fn log_requested(&self) {
+        self.log_wanted.notified().await;
     }
 
     /// Names the data for which no backup is configured. `None` if all of it has one.
@@ -100,7 +135,7 @@ impl BackupState {
         let warning = |part: &BackupPart| {
             format!("{}: `fdctl backup status` at this node names the cause", part.failure())
         };
-        let known = self.known.lock();
+        let known = self.known();
         known.problems.keys().map(warning).chain(known.warnings()).collect()
     }
 

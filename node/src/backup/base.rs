@@ -24,8 +24,9 @@ const OPENED: &str = "backup-state.part";
 
 /// Uploads a full backup whenever one is due or requested. Never returns.
 pub(super) async fn run(backup: &Backup) {
-    let archive = backup.claimed(BackupPart::Base, &backup.to).await;
-    let mut ticks = ticks(backup.every);
+    let (mut ticks, mut claimed) = (ticks(backup.every), None::<Archive>);
+    // A request that has failed is repeated, so that its problem stays until it has succeeded.
+    let mut is_wanted = false;
     // Time at which this node first saw that a full backup is missing or too many entries old.
     let mut lacks_since = None;
     let (mut looked, mut has_failed) = (None::<Instant>, false);
@@ -40,28 +41,41 @@ pub(super) async fn run(backup: &Backup) {
             continue;
         }
         looked = Some(Instant::now());
+        is_wanted |= asked.is_some();
         let made = async {
-            backup.check_place(&archive, TO).await?;
-            let newest = newest(backup, &archive).await?;
-            if let Some(base) = newest.as_ref().filter(|_| asked.is_none()) {
-                backup.mark_open(&archive, &mut false).await?;
-                check_log(backup, &archive, base).await?;
+            let archive = match claimed.take() {
+                Some(archive) => archive,
+                None => backup.look(BackupPart::Base, backup.claim(&backup.to)).await?,
+            };
+            let archive = &*claimed.insert(archive);
+            backup.look(BackupPart::Base, backup.check_place(archive, TO)).await?;
+            let newest = backup.transfer(BackupPart::Base, newest(backup, archive)).await?;
+            if let Some(base) = newest.as_ref().filter(|_| !is_wanted) {
+                backup.transfer(BackupPart::Base, backup.mark_open(archive, &mut false)).await?;
+                check_log(backup, archive, base).await?;
+            }
+            if asked.is_some() {
+                // Whoever waits must not take an older failure for that of this request.
+                backup.of.state.works(BackupPart::Base);
             }
             lacks_since = lacks_base(backup).then(|| lacks_since.unwrap_or_else(|| clock::now().0));
-            if asked.is_some() || is_due(backup, newest.as_ref(), lacks_since) {
-                make(backup, &archive).await?;
+            if is_wanted || is_due(backup, newest.as_ref(), lacks_since) {
+                make(backup, archive).await?;
             }
             anyhow::Ok(())
         };
         let made = made.await;
         // The first full backup is tried again at once, since nothing can be restored without it.
         has_failed = made.is_err() && backup.of.state.known().base.is_some();
+        is_wanted &= made.is_err();
         match made {
             Ok(()) => backup.works(BackupPart::Base),
             Err(error) => backup.failed(BackupPart::Base, error.as_ref()),
         }
         if let Some(asked) = asked {
-            keys::upload_all(backup).await;
+            if !is_wanted {
+                keys::upload_all(backup).await;
+            }
             backup.of.state.answer(asked);
         }
     }

@@ -108,7 +108,8 @@ impl OwnCopies<'_> {
         if wants_all {
             self.all_at = None;
         }
-        let was_emptied = self.backup.check_place(&self.archive, VAULT).await?;
+        let check = self.backup.check_place(&self.archive, VAULT);
+        let was_emptied = self.backup.look(BackupPart::Keys, check).await?;
         if was_emptied || checks && self.has_lost_copy().await? {
             self.all_at = None;
         }
@@ -166,7 +167,8 @@ impl OwnCopies<'_> {
             Some(before) => *before,
             None => self.archive.newest_keys_of(self.of).await?,
         };
-        self.times.push(self.archive.put_keys(self.of, before, slots, part).await?);
+        let upload = self.archive.put_keys(self.of, before, slots, part);
+        self.times.push(self.backup.transfer(BackupPart::Keys, upload).await?);
         Ok(())
     }
 

@@ -30,7 +30,10 @@ pub(super) async fn run(backup: &Backup) {
     let (mut end, mut looked): (Option<LogEnd>, Option<Instant>) = (None, None);
     let mut is_marked = false;
     loop {
-        ticks.tick().await;
+        tokio::select! {
+            _ = ticks.tick() => {}
+            () = backup.of.state.log_requested() => {}
+        }
         let leads = backup.of.city.leadership().borrow().leads;
         if !leads {
             // Another node continues, so the known end is outdated.
@@ -50,7 +53,7 @@ pub(super) async fn run(backup: &Backup) {
                 Some(_) | None => Ok(true),
             }
         };
-        match done.await {
+        match backup.transfer(BackupPart::Log, done).await {
             Ok(true) => backup.works(BackupPart::Log),
             Ok(false) => end = None,
             Err(error) => {

@@ -42,13 +42,14 @@ use tokio_util::sync::CancellationToken;
 /// Names of the two places in the configuration.
 const TO: &str = "backup.to";
 const VAULT: &str = "backup.vault";
-/// Timeout for checking that the backup holds no city, before a new city is created. The node then
-/// tries again.
+/// Time in which a place must answer a few small requests.
 const LOOK_WITHIN: Duration = Duration::from_secs(10);
 /// Longest interval at which a node checks that the backup still has what was written.
 const CHECK_EVERY: Duration = Duration::from_secs(60);
 /// Number of upload intervals between two such checks, if that is sooner.
 const UPLOADS_PER_CHECK: u32 = 6;
+/// Number of upload intervals after which an unfinished upload is a problem.
+const ROUNDS_BEHIND: u32 = 3;
 
 /// Settings, keys and locations that the backup tasks share.
 #[derive(Clone)]
@@ -183,11 +184,22 @@ impl Backup {
         let mut ticks = ticks(self.every);
         loop {
             ticks.tick().await;
-            match self.claim(at).await {
+            match self.look(part, self.claim(at)).await {
                 Ok(archive) => return archive,
                 Err(error) => self.failed(part, &error),
             }
         }
+    }
+
+    /// Runs a few small requests, and shows a problem while they are overdue.
+    async fn look<T>(&self, part: BackupPart, step: impl Future<Output = T>) -> T {
+        self.of.state.watch(part, LOOK_WITHIN, Box::pin(step)).await
+    }
+
+    /// Runs an upload or a listing, and shows a problem while it is some rounds behind.
+    async fn transfer<T>(&self, part: BackupPart, step: impl Future<Output = T>) -> T {
+        let within = (self.every * ROUNDS_BEHIND).clamp(LOOK_WITHIN, CHECK_EVERY);
+        self.of.state.watch(part, within, Box::pin(step)).await
     }
 
     async fn claim(&self, at: &Destination) -> Result<Archive, archive::Error> {

@@ -14,6 +14,7 @@ mod cold;
 mod couriers;
 mod events;
 mod fake_stripe;
+mod fdctl;
 mod few_couriers;
 mod http;
 mod joining;

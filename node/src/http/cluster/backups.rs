@@ -2,6 +2,7 @@
 
 use crate::http::request::auth::{AsKnown, FullAccess, Operator};
 use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::reading::{FdIndex, Reads};
 use crate::http::request::writing::Log;
 use api::backups::BackupStatus;
 use api::codes::Code;
@@ -29,7 +30,8 @@ pub(super) async fn show(
 
 /// Back up the whole state now
 ///
-/// The node that answers uploads it. `making` is true until it has finished.
+/// The node that answers uploads it. `making` is true until it has finished. It has succeeded if
+/// there is no `problem` then, and `base` has reached the `Fd-Index` of this answer.
 #[utoipa::path(post, path = "/cluster/backup", tag = "admin",
     responses((status = 200, body = BackupStatus, description = "Started")))]
 pub(super) async fn make(
@@ -37,13 +39,17 @@ pub(super) async fn make(
     State(backup): State<BackupState>,
     operator: Operator<FullAccess>,
     log: Log,
-) -> ApiResult<axum::Json<BackupStatus>> {
+    reads: Reads,
+) -> ApiResult<impl IntoResponse> {
+    let mut index = None;
     if backup.known().configured {
         let id = city.status().node_id;
         log.note(&operator.caller, Operate::MakeSnapshot { id }).await?;
+        // A follower may be behind, and would back up an older state.
+        index = Some(FdIndex(reads.newest().await?.index));
         backup.want_base();
     }
-    Ok(axum::Json(shown(&city, &backup)))
+    Ok((index, axum::Json(shown(&city, &backup))))
 }
 
 fn shown(city: &CityHandle, backup: &BackupState) -> BackupStatus {

@@ -2,16 +2,20 @@
 
 use super::backup::{BACKUP, fdnode, make_base};
 use super::backup_losses::{VERIFY, backed_up, one_node, warnings};
-use crate::city::CitySetup;
-use axum::extract::{Query, State};
+use crate::city::{CitySetup, until};
+use crate::fdctl::fdctl;
+use axum::extract::{Query, Request, State};
 use axum::http::{HeaderMap, Method, StatusCode, Uri};
+use axum::middleware::{Next, from_fn};
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
+use cluster_config::KeySource;
 use data_encoding::BASE64;
 use parking_lot::Mutex;
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use tokio::sync::watch;
 
 const OURS: &str = "aws_access_key_id = ours\naws_secret_access_key = a\n";
 const THEIRS: &str = "aws_access_key_id = theirs\naws_secret_access_key = b\n";
@@ -104,4 +108,101 @@ async fn buckets_get_checksums_and_the_default_profile_and_versioning_is_reporte
     }
     std::fs::write(city.dir().join("old"), format!("[one]\n{OURS}[two]\n{THEIRS}")).unwrap();
     assert!(fdnode(city.config(1), &VERIFY).unwrap_err().contains("no key under [default]"));
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Fault {
+    None,
+    Hangs,
+    HoldsState,
+    RefusesState,
+}
+
+/// Starts a store that fails on request, and returns the settings of a city that uses it. The flag
+/// turns true when it holds a request.
+async fn failing_store() -> (watch::Sender<Fault>, watch::Receiver<bool>, CitySetup) {
+    let ((fault, current), (holds, held)) = (watch::channel(Fault::None), watch::channel(false));
+    let gate = move |request: Request, next: Next| {
+        let (mut current, holds) = (current.clone(), holds.clone());
+        async move {
+            let is_state =
+                request.method() == Method::PUT && request.uri().path().contains("/base/");
+            let fault = *current.borrow_and_update();
+            if fault == Fault::Hangs || is_state && fault == Fault::HoldsState {
+                holds.send_replace(true);
+                let _ = current.changed().await;
+            }
+            if is_state && fault != Fault::None {
+                return StatusCode::FORBIDDEN.into_response();
+            }
+            next.run(request).await
+        }
+    };
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let tables = format!(
+        "[backup]\nto = \"s3://old/a\"\nendpoint = \"http://{}\"\ncredentials_file = \"old\"\n\
+         every_s = 1\n",
+        listener.local_addr().unwrap()
+    );
+    let routes = axum::Router::new().fallback(store).with_state(Arc::default());
+    let routes = routes.layer(from_fn(gate));
+    tokio::spawn(async { axum::serve(listener, routes).await });
+    let files = vec![("old", format!("{OURS}checksum_algorithm = none\n"))];
+    (fault, held, CitySetup { tables, files, ..CitySetup::default() })
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn store_that_hangs_is_named_until_it_answers_again() {
+    let (fault, _, setup) = failing_store().await;
+    let (city, founder) = one_node(&setup).await;
+    make_base(&city, 1, &founder).await;
+    fault.send_replace(Fault::Hangs);
+    let told = fdctl(&city, &founder, "backup create --timeout 3").await.unwrap_err();
+    assert!(told.contains("its store does not answer"), "{told}");
+    let names_log = async || warnings(&city, 1).await.contains("the log is not backed up");
+    until("the log is behind", async || names_log().await.then_some(())).await;
+    let told = fdctl(&city, &founder, "backup status").await.unwrap_err();
+    assert!(told.contains("the log is not backed up: its store does not answer"), "{told}");
+    fault.send_replace(Fault::None);
+    backed_up(&city, &founder).await;
+    fdctl(&city, &founder, "backup create").await.unwrap();
+    fdctl(&city, &founder, "backup status").await.unwrap();
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn requested_backup_that_fails_is_reported_although_an_older_one_exists() {
+    let (fault, mut held, setup) = failing_store().await;
+    let (mut city, founder) = one_node(&setup).await;
+    let older = make_base(&city, 1, &founder).await;
+    fault.send_replace(Fault::RefusesState);
+    let told = fdctl(&city, &founder, "backup create").await.unwrap_err();
+    assert!(told.contains("cannot write 0/base/"), "{told}");
+    fault.send_replace(Fault::None);
+    let status = until("the problem ends", async || {
+        Some(city.by(1, &founder).get(BACKUP).await.ok(200)).filter(|it| it["problem"].is_null())
+    });
+    assert!(status.await["base"].as_u64() > Some(older), "only a new backup ends it");
+
+    // A restart forgets the request.
+    fault.send_replace(Fault::HoldsState);
+    let waiting = tokio::spawn(fdctl(&city, &founder, "backup create --timeout 90"));
+    held.changed().await.unwrap();
+    city.stop_all().await;
+    city.start_all().await;
+    let told = waiting.await.unwrap().unwrap_err();
+    assert!(told.contains("has made no new backup"), "{told}");
+
+    fault.send_replace(Fault::None);
+    let other = city.dir().join("other");
+    std::fs::write(&other, "B".repeat(42) + "E=").unwrap();
+    city.set_secrets(1, |secrets| secrets.backup_keys = vec![KeySource::File(other)]);
+    for (login, cause) in [(OURS, "not in secrets.backup_keys"), (THEIRS, "403")] {
+        city.stop_all().await;
+        std::fs::write(city.dir().join("old"), login).unwrap();
+        city.start_all().await;
+        let told = fdctl(&city, &founder, "backup create").await.unwrap_err();
+        assert!(told.contains("could not back up") && told.contains(cause), "{told}");
+    }
+    city.end().await;
 }

@@ -1,0 +1,27 @@
+//! Runs the program `fdctl` against a city of a test.
+
+use crate::city::TestCity;
+use crate::people::TestPerson;
+use std::path::Path;
+use std::process::Stdio;
+
+/// Runs a command in the city's folder. Returns its output, followed by its error if it fails.
+pub(crate) fn fdctl(
+    city: &TestCity,
+    by: &TestPerson,
+    line: &str,
+) -> impl Future<Output = Result<String, String>> + use<> {
+    let program = Path::new(env!("CARGO_BIN_EXE_fdnode")).with_file_name("fdctl");
+    let mut command = tokio::process::Command::new(program);
+    command.args(line.split(' ')).current_dir(city.dir()).stdin(Stdio::null()).kill_on_drop(true);
+    command.env_clear().env("HOME", city.dir()).env("FD_TOKEN", &by.token);
+    command.env("FD_URL", city.url(city.running()[0]));
+    async move {
+        let output = command.output().await.expect("`cargo xtask test` builds fdctl");
+        let printed = String::from_utf8_lossy(&output.stdout).into_owned();
+        match output.status.success() {
+            true => Ok(printed),
+            false => Err(printed + &String::from_utf8_lossy(&output.stderr)),
+        }
+    }
+}
