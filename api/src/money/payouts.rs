@@ -276,6 +276,10 @@ pub struct RunView {
     pub failed: usize,
     /// True once the backup has the run. No money may leave before.
     pub is_released: bool,
+    /// True while the city is closed after a restore. It releases no run then, but payouts that
+    /// were made before the restore can be marked as paid.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_city_closed: bool,
     /// True if the run has a SEPA file.
     pub has_file: bool,
     /// Number of downloads of that file.

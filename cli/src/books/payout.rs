@@ -19,8 +19,12 @@ use domain::calendar::LocalDate;
 use domain::ids::{OrderId, PayoutId, RunId};
 use domain::payout::Obstacle;
 use std::path::PathBuf;
+use std::time::Duration;
+use tokio::time::{Instant, sleep};
 
 const RUNS: &str = "/v1/admin/payout-runs";
+/// Interval for checking whether the backup has a run.
+const LOOK: Duration = Duration::from_millis(300);
 
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Command {
@@ -173,7 +177,8 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             output.value(&preview, || preview_text(&preview))?;
         }
         Command::Run { choices, total, reason } => {
-            let RunPreview { through, upto, total: now, .. } = preview(&city, &choices).await?;
+            let RunPreview { through, upto, total: now, follows_restore, .. } =
+                preview(&city, &choices).await?;
             let (total, Choices { keep_cash, by_hand, .. }) =
                 (total.minor(&now.currency)?, choices);
             anyhow::ensure!(
@@ -184,7 +189,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             );
             let body = RunRequest { through, upto, total, keep_cash, by_hand, reason };
             let run: RunView = city.send(ApiCall::post(RUNS, &body).drawn_key()).await?;
-            output.value(&run, || run_text(&run))?;
+            output.value(&run, || run_text(&run, follows_restore))?;
         }
         Command::Decide(DecideArgs { payee, order, amount: sum, pay, reason, .. }) => {
             let sum = sum.minor(&city.currency().await?)?;
@@ -195,17 +200,24 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         }
         Command::List { listing } => return listing.print(&city, output, RUNS, &[], &RUN).await,
         Command::Show { run, csv: true } => {
+            await_release(&city, global, run).await?;
             return print_csv(&city, global, &format!("{RUNS}/{run}"), Vec::new()).await;
         }
         Command::Show { run, csv: false } => {
             let run: RunView = city.get(&format!("{RUNS}/{run}"), &[]).await?;
-            output.value(&run, || run_text(&run))?;
+            output.value(&run, || run_text(&run, false))?;
         }
         Command::File { run, out, again } => {
+            await_release(&city, global, run).await?;
             let (path, body) = (format!("{RUNS}/{run}/file"), FileRequest { again });
             return save(&city, global, ApiCall::post(&path, &body).drawn_key(), &out).await;
         }
-        Command::Paid { id } => change(&city, global, id, "paid", &()).await?,
+        Command::Paid { id } => {
+            if let Target::Run(run) = id {
+                await_release(&city, global, run).await?;
+            }
+            change(&city, global, id, "paid", &()).await?;
+        }
         Command::Fail { id, reason } => {
             if let Target::Run(run) = id
                 && city.get::<RunView>(&format!("{RUNS}/{run}"), &[]).await?.open == 0
@@ -224,6 +236,20 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
     Ok(Exit::Yes)
 }
 
+/// Waits until the backup has a run, for at most `--timeout`.
+async fn await_release(city: &CityClient, global: &GlobalOptions, id: RunId) -> anyhow::Result<()> {
+    let until = Instant::now() + global.timeout();
+    while Instant::now() < until {
+        let run: RunView = city.get(&format!("{RUNS}/{id}"), &[]).await?;
+        if run.is_released || run.is_city_closed || run.open == 0 {
+            return Ok(());
+        }
+        sleep(LOOK).await;
+    }
+    eprintln!("the run still waits for the backup: see `fdctl backup status`, or raise --timeout");
+    Ok(())
+}
+
 async fn change(
     city: &CityClient,
     global: &GlobalOptions,
@@ -234,7 +260,7 @@ async fn change(
     match id {
         Target::Run(id) => {
             let run: RunView = city.post_for(&format!("{RUNS}/{id}/{step}"), body).await?;
-            global.output().value(&run, || run_text(&run))?;
+            global.output().value(&run, || run_text(&run, false))?;
         }
         Target::Payout(id) => {
             let path = format!("/v1/admin/payouts/{id}/{step}");
@@ -353,7 +379,7 @@ const RUN: Columns<RunView, 8> = Columns {
     },
 };
 
-fn run_text(run: &RunView) -> String {
+fn run_text(run: &RunView, follows_restore: bool) -> String {
     let id = run.run_id;
     let mut known = vec![
         ("run", id.to_string()),
@@ -366,12 +392,21 @@ fn run_text(run: &RunView) -> String {
             && it.way != Some(api::payouts::PayoutWay::Connect)
     };
     if run.payouts.iter().any(is_yours) {
-        let next = if run.has_file && run.downloads == 0 {
+        let next = if follows_restore || run.is_city_closed {
+            format!(
+                "check your bank. If it has paid this before the restore, send nothing, and book \
+                it with `fdctl payout paid {id}`. If not, pay it as usual in the open city"
+            )
+        } else if run.has_file && run.downloads == 0 {
             format!("`fdctl payout file {id} --out FILE`, and give it to your bank")
         } else {
             format!("`fdctl payout paid {id}` once the money has left")
         };
         known.push(("next", next));
+    }
+    let in_transit = |it: &PayoutView| it.state == Some(api::payouts::PayoutStatus::InTransit);
+    if run.is_city_closed && run.payouts.iter().any(|it| in_transit(it) && !is_yours(it)) {
+        known.push(("transfers", "compared with Stripe's when the city opens".to_owned()));
     }
     for payout in
         run.payouts.iter().filter(|it| it.state == Some(api::payouts::PayoutStatus::Refused))

@@ -146,6 +146,8 @@ rules! {
     UnconfirmedCashLimit since FOUR;
     /// Runs pay only a small allowance of earnings for which no money came in.
     UncollectedPayWaits since FOUR;
+    /// A restored city that is still closed books payouts as paid without their release.
+    PaidWhileClosed since FOUR;
     /// A courier is paid once for a delivery, however often they lose it and take it again.
     OnePayPerCourier since FOUR;
     /// A role remembers who gave it, with which login, and whether the person has agreed.

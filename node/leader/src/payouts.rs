@@ -79,6 +79,9 @@ async fn release_runs(desk: &LeaderContext) -> Result<(), storage::Error> {
     let times = runs.iter().map(|it| it.made_at).chain(transfers.iter().map(|it| it.made_at));
     let waited_ms = times.min().map_or(0, |oldest| desk.clock.now().ms_since(oldest));
     desk.metrics.payouts_wait(Duration::from_millis(u64::try_from(waited_ms).unwrap_or(0)));
+    if runs.iter().any(|run| desk.backup.known().shipped < Some(run.made_index)) {
+        desk.backup.want_log();
+    }
     for run in runs.iter().filter(|run| is_backed_up(desk, run.made_index)) {
         propose(desk, BooksCommand::ReleaseRun(ReleaseRun { run_id: run.id })).await;
     }

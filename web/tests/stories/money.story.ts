@@ -96,6 +96,27 @@ test("money: operator enters an account after a new login, and pays out", { skip
   await page.getByText("In progress").first().waitFor({ state: "detached" });
 });
 
+test("money: closed city books a lost run as paid, and offers no file", { skip }, async (t) => {
+  const money = moneyPart(["company"]);
+  const closed: Part = {
+    "GET /v1/admin/payout-runs/{id}": (ask) => ({
+      ...given(money["GET /v1/admin/payout-runs/{id}"]?.(ask)),
+      is_released: false,
+      is_city_closed: true,
+    }),
+  };
+  const page = await openDesk(t, [closed, money]);
+  await follow(page, "Finances");
+  await follow(page, "Payouts");
+  await press(page, "Pay out €1,512.55");
+  await confirm(page, "Pay out €1,512.55");
+  await shows(page, "send nothing and mark them as paid");
+  assert.equal(await page.getByText("Download the SEPA file").count(), 0);
+  await press(page, "Mark as paid");
+  await confirm(page, "Mark as paid");
+  await page.getByText("In progress").first().waitFor({ state: "detached" });
+});
+
 test("money: cash refund is a task until it is paid, and cash is handed in", {
   skip,
 }, async (t) => {

@@ -1,6 +1,7 @@
 //! Ends the payouts of a run as paid or failed.
 
 use super::{PayoutDetails, PayoutRoute, PayoutRun, PayoutState, UNKNOWN_TRANSFER};
+use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{require_operator, require_other_judge};
 use crate::books::founded;
@@ -165,8 +166,10 @@ fn end(
 ) -> Result<Outcome, Stop> {
     let mut changes = Changes::new(stamp);
     let Some(reason) = failure else {
+        // A closed city releases nothing, and books money that has left before its restore.
+        let waits = !(stamp.level.has(Rule::PaidWhileClosed) && founded(city)?.is_closed());
         for mut payout in payouts {
-            if !city.payout_run(payout.run_id)?.is_some_and(|run| run.is_released) {
+            if waits && !city.payout_run(payout.run_id)?.is_some_and(|run| run.is_released) {
                 return Err(Rejection::RunNotReleased.into());
             }
             if matches!(&payout.details.state, PayoutState::Refused(it) if it != UNKNOWN_TRANSFER) {

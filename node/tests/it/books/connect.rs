@@ -67,12 +67,14 @@ async fn refused_transfer_waits_or_fails_and_only_a_new_attempt_has_a_new_key() 
 
 #[tokio::test(flavor = "multi_thread")]
 async fn nothing_leaves_before_the_backup_has_the_run() {
-    let (stripe, (_place, mut setup)) = (FakeStripe::start().await, place());
-    setup.tables = setup.tables.replace("every_s = 1", "every_s = 3600");
+    let (stripe, (place, setup)) = (FakeStripe::start().await, place());
     let (city, business, _) = owing(&stripe, setup.on_three_nodes()).await;
     for (owner, iban) in [("company", IBANS[0]), (&business.courier.courier_id, IBANS[1])] {
         business.set_bank(owner, "Holder", iban).await.ok(200);
     }
+    let founder = city.founder().await;
+    shipped(&city, &founder, make_base(&city, city.leader().await, &founder).await).await;
+    std::fs::rename(place.path().join("backup"), place.path().join("away")).unwrap();
     let run = business.run("keep_cash=true").await;
     // The request waits for some seconds, in which the leader looks at the run several times.
     assert_eq!(business.file(&run, "early", false).await.code(), Code::RunNotReleased);

@@ -4,12 +4,13 @@ use super::logins::{send_code, use_code};
 use super::scene::{SAME, Scene, YES};
 use domain::account::{AttemptCommand, BanAccount, CodeAction, CodePurpose};
 use domain::books::BooksCommand;
+use domain::city::RestoreCommand;
 use domain::company::{CompanyCommand, ConfirmOpeningStep};
 use domain::ids::BookingId;
 use domain::ledger::Payee;
 use domain::level::RaiseLevel;
 use domain::money::Money;
-use domain::payout::DecideUncollected;
+use domain::payout::{DecideUncollected, SettleRun};
 use domain::script::{NUMBER, digest};
 use domain::{Command, Level};
 
@@ -18,6 +19,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     super::open_applications::tell(scene);
     scene.lines(&["open r1-own", "courier carl-own", "terms selling restaurant allowance 100"]);
     uncollected_pay(scene);
+    paid_while_closed(scene);
     sealed_reasons(scene);
     cash_limit(scene);
     allergies(scene);
@@ -51,6 +53,24 @@ fn uncollected_pay(scene: &mut Scene<'_>) {
             scene.send(by, Command::Books(Box::new(wish)), expected);
         }
     }
+}
+
+fn paid_while_closed(scene: &mut Scene<'_>) {
+    let payee = Payee::Restaurant(scene.script.restaurant_id("r1-own"));
+    let (mut run, run_id, _) = super::level_three::books::run(scene, "lost", payee, 0);
+    if let BooksCommand::MakeRun(run) = &mut run {
+        run.by_hand = true;
+    }
+    let books = |command| Command::Books(Box::new(command));
+    let paid = books(BooksCommand::SettleRun(SettleRun { run_id, failure: None }));
+    scene.send("op", books(run), YES);
+    scene.send("op", paid.clone(), "RunNotReleased");
+    let kept = scene.script.city.index;
+    scene.send("system", Command::Restore(RestoreCommand::Begin { kept }), YES);
+    for (by, expected) in [("r1-own", "CityClosed"), ("op", YES), ("op", SAME)] {
+        scene.send(by, paid.clone(), expected);
+    }
+    scene.send("op", Command::Restore(RestoreCommand::Open), YES);
 }
 
 fn sealed_reasons(scene: &mut Scene<'_>) {

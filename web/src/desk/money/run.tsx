@@ -92,9 +92,9 @@ export const Run = ({ of, onChange }: Shows) => {
           {periodText("csv")}
         </Download>
       </header>
-      {of.open > 0 && !of.is_released && (
+      {of.open > 0 && (!of.is_released || of.is_city_closed) && (
         <p class="money-note" role="status">
-          {t("not_released")}
+          {t(of.is_city_closed ? "run_while_closed" : "not_released")}
         </p>
       )}
       {of.payouts.some(isWaiting) && <Steps of={of} onChange={onChange} />}
@@ -125,7 +125,8 @@ const isOutdated = ({ payouts }: RunView) =>
 const Steps = ({ of, onChange }: Shows) => {
   const waiting = of.payouts.filter(isWaiting);
   const byHand = waiting.filter(({ way }) => way === "by_hand");
-  const needsFile = byHand.length < waiting.length;
+  const maySend = of.is_released || !of.is_city_closed;
+  const needsFile = maySend && byHand.length < waiting.length;
   const isFileNext = needsFile && of.downloads === 0;
   const at = of.downloaded_at;
   const markPaid = async () => {
@@ -159,7 +160,7 @@ const Steps = ({ of, onChange }: Shows) => {
           {may("operator") && !isOutdated(of) && <FileButton of={of} onChange={onChange} />}
         </li>
       )}
-      {byHand.length > 0 && (
+      {maySend && byHand.length > 0 && (
         <li>
           <p>{t("step_by_hand", { amount: sumOf(byHand) })}</p>
         </li>
@@ -170,7 +171,7 @@ const Steps = ({ of, onChange }: Shows) => {
           <Button
             kind={isFileNext ? "plain" : "main"}
             icon="check"
-            disabled={!of.is_released}
+            disabled={!of.is_released && !of.is_city_closed}
             onPress={confirm}
           >
             {t("mark_paid")}

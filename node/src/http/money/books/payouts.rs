@@ -1,6 +1,6 @@
 //! Single payouts: their lists, and the operators' decisions about them.
 
-use super::runs::await_release;
+use super::runs::{RunStep, await_release};
 use super::{BooksContext, name_of, page, position};
 use crate::http::middleware::frame::Key;
 use crate::http::money::earnings::{part, require_manager};
@@ -154,7 +154,8 @@ fn own_list(
 
 /// Mark one payout of a run as paid
 ///
-/// A transfer can be marked only while it is `refused`, if you have made it in another way.
+/// A transfer can be marked only while it is `refused`, if you have made it in another way, or
+/// while the city is closed after a restore that has lost it.
 #[utoipa::path(post, path = "/payouts/{id}/paid", tag = "admin",
     params(
         ("id" = String, Path, description = "Payout id, pot_..")),
@@ -167,7 +168,7 @@ pub(super) async fn payout_paid(
 ) -> ApiResult<Response> {
     let payout = load(&context.reads.newest().await?.view, params::id(&id, Code::PayoutUnknown)?)?;
     if let Some(run_id) = payout.details.as_ref().and_then(|details| details.run_id) {
-        await_release(&context, run_id).await?;
+        await_release(&context, run_id, RunStep::Paid).await?;
     }
     let wish = BooksCommand::SettlePayout(SettlePayout { payout_id: payout.id, failure: None });
     change(&context, operator.caller.actor(), payout.id, wish).await

@@ -18,7 +18,6 @@ use api::wire::{Page, Time};
 use axum::extract::Path;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse, Response};
-use domain::Actor;
 use domain::account::OperatorRole;
 use domain::books::BooksCommand;
 use domain::calendar::LocalDate;
@@ -26,6 +25,7 @@ use domain::ids::RunId;
 use domain::ledger::{Payee, Payout};
 use domain::paper::PaperParty;
 use domain::payout::{DownloadFile, MakeRun, PayoutRoute, PayoutRun, RunLine, SettleRun};
+use domain::{Actor, Level, Rule};
 use papers::{SepaFile, SepaTransfer};
 use serde::Deserialize;
 use std::sync::Arc;
@@ -195,7 +195,7 @@ pub(super) async fn run_file(
     KeyedJson { body, key, .. }: KeyedJson<FileRequest>,
 ) -> ApiResult<impl IntoResponse> {
     let (run_id, key) = (params::id(&id, Code::PayoutUnknown)?, Key::required(key)?);
-    await_release(&context, run_id).await?;
+    await_release(&context, run_id, RunStep::File).await?;
     let marked = format!("{} {}", operator.caller.account_id(), key.text);
     let wish =
         DownloadFile { run_id, key: context.vault.mark("download", &marked), again: body.again };
@@ -244,7 +244,7 @@ pub(super) async fn run_paid(
     Path(id): Path<String>,
 ) -> ApiResult<Response> {
     let run_id = params::id(&id, Code::PayoutUnknown)?;
-    await_release(&context, run_id).await?;
+    await_release(&context, run_id, RunStep::Paid).await?;
     settle(&context, operator.caller.actor(), SettleRun { run_id, failure: None }).await
 }
 
@@ -274,15 +274,44 @@ async fn settle(context: &BooksContext, actor: Actor, wish: SettleRun) -> ApiRes
     Ok((done, axum::Json(shown(context, &view, &*load(&view, run_id)?, true)?)).into_response())
 }
 
+/// Step of a run that follows its release.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum RunStep {
+    File,
+    Paid,
+}
+
 /// Waits briefly for the release of a new run. The log decides whether it came in time.
-pub(super) async fn await_release(context: &BooksContext, run_id: RunId) -> ApiResult<()> {
+pub(super) async fn await_release(
+    context: &BooksContext,
+    run_id: RunId,
+    step: RunStep,
+) -> ApiResult<()> {
     let until = tokio::time::Instant::now() + RELEASE_WITHIN;
-    let mut run = load(&context.reads.newest().await?.view, run_id)?;
+    let view = context.reads.newest().await?.view;
+    let mut run = load(&view, run_id)?;
+    if !run.is_released && is_closed(&view)? {
+        let level = Level::of(&view).map_err(|it| ApiError::internal("reading the level", &it))?;
+        let advice = match step {
+            RunStep::Paid if level.has(Rule::PaidWhileClosed) => return Ok(()),
+            RunStep::Paid => "Below level 4, mark the run as paid after `fdctl city open`",
+            RunStep::File => {
+                "If your bank has paid this run before, mark it as paid. Otherwise get its file \
+                 after `fdctl city open`"
+            }
+        };
+        let why = format!("the city is closed after a restore. {advice}");
+        return Err(ApiError::because(Code::RunNotReleased, why));
+    }
     while !run.is_released && tokio::time::Instant::now() < until {
         tokio::time::sleep(LOOK_EVERY).await;
         run = load(&context.reads.here(), run_id)?;
     }
     Ok(())
+}
+
+fn is_closed(view: &CityView) -> ApiResult<bool> {
+    Ok(view.city()?.is_some_and(|city| city.is_closed()))
 }
 
 fn load(view: &CityView, id: RunId) -> ApiResult<Arc<PayoutRun>> {
@@ -319,6 +348,7 @@ fn shown(
         open: details.clone().filter(|(_, details)| details.is_open()).count(),
         failed: all.len() - standing.count(),
         is_released: run.is_released,
+        is_city_closed: is_closed(view)?,
         has_file: details.clone().any(|(_, it)| way_of(&it.route) == PayoutWay::Sepa),
         downloads: run.download.map_or(0, |download| download.count),
         downloaded_at: run.download.map(|download| Time(download.at)),

@@ -139,7 +139,12 @@ fn accounts(scene: &mut Scene<'_>) {
 }
 
 /// Returns a run that pays a payee's balance and `more`, with the ids of run and payout.
-fn run(scene: &Scene<'_>, name: &str, payee: Payee, more: i64) -> (BooksCommand, RunId, PayoutId) {
+pub(in crate::released) fn run(
+    scene: &Scene<'_>,
+    name: &str,
+    payee: Payee,
+    more: i64,
+) -> (BooksCommand, RunId, PayoutId) {
     let city = &scene.script.city;
     let balance = &city.balances[&payee.holder()];
     let (amount, upto) = (Money(more - balance.amount.0), city.index);

@@ -1,7 +1,7 @@
 //! Commands, fields and rules that began with level 3, by subject.
 
 mod blame;
-mod books;
+pub(super) mod books;
 mod cold;
 mod company;
 mod contact;

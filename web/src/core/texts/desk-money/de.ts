@@ -80,6 +80,8 @@ export const de: Translation<typeof en> = {
   open: { one: "{count} offen", other: "{count} offen" },
   some_failed: { one: "{count} gescheitert", other: "{count} gescheitert" },
   unfinished: "Dieser Lauf ist nicht abgeschlossen",
+  run_while_closed:
+    "Die Stadt ist nach einer Wiederherstellung geschlossen. Hat Ihre Bank diese Auszahlungen schon ausgeführt, überweisen Sie nichts und markieren Sie sie als bezahlt. Sonst öffnen Sie zuerst die Stadt.",
   not_released:
     "Warten auf die Sicherung. Vorher fließt kein Geld, damit eine Wiederherstellung niemanden doppelt bezahlt. Dauert es lange, prüfen Sie die Sicherung unter Stadt › Knoten.",
   step_file: "Laden Sie die SEPA-Datei herunter und in Ihrem Onlinebanking hoch.",

@@ -76,6 +76,8 @@ export const en = {
   open: { one: "{count} open", other: "{count} open" },
   some_failed: { one: "{count} failed", other: "{count} failed" },
   unfinished: "This run is not finished",
+  run_while_closed:
+    "The city is closed after a restore. If your bank has made these payouts already, send nothing and mark them as paid. If not, open the city first.",
   not_released:
     "Waiting for the backup. No money leaves before it has this run, so that a restore cannot pay anybody twice. If this takes long, check the backup under City › Nodes.",
   step_file: "Download the SEPA file, and upload it in your online banking.",

@@ -75,6 +75,8 @@ export const es: Translation<typeof en> = {
   open: { one: "{count} abierta", other: "{count} abiertas" },
   some_failed: { one: "{count} fallida", other: "{count} fallidas" },
   unfinished: "Esta remesa no está terminada",
+  run_while_closed:
+    "La ciudad está cerrada tras una restauración. Si su banco ya hizo estos pagos, no envíe nada y márquelos como pagados. Si no, abra primero la ciudad.",
   not_released:
     "Esperando la copia de seguridad. Antes no sale dinero, para que una restauración no pague a nadie dos veces. Si tarda, revise la copia en Ciudad › Nodos.",
   step_file: "Descargue el archivo SEPA y súbalo a su banca en línea.",

@@ -81,6 +81,8 @@ export const fr: Translation<typeof en> = {
   open: { one: "{count} en cours", other: "{count} en cours" },
   some_failed: { one: "{count} échoué", other: "{count} échoués" },
   unfinished: "Ce lot n’est pas terminé",
+  run_while_closed:
+    "La ville est fermée après une restauration. Si votre banque a déjà fait ces versements, n’envoyez rien et marquez-les comme payés. Sinon, ouvrez d’abord la ville.",
   not_released:
     "En attente de la sauvegarde. Aucun argent ne part avant, pour qu’une restauration ne paie personne deux fois. Si cela dure, vérifiez la sauvegarde dans Ville › Nœuds.",
   step_file: "Téléchargez le fichier SEPA et déposez-le dans votre banque en ligne.",

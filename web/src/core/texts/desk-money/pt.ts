@@ -78,6 +78,8 @@ export const pt: Translation<typeof en> = {
   open: { one: "{count} em aberto", other: "{count} em aberto" },
   some_failed: { one: "{count} falhado", other: "{count} falhados" },
   unfinished: "Este lote não está concluído",
+  run_while_closed:
+    "A cidade está fechada após um restauro. Se o seu banco já fez estes pagamentos, não envie nada e marque-os como pagos. Caso contrário, abra primeiro a cidade.",
   not_released:
     "À espera da cópia de segurança. Antes disso não sai dinheiro, para que um restauro não pague a ninguém duas vezes. Se demorar, verifique a cópia em Cidade › Nós.",
   step_file: "Descarregue o ficheiro SEPA e carregue-o no seu banco online.",
