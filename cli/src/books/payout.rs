@@ -241,7 +241,7 @@ async fn await_release(city: &CityClient, global: &GlobalOptions, id: RunId) -> 
     let until = Instant::now() + global.timeout();
     while Instant::now() < until {
         let run: RunView = city.get(&format!("{RUNS}/{id}"), &[]).await?;
-        if run.is_released || run.is_city_closed || run.open == 0 {
+        if run.is_released || run.is_city_closed || run.failed == run.count {
             return Ok(());
         }
         sleep(LOOK).await;

@@ -1,6 +1,7 @@
 //! Finds what has happened after a restored moment: erasures, which the restore repeats, and other
 //! changes, which it undoes and lists.
 
+use super::later_money::{LaterMoney, LaterState};
 use super::replay;
 use crate::cold::{Places, attach_reader};
 use archive::Archive;
@@ -14,12 +15,13 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
-use storage::{CityView, PAGE};
+use storage::CityView;
 
+const MONEY: &str = "Money that has moved. Do not pay it a second time";
 /// Commands that are listed one by one, under their headings. All others are counted.
 const LISTED: [(&str, &[&str]); 4] = [
     (
-        "Money that has moved. Do not pay it a second time",
+        MONEY,
         &[
             "make_payout",
             "make_payout_run",
@@ -95,10 +97,9 @@ pub(super) struct LaterChanges {
     pub(super) erased: BTreeSet<AccountId>,
     /// People of the restored state who have changed or reset their password.
     passwords: BTreeSet<AccountId>,
-    /// Commands of [`LISTED`], by their log index.
+    /// Commands of [`LISTED`] and others that have moved money, by their log index.
     listed: BTreeMap<u64, AuditEntry>,
-    /// Amounts of payouts in words, by their log index.
-    amounts: BTreeMap<u64, String>,
+    money: LaterMoney,
     /// Numbers of all other commands, by name.
     counts: BTreeMap<String, u64>,
     /// Last log index that was read. Incarnations share their older entries.
@@ -181,11 +182,13 @@ impl LaterChanges {
     }
 
     fn read_commands(&mut self, later: &CityView, from: u64, currency: &str) -> anyhow::Result<()> {
+        let mut subjects = BTreeSet::new();
         later.look_through_audit(from.max(self.read + 1), usize::MAX, |entry| {
             self.read = entry.index;
             if entry.verdict != AuditVerdict::Yes {
                 return true;
             }
+            subjects.extend(entry.subject.clone());
             if LISTED.iter().any(|(_, names)| names.contains(&entry.command.as_str())) {
                 self.listed.insert(entry.index, entry.clone());
             } else {
@@ -193,18 +196,10 @@ impl LaterChanges {
             }
             true
         })?;
-        let mut after = None;
-        while let page @ [.., last] = &*later.payouts(after, PAGE)? {
-            after = Some(last.id);
-            for payout in page.iter().filter(|payout| payout.made_index >= from) {
-                let amount = format!("{} {currency}", payout.amount.in_units(currency));
-                let known = self.amounts.entry(payout.made_index).or_default();
-                if payout.details.as_ref().is_some_and(|details| details.run_id.is_some()) {
-                    *known += &format!("\n      {amount} to {}", payout.payee.holder());
-                } else {
-                    *known = amount;
-                }
-            }
+        self.money.read(&LaterState { view: later, from, currency }, &subjects)?;
+        // Cancellations, claims and the gateway make refunds, too.
+        for index in self.money.parts.keys() {
+            self.listed.extend(later.audit(*index)?.map(|entry| (*index, entry)));
         }
         Ok(())
     }
@@ -228,11 +223,18 @@ impl LaterChanges {
             lines.extend(rows.iter().map(|row| format!("    {row}")));
         };
         for (heading, names) in LISTED {
-            let entries = self.listed.values().filter(|it| names.contains(&it.command.as_str()));
-            section(heading, entries.map(|entry| self.line(entry)).collect());
+            let rows = self.listed.values().filter_map(|entry| {
+                let parts = self.money.parts.get(&entry.index).filter(|_| heading == MONEY);
+                let below = parts.into_iter().flat_map(BTreeMap::values);
+                (parts.is_some() || names.contains(&entry.command.as_str()))
+                    .then(|| below.fold(self.line(entry), |line, part| line + "\n      " + part))
+            });
+            section(heading, rows.collect());
         }
         let people = self.passwords.difference(&self.erased).map(|id| format!("password of {id}"));
         section("Changed passwords. The old ones work again: tell these people", people.collect());
+        let orders = self.money.orders.values().cloned().collect();
+        section("Lost orders. Settle them with their restaurants and customers", orders);
         let counts = self.counts.iter().map(|(name, count)| format!("{name}: {count}"));
         section("Numbers of other commands", counts.collect());
         if !lines.is_empty() {
@@ -247,7 +249,7 @@ impl LaterChanges {
     fn line(&self, entry: &AuditEntry) -> String {
         let mut words = vec![entry.at.to_string(), entry.command.clone()];
         words.extend(entry.subject.clone());
-        words.extend(self.amounts.get(&entry.index).cloned());
+        words.extend(self.money.amounts.get(&entry.index).cloned());
         // Quoted, so that a reason cannot look like another line.
         words.extend(entry.reason.as_ref().map(|reason| format!("{reason:?}")));
         words.join(" ")

@@ -11,6 +11,7 @@ mod from_snapshot;
 mod key_census;
 mod keys;
 mod later;
+mod later_money;
 mod log;
 mod places;
 mod replay;

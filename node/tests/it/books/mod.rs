@@ -8,6 +8,7 @@ mod counterparts;
 mod day_start;
 mod model;
 mod reasons;
+mod restores;
 mod runs;
 mod uncollected;
 mod week;
