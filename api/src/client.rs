@@ -129,6 +129,7 @@ enum Attempt {
     Again {
         happened: bool,
         why: String,
+        /// `None` if no node has answered.
         after: Option<Duration>,
     },
 }
@@ -248,6 +249,8 @@ impl Client {
         let until = Instant::now() + self.deadline;
         let (mut pause, mut tainted, mut redirects) = (PAUSE_FIRST, false, 0);
         let first = self.first.unwrap_or_else(|| self.shared.preferred.load(Ordering::Relaxed));
+        // A node's reason for waiting says more than a later attempt that got no answer.
+        let mut reason = None::<String>;
         for attempt in 0.. {
             let place = (first + attempt) % self.shared.urls.len();
             let request = self.request(&self.shared.urls[place], &call);
@@ -258,7 +261,10 @@ impl Client {
             let (happened, why, after) = match tried? {
                 Attempt::Answered(response) => {
                     self.shared.preferred.store(place, Ordering::Relaxed);
-                    return self.read(response).await;
+                    return self.read(response).await.map_err(|error| {
+                        let last = format!("the answer broke off: {}", cause(&error));
+                        unanswered(call.method != Method::GET, call.key.clone(), last)
+                    });
                 }
                 Attempt::Redirected(to) => {
                     redirects += 1;
@@ -278,11 +284,13 @@ impl Client {
             let round_over = (attempt + 1) % self.shared.urls.len() == 0;
             let wait = if round_over { after.unwrap_or(pause).max(pause) } else { Duration::ZERO };
             if Instant::now() + wait >= until {
-                return Err(match tainted {
-                    true => CallError::Unknown { key: call.key, last: why },
-                    false => CallError::NotDone { last: why },
-                });
+                let last = match reason.filter(|_| after.is_none()) {
+                    Some(reason) => format!("{reason} (last attempt: {why})"),
+                    None => why,
+                };
+                return Err(unanswered(tainted, call.key, last));
             }
+            reason = after.map(|_| why).or(reason);
             if round_over {
                 sleep(jittered(wait)).await;
                 pause = (pause * 2).min(PAUSE_LONGEST);
@@ -326,7 +334,7 @@ impl Client {
         }
     }
 
-    async fn read(&self, response: Response) -> Result<ApiResponse<Vec<u8>>, CallError> {
+    async fn read(&self, response: Response) -> reqwest::Result<ApiResponse<Vec<u8>>> {
         let status = response.status().as_u16();
         let headers = response.headers();
         let text = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
@@ -335,7 +343,7 @@ impl Client {
         if let Some(index) = index {
             self.read_after(index);
         }
-        let bytes = response.bytes().await.map_err(|e| CallError::Unreadable(e.to_string()))?;
+        let bytes = response.bytes().await?;
         Ok(ApiResponse { value: bytes.into(), status, index, replayed })
     }
 }
@@ -373,7 +381,11 @@ async fn judge(sent: Result<Response, reqwest::Error>, waits: bool) -> Result<At
     let after = problem.retry_after_ms.map(Duration::from_millis).or(after);
     let happened = code == Code::VerdictUnknown;
     let why = format!("{}: {}", problem.code, problem.detail.as_ref().unwrap_or(&problem.title));
-    Ok(Attempt::Again { happened, why, after })
+    Ok(Attempt::Again { happened, why, after: Some(after.unwrap_or_default()) })
+}
+
+fn unanswered(may_have_happened: bool, key: Option<String>, last: String) -> CallError {
+    if may_have_happened { CallError::Unknown { key, last } } else { CallError::NotDone { last } }
 }
 
 fn again(happened: bool, why: &str) -> Attempt {

@@ -8,6 +8,7 @@ use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{facts, or_dash};
 use anyhow::{Context, bail, ensure};
+use api::client::ApiCall;
 use api::cold::{ColdBatch, ColdCounts, ColdRunRequest, ColdStatus};
 use api::cold::{ColdVerified, ColdVerifyRequest, NamedFiles};
 use api::wire::Page;
@@ -173,7 +174,8 @@ async fn verify(
     let mut all = ColdVerified { next_after: Some(0), ..ColdVerified::default() };
     while let Some(after) = all.next_after {
         let asked = ColdVerifyRequest { after, ..first };
-        let found: ColdVerified = city.post_for("/v1/admin/cold/verify", &asked).await?;
+        let call = ApiCall::post("/v1/admin/cold/verify", &asked).slow();
+        let found: ColdVerified = city.send(call).await?;
         (all.files, all.next_after) = (all.files + found.files, found.next_after);
         all.mended.extend(found.mended);
         all.problems.extend(found.problems);

@@ -18,6 +18,8 @@ use storage::{CityView, PAGE};
 
 /// Characters beside the comma at which spreadsheet programs begin a new cell or row.
 const OTHER_SEPARATORS: [char; 5] = [';', '\t', '|', '\r', '\n'];
+/// Number of pages that are read before the answer begins, while it can still be an error.
+const PAGES_AHEAD: usize = 4;
 
 /// Whether the client asks for CSV, with `?format=csv` or the `Accept` header.
 pub(crate) fn wants_csv(format: Option<&str>, headers: &HeaderMap) -> ApiResult<bool> {
@@ -67,12 +69,19 @@ impl CsvChunk {
     }
 
     /// Sends the table, followed by the rows that `more` adds. `more` returns whether there are
-    /// further rows. If it fails, the connection is closed, so that an incomplete table does not
-    /// look complete.
-    pub(crate) fn followed_by<F>(self, more: F) -> Response
+    /// further rows. If it fails after the first pages, the connection is closed, so that an
+    /// incomplete table does not look complete.
+    pub(crate) fn followed_by<F>(mut self, mut more: F) -> Response
     where
         F: FnMut(&mut Self) -> Result<bool, storage::Error> + Send + 'static,
     {
+        for _ in 0..PAGES_AHEAD {
+            match more(&mut self) {
+                Ok(true) => {}
+                Ok(false) => return self.into_response(),
+                Err(error) => return ApiError::from(error).into_response(),
+            }
+        }
         let rows = stream::try_unfold(Some((self, more)), |left| async move {
             let Some((mut table, mut more)) = left else { return Ok(None) };
             let read = tokio::task::spawn_blocking(move || {

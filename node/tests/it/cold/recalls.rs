@@ -116,3 +116,35 @@ async fn orders_erasures_and_bans_go_on_while_cold_storage_is_silent() {
     assert_eq!(desk.get(COLD).await.ok(200)["waiting"], 0, "nothing came back");
     shop.city.end().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn fdctl_names_history_away_in_every_command_that_needs_a_silent_place() {
+    let (bucket, setup) = Bucket::start().await;
+    let shop = Shop::open(setup, 1).await;
+    let old = shop.deliver(&shop.ana, "old", &shop.order_body()).await;
+    move_all(&shop.desk()).await;
+    shop.deliver(&shop.ana, "new", &shop.order_body()).await;
+    bucket.set(Fault::Holds(""));
+    let lines = [
+        "paper list --csv".to_owned(),
+        "paper list".to_owned(),
+        "ledger show".to_owned(),
+        "audit verify".to_owned(),
+        "cold verify".to_owned(),
+        format!("order show {old}"),
+        format!("paper receipt {old} --out receipt.pdf"),
+        format!("account export {} --reason asked", shop.ana.account_id),
+    ];
+    let all = lines.iter().map(|line| crate::fdctl::fdctl(&shop.city, &shop.founder, line));
+    let all = futures_util::future::join_all(all).await;
+    let names =
+        |told: &Result<_, String>| told.as_ref().is_err_and(|it| it.contains("history_away"));
+    let wrong = Vec::from_iter(lines.iter().zip(&all).filter(|(_, told)| !names(told)));
+    assert!(wrong.is_empty(), "{wrong:#?}");
+    for path in ["admin/ledger".to_owned(), format!("restaurant/{}/earnings", shop.kitchen.id)] {
+        let table = shop.desk().get(&format!("/v1/{path}?format=csv")).await;
+        assert_eq!(table.code(), Code::HistoryAway, "{path}");
+    }
+    bucket.set(Fault::None);
+    shop.city.end().await;
+}

@@ -18,6 +18,7 @@ use axum::response::{IntoResponse, Response};
 use domain::account::{Account, StaffRole};
 use domain::calendar::LocalDate;
 use domain::city::Seller;
+use domain::cold::ColdKind;
 use domain::ids::{OrderId, PaperId};
 use domain::ledger::Payee;
 use domain::money::Money;
@@ -231,6 +232,13 @@ fn list(
         let found = filter.read(&view, before, paging.limit()?)?;
         let found = page(&found, |paper| Ok(row(&facts, &vault, paper)))?;
         return Ok((FdIndex(index), axum::Json(found)).into_response());
+    }
+    // Moved papers come last, when the answer can no longer be an error. So one is read first.
+    if let Some(&at) = view.cold_progress()?.passed.get(&ColdKind::Papers)
+        && before.is_none_or(|before| before.at > at)
+        && filter.from.and_then(|day| day.begins(&facts.time_zone)) < Some(at)
+    {
+        filter.read(&view, Some(ListPosition { at, id: [0; 16] }), 1)?;
     }
     let table = CsvChunk::new(&HEAD).followed_by(move |table| {
         let found = filter.read(&reads.here(), before, PAGE)?;
