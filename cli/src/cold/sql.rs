@@ -90,6 +90,9 @@ pub(super) fn views(engine: Engine, places: &[String]) -> anyhow::Result<String>
         }
     }
     let mut text = String::new();
+    if engine != Engine::Duckdb {
+        text += "-- Run these statements again before each analysis, or newer days are missing.\n";
+    }
     for table in TABLES.iter() {
         let day = (table.name != CATALOG).then_some("day");
         let columns = Vec::from_iter(table.columns.iter().map(|it| it.0).chain(day)).join(", ");

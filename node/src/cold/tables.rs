@@ -9,9 +9,9 @@ use domain::audit::AuditEntry;
 use domain::claim::ClaimStatus;
 use domain::cold::ColdCase;
 use domain::ids::{AccountId, ClaimId, CourierId, DeliveryId, OrderId, PaymentId, RestaurantId};
-use domain::ledger::LedgerEntry;
+use domain::ledger::{Holder, LedgerEntry, LedgerKind, PostingKind};
 use domain::money::Money;
-use domain::order::{OrderStatus, OrderTiming};
+use domain::order::{Order, OrderStatus, OrderTiming};
 use domain::payment::{Method, Purpose};
 use domain::time::Timestamp;
 use serde::Serialize;
@@ -143,6 +143,23 @@ impl TableContext {
         rows.add(&self.city, self.batch, cells)
     }
 
+    /// Returns the commission and the courier's pay that an order's end has booked. Orders from
+    /// below level 3, and those that the customer does not pay, have them only in the ledger.
+    fn booked(&self, order: &Order) -> anyhow::Result<Option<(Money, Money)>> {
+        if let Some(settlement) = order.settlement {
+            return Ok(Some((settlement.commission, settlement.courier_pay)));
+        }
+        let entries = self.view.ledger_of_order(order.id)?;
+        Ok(entries.iter().find(|entry| entry.what == LedgerKind::OrderEnded).map(|end| {
+            let cost = |kind: PostingKind| -> i64 {
+                let own = end.postings.iter().filter(|it| it.holder == Holder::Platform);
+                own.filter(|it| it.kind == kind).map(|it| it.amount.0).sum()
+            };
+            let pay = cost(PostingKind::DeliveryBase) + cost(PostingKind::Distance);
+            (Money(-cost(PostingKind::Commission)), Money(pay))
+        }))
+    }
+
     #[expect(clippy::wildcard_enum_match_arm, reason = "only two ends have a reason")]
     fn order(&self, case: &ColdCase, rows: &mut TableRows) -> anyhow::Result<()> {
         let (order, receipt) = (&case.order, &case.order.receipt);
@@ -152,6 +169,7 @@ impl TableContext {
             OrderStatus::Cancelled { reason, .. } => text(reason.name()),
             _ => Cell::Null,
         };
+        let (commission, courier_pay) = self.booked(order)?.unzip();
         let door = order.destination.as_ref().map(|it| it.position);
         let distance_m =
             (order.distance_m + DISTANCE_STEP_M / 2) / DISTANCE_STEP_M * DISTANCE_STEP_M;
@@ -175,8 +193,8 @@ impl TableContext {
             ("tip", money(receipt.tip)),
             ("total", money(receipt.total)),
             ("customer_pays", or_null(order.bill.map(|bill| money(bill.customer_pays)))),
-            ("commission", or_null(order.settlement.map(|it| money(it.commission)))),
-            ("courier_pay", or_null(order.settlement.map(|it| money(it.courier_pay)))),
+            ("commission", or_null(commission.map(money))),
+            ("courier_pay", or_null(courier_pay.map(money))),
             ("distance_m", or_null(door.map(|_| number(distance_m)))),
             ("door_lat_e7", or_null(door.map(|it| number(it.lat_e7)))),
             ("door_lng_e7", or_null(door.map(|it| number(it.lng_e7)))),

@@ -5,9 +5,10 @@ use super::{people, write};
 use crate::city::until;
 use crate::cold::{COLD, history, move_all};
 use crate::http::Api;
-use serde_json::json;
+use archive::cold::{Cell, read_table};
+use serde_json::{Value, json};
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// Folder of cold storage, beside the node's configuration.
 pub(super) const PLACE: &str = "history";
@@ -33,6 +34,36 @@ async fn past_is_counted(desk: &Api) {
     let report = "/v1/admin/report?from=2026-01-01&to=2026-12-31";
     let is_counted = async || (desk.get(report).await.ok(200)["is_complete"] == true).then_some(());
     until("the past is counted", is_counted).await;
+}
+
+/// Compares the commission and pay of completed orders with what their payees got in the ledger.
+fn check_booked_columns(place: &Path, ledger: &Value) {
+    let columns = &api::cold::TABLES.iter().find(|it| it.name == "orders").unwrap().columns;
+    let list = |folder: PathBuf| fs::read_dir(folder).unwrap().map(|it| it.unwrap().path());
+    let files = Vec::from_iter(list(place.join("tables/orders")).flat_map(list));
+    let mut all = [0, 0];
+    for row in files.iter().flat_map(|it| read_table("", fs::read(it).unwrap().into()).unwrap()) {
+        let cell = |name: &str| &row[columns.iter().position(|it| it.0 == name).unwrap()];
+        let Cell::Text(id) = cell("order_id") else { panic!("{row:?}") };
+        let sum = |holder: &str, kind: &str| -> i64 {
+            let entries = ledger.as_array().unwrap().iter();
+            let ends = entries.filter(|it| it["order_id"] == *id && it["what"] == "order_ended");
+            ends.flat_map(|it| it["postings"].as_array().unwrap())
+                .filter(|it| {
+                    it["kind"] == kind && it["holder"].as_str().unwrap().starts_with(holder)
+                })
+                .map(|it| it["amount"]["amount"].as_i64().unwrap())
+                .sum()
+        };
+        if *cell("state") == Cell::Text("completed".to_owned()) {
+            let commission = sum("res_", "commission");
+            let pay = -sum("cou_", "delivery_base") - sum("cou_", "distance");
+            assert_eq!(*cell("commission"), Cell::Number(commission), "{id}");
+            assert_eq!(*cell("courier_pay"), Cell::Number(pay), "{id}");
+            all = [all[0] + commission, all[1] + pay];
+        }
+    }
+    assert!(all.iter().all(|sum| *sum > 0), "{all:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -64,6 +95,6 @@ async fn released_cities_show_the_same_orders_after_they_have_moved() {
         assert_eq!(history(desk).await, before, "{}", folder.name);
         let moved = desk.get("/v1/admin/audit?limit=200").await.ok(200);
         assert!(moved.as_array().unwrap().starts_with(audit.as_array().unwrap()));
-        opened.stop().await;
+        check_booked_columns(&opened.stop().await.path().join(PLACE), &before[1]);
     }
 }
