@@ -63,16 +63,12 @@ impl WordIndex {
         start..start + count
     }
 
-    /// All words whose beginning has one typing error: an additional, missing or wrong letter, or
-    /// two letters in the wrong order.
-    pub(crate) fn nearly(&self, typed: &str) -> Vec<usize> {
+    /// All words whose beginning has at most `slips` typing errors: an additional, missing or wrong
+    /// letter, or two letters in the wrong order.
+    pub(crate) fn nearly(&self, typed: &str, slips: u8) -> Vec<usize> {
         let typed: Vec<char> = typed.chars().collect();
         let mut found = Vec::new();
-        self.walk(
-            PrefixRange { words: 0..self.words.len(), read: 0, slips: 1 },
-            &typed,
-            &mut found,
-        );
+        self.walk(PrefixRange { words: 0..self.words.len(), read: 0, slips }, &typed, &mut found);
         found.sort_unstable();
         found.dedup();
         found
@@ -164,7 +160,7 @@ mod tests {
 
     fn nearly(all: &str, typed: &str) -> Vec<String> {
         let words = words(all);
-        words.nearly(typed).into_iter().map(|word| words.words[word].to_string()).collect()
+        words.nearly(typed, 1).into_iter().map(|word| words.words[word].to_string()).collect()
     }
 
     #[test]
@@ -200,7 +196,7 @@ mod tests {
                 (0..=word.len()).any(|end| is_one_slip(&word[..end], &typed))
             };
             let words = words(&all);
-            let found = words.nearly(&typed);
+            let found = words.nearly(&typed, 1);
             for (number, word) in words.words.iter().enumerate() {
                 prop_assert_eq!(found.contains(&number), expected(word), "{} {}", word, typed);
             }

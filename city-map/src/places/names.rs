@@ -14,6 +14,8 @@ use std::ops::Range;
 /// Minimum length of words in which typing errors are corrected. Too many words are similar to
 /// "sol".
 const SLIP_LETTERS: usize = 4;
+/// Minimum length of words in which two typing errors are corrected, without the type of street.
+const TWO_SLIPS_LETTERS: usize = 8;
 /// Maximum number of names that are compared with the text in detail.
 const LOOKED_AT: usize = 200;
 /// Maximum number of words that are found when written as one.
@@ -120,6 +122,7 @@ impl NameIndex {
         }
         // "Rua de" is the beginning of a name only at the end of the text.
         found.retain(|name| name.is_telling || name.tokens.end == typed.len());
+        found.retain(|name| name.tokens.len() > 1 || !is_house_letter(typed, name.tokens.start));
         found
     }
 
@@ -212,12 +215,38 @@ impl NameIndex {
         }
         let is_long = words.iter().all(|word| word.text.len() > 2);
         if slips && is_long && text.chars().count() >= SLIP_LETTERS {
-            for key in self.keys.nearly(&text) {
+            for key in self.misspelled(words, vocabulary) {
                 add(key..key + 1, text.len() - 1, cost::SLIP);
             }
         }
         all
     }
+
+    /// Lists the words of the index that differ from these joined words by a typing error, or else
+    /// by two.
+    fn misspelled(&self, words: &[Token], vocabulary: &Vocabulary) -> Vec<usize> {
+        let text = joined(words);
+        let mut keys = self.keys.nearly(&text, 1);
+        let has_type = matches!(words, [_, last] if last.is(Role::Street));
+        if !keys.is_empty() || (words.len() > 1 && !has_type) {
+            return keys;
+        }
+        // Short forms with an error are the beginning of too many words.
+        let mut forms = if has_type { vocabulary.compound_forms(&text) } else { Vec::new() };
+        forms.retain(|form| form.len() > words[0].text.len() + SLIP_LETTERS);
+        keys.extend(forms.iter().flat_map(|form| self.keys.nearly(form, 1)));
+        if keys.is_empty() && vocabulary.stem_letters(&words[0].text) >= TWO_SLIPS_LETTERS {
+            return self.keys.nearly(&text, 2);
+        }
+        keys
+    }
+}
+
+/// Checks for the letter of a house number, as in "Lindenstr. 3 a". It begins no name.
+fn is_house_letter(typed: &[Token], at: usize) -> bool {
+    let [.., number, letter] = &typed[..=at] else { return false };
+    let is_attached = letter.gap == Gap::Joined || number.gap != Gap::Comma;
+    number.number.is_some() && letter.is_letter() && letter.text.is_ascii() && is_attached
 }
 
 impl IndexedName {

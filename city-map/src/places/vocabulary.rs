@@ -1,11 +1,12 @@
 //! Words of addresses and their short forms, from the files in `city-map/words`. All languages
 //! apply in every city, because people mix them.
 //!
-//! A line is `role: group, group`. A group is a word, followed by its short forms.
+//! A line is `role: group, group`. A group is a word, followed by its short forms. In
+//! `translations.txt` it is an English word and a local one.
 
 use std::collections::HashMap;
 
-const LANGUAGES: [&str; 7] = [
+const LANGUAGES: [&str; 8] = [
     include_str!("../../words/de.txt"),
     include_str!("../../words/en.txt"),
     include_str!("../../words/es.txt"),
@@ -13,6 +14,7 @@ const LANGUAGES: [&str; 7] = [
     include_str!("../../words/it.txt"),
     include_str!("../../words/nl.txt"),
     include_str!("../../words/pt.txt"),
+    include_str!("../../words/translations.txt"),
 ];
 
 /// Function of a word in an address.
@@ -99,6 +101,12 @@ impl Vocabulary {
     /// Other forms of a word, longer and shorter ones.
     pub(super) fn forms(&self, word: &str) -> &[String] {
         self.words.get(word).map_or(&[], |(_, forms)| forms)
+    }
+
+    /// Counts the letters of a word before a type of street: 6 for "lindenstr", 0 for "avenue".
+    pub(super) fn stem_letters(&self, word: &str) -> usize {
+        let is_type = |end: &str| end.len() > 2 && self.roles(end).has(Role::Street);
+        word.char_indices().take_while(|(at, _)| !is_type(&word[*at..])).count()
     }
 
     /// Other forms of a word that ends with a type of street: "lindenstrasse" for "lindenstr".

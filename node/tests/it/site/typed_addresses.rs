@@ -6,8 +6,9 @@ use serde_json::{Value, json};
 const STREETS: &str = "Avenida de la Paz|Rua das Carmelitas|Rua de Santa Catarina|Rua da Lada|\
     Praça de Almeida Garrett|Praça da Batalha|Travessa de Cedofeita|Rua de Cedofeita|\
     Largo Doutor Tito Fontes|Rua do Almada|Rua do Bonjardim|Lindenstraße|Bergauer Straße|\
-    Mühlenweg|High Street|Boulevard Saint-Michel";
-const HOUSES: &str = "2;3;5;12;12A;14-16;28;29;40;54;66;71-77;98/106;147;151;162;380;393;836";
+    Mühlenweg|High Street|Boulevard Saint-Michel|Maximilianstraße|Maximiliansplatz|\
+    Pestalozzistraße|Adalbertstraße|Marienplatz|Marienstraße";
+const HOUSES: &str = "2;3;5;10;12;12A;14-16;28;29;40;54;66;71-77;98/106;147;151;162;380;393;836";
 
 /// Lines of `typed => all | results`.
 const CASES: &str = "
@@ -52,6 +53,22 @@ const CASES: &str = "
     Rua da Lada 106, 2 => Rua da Lada 98/106
     Rua da Lada 74 => Rua da Lada
 
+    Maximilian Street 10, Munich => Maximilianstraße 10
+    10 Maximilian Street => Maximilianstraße 10
+    Maximilan Street 10 => Maximilianstraße 10
+    Marien Square 2 => Marienplatz 2
+    Bergauer Road 5 => Bergauer Straße 5
+    380 Santa Catarina Street => Rua de Santa Catarina 380
+
+    Pestallozistr. 12 => Pestalozzistraße 12
+    Pestallozistr. 3a => Pestalozzistraße | Pestalozzistraße 3
+    Pestallozi Straße 3 a => Pestalozzistraße 3
+    Maxemillianstrasse 10 => Maximilianstraße 10
+    Rua das Karmellitas 151 => Rua das Carmelitas 151
+    Goethestr. 3a =>
+    Goethestr. 3 m =>
+    Rindelstraße 5 =>
+
     Kale Nagusia 5 => Calle Mayor 5
     Carrer Major 5 => Calle Mayor 5
     Calle Real 5 => Calle Mayor 5
@@ -64,7 +81,7 @@ fn town() -> Value {
     let point = |tags| feature(tags, json!({"type": "Point", "coordinates": [-5.92, 43.55]}));
     let houses = |street| point(json!({"addr:street": street, "addr:housenumber": HOUSES}));
     let mut features: Vec<Value> = STREETS.split('|').map(houses).collect();
-    features.push(point(json!({"place": "town", "name": "München"})));
+    features.push(point(json!({"place": "town", "name": "München", "name:en": "Munich"})));
     features.push(feature(
         json!({"highway": "residential", "houses": "1-9", "name": "Calle Mayor",
             "name:eu": "Kale Nagusia", "name:ca": "Carrer Major", "old_name": "Calle Real",
