@@ -1,6 +1,6 @@
 //! Reads the requests of Traccar's apps, in the OsmAnd protocol: a query, a form, or JSON.
 
-use super::{TrackerPoint, number, position, time};
+use super::{TrackerPoint, number, position, time, time_without_zone};
 use serde_json::Value;
 
 /// Metres a second of one knot.
@@ -23,6 +23,7 @@ fn of_json(location: &Value) -> Option<TrackerPoint> {
     Some(TrackerPoint {
         position: position(&coords["latitude"], &coords["longitude"])?,
         at: time(&location["timestamp"])?,
+        lacks_zone: time_without_zone(&location["timestamp"]).is_some(),
         speed_mps: number(&coords["speed"]),
         heading_deg: number(&coords["heading"]),
         accuracy_m: number(&coords["accuracy"]),
@@ -32,8 +33,12 @@ fn of_json(location: &Value) -> Option<TrackerPoint> {
 
 fn of_fields(fields: &Value) -> Option<TrackerPoint> {
     Some(TrackerPoint {
-        position: position(&fields["lat"], &fields["lon"])?,
+        position: position(&fields["lat"], &fields["lon"]).or_else(|| {
+            let (lat, lon) = fields["location"].as_str()?.split_once(',')?;
+            position(&lat.into(), &lon.into())
+        })?,
         at: time(&fields["timestamp"])?,
+        lacks_zone: time_without_zone(&fields["timestamp"]).is_some(),
         speed_mps: number(&fields["speed"]).map(|knots| knots * KNOT_MPS),
         heading_deg: number(&fields["bearing"]).or_else(|| number(&fields["heading"])),
         accuracy_m: number(&fields["accuracy"]),

@@ -1,6 +1,6 @@
 //! Reads the requests of OwnTracks in its HTTP mode.
 
-use super::{TrackerPoint, number, position, time};
+use super::{TrackerPoint, number, position, time, time_without_zone};
 use serde_json::Value;
 
 /// Returns the position of a request. `None` for an empty body and for other types of messages.
@@ -10,6 +10,7 @@ pub fn read(body: &[u8]) -> Option<TrackerPoint> {
     Some(TrackerPoint {
         position: position(&message["lat"], &message["lon"])?,
         at: time(&message["tst"])?,
+        lacks_zone: time_without_zone(&message["tst"]).is_some(),
         speed_mps: number(&message["vel"]).map(|km_per_h| km_per_h / 3.6),
         heading_deg: number(&message["cog"]),
         accuracy_m: number(&message["acc"]),

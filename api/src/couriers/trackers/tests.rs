@@ -22,6 +22,7 @@ fn four_forms_give_the_same_point() {
         let expected = TrackerPoint {
             position: Position::from_degrees(43.55, -5.92).unwrap(),
             at: Some(AT),
+            lacks_zone: false,
             speed_mps: point.speed_mps,
             heading_deg: Some(90.0),
             accuracy_m: Some(8.0),
@@ -46,6 +47,19 @@ fn requests_without_a_usable_position_keep_their_key() {
         assert_eq!(owntracks::read(body.as_bytes()), None, "{body}");
     }
     assert!(osmand::read("id=k&lat=1&lon=1&mock=true", b"").1.unwrap().is_mocked);
+}
+
+#[test]
+fn time_without_a_zone_is_utc_or_that_of_the_city() {
+    for (zone, time) in [
+        ("Europe/Madrid", "2026-12-30 22:40:05"),
+        ("Pacific/Auckland", "2026-12-31 11:40:05"),
+        ("Asia/Kolkata", "2026-12-31 04:10:05"),
+        ("America/New_York", "2026-12-30 17:40:05"),
+    ] {
+        let point = osmand::read(&format!("lat=1&lon=1&timestamp={time}"), b"").1.unwrap();
+        assert_eq!(point.in_city(zone, AT.plus_ms(9 * MINUTE_MS)).at, Some(AT), "{zone}");
+    }
 }
 
 proptest! {

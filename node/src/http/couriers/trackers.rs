@@ -141,6 +141,7 @@ fn take(
     };
     parts.pings.hear_tracker(courier.id, now);
     if let Some(point) = point.filter(|_| courier.is_working()) {
+        let point = point.in_city(&parts.facts.time_zone, now);
         let mut assigned = Vec::new();
         for id in &courier.carrying {
             assigned.extend(view.delivery(*id)?.and_then(|delivery| delivery.assigned_at));

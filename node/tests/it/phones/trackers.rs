@@ -252,3 +252,31 @@ fn simple_dispatch_asks_a_silent_courier_by_push_after_those_with_fresh_position
     let setup = with_push("[dispatch]\nmethod = \"one_at_a_time\"");
     Town::play_as(setup, silent_courier_is_asked_by_push_after_the_others);
 }
+
+#[test]
+fn written_times_are_read_with_and_without_a_zone() {
+    Town::play(async |town| {
+        let courier = town.courier("bicycle", away(0.0, 0.0)).await;
+        town.set_silent(&courier, true);
+        let own = town.by(&courier.person);
+        let key = new_key(&own).await;
+        let cases = [
+            ("UTC", "%F %T.000", 0),
+            ("Europe/Madrid", "%F %T.000", 0),
+            ("Europe/Madrid", "%FT%T", 0),
+            ("Asia/Kolkata", "%FT%T%:z", 0),
+            ("America/Lima", "%F %T %z", 0),
+            ("UTC", "%F %T UTC", 0),
+            ("Europe/Madrid", "%F %T", 86_400),
+        ];
+        for (step, (zone, form, age_s)) in (1..).zip(cases) {
+            town.step(20).await;
+            let at = jiff::Timestamp::from_second(now_s() - age_s).unwrap().in_tz(zone).unwrap();
+            let (at, (lat, lon)) = (at.strftime(form).to_string(), away(f64::from(step * 50), 0.0));
+            let path = format!("/v1/track/osmand?id={key}&location={lat},{lon}&timestamp={at}");
+            town.city.at(1).get(&path).await.ok(200);
+            let shown = shown_at(&own).await;
+            assert_eq!(is_at(&shown, (lat, lon)), age_s == 0, "{at}: {shown}");
+        }
+    });
+}
