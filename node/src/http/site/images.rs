@@ -43,7 +43,7 @@ impl<S: Send + Sync> FromRequest<S> for RawPicture {
     async fn from_request(request: Request, state: &S) -> Result<Self, ApiError> {
         let kind = request.headers().get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok());
         let kind = kind.unwrap_or_default().split(';').next().unwrap_or_default().trim();
-        let known = ["image/jpeg", "image/png", "image/webp"];
+        let known = ["image/jpeg", "image/png", "image/webp", "application/octet-stream"];
         if !known.iter().any(|known| kind.eq_ignore_ascii_case(known)) {
             let rule = "send the picture itself as image/jpeg, image/png or image/webp";
             return Err(ApiError::because(Code::MediaTypeUnsupported, rule));

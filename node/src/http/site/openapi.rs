@@ -8,12 +8,15 @@ use axum::http::header;
 use axum::response::{Html, IntoResponse};
 use axum::routing::get;
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 use utoipa::OpenApi;
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 
 const DOCS_PAGE: &str = include_str!("../../../../web/docs.html");
+/// Ids of the operations up to release 0.3, which contain their whole path. Generated programs use
+/// them, so the list never changes.
+const LONG_IDS: &str = include_str!("long_operation_ids.txt");
 /// Routes for probes and files, whose errors the document does not describe.
 const WITHOUT_ERRORS: [&str; 4] =
     ["/health", "/ready", "/img/{name}", "/map/{hash}/{level}/{x}/{tile}"];
@@ -52,21 +55,47 @@ pub(crate) fn with_examples(document: &utoipa::openapi::OpenApi) -> String {
     json["components"]["schemas"]["EventData"] = api::events::data();
     open_what_is_part_of_more(&mut json);
     name_operations(&mut json);
+    describe_files(&mut json["paths"]);
     add_login_and_errors(&mut json);
     examples::add(&mut json);
     json.to_string()
 }
 
-/// Gives each operation a unique id, such as `get_v1_order_order_id_status`, after which client
-/// generators name functions. The default is the name of the handler, and many are called `show`.
+/// Gives each operation a unique id, after which client generators name functions: its method and
+/// its path without `v1` and parameters, such as `post_me_contacts`. A parameter at the end adds
+/// `by_id`. The default is the name of the handler, and many are called `show`.
 fn name_operations(json: &mut Value) {
+    let id = |method: &str, path: &str| {
+        let words = path.split(|c: char| !c.is_ascii_alphanumeric());
+        words.filter(|word| !word.is_empty()).fold(method.to_owned(), |id, word| id + "_" + word)
+    };
+    let released: BTreeSet<_> = LONG_IDS.split_whitespace().collect();
     let paths = json.get_mut("paths").and_then(Value::as_object_mut);
     for (path, item) in paths.into_iter().flatten() {
-        let words = path.split(|c: char| !c.is_ascii_alphanumeric());
-        let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
+        let fixed = path.split('/').filter(|part| *part != "v1" && !part.starts_with('{'));
+        let short = Vec::from_iter(fixed.chain(path.ends_with('}').then_some("by_id"))).join("/");
         for (method, operation) in item.as_object_mut().into_iter().flatten() {
-            operation["operationId"] = format!("{method}_{}", words.join("_")).into();
+            let long = Some(id(method, path)).filter(|long| released.contains(long.as_str()));
+            operation["operationId"] = long.unwrap_or_else(|| id(method, &short)).into();
         }
+    }
+}
+
+/// Describes each body that is a file as a binary string. It also gets the media type of any bytes,
+/// since some client generators leave out all others.
+fn describe_files(part: &mut Value) {
+    let is_file = |media: &str| {
+        !media.starts_with("text/") && !media.ends_with("json") && !media.ends_with("urlencoded")
+    };
+    let Some(content) = part.get_mut("content").and_then(Value::as_object_mut) else {
+        part.as_object_mut().into_iter().flatten().for_each(|(_, it)| describe_files(it));
+        return;
+    };
+    if content.keys().any(|media| is_file(media)) {
+        content.entry("application/octet-stream").or_insert(json!({}));
+    }
+    for (_, file) in content.iter_mut().filter(|(media, _)| is_file(media)) {
+        file["schema"] = json!({"type": "string", "format": "binary"});
     }
 }
 

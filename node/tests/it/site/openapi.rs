@@ -55,7 +55,7 @@ fn document_version_is_the_release_version() {
 }
 
 #[test]
-fn operation_ids_are_unique() {
+fn operation_ids_are_unique_and_short_unless_they_were_released() {
     let document = document();
     let mut names = BTreeMap::new();
     for (path, item) in document["paths"].as_object().unwrap() {
@@ -66,4 +66,49 @@ fn operation_ids_are_unique() {
         }
     }
     assert_eq!(names["get_v1_order_order_id_status"].1, "/v1/order/{order_id}/status");
+    for id in include_str!("../../../src/http/site/long_operation_ids.txt").split_whitespace() {
+        assert!(names.remove(id).is_some(), "{id} is gone: keep the names in its path");
+    }
+    assert!(names.keys().all(|name| !name.contains("_v1_")), "{names:?}");
+    assert_eq!(names["post_me_contacts"].1, "/v1/me/contacts");
+    assert_eq!(names["delete_me_second_factor_by_id"].1, "/v1/me/second-factor/{factor}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn files_are_binary_strings_and_a_picture_is_accepted_as_plain_bytes() {
+    const BYTES: &str = "application/octet-stream";
+    let city = crate::city::TestCity::start().await;
+    let paths = city.at(1).get("/openapi.json").await.ok(200)["paths"].take();
+    for (path, body, media) in [
+        ("/v1/images", "/post/requestBody", "image/jpeg"),
+        ("/v1/images/{hash}", "/get/responses/200", "image/jpeg"),
+        ("/v1/papers/{id}/pdf", "/get/responses/200", "application/pdf"),
+        ("/v1/admin/payout-runs/{id}/file", "/post/responses/200", "application/xml"),
+    ] {
+        let file = json!({"schema": {"type": "string", "format": "binary"}});
+        assert_eq!(
+            paths[path].pointer(body).unwrap()["content"],
+            json!({media: file, BYTES: file})
+        );
+    }
+    let mut png = std::io::Cursor::new(Vec::new());
+    image::RgbImage::new(400, 400).write_to(&mut png, image::ImageFormat::Png).unwrap();
+    let desk = city.by(1, &city.founder().await);
+    for (body, status) in [(png.into_inner(), 201), (b"<svg/>".to_vec(), 415)] {
+        let request = desk.request(reqwest::Method::POST, "/v1/images");
+        crate::http::send(request.header("content-type", BYTES).body(body)).await.ok(status);
+    }
+    city.end().await;
+}
+
+#[test]
+fn schemathesis_command_leaves_out_only_whole_parts_of_paths() {
+    let guide = include_str!("../../../../CONTRIBUTING.md");
+    let pattern = guide.split_once("--exclude-path-regex '").unwrap().1.split_once('\'').unwrap().0;
+    for path in document()["paths"].as_object().unwrap().keys() {
+        for word in pattern.split('|').filter(|word| format!("{path}$").contains(word)) {
+            let part = format!("/{}/", word.trim_matches(['/', '$']));
+            assert!(format!("{path}/").contains(&part), "{word} leaves out {path}");
+        }
+    }
 }
