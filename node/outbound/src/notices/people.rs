@@ -228,15 +228,26 @@ impl People<'_> {
             Recipient::Device(id, device_id) => {
                 let Some(person) = self.person(id)? else { return Ok(None) };
                 let open = person.preferences.open_devices(self.view, &person.account, self.now)?;
+                let general = self.general_push_details()?;
                 open.into_iter().find(|device| device.id == device_id).and_then(|device| {
-                    let details = device.app.map(|_| self.push_details(notice, id));
+                    let details = device.app.map(|_| self.push_details(notice, id, general));
                     Some((self.vault.open(id, &device.token)?, self.language(&person), details))
                 })
             }
         })
     }
 
-    fn push_details(&self, notice: &Notice, account_id: AccountId) -> PushDetails {
+    fn general_push_details(&self) -> Result<PushDetails, storage::Error> {
+        let support_email = self.view.company()?.unwrap_or_default().details.support_email.clone();
+        Ok(PushDetails { support_email, ..PushDetails::default() })
+    }
+
+    fn push_details(
+        &self,
+        notice: &Notice,
+        account_id: AccountId,
+        general: PushDetails,
+    ) -> PushDetails {
         let (kind, receipt) = (notice.kind, PushReceipt { event: notice.event, account_id });
         PushDetails {
             kind: kind.name(),
@@ -244,6 +255,7 @@ impl People<'_> {
             order_id: notice.about.order_id,
             restaurant_id: notice.about.restaurant_id,
             receipt: kind.needs_receipt().then(|| receipt.text(self.vault, notice.id)),
+            ..general
         }
     }
 
@@ -258,10 +270,11 @@ impl People<'_> {
     ) -> Result<Vec<(DeviceId, OutgoingMessage)>, Unreadable> {
         let Some(person) = self.person(id)? else { return Ok(Vec::new()) };
         let (language, company) = (self.language(&person), self.view.company()?);
+        let general = self.general_push_details()?;
         let test = |device: Device| {
             let key = NoticeId::derive(self.facts.city_number, &[nonce, &device.id.0]);
             let to = (Channel::Push, self.vault.open(id, &device.token)?);
-            let details = PushDetails { kind: "test", urgent: true, ..PushDetails::default() };
+            let details = PushDetails { kind: "test", urgent: true, ..general.clone() };
             let letter = OutgoingMessage::new(key, to, test_text(language), language, MINUTE_MS);
             let letter = OutgoingMessage { web_push: device.app.map(|_| details), ..letter };
             Some((device.id, letter.signed(company.as_deref(), language)))

@@ -36,6 +36,9 @@ const TOKEN_USED_MS: i64 = 6 * HOUR_MS;
 const TOKENS: usize = 256;
 /// Maximum number of idle connections to one push service.
 const IDLE: usize = 16;
+/// Endings of domains that do not exist on the internet.
+const PRIVATE_ENDINGS: [&str; 7] =
+    ["example", "internal", "invalid", "lan", "local", "localhost", "test"];
 
 /// A browser's subscription. It is stored encrypted as JSON, and never logged.
 #[derive(Clone, Serialize, Deserialize)]
@@ -72,6 +75,9 @@ pub struct PushDetails {
     /// Text that the browser sends back. `None` if no other message would follow.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub receipt: Option<String>,
+    /// E-mail address of the company's support, for the push service. May be empty.
+    #[serde(skip)]
+    pub support_email: String,
 }
 
 impl std::fmt::Debug for Subscription {
@@ -114,11 +120,11 @@ pub(super) struct WebPush {
     timeout: Duration,
     key: EcdsaKeyPair,
     public_key: String,
-    /// Address at which a push service can reach the operators.
-    subject: String,
+    /// E-mail addresses of the operators that the configuration gives, the best first.
+    contacts: Vec<String>,
     city: String,
-    /// Value of `Authorization` and the time of its signature, by origin.
-    tokens: Cache<String, (String, Timestamp)>,
+    /// Value of `Authorization` and the time of its signature, by origin and subject.
+    tokens: Cache<(String, String), (String, Timestamp)>,
 }
 
 impl WebPush {
@@ -135,16 +141,16 @@ impl WebPush {
             &SystemRandom::new(),
         );
         let city = config.city.slug.clone();
-        let host = config.http.hosts().into_iter().find(|host| host.contains('.'));
-        let postmaster = format!("postmaster@{}", host.unwrap_or(format!("{city}.example")));
+        let hosts = config.http.hosts().into_iter().filter(|host| host.contains('.'));
+        let postmasters =
+            hosts.chain([format!("{city}.example")]).map(|it| format!("postmaster@{it}"));
         let contact = config.http.acme.as_ref().and_then(|acme| acme.contact.clone());
-        let contact = contact.unwrap_or(postmaster);
         Ok(Self {
             clients: GuardedClients::new(config.webhooks.plain_on_loopback, "fd-push/1", IDLE),
             timeout: Duration::from_millis(config.notices.timeout_ms),
             key: key.ok().context("the key for Web Push cannot be loaded")?,
             public_key: URL_SAFE_NO_PAD.encode(public),
-            subject: format!("mailto:{}", contact.trim_start_matches("mailto:")),
+            contacts: contact.into_iter().chain(postmasters).collect(),
             city,
             tokens: Cache::new(TOKENS),
         })
@@ -174,7 +180,7 @@ impl WebPush {
         })?;
         let body = encrypted(&subscription, payload(letter, details, &self.city));
         let body = body.ok_or_else(|| refused(&"the message cannot be encrypted"))?;
-        let token = self.token(&url, clock::now());
+        let token = self.token(&url, &details.support_email, clock::now());
         let token = token.ok_or_else(|| SendError::NoAnswer("no signature".to_owned()))?;
         // No `Topic` is sent, because Apple refuses many. The worker's tag replaces repeats.
         let request = client
@@ -200,21 +206,32 @@ impl WebPush {
         }
     }
 
+    /// Chooses the address at which a push service can reach the operators. Apple refuses a token
+    /// whose address has no public domain.
+    fn subject(&self, support_email: &str) -> String {
+        let all = [support_email].into_iter().chain(self.contacts.iter().map(String::as_str));
+        let best = all.filter(|it| !it.is_empty()).min_by_key(|address| {
+            let ending = address.rsplit('.').next().unwrap_or_default().to_lowercase();
+            PRIVATE_ENDINGS.contains(&ending.as_str()) || ending.parse::<u8>().is_ok()
+        });
+        format!("mailto:{}", best.unwrap_or_default().trim_start_matches("mailto:"))
+    }
+
     /// Returns the value of `Authorization` for a push service. `None` without random numbers.
-    fn token(&self, url: &Url, now: Timestamp) -> Option<String> {
-        let origin = url.origin().ascii_serialization();
+    fn token(&self, url: &Url, support_email: &str, now: Timestamp) -> Option<String> {
+        let key = (url.origin().ascii_serialization(), self.subject(support_email));
         let is_fresh = |signed_at| (0..TOKEN_USED_MS).contains(&now.ms_since(signed_at));
-        if let Some((token, _)) = self.tokens.get(&origin).filter(|(_, at)| is_fresh(*at)) {
+        if let Some((token, _)) = self.tokens.get(&key).filter(|(_, at)| is_fresh(*at)) {
             return Some(token);
         }
         let expires_s = now.plus_ms(TOKEN_VALID_MS).0 / SECOND_MS;
-        let claims = json!({"aud": origin, "exp": expires_s, "sub": self.subject});
+        let claims = json!({"aud": key.0, "exp": expires_s, "sub": key.1});
         let parts = [json!({"typ": "JWT", "alg": "ES256"}), claims];
         let signed = parts.map(|part| URL_SAFE_NO_PAD.encode(part.to_string())).join(".");
         let signature = self.key.sign(&SystemRandom::new(), signed.as_bytes()).ok()?;
         let signature = URL_SAFE_NO_PAD.encode(signature);
         let token = format!("vapid t={signed}.{signature}, k={}", self.public_key);
-        self.tokens.insert(origin, (token.clone(), now));
+        self.tokens.insert(key, (token.clone(), now));
         Some(token)
     }
 }
@@ -268,7 +285,7 @@ mod tests {
     #[test]
     fn token_names_the_origin_and_is_used_for_six_hours() {
         let (push, at) = (web_push(), Timestamp(1_000_000));
-        let token = |url: &str, at| push.token(&url.parse().unwrap(), at).unwrap();
+        let token = |url: &str, at| push.token(&url.parse().unwrap(), "", at).unwrap();
         let first = token("https://push.example:8443/a?b", at);
         let claims = URL_SAFE_NO_PAD.decode(first.split('.').nth(1).unwrap()).unwrap();
         let expected = json!({"aud": "https://push.example:8443", "exp": 1_000 + 12 * 3_600,

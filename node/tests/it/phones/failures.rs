@@ -6,6 +6,7 @@ use crate::city::{CitySetup, TestCity, until};
 use api::codes::Code;
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode};
+use data_encoding::BASE64URL_NOPAD;
 use parking_lot::Mutex;
 use serde_json::json;
 use std::sync::Arc;
@@ -91,6 +92,15 @@ async fn push_has_the_required_headers_and_refusals_show_the_reason_of_the_servi
     for _ in 0..3 {
         assert_eq!(cast.tests(&city, "push", None).await["reason"], "refused: 403 BadJwtToken");
     }
+    let company = json!({"brand": "Reparto", "support_email": "help@example.org"});
+    crate::site::company::change(&desk, 0, company).await.ok(200);
+    let last_subject = || {
+        let token = seen.lock().last().unwrap().1["authorization"].to_str().unwrap().to_owned();
+        let claims = BASE64URL_NOPAD.decode(token.split('.').nth(1).unwrap().as_bytes()).unwrap();
+        serde_json::from_slice::<serde_json::Value>(&claims).unwrap()["sub"].take()
+    };
+    cast.tests(&city, "push", None).await;
+    assert_eq!(last_subject(), "mailto:help@example.org");
     let of_push =
         async || desk.get("/v1/admin/notices/channels").await.ok(200)["channels"][0].take();
     assert_eq!(of_push().await, json!({"channel": "push", "providers": ["web_push", "unsent"]}));
@@ -120,6 +130,7 @@ async fn push_has_the_required_headers_and_refusals_show_the_reason_of_the_servi
     .await;
     assert_eq!(count(&seen, "own"), 0, "the customer app gets nothing for the kitchen");
     let headers = seen.lock().iter().find(|it| it.0 == "tablet").unwrap().1.clone();
+    assert_eq!(last_subject(), "mailto:help@example.org");
     let ttl_s: u32 = headers["ttl"].to_str().unwrap().parse().unwrap();
     assert!((860..=900).contains(&ttl_s), "{ttl_s}");
     assert_eq!((&headers["urgency"], headers.get("topic")), (&"high".parse().unwrap(), None));
