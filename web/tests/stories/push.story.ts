@@ -209,3 +209,10 @@ test("desk shows the reason of a provider that refuses a test", { skip }, async 
   await push.getByText("The provider (Web Push) has taken the test.").waitFor();
   assert.equal(await page.getByRole("region", { name: "Calls" }).getByRole("button").count(), 0);
 });
+
+test("desk's overview leads to a failing provider", { skip }, async (t) => {
+  const page = await (await openApps(t, [], PHONE)).open("/desk/");
+  await logIn(page, "operator@marisol.example");
+  await page.getByRole("link", { name: "1 message channel fails" }).click();
+  await page.getByText("Twilio error 20003").waitFor();
+});

@@ -16,6 +16,7 @@ import { pages } from "../pages.ts";
 import { useNow } from "../parts/clock.ts";
 import { useTold } from "../parts/live.ts";
 import { CityView } from "./city-view.tsx";
+import { FailingChannels } from "./failing-channels.tsx";
 import { Needs } from "./needs.tsx";
 import { readOverview } from "./overview.ts";
 import "./now.css";
@@ -84,6 +85,7 @@ const Strip = ({ of }: { of: Counts }) => {
   }
   return (
     <ul class="strip">
+      <FailingChannels />
       {figures.map(([count, text, href, isBad]) => (
         <li key={text}>
           <a href={href} class={isBad ? "bad" : undefined}>
