@@ -142,6 +142,8 @@ rules! {
     FewOpenApplications since FOUR;
     /// Reasons of bans, refunds, settled claims and cleared debts are encrypted for their person.
     SealedReasons since FOUR;
+    /// Papers use another language or Latin letters for names that their font cannot draw.
+    ReadablePapers since FOUR;
     /// A city can limit the cash orders of customers without a confirmed contact.
     UnconfirmedCashLimit since FOUR;
     /// Runs pay only a small allowance of earnings for which no money came in.

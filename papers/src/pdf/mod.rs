@@ -3,6 +3,7 @@
 mod arabic;
 mod font;
 mod heading;
+mod latin;
 mod locale;
 mod pages;
 mod tables;
@@ -62,7 +63,7 @@ pub fn pdf(sheets: &[Sheet<'_>]) -> Result<Vec<u8>, Error> {
 /// Returns the content of each page of a paper.
 fn draw(sheet: &Sheet<'_>, fonts: &mut Fonts) -> Vec<Vec<u8>> {
     let (paper, locale) = (sheet.paper, Locale::of(sheet.paper));
-    let mut pages = Pages::new(fonts);
+    let mut pages = Pages::new(fonts, paper.transliterates);
     heading::draw(&mut pages, sheet, locale);
     tables::draw(&mut pages, paper, locale);
     heading::draw_remarks(&mut pages, paper, locale);

@@ -3,6 +3,7 @@
 //! All measures are in points. Heights count from the lower edge of the page.
 
 use super::font::{self, Fonts};
+use super::latin::readable;
 use super::text::{self, Line, Style};
 use pdf_writer::{Content, Str};
 
@@ -68,6 +69,7 @@ impl Row {
 /// The pages of one paper.
 pub(super) struct Pages<'a> {
     fonts: &'a mut Fonts,
+    transliterates: bool,
     full: Vec<Content>,
     page: Content,
     /// Upper edge of the next row.
@@ -77,12 +79,20 @@ pub(super) struct Pages<'a> {
 }
 
 impl<'a> Pages<'a> {
-    pub(super) fn new(fonts: &'a mut Fonts) -> Self {
-        Self { fonts, full: Vec::new(), page: Content::new(), y: TOP, repeated: None }
+    pub(super) fn new(fonts: &'a mut Fonts, transliterates: bool) -> Self {
+        Self {
+            fonts,
+            transliterates,
+            full: Vec::new(),
+            page: Content::new(),
+            y: TOP,
+            repeated: None,
+        }
     }
 
     pub(super) fn wrap(&mut self, text: &str, style: Style, width: f32) -> Vec<Line> {
-        text::wrap(self.fonts, text, style, width)
+        let latin = self.transliterates.then(|| readable(self.fonts.get(style.is_bold), text));
+        text::wrap(self.fonts, latin.as_deref().unwrap_or(text), style, width)
     }
 
     pub(super) fn skip(&mut self, height: f32) {

@@ -70,6 +70,7 @@ pub(crate) fn receipt() -> Paper {
         ],
         tip: Money(250),
         no_invoice: None,
+        transliterates: false,
     }
 }
 

@@ -4,6 +4,7 @@
 //! because the lost part of its log may have used the next numbers.
 
 use super::{NoInvoice, Paper, PaperKind, PaperParty, PaperSubject};
+use crate::Rule;
 use crate::books::founded;
 use crate::calendar::LocalDate;
 use crate::city::{City, Seller, terms_of};
@@ -116,6 +117,7 @@ impl Paper {
             lines: Vec::new(),
             tip: Money::ZERO,
             no_invoice,
+            transliterates: false,
         })
     }
 
@@ -146,6 +148,7 @@ impl Changes {
             Some(count) => *count,
             None => city.paper_series(id)?.map_or(0, |series| series.count),
         };
+        paper.transliterates = self.stamp().level.has(Rule::ReadablePapers);
         paper.sequence = before + 1;
         self.series.0.insert(id, paper.sequence);
         self.write(Write::Paper(Arc::new(paper)));

@@ -7,6 +7,7 @@ pub(crate) mod invoice;
 mod issue;
 mod of_order;
 mod statement;
+mod titles;
 
 pub use invoice::IssueInvoices;
 pub use issue::PaperSeries;
@@ -91,6 +92,10 @@ pub struct Paper {
     /// Reason why the paper is no tax invoice. `None` if it is one, and for statements.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub no_invoice: Option<NoInvoice>,
+    /// True if characters that the font lacks are spelled with Latin letters, and not drawn as
+    /// boxes. Set from feature level 4 on.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub transliterates: bool,
 }
 
 /// Name, address and VAT id on a paper. Each may be empty.

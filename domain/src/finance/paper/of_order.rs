@@ -35,6 +35,7 @@ impl OrderCase {
             let id = PaperId::of_receipt(order.id, share.seller);
             let mut paper = begin(city, (id, PaperKind::Receipt), at, order, is_cash, share)?;
             paper.recipient = buyer.clone().map(Recipient::Person);
+            paper.translate_dishes(city, order)?;
             changes.issue(city, paper)?;
         }
         Ok(())
@@ -75,6 +76,7 @@ impl OrderCase {
                 let date = original.date;
                 paper.corrects = original.number().map(|number| PaperReference { number, date });
             }
+            paper.translate_dishes(city, order)?;
             changes.issue(city, paper)?;
         }
         Ok(())
@@ -164,7 +166,7 @@ fn shares(order: &Order, parts: &[PaidPart], is_whole: bool) -> Vec<SellerShare>
     all.into_iter().filter(|it| !it.lines.is_empty() || !it.tip.is_zero()).collect()
 }
 
-fn title(line: &ReceiptLine) -> String {
+pub(super) fn title(line: &ReceiptLine) -> String {
     let option = |it: &ReceiptOption| match it.quantity {
         1 => it.title.clone(),
         quantity => format!("{quantity} × {}", it.title),

@@ -10,7 +10,7 @@ use std::process::Command;
 const NAME: &str = "=1+1 <Łódź> & \"Söhne\" (a\\";
 
 /// Runs a program on a file with these bytes, and returns its output.
-fn output(program: &Path, before: &[&str], bytes: &[u8], after: &[&str]) -> String {
+pub(super) fn output(program: &Path, before: &[&str], bytes: &[u8], after: &[&str]) -> String {
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, bytes).unwrap();
     let ended = Command::new(program).args(before).arg(file.path()).args(after).output().unwrap();

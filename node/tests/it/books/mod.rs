@@ -10,6 +10,7 @@ mod model;
 mod reasons;
 mod restores;
 mod runs;
+mod scripts;
 mod uncollected;
 mod week;
 

@@ -192,7 +192,7 @@ mod tests {
             7d0001454ba85eda8f65b2073bac4119d9
             83437ffffe63519499ff0001454ba85eda8f65b2073bac4119d9
             840001887b79e69987033598f481c51317437ffffe63519499ff0001454ba85eda8f65b2073bac4119d9
-            \01\01\de\00\11\a2id\c4\10\00\01EK\a8^\da\8fe\b2\07;\acA\19\d9\a4kind\abcredit_no
+            \01\01\de\00\12\a2id\c4\10\00\01EK\a8^\da\8fe\b2\07;\acA\19\d9\a4kind\abcredit_no
             te\a6series\aeC1-0WA4RQ-2026\a8sequence\01\a9issued_at\cf\00\00\01\9c\aekf\00\a4d
             ate\aa2026-03-02\a8language\a2en\a8currency\a3EUR\a6seller\aarestaurant\a6issuer\83
             \a4name\a2r1\a7address\b6Rua das Flores 1\0aPorto\a6vat_id\a0\a7partner\a5Porto\a9
@@ -201,7 +201,7 @@ mod tests {
             p\f2\ccp\01\95\f4|\adrestaurant_id\c4\10\00\01\88{y\e6\99\87\035\98\f4\81\c5\13\17
             \a7is_cash\c3\a8corrects\82\a6number\b5R1-0WA4RQ-2026-000001\a4date\aa2026-03-02\a5
             lines\91\85\a4item\81\a4dish\a5ramen\a8quantity\00\aamillionths\ce\00\01\86\a0\a3
-            net\d0\a5\a3tax\f7\aano_invoice\afdetails_missing
+            net\d0\a5\a3tax\f7\aano_invoice\afdetails_missing\aetransliterates\c3
             800001a7839caf7afb10f9fa604e698115
             \01\01\82\a2id\c4\10\00\01\a7\83\9c\afz\fb\10\f9\fa`Ni\81\15\a5count\01
             81020000000000005021010001887b79e69987033598f481c51317
