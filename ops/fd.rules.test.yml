@@ -25,6 +25,27 @@ tests:
       - eval_time: 1860s
         alertname: FdNodeDown
         exp_alerts: []
+  - name: FdDirectoryDown
+    interval: 60s
+    input_series:
+      - series: 'up{job="fddirectory",instance="d1"}'
+        values: '0x13 1x18'
+    alert_rule_test:
+      - eval_time: 720s
+        alertname: FdDirectoryDown
+        exp_alerts:
+          - exp_labels:
+              instance: 'd1'
+              job: 'fddirectory'
+              severity: 'page'
+            exp_annotations:
+              summary: 'The directory d1 does not answer'
+              description: >-
+                Apps that know only this address reach no city. Look at its log (journalctl -u
+                fddirectory) and start it again.
+      - eval_time: 1860s
+        alertname: FdDirectoryDown
+        exp_alerts: []
   - name: FdNoLeader
     interval: 60s
     input_series:

@@ -367,6 +367,16 @@ groups:
           summary: '{{ $labels.city }} runs, and its metrics are not read'
           description: >-
             No other alarm can ring now. See that Prometheus reads /metrics of the nodes.
+      - alert: FdDirectoryDown
+        expr: 'up{job="fddirectory"} == 0'
+        for: 1m
+        labels:
+          severity: page
+        annotations:
+          summary: 'The directory {{ $labels.instance }} does not answer'
+          description: >-
+            Apps that know only this address reach no city. Look at its log (journalctl -u
+            fddirectory) and start it again.
       - alert: FdDirectoryFileRefused
         expr: fddirectory_reload_refused == 1
         for: 1m
