@@ -27,6 +27,7 @@ mod raft;
 mod reader;
 mod secrets;
 mod sections;
+mod shared;
 mod test_only;
 mod text_file;
 mod tracking;
@@ -56,6 +57,7 @@ pub use sections::{
     Centre, CityConfig, Cluster, Feed, Log, LogFormat, Member, NatsSink, Node, Rules, Sinks,
     Storage, Tls, Webhooks,
 };
+pub use shared::SharedSettings;
 pub use text_file::{decoded, read_text};
 pub use tracking::Tracking;
 pub use twilio::Twilio;
