@@ -2,7 +2,7 @@
 
 use crate::backup::Backup;
 use crate::certificates::PlainPort;
-use crate::cold::{ColdStorage, ColdTask};
+use crate::cold::ColdTask;
 use crate::http::{AppState, NodeParts};
 use crate::{backup, founding, peers, settings};
 use api::server::Https;
@@ -100,12 +100,8 @@ pub(crate) fn keep_https(
     spawn(tasks, PlainPort { certificates, city, reader }.serve(listener, stop.clone()));
 }
 
-/// Starts the tasks of cold storage. Returns what the node needs to end them.
-pub(crate) fn keep_cold(
-    parts: &AppState,
-    tasks: &TaskTracker,
-    stop: &CancellationToken,
-) -> (ColdStorage, storage::Reader) {
+/// Starts the tasks of cold storage.
+fn keep_cold(parts: &AppState, tasks: &TaskTracker, stop: &CancellationToken) {
     let task = ColdTask {
         cold: parts.cold.clone(),
         city: parts.city.clone(),
@@ -116,7 +112,6 @@ pub(crate) fn keep_cold(
         long_reads: parts.long_reads.clone(),
     };
     spawn(tasks, task.run(stop.clone()));
-    (parts.cold.clone(), parts.reader.clone())
 }
 
 /// Starts the task that loads the roads and learns their speeds, if roads are configured.
@@ -182,10 +177,24 @@ pub(crate) fn found_and_lead(
     let (desk, backup) = (desk(parts, config), back_up(parts, config, city_key)?);
     let city = desk.city.clone();
     spawn(tasks, founding::run(found, city.clone(), stop.clone()));
-    spawn(tasks, run_while_leading(desk, stop.clone()));
+    spawn(tasks, check_settings(parts.clone(), stop.clone()));
+    let (confirmed, leading) = (parts.settings.confirmed.clone(), stop.clone());
+    spawn(tasks, async move {
+        // Nobody is charged before the currency is certain.
+        if leading.run_until_cancelled(confirmed.cancelled()).await.is_some() {
+            run_while_leading(desk, leading).await;
+        }
+    });
+    keep_cold(parts, tasks, stop);
     spawn_if_some(tasks, backup.clone().map(|backup| backup.run(stop.clone())));
     spawn(tasks, bootstrap(city, settings::founders(config), backup, stop.clone()));
     Ok(())
+}
+
+/// Checks the node's settings, and ends its tasks and requests if it was built with wrong ones.
+async fn check_settings(parts: AppState, stop: CancellationToken) {
+    stop.run_until_cancelled(parts.settings.run(&parts.city, &parts.reader, &parts.vault)).await;
+    stop.cancel();
 }
 
 /// Creates the group of nodes that share one log, together with the other nodes. Ends at once if

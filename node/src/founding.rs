@@ -3,9 +3,8 @@
 
 use cluster_config::Config;
 use domain::account::SignUp;
-use domain::city::{FoundCity, Rules};
+use domain::city::FoundCity;
 use domain::ids::{AccountId, CityNumber};
-use domain::money::Money;
 use domain::position::Position;
 use domain::{Actor, Command, Proposal, Rejection, Verdict};
 use node_leader::begin_at_newest;
@@ -110,8 +109,6 @@ fn founder(
 
 fn wish(config: &Config, founder: SignUp) -> anyhow::Result<FoundCity> {
     let of = &config.city;
-    let ms = |seconds: u32| i64::from(seconds) * 1_000;
-    let rules = &of.rules;
     Ok(FoundCity {
         number: CityNumber(of.number),
         name: of.name.clone(),
@@ -119,17 +116,7 @@ fn wish(config: &Config, founder: SignUp) -> anyhow::Result<FoundCity> {
         time_zone: of.time_zone.clone(),
         language: of.language.clone(),
         centre: Position::from_degrees(of.centre.lat, of.centre.lng)?,
-        rules: Rules {
-            quote_ms: ms(rules.quote_s),
-            pay_by_ms: ms(rules.pay_by_s),
-            accept_ms: ms(rules.accept_s),
-            offer_ms: ms(rules.offer_s),
-            no_courier_ms: ms(rules.no_courier_s),
-            service_fee: Money(rules.service_fee),
-            tax_millionths: rules.tax_millionths,
-            // Operators set the other rules after the city is founded.
-            ..Rules::default()
-        },
+        rules: of.rules.to_domain(),
         founder,
     })
 }

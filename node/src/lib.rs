@@ -52,6 +52,7 @@ mod progress;
 pub mod recovering;
 pub mod restoring;
 mod settings;
+mod settings_check;
 
 pub use node_payments::{sandbox, signature};
 pub use node_process::logs;

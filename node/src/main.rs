@@ -92,15 +92,19 @@ async fn run() -> anyhow::Result<()> {
     let ended = stop_signal()?;
     // SIGHUP reloads the HTTPS certificate. Without this handler it would end a node that has none.
     let _reload = signal(SignalKind::hangup())?;
-    let node = Node::start_until(config, WallClock::default(), &ended).await?;
-    // Tells systemd that the node accepts requests, if systemd started it.
-    let _ = sd_notify::notify(&[NotifyState::Ready]);
-    let failed = tokio::select! {
-        () = ended.cancelled() => None,
-        why = node.failed() => Some(why),
-    };
-    node.stop().await;
-    failed.map_or(Ok(()), |why| Err(anyhow::anyhow!("this node has stopped: {why}")))
+    loop {
+        let node = Node::start_until(config.clone(), WallClock::default(), &ended).await?;
+        // Tells systemd that the node accepts requests, if systemd started it.
+        let _ = sd_notify::notify(&[NotifyState::Ready]);
+        let failed = ended.run_until_cancelled(node.failed()).await;
+        let starts_again = node.must_start_again();
+        node.stop().await;
+        match failed {
+            None => return Ok(()),
+            Some(_) if starts_again => tracing::warn!("starting again with the city's own values"),
+            Some(why) => anyhow::bail!("this node has stopped: {why}"),
+        }
+    }
 }
 
 /// Returns a token that SIGINT and SIGTERM cancel.

@@ -3,10 +3,11 @@
 
 pub use crate::progress::DerivedProgress;
 
-use crate::background::{follow, found_and_lead, keep_cold, keep_https};
+use crate::background::{follow, found_and_lead, keep_https};
 use crate::certificates::OrderedCertificates;
 use crate::cold::ColdStorage;
 use crate::http::{AppState, BriefReads, Limits, NodeParts, SavedStateHash, UploadQuota};
+use crate::settings_check::SettingsCheck;
 use crate::{backup, catch_up, founding, http, settings};
 use anyhow::Context;
 use api::server::{ClosedPort, listen, serve};
@@ -64,6 +65,8 @@ pub struct Node {
     /// Threads for the city's log, and threads for long reads.
     threads: [Threads; 2],
     progress: DerivedProgress,
+    /// Signal that the node was built with other values than its city has.
+    outdated: CancellationToken,
     cold: (ColdStorage, Reader),
     /// Clock of a test, and the threads on which requests and tasks follow it.
     given: Option<(GivenClock, Threads)>,
@@ -106,22 +109,22 @@ impl Node {
     }
 
     async fn start(
-        config: Config,
+        mut config: Config,
         clock: WallClock,
         hashing: StartHashing,
         ended: &CancellationToken,
     ) -> anyhow::Result<Self> {
         let (room, https) = (settings::room(&config)?, settings::https(&config)?);
-        let (map, roads) = (CityMap::of(&config)?, CityRoads::default());
         let (city_key, keys, passwords, found) = read_secrets(&config, hashing).await?;
         let (writer, reader, vault) = open_data(&config, &keys)?;
+        let (check, map) = (SettingsCheck::adopt(&mut config, &reader)?, CityMap::of(&config)?);
         let (tokens, metrics) = (settings::tokens(&config, &keys)?, Metrics::new());
         let (cities, recent) = (OtherCities::of(&config, &tokens, &metrics)?, reader.recent());
         let cold = ColdStorage::open(&config, &city_key, &reader, &metrics)?;
         let ((port, plain), stop) = (bind(&config)?, CancellationToken::new());
         let (facts, reached) = (Arc::new(settings::facts(&config)?), watch::Sender::new(0));
         let (threads, city) = start_log(&config, &keys, &clock, writer).await?;
-        let (couriers, kitchens, tracking) = maps(&config)?;
+        let ((couriers, kitchens, tracking), roads) = (maps(&config)?, CityRoads::default());
         let (menus, indexer) = MenuIndexer::new(reader.clone(), &kitchens, &config.city.language)?;
         let (clock, speed) = (Clock::of(&city, clock), config.dispatch.simulated_speed);
         let eta = Arc::new(Eta::new((&kitchens, &couriers, &roads), &recent, &clock, speed));
@@ -133,6 +136,7 @@ impl Node {
             reader: reader.clone(),
             number: CityNumber(config.city.number),
             about: settings::describe_city(&config, city.clone())?,
+            settings: check,
             tokens,
             names: Names::new(reader.clone(), vault.clone()),
             outlook: Arc::new(CityOutlook::new(&recent, &kitchens, &stop)),
@@ -167,13 +171,34 @@ impl Node {
             backup: BackupState::default(),
             cold,
         });
-        let (router, http, tasks) = (router(&parts, &config)?, port.address()?, TaskTracker::new());
-        found_and_lead(&parts, &config, (found, &city_key), &tasks, &stop)?;
-        let (progress, cold) = (DerivedProgress::of(&parts), keep_cold(&parts, &tasks, &stop));
-        keep_https(&parts, (https.clone(), plain), &tasks, &stop);
-        follow(parts, &config, indexer, reached, &tasks, &stop);
-        let node = Self { city, http, stop, tasks, threads, progress, cold, given: None };
+        let router = router(&parts, &config)?;
+        let node = Self::of(&parts, port.address()?, threads, stop);
+        found_and_lead(&parts, &config, (found, &city_key), &node.tasks, &node.stop)?;
+        keep_https(&parts, (https.clone(), plain), &node.tasks, &node.stop);
+        follow(parts, &config, indexer, reached, &node.tasks, &node.stop);
         node.open(port, move |socket, stop| serve(socket, https, router, room, stop), ended).await
+    }
+
+    /// Creates a node from its parts, without any task yet.
+    fn of(
+        parts: &AppState,
+        http: SocketAddr,
+        threads: [Threads; 2],
+        stop: CancellationToken,
+    ) -> Self {
+        let (city, cold) = (parts.city.clone(), (parts.cold.clone(), parts.reader.clone()));
+        let (progress, outdated) = (DerivedProgress::of(parts), parts.settings.outdated.clone());
+        Self {
+            city,
+            http,
+            stop,
+            tasks: TaskTracker::new(),
+            threads,
+            progress,
+            outdated,
+            cold,
+            given: None,
+        }
     }
 
     /// Opens the HTTP port and starts the server. A node with data first waits for the writes
@@ -215,13 +240,21 @@ impl Node {
         &self.progress
     }
 
-    /// Waits until the node stops because its database or log failed. Returns the reason.
+    /// Waits until the node stops because its database or log failed, or because it
+    /// [must start again](Self::must_start_again). Returns the reason.
     pub async fn failed(&self) -> String {
         let mut stopped = self.city.stopped();
-        match stopped.wait_for(Option::is_some).await {
-            Ok(why) => why.clone().unwrap_or_default(),
-            Err(_) => "the log has ended".to_owned(),
+        match self.outdated.run_until_cancelled(stopped.wait_for(Option::is_some)).await {
+            Some(Ok(why)) => why.clone().unwrap_or_default(),
+            Some(Err(_)) => "the log has ended".to_owned(),
+            None => "the city has other values than [city]: start again to use them".to_owned(),
         }
+    }
+
+    /// Returns true if the node began without data, and has then received a city whose values
+    /// differ from `[city]`. It serves no more. After a stop and a start it uses the stored values.
+    pub fn must_start_again(&self) -> bool {
+        self.outdated.is_cancelled()
     }
 
     /// Stops the node: hands leadership over to another node, waits for running requests and closes

@@ -76,7 +76,10 @@ impl ColdTask {
             );
             // Until the leader has marked them, the places are empty.
             let is_marked = progress.catalog.is_some() || progress.last_batch > 0;
-            self.report(found.as_ref().err().filter(|_| is_marked).cloned());
+            self.report(match (&found, &self.cold.places) {
+                (Ok(_), Some(places)) => places.still_refused().await,
+                _ => found.as_ref().err().filter(|_| is_marked).cloned(),
+            });
             let (node, mark) = (self.city.status().node_id, found.unwrap_or(NO_MARK));
             let is_noted = *progress.marks.get(&node).unwrap_or(&NO_MARK) == mark
                 || (self.may_work().unwrap_or(false)

@@ -5,6 +5,7 @@
 
 mod agreement;
 mod choose;
+mod failures;
 mod files;
 mod mover;
 mod pictures;
@@ -68,6 +69,7 @@ impl ColdStorage {
     ) -> anyhow::Result<Self> {
         let places = Places::of(config, city_key)?;
         if let Some(places) = &places {
+            places.failed.keep_in(&config.node.data_dir);
             attach_reader(places, reader, Some(metrics.clone()))?;
         }
         Ok(Self(Arc::new(SharedCold {
@@ -126,7 +128,14 @@ impl ColdStorage {
             (fails && is_in_use, "old records cannot be moved to cold storage"),
         ];
         let all = all.into_iter().filter(|(applies, _)| *applies && !is_too_early);
-        all.map(|(_, what)| format!("{what}: `fdctl cold status` has the reason")).collect()
+        all.map(|(_, what)| format!("{what}: `fdctl cold status` has the reason"))
+            .chain(self.damage())
+            .collect()
+    }
+
+    /// Describes the last failed check or read. `None` if a full check has passed since.
+    pub(crate) fn damage(&self) -> Option<String> {
+        self.places.as_ref()?.failed.warning()
     }
 
     /// Ends a running compaction, so that the node can stop.

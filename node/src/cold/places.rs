@@ -1,5 +1,6 @@
 //! The one or two places of cold storage. Each file is written to both, and read from either.
 
+use super::failures::FailedBatches;
 use anyhow::Context;
 use archive::cold::{ColdError, ColdPlace, sha256};
 use archive::{Destination, Keys};
@@ -8,11 +9,13 @@ use cluster_config::Config;
 use domain::cold::{ColdBatch, ColdFile};
 use domain::sealed::Digest;
 use node_process::{clock, secrets};
+use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
+use storage::BatchBlock;
 use tokio::time::timeout;
 
 /// Time in which a place must show its mark.
@@ -26,6 +29,9 @@ pub(crate) struct Places {
     pub(super) keys: Arc<Keys>,
     /// True if a read has failed since the places were last checked.
     pub(super) has_failed: AtomicBool,
+    pub(crate) failed: FailedBatches,
+    /// Place and block of the last read that was refused. `None` once it succeeds.
+    pub(super) refused: Mutex<Option<(usize, BatchBlock)>>,
     city: (String, u16),
 }
 
@@ -128,7 +134,8 @@ impl Places {
             all.push((setting, ColdPlace::new(at, Arc::clone(&keys))));
         }
         let city = (config.city.slug.clone(), config.city.number);
-        Ok(Some(Arc::new(Self { all, keys, has_failed: false.into(), city })))
+        let (has_failed, failed, refused) = Default::default();
+        Ok(Some(Arc::new(Self { all, keys, has_failed, failed, refused, city })))
     }
 
     /// Reads the mark of a place. `None` if it has none.
@@ -213,6 +220,18 @@ impl Places {
             all.push(place.read(path, &file.hash.0).await.map_err(PlaceError::of(setting)));
         }
         all
+    }
+
+    /// Repeats the last refused read, since a place can show its mark and refuse other files.
+    /// Returns the error if it is still refused.
+    pub(super) async fn still_refused(&self) -> Option<String> {
+        let (place, (batch, block)) = self.refused.lock().clone()?;
+        let read = timeout(MARK_WITHIN, self.read_block(place, (&batch, block))).await.ok()?;
+        let error = read.err().filter(|error| !error.is_loss());
+        if error.is_none() {
+            *self.refused.lock() = None;
+        }
+        error.map(|error| error.to_string())
     }
 
     /// Reads one block of a batch from one place.

@@ -128,6 +128,10 @@ impl BlockReader {
             Ok(_) => self.preferred.store(place, Ordering::Relaxed),
             Err(error) => {
                 tracing::warn!(%error, "a block of cold storage cannot be read");
+                match error.is_loss() {
+                    true => self.places.failed.add(batch.id),
+                    false => *self.places.refused.lock() = Some((place, (batch.clone(), *block))),
+                }
                 self.note_failure();
             }
         }

@@ -36,18 +36,22 @@ impl Places {
             self.marks().await?;
         }
         for batch in batches {
+            let (known, fail) = (found.problems.len(), || self.failed.add(batch.id));
             for (path, file) in batch.files().filter(|_| batch.forgotten_at.is_none()) {
                 found.files += 1;
                 if asked.full {
-                    self.mend(&path, file, may_write, &mut found).await?;
+                    self.mend(&path, file, may_write, &mut found).await.inspect_err(|_| fail())?;
                 } else {
-                    found.problems.extend(self.losses(&path, file).await?);
+                    found.problems.extend(self.losses(&path, file).await.inspect_err(|_| fail())?);
                 }
             }
             if asked.full && !batch.blocks.is_empty() {
                 // Intact files are of no use without their key.
                 let opened = self.read_block(0, (batch, 0)).await.err();
                 found.problems.extend(opened.filter(|it| !it.is_loss()).map(|it| it.to_string()));
+            }
+            if found.problems.len() > known {
+                fail();
             }
             found.next_after = Some(batch.id);
             if began.elapsed() >= ANSWER_AFTER {

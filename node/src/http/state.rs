@@ -83,6 +83,7 @@ node_parts! {
     pub number: CityNumber,
     pub facts: Arc<CityFacts>,
     pub about: CityDescription,
+    pub settings: Arc<crate::settings_check::SettingsCheck>,
     pub vault: Vault,
     pub contacts: Contacts,
     pub tokens: Tokens,

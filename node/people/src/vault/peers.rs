@@ -71,6 +71,15 @@ pub enum PeerTopic {
     },
     /// Ids of the secret keys that the other node uses.
     Keys,
+    /// Settings of the other node that must be equal on all nodes.
+    Settings,
+    /// Tells the other node that batches of cold storage have passed a full check.
+    ColdIntact {
+        /// Id of the batch before the first checked one.
+        after: u64,
+        /// Id of the last checked batch.
+        last: u64,
+    },
     /// Asks the other node to hash its state right after a future log entry and to keep the hash.
     /// That entry is recognised by the number `mark`.
     KeepHash {

@@ -1,5 +1,6 @@
 //! Status, runs and checks of cold storage.
 
+use super::members::ask_others;
 use crate::http::AppState;
 use crate::http::request::auth::{FullAccess, Operator};
 use crate::http::request::body::Json;
@@ -16,6 +17,7 @@ use axum::extract::State;
 use axum::response::IntoResponse;
 use domain::cold::{ColdCommand, ColdKind};
 use domain::{Command, Rejection};
+use node_people::vault::PeerTopic;
 use serde::Deserialize;
 use std::time::Duration;
 use storage::PAGE;
@@ -23,6 +25,8 @@ use storage::PAGE;
 const NO_PLACE: &str = "set a place in `cold.to` on every node, and restart the nodes";
 /// Timeout for one request of a check. It is below the time limit of all requests.
 const CHECK_WITHIN: Duration = Duration::from_secs(9);
+/// Timeout for telling the other nodes that a check has passed.
+const TELL_WITHIN: Duration = Duration::from_millis(800);
 
 /// Get the status of cold storage, which keeps old orders outside of the nodes
 #[utoipa::path(get, path = "/cold", tag = "admin",
@@ -58,7 +62,7 @@ pub(super) async fn show(
         running: progress.request.is_some(),
         audit_forgotten: progress.audit_forgotten,
         problem: progress.problem.clone(),
-        node_problem: cold.node_problem(&view),
+        node_problem: cold.node_problem(&view).or_else(|| cold.damage()),
     };
     Ok((FdIndex(index), axum::Json(status)))
 }
@@ -146,9 +150,22 @@ pub(super) async fn verify(
     let checked =
         parts.long_reads.run(async move { places.verify(&batches, asked, may_write).await });
     let why = match tokio::time::timeout(CHECK_WITHIN, checked).await {
-        Ok(Some(Ok(found))) => return Ok(axum::Json(found)),
+        Ok(Some(Ok(found))) => {
+            if asked.full && found.problems.is_empty() {
+                clear_failures(&parts, asked.after, found.next_after.unwrap_or(u64::MAX)).await;
+            }
+            return Ok(axum::Json(found));
+        }
         Ok(Some(Err(error))) => error.to_string(),
         Ok(None) | Err(_) => "a place of cold storage does not answer in time".to_owned(),
     };
     Err(ApiError::because(Code::HistoryAway, why))
+}
+
+/// Ends the warnings of all nodes about the batches above `after` and up to `last`.
+async fn clear_failures(parts: &AppState, after: u64, last: u64) {
+    parts.cold.places.iter().for_each(|places| places.failed.clear(after, last));
+    let told = ask_others::<bool>(parts, PeerTopic::ColdIntact { after, last });
+    // A node that misses this warns until the next full check.
+    let _ = tokio::time::timeout(TELL_WITHIN, told).await;
 }

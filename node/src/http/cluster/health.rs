@@ -55,6 +55,9 @@ fn health(parts: &NodeParts) -> shape::Health {
     let status = city.status();
     let mut missing = status.problems();
     missing.extend(vault.doubt());
+    if !parts.settings.confirmed.is_cancelled() {
+        missing.push("the city is not founded yet, or this node has not received it".to_owned());
+    }
     let warm = *reached.borrow() > 0;
     if !warm {
         missing.push("the search index is being built".to_owned());
@@ -76,6 +79,7 @@ fn health(parts: &NodeParts) -> shape::Health {
             Vec::from_iter(vault.people().warning()),
             failing,
             certificates.warnings(),
+            parts.settings.warnings(),
         ]
         .concat(),
         without_backup: backup.uncovered().map(str::to_owned),

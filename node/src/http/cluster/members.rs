@@ -95,6 +95,11 @@ pub(crate) async fn answer_peer(parts: &AppState, about: PeerTopic) -> Option<Ve
         PeerTopic::Tracker { courier } => {
             written(Ok(Vec::from_iter(parts.pings.tracker_heard_at(courier))))
         }
+        PeerTopic::Settings => written(Ok(&parts.settings.shared)),
+        PeerTopic::ColdIntact { after, last } => {
+            parts.cold.places.as_ref()?.failed.clear(after, last);
+            written(Ok([true]))
+        }
         PeerTopic::Keys => {
             written(Ok(node_people::key_check::KeyNames::of(&parts.vault, &parts.tokens)))
         }

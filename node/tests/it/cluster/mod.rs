@@ -14,5 +14,6 @@ mod probes;
 mod restart;
 pub(crate) mod restores;
 mod secrets;
+mod settings;
 mod standby;
 mod undone;

@@ -4,6 +4,7 @@ mod answers;
 mod bucket;
 mod counterparts;
 mod crowd;
+mod doctor;
 mod faults;
 mod pictures;
 mod recalls;
