@@ -23,8 +23,8 @@ pub(crate) struct CityAnswer<'c> {
     slug: &'c str,
     number: u16,
     name: &'c str,
-    currency: &'c str,
-    time_zone: &'c str,
+    currency: String,
+    time_zone: String,
     nodes: Vec<NodeAnswer<'c>>,
 }
 
@@ -68,7 +68,7 @@ pub(crate) struct CitiesAnswer<'c> {
 
 impl<'c> CityAnswer<'c> {
     pub(crate) fn of(city: &'c KnownCity) -> Self {
-        let about = &city.about;
+        let (about, [currency, time_zone]) = (&city.about, city.currency_and_zone());
         let nodes = city.nodes.iter().map(|node| {
             let state = node.state.read();
             NodeAnswer {
@@ -83,8 +83,8 @@ impl<'c> CityAnswer<'c> {
             slug: &about.slug,
             number: about.number,
             name: &about.name,
-            currency: about.currency.as_str(),
-            time_zone: &about.time_zone,
+            currency,
+            time_zone,
             nodes: nodes.collect(),
         }
     }

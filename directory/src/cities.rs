@@ -127,6 +127,30 @@ impl KnownCity {
         })
     }
 
+    /// Returns the currency and time zone that the city has stored, or those of the file while no
+    /// node has reported them.
+    pub(crate) fn currency_and_zone(&self) -> [String; 2] {
+        let reported = self.nodes.iter().filter_map(|node| {
+            let state = node.state.read();
+            let values = [state.report.currency.clone()?, state.report.time_zone.clone()?];
+            self.exclusion(&state).is_none().then_some((state.health == Health::Away, values))
+        });
+        let listed = || [self.about.currency.as_str().to_owned(), self.about.time_zone.clone()];
+        reported.min_by_key(|(is_away, _)| *is_away).map_or_else(listed, |(_, values)| values)
+    }
+
+    /// Describes how the file differs from the stored values. `None` if it does not.
+    pub(crate) fn ignored_values(&self) -> Option<String> {
+        let (about, [currency, zone]) = (&self.about, self.currency_and_zone());
+        (about.currency.as_str() != currency || about.time_zone != zone).then(|| {
+            format!(
+                "the city {} was founded with currency {currency} and time_zone {zone}, so other \
+                 values are ignored; correct the directory's file",
+                about.slug
+            )
+        })
+    }
+
     /// Describes each node that is excluded for one of these reasons.
     pub(crate) fn excluded_for(&self, reasons: &[Exclusion]) -> Vec<String> {
         let describe = |node: &Arc<CityNode>| {

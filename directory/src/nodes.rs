@@ -47,6 +47,8 @@ pub(crate) struct NodeReport {
     pub(crate) applied: Option<u64>,
     pub(crate) city: Option<String>,
     pub(crate) city_number: Option<u16>,
+    pub(crate) currency: Option<String>,
+    pub(crate) time_zone: Option<String>,
     pub(crate) incarnation: Option<u64>,
     pub(crate) region: Option<String>,
     pub(crate) leader_region: Option<String>,

@@ -192,6 +192,7 @@ async fn ready(State(shared): State<Arc<DirectoryState>>) -> Response {
     warnings.extend(needs_restart.iter().map(|key| format!("`{key}` {restart}")));
     let mistakes = [Exclusion::Certificate, Exclusion::WrongCity, Exclusion::OldIncarnation];
     warnings.extend(cities.all.iter().flat_map(|city| city.excluded_for(&mistakes)));
+    warnings.extend(cities.all.iter().filter_map(KnownCity::ignored_values));
     let ready = cities.all.iter().any(KnownCity::is_reachable);
     let status = if ready { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
     (status, answers::json(&ReadyAnswer { ready, warnings })).into_response()
