@@ -7,9 +7,10 @@ use crate::config::problems_of_all;
 use crate::connection::{DEFAULT_URL, GlobalOptions};
 use crate::exit::{Exit, UnknownOutcome};
 use anyhow::Context;
+use api::city::CityInfo;
 use api::client::{ApiCall, CallError};
 use api::company::{OpeningChecklist, OpeningStep};
-use cluster_config::{Config, DirectoryConfig};
+use cluster_config::{Centre, CityConfig, Config, DirectoryConfig};
 use serde::Serialize;
 use std::fs::{self, File};
 use std::io::Write;
@@ -26,6 +27,7 @@ const DURABLE_WITHIN: Duration = Duration::from_millis(20);
 const BEHIND: u64 = 10_000;
 /// Timeout for reading the opening checklist.
 const CHECKLIST_WITHIN: Duration = Duration::from_secs(5);
+const FILE_IS_RIGHT: &str = "the configuration and its files are right";
 
 /// Check the nodes of a city, and configuration files on this machine
 ///
@@ -98,6 +100,9 @@ pub(crate) async fn run(command: Doctor, global: &GlobalOptions) -> anyhow::Resu
         true => cities::check_all(global, &mut findings).await,
         false => cities::check_one(global, &mut findings).await,
     };
+    if checked.is_ok() && !is_for_all && !command.files.is_empty() {
+        check_against_city(&command.files, global, &mut findings).await?;
+    }
     let exit = match checked {
         Err(error) if Exit::of(&error) == Exit::Usage => return Err(error),
         Err(error)
@@ -145,6 +150,34 @@ async fn check_city(global: &GlobalOptions) -> anyhow::Result<Findings> {
     Ok(findings)
 }
 
+/// Compares `[city]` of the files with the running city, whose nodes may not have read them yet.
+async fn check_against_city(
+    files: &[PathBuf],
+    global: &GlobalOptions,
+    findings: &mut Findings,
+) -> anyhow::Result<()> {
+    let client = global.client()?.with_deadline(CHECKLIST_WITHIN);
+    // Other checks report a city that does not answer.
+    let Ok(answer) = client.send::<_, CityInfo>(ApiCall::get("/v1/city")).await else {
+        return Ok(());
+    };
+    for file in files {
+        let CityInfo { slug, number, name, currency, time_zone, language, centre, .. } =
+            answer.value.clone();
+        let own = Config::load(file).ok().map(|it| it.city).filter(|it| it.slug == slug);
+        let (Some(own), Ok(currency)) = (own, currency.try_into()) else { continue };
+        let (about, centre) =
+            (file.display().to_string(), Centre { lat: centre.lat, lng: centre.lng });
+        let stored =
+            CityConfig { number, name, currency, time_zone, language, centre, ..own.clone() };
+        for what in own.ignored_for(&stored) {
+            findings.0.retain(|it| it.about != about || it.what != FILE_IS_RIGHT);
+            findings.wrong(&about, what);
+        }
+    }
+    Ok(())
+}
+
 /// Returns the URLs that the operator gave. Without any, returns those of the configured nodes of
 /// one city, or else those of the configured directory.
 fn urls_to_ask(
@@ -173,7 +206,7 @@ fn check_file(file: &Path, problems: Vec<String>, findings: &mut Findings) -> an
         problems.into_iter().for_each(|problem| findings.wrong(&about, problem));
         return Ok(());
     }
-    findings.good(&about, "the configuration and its files are right");
+    findings.good(&about, FILE_IS_RIGHT);
     // A directory stores no data, so there is no disk to check.
     let Ok(config) = Config::load(file) else { return Ok(()) };
     let dir = &config.node.data_dir;
@@ -243,6 +276,7 @@ fn check_nodes(nodes: &[NodeHealth], findings: &mut Findings) {
         Some(leader) => findings.good("city", format!("node {leader} leads")),
         None => findings.wrong("city", "no leader: start more nodes, until a majority runs"),
     }
+    let cold_fails = healths().flat_map(|it| &it.warnings).any(|it| it.contains("cold storage"));
     match healths().filter_map(|health| health.cold_places).min() {
         Some(1) => findings.0.push(CheckResult {
             city: None,
@@ -251,8 +285,8 @@ fn check_nodes(nodes: &[NodeHealth], findings: &mut Findings) {
             about: "cold storage".to_owned(),
             what: "backups lack its files, and it has no second place: set `cold.copy`".to_owned(),
         }),
-        Some(_) => findings.good("cold storage", "has two places"),
-        None => {}
+        Some(_) if !cold_fails => findings.good("cold storage", "has two places"),
+        Some(_) | None => {}
     }
     for finding in crate::node::layout::findings(nodes) {
         match finding {

@@ -73,12 +73,29 @@ impl SingleNodeCity {
         Some(Self { home, config, fdnode, url, password: password.trim().to_owned() })
     }
 
+    /// Starts a program with a configuration. Its log is beside that file.
+    fn spawn(&self, program: &str, config: &Path) -> ChildGuard {
+        let log = std::fs::File::create(config.with_extension("log")).unwrap();
+        let mut command = Command::new(self.fdnode.with_file_name(program));
+        ChildGuard(command.arg("--config").arg(config).stderr(log).spawn().unwrap())
+    }
+
+    /// Repeats `fdctl doctor` until it prints these words, and returns its output.
+    fn doctor_says(&self, files: &[&str], words: &str) -> String {
+        let until = Instant::now() + PATIENCE;
+        loop {
+            let said = self.fdctl(&[&["doctor"], files].concat()).stdout;
+            let said = String::from_utf8(said).unwrap();
+            if said.contains(words) {
+                return said;
+            }
+            assert!(Instant::now() < until, "{words}: {said}");
+        }
+    }
+
     /// Starts the node, waits until it is ready, and logs in the operator.
     fn start(&self) -> ChildGuard {
-        let log = std::fs::File::create(self.home.path().join("node1.log")).unwrap();
-        let mut node = Command::new(&self.fdnode);
-        let node = node.arg("--config").arg(&self.config).stderr(log).spawn().unwrap();
-        let node = ChildGuard(node);
+        let node = self.spawn("fdnode", &self.config);
         let log_in = || {
             let mut command = Command::new(env!("CARGO_BIN_EXE_fdctl"));
             command.args(["login", "operator@marisol.example", "--timeout", "15"]);
@@ -169,8 +186,54 @@ fn city_is_backed_up_and_restored_with_fdctl() {
     std::fs::remove_dir_all(data).unwrap();
     let from = copy.to_str().unwrap();
     yes(&city.fdctl(&["backup", "restore", "--config", config, "--from", from]));
-    let _node = city.start();
+    let restored = city.start();
+    let closed = "WRONG  city: closed since its restore";
+    city.doctor_says(&[], closed);
+    drop(restored);
+    edit_city(&city.config);
+    let _node = city.spawn("fdnode", &city.config);
+    city.doctor_says(&[], "node 1: ready");
+    assert!(yes(&city.fdctl(&["city", "list"])).contains("EUR"));
     yes(&city.fdctl(&["city", "open"]));
+    assert!(!city.doctor_says(&[], IGNORED).contains(closed));
+}
+
+const IGNORED: &str =
+    r#"city.currency = "GBP" is ignored, because the city was founded with "EUR""#;
+
+/// Writes another currency and time zone into a configuration.
+fn edit_city(file: &Path) {
+    let text = std::fs::read_to_string(file).unwrap();
+    std::fs::write(file, text.replace("EUR", "GBP").replace("Madrid", "London")).unwrap();
+}
+
+#[test]
+fn joining_node_and_directory_use_the_stored_values_in_place_of_their_files() {
+    let Some(city) = SingleNodeCity::new(2) else { return };
+    let (_first, home, dir) = (city.start(), city.home.path(), city.config.parent().unwrap());
+    edit_city(&city.config);
+    city.doctor_says(&[city.config.to_str().unwrap()], &format!("node1.toml: {IGNORED}"));
+
+    let port = cluster_config::Config::load(&city.config).unwrap().node.http_listen.port() + 1;
+    let [http, raft, listed] = [port, port + 1_000, port - 2].map(|it| format!("127.0.0.1:{it}"));
+    let (folder, port) = (dir.to_str().unwrap(), port.to_string());
+    yes(&city.fdctl(&["config", "join", folder, "--id", "2", "--port", &port]));
+    edit_city(&dir.join("directory.toml"));
+    let _directory = city.spawn("fddirectory", &dir.join("directory.toml"));
+    let _second = city.spawn("fdnode", &dir.join("node2.toml"));
+    let at = |address: &str, words: &[&str]| {
+        fdctl(home, &[words, &["--url", &format!("http://{address}")]].concat())
+    };
+    yes(&at(&http, &["city", "list", "--timeout", "60"]));
+    yes(&city.fdctl(&["node", "add", "--id", "2", "--raft-addr", &raft, "--http-addr", &http]));
+    let said = city.doctor_says(&[], "node 2: ready");
+    assert!(said.contains(&format!("WRONG  node 2: {IGNORED}")), "{said}");
+    for address in [&http, &listed] {
+        let said = yes(&at(address, &["city", "list"]));
+        assert!(said.contains("EUR") && said.contains("Europe/Madrid"), "{address}: {said}");
+    }
+    let said = String::from_utf8(at(&listed, &["doctor"]).stdout).unwrap();
+    assert!(said.contains("marisol was founded with currency EUR"), "{said}");
 }
 
 #[test]
@@ -178,11 +241,7 @@ fn operator_enters_the_company_that_doctor_asks_for_and_invites_an_owner() {
     let Some(city) = SingleNodeCity::new(4) else { return };
     let _node = city.start();
     let run = |line: &str| yes(&city.fdctl(&line.split(' ').collect::<Vec<_>>()));
-    let doctor = || String::from_utf8(city.fdctl(&["doctor"]).stdout).unwrap();
-    let until = Instant::now() + PATIENCE;
-    while !doctor().contains("WRONG  legal: ") {
-        assert!(Instant::now() < until, "{}", doctor());
-    }
+    city.doctor_says(&[], "WRONG  legal: ");
     run("company set --brand Ya --legal-name Ya,SL --address Mayor --vat-id ESB1");
     run("company set --support-phone 985000000 --support-email help@example.org");
     let file = city.home.path().join("input");
@@ -193,7 +252,7 @@ fn operator_enters_the_company_that_doctor_asks_for_and_invites_an_owner() {
     }
     assert!(run("company show --json").contains(r#""Artículo 1\n\nEntregamos."#));
     run("company confirm taxes");
-    let said = doctor();
+    let said = city.doctor_says(&[], "company");
     for line in ["good   company", "good   support", "good   legal", "good   taxes", "to do  fees"]
     {
         assert!(said.contains(line), "{said}");

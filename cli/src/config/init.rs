@@ -235,6 +235,7 @@ impl Join {
     fn write(self) -> anyhow::Result<WrittenFiles> {
         let mut folder = Folder::existing(&self.dir);
         let mut config = newest_config(&folder.root)?;
+        vacancy::check_port(&folder.root, self.port)?;
         // These settings belong to the machine of the copied configuration.
         config.node.vault_dir = None;
         config.raft.dial.clear();

@@ -2,7 +2,7 @@
 
 use super::check::check_chain;
 use super::vacancy::{host_of, is_local};
-use cluster_config::{Config, DirectoryCity, DirectoryConfig};
+use cluster_config::{Config, DirectoryCity, DirectoryConfig, SharedSettings};
 use std::path::{Path, PathBuf};
 
 /// The valid ones among the checked files.
@@ -68,19 +68,13 @@ fn against_node(node: &Config, other: &Config, path: &Path) -> Vec<String> {
     let timers =
         |it: &Config| (it.raft.heartbeat_ms, it.raft.election_min_ms, it.raft.election_max_ms);
     let has_regions = node.node.region.is_some() || other.node.region.is_some();
-    [
-        ("city.number", node.city.number != other.city.number),
-        ("cities.directories", directories.is_empty() != other.cities.directories.is_empty()),
-        ("raft.leader_regions", node.raft.leader_regions != other.raft.leader_regions),
-        (
-            "raft.heartbeat_ms, election_min_ms or election_max_ms",
-            has_regions && timers(node) != timers(other),
-        ),
-    ]
-    .into_iter()
-    .filter(|(_, differs)| *differs)
-    .map(|(key, _)| format!("{key}: differs from {path}; set the same on all nodes of a city"))
-    .collect()
+    let shared = SharedSettings::of(node);
+    let mut keys = shared.differences(&SharedSettings::of(other));
+    if has_regions && timers(node) != timers(other) {
+        keys.push("raft.heartbeat_ms, election_min_ms or election_max_ms");
+    }
+    let describe = |key| format!("{key}: differs from {path}; set the same on all nodes of a city");
+    keys.into_iter().map(describe).collect()
 }
 
 fn against_directory(node: &Config, directory: &DirectoryConfig, file: &str) -> Vec<String> {
@@ -97,10 +91,18 @@ fn against_directory(node: &Config, directory: &DirectoryConfig, file: &str) -> 
             }
         });
     }
-    match directory.cities.iter().find(|city| city.slug == *slug).map(|city| city.number) {
+    match directory.cities.iter().find(|city| city.slug == *slug) {
         None => problems.push(format!("city.slug: {file} does not list {slug}")),
-        Some(number) if number == node.city.number => {}
-        Some(number) => problems.push(format!("city.number: {file} gives {slug} number {number}")),
+        Some(DirectoryCity { number, currency, time_zone, .. }) => {
+            let values = [
+                ("number", number.to_string(), *number == node.city.number),
+                ("currency", currency.as_str().to_owned(), *currency == node.city.currency),
+                ("time_zone", time_zone.clone(), *time_zone == node.city.time_zone),
+            ];
+            for (key, value, _) in values.into_iter().filter(|(_, _, is_equal)| !is_equal) {
+                problems.push(format!("city.{key}: {file} gives {slug} {key} {value}"));
+            }
+        }
     }
     if directory.cities.len() > 1 && node.cities.directories.is_empty() {
         let url = directory.url();

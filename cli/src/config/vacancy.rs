@@ -1,10 +1,11 @@
-//! Finds a number and ports for a new city that the other cities of its directory leave free.
+//! Finds a number and ports for a new city or node that the others leave free.
 
 use super::folder::{RAFT_PORTS, addresses};
 use anyhow::{Context, bail, ensure};
-use cluster_config::DirectoryConfig;
+use cluster_config::{Config, DirectoryConfig};
 use std::collections::BTreeMap;
 use std::net::{IpAddr, TcpListener};
+use std::path::Path;
 
 /// Default of `--base-port`.
 pub(super) const USUAL_PORT: u16 = 8080;
@@ -64,6 +65,32 @@ pub(super) fn base_port(
     let first = Some(directory.listen.port()).filter(|port| PORTS.contains(port));
     let free = (first.unwrap_or(USUAL_PORT)..PORTS.end).step_by(CITY_PORTS.into()).find(is_free);
     free.context("no free ports were found: choose some with --base-port")
+}
+
+/// Checks the HTTP port of a new node, and its port for other nodes, against the files in `folder`.
+/// Nodes with other than loopback addresses have machines of their own, and may share a port.
+///
+/// # Errors
+/// If a node or a directory has one of the two ports.
+pub(super) fn check_port(folder: &Path, port: u16) -> anyhow::Result<()> {
+    let (mut taken, mut directories, mut slug) = (BTreeMap::new(), Vec::new(), String::new());
+    let files = std::fs::read_dir(folder)?.flatten().map(|entry| entry.path());
+    for file in files.filter(|file| file.extension().is_some_and(|it| it == "toml")) {
+        directories.extend(DirectoryConfig::load(&file));
+        let Ok(Config { node, city, .. }) = Config::load(&file) else { continue };
+        slug = city.slug;
+        if is_local(&node.raft_advertise) {
+            let owner = format!("node {} (if it is gone, delete {})", node.id, file.display());
+            taken.extend([node.http_listen, node.raft_listen].map(|it| (it.port(), owner.clone())));
+        }
+    }
+    // The directory may list the new node already.
+    let others = directories.iter().flat_map(local_ports).filter(|(_, owner)| *owner != slug);
+    taken.extend(others.map(|(port, owner)| (port, owner.to_owned())));
+    match addresses(port).iter().find_map(|at| taken.get_key_value(&at.port())) {
+        Some((port, owner)) => bail!("port {port} belongs to {owner}: choose another --port"),
+        None => Ok(()),
+    }
 }
 
 /// Lists the ports that the directory and its nodes on this machine use, each with its owner.

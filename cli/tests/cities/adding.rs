@@ -76,6 +76,9 @@ fn five_nodes_are_spread_over_three_regions_with_longer_timers() {
     terminal.expect("config init two --regions a,b", 0, "Two regions cannot survive");
     terminal.expect("config init far --regions a,b,c --nodes 5", 0, "any one region");
     terminal.expect("config join far --id 6 --port 8086", 1, "--region");
+    for (port, owner) in [(8081, "node 1"), (9082, "node 2"), (7083, "node 3"), (8080, "the dir")] {
+        terminal.expect(&format!("config join far --id 6 --port {port} --region d"), 1, owner);
+    }
     terminal.expect("config join far --id 6 --port 8086 --region d", 0, "");
     for (id, region) in (1..).zip(["a", "b", "c", "a", "b", "d"]) {
         let Config { node, raft, .. } =
@@ -104,6 +107,16 @@ fn config_check_finds_mistakes_between_files() {
         ("one/node1.toml", "directories =", "#", "cities.directories: "),
         ("two/node1.toml", "number = 2", "number = 1", "marisol in one/node1.toml has the same"),
         ("two/node2.toml", "heartbeat_ms = 300", "", "differs from two/node1.toml"),
+        ("two/node2.toml", "gateway = \"embedded\"", "gateway = \"none\"", "payments.gateway: d"),
+        ("two/node2.toml", "keep_private_days", "#", "pictures.keep_private_days: differs"),
+        (
+            "two/node2.toml",
+            "[city]",
+            "[city]\nboundary = \"boundary.geojson\"",
+            "city.boundary: differs",
+        ),
+        ("two/node3.toml", "service_fee = ", "service_fee = 1", "city.rules.service_fee: differs"),
+        ("one/node1.toml", "EUR", "GBP", "gives marisol currency EUR"),
         ("two/node3.toml", "region = \"c\"", "region = \"e\"", "no node has c"),
     ] {
         let before = terminal.read(file);
