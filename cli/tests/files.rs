@@ -161,6 +161,25 @@ fn invalid_line_does_not_stop_the_import() {
     assert_eq!(items(&city).len(), 60);
 }
 
+#[test]
+fn restaurant_list_with_a_comment_or_without_restaurants_gives_one_error() {
+    let city = city_without("nobody");
+    let one = restaurant("1", "Uno");
+    for (file, error) in [
+        (format!("# ours\n{:#}", json!([one])), "line 1: JSON has no comments"),
+        (format!("\n// ours\n{one:#}"), "line 2: JSON has no comments"),
+        (format!("{one}\n# ours"), "line 2: JSON has no comments"),
+        ("[]".to_owned(), "no restaurants"),
+        ("\n".to_owned(), "no restaurants"),
+    ] {
+        let (_dir, path) = saved("list.json", file);
+        let output = run(&city, &["restaurant", "import", path.to_str().unwrap()]);
+        assert_exit(&output, 1);
+        let shown = text(&output.stderr);
+        assert!(shown.contains(error) && shown.lines().count() == 1, "{shown}");
+    }
+}
+
 /// The city rejects a whole request for some errors, such as a card number in a name.
 #[test]
 fn restaurants_of_a_rejected_request_are_sent_one_by_one() {

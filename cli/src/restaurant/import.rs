@@ -206,6 +206,10 @@ impl Import {
                 self.read_lines("the sample city", text, number, &mut summary)
             }
         };
+        anyhow::ensure!(
+            summary.found > 0,
+            "the file has no restaurants; check that it is the right one, and complete"
+        );
         entries.iter_mut().for_each(|entry| entry.keep_own |= self.keep_own);
         summary.restaurants = entries.len();
         summary.dishes = entries.iter().map(|entry| entry.menu.dishes.len()).sum();

@@ -90,14 +90,22 @@ fn values(text: &str) -> Vec<(String, Result<Value, Vec<String>>)> {
         }
         // A single restaurant can have several lines.
         Ok(one @ Value::Object(_)) => return vec![("line 1".to_owned(), Ok(one))],
-        Err(error) if text.trim_start().starts_with('[') => {
-            return vec![(format!("line {}", error.line()), Err(vec![in_a_line(&error)]))];
+        Err(error) if is_one_value(text) => {
+            let line = text.lines().nth(error.line().saturating_sub(1)).unwrap_or_default();
+            return vec![(format!("line {}", error.line()), Err(vec![in_a_line(line, &error)]))];
         }
         Ok(_) | Err(_) => {}
     }
     let lines = text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty());
-    let value = |line: &str| serde_json::from_str(line).map_err(|error| vec![in_a_line(&error)]);
+    let value =
+        |line: &str| serde_json::from_str(line).map_err(|error| vec![in_a_line(line, &error)]);
     lines.map(|(n, line)| (format!("line {}", n + 1), value(line))).collect()
+}
+
+/// Checks that a text is meant as one list or object, whose lines say nothing on their own.
+fn is_one_value(text: &str) -> bool {
+    let first = text.lines().map(str::trim).find(|line| line.starts_with(['[', '{']));
+    first.is_some_and(|line| line.starts_with('[') || line == "{")
 }
 
 /// Removes fields that are null. Programs write them for empty cells of a table.
@@ -150,7 +158,10 @@ fn entry(
 }
 
 /// Formats a JSON error with its column only, because the line is already known.
-fn in_a_line(error: &serde_json::Error) -> String {
+fn in_a_line(line: &str, error: &serde_json::Error) -> String {
+    if line.trim_start().starts_with(['#', '/']) {
+        return "JSON has no comments; remove this line".to_owned();
+    }
     let text = error.to_string();
     let what = text.split(" at line ").next().unwrap_or_default();
     format!("column {}: {what}", error.column())
