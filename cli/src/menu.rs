@@ -191,6 +191,13 @@ fn summary(taken: &MenuFileTaken) -> String {
             if taken.saved { format!("version {}", taken.version) } else { or_dash(None::<u8>) },
         ),
     ];
+    if taken.changed_groups > 0 {
+        lines.push(("options", format!("{} groups are new or changed", taken.changed_groups)));
+    }
+    if taken.marked_alcohol > 0 {
+        let drinks = taken.marked_alcohol;
+        lines.push(("alcohol", format!("assumed for {drinks}, unless you add --no-mark-alcohol")));
+    }
     if taken.unstated > 0 {
         let (unstated, all) = (taken.unstated, taken.dishes.len());
         lines.push(("allergens", format!("not stated for {unstated} of {all} dishes")));

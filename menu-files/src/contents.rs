@@ -1,16 +1,18 @@
 //! Reads allergens, diets, alcohol and minimum age. An empty cell states nothing, and an unknown
 //! word is a mistake, because skipping it would make a dish look safer than it is.
 
+use crate::alcohol::ALCOHOL_FREE_PERCENT;
 use crate::cells::{Cell, Row};
 use crate::text::{bare, lines};
 use crate::words::{PHRASE_WORDS, is_blank, list, only_number, yes_or_no};
+use crate::{Corrections, FileCode, codes};
 use domain::limits::{ALCOHOL_AGE, MINIMUM_AGE, TEXT_LETTERS};
 use domain::menu::{Allergen, Contents, Diet};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Allergens with the names of their lists in `words.txt`.
-const ALLERGENS: [(Allergen, &str); 14] = [
+pub(crate) const ALLERGENS: [(Allergen, &str); 14] = [
     (Allergen::Gluten, "gluten"),
     (Allergen::Crustaceans, "crustaceans"),
     (Allergen::Eggs, "eggs"),
@@ -27,7 +29,7 @@ const ALLERGENS: [(Allergen, &str); 14] = [
     (Allergen::Molluscs, "molluscs"),
 ];
 /// Diets with the names of their lists in `words.txt`.
-const DIETS: [(Diet, &str); 8] = [
+pub(crate) const DIETS: [(Diet, &str); 8] = [
     (Diet::Vegan, "vegan"),
     (Diet::Vegetarian, "vegetarian"),
     (Diet::Halal, "halal"),
@@ -37,8 +39,6 @@ const DIETS: [(Diet, &str); 8] = [
     (Diet::LowSugar, "low sugar"),
     (Diet::Organic, "organic"),
 ];
-/// Highest share of alcohol, in percent, of a drink that is sold as free of it.
-const ALCOHOL_FREE_PERCENT: f64 = 0.5;
 /// Maximum number of wrong cells that are reported for one row.
 const ROW_PROBLEMS: usize = 4;
 
@@ -113,7 +113,7 @@ fn names<T>(all: &[(T, &str)], is_wanted: impl Fn(&T) -> bool) -> String {
 }
 
 /// Values whose list of words has this phrase.
-fn meanings<T: Copy + Ord>(all: &[(T, &str)], phrase: &str) -> BTreeSet<T> {
+pub(crate) fn meanings<T: Copy + Ord>(all: &[(T, &str)], phrase: &str) -> BTreeSet<T> {
     all.iter().filter(|(_, name)| list(name).has(phrase)).map(|(value, _)| *value).collect()
 }
 
@@ -181,7 +181,7 @@ impl ContentsColumn {
         is_list.then_some(Self::Allergens)
     }
 
-    fn read(&self, cell: &Cell, into: &mut FileContents) -> Result<(), String> {
+    pub(crate) fn read(&self, cell: &Cell, into: &mut FileContents) -> Result<(), String> {
         let text = match cell {
             Cell::Text(text) => lines(text),
             Cell::Number(number) => number.to_string(),
@@ -256,16 +256,25 @@ fn is_alcoholic(cell: &Cell) -> Option<bool> {
     Some(percent > ALCOHOL_FREE_PERCENT)
 }
 
-/// Reads the statements of a row. Also returns its mistakes, each with its column.
+/// Reads the statements of a row. Also returns its mistakes, each with its column, and adds its
+/// codes to `found`.
 pub(crate) fn read(
     columns: &[(usize, ContentsColumn)],
     row: &Row,
+    given: &Corrections,
+    found: &mut Vec<(usize, FileCode)>,
 ) -> (FileContents, Vec<(usize, String)>) {
     let (mut contents, mut problems) = (FileContents::default(), Vec::new());
     for (column, kind) in columns {
-        let cell = row.cell(*column);
+        let coded = codes::read(kind, row.cell(*column), given);
+        let cell = coded.as_ref().map_or(row.cell(*column), |coded| &coded.words);
         if !is_blank(cell) {
             problems.extend(kind.read(cell, &mut contents).err().map(|why| (*column, why)));
+        }
+        if let Some(coded) = coded {
+            contents.traces.extend(coded.others.traces);
+            contents.diet.extend(coded.others.diet);
+            found.extend(coded.codes.into_iter().map(|code| (*column, code)));
         }
     }
     for (column, kind) in columns {
@@ -329,7 +338,7 @@ fn phrases(text: &str, is_known: impl Fn(&str) -> bool) -> Result<Vec<String>, S
 }
 
 /// Reads a text such as `milk and eggs; may contain nuts`.
-fn allergen_list(text: &str) -> Result<FileContents, String> {
+pub(crate) fn allergen_list(text: &str) -> Result<FileContents, String> {
     let is_known = |phrase: &str| {
         ["none", "traces", "fillers", "allergens"].iter().any(|name| list(name).has(phrase))
             || !meanings(&ALLERGENS, phrase).is_empty()
@@ -371,7 +380,7 @@ fn no_allergen(entry: &str) -> String {
     format!("\"{entry}\" {why}; write none, or some of: {}", names(&ALLERGENS, |_| true))
 }
 
-fn diet_list(text: &str) -> Result<BTreeSet<Diet>, String> {
+pub(crate) fn diet_list(text: &str) -> Result<BTreeSet<Diet>, String> {
     let is_known = |phrase: &str| {
         ["no diet", "diet fillers", "fillers"].iter().any(|name| list(name).has(phrase))
             || !meanings(&DIETS, phrase).is_empty()

@@ -2,7 +2,8 @@
 
 use crate::FileError;
 use crate::cells::{Cell, Row, Sheet, beginning};
-use crate::headings;
+use crate::currency::Currency;
+use crate::headings::{self, guess};
 use crate::size_limits::{COLUMNS, ROWS, too_many_cells};
 use csv::ReaderBuilder;
 
@@ -29,11 +30,12 @@ pub(crate) struct Delimited {
 ///
 /// # Errors
 /// If it has too many rows or columns.
-pub(crate) fn read(text: &str) -> Result<Delimited, FileError> {
+pub(crate) fn read(text: &str, currency: &Currency) -> Result<Delimited, FileError> {
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
     let (sign, text) = said(&text);
     let known = |sign| DELIMITERS.into_iter().find(|(delimiter, _)| Some(*delimiter) == sign);
-    let (delimiter, name) = known(sign).unwrap_or_else(|| best(beginning(text, SAMPLE_LETTERS)));
+    let (delimiter, name) =
+        known(sign).unwrap_or_else(|| best(beginning(text, SAMPLE_LETTERS), currency));
     let open = open(text, delimiter);
     let known = open.map_or(text, |(_, place)| &text[..place]);
     let rows = rows(known, delimiter, ROWS + 1);
@@ -93,14 +95,16 @@ fn said(text: &str) -> (Option<u8>, &str) {
     }
 }
 
-/// Detects the delimiter: the one with the most known column headings, and among equals the one
-/// with the most cells.
-fn best(text: &str) -> (u8, &'static str) {
+/// Detects the delimiter: the one with the most known column headings, then with the most rows that
+/// look like dishes. Commas lose a tie, since they also split `Soup;4,50` into words and a number.
+fn best(text: &str, currency: &Currency) -> (u8, &'static str) {
     let score = |delimiter| {
         let rows = rows(text, delimiter, SAMPLE);
         let known = headings::find(&rows, true).map_or(0, |columns| columns.known());
         let cells: usize = rows.iter().map(|row| row.cells.len()).sum();
-        (known, cells)
+        let dishes = rows.iter().filter(|row| known == 0 && guess::is_dish(row, currency)).count();
+        let is_even = dishes > 0 && rows.iter().all(|row| row.cells.len() == rows[0].cells.len());
+        (known, is_even, dishes, dishes > 0 && delimiter != b',', cells)
     };
     // `max_by_key` returns the last of several equal values. The reversed order makes it the first
     // one.
@@ -141,6 +145,10 @@ fn rows(text: &str, delimiter: u8, most: usize) -> Vec<Row> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn read(text: &str) -> Result<Delimited, FileError> {
+        super::read(text, &Currency::new("EUR", None)?)
+    }
 
     fn shown(text: &str) -> String {
         let Delimited { sheet, delimiter, .. } = read(text).unwrap();

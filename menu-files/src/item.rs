@@ -231,6 +231,7 @@ impl DishDraft {
             question: self.question,
             hidden,
             groups: self.groups,
+            ..FileDish::default()
         })
     }
 }
@@ -300,4 +301,14 @@ pub(crate) fn check_dates(items: &mut [DishDraft], currency: &Currency) -> Vec<R
         }
     }
     problems
+}
+
+/// Warns if prices have no decimals, and are far higher than dishes are in this currency.
+pub(crate) fn in_cents(dishes: &[FileDish], currency: &Currency) -> Option<Remark> {
+    let prices = || dishes.iter().filter_map(|dish| Some(dish.price?.0));
+    let is_likely = ["EUR", "USD", "GBP", "CHF", "CAD", "AUD"].contains(&currency.code.as_str())
+        && prices().all(|price| price % 100 == 0)
+        && 2 * prices().filter(|price| *price >= 20_000).count() > prices().count();
+    let text = "most prices are 200 or more, and may be cents: if so, read their column as cents";
+    is_likely.then(|| Remark { place: None, text: text.to_owned() })
 }

@@ -7,15 +7,20 @@
 //! bytes ─▶ letters (encoding) ─▶ cells (delimited, workbook) ─▶ columns (headings) ─▶ dishes
 //! ```
 //!
-//! Values that are ambiguous are not guessed. They are reported as a [`Remark`] with their row and
-//! column. This crate does not know the existing menu, so the caller compares the dishes with it.
+//! Columns without a known heading are guessed, and [`Corrections`] overrule the guess. Ambiguous
+//! values are reported as a [`Remark`] with their row and column. The caller compares the dishes
+//! with the existing menu. A table that [`export()`] wrote goes to [`apply_export`] instead.
 
+mod alcohol;
 mod cells;
+mod codes;
 mod contents;
+mod corrections;
 mod currency;
 mod delimited;
 mod dishes;
 mod encoding;
+mod export;
 mod headings;
 mod item;
 mod markup;
@@ -32,15 +37,21 @@ mod workbook;
 #[cfg(test)]
 mod tests;
 
+pub use alcohol::names_alcohol;
 pub use cells::CellPosition;
 pub use contents::{FileContents, allergen_names, diet_names};
-pub use text::{bare, name_key};
+pub use corrections::{Corrections, FileCode, FileColumn, is_language};
+pub use export::{AppliedExport, AppliedRow, ExportTable, apply_export, export};
+pub use text::{bare, category_key, name_key};
 
 use currency::Currency;
 use delimited::Delimited;
 use domain::city::Taxes;
+use domain::ids::{DishId, RestaurantId};
+use domain::menu::{Dish, LocalizedText};
 use domain::money::Money;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -85,6 +96,14 @@ pub struct MenuFile {
     pub warnings: Vec<Remark>,
     /// Headings of the columns that have values and were not read.
     pub unread_columns: Vec<String>,
+    /// Columns that have values, and how they were read.
+    pub columns: Vec<FileColumn>,
+    /// Number of the row with the headings, or 0 if there is none.
+    pub heading_row: u32,
+    /// Codes for allergens and diets, each once.
+    pub codes: Vec<FileCode>,
+    /// Rows of a file that fd has exported. It then has no `dishes`.
+    pub export: Option<ExportTable>,
 }
 
 /// A dish that was read from a file. Values that are not in the file are `None` or empty.
@@ -100,6 +119,12 @@ pub struct FileDish {
     pub description: Option<String>,
     /// Title of its category.
     pub category: Option<String>,
+    /// Name in each language. Empty if no column of names has a language of its own.
+    pub names: LocalizedText,
+    /// Description in each language, like `names`.
+    pub descriptions: LocalizedText,
+    /// Title of the category in each language, like `names`.
+    pub category_titles: LocalizedText,
     /// Price, or that of the cheapest variation. `None` if the file has no price in the city's
     /// currency. Till systems write `Variable` for prices that are entered at the counter.
     pub price: Option<Money>,
@@ -170,7 +195,7 @@ pub enum FileError {
         /// Names of the existing sheets.
         there: String,
     },
-    /// No row contains headings.
+    /// No row has headings, or looks like a dish.
     #[error(
         "no row names a column for the dish and one for the price; \
          write such a row above the dishes, as in Name, Description, Category, Price"
@@ -190,6 +215,18 @@ pub enum FileError {
 /// # Errors
 /// If the file contains no menu. Mistakes in single rows are in [`MenuFile::problems`].
 pub fn read(bytes: &[u8], expected: &ReadOptions) -> Result<MenuFile, FileError> {
+    read_corrected(bytes, expected, &Corrections::default())
+}
+
+/// Reads a menu like [`read`], with the owner's answers to a preview.
+///
+/// # Errors
+/// If the file contains no menu.
+pub fn read_corrected(
+    bytes: &[u8],
+    expected: &ReadOptions,
+    given: &Corrections,
+) -> Result<MenuFile, FileError> {
     let currency = Currency::new(&expected.currency, expected.file_currency.as_deref())?;
     if workbook::is_one(bytes) {
         let (read_as, sheets, notes) = workbook::read(bytes, expected)?;
@@ -198,6 +235,7 @@ pub fn read(bytes: &[u8], expected: &ReadOptions) -> Result<MenuFile, FileError>
             sheets,
             &currency,
             expected,
+            given,
         );
     }
     if let Some(what) = encoding::no_text(bytes) {
@@ -205,7 +243,7 @@ pub fn read(bytes: &[u8], expected: &ReadOptions) -> Result<MenuFile, FileError>
     }
     let decoded = encoding::decode(bytes, &expected.language);
     expected.go_on()?;
-    let Delimited { sheet, delimiter, open } = delimited::read(&decoded.text)?;
+    let Delimited { sheet, delimiter, open } = delimited::read(&decoded.text, &currency)?;
     let read_as = format!("text in {}, with {delimiter}", decoded.encoding);
     let mut file = MenuFile { read_as, ..MenuFile::default() };
     if let Some(row) = open {
@@ -217,5 +255,32 @@ pub fn read(bytes: &[u8], expected: &ReadOptions) -> Result<MenuFile, FileError>
             return Ok(file);
         }
     }
-    dishes::read(file, vec![sheet], &currency, expected)
+    dishes::read(file, vec![sheet], &currency, expected, given)
+}
+
+/// Creates a dish without texts, price or statements, for a file to fill.
+pub fn empty_dish(id: DishId, restaurant_id: RestaurantId) -> Dish {
+    Dish {
+        id,
+        restaurant_id,
+        own_ref: None,
+        title: LocalizedText::new(),
+        description: LocalizedText::new(),
+        price: Money::ZERO,
+        prices: Vec::new(),
+        tax_class: None,
+        image: None,
+        allergens: BTreeSet::new(),
+        no_allergens: false,
+        diet: BTreeSet::new(),
+        calories: None,
+        size: None,
+        alcohol: false,
+        min_age: 0,
+        windows: None,
+        category_windows: None,
+        option_group_ids: Vec::new(),
+        hidden: false,
+        archived: false,
+    }
 }

@@ -25,6 +25,10 @@ const OPEN: &[&str] = &[
     "variable price",
     "open price",
     "market price",
+    "market",
+    "mp",
+    "mrp",
+    "seasonal",
     "price on request",
     "on request",
     "tagespreis",
@@ -107,10 +111,19 @@ fn of_text(text: &str, sign: Option<char>, currency: &Currency) -> Result<Price,
     if shown.starts_with('=') {
         return Err("this is a formula; save the file with values instead".to_owned());
     }
+    if let Some(number) = scientific(&shown) {
+        return read(&Cell::Number(number), sign, currency);
+    }
+    if several(&Cell::text(&shown), &["/"], currency).is_some() {
+        return Err(format!(
+            "\"{shown}\" is no price; write one amount, or if these are two, name their sizes in \
+             the preview, as in Half/Full"
+        ));
+    }
     if is_date(&shown, currency) {
         return Err(DATE.to_owned());
     }
-    if OPEN.contains(&crate::text::bare(&shown).as_str()) {
+    if is_open(&shown) {
         return Ok(Price::Open);
     }
     let no_price = || format!("\"{shown}\" is no price; write an amount, as in 12.50");
@@ -129,6 +142,55 @@ fn of_text(text: &str, sign: Option<char>, currency: &Currency) -> Result<Price,
     // The number must be valid in its own currency.
     let theirs = Currency::new(&code, None).map_err(|error| error.to_string())?;
     amount(&parts.number, sign, &theirs).map(|_| Price::Foreign(code))
+}
+
+/// Checks for words that stand in place of an amount, such as `market price`.
+pub(crate) fn is_open(text: &str) -> bool {
+    OPEN.contains(&crate::text::bare(text).as_str())
+}
+
+/// Reads a number such as `4.00E+00`. The exponent needs its sign, since `4e50` may mean 4.50 €.
+fn scientific(text: &str) -> Option<f64> {
+    let (_, exponent) = text.split_once(['E', 'e'])?;
+    text.replace(',', ".").parse().ok().filter(|_| exponent.starts_with(['+', '-']))
+}
+
+/// Checks that a cell looks like a price in some currency, even if it is no valid one.
+pub(crate) fn is_amount(cell: &Cell, currency: &Currency) -> bool {
+    const LONGEST: usize = 24;
+    let Cell::Text(text) = cell else { return matches!(cell, Cell::Number(_)) };
+    let text = text.trim();
+    let Some(parts) = (text.len() <= LONGEST).then(|| split(text)).flatten() else { return false };
+    let is_sign = |beside: &str| match currency.named(beside) {
+        CurrencyMatch::Fits => true,
+        // `6 pcs` and `20 min` have three letters, too.
+        CurrencyMatch::Other(code) => {
+            beside.trim() == code || !beside.trim().eq_ignore_ascii_case(&code)
+        }
+        CurrencyMatch::No => false,
+    };
+    let is_number =
+        parts.number.chars().all(|c| c.is_ascii_digit() || ".,".contains(c) || SPACES.contains(&c));
+    scientific(text).is_some()
+        || (is_number
+            && is_sign(&parts.before)
+            && is_sign(&parts.behind)
+            && !is_date(text, currency))
+}
+
+/// Splits a cell such as `5.00/8.00` into the prices of sizes. Their names are in the first of
+/// `lists` with as many parts, as `Half/Full` has. `None` if there is no such list.
+pub(crate) fn several(
+    cell: &Cell,
+    lists: &[&str],
+    currency: &Currency,
+) -> Option<Vec<(String, Cell)>> {
+    let Cell::Text(text) = cell else { return None };
+    let prices = text.split(['/', '|']).map(Cell::text);
+    let count = prices.clone().count();
+    let list = lists.iter().find(|list| count > 1 && list.split(['/', '|']).count() == count)?;
+    let names = list.split(['/', '|']).map(|name| Cell::text(name).shown());
+    prices.clone().all(|price| is_amount(&price, currency)).then(|| names.zip(prices).collect())
 }
 
 /// A number with the text before and after it.
@@ -184,7 +246,7 @@ fn split(text: &str) -> Option<PriceParts> {
     Some(PriceParts { before, number, behind: behind.to_owned() })
 }
 
-/// Converts digits of other scripts and the Arabic decimal sign.
+/// Converts digits of other scripts and their decimal signs.
 fn plain_digit(c: char) -> char {
     for zero in ['٠', '۰', '０', '०'] {
         let distance = u32::from(c).wrapping_sub(u32::from(zero));
@@ -192,10 +254,14 @@ fn plain_digit(c: char) -> char {
             return digit;
         }
     }
-    if c == '\u{66b}' { ',' } else { c }
+    match c {
+        '\u{66b}' | '，' => ',',
+        '．' => '.',
+        c => c,
+    }
 }
 
-fn is_date(text: &str, currency: &Currency) -> bool {
+pub(crate) fn is_date(text: &str, currency: &Currency) -> bool {
     let text = NO_CENTS.iter().find_map(|end| text.strip_suffix(*end)).unwrap_or(text);
     let has_digit = text.chars().any(|c| c.is_ascii_digit());
     let groups: Vec<&str> = text.split(['-', '/', '.', ':', ' ', 'T']).collect();
@@ -321,6 +387,8 @@ mod tests {
     fn common_notations_of_prices_are_read() {
         let cases = [
             ("12.6", 1260),
+            ("4.00E+00", 400),
+            ("1,25e+1", 1250),
             ("12.6 EUR", 1260),
             ("EUR 12.60", 1260),
             ("€12", 1200),
@@ -381,7 +449,9 @@ mod tests {
             ("5-7 USD", "is no price"),
             ("5-7", "is no price"),
             ("12,50 / 15,00", "is no price"),
-            ("1.25E+1", "is no price"),
+            ("4e50", "is no price"),
+            ("4.00E+12", "too high"),
+            ("130/229", "name their sizes"),
             ("999999999", "too high"),
             ("1.250", "can be 1250 or 1.250"),
             ("12 50", "is no price"),

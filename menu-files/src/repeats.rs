@@ -169,6 +169,7 @@ impl UniqueDish {
         if self.is_pick && !other.is_pick {
             (self.category, self.is_pick) = (other.category, false);
             self.dish.category = other.dish.category.take();
+            self.dish.category_titles = std::mem::take(&mut other.dish.category_titles);
         }
         let (kept, dish) = (&mut self.dish, other.dish);
         let is_silent = kept.contents == FileContents::default();
@@ -181,6 +182,9 @@ impl UniqueDish {
         }
         if kept.tax_classes.is_empty() {
             kept.tax_classes = dish.tax_classes;
+        }
+        if kept.descriptions.is_empty() {
+            kept.descriptions = dish.descriptions;
         }
         kept.description = kept.description.take().or(dish.description);
         kept.question = kept.question.take().or(dish.question);

@@ -69,6 +69,7 @@ impl SaleColumn {
         }
         let (text, answer) = (cell.shown(), yes_or_no(cell));
         let word = bare(&text);
+        let answer = answer.or(matches!(&*word, "t" | "f").then(|| word == "t"));
         let is_off = list("sold out").has(&word) || list("off sale").has(&word);
         let state = if is_off { Some(false) } else { list("on sale").has(&word).then_some(true) };
         let if_yes = |answer: Option<bool>, mark| match answer {

@@ -83,6 +83,22 @@ pub fn name_key(name: &str) -> String {
     line(name).to_lowercase()
 }
 
+/// Key for comparing titles of categories. It also ignores punctuation, and in longer titles
+/// accents and a plural's s. Short words may differ by no more, as `Bò` and `Bơ` do.
+pub fn category_key(title: &str) -> String {
+    const SHORT_LETTERS: usize = 5;
+    let is_sign = |c: char| " .,:;!*=~-–—_'’…。".contains(c);
+    let whole = name_key(title).replace(" and ", " & ");
+    let trimmed = whole.trim_matches(is_sign);
+    if trimmed.is_empty() || trimmed.contains(char::is_numeric) {
+        return if trimmed.is_empty() { whole } else { trimmed.to_owned() };
+    }
+    let key = trimmed.replace(is_sign, "");
+    let key = key.strip_suffix('s').filter(|_| key.len() >= SHORT_LETTERS).unwrap_or(&key);
+    let is_short = key.chars().count() <= SHORT_LETTERS;
+    key.nfd().filter(|c| is_short || !('\u{300}'..='\u{36f}').contains(c)).collect()
+}
+
 /// Whether two names are equal, ignoring case and additional spaces.
 pub(crate) fn same_name(one: &str, other: &str) -> bool {
     name_key(one) == name_key(other)

@@ -43,12 +43,79 @@ pub struct MenuFileTaken {
     #[serde(default)]
     #[schema(example = json!(["Barcode", "Takeaway price"]))]
     pub unread_columns: Vec<String>,
+    /// Columns that have values, and how they were read. Empty for a file that fd has exported.
+    #[serde(default)]
+    pub columns: Vec<FileColumn>,
+    /// Number of the row with the headings; 0 if there is none.
+    #[serde(default)]
+    #[schema(example = 1)]
+    pub heading_row: u32,
+    /// Codes in the columns for allergens and diets, each once.
+    #[serde(default)]
+    pub codes: Vec<FileCode>,
+    /// Number of new dishes that get an age check because their words suggest alcohol.
+    #[serde(default)]
+    #[schema(example = 2)]
+    pub marked_alcohol: usize,
+    /// Number of new and changed option groups in a file that fd has exported.
+    #[serde(default)]
+    #[schema(example = 0)]
+    pub changed_groups: usize,
     /// All dishes of the file, in its order.
     pub dishes: Vec<FileDish>,
     /// Errors in the file. Unless the request sets `leave_out`, a file with errors changes nothing.
     pub problems: Vec<FileRemark>,
     /// Notes, for example about columns that were ignored. Warnings come first.
     pub notes: Vec<FileRemark>,
+}
+
+/// A column of the file. The parameter `columns` changes how it is read.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct FileColumn {
+    /// Letter of the column. In a workbook with several menus, `2!B` is that of the second.
+    #[schema(example = "B")]
+    pub column: String,
+    /// Heading of the column; empty if it has none.
+    #[schema(example = "Produto_PT")]
+    pub heading: String,
+    /// First different values.
+    #[schema(example = json!(["Caldo verde", "Bifana"]))]
+    pub examples: Vec<String>,
+    /// A meaning that `columns` accepts, or `other` for one that only a heading can give.
+    #[schema(example = "name")]
+    pub meaning: String,
+    /// Language of the texts; that of the file if absent.
+    #[schema(example = "pt")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// True if the meaning is a guess, which the owner should check.
+    pub guessed: bool,
+}
+
+/// A letter, number or unknown word for an allergen or diet. The parameter `codes` explains it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct FileCode {
+    /// Meaning of its column, as in `columns`.
+    #[schema(example = "diets")]
+    pub among: String,
+    /// The code as the file writes it.
+    #[schema(example = "VG")]
+    pub code: String,
+    /// Meaning that the request gave it; absent if it is still unknown.
+    #[schema(example = "vegan")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub meaning: Option<String>,
+    /// Its meaning on many menus. It is applied only if a request repeats it.
+    #[schema(example = "vegan")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub suggestion: Option<String>,
+}
+
+/// Answer to `GET /v1/restaurant/{id}/menu/alcohol`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct AlcoholWords {
+    /// True if the words suggest an alcoholic drink.
+    pub named: bool,
 }
 
 /// A dish in the file. Allergens, diets, age and tax class are those that it has after the import.

@@ -5,83 +5,28 @@
 //! name and description may be only in the first one.
 
 mod rows;
+mod sheets;
 mod titles;
+mod translations;
+
+pub(crate) use sheets::read;
 
 use crate::cells::{Cell, CellPosition, Row, Sheet, letters};
+use crate::codes::CODES;
 use crate::contents::{self, ContentsColumn, names_allergen, names_diet};
 use crate::currency::Currency;
-use crate::headings::{self, ColumnKind, Columns};
+use crate::headings::{ColumnKind, Columns, guess};
 use crate::item::DishDraft;
-use crate::text::{bare, line, lines, name_key, same_name, wrong};
+use crate::text::{bare, category_key, line, lines, same_name, wrong};
 use crate::words::{list, yes_or_no};
-use crate::{FileError, MenuFile, ReadOptions, Remark, item, price, repeats, unread};
+use crate::{Corrections, FileCode, FileError, MenuFile, ReadOptions, Remark, item, price, unread};
 use domain::city::Taxes;
-use domain::limits::{MENU_CATEGORIES, MENU_DISHES, NAME_LETTERS, TEXT_LETTERS};
+use domain::limits::{NAME_LETTERS, TEXT_LETTERS};
 use std::collections::{BTreeMap, BTreeSet};
 use titles::{alone, is_valid_title};
 
 /// Minimum length of the id that a till adds to the title of a category.
 const CATEGORY_ID_LETTERS: usize = 12;
-
-/// Reads the dishes of all sheets and adds them to the result `file`.
-///
-/// # Errors
-/// If no sheet has headings, or there are more dishes than a menu can have.
-pub(crate) fn read(
-    mut file: MenuFile,
-    mut sheets: Vec<Sheet>,
-    currency: &Currency,
-    options: &ReadOptions,
-) -> Result<MenuFile, FileError> {
-    sheets.iter_mut().for_each(Sheet::shorten);
-    let named = sheets.iter().take_while(|_| options.go_on().is_ok());
-    let named = named.map(|sheet| (sheet, headings::find(&sheet.rows, options.taxes.included)));
-    let (menus, others): (Vec<_>, Vec<_>) = named.partition(|(_, columns)| columns.is_some());
-    options.go_on()?;
-    if menus.is_empty() {
-        return Err(FileError::NoHeadings);
-    }
-    let others = others.iter().filter(|(sheet, _)| !sheet.rows.is_empty());
-    for name in others.filter_map(|(sheet, _)| sheet.name.as_ref()) {
-        let text = format!("the sheet {name} names no dishes with prices and was not read");
-        let matters = unread::subject(name, &[]).is_some();
-        let remarks = if matters { &mut file.warnings } else { &mut file.notes };
-        remarks.push(Remark { place: None, text });
-    }
-    let several = menus.len() > 1;
-    for (sheet, columns) in menus {
-        let Some(mut columns) = columns else { continue };
-        let (headings, body) = (&sheet.rows[columns.row], &sheet.rows[columns.row + 1..]);
-        columns.check_against(body, options)?;
-        let mut rows: Vec<&Row> = body.iter().collect();
-        if let Some(parent) = columns.get(ColumnKind::Parent) {
-            // A variation can stand above its dish.
-            rows.sort_by_key(|row| !row.cell(parent).is_empty());
-        }
-        let name = sheet.name.as_ref().filter(|_| several);
-        let mut table = DishTable::new(name.cloned(), columns, sheet, currency, &options.taxes);
-        table.report_columns(headings, body, &mut file, options)?;
-        for (at, row) in rows.iter().enumerate() {
-            options.go_on()?;
-            table.row(row, &rows[at + 1..]);
-        }
-        table.end(&mut file);
-    }
-    repeats::join(&mut file, options)?;
-    file.notes.extend(file.dishes.iter().filter_map(item::off_sale));
-    let categories = file.dishes.iter().filter_map(|dish| dish.category.as_deref().map(name_key));
-    let categories = categories.collect::<BTreeSet<_>>().len();
-    if file.dishes.len() > MENU_DISHES || categories > MENU_CATEGORIES {
-        let limit =
-            format!("a menu has at most {MENU_DISHES} dishes and {MENU_CATEGORIES} categories");
-        return Err(FileError::TooLarge { limit });
-    }
-    if file.dishes.is_empty() && file.problems.is_empty() {
-        let text = "there is no dish below the row that names the columns".to_owned();
-        file.problems.push(Remark { place: None, text });
-    }
-    Ok(file)
-}
 
 /// A table whose rows are being converted to dishes.
 struct DishTable<'a> {
@@ -92,6 +37,9 @@ struct DishTable<'a> {
     columns: Columns,
     currency: &'a Currency,
     taxes: &'a Taxes,
+    given: &'a Corrections,
+    /// Different codes of each column, with the cell in which they first occur.
+    codes: BTreeMap<usize, Vec<(CellPosition, FileCode)>>,
     /// Taxes that fit no class of the city and were reported.
     unknown_taxes: BTreeSet<String>,
     /// Decimal sign of the prices in this table. `None` if it is unknown.
@@ -136,6 +84,7 @@ impl<'a> DishTable<'a> {
         cells: &Sheet,
         currency: &'a Currency,
         taxes: &'a Taxes,
+        given: &'a Corrections,
     ) -> Self {
         let prices = columns.get(ColumnKind::Price).unwrap_or(0);
         let sign = price::decimal_sign(cells.rows.iter().map(|row| row.cell(prices)));
@@ -171,6 +120,8 @@ impl<'a> DishTable<'a> {
             notes,
             warnings: Vec::new(),
             taxes,
+            given,
+            codes: BTreeMap::new(),
             unknown_taxes: BTreeSet::new(),
             repeats_categories: false,
             moved_column: None,
@@ -213,7 +164,9 @@ impl<'a> DishTable<'a> {
                 continue;
             }
             let heading = heading.cloned().unwrap_or_else(|| letters(column));
-            if let Some(subject) = unread::subject(&heading, &cells) {
+            if let Some(subject) =
+                unread::subject(&heading, &cells).filter(|_| !columns.chosen.contains(&column))
+            {
                 let advice = "check the dishes on the menu";
                 warn(
                     Some(column),
@@ -244,7 +197,7 @@ impl<'a> DishTable<'a> {
         let heading = column.and_then(|column| self.columns.headings.get(column));
         CellPosition {
             sheet: self.sheet.clone(),
-            row: row.number,
+            row: row.number.max(1),
             column: column.map(letters),
             heading: heading.filter(|heading| !heading.is_empty()).cloned(),
         }
@@ -295,7 +248,7 @@ impl<'a> DishTable<'a> {
             Cell::Empty | Cell::Number(_) | Cell::Date | Cell::Formula | Cell::Error => None,
         });
         match (own.as_ref().or(self.category.as_ref()), &item.category) {
-            (Some(now), Some(then)) => same_name(now, then),
+            (Some(now), Some(then)) => category_key(now) == category_key(then),
             (Some(_), None) => item.is_broken,
             (None, _) => true,
         }
@@ -406,7 +359,36 @@ impl<'a> DishTable<'a> {
         Some(text).filter(|text| !text.is_empty())
     }
 
+    /// Asks once for each column what its codes mean.
+    fn report_codes(&mut self, file: &mut MenuFile) {
+        for (column, codes) in std::mem::take(&mut self.codes) {
+            let open: Vec<_> = codes.iter().filter(|(_, it)| it.meaning.is_none()).collect();
+            if let Some((place, first)) = open.first() {
+                let all: Vec<_> = open.iter().map(|(_, it)| format!("\"{}\"", it.code)).collect();
+                let is_diets = first.among == "diets";
+                let result = if is_diets { "get no diet from them" } else { "are left out" };
+                let text = format!(
+                    "codes for {} differ from menu to menu: say what is meant by {}; until then, \
+                     their dishes {result}",
+                    first.among,
+                    all.join(", ")
+                );
+                let is_optional = is_diets && self.columns.guessed.contains(&column);
+                let remarks = if is_optional { &mut self.warnings } else { &mut self.problems };
+                remarks.push(Remark { place: Some(place.clone()), text });
+            }
+            for (_, code) in codes {
+                let is_it =
+                    |it: &FileCode| it.among == code.among && same_name(&it.code, &code.code);
+                if file.codes.len() < CODES && !file.codes.iter().any(is_it) {
+                    file.codes.push(code);
+                }
+            }
+        }
+    }
+
     fn end(mut self, file: &mut MenuFile) {
+        self.report_codes(file);
         self.only_title();
         for item in &mut self.items {
             self.problems.extend(item.check());
@@ -444,12 +426,20 @@ fn cents(row: &Row, price: usize) -> Option<&str> {
 /// digits that are not a tax or an age, or by three if the currency has no decimals.
 fn has_halves(columns: &Columns, rows: &[Row], currency: &Currency) -> bool {
     let Some(price) = columns.get(ColumnKind::Price) else { return false };
-    let next = columns.headings.get(price + 1).map(|heading| bare(heading)).unwrap_or_default();
+    let next = bare(columns.heading(price + 1));
     let is_number = ["tax", "price", "age", "alcohol"].iter().any(|words| list(words).is_in(&next));
+    let is_count = list("other numbers").is_in(&bare(&guess::spaced(columns.heading(price + 1))));
     let mut priced = rows[columns.row + 1..].iter().filter(|row| !row.cell(price).is_empty());
     let digits = if currency.decimals == 0 { 3 } else { 2 };
     let is_half = |row: &Row| cents(row, price).is_some_and(|cents| cents.len() == digits);
-    !is_number && !next.is_empty() && columns.sizes.is_empty() && priced.all(is_half)
+    // A count, or a number without a heading, is taken for cents only if some are written `00`.
+    let has_zero = priced.clone().filter_map(|row| cents(row, price)).any(|it| it.starts_with('0'));
+    let is_likely = has_zero || !(is_count || next.is_empty());
+    !is_number
+        && is_likely
+        && !columns.chosen.contains(&price)
+        && columns.sizes.is_empty()
+        && priced.all(is_half)
 }
 
 /// Removes the id that Square adds in brackets to the title of a category.

@@ -1,8 +1,10 @@
 //! Reads one row: finds its dish, and reads its price, tax, state and contents.
 
 use super::{DishTable, cents};
+use crate::FileContents;
 use crate::Remark;
-use crate::cells::Row;
+use crate::cells::{Cell, Row};
+use crate::codes::CODES;
 use crate::contents::{self, ContentsColumn};
 use crate::headings::{ColumnKind, core};
 use crate::item::{DishDraft, Size};
@@ -60,10 +62,9 @@ impl<'a> DishTable<'a> {
             self.items[at].head = Some(Size { price: fixed.unwrap_or(Price::Open), ..facts });
         } else {
             self.items[at].needs_price = false;
-            for (column, name) in self.columns.prices(row, size) {
-                let name = name.unwrap_or_default();
+            for (column, name, cell) in self.price_cells(row, size, at) {
                 let fixed = fixed.clone().or(is_by_weight(&name).then_some(Price::ByWeight));
-                match fixed.map_or_else(|| self.price(row, column, &facts), Ok) {
+                match fixed.map_or_else(|| self.price(row, column, &cell, &facts), Ok) {
                     Ok(price) => {
                         let place = self.place(row, Some(column));
                         self.items[at].sizes.push(Size { place, name, price, ..facts.clone() });
@@ -76,6 +77,51 @@ impl<'a> DishTable<'a> {
         self.items[at].keys.extend(key);
         self.items[at].is_broken |= self.problems.len() > before;
         self.last = Some(at);
+    }
+
+    /// Lists the prices of a row, each with its column and the name of its size.
+    fn price_cells(
+        &self,
+        row: &Row,
+        size: Option<String>,
+        at: usize,
+    ) -> Vec<(usize, String, Cell)> {
+        let mut all = Vec::new();
+        for (column, size) in self.columns.prices(row, size) {
+            let (size, cell) = (size.unwrap_or_default(), row.cell(column));
+            let [of_name, of_heading] = [&self.items[at].name, self.columns.heading(column)]
+                .map(|text| text.split(['(', ')']).nth(1).unwrap_or_default());
+            let unread = row.used().filter_map(|(at, cell)| {
+                let Cell::Text(text) = cell else { return None };
+                let is_about_sizes = || list("portions").has(&bare(self.columns.heading(at)));
+                (text.contains('/') && is_about_sizes()).then_some(text.as_str())
+            });
+            let given = self.given.sizes.as_deref().unwrap_or_default();
+            let lists: Vec<_> =
+                [&size, of_name, given, of_heading].into_iter().chain(unread).collect();
+            let prices = price::several(cell, &lists, self.currency);
+            let prices = prices.unwrap_or_else(|| vec![(size, cell.clone())]);
+            all.extend(prices.into_iter().map(|(size, cell)| (column, size, cell)));
+        }
+        all
+    }
+
+    /// Reads the statements and mistakes of a row, and collects its codes. A code for an unknown
+    /// allergen leaves the dish out.
+    fn contents(&mut self, row: &Row, at: usize) -> (FileContents, Vec<(usize, String)>) {
+        let mut codes = Vec::new();
+        let read = contents::read(&self.columns.contents, row, self.given, &mut codes);
+        for (column, code) in codes {
+            self.items[at].is_broken |= code.meaning.is_none() && code.among == "allergens";
+            let place = self.place(row, Some(column));
+            let known = self.codes.entry(column).or_default();
+            let open = known.iter().filter(|(_, it)| it.meaning.is_none()).count();
+            if open < CODES && !known.iter().any(|(_, it)| it.code.eq_ignore_ascii_case(&code.code))
+            {
+                known.push((place, code));
+            }
+        }
+        read
     }
 
     /// Finds a column about contents that a repeated row of headings names differently.
@@ -222,7 +268,7 @@ impl<'a> DishTable<'a> {
             self.warnings.push(Remark { place: Some(self.place(row, Some(column))), text });
         }
         let is_off = has(SaleMark::OffSale) || has(SaleMark::Unknown);
-        let (contents, mut problems) = contents::read(&self.columns.contents, row);
+        let (contents, mut problems) = self.contents(row, at);
         let of_sale = self.columns.sale.iter().map(|(column, _)| *column);
         // Under an allergen, yes is the safe reading.
         let claims = self.columns.contents.iter();
@@ -264,15 +310,18 @@ impl<'a> DishTable<'a> {
         Some(tax)
     }
 
-    fn price(&self, row: &Row, column: usize, facts: &Size) -> Result<Price, String> {
+    fn price(&self, row: &Row, column: usize, cell: &Cell, facts: &Size) -> Result<Price, String> {
         if let Some(cents) = cents(row, column).filter(|_| self.has_halves) {
             return Err(format!(
                 "the price can go on with the {cents} in the next cell: if it does, it needs \
                  quotation marks, as in \"12,50\"; if not, write it with its decimals, as in 12.00"
             ));
         }
-        let cell = row.cell(column);
-        match price::read(cell, self.sign, self.currency) {
+        let mut currency = self.currency.clone();
+        if self.columns.is_in_cents {
+            currency.decimals = 0;
+        }
+        match price::read(cell, self.sign, &currency) {
             Ok(Price::Amount(amount)) if self.columns.converts_tax => {
                 tax::convert(amount, facts.tax.as_ref(), self.taxes).map(Price::Amount)
             }

@@ -1,11 +1,15 @@
 //! Finds the row with the headings of the columns, in many languages and in the formats of till
 //! systems.
 
+pub(crate) mod guess;
+mod languages;
+pub(crate) mod layout;
 mod options;
 mod prices;
 
 use crate::cells::{Cell, Row, beginning};
 use crate::contents::ContentsColumn;
+use crate::corrections::Role;
 use crate::sale::{SALE_COLUMNS, SaleColumn};
 use crate::tax;
 use crate::text::{bare, printable, same_name};
@@ -13,7 +17,7 @@ use crate::unread::filled;
 use crate::words::list;
 use crate::{FileError, ReadOptions};
 use domain::limits::NAME_LETTERS;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum number of rows before the headings, such as titles, addresses and empty rows.
 pub(crate) const WITHIN: usize = 50;
@@ -30,9 +34,10 @@ const AROUND: &[&str] = &[
 const SIZES: &str = "s m l xl xxl small medium large regular family half full glass bottle klein \
     mittel normal gross familie glas flasche tapa media racion pequena mediana grande familiar \
     copa botella pequeno medio meia dose copo garrafa petit petite moyen moyenne grand verre \
-    bouteille piccola maxi calice bottiglia middel groot mala srednia duza kucuk orta buyuk";
+    bouteille piccola maxi calice bottiglia middel groot mala srednia duza kucuk orta buyuk \
+    single double quarter hot iced cold tall venti p g";
 /// Units of sizes such as `26 cm`.
-const UNITS: [&str; 6] = ["cm", "l", "cl", "ml", "oz", "g"];
+const UNITS: [&str; 8] = ["cm", "inch", "pcs", "l", "cl", "ml", "oz", "g"];
 /// Kinds of columns with the names of their lists in `headings.txt`.
 const KINDS: [(ColumnKind, &str); 7] = [
     (ColumnKind::Key, "key"),
@@ -88,6 +93,18 @@ pub(crate) struct Columns {
     pub(crate) headings: Vec<String>,
     /// Whether the file is from a till system. Each item then has its own category.
     pub(crate) is_till: bool,
+    /// Number of columns, including those beyond the headings.
+    pub(crate) width: usize,
+    /// True if prices are in the currency's minor unit.
+    pub(crate) is_in_cents: bool,
+    /// Columns of texts that have a language, with its tag.
+    pub(crate) texts: BTreeMap<usize, (Role, String)>,
+    /// Columns of texts whose language is unknown, because another one has that of the file.
+    pub(crate) without_language: Vec<usize>,
+    /// Columns whose meaning is a guess.
+    pub(crate) guessed: BTreeSet<usize>,
+    /// Columns whose meaning the owner has chosen.
+    pub(crate) chosen: BTreeSet<usize>,
 }
 
 impl Columns {
@@ -105,6 +122,7 @@ impl Columns {
         self.of.values().any(|known| *known == column)
             || self.groups.iter().chain(&self.sizes).any(|(known, _)| *known == column)
             || self.options.contains(&column)
+            || self.texts.contains_key(&column)
             || self.is_contents(column)
             || self.sale.iter().any(|(known, _)| *known == column)
             || self.tax_rates.iter().any(|(known, _)| *known == column)
@@ -178,12 +196,16 @@ impl Columns {
     }
 
     /// Returns the price columns of a row, each with the name of its size. `size` is the size that
-    /// the row itself names. A size whose column is empty or has a dash is not sold.
+    /// the row itself names. A size whose column is empty, 0 or a dash is not sold.
     pub(crate) fn prices(&self, row: &Row, size: Option<String>) -> Vec<(usize, Option<String>)> {
         let is_sold = |(column, _): &&(usize, String)| match row.cell(*column) {
-            Cell::Text(text) => !matches!(text.trim(), "-" | "–" | "—" | "/"),
+            Cell::Text(text) => {
+                let rest = bare(text).replace(['0', ' '], "");
+                !matches!(&*rest, "" | "na" | "null") || text.contains('?')
+            }
+            Cell::Number(number) => *number != 0.0,
             Cell::Empty => false,
-            Cell::Number(_) | Cell::Date | Cell::Formula | Cell::Error => true,
+            Cell::Date | Cell::Formula | Cell::Error => true,
         };
         let sold = self.sizes.iter().filter(is_sold);
         let sold: Vec<_> = sold.map(|(column, name)| (*column, Some(name.clone()))).collect();
@@ -258,11 +280,12 @@ pub(crate) fn find(rows: &[Row], includes_tax: bool) -> Option<Columns> {
     rows.iter()
         .take(WITHIN)
         .enumerate()
-        .find_map(|(row, cells)| Some(Columns { row, ..named(cells, includes_tax)? }))
+        .find_map(|(row, cells)| Some(Columns { row, ..of_row(cells, includes_tax, true)? }))
 }
 
-/// Reads a row as headings. `None` if it lacks the dish or the price.
-fn named(row: &Row, includes_tax: bool) -> Option<Columns> {
+/// Reads a row as headings. `None` if it is too long, or if it `needs_both` the dish and the price
+/// and lacks one.
+fn of_row(row: &Row, includes_tax: bool, needs_both: bool) -> Option<Columns> {
     let mut room = ROW_BYTES;
     let mut texts = Vec::with_capacity(row.cells.len());
     for cell in &row.cells {
@@ -273,13 +296,18 @@ fn named(row: &Row, includes_tax: bool) -> Option<Columns> {
     }
     let texts: Vec<String> = texts.into_iter().map(printable).collect();
     let headings: Vec<Heading> = texts.iter().map(|text| Heading::new(text)).collect();
-    best(&headings, "name")?;
+    if needs_both {
+        best(&headings, "name")?;
+    }
     let of = KINDS.iter().filter_map(|(kind, words)| Some((*kind, best(&headings, words)?)));
     let mut columns = Columns { of: of.collect(), headings: texts, ..Columns::default() };
     columns.find_options(&headings);
     columns.find_prices(&headings, includes_tax);
-    let price = columns.get(ColumnKind::Price)?;
-    columns.find_others(&headings, headings[price].shop.as_ref());
+    let price = columns.get(ColumnKind::Price);
+    if needs_both && price.is_none() {
+        return None;
+    }
+    columns.find_others(&headings, price.and_then(|price| headings[price].shop.as_ref()));
     let called = |kind: ColumnKind, words: &[&str]| {
         columns.get(kind).is_some_and(|column| words.contains(&headings[column].name.as_str()))
     };

@@ -1,6 +1,7 @@
 //! Tests with whole files in the formats of many programs.
 
 mod columns;
+mod guesses;
 mod random;
 mod texts;
 mod workbooks;
@@ -86,7 +87,7 @@ fn file_without_a_menu_is_rejected_with_advice() {
     assert_eq!(refused(b"%PDF-1.7"), FileError::NoTable { what: "a PDF" });
     assert_eq!(refused(b""), FileError::NoHeadings);
     assert_eq!(refused(b"{\"dishes\":[]}"), FileError::NoHeadings);
-    assert_eq!(refused(b"Soup,5.00\nBread,1.00"), FileError::NoHeadings);
+    assert_eq!(refused(b"Soup,hot\nBread,fresh"), FileError::NoHeadings);
     assert_eq!(refused(b"PK\x03\x04 and nothing more"), FileError::Damaged);
     assert!(refused(b"%PDF").to_string().contains("save it as .xlsx or CSV"));
     let numbers = package(&[("Index/Document.iwa", "x")]);

@@ -1,5 +1,6 @@
 //! Menus: everybody can read them, managers change them.
 
+mod alcohol;
 mod menu_edit;
 pub(crate) mod menu_input;
 mod menu_part;

@@ -1,6 +1,7 @@
 //! Lists the routes for menus and stock.
 
-use super::{menu_upload, stock, taxes};
+use super::menu_upload::export;
+use super::{alcohol, menu_upload, stock, taxes};
 use crate::http::menus;
 use crate::http::request::body_limits::{file_body, large_body};
 use crate::http::route_macro::routes;
@@ -16,12 +17,17 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(menus::remove))
             .routes(routes!(stock::show, stock::patch))
             .routes(routes!(taxes::show))
+            .routes(routes!(alcohol::check))
             .merge(
                 OpenApiRouter::new()
                     .routes(routes!(menus::show_to_staff, menus::put, menus::patch))
                     .layer(large_body()),
             )
-            .merge(OpenApiRouter::new().routes(routes!(menu_upload::take)).layer(file_body())),
+            .merge(
+                OpenApiRouter::new()
+                    .routes(routes!(export::download, menu_upload::take))
+                    .layer(file_body()),
+            ),
         ..SubjectRoutes::default()
     }
 }

@@ -8,19 +8,19 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 /// Creates a restaurant without a menu, and returns the path of its menu.
-async fn restaurant(operator: &Api, name: &str) -> String {
+pub(super) async fn restaurant(operator: &Api, name: &str) -> String {
     let id = RestaurantId::derive(CityNumber(1), &[name.as_bytes()]);
     let item = json!({"op": "put_restaurant", "restaurant_id": id.to_string(), "profile": profile("Casa")});
     operator.post("/v1/admin/bulk", json!({"items": [item]})).await.ok(207);
     format!("/v1/restaurant/{id}/menu")
 }
 
-async fn upload(api: &Api, menu: &str, query: &str, file: &str) -> HttpResponse {
+pub(super) async fn upload(api: &Api, menu: &str, query: &str, file: &str) -> HttpResponse {
     let path = format!("{menu}/file?language=en&{query}");
     send(api.request(Method::POST, &path).body(file.to_owned())).await
 }
 
-fn items(list: &Value) -> impl Iterator<Item = &Value> {
+pub(super) fn items(list: &Value) -> impl Iterator<Item = &Value> {
     list.as_array().into_iter().flatten()
 }
 
@@ -34,7 +34,7 @@ fn labels(item: &Value) -> String {
 }
 
 /// One sorted line for each dish of a menu.
-fn lines(menu: &Value) -> Vec<String> {
+pub(super) fn lines(menu: &Value) -> Vec<String> {
     let short = |item: &Value| {
         let title = item["title"]["en"].as_str().unwrap();
         format!("{title} {}{}", item["price"]["amount"], labels(item))
@@ -61,9 +61,10 @@ fn lines(menu: &Value) -> Vec<String> {
 /// Imports one file of a case. Returns the differences from what the case expects.
 async fn differences(api: &Api, path: &str, step: &str) -> Vec<String> {
     let marked = |mark| step.lines().filter_map(move |line| line.strip_prefix(mark));
-    let rows = step.lines().filter(|line| !line.starts_with(['=', '!', '?', '~']));
+    let rows = step.lines().filter(|line| !line.starts_with(['=', '!', '?', '~', '&']));
     let file = rows.collect::<Vec<_>>().join("\n").replace("LONG", &"x".repeat(3_000));
-    let answer = upload(api, path, "leave_out=true", &file).await.ok(200);
+    let given: String = marked("& ").collect();
+    let answer = upload(api, path, &format!("leave_out=true&{given}"), &file).await.ok(200);
     let menu = api.get(path).await.ok(200);
     let mut wrong = Vec::new();
     let mut expected: Vec<&str> = marked("= ").collect();
@@ -80,7 +81,7 @@ async fn differences(api: &Api, path: &str, step: &str) -> Vec<String> {
         let missing = marked(mark).filter(|words| !notes.contains(words));
         wrong.extend(missing.map(|words| format!("{words:?} is not in {notes:?}")));
     }
-    let again = upload(api, path, "dry_run=true", &file).await.ok(200);
+    let again = upload(api, path, &format!("dry_run=true&{given}"), &file).await.ok(200);
     for told in items(&answer["dishes"]) {
         let is_it =
             |dish: &Value| dish["title"]["en"] == told["name"] && labels(dish) == labels(told);
@@ -147,6 +148,44 @@ async fn menu_file_with_one_huge_line_is_refused_within_its_request() {
     ] {
         upload(&operator, &path, "", &file).await.ok(422);
         upload(&operator, &path, "", "Name,Price\nSoup,5").await.ok(200);
+    }
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn preview_shows_languages_and_codes_and_each_column_is_stored_in_its_language() {
+    let city = TestCity::start().await;
+    let api = city.by(1, &city.founder().await);
+    let path = restaurant(&api, "languages").await;
+    upload(&api, &path, "", "Name,Price\nKale soup,4").await.ok(200);
+    let file = "Categoria,Category EN,Produto_PT,Produto_EN,Outro,Preço,Dieta\n\
+        Sopas,Soups,Caldo verde,Kale soup,Kohlsuppe,4.50,V\n,,Canja,Chicken soup,,5,";
+    let post = |query: &str| {
+        send(api.request(Method::POST, &format!("{path}/file?language=pt&{query}")).body(file))
+    };
+    let preview = post("dry_run=true").await.ok(200);
+    let column = json!({"column": "D", "heading": "Produto_EN", "meaning": "name", "language": "en",
+        "guessed": true, "examples": ["Kale soup", "Chicken soup"]});
+    assert_eq!(preview["columns"][3], column);
+    assert_eq!(
+        preview["codes"],
+        json!([{"among": "diets", "code": "V", "suggestion": "vegetarian"}])
+    );
+    for wrong in ["", "columns=Z=name&leave_out=true", "columns=A=title", "codes=V=green"] {
+        assert!(matches!(post(wrong).await.status, 400 | 422), "{wrong}");
+    }
+    let answers = "columns=E=name:de&codes=V=vegan";
+    post(answers).await.ok(200);
+    let menu = api.get(&path).await.ok(200);
+    let mut titles: Vec<_> = items(&menu["dishes"]).map(|dish| &dish["title"]).collect();
+    titles.sort_by_key(|title| title["pt"].to_string());
+    let expected = json!([{"pt": "Caldo verde", "en": "Kale soup", "de": "Kohlsuppe"},
+        {"pt": "Canja", "en": "Chicken soup"}]);
+    assert_eq!(json!(titles), expected);
+    assert_eq!(menu["categories"][1]["title"], json!({"pt": "Sopas", "en": "Soups"}));
+    assert_eq!(post(answers).await.ok(200)["version"], menu["version"]);
+    for (texts, named) in [("name=Tawny&category=Vinhos", true), ("name=Coq+au+vin", false)] {
+        assert_eq!(api.get(&format!("{path}/alcohol?{texts}")).await.ok(200)["named"], named);
     }
     city.end().await;
 }

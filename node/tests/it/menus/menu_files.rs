@@ -99,7 +99,7 @@ async fn refused(city: &TestCity, kitchen: &TestKitchen, own: &str) {
     }
     for (query, file, code) in [
         ("", b"%PDF-1.7".to_vec(), Code::MediaTypeUnsupported),
-        ("", b"Soup,5.00".to_vec(), Code::FieldInvalid),
+        ("", b"Soup,hot".to_vec(), Code::FieldInvalid),
         ("", Vec::new(), Code::FieldInvalid),
         ("", vec![b' '; (8 << 20) + 1], Code::TooLarge),
         ("&currency=dollars", b"Name,Price\nA,1".to_vec(), Code::ParamInvalid),

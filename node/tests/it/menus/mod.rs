@@ -2,6 +2,7 @@
 //! dishes.
 
 mod file_columns;
+mod file_export;
 mod menu_files;
 mod stock;
 mod storefront;

@@ -3,7 +3,7 @@
 use domain::city::STANDARD;
 use domain::limits::ALCOHOL_AGE;
 use domain::menu::{Allergen, Contents, Diet, Dish, DishOption, OptionGroup};
-use menu_files::{FileContents, FileDish, allergen_names, diet_names};
+use menu_files::{FileContents, FileDish, allergen_names, diet_names, names_alcohol};
 use search::allergens_against;
 use std::collections::BTreeSet;
 
@@ -150,6 +150,27 @@ pub(super) fn set_age(dish: &mut Dish, file: &FileDish) -> Option<String> {
             file.name
         )
     })
+}
+
+/// Warns of a dish without an age whose words suggest alcohol. Gives it the age if it `may_mark`
+/// it and the file does not deny the alcohol.
+pub(super) fn check_alcohol(dish: &mut Dish, file: &FileDish, may_mark: bool) -> Option<String> {
+    let is_named = |(language, name): (&String, &String)| {
+        let category = file.category_titles.get(language).or(file.category.as_ref());
+        let texts = [category, dish.description.get(language)];
+        let [category, description] = texts.map(|text| text.map_or("", String::as_str));
+        names_alcohol(name, category, description)
+    };
+    if dish.contents().min_age > 0 || !dish.title.iter().any(is_named) {
+        return None;
+    }
+    let result = if may_mark && file.contents.alcohol.is_none() {
+        (dish.alcohol, dish.min_age) = (true, ALCOHOL_AGE);
+        format!("so it gets the minimum age {ALCOHOL_AGE}: if it has none, change it on the menu")
+    } else {
+        "but is sold without an age check: if it has some, mark it on the menu".to_owned()
+    };
+    Some(format!("{} seems to contain alcohol, {result}", file.name))
 }
 
 /// Sets the tax class, unless the dish already has one that fits the file.

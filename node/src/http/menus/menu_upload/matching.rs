@@ -4,7 +4,7 @@
 
 use super::contents::has_statements;
 use domain::menu::{Category, Dish, LocalizedText};
-use menu_files::{FileDish, bare, name_key};
+use menu_files::{FileDish, bare, category_key, name_key};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use storage::MenuGraph;
@@ -86,13 +86,13 @@ impl DishIndex {
             }
         }
         for Category { title, dish_ids, .. } in &graph.menu.categories {
-            let titles: BTreeSet<String> = name_keys(title).collect();
+            let titles: BTreeSet<String> = title.values().map(|it| category_key(it)).collect();
             let places = dish_ids.iter().filter_map(|id| places.get(id));
             known.categories.extend(places.map(|place| (*place, titles.clone())));
         }
         for dish in file {
             *known.file_names.entry(name_key(&dish.name)).or_default() += 1;
-            let (keyed, named) = (known.by_key(dish), known.named(&dish.name));
+            let (keyed, named) = (known.by_key(dish), known.named(dish));
             let agree = keyed.iter().any(|place| named.contains(place));
             known.is_renumbered |= !keyed.is_empty() && !named.is_empty() && !agree;
         }
@@ -112,7 +112,7 @@ impl DishIndex {
     /// Finds the dishes of this name, without those whose allergens or diets may belong to another
     /// food: the file has the name twice, or describes it differently in another category.
     fn surely_named(&self, dish: &FileDish) -> Vec<usize> {
-        let mut named = self.named(&dish.name);
+        let mut named = self.named(dish);
         named.retain(|place| {
             let known = &self.dishes[*place];
             let texts = known.description.get(&self.language).zip(dish.description.as_ref());
@@ -145,15 +145,22 @@ impl DishIndex {
         keyed
     }
 
-    fn named(&self, name: &str) -> Vec<usize> {
-        self.names.get(&name_key(name)).cloned().unwrap_or_default()
+    /// Finds the dishes with this name, or else those that have only its translation so far.
+    fn named(&self, dish: &FileDish) -> Vec<usize> {
+        let lacks_language = |place: &usize| {
+            dish.names.keys().any(|language| !self.dishes[*place].title.contains_key(language))
+        };
+        let translated = || name_keys(&dish.names).find_map(|name| self.names.get(&name));
+        let own = self.names.get(&name_key(&dish.name));
+        own.or_else(|| translated().filter(|all| all.iter().all(lacks_language)))
+            .cloned()
+            .unwrap_or_default()
     }
 
     /// Finds dishes with the same name and the same id in the till system. The id alone is not
     /// enough, since some tills renumber their dishes.
     fn by_key_and_name(&self, dish: &FileDish) -> Vec<usize> {
-        let named =
-            if self.lacks_key(dish) { self.surely_named(dish) } else { self.named(&dish.name) };
+        let named = if self.lacks_key(dish) { self.surely_named(dish) } else { self.named(dish) };
         self.by_key(dish).into_iter().filter(|place| named.contains(place)).collect()
     }
 
@@ -165,17 +172,18 @@ impl DishIndex {
 
     /// Finds dishes with the same name in the same category.
     fn by_place(&self, dish: &FileDish) -> Vec<usize> {
-        let Some(category) = dish.category.as_deref().map(name_key) else { return Vec::new() };
+        let own = dish.category.iter().chain(dish.category_titles.values());
+        let own: BTreeSet<String> = own.map(|title| category_key(title)).collect();
         let is_there = |place: &usize| {
-            self.categories.get(place).is_some_and(|titles| titles.contains(&category))
+            self.categories.get(place).is_some_and(|titles| !titles.is_disjoint(&own))
         };
-        self.named(&dish.name).into_iter().filter(is_there).collect()
+        self.named(dish).into_iter().filter(is_there).collect()
     }
 
     /// Finds the only dish with this name in any category, assuming that it was moved. A row with
     /// both an id from the till system and a category counts as a new dish instead.
     fn by_name(&self, dish: &FileDish) -> Vec<usize> {
-        let named = self.named(&dish.name);
+        let named = self.named(dish);
         let is_sure = named.len() == 1 && (self.lacks_key(dish) || dish.category.is_none());
         if is_sure { self.surely_named(dish) } else { Vec::new() }
     }
@@ -184,7 +192,7 @@ impl DishIndex {
     /// id keeps its original name as its id.
     fn by_old_name(&self, dish: &FileDish) -> Vec<usize> {
         let place = self.keys.get(&dish.name).filter(|_| dish.keys.is_empty());
-        let (named, sure) = (self.named(&dish.name), self.surely_named(dish));
+        let (named, sure) = (self.named(dish), self.surely_named(dish));
         place
             .filter(|place| !named.contains(place) || sure.contains(place))
             .copied()

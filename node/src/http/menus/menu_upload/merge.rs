@@ -12,7 +12,9 @@ use domain::limits::NAME_LETTERS;
 use domain::menu::{Category, Contents, Dish, EditMenu, LocalizedText, PutMenu};
 use domain::money::Money;
 use domain::{Command, Level, Rejection, Rule};
-use menu_files::{CellPosition, FileDish, FileError, MenuFile, Remark, bare, name_key};
+use menu_files::{
+    CellPosition, FileDish, FileError, MenuFile, Remark, bare, category_key, empty_dish, name_key,
+};
 use node_process::facts::CityFacts;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -29,7 +31,7 @@ pub(super) struct MergePlan {
 
 /// Cell of the uploaded file from which each dish of the menu command comes.
 #[derive(Debug)]
-pub(super) struct Places(Vec<Option<CellPosition>>);
+pub(super) struct Places(pub(super) Vec<Option<CellPosition>>);
 
 impl Places {
     /// Maps a JSON pointer into the menu command to the cell of the uploaded file where that dish
@@ -70,11 +72,13 @@ pub(super) fn plan(
     id: RestaurantId,
     language: &str,
     file: &MenuFile,
+    marks_alcohol: bool,
     cancelled: &AtomicBool,
 ) -> ApiResult<MergePlan> {
     let graph = view.menu_graph(id)?;
     let parts = MenuIds { city: facts.city_number, id };
     let mut menu = MenuMerger::new(parts, language, graph.as_ref());
+    menu.marks_alcohol = marks_alcohol;
     let level = Level::of(view).map_err(|error| ApiError::internal("comparing a menu", &error))?;
     menu.questions.allergens.is_none_unsupported = !level.has(Rule::StatedAllergens);
     let matched = matched(graph.as_ref(), &file.dishes, language);
@@ -89,6 +93,19 @@ pub(super) fn plan(
         unstated += usize::from(!is_stated);
         dishes.push(told(facts, dish, change, after, &sizes));
     }
+    let mut answer = answer(file, graph.as_ref(), dishes, unstated);
+    (answer.notes, answer.marked_alcohol) = (menu.remarks(file), menu.marked_alcohol);
+    let (command, places) = menu.command(graph.as_ref(), answer.version);
+    Ok(MergePlan { command, answer, places })
+}
+
+/// Describes a file and counts its dishes. The caller adds the notes.
+pub(super) fn answer(
+    file: &MenuFile,
+    graph: Option<&MenuGraph>,
+    dishes: Vec<shape::FileDish>,
+    unstated: usize,
+) -> shape::MenuFileTaken {
     let count = |change| dishes.iter().filter(|dish| dish.change == change).count();
     let is_unpriced =
         |dish: &&shape::FileDish| dish.change == shape::FileChange::Added && dish.price.is_none();
@@ -98,9 +115,9 @@ pub(super) fn plan(
         count(shape::FileChange::Changed),
         count(shape::FileChange::Unchanged),
     );
-    let on_menu = graph.as_ref().map_or(0, |graph| graph.dishes.len());
-    let version = graph.as_ref().map_or(0, |graph| graph.menu.version);
-    let answer = shape::MenuFileTaken {
+    let on_menu = graph.map_or(0, |graph| graph.dishes.len());
+    let version = graph.map_or(0, |graph| graph.menu.version);
+    shape::MenuFileTaken {
         saved: false,
         version,
         read_as: file.read_as.clone(),
@@ -111,16 +128,19 @@ pub(super) fn plan(
         kept: on_menu.saturating_sub(changed + unchanged),
         dishes,
         problems: file.problems.iter().map(shown).collect(),
-        notes: menu.remarks(file),
+        notes: Vec::new(),
         unstated,
         unread_columns: file.unread_columns.clone(),
-    };
-    let (command, places) = menu.command(graph.as_ref(), version);
-    Ok(MergePlan { command, answer, places })
+        columns: file.columns.iter().cloned().map(super::shown_column).collect(),
+        heading_row: file.heading_row,
+        codes: file.codes.iter().cloned().map(super::shown_code).collect(),
+        marked_alcohol: 0,
+        changed_groups: 0,
+    }
 }
 
 /// Describes a dish of the file. `after` and `contents` are the merged dish and its sizes.
-fn told(
+pub(super) fn told(
     facts: &CityFacts,
     dish: &FileDish,
     change: shape::FileChange,
@@ -178,6 +198,10 @@ struct MenuMerger {
     warnings: Vec<Remark>,
     /// Whether the whole menu must be written, not only single dishes.
     is_whole: bool,
+    /// True if new dishes get an age when their words suggest alcohol.
+    marks_alcohol: bool,
+    /// Number of dishes that got an age in this way.
+    marked_alcohol: usize,
 }
 
 impl MenuMerger {
@@ -191,6 +215,9 @@ impl MenuMerger {
                 titles.entry(title).or_insert(place);
             }
             ids.insert(category.id, place);
+        }
+        for (title, place) in titles.clone() {
+            titles.entry(category_key(&title)).or_insert(place);
         }
         let known = graph.into_iter().flat_map(|graph| &graph.dishes).map(|dish| dish.id);
         Self {
@@ -207,6 +234,8 @@ impl MenuMerger {
             notes: Vec::new(),
             warnings: Vec::new(),
             is_whole: graph.is_none(),
+            marks_alcohol: false,
+            marked_alcohol: 0,
         }
     }
 
@@ -241,6 +270,10 @@ impl MenuMerger {
         if before.is_none() || dish.own_ref.as_ref() != Some(&file.name) {
             self.rename(&mut dish, file);
         }
+        if dish.title.values().any(|name| *name == file.name) {
+            dish.title.extend(file.names.clone());
+        }
+        dish.description.extend(file.descriptions.clone());
         if let Some(description) = &file.description {
             set(&mut dish.description, &self.language, description);
         }
@@ -250,7 +283,10 @@ impl MenuMerger {
         let is_partial = self.questions.has_more_sizes(&dish, file);
         warnings.extend(contents::set_diet(&mut dish, file, is_partial));
         warnings.extend(contents::set_age(&mut dish, file));
-        self.warn(file, warnings);
+        let drink =
+            contents::check_alcohol(&mut dish, file, self.marks_alcohol && before.is_none());
+        self.marked_alcohol += usize::from(drink.is_some() && dish.alcohol);
+        self.warn(file, warnings.into_iter().chain(drink));
         contents::set_tax_class(&mut dish, file);
         let is_off = file.hidden == Some(true);
         dish.hidden = match (has_waited, dish.price > Money::ZERO) {
@@ -265,7 +301,7 @@ impl MenuMerger {
             self.notes.push(Remark { place: Some(file.place.clone()), text });
         }
         self.missing.extend(self.questions.attach(&mut dish, &file.groups));
-        let has_moved = self.place(dish.id, file.category.as_deref());
+        let has_moved = self.place(dish.id, file);
         if has_moved && !file.contents.is_stated() && before.is_some_and(contents::has_statements) {
             let text = format!(
                 "{} moves to another category: check that its allergens and diets still apply",
@@ -289,10 +325,12 @@ impl MenuMerger {
     /// Renames a dish to its name in the file. Adds a remark, since the dish was matched only by
     /// its id in the till system. Ids are reused, so it loses its allergens and diets.
     fn rename(&mut self, dish: &mut Dish, file: &FileDish) {
-        let old = dish.title.get(&self.language).cloned();
-        let name = bare(&file.name);
-        let is_same =
-            dish.title.is_empty() || dish.title.values().any(|it| bare(&name_key(it)) == name);
+        let own = file.names.iter().find(|(_, name)| **name == file.name);
+        let language = own.map_or(&self.language, |(language, _)| language).clone();
+        let old = dish.title.get(&language).cloned();
+        let names: Vec<_> = file.names.values().chain([&file.name]).map(|it| bare(it)).collect();
+        let is_same = dish.title.is_empty()
+            || dish.title.values().any(|it| names.contains(&bare(&name_key(it))));
         // A file in a new language translates the dish, if a real key and the price agree.
         let is_translated = old.is_none()
             && file.price == Some(dish.price)
@@ -305,8 +343,8 @@ impl MenuMerger {
                 (dish.title, dish.description) = Default::default();
             }
         }
-        set(&mut dish.title, &self.language, &file.name);
-        let new = dish.title.get(&self.language);
+        set(&mut dish.title, &language, &file.name);
+        let new = dish.title.get(&language);
         if let Some(old) = old.filter(|old| new.is_some_and(|new| name_key(new) != name_key(old))) {
             let text = format!(
                 "{old} is renamed to {}, because the menu has it under this key",
@@ -329,37 +367,25 @@ impl MenuMerger {
         self.known.insert(id);
         self.is_whole = true;
         Dish {
-            id,
-            restaurant_id: self.parts.id,
             own_ref: Some(own_ref),
-            title: LocalizedText::new(),
-            description: LocalizedText::new(),
             price: file.price.unwrap_or_default(),
-            prices: Vec::new(),
-            tax_class: None,
-            image: None,
-            allergens: BTreeSet::new(),
-            no_allergens: false,
-            diet: BTreeSet::new(),
-            calories: None,
-            size: None,
-            alcohol: false,
-            min_age: 0,
-            windows: None,
-            category_windows: None,
-            option_group_ids: Vec::new(),
             hidden: file.price.is_none(),
-            archived: false,
+            ..empty_dish(id, self.parts.id)
         }
     }
 
-    /// Moves a dish to the category with this title. Returns whether it was in another one before.
-    fn place(&mut self, id: DishId, title: Option<&str>) -> bool {
+    /// Moves a dish to its category in the file. Returns whether it was in another one before.
+    fn place(&mut self, id: DishId, file: &FileDish) -> bool {
         let now = self.category_of.get(&id).copied();
-        if title.is_none() && now.is_some() {
+        if file.category.is_none() && now.is_some() {
             return false;
         }
-        let place = self.category(title);
+        let place = self.category(file.category.as_deref(), &file.category_titles);
+        for (language, title) in &file.category_titles {
+            let titles = &mut self.categories[place].title;
+            self.is_whole |= !titles.contains_key(language);
+            titles.entry(language.clone()).or_insert_with(|| title.clone());
+        }
         if now == Some(place) {
             return false;
         }
@@ -374,15 +400,19 @@ impl MenuMerger {
 
     /// Returns the category with this title, and creates it if needed. Dishes without a category
     /// share one without a title.
-    fn category(&mut self, title: Option<&str>) -> usize {
+    fn category(&mut self, title: Option<&str>, translated: &LocalizedText) -> usize {
         let key = title.map(name_key).unwrap_or_default();
         let id = self.parts.category_id(title.unwrap_or("more"));
         // The id finds a category that an earlier file created, even if it was renamed since.
-        let found = self.ids.get(&id).or_else(|| self.titles.get(&key).filter(|_| title.is_some()));
+        let found = self.ids.get(&id).or_else(|| {
+            let all = title.into_iter().chain(translated.values().map(String::as_str));
+            all.flat_map(|it| [name_key(it), category_key(it)]).find_map(|it| self.titles.get(&it))
+        });
         if let Some(place) = found {
             return *place;
         }
         let place = self.categories.len();
+        let title = title.filter(|_| translated.is_empty());
         let title = title.map(|title| (self.language.clone(), title.to_owned()));
         let category = Category {
             id,

@@ -6,6 +6,7 @@
 //! log.
 
 mod contents;
+pub(super) mod export;
 mod matching;
 mod merge;
 mod sizes;
@@ -28,10 +29,9 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use domain::city::{Taxes, terms_of};
 use domain::ids::RestaurantId;
-use domain::limits::LOCALE_LETTERS;
 use domain::menu::EditMenu;
 use domain::{Actor, Command, Proposal, Rejection, Stamp, Verdict};
-use menu_files::{CellPosition, FileError, MenuFile, ReadOptions, Remark};
+use menu_files::{CellPosition, Corrections, FileError, MenuFile, ReadOptions, Remark};
 use merge::MergePlan;
 use node_process::clock;
 use node_process::facts::CityFacts;
@@ -52,7 +52,7 @@ static TURNS: Semaphore = Semaphore::const_new(1);
 const TURN_WITHIN: Duration = Duration::from_secs(4);
 
 /// Query of a menu import: dry run, whether to skip dishes with errors (`leave_out`), and the
-/// file's language, currency and sheet.
+/// file's language, currency and sheet, and the owner's answers to a preview.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub(super) struct UploadQuery {
     #[serde(default)]
@@ -62,6 +62,11 @@ pub(super) struct UploadQuery {
     language: Option<String>,
     currency: Option<String>,
     sheet: Option<String>,
+    columns: Option<String>,
+    codes: Option<String>,
+    heading_row: Option<u32>,
+    sizes: Option<String>,
+    mark_alcohol: Option<bool>,
 }
 
 /// Stops the work on other threads when a request ends, by its deadline or a closed connection.
@@ -108,6 +113,11 @@ impl<S: Send + Sync> FromRequest<S> for RawFile {
 /// dishes are updated, and dishes that are not in the file stay. New dishes without a price in the
 /// city's currency are added as hidden. If the file has errors nothing changes, and `errors` names
 /// each wrong cell. Importing the same file again changes nothing.
+///
+/// Columns without a known heading are guessed. Show `columns` and `codes` of a dry run to the
+/// owner, and send the corrections in the parameters of these names. A column can mean name,
+/// description, category, price, cents, size_price, size, key, allergens, diets, alcohol, age, tax,
+/// available or ignore.
 #[utoipa::path(post, path = "/restaurant/{id}/menu/file", tag = "restaurants",
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("dry_run" = Option<bool>, Query,
@@ -118,6 +128,16 @@ impl<S: Send + Sync> FromRequest<S> for RawFile {
             description = "The file's language, such as `es`; the city's if absent"),
         ("currency" = Option<String>, Query,
             description = "The file's currency if not the city's; not converted"),
+        ("columns" = Option<String>, Query,
+            description = "Meanings by letter or heading, such as `A=category,B=name:pt`"),
+        ("codes" = Option<String>, Query,
+            description = "Meanings of codes, such as `V=vegan,allergens:A=gluten,2=nothing`"),
+        ("heading_row" = Option<u32>, Query,
+            description = "Number of the row with the headings, 0 for none; detected if absent"),
+        ("sizes" = Option<String>, Query,
+            description = "Names for several prices in one cell, such as `Half/Full`"),
+        ("mark_alcohol" = Option<bool>, Query,
+            description = "Give new drinks an age if their words suggest alcohol; true if absent"),
         ("sheet" = Option<String>, Query,
             description = "The sheet to read; all visible ones if absent")),
     request_body(content = Vec<u8>, content_type = "application/octet-stream"),
@@ -147,11 +167,8 @@ pub(super) async fn take(
         taxes: taxes(&reads.newest().await?)?,
         cancelled: Arc::default(),
     };
-    let file = Arc::new(read(expected, bytes).await?);
-    let is_good = file.problems.is_empty() || (asked.leave_out && !file.dishes.is_empty());
-    if !asked.dry_run && !is_good {
-        return Err(refusal(&file.problems));
-    }
+    let file = Arc::new(read(expected, corrections(&asked)?, bytes).await?);
+    let marks = asked.mark_alcohol.unwrap_or(true);
     let mut last = ApiError::new(Code::VersionChanged);
     for _ in 0..MERGES {
         let now = reads.newest().await?;
@@ -159,7 +176,10 @@ pub(super) async fn take(
         let (facts, file, language) = (Arc::clone(&facts), Arc::clone(&file), language.clone());
         let (actor, only_try, cancelled) = (actor.clone(), asked.dry_run, Arc::clone(&request.0));
         let planned = tokio::task::spawn_blocking(move || {
-            let mut plan = merge::plan(&facts, &now.view, id, &language, &file, &cancelled)?;
+            let mut plan = match &file.export {
+                Some(table) => export::plan(&facts, &now.view, id, &file, table, marks)?,
+                None => merge::plan(&facts, &now.view, id, &language, &file, marks, &cancelled)?,
+            };
             if only_try && let Err(why) = try_out(&now, actor, plan.command.clone())? {
                 let problem = plan.problem(&why).ok_or_else(|| ApiError::from(why))?;
                 plan.answer.problems.push(problem);
@@ -170,6 +190,9 @@ pub(super) async fn take(
         let MergePlan { command, mut answer, places } = planned??;
         if asked.dry_run {
             return Ok((FdIndex(index), axum::Json(answer)).into_response());
+        }
+        if !answer.problems.is_empty() && (!asked.leave_out || answer.dishes.is_empty()) {
+            return Err(refusal(&answer.problems));
         }
         match log.decide(staff.caller.actor(), command).await? {
             Ok(done) => {
@@ -190,11 +213,20 @@ pub(super) async fn take(
 /// Language of the names and texts in the file.
 fn language(facts: &CityFacts, asked: &UploadQuery) -> ApiResult<String> {
     let language = asked.language.as_deref().unwrap_or(&facts.language);
-    let is_tag = |c: char| c.is_ascii_alphanumeric() || c == '-';
-    if !(2..=LOCALE_LETTERS).contains(&language.len()) || !language.chars().all(is_tag) {
+    if !menu_files::is_language(language) {
         return Err(ApiError::field(Code::ParamInvalid, "language", "looks like es or pt-BR"));
     }
     Ok(language.to_owned())
+}
+
+fn corrections(asked: &UploadQuery) -> ApiResult<Corrections> {
+    let mut given = Corrections::default();
+    let columns = given.set_columns(asked.columns.as_deref().unwrap_or_default());
+    columns.map_err(|why| ApiError::field(Code::ParamInvalid, "columns", why))?;
+    let codes = given.set_codes(asked.codes.as_deref().unwrap_or_default());
+    codes.map_err(|why| ApiError::field(Code::ParamInvalid, "codes", why))?;
+    (given.heading_row, given.sizes) = (asked.heading_row, asked.sizes.clone());
+    Ok(given)
 }
 
 /// Builds a menu edit that changes nothing, to check permission: it is rejected for people who may
@@ -230,13 +262,13 @@ fn taxes(now: &ReadSnapshot) -> ApiResult<Taxes> {
     Ok(terms.taxes.at(clock::now()).clone())
 }
 
-async fn read(expected: ReadOptions, bytes: Bytes) -> ApiResult<MenuFile> {
+async fn read(expected: ReadOptions, given: Corrections, bytes: Bytes) -> ApiResult<MenuFile> {
     let turn = tokio::time::timeout(TURN_WITHIN, TURNS.acquire()).await;
     let Ok(Ok(turn)) = turn else {
         let why = "other menus are being read";
         return Err(ApiError::because(Code::Shedding, why).retry_after_ms(1_000));
     };
-    let options = serde_json::to_vec(&expected).map_err(|error| failed(&error))?;
+    let options = serde_json::to_vec(&(expected, given)).map_err(|error| failed(&error))?;
     let input = [&options[..], b"\n", &bytes[..]].concat();
     let result = MENU_PARSER.run(input, turn).await.map_err(|error| match error {
         ParseError::TooCostly => ApiError::because(Code::TooLarge, error.to_string()),
@@ -260,8 +292,10 @@ fn failed(error: &(dyn std::error::Error + 'static)) -> ApiError {
 /// Converts a line of options and the file after it to the menu or the refusal, as JSON.
 fn parse(input: &[u8]) -> io::Result<Vec<u8>> {
     let mut parts = input.splitn(2, |byte| *byte == b'\n');
-    let options = serde_json::from_slice(parts.next().unwrap_or_default())?;
-    let read = match menu_files::read(parts.next().unwrap_or_default(), &options) {
+    let (options, given): (ReadOptions, Corrections) =
+        serde_json::from_slice(parts.next().unwrap_or_default())?;
+    let read = match menu_files::read_corrected(parts.next().unwrap_or_default(), &options, &given)
+    {
         Ok(menu) => Ok(menu),
         Err(error) => Err(unreadable(error).problem("", "")),
     };
@@ -284,11 +318,10 @@ fn unreadable(error: FileError) -> ApiError {
 
 /// Builds an error that lists all problems of a menu file, each with its cell's address as the
 /// pointer.
-fn refusal(problems: &[Remark]) -> ApiError {
+fn refusal(problems: &[shape::FileRemark]) -> ApiError {
     let wrong = problems.iter().map(|problem| {
-        let place = problem.place.as_ref();
-        let said = place.map_or_else(String::new, |place| format!("{place}: "));
-        (place.map(CellPosition::address).unwrap_or_default(), said + &problem.text)
+        let said = problem.place.as_ref().map_or_else(String::new, |place| format!("{place}: "));
+        (problem.cell.clone().unwrap_or_default(), said + &problem.text)
     });
     ApiError::fields(Code::FieldInvalid, wrong.collect())
 }
@@ -300,4 +333,14 @@ fn shown(remark: &Remark) -> shape::FileRemark {
         text: remark.text.clone(),
         warning: false,
     }
+}
+
+fn shown_column(read: menu_files::FileColumn) -> shape::FileColumn {
+    let menu_files::FileColumn { column, heading, examples, meaning, language, is_guessed } = read;
+    shape::FileColumn { column, heading, examples, meaning, language, guessed: is_guessed }
+}
+
+fn shown_code(read: menu_files::FileCode) -> shape::FileCode {
+    let menu_files::FileCode { among, code, meaning, suggestion } = read;
+    shape::FileCode { among, code, meaning, suggestion }
 }

@@ -1,0 +1,124 @@
+//! Tests of what is guessed: columns, languages, codes and alcohol.
+
+use super::{expected, of, shown};
+use crate::{Corrections, allergen_names, category_key, names_alcohol, read_corrected};
+
+#[test]
+fn columns_are_guessed_from_words_and_cells() {
+    let cases = [
+        ("S.No,Food,Qty,Amount (Rs)\n1,Idli,20,40\n2,Dosa,15,70", "ignore name ignore price"),
+        ("restaurant_name,foodname,cost,sellPrice\nUno,Pie,2,6", "ignore name ignore price"),
+        ("Item,Description,Rate\n1,Leek pie,6\n2,Stew,7", "ignore name price"),
+        ("Prices,2031\nFood,Rate\nPie,9\nBun,4", "name price"),
+        ("Vörur,Verð\nSúpa,9\nBrauð,4", "name price"),
+        ("Item,Name,Price\nA1,Leek pie,6\nA2,Stew,7", "ignore name price"),
+        ("Soup;4,50\nBread, white;1,20", "name price"),
+        ("7,Pies,Leek,4.5,120\n9,Pies,Ham,4.1,150", "ignore category name ignore price"),
+        (
+            "Pie,Leeks and cream under a crust,6,a.jpg\nTea,Black or green,2,b.jpg",
+            "name description price ignore",
+        ),
+        ("Pie,6.00,gluten milk\nTea,2.00,none", "name price allergens"),
+        ("Pizza,10\",14\"\nFunghi,8,12\nTonno,9,13", "name size_price size_price"),
+        ("name,price_small,price_large\nTea,2,3", "name size_price size_price"),
+        ("Tea,Small,2.20\nTea,Large,3.20\nMocha,Small,3.00\nMocha,Large,4.00", "name size price"),
+        ("name,price_cents,stock\nTea,250,30", "name cents ignore"),
+        (
+            "dish,price,kind,course\nDal,5,Veg,Main\nKorma,7,Non-Veg,Main",
+            "name price diets category",
+        ),
+        (
+            "dish,price,isAvailable,Item allergens\nDal,5,true,milk",
+            "name price available allergens",
+        ),
+        (
+            "dish,price,Protein,Spice level\nA pie,5,fish,Hot\nB pie,5,egg,Hot",
+            "name price ignore ignore",
+        ),
+        (
+            "Name,English,Desc (pt-BR),Price\nSopa,Soup,Quente,5",
+            "name:es name:en description:pt-BR price",
+        ),
+        ("Item No,Item,Item ES,Price\nNo one,Σούπα,Sopa,5", "ignore name:el name:es price"),
+    ];
+    let wrong = cases.into_iter().filter_map(|(text, expected)| {
+        let file = of(text);
+        let read = file.columns.iter().map(|it| {
+            it.language.iter().fold(it.meaning.clone(), |meaning, tag| format!("{meaning}:{tag}"))
+        });
+        let read = read.collect::<Vec<_>>().join(" ");
+        (read != expected || !file.problems.is_empty()).then_some((text, read, file.problems))
+    });
+    assert_eq!(wrong.collect::<Vec<_>>(), []);
+}
+
+#[test]
+fn guess_neither_invents_a_price_nor_hides_a_row() {
+    for (text, problem) in [
+        ("Item,Calories\nPie,300", "no column is read as the price"),
+        ("Item,Cost price\nPie,3.00", "no column is read as the price"),
+        ("Pie,n/a\nTea,2.00\nBun,1.00", "is no price"),
+        ("Pie,12,50\nTea,2,00", "can go on"),
+    ] {
+        let problems = of(text).problems;
+        assert!(problems.iter().any(|it| it.text.contains(problem)), "{text}: {problems:?}");
+    }
+    for (text, warning) in [
+        ("Pie,soon\nTea,2.00\nBun,1.00", "taken for the headings"),
+        ("Name,Price\nPie,650\nTea,250", "may be cents"),
+    ] {
+        let warnings = of(text).warnings;
+        assert!(warnings.iter().any(|it| it.text.contains(warning)), "{text}: {warnings:?}");
+    }
+    assert_eq!(shown(&of("Name,Small,Large\nTea,0,3").dishes), ["-: Tea 300"]);
+}
+
+#[test]
+fn allergen_codes_are_read_only_as_the_owner_explains_them() {
+    for (cell, codes, allergens) in [
+        ("A C", "a=gluten,C=eggs", Some("gluten, eggs")),
+        ("milk (1.3)", "1=gluten+nuts,3=nothing", Some("gluten, milk, nuts")),
+        ("2", "2=nothing", Some("")),
+        ("A, C", "A=gluten", None),
+        ("1-3", "1=gluten,3=eggs", None),
+        ("G", "G=gluten_free", None),
+    ] {
+        let mut given = Corrections::default();
+        given.set_codes(codes).unwrap();
+        let text = format!("Name;Price;Allergens\nPie;5;{cell}");
+        let file = read_corrected(text.as_bytes(), &expected("EUR", "en"), &given).unwrap();
+        let read = file.dishes.first().map(|dish| &dish.contents);
+        assert_eq!(read.map(|it| allergen_names(&it.allergens)).as_deref(), allergens, "{cell}");
+        assert!(read.is_none_or(|it| it.is_stated() != it.allergens.is_empty()), "{cell}");
+    }
+}
+
+#[test]
+fn categories_that_differ_in_more_than_spelling_stay_apart() {
+    for (one, other) in [("Entrées:", "ENTREE"), ("Fish & chips", "*Fish and Chips*")] {
+        assert_eq!(category_key(one), category_key(other));
+    }
+    for (one, other) in [("Bò", "Bơ"), ("1.5 l", "15 l"), ("🍕", "🍔"), ("Veg", "Non-veg")] {
+        assert_ne!(category_key(one), category_key(other));
+    }
+}
+
+#[test]
+fn alcoholic_drinks_are_told_from_food_and_soft_drinks() {
+    let drinks = "Whisky 4 cl; Rotwein 0,2 l; A glass of wine; Old Tom (5,2 % vol); Burger + beer; \
+        Gin with tonic; Tea with rum; 生ビール; Vin rouge; Sauternes|Dessert wines; Beer|Sides; \
+        Margarita|Drinks; Sunset|Drinks|Vodka and orange; Mule|Cocktails|Also without alcohol; \
+        Lager|Beer & soft drinks; Rum & ginger beer; Reserva|Vinos tintos; Pils 0,5 l|Snacks";
+    let others = "Coq au vin; Penne alla vodka; Beer-battered cod; Steak||With red wine sauce; \
+        Rotweinsoße; Wildschwein; Prawn cocktail; Rum baba; Ginger beer|Drinks; Sake|Sushi; \
+        Margarita|Pizzas; Heineken 0.0|Beer; Pils alkoholfrei|Bier; Virgin mojito|Cocktails; \
+        Mojito|Non-alcoholic drinks; Sprite|Beer & soft drinks; Juice 100%|Drinks; Nuts|Beer snacks; \
+        Lager|Beer|0.3% ABV; Cerveza sin alcohol; Beer without alcohol; Mussels in white wine";
+    for (cases, expected) in [(drinks, true), (others, false)] {
+        let wrong = cases.split("; ").filter(|case| {
+            let part = |at| case.split('|').nth(at).unwrap_or_default();
+            names_alcohol(part(0), part(1), part(2)) != expected
+        });
+        assert_eq!(wrong.collect::<Vec<_>>(), [""; 0]);
+    }
+}
