@@ -1,4 +1,4 @@
-//! `fdctl menu`: imports a restaurant's menu from a file of a till system or spreadsheet.
+//! `fdctl menu`: imports a restaurant's menu from a till system or spreadsheet, and exports it.
 //!
 //! The city parses the file, so that uploads from other programs have the same result.
 
@@ -8,15 +8,16 @@ use crate::output::{amount, facts, name, or_dash, table};
 use anyhow::{Context, bail};
 use api::accounts::Me;
 use api::client::ApiCall;
-use api::menu_files::{FileChange, FileDish, FileRemark, MenuFileTaken};
+use api::menu_files::{FileChange, FileCode, FileDish, FileRemark, MenuFileTaken};
+use api::texts::shown_lines;
 use domain::ids::RestaurantId;
 use domain::menu::Allergen;
 use domain::money::Currency;
 use std::collections::BTreeSet;
-use std::io::Read;
+use std::io::{IsTerminal, Read, Write};
 use std::path::PathBuf;
 
-/// Import menus
+/// Import and export menus
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Command {
     /// Import a menu from a CSV file or spreadsheet; a file with errors changes nothing
@@ -24,6 +25,21 @@ pub(crate) enum Command {
     /// Existing dishes are updated, and dishes that are not in the file stay. Importing the same
     /// file again changes nothing. docs/use/menu-files.md describes the supported formats.
     Import(Import),
+    /// Export a menu as CSV, to edit it in a spreadsheet and import it again
+    Export(Export),
+}
+
+/// The arguments of `menu export`.
+#[derive(Debug, clap::Args)]
+pub(crate) struct Export {
+    /// File to create, such as menu.csv; stdout if omitted or -
+    file: Option<PathBuf>,
+    /// Restaurant id, starting with res_; can be omitted if you work at only one
+    #[arg(long)]
+    restaurant: Option<RestaurantId>,
+    /// Write semicolons and decimal commas, for spreadsheet programs that write 12,50
+    #[arg(long)]
+    semicolons: bool,
 }
 
 /// The arguments of `menu import`.
@@ -49,6 +65,24 @@ pub(crate) struct Import {
     /// Read only this sheet of a spreadsheet
     #[arg(long)]
     sheet: Option<String>,
+    /// Correct how columns are read, by letter or heading, such as A=category,B=name:pt
+    ///
+    /// Meanings: name, description and category, each with an optional language; price, cents,
+    /// size_price, size, key, allergens, diets, alcohol, age, tax, available, ignore.
+    #[arg(long, value_name = "COLUMN=MEANING")]
+    columns: Vec<String>,
+    /// Explain codes for diets and allergens, such as V=vegetarian,A=gluten,2=nothing
+    #[arg(long, value_name = "CODE=MEANING")]
+    codes: Vec<String>,
+    /// Number of the row with the headings, or 0 if there is none; detected if omitted
+    #[arg(long)]
+    heading_row: Option<u32>,
+    /// Names for several prices in one cell, such as Half/Full
+    #[arg(long)]
+    sizes: Option<String>,
+    /// Only warn of new drinks whose words suggest alcohol, and give them no minimum age
+    #[arg(long)]
+    no_mark_alcohol: bool,
 }
 
 fn read_currency(text: &str) -> Result<String, String> {
@@ -63,6 +97,30 @@ fn read_currency(text: &str) -> Result<String, String> {
 pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Result<Exit> {
     match command {
         Command::Import(import) => import.run(global).await,
+        Command::Export(export) => export.run(global).await,
+    }
+}
+
+impl Export {
+    async fn run(self, global: &GlobalOptions) -> anyhow::Result<Exit> {
+        let city = CityClient::open(global).await?;
+        let path = file_path(&city, self.restaurant).await?;
+        let query = [("semicolons", self.semicolons.to_string())];
+        let table = city.download(ApiCall::get(&path).query(&query)).await?;
+        let Some(file) = self.file.filter(|file| file.as_os_str() != "-") else {
+            let text = String::from_utf8_lossy(&table);
+            if std::io::stdout().is_terminal() {
+                global.output().write(&shown_lines(&text.replace("\r\n", "\n")))?;
+            } else {
+                global.output().write(&text)?;
+            }
+            return Ok(Exit::Yes);
+        };
+        // An existing file may have edits that were not imported yet.
+        let written = std::fs::File::create_new(&file).and_then(|mut new| new.write_all(&table));
+        written
+            .with_context(|| format!("creating {}, which must be a new file", file.display()))?;
+        Ok(Exit::Yes)
     }
 }
 
@@ -70,11 +128,7 @@ impl Import {
     async fn run(self, global: &GlobalOptions) -> anyhow::Result<Exit> {
         let file = self.read()?;
         let city = CityClient::open(global).await?;
-        let id = match self.restaurant {
-            Some(id) => id,
-            None => only_workplace(&city).await?,
-        };
-        let path = format!("/v1/restaurant/{id}/menu/file");
+        let path = file_path(&city, self.restaurant).await?;
         // Does a dry run first, so that all errors are shown before anything is changed.
         let tried: MenuFileTaken =
             city.send(ApiCall::post_file(&path, &file).query(&self.query(true))).await?;
@@ -83,15 +137,15 @@ impl Import {
             global.output().value(&tried, || preview(&tried))?;
             if !self.dry_run {
                 eprintln!(
-                    "fdctl: nothing was changed: correct the file, or add --leave-out to import \
-                     the other dishes"
+                    "fdctl: nothing was changed: correct the file or how it is read, or add \
+                     --leave-out to import the other dishes"
                 );
             }
             return Ok(if is_good { Exit::Yes } else { Exit::No });
         }
         let done: MenuFileTaken =
             city.send(ApiCall::post_file(&path, &file).query(&self.query(false))).await?;
-        global.output().value(&done, || summary(&done) + &remarks(&done))?;
+        global.output().value(&done, || summary(&done) + &reading(&done) + &remarks(&done))?;
         Ok(Exit::Yes)
     }
 
@@ -109,11 +163,28 @@ impl Import {
     fn query(&self, dry_run: bool) -> Vec<(&'static str, String)> {
         let mut query =
             vec![("dry_run", dry_run.to_string()), ("leave_out", self.leave_out.to_string())];
-        let others =
-            [("language", &self.language), ("currency", &self.currency), ("sheet", &self.sheet)];
+        let list = |entries: &[String]| (!entries.is_empty()).then(|| entries.join(","));
+        let others = [
+            ("language", &self.language),
+            ("currency", &self.currency),
+            ("sheet", &self.sheet),
+            ("columns", &list(&self.columns)),
+            ("codes", &list(&self.codes)),
+            ("heading_row", &self.heading_row.map(|row| row.to_string())),
+            ("sizes", &self.sizes),
+            ("mark_alcohol", &self.no_mark_alcohol.then(|| false.to_string())),
+        ];
         query.extend(others.into_iter().filter_map(|(name, value)| Some((name, value.clone()?))));
         query
     }
+}
+
+async fn file_path(city: &CityClient, restaurant: Option<RestaurantId>) -> anyhow::Result<String> {
+    let id = match restaurant {
+        Some(id) => id,
+        None => only_workplace(city).await?,
+    };
+    Ok(format!("/v1/restaurant/{id}/menu/file"))
 }
 
 /// Returns the restaurant where the user works. Fails if there is none or more than one.
@@ -153,7 +224,32 @@ fn preview(taken: &MenuFileTaken) -> String {
     });
     let dishes =
         table(["cell", "is", "category", "dish", "price", "allergens", "diet", "age", "tax"], rows);
-    format!("{dishes}\n{}{}", summary(taken), remarks(taken))
+    format!("{dishes}\n{}{}{}", summary(taken), reading(taken), remarks(taken))
+}
+
+/// Shows how columns and codes are read, and the flags that correct it.
+fn reading(taken: &MenuFileTaken) -> String {
+    if taken.columns.is_empty() {
+        return String::new();
+    }
+    let rows = taken.columns.iter().map(|it| {
+        let language = it.language.as_ref().map(|tag| format!(":{tag}")).unwrap_or_default();
+        let meaning =
+            format!("{}{language}{}", it.meaning, if it.guessed { " (guess)" } else { "" });
+        [it.column.clone(), it.heading.clone(), meaning, it.examples.join("; ")]
+    });
+    let mut text = format!("\n{}", table(["column", "heading", "read as", "values"], rows));
+    text += "to correct a column, add for example --columns B=name:pt,C=price,D=ignore\n";
+    if taken.codes.iter().any(|code| code.meaning.is_none()) {
+        let entry = |it: &FileCode| {
+            let meaning = it.meaning.as_deref().or(it.suggestion.as_deref()).unwrap_or("?");
+            format!("{}:{}={meaning}", it.among, it.code).replace('\'', "'\\''")
+        };
+        let all = taken.codes.iter().map(entry).collect::<Vec<_>>().join(",");
+        text += "\ncompare these codes with your menu; each is an allergen, a diet or nothing:\n";
+        text += &shown_lines(&format!("  --codes '{all}'\n"));
+    }
+    text
 }
 
 /// Allergens of a dish, or of each size if they differ.
@@ -192,7 +288,7 @@ fn summary(taken: &MenuFileTaken) -> String {
         ),
     ];
     if taken.changed_groups > 0 {
-        lines.push(("options", format!("{} groups are new or changed", taken.changed_groups)));
+        lines.push(("option groups", format!("{} new or changed", taken.changed_groups)));
     }
     if taken.marked_alcohol > 0 {
         let drinks = taken.marked_alcohol;
