@@ -263,9 +263,29 @@ impl CityHandle {
     }
 
     /// Returns the city's time in milliseconds since 1970: the time that an entry would get if this
-    /// node were the leader. Never earlier than that of any entry that this node has applied.
+    /// node were the leader. Never earlier than the log's time at the last applied entry.
     pub fn now_ms(&self) -> i64 {
         self.node.clock.now()
+    }
+
+    /// Returns [`Self::now_ms`], and the time of the clock: this machine's, or that of a majority
+    /// that contradicts it.
+    pub fn times_ms(&self) -> (i64, i64) {
+        self.node.clock.times()
+    }
+
+    /// Returns false if this node was given a clock that is meant to jump.
+    pub fn has_even_clock(&self) -> bool {
+        self.node.settings.wall_clock.runs_evenly()
+    }
+
+    /// Returns the latest time that the city trusts. `None` if it has noted none. A state that
+    /// cannot be read gives 1970, so that no time is trusted.
+    pub fn trusted_time(&self) -> Option<domain::time::Timestamp> {
+        match self.node.writer.reader().view().city() {
+            Ok(city) => city?.time.as_ref().map(|time| time.trusted),
+            Err(_) => Some(domain::time::Timestamp(0)),
+        }
     }
 
     /// Returns the index up to which this replica has applied the log.

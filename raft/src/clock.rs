@@ -11,8 +11,8 @@ use std::time::Duration;
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
-/// The city's time never goes back. If this machine's clock is behind it by at most this many
-/// milliseconds, the city's time stands still until the clock has caught up.
+/// If this machine's clock is behind the city's time by at most this many milliseconds,
+/// the city's time stands still until the clock has caught up.
 const BEHIND_MS: i64 = 2_000;
 /// Speed of the city's time, in tenths of real time, while this machine's clock is far behind it.
 /// The reduced speed lets the clock catch up.
@@ -206,6 +206,11 @@ impl Clock {
         }
     }
 
+    /// Continues at the time of the log, even if that is earlier than before.
+    pub(crate) fn reset(&self, at_ms: i64) {
+        self.times.lock().latest = LatestTime::new(at_ms);
+    }
+
     /// Returns the time for a new entry, in milliseconds since 1970.
     pub(crate) fn stamp(&self) -> i64 {
         let now = self.now();
@@ -216,6 +221,11 @@ impl Clock {
     /// Returns the time that a new entry would get. Does not change the city's time, so a clock
     /// that is wrong for a moment has an effect only if an entry is written at that moment.
     pub(crate) fn now(&self) -> i64 {
+        self.times().0
+    }
+
+    /// Returns [`Self::now`], and the time of the clock that it follows.
+    pub(crate) fn times(&self) -> (i64, i64) {
         let mut times = self.times.lock();
         let Times { latest, own } = &mut *times;
         let wall = self.look(own);
@@ -224,7 +234,7 @@ impl Clock {
         if latest.reached_ms - now > BEHIND_MS {
             latest.creep();
         }
-        latest.reached_ms.max(now)
+        (latest.reached_ms.max(now), now)
     }
 
     fn look(&self, own: &mut OwnClock) -> i64 {

@@ -58,6 +58,7 @@ impl StateMachine {
         let (mut answers, mut bytes) = (Vec::with_capacity(chunk.len()), 0);
         let (entries, mut members) = (chunk.len() as u64, None);
         let mut indexes = Vec::with_capacity(chunk.len());
+        let mut was_set_back = false;
         let mut proposals = decode_all(&chunk).into_iter();
         for (entry, responder) in chunk {
             let id = entry.log_id();
@@ -72,7 +73,12 @@ impl StateMachine {
                     bytes += command.proposal.len() as u64;
                     let at = Timestamp(position.at_ms);
                     let proposal = proposals.next().expect("one for each command")?;
-                    EntryAnswer::Verdict(self.decide(&mut batch, id.index(), at, proposal)?)
+                    let back_to = proposal.1.command.sets_time_back();
+                    let verdict = self.decide(&mut batch, id.index(), at, proposal)?;
+                    if let (Some(to), Verdict::Yes { changed: true, .. }) = (back_to, &verdict) {
+                        (position.at_ms, was_set_back) = (to.0, true);
+                    }
+                    EntryAnswer::Verdict(verdict)
                 }
                 EntryPayload::Membership(membership) => {
                     let stored = StoredMembershipOf::<TypeConfig>::new(Some(id), membership);
@@ -91,6 +97,9 @@ impl StateMachine {
         let checksums = checksums_of(&mut batch, indexes)?;
         batch.commit().map_err(io::Error::other)?;
         self.progress.checksums.decisions.add(checksums);
+        if was_set_back {
+            self.clock.reset(position.at_ms);
+        }
         self.clock.observe(position.at_ms);
         self.progress.entries_since_snapshot.fetch_add(entries, Ordering::Relaxed);
         self.progress.bytes_since_snapshot.fetch_add(bytes, Ordering::Relaxed);

@@ -6,6 +6,7 @@ use crate::error::Error;
 use crate::query::{CityView, PAGE};
 use crate::record::audit;
 use domain::audit::{AuditEntry, ChainBroken, GENESIS};
+use domain::city::TimeHistory;
 use domain::cold::ColdKind;
 use domain::sealed::Digest;
 use domain::time::Timestamp;
@@ -65,8 +66,16 @@ impl CityView {
         Ok(entries.next().transpose()?.map(|entry| entry.index))
     }
 
+    /// Returns the stored knowledge about the time of the log, which may be empty.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn time_history(&self) -> Result<TimeHistory, Error> {
+        Ok(self.city()?.and_then(|city| city.time.clone()).unwrap_or_default())
+    }
+
     /// Returns the log index that separates the audit entries before `at` from the others, at most
-    /// `end`. The time of the log never runs backwards, so a binary search finds it.
+    /// `end`. Entries whose time was ahead count at the moment to which it was set back.
     ///
     /// # Errors
     /// The database could not be read.
@@ -76,10 +85,11 @@ impl CityView {
             return Ok(index.min(end));
         }
         let (mut low, mut high) = (if moved > 0 { (moved + 1).min(end) } else { 0 }, end);
+        let times = self.time_history()?;
         while low < high {
             let middle = low + (high - low) / 2;
             match self.audit_entries(middle, Some(high - 1)).next().transpose()? {
-                Some(entry) if entry.at < at => low = entry.index + 1,
+                Some(entry) if times.in_order(entry.index, entry.at) < at => low = entry.index + 1,
                 Some(_) | None => high = middle,
             }
         }

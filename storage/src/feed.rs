@@ -87,13 +87,13 @@ impl CityView {
     /// # Errors
     /// The database could not be read.
     pub fn feed_older_than(&self, before: Timestamp, most: usize) -> Result<Option<u64>, Error> {
-        let oldest = self.feed_oldest()?;
+        let (oldest, times) = (self.feed_oldest()?, self.time_history()?);
         let mut found = None;
         for row in self.rows(Column::Feed, event::row(oldest.successor()), None).take(most) {
             let event = told(row?)?;
             // All events of an entry have the same time, so an entry is deleted completely or not
             // at all.
-            if event.at >= before {
+            if times.in_order(event.cursor.index, event.at) >= before {
                 break;
             }
             found = Some(event.cursor.index);

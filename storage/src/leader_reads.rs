@@ -25,7 +25,21 @@ impl Reader {
     /// # Errors
     /// The database could not be read.
     pub fn deadlines_due(&self, until: Timestamp, limit: usize) -> Result<Vec<Deadline>, Error> {
-        let rows = self.queue_rows(Queues::deadlines, None, deadline::behind(until), limit)?;
+        self.deadlines_after(None, until, limit)
+    }
+
+    /// Returns the page of [`Self::deadlines_due`] that follows a deadline.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn deadlines_after(
+        &self,
+        after: Option<Deadline>,
+        until: Timestamp,
+        limit: usize,
+    ) -> Result<Vec<Deadline>, Error> {
+        let after = after.map(|it| deadline::row(&it).byte(0));
+        let rows = self.queue_rows(Queues::deadlines, after, deadline::behind(until), limit)?;
         let deadline =
             |(key, _): &KeyValue| deadline::deadline_of(key).ok_or_else(|| corrupt_row(key));
         rows.iter().map(deadline).collect()

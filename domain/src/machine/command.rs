@@ -28,7 +28,7 @@
 use crate::access::AccessCommand;
 use crate::account::{AttemptCommand, OwnCommand};
 use crate::books::BooksCommand;
-use crate::city::{Operate, RestoreCommand};
+use crate::city::{Operate, RestoreCommand, TimeCommand};
 use crate::cold::ColdCommand;
 use crate::command_table::{self, commands, text};
 use crate::company::CompanyCommand;
@@ -217,6 +217,7 @@ commands! {
             while_closed true => city::certificates::store_certificates(city, stamp, actor, *c);
         Books(c: Box<BooksCommand>) in BooksCommand => c.decide(city, stamp, actor);
         Cold(c: Box<ColdCommand>) in ColdCommand => cold::apply_cold(city, stamp, actor, *c);
+        Time(c: TimeCommand) in TimeCommand => c.decide(city, stamp, actor);
     }
 
     /// Id of the thing that the command changes, for the audit chain.

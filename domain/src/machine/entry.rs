@@ -43,7 +43,8 @@ pub struct Proposal {
     pub command: Command,
 }
 
-/// Index, time and feature level of a log entry. `at` never decreases from entry to entry.
+/// Index, time and feature level of a log entry. `at` decreases from entry to entry only after
+/// [`TimeCommand::SetBack`](crate::city::TimeCommand::SetBack).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stamp {
     pub index: u64,

@@ -168,6 +168,8 @@ rules! {
     OrderAllergies since FOUR;
     /// The encrypted address of an order includes its exact point.
     SealedDoorPoints since FOUR;
+    /// The leader notes the time, and an operator can confirm it or set it back.
+    GuardedTime since FOUR;
 }
 
 impl Level {

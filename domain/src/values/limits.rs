@@ -67,6 +67,14 @@ pub const DELIVERY_RADIUS_M: u32 = 50_000;
 /// Maximum time that the clock of a courier's phone may be ahead of the leader's timestamp in the
 /// log.
 pub const CLOCK_AHEAD_MS: i64 = 5 * MINUTE_MS;
+/// Lead of the city's time over the clock above which it is reported, and can be set back.
+pub const TIME_AHEAD_MS: i64 = MINUTE_MS / 2;
+/// Distance from the last trusted time above which the city's time has jumped.
+pub const TIME_JUMP_MS: i64 = 45 * MINUTE_MS;
+/// Largest jump of the city's time that needs no operator.
+pub const TIME_LARGE_JUMP_MS: i64 = DAY_MS;
+/// Number of setbacks of its time that a city remembers.
+pub const TIME_SETBACKS: usize = 32;
 /// Maximum age of a delivery step that a phone reports after it was offline.
 pub const CLOCK_BEHIND_MS: i64 = 12 * 60 * MINUTE_MS;
 /// Time after an order's end in which it can be rated.

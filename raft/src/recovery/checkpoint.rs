@@ -74,7 +74,7 @@ impl StateMachine {
             let what = format!("a snapshot of {:?} holds {installed:?}", meta.last_log_id);
             return Err(io::Error::new(io::ErrorKind::InvalidData, what));
         }
-        self.clock.observe(position.at_ms);
+        self.clock.reset(position.at_ms);
         self.progress.entries_since_snapshot.store(0, Ordering::Relaxed);
         self.progress.bytes_since_snapshot.store(0, Ordering::Relaxed);
         self.progress.advance(installed.map_or(0, |id| id.index()));

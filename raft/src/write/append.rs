@@ -29,6 +29,13 @@ pub(crate) async fn groups(node: Arc<Node>, queue: mpsc::Receiver<QueuedProposal
         group.retain(|waiting| !waiting.reply.is_closed()); // abandoned: not appended
         let Some(until) = group.iter().map(|waiting| waiting.until).max() else { continue };
         let at_ms = node.clock.stamp();
+        // An entry that got its time before a setback and follows it would undo it. So a setback is
+        // the last of its group, and the next group waits for it.
+        let is_ahead = at_ms > node.clock.times().1;
+        let has_setback = is_ahead && group.iter().any(is_setback);
+        if has_setback {
+            group.sort_by_cached_key(is_setback);
+        }
         let (commands, replies): (Vec<_>, Vec<_>) = group
             .into_iter()
             .map(|QueuedProposal { proposal, reply, .. }| (Command { at_ms, proposal }, reply))
@@ -39,10 +46,17 @@ pub(crate) async fn groups(node: Arc<Node>, queue: mpsc::Receiver<QueuedProposal
         let mut answered = Box::pin(answer(results, replies, until));
         let is_far = node.peers.round_trips.majority_takes(GROUP_WAIT);
         let wait = if is_far { FAR_GROUP_WAIT } else { GROUP_WAIT };
-        if timeout(wait, &mut answered).await.is_err() {
+        if has_setback {
+            answered.await;
+        } else if timeout(wait, &mut answered).await.is_err() {
             world::spawn(answered);
         }
     }
+}
+
+fn is_setback(waiting: &QueuedProposal) -> bool {
+    let proposal = storage::codec::decode_proposal(&waiting.proposal);
+    proposal.is_ok_and(|it| it.command.sets_time_back().is_some())
 }
 
 /// Sends each result to its caller. `until` is the latest deadline of the callers.

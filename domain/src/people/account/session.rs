@@ -113,7 +113,12 @@ pub(crate) fn open_session(
 pub fn is_fresh(city: &impl View, now: Timestamp, actor: &Actor) -> Result<bool, Unreadable> {
     let Actor::Account { session_id: Some(id), .. } = actor else { return Ok(false) };
     let login = city.session(*id)?.and_then(|session| session.logged_in_at());
-    Ok(login.is_some_and(|at| now.ms_since(at) <= FRESH_LOGIN_MS))
+    // A login from before the time was set back would be fresh until its time comes again.
+    let was_set_back = city.city()?.is_some_and(|city| {
+        city.time.iter().flat_map(|time| &time.setbacks).any(|setback| now < setback.from)
+    });
+    let youngest_ms = if was_set_back { -FRESH_LOGIN_MS } else { i64::MIN };
+    Ok(login.is_some_and(|at| (youngest_ms..=FRESH_LOGIN_MS).contains(&now.ms_since(at))))
 }
 
 /// Data of a new session.

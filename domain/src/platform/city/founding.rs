@@ -55,9 +55,10 @@ pub(crate) fn found_city(
         rules,
         founder: founder_id,
         restored: None,
+        time: None,
     };
     if let Some(found) = city.city()? {
-        if (City { restored: None, ..City::clone(&found) }) != wanted {
+        if (City { restored: None, time: None, ..City::clone(&found) }) != wanted {
             return Err(Rejection::CityFounded.into());
         }
         let founded_by = city.account(founder_id)?;

@@ -12,6 +12,7 @@ pub(crate) mod search_weights;
 mod selling;
 pub(crate) mod set_terms;
 pub(crate) mod terms;
+mod time;
 pub(crate) mod trim_feed;
 
 pub use certificates::{
@@ -31,6 +32,7 @@ pub use set_terms::{SetTerms, TermsSection};
 pub use terms::{
     CityTerms, DeliveryFee, Fees, Peak, STANDARD, ScheduledValue, Taxes, Zone, ZoneFound,
 };
+pub use time::{TimeCommand, TimeHistory, TimeSetback};
 pub use trim_feed::TrimFeed;
 
 use crate::ids::{AccountId, CityNumber};
@@ -63,6 +65,9 @@ pub struct City {
     /// The last restore from a backup. `None` if there was none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub restored: Option<LastRestore>,
+    /// Trusted time and setbacks. `None` until the first command about the time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub time: Option<TimeHistory>,
 }
 
 impl City {

@@ -169,6 +169,7 @@ pub(crate) fn city() -> City {
         rules: Rules::default(),
         founder: AccountId(id(b'a')),
         restored: None,
+        time: None,
     }
 }
 
