@@ -238,6 +238,44 @@ tests:
       - eval_time: 2100s
         alertname: FdClockWrong
         exp_alerts: []
+  - name: FdCityTimeAhead
+    interval: 60s
+    input_series:
+      - series: 'fd_city_time_ahead_seconds{city="a",instance="n1"}'
+        values: '7200x5 30x5'
+    alert_rule_test:
+      - eval_time: 240s
+        alertname: FdCityTimeAhead
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              severity: 'page'
+            exp_annotations:
+              summary: 'The time of a is ahead of the clock'
+              description: >-
+                Check the clock with `timedatectl`, then run `fdctl city time set-back`.
+      - eval_time: 600s
+        alertname: FdCityTimeAhead
+        exp_alerts: []
+  - name: FdCityTimeUnconfirmed
+    interval: 60s
+    input_series:
+      - series: 'fd_city_time_unconfirmed{city="a",instance="n1"}'
+        values: '1x5 0x5'
+    alert_rule_test:
+      - eval_time: 240s
+        alertname: FdCityTimeUnconfirmed
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              severity: 'page'
+            exp_annotations:
+              summary: 'The time of a has jumped, so deletions and invoices wait'
+              description: >-
+                Check it with `fdctl city time`. If it is right, run `fdctl city time confirm`.
+      - eval_time: 600s
+        alertname: FdCityTimeUnconfirmed
+        exp_alerts: []
   - name: FdCertificateEnds
     interval: 60s
     input_series:

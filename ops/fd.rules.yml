@@ -116,6 +116,24 @@ groups:
           description: >-
             See that the time service runs: `timedatectl`. A node whose clock is off does not
             lead.
+      - alert: FdCityTimeAhead
+        expr: 'max by (city) (fd_city_time_ahead_seconds) > 30'
+        for: 1m
+        labels:
+          severity: page
+        annotations:
+          summary: 'The time of {{ $labels.city }} is ahead of the clock'
+          description: >-
+            Check the clock with `timedatectl`, then run `fdctl city time set-back`.
+      - alert: FdCityTimeUnconfirmed
+        expr: 'max by (city) (fd_city_time_unconfirmed) > 0'
+        for: 1m
+        labels:
+          severity: page
+        annotations:
+          summary: 'The time of {{ $labels.city }} has jumped, so deletions and invoices wait'
+          description: >-
+            Check it with `fdctl city time`. If it is right, run `fdctl city time confirm`.
       - alert: FdCertificateEnds
         expr: 'fd_certificate_end_timestamp_seconds - time() < 7 * 86400'
         for: 1h

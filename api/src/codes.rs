@@ -245,6 +245,9 @@ codes! {
     ColdOff "cold_off" 409 false
         "This city does not write to cold storage"
         "`detail` names the setting. Change it on each node, and restart them.";
+    TimeInDoubt "time_in_doubt" 409 false
+        "The city's time or the clock may be wrong"
+        "Compare both with `fdctl city time`, and do what `detail` says.";
     PayoutMovedOn "payout_moved_on" 409 false
         "The payout's current state does not allow this"
         "Read the run again. `detail` names the cause.";

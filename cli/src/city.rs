@@ -3,6 +3,7 @@
 mod health;
 mod overview;
 mod status;
+mod time;
 
 pub(crate) use health::{HTTPS_FAILS, node_health};
 pub(crate) use status::NodeHealth;
@@ -32,6 +33,11 @@ pub(crate) enum Command {
         #[command(subcommand)]
         change: Option<LevelChange>,
     },
+    /// Show the city's time and the clock; confirm the time after a jump, or set it back
+    Time {
+        #[command(subcommand)]
+        change: Option<time::TimeChange>,
+    },
 }
 
 /// Changes the feature level.
@@ -56,6 +62,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         Command::Overview if global.is_for_all_cities() => overview::of_all_cities(global).await,
         Command::Status => status::status(global).await,
         Command::Overview => overview::overview(global).await,
+        Command::Time { change } => time::run(change, global).await,
         Command::Open => open(global).await,
         Command::Level { change } => level(&CityClient::open(global).await?, change, global).await,
     }

@@ -165,6 +165,14 @@ impl Couriers {
         }
     }
 
+    /// Deletes positions that are dated after `latest`, by a clock that was ahead. All new
+    /// positions would seem older than they.
+    pub fn forget_after(&self, latest: Timestamp) {
+        for slot in (0..self.len()).filter_map(|cid| self.slots.get(cid as u32)) {
+            slot.lock().forget_after(latest);
+        }
+    }
+
     /// Returns the newest position of a courier, with `distance_m` set to zero. `None` if no
     /// position is known.
     pub fn get(&self, courier: CourierId, now: Timestamp) -> Option<NearbyCourier> {

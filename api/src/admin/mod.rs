@@ -172,6 +172,9 @@ pub struct ClusterStatus {
     /// Whether the city was restored and an operator has not opened it yet.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub closed: bool,
+    /// The city's time; absent at nodes of older releases.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub time: Option<crate::city_time::CityTime>,
 }
 
 /// Answer to `GET /v1/admin/cluster/level`.

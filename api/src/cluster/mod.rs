@@ -1,4 +1,5 @@
-//! State of the backup and of cold storage.
+//! State of the backup, of the time and of cold storage.
 
 pub mod backups;
+pub mod city_time;
 pub mod cold;

@@ -205,6 +205,9 @@ async fn prune(
     config: PathBuf,
 ) -> anyhow::Result<Exit> {
     ensure!(!status.places.is_empty(), "{NO_PLACE}");
+    if let Some(why) = city.cluster().await?.time.and_then(|time| time.warning) {
+        anyhow::bail!("nothing is deleted: {why}");
+    }
     let (mut batches, mut cursor) = (Vec::new(), None);
     loop {
         let asked = Vec::from_iter(cursor.map(|cursor| ("cursor", cursor)));

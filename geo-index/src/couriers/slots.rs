@@ -157,6 +157,10 @@ impl PositionSlot {
         self.ping.filter(|_| !self.cleared).map(|ping| (ping, self.origin))
     }
 
+    pub(super) fn forget_after(&mut self, latest: Timestamp) {
+        self.ping.take_if(|ping| ping.at > latest);
+    }
+
     pub(super) fn clear(&mut self) {
         self.cleared = true;
         if let Some(ping) = &mut self.ping {

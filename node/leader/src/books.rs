@@ -12,6 +12,7 @@ use domain::payment::Method;
 use domain::sales::{CountPast, DayTally, PastCursor, Period, SoldItem, add_dishes};
 use domain::time::Timestamp;
 use domain::{Command, Rule, Verdict};
+use node_process::time_check::TimeCheck;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use storage::{CityView, LedgerPlace, PAGE};
@@ -37,7 +38,7 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
 
 /// Proposes the next command. Returns whether it changed something.
 async fn step(desk: &LeaderContext) -> bool {
-    let found = next_command(&desk.reader.view(), desk.clock.now());
+    let found = next_command(&desk.reader.view(), TimeCheck::of(&desk.city).certain());
     let command = match found {
         Ok(Some(command)) => Command::Books(Box::new(command)),
         Ok(None) => return false,
@@ -49,7 +50,11 @@ async fn step(desk: &LeaderContext) -> bool {
     matches!(desk.propose("books", command).await, Some(Verdict::Yes { changed: true, .. }))
 }
 
-fn next_command(view: &CityView, now: Timestamp) -> Result<Option<BooksCommand>, storage::Error> {
+/// Finds the next work. `now` is `None` while invoices must wait.
+fn next_command(
+    view: &CityView,
+    now: Option<Timestamp>,
+) -> Result<Option<BooksCommand>, storage::Error> {
     let is_raised = view.has_rule(Rule::Books)?;
     let Some(city) = view.city()?.filter(|_| is_raised) else { return Ok(None) };
     let Books { past, next_invoices, .. } = *view.books()?.unwrap_or_default();
@@ -63,6 +68,7 @@ fn next_command(view: &CityView, now: Timestamp) -> Result<Option<BooksCommand>,
             payouts.last().map_or(PastCursor::Done, |id| PastCursor::Payouts(Some(*id)))
         }
         PastCursor::Done => {
+            let Some(now) = now else { return Ok(None) };
             let day = view.terms()?.map(|terms| *terms.day.at(now)).unwrap_or_default();
             let today = day.date_of(now, &city.time_zone);
             let month = next_invoices.filter(|month| month.month_end() < today);

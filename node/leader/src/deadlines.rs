@@ -7,7 +7,10 @@
 //! burst over seconds, and lets deadlines use the log without pauses under lasting load.
 
 use super::LeaderContext;
+use super::time::JumpWatch;
+use domain::deadline::Deadline;
 use domain::mutant::{Mutant, is_planted};
+use domain::time::Timestamp;
 use domain::{Command, Verdict};
 use futures_util::future::join_all;
 use std::time::Duration;
@@ -29,9 +32,9 @@ const LOOK_EVERY: Duration = Duration::from_millis(200);
 const EARLY_MS: i64 = 5_000;
 
 pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
-    let mut pacer = desk.clock.pacer();
+    let (mut pacer, mut jump) = (desk.clock.pacer(), JumpWatch::default());
     while stop.run_until_cancelled(pacer.pause(LOOK_EVERY)).await.is_some() {
-        while let Some(pause) = fire(&desk).await {
+        while let Some(pause) = fire(&desk, &mut jump).await {
             if stop.run_until_cancelled(tokio::time::sleep(pause)).await.is_none() {
                 break;
             }
@@ -42,12 +45,13 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
 
 /// Proposes the commands of one batch of deadlines that are due. Returns the pause before the next
 /// batch, or `None` if no further deadline is due or a command was not accepted.
-async fn fire(desk: &LeaderContext) -> Option<Duration> {
-    let mut now = desk.clock.now();
+async fn fire(desk: &LeaderContext, jump: &mut JumpWatch) -> Option<Duration> {
+    let time = jump.look(desk);
+    let mut now = time.now;
     if is_planted(Mutant::EarlyTimer) {
         now = now.plus_ms(EARLY_MS);
     }
-    let mut due = match desk.reader.deadlines_due(now, LARGEST_BATCH + 1) {
+    let mut due = match read_due(desk, now, |it| jump.delays(&time, it)).await {
         Ok(due) => due,
         Err(error) => {
             tracing::error!(%error, "deadlines cannot be read");
@@ -65,6 +69,24 @@ async fn fire(desk: &LeaderContext) -> Option<Duration> {
     let verdicts = join_all(fired).await;
     let is_accepted = verdicts.iter().all(|verdict| matches!(verdict, Some(Verdict::Yes { .. })));
     (has_more && is_accepted).then(|| pause_after(began.elapsed(), delay))
+}
+
+/// Reads due deadlines that need not wait: all of them, or more than the largest batch.
+async fn read_due(
+    desk: &LeaderContext,
+    now: Timestamp,
+    waits: impl Fn(&Deadline) -> bool,
+) -> Result<Vec<Deadline>, storage::Error> {
+    let (mut due, mut after) = (Vec::new(), None);
+    loop {
+        let page = desk.reader.deadlines_after(after, now, LARGEST_BATCH + 1)?;
+        after = page.get(LARGEST_BATCH).copied();
+        due.extend(page.into_iter().filter(|it| !waits(it)));
+        if after.is_none() || due.len() > LARGEST_BATCH {
+            return Ok(due);
+        }
+        tokio::task::yield_now().await;
+    }
 }
 
 /// Returns the number of deadlines to propose together if the oldest has this delay.

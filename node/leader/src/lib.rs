@@ -41,6 +41,7 @@ mod reconciler;
 mod retention;
 mod revocations;
 mod sink;
+mod time;
 mod webhooks;
 
 pub use certificates::{CERTIFICATE_KEYS, CertificateSettings};
@@ -196,8 +197,12 @@ fn start(desk: &LeaderContext, stop: &CancellationToken) -> JoinSet<()> {
     running.spawn(revocations::run(desk.clone(), stop.clone()).boxed());
     let (desk, stop) = (desk.clone(), stop.clone());
     running.spawn(async move {
-        if opening::is_open(&desk, &stop).await {
-            let mut running = start_in_open_city(&desk, &stop);
+        while !stop.is_cancelled() && opening::is_open(&desk, &stop).await {
+            // The tasks remember times, so they begin again when the time is set back.
+            let tasks = stop.child_token();
+            let mut running = start_in_open_city(&desk, &tasks);
+            stop.run_until_cancelled(time::next_setback(&desk)).await;
+            tasks.cancel();
             while running.join_next().await.is_some() {}
         }
     });
@@ -216,5 +221,6 @@ fn start_in_open_city(desk: &LeaderContext, stop: &CancellationToken) -> JoinSet
         retention::run(desk.clone(), desk.keep_days, stop.clone()).boxed(),
         webhooks::run(desk.clone(), stop.clone()).boxed(),
         sink::run(desk.clone(), stop.clone()).boxed(),
+        time::run(desk.clone(), stop.clone()).boxed(),
     ])
 }

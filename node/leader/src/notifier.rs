@@ -23,6 +23,7 @@ use domain::notice::{
 use domain::{Command, Cursor, Unreadable, Verdict};
 use futures_util::future::join_all;
 use node_outbound::notices::{OutgoingMessage, People, SendError};
+use node_process::time_check::TimeCheck;
 use parking_lot::Mutex;
 use std::sync::Arc;
 use std::time::Duration;
@@ -310,7 +311,8 @@ impl Notifier {
         let mut ticks = interval(FORGET_EVERY);
         loop {
             ticks.tick().await;
-            let until = self.desk.clock.now().plus_ms(-NOTICE_KEPT_MS);
+            let Some(now) = TimeCheck::of(&self.desk.city).certain() else { continue };
+            let until = now.plus_ms(-NOTICE_KEPT_MS);
             match self.desk.reader.view().failed_before(until, PAGE) {
                 Ok(old) if old.is_empty() => {}
                 Ok(old) => {

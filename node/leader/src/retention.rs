@@ -6,6 +6,7 @@ use domain::city::TrimFeed;
 use domain::limits::FEED_TRIM_ENTRIES;
 use domain::time::{DAY_MS, Timestamp};
 use domain::{Command, Verdict};
+use node_process::time_check::TimeCheck;
 use std::time::Duration;
 use tokio_util::sync::CancellationToken;
 
@@ -30,7 +31,8 @@ pub(super) async fn run(desk: LeaderContext, keep_days: u32, stop: CancellationT
 
 /// Deletes one batch of old events. Returns whether there may be more.
 async fn trim(desk: &LeaderContext, keep_days: u32) -> bool {
-    let kept_from = Timestamp(desk.clock.now().0 - i64::from(keep_days) * DAY_MS);
+    let Some(now) = TimeCheck::of(&desk.city).certain() else { return false };
+    let kept_from = Timestamp(now.0 - i64::from(keep_days) * DAY_MS);
     let view = desk.reader.view();
     let found = view.feed_older_than(kept_from, STEP_EVENTS);
     let (trimmed, old) = match view.feed_oldest().and_then(|oldest| Ok((oldest.index, found?))) {

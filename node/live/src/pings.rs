@@ -13,10 +13,12 @@ use crate::tracking::Tracking;
 use api::pings::Motion;
 use devices::Devices;
 use domain::ids::CourierId;
+use domain::limits::TIME_AHEAD_MS;
 use domain::position::Position;
 use domain::time::Timestamp;
 use geo_index::{CourierSlot, Couriers, GeoError, Ping, PingOrigin, PingOutcome, Stamp};
 use gossip::Gossip;
+use node_process::clock;
 use node_process::metrics::Metrics;
 use node_process::ping_counts::PingCounts;
 use node_process::threads::LongReads;
@@ -122,7 +124,11 @@ impl Pings {
             }
             let (couriers, began) = (Arc::clone(&self.couriers), Instant::now());
             // Takes tens of milliseconds for a large city.
-            let Some(report) = long_reads.block(move || couriers.rebuild()).await else { return };
+            let rebuild = move || {
+                couriers.forget_after(clock::now().plus_ms(TIME_AHEAD_MS));
+                couriers.rebuild()
+            };
+            let Some(report) = long_reads.block(rebuild).await else { return };
             (built, took) = (Instant::now(), began.elapsed());
             self.metrics.position_index_built(took, report.strays_before);
         }

@@ -45,8 +45,8 @@ impl Clock {
         Pacer::default()
     }
 
-    /// The city's time, which log entries get and which decides when a deadline is due. It never
-    /// goes back.
+    /// The city's time, which log entries get and which decides when a deadline is due. Only an
+    /// operator can set it back.
     pub fn now(&self) -> Timestamp {
         Timestamp(self.city.now_ms())
     }

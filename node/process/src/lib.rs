@@ -14,3 +14,4 @@ pub mod private;
 pub mod secrets;
 pub mod tasks;
 pub mod threads;
+pub mod time_check;

@@ -12,6 +12,7 @@ mod replica;
 mod requests;
 mod revocations;
 mod roads;
+mod time;
 mod tracking;
 
 pub use self::dispatch::PlanningRound;
@@ -68,6 +69,7 @@ struct MetricFamilies {
     cities: cities::CityMetrics,
     revocations: revocations::RevocationMetrics,
     roads: self::roads::RoadMetrics,
+    time: time::TimeMetrics,
     planning: self::dispatch::Planning,
     tracking: self::tracking::TrackingMetrics,
     positions: positions::PositionMetrics,
@@ -197,7 +199,6 @@ impl Metrics {
     /// Creates all metrics with the value zero.
     pub fn new() -> Self {
         let mut registry = Registry::with_prefix("fd");
-        let requests = requests::RequestMetrics::new(&mut registry);
         let notices = Family::<NoticeLabels, Counter>::default();
         registry.register("notices", "Attempts to send messages, by result", notices.clone());
         let mut counter = |name: &str, help: &str| {
@@ -230,6 +231,7 @@ impl Metrics {
         let help = "Time for which the oldest deadline has been due, on the leader";
         registry.register("deadlines_delay_seconds", help, deadline_delay.clone());
         let parts = MetricFamilies {
+            requests: requests::RequestMetrics::new(&mut registry),
             money: Money::new(&mut registry),
             outside: OutboundMetrics::new(&mut registry),
             backup: Backup::new(&mut registry),
@@ -238,12 +240,12 @@ impl Metrics {
             cities: cities::CityMetrics::new(&mut registry),
             revocations: revocations::RevocationMetrics::new(&mut registry),
             roads: Default::default(),
+            time: time::TimeMetrics::new(&mut registry),
             planning: self::dispatch::Planning::new(&mut registry),
             tracking: self::tracking::TrackingMetrics::new(&mut registry),
             positions: positions::PositionMetrics::new(&mut registry),
             registry,
             program: Program::begins("fd", env!("CARGO_PKG_VERSION")),
-            requests,
             deadlines,
             deadline_delay,
             offers,

@@ -6,6 +6,7 @@ use super::{Backup, BackupPart, TO, keys, ticks};
 use anyhow::{Context, bail, ensure};
 use archive::{Archive, BaseBackup};
 use node_process::clock;
+use node_process::time_check::TimeCheck;
 use raft::Replay;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -111,10 +112,15 @@ async fn check_log(backup: &Backup, archive: &Archive, base: &BaseBackup) -> any
     Ok(())
 }
 
-/// Returns true if this node knows no full backup, or only one that too many entries follow.
+/// Returns true if this node knows no full backup, or only one that too many entries follow, or
+/// one from before the time was set back: a restore to a time cannot pass misdated entries.
 fn lacks_base(backup: &Backup) -> bool {
     let (base, applied) = (backup.of.state.known().base, backup.of.city.applied());
-    base.is_none_or(|(index, _)| applied.saturating_sub(index) >= backup.base_every_entries)
+    let setback = backup.of.reader.view().time_history().ok().and_then(|mut it| it.setbacks.pop());
+    base.is_none_or(|(index, _)| {
+        applied.saturating_sub(index) >= backup.base_every_entries
+            || setback.is_some_and(|it| index < it.index)
+    })
 }
 
 /// Whether this node should make a full backup now. The nodes take turns, each waiting a little
@@ -133,11 +139,20 @@ fn is_due(backup: &Backup, newest: Option<&BaseBackup>, lacks_since: Option<i64>
         (Some(*id) == leader, newest.is_none_or(|base| base.node != *id), *id)
     });
     let Some(turn) = nodes.iter().position(|id| *id == status.node_id) else { return false };
-    let too_old = newest.map(|base| base.made_ms + ms(backup.base_every));
+    let now_ms = clock::now().0;
+    // A clock that was ahead must not delay the next one.
+    let made_ms = newest.map(|base| base.made_ms).filter(|at| *at <= now_ms + ms(PATIENCE));
+    let too_old = made_ms.map(|at| at + ms(backup.base_every)).filter(|at| *at <= date_ms(backup));
     // Each new full backup begins the turns again.
-    let lacks_since = lacks_since.map(|since| since.max(newest.map_or(since, |base| base.made_ms)));
+    let lacks_since = lacks_since.map(|since| since.max(made_ms.unwrap_or(since)));
     let Some(due_ms) = too_old.into_iter().chain(lacks_since).min() else { return false };
-    clock::now().0 >= due_ms + ms(PATIENCE) * i64::try_from(turn).unwrap_or(i64::MAX)
+    now_ms >= due_ms + ms(PATIENCE) * i64::try_from(turn).unwrap_or(i64::MAX)
+}
+
+/// Returns the date for a new full backup. It stands still after a jump that nobody has confirmed,
+/// so that `backup prune` sees the gap.
+fn date_ms(backup: &Backup) -> i64 {
+    TimeCheck::of(&backup.of.city).unconfirmed_since().unwrap_or_else(clock::now).0
 }
 
 fn ms(duration: Duration) -> i64 {
@@ -168,7 +183,7 @@ async fn describe(backup: &Backup, folders: &Folders) -> anyhow::Result<BaseBack
     let replay = super::replay::begin(&folders.opened, &folders.files, &BESIDE_NODE).await?;
     let (index, at_ms, level) = (replay.applied(), replay.at_ms()?, replay.level()?.0);
     let state_hash = hash(replay, backup).await?;
-    let (node, made_ms) = (backup.of.city.status().node_id, clock::now().0);
+    let (node, made_ms) = (backup.of.city.status().node_id, date_ms(backup));
     Ok(BaseBackup { index, at_ms, made_ms, level, node, state_hash, files: Vec::new() })
 }
 

@@ -166,6 +166,7 @@ async fn prune(archive: &Archive, config: &Config, json: bool) -> anyhow::Result
             eprintln!("Warning: {}", versions_warning(setting));
         }
     };
+    super::prune_guard::check_clock(archive, config).await?;
     let mut pruned = archive.prune(config.backup.keep_days).await?;
     warn(archive, TO);
     if let Some(vault) = open_vault(config)? {

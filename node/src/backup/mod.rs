@@ -14,6 +14,7 @@ mod later;
 mod later_money;
 mod log;
 mod places;
+mod prune_guard;
 mod replay;
 mod restore;
 mod verify;

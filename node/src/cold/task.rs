@@ -13,6 +13,7 @@ use node_process::clock::Clock;
 use node_process::facts::CityFacts;
 use node_process::metrics::Metrics;
 use node_process::threads::LongReads;
+use node_process::time_check::TimeCheck;
 use raft::CityHandle;
 use std::sync::Arc;
 use std::time::Duration;
@@ -75,6 +76,8 @@ impl ColdTask {
 
     /// Proposes a command, and waits until this node has applied it. Returns its log index.
     pub(super) async fn propose(&self, command: ColdCommand) -> anyhow::Result<u64> {
+        // The clock may jump during a run.
+        TimeCheck::of(&self.city).certain().context("the city's time is in doubt")?;
         let (name, command) = (command.name(), Command::Cold(Box::new(command)));
         let proposal = Proposal { actor: Actor::System, request_id: "cold".to_owned(), command };
         let applied = self.city.propose(&proposal, VERDICT_WITHIN).await.context(name)?;
@@ -89,6 +92,7 @@ impl ColdTask {
     pub(super) fn may_work(&self) -> Result<bool, storage::Error> {
         let view = self.reader.view();
         Ok(view.has_rule(Rule::ColdStorage)?
+            && TimeCheck::of(&self.city).certain().is_some()
             && view.city()?.is_some_and(|city| !city.is_closed())
             && view.books()?.is_some_and(|books| books.past == PastCursor::Done))
     }

@@ -27,6 +27,7 @@ thread_local! {
 #[derive(Clone, Debug)]
 pub(crate) struct TestClock {
     ahead_ms: Arc<AtomicI64>,
+    is_even: bool,
 }
 
 /// The clock of the calling test.
@@ -39,7 +40,12 @@ impl Default for TestClock {
 impl TestClock {
     /// Creates another clock, for a node whose time differs from that of the test.
     pub(crate) fn separate() -> Self {
-        Self { ahead_ms: Arc::default() }
+        Self { ahead_ms: Arc::default(), is_even: false }
+    }
+
+    /// Returns this clock in a form whose jumps the nodes distrust, like those of a machine's.
+    pub(crate) fn like_a_machine(&self) -> Self {
+        Self { is_even: true, ..self.clone() }
     }
 
     /// Moves the clock forward.
@@ -70,7 +76,8 @@ impl TestClock {
     /// The same clock in the form that a node is given.
     pub(crate) fn for_node(&self) -> WallClock {
         let own = self.clone();
-        WallClock::of(move || own.now_ms())
+        let now_ms = move || own.now_ms();
+        if self.is_even { WallClock::even(now_ms) } else { WallClock::of(now_ms) }
     }
 }
 

@@ -103,7 +103,7 @@ impl Survey<'_> {
         let couriers = ids.couriers(&view, self.now)?;
         let marks: Vec<_> = couriers.iter().map(|(courier, _)| self.mark(courier)).collect();
         let old = projector.supply.read();
-        let is_fresh = marks.is_empty() || self.now.ms_since(old.made_at) < FRESH_MS;
+        let is_fresh = marks.is_empty() || self.now.ms_since(old.made_at).abs() < FRESH_MS;
         if is_fresh && !ids.has_news && old.couriers == marks {
             return Ok(());
         }

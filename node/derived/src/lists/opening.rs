@@ -137,7 +137,7 @@ impl Opening {
 
     /// Whether the opening times must be computed again.
     pub(crate) fn is_old(&self, now: Timestamp) -> bool {
-        now >= self.old_from()
+        !(self.from..self.old_from()).contains(&now)
     }
 
     /// Time from which on the opening times must be computed again.

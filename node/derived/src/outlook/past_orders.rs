@@ -38,6 +38,9 @@ impl PastOrders {
         stop: &CancellationToken,
     ) -> Result<Option<DemandMemory>, Error> {
         let end = hour_of(now);
+        if self.read_until > end.plus_ms(HOUR_MS) {
+            self.read_until = Timestamp(0); // the time was set back
+        }
         if self.read_until >= end {
             return Ok(None);
         }

@@ -79,6 +79,7 @@ impl Metrics {
             couriers: _,
             feed_index: _,
             streams: _,
+            time: _,
             backup,
             reach: _,
             cities: _,

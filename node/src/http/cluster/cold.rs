@@ -18,6 +18,7 @@ use axum::response::IntoResponse;
 use domain::cold::{ColdCommand, ColdKind};
 use domain::{Command, Rejection};
 use node_people::vault::PeerTopic;
+use node_process::time_check::TimeCheck;
 use serde::Deserialize;
 use std::time::Duration;
 use storage::PAGE;
@@ -86,6 +87,9 @@ pub(super) async fn run(
     }
     if parts.reader.view().city()?.is_some_and(|city| city.is_closed()) {
         return Err(Rejection::CityClosed.into());
+    }
+    if let Some(why) = TimeCheck::of(&parts.city).warning() {
+        return Err(ApiError::because(Code::TimeInDoubt, why));
     }
     let command = Command::Cold(Box::new(ColdCommand::Request { older_than_s }));
     let done = log.propose(operator.caller.actor(), command).await?;

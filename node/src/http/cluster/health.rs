@@ -18,6 +18,7 @@ use domain::city::Operate;
 use domain::notice::Channel;
 use node_outbound::notices::ProviderProblem;
 use node_people::vault::PeerTopic;
+use node_process::time_check::TimeCheck;
 use raft::{CityHandle, Member, Role};
 use std::time::Duration;
 
@@ -74,6 +75,7 @@ fn health(parts: &NodeParts) -> shape::Health {
         test_only: facts.test_only.iter().map(|it| it.describe().to_owned()).collect(),
         warnings: [
             status.warnings(),
+            Vec::from_iter(TimeCheck::of(city).warning()),
             backup.warnings(),
             parts.cold.warnings(&parts.reader.view()),
             Vec::from_iter(vault.people().warning()),
@@ -135,6 +137,7 @@ pub(super) async fn metrics(
     if let Ok(progress) = view.cold_progress() {
         metrics.cold_storage(due.map_or(0, |(_, age_s)| age_s), progress.bytes, progress.recalls);
     }
+    metrics.city_time(&TimeCheck::of(city));
     metrics.people_without_key(vault.people().without_key());
     metrics.providers_failing(&Vec::from_iter(providers.problems().iter().map(|it| it.channel)));
     let accept = request.headers().get(header::ACCEPT).and_then(|accept| accept.to_str().ok());
@@ -195,6 +198,7 @@ pub(super) fn cluster_seen(parts: &AppState) -> ApiResult<shape::ClusterStatus> 
         audit_head: newest.map(|hash| HEXLOWER.encode(&hash.0)),
         level: Some(levels.city.0),
         supported_level: Some(levels.supported.0),
+        time: Some(super::time::shown(city, &reader.view())?),
         closed: reader.view().city()?.is_some_and(|city| city.is_closed()),
     })
 }

@@ -8,3 +8,4 @@ mod levels;
 mod lost_keys;
 pub(crate) mod members;
 pub(super) mod routes;
+mod time;

@@ -1,6 +1,6 @@
 //! Lists the routes for probes and for managing the nodes.
 
-use super::{backups, cold, hashes, health, levels, lost_keys};
+use super::{backups, cold, hashes, health, levels, lost_keys, time};
 use crate::http::route_macro::routes;
 use crate::http::subject::SubjectRoutes;
 use utoipa_axum::router::OpenApiRouter;
@@ -22,6 +22,8 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(cold::batches))
             .routes(routes!(cold::verify))
             .routes(routes!(lost_keys::replace))
+            .routes(routes!(time::confirm_time))
+            .routes(routes!(time::set_time_back))
             .routes(routes!(levels::show))
             .routes(routes!(levels::raise))
             .routes(routes!(levels::hold)),

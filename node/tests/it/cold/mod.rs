@@ -10,6 +10,7 @@ mod pictures;
 mod recalls;
 mod reorders;
 mod restores;
+mod wrong_clock;
 mod years;
 
 use crate::city::{CitySetup, TestCity, until};

@@ -5,6 +5,7 @@ use super::scene::{SAME, Scene, YES};
 use domain::account::{AttemptCommand, BanAccount, CodeAction, CodePurpose};
 use domain::books::BooksCommand;
 use domain::city::RestoreCommand;
+use domain::city::TimeCommand;
 use domain::company::{CompanyCommand, ConfirmOpeningStep};
 use domain::ids::BookingId;
 use domain::ledger::Payee;
@@ -21,6 +22,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     uncollected_pay(scene);
     paid_while_closed(scene);
     sealed_reasons(scene);
+    time(scene);
     cash_limit(scene);
     allergies(scene);
     erasures(scene);
@@ -71,6 +73,21 @@ fn paid_while_closed(scene: &mut Scene<'_>) {
         scene.send(by, paid.clone(), expected);
     }
     scene.send("op", Command::Restore(RestoreCommand::Open), YES);
+}
+
+fn time(scene: &mut Scene<'_>) {
+    let now = scene.script.city.at;
+    let back = |ms: i64| TimeCommand::SetBack { to: now.plus_ms(-ms) };
+    scene.send("op", Command::Time(back(30_000)), SAME);
+    for (by, wish) in [
+        ("op", back(30_001)),
+        ("system", TimeCommand::Note { at: now.plus_ms(-1) }),
+        ("op", TimeCommand::Confirm { at: now }),
+    ] {
+        for (by, expected) in [("r1-own", "Forbidden"), (by, YES), (by, SAME)] {
+            scene.send(by, Command::Time(wish.clone()), expected);
+        }
+    }
 }
 
 fn sealed_reasons(scene: &mut Scene<'_>) {

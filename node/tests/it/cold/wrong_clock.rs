@@ -1,0 +1,203 @@
+//! Tests cities whose only clock jumps: what waits, what is reported, and the way back.
+
+use super::{COLD, Shop, all_rows, folders, text};
+use crate::city::{CitySetup, until};
+use crate::clock::TestClock;
+use crate::cluster::backup::{fdnode, place};
+use crate::orders::walks::state_is;
+use crate::people::{DOOR, KITCHEN, point};
+use api::codes::Code;
+use domain::time::Timestamp;
+use serde_json::{Value, json};
+use std::time::Duration;
+
+const HOUR: Duration = Duration::from_secs(3_600);
+const YEAR: Duration = Duration::from_secs(366 * 86_400);
+const SET_BACK: &str = "/v1/admin/cluster/time/set-back";
+const CONFIRM: &str = "/v1/admin/cluster/time/confirm";
+
+/// Opens a shop whose nodes treat the test's clock as that of a machine.
+async fn open(mut setup: CitySetup, nodes: usize) -> (Shop, TestClock) {
+    setup.clock = setup.clock.like_a_machine();
+    setup.tables += "[pictures]\nkeep_private_days = 3\n";
+    let shop = Shop::open(setup.clone(), nodes).await;
+    until("the time is noted", async || shop.city.log(1).trusted_time()).await;
+    (shop, setup.clock)
+}
+
+fn moment(time: &Value) -> i64 {
+    text(time).parse::<Timestamp>().unwrap().0
+}
+
+impl Shop {
+    /// Waits until all nodes follow the moved clock, lets the tasks work, and logs in again.
+    async fn follow(&mut self, clock: &TestClock) {
+        let follows = |node| (self.city.log(node).times_ms().1 - clock.now_ms()).abs() < 5_000;
+        let all_follow = async || self.city.running().into_iter().all(follows).then_some(());
+        until("the nodes follow the clock", all_follow).await;
+        self.city.ready().await;
+        self.city.run_rounds().await;
+        self.founder = self.city.founder().await;
+    }
+
+    async fn time(&self) -> Value {
+        self.desk().get("/v1/admin/cluster").await.ok(200)["time"].take()
+    }
+
+    async fn warns_of(&self, words: &str) -> bool {
+        self.city.at(1).get("/ready").await.ok(200)["warnings"].to_string().contains(words)
+    }
+
+    async fn place_order(&self, key: &str) -> String {
+        let own = self.by(&self.ana);
+        let id = own.post_keyed("/order", key, &self.order_body()).await.ok(201)["order_id"].take();
+        state_is(&own, text(&id), "placed").await;
+        text(&id).to_owned()
+    }
+
+    /// Returns the status of an order's photo, and the number of invoices.
+    async fn photo_and_invoices(&self, id: &str) -> (u16, usize) {
+        let photo = self.desk().get(&format!("/v1/order/{id}/proof/photo")).await;
+        let invoices = all_rows(&self.desk(), "/v1/admin/papers?kind=commission_invoice").await;
+        (photo.status, invoices.len())
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn start_a_year_ahead_deletes_nothing_and_is_set_back_with_all_orders() {
+    let (_places, setup) = folders();
+    let (mut shop, clock) = open(setup, 1).await;
+    let delivered = shop.deliver(&shop.ana, "before", &shop.order_body()).await;
+    let waiting = shop.place_order("waiting").await;
+    shop.city.stop_all().await;
+    clock.forward(YEAR);
+    shop.city.start_all().await;
+    shop.follow(&clock).await;
+    assert!(shop.warns_of("city time confirm").await);
+    assert_eq!(shop.desk().post(SET_BACK, json!({})).await.code(), Code::TimeInDoubt);
+    assert_eq!(shop.desk().post(&format!("{COLD}/run"), json!({})).await.code(), Code::TimeInDoubt);
+
+    shop.city.stop_all().await;
+    clock.back(YEAR);
+    shop.city.start_all().await;
+    shop.follow(&clock).await;
+    let metrics = shop.city.at(1).get("/metrics").await.text();
+    assert!(metrics.contains("\nfd_city_time_ahead_seconds 31622"), "{metrics}");
+    assert!(metrics.contains("\nfd_city_time_unconfirmed 1"), "{metrics}");
+    let config = shop.city.file(1).display().to_string();
+    for words in [&["doctor"][..], &["city", "status"], &["cold", "prune", "--config", &config]] {
+        let (Ok(said) | Err(said)) = shop.fdctl(words).await;
+        assert!(said.contains("time is ahead"), "{words:?}: {said}");
+    }
+    assert_eq!(shop.desk().post(CONFIRM, json!({})).await.code(), Code::TimeInDoubt);
+    let ahead = shop.place_order("ahead").await;
+    for _ in 0..2 {
+        let said = shop.fdctl(&["city", "time", "set-back"]).await.unwrap();
+        assert!(said.contains(&ahead) && !said.contains("warning"), "{said}");
+    }
+
+    shop.city.stop_all().await;
+    shop.city.start_all().await;
+    shop.follow(&clock).await;
+    assert!(!shop.warns_of("city's time").await);
+    assert_eq!(shop.photo_and_invoices(&delivered).await, (200, 0));
+    assert_eq!(shop.desk().get(COLD).await.ok(200)["stored"]["orders"], 0);
+    for id in [waiting, ahead] {
+        state_is(&shop.by(&shop.ana), &id, "placed").await;
+    }
+    let since = Timestamp(clock.now_ms());
+    let audit = shop.desk().get(&format!("/v1/admin/audit/find?from={since}")).await.ok(200);
+    assert!(!audit.to_string().contains("set_time_back"), "{audit}");
+    shop.deliver(&shop.ana, "after", &shop.order_body()).await;
+    let receipts = all_rows(&shop.desk(), "/v1/admin/papers?kind=receipt").await;
+    let newest = receipts.iter().map(|it| moment(&it["issued_at"])).max().unwrap();
+    assert!((since.0 - 1_000..=clock.now_ms()).contains(&newest), "{receipts:?}");
+    shop.fdctl(&["audit", "verify"]).await.unwrap();
+    shop.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn three_running_nodes_two_hours_ahead_are_set_back_among_other_writes() {
+    let (mut shop, clock) = open(CitySetup::default(), 3).await;
+    let waiting = shop.place_order("waiting").await;
+    let courier = shop.by(&shop.courier.person);
+    clock.forward(2 * HOUR);
+    shop.follow(&clock).await;
+    courier
+        .post("/v1/delivery/me/positions", json!({"positions": [{"point": point(KITCHEN)}]}))
+        .await
+        .ok(200);
+    clock.back(2 * HOUR);
+    shop.follow(&clock).await;
+    assert!(shop.warns_of("city time set-back").await);
+
+    let desk = shop.city.by(shop.city.leader().await % 3 + 1, &shop.founder).at_once();
+    let writes = futures_util::future::join_all((0..4).map(async |_| {
+        for _ in 0..5 {
+            desk.put("/v1/admin/cluster/level/hold", json!({"hold": false})).await.ok(200);
+        }
+    }));
+    tokio::join!(writes, desk.post(SET_BACK, json!({}))).1.ok(200);
+    shop.hashes_agree().await;
+    for node in 1..=3 {
+        assert!((shop.city.log(node).now_ms() - clock.now_ms()).abs() < 5_000, "node {node}");
+    }
+    state_is(&shop.by(&shop.ana), &waiting, "placed").await;
+    let _riding = shop.city.rides(1, &shop.courier, DOOR);
+    until("the courier moves again", async || {
+        let all = shop.city.by(2, &shop.founder).get("/v1/admin/couriers?all=true").await;
+        all.text().contains(&DOOR.0.to_string()).then_some(())
+    })
+    .await;
+    shop.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn server_that_was_off_takes_orders_and_needs_a_confirmation_only_after_days() {
+    let (mut shop, clock) = open(CitySetup::default(), 1).await;
+    let delivered = shop.deliver(&shop.ana, "before", &shop.order_body()).await;
+    for (hours, waits) in [(10, false), (40 * 24, true)] {
+        let overdue = shop.place_order(&format!("overdue-{hours}")).await;
+        shop.city.stop_all().await;
+        clock.forward(hours * HOUR);
+        shop.city.start_all().await;
+        shop.follow(&clock).await;
+        shop.ana = shop.city.somebody().await;
+        shop.kitchen = shop.city.kitchen(&shop.founder, &format!("Casa {hours}")).await;
+        shop.place_order("at-once").await;
+        clock.forward(Duration::from_secs(61));
+        shop.follow(&clock).await;
+        state_is(&shop.desk(), &overdue, "expired").await;
+        assert_eq!(shop.time().await["deletions_wait"], waits);
+        assert_eq!(shop.warns_of("city's time").await, waits);
+    }
+    assert_eq!(shop.photo_and_invoices(&delivered).await.0, 200);
+    shop.fdctl(&["city", "time", "confirm"]).await.unwrap();
+    let is_done = async || (shop.photo_and_invoices(&delivered).await == (404, 1)).then_some(());
+    until("the photo is deleted and the month invoiced", is_done).await;
+
+    // Now the clock is behind, or the confirmation was a mistake.
+    clock.back(40 * 24 * HOUR);
+    shop.follow(&clock).await;
+    assert!(shop.fdctl(&["city", "time", "set-back"]).await.unwrap_err().contains("--force"));
+    shop.fdctl(&["city", "time", "set-back", "--force"]).await.unwrap();
+    assert_eq!(shop.time().await["ahead"], false);
+    shop.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn backup_is_not_pruned_until_a_jump_is_confirmed() {
+    // The command reads the machine's clock, so the city jumps to the present.
+    let (_backup, setup) = place();
+    setup.clock.back(YEAR);
+    let (mut shop, clock) = open(setup, 1).await;
+    clock.forward(YEAR);
+    shop.follow(&clock).await;
+    shop.fdctl(&["backup", "create"]).await.unwrap();
+    let said = fdnode(shop.city.config(1), &["backup", "prune"]).unwrap_err();
+    assert!(said.contains("fdctl city time"), "{said}");
+    shop.desk().post(CONFIRM, json!({})).await.ok(200);
+    shop.fdctl(&["backup", "create"]).await.unwrap();
+    fdnode(shop.city.config(1), &["backup", "prune"]).unwrap();
+    shop.city.end().await;
+}
