@@ -3,6 +3,7 @@ import type { CityLevel, Order } from "../../src/core/schema.ts";
 import { type City, NodesView } from "../../src/desk/city/nodes.tsx";
 import { Others } from "../../src/desk/city/others.tsx";
 import { Editor } from "../../src/desk/city/zones.tsx";
+import { TimeNotice } from "../../src/desk/now/city-time.tsx";
 import { NowView } from "../../src/desk/now/now.tsx";
 import { OrderTable } from "../../src/desk/order/orders.tsx";
 import { OrderView } from "../../src/desk/order/page.tsx";
@@ -144,6 +145,19 @@ const states: States = {
           />
           <Editor draft={new Draft(terms().zones, 7)} chosen={signal(0)} isFixed={false} />
         </div>
+      )),
+    "time-ahead": () =>
+      atWork("operator", city, () => (
+        <TimeNotice
+          of={{
+            now: "2027-03-06T19:00:00Z",
+            clock: "2026-03-06T19:00:00Z",
+            ahead: true,
+            deletions_wait: true,
+            orders_ahead: ["ord_000g40r40m30e209185gr38e1w"],
+          }}
+          onDone={nothing}
+        />
       )),
     nodes: () => atWork("operator", city, () => <NodesView of={nodes} onDone={nothing} />),
   },

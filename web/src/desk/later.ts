@@ -9,6 +9,7 @@ export { OwedButton } from "./money/cash.tsx";
 export { MoneyPage } from "./money/page.tsx";
 export { RunPage } from "./money/run.tsx";
 export { CitiesPage } from "./now/cities.tsx";
+export { TimeNotice } from "./now/city-time.tsx";
 export { FactorNeeded } from "./opening/logins.tsx";
 export { PeoplePage } from "./people/page.tsx";
 export { Person } from "./people/person.tsx";
