@@ -276,6 +276,11 @@ fn check_nodes(nodes: &[NodeHealth], findings: &mut Findings) {
         Some(leader) => findings.good("city", format!("node {leader} leads")),
         None => findings.wrong("city", "no leader: start more nodes, until a majority runs"),
     }
+    if healths().max_by_key(|health| health.applied).is_some_and(|health| health.closed) {
+        let what =
+            "closed since its restore, and takes no orders: check it, then `fdctl city open`";
+        findings.wrong("city", what);
+    }
     let cold_fails = healths().flat_map(|it| &it.warnings).any(|it| it.contains("cold storage"));
     match healths().filter_map(|health| health.cold_places).min() {
         Some(1) => findings.0.push(CheckResult {

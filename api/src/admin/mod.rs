@@ -372,6 +372,17 @@ pub struct Health {
     /// True if `cities.directories` is set, so that logins can travel to and from other cities.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_directories: bool,
+    /// Currency with which the city was founded; absent until this node has the city's data.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "EUR")]
+    pub currency: Option<String>,
+    /// Time zone with which the city was founded; absent until this node has the city's data.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Europe/Madrid")]
+    pub time_zone: Option<String>,
+    /// True if the city was restored, and takes no orders until an operator opens it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub closed: bool,
 }
 
 impl Health {

@@ -56,6 +56,7 @@ fn health(parts: &NodeParts) -> shape::Health {
     let status = city.status();
     let mut missing = status.problems();
     missing.extend(vault.doubt());
+    let stored = parts.reader.view().city().ok().flatten();
     if !parts.settings.confirmed.is_cancelled() {
         missing.push("the city is not founded yet, or this node has not received it".to_owned());
     }
@@ -95,6 +96,9 @@ fn health(parts: &NodeParts) -> shape::Health {
         leader_regions: status.regions.leaders.clone(),
         standby: status.is_standby(),
         has_directories: facts.shares_address,
+        currency: stored.as_ref().map(|city| city.currency.as_str().to_owned()),
+        time_zone: stored.as_ref().map(|city| city.time_zone.clone()),
+        closed: stored.is_some_and(|city| city.is_closed()),
         timers_too_short: status.short_timers.is_some(),
     }
 }
