@@ -14,6 +14,8 @@ import type { MeansChoice } from "./pay/cards.ts";
 export type Checkout = {
   /** Note for the restaurant. */
   note: string;
+  /** Allergies that were added (true) or removed (false). The others follow the filter. */
+  allergies?: Record<string, boolean>;
   /** Number and name for this order. `undefined` until the customer changes the suggested ones. */
   phone?: string;
   recipient?: string;

@@ -215,7 +215,7 @@ describe("allergens, ages, extras and tax classes in a running city", { skip }, 
     await press(customer, toPay);
     number = await numberOn(customer);
     await follow(owner, /^Orders/);
-    await shows(ticket(owner, number), "Glass", "Check ID: 18 or older");
+    await shows(ticket(owner, number), "Allergy: peanuts", "Glass", "Check ID: 18 or older");
     assert.doesNotMatch(await ticket(owner, number).innerText(), /Cheese|dip|Lime/);
   });
 
@@ -223,15 +223,16 @@ describe("allergens, ages, extras and tax classes in a running city", { skip }, 
     await ticket(owner, number).getByRole("button", { name: "10 min" }).click();
     const proposal = customer.getByRole("region", { name: "The restaurant suggests a change" });
     for (const [missing, dish, forOwner, ...forCustomer] of [
-      ["Stew", "Special", "The text suggests peanuts.", NAMED, UNSAFE],
-      ["Special", "Stew", NOT_STATED, NOT_STATED, UNKNOWN],
-      ["Stew", "Skewers", "Contains peanuts.", "Contains peanuts.", UNSAFE],
-      ["Skewers", "Plate", "No allergens.", "No allergens, says the restaurant.", "€7.00"],
+      ["Stew", "Plate", "No allergens.", "No allergens, says the restaurant.", "€7.00"],
+      ["Bowl", "Stew", NOT_STATED, NOT_STATED, UNKNOWN],
+      ["Plate", "Vodka", "No allergens.", "Ages 18 and over"],
     ] as const) {
       await ticket(owner, number).getByRole("button", { name: "Ready", exact: true }).waitFor();
       await ticket(owner, number).getByRole("button", { name: "Details" }).click();
       await press(owner, "Something is missing");
       await press(owner, `1× ${missing}`);
+      await shows(sheet(owner), "Allergy: peanuts", dish);
+      assert.doesNotMatch(await sheet(owner).innerText(), /Special|Skewers/);
       await press(owner, starts(dish));
       if (dish === "Plate") await box(sheet(owner), "Cheese").uncheck();
       await shows(sheet(owner).getByRole("status"), forOwner);

@@ -7,8 +7,9 @@ import { Icon } from "../../ui/icon.tsx";
 import { avoided } from "../avoid.ts";
 import { allergenWords } from "./allergens.ts";
 
-/** Whether the food may contain an allergen that the customer avoids. */
-export const isRisky = (contents: Contents): boolean => !isFreeOf(contents, avoided().allergens);
+/** Whether the food may contain an allergen that the customer avoids, or has named for an order. */
+export const isRisky = (contents: Contents, allergies: string[] = []): boolean =>
+  !isFreeOf(contents, [...avoided().allergens, ...allergies]);
 
 const wordsOf = ({ declared, named, isStated, age }: Contents, isOption = false): string =>
   [
@@ -38,9 +39,10 @@ export const ContentsNote = ({ of, isOption }: { of: Contents; isOption?: boolea
   );
 
 /** Warning beside the button that adds or orders this food. Shows nothing without a risk. */
-export const RiskWarning = ({ of }: { of: Contents[] }) => {
-  if (!of.some(isRisky)) return null;
-  const found = [...new Set(of.flatMap((one) => foundIn(one, avoided().allergens)))];
+export const RiskWarning = ({ of, allergies = [] }: { of: Contents[]; allergies?: string[] }) => {
+  if (!of.some((one) => isRisky(one, allergies))) return null;
+  const all = [...avoided().allergens, ...allergies];
+  const found = [...new Set(of.flatMap((one) => foundIn(one, all)))];
   return (
     <p class="problem" role="alert">
       <Icon name="alert" />

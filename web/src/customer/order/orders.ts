@@ -8,7 +8,7 @@ import { account } from "../../core/login/session.ts";
 import type { BasketLine, Change, Order, Page_Order, Reorder } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer/index.ts";
 import { now } from "../../core/time/clock.ts";
-import { forgetBasket, putLines } from "../baskets.ts";
+import { checkoutOf, forgetBasket, putCheckout, putLines } from "../baskets.ts";
 import { pages } from "../pages.ts";
 import { wishFor } from "../wish.ts";
 import { happeningOf, isOver } from "./order-state.ts";
@@ -80,6 +80,9 @@ export const orderAgain = async (order: Order): Promise<void> => {
       if_unavailable: line.if_unavailable,
     }));
   putLines(restaurant_id, order.restaurant_name ?? "", lines);
+  const allergies = { ...checkoutOf(restaurant_id).allergies };
+  for (const one of order.allergies ?? []) allergies[one] = true;
+  putCheckout(restaurant_id, { allergies });
   changed.value = { restaurant_id, at: now(), changes, allergen_warnings };
   pages.go(pages.to(lines.length > 0 ? "pay" : "menu", { id: restaurant_id }));
 };

@@ -39,7 +39,7 @@ export const Proposal = ({ order, proposal, onChange }: Proposal) => {
   const { line, instead, new_allergens: allergens, answer_by: until, revision } = proposal;
   const before = order.receipt.lines[line];
   const contents = useContents(order.restaurant_id, proposal);
-  const isAdvised = contents && !isRisky(contents);
+  const isAdvised = contents && !isRisky(contents, order.allergies);
   const answer = (answer: Answer) => async () => {
     try {
       await call("POST /v1/order/{order_id}/substitution", {
@@ -76,7 +76,7 @@ export const Proposal = ({ order, proposal, onChange }: Proposal) => {
           {t("new_allergens", { allergens: list(allergenWords(allergens)) })}
         </p>
       )}
-      {contents && <RiskWarning of={[contents]} />}
+      {contents && <RiskWarning of={[contents]} allergies={order.allergies} />}
       {problem.value && (
         <p class="problem" role="alert">
           {problem.value}

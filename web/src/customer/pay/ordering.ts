@@ -4,6 +4,7 @@ import type { OrderPlaced, Payment, PlaceOrderRequest } from "../../core/schema.
 import { loadCity } from "../../screens/city.ts";
 import { linesOf } from "../baskets.ts";
 import { openPlaced } from "../order/orders.ts";
+import { allergiesOf } from "./allergies.tsx";
 import { answerTo } from "./answers.ts";
 import { placeOrder } from "./attempt.ts";
 import { buyerOf } from "./buyer.tsx";
@@ -17,11 +18,13 @@ const bodyOf = (id: string, pricing: Pricing): PlaceOrderRequest => {
   const quote = pricing.quote.peek();
   const isDelivery = quote?.fulfilment === "delivery";
   const tip = isDelivery ? said.tip : 0;
+  const allergies = allergiesOf(id);
   const isPutDown = isDelivery && said.contactless;
   return {
     quote_id: quote?.quote_id,
     tip: tip || undefined,
     note: said.note.trim() || undefined,
+    allergies: allergies.length > 0 ? allergies : undefined,
     phone: said.phone.trim() || undefined,
     recipient: said.recipient.trim(),
     contactless: isPutDown || undefined,

@@ -31,6 +31,7 @@ import {
 } from "../restaurant.ts";
 import { ShortageNotice } from "../shortage.tsx";
 import { addressOf, type Door, whenOf, wish } from "../wish.ts";
+import { AllergiesPart } from "./allergies.tsx";
 import { type Answer, answerTo } from "./answers.ts";
 import { isChecking } from "./attempt.ts";
 import { BuyerPart } from "./buyer.tsx";
@@ -127,6 +128,7 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
       <div class="stack">
         <Shortage id={id} shortage={shortage} answer={answer} />
         <Lines {...part} priced={quote?.receipt.lines} contents={contents} />
+        <AllergiesPart id={id} />
         <Recommended menu={menu} forBasket />
         <DoorPart {...part} conflict={conflicts.age} asked={asked} />
         <TimePart {...part} />

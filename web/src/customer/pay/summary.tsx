@@ -18,6 +18,7 @@ import { feesOf } from "../order/receipt.ts";
 import { menuOf, restaurantOf } from "../restaurant.ts";
 import { shortageWords } from "../shortage.tsx";
 import { wantedAt, wish } from "../wish.ts";
+import { allergiesOf } from "./allergies.tsx";
 import type { Pricing } from "./pricing.ts";
 
 type Summary = {
@@ -110,7 +111,7 @@ export const Summary = (props: Summary) => {
       </div>
       <LegalConsent />
       <div class="act stack">
-        <RiskWarning of={props.contents} />
+        <RiskWarning of={props.contents} allergies={allergiesOf(id)} />
         {props.shortage && <Wait shortage={props.shortage} quote={quote} />}
         {was && quote && (
           <p class="changed strong" role="status">

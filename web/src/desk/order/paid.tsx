@@ -1,8 +1,9 @@
 /** Price of an order line by line, with payments and refunds. */
 
-import { money, time } from "../../core/format.ts";
+import { list, money, time } from "../../core/format.ts";
 import type { Order, Receipt as Priced_, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
+import { t as orderText } from "../../core/texts/desk-order/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -32,9 +33,16 @@ const feesOf = (receipt: Priced_) => {
   ].filter(({ amount }) => amount.amount !== 0);
 };
 
-export const Priced = ({ order: { receipt, note } }: { order: Order }) => (
+export const Priced = ({ order: { receipt, note, allergies = [] } }: { order: Order }) => (
   <section class="card stack">
     <h2>{t("receipt")}</h2>
+    {allergies.length > 0 && (
+      <p class="problem">
+        {orderText("allergies", {
+          names: list(allergies.map((one) => orderText.find(`allergen_${one}`) ?? one)),
+        })}
+      </p>
+    )}
     {note && (
       <p class="note">
         <bdi>{note}</bdi>

@@ -52,6 +52,10 @@ const useCourier = (order: Order): { at: CourierOnMap["position"]; seen?: number
   return known?.position ? { at: known.position, seen } : undefined;
 };
 
+/** Recognises a point that cold storage has rounded to 0.01°. A pin would show another house. */
+const isRounded = ({ lat, lng }: { lat: number; lng: number }) =>
+  [lat, lng].every((degrees) => Number(degrees.toFixed(2)) === degrees);
+
 export const Way = ({ order, onDone }: { order: Order; onDone: () => unknown }) => {
   const rider = useCourier(order);
   useRestaurants();
@@ -59,7 +63,7 @@ export const Way = ({ order, onDone }: { order: Order; onDone: () => unknown }) 
   const pins: Pin[] = [];
   const start = restaurant(kitchen)?.position;
   if (start) pins.push({ name: "kitchen", at: start, label: order.restaurant_name, icon: "pot" });
-  if (address) {
+  if (address && !(isOver(order) && isRounded(address.point))) {
     pins.push({
       name: "door",
       at: address.point,

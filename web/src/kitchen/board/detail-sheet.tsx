@@ -11,7 +11,7 @@ import { Sheet } from "../../ui/layout/sheet.tsx";
 import { printTicket } from "../print/print.tsx";
 import { delay } from "./orders.ts";
 import { Problem } from "./problem.tsx";
-import { Dishes, Note } from "./ticket.tsx";
+import { Allergies, Dishes, Note } from "./ticket.tsx";
 import { numberOf } from "./view.ts";
 import "./detail-sheet.css";
 
@@ -48,6 +48,7 @@ export const DetailSheet = ({ order, onReject, onReplace, onClose }: Details) =>
           )}
         </p>
       )}
+      <Allergies order={order} />
       {note && <Note text={note} />}
       <Dishes lines={order.receipt.lines} />
       {substitution && <p class="asked">{t("asked")}</p>}

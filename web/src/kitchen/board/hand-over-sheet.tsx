@@ -11,7 +11,7 @@ import { Sheet } from "../../ui/layout/sheet.tsx";
 import { into } from "../into.ts";
 import { say } from "./orders.ts";
 import { Problem } from "./problem.tsx";
-import { Dishes } from "./ticket.tsx";
+import { Allergies, Dishes } from "./ticket.tsx";
 import { ageToCheck, numberOf } from "./view.ts";
 
 const DIGITS = 6;
@@ -37,6 +37,7 @@ export const HandOverSheet = ({ order, onClose }: { order: Order; onClose: () =>
         </Button>
       }
     >
+      <Allergies order={order} />
       <Dishes lines={order.receipt.lines} />
       {order.payment_state === "cash_due" && (
         <p class="asked">

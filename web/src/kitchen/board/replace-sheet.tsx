@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { explain } from "../../core/api/problems.ts";
-import { contentsOf } from "../../core/food/contents.ts";
+import { contentsOf, foundIn } from "../../core/food/contents.ts";
 import { partsOf, withRefusals } from "../../core/food/options.ts";
 import { list, money } from "../../core/format.ts";
 import type { Dish, Instead, Menu, Order, ReceiptLine } from "../../core/schema.ts";
@@ -20,7 +20,7 @@ import { firstAnswers, newAllergens, questions, sold, substitutes } from "../men
 import { named } from "../words.ts";
 import { propose } from "./orders.ts";
 import { Problem } from "./problem.tsx";
-import { Note } from "./ticket.tsx";
+import { Allergies, Note } from "./ticket.tsx";
 
 /**
  * Number of dishes up to which no search field is shown. It would open the tablet's keyboard above
@@ -46,8 +46,14 @@ export const ReplaceSheet = ({ order, onClose }: Replace) => {
       onClose={onClose}
     >
       <Problem text={problem.value} />
+      <Allergies order={order} />
       {line ? (
-        <Proposals line={line} isOnly={lines.length === 1} onOffer={offer} />
+        <Proposals
+          line={line}
+          allergies={order.allergies ?? []}
+          isOnly={lines.length === 1}
+          onOffer={offer}
+        />
       ) : (
         <Rows>
           {lines.map((one, at) => (
@@ -67,17 +73,27 @@ export const ReplaceSheet = ({ order, onClose }: Replace) => {
 
 type Offering = {
   line: ReceiptLine;
+  allergies: string[];
   /** Whether it is the only line. Without it the order is cancelled. */
   isOnly: boolean;
   onOffer: (instead: Instead) => Promise<void>;
 };
 
-const Proposals = ({ line, isOnly, onOffer }: Offering) => {
+const Proposals = ({ line, allergies, isOnly, onOffer }: Offering) => {
   const menu = sold.content();
   const chosen = useSignal<Dish | undefined>();
   if (chosen.value && menu.value) {
-    return <Chosen menu={menu.value} line={line} dish={chosen.value} onOffer={onOffer} />;
+    return (
+      <Chosen
+        menu={menu.value}
+        allergies={allergies}
+        line={line}
+        dish={chosen.value}
+        onOffer={onOffer}
+      />
+    );
   }
+  const isAllowed = (dish: Dish) => foundIn(contentsOf(dish), allergies).length === 0;
   const fewer = Array.from({ length: line.quantity - 1 }, (_, at) => line.quantity - 1 - at);
   return (
     <>
@@ -98,7 +114,12 @@ const Proposals = ({ line, isOnly, onOffer }: Offering) => {
         problem={menu.error === undefined ? undefined : explain(menu.error).text}
         onRetry={sold.refresh}
       >
-        {(known) => <Substitutes dishes={substitutes(known, line)} onChoose={into(chosen)} />}
+        {(known) => (
+          <Substitutes
+            dishes={substitutes(known, line).filter(isAllowed)}
+            onChoose={into(chosen)}
+          />
+        )}
       </Loaded>
     </>
   );
@@ -143,7 +164,7 @@ const Substitutes = (props: { dishes: Dish[]; onChoose: (dish: Dish) => void }) 
 type Choice = Omit<Offering, "isOnly"> & { menu: Menu; dish: Dish };
 
 /** Dish that was chosen as a replacement, with its differences such as new allergens. */
-const Chosen = ({ menu, line, dish, onOffer }: Choice) => {
+const Chosen = ({ menu, line, allergies, dish, onOffer }: Choice) => {
   const asked = questions(menu, dish);
   const answers = useSignal(firstAnswers(asked));
   const replace = withRefusals(menu, {
@@ -152,6 +173,7 @@ const Chosen = ({ menu, line, dish, onOffer }: Choice) => {
     options: answers.value.map((option_id) => ({ option_id })),
   });
   const contents = contentsOf(...partsOf(menu, replace));
+  const barred = list(foundIn(contents, allergies).map(allergen));
   const added = newAllergens(line, contents);
   return (
     <>
@@ -159,7 +181,8 @@ const Chosen = ({ menu, line, dish, onOffer }: Choice) => {
         <bdi>{`${line.quantity}× ${named(dish.title)}`}</bdi>
       </p>
       <p role="status">{contentsWords(contents)}</p>
-      {added.length > 0 && (
+      {barred && <Note urgent text={t("contains_allergy", { allergens: barred })} />}
+      {!barred && added.length > 0 && (
         <Note urgent text={t("contains_new", { allergens: list(added.map(allergen)) })} />
       )}
       {asked.map(({ option_group_id: id, title, max, options }) => (
@@ -182,7 +205,7 @@ const Chosen = ({ menu, line, dish, onOffer }: Choice) => {
           }}
         />
       ))}
-      <Button kind="main" large wide onPress={() => onOffer({ replace })}>
+      <Button kind="main" large wide disabled={barred !== ""} onPress={() => onOffer({ replace })}>
         {t("propose")}
       </Button>
       <p class="soft small">{t("propose_hint")}</p>

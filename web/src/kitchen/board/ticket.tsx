@@ -3,7 +3,7 @@
 import { useComputed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { isRemade } from "../../core/food/rescued.ts";
-import { minutes, time } from "../../core/format.ts";
+import { list, minutes, time } from "../../core/format.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { rescued } from "../../core/texts/rescued/index.ts";
@@ -63,6 +63,7 @@ export const Ticket = ({ order, way, end, look, place, onTouch, onOpen, children
         </header>
         <div class="what">
           {isRemade(order) && <Note urgent={false} text={rescued("cook_again")} />}
+          <Allergies order={order} />
           {isUrgent && <Note text={note} />}
           <Dishes lines={order.receipt.lines} />
           {note && !isUrgent && <Note text={note} />}
@@ -74,6 +75,13 @@ export const Ticket = ({ order, way, end, look, place, onTouch, onOpen, children
     </article>
   );
 };
+
+/** Names the allergies of an order. Empty if it has none. */
+export const allergyWords = ({ allergies = [] }: Order): string =>
+  list(allergies.map((name) => t.find(`allergen_${name}`) ?? name));
+
+export const Allergies = ({ order }: { order: Order }) =>
+  order.allergies?.length ? <Note urgent text={allergyWords(order)} /> : null;
 
 /** Dishes of an order, each with its own note. */
 export const Dishes = ({ lines }: { lines: ReceiptLine[] }) => (

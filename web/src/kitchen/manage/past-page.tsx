@@ -14,7 +14,7 @@ import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { Fact } from "../board/detail-sheet.tsx";
 import { dishLine, endingOf, whyEnded } from "../board/ended.ts";
-import { Dishes, Note } from "../board/ticket.tsx";
+import { Allergies, Dishes, Note } from "../board/ticket.tsx";
 import { numberOf } from "../board/view.ts";
 import { into } from "../into.ts";
 import { OrderEarningsSheet } from "../money/order-earnings.tsx";
@@ -103,6 +103,7 @@ const PastSheet = ({ order, onClose }: { order: Order; onClose: () => void }) =>
         {receipt.coupon && <Fact name={t("discount")}>{money(receipt.coupon.amount)}</Fact>}
         <Fact name={t("total")}>{money(receipt.total)}</Fact>
       </dl>
+      <Allergies order={order} />
       {note && <Note text={note} />}
       <Dishes lines={receipt.lines} />
       {wasServed(order) && (

@@ -36,6 +36,7 @@ export const OptionFacts = ({ menu, facts, suggested = [], onChange }: OptionFac
   const isOpen = useSignal(false);
   const dish = menu.dishes.find(({ dish_id: id }) => id === facts.dish);
   const contents = preview(facts, dish, suggested);
+  const addsNothing = !dish && facts.no_allergens && contents.named.length === 0;
   // Additions to the allergens of a dish are no complete list without that dish.
   const link = (id: string) =>
     onChange({ dish: id || undefined, no_allergens: false, allergens: id ? facts.allergens : [] });
@@ -46,7 +47,8 @@ export const OptionFacts = ({ menu, facts, suggested = [], onChange }: OptionFac
       }}
     >
       <summary>
-        {contentsWords(contents)} {facts.default && <b>{m("preselected")}</b>}
+        {addsNothing ? m("as_dish") : contentsWords(contents)}{" "}
+        {facts.default && <b>{m("preselected")}</b>}
       </summary>
       {isOpen.value && (
         <div class="stack">
@@ -54,6 +56,7 @@ export const OptionFacts = ({ menu, facts, suggested = [], onChange }: OptionFac
             label={m(dish ? "further_allergens" : "allergens")}
             value={facts}
             named={contents.named}
+            isOption
             isAddition={dish !== undefined}
             onChange={onChange}
           />

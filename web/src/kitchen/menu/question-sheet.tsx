@@ -18,6 +18,7 @@ import { nameFault, rewritten, written } from "./language.ts";
 import { change, menu as saved } from "./menu.ts";
 import { newKey } from "./new-key.ts";
 import { type Facts, OptionFacts } from "./option-facts.tsx";
+import { isSize } from "./sizes.ts";
 
 /** Option that is being edited in the dialog. */
 type Answer = {
@@ -40,6 +41,12 @@ const answersOf = (menu: Menu, group: OptionGroup): Answer[] =>
   }));
 
 const factsOf = ({ before, facts }: Answer): Facts => ({ ...before, ...facts });
+
+/** Gives a new size the allergens of its dish, unless the user has stated others. */
+const preset = (title: string, answer: Answer): Answer =>
+  !answer.before && isSize(title, answer.name)
+    ? { ...answer, facts: { no_allergens: true, ...answer.facts } }
+    : answer;
 
 const nothing = (): Answer => ({ key: newKey(), name: "", price: "" });
 
@@ -64,7 +71,9 @@ export const QuestionSheet = ({ menu, group, onMade, onClose }: QuestionProps) =
 
   const save = async () => {
     const words = rewritten(group?.title, title.value);
-    const options = answers.value.filter((answer) => !isBlank(answer)).map(optionOf);
+    const options = answers.value
+      .filter((answer) => !isBlank(answer))
+      .map((answer) => optionOf(preset(title.value, answer)));
     const isWhole = Object.keys(words).length > 0 && options.length > 0;
     if (!isWhole || options.some((option) => option === undefined)) {
       problem.value = options.length === 0 ? m("question_incomplete") : undefined;
@@ -117,7 +126,7 @@ export const QuestionSheet = ({ menu, group, onMade, onClose }: QuestionProps) =
         <span class="grow strong">{m("at_most")}</span>
         <Stepper name={m("at_most")} least={1} value={most.value} onChange={into(most)} />
       </div>
-      <Answers menu={menu} answers={answers} isTried={isTried} />
+      <Answers menu={menu} title={title.value} answers={answers} isTried={isTried} />
       {group && (
         <Button kind="bad" onPress={drop}>
           {m("remove_question")}
@@ -127,8 +136,9 @@ export const QuestionSheet = ({ menu, group, onMade, onClose }: QuestionProps) =
   );
 };
 
-const Answers = (props: { menu: Menu; answers: Signal<Answer[]>; isTried: boolean }) => {
-  const { menu, answers, isTried } = props;
+type Answers = { menu: Menu; title: string; answers: Signal<Answer[]>; isTried: boolean };
+
+const Answers = ({ menu, title, answers, isTried }: Answers) => {
   const put = (place: number, changed: Partial<Answer>) => {
     answers.value = answers.value.map((one, at) => (at === place ? { ...one, ...changed } : one));
   };
@@ -150,6 +160,7 @@ const Answers = (props: { menu: Menu; answers: Signal<Answer[]>; isTried: boolea
             key={answer.key}
             menu={menu}
             answer={answer}
+            shown={factsOf(preset(title, answer))}
             isChecked={isTried && !isBlank(answer)}
             onChange={(changed) => put(place, changed)}
             onUp={place > 0 ? up(place) : undefined}
@@ -175,13 +186,14 @@ const optionOf = ({ key, name, price, before, facts }: Answer): OptionInput | un
 type AnswerProps = {
   menu: Menu;
   answer: Answer;
+  shown: Facts;
   isChecked: boolean;
   onChange: (changed: Partial<Answer>) => void;
   onUp?: () => void;
   onDrop: () => void;
 };
 
-const AnswerRow = ({ menu, answer, isChecked, onChange, onUp, onDrop }: AnswerProps) => {
+const AnswerRow = ({ menu, answer, shown, isChecked, onChange, onUp, onDrop }: AnswerProps) => {
   const name = useText(answer.name);
   const price = useText(answer.price);
   return (
@@ -210,7 +222,7 @@ const AnswerRow = ({ menu, answer, isChecked, onChange, onUp, onDrop }: AnswerPr
       <Button icon="close" label={m("remove_answer", { name: answer.name })} onPress={onDrop} />
       <OptionFacts
         menu={menu}
-        facts={factsOf(answer)}
+        facts={shown}
         suggested={answer.suggested}
         onChange={(facts) => onChange({ facts: { ...answer.facts, ...facts } })}
       />

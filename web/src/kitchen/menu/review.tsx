@@ -164,6 +164,7 @@ export const ReviewSheet = ({
           key={idOf(part)}
           label={"option_id" in part ? named(part.title) : m("allergens")}
           value={given.value[idOf(part)] ?? part}
+          isOption={"option_id" in part}
           named={part.named_allergens}
           onChange={(statement) => state(part, statement)}
         />

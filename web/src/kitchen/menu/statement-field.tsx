@@ -29,6 +29,8 @@ type StatementField = {
   named?: Allergen[];
   /** Whether the list only adds to that of a dish, which makes the statement. */
   isAddition?: boolean;
+  /** True for an option, where "none" leaves the dish with its own allergens. */
+  isOption?: boolean;
   onChange: (value: Statement) => void;
 };
 
@@ -37,6 +39,7 @@ export const StatementField = ({
   value,
   named = [],
   isAddition,
+  isOption,
   onChange,
 }: StatementField) => {
   const { allergens = [] } = value;
@@ -53,7 +56,10 @@ export const StatementField = ({
         }
         values={allergens.length > 0 ? allergens : [state]}
         options={[
-          ...(isAddition ? [] : STATES).map((one) => ({ value: one, text: m(one) })),
+          ...(isAddition ? [] : STATES).map((one) => ({
+            value: one,
+            text: m(isOption && one === "no_allergens" ? "as_dish" : one),
+          })),
           ...ALLERGENS.map((one) => ({ value: one, text: allergen(one) })),
         ]}
         onChange={(choices) => onChange(statementOf(choices))}

@@ -1,16 +1,18 @@
-/** Printed ticket for the kitchen and the bag, in black on paper that is 72 mm wide. */
+/** Printed ticket for the kitchen and the bag, on paper that is 72 mm wide. */
 
 import { isRemade } from "../../core/food/rescued.ts";
 import { day, money, time } from "../../core/format.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { rescued } from "../../core/texts/rescued/index.ts";
+import { allergyWords } from "../board/ticket.tsx";
 import { ageToCheck, isAllergy, numberOf } from "../board/view.ts";
 import "./paper.css";
 
 export const Paper = ({ order }: { order: Order }) => {
   const { receipt, note, ready_at: ready, when } = order;
   const age = ageToCheck(order);
+  const allergies = allergyWords(order);
   const isCash = order.payment_state === "cash_due" && order.fulfilment === "pickup";
   return (
     <>
@@ -28,6 +30,7 @@ export const Paper = ({ order }: { order: Order }) => {
         {time(order.placed_at)}
       </p>
       {isRemade(order) && <Said text={rescued("cook_again")} />}
+      {allergies && <Said urgent text={allergies} />}
       {note && <Said text={note} />}
       <ul>
         {receipt.lines.map((line, at) => (
@@ -59,11 +62,11 @@ const Line = ({ line }: { line: ReceiptLine }) => (
 );
 
 /**
- * Note with a frame, because the paper has no colours. A note about allergies is white on black.
+ * Note with a frame. Allergies are white on a red so dark that printers without colours show it.
  */
-const Said = ({ text }: { text: string }) => (
-  <p class={isAllergy(text) ? "framed warning" : "framed"}>
-    {isAllergy(text) && <b>{t("allergy")} </b>}
+const Said = ({ text, urgent = isAllergy(text) }: { text: string; urgent?: boolean }) => (
+  <p class={urgent ? "framed warning" : "framed"}>
+    {urgent && <b>{t("allergy")} </b>}
     {text}
   </p>
 );

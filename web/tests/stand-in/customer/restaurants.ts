@@ -115,6 +115,7 @@ export const restaurantOf = (id: string): Restaurant | undefined => {
     delivery: state,
     pickup: state,
     delivery_radius_m: 5_000,
+    phone: "+34985000111",
     dish_count: 14,
     menu_version: 7,
     hours: {

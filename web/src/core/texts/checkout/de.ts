@@ -31,6 +31,12 @@ export const de: Translation<typeof en> = {
   no_way_to_pay: "Zurzeit ist keine Zahlungsart verfügbar.",
   cash_only_at_door:
     "Hier ist nur Barzahlung möglich. Sie müssen die Bestellung daher persönlich annehmen.",
+  allergies: "Allergien",
+  allergies_choose: "Auswählen",
+  allergies_told: "Wir melden der Küche eine Allergie gegen {allergens}.",
+  allergies_hint:
+    "Das sehen das Restaurant und unser Support. Andere Allergien gehören in die Notiz. Spuren sind möglich.",
+  allergies_ask: "Das Restaurant fragen:",
   buyer: "Name auf dem Beleg",
   buyer_about:
     "Zum Beispiel für Ihre Firma. Der Beleg behält diese Angaben, auch wenn Sie Ihr Konto löschen.",

@@ -27,6 +27,12 @@ export const en = {
   method_off: "This way to pay is not available any more. Choose another one.",
   no_way_to_pay: "No way to pay is available at the moment.",
   cash_only_at_door: "Only cash is accepted here, so you must take the order in person.",
+  allergies: "Allergies",
+  allergies_choose: "Select",
+  allergies_told: "We tell the kitchen of your allergy to {allergens}.",
+  allergies_hint:
+    "The restaurant and our support see this. Other allergies belong in the note. Traces are possible.",
+  allergies_ask: "Ask the restaurant:",
   buyer: "Name on the receipt",
   buyer_about:
     "For example for your business. The receipt keeps these details, even if you delete your account.",

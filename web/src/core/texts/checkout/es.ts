@@ -29,6 +29,12 @@ export const es: Translation<typeof en> = {
   method_off: "Esta forma de pago ya no está disponible. Elija otra.",
   no_way_to_pay: "Ahora no hay ninguna forma de pago disponible.",
   cash_only_at_door: "Aquí solo se acepta efectivo, así que debe recibir el pedido en persona.",
+  allergies: "Alergias",
+  allergies_choose: "Elegir",
+  allergies_told: "Avisamos a la cocina de la alergia a: {allergens}.",
+  allergies_hint:
+    "Lo ven el restaurante y nuestro soporte. Las demás alergias van en la nota. Puede haber trazas.",
+  allergies_ask: "Preguntar al restaurante:",
   buyer: "Nombre en el recibo",
   buyer_about:
     "Por ejemplo, para su empresa. El recibo conserva estos datos aunque elimine su cuenta.",

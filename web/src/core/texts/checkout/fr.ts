@@ -31,6 +31,12 @@ export const fr: Translation<typeof en> = {
   no_way_to_pay: "Aucun moyen de paiement n’est disponible pour le moment.",
   cash_only_at_door:
     "Seules les espèces sont acceptées ici\u00a0: vous devez recevoir la commande en personne.",
+  allergies: "Allergies",
+  allergies_choose: "Choisir",
+  allergies_told: "Nous prévenons la cuisine de l’allergie : {allergens}.",
+  allergies_hint:
+    "Le restaurant et notre assistance le voient. Les autres allergies vont dans la note. Des traces sont possibles.",
+  allergies_ask: "Demander au restaurant :",
   buyer: "Nom sur le reçu",
   buyer_about:
     "Par exemple pour votre entreprise. Le reçu conserve ces données, même si vous supprimez votre compte.",

@@ -28,6 +28,12 @@ export const pt: Translation<typeof en> = {
   method_off: "Esta forma de pagamento já não está disponível. Escolha outra.",
   no_way_to_pay: "De momento não há nenhuma forma de pagamento.",
   cash_only_at_door: "Aqui só se aceita dinheiro, por isso tem de receber a encomenda em mão.",
+  allergies: "Alergias",
+  allergies_choose: "Escolher",
+  allergies_told: "Avisamos a cozinha da alergia a: {allergens}.",
+  allergies_hint:
+    "O restaurante e o nosso apoio veem isto. As outras alergias vão na nota. Pode haver vestígios.",
+  allergies_ask: "Perguntar ao restaurante:",
   buyer: "Nome no recibo",
   buyer_about:
     "Por exemplo, para a sua empresa. O recibo mantém estes dados, mesmo que elimine a sua conta.",

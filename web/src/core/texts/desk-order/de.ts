@@ -16,6 +16,7 @@ export const de: Translation<typeof en> = {
   for_customer: "Für den Kunden antworten",
   for_customer_what: "{dish} fehlt. Nur nach einem Gespräch mit dem Kunden antworten.",
   take_instead: "Stattdessen: {dish}",
+  allergies: "Allergie: {names}",
   new_allergens: "Neue Allergene: {names}",
   allergen_gluten: "Gluten",
   allergen_crustaceans: "Krebstiere",

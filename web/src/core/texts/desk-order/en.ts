@@ -15,6 +15,7 @@ export const en = {
   for_customer: "Answer for the customer",
   for_customer_what: "{dish} is missing. Answer only after you have talked to the customer.",
   take_instead: "Take instead: {dish}",
+  allergies: "Allergy: {names}",
   new_allergens: "New allergens: {names}",
   allergen_gluten: "gluten",
   allergen_crustaceans: "crustaceans",

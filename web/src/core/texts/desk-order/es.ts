@@ -16,6 +16,7 @@ export const es: Translation<typeof en> = {
   for_customer: "Responder por el cliente",
   for_customer_what: "Falta {dish}. Responda solo después de hablar con el cliente.",
   take_instead: "En su lugar: {dish}",
+  allergies: "Alergia: {names}",
   new_allergens: "Nuevos alérgenos: {names}",
   allergen_gluten: "gluten",
   allergen_crustaceans: "crustáceos",

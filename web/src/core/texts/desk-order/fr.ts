@@ -16,6 +16,7 @@ export const fr: Translation<typeof en> = {
   for_customer: "Répondre pour le client",
   for_customer_what: "{dish} manque. Ne répondez qu’après avoir parlé au client.",
   take_instead: "À la place : {dish}",
+  allergies: "Allergie : {names}",
   new_allergens: "Nouveaux allergènes : {names}",
   allergen_gluten: "gluten",
   allergen_crustaceans: "crustacés",

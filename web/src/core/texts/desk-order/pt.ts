@@ -16,6 +16,7 @@ export const pt: Translation<typeof en> = {
   for_customer: "Responder pelo cliente",
   for_customer_what: "Falta {dish}. Responda só depois de falar com o cliente.",
   take_instead: "Em substituição: {dish}",
+  allergies: "Alergia: {names}",
   new_allergens: "Novos alergénios: {names}",
   allergen_gluten: "glúten",
   allergen_crustaceans: "crustáceos",

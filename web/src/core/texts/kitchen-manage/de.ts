@@ -64,6 +64,7 @@ export const de: Translation<typeof en> = {
   allergens: "Allergene",
   allergens_hint: "Wählen Sie alle aus. Kunden mit Allergien verlassen sich darauf.",
   not_stated: "Keine Angabe",
+  as_dish: "Gleiche Allergene wie das Gericht",
   no_allergens: "Ohne Allergene",
   named_not_declared:
     "Der Text deutet auf {allergens} hin, daher werden Kunden gewarnt. Wählen Sie aus, was zutrifft, oder ändern Sie den Text.",

@@ -60,6 +60,7 @@ export const en = {
   allergens: "Allergens",
   allergens_hint: "Select all of them. Customers with allergies rely on this.",
   not_stated: "Not stated",
+  as_dish: "Same allergens as the dish",
   no_allergens: "No allergens",
   named_not_declared:
     "The text suggests {allergens}, so customers are warned. Select what applies, or change the text.",

@@ -63,6 +63,7 @@ export const es: Translation<typeof en> = {
   allergens: "Alérgenos",
   allergens_hint: "Selecciónelos todos. Los clientes con alergias dependen de ello.",
   not_stated: "Sin indicar",
+  as_dish: "Mismos alérgenos que el plato",
   no_allergens: "Sin alérgenos",
   named_not_declared:
     "El texto sugiere {allergens}, así que se avisa a los clientes. Seleccione lo que corresponda o cambie el texto.",

@@ -59,6 +59,7 @@ export const fr: Translation<typeof en> = {
   allergens: "Allergènes",
   allergens_hint: "Sélectionnez-les tous. Les clients allergiques en dépendent.",
   not_stated: "Non renseigné",
+  as_dish: "Mêmes allergènes que le plat",
   no_allergens: "Sans allergènes",
   named_not_declared:
     "Le texte évoque : {allergens}. Les clients sont avertis. Sélectionnez ce qui s’applique ou modifiez le texte.",

@@ -63,6 +63,7 @@ export const pt: Translation<typeof en> = {
   allergens: "Alergénios",
   allergens_hint: "Selecione todos. Os clientes com alergias dependem disso.",
   not_stated: "Por indicar",
+  as_dish: "Mesmos alergénios que o prato",
   no_allergens: "Sem alergénios",
   named_not_declared:
     "O texto sugere {allergens}, por isso os clientes são avisados. Selecione o que se aplica ou altere o texto.",

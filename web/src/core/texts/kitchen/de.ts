@@ -116,6 +116,8 @@ export const de: Translation<typeof en> = {
   leave_out: "Gericht entfernen",
   another_dish: "Ein anderes Gericht",
   no_substitute: "Kein Gericht zu diesem Preis oder darunter",
+  contains_allergy:
+    "Enthält {allergens}. Der Kunde ist allergisch, daher ist dieser Vorschlag nicht möglich.",
   contains_new: "Dieses Gericht enthält {allergens}. Der Kunde wird gefragt.",
   contains: "Enthält {allergens}.",
   contains_nothing: "Keine Allergene.",

@@ -118,6 +118,8 @@ export const en = {
   leave_out: "Remove the dish",
   another_dish: "Another dish",
   no_substitute: "No dish at this price or less",
+  contains_allergy:
+    "This contains {allergens}. The customer is allergic, so it cannot be proposed.",
   contains_new: "This dish contains {allergens}. The customer will be asked.",
   contains: "Contains {allergens}.",
   contains_nothing: "No allergens.",

@@ -112,6 +112,7 @@ export const es: Translation<typeof en> = {
   leave_out: "Quitar el plato",
   another_dish: "Otro plato",
   no_substitute: "No hay platos de este precio o menos",
+  contains_allergy: "Contiene {allergens}. El cliente es alérgico, así que no se puede proponer.",
   contains_new: "Este plato contiene {allergens}. Se preguntará al cliente.",
   contains: "Contiene {allergens}.",
   contains_nothing: "Sin alérgenos.",

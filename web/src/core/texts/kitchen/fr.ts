@@ -118,6 +118,8 @@ export const fr: Translation<typeof en> = {
   leave_out: "Retirer le plat",
   another_dish: "Un autre plat",
   no_substitute: "Aucun plat à ce prix ou moins",
+  contains_allergy:
+    "Contient : {allergens}. Le client est allergique, cette proposition est donc impossible.",
   contains_new: "Ce plat contient : {allergens}. Le client sera consulté.",
   contains: "Contient : {allergens}.",
   contains_nothing: "Sans allergènes.",

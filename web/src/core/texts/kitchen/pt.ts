@@ -113,6 +113,7 @@ export const pt: Translation<typeof en> = {
   leave_out: "Retirar o prato",
   another_dish: "Outro prato",
   no_substitute: "Nenhum prato a este preço ou menos",
+  contains_allergy: "Contém {allergens}. O cliente é alérgico, por isso não pode ser proposto.",
   contains_new: "Este prato contém {allergens}. Vamos perguntar ao cliente.",
   contains: "Contém {allergens}.",
   contains_nothing: "Sem alergénios.",

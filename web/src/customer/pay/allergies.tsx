@@ -1,0 +1,75 @@
+/** Allergies that the kitchen is told. They begin as the allergens that the customer avoids. */
+
+import { useSignal } from "@preact/signals";
+import { ALLERGENS } from "../../core/food/contents.ts";
+import { list } from "../../core/format.ts";
+import { spacedPhone } from "../../core/phone.ts";
+import type { Allergen } from "../../core/schema.ts";
+import { t } from "../../core/texts/checkout/index.ts";
+import { t as menuText } from "../../core/texts/customer-menu/index.ts";
+import { SupportContact } from "../../screens/company.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { AnyOf } from "../../ui/forms/choice.tsx";
+import { avoided } from "../avoid.ts";
+import { checkoutOf, putCheckout } from "../baskets.ts";
+import { allergenWords } from "../menu/allergens.ts";
+import { restaurantOf } from "../restaurant.ts";
+import { Part } from "./part.tsx";
+
+export const allergiesOf = (id: string): Allergen[] =>
+  ALLERGENS.filter((one) => checkoutOf(id).allergies?.[one] ?? avoided().allergens.includes(one));
+
+export const AllergiesPart = ({ id }: { id: string }) => {
+  const isOpen = useSignal(false);
+  const told = allergiesOf(id);
+  const toggle = () => {
+    isOpen.value = !isOpen.value;
+  };
+  const choose = (chosen: Allergen[]) => {
+    const allergies = { ...checkoutOf(id).allergies };
+    for (const one of [...told, ...chosen]) allergies[one] = chosen.includes(one);
+    putCheckout(id, { allergies });
+  };
+  const tools = (
+    <Button kind="quiet" icon="shield" pressed={isOpen.value} onPress={toggle}>
+      {t("allergies_choose")}
+    </Button>
+  );
+  return (
+    <Part title={t("allergies")} tools={tools}>
+      {isOpen.value && (
+        <AnyOf<Allergen>
+          bare
+          label={t("allergies")}
+          values={told}
+          options={ALLERGENS.map((value) => ({ value, text: menuText(`has_${value}`) }))}
+          onChange={choose}
+        />
+      )}
+      {told.length > 0 && (
+        <p class="strong">{t("allergies_told", { allergens: list(allergenWords(told)) })}</p>
+      )}
+      {(isOpen.value || told.length + avoided().allergens.length > 0) && <Questions id={id} />}
+    </Part>
+  );
+};
+
+/** Shows the restaurant's number, or the support's contact if it has none. */
+const Questions = ({ id }: { id: string }) => {
+  const phone = restaurantOf(id).value?.phone;
+  return (
+    <>
+      <p class="soft small">{t("allergies_hint")}</p>
+      {phone ? (
+        <p>
+          {t("allergies_ask")}{" "}
+          <a href={`tel:${phone.replace(/[^+\d]/g, "")}`} dir="ltr">
+            {spacedPhone(phone)}
+          </a>
+        </p>
+      ) : (
+        <SupportContact />
+      )}
+    </>
+  );
+};

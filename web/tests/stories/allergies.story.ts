@@ -1,0 +1,71 @@
+/** Tests the way of allergies from the filter to the kitchen's paper, and allergens of sizes. */
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { press, shows, toPay } from "../city/people.ts";
+import { customerPart } from "../stand-in/customer.ts";
+import { madeKitchen } from "../stand-in/kitchen.ts";
+import { openApps, skip } from "./opened.ts";
+import { returns } from "./returns.ts";
+import { begin, LANDSCAPE, ticket } from "./tablet.ts";
+
+test("checkout sends the filter's allergens with the customer's changes", { skip }, async (t) => {
+  const { open } = await openApps(t, [customerPart({ step_ms: 3_600_000 })]);
+  const page = await open("/app/r/res_1/pay");
+  const filter = JSON.stringify({ allergens: ["peanuts", "fish"], diets: [] });
+  await page.evaluate((text) => localStorage.setItem("fd.customer.avoid", text), filter);
+  await returns(page);
+  const part = page.getByRole("region", { name: "Allergies" });
+  await shows(
+    part,
+    "We tell the kitchen of your allergy to fish and peanuts.",
+    "Ask the restaurant:",
+  );
+  await part.locator("a[href^='tel:']").waitFor();
+  await part.getByRole("button", { name: "Select" }).click();
+  await part.getByRole("checkbox", { name: "fish", exact: true }).uncheck();
+  await part.getByRole("checkbox", { name: "gluten" }).check();
+  await shows(page, "Not safe if you avoid gluten.");
+  await page.reload();
+  await page.getByRole("textbox", { name: "Phone number" }).fill("611 222 333");
+  const ordered = page.waitForRequest("**/v1/order");
+  await press(page, toPay);
+  assert.deepEqual((await ordered).postDataJSON().allergies, ["gluten", "peanuts"]);
+});
+
+test("kitchen sees and prints allergies, and new sizes follow their dish", { skip }, async (t) => {
+  const kitchen = madeKitchen();
+  const { open, context } = await openApps(t, [kitchen.part], LANDSCAPE);
+  await context.addInitScript("window.print = () => {}");
+  const page = await open("/kitchen/");
+  await begin(page);
+  kitchen.place("P4VE", { allergies: ["peanuts", "milk"] });
+  await shows(ticket(page, "P4VE").locator(".allergy"), "Allergy: peanuts and milk");
+  await press(page, "15 min");
+  await ticket(page, "P4VE").getByRole("button", { name: "Start" }).waitFor();
+  await ticket(page, "P4VE").getByRole("button", { name: "Details" }).click();
+  await shows(page.getByRole("dialog"), "Allergy: peanuts and milk");
+  await press(page, "Print the ticket");
+  assert.equal(await page.locator(".paper .warning").textContent(), "Allergy: peanuts and milk");
+  await page.keyboard.press("Escape");
+
+  for (const name of ["Manage", /^Menu/, "Option groups"]) {
+    await page.getByRole("link", { name }).first().click();
+  }
+  await press(page, "Add an option group");
+  await page.getByRole("textbox", { name: "Option group" }).fill("Size");
+  const rows = page.locator(".answers > li");
+  for (const [place, name] of ["26 cm", "32 cm", "40 cm", "32 cm, filled crust"].entries()) {
+    if (place > 1) await page.getByRole("button", { name: "Add an option", exact: true }).click();
+    await rows.nth(place).getByRole("textbox", { name: "Option" }).fill(name);
+  }
+  await rows.nth(2).getByText("Same allergens as the dish").click();
+  await rows.nth(2).getByRole("checkbox", { name: "Not stated" }).check();
+  const saved = page.waitForRequest((request) => request.postData()?.includes("26 cm") === true);
+  await press(page, "Save");
+  const { options } = (await saved).postDataJSON().option_groups.at(-1);
+  assert.deepEqual(
+    options.map((option: { no_allergens?: boolean }) => option.no_allergens === true),
+    [true, true, false, false],
+  );
+});
