@@ -155,7 +155,7 @@ enum Noun {
     Fees(terms::SectionCommand),
     /// Show or replace the city's tax rates
     #[command(subcommand)]
-    Tax(terms::SectionCommand),
+    Tax(terms::Tax),
     #[command(subcommand)]
     Holiday(terms::Holiday),
     /// Show or replace the city's time limits, commission and courier pay

@@ -33,6 +33,15 @@ pub(crate) enum SectionCommand {
     Put(File),
 }
 
+/// Show or replace the city's tax rates
+#[derive(Debug, clap::Subcommand)]
+pub(crate) enum Tax {
+    #[command(flatten)]
+    Section(SectionCommand),
+    /// Show the usual rates of the city's country, as JSON for `put`
+    Suggest,
+}
+
 /// Manage the city's holidays
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Holiday {
@@ -88,11 +97,23 @@ pub(crate) async fn fees(command: SectionCommand, global: &GlobalOptions) -> any
 ///
 /// # Errors
 /// If the request is rejected, or no node answers.
-pub(crate) async fn tax(command: SectionCommand, global: &GlobalOptions) -> anyhow::Result<Exit> {
+pub(crate) async fn tax(command: Tax, global: &GlobalOptions) -> anyhow::Result<Exit> {
     const PATH: &str = "/v1/admin/taxes";
     match command {
-        SectionCommand::Show => show::<Taxes>(global, PATH).await,
-        SectionCommand::Put(file) => put::<Taxes>(global, PATH, &file).await,
+        Tax::Section(SectionCommand::Show) => show::<Taxes>(global, PATH).await,
+        Tax::Section(SectionCommand::Put(file)) => put::<Taxes>(global, PATH, &file).await,
+        Tax::Suggest => {
+            let city = CityClient::open(global).await?;
+            let list: api::company::OpeningChecklist = city.get("/v1/opening", &[]).await?;
+            let unknown = "fd knows no rates for this place: edit the output of `fdctl tax show`";
+            let usual = list.usual_taxes.context(unknown)?;
+            global.output().document(&usual.taxes)?;
+            eprintln!(
+                "usual in {} on {}: check them, then run `fdctl tax suggest | fdctl tax put -`",
+                usual.country, usual.as_of
+            );
+            Ok(Exit::Yes)
+        }
     }
 }
 

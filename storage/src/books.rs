@@ -145,6 +145,16 @@ impl CityView {
         Ok(all)
     }
 
+    /// Returns the payee id of the company that runs a restaurant now.
+    pub fn present_payee(&self, id: RestaurantId) -> Result<RestaurantId, Error> {
+        Ok(self.restaurant(id)?.map_or(id, |restaurant| restaurant.payee_id()))
+    }
+
+    /// Returns the id of the restaurant that the company with this payee id runs or has run.
+    pub fn restaurant_of_payee(&self, id: RestaurantId) -> Result<RestaurantId, Error> {
+        Ok(self.payee(Holder::Restaurant(id))?.and_then(|it| it.restaurant_id).unwrap_or(id))
+    }
+
     /// Returns all accounts for payouts.
     pub fn payees(&self) -> impl Iterator<Item = Result<Arc<PayeeTerms>, Error>> {
         self.starting_with(RowKey::new(KeyKind::PayeeTerms))
@@ -174,7 +184,19 @@ impl CityView {
         before: Option<ListPosition>,
         limit: usize,
     ) -> Result<NewestPage<Paper>, Error> {
-        let lists = kinds.iter().map(|kind| paper::list(payee, *kind));
+        self.papers_of(&[payee], kinds, before, limit)
+    }
+
+    /// Returns the papers of several payees as one list.
+    pub fn papers_of(
+        &self,
+        payees: &[Option<Payee>],
+        kinds: &[PaperKind],
+        before: Option<ListPosition>,
+        limit: usize,
+    ) -> Result<NewestPage<Paper>, Error> {
+        let lists =
+            payees.iter().flat_map(|payee| kinds.iter().map(|kind| paper::list(*payee, *kind)));
         let (places, next) = self.newest_first(lists, before, limit)?;
         let ids = places.iter().map(|place| PaperId(place.id));
         self.fetch_papers(ids.clone())?;

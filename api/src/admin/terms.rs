@@ -308,7 +308,7 @@ pub struct Selling {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<choices::Seller>)]
     pub seller: Option<Seller>,
-    /// Tax class of the commission if restaurants sell; `standard` if absent.
+    /// Tax class of the commission if restaurants sell; that with the highest rate if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "standard")]
     pub commission_class: Option<String>,

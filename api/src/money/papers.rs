@@ -34,6 +34,14 @@ pub struct PaperRow {
     /// Legal name of that party.
     #[schema(example = "Marisol Reparto S.L.")]
     pub issuer: String,
+    /// Address of that party; absent if the paper names none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Calle del Puerto 4")]
+    pub issuer_address: Option<String>,
+    /// VAT id of that party; absent if the paper names none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "ESB12345674")]
+    pub issuer_vat_id: Option<String>,
     /// Name of the buyer or payee; absent if the paper names none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "Nowak Design")]

@@ -89,6 +89,39 @@ pub struct PayoutAccount {
     /// allowance it waits for an operator.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub uncollected: Option<Money>,
+    /// Companies that have run the restaurant, the present one last; absent if it was never sold.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub companies: Vec<RestaurantCompany>,
+}
+
+/// A company that runs or has run a restaurant.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct RestaurantCompany {
+    /// Id of the company in the ledger and in payouts. The first company has the restaurant's id.
+    #[schema(value_type = String, example = "res_0004hnq5w1k60vy4q8d3j2m7zc")]
+    pub payee: RestaurantId,
+    #[schema(value_type = String, example = "res_0004hnq5w1k60vy4q8d3j2m7zc")]
+    pub restaurant_id: RestaurantId,
+    #[schema(example = "Casa Lola S.L.")]
+    pub legal_name: String,
+    #[schema(example = "ESB12345674")]
+    pub vat_id: String,
+    /// Time at which it handed the restaurant over; absent for the present company.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub until: Option<Time>,
+}
+
+/// Request body of `PUT /v1/restaurant/{id}/company`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RestaurantCompanyRequest {
+    #[schema(example = "Casa Lola S.L.")]
+    pub legal_name: String,
+    /// VAT id; empty if the company has none.
+    #[schema(example = "ESB12345674")]
+    pub vat_id: String,
+    /// True if another company takes over now, false if the present one corrects its details.
+    pub sold: bool,
 }
 
 /// Page of the payment gateway at which a restaurant enters its details.

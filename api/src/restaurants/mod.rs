@@ -237,7 +237,8 @@ pub struct Profile {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "Casa Marisol, Lda.")]
     pub legal_name: Option<String>,
-    /// VAT id of the business. Kept if absent, removed if empty.
+    /// VAT id of the business. Kept if absent, removed if empty. That of another company counts as
+    /// a sale: see `PUT /v1/restaurant/{id}/company`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "PT501234567")]
     pub vat_id: Option<String>,

@@ -2,6 +2,7 @@
 
 use crate::choices;
 use crate::images::Picture;
+use crate::usual_taxes::UsualTaxes;
 use crate::wire::Time;
 use domain::company::{self as stored, LegalPage, LegalTexts};
 use domain::notice::Channel;
@@ -123,6 +124,9 @@ pub struct OpeningChecklist {
     /// Address at which people open the apps.
     #[schema(example = "https://marisol.example")]
     pub public_url: String,
+    /// Suggestion for the step `taxes`; absent if the country's rates are unknown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub usual_taxes: Option<UsualTaxes>,
 }
 
 /// A step of the opening checklist.

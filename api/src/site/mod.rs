@@ -4,3 +4,4 @@ pub mod apps;
 pub mod city;
 pub mod company;
 pub mod places;
+pub mod usual_taxes;

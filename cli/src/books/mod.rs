@@ -30,13 +30,17 @@ struct Scope {
     /// Only the restaurant with this id, res_..
     #[arg(long)]
     restaurant: Option<RestaurantId>,
+    /// Only one company of a restaurant that was sold, with its id from `fdctl payout account`
+    #[arg(long, conflicts_with = "restaurant")]
+    payee: Option<RestaurantId>,
 }
 
 impl Scope {
     fn query(&self) -> Query {
         let days = [("from", self.from), ("to", self.to)].into_iter();
         let days = days.filter_map(|(name, day)| Some((name, day?.to_string())));
-        days.chain(self.restaurant.map(|id| ("restaurant_id", id.to_string()))).collect()
+        let ids = [("restaurant_id", self.restaurant), ("payee", self.payee)].into_iter();
+        days.chain(ids.filter_map(|(name, id)| Some((name, id?.to_string())))).collect()
     }
 }
 

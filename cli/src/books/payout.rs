@@ -106,6 +106,9 @@ pub(crate) struct AccountArgs {
     /// BIC, needed only outside of the European Economic Area
     #[arg(long, requires = "iban")]
     bic: Option<String>,
+    /// The id is that of a company that has sold its restaurant, and not of the restaurant
+    #[arg(long)]
+    former: bool,
 }
 
 /// The arguments of `payout decide`.
@@ -273,10 +276,16 @@ async fn change(
 
 async fn account(city: &CityClient, args: AccountArgs) -> anyhow::Result<PayoutAccount> {
     let path = format!("/v1/admin/payout-accounts/{}", args.owner);
+    let query = Vec::from_iter(args.former.then(|| ("former", true.to_string())));
     let Some((holder, iban)) = args.holder.zip(args.iban) else {
-        return Ok(city.get(&path, &[]).await?);
+        return Ok(city.get(&path, &query).await?);
     };
-    Ok(city.send(ApiCall::put(&path, &BankAccountRequest { holder, iban, bic: args.bic })).await?)
+    let body = BankAccountRequest { holder, iban, bic: args.bic };
+    let account: PayoutAccount = city.send(ApiCall::put(&path, &body).query(&query)).await?;
+    if !args.former && !account.companies.is_empty() {
+        eprintln!("this is the account of the present company; --former sets that of a seller");
+    }
+    Ok(account)
 }
 
 pub(super) fn account_facts(account: &PayoutAccount) -> String {
@@ -288,6 +297,10 @@ pub(super) fn account_facts(account: &PayoutAccount) -> String {
     ];
     known.extend(account.held_until.map(|until| ("payouts wait until", local(until))));
     known.extend(account.commission_millionths.map(|rate| ("commission", percent(rate))));
+    for company in &account.companies {
+        let role = if company.until.is_some() { "former company" } else { "present company" };
+        known.push((role, format!("{} {} {}", company.payee, company.legal_name, company.vat_id)));
+    }
     facts(known)
 }
 

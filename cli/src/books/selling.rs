@@ -6,7 +6,7 @@ use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{facts, name};
 use api::client::ApiCall;
-use api::payouts::{CommissionRequest, PayoutAccount};
+use api::payouts::{CommissionRequest, PayoutAccount, RestaurantCompanyRequest};
 use api::terms::{Selling, TermsPut, TermsSection};
 use domain::city::Seller;
 use domain::ids::RestaurantId;
@@ -32,6 +32,27 @@ pub(crate) enum Command {
         #[arg(long, conflicts_with = "percent")]
         usual: bool,
     },
+    /// Hand a restaurant to another company, or correct the details of its company
+    Company(CompanyArgs),
+}
+
+/// The arguments of `selling company`.
+#[derive(Debug, clap::Args)]
+pub(crate) struct CompanyArgs {
+    /// Id of the restaurant, res_..
+    restaurant: RestaurantId,
+    /// Legal name of the company
+    #[arg(long)]
+    legal_name: String,
+    /// VAT ID of the company; '' if it has none
+    #[arg(long)]
+    vat_id: String,
+    /// Another company takes over now. The former one keeps its balance, account and papers
+    #[arg(long, required_unless_present = "correction")]
+    sold: bool,
+    /// The company stays the same
+    #[arg(long, conflicts_with = "sold")]
+    correction: bool,
 }
 
 /// The arguments of `selling set`.
@@ -101,6 +122,13 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
                 .send(ApiCall::put(SELLING, &body).query(&limits).if_version(before.version))
                 .await?;
         }
+        Command::Company(CompanyArgs { restaurant, legal_name, vat_id, sold, .. }) => {
+            let path = format!("/v1/restaurant/{restaurant}/company");
+            let body = RestaurantCompanyRequest { legal_name, vat_id, sold };
+            let account: PayoutAccount = city.send(ApiCall::put(&path, &body)).await?;
+            global.output().value(&account, || account_facts(&account))?;
+            return Ok(Exit::Yes);
+        }
         Command::Commission { restaurant, percent, .. } => {
             let path = format!("/v1/admin/restaurant/{restaurant}/commission");
             let body = CommissionRequest { commission_millionths: percent };
@@ -117,8 +145,9 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
 
 fn shown(selling: &Selling, taxes: &api::terms::Taxes, currency: &str) -> String {
     let allowance = Money(selling.uncollected_allowance.unwrap_or(UNCOLLECTED_ALLOWANCE));
-    let class = selling.commission_class.as_deref().unwrap_or("standard");
-    let rate = taxes.classes.get(class).or(taxes.classes.get("standard")).copied().unwrap_or(0);
+    let named = selling.commission_class.as_ref().and_then(|it| taxes.classes.get_key_value(it));
+    let highest = taxes.classes.iter().max_by_key(|(class, rate)| (**rate, *class == "standard"));
+    let (class, rate) = named.or(highest).map_or(("standard", 0), |it| (it.0.as_str(), *it.1));
     let yes_or_no = |yes| if yes { "yes" } else { "no" };
     let by_zone = "yes, except in Portugal, Spain and Italy";
     let limit = selling.unconfirmed_cash_limit.map_or("none".to_owned(), |it| {

@@ -175,6 +175,11 @@ impl CityOptions {
         let slug = slug.with_context(|| {
             format!("set a short name for {name} with --slug, using the letters a to z")
         })?;
+        let mut rules = CityConfig::sample().rules;
+        if let Some(usual) = country.and_then(|it| api::usual_taxes::UsualTaxes::of(it, &time_zone))
+        {
+            rules.tax_millionths = usual.taxes.classes[domain::city::STANDARD];
+        }
         Ok(CityConfig {
             number: self.city_number.unwrap_or(1),
             slug,
@@ -185,7 +190,7 @@ impl CityOptions {
             language: language.unwrap_or_else(|| "en".to_owned()),
             centre,
             boundary: Some(PathBuf::from(BOUNDARY)),
-            rules: CityConfig::sample().rules,
+            rules,
         })
     }
 
@@ -306,6 +311,7 @@ mod tests {
         let Founding { city, derived, .. } = founded(&said).unwrap();
         assert_eq!((city.slug.as_str(), city.language.as_str()), ("gva", "fr"));
         assert_eq!((city.currency.as_str(), city.time_zone.as_str()), ("EUR", "Europe/Zurich"));
+        assert_eq!(city.rules.tax_millionths, 26_000);
         let derived = derived.unwrap();
         assert!(derived.contains("--time-zone") && !derived.contains("--slug"), "{derived}");
 

@@ -105,6 +105,9 @@ commands! {
         DecideUncollected(c: DecideUncollected) = "decide_uncollected_pay", since Level::FOUR,
             about text(c.payee.holder()), because &*c.reason
             => uncollected::decide_uncollected(city, stamp, actor, c);
+        SetRestaurantCompany(c: SetRestaurantCompany) = "set_restaurant_company",
+            since Level::FOUR, about text(c.restaurant_id)
+            => company::set_company(city, stamp, actor, c);
     }
 
     /// Id of the thing that the command changes, for the audit chain.

@@ -164,6 +164,12 @@ rules! {
     ErasureKeepsDebts since FOUR;
     /// Wrong passwords count for an hour, and visitors follow the home's second factor and contact.
     LoginSecurity since FOUR;
+    /// A profile that names another company begins new books for its restaurant.
+    SellingCompanies since FOUR;
+    /// An order has the tax rates of its supply, and not those of its placing.
+    TaxOfSupply since FOUR;
+    /// The commission has the city's highest tax rate, unless operators name a class.
+    GeneralRateOnCommission since FOUR;
     /// An order has the customer's allergies, apart from its note.
     OrderAllergies since FOUR;
     /// The encrypted address of an order includes its exact point.

@@ -430,6 +430,10 @@ pub const PAID_SPANS: usize = 16;
 pub const RECENTLY_REMOVED_MS: i64 = 7 * DAY_MS;
 /// Maximum number of appointed staff and recently removed owners of a restaurant.
 pub const TEAM_MEMBERS: usize = 250;
+/// Maximum number of former companies of a restaurant.
+pub const FORMER_COMPANIES: usize = 20;
+/// Number of former companies from which only operators can enter another sale.
+pub const FORMER_COMPANIES_BY_STAFF: usize = 3;
 /// Maximum number of unconfirmed accounts to which an appointment is traced back.
 pub const APPOINTERS: usize = 8;
 /// Time after an erasure for which the contact keeps its debt and its used coupons.

@@ -23,6 +23,7 @@ use crate::moderation::Ban;
 use crate::money::Money;
 use crate::notice::AlertPhone;
 use crate::order::Fulfilment;
+use crate::payout::Companies;
 use crate::position::Position;
 use crate::quality::{Measure, MeasureLevel};
 use crate::rating::Tally;
@@ -78,6 +79,9 @@ pub struct Restaurant {
     pub measure: Option<Measure>,
     /// Log index of the last change.
     pub revision: u64,
+    /// Companies that have run the restaurant.
+    #[serde(default, skip_serializing_if = "Companies::is_empty")]
+    pub companies: Companies,
 }
 
 /// Profile of a restaurant.

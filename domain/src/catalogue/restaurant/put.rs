@@ -15,6 +15,7 @@ use crate::limits::{
     STAFF_OF,
 };
 use crate::outcome::{Changes, Outcome, Stop, Write};
+use crate::payout::company::{Companies, follow_profile};
 use crate::rejection::Rejection;
 use crate::view::View;
 use serde::{Deserialize, Serialize};
@@ -74,7 +75,8 @@ pub(crate) fn put_restaurant(
         if restaurant.profile == profile {
             return Ok(Outcome::unchanged(restaurant.revision));
         }
-        let restaurant = Arc::unwrap_or_clone(restaurant);
+        let mut restaurant = Arc::unwrap_or_clone(restaurant);
+        follow_profile(city, &mut changes, actor, &mut restaurant, &profile)?;
         let restaurant = Restaurant { profile, revision: stamp.index, ..restaurant };
         changes.write(Write::Restaurant(Arc::new(restaurant)));
         return Ok(changes.yes());
@@ -112,6 +114,7 @@ pub(crate) fn put_restaurant(
         ban: None,
         measure: None,
         alert_phone: None,
+        companies: Companies::default(),
         revision: stamp.index,
     })));
     Ok(changes.yes())

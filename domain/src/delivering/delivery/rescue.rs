@@ -263,7 +263,7 @@ impl OrderCase {
             let (order, level) = (self.order(), self.level());
             let bill = Bill::of(order, Situation::Courier, Money::ZERO);
             let settled = self.settlement(city, &bill, level)?;
-            let restaurant = Holder::Restaurant(order.restaurant_id);
+            let restaurant = Holder::Restaurant(order.payee_id());
             let meal = worth(&order.receipt, settled.payer, level);
             draft.owe(Holder::Platform, restaurant, PostingKind::Loss, meal);
             charge_commission(&mut draft, order, settled.commission);

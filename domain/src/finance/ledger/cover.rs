@@ -36,7 +36,7 @@ impl LedgerDraft {
 impl OrderCase {
     /// Holders of the restaurant's and the courier's pay.
     fn payees(&self, courier: Option<CourierId>) -> [Option<Holder>; 2] {
-        [Some(Holder::Restaurant(self.order().restaurant_id)), courier.map(Holder::Courier)]
+        [Some(Holder::Restaurant(self.order().payee_id())), courier.map(Holder::Courier)]
     }
 
     /// Covers the pay in the entry of an order's end with what the customer owes.
@@ -109,7 +109,7 @@ impl OrderCase {
         if self.payment().method != Method::Cash || !self.level().has(Rule::UncollectedPayWaits) {
             return Ok(true);
         }
-        let balance = balance_of(city, Holder::Restaurant(self.order().restaurant_id))?;
+        let balance = balance_of(city, Holder::Restaurant(self.order().payee_id()))?;
         let uncollected: Money = balance.still_uncollected(city)?.iter().map(|it| it.amount).sum();
         Ok(balance.amount.0 + uncollected.0 + amount.0 <= trusted_cash(city, self.at())?.0)
     }

@@ -152,7 +152,7 @@ fn sell(
     payer: Option<Payer>,
 ) {
     let customer = Holder::Customer(order.customer_id);
-    let restaurant = Holder::Restaurant(order.restaurant_id);
+    let restaurant = Holder::Restaurant(order.payee_id());
     let CustomerPayment { dishes, delivery, fees, tax, dish_tax, tip } =
         CustomerPayment::of(order, bill);
     draft.owe(customer, restaurant, PostingKind::Dishes, dishes);
@@ -180,7 +180,7 @@ fn pay_kitchen(
     if !bill.restaurant_paid {
         return;
     }
-    let restaurant = Holder::Restaurant(order.restaurant_id);
+    let restaurant = Holder::Restaurant(order.payee_id());
     let receipt = &order.receipt;
     let worth = worth(receipt, payer, level);
     if bill.is_owed_for() {
@@ -194,7 +194,7 @@ fn pay_kitchen(
 
 /// Posts the commission for an order, and the tax on it.
 pub(crate) fn charge_commission(draft: &mut LedgerDraft, order: &Order, commission: Money) {
-    let restaurant = Holder::Restaurant(order.restaurant_id);
+    let restaurant = Holder::Restaurant(order.payee_id());
     draft.owe(restaurant, Holder::Platform, PostingKind::Commission, commission);
     let tax = order.tax_on_commission(commission);
     draft.owe(restaurant, Holder::Tax, PostingKind::CommissionTax, tax);
@@ -204,7 +204,7 @@ pub(crate) fn charge_commission(draft: &mut LedgerDraft, order: &Order, commissi
 pub(super) fn dish_tax_holder(order: &Order) -> Holder {
     match order.seller() {
         Seller::Platform => Holder::Tax,
-        Seller::Restaurant => Holder::Restaurant(order.restaurant_id),
+        Seller::Restaurant => Holder::Restaurant(order.payee_id()),
     }
 }
 
@@ -219,7 +219,7 @@ fn pay_courier(
 ) {
     let courier = Holder::Courier(courier);
     let bearer = match bill.fault {
-        Some(Fault::Restaurant) => Holder::Restaurant(order.restaurant_id),
+        Some(Fault::Restaurant) => Holder::Restaurant(order.payee_id()),
         Some(Fault::Customer | Fault::Courier | Fault::Platform) | None => Holder::Platform,
     };
     if bill.courier_paid {

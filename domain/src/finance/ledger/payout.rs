@@ -13,6 +13,7 @@ use crate::limits::TEXT_LETTERS;
 use crate::money::Money;
 use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
 use crate::payout::PayoutDetails;
+use crate::payout::company::{restaurant_of, run_by};
 use crate::rejection::Rejection;
 use crate::sealed::Digest;
 use crate::time::Timestamp;
@@ -40,6 +41,7 @@ pub struct MakePayout {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Payee {
+    /// A restaurant's company, by its payee id.
     Restaurant(RestaurantId),
     Courier(CourierId),
 }
@@ -88,11 +90,13 @@ impl Payee {
         }
     }
 
-    pub(crate) fn concerned(self) -> AffectedParty {
-        match self {
-            Self::Restaurant(id) => AffectedParty::Restaurant(id),
+    pub(crate) fn concerned(self, city: &impl View) -> Result<AffectedParty, Unreadable> {
+        Ok(match self {
+            Self::Restaurant(id) => {
+                AffectedParty::Restaurant(restaurant_of(city, id)?.map_or(id, |it| it.id))
+            }
             Self::Courier(id) => AffectedParty::Courier(id),
-        }
+        })
     }
 
     /// Ledger account for the cash that a courier has collected from customers. `None` for
@@ -106,15 +110,21 @@ impl Payee {
 }
 
 impl Payout {
-    /// Returns the event that tells the payee of the money.
-    pub(crate) fn made_event(&self) -> Event {
+    /// Tells the payee of the money. A restaurant does not hear of its former companies' money.
+    pub(crate) fn announce(
+        &self,
+        city: &impl View,
+        changes: &mut Changes,
+    ) -> Result<(), Unreadable> {
         let (payout_id, amount) = (self.id, self.amount);
-        match self.payee {
-            Payee::Restaurant(restaurant_id) => {
+        changes.event(match self.payee {
+            Payee::Restaurant(id) => {
+                let Some(restaurant_id) = run_by(city, id)? else { return Ok(()) };
                 Event::RestaurantPaidOut { payout_id, restaurant_id, amount }
             }
             Payee::Courier(courier_id) => Event::CourierPaidOut { payout_id, courier_id, amount },
-        }
+        });
+        Ok(())
     }
 }
 
@@ -137,13 +147,13 @@ pub(crate) fn make_payout(
     let MakePayout { payout_id, payee, amount, reason, request } = command;
     let made_by = person(actor).ok_or(Rejection::Forbidden)?;
     require_operator(city, actor, OperatorRole::Operator)?;
-    require_other_judge(city, stamp, actor, &[payee.concerned()])?;
+    require_other_judge(city, stamp, actor, &[payee.concerned(city)?])?;
     if let Some(payout) = city.payout(payout_id)? {
         return repeated(payout.payee == payee && payout.request == request, payout.made_index);
     }
     match payee {
         Payee::Restaurant(id) => {
-            city.restaurant(id)?.ok_or(Rejection::RestaurantUnknown)?;
+            restaurant_of(city, id)?.ok_or(Rejection::RestaurantUnknown)?;
         }
         Payee::Courier(id) => {
             city.courier(id)?.ok_or(Rejection::CourierUnknown)?;
@@ -188,7 +198,7 @@ pub(crate) fn make_payout(
         changes.issue_statement(city, &payout)?;
         changes.note_payout(city)?;
     }
-    changes.event(payout.made_event());
+    payout.announce(city, &mut changes)?;
     changes.write(Write::Payout(Arc::new(payout)));
     Ok(changes.yes())
 }

@@ -42,14 +42,14 @@ impl OrderCase {
 
     pub(super) fn tipped(&self, to: TipRecipient) -> Holder {
         match to {
-            TipRecipient::Kitchen => Holder::Restaurant(self.order().restaurant_id),
+            TipRecipient::Kitchen => Holder::Restaurant(self.order().payee_id()),
             TipRecipient::Courier => self.carrier().map_or(Holder::Platform, Holder::Courier),
         }
     }
 
     /// Posts cash paid at the door or at the restaurant's counter.
     pub(crate) fn book_cash(&mut self, city: &impl View, amount: Money) -> Result<(), Unreadable> {
-        let counter = Holder::Restaurant(self.order().restaurant_id);
+        let counter = Holder::Restaurant(self.order().payee_id());
         let taker = self.carrier().map_or(counter, Holder::CourierCash);
         let mut draft = self.draft(LedgerKind::CashCollected);
         draft.owe(taker, Holder::Customer(self.order().customer_id), PostingKind::Cash, amount);
@@ -122,7 +122,7 @@ impl OrderCase {
         way: RefundDirection,
         source: Holder,
     ) {
-        let restaurant = Holder::Restaurant(self.order().restaurant_id);
+        let restaurant = Holder::Restaurant(self.order().payee_id());
         let tipped = match self.payment().purpose {
             Purpose::Order => self.carrier().map_or(restaurant, Holder::Courier),
             Purpose::Tip { to } => self.tipped(to),
@@ -169,7 +169,7 @@ impl OrderCase {
     /// Ledger holder that bears a refund. If the customer is at fault, the platform bears it.
     fn bearer(&self, fault: Fault) -> Holder {
         match fault {
-            Fault::Restaurant => Holder::Restaurant(self.order().restaurant_id),
+            Fault::Restaurant => Holder::Restaurant(self.order().payee_id()),
             Fault::Courier => self.carrier().map_or(Holder::Platform, Holder::Courier),
             Fault::Customer | Fault::Platform => Holder::Platform,
         }

@@ -13,6 +13,7 @@ use crate::ledger::Payee;
 use crate::money::Money;
 use crate::order::case::inconsistent;
 use crate::outcome::{Changes, Write};
+use crate::payout::company::restaurant_of;
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
@@ -68,17 +69,16 @@ impl Business {
         Ok(Self::new(brand, &details.legal_name, details.address.clone(), &details.vat_id))
     }
 
+    /// Loads a restaurant's company by its payee id.
     pub(super) fn of_restaurant(city: &impl View, id: RestaurantId) -> Result<Self, Unreadable> {
-        let restaurant = city.restaurant(id)?;
+        let restaurant = restaurant_of(city, id)?;
         let restaurant = restaurant.ok_or_else(|| inconsistent("a paper has no restaurant"))?;
-        let (profile, town) = (&restaurant.profile, &founded(city)?.name);
-        let mut address = profile.address.clone();
+        let ((name, address), town) = (restaurant.company(id), &founded(city)?.name);
+        let mut address = address.to_owned();
         if !address.is_empty() && !address.contains(town.as_str()) {
             address = format!("{address}\n{town}");
         }
-        let [legal_name, vat_id] =
-            [&profile.legal_name, &profile.vat_id].map(|it| it.as_deref().unwrap_or_default());
-        Ok(Self::new(&profile.name, legal_name, address, vat_id))
+        Ok(Self::new(&restaurant.profile.name, &name.legal_name, address, &name.vat_id))
     }
 }
 

@@ -108,12 +108,12 @@ fn begin(
     let restaurant_id = order.restaurant_id;
     let subject = PaperSubject::Order { order_id: order.id, restaurant_id, is_cash };
     let mut paper = Paper { seller, lines, tip, ..Paper::begin(city, name, at, subject)? };
-    let restaurant = Business::of_restaurant(city, restaurant_id)?;
+    let restaurant = Business::of_restaurant(city, order.payee_id())?;
     match seller {
         Seller::Platform => paper.partner = restaurant.brand,
         Seller::Restaurant => {
             paper.partner = std::mem::replace(&mut paper.issuer, restaurant.party).name;
-            paper.payee = Some(Payee::Restaurant(restaurant_id));
+            paper.payee = Some(Payee::Restaurant(order.payee_id()));
             if !restaurant.is_complete {
                 paper.no_invoice = Some(NoInvoice::DetailsMissing);
             }

@@ -1,5 +1,6 @@
 //! Accounts that payouts go to and come from, and the commission of single restaurants.
 
+use super::company::run_by;
 use crate::Rule;
 use crate::account::session::is_fresh;
 use crate::account::team::{Team, waits_until};
@@ -42,6 +43,9 @@ pub struct PayeeTerms {
     /// `None` if that is unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub set_through: Option<Vec<AccountId>>,
+    /// Restaurant of a company whose payee id is not that restaurant's id.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub restaurant_id: Option<RestaurantId>,
 }
 
 /// A bank account.
@@ -96,7 +100,7 @@ pub struct ConfirmConnectAccount {
 }
 
 impl PayeeTerms {
-    fn of(city: &impl View, owner: Holder) -> Result<Self, Unreadable> {
+    pub(super) fn of(city: &impl View, owner: Holder) -> Result<Self, Unreadable> {
         let none = Self {
             owner,
             commission_millionths: None,
@@ -106,6 +110,7 @@ impl PayeeTerms {
             revision: 0,
             changed_at: None,
             set_through: None,
+            restaurant_id: None,
         };
         Ok(city.payee(owner)?.map_or(none, Arc::unwrap_or_clone))
     }
@@ -157,13 +162,21 @@ pub fn may_change_account(
     require_owner(city, now, actor, owner).map_or_else(Stop::rejection, |()| Ok(None))
 }
 
+/// Returns the restaurant or courier whose people manage an account. `None` for the platform and
+/// for a restaurant's former company, whose accounts only operators manage.
+fn active_party(city: &impl View, owner: Holder) -> Result<Option<Payee>, Unreadable> {
+    let Holder::Restaurant(id) = owner else { return Ok(Payee::of(owner)) };
+    Ok(run_by(city, id)?.map(Payee::Restaurant))
+}
+
 fn require_owner(
     city: &impl View,
     now: Timestamp,
     actor: &Actor,
     owner: Holder,
 ) -> Result<(), Stop> {
-    match Payee::of(owner) {
+    let party = active_party(city, owner)?;
+    match party {
         Some(Payee::Restaurant(id)) => {
             require_staff(city, actor, id, StaffRole::Owner)?;
             city.restaurant(id)?.ok_or(Rejection::RestaurantUnknown)?;
@@ -174,10 +187,12 @@ fn require_owner(
             }
             city.courier(id)?.ok_or(Rejection::CourierUnknown)?;
         }
-        None if owner == Holder::Bank => require_operator(city, actor, OperatorRole::Operator)?,
+        None if matches!(owner, Holder::Bank | Holder::Restaurant(_)) => {
+            require_operator(city, actor, OperatorRole::Operator)?
+        }
         None => return Err(Rejection::Forbidden.into()),
     }
-    let waits = match Payee::of(owner) {
+    let waits = match party {
         Some(Payee::Restaurant(id)) => waits_until(city, now, actor, Some(id))?,
         Some(Payee::Courier(id)) if is_courier(city, actor, id)? => None,
         Some(Payee::Courier(_)) | None => waits_until(city, now, actor, None)?,
@@ -246,7 +261,8 @@ fn store(
         return Ok(Outcome::unchanged(before.revision));
     }
     let is_traced = stamp.level.has(Rule::Appointments);
-    if let (true, Holder::Restaurant(id), Some(by)) = (is_traced, terms.owner, person(actor)) {
+    let party = active_party(city, terms.owner)?;
+    if let (true, Some(Payee::Restaurant(id)), Some(by)) = (is_traced, party, person(actor)) {
         let stays =
             before.connect.is_some() || (before.bank.is_some() && before.bank == terms.bank);
         if !stays {
@@ -271,11 +287,15 @@ fn store(
         if payee.is_some() && replaces {
             terms.held_until = Some(stamp.at.plus_ms(PAYOUT_HOLD_MS));
         }
-        changes.event(match payee {
-            Some(Payee::Restaurant(restaurant_id)) => Event::RestaurantAccountSet { restaurant_id },
-            Some(Payee::Courier(courier_id)) => Event::CourierAccountSet { courier_id },
-            None => Event::CompanyAccountSet { version: stamp.index },
-        });
+        if party.is_some() || terms.owner == Holder::Bank {
+            changes.event(match party {
+                Some(Payee::Restaurant(restaurant_id)) => {
+                    Event::RestaurantAccountSet { restaurant_id }
+                }
+                Some(Payee::Courier(courier_id)) => Event::CourierAccountSet { courier_id },
+                None => Event::CompanyAccountSet { version: stamp.index },
+            });
+        }
     }
     terms.revision = stamp.index;
     changes.write(Write::PayeeTerms(Arc::new(terms)));
@@ -304,7 +324,11 @@ pub(crate) fn drop_accounts_of(
     payee: Payee,
     person: AccountId,
 ) -> Result<(), Unreadable> {
-    let terms = PayeeTerms::of(city, payee.holder())?;
+    let present = match payee {
+        Payee::Restaurant(id) => city.restaurant(id)?.map(|it| Payee::Restaurant(it.payee_id())),
+        Payee::Courier(_) => None,
+    };
+    let terms = PayeeTerms::of(city, present.unwrap_or(payee).holder())?;
     let is_theirs = match (payee, &terms.set_through) {
         (Payee::Courier(_), _) => true,
         (Payee::Restaurant(id), Some(all)) => {

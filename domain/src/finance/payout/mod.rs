@@ -11,6 +11,8 @@
 //! every payout that may have been made.
 
 pub(crate) mod account;
+pub(crate) mod company;
+mod company_name;
 pub(crate) mod file;
 pub(crate) mod run;
 pub(crate) mod settle;
@@ -21,6 +23,8 @@ pub use account::{
     BankAccount, ConfirmConnectAccount, ConnectAccount, PayeeTerms, SetBankAccount, SetCommission,
     SetConnectAccount, may_change_account,
 };
+pub use company::{Companies, FormerCompany, SetRestaurantCompany};
+pub use company_name::CompanyName;
 pub use file::{DownloadFile, FileDownload, ReleaseRun};
 pub use run::{MakeRun, Obstacle, PayoutRun, RunLine, route_of};
 pub use settle::{SettlePayout, SettleRun};

@@ -113,7 +113,7 @@ pub fn route_of(
     line: &RunLine,
     by_hand: bool,
 ) -> Result<Result<PayoutRoute, Obstacle>, Unreadable> {
-    if is_own_matter(city, stamp, actor, &[line.payee.concerned()])? {
+    if is_own_matter(city, stamp, actor, &[line.payee.concerned(city)?])? {
         return Ok(Err(Obstacle::OwnMatter));
     }
     if line.amount.is_zero() {
@@ -256,7 +256,7 @@ fn begin_payout(
     };
     if is_done {
         changes.issue_statement(city, &payout)?;
-        changes.event(payout.made_event());
+        payout.announce(city, changes)?;
     }
     changes.write(Write::Payout(Arc::new(payout)));
     Ok(id)

@@ -66,7 +66,7 @@ impl RunPayout {
         draft.owe(Holder::InTransit, source, PostingKind::Payout, self.payout.amount);
         changes.book(city, draft)?;
         let payout = self.store(changes, PayoutState::Paid);
-        changes.event(payout.made_event());
+        payout.announce(city, changes)?;
         changes.issue_statement(city, &payout)
     }
 
@@ -182,7 +182,8 @@ fn end(
     };
     field::letters("/reason", &reason, 1..=TEXT_LETTERS)?;
     // A failure gives a balance back, so nobody declares that of their own payout.
-    let payees: Vec<_> = payouts.iter().map(|it| it.payout.payee.concerned()).collect();
+    let payees = payouts.iter().map(|it| it.payout.payee.concerned(city));
+    let payees = payees.collect::<Result<Vec<_>, _>>()?;
     require_other_judge(city, stamp, actor, &payees)?;
     for payout in payouts {
         payout.fail(city, &mut changes, reason.clone())?;

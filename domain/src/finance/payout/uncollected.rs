@@ -213,8 +213,13 @@ pub(crate) fn require_other_collector(
     let Some(account) = person(actor).map(|id| city.account(id)).transpose()?.flatten() else {
         return Ok(());
     };
-    let restaurants = account.agreed_staff().map(|(id, _)| Holder::Restaurant(*id));
-    for payee in restaurants.chain(account.courier.map(Holder::Courier)) {
+    let mut payees = Vec::from_iter(account.courier.map(Holder::Courier));
+    for (id, _) in account.agreed_staff() {
+        let Some(restaurant) = city.restaurant(*id)? else { continue };
+        let former = restaurant.companies.former.iter().map(|it| it.payee_id);
+        payees.extend(former.chain([restaurant.payee_id()]).map(Holder::Restaurant));
+    }
+    for payee in payees {
         // There are no such rows below feature level 4.
         let rows = balance_of(city, payee)?.still_uncollected(city)?;
         if rows.iter().filter_map(|it| it.debtor).any(|it| debtors.contains(&it)) {
@@ -232,7 +237,7 @@ pub(crate) fn decide_uncollected(
 ) -> Result<Outcome, Stop> {
     let DecideUncollected { booking_id, payee, order_id, amount, pay, reason, request } = command;
     require_operator(city, actor, OperatorRole::Operator)?;
-    require_other_judge(city, stamp, actor, &[payee.concerned()])?;
+    require_other_judge(city, stamp, actor, &[payee.concerned(city)?])?;
     let holder = payee.holder();
     if let Some(made) = city.booking(booking_id)? {
         return repeated(made.holder == holder && made.request == request, made.made_index);

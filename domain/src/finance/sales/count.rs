@@ -25,7 +25,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DayTally {
     pub date: LocalDate,
-    /// `None` for money that belongs to no order.
+    /// Payee id of the restaurant's company. `None` for money that belongs to no order.
     pub restaurant_id: Option<RestaurantId>,
     pub sums: Sums,
     pub dishes: SoldDishes,
@@ -35,7 +35,7 @@ impl DayTally {
     fn empty(at: Timestamp, order: Option<&Order>, time_zone: &str) -> Self {
         Self {
             date: LocalDate::of_entry(at, time_zone),
-            restaurant_id: order.map(|order| order.restaurant_id),
+            restaurant_id: order.map(Order::payee_id),
             sums: Sums::default(),
             dishes: SoldDishes::new(),
         }

@@ -38,6 +38,7 @@ impl OrderCase {
     ) -> Result<(), Unreadable> {
         let order_id = self.order().id;
         let restaurant_id = self.order().restaurant_id;
+        self.tax_supply(city)?;
         let bill = Bill::of(self.order(), situation, self.rules().callout_fee);
         let carrier = self.carrier();
         self.count_end_in_traces(city, ending, carrier)?;

@@ -26,6 +26,7 @@ pub(crate) mod schedule;
 pub(crate) mod start;
 mod step;
 pub(crate) mod substitute;
+mod supply;
 pub(crate) mod tip_limit;
 
 pub use accept::AcceptOrder;
@@ -53,12 +54,11 @@ pub use substitute::{
     SubstitutionAnswer,
 };
 
-use crate::city::{CommissionTax, Seller};
+use crate::city::CommissionTax;
 use crate::coupon::CouponHold;
 use crate::entry::Stamp;
 use crate::fraud::{Assessment, Marks};
 use crate::ids::{AccountId, ClaimId, DeliveryId, OrderId, PaymentId, RefundId, RestaurantId};
-use crate::money::Money;
 use crate::pricing::Receipt;
 use crate::quality::Flaw;
 use crate::sealed::{Digest, Sealed};
@@ -153,6 +153,9 @@ pub struct Order {
     /// Tax on the commission if the restaurant sells the food. `None` if the platform sells it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub commission_tax: Option<CommissionTax>,
+    /// Payee id of the restaurant's company. `None` before the restaurant's first sale.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub later_payee_id: Option<RestaurantId>,
     /// Name and address for the receipts, encrypted for the city. The order's end moves them there.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub buyer: Option<Sealed>,
@@ -359,6 +362,7 @@ impl Order {
             kitchen_load: None,
             company_version: None,
             commission_tax: None,
+            later_payee_id: None,
             buyer: None,
             allergies: None,
             counted: false,
@@ -384,18 +388,6 @@ impl Order {
             timeline: Vec::new(),
             revision: stamp.index,
         }
-    }
-
-    /// Party that sells the dishes of this order.
-    pub fn seller(&self) -> Seller {
-        if self.commission_tax.is_some() { Seller::Restaurant } else { Seller::Platform }
-    }
-
-    /// Computes the tax on a commission for this order.
-    pub(crate) fn tax_on_commission(&self, commission: Money) -> Money {
-        commission
-            .part(self.commission_tax.as_ref().map_or(0, |it| it.millionths))
-            .unwrap_or_default()
     }
 
     /// Whether the kitchen has seen the order.

@@ -374,7 +374,8 @@ fn open_case(
     order.note = wish.note.clone();
     order.contact.clone_from(&wish.contact);
     order.buyer.clone_from(&wish.buyer);
-    order.commission_tax = terms.selling.at(stamp.at).commission_tax(terms.taxes.at(stamp.at));
+    order.commission_tax = terms.commission_tax(stamp);
+    order.later_payee_id = restaurant.companies.payee_id;
     order.payment_id = payment_id;
     order.attempts = vec![payment_id];
     order.delivery_id = delivery.as_ref().map(|delivery| delivery.id);

@@ -207,7 +207,7 @@ fn priced(
         restaurant_fee: restaurant.profile.delivery_fee,
         zone,
         fees: terms.fees.at(at),
-        taxes: terms.taxes.at(at),
+        taxes: terms.taxes_for(wanted.when, at, stamp.level),
         coupon: redemption.as_ref().map(|found| found.coupon()),
     };
     let on_sale = on_sale(city, wanted.restaurant_id, &wanted.basket)?;

@@ -4,12 +4,13 @@ use super::fees::{BasketFees, fees};
 use super::line::price_line;
 use super::rounding::{ONE, bounded, share, spread, tax};
 use super::{BasketLine, OnSale, Receipt, ReceiptLine, Terms, count};
-use crate::city::STANDARD;
+use crate::city::{STANDARD, Taxes};
 use crate::coupon::{Coupon, CouponDiscount, CouponHold};
 use crate::ids::DishId;
 use crate::limits::BASKET_LINES;
 use crate::money::Money;
 use crate::rejection::{BasketProblem, Rejection};
+use std::collections::BTreeMap;
 
 /// Prices a basket: first the lines, then the discount, the fees and the taxes. A tip is added
 /// later ([`Receipt::with_tip`]) and not taxed.
@@ -68,6 +69,28 @@ pub fn reprice(receipt: &Receipt, terms: &Terms<'_>) -> Option<Receipt> {
     Some(other)
 }
 
+impl Receipt {
+    /// Divides the same prices by other tax rates. A class without a new rate keeps its own. Tax
+    /// that is added to prices stays, since the customer has agreed to the total.
+    pub(crate) fn change_rates(&mut self, rates: &BTreeMap<String, i64>) {
+        let rate = |class: &str, old: i64| rates.get(class).copied().unwrap_or(old);
+        let is_same = self.taxes.iter().all(|it| rate(&it.class, it.millionths) == it.millionths);
+        if is_same || self.tax_on_top {
+            return;
+        }
+        let fees = self.tax_of_fees().map(|row| (row.class, row.millionths));
+        let (fees_class, of_fees) = fees.unwrap_or_default();
+        for line in &mut self.lines {
+            line.tax_millionths = rate(&line.tax_class, line.tax_millionths);
+            for other in &mut line.other_classes {
+                other.millionths = rate(&other.class, other.millionths);
+            }
+        }
+        let classes = [(fees_class.clone(), rate(&fees_class, of_fees))].into();
+        add_tax(self, &Taxes { included: true, classes, fees_class });
+    }
+}
+
 /// Adds fees, taxes and the total.
 fn complete(receipt: &mut Receipt, brings_free: bool, terms: &Terms<'_>) -> Option<()> {
     let added = fees(receipt.dishes, receipt.discount, terms)?;
@@ -79,7 +102,7 @@ fn complete(receipt: &mut Receipt, brings_free: bool, terms: &Terms<'_>) -> Opti
     receipt.bag_fee = bag;
     receipt.zone_id = terms.zone.map(|zone| zone.id);
     receipt.terms_version = terms.terms_version;
-    add_tax(receipt, terms);
+    add_tax(receipt, terms.taxes);
     receipt.total = bounded(receipt.sum())?;
     Some(())
 }
@@ -142,8 +165,7 @@ fn off_dishes(coupon: &Coupon, dishes: Money) -> Money {
 }
 
 /// Adds the taxes of each line and fee, each rounded once.
-fn add_tax(receipt: &mut Receipt, terms: &Terms<'_>) {
-    let taxes = terms.taxes;
+fn add_tax(receipt: &mut Receipt, taxes: &Taxes) {
     receipt.tax_on_top = !taxes.included;
     for line in &mut receipt.lines {
         line.tax = line.tax_after(line.discount, receipt.tax_on_top);

@@ -1,6 +1,8 @@
 //! The seller of the food, and the ways to pay. They apply from feature level 3 on.
 
-use super::{STANDARD, Taxes};
+use super::{CityTerms, STANDARD, Taxes};
+use crate::Rule;
+use crate::entry::Stamp;
 use crate::field;
 use crate::money::Money;
 use crate::rejection::Rejection;
@@ -31,7 +33,7 @@ pub enum Seller {
 pub struct Selling {
     /// `None` until operators choose. The platform sells then.
     pub seller: Option<Seller>,
-    /// Tax class of the commission if restaurants sell. `None` for the standard class.
+    /// Tax class of the commission if restaurants sell. `None` for the highest rate.
     pub commission_class: Option<String>,
     pub refuses_cash: bool,
     /// True if papers may serve as tax invoices. `None` to decide by the city's time zone.
@@ -52,16 +54,24 @@ pub struct CommissionTax {
     pub millionths: i64,
 }
 
-impl Selling {
+impl CityTerms {
     /// Returns the tax on the commission of a new order. `None` if the platform sells.
-    pub(crate) fn commission_tax(&self, taxes: &Taxes) -> Option<CommissionTax> {
-        let named = self.commission_class.as_deref().filter(|it| taxes.classes.contains_key(*it));
-        (self.seller == Some(Seller::Restaurant)).then(|| CommissionTax {
-            class: named.unwrap_or(STANDARD).to_owned(),
-            millionths: taxes.rate(named),
+    pub fn commission_tax(&self, stamp: &Stamp) -> Option<CommissionTax> {
+        let (selling, taxes) = (self.selling.at(stamp.at), self.taxes.at(stamp.at));
+        let named =
+            selling.commission_class.as_deref().filter(|it| taxes.classes.contains_key(*it));
+        // `standard` is the class of food, which often has a reduced rate.
+        let highest = taxes.classes.iter().max_by_key(|(class, rate)| (**rate, *class == STANDARD));
+        let highest = highest.filter(|_| stamp.level.has(Rule::GeneralRateOnCommission));
+        let class = named.or(highest.map(|(class, _)| class.as_str()));
+        (selling.seller == Some(Seller::Restaurant)).then(|| CommissionTax {
+            class: class.unwrap_or(STANDARD).to_owned(),
+            millionths: taxes.rate(class),
         })
     }
+}
 
+impl Selling {
     /// Returns whether papers may serve as tax invoices in a city with this time zone.
     pub fn allows_tax_invoices(&self, time_zone: &str) -> bool {
         self.tax_invoices.unwrap_or(!ZONES_WITH_OWN_SYSTEM.contains(&time_zone))

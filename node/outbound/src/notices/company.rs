@@ -6,11 +6,14 @@ use super::people::People;
 use super::placeholders::{Language, written};
 use api::apps::LEGAL;
 use api::texts::one_line;
+use domain::city::Seller;
 use domain::company::{Company, CompanyDetails};
 use domain::money::Money;
 use domain::notice::{Channel, Notice, NoticeKind};
 use domain::order::Order;
+use domain::payout::CompanyName;
 use domain::pricing::Receipt;
+use domain::restaurant::Restaurant;
 use std::sync::Arc;
 
 /// Lists the company's name, address, VAT id and support contact, as far as they are set.
@@ -23,6 +26,14 @@ pub fn company_lines(details: &CompanyDetails, language: Language) -> String {
     let vat_id = labelled(Label::VatId, &details.vat_id);
     let support = joined(&[&details.support_phone, &details.support_email], ", ");
     joined(&[name, &details.address, &vat_id, &labelled(Label::Support, &support)], "\n")
+}
+
+/// Names the company that sells an order's food, as its receipt will.
+fn seller_lines(restaurant: &Restaurant, order: &Order, language: Language) -> String {
+    let (CompanyName { legal_name, vat_id }, address) = restaurant.company(order.payee_id());
+    let (brand, address) = (one_line(&restaurant.profile.name), one_line(address));
+    let details = CompanyDetails { brand, legal_name, address, vat_id, ..Default::default() };
+    company_lines(&details, language)
 }
 
 /// Joins the texts that are not empty.
@@ -54,6 +65,15 @@ impl People<'_> {
         mut message: OutgoingMessage,
         language: Language,
     ) -> Result<OutgoingMessage, storage::Error> {
+        let (url, city) = (self.facts.public_url(), &self.facts.slug);
+        if let (NoticeKind::OrderDelivered, Channel::Email, Some(id)) =
+            (notice.kind, message.channel, notice.about.order_id)
+        {
+            for (label, page) in [(Label::Receipt, ""), (Label::Rating, "/rate")] {
+                let link = format!("{url}/app/order/{id}{page}?city={city}");
+                message.text = format!("{}\n\n{}:\n{link}", message.text, label.text(language));
+            }
+        }
         let confirmed = notice.about.order_id.filter(|_| notice.kind == NoticeKind::OrderConfirmed);
         let Some(order) = confirmed.map(|id| self.view.order(id)).transpose()?.flatten() else {
             let company = self.view.company()?;
@@ -74,13 +94,16 @@ impl People<'_> {
                 blocks.push(format!("{}:\n{text}", label.text(language)));
             }
         };
-        let (url, city) = (self.facts.public_url(), &self.facts.slug);
         add(Label::YourOrder, format!("{url}/app/order/{}?city={city}", order.id));
         if let Some(restaurant) = self.view.restaurant(order.restaurant_id)? {
             let profile = &restaurant.profile;
             add(Label::Restaurant, joined(&[&one_line(&profile.name), &profile.address], "\n"));
+            if order.seller() == Seller::Restaurant {
+                add(Label::Seller, seller_lines(&restaurant, &order, language));
+            }
         }
-        add(Label::Seller, company_lines(&company.details, language));
+        let role = if order.seller() == Seller::Platform { Label::Seller } else { Label::Platform };
+        add(role, company_lines(&company.details, language));
         let query = format!("city={city}&lang={}&version={}", language.tag(), company.version);
         for page in &company.pages {
             add(Label::of_page(*page), format!("{url}{LEGAL}/{}?{query}", page.name()));

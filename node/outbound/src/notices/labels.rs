@@ -41,6 +41,12 @@ labels! {
     VatId: "VAT ID" "USt-IdNr." "NIF" "NIF" "N° de TVA";
     Support: "Support" "Kundendienst" "Atención al cliente" "Apoio ao cliente" "Assistance";
     Seller: "Seller" "Verkäufer" "Vendedor" "Vendedor" "Vendeur";
+    Platform: "Ordering service and fees" "Bestelldienst und Gebühren"
+        "Servicio de pedidos y gastos" "Serviço de encomendas e taxas"
+        "Service de commande et frais";
+    Receipt: "Your receipt" "Ihr Beleg" "Su recibo" "O seu recibo" "Votre reçu";
+    Rating: "Rate your order" "Bestellung bewerten" "Valore su pedido" "Avalie a sua encomenda"
+        "Notez votre commande";
     Restaurant: "Restaurant" "Restaurant" "Restaurante" "Restaurante" "Restaurant";
     YourOrder: "Your order" "Ihre Bestellung" "Su pedido" "A sua encomenda" "Votre commande";
     Discount: "Discount" "Rabatt" "Descuento" "Desconto" "Remise";

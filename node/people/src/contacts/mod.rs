@@ -71,6 +71,11 @@ impl Contacts {
         Self { country: country.map(Arc::from) }
     }
 
+    /// Returns the country of the city. `None` if it is unknown.
+    pub fn country(&self) -> Option<&str> {
+        self.country.as_deref()
+    }
+
     /// Parses a phone number or a mail address.
     ///
     /// # Errors

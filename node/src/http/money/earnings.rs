@@ -63,7 +63,7 @@ pub(super) async fn of_restaurant(
 ) -> ApiResult<Response> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     require_manager(&view, &staff)?;
-    let holder = Holder::Restaurant(staff.restaurant_id);
+    let holder = Holder::Restaurant(view.present_payee(staff.restaurant_id)?);
     if wants_csv(period.format.as_deref(), &headers)? {
         return Ok((FdIndex(index), table(facts, &view, reads, holder, &period)?).into_response());
     }

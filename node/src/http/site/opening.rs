@@ -11,13 +11,14 @@ use crate::http::request::error::ApiResult;
 use crate::http::request::reading::{FdIndex, Reads};
 use crate::http::request::writing::Log;
 use api::company::{ConfirmStepRequest, OpeningChecklist, OpeningStep};
+use api::usual_taxes::{GENERAL, UsualTaxes};
 use axum::extract::State;
 use axum::response::IntoResponse;
 use domain::account::OperatorRole;
 use domain::city::CityTerms;
 use domain::company::{CompanyCommand, ConfirmOpeningStep, LegalPage};
 use domain::limits::NOTICE_PEOPLE;
-use domain::{Command, Rule};
+use domain::{Command, Rule, Stamp};
 use node_process::clock;
 use node_process::facts::TestSetting;
 use storage::CityView;
@@ -57,9 +58,15 @@ pub(super) async fn confirm(
 
 fn checklist(parts: &AppState, view: &CityView) -> ApiResult<OpeningChecklist> {
     let mut steps = company_steps(view)?;
-    steps.push(seller_step(view)?);
+    let country = parts.contacts.country();
+    let usual_taxes = country.and_then(|it| UsualTaxes::of(it, &parts.facts.time_zone));
+    let [mut taxes, fees] = price_steps(view)?;
+    if let Some((advice, usual)) = taxes.advice.as_mut().zip(usual_taxes.as_ref()) {
+        *advice = format!("{advice}; `fdctl tax suggest` has the usual rates of {}", usual.country);
+    }
+    steps.extend([taxes, seller_step(view, usual_taxes.as_ref())?]);
     steps.extend(cash_limit_step(view)?);
-    steps.extend(price_steps(view)?);
+    steps.push(fees);
     steps.push(availability_step(view)?);
     steps.extend(node_steps(parts));
     steps.extend(login_steps(view)?);
@@ -68,7 +75,7 @@ fn checklist(parts: &AppState, view: &CityView) -> ApiResult<OpeningChecklist> {
         step("restaurant", has_restaurant(view)?, "approve a restaurant with a menu of its own"),
         step("courier", has_courier(view)?, "approve a courier; they apply at /courier/"),
     ]);
-    Ok(OpeningChecklist { steps, public_url: parts.facts.public_url().to_owned() })
+    Ok(OpeningChecklist { steps, public_url: parts.facts.public_url().to_owned(), usual_taxes })
 }
 
 fn step(name: &str, done: bool, advice: &str) -> OpeningStep {
@@ -109,8 +116,20 @@ fn company_steps(view: &CityView) -> ApiResult<Vec<OpeningStep>> {
     ])
 }
 
-fn seller_step(view: &CityView) -> ApiResult<OpeningStep> {
-    let is_chosen = view.terms()?.is_some_and(|it| it.selling.at(clock::now()).seller.is_some());
+/// The step stays open while the commission has a reduced rate that nobody has chosen.
+fn seller_step(view: &CityView, usual: Option<&UsualTaxes>) -> ApiResult<OpeningStep> {
+    let (terms, now) = (view.terms()?, clock::now());
+    if let Some((terms, usual)) = terms.as_ref().zip(usual)
+        && let Some(tax) = terms.commission_tax(&Stamp::newest(0, now))
+        && terms.selling.at(now).commission_class.as_ref() != Some(&tax.class)
+        && Some(&tax.millionths) < usual.taxes.classes.get(GENERAL)
+    {
+        let advice = "the commission is taxed below your country's general rate: add that rate \
+            (`fdctl tax suggest`), or choose one with `fdctl selling set --commission-class`";
+        let lacks = vec!["commission_tax".to_owned()];
+        return Ok(OpeningStep { lacks, ..step("seller", false, advice) });
+    }
+    let is_chosen = terms.is_some_and(|it| it.selling.at(now).seller.is_some());
     let advice = "choose who sells the food in the desk, or with `fdctl selling set --seller \
         restaurant`, which suits most cities";
     Ok(step("seller", is_chosen, advice))

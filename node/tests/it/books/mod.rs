@@ -11,6 +11,7 @@ mod reasons;
 mod restores;
 mod runs;
 mod scripts;
+mod sellers;
 mod uncollected;
 mod week;
 
@@ -135,7 +136,12 @@ impl Business {
 
     /// Completes an order, waits for its payment, and returns its id.
     async fn sell(&self, at: &Restaurant, basket: &[(&str, i64)], more: Value) -> String {
-        let id = text(&self.order(at, basket, more).await.ok(201)["order_id"]).to_owned();
+        self.complete(at, &self.order(at, basket, more).await.ok(201)).await
+    }
+
+    /// Completes an order that was just placed.
+    async fn complete(&self, at: &Restaurant, placed: &Value) -> String {
+        let id = text(&placed["order_id"]).to_owned();
         let customer = self.by(&self.customer);
         crate::orders::walks::state_is(&customer, &id, "placed").await;
         let counter = format!("/restaurant/{}/order/{id}/status", at.kitchen.id);

@@ -23,7 +23,7 @@ async fn checklist_follows_the_city_and_operators_read_the_codes_of_every_node()
     let city = TestCity::start_three().await;
     let founder = city.founder().await;
     let operator = city.by(1, &founder);
-    let all = "company support legal seller cash_limit taxes fees availability payments! messages! \
+    let all = "company support legal taxes seller cash_limit fees availability payments! messages! \
         backup contact second_factor restaurant courier";
     assert_eq!(steps_left(&city).await, all);
     change(&operator, 0, company()).await.ok(200);
@@ -32,6 +32,10 @@ async fn checklist_follows_the_city_and_operators_read_the_codes_of_every_node()
     }
     let selling = json!({"seller": "restaurant", "cash": true});
     crate::orders::prices::put(&operator, "selling", selling).await.ok(200);
+    assert!(steps_left(&city).await.starts_with("seller "), "the commission has the rate of food");
+    let usual = operator.get("/v1/opening").await.ok(200)["usual_taxes"]["taxes"].take();
+    assert_eq!(usual["classes"], json!({"standard": 100_000, "general": 210_000}));
+    crate::orders::prices::put(&operator, "taxes", usual).await.ok(200);
     city.kitchen(&founder, "Casa").await;
     let courier = city.courier(&founder).await;
     assert_eq!(steps_left(&city).await, "payments! messages! backup contact second_factor");

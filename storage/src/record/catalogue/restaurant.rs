@@ -28,7 +28,18 @@ impl Record for Restaurant {
 #[cfg(test)]
 mod tests {
     use crate::record::{round_trip, samples, unshown};
+    use domain::payout::{Companies, CompanyName, FormerCompany};
     use domain::restaurant::Restaurant;
+
+    #[test]
+    fn golden_bytes_of_former_companies_do_not_change() {
+        let mut sold = samples::restaurant();
+        let name = CompanyName { legal_name: "Alba".to_owned(), vat_id: "ES1".to_owned() };
+        let (payee_id, address, until) = (sold.id, "Rua 1".to_owned(), domain::time::Timestamp(2));
+        let former = vec![FormerCompany { payee_id, name: name.clone(), address, until }];
+        sold.companies = Companies { payee_id: Some(payee_id), former, replaced: Some((name, 3)) };
+        expect_test::expect![[""]].assert_eq(&round_trip(&sold));
+    }
 
     #[test]
     fn golden_bytes_of_a_restaurant_do_not_change() {

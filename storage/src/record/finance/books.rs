@@ -113,6 +113,7 @@ mod tests {
             revision: 3,
             changed_at: None,
             set_through: None,
+            restaurant_id: None,
         };
         let (id, holder) = (BookingId([b'b'; 16]), Holder::RefundsOwed);
         let booking = Booking { id, holder, made_index: 1, request: digest };

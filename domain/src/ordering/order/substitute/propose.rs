@@ -147,7 +147,7 @@ fn price_now(city: &impl View, case: &OrderCase, wanted: &BasketLine) -> Result<
         restaurant_fee: restaurant.profile.delivery_fee,
         zone: None,
         fees: terms.fees.at(at),
-        taxes: terms.taxes.at(at),
+        taxes: terms.taxes_for(order.when, at, case.level()),
         coupon: None,
     };
     let found = on_sale(city, order.restaurant_id, std::slice::from_ref(wanted))?;

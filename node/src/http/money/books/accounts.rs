@@ -2,12 +2,12 @@
 
 use super::BooksContext;
 use super::sealing::{open_bank, seal_bank};
-use super::uncollected;
+use super::{companies, uncollected};
 use crate::http::money::earnings::require_manager;
 use crate::http::request::auth::{CourierSelf, FullAccess, Operator, Staff};
 use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
-use crate::http::request::params;
+use crate::http::request::params::{self, Params};
 use crate::http::request::reading::FdIndex;
 use api::codes::Code;
 use api::payouts::{
@@ -25,9 +25,16 @@ use domain::payout::{
 };
 use node_payments::gateways::{AccountState, Gateway, NoAnswer};
 use papers::BankDetails;
+use serde::Deserialize;
 use storage::CityView;
 
 const COMPANY: &str = "company";
+
+#[derive(Debug, Default, Deserialize)]
+pub(super) struct OwnerQuery {
+    #[serde(default)]
+    former: bool,
+}
 
 /// Get where a restaurant's payouts go, and its commission
 ///
@@ -39,7 +46,8 @@ const COMPANY: &str = "company";
             description = "The account")))]
 pub(super) async fn restaurant_account(staff: Staff, context: BooksContext) -> ApiResult<Response> {
     require_manager(&context.reads.current().await?.view, &staff)?;
-    show(&context, Holder::Restaurant(staff.restaurant_id)).await
+    let owner = context.reads.current().await?.view.present_payee(staff.restaurant_id)?;
+    show(&context, Holder::Restaurant(owner)).await
 }
 
 /// Set the bank account for a restaurant's payouts
@@ -57,7 +65,8 @@ pub(super) async fn put_restaurant_account(
     context: BooksContext,
     Json(body): Json<BankAccountRequest>,
 ) -> ApiResult<Response> {
-    set_bank(&context, staff.caller.actor(), Holder::Restaurant(staff.restaurant_id), &body).await
+    let owner = context.reads.newest().await?.view.present_payee(staff.restaurant_id)?;
+    set_bank(&context, staff.caller.actor(), Holder::Restaurant(owner), &body).await
 }
 
 /// Get where your payouts as a courier go
@@ -93,15 +102,19 @@ pub(super) async fn put_courier_account(
 /// Get the account of a restaurant, a courier or the company for payouts
 #[utoipa::path(get, path = "/payout-accounts/{owner}", tag = "admin",
     params(
-        ("owner" = String, Path, description = "`company`, res_.. or cou_..")),
+        ("owner" = String, Path, description = "`company`, res_.. or cou_.."),
+        ("former" = Option<bool>, Query,
+            description = "`owner` is the `payee` of a company that has sold its restaurant")),
     responses((status = 200, body = PayoutAccount,
             description = "The account")))]
 pub(super) async fn payout_account(
     _: Operator,
     context: BooksContext,
     Path(owner): Path<String>,
+    Params(asked): Params<OwnerQuery>,
 ) -> ApiResult<Response> {
-    show(&context, parse_owner(&owner)?).await
+    let owner = find_owner(&context.reads.current().await?.view, &owner, &asked)?;
+    show(&context, owner).await
 }
 
 /// Set the bank account of a restaurant, a courier or the company
@@ -110,7 +123,9 @@ pub(super) async fn payout_account(
 /// the account of a restaurant or courier, their payouts wait for two days.
 #[utoipa::path(put, path = "/payout-accounts/{owner}", tag = "admin",
     params(
-        ("owner" = String, Path, description = "`company`, res_.. or cou_..")),
+        ("owner" = String, Path, description = "`company`, res_.. or cou_.."),
+        ("former" = Option<bool>, Query,
+            description = "`owner` is the `payee` of a company that has sold its restaurant")),
     request_body = BankAccountRequest,
     responses((status = 200, body = PayoutAccount,
             description = "The account")))]
@@ -118,9 +133,11 @@ pub(super) async fn put_payout_account(
     operator: Operator<FullAccess>,
     context: BooksContext,
     Path(owner): Path<String>,
+    Params(asked): Params<OwnerQuery>,
     Json(body): Json<BankAccountRequest>,
 ) -> ApiResult<Response> {
-    set_bank(&context, operator.caller.actor(), parse_owner(&owner)?, &body).await
+    let owner = find_owner(&context.reads.newest().await?.view, &owner, &asked)?;
+    set_bank(&context, operator.caller.actor(), owner, &body).await
 }
 
 /// Set a restaurant's own commission
@@ -140,7 +157,7 @@ pub(super) async fn put_commission(
     let wish = SetCommission { restaurant_id, millionths: body.commission_millionths };
     let (done, view) =
         context.write(operator.caller.actor(), BooksCommand::SetCommission(wish)).await?;
-    let account = shown(&context, &view, Holder::Restaurant(restaurant_id))?;
+    let account = shown(&context, &view, Holder::Restaurant(view.present_payee(restaurant_id)?))?;
     Ok((done, axum::Json(account)).into_response())
 }
 
@@ -159,8 +176,9 @@ pub(super) async fn connect(
     context: BooksContext,
 ) -> ApiResult<Response> {
     let (restaurant_id, actor) = (staff.restaurant_id, staff.caller.actor());
-    let owner = Holder::Restaurant(restaurant_id);
     let view = context.reads.newest().await?.view;
+    let payee_id = view.present_payee(restaurant_id)?;
+    let owner = Holder::Restaurant(payee_id);
     // Checked before the gateway creates an account that the log would then refuse.
     let refusal = may_change_account(&view, context.clock.now(), &actor, owner);
     if let Some(why) = refusal.map_err(|error| ApiError::internal("reading a login", &error))? {
@@ -180,16 +198,16 @@ pub(super) async fn connect(
     }
     let id = match id {
         Some(id) => id,
-        None => gateway.open_account_after(restaurant_id, changed_at).await.map_err(unanswered)?,
+        None => gateway.open_account_after(payee_id, changed_at).await.map_err(unanswered)?,
     };
-    let wish = SetConnectAccount { restaurant_id, id: id.clone() };
+    let wish = SetConnectAccount { restaurant_id: payee_id, id: id.clone() };
     context.write(actor, BooksCommand::SetConnectAccount(wish)).await?;
     let back = |how| {
         let page = context.facts.link(&format!("{}/kitchen/payouts", context.facts.public_url()));
         let joiner = if page.contains('?') { '&' } else { '?' };
         format!("{page}{joiner}restaurant={restaurant_id}&connect={how}")
     };
-    let url = match confirm(&context, &gateway, restaurant_id, &id).await? {
+    let url = match confirm(&context, &gateway, payee_id, &id).await? {
         AccountState::Ready => None,
         AccountState::Pending | AccountState::Missing => {
             let (done, again) = (back("done"), back("again"));
@@ -214,13 +232,14 @@ pub(super) async fn check_connect(
     staff: Staff,
     context: BooksContext,
 ) -> ApiResult<Response> {
-    let owner = Holder::Restaurant(staff.restaurant_id);
     let view = context.reads.newest().await?.view;
+    let payee_id = view.present_payee(staff.restaurant_id)?;
+    let owner = Holder::Restaurant(payee_id);
     require_manager(&view, &staff)?;
     let pending = view.payee(owner)?.and_then(|it| it.connect.clone()).filter(|it| !it.is_ready);
     drop(view);
     if let Some(pending) = pending {
-        confirm(&context, &gateway, staff.restaurant_id, &pending.id).await?;
+        confirm(&context, &gateway, payee_id, &pending.id).await?;
     }
     show(&context, owner).await
 }
@@ -243,6 +262,19 @@ async fn confirm(
 fn unanswered(silence: NoAnswer) -> ApiError {
     let next = if silence.needs_a_person() { "tell our support" } else { "try again" };
     ApiError::because(Code::GatewaySilent, format!("{silence}; {next}"))
+}
+
+/// Finds the holder of an account. A restaurant's id stands for its present company, unless the
+/// query asks for a former one.
+fn find_owner(view: &CityView, text: &str, asked: &OwnerQuery) -> ApiResult<Holder> {
+    let owner = parse_owner(text)?;
+    let Holder::Restaurant(id) = owner else { return Ok(owner) };
+    if !asked.former {
+        return Ok(Holder::Restaurant(view.present_payee(id)?));
+    }
+    let rule = "is only for a company that has sold its restaurant: leave it out";
+    let is_former = companies::restaurant_of(view, id)?.former_company(id).is_some();
+    if is_former { Ok(owner) } else { Err(ApiError::field(Code::ParamInvalid, "former", rule)) }
 }
 
 fn parse_owner(text: &str) -> ApiResult<Holder> {
@@ -278,13 +310,25 @@ async fn show(context: &BooksContext, owner: Holder) -> ApiResult<Response> {
     Ok((FdIndex(read.index), axum::Json(shown(context, &read.view, owner)?)).into_response())
 }
 
-fn shown(context: &BooksContext, view: &CityView, owner: Holder) -> ApiResult<PayoutAccount> {
+pub(super) fn shown(
+    context: &BooksContext,
+    view: &CityView,
+    owner: Holder,
+) -> ApiResult<PayoutAccount> {
     let (now, terms) = (context.clock.now(), view.payee(owner)?);
     let terms = terms.as_deref();
-    let own_commission = terms.and_then(|it| it.commission_millionths);
+    let (mut named, mut own_commission, mut all) = (owner, None, Vec::new());
     let commission_millionths = match Payee::of(owner) {
         Some(Payee::Restaurant(id)) => {
-            view.restaurant(id)?.ok_or_else(|| ApiError::new(Code::RestaurantUnknown))?;
+            let restaurant = companies::restaurant_of(view, id)?;
+            let place = Holder::Restaurant(restaurant.id);
+            own_commission = view.payee(place)?.and_then(|it| it.commission_millionths);
+            if restaurant.payee_id() == id {
+                named = place;
+            }
+            if !restaurant.companies.former.is_empty() {
+                all = companies::of(&restaurant);
+            }
             let founded = view.city()?.map(|city| city.rules.commission_millionths);
             let current = view.terms()?.map(|it| it.rules.at(now).commission_millionths);
             own_commission.or(current).or(founded)
@@ -301,7 +345,8 @@ fn shown(context: &BooksContext, view: &CityView, owner: Holder) -> ApiResult<Pa
     let uncollected = uncollected::of(context, view, owner)?;
     Ok(PayoutAccount {
         uncollected: uncollected.map(|it| it.amount),
-        owner: if owner == Holder::Bank { COMPANY.to_owned() } else { owner.to_string() },
+        owner: if owner == Holder::Bank { COMPANY.to_owned() } else { named.to_string() },
+        companies: all,
         way: connected.or(bank.as_ref().map(|_| PayoutWay::Sepa)),
         bank: bank.map(|it| BankAccountView { iban: it.masked_iban(), holder: it.holder }),
         connect_ready: terms.and_then(|it| it.connect.as_ref()).map(|it| it.is_ready),

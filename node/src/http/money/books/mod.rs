@@ -2,6 +2,7 @@
 
 mod accounts;
 mod cash;
+mod companies;
 mod order_earnings;
 mod papers;
 mod payouts;
@@ -87,7 +88,9 @@ impl BooksContext {
 /// Returns the name of a restaurant or courier. It is the id for a person who was erased.
 pub(super) fn name_of(view: &CityView, vault: &Vault, payee: Payee) -> ApiResult<String> {
     let name = match payee {
-        Payee::Restaurant(id) => view.restaurant(id)?.map(|it| it.profile.name.clone()),
+        Payee::Restaurant(id) => {
+            view.restaurant(view.restaurant_of_payee(id)?)?.map(|it| companies::name(&it, id))
+        }
         Payee::Courier(id) => {
             let account = view.courier(id)?.map(|it| view.account(it.account_id)).transpose()?;
             account.flatten().and_then(|account| vault.open(account.id, &account.name))

@@ -36,10 +36,10 @@ pub(super) async fn order_earnings(
     let ReadSnapshot { view, index, .. } = context.reads.current().await?;
     require_manager(&view, &staff)?;
     let order = view.order(params::id(&ids.1, Code::OrderUnknown)?)?;
-    let order =
-        order.filter(|it| it.restaurant_id == staff.restaurant_id && it.came_to_the_kitchen());
+    let payee_id = view.present_payee(staff.restaurant_id)?;
+    let order = order.filter(|it| it.payee_id() == payee_id && it.came_to_the_kitchen());
     let order = order.ok_or_else(|| ApiError::new(Code::OrderUnknown))?;
-    let (facts, payee) = (&context.facts, Payee::Restaurant(order.restaurant_id));
+    let (facts, payee) = (&context.facts, Payee::Restaurant(payee_id));
     let (mut entries, mut earned, mut sold) = (Vec::new(), Earnings::new(), Earnings::new());
     for entry in view.ledger_of_order(order.id)? {
         let row = earnings::row(facts, &entry, payee.holder());
@@ -65,6 +65,7 @@ pub(super) async fn order_earnings(
     let steps = first.into_iter().chain(then).filter(|(_, amount)| *amount != 0);
     let step = |(step, amount)| OrderStep { step, amount: facts.money(Money(amount)) };
     let own = papers::of_order(&view, &order)?.into_iter().filter(|it| it.payee == Some(payee));
+    let own = own.map(|paper| papers::row(facts, &context.vault, &view, &paper));
     let answer = OrderEarnings {
         order_id: order.id,
         seller: order.seller(),
@@ -73,7 +74,7 @@ pub(super) async fn order_earnings(
         steps: steps.map(step).collect(),
         earned: facts.money(earned.values().copied().chain([sold]).sum()),
         entries,
-        papers: own.map(|paper| papers::row(facts, &context.vault, &paper)).collect(),
+        papers: own.collect::<Result<_, _>>()?,
     };
     Ok((FdIndex(index), axum::Json(answer)))
 }

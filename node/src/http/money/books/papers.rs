@@ -1,7 +1,7 @@
 //! Lists of papers, and their documents as PDF.
 
 use super::sealing::open_party;
-use super::{BooksContext, day, file, page, percent, position};
+use super::{BooksContext, companies, day, file, page, percent, position};
 use crate::http::money::earnings::require_manager;
 use crate::http::request::auth::{Operator, Person, Staff};
 use crate::http::request::csv_table::{CsvChunk, wants_csv};
@@ -19,7 +19,7 @@ use domain::account::{Account, StaffRole};
 use domain::calendar::LocalDate;
 use domain::city::Seller;
 use domain::cold::ColdKind;
-use domain::ids::{OrderId, PaperId};
+use domain::ids::{OrderId, PaperId, RestaurantId};
 use domain::ledger::Payee;
 use domain::money::Money;
 use domain::order::Order;
@@ -36,6 +36,7 @@ const SELLERS: [Seller; 2] = [Seller::Restaurant, Seller::Platform];
 pub(super) struct PaperQuery {
     kind: Option<PaperKind>,
     restaurant_id: Option<String>,
+    payee: Option<String>,
     from: Option<String>,
     to: Option<String>,
     format: Option<String>,
@@ -86,7 +87,11 @@ pub(super) async fn paper_pdf(
     let unknown = || ApiError::new(Code::PaperUnknown);
     let paper = read.view.paper(params::id(&id, Code::PaperUnknown)?)?.ok_or_else(unknown)?;
     let is_payee = match paper.payee {
-        Some(Payee::Restaurant(id)) => account.staff.get(&id) >= Some(&StaffRole::Manager),
+        Some(Payee::Restaurant(id)) => {
+            let restaurant = companies::restaurant_of(&read.view, id)?;
+            restaurant.payee_id() == id
+                && account.staff.get(&restaurant.id) >= Some(&StaffRole::Manager)
+        }
         Some(Payee::Courier(id)) => account.courier == Some(id),
         None => false,
     };
@@ -121,7 +126,7 @@ pub(super) async fn order_papers(
     let all = NewestPage { records: of_order(&view, &order)?, next: None };
     Ok((
         FdIndex(index),
-        axum::Json(page(&all, |paper| Ok(row(&context.facts, &context.vault, paper)))?),
+        axum::Json(page(&all, |paper| Ok(row(&context.facts, &context.vault, &view, paper)?))?),
     ))
 }
 
@@ -132,6 +137,8 @@ pub(super) async fn order_papers(
     params(
         ("kind" = Option<choices::PaperKind>, Query, description = "Only this kind of paper"),
         ("restaurant_id" = Option<String>, Query, description = "Only this restaurant, res_.."),
+        ("payee" = Option<String>, Query,
+            description = "Only this one of the companies that have run a restaurant, res_.."),
         ("from" = Option<String>, Query, description = "First day of issue, as 2026-03-01"),
         ("to" = Option<String>, Query, description = "Last day of issue, as 2026-03-31"),
         ("cursor" = Option<String>, Query,
@@ -148,10 +155,10 @@ pub(super) async fn papers(
     Params(paging): Params<Paging>,
     Params(asked): Params<PaperQuery>,
 ) -> ApiResult<Response> {
-    let id = asked.restaurant_id.as_deref().map(|id| params::id(id, Code::RestaurantUnknown));
-    let payee = id.transpose()?.map(Payee::Restaurant);
     let read = context.reads.current().await?;
-    list(context, read, PaperFilter::of(&asked, payee)?, &paging, &headers, &asked)
+    let payees =
+        companies::asked_for(&read.view, asked.restaurant_id.as_deref(), asked.payee.as_deref())?;
+    list(context, read, PaperFilter::of(&asked, &payees)?, &paging, &headers, &asked)
 }
 
 /// List a restaurant's papers, newest first
@@ -180,22 +187,23 @@ pub(super) async fn restaurant_papers(
 ) -> ApiResult<Response> {
     let read = context.reads.current().await?;
     require_manager(&read.view, &staff)?;
-    let filter = PaperFilter::of(&asked, Some(Payee::Restaurant(staff.restaurant_id)))?;
+    let filter = PaperFilter::of(&asked, &[Some(read.view.present_payee(staff.restaurant_id)?)])?;
     list(context, read, filter, &paging, &headers, &asked)
 }
 
 struct PaperFilter {
-    payee: Option<Payee>,
+    payees: Vec<Option<Payee>>,
     kinds: Vec<PaperKind>,
     from: Option<LocalDate>,
     to: Option<LocalDate>,
 }
 
 impl PaperFilter {
-    fn of(asked: &PaperQuery, payee: Option<Payee>) -> ApiResult<Self> {
+    fn of(asked: &PaperQuery, ids: &[Option<RestaurantId>]) -> ApiResult<Self> {
         let kinds = asked.kind.map_or(PaperKind::ALL.to_vec(), |kind| vec![kind]);
         let (from, to) = (day("from", asked.from.as_deref())?, day("to", asked.to.as_deref())?);
-        Ok(Self { payee, kinds, from, to })
+        let payees = ids.iter().map(|id| id.map(Payee::Restaurant)).collect();
+        Ok(Self { payees, kinds, from, to })
     }
 
     /// Returns the position just after the last day.
@@ -210,7 +218,7 @@ impl PaperFilter {
         before: Option<ListPosition>,
         limit: usize,
     ) -> Result<NewestPage<Paper>, storage::Error> {
-        let mut found = view.papers(self.payee, &self.kinds, before, limit)?;
+        let mut found = view.papers_of(&self.payees, &self.kinds, before, limit)?;
         if let Some(end) = found.records.iter().position(|paper| Some(paper.date) < self.from) {
             found.records.truncate(end);
             found.next = None;
@@ -230,7 +238,7 @@ fn list(
     let mut before = position(paging)?.or_else(|| filter.start(&facts.time_zone));
     if !wants_csv(asked.format.as_deref(), headers)? {
         let found = filter.read(&view, before, paging.limit()?)?;
-        let found = page(&found, |paper| Ok(row(&facts, &vault, paper)))?;
+        let found = page(&found, |paper| Ok(row(&facts, &vault, &view, paper)?))?;
         return Ok((FdIndex(index), axum::Json(found)).into_response());
     }
     // Moved papers come last, when the answer can no longer be an error. So one is read first.
@@ -241,8 +249,11 @@ fn list(
         filter.read(&view, Some(ListPosition { at, id: [0; 16] }), 1)?;
     }
     let table = CsvChunk::new(&HEAD).followed_by(move |table| {
-        let found = filter.read(&reads.here(), before, PAGE)?;
-        found.records.iter().for_each(|paper| add(table, &facts, &vault, paper));
+        let view = reads.here();
+        let found = filter.read(&view, before, PAGE)?;
+        for paper in &found.records {
+            add(table, &facts, &vault, paper, &row(&facts, &vault, &view, paper)?);
+        }
         before = found.next;
         Ok(before.is_some())
     });
@@ -272,9 +283,8 @@ const HEAD: [&str; 19] = [
 ];
 
 /// Adds a line for each rate. The first one has the tip.
-fn add(table: &mut CsvChunk, facts: &CityFacts, vault: &Vault, paper: &Paper) {
-    let (shown, to) =
-        (row(facts, vault, paper), listed_recipient(vault, paper).unwrap_or_default());
+fn add(table: &mut CsvChunk, facts: &CityFacts, vault: &Vault, paper: &Paper, shown: &PaperRow) {
+    let to = listed_recipient(vault, paper).unwrap_or_default();
     let mut taxes = paper.taxes();
     if taxes.is_empty() {
         taxes.insert(None, Default::default());
@@ -356,7 +366,12 @@ fn listed_recipient(vault: &Vault, paper: &Paper) -> Option<PaperParty> {
     recipient(vault, paper).ok().flatten()
 }
 
-pub(super) fn row(facts: &CityFacts, vault: &Vault, paper: &Paper) -> PaperRow {
+pub(super) fn row(
+    facts: &CityFacts,
+    vault: &Vault,
+    view: &CityView,
+    paper: &Paper,
+) -> Result<PaperRow, storage::Error> {
     let tax = |(millionths, (net, tax))| PaperTax {
         millionths,
         net: facts.money(net),
@@ -372,6 +387,8 @@ pub(super) fn row(facts: &CityFacts, vault: &Vault, paper: &Paper) -> PaperRow {
         date: paper.date,
         seller: paper.seller,
         issuer: paper.issuer.name.clone(),
+        issuer_address: Some(paper.issuer.address.clone()).filter(|it| !it.is_empty()),
+        issuer_vat_id: Some(paper.issuer.vat_id.clone()).filter(|it| !it.is_empty()),
         recipient: listed_recipient(vault, paper).map(|party| party.name),
         restaurant_id: None,
         order_id: None,
@@ -384,7 +401,7 @@ pub(super) fn row(facts: &CityFacts, vault: &Vault, paper: &Paper) -> PaperRow {
         no_invoice: paper.no_invoice,
     };
     if let Some(Payee::Restaurant(id)) = paper.payee {
-        row.restaurant_id = Some(id);
+        row.restaurant_id = Some(view.restaurant_of_payee(id)?);
     }
     match paper.subject {
         PaperSubject::Order { order_id, restaurant_id, .. } => {
@@ -393,5 +410,5 @@ pub(super) fn row(facts: &CityFacts, vault: &Vault, paper: &Paper) -> PaperRow {
         PaperSubject::Month(month) => row.month = Some(month),
         PaperSubject::Payout { payout_id, .. } => row.payout_id = Some(payout_id),
     }
-    row
+    Ok(row)
 }

@@ -121,7 +121,8 @@ pub(super) async fn restaurant_payouts(
 ) -> ApiResult<Response> {
     let read = context.reads.current().await?;
     require_manager(&read.view, &staff)?;
-    own_list(&context, &read, Payee::Restaurant(staff.restaurant_id), &paging)
+    let payee = Payee::Restaurant(read.view.present_payee(staff.restaurant_id)?);
+    own_list(&context, &read, payee, &paging)
 }
 
 /// List your payouts as a courier, newest first

@@ -238,7 +238,10 @@ fn flags(view: &CityView, payee: Payee) -> ApiResult<Vec<PayeeFlag>> {
     match payee {
         Payee::Courier(id) => people
             .extend(view.courier(id)?.map(|it| view.account(it.account_id)).transpose()?.flatten()),
+        // The restaurant's people have no say in the account of a former company.
+        Payee::Restaurant(id) if view.present_payee(view.restaurant_of_payee(id)?)? != id => {}
         Payee::Restaurant(id) => {
+            let id = view.restaurant_of_payee(id)?;
             for person in view.staff_of(id, PAGE)? {
                 people.extend(
                     view.account(person)?.filter(|it| it.staff.get(&id) == Some(&StaffRole::Owner)),

@@ -14,11 +14,12 @@ use domain::ledger::PostingKind;
 use domain::money::Money;
 use domain::pricing::in_language;
 use domain::sales::{
-    DELIVERY_LAST_MINUTES, DELIVERY_STEP_MINUTES, Figure, PastCursor, Period, SoldItem, Sums,
-    TaxSum,
+    DELIVERY_LAST_MINUTES, DELIVERY_STEP_MINUTES, Figure, PastCursor, Period, SoldDishes, SoldItem,
+    Sums, TaxSum, add_dishes,
 };
 use node_process::facts::CityFacts;
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use storage::CityView;
 
 /// Period and reader of a report.
@@ -27,8 +28,8 @@ pub(super) struct ReportScope<'a> {
     pub(super) facts: &'a CityFacts,
     pub(super) from: LocalDate,
     pub(super) to: LocalDate,
-    /// `None` for the whole city.
-    pub(super) restaurant_id: Option<RestaurantId>,
+    /// Payee ids of a restaurant's companies. The only entry is `None` for the whole city.
+    pub(super) payees: Vec<Option<RestaurantId>>,
     /// False for owners, who see nothing of fees, couriers and margin.
     pub(super) is_for_operator: bool,
 }
@@ -55,11 +56,7 @@ impl ReportScope<'_> {
             is_complete: self.view.books()?.is_some_and(|books| books.past == PastCursor::Done),
             total: self.figures(&total),
             days: days.iter().map(day).collect(),
-            restaurants: if self.restaurant_id.is_none() {
-                self.restaurants()?
-            } else {
-                Vec::new()
-            },
+            restaurants: if self.payees.contains(&None) { self.restaurants()? } else { Vec::new() },
             taxes: self.taxes(&total),
             earnings: total
                 .earnings
@@ -75,15 +72,25 @@ impl ReportScope<'_> {
     pub(super) fn days(&self) -> ApiResult<Vec<(LocalDate, Sums)>> {
         let dates = std::iter::successors(Some(self.from), |date| date.plus_days(1));
         let read = |date| {
-            let stored = self.view.period_sums(Period::Day(date), self.restaurant_id)?;
-            Ok((date, stored.map(|it| it.sums.clone()).unwrap_or_default()))
+            let mut sums = Sums::default();
+            for payee in &self.payees {
+                if let Some(stored) = self.view.period_sums(Period::Day(date), *payee)? {
+                    sums.add(&stored.sums);
+                }
+            }
+            Ok((date, sums))
         };
         dates.take_while(|date| *date <= self.to).map(read).collect()
     }
 
     /// Returns the figures of each restaurant in the scope, those with the most sales first.
     pub(super) fn restaurants(&self) -> ApiResult<Vec<ReportRestaurant>> {
-        let all = self.view.sums_by_restaurant((self.from, self.to), self.restaurant_id)?;
+        let mut all = BTreeMap::<RestaurantId, Sums>::new();
+        for payee in &self.payees {
+            for (id, sums) in self.view.sums_by_restaurant((self.from, self.to), *payee)? {
+                all.entry(self.view.restaurant_of_payee(id)?).or_default().add(&sums);
+            }
+        }
         let mut rows = Vec::new();
         for (restaurant_id, sums) in all {
             let (name, figures) = (self.name(restaurant_id)?, self.figures(&sums));
@@ -95,7 +102,12 @@ impl ReportScope<'_> {
 
     /// Returns the dishes with the most portions.
     pub(super) fn dishes(&self) -> ApiResult<Vec<ReportDish>> {
-        let all = self.view.dishes_by_restaurant((self.from, self.to), self.restaurant_id)?;
+        let mut all = BTreeMap::<RestaurantId, SoldDishes>::new();
+        for payee in &self.payees {
+            for (id, sold) in self.view.dishes_by_restaurant((self.from, self.to), *payee)? {
+                add_dishes(all.entry(self.view.restaurant_of_payee(id)?).or_default(), &sold);
+            }
+        }
         let of_each = all.iter().flat_map(|(id, sold)| sold.iter().map(move |it| (*id, it)));
         let mut best: Vec<_> = of_each.collect();
         best.sort_by_key(|(_, (_, sold))| Reverse(**sold));

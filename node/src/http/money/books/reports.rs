@@ -2,12 +2,12 @@
 
 use super::report_sums::ReportScope;
 use super::report_tables::ReportTable;
-use super::{BooksContext, day};
+use super::{BooksContext, companies, day};
 use crate::http::money::earnings::require_manager;
 use crate::http::request::auth::{Operator, Staff};
 use crate::http::request::csv_table::wants_csv;
 use crate::http::request::error::{ApiError, ApiResult};
-use crate::http::request::params::{self, Params};
+use crate::http::request::params::Params;
 use crate::http::request::reading::{FdIndex, ReadSnapshot};
 use api::codes::Code;
 use api::reports::{REPORT_DAYS, Report};
@@ -21,6 +21,7 @@ pub(super) struct ReportQuery {
     from: Option<String>,
     to: Option<String>,
     restaurant_id: Option<String>,
+    payee: Option<String>,
     format: Option<String>,
     table: Option<String>,
 }
@@ -34,6 +35,8 @@ pub(super) struct ReportQuery {
             description = "First day in the city's time zone; six days before `to` if absent"),
         ("to" = Option<String>, Query, description = "Last day, as 2026-03-29; today if absent"),
         ("restaurant_id" = Option<String>, Query, description = "Only this restaurant, res_.."),
+        ("payee" = Option<String>, Query,
+            description = "Only this one of the companies that have run a restaurant, res_.."),
         ("format" = Option<String>, Query,
             description = "`csv` returns a spreadsheet with decimal amounts; JSON if absent"),
         ("table" = Option<String>, Query,
@@ -47,12 +50,12 @@ pub(super) async fn report(
     Params(asked): Params<ReportQuery>,
 ) -> ApiResult<Response> {
     let read = context.reads.current().await?;
-    let id = asked.restaurant_id.as_deref().map(|id| params::id(id, Code::RestaurantUnknown));
-    let restaurant_id: Option<RestaurantId> = id.transpose()?;
-    if let Some(id) = restaurant_id {
-        read.view.restaurant(id)?.ok_or_else(|| ApiError::new(Code::RestaurantUnknown))?;
+    let payees =
+        companies::asked_for(&read.view, asked.restaurant_id.as_deref(), asked.payee.as_deref())?;
+    for id in payees.iter().flatten() {
+        companies::restaurant_of(&read.view, *id)?;
     }
-    answer(&context, read, &headers, &asked, (restaurant_id, true)).await
+    answer(&context, read, &headers, &asked, (payees, true)).await
 }
 
 /// Get a restaurant's sales, refunds, tax and delivery times of a period
@@ -78,7 +81,8 @@ pub(super) async fn restaurant_report(
 ) -> ApiResult<Response> {
     let read = context.reads.current().await?;
     require_manager(&read.view, &staff)?;
-    answer(&context, read, &headers, &asked, (Some(staff.restaurant_id), false)).await
+    let payees = vec![Some(read.view.present_payee(staff.restaurant_id)?)];
+    answer(&context, read, &headers, &asked, (payees, false)).await
 }
 
 async fn answer(
@@ -86,7 +90,7 @@ async fn answer(
     read: ReadSnapshot,
     headers: &HeaderMap,
     asked: &ReportQuery,
-    (restaurant_id, is_for_operator): (Option<RestaurantId>, bool),
+    (payees, is_for_operator): (Vec<Option<RestaurantId>>, bool),
 ) -> ApiResult<Response> {
     let table = ReportTable::named(asked.table.as_deref())?;
     let table = wants_csv(asked.format.as_deref(), headers)?.then_some(table);
@@ -100,7 +104,7 @@ async fn answer(
     }
     let work = move |context: &BooksContext, ReadSnapshot { view, index, .. }| {
         let facts = &context.facts;
-        let scope = ReportScope { view: &view, facts, from, to, restaurant_id, is_for_operator };
+        let scope = ReportScope { view: &view, facts, from, to, payees, is_for_operator };
         let body = match table {
             Some(table) => table.write(&scope)?.into_response(),
             None => axum::Json(scope.report()?).into_response(),

@@ -1,6 +1,8 @@
 //! Lists the routes for reports, papers, payouts and cash.
 
-use super::{accounts, cash, order_earnings, papers, payouts, preview, reports, runs, uncollected};
+use super::{
+    accounts, cash, companies, order_earnings, papers, payouts, preview, reports, runs, uncollected,
+};
 use crate::http::AppState;
 use crate::http::route_macro::routes;
 use utoipa_axum::router::OpenApiRouter;
@@ -17,6 +19,7 @@ pub(in crate::http::money) fn of_people() -> OpenApiRouter<AppState> {
         .routes(routes!(payouts::courier_payouts))
         .routes(routes!(accounts::restaurant_account, accounts::put_restaurant_account))
         .routes(routes!(accounts::courier_account, accounts::put_courier_account))
+        .routes(routes!(companies::put_restaurant_company))
         .routes(routes!(accounts::connect))
         .routes(routes!(accounts::check_connect))
 }

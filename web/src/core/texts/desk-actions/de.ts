@@ -189,6 +189,7 @@ export const de: Translation<typeof en> = {
   note_cold_storage: "Archiv: Status vermerken",
   date_pictures: "Bilder: datieren",
   drop_pictures: "Bilder: alte löschen",
+  set_restaurant_company: "Firma des Restaurants: ändern",
   decide_uncollected_pay: "Nicht eingegangenes Geld: entscheiden",
   add_second_factor: "Zweiter Faktor: hinzufügen",
   drop_second_factor: "Zweiter Faktor: entfernen",

@@ -186,6 +186,7 @@ export const en = {
   note_cold_storage: "Cold storage: note status",
   date_pictures: "Pictures: add dates",
   drop_pictures: "Pictures: delete old ones",
+  set_restaurant_company: "Restaurant's company: change",
   decide_uncollected_pay: "Uncollected pay: decide",
   add_second_factor: "Second factor: add",
   drop_second_factor: "Second factor: remove",

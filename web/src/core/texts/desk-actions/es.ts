@@ -189,6 +189,7 @@ export const es: Translation<typeof en> = {
   note_cold_storage: "Archivo: anotar el estado",
   date_pictures: "Imágenes: fechar",
   drop_pictures: "Imágenes: borrar las antiguas",
+  set_restaurant_company: "Empresa del restaurante: cambiar",
   decide_uncollected_pay: "Dinero no cobrado: decidir",
   add_second_factor: "Segundo factor: añadir",
   drop_second_factor: "Segundo factor: quitar",

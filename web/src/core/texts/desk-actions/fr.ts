@@ -189,6 +189,7 @@ export const fr: Translation<typeof en> = {
   note_cold_storage: "Archives\u00a0: noter l’état",
   date_pictures: "Images\u00a0: dater",
   drop_pictures: "Images\u00a0: supprimer les anciennes",
+  set_restaurant_company: "Société du restaurant\u00a0: modifier",
   decide_uncollected_pay: "Argent non encaissé\u00a0: décider",
   add_second_factor: "Second facteur\u00a0: ajouter",
   drop_second_factor: "Second facteur\u00a0: retirer",

@@ -189,6 +189,7 @@ export const pt: Translation<typeof en> = {
   note_cold_storage: "Arquivo: registar o estado",
   date_pictures: "Imagens: datar",
   drop_pictures: "Imagens: apagar as antigas",
+  set_restaurant_company: "Empresa do restaurante: alterar",
   decide_uncollected_pay: "Dinheiro não cobrado: decidir",
   add_second_factor: "Segundo fator: adicionar",
   drop_second_factor: "Segundo fator: remover",

@@ -1,0 +1,218 @@
+//! The companies that have run a restaurant, one after the other.
+//!
+//! Balance, accounts, sums, papers and series are stored under a company's *payee id*. The first
+//! company has the restaurant's id, and each later one an id of its own. An order keeps the payee
+//! id of its placing, so nothing moves when a restaurant is sold.
+
+use super::PayeeTerms;
+use super::company_name::CompanyName;
+use crate::Rule;
+use crate::account::{OperatorRole, StaffRole};
+use crate::authority::{AffectedParty, is_operator, is_own_matter, require_staff};
+use crate::entry::{Actor, Stamp};
+use crate::event::Event;
+use crate::field;
+use crate::ids::RestaurantId;
+use crate::ledger::{Holder, balance_of};
+use crate::limits::{FORMER_COMPANIES, FORMER_COMPANIES_BY_STAFF, NAME_LETTERS};
+use crate::order::Order;
+use crate::outcome::{Changes, Outcome, Stop, Write};
+use crate::rejection::Rejection;
+use crate::restaurant::{Profile, Restaurant};
+use crate::time::Timestamp;
+use crate::view::{OrderOwner, Unreadable, View};
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+
+/// History of a restaurant's companies. The profile names the present one.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Companies {
+    /// Payee id of the present company. `None` if there never was another one.
+    pub payee_id: Option<RestaurantId>,
+    /// Earlier companies, oldest first.
+    pub former: Vec<FormerCompany>,
+    /// Details before a profile replaced or emptied them, and the number of the company's ledger
+    /// entries then. They reveal a sale that is entered in two steps.
+    pub replaced: Option<(CompanyName, u64)>,
+}
+
+/// A company that no longer runs its restaurant.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FormerCompany {
+    pub payee_id: RestaurantId,
+    pub name: CompanyName,
+    pub address: String,
+    pub until: Timestamp,
+}
+
+/// Changes the legal name and VAT id of a restaurant. Allowed for those who may change its profile.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SetRestaurantCompany {
+    pub restaurant_id: RestaurantId,
+    pub name: CompanyName,
+    /// True if another company takes over, false if the present one corrects its details.
+    pub is_sold: bool,
+}
+
+impl Companies {
+    pub(crate) fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
+}
+
+impl Restaurant {
+    /// Payee id of the company that runs the restaurant now.
+    pub fn payee_id(&self) -> RestaurantId {
+        self.companies.payee_id.unwrap_or(self.id)
+    }
+
+    /// Finds a former company. `None` for the present one.
+    pub fn former_company(&self, payee_id: RestaurantId) -> Option<&FormerCompany> {
+        self.companies.former.iter().find(|it| it.payee_id == payee_id)
+    }
+
+    /// Returns the details and the address of a former company, or else of the present one.
+    pub fn company(&self, payee_id: RestaurantId) -> (CompanyName, &str) {
+        match self.former_company(payee_id) {
+            Some(former) => (former.name.clone(), &former.address),
+            None => (CompanyName::of(&self.profile), &self.profile.address),
+        }
+    }
+
+    /// Returns the present company's details, with those that were only emptied.
+    fn known_name(&self) -> CompanyName {
+        let name = CompanyName::of(&self.profile);
+        self.companies.replaced.iter().fold(name, |name, (earlier, _)| name.or(earlier))
+    }
+}
+
+impl Order {
+    /// Payee id of the company that ran the restaurant when the order was placed.
+    pub fn payee_id(&self) -> RestaurantId {
+        self.later_payee_id.unwrap_or(self.restaurant_id)
+    }
+}
+
+/// Loads the restaurant that a company runs or has run.
+pub(crate) fn restaurant_of(
+    city: &impl View,
+    payee_id: RestaurantId,
+) -> Result<Option<Arc<Restaurant>>, Unreadable> {
+    let terms = city.payee(Holder::Restaurant(payee_id))?;
+    city.restaurant(terms.and_then(|it| it.restaurant_id).unwrap_or(payee_id))
+}
+
+/// Returns the id of the restaurant that a company runs now. `None` for a former company.
+pub(crate) fn run_by(
+    city: &impl View,
+    payee_id: RestaurantId,
+) -> Result<Option<RestaurantId>, Unreadable> {
+    Ok(match restaurant_of(city, payee_id)? {
+        Some(restaurant) => (restaurant.payee_id() == payee_id).then_some(restaurant.id),
+        None => Some(payee_id),
+    })
+}
+
+pub(crate) fn set_company(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    SetRestaurantCompany { restaurant_id, name, is_sold }: SetRestaurantCompany,
+) -> Result<Outcome, Stop> {
+    require_staff(city, actor, restaurant_id, StaffRole::Manager)?;
+    let before = city.restaurant(restaurant_id)?.ok_or(Rejection::RestaurantUnknown)?;
+    if CompanyName::of(&before.profile) == name {
+        return Ok(Outcome::unchanged(before.revision));
+    }
+    field::letters("/legal_name", &name.legal_name, 1..=NAME_LETTERS)?;
+    field::letters("/vat_id", &name.vat_id, 0..=NAME_LETTERS)?;
+    let (mut restaurant, mut changes) = (Restaurant::clone(&before), Changes::new(stamp));
+    if is_sold {
+        if before.known_name().is_same(&name) {
+            return Err(field::invalid("/vat_id", "the VAT ID of the new company").into());
+        }
+        // Staff could otherwise take a former company's balance by typing its VAT id.
+        let may_return = is_operator(city, actor, OperatorRole::Operator)?
+            && !is_own_matter(city, stamp, actor, &[AffectedParty::Restaurant(restaurant_id)])?;
+        let former = &mut restaurant.companies.former;
+        let returns = former.iter().position(|it| may_return && it.name.is_same(&name));
+        let returns = returns.map(|place| former.remove(place).payee_id);
+        hand_over(city, &mut changes, actor, &mut restaurant, returns)?;
+    }
+    restaurant.companies.replaced = None;
+    restaurant.profile.legal_name = Some(name.legal_name);
+    restaurant.profile.vat_id = Some(name.vat_id).filter(|it| !it.is_empty());
+    restaurant.revision = stamp.index;
+    changes.write(Write::Restaurant(Arc::new(restaurant)));
+    changes.event(Event::RestaurantPut { restaurant_id });
+    Ok(changes.yes())
+}
+
+/// Hands a restaurant over if its next profile names another company.
+pub(crate) fn follow_profile(
+    city: &impl View,
+    changes: &mut Changes,
+    actor: &Actor,
+    restaurant: &mut Restaurant,
+    next: &Profile,
+) -> Result<(), Stop> {
+    let (known, next) = (restaurant.known_name(), CompanyName::of(next));
+    let is_changed = next != CompanyName::of(&restaurant.profile);
+    if !is_changed || !changes.stamp().level.has(Rule::SellingCompanies) {
+        return Ok(());
+    }
+    let holder = Holder::Restaurant(restaurant.payee_id());
+    let entries = balance_of(city, holder)?.entries;
+    let has_books = entries > 0
+        || city.payee(holder)?.is_some()
+        || !city.newest_orders(OrderOwner::Restaurant(restaurant.id), 1)?.is_empty();
+    if has_books && known.is_other_company(&next) {
+        return hand_over(city, changes, actor, restaurant, None);
+    }
+    restaurant.companies.replaced = known.is_lost_in(&next).then_some((known, entries));
+    Ok(())
+}
+
+/// Makes the present company a former one. `returns` is the payee id of one that comes back.
+fn hand_over(
+    city: &impl View,
+    changes: &mut Changes,
+    actor: &Actor,
+    restaurant: &mut Restaurant,
+    returns: Option<RestaurantId>,
+) -> Result<(), Stop> {
+    let Stamp { at, index: revision, .. } = changes.stamp();
+    let by_operator = is_operator(city, actor, OperatorRole::Operator)?;
+    let (most, rule) = if by_operator {
+        (FORMER_COMPANIES, "the same company: register a new restaurant for another one")
+    } else {
+        (FORMER_COMPANIES_BY_STAFF, "the same company: ask our support to enter another one")
+    };
+    if restaurant.companies.former.len() >= most {
+        return Err(field::invalid("/vat_id", rule).into());
+    }
+    let (id, payee_id, known) = (restaurant.id, restaurant.payee_id(), restaurant.known_name());
+    let entries = balance_of(city, Holder::Restaurant(payee_id))?.entries;
+    let companies = &mut restaurant.companies;
+    // A name under which nothing was booked may be the buyer's already.
+    let name = companies.replaced.take().filter(|it| it.1 == entries).map_or(known, |it| it.0);
+    let address = restaurant.profile.address.clone();
+    companies.former.push(FormerCompany { payee_id, name, address, until: at });
+    let mut old = PayeeTerms::of(city, Holder::Restaurant(payee_id))?;
+    // An account that is still on hold, or not finished, may be the buyer's too.
+    old.connect.take_if(|it| !it.is_ready);
+    if old.held_until.is_some_and(|until| at < until) {
+        (old.bank, old.connect) = (None, None);
+    }
+    changes.write(Write::PayeeTerms(Arc::new(PayeeTerms { revision, ..old })));
+    let new_id = RestaurantId::derive(id.city(), &[b"company", &id.0, &revision.to_be_bytes()]);
+    companies.payee_id = returns.or(Some(new_id));
+    if returns.is_none() {
+        // An invented sale must not spare a thief the wait for a new account.
+        let changed_at = (!by_operator).then_some(at);
+        let none = PayeeTerms::of(city, Holder::Restaurant(new_id))?;
+        let new = PayeeTerms { restaurant_id: Some(id), changed_at, revision, ..none };
+        changes.write(Write::PayeeTerms(Arc::new(new)));
+    }
+    Ok(())
+}
