@@ -16,6 +16,7 @@ const states: States = {
   states: {
     checklist: at(),
     company: at("company"),
+    taxes: at("taxes"),
     seller: at("seller"),
     availability: at("availability"),
     "first restaurant": at("restaurant"),

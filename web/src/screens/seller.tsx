@@ -7,11 +7,11 @@ import { city } from "./city.ts";
 import { LegalLink } from "./company.tsx";
 import { Shown } from "./shown.tsx";
 
-const details = ({ legal_name, brand, address, vat_id, legal, version }: Company) => {
+const details = ({ legal_name, brand, address, vat_id, legal, version }: Company, title: string) => {
   const lines = [legal_name || brand, address, vat_id && `${t("vat_id")}: ${vat_id}`];
   return (
     <div class="small">
-      {lines.some(Boolean) && <b>{t("seller")}</b>}
+      {lines.some(Boolean) && <b>{title}</b>}
       <p class="company-address">{lines.filter(Boolean).join("\n")}</p>
       <p class="company-links">
         {legal.map((page) => (
@@ -22,14 +22,14 @@ const details = ({ legal_name, brand, address, vat_id, legal, version }: Company
   );
 };
 
-export const Seller = ({ version }: { version?: number | null }) => {
+export const Seller = ({ version, title = t("seller") }: { version?: number | null; title?: string }) => {
   const { company, slug } = city().value ?? {};
   if (!version) return null;
-  if (company?.version === version) return details(company);
+  if (company?.version === version) return details(company, title);
   const read = () => answer("GET /v1/company", { query: { version } });
   return (
     <Shown name={`company/${slug}/${version}`} read={read}>
-      {(old) => details(old.company)}
+      {(old) => details(old.company, title)}
     </Shown>
   );
 };

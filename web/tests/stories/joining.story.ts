@@ -20,6 +20,7 @@ const strictCity = () => {
   const setup: RestaurantSetup = { capacity: {}, invitations: [], rejection: "No <b>VAT</b> ID" };
   const restaurants: Workplace[] = [];
   const sent: Profile[] = [];
+  const companies: unknown[] = [];
   const part: Part = {
     "GET /v1/city": (...asked) => ({
       ...(cityPart()["GET /v1/city"]?.(...asked) as City),
@@ -34,16 +35,20 @@ const strictCity = () => {
       return { restaurant_id: "res_1" };
     },
     "PUT /v1/restaurant/{id}": ({ body }) => ({ index: sent.push(body) }),
+    "PUT /v1/restaurant/{id}/company": ({ body }) => {
+      companies.push(body);
+      return { owner: "res_1", can_connect: false, has_own_commission: false };
+    },
     "POST /v1/restaurant/{id}/reapply": () => {
       setup.rejection = undefined;
       return { index: 1 };
     },
   };
-  return { place, sent, part };
+  return { place, sent, companies, part };
 };
 
 test("owner registers without a map, mends the profile and is approved", { skip }, async (t) => {
-  const { place, sent, part } = strictCity();
+  const { place, sent, companies, part } = strictCity();
   const page = await (await openApps(t, [part])).open("/kitchen/");
   const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
   await press("Register your restaurant");
@@ -65,10 +70,19 @@ test("owner registers without a map, mends the profile and is approved", { skip 
   await page.getByRole("link", { name: /^Profile/ }).click();
   await page.getByLabel("VAT ID").fill("ESB12345678");
   place.hours = { monday: ["09:00-10:00"] };
+  place.vat_id = "ESB12345678";
   await press("Save");
   await page.getByText("Saved.").first().waitFor();
   assert.equal(sent[1]?.vat_id, "ESB12345678");
   assert.deepEqual(sent[1]?.hours, place.hours, "hours that were changed meanwhile are kept");
+
+  await page.getByLabel("Legal name").fill("Berg S.A.");
+  await page.getByLabel("VAT ID").fill("ESA87654321");
+  await press("Save");
+  await page.locator("[aria-invalid]:focus").getByLabel(/Another company takes over/).check();
+  assert.equal(sent.length, 2, "nothing is saved without a reason");
+  await Promise.all([page.waitForResponse(/\/company/), press("Save")]);
+  assert.deepEqual(companies, [{ legal_name: "Berg S.A.", vat_id: "ESA87654321", sold: true }]);
 
   await page.getByRole("link", { name: "Next steps" }).click();
   await press("Apply again");

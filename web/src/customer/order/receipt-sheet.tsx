@@ -1,8 +1,10 @@
 /** Receipt of an order with prices and taxes. It can be printed. */
 
+import { answer } from "../../core/api/nodes.ts";
+import { useContent } from "../../core/api/store.ts";
 import { refundsOfReceipt } from "../../core/food/refunds.ts";
 import { date, time } from "../../core/format.ts";
-import type { Order, Restaurant } from "../../core/schema.ts";
+import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { Seller } from "../../screens/seller.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -12,19 +14,40 @@ import { useRestaurantOf } from "./live.ts";
 import { happeningOf } from "./order-state.ts";
 import { belowDishes, costOf, taxesOf } from "./receipt.ts";
 
-const Business = ({ of }: { of: Restaurant }) => (
+type Text = string | null | undefined;
+
+const Business = ({ title, of: [name, address, id] }: { title: string; of: Text[] }) => (
   <p class="soft small">
-    <b>{t("food_from")}</b>
+    <b>{title}</b>
     <br />
-    <bdi>{[of.legal_name || of.name, of.address].filter(Boolean).join(", ")}</bdi>
+    <bdi>{[name, address?.replaceAll("\n", ", ")].filter(Boolean).join(", ")}</bdi>
     <br />
-    {of.vat_id && t("tax_number", { id: of.vat_id })}
+    {id && t("tax_number", { id })}
   </p>
 );
 
+/** Names the sellers as the order's papers do. The restaurant may have been sold since. */
+const Sellers = ({ order }: { order: Order }) => {
+  const place = useRestaurantOf(order);
+  const path = { order_id: order.order_id };
+  const read = () => answer("GET /v1/order/{order_id}/papers", { path });
+  const papers = useContent(`sellers/${order.order_id}`, read).value?.data;
+  const own = papers?.find(({ seller }) => seller === "restaurant");
+  const sellsFood = !own && papers?.length;
+  return (
+    <>
+      {own ? (
+        <Business title={t("sold_by")} of={[own.issuer, own.issuer_address, own.issuer_vat_id]} />
+      ) : (
+        place && <Business title={t("food_from")} of={[place.legal_name || place.name, place.address, place.vat_id]} />
+      )}
+      <Seller version={order.company_version} title={sellsFood ? undefined : t("fees_by")} />
+    </>
+  );
+};
+
 export const ReceiptSheet = ({ order, onClose }: { order: Order; onClose: () => void }) => {
   const { receipt, placed_at: at, address } = order;
-  const restaurant = useRestaurantOf(order);
   const cost = costOf(order);
   const lines = receipt.lines.map(({ title, quantity, options, total }) => ({
     text: (
@@ -69,8 +92,7 @@ export const ReceiptSheet = ({ order, onClose }: { order: Order; onClose: () => 
       )}
       {back.length > 0 && <Receipt lines={back} />}
       <div class="small soft">{!cost && <Receipt lines={taxesOf(receipt)} />}</div>
-      {restaurant && <Business of={restaurant} />}
-      <Seller version={order.company_version} />
+      <Sellers order={order} />
     </Sheet>
   );
 };

@@ -13,6 +13,7 @@ import { Button } from "../../ui/forms/button.tsx";
 import { OneOf, Switch } from "../../ui/forms/choice.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { checklist, openingPage, readChecklist } from "../opening/checklist.ts";
+import { className } from "../opening/prices.tsx";
 import { pages } from "../pages.ts";
 import { Fields } from "../parts/fields.tsx";
 import { Fresh } from "../parts/fresh.tsx";
@@ -33,6 +34,11 @@ type Edits = { of: Selling; onChange: (members: Partial<Selling>) => void; disab
 
 const SellerFields = ({ of, onChange, disabled }: Edits) => {
   const taxes = useContent("taxes", () => answer("GET /v1/admin/taxes")).value?.now;
+  const usual = checklist().value?.usual_taxes?.taxes.classes.general ?? 0;
+  const rates = Object.entries(taxes?.classes ?? {});
+  const highest = Math.max(...rates.map(([, rate]) => rate));
+  // The server takes the highest rate unless a class is named. A reduced one needs a choice.
+  const byDefault = rates.find(([, rate]) => rate === highest && rate >= usual)?.[0];
   return (
     <>
       <OneOf
@@ -50,16 +56,16 @@ const SellerFields = ({ of, onChange, disabled }: Edits) => {
       {of.seller === "restaurant" && taxes && (
         <OneOf
           label={say("field", "commission_class")}
-          hint={t("class_hint")}
-          value={of.commission_class ?? "standard"}
-          options={Object.entries(taxes.classes).map(([value, rate]) => ({
+          hint={byDefault ? t("class_hint") : t("class_low", { rate: taxRate(usual) })}
+          value={of.commission_class ?? byDefault}
+          options={rates.map(([value, rate]) => ({
             value,
-            text: value === "standard" ? openingText("standard_rate") : value,
+            text: className(value),
             end: taxRate(rate),
             disabled,
           }))}
           onChange={(name) =>
-            onChange({ commission_class: name === "standard" ? undefined : name })
+            onChange({ commission_class: name })
           }
         />
       )}

@@ -23,7 +23,7 @@ import { openOver } from "../parts/over.ts";
 import { useRows } from "../parts/rows.ts";
 import { nameOf } from "../people/restaurants.ts";
 import { may, mayJudge } from "../rights.ts";
-import { accountOf } from "./accounts.ts";
+import { readPayeeAccount } from "./accounts.ts";
 import { OWN, type Payable, payables, readBalances } from "./payable.ts";
 import { payoutColumns } from "./payout.tsx";
 
@@ -145,7 +145,7 @@ const PayDeed = ({ of, onDone }: { of: Payable; onDone: () => unknown }) => {
       done={t("booked")}
       onDo={pay}
     >
-      <Fresh read={accountOf(of.payee).read}>
+      <Fresh read={() => readPayeeAccount(of.payee)}>
         {({ value: { uncollected } }) =>
           uncollected && (
             <p class="money-note">{t("includes_uncollected", { amount: money(uncollected) })}</p>

@@ -3,8 +3,8 @@
 import { useSignal } from "@preact/signals";
 import { answer, call } from "../../core/api/nodes.ts";
 import { useContent } from "../../core/api/store.ts";
-import { inCurrency, taxRate } from "../../core/format.ts";
-import type { Order, PayoutAccount } from "../../core/schema.ts";
+import { date, inCurrency, taxRate } from "../../core/format.ts";
+import type { Order, PayoutAccount, RestaurantCompany } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-money/index.ts";
 import { t as paperText } from "../../core/texts/papers/index.ts";
 import { BankCard } from "../../screens/money/bank-account.tsx";
@@ -23,7 +23,7 @@ import { useTold } from "../parts/live.ts";
 import { openOver } from "../parts/over.ts";
 import { nameOf } from "../people/restaurants.ts";
 import { may, mayJudge } from "../rights.ts";
-import { accountOf } from "./accounts.ts";
+import { accountOf, useCompanies } from "./accounts.ts";
 import { HandInButton } from "./cash.tsx";
 import { readBalances } from "./payable.ts";
 
@@ -33,9 +33,12 @@ const ALL = 1_000_000;
 
 export const PayeeMoney = ({ id }: { id: string }) => {
   const { name, kept, read, save } = accountOf(id);
-  useTold({ types: ["payout.", "restaurant.commission"], id }, () => kept.refresh(read));
+  useTold({ types: ["payout.", "restaurant."], id }, () => kept.refresh(read));
   const isCourier = id.startsWith("cou_");
+  const companies = useCompanies(id);
+  const present = companies.at(-1)?.payee ?? id;
   return (
+<>
     <div class="columns">
       <Shown<PayoutAccount> name={name} read={read}>
         {(account) => (
@@ -45,13 +48,35 @@ export const PayeeMoney = ({ id }: { id: string }) => {
           </>
         )}
       </Shown>
+      <PayoutsOf key={present} id={present} />
+    </div>
+    {companies.map((company) => <FormerCompany key={company.payee} {...company} />)}
+    </>
+  );
+};
+
+const PayoutsOf = ({ id }: { id: string }) => (
       <Payouts
         payee={id}
         read={(cursor) =>
           answer("GET /v1/admin/payouts", { query: { payee: id, cursor, limit: FIRST_PAYOUTS } })
         }
       />
-    </div>
+);
+
+const FormerCompany = ({ payee, legal_name, until }: RestaurantCompany) => {
+  const { name, read, save } = accountOf(payee, true);
+  if (!until) return null;
+  return (
+    <section class="stack">
+      <h2>{t("former_company", { name: legal_name || payee, date: date(until) })}</h2>
+      <div class="columns">
+        <Shown<PayoutAccount> name={name} read={read}>
+          {(account) => <BankCard of={account} save={may("operator") ? save : undefined} />}
+        </Shown>
+        <PayoutsOf id={payee} />
+      </div>
+    </section>
   );
 };
 

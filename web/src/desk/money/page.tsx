@@ -14,6 +14,7 @@ import { SalesReport } from "../../screens/money/report.tsx";
 import { Select } from "../../ui/forms/select.tsx";
 import { pages } from "../pages.ts";
 import { Parts } from "../parts/parts.tsx";
+import { useCompanies } from "./accounts.ts";
 import { knownRestaurants, nameOf, useRestaurants } from "../people/restaurants.ts";
 import { Balances } from "./balances.tsx";
 import { Books } from "./books.tsx";
@@ -26,19 +27,34 @@ const filters = filtersOf(pages);
 const RestaurantFilter = () => {
   useRestaurants();
   const all = knownRestaurants().map(({ restaurant_id: value, name: text }) => ({ value, text }));
-  return (
+  const id = filters.get("restaurant");
+  return (<>
     <Select
       label={reportText("restaurant")}
-      value={filters.get("restaurant") ?? ""}
+      value={id ?? ""}
       options={[{ value: "", text: reportText("all_restaurants") }, ...all]}
-      onChange={(restaurant) => filters.set({ restaurant })}
+      onChange={(restaurant) => filters.set({ restaurant, payee: "" })}
+    />
+    {id && <CompanyFilter id={id} />}</>
+  );
+};
+
+const CompanyFilter = ({ id }: { id: string }) => {
+  const all = useCompanies(id).map(({ payee, legal_name }) => ({ value: payee, text: legal_name || payee }));
+  if (all.length === 0) return null;
+  return (
+    <Select
+      label={t("which_company")}
+      value={filters.get("payee") ?? ""}
+      options={[{ value: "", text: t("all_companies") }, ...all]}
+      onChange={(payee) => filters.set({ payee })}
     />
   );
 };
 
 const Reports = () => {
   const period = periodOf(filters, "week");
-  const restaurant_id = filters.get("restaurant");
+  const [restaurant_id, payee] = [filters.get("restaurant"), filters.get("payee")];
   const kept = Object.fromEntries(pages.now.value.query);
   return (
     <div class="money-page">
@@ -47,9 +63,9 @@ const Reports = () => {
         <RestaurantFilter />
       </div>
       <SalesReport
-        subject={restaurant_id ?? "city"}
+        subject={payee ? `company/${payee}` : (restaurant_id ?? "city")}
         days={period.days}
-        read={(query) => answer("GET /v1/admin/report", { query: { ...query, restaurant_id } })}
+        read={(query) => answer("GET /v1/admin/report", { query: { ...query, restaurant_id, payee } })}
         pageOf={(restaurant) => pages.to("money", {}, { ...kept, restaurant })}
       />
     </div>
@@ -63,14 +79,14 @@ const partyOf = ({ issuer, recipient, seller, restaurant_id: id }: PaperRow) => 
 };
 
 const Papers = () => {
-  const restaurant_id = filters.get("restaurant");
+  const [restaurant_id, payee] = [filters.get("restaurant"), filters.get("payee")];
   return (
     <PaperSearch
-      subject={restaurant_id ?? "city"}
+      subject={payee ? `company/${payee}` : (restaurant_id ?? "city")}
       filters={filters}
       partyOf={partyOf}
       read={(query) =>
-        answer("GET /v1/admin/papers", { query: { ...query, restaurant_id }, slow: true })
+        answer("GET /v1/admin/papers", { query: { ...query, restaurant_id, payee }, slow: true })
       }
     >
       <RestaurantFilter />

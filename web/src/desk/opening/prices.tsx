@@ -2,8 +2,8 @@
 
 import { call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
-import { inCurrency, money, taxRate } from "../../core/format.ts";
-import type { OpeningStep } from "../../core/schema.ts";
+import { date, inCurrency, money, taxRate } from "../../core/format.ts";
+import type { OpeningStep, Taxes, UsualTaxes } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-opening/index.ts";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
@@ -11,11 +11,13 @@ import { pages } from "../pages.ts";
 import { Facts } from "../parts/facts.tsx";
 import { Fresh } from "../parts/fresh.tsx";
 import { may } from "../rights.ts";
-import { checklist, openingPage } from "./checklist.ts";
+import { checklist, openingPage, readChecklist } from "./checklist.ts";
 import type { StepProps } from "./steps.ts";
 
+type Decide = { step: OpeningStep; links: Record<string, string>; isSecond?: boolean };
+
 /** `links` has the texts of links by the part of the city's pages that they open. */
-const Decide = ({ step, links }: { step: OpeningStep; links: Record<string, string> }) => {
+const Decide = ({ step, links, isSecond }: Decide) => {
   const keep = async () => {
     try {
       checklist().set(await call("POST /v1/admin/opening/confirm", { body: { step: step.step } }));
@@ -28,7 +30,7 @@ const Decide = ({ step, links }: { step: OpeningStep; links: Record<string, stri
   return (
     <div class="side wrap">
       {!step.done && (
-        <Button kind="main" onPress={keep}>
+        <Button kind={isSecond ? undefined : "main"} onPress={keep}>
           {t("keep")}
         </Button>
       )}
@@ -41,20 +43,52 @@ const Decide = ({ step, links }: { step: OpeningStep; links: Record<string, stri
   );
 };
 
+/** Translates the tax classes that fd has named itself. */
+export const className = (name: string) =>
+  name === "standard" || name === "general" ? t(`${name}_rate`) : name;
+
+const Rates = ({ of }: { of: Taxes }) => (
+  <Facts of={Object.entries(of.classes).map(([name, rate]) => [className(name), taxRate(rate)])} />
+);
+
+const Suggestion = ({ of, version }: { of: UsualTaxes; version: number }) => {
+  const accept = async () => {
+    try {
+      await call("PUT /v1/admin/taxes", { body: of.taxes, headers: { "If-Match": `"${version}"` } });
+      await checklist().refresh(readChecklist);
+      pages.go(openingPage());
+    } catch (error) {
+      toast({ text: explain(error).text, kind: "bad" });
+    }
+  };
+  return (
+    <>
+      <h3>{t("usual_taxes")}</h3>
+      <Rates of={of.taxes} />
+      <p class="soft">{t("usual_taxes_about", { date: date(of.as_of, "UTC") })}</p>
+      {may("operator") && (
+        <div>
+          <Button kind="main" onPress={accept}>{t("use_usual")}</Button>
+        </div>
+      )}
+      <h3>{t("present_taxes")}</h3>
+    </>
+  );
+};
+
 export const TaxesStep = ({ step }: StepProps) => (
   <Fresh read={() => call("GET /v1/admin/taxes")}>
-    {({ now }) => (
+    {({ now, next, version }) => {
+      // The suggestion would replace the classes and plans that operators have made.
+      const usual = !next && Object.keys(now.classes).length === 1 && checklist().value?.usual_taxes;
+      return (
       <div class="stack">
-        <Facts
-          of={Object.entries(now.classes).map(([name, rate]) => [
-            name === "standard" ? t("standard_rate") : name,
-            taxRate(rate),
-          ])}
-        />
+        {usual && <Suggestion of={usual} version={version} />}
+        <Rates of={now} />
         <p>{t(now.included ? "tax_included" : "tax_added")}</p>
-        <Decide step={step} links={{ taxes: t("change_taxes") }} />
+        <Decide step={step} isSecond={!!usual} links={{ taxes: t("change_taxes") }} />
       </div>
-    )}
+    );}}
   </Fresh>
 );
 

@@ -7,6 +7,7 @@ import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Shown } from "../../screens/shown.tsx";
 import { MapView } from "../../ui/map-view.tsx";
+import { useCompanies } from "../money/accounts.ts";
 import { PayeeMoney } from "../money/cards.tsx";
 import { couriers, readCouriers } from "../now/overview.ts";
 import { OrdersOf } from "../order/orders.tsx";
@@ -49,7 +50,9 @@ const Application = ({ place, onDone }: { place: Restaurant; onDone: () => unkno
   );
 };
 
-const RestaurantPage = ({ id }: { id: string }) => {
+const RestaurantPage = (asked: { id: string }) => {
+  // Payouts link here with the id of the company that has bought a restaurant.
+  const id = useCompanies(asked.id)[0]?.restaurant_id ?? asked.id;
   const name = `restaurant/${id}`;
   const read = () => answer("GET /v1/restaurants/{id}", { path: { id } });
   const again = () => contentOf<Restaurant>(name).refresh(read);

@@ -11,7 +11,7 @@ import { toast } from "../../ui/layout/toast.tsx";
 import { Shown } from "../shown.tsx";
 import { AlertPhoneCard } from "./alert-phone.tsx";
 import { profileOf } from "./profile.ts";
-import { ProfileForm } from "./profile-form.tsx";
+import { type CompanyChange, ProfileForm } from "./profile-form.tsx";
 
 export const NewRestaurant = (props: { action: string; onDone: (id: string) => unknown }) => {
   // All attempts have one key, so that a lost answer creates no second restaurant.
@@ -48,7 +48,12 @@ export const ProfileEditor = ({ id, onDone }: { id: string; onDone: () => unknow
 const Editor = ({ place, capacity, onDone }: Stored & { onDone: () => unknown }) => {
   const path = { id: place.restaurant_id };
   const limits = useSignal(capacity);
-  const save = async (changes: Partial<Profile>) => {
+  const save = async (changes: Partial<Profile>, _: Profile, company?: CompanyChange) => {
+    if (company) {
+      const { legal_name, vat_id } = { ...place, ...changes };
+      const body = { legal_name: legal_name ?? "", vat_id: vat_id ?? "", sold: company === "sold" };
+      await call("PUT /v1/restaurant/{id}/company", { path, body });
+    }
     // Reads the restaurant again, to keep what others have changed meanwhile, such as the hours.
     const body = { ...profileOf(await call("GET /v1/restaurants/{id}", { path })), ...changes };
     await call("PUT /v1/restaurant/{id}", { path, body });

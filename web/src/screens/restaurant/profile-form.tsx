@@ -9,7 +9,7 @@ import type { Capacity, Profile, Restaurant } from "../../core/schema.ts";
 import { r } from "../../core/texts/restaurant/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
-import { Switch } from "../../ui/forms/choice.tsx";
+import { OneOf, Switch } from "../../ui/forms/choice.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { PhotoInput } from "../../ui/forms/photo-input.tsx";
 import { Picture } from "../../ui/pictures/picture.tsx";
@@ -24,13 +24,16 @@ const DEFAULTS = { minimum: 0, delivery_fee: 0, delivery_radius_m: 5_000, prepar
 const MOST = 100_000;
 
 type Changes = Partial<Profile>;
+const COMPANY_CHANGES = ["same", "sold"] as const;
+/** Reason why the legal name or the VAT id was replaced. */
+export type CompanyChange = (typeof COMPANY_CHANGES)[number];
 type ProfileForm = {
   /** Restaurant to change. `undefined` for a new one. */
   place?: Restaurant;
   capacity?: Signal<Capacity>;
   action: string;
   /** Saves the fields that the user has changed. `whole` has the other required ones too. */
-  onSave: (changes: Changes, whole: Profile) => Promise<unknown>;
+  onSave: (changes: Changes, whole: Profile, company?: CompanyChange) => Promise<unknown>;
   /** Content below the button. */
   children?: ComponentChildren;
 };
@@ -50,16 +53,21 @@ export const ProfileForm = ({ place, capacity, action, onSave, children }: Profi
     changes.value = { ...changes.value, ...more };
     wrong.value = undefined;
   };
+  const company = useSignal<CompanyChange | undefined>();
+  const asksWhy = (["legal_name", "vat_id"] as const).some(
+    (field) => place?.[field] && draft[field] && draft[field] !== place[field],
+  );
+  const lacksWhy = asksWhy && !company.value;
   const save = async () => {
     const { name, address, position } = draft;
-    if (!(name && address && position)) {
+    if (!(name && address && position) || lacksWhy) {
       failures.value++;
       return;
     }
     try {
       const taken = photo.value && (await call("POST /v1/images", { body: photo.value }));
       const changed = { ...changes.value, ...(taken && { picture: taken.hash }) };
-      await onSave(changed, { hours: {}, ...draft, ...changed, name, address, position });
+      await onSave(changed, { hours: {}, ...draft, ...changed, name, address, position }, asksWhy ? company.value : undefined);
     } catch (error) {
       wrong.value = explain(error);
       failures.value++;
@@ -105,6 +113,7 @@ export const ProfileForm = ({ place, capacity, action, onSave, children }: Profi
         <TextField {...text("phone")} type="tel" />
         <TextField {...text("legal_name")} />
         <TextField {...text("vat_id")} />
+        {asksWhy && <CompanyChoice chosen={company} isMissing={isChecked && lacksWhy} />}
       </section>
       <section class="card stack">
         <h2>{r("orders")}</h2>
@@ -132,6 +141,26 @@ export const ProfileForm = ({ place, capacity, action, onSave, children }: Profi
     </div>
   );
 };
+
+type CompanyChoice = { chosen: Signal<CompanyChange | undefined>; isMissing: boolean };
+
+const CompanyChoice = ({ chosen, isMissing }: CompanyChoice) => (
+  <div tabIndex={-1} aria-invalid={isMissing || undefined}>
+    <OneOf
+      label={r("why_company")}
+      problem={isMissing ? r("required") : undefined}
+      value={chosen.value}
+      options={COMPANY_CHANGES.map((value) => ({
+        value,
+        text: r(`company_${value}`),
+        detail: r(`company_${value}_about`),
+      }))}
+      onChange={(value) => {
+        chosen.value = value;
+      }}
+    />
+  </div>
+);
 
 type TextField = Omit<ComponentProps<typeof Field>, "value"> & { first: string };
 

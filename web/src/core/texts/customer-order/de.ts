@@ -254,6 +254,8 @@ export const de: Translation<typeof en> = {
   collect_at: "Abholen bei",
   directions: "Route",
   tax_number: "USt-IdNr.: {id}",
+  sold_by: "Verkäufer der Speisen",
+  fees_by: "Bestelldienst und Gebühren",
   food_from: "Restaurant",
   refund_owed: "Steht noch aus",
   refund_owed_how:

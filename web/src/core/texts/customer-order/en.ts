@@ -257,6 +257,8 @@ export const en = {
   collect_at: "Pick up at",
   directions: "Directions",
   tax_number: "Tax number: {id}",
+  sold_by: "Seller of the food",
+  fees_by: "Ordering service and fees",
   food_from: "Restaurant",
   refund_owed: "Still to be paid to you",
   refund_owed_how:

@@ -247,6 +247,8 @@ export const es: Translation<typeof en> = {
   collect_at: "Recoger en",
   directions: "Cómo llegar",
   tax_number: "NIF: {id}",
+  sold_by: "Vendedor de la comida",
+  fees_by: "Servicio de pedidos y gastos",
   food_from: "Restaurante",
   refund_owed: "Pendiente de entrega",
   refund_owed_how:

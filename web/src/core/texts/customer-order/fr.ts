@@ -251,6 +251,8 @@ export const fr: Translation<typeof en> = {
   collect_at: "À retirer chez",
   directions: "Itinéraire",
   tax_number: "N° de TVA : {id}",
+  sold_by: "Vendeur des plats",
+  fees_by: "Service de commande et frais",
   food_from: "Restaurant",
   refund_owed: "Reste à vous remettre",
   refund_owed_how:

@@ -247,6 +247,8 @@ export const pt: Translation<typeof en> = {
   collect_at: "Levantar em",
   directions: "Como chegar",
   tax_number: "NIF: {id}",
+  sold_by: "Vendedor da comida",
+  fees_by: "Serviço de encomendas e taxas",
   food_from: "Restaurante",
   refund_owed: "Ainda por entregar",
   refund_owed_how:

@@ -14,6 +14,10 @@ export const de: Translation<typeof en> = {
   seller_hint:
     "Das muss zu Ihren Verträgen mit den Restaurants passen. Bereits aufgegebene Bestellungen behalten ihren Verkäufer.",
   seller_open: "Sie haben noch nicht gewählt. Bis dahin verkauft Ihr Unternehmen.",
+  class_low: "Für Dienstleistungen gelten in Ihrem Land meist {rate}. Fügen Sie den Satz unter Steuern hinzu, oder wählen Sie hier einen niedrigeren.",
+  former_company: "{name}, bis {date}",
+  which_company: "Firma",
+  all_companies: "Alle Firmen",
   class_hint:
     "Dienstleistungen haben oft einen höheren Satz als Speisen. Fehlt Ihrer, fügen Sie ihn unter Steuern hinzu.",
   no_cards: "Diese Stadt nimmt keine Karten. Ohne Bargeld kann niemand bestellen.",

@@ -14,6 +14,10 @@ export const fr: Translation<typeof en> = {
   seller_hint:
     "Cela doit correspondre à vos contrats avec les restaurants. Les commandes déjà passées gardent leur vendeur.",
   seller_open: "Vous n’avez pas encore choisi. D’ici là, c’est votre entreprise qui vend.",
+  class_low: "Dans votre pays, les services sont en général taxés à {rate}. Ajoutez ce taux dans Taxes, ou choisissez-en un plus bas ici.",
+  former_company: "{name}, jusqu'au {date}",
+  which_company: "Société",
+  all_companies: "Toutes les sociétés",
   class_hint:
     "Les services ont souvent un taux plus élevé que les plats. Si le vôtre manque, ajoutez-le dans Taxes.",
   no_cards: "Cette ville n’accepte pas les cartes. Sans espèces, personne ne peut commander.",

@@ -14,6 +14,10 @@ export const pt: Translation<typeof en> = {
   seller_hint:
     "Tem de corresponder aos seus contratos com os restaurantes. As encomendas já feitas mantêm o vendedor.",
   seller_open: "Ainda não escolheu. Até lá, vende a sua empresa.",
+  class_low: "No seu país, os serviços costumam ter {rate}. Adicione essa taxa em Impostos ou escolha aqui uma inferior.",
+  former_company: "{name}, até {date}",
+  which_company: "Empresa",
+  all_companies: "Todas as empresas",
   class_hint:
     "Os serviços têm muitas vezes uma taxa mais alta do que a comida. Se faltar a sua, adicione-a em Impostos.",
   no_cards: "Esta cidade não aceita cartões. Sem dinheiro, ninguém pode encomendar.",
