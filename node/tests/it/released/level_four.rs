@@ -11,7 +11,7 @@ use domain::ids::BookingId;
 use domain::ledger::Payee;
 use domain::level::RaiseLevel;
 use domain::money::Money;
-use domain::payout::{DecideUncollected, SettleRun};
+use domain::payout::{CompanyName, DecideUncollected, SetRestaurantCompany, SettleRun};
 use domain::script::{NUMBER, digest};
 use domain::{Command, Level};
 
@@ -21,6 +21,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     scene.lines(&["open r1-own", "courier carl-own", "terms selling restaurant allowance 100"]);
     uncollected_pay(scene);
     paid_while_closed(scene);
+    sold_restaurant(scene);
     sealed_reasons(scene);
     time(scene);
     cash_limit(scene);
@@ -88,6 +89,46 @@ fn time(scene: &mut Scene<'_>) {
             scene.send(by, Command::Time(wish.clone()), expected);
         }
     }
+}
+
+/// Sells a restaurant while an order is open, whose tax rates change too.
+fn sold_restaurant(scene: &mut Scene<'_>) {
+    scene.lines(&[
+        "open r1-sold",
+        "terms taxes in: standard 70000, general 190000",
+        "place o1-sold at r1-sold by ann-sold cash pickup: 2 ramen",
+    ]);
+    let restaurant_id = scene.script.restaurant_id("r1-sold");
+    for (by, name, is_sold, expected) in [
+        ("ann-sold", "Alba", false, "Forbidden"),
+        ("op", "", false, "FieldInvalid"),
+        ("op", "Alba", false, YES),
+        ("op", "ALBA", true, "FieldInvalid"),
+        ("op", "Berg", true, YES),
+        ("op", "Berg", true, SAME),
+        ("op", "Alba", true, YES),
+    ] {
+        let name = CompanyName { legal_name: name.to_owned(), vat_id: name.to_owned() };
+        let wish = SetRestaurantCompany { restaurant_id, name, is_sold };
+        scene.send(
+            by,
+            Command::Books(Box::new(BooksCommand::SetRestaurantCompany(wish))),
+            expected,
+        );
+    }
+    for vat_id in ["Abla", "DE123456789"] {
+        let mut profile = scene.script.city.restaurants[&restaurant_id].profile.clone();
+        profile.vat_id = Some(vat_id.to_owned());
+        let wish =
+            domain::restaurant::PutRestaurant { restaurant_id, profile, without_picture: false };
+        scene.send("op", Command::PutRestaurant(Box::new(wish)), YES);
+    }
+    scene.lines(&[
+        "terms taxes in: standard 100000, general 210000",
+        "accept o1-sold by r1-sold",
+        "start o1-sold by r1-sold",
+        "cancel o1-sold by ann-sold",
+    ]);
 }
 
 fn sealed_reasons(scene: &mut Scene<'_>) {

@@ -270,6 +270,7 @@ pub(crate) fn restaurant() -> Restaurant {
         unanswered: 1,
         ban: Some(ban(None)),
         measure: Some(measure()),
+        companies: Default::default(),
         alert_phone: Some(AlertPhone { number: Sealed(b"phone".to_vec()), digest: digest(b'n') }),
         revision: 12,
     }
@@ -482,6 +483,7 @@ fn bill() -> Bill {
 pub(crate) fn order() -> Order {
     Order {
         commission_tax: None,
+        later_payee_id: None,
         buyer: None,
         allergies: None,
         counted: false,
