@@ -125,7 +125,7 @@ impl FromBackup {
         ensure!(city.number.0 == config.city.number, "this is the backup of {}", city.name);
         let (index, at) = (replay.applied(), Timestamp(replay.at_ms()?));
         let hash = (until != ReplayLimit::End).then(|| replay::hash(&replay)).transpose()?;
-        let (scratch, currency) = (&dir.join("restore-newest.part"), config.city.currency.as_str());
+        let (scratch, currency) = (&dir.join("restore-newest.part"), city.currency.as_str());
         // A restore needs no cold storage, so settings that cannot be read only shorten its notes.
         let cold =
             secrets::of_city(config).and_then(|(key, _)| crate::cold::Places::of(config, &key));
