@@ -152,6 +152,8 @@ rules! {
     PaidWhileClosed since FOUR;
     /// A courier is paid once for a delivery, however often they lose it and take it again.
     OnePayPerCourier since FOUR;
+    /// A text message that has failed goes on by e-mail.
+    MailAfterSms since FOUR;
     /// A role remembers who gave it, with which login, and whether the person has agreed.
     Appointments since FOUR;
     /// A visitor's session is as old as the login at home.

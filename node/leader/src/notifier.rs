@@ -252,10 +252,14 @@ impl Notifier {
         let tries = letters.iter().map(|(notice, it)| timeout_at(until, self.send(notice, it)));
         let results = join_all(tries).await;
         for ((notice, _), result) in letters.into_iter().zip(results) {
-            let (next_at, error) = match result.ok().flatten() {
+            let (next_at, error) = match self.or_by_mail(&notice, result.ok().flatten())? {
                 Some(TryResult::Done) => continue,
                 Some(TryResult::Later { next_at, error }) => (Some(next_at), error),
                 Some(TryResult::GivenUp { error }) => (None, error),
+                Some(TryResult::ByMail { error }) => {
+                    keep.push(Notice { error: Some(error), ..notice.by_mail(now) });
+                    continue;
+                }
                 Some(
                     TryResult::Accepted { .. } | TryResult::Unknown { .. } | TryResult::Missing,
                 )
@@ -267,6 +271,14 @@ impl Notifier {
             keep.push(Notice { tries: 1, next_at, error: Some(error), ..notice });
         }
         Ok(keep)
+    }
+
+    fn or_by_mail(
+        &self,
+        notice: &Notice,
+        result: Option<TryResult>,
+    ) -> Result<Option<TryResult>, Unreadable> {
+        result.map(|it| self.people(&self.desk.reader.view()).or_by_mail(notice, it)).transpose()
     }
 
     fn is_paid(&self, letter: &OutgoingMessage) -> bool {
@@ -292,7 +304,7 @@ impl Notifier {
         let word = match &result {
             TryResult::Done | TryResult::Accepted { .. } => "sent",
             TryResult::Later { .. } | TryResult::Unknown { .. } | TryResult::Missing => "later",
-            TryResult::GivenUp { .. } => "failed",
+            TryResult::GivenUp { .. } | TryResult::ByMail { .. } => "failed",
         };
         self.desk.metrics.notice(notice.channel, word);
         Some(result)

@@ -261,6 +261,23 @@ impl Notice {
         if self.next_at.is_some() { NoticeState::Waiting } else { NoticeState::Failed }
     }
 
+    /// Creates the e-mail that takes the place of this notification, due at this time.
+    #[must_use]
+    pub fn by_mail(&self, at: Timestamp) -> Self {
+        let (channel, next_at) = (Channel::Email, Some(at));
+        let id = NoticeId::of(self.id.city(), self.event, self.to, channel);
+        Self {
+            id,
+            channel,
+            next_at,
+            tries: 0,
+            error: None,
+            sending: None,
+            repeated: false,
+            ..*self
+        }
+    }
+
     /// When the notification is no longer useful.
     pub fn useless_from(&self) -> Timestamp {
         let usual = self.at.plus_ms(self.kind.useful_ms());

@@ -39,6 +39,9 @@ pub struct RecordNotices {
 
 impl RecordNotices {
     pub(crate) fn since(&self) -> Level {
+        if self.tried.iter().any(|tried| matches!(tried.result, TryResult::ByMail { .. })) {
+            return Level::FOUR;
+        }
         let kept = self.keep.iter().any(|notice| notice.sending.is_some() || notice.repeated);
         let tried = self.tried.iter().any(|tried| tried.result.needs_begun_attempt());
         if kept || tried { Level::THREE } else { Level::ONE }
@@ -70,12 +73,14 @@ pub enum TryResult {
     Unknown { next_at: Timestamp, error: String },
     /// The provider does not list the message, so it is sent once more.
     Missing,
+    /// The notification has failed for good, and an e-mail takes its place.
+    ByMail { error: String },
 }
 
 impl TryResult {
     fn needs_begun_attempt(&self) -> bool {
         match self {
-            Self::Done | Self::Later { .. } | Self::GivenUp { .. } => false,
+            Self::Done | Self::Later { .. } | Self::GivenUp { .. } | Self::ByMail { .. } => false,
             Self::Accepted { .. } | Self::Unknown { .. } | Self::Missing => true,
         }
     }
@@ -158,9 +163,10 @@ fn apply_try(
     let is_outdated = match notice.sending {
         None => result.needs_begun_attempt(),
         Some(SendingState::Begun(_)) => false,
-        Some(SendingState::Accepted) => {
-            !matches!(result, TryResult::Done | TryResult::GivenUp { .. })
-        }
+        Some(SendingState::Accepted) => !matches!(
+            result,
+            TryResult::Done | TryResult::GivenUp { .. } | TryResult::ByMail { .. }
+        ),
     };
     if is_outdated {
         return Ok(false);
@@ -174,6 +180,14 @@ fn apply_try(
         }
         TryResult::Later { next_at, error } => (ended, Some(next_at), Some(short(error))),
         TryResult::GivenUp { error } => (ended, None, Some(short(error))),
+        TryResult::ByMail { error } => {
+            let mail =
+                Notice { revision: changes.stamp().index, ..notice.by_mail(changes.stamp().at) };
+            if city.notice(mail.id)?.is_none() {
+                changes.write(Write::Notice(Arc::new(mail)));
+            }
+            (ended, None, Some(short(error)))
+        }
         TryResult::Accepted { until } => ((tries, Some(SendingState::Accepted)), Some(until), None),
         TryResult::Unknown { next_at, error } => {
             if notice.next_at >= Some(next_at) && notice.error == Some(short(error.clone())) {

@@ -65,6 +65,7 @@ pub(super) async fn run(notifier: &Arc<Notifier>, channel: Channel) {
                 let notifier = Arc::clone(notifier);
                 running.spawn(async move {
                     let result = Box::pin(notifier.attempt(&notice)).await;
+                    let result = result.and_then(|it| notifier.or_by_mail(&notice, it));
                     let unreadable =
                         |error: &_| tracing::error!(%error, "a message cannot be read");
                     (notice.id, notice.tries, result.inspect_err(unreadable).ok().flatten())
@@ -167,6 +168,7 @@ mod tests {
                 other @ (TryResult::Done
                 | TryResult::Accepted { .. }
                 | TryResult::Unknown { .. }
+                | TryResult::ByMail { .. }
                 | TryResult::Missing) => return format!("{told}{other:?}"),
             }
         }

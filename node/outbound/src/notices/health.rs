@@ -5,7 +5,8 @@ use super::SendError;
 use api::notices::NoticeProvider;
 use domain::notice::Channel;
 use parking_lot::Mutex;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
@@ -59,6 +60,8 @@ struct RouteState {
     /// Consecutive failures that were not about the single message.
     outages: u32,
     last_failure: Option<(Instant, String)>,
+    /// Recipients whose refusals are among the `failures`.
+    refused: BTreeSet<u64>,
 }
 
 /// Permission for one request to a provider.
@@ -68,6 +71,8 @@ pub struct Permit {
     route: Route,
     /// False for codes, invitations and tests, whose recipient anybody may have chosen.
     is_stored: bool,
+    /// Hash of the recipient. `None` if each refusal counts.
+    recipient: Option<u64>,
 }
 
 impl RouteState {
@@ -106,7 +111,7 @@ impl ProviderHealth {
             state.waits_since = Some(Instant::now());
         }
         state.open += 1;
-        Some(Permit { health: self.clone(), route, is_stored: can_wait })
+        Some(Permit { health: self.clone(), route, is_stored: can_wait, recipient: None })
     }
 
     /// Lists the providers that fail.
@@ -127,6 +132,18 @@ impl ProviderHealth {
 }
 
 impl Permit {
+    /// Counts all refusals of this recipient as one failure.
+    pub(super) fn about_recipient(mut self, to: &str) -> Self {
+        self.recipient = Some(BuildHasherDefault::<DefaultHasher>::default().hash_one(to));
+        self
+    }
+
+    /// Counts a refusal whoever the recipient is.
+    pub(super) fn about_sender(mut self) -> Self {
+        (self.is_stored, self.recipient) = (true, None);
+        self
+    }
+
     /// Records the result of the request.
     pub(super) fn finish<T>(self, result: &Result<T, SendError>) {
         let mut routes = self.health.routes.lock();
@@ -138,6 +155,11 @@ impl Permit {
             Ok(_) => state.waits_since = Some(Instant::now()),
             // Otherwise one person could raise the alert.
             Err(_) if is_chosen => return,
+            Err(SendError::Refused(_)) if state.failures < FAILING_AFTER => {
+                if self.recipient.is_some_and(|to| !state.refused.insert(to)) {
+                    return;
+                }
+            }
             Err(_) => {}
         }
         let (failures, outages) =
@@ -150,6 +172,9 @@ impl Permit {
             Err(SendError::NoAnswer(_) | SendError::Unknown(_)) => (failures, outages),
             Err(SendError::NotAccepted(_)) => (failures.max(FAILING_AFTER), outages),
         };
+        if state.failures == 0 {
+            state.refused.clear();
+        }
         state.last_failure = result.as_ref().err().map(|error| (Instant::now(), error.to_string()));
         if let Some(reason) = state.problem().filter(|_| !was_failing && result.is_err()) {
             let (channel, provider) = (self.route.channel.name(), self.route.provider.title());

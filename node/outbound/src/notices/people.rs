@@ -1,6 +1,8 @@
 //! Determines who receives a message, with their phone number, mail address or device, and their
 //! language.
 
+mod fallback;
+
 use super::placeholders::{Language, Placeholders, day_and_time, filled, time_of_day};
 use super::{OutgoingMessage, Providers, PushDetails, PushReceipt, test_text};
 use api::texts::one_line;
@@ -147,7 +149,12 @@ impl People<'_> {
         if devices.is_empty() && kind.reach() == NoticeReach::Apps {
             return Ok(Vec::new());
         }
-        let offered = offered.iter().copied().chain([Channel::Push]).collect();
+        let mut offered: BTreeSet<_> = offered.iter().copied().chain([Channel::Push]).collect();
+        if !by_order.phone && !kind.is_warning() && self.providers.twilio().is_some() {
+            for contact in contacts_of(self.vault, account) {
+                offered.retain(|channel| !self.refuses(*channel, &contact));
+            }
+        }
         let ear = self.ear(account, !devices.is_empty());
         let choose = |ear| choose_channel(kind, preferences, ear, &offered);
         let Some(channel) = choose(by_order).or_else(|| choose(ear)) else { return Ok(Vec::new()) };
@@ -307,6 +314,7 @@ impl People<'_> {
             return Ok(None);
         };
         let phone = self.view.order(id)?.and_then(|it| OrderContact::of(self.vault, &it).phone);
+        let phone = phone.filter(|phone| !self.refuses(Channel::Sms, phone));
         Ok(phone.filter(|phone| self.providers.of_contact(Channel::Sms, phone).is_ok()))
     }
 
@@ -347,6 +355,7 @@ impl People<'_> {
             NoticeReach::Apps | NoticeReach::Person | NoticeReach::Document => return Ok(None),
         };
         let phone = self.view.restaurant(id)?.and_then(|it| self.house_phone(&it));
+        let phone = phone.filter(|phone| !self.refuses(channel, phone));
         Ok(phone.filter(|_| offered.contains(&channel)).map(|_| (id, channel)))
     }
 

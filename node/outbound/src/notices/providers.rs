@@ -176,7 +176,9 @@ impl Providers {
         let subscription = letter.web_push.as_ref().and_then(|_| Subscription::read(&letter.to));
         let host = subscription.map(|it| it.host()).unwrap_or_default();
         let route = Route { channel: letter.channel, provider: self.of(letter)?, host };
-        self.all.health.enter(route, can_wait).ok_or(SendError::Busy)
+        let permit = self.all.health.enter(route, can_wait).ok_or(SendError::Busy)?;
+        // A push service reports a missing device as gone, so its refusals are about the city.
+        Ok(if letter.web_push.is_some() { permit } else { permit.about_recipient(&letter.to) })
     }
 
     /// Sends a message by any provider but Twilio, for which [`Self::send_paid`] is needed.
@@ -217,8 +219,8 @@ impl Providers {
         Ok(progress)
     }
 
-    /// Sends a message by Twilio, after the log has accepted a `BeginSending` for it. Twilio
-    /// reports the delivery of a stored notification's `attempt`.
+    /// Sends a message by Twilio, after the log has accepted a `BeginSending` for it. `attempt` is
+    /// `None` for a message that is not stored.
     ///
     /// # Errors
     /// If the message was not sent, or the result is unknown.
@@ -229,9 +231,8 @@ impl Providers {
         attempt: Option<NoticeAttempt>,
     ) -> Result<TwilioId, SendError> {
         let twilio = self.twilio().ok_or(SendError::Refused("Twilio is not set up".to_owned()))?;
-        let result = Box::pin(twilio.send(letter, attempt)).await;
-        permit.finish(&result);
-        result
+        let attempt = attempt.unwrap_or(NoticeAttempt { id: letter.key, tries: 0 });
+        Box::pin(twilio.send(permit, letter, attempt)).await
     }
 
     /// Reports that this daily limit has stopped a message, and returns the error for it.
@@ -266,7 +267,8 @@ impl Providers {
             channel,
             text: "Twilio: it needs feature level 3; see `fdctl city level`".to_owned(),
         });
-        too_early.chain(self.all.health.problems()).collect()
+        let undelivered = self.twilio().into_iter().flat_map(Twilio::problems);
+        too_early.chain(self.all.health.problems()).chain(undelivered).collect()
     }
 
     /// Waits until no mail is being sent. The next leader would have to send an interrupted one

@@ -3,6 +3,7 @@
 //! Its requests have no idempotency key. So a request that may have arrived is never repeated
 //! here: the caller looks for its message with [`Twilio::has`].
 
+mod outcomes;
 mod reports;
 mod requests;
 
@@ -10,11 +11,13 @@ pub use reports::DeliveryReport;
 
 use super::reasons::{ERROR_BYTES, body_start, unanswered, without_contacts};
 use super::relay::provider_client;
-use super::{OutgoingMessage, SendError};
+use super::{OutgoingMessage, Permit, ProviderProblem, SendError};
+use domain::ids::NoticeId;
 use domain::notice::{Channel, NoticeAttempt};
 use domain::time::{SECOND_MS, Timestamp};
 use node_people::contacts::country_of_number;
 use node_process::facts::CityFacts;
+use outcomes::{FailureCause, Outcomes};
 use reqwest::header::CONTENT_TYPE;
 use reqwest::{Client, RequestBuilder, StatusCode, Url};
 use serde_json::Value;
@@ -37,11 +40,12 @@ pub struct Twilio {
     token: String,
     /// Origin to which Twilio sends its reports. `None` if it cannot reach the city.
     reports_to: Option<String>,
+    outcomes: Outcomes,
 }
 
-/// Twilio's id of a message or call.
+/// Twilio's id of a message or call, with the city's own.
 #[derive(Clone, Debug)]
-pub struct TwilioId(String);
+pub struct TwilioId(String, NoticeId);
 
 impl fmt::Debug for Twilio {
     /// Omits the token.
@@ -66,7 +70,13 @@ impl Twilio {
         let gets_reports = is_reachable || is_on_this_machine(&config.url);
         let reports_to = gets_reports.then(|| facts.public_url().to_owned());
         let token = token.trim().to_owned();
-        Ok(Self { client: provider_client(WITHIN)?, config, token, reports_to })
+        Ok(Self {
+            client: provider_client(WITHIN)?,
+            config,
+            token,
+            reports_to,
+            outcomes: Outcomes::new(),
+        })
     }
 
     /// Maximum number of messages and calls on one day.
@@ -99,17 +109,36 @@ impl Twilio {
         country_of_number(number).is_some_and(|country| self.config.countries.contains(&country))
     }
 
+    /// Returns whether a number has lately refused this channel, for example by answering STOP.
+    pub(super) fn is_refused_by(&self, channel: Channel, number: &str) -> bool {
+        self.outcomes.refuses(channel, number)
+    }
+
+    /// Lists the channels whose messages Twilio accepts and does not deliver.
+    pub(super) fn problems(&self) -> Vec<ProviderProblem> {
+        self.outcomes.problems()
+    }
+
     pub(super) async fn send(
         &self,
+        permit: Permit,
         letter: &OutgoingMessage,
-        attempt: Option<NoticeAttempt>,
+        attempt: NoticeAttempt,
     ) -> Result<TwilioId, SendError> {
-        let callback = self.reports_to.as_ref().zip(attempt);
-        let callback = callback.map(|(origin, attempt)| reports::callback_url(origin, attempt));
+        let callback = self.reports_to.as_ref().map(|it| reports::callback_url(it, attempt));
         let form = requests::form(&self.config, letter, callback);
         let request = self.client.post(self.url(letter.channel, "")).body(form);
-        let created = self.ask(request.header(CONTENT_TYPE, "application/x-www-form-urlencoded"));
-        Ok(TwilioId(created.await?["sid"].as_str().unwrap_or_default().to_owned()))
+        let request = request.header(CONTENT_TYPE, "application/x-www-form-urlencoded");
+        let answer = self.exchange(request).await;
+        let cause = FailureCause::of(answer.as_ref().ok().and_then(|it| it.1["code"].as_u64()));
+        let created = answer.and_then(judged);
+        self.outcomes.set_refuses(letter.channel, &letter.to, cause == FailureCause::Number);
+        match cause {
+            FailureCause::Number | FailureCause::Phone => {}
+            FailureCause::Sender => permit.about_sender().finish(&created),
+            FailureCause::Unclear => permit.finish(&created),
+        }
+        Ok(TwilioId(created?["sid"].as_str().unwrap_or_default().to_owned(), letter.key))
     }
 
     /// Looks for a message whose request may have been made at `since`, by the wall clock. `None`
@@ -135,7 +164,10 @@ impl Twilio {
             let has_text = row["body"].as_str().is_some_and(|sent| sent.ends_with(&body));
             created.is_some_and(|at| at >= since.plus_ms(-CLOCK_BEHIND_MS)) && (is_call || has_text)
         };
-        Ok(rows.iter().find(is_it).map(DeliveryReport::of_resource))
+        Ok(rows
+            .iter()
+            .find(is_it)
+            .map(|row| self.outcomes.note_resource(letter.channel, letter.key, row)))
     }
 
     /// Asks for the state of a message or call.
@@ -149,10 +181,11 @@ impl Twilio {
     ) -> Result<DeliveryReport, SendError> {
         let sid: String = id.0.chars().filter(char::is_ascii_alphanumeric).collect();
         let found = self.ask(self.client.get(self.url(channel, &format!("/{sid}")))).await?;
-        Ok(DeliveryReport::of_resource(&found))
+        Ok(self.outcomes.note_resource(channel, id.1, &found))
     }
 
-    /// Reads a report that Twilio sent to one of these origins. `None` if its signature is wrong.
+    /// Reads and counts a report that Twilio sent to one of these origins. `None` if its signature
+    /// is wrong.
     pub fn report<'a>(
         &self,
         origins: impl IntoIterator<Item = &'a String>,
@@ -162,7 +195,7 @@ impl Twilio {
     ) -> Option<DeliveryReport> {
         let mut urls = origins.into_iter().map(|origin| reports::callback_url(origin, attempt));
         let is_signed = urls.any(|url| reports::is_signed(&self.token, &url, form, signature));
-        is_signed.then(|| DeliveryReport::of_callback(form))
+        is_signed.then(|| self.outcomes.note_callback(attempt.id, form))
     }
 
     fn url(&self, channel: Channel, item: &str) -> String {
@@ -172,6 +205,10 @@ impl Twilio {
     }
 
     async fn ask(&self, request: RequestBuilder) -> Result<Value, SendError> {
+        self.exchange(request).await.and_then(judged)
+    }
+
+    async fn exchange(&self, request: RequestBuilder) -> Result<(StatusCode, Value), SendError> {
         let answer = request.basic_auth(&self.config.account, Some(&self.token)).send().await;
         let answer = answer.map_err(|error| match error.is_connect() {
             true => SendError::NoAnswer(unanswered(error)),
@@ -179,19 +216,22 @@ impl Twilio {
         })?;
         let status = answer.status();
         let body = body_start(answer, if status.is_success() { ANSWER_BYTES } else { ERROR_BYTES });
-        let body: Value = serde_json::from_slice(&body.await).unwrap_or_default();
-        let code = body["code"].as_u64().map(|code| format!(", error {code}")).unwrap_or_default();
-        let message = without_contacts(body["message"].as_str().unwrap_or_default());
-        let said = format!("{}{code} {message}", status.as_u16()).trim_end().to_owned();
-        match status {
-            _ if status.is_success() => Ok(body),
-            StatusCode::TOO_MANY_REQUESTS => Err(SendError::NoAnswer(said)),
-            StatusCode::UNAUTHORIZED => {
-                Err(SendError::NotAccepted(format!("{said}; check account and token_file")))
-            }
-            _ if status.is_server_error() => Err(SendError::Unknown(said)),
-            _ => Err(SendError::Refused(said)),
+        Ok((status, serde_json::from_slice(&body.await).unwrap_or_default()))
+    }
+}
+
+fn judged((status, body): (StatusCode, Value)) -> Result<Value, SendError> {
+    let code = body["code"].as_u64().map(|code| format!(", error {code}")).unwrap_or_default();
+    let message = without_contacts(body["message"].as_str().unwrap_or_default());
+    let said = format!("{}{code} {message}", status.as_u16()).trim_end().to_owned();
+    match status {
+        _ if status.is_success() => Ok(body),
+        StatusCode::TOO_MANY_REQUESTS => Err(SendError::NoAnswer(said)),
+        StatusCode::UNAUTHORIZED => {
+            Err(SendError::NotAccepted(format!("{said}; check account and token_file")))
         }
+        _ if status.is_server_error() => Err(SendError::Unknown(said)),
+        _ => Err(SendError::Refused(said)),
     }
 }
 

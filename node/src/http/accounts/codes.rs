@@ -153,7 +153,8 @@ pub(super) fn send(
         return Ok(());
     }
     let (parts, log, language) = (desk.parts.clone(), desk.log.clone(), language_of(desk, account));
-    let (key, to) = (NoticeId(desk.vault.random()?), (channel_of(&to), to));
+    let key = NoticeId::derive(desk.parts.number, &[&desk.vault.random::<16>()?]);
+    let to = (channel_of(&to), to);
     let letter = OutgoingMessage::new(key, to, code_text(language, digits), language, CODE_MS);
     let letter = letter.signed(desk.reads.here().company()?.as_deref(), language);
     tokio::spawn(async move {

@@ -17,7 +17,7 @@ use domain::notice::{
     Channel, Notice, NoticeAttempt, NoticeCommand, Recipient, RecordNotices, TriedNotice, TryResult,
 };
 use domain::{Actor, Cursor};
-use node_outbound::notices::{DeliveryReport, PushReceipt};
+use node_outbound::notices::{DeliveryReport, People, PushReceipt};
 use std::time::Duration;
 
 /// Longest wait for the log entry about a push message, which follows the message.
@@ -93,7 +93,13 @@ pub(super) async fn twilio(
     // An earlier attempt that arrives after all makes the next one needless.
     if report == DeliveryReport::Delivered || (notice.tries == tries && notice.sending.is_some()) {
         let has_failed = matches!(report, DeliveryReport::Failed(_));
-        let result = node_leader::settled_by(report, parts.clock.now());
+        let result = {
+            let (view, now) = (parts.reader.view(), parts.clock.now());
+            let (vault, facts, providers) = (&parts.vault, &*parts.facts, &parts.providers);
+            let people = People { view: &view, vault, facts, now, providers };
+            let result = people.or_by_mail(&notice, node_leader::settled_by(report, now));
+            result.map_err(|error| ApiError::internal("reading a recipient", &error))?
+        };
         if settle(&log, TriedNotice { id, tries: notice.tries, result }).await? && has_failed {
             parts.metrics.notice(notice.channel, "failed");
         }

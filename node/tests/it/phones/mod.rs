@@ -5,6 +5,7 @@ mod failures;
 mod fake_twilio;
 mod trackers;
 mod twilio;
+mod undelivered;
 
 use crate::city::{TestCity, until};
 use crate::orders::walks::state_is;

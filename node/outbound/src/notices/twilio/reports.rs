@@ -1,8 +1,10 @@
 //! Reads Twilio's reports of deliveries, and checks the signature of its callbacks.
 
+use super::outcomes::{MessageStatus, Outcomes};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use domain::notice::NoticeAttempt;
+use domain::ids::NoticeId;
+use domain::notice::{Channel, NoticeAttempt};
 use domain::time::Timestamp;
 use reqwest::Url;
 use ring::hmac;
@@ -19,7 +21,7 @@ pub enum DeliveryReport {
 }
 
 impl DeliveryReport {
-    fn of(status: &str, code: Option<u64>) -> Self {
+    pub(super) fn of(status: &str, code: Option<u64>) -> Self {
         match status {
             "delivered" | "read" | "completed" => Self::Delivered,
             "undelivered" | "failed" | "busy" | "no-answer" | "canceled" => {
@@ -30,18 +32,31 @@ impl DeliveryReport {
             _ => Self::UnderWay,
         }
     }
+}
 
-    /// Reads a message or call as the API returns it.
-    pub(super) fn of_resource(found: &Value) -> Self {
-        Self::of(found["status"].as_str().unwrap_or_default(), found["error_code"].as_u64())
+impl Outcomes {
+    /// Reads and counts a message or call as the API returns it.
+    pub(super) fn note_resource(
+        &self,
+        channel: Channel,
+        id: NoticeId,
+        found: &Value,
+    ) -> DeliveryReport {
+        let [to, status] = ["to", "status"].map(|name| found[name].as_str().unwrap_or_default());
+        self.note(id, &MessageStatus { channel, to, status, code: found["error_code"].as_u64() })
     }
 
-    /// Reads the form of a callback.
-    pub(super) fn of_callback(form: &[u8]) -> Self {
+    /// Reads and counts the form of a callback.
+    pub(super) fn note_callback(&self, id: NoticeId, form: &[u8]) -> DeliveryReport {
         let field =
             |name: &str| form_urlencoded::parse(form).find(|it| it.0 == name).map(|it| it.1);
-        let status = field("MessageStatus").or_else(|| field("CallStatus")).unwrap_or_default();
-        Self::of(&status, field("ErrorCode").and_then(|code| code.parse().ok()))
+        let (channel, status) = match field("MessageStatus") {
+            Some(status) => (Channel::Sms, status),
+            None => (Channel::Voice, field("CallStatus").unwrap_or_default()),
+        };
+        let code = field("ErrorCode").and_then(|code| code.parse().ok());
+        let to = field("To").unwrap_or_default();
+        self.note(id, &MessageStatus { channel, to: &to, status: &status, code })
     }
 }
 
@@ -89,7 +104,8 @@ mod tests {
             ("CallStatus=no-answer", failed("no-answer")),
             ("ErrorCode=30007&MessageStatus=undelivered", failed(filtered)),
         ] {
-            assert_eq!(DeliveryReport::of_callback(form.as_bytes()), expected, "{form}");
+            let report = Outcomes::new().note_callback(NoticeId([1; 16]), form.as_bytes());
+            assert_eq!(report, expected, "{form}");
         }
     }
 }

@@ -24,7 +24,8 @@ pub(super) fn warn(desk: &LoginContext, before: &Account, change: LoginChange) -
     }
     let (language, company) = (language_of(desk, Some(before)), desk.reads.here().company()?);
     for to in contacts_of(&desk.vault, before).map(reached_at) {
-        let (key, text) = (NoticeId(desk.vault.random()?), login_change_text(language, change));
+        let key = NoticeId::derive(desk.parts.number, &[&desk.vault.random::<16>()?]);
+        let text = login_change_text(language, change);
         let letter = OutgoingMessage::new(key, (channel_of(&to), to), text, language, DAY_MS);
         let letter = letter.signed(company.as_deref(), language);
         let (parts, log) = (desk.parts.clone(), desk.log.clone());
