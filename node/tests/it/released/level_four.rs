@@ -27,6 +27,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     cash_limit(scene);
     allergies(scene);
     erasures(scene);
+    super::fallbacks::tell(scene);
     first_codes(scene);
     super::login_security::tell(scene);
 }
