@@ -9,6 +9,9 @@ import { keyOf, type Statement, writtenOf } from "./edit.ts";
 import { rewritten, written } from "./language.ts";
 import { newKey } from "./new-key.ts";
 
+/** Minimum age that is proposed for alcohol. */
+export const ADULT = 18;
+
 /** Creates the state of the form. Each field is a signal that exists as long as the dialog. */
 export const useDishForm = (dish: Dish | undefined) => ({
   title: useText(written(dish?.title)),

@@ -20,8 +20,9 @@ import { into } from "../into.ts";
 import { priceFault } from "../manage/amount.ts";
 import { useTried } from "../tried.ts";
 import { named } from "../words.ts";
+import { AlcoholWarning } from "./alcohol-warning.tsx";
 import { DIETS, diet } from "./allergens.ts";
-import { before, type DishForm, dishOf, useDishForm } from "./dish-form.ts";
+import { ADULT, before, type DishForm, dishOf, useDishForm } from "./dish-form.ts";
 import { dropDish, putDish } from "./edit.ts";
 import { nameFault } from "./language.ts";
 import { change, taxes } from "./menu.ts";
@@ -31,8 +32,6 @@ import { StatementField } from "./statement-field.tsx";
 
 /** Tax class of dishes that name none. */
 const STANDARD = "standard";
-/** Minimum age that is proposed for alcohol. */
-const ADULT = 18;
 const AGES = [16, 17, ADULT, 19, 20, 21, 25];
 
 type DishProps = { menu: Menu; dish?: Dish; category?: Category; onClose: () => void };
@@ -40,6 +39,7 @@ type DishProps = { menu: Menu; dish?: Dish; category?: Category; onClose: () => 
 export const DishSheet = ({ menu, dish, category, onClose }: DishProps) => {
   const form = useDishForm(dish);
   const place = useSignal(category?.category_id ?? menu.categories[0]?.category_id ?? "");
+  const section = menu.categories.find((one) => one.category_id === place.value);
   const problem = useSignal<string | undefined>();
   const [isTried, showFaults] = useTried();
   const save = async () => {
@@ -78,6 +78,7 @@ export const DishSheet = ({ menu, dish, category, onClose }: DishProps) => {
     >
       <Problem text={problem.value} />
       <Words isTried={isTried} form={form} dish={dish} />
+      <AlcoholWarning form={form} category={named(section?.title ?? {})} />
       <Select
         label={m("category")}
         value={place.value}

@@ -12,6 +12,7 @@ import type { FileDish, FileRemark, FileSize, MenuFileTaken } from "../../core/s
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
+import { Switch } from "../../ui/forms/choice.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { Select } from "../../ui/forms/select.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -21,7 +22,8 @@ import { into } from "../into.ts";
 import { pages } from "../pages.ts";
 import { here } from "../shift/tablet.ts";
 import { allergen, diet } from "./allergens.ts";
-import { languages, writing } from "./language.ts";
+import { type Answers, Codes, Columns } from "./file-reading.tsx";
+import { fileLanguages, writing } from "./language.ts";
 import { menu } from "./menu.ts";
 import "./file-page.css";
 
@@ -30,72 +32,107 @@ const BADGES = { added: "good", changed: "warm", unchanged: "plain" } as const;
 /** Number of dishes in the preview that are shown at first. */
 const SHOWN = 200;
 
+/** Creates the owner's settings for reading a file. */
+const useReading = () => ({
+  language: useSignal(writing()),
+  currency: useText(),
+  headingRow: useText(),
+  sizes: useText(),
+  columns: useSignal<Answers>([]),
+  codes: useSignal<Answers>([]),
+  marksAlcohol: useSignal(true),
+});
+type Reading = ReturnType<typeof useReading>;
+
+const listed = (answers: Answers) => answers.map((one) => one.join("=")).join() || undefined;
+
+const queryOf = (reading: Reading) => ({
+  language: reading.language.value,
+  currency: reading.currency.value.trim() || undefined,
+  heading_row: reading.headingRow.value.trim() ? Number(reading.headingRow.value) : undefined,
+  sizes: reading.sizes.value.trim() || undefined,
+  columns: listed(reading.columns.value),
+  codes: listed(reading.codes.value),
+  mark_alcohol: reading.marksAlcohol.value && undefined,
+});
+type Query = ReturnType<typeof queryOf> & { dry_run?: boolean; leave_out?: boolean };
+
 export const FilePage = () => {
   const file = useSignal<File | undefined>();
   const found = useSignal<MenuFileTaken | undefined>();
   const problem = useSignal<string | undefined>();
-  const language = useSignal(writing());
-  const currency = useText();
+  const reading = useReading();
+  /** Settings of the newest preview, which the import uses too. */
+  const asked = useRef(queryOf(reading));
+  const isStale = useSignal(false);
 
-  const send = async (query: { dry_run?: boolean; leave_out?: boolean }) => {
+  const send = async (query: Query) => {
     if (!file.value) return undefined;
     problem.value = undefined;
     // No content type is sent, because Windows reports CSV files as Excel files. The server detects
     // the format by the content.
     const body = new Blob([file.value], { type: "application/octet-stream" });
-    const more = { language: language.value, currency: currency.value.trim() || undefined };
     try {
-      const asked = { path: here(), query: { ...query, ...more }, body };
-      return await call("POST /v1/restaurant/{id}/menu/file", asked);
+      return await call("POST /v1/restaurant/{id}/menu/file", { path: here(), query, body });
     } catch (error) {
       problem.value = explain(error).text;
       return undefined;
     }
   };
   const look = async () => {
-    found.value = await send({ dry_run: true });
+    const query = queryOf(reading);
+    asked.current = query;
+    isStale.value = true;
+    const preview = await send({ ...query, dry_run: true });
+    if (asked.current !== query) return;
+    found.value = preview;
+    isStale.value = false;
   };
   const take = async () => {
-    const taken = await send({ leave_out: (found.value?.problems.length ?? 0) > 0 });
+    const leaveOut = (found.value?.problems.length ?? 0) > 0;
+    const taken = await send({ ...asked.current, leave_out: leaveOut });
     if (!taken) return;
     await menu.refresh();
     toast({ text: m("file_taken", { count: taken.added + taken.changed }), kind: "good" });
     pages.go(pages.to("menu"));
   };
+  const choose = (chosen: File) => {
+    // A corrected file keeps its codes, but its rows and columns may have moved.
+    if (chosen.name !== file.value?.name) reading.codes.value = [];
+    reading.columns.value = [];
+    reading.headingRow.value = "";
+    file.value = chosen;
+    return look();
+  };
 
   return (
     <div class="file-page">
       <p>{m("file_hint")}</p>
-      <Choose
-        name={file.value?.name}
-        onChoose={(chosen) => {
-          file.value = chosen;
-          return look();
-        }}
-      />
-      <Spoken language={language} currency={currency} onLook={file.value && look} />
+      <Choose name={file.value?.name} onChoose={choose} />
+      <Settings reading={reading} onLook={file.value && look} />
       <Problem text={problem.value} />
-      {found.value && <Preview found={found.value} onTake={take} />}
+      {found.value && <Guesses found={found.value} reading={reading} onLook={look} />}
+      {found.value && <Preview found={found.value} isStale={isStale.value} onTake={take} />}
     </div>
   );
 };
 
-type Spoken = {
-  language: Signal<string>;
-  currency: Signal<string>;
+type Settings = {
+  reading: Reading;
   /** Reads the file again with these settings. `undefined` while no file is chosen. */
   onLook?: () => Promise<void>;
 };
 
-/** Settings for files with another language or currency. */
-const Spoken = ({ language, currency, onLook }: Spoken) => (
-  <details>
+/** Settings that few files need. */
+const Settings = ({ reading: { language, currency, headingRow, sizes }, onLook }: Settings) => (
+  // Fields report a change when they are left, so no setting is missing from the preview.
+  <details onChange={onLook}>
     <summary>{m("file_more")}</summary>
     <div class="stack">
       <Select
         label={m("file_language")}
         value={language.value}
-        options={languages()}
+        options={fileLanguages()}
         onChange={into(language)}
       />
       <Field
@@ -105,12 +142,45 @@ const Spoken = ({ language, currency, onLook }: Spoken) => (
         value={currency}
         maxLength={3}
       />
+      <Field optional label={m("file_heading_row")} value={headingRow} inputMode="numeric" />
+      <Field optional label={m("file_sizes")} value={sizes} maxLength={200} />
       <Button disabled={!onLook} onPress={() => onLook?.()}>
         {m("file_again")}
       </Button>
     </div>
   </details>
 );
+
+/** Columns, codes and alcohol as they were read. Each correction updates the preview. */
+const Guesses = ({ found, reading, onLook }: Settings & { found: MenuFileTaken }) => {
+  const { columns = [], codes = [], marked_alcohol: drinks = 0 } = found;
+  const answer = (given: Signal<Answers>) => (more: Answers) => {
+    const kept = given.value.filter(([key]) => !more.some(([other]) => other === key));
+    given.value = [...kept, ...more.filter(([, meaning]) => meaning)];
+    return onLook?.();
+  };
+  const isOpen = found.dishes.length === 0 || reading.columns.value.length > 0;
+  return (
+    <>
+      {columns.length > 0 && (
+        <Columns all={columns} isOpen={isOpen} onAnswer={answer(reading.columns)} />
+      )}
+      {codes.length > 0 && (
+        <Codes all={codes} given={reading.codes.value} onAnswer={answer(reading.codes)} />
+      )}
+      {(drinks > 0 || !reading.marksAlcohol.value) && (
+        <Switch
+          label={m("file_alcohol")}
+          on={reading.marksAlcohol.value}
+          onChange={(on) => {
+            reading.marksAlcohol.value = on;
+            void onLook?.();
+          }}
+        />
+      )}
+    </>
+  );
+};
 
 /** Field for choosing a file. It can also be dropped there. */
 const Choose = (props: { name?: string; onChoose: (file: File) => Promise<void> }) => {
@@ -146,7 +216,9 @@ const Choose = (props: { name?: string; onChoose: (file: File) => Promise<void> 
   );
 };
 
-const Preview = ({ found, onTake }: { found: MenuFileTaken; onTake: () => Promise<void> }) => {
+type Preview = { found: MenuFileTaken; isStale: boolean; onTake: () => Promise<void> };
+
+const Preview = ({ found, isStale, onTake }: Preview) => {
   const { added, changed, unchanged, kept, unpriced, problems, dishes } = found;
   const notes = found.notes.filter((note) => !note.warning);
   const count = added + changed;
@@ -174,11 +246,13 @@ const Preview = ({ found, onTake }: { found: MenuFileTaken; onTake: () => Promis
           <Remarks all={notes} />
         </details>
       )}
-      {count === 0 ? (
+      {count === 0 && !found.changed_groups ? (
         <p class="strong">{m("file_nothing")}</p>
       ) : (
-        <Button kind="main" large onPress={onTake}>
-          {problems.length > 0 ? m("file_take_rest", { count }) : m("file_take", { count })}
+        <Button kind="main" large disabled={isStale} onPress={onTake}>
+          {count > 0
+            ? m(problems.length > 0 ? "file_take_rest" : "file_take", { count })
+            : m("from_file")}
         </Button>
       )}
       <Dishes all={dishes} />

@@ -15,11 +15,16 @@ export const write = (tag: string) => {
 };
 
 /** Languages that can be chosen, with their names. */
-export const languages = (): { value: string; text: string }[] => {
+export const languages = (more: string[] = []): { value: string; text: string }[] => {
   const names = new Intl.DisplayNames([language.value], { type: "language" });
-  const tags = new Set([writing(), ...(city().value?.languages ?? [])]);
+  const tags = new Set([writing(), ...(city().value?.languages ?? []), ...more]);
   return [...tags].map((value) => ({ value, text: names.of(value) ?? value }));
 };
+
+/** Languages that a file can be in, beside those of the city. */
+const OF_FILES = "ar de el en es fr hi it ja ko nl pl pt ru th tr uk vi zh".split(" ");
+export const fileLanguages = (detected?: string | null) =>
+  languages(detected ? [detected, ...OF_FILES] : OF_FILES);
 
 /** Language tag under which a text is stored. It can have a region, such as `pt-BR` for `pt`. */
 const tagIn = (words: Words): string => {

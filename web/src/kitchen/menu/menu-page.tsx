@@ -2,11 +2,12 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { addressOf } from "../../core/api/nodes.ts";
+import { addressOf, call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
 import { money } from "../../core/format.ts";
 import type { Category, Dish, Menu } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
+import { Download } from "../../screens/money/download.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
@@ -18,6 +19,7 @@ import { Picture } from "../../ui/pictures/picture.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { SampleMenu } from "../join/sample-menu.tsx";
 import { pages } from "../pages.ts";
+import { here } from "../shift/tablet.ts";
 import { named } from "../words.ts";
 import { CategorySheet } from "./category-sheet.tsx";
 import { DishSheet } from "./dish-sheet.tsx";
@@ -79,6 +81,7 @@ const Sections = ({ menu: known }: { menu: Menu }) => {
         </Button>
         <ButtonLink href={pages.to("questions")}>{m("questions")}</ButtonLink>
         <ButtonLink href={pages.to("file")}>{m("from_file")}</ButtonLink>
+        {!isEmpty && <Export />}
       </div>
       {isEmpty && (
         <Empty icon="list" title={m("menu_empty")}>
@@ -209,5 +212,16 @@ const Moves = ({ name, move }: { name: string; move: (by: number) => Edit }) => 
       <Button icon="up" label={m("move_up", { name })} onPress={go(-1)} />
       <Button icon="down" label={m("move_down", { name })} onPress={go(1)} />
     </span>
+  );
+};
+
+/** Saves the menu as CSV. Where the device writes 1,5, its spreadsheets expect semicolons. */
+const Export = () => {
+  const query = { semicolons: (1.5).toLocaleString().includes(",") };
+  const read = () => call("GET /v1/restaurant/{id}/menu/file", { path: here(), query });
+  return (
+    <Download name="menu.csv" read={read}>
+      {m("to_file")}
+    </Download>
   );
 };

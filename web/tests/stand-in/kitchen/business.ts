@@ -131,6 +131,21 @@ export const madeFile = (): MenuFileTaken => {
     kept: 3,
     unpriced: 1,
     unstated: 4,
+    marked_alcohol: 1,
+    columns: [
+      { column: "A", heading: "Comida", examples: ["Tantanmen"], meaning: "name", guessed: true },
+      {
+        column: "E",
+        heading: "Precio terraza",
+        examples: ["14"],
+        meaning: "ignore",
+        guessed: false,
+      },
+    ],
+    codes: [
+      { among: "allergens", code: "X" },
+      { among: "diets", code: "V", suggestion: "vegetarian" },
+    ],
     unread_columns: ["Precio terraza"],
     dishes: [
       dish("A4", "Tonkotsu ramen", 1290, "changed"),

@@ -73,6 +73,10 @@ export const managePart = ({ house, menu, tell }: Known): Part => {
       ...madeFile(),
       saved: query.dry_run !== "true",
     }),
+    "GET /v1/restaurant/{id}/menu/file": () => "fd type,Name [es],Price",
+    "GET /v1/restaurant/{id}/menu/alcohol": ({ query }) => ({
+      named: /Whisky/.test(query.name ?? ""),
+    }),
     "GET /v1/restaurant/{id}/menu": () => menu,
     "GET /v1/restaurant/{id}/taxes": madeTaxes,
     "PUT /v1/restaurant/{id}/menu": ({ body, headers }) => {

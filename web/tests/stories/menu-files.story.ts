@@ -1,0 +1,45 @@
+/** Tests how an owner corrects the preview of a menu file, exports a menu, and marks alcohol. */
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { logIn, press, shows } from "../city/people.ts";
+import { madeKitchen } from "../stand-in/kitchen.ts";
+import { openApps, skip } from "./opened.ts";
+
+test("owner corrects a preview, exports the menu, and is warned of alcohol", {
+  skip,
+}, async (t) => {
+  const { open } = await openApps(t, [madeKitchen().part], {
+    viewport: { width: 390, height: 844 },
+  });
+  const page = await open("/kitchen/menu/file");
+  await press(page, "Log in");
+  await logIn(page, { login: "kitchen@marisol.example", password: "ramen ramen" });
+  const file = { name: "carta.csv", mimeType: "text/csv", buffer: Buffer.from("Plato;Precio") };
+  await page.locator("input[type=file]").setInputFiles(file);
+  await shows(page, "Guessed");
+  await page.getByLabel("E · Precio terraza").selectOption("price");
+  await page.getByLabel(/Language of column .?A/).selectOption("pt");
+  await page.getByLabel("Allergens: X").selectOption("sesame");
+  await press(page, "Confirm these meanings");
+  await page.getByText("Check the age for drinks").click();
+  const saving = page.waitForRequest(/leave_out/);
+  await page.getByRole("button", { name: /valid dishes/ }).click();
+  const sent = new URL((await saving).url()).searchParams;
+  assert.deepEqual(
+    ["columns", "codes", "mark_alcohol"].map((name) => sent.get(name)),
+    ["E=price,A=name:pt", "allergens:X=sesame,diets:V=vegetarian", "false"],
+  );
+
+  const download = page.waitForEvent("download");
+  await press(page, "Export");
+  assert.equal((await download).suggestedFilename(), "menu.csv");
+
+  await page
+    .getByRole("button", { name: /Add a dish/ })
+    .first()
+    .click();
+  await page.getByLabel("Name", { exact: true }).fill("Whisky 4 cl");
+  await press(page, "Mark as alcohol");
+  assert.equal(await page.getByLabel("Minimum age").inputValue(), "18");
+});
