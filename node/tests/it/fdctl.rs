@@ -11,9 +11,18 @@ pub(crate) fn fdctl(
     by: &TestPerson,
     line: &str,
 ) -> impl Future<Output = Result<String, String>> + use<> {
+    with_words(city, by, &Vec::from_iter(line.split(' ')))
+}
+
+/// Runs a command like [`fdctl`], with arguments that may contain spaces.
+pub(crate) fn with_words(
+    city: &TestCity,
+    by: &TestPerson,
+    words: &[&str],
+) -> impl Future<Output = Result<String, String>> + use<> {
     let program = Path::new(env!("CARGO_BIN_EXE_fdnode")).with_file_name("fdctl");
     let mut command = tokio::process::Command::new(program);
-    command.args(line.split(' ')).current_dir(city.dir()).stdin(Stdio::null()).kill_on_drop(true);
+    command.args(words).current_dir(city.dir()).stdin(Stdio::null()).kill_on_drop(true);
     command.env_clear().env("HOME", city.dir()).env("FD_TOKEN", &by.token);
     command.env("FD_URL", city.url(city.running()[0]));
     async move {

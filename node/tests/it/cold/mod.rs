@@ -21,7 +21,6 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
 use tempfile::TempDir;
 
 pub(crate) const COLD: &str = "/v1/admin/cold";
@@ -227,17 +226,7 @@ impl Shop {
 
     /// Runs `fdctl` as the founder. Returns its output, followed by its messages if it fails.
     async fn fdctl(&self, words: &[&str]) -> Result<String, String> {
-        let program = Path::new(env!("CARGO_BIN_EXE_fdnode")).with_file_name("fdctl");
-        let mut command = tokio::process::Command::new(program);
-        command.args(words).env_clear().env("HOME", self.city.dir()).stdin(Stdio::null());
-        command.env("FD_URL", self.city.url(self.city.running()[0]));
-        let output = command.env("FD_TOKEN", &self.founder.token).output().await;
-        let output = output.expect("`cargo xtask test` builds fdctl");
-        let printed = String::from_utf8_lossy(&output.stdout).into_owned();
-        match output.status.success() {
-            true => Ok(printed),
-            false => Err(printed + &String::from_utf8_lossy(&output.stderr)),
-        }
+        crate::fdctl::with_words(&self.city, &self.founder, words).await
     }
 }
 
