@@ -35,6 +35,9 @@ export type AdminCancelRequest = {
   fault?: Fault | null;
   reason: CancelReason;
 };
+export type AlcoholWords = {
+  named: boolean;
+};
 export type AlertPhone = {
   phone_ends?: string | null;
 };
@@ -387,6 +390,7 @@ export type City = {
   company?: Company | null;
   country?: string | null;
   currency: string;
+  day_begins_hour?: number | null;
   decimals: number;
   language: string;
   languages: string[];
@@ -424,6 +428,15 @@ export type CityPayment = {
   gateway: GatewayName;
   no_cash?: boolean;
   public_key?: string | null;
+};
+export type CityTime = {
+  ahead: boolean;
+  clock: Time;
+  deletions_wait: boolean;
+  now: Time;
+  orders_ahead: string[];
+  unconfirmed_since?: Time | null;
+  warning?: string | null;
 };
 export type Claim = {
   amount?: Money | null;
@@ -489,6 +502,7 @@ export type ClusterStatus = {
   snapshot?: number | null;
   supported_level?: number | null;
   term: number;
+  time?: CityTime | null;
 };
 export type CodeLoginAnswer = {
   can_keep?: boolean;
@@ -840,6 +854,10 @@ export type Day = {
   reason?: string | null;
   rule: Rule;
 };
+export type DayStart = {
+  begins_hour: number;
+  effective_from?: Time | null;
+};
 export type DebtCleared = "paid" | "forgiven";
 export type DecideRequest = {
   decision: FraudDecision;
@@ -1046,7 +1064,7 @@ export type Erased = {
   index: number;
   pending?: OtherCity[];
 };
-export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "second_factor_needed" | "second_factor_wrong" | "second_factor_missing" | "contact_unconfirmed" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "debt_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
+export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "second_factor_needed" | "second_factor_wrong" | "second_factor_missing" | "contact_unconfirmed" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "time_in_doubt" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "debt_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
 export type EtaWindow = {
   from: Time;
   to: Time;
@@ -1813,6 +1831,20 @@ export type FieldProblem = {
   pointer: string;
 };
 export type FileChange = "added" | "changed" | "unchanged";
+export type FileCode = {
+  among: string;
+  code: string;
+  meaning?: string | null;
+  suggestion?: string | null;
+};
+export type FileColumn = {
+  column: string;
+  examples: string[];
+  guessed: boolean;
+  heading: string;
+  language?: string | null;
+  meaning: string;
+};
 export type FileDish = {
   alcohol?: boolean;
   allergens?: Allergen[];
@@ -1889,8 +1921,10 @@ export type Health = {
   applied: number;
   city?: string | null;
   city_number?: number | null;
+  closed?: boolean;
   cold_places?: number | null;
   confirmed?: number | null;
+  currency?: string | null;
   has_directories?: boolean;
   incarnation?: number;
   leader_id?: number | null;
@@ -1904,6 +1938,7 @@ export type Health = {
   search: string;
   standby?: boolean;
   test_only?: string[];
+  time_zone?: string | null;
   timers_too_short?: boolean;
   warnings?: string[];
   without_backup?: string | null;
@@ -2110,8 +2145,13 @@ export type MenuEditMany = {
 export type MenuFileTaken = {
   added: number;
   changed: number;
+  changed_groups?: number;
+  codes?: FileCode[];
+  columns?: FileColumn[];
   dishes: FileDish[];
+  heading_row?: number;
   kept: number;
+  marked_alcohol?: number;
   notes: FileRemark[];
   problems: FileRemark[];
   read_as: string;
@@ -2364,6 +2404,7 @@ export type OpenState = {
 export type OpeningChecklist = {
   public_url: string;
   steps: OpeningStep[];
+  usual_taxes?: UsualTaxes | null;
 };
 export type OpeningHours = {
   holiday_hours?: string[] | null;
@@ -2416,6 +2457,7 @@ export type Order = {
   accept_by?: Time | null;
   account_id?: string | null;
   address?: Address | null;
+  allergies?: Allergen[];
   bill?: Bill | null;
   cancel_reason?: CancelReason | null;
   claim_ids?: string[];
@@ -2642,6 +2684,8 @@ export type PaperRow = {
   date: string;
   issued_at: Time;
   issuer: string;
+  issuer_address?: string | null;
+  issuer_vat_id?: string | null;
   kind: PaperKind;
   month?: string | null;
   no_invoice?: NoInvoice | null;
@@ -2706,6 +2750,7 @@ export type PayoutAccount = {
   bank?: BankAccountView | null;
   can_connect: boolean;
   commission_millionths?: number | null;
+  companies?: RestaurantCompany[];
   connect_ready?: boolean | null;
   has_own_commission: boolean;
   held_until?: Time | null;
@@ -2780,6 +2825,7 @@ export type PlaceKind = "address" | "street" | "place";
 export type PlaceOrderRequest = {
   address?: Address | null;
   address_id?: string | null;
+  allergies?: Allergen[] | null;
   basket?: BasketLine[] | null;
   contactless?: boolean;
   coupon_code?: string | null;
@@ -3126,6 +3172,7 @@ export type RemakeRequest = {
 };
 export type Reorder = {
   allergen_warnings?: AllergenWarning[];
+  allergies?: Allergen[];
   changes: Change[];
   quote: Quote;
 };
@@ -3246,6 +3293,18 @@ export type RestaurantApplications = {
   data: RestaurantApplication[];
   has_more?: boolean;
   next_cursor?: string | null;
+};
+export type RestaurantCompany = {
+  legal_name: string;
+  payee: string;
+  restaurant_id: string;
+  until?: Time | null;
+  vat_id: string;
+};
+export type RestaurantCompanyRequest = {
+  legal_name: string;
+  sold: boolean;
+  vat_id: string;
 };
 export type RestaurantCreated = {
   restaurant_id: string;
@@ -3396,6 +3455,7 @@ export type RunView = {
   downloads: number;
   failed: number;
   has_file: boolean;
+  is_city_closed?: boolean;
   is_released: boolean;
   made_at: Time;
   made_by: string;
@@ -3486,6 +3546,9 @@ export type Session = {
 };
 export type Sessions = {
   sessions: Session[];
+};
+export type SetTimeBackRequest = {
+  force?: boolean;
 };
 export type Settings = {
   accept_ms: number;
@@ -3670,6 +3733,11 @@ export type TermsPut = {
   dry_run?: DryRun | null;
   version: number;
 };
+export type TermsSection_DayStart = {
+  next?: DayStart;
+  now: DayStart;
+  version: number;
+};
 export type TermsSection_DispatchTerms = {
   next?: DispatchTerms;
   now: DispatchTerms;
@@ -3814,6 +3882,11 @@ export type Unsettled = {
 export type UsedCoupon = {
   amount: Money;
   coupon_id: string;
+};
+export type UsualTaxes = {
+  as_of: string;
+  country: string;
+  taxes: Taxes;
 };
 export type Vehicle = "foot" | "bicycle" | "scooter" | "car";
 export type VehicleChoice = {
@@ -4184,6 +4257,20 @@ export type Routes = {
     body: undefined;
     answer: undefined;
   };
+  "POST /v1/admin/cluster/time/confirm": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Done;
+  };
+  "POST /v1/admin/cluster/time/set-back": {
+    path: None;
+    query: None;
+    headers: None;
+    body: SetTimeBackRequest;
+    answer: Done;
+  };
   "POST /v1/admin/cluster/transfer": {
     path: None;
     query: None;
@@ -4288,6 +4375,20 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: Page_Courier;
+  };
+  "GET /v1/admin/day-start": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: TermsSection_DayStart;
+  };
+  "PUT /v1/admin/day-start": {
+    path: None;
+    query: { dry_run?: boolean };
+    headers: { "If-Match": string };
+    body: DayStart;
+    answer: TermsPut;
   };
   "GET /v1/admin/delivery/{id}/couriers": {
     path: { id: string };
@@ -4508,7 +4609,7 @@ export type Routes = {
   };
   "GET /v1/admin/papers": {
     path: None;
-    query: { kind?: PaperKind; restaurant_id?: string; from?: string; to?: string; cursor?: string; limit?: number; format?: string };
+    query: { kind?: PaperKind; restaurant_id?: string; payee?: string; from?: string; to?: string; cursor?: string; limit?: number; format?: string };
     headers: None;
     body: undefined;
     answer: Page_PaperRow;
@@ -4550,14 +4651,14 @@ export type Routes = {
   };
   "GET /v1/admin/payout-accounts/{owner}": {
     path: { owner: string };
-    query: None;
+    query: { former?: boolean };
     headers: None;
     body: undefined;
     answer: PayoutAccount;
   };
   "PUT /v1/admin/payout-accounts/{owner}": {
     path: { owner: string };
-    query: None;
+    query: { former?: boolean };
     headers: None;
     body: BankAccountRequest;
     answer: PayoutAccount;
@@ -4725,7 +4826,7 @@ export type Routes = {
   };
   "GET /v1/admin/report": {
     path: None;
-    query: { from?: string; to?: string; restaurant_id?: string; format?: string; table?: string };
+    query: { from?: string; to?: string; restaurant_id?: string; payee?: string; format?: string; table?: string };
     headers: None;
     body: undefined;
     answer: Report;
@@ -5871,6 +5972,13 @@ export type Routes = {
     body: undefined;
     answer: NextDays;
   };
+  "PUT /v1/restaurant/{id}/company": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: RestaurantCompanyRequest;
+    answer: PayoutAccount;
+  };
   "POST /v1/restaurant/{id}/confirm-menu": {
     path: { id: string };
     query: None;
@@ -5969,6 +6077,13 @@ export type Routes = {
     body: MenuPatch;
     answer: MenuChanged;
   };
+  "GET /v1/restaurant/{id}/menu/alcohol": {
+    path: { id: string };
+    query: { name?: string; category?: string; description?: string };
+    headers: None;
+    body: undefined;
+    answer: AlcoholWords;
+  };
   "DELETE /v1/restaurant/{id}/menu/dish/{dish_id}": {
     path: { id: string; dish_id: string };
     query: None;
@@ -5976,9 +6091,16 @@ export type Routes = {
     body: undefined;
     answer: MenuChanged;
   };
+  "GET /v1/restaurant/{id}/menu/file": {
+    path: { id: string };
+    query: { semicolons?: boolean };
+    headers: None;
+    body: undefined;
+    answer: string;
+  };
   "POST /v1/restaurant/{id}/menu/file": {
     path: { id: string };
-    query: { dry_run?: boolean; leave_out?: boolean; language?: string; currency?: string; sheet?: string };
+    query: { dry_run?: boolean; leave_out?: boolean; language?: string; currency?: string; columns?: string; codes?: string; heading_row?: number; sizes?: string; mark_alcohol?: boolean; sheet?: string };
     headers: None;
     body: Blob;
     answer: MenuFileTaken;
