@@ -7,7 +7,10 @@ import { city } from "./city.ts";
 import { LegalLink } from "./company.tsx";
 import { Shown } from "./shown.tsx";
 
-const details = ({ legal_name, brand, address, vat_id, legal, version }: Company, title: string) => {
+const details = (
+  { legal_name, brand, address, vat_id, legal, version }: Company,
+  title: string,
+) => {
   const lines = [legal_name || brand, address, vat_id && `${t("vat_id")}: ${vat_id}`];
   return (
     <div class="small">
@@ -22,7 +25,13 @@ const details = ({ legal_name, brand, address, vat_id, legal, version }: Company
   );
 };
 
-export const Seller = ({ version, title = t("seller") }: { version?: number | null; title?: string }) => {
+export const Seller = ({
+  version,
+  title = t("seller"),
+}: {
+  version?: number | null;
+  title?: string;
+}) => {
   const { company, slug } = city().value ?? {};
   if (!version) return null;
   if (company?.version === version) return details(company, title);

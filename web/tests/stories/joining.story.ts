@@ -79,7 +79,10 @@ test("owner registers without a map, mends the profile and is approved", { skip 
   await page.getByLabel("Legal name").fill("Berg S.A.");
   await page.getByLabel("VAT ID").fill("ESA87654321");
   await press("Save");
-  await page.locator("[aria-invalid]:focus").getByLabel(/Another company takes over/).check();
+  await page
+    .locator("[aria-invalid]:focus")
+    .getByLabel(/Another company takes over/)
+    .check();
   assert.equal(sent.length, 2, "nothing is saved without a reason");
   await Promise.all([page.waitForResponse(/\/company/), press("Save")]);
   assert.deepEqual(companies, [{ legal_name: "Berg S.A.", vat_id: "ESA87654321", sold: true }]);

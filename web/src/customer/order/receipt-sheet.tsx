@@ -39,7 +39,12 @@ const Sellers = ({ order }: { order: Order }) => {
       {own ? (
         <Business title={t("sold_by")} of={[own.issuer, own.issuer_address, own.issuer_vat_id]} />
       ) : (
-        place && <Business title={t("food_from")} of={[place.legal_name || place.name, place.address, place.vat_id]} />
+        place && (
+          <Business
+            title={t("food_from")}
+            of={[place.legal_name || place.name, place.address, place.vat_id]}
+          />
+        )
       )}
       <Seller version={order.company_version} title={sellsFood ? undefined : t("fees_by")} />
     </>

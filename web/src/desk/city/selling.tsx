@@ -64,9 +64,7 @@ const SellerFields = ({ of, onChange, disabled }: Edits) => {
             end: taxRate(rate),
             disabled,
           }))}
-          onChange={(name) =>
-            onChange({ commission_class: name })
-          }
+          onChange={(name) => onChange({ commission_class: name })}
         />
       )}
     </>

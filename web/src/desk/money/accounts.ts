@@ -6,7 +6,11 @@ import type { BankAccountRequest, PayoutAccount } from "../../core/schema.ts";
 
 /** With `former`, the owner is a company that has sold its restaurant. */
 export const accountOf = (owner: string, former?: true) => {
-  const [name, path, query] = [`payout-account/${owner}${former ? "/former" : ""}`, { owner }, { former }];
+  const [name, path, query] = [
+    `payout-account/${owner}${former ? "/former" : ""}`,
+    { owner },
+    { former },
+  ];
   const kept = contentOf<PayoutAccount>(name);
   return {
     name,

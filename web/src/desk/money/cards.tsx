@@ -38,30 +38,32 @@ export const PayeeMoney = ({ id }: { id: string }) => {
   const companies = useCompanies(id);
   const present = companies.at(-1)?.payee ?? id;
   return (
-<>
-    <div class="columns">
-      <Shown<PayoutAccount> name={name} read={read}>
-        {(account) => (
-          <>
-            {isCourier ? <CourierCash id={id} /> : <Commission of={account} />}
-            <BankCard of={account} save={may("operator") ? save : undefined} />
-          </>
-        )}
-      </Shown>
-      <PayoutsOf key={present} id={present} />
-    </div>
-    {companies.map((company) => <FormerCompany key={company.payee} {...company} />)}
+    <>
+      <div class="columns">
+        <Shown<PayoutAccount> name={name} read={read}>
+          {(account) => (
+            <>
+              {isCourier ? <CourierCash id={id} /> : <Commission of={account} />}
+              <BankCard of={account} save={may("operator") ? save : undefined} />
+            </>
+          )}
+        </Shown>
+        <PayoutsOf key={present} id={present} />
+      </div>
+      {companies.map((company) => (
+        <FormerCompany key={company.payee} {...company} />
+      ))}
     </>
   );
 };
 
 const PayoutsOf = ({ id }: { id: string }) => (
-      <Payouts
-        payee={id}
-        read={(cursor) =>
-          answer("GET /v1/admin/payouts", { query: { payee: id, cursor, limit: FIRST_PAYOUTS } })
-        }
-      />
+  <Payouts
+    payee={id}
+    read={(cursor) =>
+      answer("GET /v1/admin/payouts", { query: { payee: id, cursor, limit: FIRST_PAYOUTS } })
+    }
+  />
 );
 
 const FormerCompany = ({ payee, legal_name, until }: RestaurantCompany) => {

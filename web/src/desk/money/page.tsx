@@ -14,8 +14,8 @@ import { SalesReport } from "../../screens/money/report.tsx";
 import { Select } from "../../ui/forms/select.tsx";
 import { pages } from "../pages.ts";
 import { Parts } from "../parts/parts.tsx";
-import { useCompanies } from "./accounts.ts";
 import { knownRestaurants, nameOf, useRestaurants } from "../people/restaurants.ts";
+import { useCompanies } from "./accounts.ts";
 import { Balances } from "./balances.tsx";
 import { Books } from "./books.tsx";
 import { CashPage } from "./cash.tsx";
@@ -28,19 +28,24 @@ const RestaurantFilter = () => {
   useRestaurants();
   const all = knownRestaurants().map(({ restaurant_id: value, name: text }) => ({ value, text }));
   const id = filters.get("restaurant");
-  return (<>
-    <Select
-      label={reportText("restaurant")}
-      value={id ?? ""}
-      options={[{ value: "", text: reportText("all_restaurants") }, ...all]}
-      onChange={(restaurant) => filters.set({ restaurant, payee: "" })}
-    />
-    {id && <CompanyFilter id={id} />}</>
+  return (
+    <>
+      <Select
+        label={reportText("restaurant")}
+        value={id ?? ""}
+        options={[{ value: "", text: reportText("all_restaurants") }, ...all]}
+        onChange={(restaurant) => filters.set({ restaurant, payee: "" })}
+      />
+      {id && <CompanyFilter id={id} />}
+    </>
   );
 };
 
 const CompanyFilter = ({ id }: { id: string }) => {
-  const all = useCompanies(id).map(({ payee, legal_name }) => ({ value: payee, text: legal_name || payee }));
+  const all = useCompanies(id).map(({ payee, legal_name }) => ({
+    value: payee,
+    text: legal_name || payee,
+  }));
   if (all.length === 0) return null;
   return (
     <Select
@@ -65,7 +70,9 @@ const Reports = () => {
       <SalesReport
         subject={payee ? `company/${payee}` : (restaurant_id ?? "city")}
         days={period.days}
-        read={(query) => answer("GET /v1/admin/report", { query: { ...query, restaurant_id, payee } })}
+        read={(query) =>
+          answer("GET /v1/admin/report", { query: { ...query, restaurant_id, payee } })
+        }
         pageOf={(restaurant) => pages.to("money", {}, { ...kept, restaurant })}
       />
     </div>

@@ -54,7 +54,10 @@ const Rates = ({ of }: { of: Taxes }) => (
 const Suggestion = ({ of, version }: { of: UsualTaxes; version: number }) => {
   const accept = async () => {
     try {
-      await call("PUT /v1/admin/taxes", { body: of.taxes, headers: { "If-Match": `"${version}"` } });
+      await call("PUT /v1/admin/taxes", {
+        body: of.taxes,
+        headers: { "If-Match": `"${version}"` },
+      });
       await checklist().refresh(readChecklist);
       pages.go(openingPage());
     } catch (error) {
@@ -68,7 +71,9 @@ const Suggestion = ({ of, version }: { of: UsualTaxes; version: number }) => {
       <p class="soft">{t("usual_taxes_about", { date: date(of.as_of, "UTC") })}</p>
       {may("operator") && (
         <div>
-          <Button kind="main" onPress={accept}>{t("use_usual")}</Button>
+          <Button kind="main" onPress={accept}>
+            {t("use_usual")}
+          </Button>
         </div>
       )}
       <h3>{t("present_taxes")}</h3>
@@ -80,15 +85,17 @@ export const TaxesStep = ({ step }: StepProps) => (
   <Fresh read={() => call("GET /v1/admin/taxes")}>
     {({ now, next, version }) => {
       // The suggestion would replace the classes and plans that operators have made.
-      const usual = !next && Object.keys(now.classes).length === 1 && checklist().value?.usual_taxes;
+      const usual =
+        !next && Object.keys(now.classes).length === 1 && checklist().value?.usual_taxes;
       return (
-      <div class="stack">
-        {usual && <Suggestion of={usual} version={version} />}
-        <Rates of={now} />
-        <p>{t(now.included ? "tax_included" : "tax_added")}</p>
-        <Decide step={step} isSecond={!!usual} links={{ taxes: t("change_taxes") }} />
-      </div>
-    );}}
+        <div class="stack">
+          {usual && <Suggestion of={usual} version={version} />}
+          <Rates of={now} />
+          <p>{t(now.included ? "tax_included" : "tax_added")}</p>
+          <Decide step={step} isSecond={!!usual} links={{ taxes: t("change_taxes") }} />
+        </div>
+      );
+    }}
   </Fresh>
 );
 

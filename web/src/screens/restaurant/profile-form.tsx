@@ -67,7 +67,11 @@ export const ProfileForm = ({ place, capacity, action, onSave, children }: Profi
     try {
       const taken = photo.value && (await call("POST /v1/images", { body: photo.value }));
       const changed = { ...changes.value, ...(taken && { picture: taken.hash }) };
-      await onSave(changed, { hours: {}, ...draft, ...changed, name, address, position }, asksWhy ? company.value : undefined);
+      await onSave(
+        changed,
+        { hours: {}, ...draft, ...changed, name, address, position },
+        asksWhy ? company.value : undefined,
+      );
     } catch (error) {
       wrong.value = explain(error);
       failures.value++;

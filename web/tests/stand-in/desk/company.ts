@@ -21,7 +21,15 @@ export const company: Company = {
 
 export const checklistOf = (left: string[]): OpeningChecklist => ({
   public_url: "https://marisol.example",
-  usual_taxes: { country: "ES", as_of: "2026-01-01", taxes: { included: true, classes: { standard: 100_000, general: 210_000 }, fees_class: "general" } },
+  usual_taxes: {
+    country: "ES",
+    as_of: "2026-01-01",
+    taxes: {
+      included: true,
+      classes: { standard: 100_000, general: 210_000 },
+      fees_class: "general",
+    },
+  },
   steps: STEP_NAMES.map((step) => ({
     step,
     done: !left.includes(step),

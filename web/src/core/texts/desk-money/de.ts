@@ -14,7 +14,8 @@ export const de: Translation<typeof en> = {
   seller_hint:
     "Das muss zu Ihren Verträgen mit den Restaurants passen. Bereits aufgegebene Bestellungen behalten ihren Verkäufer.",
   seller_open: "Sie haben noch nicht gewählt. Bis dahin verkauft Ihr Unternehmen.",
-  class_low: "Für Dienstleistungen gelten in Ihrem Land meist {rate}. Fügen Sie den Satz unter Steuern hinzu, oder wählen Sie hier einen niedrigeren.",
+  class_low:
+    "Für Dienstleistungen gelten in Ihrem Land meist {rate}. Fügen Sie den Satz unter Steuern hinzu, oder wählen Sie hier einen niedrigeren.",
   former_company: "{name}, bis {date}",
   which_company: "Firma",
   all_companies: "Alle Firmen",

@@ -12,7 +12,8 @@ export const en = {
   seller_hint:
     "It must match your contracts with restaurants. Orders that are already placed keep their seller.",
   seller_open: "You have not chosen yet. Until then, your company sells.",
-  class_low: "Services in your country usually have {rate}. Add that rate under Taxes, or choose a lower one here.",
+  class_low:
+    "Services in your country usually have {rate}. Add that rate under Taxes, or choose a lower one here.",
   former_company: "{name}, until {date}",
   which_company: "Company",
   all_companies: "All companies",

@@ -14,7 +14,8 @@ export const es: Translation<typeof en> = {
   seller_hint:
     "Debe coincidir con sus contratos con los restaurantes. Los pedidos ya hechos conservan su vendedor.",
   seller_open: "Aún no ha elegido. Hasta entonces vende su empresa.",
-  class_low: "En su país, los servicios suelen tributar al {rate}. Añada ese tipo en Impuestos o elija aquí uno inferior.",
+  class_low:
+    "En su país, los servicios suelen tributar al {rate}. Añada ese tipo en Impuestos o elija aquí uno inferior.",
   former_company: "{name}, hasta el {date}",
   which_company: "Empresa",
   all_companies: "Todas las empresas",

@@ -14,7 +14,8 @@ export const fr: Translation<typeof en> = {
   seller_hint:
     "Cela doit correspondre à vos contrats avec les restaurants. Les commandes déjà passées gardent leur vendeur.",
   seller_open: "Vous n’avez pas encore choisi. D’ici là, c’est votre entreprise qui vend.",
-  class_low: "Dans votre pays, les services sont en général taxés à {rate}. Ajoutez ce taux dans Taxes, ou choisissez-en un plus bas ici.",
+  class_low:
+    "Dans votre pays, les services sont en général taxés à {rate}. Ajoutez ce taux dans Taxes, ou choisissez-en un plus bas ici.",
   former_company: "{name}, jusqu'au {date}",
   which_company: "Société",
   all_companies: "Toutes les sociétés",

@@ -14,7 +14,8 @@ export const pt: Translation<typeof en> = {
   seller_hint:
     "Tem de corresponder aos seus contratos com os restaurantes. As encomendas já feitas mantêm o vendedor.",
   seller_open: "Ainda não escolheu. Até lá, vende a sua empresa.",
-  class_low: "No seu país, os serviços costumam ter {rate}. Adicione essa taxa em Impostos ou escolha aqui uma inferior.",
+  class_low:
+    "No seu país, os serviços costumam ter {rate}. Adicione essa taxa em Impostos ou escolha aqui uma inferior.",
   former_company: "{name}, até {date}",
   which_company: "Empresa",
   all_companies: "Todas as empresas",

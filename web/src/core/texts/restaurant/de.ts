@@ -26,7 +26,8 @@ export const de: Translation<typeof en> = {
   company_same: "Es ist dieselbe Firma",
   company_same_about: "Ein Tippfehler oder ein neuer Name. Geld und Belege bleiben.",
   company_sold: "Eine andere Firma übernimmt",
-  company_sold_about: "Die bisherige Firma behält Guthaben, Belege und alle bisherigen Bestellungen. Die neue muss ihr eigenes Bankkonto angeben.",
+  company_sold_about:
+    "Die bisherige Firma behält Guthaben, Belege und alle bisherigen Bestellungen. Die neue muss ihr eigenes Bankkonto angeben.",
   vat_id: "USt-IdNr.",
   orders: "Bestellungen und Lieferung",
   minimum: "Mindestbestellwert",

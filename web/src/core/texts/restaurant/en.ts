@@ -25,7 +25,8 @@ export const en = {
   company_same: "It is the same company",
   company_same_about: "A typing mistake or a new name. Money and documents stay.",
   company_sold: "Another company takes over",
-  company_sold_about: "The former company keeps its balance, documents and all orders placed so far. The new one must enter its own bank account.",
+  company_sold_about:
+    "The former company keeps its balance, documents and all orders placed so far. The new one must enter its own bank account.",
   vat_id: "VAT ID",
   orders: "Orders and delivery",
   minimum: "Minimum order",

@@ -26,7 +26,8 @@ export const es: Translation<typeof en> = {
   company_same: "Es la misma empresa",
   company_same_about: "Una errata o un nombre nuevo. El dinero y los documentos se mantienen.",
   company_sold: "Otra empresa se hace cargo",
-  company_sold_about: "La empresa anterior conserva su saldo, sus documentos y todos los pedidos hechos hasta ahora. La nueva debe indicar su propia cuenta bancaria.",
+  company_sold_about:
+    "La empresa anterior conserva su saldo, sus documentos y todos los pedidos hechos hasta ahora. La nueva debe indicar su propia cuenta bancaria.",
   vat_id: "NIF",
   orders: "Pedidos y entrega",
   minimum: "Pedido mínimo",

@@ -26,7 +26,8 @@ export const fr: Translation<typeof en> = {
   company_same: "C'est la même société",
   company_same_about: "Une faute de frappe ou un nouveau nom. L'argent et les documents restent.",
   company_sold: "Une autre société reprend le restaurant",
-  company_sold_about: "L'ancienne société garde son solde, ses documents et toutes les commandes déjà passées. La nouvelle doit saisir son propre compte bancaire.",
+  company_sold_about:
+    "L'ancienne société garde son solde, ses documents et toutes les commandes déjà passées. La nouvelle doit saisir son propre compte bancaire.",
   vat_id: "Numéro de TVA",
   orders: "Commandes et livraison",
   minimum: "Commande minimum",

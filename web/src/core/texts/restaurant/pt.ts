@@ -26,7 +26,8 @@ export const pt: Translation<typeof en> = {
   company_same: "É a mesma empresa",
   company_same_about: "Uma gralha ou um nome novo. O dinheiro e os documentos mantêm-se.",
   company_sold: "Outra empresa assume o restaurante",
-  company_sold_about: "A empresa anterior fica com o saldo, os documentos e todas as encomendas já feitas. A nova tem de indicar a sua conta bancária.",
+  company_sold_about:
+    "A empresa anterior fica com o saldo, os documentos e todas as encomendas já feitas. A nova tem de indicar a sua conta bancária.",
   vat_id: "NIF",
   orders: "Encomendas e entrega",
   minimum: "Encomenda mínima",
