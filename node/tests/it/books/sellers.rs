@@ -4,7 +4,7 @@ use super::{Business, IBANS, Restaurant, cents, rows, text};
 use crate::city::until;
 use crate::few_couriers::town::{Town, lasting};
 use crate::orders::prices::put;
-use crate::people::profile;
+use crate::people::{PASSWORD, profile};
 use domain::time::{MINUTE_MS, Timestamp};
 use node_process::clock;
 use serde_json::{Value, json};
@@ -169,7 +169,9 @@ fn sale_in_steps_is_recognised_and_only_an_operator_can_undo_it() {
 fn mails_name_the_seller_and_receipts_have_the_rates_of_the_supply() {
     Town::play(async |town| {
         let (mut business, at) = open(town).await;
-        business.customer = town.founder.clone();
+        let ana = json!({"name": "Ana", "email": "ana@marisol.example", "password": PASSWORD});
+        let ana = business.node.post("/signup", ana).await.ok(201);
+        business.customer.token = text(&ana["access_token"]).to_owned();
         let id = business.sell(&at, &[("meal", 1)], json!({})).await;
         let mail = business.mail_with("Seller:\nAbla S.L.\n").await;
         assert!(

@@ -102,8 +102,8 @@ fn sold_restaurant(scene: &mut Scene<'_>) {
     let restaurant_id = scene.script.restaurant_id("r1-sold");
     for (by, name, is_sold, expected) in [
         ("ann-sold", "Alba", false, "Forbidden"),
-        ("op", "", false, "FieldInvalid"),
         ("op", "Alba", false, YES),
+        ("op", "", false, "FieldInvalid"),
         ("op", "ALBA", true, "FieldInvalid"),
         ("op", "Berg", true, YES),
         ("op", "Berg", true, SAME),
