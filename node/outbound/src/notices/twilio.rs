@@ -190,12 +190,13 @@ impl Twilio {
         &self,
         origins: impl IntoIterator<Item = &'a String>,
         attempt: NoticeAttempt,
+        is_stored: bool,
         signature: &str,
         form: &[u8],
     ) -> Option<DeliveryReport> {
         let mut urls = origins.into_iter().map(|origin| reports::callback_url(origin, attempt));
         let is_signed = urls.any(|url| reports::is_signed(&self.token, &url, form, signature));
-        is_signed.then(|| self.outcomes.note_callback(attempt.id, form))
+        is_signed.then(|| self.outcomes.note_callback(attempt.id, is_stored, form))
     }
 
     fn url(&self, channel: Channel, item: &str) -> String {

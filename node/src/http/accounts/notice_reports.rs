@@ -83,8 +83,9 @@ pub(super) async fn twilio(
     let tries = tries.parse().map_err(|_| ApiError::new(Code::NoticeUnknown))?;
     let signature = headers.get("x-twilio-signature").and_then(|it| it.to_str().ok());
     let origins = [parts.about.nodes.all(), vec![parts.facts.own_url.clone()]].concat();
+    let is_stored = reads.here().notice(id)?.is_some();
     let report = parts.providers.twilio().zip(signature).and_then(|(twilio, signature)| {
-        twilio.report(&origins, NoticeAttempt { id, tries }, signature, &form)
+        twilio.report(&origins, NoticeAttempt { id, tries }, is_stored, signature, &form)
     });
     let wrong = "X-Twilio-Signature does not match notices.twilio.token_file and http.public_urls";
     let report = report.ok_or_else(|| ApiError::because(Code::SignatureWrong, wrong))?;

@@ -46,14 +46,19 @@ async fn problem(city: &TestCity, cast: &Cast) -> Option<String> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn lost_codes_count_against_twilio_until_one_is_delivered() {
-    let (twilio, _, city, cast) = start().await;
+    let (twilio, _, city, mut cast) = start().await;
     let mut number = 0;
     for (code, needed) in [("30007", 3), ("30008", 3), ("30003", 10)] {
         for _ in 0..needed {
             assert_eq!(problem(&city, &cast).await, None, "{code} {number}");
             number += 1;
             let login = json!({"login": format!("+346009990{number:02}")});
-            city.at(1).post("/v1/login/otp", login).await.ok(202);
+            if code == "30003" {
+                cast.ana = city.somebody().await;
+                cast.answered(&city, "rejected").await;
+            } else {
+                city.at(1).post("/v1/login/otp", login).await.ok(202);
+            }
             for _ in 0..2 {
                 report(&city, &twilio.request(number).await, code).await;
             }
@@ -66,6 +71,23 @@ async fn lost_codes_count_against_twilio_until_one_is_delivered() {
         let metrics = city.at(1).get("/metrics").await.text();
         assert!(metrics.contains("fd_notices_provider_failing{channel=\"sms\"} 1"), "{code}");
         report(&city, &accepted, "").await;
+    }
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn codes_for_unknown_phones_or_one_number_and_old_losses_do_not_add_up() {
+    let (twilio, _, city, mut cast) = start().await;
+    let unknown = (10..20).map(|phone| (phone, "30005", 5));
+    let filtered = [(20, 20), (20, 20), (20, 20), (21, 25 * 60), (22, 0)];
+    let filtered = filtered.map(|(phone, minutes)| (phone, "30007", minutes));
+    for (number, (phone, code, minutes)) in (1..).zip(unknown.chain(filtered)) {
+        let login = json!({"login": format!("+346009990{phone}")});
+        city.at(1).post("/v1/login/otp", login).await.ok(202);
+        report(&city, &twilio.request(number).await, code).await;
+        assert_eq!(problem(&city, &cast).await, None, "{number}");
+        TestClock::default().forward(Duration::from_secs(minutes * 60));
+        cast.founder = city.founder().await;
     }
     city.end().await;
 }

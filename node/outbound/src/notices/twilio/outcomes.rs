@@ -52,13 +52,15 @@ pub(super) struct MessageStatus<'a> {
     pub(super) to: &'a str,
     pub(super) status: &'a str,
     pub(super) code: Option<u64>,
+    /// False for codes and the like, which anybody can have sent to any number.
+    pub(super) is_stored: bool,
 }
 
-/// Failures of a channel since its last delivery.
+/// Failures of a channel since its last delivery, of at most a day.
 #[derive(Default)]
 struct Losses {
-    /// Causes by message if the sender is at fault, and otherwise by number.
-    causes: BTreeMap<String, FailureCause>,
+    /// Causes by stored message if the sender is at fault, and otherwise by number.
+    causes: BTreeMap<String, (FailureCause, Timestamp)>,
     last: Option<(Timestamp, String)>,
 }
 
@@ -87,7 +89,7 @@ impl Outcomes {
 
     /// Reads and counts the state of the message with this id. A repeat counts once.
     pub(super) fn note(&self, id: NoticeId, state: &MessageStatus<'_>) -> DeliveryReport {
-        let MessageStatus { channel, to, status, code } = *state;
+        let MessageStatus { channel, to, status, code, is_stored } = *state;
         let (report, cause) = (DeliveryReport::of(status, code), FailureCause::of(code));
         let mut all = self.losses.lock();
         let losses = all.entry(channel).or_default();
@@ -96,12 +98,15 @@ impl Outcomes {
             DeliveryReport::Failed(_) if cause == FailureCause::Number => {
                 self.set_refuses(channel, to, true);
             }
+            DeliveryReport::Failed(_) if cause == FailureCause::Phone && !is_stored => {}
             // The other failures are calls that nobody has taken.
             DeliveryReport::Failed(why) if ["undelivered", "failed"].contains(&status) => {
+                losses.causes.retain(|_, (_, at)| clock::now().ms_since(*at) < DAY_MS);
                 if losses.causes.len() < LOST_AT_PHONES {
-                    let is_of_number = cause != FailureCause::Sender && !to.is_empty();
+                    let is_of_number =
+                        (cause != FailureCause::Sender || !is_stored) && !to.is_empty();
                     let key = if is_of_number { to.to_owned() } else { id.to_string() };
-                    losses.causes.insert(key, cause);
+                    losses.causes.insert(key, (cause, clock::now()));
                 }
                 losses.last = Some((clock::now(), why.clone()));
             }
@@ -114,7 +119,7 @@ impl Outcomes {
     pub(super) fn problems(&self) -> Vec<ProviderProblem> {
         let problem = |(channel, Losses { causes, last }): (&Channel, &Losses)| {
             let (_, why) = last.as_ref().filter(|it| clock::now().ms_since(it.0) < HOUR_MS)?;
-            let lost = causes.values().filter(|it| **it != FailureCause::Phone).count();
+            let lost = causes.values().filter(|it| it.0 != FailureCause::Phone).count();
             let text = format!("Twilio: accepted messages do not arrive: {why}");
             (lost >= LOST || causes.len() >= LOST_AT_PHONES)
                 .then_some(ProviderProblem { channel: *channel, text })

@@ -43,11 +43,17 @@ impl Outcomes {
         found: &Value,
     ) -> DeliveryReport {
         let [to, status] = ["to", "status"].map(|name| found[name].as_str().unwrap_or_default());
-        self.note(id, &MessageStatus { channel, to, status, code: found["error_code"].as_u64() })
+        let code = found["error_code"].as_u64();
+        self.note(id, &MessageStatus { channel, to, status, code, is_stored: true })
     }
 
     /// Reads and counts the form of a callback.
-    pub(super) fn note_callback(&self, id: NoticeId, form: &[u8]) -> DeliveryReport {
+    pub(super) fn note_callback(
+        &self,
+        id: NoticeId,
+        is_stored: bool,
+        form: &[u8],
+    ) -> DeliveryReport {
         let field =
             |name: &str| form_urlencoded::parse(form).find(|it| it.0 == name).map(|it| it.1);
         let (channel, status) = match field("MessageStatus") {
@@ -56,7 +62,7 @@ impl Outcomes {
         };
         let code = field("ErrorCode").and_then(|code| code.parse().ok());
         let to = field("To").unwrap_or_default();
-        self.note(id, &MessageStatus { channel, to: &to, status: &status, code })
+        self.note(id, &MessageStatus { channel, to: &to, status: &status, code, is_stored })
     }
 }
 
@@ -104,7 +110,7 @@ mod tests {
             ("CallStatus=no-answer", failed("no-answer")),
             ("ErrorCode=30007&MessageStatus=undelivered", failed(filtered)),
         ] {
-            let report = Outcomes::new().note_callback(NoticeId([1; 16]), form.as_bytes());
+            let report = Outcomes::new().note_callback(NoticeId([1; 16]), true, form.as_bytes());
             assert_eq!(report, expected, "{form}");
         }
     }
