@@ -313,6 +313,9 @@ pub struct RunView {
     /// were made before the restore can be marked as paid.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_city_closed: bool,
+    /// True if the run may repeat one that a restore has lost. Check at the bank before paying it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub follows_restore: bool,
     /// True if the run has a SEPA file.
     pub has_file: bool,
     /// Number of downloads of that file.

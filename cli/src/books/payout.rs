@@ -180,8 +180,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             output.value(&preview, || preview_text(&preview))?;
         }
         Command::Run { choices, total, reason } => {
-            let RunPreview { through, upto, total: now, follows_restore, .. } =
-                preview(&city, &choices).await?;
+            let RunPreview { through, upto, total: now, .. } = preview(&city, &choices).await?;
             let (total, Choices { keep_cash, by_hand, .. }) =
                 (total.minor(&now.currency)?, choices);
             anyhow::ensure!(
@@ -192,7 +191,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             );
             let body = RunRequest { through, upto, total, keep_cash, by_hand, reason };
             let run: RunView = city.send(ApiCall::post(RUNS, &body).drawn_key()).await?;
-            output.value(&run, || run_text(&run, follows_restore))?;
+            output.value(&run, || run_text(&run))?;
         }
         Command::Decide(DecideArgs { payee, order, amount: sum, pay, reason, .. }) => {
             let sum = sum.minor(&city.currency().await?)?;
@@ -208,7 +207,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         }
         Command::Show { run, csv: false } => {
             let run: RunView = city.get(&format!("{RUNS}/{run}"), &[]).await?;
-            output.value(&run, || run_text(&run, false))?;
+            output.value(&run, || run_text(&run))?;
         }
         Command::File { run, out, again } => {
             await_release(&city, global, run).await?;
@@ -263,7 +262,7 @@ async fn change(
     match id {
         Target::Run(id) => {
             let run: RunView = city.post_for(&format!("{RUNS}/{id}/{step}"), body).await?;
-            global.output().value(&run, || run_text(&run, false))?;
+            global.output().value(&run, || run_text(&run))?;
         }
         Target::Payout(id) => {
             let path = format!("/v1/admin/payouts/{id}/{step}");
@@ -392,7 +391,7 @@ const RUN: Columns<RunView, 8> = Columns {
     },
 };
 
-fn run_text(run: &RunView, follows_restore: bool) -> String {
+fn run_text(run: &RunView) -> String {
     let id = run.run_id;
     let mut known = vec![
         ("run", id.to_string()),
@@ -405,7 +404,7 @@ fn run_text(run: &RunView, follows_restore: bool) -> String {
             && it.way != Some(api::payouts::PayoutWay::Connect)
     };
     if run.payouts.iter().any(is_yours) {
-        let next = if follows_restore || run.is_city_closed {
+        let next = if (run.follows_restore && run.downloads == 0) || run.is_city_closed {
             format!(
                 "check your bank. If it has paid this before the restore, send nothing, and book \
                 it with `fdctl payout paid {id}`. If not, pay it as usual in the open city"

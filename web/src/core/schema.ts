@@ -3454,6 +3454,7 @@ export type RunView = {
   downloaded_at?: Time | null;
   downloads: number;
   failed: number;
+  follows_restore?: boolean;
   has_file: boolean;
   is_city_closed?: boolean;
   is_released: boolean;

@@ -5,6 +5,7 @@
 
 use super::city_tag::unreadable;
 use super::{Gateway, NoAnswer};
+use domain::calendar::LocalDate;
 use domain::ids::{PayoutId, RestaurantId};
 use domain::ledger::Payout;
 use domain::money::Money;
@@ -56,12 +57,12 @@ fn no_gateway() -> NoAnswer {
     NoAnswer::Refused { status: 404, code: "no_gateway".to_owned() }
 }
 
-/// Returns whether a transfer to a payout's payee was begun after a log index, and is paid.
-fn is_paid_since(view: &CityView, payout: &Payout, index: u64) -> Result<bool, storage::Error> {
+/// Counts the paid transfers to a payout's payee that were begun after a log index.
+fn paid_since(view: &CityView, payout: &Payout, index: u64) -> Result<usize, storage::Error> {
     let newest = view.newest_payouts(Some(payout.payee), None, PAYOUTS_SEARCHED)?.records;
     let later = newest.iter().filter(|it| it.made_index > index);
-    let mut details = later.filter_map(|it| it.details.as_deref());
-    Ok(details.any(|it| it.is_transfer() && it.state == PayoutState::Paid))
+    let details = later.filter_map(|it| it.details.as_deref());
+    Ok(details.filter(|it| it.is_transfer() && it.state == PayoutState::Paid).count())
 }
 
 /// Each request fails if the gateway gives no definite answer.
@@ -122,14 +123,21 @@ impl Gateway {
         if !self.transfers(TransferFilter::Payout(payout.id)).await?.is_empty() {
             return Ok(TransferAnswer::Made);
         }
-        let restored = reader.view().city().map_err(unreadable)?.and_then(|city| city.restored);
-        if let Some(restored) = restored {
+        let city = reader.view().city().map_err(unreadable)?;
+        if let Some(city) = city
+            && let Some(restored) = city.restored
+        {
             if details.revision < restored.from {
                 return Ok(TransferAnswer::Refused(RESTORED.to_owned()));
             }
-            if !is_paid_since(&reader.view(), payout, restored.from).map_err(unreadable)? {
+            let booked = paid_since(&reader.view(), payout, restored.from).map_err(unreadable)?;
+            // One payout may have booked several lost transfers, so later days need only one.
+            let day = restored.at.map(|at| LocalDate::of_entry(at, &city.time_zone));
+            if booked == 0 || day.is_some_and(|day| details.through <= day) {
+                let mut lost = 0;
                 for id in self.transfers(TransferFilter::Destination(destination)).await? {
-                    if reader.view().payout(id).map_err(unreadable)?.is_none() {
+                    lost += usize::from(reader.view().payout(id).map_err(unreadable)?.is_none());
+                    if lost > booked {
                         return Ok(TransferAnswer::Refused(UNKNOWN_TRANSFER.to_owned()));
                     }
                 }

@@ -123,6 +123,50 @@ async fn city_that_is_restored_to_before_a_run_does_not_transfer_again() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn two_lost_runs_that_are_booked_again_are_not_paid_again_in_the_open_city() {
+    let (stripe, (_place, setup)) = (FakeStripe::start().await, place());
+    let (mut city, mut business, casa) = owing(&stripe, setup.on_three_nodes()).await;
+    for (owner, iban) in [("company", IBANS[0]), (&business.courier.courier_id, IBANS[1])] {
+        business.set_bank(owner, "Holder", iban).await.ok(200);
+    }
+    let first = business.confirmation("keep_cash=true").await;
+    business.sell(&casa, &[("meal", 1)], json!({})).await;
+    let make_runs = async |business: &Business, key: &str| {
+        let path = async |key: &str, body: serde_json::Value| {
+            let run = business.desk.post_keyed(super::RUNS, key, &body).await.ok(201);
+            format!("{}/{}", super::RUNS, text(&run["run_id"]))
+        };
+        let older = path(key, first.clone()).await;
+        [older, path(&format!("{key}-2"), business.confirmation("keep_cash=true").await).await]
+    };
+    let founder = city.founder().await;
+    make_base(&city, 1, &founder).await;
+    let before = business.desk.get("/v1/admin/payouts").await.index();
+    for run in make_runs(&business, "lost").await {
+        business.payout_is(&run, "paid").await;
+    }
+    city.stop_all().await;
+    city.lose_everything();
+
+    fdnode(city.config(1), &["restore", "--index", &before.to_string()]).unwrap();
+    city.start_all().await;
+    business.desk = city.by(1, &city.founder().await);
+    let runs = make_runs(&business, "again").await;
+    let payout = business.payout_is(&runs[0], "in_transit").await;
+    let paid = format!("/v1/admin/payouts/{}/paid", text(&payout["payout_id"]));
+    business.desk.post(&paid, json!({})).await.ok(200);
+    business.desk.post("/v1/admin/cluster/open", json!({})).await.ok(200);
+    assert_eq!(business.payout_is(&runs[1], "refused").await["problem"], "unknown_transfer");
+    assert_eq!(stripe.transfers().len(), 2);
+    for run in &runs {
+        assert_eq!(business.get(run).await["follows_restore"], true);
+        assert_eq!(business.file(run, "file", false).await.code(), Code::FileDownloaded);
+        assert_eq!(business.file(run, "checked", true).await.status, 200);
+    }
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn refused_transfer_that_was_paid_by_bank_is_not_sent_after_a_restore() {
     let (stripe, (_place, setup)) = (FakeStripe::start().await, place());
     let (mut city, mut business, _) = owing(&stripe, setup.on_three_nodes()).await;

@@ -97,6 +97,9 @@ export const Run = ({ of, onChange }: Shows) => {
           {t(of.is_city_closed ? "run_while_closed" : "not_released")}
         </p>
       )}
+      {of.open > 0 && of.follows_restore && !of.is_city_closed && (
+        <p class="money-note">{t("follows_restore")}</p>
+      )}
       {of.payouts.some(isWaiting) && <Steps of={of} onChange={onChange} />}
       {of.payouts.some((it) => it.way === "connect" && isOpen(it)) && <p>{t("transfers_open")}</p>}
       <Table

@@ -30,7 +30,7 @@ use papers::{SepaFile, SepaTransfer};
 use serde::Deserialize;
 use std::sync::Arc;
 use std::time::Duration;
-use storage::CityView;
+use storage::{CityView, ListPosition};
 
 /// Longest wait for a run's release before a step that needs it. Clients repeat a request that
 /// takes much longer.
@@ -196,6 +196,17 @@ pub(super) async fn run_file(
 ) -> ApiResult<impl IntoResponse> {
     let (run_id, key) = (params::id(&id, Code::PayoutUnknown)?, Key::required(key)?);
     await_release(&context, run_id, RunStep::File).await?;
+    let view = context.reads.here();
+    let run = load(&view, run_id)?;
+    if !body.again
+        && run.is_released
+        && run.debtor.is_some()
+        && run.download.is_none()
+        && follows_restore(&context, &view, &run)?
+    {
+        let why = "this run may repeat one that the restore has lost";
+        return Err(ApiError::because(Code::FileDownloaded, why));
+    }
     let marked = format!("{} {}", operator.caller.account_id(), key.text);
     let wish =
         DownloadFile { run_id, key: context.vault.mark("download", &marked), again: body.again };
@@ -314,6 +325,16 @@ fn is_closed(view: &CityView) -> ApiResult<bool> {
     Ok(view.city()?.is_some_and(|city| city.is_closed()))
 }
 
+/// Returns whether a run is the first since a restore, or a later one for days up to the restore.
+fn follows_restore(context: &BooksContext, view: &CityView, run: &PayoutRun) -> ApiResult<bool> {
+    let restored = view.city()?.and_then(|city| city.restored);
+    let Some(restored) = restored.filter(|it| it.from < run.made_index) else { return Ok(false) };
+    let day = restored.at.map(|at| LocalDate::of_entry(at, &context.facts.time_zone));
+    let before = view.payout_runs(Some(ListPosition { at: run.made_at, id: run.id.0 }), 1)?.records;
+    Ok(day.is_some_and(|day| run.through <= day)
+        || before.iter().all(|it| it.made_index < restored.from))
+}
+
 fn load(view: &CityView, id: RunId) -> ApiResult<Arc<PayoutRun>> {
     view.payout_run(id)?.ok_or_else(|| ApiError::new(Code::PayoutUnknown))
 }
@@ -349,6 +370,7 @@ fn shown(
         failed: all.len() - standing.count(),
         is_released: run.is_released,
         is_city_closed: is_closed(view)?,
+        follows_restore: follows_restore(context, view, run)?,
         has_file: details.clone().any(|(_, it)| way_of(&it.route) == PayoutWay::Sepa),
         downloads: run.download.map_or(0, |download| download.count),
         downloaded_at: run.download.map(|download| Time(download.at)),
