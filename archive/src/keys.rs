@@ -201,11 +201,13 @@ fn needed(mut all: Vec<ListedObject>) -> Vec<ListedObject> {
     all
 }
 
-/// Whether any node has a full copy of its encryption keys that began at `oldest_ms` or later, in
-/// milliseconds since 1970.
+/// Returns true if a node's last full copy and its changes were all written at `oldest_ms` or
+/// later. The times in their names may come from a clock that was ahead.
 pub(crate) fn has_complete_copy_since(all: &[ListedObject], oldest_ms: i64) -> bool {
-    let oldest = u64::try_from(oldest_ms).unwrap_or(0);
-    complete_from(all).values().any(|from| *from >= oldest)
+    complete_from(all).into_iter().any(|(owner, from)| {
+        let mut old = all.iter().filter(|it| it.written_ms < oldest_ms).filter_map(parsed);
+        !old.any(|(node, at, _)| node == owner && at >= from)
+    })
 }
 
 #[cfg(test)]

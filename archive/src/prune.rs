@@ -197,6 +197,22 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn only_full_copy_of_keys_stays_although_its_name_is_a_year_ahead() {
+        let (dir, archive) = new();
+        let of = KeyCopyOwner { incarnation: 0, node: 1 };
+        let ahead = u64::try_from(now_ms() + 366 * DAY_MS).unwrap();
+        let from = archive.put_keys(of, ahead, &[1], KeyCopyKind::Partial).await.unwrap();
+        age(&dir.path().join("backup"), 15);
+        let last = KeyCopyKind::Last { from: Some(from) };
+        let at = archive.put_keys(of, from, &[2], last).await.unwrap();
+        assert_eq!(archive.prune_keys().await.unwrap().keys, 0);
+        age(&dir.path().join("backup"), 15);
+        assert_eq!(archive.prune_keys().await.unwrap().keys, 0);
+        archive.put_keys(of, at, &[3], KeyCopyKind::Last { from: None }).await.unwrap();
+        assert_eq!(archive.prune_keys().await.unwrap().keys, 2);
+    }
+
+    #[tokio::test]
     async fn old_backups_of_encryption_keys_are_pruned_if_a_newer_full_copy_exists() {
         let (dir, archive) = new();
         let all = KeyCopyKind::Last { from: None };
