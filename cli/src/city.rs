@@ -69,8 +69,14 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
 }
 
 async fn open(global: &GlobalOptions) -> anyhow::Result<Exit> {
-    CityClient::open(global).await?.post("/v1/admin/cluster/open", &()).await?;
+    let city = CityClient::open(global).await?;
+    city.post("/v1/admin/cluster/open", &()).await?;
     eprintln!("the city is open");
+    if let Some(why) = city.cluster().await.ok().and_then(|it| it.time?.warning) {
+        global
+            .output()
+            .value(&serde_json::json!({ "warning": why }), || format!("warning: {why}"))?;
+    }
     Ok(Exit::Yes)
 }
 

@@ -70,12 +70,13 @@ impl CityView {
         if let Some(moved) = self.cold_ledger_from(at)?.pop() {
             return Ok(Some(moved));
         }
-        // Times never decrease along the ledger, so the range of log indexes can be halved.
+        let times = self.time_history()?;
+        // These times never decrease along the ledger, so the range of log indexes can be halved.
         let (mut low, mut high, mut found) = (self.ledger_moved()?, u64::MAX, None);
         while low < high {
             let middle = low + (high - low) / 2;
             match self.ledger(Some((middle, u32::MAX)), 1)?.pop() {
-                Some(entry) if entry.at < at => low = entry.index,
+                Some(entry) if times.in_order(entry.index, entry.at) < at => low = entry.index,
                 later => (high, found) = (middle, later),
             }
         }

@@ -8,7 +8,7 @@
 use super::LeaderContext;
 use domain::ids::WebhookId;
 use domain::limits::{WEBHOOK_ATTEMPTS, WEBHOOK_SPREAD_PERMILLE};
-use domain::time::{MINUTE_MS, Timestamp};
+use domain::time::{HOUR_MS, MINUTE_MS, Timestamp};
 use domain::webhook::{
     Attempt, DeliveryEnd, EndWebhook, RecordDeliveries, Webhook, WebhookCommand, WebhookOwner,
 };
@@ -29,6 +29,8 @@ const NOTE_AFTER: Duration = Duration::from_millis(500);
 const NOTE_ENTRIES: u64 = 1_000;
 /// Delay in milliseconds until the next attempt to turn off a webhook whose owner lost permission.
 const END_AGAIN_MS: i64 = 10 * MINUTE_MS;
+/// Exceeds every delay between two attempts. A later attempt was planned by a clock that was ahead.
+const LONGEST_DELAY_MS: i64 = 27 * HOUR_MS;
 /// Timeout for this node to apply a log entry that it has proposed.
 const APPLIED_WITHIN: Duration = Duration::from_secs(2);
 
@@ -77,6 +79,7 @@ pub(super) async fn run(
             Err(RunAborted) => return RunEnd::Again,
         }
         let due = webhook.failing.map(|failing| failing.next_at);
+        let due = due.filter(|due| due.ms_since(desk.clock.now()) < LONGEST_DELAY_MS);
         let again = webhook.again.first().copied();
         let mut run = WebhookRun::new(&desk, &stop, webhook, from.take());
         let step = match (again, due) {

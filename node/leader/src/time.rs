@@ -8,7 +8,7 @@ use domain::limits::TIME_JUMP_MS;
 use domain::time::{MINUTE_MS, Timestamp};
 use domain::{Command, Rule};
 use node_process::time_check::TimeCheck;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use tokio_util::sync::CancellationToken;
 
 /// Interval for judging the time.
@@ -17,6 +17,8 @@ const LOOK_EVERY: Duration = Duration::from_secs(1);
 const NOTE_EVERY_MS: i64 = TIME_JUMP_MS * 2 / 3;
 /// Time that a time service gets to take a jump back.
 const SETTLE_MS: i64 = MINUTE_MS;
+/// Smallest jump that is noticed between two looks.
+const SMALLEST_JUMP_MS: i64 = 2 * MINUTE_MS;
 
 pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     let (mut pacer, mut jump, mut logged) = (desk.clock.pacer(), JumpWatch::default(), None);
@@ -61,14 +63,22 @@ pub(super) async fn next_setback(desk: &LeaderContext) {
 #[derive(Debug, Default)]
 pub(super) struct JumpWatch {
     landed_at: Option<Timestamp>,
+    last_look: Option<(Instant, Timestamp)>,
 }
 
 impl JumpWatch {
     /// Reads the city's times, and notices a jump.
     pub(super) fn look(&mut self, desk: &LeaderContext) -> TimeCheck {
         let time = TimeCheck::of(&desk.city);
-        self.landed_at =
-            time.has_jumped().then(|| self.landed_at.unwrap_or(time.now).min(time.now));
+        if let Some((then, at)) = self.last_look.replace((Instant::now(), time.now))
+            && let Ok(passed_ms) = i64::try_from(then.elapsed().as_millis())
+            && time.now.ms_since(at) - passed_ms > SMALLEST_JUMP_MS
+        {
+            self.landed_at = Some(time.now);
+        }
+        let lasts = time.has_jumped() || time.is_ahead() || self.is_recent(&time);
+        self.landed_at = (lasts && time.trusted.is_some())
+            .then(|| self.landed_at.unwrap_or(time.now).min(time.now));
         time
     }
 
@@ -77,15 +87,26 @@ impl JumpWatch {
     }
 
     /// Returns true if a deadline must wait although it is due by the city's time. So a clock that
-    /// is wrong for seconds cancels no order, and ends no session and no ban.
+    /// is wrong for seconds cancels no order, and ends no ban.
     pub(super) fn delays(&self, time: &TimeCheck, deadline: &Deadline) -> bool {
         let deletes = matches!(
             deadline.due,
             Due::TrailEnds(_) | Due::TraceEnds(_) | Due::ErasedContactEnds(_) | Due::InboxGone(_)
         );
+        if matches!(deadline.due, Due::SessionEnds(_) | Due::RoleEnds(_)) && !time.has_jumped() {
+            return false;
+        }
+        let needs_operator = time.unconfirmed_since().is_some()
+            && matches!(
+                deadline.due,
+                Due::BanEnds(_) | Due::MeasureEnds(_) | Due::ClaimAnswerBy(_)
+            );
         let was_skipped = self.landed_at.is_some_and(|at| deadline.due_at < at);
-        let may_be_early =
-            if time.is_ahead() { deadline.due_at > time.clock } else { self.is_recent(time) };
+        let may_be_early = if time.is_ahead() {
+            deadline.due_at > time.clock
+        } else {
+            needs_operator || self.is_recent(time)
+        };
         (deletes && time.certain().is_none()) || (was_skipped && may_be_early)
     }
 }

@@ -50,7 +50,7 @@ impl Ticket {
     ) -> Option<(Self, Timestamp)> {
         let sealed = Sealed(BASE64URL_NOPAD.decode(text.as_bytes()).ok()?);
         let (ticket, at) = serde_json::from_str(&vault.open(label(id), &sealed)?).ok()?;
-        (now.ms_since(at) <= TICKET_MS).then_some((ticket, at))
+        (now.ms_since(at).abs() <= TICKET_MS).then_some((ticket, at))
     }
 }
 

@@ -366,3 +366,19 @@ async fn session_in_which_an_operator_enrols_becomes_short() {
     assert_eq!(refresh(&second).await.status, 401);
     city.end().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn factor_that_was_used_a_year_ahead_works_with_the_corrected_clock() {
+    let mut city = TestCity::prepare(&CitySetup::default()).only_first();
+    city.start_all().await;
+    let app = Authenticator::enrol(&city.by(1, &city.founder().await)).await;
+    for change in [TestClock::forward, TestClock::back] {
+        city.stop_all().await;
+        change(&TestClock::default(), std::time::Duration::from_secs(366 * 86_400));
+        city.start_all().await;
+        let code = app.code();
+        founder_with(&city, &code).await.ok(200);
+        assert_eq!(founder_with(&city, &code).await.code(), Code::SecondFactorWrong);
+    }
+    city.end().await;
+}

@@ -6,8 +6,9 @@ use crate::clock::TestClock;
 use crate::cluster::backup::{fdnode, place};
 use crate::orders::walks::state_is;
 use crate::people::{DOOR, KITCHEN, point};
+use crate::receiver::{Receiver, ReceiverReply};
 use api::codes::Code;
-use domain::time::Timestamp;
+use domain::time::{DAY_MS, Timestamp};
 use serde_json::{Value, json};
 use std::time::Duration;
 
@@ -199,5 +200,73 @@ async fn backup_is_not_pruned_until_a_jump_is_confirmed() {
     shop.desk().post(CONFIRM, json!({})).await.ok(200);
     shop.fdctl(&["backup", "create"]).await.unwrap();
     fdnode(shop.city.config(1), &["backup", "prune"]).unwrap();
+    shop.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn payouts_wait_for_a_setback_and_go_on_after_it_like_webhooks() {
+    let tables = "[webhooks]\nplain_on_loopback = true\n".to_owned();
+    let (mut shop, clock) = open(CitySetup { tables, ..CitySetup::default() }, 1).await;
+    // No midnight passes during the test.
+    clock.forward_to((clock.now_ms() / DAY_MS + 1) * DAY_MS + DAY_MS / 2);
+    let day = |ago: i64| Timestamp(clock.now_ms() - ago * DAY_MS).to_string()[..10].to_owned();
+    for change in [TestClock::forward, TestClock::back] {
+        change(&clock, YEAR);
+        shop.follow(&clock).await;
+        let run = json!({"through": day(0), "upto": 1, "total": 1, "reason": "week 1"});
+        let run = shop.desk().post_keyed("/v1/admin/payout-runs", "run", &run).await;
+        let bank = json!({"holder": "City", "iban": "DE89370400440532013000"});
+        let bank = shop.desk().put("/v1/admin/payout-accounts/company", bank).await;
+        assert_eq!([run.code(), bank.code()], [Code::TimeInDoubt; 2]);
+    }
+    let (desk, receiver) = (shop.desk(), Receiver::start().await);
+    receiver.answers(ReceiverReply::After(503, "600".to_owned()));
+    let hook = desk.post("/v1/webhooks", json!({"url": receiver.url("/")})).await.ok(201);
+    let hook = format!("/v1/webhooks/{}", text(&hook["webhook_id"]));
+    shop.ana = shop.city.somebody().await;
+    shop.kitchen = shop.city.kitchen(&shop.founder, "Casa Nueva").await;
+    shop.courier = shop.city.courier(&shop.founder).await;
+    shop.deliver(&shop.ana, "ahead", &shop.order_body()).await;
+    until("it fails", async || desk.get(&hook).await.ok(200)["failing"]["attempts"].as_u64()).await;
+    receiver.answers(ReceiverReply::Status(204));
+    desk.post(SET_BACK, json!({})).await.ok(200);
+    receiver.has(3).await;
+
+    let pays = async |ago| {
+        let path = format!("/v1/admin/payout-preview?by_hand=true&through={}", day(ago));
+        desk.get(&path).await.ok(200)["total"].take()
+    };
+    let nothing = pays(1).await;
+    assert_ne!(pays(0).await, nothing);
+    shop.deliver(&shop.ana, "after", &shop.order_body()).await;
+    assert_eq!(pays(1).await, nothing);
+    shop.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn short_jump_ends_no_order_and_an_unconfirmed_one_no_ban() {
+    let (mut shop, clock) = open(CitySetup::default(), 1).await;
+    let waiting = shop.place_order("waiting").await;
+    for change in [TestClock::forward, TestClock::back] {
+        change(&clock, HOUR / 3);
+        shop.follow(&clock).await;
+        state_is(&shop.desk(), &waiting, "placed").await;
+    }
+    let (eve, end) = (shop.city.somebody().await, Timestamp(clock.now_ms() + DAY_MS).to_string());
+    let ban = json!({"account_id": eve.account_id, "reason": "threats", "expires_at": end});
+    shop.desk().post("/v1/admin/bans", ban).await.ok(200);
+    for jump in [YEAR, Duration::from_secs(61)] {
+        clock.forward(jump);
+        shop.follow(&clock).await;
+    }
+    state_is(&shop.desk(), &waiting, "expired").await;
+    let said = shop.fdctl(&["city", "open"]).await.unwrap();
+    assert!(said.contains("fdctl city time confirm"), "{said}");
+    clock.back(YEAR);
+    shop.follow(&clock).await;
+    shop.desk().post(SET_BACK, json!({})).await.ok(200);
+    let bans = shop.desk().get("/v1/admin/bans").await.text();
+    assert!(bans.contains("threats"), "{bans}");
+    assert_eq!(shop.by(&shop.ana).get("/v1/me").await.status, 401, "the session has ended");
     shop.city.end().await;
 }

@@ -14,7 +14,7 @@ use crate::limits::{CHECKED_SESSIONS, WRONG_FACTORS};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::sealed::{Digest, Sealed};
-use crate::time::{DAY_MS, Timestamp};
+use crate::time::{DAY_MS, HOUR_MS, Timestamp};
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -54,7 +54,10 @@ impl SecondFactor {
                 self.recovery.extract_if(.., |it| *it == code).count() > 0
             }
             FactorProof::Factor { id, at, secret } => {
-                let factor = self.factors.iter_mut().find(|it| it.id == id && it.used_at < at);
+                // Nodes accept only an `at` within half an hour of their clock. So a use that is
+                // over an hour later was dated by a clock that was ahead.
+                let is_new = |used_at: Timestamp| !(0..=HOUR_MS).contains(&used_at.ms_since(at));
+                let factor = self.factors.iter_mut().find(|it| it.id == id && is_new(it.used_at));
                 let factor = factor.filter(|it| !is_locked || it.kind == FactorKind::Passkey);
                 factor.map(|it| (it.used_at, it.secret) = (at, secret)).is_some()
             }

@@ -188,6 +188,7 @@ pub(super) async fn connect(
         let why = "this city has no payment gateway: enter a bank account";
         return Err(ApiError::because(Code::MethodOff, why));
     }
+    context.require_trusted_time()?;
     let mut id = view.payee(owner)?.and_then(|it| it.connect.clone()).map(|it| it.id);
     let changed_at = view.payee(owner)?.and_then(|it| it.changed_at);
     drop(view);
@@ -301,6 +302,7 @@ async fn set_bank(
         return Err(ApiError::field(Code::FieldInvalid, "/bic", rule));
     }
     let wish = SetBankAccount { owner, bank: seal_bank(&context.vault, &details)? };
+    context.require_trusted_time()?;
     let (done, view) = context.write(actor, BooksCommand::SetBankAccount(wish)).await?;
     Ok((done, axum::Json(shown(context, &view, owner)?)).into_response())
 }

@@ -33,6 +33,8 @@ use node_people::vault::Vault;
 use node_process::clock::Clock;
 use node_process::facts::CityFacts;
 use node_process::threads::LongReads;
+use node_process::time_check::TimeCheck;
+use raft::CityHandle;
 use std::sync::Arc;
 use storage::{CityView, ListPosition, NewestPage};
 
@@ -49,6 +51,8 @@ pub(super) struct BooksContext {
     #[from_request(via(State))]
     clock: Clock,
     #[from_request(via(State))]
+    city: CityHandle,
+    #[from_request(via(State))]
     long_reads: LongReads,
 }
 
@@ -61,6 +65,15 @@ impl BooksContext {
     ) -> ApiResult<(WriteResult, CityView)> {
         let done = self.log.propose(actor, Command::Books(Box::new(command))).await?;
         Ok((done, self.reads.after_write(done.index).await?.view))
+    }
+
+    /// Refuses a step whose date would stay wrong. A city that notes no time cannot end the doubt,
+    /// so it refuses nothing.
+    fn require_trusted_time(&self) -> ApiResult<()> {
+        let time = TimeCheck::of(&self.city);
+        let Some(why) = time.trusted.and(time.warning()) else { return Ok(()) };
+        let why = format!("try again when an operator has checked the time: {why}");
+        Err(ApiError::because(Code::TimeInDoubt, why))
     }
 
     /// Runs work that reads many records on a thread for long reads.

@@ -117,7 +117,8 @@ pub(super) fn plan(
 ) -> ApiResult<Vec<PlannedLine>> {
     let stamp = Stamp::newest(*index, context.clock.now());
     let next = view.ledger(Some((choices.upto, u32::MAX)), 1)?.pop();
-    let (time_zone, next_at) = (&*context.facts.time_zone, next.map(|entry| entry.at));
+    let (time_zone, times) = (&*context.facts.time_zone, view.time_history()?);
+    let next_at = next.map(|entry| times.in_order(entry.index, entry.at));
     let cut = LedgerCut { view, time_zone, upto: choices.upto, next_at, now: stamp.at };
     let groups = [HolderGroup::Restaurants, HolderGroup::Couriers].into_iter();
     let (mut planned, mut payouts) = (Vec::new(), 0);
@@ -153,7 +154,7 @@ struct LedgerCut<'a> {
     view: &'a CityView,
     time_zone: &'a str,
     upto: u64,
-    /// Time of the first entry after `upto`. `None` if there is none.
+    /// Earliest time of the entries after `upto`. `None` if there is none.
     next_at: Option<Timestamp>,
     now: Timestamp,
 }

@@ -70,6 +70,7 @@ pub(super) async fn make_run(
     let lines = match read.view.payout_run(run_id)? {
         Some(_) => Vec::new(),
         None => {
+            context.require_trusted_time()?;
             let work = move |context: &_, read| confirmed(context, &read, &choices, through, total);
             context.long(read, work).await?
         }
