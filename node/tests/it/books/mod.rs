@@ -136,18 +136,23 @@ impl Business {
 
     /// Completes an order, waits for its payment, and returns its id.
     async fn sell(&self, at: &Restaurant, basket: &[(&str, i64)], more: Value) -> String {
-        self.complete(at, &self.order(at, basket, more).await.ok(201)).await
+        self.complete(at, self.accepted(at, basket, more).await).await
     }
 
-    /// Completes an order that was just placed.
-    async fn complete(&self, at: &Restaurant, placed: &Value) -> String {
-        let id = text(&placed["order_id"]).to_owned();
-        let customer = self.by(&self.customer);
-        crate::orders::walks::state_is(&customer, &id, "placed").await;
+    /// Places an order, has it accepted, and returns its id.
+    async fn accepted(&self, at: &Restaurant, basket: &[(&str, i64)], more: Value) -> String {
+        let id = text(&self.order(at, basket, more).await.ok(201)["order_id"]).to_owned();
+        crate::orders::walks::state_is(&self.by(&self.customer), &id, "placed").await;
         let counter = format!("/restaurant/{}/order/{id}/status", at.kitchen.id);
-        for status in ["accepted", "ready"] {
-            self.desk.patch(&counter, json!({"status": status})).await.ok(200);
-        }
+        self.desk.patch(&counter, json!({"status": "accepted"})).await.ok(200);
+        id
+    }
+
+    /// Completes an accepted order.
+    async fn complete(&self, at: &Restaurant, id: String) -> String {
+        let customer = self.by(&self.customer);
+        let counter = format!("/restaurant/{}/order/{id}/status", at.kitchen.id);
+        self.desk.patch(&counter, json!({"status": "ready"})).await.ok(200);
         let order = customer.get(&format!("/v1/order/{id}")).await.ok(200);
         if let Some(delivery) = self.get(&format!("/v1/order/{id}")).await["delivery_id"].as_str() {
             let courier = self.by(&self.courier.person);

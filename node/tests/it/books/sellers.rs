@@ -58,14 +58,14 @@ fn each_company_of_a_sold_restaurant_has_its_own_money_papers_and_series() {
         business.set_bank(id, "Alba", IBANS[0]).await.ok(200);
         let first = business.sell(&at, &[("meal", 2)], by_card()).await;
         business.put_profile(&at, ALBA).await;
-        let unfinished = business.order(&at, &[("meal", 1)], by_card()).await.ok(201);
+        let unfinished = business.accepted(&at, &[("meal", 1)], by_card()).await;
         let buyer = town.city.somebody().await;
         for (person, role) in [(&at.kitchen.staff, None), (&buyer, Some("owner"))] {
             let grant = json!({"account_id": person.account_id, "role": role});
             desk.post(&format!("{own}/staff"), grant).await.ok(200);
         }
         business.put_profile(&at, BERG).await;
-        let unfinished = business.complete(&at, &unfinished).await;
+        let unfinished = business.complete(&at, unfinished).await;
         let last = business.sell(&at, &[("meal", 5)], by_card()).await;
         let refund = json!({"lines": [{"line": 0, "quantity": 1}], "fault": "restaurant"});
         business.refund(&first, refund).await;
@@ -183,32 +183,34 @@ fn mails_name_the_seller_and_receipts_have_the_rates_of_the_supply() {
             assert!(mail.contains(&format!("/app/order/{id}{page}?city=")), "{mail}");
         }
 
+        business.customer = town.customer.clone();
         let quarter = 15 * MINUTE_MS;
         let mut later = by_card();
         let slot = Timestamp((clock::now().0 / quarter + 4) * quarter);
         later["when"] = json!({"slot": slot.to_string()});
-        let order =
-            async |more: &Value| business.order(&at, &[("meal", 1)], more.clone()).await.ok(201);
+        let order = async |more: &Value| business.accepted(&at, &[("meal", 1)], more.clone()).await;
         let before_plan = order(&later).await;
         let plan = async |included: bool| {
             let taxes = json!({"included": included, "classes": {"standard": 250_000, "food": 200_000},
-                "effective_from": clock::now().plus_ms(MINUTE_MS).to_string()});
+                "effective_from": clock::now().plus_ms(2 * quarter).to_string()});
             put(&business.desk, "taxes", taxes).await.ok(200);
         };
         plan(false).await;
         let on_top = order(&later).await;
         plan(true).await;
-        let (planned, at_once) = (order(&later).await, order(&by_card()).await);
-        town.step(61).await;
+        let planned = order(&later).await;
+        town.step(28 * 60).await;
+        let at_once = order(&by_card()).await;
+        town.step(3 * 60).await;
         for (placed, expected) in [
             (before_plan, [200_000, 917, 183]),
             (planned, [200_000, 917, 183]),
             (at_once, [200_000, 917, 183]),
             (on_top, [200_000, 1_100, 220]),
         ] {
-            let path = format!("/v1/order/{}", text(&placed["order_id"]));
+            let path = format!("/v1/order/{placed}");
             let seen = business.get(&path).await["receipt"]["total"].take();
-            let id = business.complete(&at, &placed).await;
+            let id = business.complete(&at, placed).await;
             let row = business.food_papers(&id).await[0]["taxes"][0].take();
             let rate = row["millionths"].as_i64().unwrap();
             assert_eq!([rate, cents(&row["net"]), cents(&row["tax"])], expected);
@@ -224,5 +226,18 @@ fn mails_name_the_seller_and_receipts_have_the_rates_of_the_supply() {
         let commission: Value =
             commission.map(|it| json!([it["millionths"], cents(&it["net"])])).collect();
         assert_eq!(commission, json!([[210_000, 400], [250_000, 3 * 183 + 220]]));
+
+        let whisky = json!({"ref": "whisky", "title": {"en": "Whisky"}, "price": 1_210, "alcohol": true, "min_age": 18});
+        let all = json!({"ref": "all", "title": {"en": "All"}, "dishes": ["whisky"]});
+        let menu = json!({"dishes": [whisky], "categories": [all]});
+        let item = json!({"op": "put_menu", "restaurant_id": at.kitchen.id, "menu": menu});
+        business.desk.post("/v1/admin/bulk", json!({"items": [item]})).await.ok(207);
+        let at = Restaurant {
+            menu: business.get(&format!("/v1/restaurants/{}/menu", at.kitchen.id)).await,
+            ..at
+        };
+        let placed = business.order(&at, &[("whisky", 1)], by_card()).await.ok(201);
+        let order = business.get(text(&placed["links"]["order"])).await;
+        assert_eq!(cents(&order["receipt"]["lines"][0]["tax"]), 210, "{order}");
     });
 }
