@@ -18,6 +18,8 @@ pub(super) struct MenuLine {
 /// Allergens of a dish with the options of a line.
 pub(super) struct LineAllergens {
     pub(super) declared: BTreeSet<Allergen>,
+    /// True if the dish and all its options have a statement.
+    pub(super) is_stated: bool,
     /// Allergens that the words of the menu name.
     pub(super) named: BTreeSet<Allergen>,
 }
@@ -50,18 +52,18 @@ impl MenuLine {
         let menu = view.menu(self.dish.restaurant_id)?;
         let wording = MenuWording::new(menu.as_ref().map_or(&[], |menu| &menu.categories));
         let mut named = wording.named_by_dish(&self.dish);
-        let mut declared = self.dish.allergens.clone();
+        let mut declared = self.dish.contents();
         for group in &self.groups {
             let defaults = adds_defaults(group, line);
             let all = group.options.iter();
             for option in all.filter(|it| (defaults && it.default) || is_chosen(it.id, line)) {
                 let dish = option.dish_id.map(|id| view.dish(group.restaurant_id, id));
                 let dish = dish.transpose()?.flatten();
-                declared.extend(option.contents(dish.as_deref()).allergens);
+                declared = declared.with(option.contents(dish.as_deref()));
                 named.extend(wording.named_by_option(option, dish.as_deref()));
             }
         }
-        Ok(LineAllergens { declared, named })
+        Ok(LineAllergens { declared: declared.allergens, is_stated: declared.is_stated, named })
     }
 }
 

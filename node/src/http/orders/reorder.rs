@@ -67,7 +67,7 @@ pub(super) async fn reorder(
         }
     }
     let door = rounded_door::of_reorder(&view, &vault, &order)
-        .map_err(|unknown| unknown.with("changes", serde_json::json!(changes)))?;
+        .map_err(|unknown| with_differences(unknown, &kept, &changes))?;
     let allergies = allergies::of_order(&vault, &order)?;
     drop(view);
     // The menu does not say what is sold out. Each rejection removes such lines, so the loop ends.
@@ -89,7 +89,7 @@ pub(super) async fn reorder(
         let sold_out = kept.extract_if(.., |line| line.is_sold_out(&why));
         changes.extend(sold_out.map(|line| change(&facts, line.was, DishChangeKind::OutOfStock)));
         if kept.len() == before {
-            return Err(why.into());
+            return Err(with_differences(why.into(), &kept, &changes));
         }
     };
     let view = reads.after_write(done.index).await?.view;
@@ -107,11 +107,27 @@ pub(super) async fn reorder(
     Ok((StatusCode::CREATED, [(KEY, key.text)], done, axum::Json(answer)))
 }
 
+/// Adds what has changed to a refusal, since apps fill the basket all the same.
+fn with_differences(
+    error: ApiError,
+    kept: &[RepeatedLine<'_>],
+    changes: &[DishChange],
+) -> ApiError {
+    let warnings = Vec::from_iter(kept.iter().filter_map(|line| {
+        line.warning(&ReceiptLine { allergens_stated: line.is_stated, ..line.was.clone() })
+    }));
+    error
+        .with("changes", serde_json::json!(changes))
+        .with("allergen_warnings", serde_json::json!(warnings))
+}
+
 /// A line of an earlier order that the menu still offers.
 struct RepeatedLine<'a> {
     was: &'a ReceiptLine,
     wanted: BasketLine,
-    named_allergens: BTreeSet<Allergen>,
+    /// Allergens that the menu now declares or names.
+    allergens: BTreeSet<Allergen>,
+    is_stated: bool,
 }
 
 impl<'a> RepeatedLine<'a> {
@@ -134,8 +150,13 @@ impl<'a> RepeatedLine<'a> {
         if view.has_rule(Rule::StatedAllergens)? {
             wanted.none_of = on_menu.unasked_extras(&wanted);
         }
-        let named_allergens = on_menu.allergens(view, &wanted)?.named;
-        Ok(Some(Self { was, wanted, named_allergens }))
+        let found = on_menu.allergens(view, &wanted)?;
+        Ok(Some(Self {
+            was,
+            wanted,
+            allergens: &found.named | &found.declared,
+            is_stated: found.is_stated,
+        }))
     }
 
     fn is_sold_out(&self, why: &Rejection) -> bool {
@@ -147,7 +168,7 @@ impl<'a> RepeatedLine<'a> {
     }
 
     fn warning(&self, now: &ReceiptLine) -> Option<AllergenWarning> {
-        let new = &(&now.allergens | &self.named_allergens) - &self.was.allergens;
+        let new = &(&now.allergens | &self.allergens) - &self.was.allergens;
         let is_withdrawn = self.was.allergens_stated && !now.allergens_stated;
         (is_withdrawn || !new.is_empty()).then(|| AllergenWarning {
             dish_id: now.dish_id,

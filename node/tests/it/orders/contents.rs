@@ -187,6 +187,11 @@ async fn preselected_extra_can_be_refused_and_a_reorder_keeps_that_and_warns_of_
     let expected =
         json!([["Rice", ["sesame"], true], ["Apple", [], false], ["Lunch", ["peanuts"], true]]);
     assert_eq!(warnings, expected);
+    let pause = format!("/v1/restaurant/{}/availability", bistro.kitchen.id);
+    bistro.city.by(1, &bistro.founder).put(&pause, json!({"mode": "paused"})).await.ok(200);
+    let refused = own.post(&path, json!({})).await;
+    assert_eq!(refused.code(), Code::RestaurantPaused);
+    assert_eq!(refused.json()["allergen_warnings"], again["allergen_warnings"]);
     bistro.city.end().await;
 }
 

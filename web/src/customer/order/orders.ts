@@ -5,7 +5,7 @@ import { CallError } from "../../core/api/call-error.ts";
 import { answer, call } from "../../core/api/nodes.ts";
 import { type Content, contentOf } from "../../core/api/store.ts";
 import { account } from "../../core/login/session.ts";
-import type { BasketLine, Change, Order, Page_Order, Reorder } from "../../core/schema.ts";
+import type { BasketLine, Order, Page_Order, Reorder } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer/index.ts";
 import { now } from "../../core/time/clock.ts";
 import { checkoutOf, forgetBasket, putCheckout, putLines } from "../baskets.ts";
@@ -96,7 +96,7 @@ const whatChanged = async (order_id: string): Promise<Differences> => {
     return await call("POST /v1/order/{order_id}/reorder", { path: { order_id } });
   } catch (error) {
     if (!(error instanceof CallError && error.failure.kind === "refused")) throw error;
-    const { changes } = error.failure.problem;
-    return { changes: Array.isArray(changes) ? (changes as Change[]) : [] };
+    const { changes = [], allergen_warnings } = error.failure.problem as Partial<Differences>;
+    return { changes, allergen_warnings };
   }
 };

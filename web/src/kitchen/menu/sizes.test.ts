@@ -12,6 +12,9 @@ test("option is a size only if it names no other food", () => {
     ["Size", "XXL", true],
     ["Size", "32 cm with cheese crust", false],
     ["Size", "", false],
+    ["Choose your size", "Small", true],
+    ["Cheese crust", "26 cm", false],
+    ["Extra portion of peanut sauce", "small", false],
     ["Fries", "Large", false],
     ["Beer", "0.5 l", false],
   ] as const) {

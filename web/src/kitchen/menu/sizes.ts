@@ -2,6 +2,9 @@
 
 const TITLE =
   /\b(size|portion|diamet|diamèt|diámet|diâmet|taille|format|tama[nñ]|raci[oó]n|porci[oó]n|porç|dose)|grö(ß|ss)e|durchmesser/i;
+/** Other words that a title of sizes may have. Any further one may name food. */
+const FILLER =
+  /^(pizzas?|choose|select|pick|an?|your|the|of|wähle(n)?|deine?|die|elige|el|tu|de|choisissez|choix|la|votre|escolha|o)$/i;
 const LENGTH = /\d\s*(cm|in|zoll|["″”])/i;
 /** Units, and words for sizes in the languages of the app. */
 const WORD = new RegExp(
@@ -22,4 +25,5 @@ const WORD = new RegExp(
 export const isSize = (title: string, name: string): boolean =>
   name.trim() !== "" &&
   (TITLE.test(title) || LENGTH.test(name)) &&
+  (title.match(/\p{L}+/gu) ?? []).every((word) => TITLE.test(word) || FILLER.test(word)) &&
   (name.match(/\p{L}+/gu) ?? []).every((word) => WORD.test(word));
