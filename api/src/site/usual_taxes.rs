@@ -1,7 +1,7 @@
 //! The usual VAT rates of some countries, which a new city gets as a suggestion.
 
 use crate::terms::Taxes;
-use domain::city::STANDARD;
+use domain::city::{GENERAL, STANDARD};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -31,8 +31,6 @@ const RATES: [(&str, i64, i64); 18] = [
 /// Time zones of regions whose rates are not those of their country.
 const OWN_RATES: [&str; 5] =
     ["Africa/Ceuta", "Atlantic/Azores", "Atlantic/Canary", "Atlantic/Madeira", "Europe/Busingen"];
-/// Tax class with the country's general rate, for alcohol, fees and the commission.
-pub const GENERAL: &str = "general";
 
 /// Usual VAT rates of the city's country. Check them, since laws change.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

@@ -138,6 +138,8 @@ rules! {
     SlotsAfterCooking since FOUR;
     /// Pauses and sold-out dishes "for today" follow opening hours past midnight.
     DayEndsAtClosing since FOUR;
+    /// Alcohol without a tax class has the class `general`, if the city has that.
+    AlcoholAtGeneralRate since FOUR;
     /// An account can have only a few restaurants that wait for their approval.
     FewOpenApplications since FOUR;
     /// Reasons of bans, refunds, settled claims and cleared debts are encrypted for their person.

@@ -303,7 +303,7 @@ fn store(
 }
 
 /// Returns whether there are such people, and none of them owns the restaurant any more.
-fn have_all_left(
+pub(super) fn have_all_left(
     city: &impl View,
     id: RestaurantId,
     people: &[AccountId],
@@ -324,10 +324,17 @@ pub(crate) fn drop_accounts_of(
     payee: Payee,
     person: AccountId,
 ) -> Result<(), Unreadable> {
-    let present = match payee {
-        Payee::Restaurant(id) => city.restaurant(id)?.map(|it| Payee::Restaurant(it.payee_id())),
+    let restaurant = match payee {
+        Payee::Restaurant(id) => city.restaurant(id)?,
         Payee::Courier(_) => None,
     };
+    for former in restaurant.iter().flat_map(|it| &it.companies.former) {
+        let terms = PayeeTerms::of(city, Holder::Restaurant(former.payee_id))?;
+        if terms.set_through.as_ref().is_some_and(|all| all.contains(&person)) {
+            drop_accounts(changes, terms);
+        }
+    }
+    let present = restaurant.map(|it| Payee::Restaurant(it.payee_id()));
     let terms = PayeeTerms::of(city, present.unwrap_or(payee).holder())?;
     let is_theirs = match (payee, &terms.set_through) {
         (Payee::Courier(_), _) => true,
@@ -337,10 +344,16 @@ pub(crate) fn drop_accounts_of(
         // The account is older than every appointment.
         (Payee::Restaurant(id), None) => !Team::of(city, id)?.members.contains_key(&person),
     };
-    if is_theirs && (terms.bank.is_some() || terms.connect.is_some()) {
+    if is_theirs {
+        drop_accounts(changes, terms);
+    }
+    Ok(())
+}
+
+fn drop_accounts(changes: &mut Changes, terms: PayeeTerms) {
+    if terms.bank.is_some() || terms.connect.is_some() {
         let (changed_at, revision) = (Some(changes.stamp().at), changes.stamp().index);
         let terms = PayeeTerms { bank: None, connect: None, changed_at, revision, ..terms };
         changes.write(Write::PayeeTerms(Arc::new(terms)));
     }
-    Ok(())
 }

@@ -5,10 +5,12 @@
 //! id of its placing, so nothing moves when a restaurant is sold.
 
 use super::PayeeTerms;
+use super::account::have_all_left;
 use super::company_name::CompanyName;
 use crate::Rule;
 use crate::account::{OperatorRole, StaffRole};
 use crate::authority::{AffectedParty, is_operator, is_own_matter, require_staff};
+use crate::cold::hot_order;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -19,7 +21,7 @@ use crate::order::Order;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::restaurant::{Profile, Restaurant};
-use crate::time::Timestamp;
+use crate::time::{DAY_MS, Timestamp};
 use crate::view::{OrderOwner, Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -122,6 +124,12 @@ pub(crate) fn set_company(
     require_staff(city, actor, restaurant_id, StaffRole::Manager)?;
     let before = city.restaurant(restaurant_id)?.ok_or(Rejection::RestaurantUnknown)?;
     if CompanyName::of(&before.profile) == name {
+        let is_repeat = |it: &FormerCompany| stamp.at.ms_since(it.until) < DAY_MS;
+        if is_sold && !before.companies.former.last().is_some_and(is_repeat) {
+            let rule = "another company's: if the buyer's details were entered as a correction, \
+                        correct them back to the seller's, and then enter the sale";
+            return Err(field::invalid("/vat_id", rule).into());
+        }
         return Ok(Outcome::unchanged(before.revision));
     }
     field::letters("/legal_name", &name.legal_name, 1..=NAME_LETTERS)?;
@@ -137,9 +145,17 @@ pub(crate) fn set_company(
         let former = &mut restaurant.companies.former;
         let returns = former.iter().position(|it| may_return && it.name.is_same(&name));
         let returns = returns.map(|place| former.remove(place).payee_id);
+        if returns.is_none() {
+            refuse_former(&restaurant, &name)?;
+        }
         hand_over(city, &mut changes, actor, &mut restaurant, returns)?;
+    } else {
+        // A new name with the old VAT id may be the first half of a sale.
+        let (known, holder) = (before.known_name(), Holder::Restaurant(before.payee_id()));
+        let is_renamed = known.is_same(&name) && known.is_lost_in(&name);
+        restaurant.companies.replaced =
+            is_renamed.then_some((known, balance_of(city, holder)?.entries));
     }
-    restaurant.companies.replaced = None;
     restaurant.profile.legal_name = Some(name.legal_name);
     restaurant.profile.vat_id = Some(name.vat_id).filter(|it| !it.is_empty());
     restaurant.revision = stamp.index;
@@ -166,11 +182,41 @@ pub(crate) fn follow_profile(
     let has_books = entries > 0
         || city.payee(holder)?.is_some()
         || !city.newest_orders(OrderOwner::Restaurant(restaurant.id), 1)?.is_empty();
-    if has_books && known.is_other_company(&next) {
+    // Without earlier details, only the leaving of those who set the account reveals a sale.
+    let setters = PayeeTerms::of(city, holder)?.set_through.unwrap_or_default();
+    let is_unnamed = known.legal_name.is_empty() && known.vat_id.is_empty();
+    let is_left = is_unnamed && entries > 0 && have_all_left(city, restaurant.id, &setters)?;
+    if is_left || (has_books && known.is_other_company(&next)) {
+        refuse_former(restaurant, &next)?;
         return hand_over(city, changes, actor, restaurant, None);
     }
     restaurant.companies.replaced = known.is_lost_in(&next).then_some((known, entries));
     Ok(())
+}
+
+/// Rejects the details of a former company, such as those of an old list that is imported again.
+fn refuse_former(restaurant: &Restaurant, next: &CompanyName) -> Result<(), Rejection> {
+    if !restaurant.companies.former.iter().any(|it| it.name.is_same(next)) {
+        return Ok(());
+    }
+    let rule = "that of the present company: this one has sold the restaurant, and only an \
+                operator can enter a sale back to it";
+    Err(field::invalid("/vat_id", rule))
+}
+
+/// Returns whether an owner who stays has entered the account after the restaurant's last order.
+fn is_set_by_buyer(
+    city: &impl View,
+    id: RestaurantId,
+    terms: &PayeeTerms,
+) -> Result<bool, Unreadable> {
+    let Some(last) = city.newest_orders(OrderOwner::Restaurant(id), 1)?.first().copied() else {
+        return Ok(false);
+    };
+    let setters = terms.set_through.as_deref().unwrap_or_default();
+    Ok(terms.changed_at > hot_order(city, last)?.map(|it| it.placed_at)
+        && !setters.is_empty()
+        && !have_all_left(city, id, setters)?)
 }
 
 /// Makes the present company a former one. `returns` is the payee id of one that comes back.
@@ -201,7 +247,7 @@ fn hand_over(
     let mut old = PayeeTerms::of(city, Holder::Restaurant(payee_id))?;
     // An account that is still on hold, or not finished, may be the buyer's too.
     old.connect.take_if(|it| !it.is_ready);
-    if old.held_until.is_some_and(|until| at < until) {
+    if old.held_until.is_some_and(|until| at < until) || is_set_by_buyer(city, id, &old)? {
         (old.bank, old.connect) = (None, None);
     }
     changes.write(Write::PayeeTerms(Arc::new(PayeeTerms { revision, ..old })));

@@ -3,7 +3,7 @@
 use super::rounding::bounded;
 use super::{BasketLine, ClassPrice, OnSale, ReceiptLine, ReceiptOption, Terms};
 use crate::Rule;
-use crate::city::STANDARD;
+use crate::city::{GENERAL, STANDARD};
 use crate::ids::OptionId;
 use crate::level::Level;
 use crate::limits::{DISH_GROUPS, LINE_OPTIONS, LINE_QUANTITY};
@@ -61,7 +61,8 @@ pub(super) fn price_line(
 
 /// Tax class of a dish. A removed class is treated as standard, and the receipt shows that.
 fn class_of<'a>(dish: &'a Dish, terms: &Terms<'_>) -> &'a str {
-    let class = dish.tax_class.as_deref();
+    let is_general = dish.alcohol && terms.level.has(Rule::AlcoholAtGeneralRate);
+    let class = dish.tax_class.as_deref().or(is_general.then_some(GENERAL));
     class.filter(|class| terms.taxes.classes.contains_key(*class)).unwrap_or(STANDARD)
 }
 

@@ -30,7 +30,7 @@ pub use search_weights::SearchWeights;
 pub use selling::{CommissionTax, Seller, Selling};
 pub use set_terms::{SetTerms, TermsSection};
 pub use terms::{
-    CityTerms, DeliveryFee, Fees, Peak, STANDARD, ScheduledValue, Taxes, Zone, ZoneFound,
+    CityTerms, DeliveryFee, Fees, GENERAL, Peak, STANDARD, ScheduledValue, Taxes, Zone, ZoneFound,
 };
 pub use time::{TimeCommand, TimeHistory, TimeSetback};
 pub use trim_feed::TrimFeed;

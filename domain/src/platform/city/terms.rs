@@ -144,6 +144,8 @@ pub struct Taxes {
 
 /// Tax class of dishes that name none.
 pub const STANDARD: &str = "standard";
+/// Tax class with the country's general rate, for alcohol, fees and the commission.
+pub const GENERAL: &str = "general";
 
 impl Taxes {
     /// Rate of a tax class in millionths. An unknown class has the standard rate.

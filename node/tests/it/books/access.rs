@@ -188,6 +188,20 @@ async fn takeover_ends_appointed_owners_keys_and_webhooks_and_leaves_those_of_ot
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn takeover_removes_an_account_that_the_stranger_has_left_with_a_former_company() {
+    let (city, business, casa) = Business::start(&CitySetup::default()).await;
+    let stranger = &casa.kitchen.staff;
+    business.redirect(stranger, &casa, 0).await.ok(200);
+    let sale = json!({"legal_name": "Berg S.A.", "vat_id": "ESA87654321", "sold": true});
+    business.by(stranger).put(&casa.path("company"), sale).await.ok(200);
+    let former = format!("/v1/admin/payout-accounts/{}?former=true", casa.kitchen.id);
+    assert!(business.get(&former).await["way"].is_string());
+    city.confirmed(stranger, "the real owner's").await;
+    assert_eq!(business.get(&former).await["way"], Value::Null);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn removed_operator_counts_for_the_rule_of_two_for_a_week() {
     let setup = CitySetup::default();
     let (city, business, _) = Business::start(&setup).await;

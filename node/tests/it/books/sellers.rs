@@ -11,6 +11,8 @@ use serde_json::{Value, json};
 
 const ALBA: [&str; 2] = ["Alba S.L.", "ESB12345674"];
 const BERG: [&str; 2] = ["Berg S.A.", "ESA87654321"];
+const CRUZ: [&str; 2] = ["Cruz S.A.", "ESC55555555"];
+const DUNA: [&str; 2] = ["Duna S.A.", "ESD00000000"];
 /// Earnings of one meal: 11.00, less 2.00 of commission and 0.42 of tax on it.
 const MEAL: i64 = 858;
 
@@ -130,9 +132,12 @@ fn sale_in_steps_is_recognised_and_only_an_operator_can_undo_it() {
         for name in [BERG, ALBA] {
             assert_eq!(owner.put(&company, body(name, false)).await.ok(200)["way"], "connect");
         }
-        for halfway in [[BERG[0], ALBA[1]], [ALBA[0], BERG[1]], ["", ""]] {
+        assert_eq!(desk.put(&company, body(ALBA, true)).await.status, 422, "nothing was sold");
+        for (halfway, buyer) in
+            [([BERG[0], ALBA[1]], BERG), ([ALBA[0], CRUZ[1]], CRUZ), (["", ""], DUNA)]
+        {
             business.put_profile(&at, halfway).await;
-            business.put_profile(&at, BERG).await;
+            business.put_profile(&at, buyer).await;
             let sold = business.get(&account).await;
             let seller = rows(&sold["companies"]).iter().find(|it| it["payee"] == *id).unwrap();
             assert_eq!(json!([seller["legal_name"], seller["vat_id"]]), json!(ALBA), "{halfway:?}");
@@ -143,7 +148,11 @@ fn sale_in_steps_is_recognised_and_only_an_operator_can_undo_it() {
                 assert_eq!(desk.put(&company, body(ALBA, true)).await.ok(200), undone, "a repeat");
             }
         }
-        assert_eq!(owner.put(&company, body(ALBA, true)).await.status, 422, "too many sales");
+        assert_eq!(
+            owner.put(&company, body(["Eos", "1"], true)).await.status,
+            422,
+            "too many sales"
+        );
         assert_eq!(owner.post(&connect, json!({})).await.ok(200)["account"]["way"], "connect");
 
         // A buyer who enters their account before the sale does not get the seller's balance.
@@ -152,7 +161,7 @@ fn sale_in_steps_is_recognised_and_only_an_operator_can_undo_it() {
         for iban in &IBANS[..2] {
             business.set_bank(id, "Holder", iban).await.ok(200);
         }
-        for name in [BERG, ALBA] {
+        for name in [BERG, CRUZ] {
             owner.put(&format!("/v1/restaurant/{id}/company"), body(name, true)).await.ok(200);
         }
         let former = format!("{id}?former=true");
@@ -162,6 +171,50 @@ fn sale_in_steps_is_recognised_and_only_an_operator_can_undo_it() {
         business.set_bank(&former, "Alba", IBANS[0]).await.ok(200);
         assert!(business.get(&format!("/v1/admin/payout-accounts/{id}")).await["way"].is_null());
         assert!(business.set_bank(id, "New", IBANS[1]).await.ok(200)["held_until"].is_string());
+    });
+}
+
+#[test]
+fn slips_around_a_sale_give_no_company_the_money_or_the_name_of_the_other() {
+    Town::play(async |town| {
+        let (business, at) = open(town).await;
+        let (own, owner) =
+            (format!("/v1/restaurant/{}", at.kitchen.id), business.by(&at.kitchen.staff));
+        let bank = json!({"holder": "Holder", "iban": IBANS[1]});
+        business.sell(&at, &[("meal", 1)], by_card()).await;
+        town.step(1).await;
+        owner.put(&format!("{own}/payout-account"), bank.clone()).await.ok(200);
+        for ([name, vat_id], sold, status) in
+            [([BERG[0], ALBA[1]], false, 200), (BERG, true, 200), (ALBA, true, 422)]
+        {
+            let body = json!({"legal_name": name, "vat_id": vat_id, "sold": sold});
+            owner.put(&format!("{own}/company"), body).await.ok(status);
+        }
+        let mut old = profile("Casa");
+        (old["legal_name"], old["vat_id"]) = (json!(ALBA[0]), json!(ALBA[1]));
+        business.desk.put(&own, old).await.ok(422);
+        let account = business.get(&format!("{own}/payout-account")).await;
+        let seller = rows(&account["companies"]).iter().find(|it| it["payee"] == at.kitchen.id);
+        assert_eq!(seller.unwrap()["legal_name"], "Abla S.L.");
+        let former = format!("/v1/admin/payout-accounts/{}?former=true", at.kitchen.id);
+        assert_eq!(business.get(&former).await["way"], Value::Null);
+
+        // This seller has never entered its details.
+        let kitchen = town.city.kitchen(&town.founder, "Nameless").await;
+        let own = format!("/v1/restaurant/{}", kitchen.id);
+        let at = Restaurant {
+            menu: business.get(&format!("/v1/restaurants/{}/menu", kitchen.id)).await,
+            kitchen,
+        };
+        let (staff, account) = (format!("{own}/staff"), format!("{own}/payout-account"));
+        let grant =
+            |role: Option<&str>| json!({"account_id": at.kitchen.staff.account_id, "role": role});
+        business.desk.post(&staff, grant(Some("owner"))).await.ok(200);
+        business.by(&at.kitchen.staff).put(&account, bank).await.ok(200);
+        business.sell(&at, &[("ramen", 1)], by_card()).await;
+        business.desk.post(&staff, grant(None)).await.ok(200);
+        business.put_profile(&at, BERG).await;
+        assert_eq!(business.get(&account).await["way"], Value::Null);
     });
 }
 

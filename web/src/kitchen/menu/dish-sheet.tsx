@@ -179,14 +179,15 @@ const NewQuestion = ({ menu, chosen }: { menu: Menu; chosen: Signal<string[]> })
   );
 };
 
-const TaxClass = ({ form: { taxClass } }: Part) => {
+const TaxClass = ({ form: { taxClass, hasAlcohol } }: Part) => {
   useEffect(() => void taxes.refresh(), []);
   const classes = taxes.content().value?.classes;
   if (!classes) return null;
+  const chosen = taxClass.value ?? (hasAlcohol.value ? "general" : STANDARD);
   return (
     <Select
       label={m("tax_class")}
-      value={Object.keys(classes).find((name) => name === taxClass.value) ?? STANDARD}
+      value={Object.keys(classes).find((name) => name === chosen) ?? STANDARD}
       options={Object.entries(classes).map(([value, rate]) => ({
         value,
         text: `${value === STANDARD ? m("tax_standard") : value} · ${taxRate(rate)}`,
