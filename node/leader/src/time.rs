@@ -82,7 +82,8 @@ impl JumpWatch {
         time
     }
 
-    fn is_recent(&self, time: &TimeCheck) -> bool {
+    /// Returns true in the first minute after a jump.
+    pub(super) fn is_recent(&self, time: &TimeCheck) -> bool {
         self.landed_at.is_some_and(|at| time.now.ms_since(at) < SETTLE_MS)
     }
 

@@ -8,6 +8,7 @@ use super::late_kitchens::Relief;
 use super::planning::propose;
 use super::roster::all_working;
 use crate::LeaderContext;
+use crate::time::JumpWatch;
 use domain::Unreadable;
 use domain::delivery::{Delivery, DeliveryPairing, DispatchCommand, PassReason};
 use domain::ids::CourierId;
@@ -52,8 +53,14 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     stop.run_until_cancelled(desk.city.read_barrier(CAUGHT_UP_WITHIN)).await;
     let fresh = || DeliveryWatch { began: desk.clock.now(), ..DeliveryWatch::default() };
     let (mut watch, mut pacer) = (fresh(), desk.clock.pacer());
-    let mut first = Some(Duration::ZERO);
+    let (mut first, mut jump) = (Some(Duration::ZERO), JumpWatch::default());
     while stop.run_until_cancelled(pacer.pause(first.take().unwrap_or(EVERY))).await.is_some() {
+        let time = jump.look(&desk);
+        if jump.is_recent(&time) {
+            // Every courier would seem silent, and every kitchen late.
+            watch = fresh();
+            continue;
+        }
         let context = desk.clone();
         let round = tokio::task::spawn_blocking(move || (watch.round(&context), watch));
         let due;

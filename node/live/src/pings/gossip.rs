@@ -6,6 +6,7 @@
 use super::Pings;
 use bytes::Bytes;
 use domain::Rule;
+use domain::limits::TIME_AHEAD_MS;
 use domain::time::{SECOND_MS, Timestamp};
 use geo_index::message::{Layout, PositionsMessage, WireDevice};
 use geo_index::{OFFLINE_MS, Ping, PingOrigin, PingOutcome};
@@ -86,7 +87,9 @@ impl Gossip {
         let answers = self.answering.is_some();
         self.answering = self.answering.and(Some(asked_for.end).filter(|to| *to < couriers.len()));
         let asked_for = couriers.positions(asked_for).filter(|(ping, _)| age_ms(ping) < OFFLINE_MS);
-        let mut pings = couriers.take_unsent().chain(repeated.chain(asked_for).map(|it| it.0));
+        let pings = couriers.take_unsent().chain(repeated.chain(asked_for).map(|it| it.0));
+        // The stamp of a position from before the clock was corrected would hide newer ones.
+        let mut pings = pings.filter(|ping| age_ms(ping) >= -TIME_AHEAD_MS);
         let devices = self.pings.devices.lock().due(slots, |slot| {
             let mut newest = couriers.positions(slot..slot + 1);
             newest.any(|(ping, origin)| origin == PingOrigin::App && age_ms(&ping) < OFFLINE_MS)

@@ -1,6 +1,7 @@
 //! Scores the signs that the positions of a courier are faked. No position is dropped for them.
 
 use super::fix::{Fix, Metres, distance_m};
+use domain::limits::TIME_AHEAD_MS;
 use domain::time::{SECOND_MS, Timestamp};
 
 /// Score from which a courier is suspected.
@@ -78,6 +79,8 @@ impl Suspicion {
 
     /// Judges the next position. `speed_factor` is above 1 if couriers are simulated.
     pub(super) fn observe(&mut self, fix: &Fix, device: Device, speed_factor: f32) {
+        // A position from before the clock was corrected says nothing about the speed.
+        self.last.take_if(|(at, _)| at.ms_since(fix.at) > TIME_AHEAD_MS);
         let Some((last_at, last)) = self.last else {
             self.last = Some((fix.at, fix.metres));
             return;

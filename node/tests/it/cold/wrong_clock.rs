@@ -56,6 +56,18 @@ impl Shop {
         text(&id).to_owned()
     }
 
+    /// Sends a position to one node until another shows it.
+    async fn courier_is_seen_at(&self, place: (f64, f64)) {
+        let body = json!({"positions": [{"point": point(place)}]});
+        until(&format!("the courier is at {place:?}"), async || {
+            let own = self.by(&self.courier.person);
+            own.post("/v1/delivery/me/positions", body.clone()).await.ok(200);
+            let all = self.city.by(2, &self.founder).get("/v1/admin/couriers").await.ok(200);
+            (all["data"][0]["position"] == point(place)).then_some(())
+        })
+        .await;
+    }
+
     /// Returns the status of an order's photo, and the number of invoices.
     async fn photo_and_invoices(&self, id: &str) -> (u16, usize) {
         let photo = self.desk().get(&format!("/v1/order/{id}/proof/photo")).await;
@@ -91,7 +103,11 @@ async fn start_a_year_ahead_deletes_nothing_and_is_set_back_with_all_orders() {
         assert!(said.contains("time is ahead"), "{words:?}: {said}");
     }
     assert_eq!(shop.desk().post(CONFIRM, json!({})).await.code(), Code::TimeInDoubt);
+    // By the city's time the old login has ended. It counts again afterwards.
+    let newcomer = shop.city.somebody().await;
+    let ana = std::mem::replace(&mut shop.ana, newcomer);
     let ahead = shop.place_order("ahead").await;
+    shop.ana = ana;
     for _ in 0..2 {
         let said = shop.fdctl(&["city", "time", "set-back"]).await.unwrap();
         assert!(said.contains(&ahead) && !said.contains("warning"), "{said}");
@@ -104,7 +120,7 @@ async fn start_a_year_ahead_deletes_nothing_and_is_set_back_with_all_orders() {
     assert_eq!(shop.photo_and_invoices(&delivered).await, (200, 0));
     assert_eq!(shop.desk().get(COLD).await.ok(200)["stored"]["orders"], 0);
     for id in [waiting, ahead] {
-        state_is(&shop.by(&shop.ana), &id, "placed").await;
+        state_is(&shop.desk(), &id, "placed").await;
     }
     let since = Timestamp(clock.now_ms());
     let audit = shop.desk().get(&format!("/v1/admin/audit/find?from={since}")).await.ok(200);
@@ -121,13 +137,9 @@ async fn start_a_year_ahead_deletes_nothing_and_is_set_back_with_all_orders() {
 async fn three_running_nodes_two_hours_ahead_are_set_back_among_other_writes() {
     let (mut shop, clock) = open(CitySetup::default(), 3).await;
     let waiting = shop.place_order("waiting").await;
-    let courier = shop.by(&shop.courier.person);
     clock.forward(2 * HOUR);
     shop.follow(&clock).await;
-    courier
-        .post("/v1/delivery/me/positions", json!({"positions": [{"point": point(KITCHEN)}]}))
-        .await
-        .ok(200);
+    shop.courier_is_seen_at(KITCHEN).await;
     clock.back(2 * HOUR);
     shop.follow(&clock).await;
     assert!(shop.warns_of("city time set-back").await);
@@ -144,12 +156,7 @@ async fn three_running_nodes_two_hours_ahead_are_set_back_among_other_writes() {
         assert!((shop.city.log(node).now_ms() - clock.now_ms()).abs() < 5_000, "node {node}");
     }
     state_is(&shop.by(&shop.ana), &waiting, "placed").await;
-    let _riding = shop.city.rides(1, &shop.courier, DOOR);
-    until("the courier moves again", async || {
-        let all = shop.city.by(2, &shop.founder).get("/v1/admin/couriers?all=true").await;
-        all.text().contains(&DOOR.0.to_string()).then_some(())
-    })
-    .await;
+    shop.courier_is_seen_at(DOOR).await;
     shop.city.end().await;
 }
 
