@@ -21,7 +21,9 @@ impl DishTable<'_> {
     /// Reads a row with a single text as the title of a category, if it can be one. Returns whether
     /// the row needs no further processing.
     pub(super) fn is_title(&mut self, row: &Row, below: &[&Row]) -> bool {
-        let Some((column, text)) = alone(row) else { return false };
+        let Some((column, text)) = alone(row).or_else(|| self.only_category(row)) else {
+            return false;
+        };
         let fits = is_valid_title(&text) && self.is_title_column(column);
         let has_column = self.columns.get(ColumnKind::Category).is_some();
         if is_remark(&text) {
@@ -48,6 +50,19 @@ impl DishTable<'_> {
         self.category = Some(text);
         self.last = None;
         true
+    }
+
+    /// Returns the category of a row that says nothing about a dish, apart from a description.
+    fn only_category(&self, row: &Row) -> Option<(usize, String)> {
+        let columns = &self.columns;
+        let column = columns.get(ColumnKind::Category)?;
+        let Cell::Text(text) = row.cell(column) else { return None };
+        let is_of_dish = |at| {
+            let is = |kind| columns.get(kind) == Some(at);
+            [ColumnKind::Name, ColumnKind::Handle, ColumnKind::Parent].into_iter().any(is)
+                || (columns.describes_dish(at) && at != column && !is(ColumnKind::Description))
+        };
+        (!row.used().any(|(at, _)| is_of_dish(at))).then(|| (column, line(text)))
     }
 
     /// Whether these rows have a dish before their first title.

@@ -228,7 +228,19 @@ impl<'a> Guesser<'a> {
         let price = self.columns.get(ColumnKind::Price);
         let all = self.numbers();
         let mut sizes = all.clone();
-        sizes.retain(|it| size(&spaced(self.columns.heading(it.at))).is_some());
+        // The owner's choice of one size also holds for the columns that are headed like it.
+        let chosen = self.samples.iter().find(|it| {
+            self.columns.chosen.contains(&it.at)
+                && self.columns.role(it.at) == Some(Role::SizePrice)
+        });
+        sizes.retain(|it| {
+            let is_alike = chosen.is_some_and(|one| one.hint == it.hint && one.says("price"));
+            size(&spaced(self.columns.heading(it.at))).is_some()
+                || (is_alike
+                    && !it.says("other price")
+                    && !it.says("without tax")
+                    && !it.says("offer price"))
+        });
         let rises = |row: &Row| {
             let prices = all.iter().filter_map(|it| only_number(&row.cell(it.at).shown()));
             prices.is_sorted_by(|small, large| small <= large && *large <= 3.0 * small)
@@ -241,7 +253,8 @@ impl<'a> Guesser<'a> {
             price.is_none_or(|at| is_blank(row.cell(at)) && !self.columns.chosen.contains(&at))
                 && sizes.iter().any(|it| !is_blank(row.cell(it.at)))
         };
-        if sizes.len() + self.columns.sizes.len() > 1 && self.body.iter().any(needs_them) {
+        let are_needed = chosen.is_some() || self.body.iter().any(needs_them);
+        if sizes.len() + self.columns.sizes.len() > 1 && are_needed {
             sizes.into_iter().for_each(|it| self.take(Role::SizePrice, Some(it)));
         }
     }

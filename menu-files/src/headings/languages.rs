@@ -41,11 +41,26 @@ fn split(heading: &str) -> Option<(String, String)> {
     }
 }
 
-/// Gives each column of texts the language of its heading. A language alone heads names.
+/// Returns the role of a column whose heading is only a language: that of the texts to its left.
+/// It has the names if no other column does, or if it is the only one in its language.
+fn translated(columns: &Columns, samples: &[ColumnSample], own: &ColumnSample) -> Option<Role> {
+    let has = |role| samples.iter().any(|it| columns.role(it.at) == Some(role));
+    let role = |it: &ColumnSample| match columns.role(it.at) {
+        Some(Role::Ignore) => it.hint.filter(|role| !has(*role)),
+        role => role,
+    };
+    let has_names = samples.iter().any(|it| role(it) == Some(Role::Name));
+    let left = samples.iter().find(|it| it.at + 1 == own.at).and_then(role);
+    let is_single = samples.iter().filter(|it| it.words == own.words).count() == 1;
+    left.filter(|role| has_names && Role::TEXTS.contains(role))
+        .or((is_single || !has_names).then_some(Role::Name))
+}
+
+/// Gives each column of texts the language of its heading.
 pub(super) fn find(columns: &mut Columns, samples: &[ColumnSample]) {
     for sample in samples.iter().filter(|it| it.is_text) {
         let Some((tag, rest)) = split(&sample.words) else { continue };
-        let role = if rest.is_empty() { Some(Role::Name) } else { hint(&rest) };
+        let role = if rest.is_empty() { translated(columns, samples, sample) } else { hint(&rest) };
         let Some(role) = role.filter(|role| Role::TEXTS.contains(role)) else { continue };
         let is_open = [Some(role), Some(Role::Ignore)].contains(&columns.role(sample.at));
         if is_open && !columns.texts.values().any(|text| *text == (role, tag.clone())) {
@@ -59,9 +74,13 @@ pub(super) fn find(columns: &mut Columns, samples: &[ColumnSample]) {
         let is_plain =
             |it: &&ColumnSample| it.is_text && it.hint == Some(role) && split(&it.words).is_none();
         let plain = samples.iter().filter(is_plain).find(|it| {
-            let mut others = samples.iter().filter_map(|other| split(&other.words));
+            let is_translation = |other: &ColumnSample| {
+                let is_next = other.at == it.at + 1;
+                split(&other.words)
+                    .is_some_and(|(_, rest)| rest == it.words || (rest.is_empty() && is_next))
+            };
             !columns.is_read(it.at)
-                && (list(role.name()).has(&it.words) || others.any(|(_, rest)| rest == it.words))
+                && (list(role.name()).has(&it.words) || samples.iter().any(is_translation))
         });
         if let Some(plain) = plain.filter(|_| lacks && !columns.texts.is_empty()) {
             columns.assign(plain.at, role, None);

@@ -9,6 +9,7 @@ use crate::currency::Currency;
 use crate::sale::SaleColumn;
 use crate::text::name_key;
 use crate::unread::filled;
+use crate::words::only_number;
 use crate::{Corrections, FileColumn, FileError, ReadOptions};
 
 /// Number of values of a column that a preview shows, and their length.
@@ -71,10 +72,20 @@ impl Columns {
             (Some(price), [(size, _)]) if price != *size => {
                 self.sizes.push((price, self.size_name(price)));
             }
+            (Some(price), [_, _, ..]) if body.iter().any(|row| self.hides(row, price)) => {
+                self.sizes.push((price, self.size_name(price)));
+            }
             _ => {}
         }
         self.sizes.sort();
         options.go_on()
+    }
+
+    /// Checks that a row has sizes, and a regular price that none of them has.
+    fn hides(&self, row: &Row, price: usize) -> bool {
+        let amount = |at| only_number(&row.cell(at).shown());
+        amount(price) > Some(0.0)
+            && self.prices(row, None).iter().all(|(at, _)| amount(*at) != amount(price))
     }
 
     /// Finds a column by its letter or its heading, in lower case.

@@ -17,6 +17,7 @@ use crate::unread::filled;
 use crate::words::list;
 use crate::{FileError, ReadOptions};
 use domain::limits::NAME_LETTERS;
+use prices::size;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum number of rows before the headings, such as titles, addresses and empty rows.
@@ -30,14 +31,6 @@ const AROUND: &[&str] = &[
     "lei", "sek", "nok", "dkk", "kr", "brl", "mxn", "in", "en", "inkl", "incl", "mwst", "ust",
     "ttc", "tva", "iva", "vat", "btw", "brutto", "required", "optional", "html",
 ];
-/// Names of sizes that can each have a column with prices, without accents.
-const SIZES: &str = "s m l xl xxl small medium large regular family half full glass bottle klein \
-    mittel normal gross familie glas flasche tapa media racion pequena mediana grande familiar \
-    copa botella pequeno medio meia dose copo garrafa petit petite moyen moyenne grand verre \
-    bouteille piccola maxi calice bottiglia middel groot mala srednia duza kucuk orta buyuk \
-    single double quarter hot iced cold tall venti p g";
-/// Units of sizes such as `26 cm`.
-const UNITS: [&str; 8] = ["cm", "inch", "pcs", "l", "cl", "ml", "oz", "g"];
 /// Kinds of columns with the names of their lists in `headings.txt`.
 const KINDS: [(ColumnKind, &str); 7] = [
     (ColumnKind::Key, "key"),
@@ -392,20 +385,6 @@ fn group(heading: &str) -> Option<String> {
     let (start, title) = heading.split_once(['-', ':', '–'])?;
     let title = title.trim().trim_matches('"');
     (list("modifier").is_in(&bare(start)) && !title.is_empty()).then(|| title.to_owned())
-}
-
-/// Returns the size whose prices are in a column: `klein` for `Preis klein`. `None` for other
-/// headings.
-fn size(heading: &str) -> Option<String> {
-    let is_price = |word: &str| list("price").has(&bare(word));
-    let is_name = |word: &&str| !is_price(word) && !bare(word).is_empty() && bare(word) != "eur";
-    let name = heading.split(' ').filter(is_name).collect::<Vec<_>>().join(" ");
-    let name = name.trim_matches(['(', ')', ':']);
-    let key = bare(name);
-    let unit = key.trim_start_matches(|c: char| c.is_ascii_digit() || c == ' ');
-    let is_measure = unit != key && UNITS.contains(&unit);
-    let is_word = |word: &str| SIZES.split_whitespace().any(|size| size == word);
-    (is_measure || key.split(' ').all(is_word)).then(|| name.to_owned())
 }
 
 /// Removes the currency and similar words from a heading, so that only its meaning remains: `preis

@@ -39,6 +39,20 @@ fn columns_are_guessed_from_words_and_cells() {
             "Name,English,Desc (pt-BR),Price\nSopa,Soup,Quente,5",
             "name:es name:en description:pt-BR price",
         ),
+        (
+            "Gericht,Zutaten,Kurzbeschreibung,Preis\nSuppe,Lauch,Heiß,5",
+            "name ignore description price",
+        ),
+        ("Group,English,Deutsch,Price\nPies,Leek,Lauch,5", "category name:en name:de price"),
+        (
+            "Food,EN,Details,EN,Price\nSopa,Soup,Rica,Tasty,5",
+            "name:es name:en description:es description:en price",
+        ),
+        (
+            "Hoja,-en,Plato,-en,Precio\nCena,Dinner,Sopa,Soup,5",
+            "ignore ignore name:es name:en price",
+        ),
+        ("Plato,Precio compra,Precio carta\nSopa,2.00,5.00", "name ignore price"),
         ("Item No,Item,Item ES,Price\nNo one,Σούπα,Sopa,5", "ignore name:el name:es price"),
     ];
     let wrong = cases.into_iter().filter_map(|(text, expected)| {
@@ -71,6 +85,36 @@ fn guess_neither_invents_a_price_nor_hides_a_row() {
         assert!(warnings.iter().any(|it| it.text.contains(warning)), "{text}: {warnings:?}");
     }
     assert_eq!(shown(&of("Name,Small,Large\nTea,0,3").dishes), ["-: Tea 300"]);
+}
+
+#[test]
+fn category_without_name_and_price_is_a_title() {
+    let file = of(
+        "Category,Name,Price,Description,Note\nPies,Leek,6,,\nBuns,,,Baked daily,ask\n,Plain,2,,",
+    );
+    assert_eq!(shown(&file.dishes), ["Pies: Leek 600", "Buns: Plain 200"]);
+    assert_eq!(file.problems, []);
+    // These allergens may belong to the dish above.
+    assert_eq!(of("Category,Name,Price,Allergens\nPies,Leek,6,milk\nPies,,,eggs").dishes, []);
+}
+
+#[test]
+fn prices_of_sizes_need_at_most_one_correction() {
+    for (headings, correction, sizes) in [
+        ("Price_1kg,Price_2kg,Price_3kg", "", "1kg 400, 2kg 600, 3kg 900"),
+        ("Preis 26cm,Preis30cm,Preis-40cm", "", "26cm 400, 30cm 600, 40cm 900"),
+        ("Small (8 in),Price(Large),X-Large", "", "Small 8 in 400, Large 600, X-Large 900"),
+        ("Price 1,Price 2,Price 3", "B=size_price", "Price 1 400, Price 2 600, Price 3 900"),
+        ("Price 1,Price 2,Price 3", "D=size_price", "Price 1 400, Price 2 600, Price 3 900"),
+        ("Price solo,Price duo,Old price", "B=size_price", "Price solo 400, Price duo 600"),
+        ("Price,Medium,Large", "C=size_price", "Price 400, Medium 600, Large 900"),
+    ] {
+        let mut given = Corrections::default();
+        given.set_columns(correction).unwrap();
+        let text = format!("Name,{headings}\nPie,4,6,9");
+        let file = read_corrected(text.as_bytes(), &expected("EUR", "en"), &given).unwrap();
+        assert_eq!(shown(&file.dishes), [format!("-: Pie 400, {sizes}")], "{headings}");
+    }
 }
 
 #[test]
