@@ -36,6 +36,8 @@ pub(crate) fn read(text: &str, currency: &Currency) -> Result<Delimited, FileErr
     let known = |sign| DELIMITERS.into_iter().find(|(delimiter, _)| Some(*delimiter) == sign);
     let (delimiter, name) =
         known(sign).unwrap_or_else(|| best(beginning(text, SAMPLE_LETTERS), currency));
+    let text = if text.contains(" \"") { unpadded(text, delimiter) } else { text.to_owned() };
+    let text = text.as_str();
     let open = open(text, delimiter);
     let known = open.map_or(text, |(_, place)| &text[..place]);
     let rows = rows(known, delimiter, ROWS + 1);
@@ -45,6 +47,31 @@ pub(crate) fn read(text: &str, currency: &Currency) -> Result<Delimited, FileErr
     let open = open.map(|(row, _)| row);
     let sheet = Sheet { name: None, rows, has_commas: delimiter == b',' };
     Ok(Delimited { sheet, delimiter: name, open })
+}
+
+/// Removes the spaces before cells in quotation marks, as in `Soup, "hot, red", 5`.
+fn unpadded(text: &str, delimiter: u8) -> String {
+    let bytes = text.as_bytes();
+    let is_end = |byte: &u8| *byte == delimiter || *byte == b'\n';
+    let (mut plain, mut copied, mut at) = (String::with_capacity(text.len()), 0, 0);
+    while at < bytes.len() {
+        let start = at;
+        while bytes.get(at) == Some(&b' ') {
+            at += 1;
+        }
+        if bytes.get(at) == Some(&b'"')
+            && let Some(end) = closed(bytes, at + 1)
+            && bytes[end..].iter().find(|byte| **byte != b' ').is_none_or(is_end)
+        {
+            plain.push_str(&text[copied..start]);
+            (copied, at) = (at, end);
+        }
+        while at < bytes.len() && !is_end(&bytes[at]) {
+            at += 1;
+        }
+        at += 1;
+    }
+    plain + &text[copied..]
 }
 
 /// Finds the first row with a cell that begins with a quotation mark, does not end with one, and
@@ -173,6 +200,10 @@ mod tests {
                 "semicolons\n1: \"Name|Preis\"\n2: \"Suppe, scharf|5,00\"\n",
             ),
             ("Name\tPrice\r\nA, B; C\t5\r\n", "tabs\n1: \"Name|Price\"\n2: \"A, B; C|5\"\n"),
+            (
+                "Name,Price\n \"A, \"\"B\"\"\", \"5,50\"",
+                "commas\n1: \"Name|Price\"\n2: \"A, \\\"B\\\"|5,50\"\n",
+            ),
             ("sep=|\r\nName|Price\r\nSoup|5", "bars\n1: \"Name|Price\"\n2: \"Soup|5\"\n"),
         ];
         for (text, expected) in cases {

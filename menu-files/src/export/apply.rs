@@ -10,6 +10,7 @@ use domain::limits::{GROUP_OPTIONS, MENU_CATEGORIES, MENU_DISHES, MENU_GROUPS, N
 use domain::menu::{Allergen, Category, Dish, DishOption, LocalizedText, OptionGroup, PutMenu};
 use domain::money::Money;
 use std::collections::{BTreeMap, BTreeSet};
+use unicode_normalization::UnicodeNormalization;
 
 /// Menu after the import of an export. A row with a problem changes nothing.
 #[derive(Debug)]
@@ -81,7 +82,7 @@ impl<'a> ExportRow<'a> {
         let before = part.cells();
         for (at, heading, text) in self.cells() {
             // `Name [EN]` is the column of the texts in `en`.
-            let is_it = |it: &Heading| it.0 == heading.0 && it.1.eq_ignore_ascii_case(&heading.1);
+            let is_it = |it: &Heading| it.0 == heading.0 && bare(&it.1) == bare(&heading.1);
             let known = before.get_key_value(heading).or_else(|| {
                 before
                     .iter()
@@ -109,9 +110,9 @@ fn is_same(text: &str, cell: &str) -> bool {
             && text.chars().any(|c| c != '?' && !kept(&c))
             && plain(text).chars().filter(kept).eq(plain(cell).chars().filter(kept))
     };
-    let is_cell = |text: &str| text.split_whitespace().eq(cell.split_whitespace());
+    let is_cell = |text: &str| plain(text).nfc().eq(plain(cell).nfc());
     // The reader of OpenDocument tables drops tabs.
-    is_cell(text) || is_cell(&text.replace('\t', "")) || is_lost()
+    text == cell || is_cell(text) || is_cell(&text.replace('\t', "")) || is_lost()
 }
 
 /// Applies an export to a menu, which may be that of another restaurant.

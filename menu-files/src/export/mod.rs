@@ -224,7 +224,7 @@ fn value(
         Cell::Text(text) if field != Field::Groups && text.chars().count() > 2 * TEXT_LETTERS => {
             Err(format!("the text has more than {TEXT_LETTERS} letters"))
         }
-        Cell::Text(text) => Ok(unguarded(text, currency).trim().to_owned()),
+        Cell::Text(text) => Ok(unguarded(text.trim_start_matches(' '), currency).trim().to_owned()),
         Cell::Number(number) => Ok(number.to_string()),
         Cell::Date | Cell::Formula | Cell::Error => {
             Err("this is a date or a formula without a result; type it again as text".to_owned())
