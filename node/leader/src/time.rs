@@ -94,7 +94,9 @@ impl JumpWatch {
             deadline.due,
             Due::TrailEnds(_) | Due::TraceEnds(_) | Due::ErasedContactEnds(_) | Due::InboxGone(_)
         );
-        if matches!(deadline.due, Due::SessionEnds(_) | Due::RoleEnds(_)) && !time.has_jumped() {
+        // A doubt must not prolong access. A session past its end cannot be renewed anyway.
+        let is_session = matches!(deadline.due, Due::SessionEnds(_));
+        if matches!(deadline.due, Due::RoleEnds(_)) || (is_session && !time.has_jumped()) {
             return false;
         }
         let needs_operator = time.unconfirmed_since().is_some()
