@@ -373,9 +373,10 @@ async fn factor_that_was_used_a_year_ahead_works_with_the_corrected_clock() {
     city.start_all().await;
     let app = Authenticator::enrol(&city.by(1, &city.founder().await)).await;
     for change in [TestClock::forward, TestClock::back] {
-        city.stop_all().await;
-        change(&TestClock::default(), std::time::Duration::from_secs(366 * 86_400));
-        city.start_all().await;
+        let clock = TestClock::default();
+        change(&clock, std::time::Duration::from_secs(366 * 86_400));
+        let follows = || (city.log(1).times_ms().1 - clock.now_ms()).abs() < 5_000;
+        crate::city::until("the node follows the clock", async || follows().then_some(())).await;
         let code = app.code();
         founder_with(&city, &code).await.ok(200);
         assert_eq!(founder_with(&city, &code).await.code(), Code::SecondFactorWrong);
