@@ -312,3 +312,22 @@ pub(crate) fn in_cents(dishes: &[FileDish], currency: &Currency) -> Option<Remar
     let text = "most prices are 200 or more, and may be cents: if so, read their column as cents";
     is_likely.then(|| Remark { place: None, text: text.to_owned() })
 }
+
+/// Ratio to the menu's median price, in either direction, from which a price is unusual.
+const UNUSUAL_FACTOR: i64 = 50;
+
+/// Warns of unusual prices, which often have a misplaced decimal sign.
+pub(crate) fn unusual_prices(dishes: &[FileDish]) -> Vec<Remark> {
+    let priced = dishes.iter().filter_map(|dish| Some((dish.price?.0, dish)));
+    let mut priced = Vec::from_iter(priced.filter(|(price, _)| *price > 0));
+    priced.sort_by_key(|(price, _)| *price);
+    let Some(&(middle, _)) = priced.get(priced.len() / 2).filter(|_| priced.len() > 2) else {
+        return Vec::new();
+    };
+    priced.retain(|(price, _)| middle.max(*price) / middle.min(*price) >= UNUSUAL_FACTOR);
+    let remark = |(_, dish): &(i64, &FileDish)| Remark {
+        place: Some(dish.place.clone()),
+        text: format!("the price of {} is far from the others: check it", dish.name),
+    };
+    priced.iter().map(remark).collect()
+}

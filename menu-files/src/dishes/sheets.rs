@@ -65,6 +65,7 @@ pub(crate) fn read(
         file.dishes.clear();
     }
     file.warnings.extend(item::in_cents(&file.dishes, currency));
+    file.warnings.extend(item::unusual_prices(&file.dishes));
     codes::suggest(&mut file.codes);
     let categories = join_categories(&mut file);
     repeats::join(&mut file, options)?;

@@ -80,6 +80,8 @@ fn guess_neither_invents_a_price_nor_hides_a_row() {
     for (text, warning) in [
         ("Pie,soon\nTea,2.00\nBun,1.00", "taken for the headings"),
         ("Name,Price\nPie,650\nTea,250", "may be cents"),
+        ("Name,Price\nPie,6.50\nTea,2.50\nStew,1250", "Stew is far from the others"),
+        ("Name,Price\nPie,120\nTea,65\nSet,0.80", "Set is far from the others"),
     ] {
         let warnings = of(text).warnings;
         assert!(warnings.iter().any(|it| it.text.contains(warning)), "{text}: {warnings:?}");
