@@ -157,9 +157,10 @@ fn routes(document: &Value) -> Vec<Route> {
             routes.push(Route { path: path.clone(), method, example });
         }
     }
-    // Routes that end a session come last.
+    // Routes that sell the restaurant or end a session come last.
     routes.sort_by_key(|route| {
-        (route.path.contains("/logout"), route.path.clone(), route.method.to_string())
+        let sells = route.path.ends_with("{id}/company");
+        (route.path.contains("/logout"), sells, route.path.clone(), route.method.to_string())
     });
     routes
 }
