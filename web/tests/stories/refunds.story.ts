@@ -46,7 +46,9 @@ test("operator refunds a part of a tip and changes terms of the city", { skip },
   await page.getByRole("link", { name: "Start of the day" }).click();
   await page.getByRole("combobox", { name: "Start of the day" }).selectOption("5");
   await page.getByRole("button", { name: "Apply changes" }).click();
-  const saved = page.waitForResponse((it) => it.url().endsWith("/day-start") && it.request().method() === "PUT");
+  const saved = page.waitForResponse(
+    (it) => it.url().endsWith("/day-start") && it.request().method() === "PUT",
+  );
   await sheet.getByRole("button", { name: "Apply changes" }).click();
   assert.deepEqual((await saved).request().postDataJSON(), { begins_hour: 5 });
 });

@@ -122,9 +122,7 @@ const Closed = ({ of, state }: { of: Restaurant; state: OpenState }) => {
           <Button onPress={() => wishFor({ fulfilment: other })}>{t(`take_${other}`)}</Button>
         )}
         {state.next_open && at && (
-          <Button onPress={() => wishFor({ at })}>
-            {t("order_for_later")}
-          </Button>
+          <Button onPress={() => wishFor({ at })}>{t("order_for_later")}</Button>
         )}
       </div>
     </div>

@@ -24,12 +24,16 @@ export const DayStartPage = () => (
   >
     {(draft, isFixed) => (
       <div class="card fields">
-        {isFixed ? clock(draft.value.value.begins_hour) : <Select
-          label={t("day_start")}
-          value={String(draft.value.value.begins_hour)}
-          options={HOURS.map((hour) => ({ value: String(hour), text: clock(hour) }))}
-          onChange={(hour) => draft.set({ begins_hour: Number(hour) })}
-        />}
+        {isFixed ? (
+          clock(draft.value.value.begins_hour)
+        ) : (
+          <Select
+            label={t("day_start")}
+            value={String(draft.value.value.begins_hour)}
+            options={HOURS.map((hour) => ({ value: String(hour), text: clock(hour) }))}
+            onChange={(hour) => draft.set({ begins_hour: Number(hour) })}
+          />
+        )}
       </div>
     )}
   </Terms>

@@ -1,12 +1,12 @@
 /** Page with the papers of the city or of a restaurant, by kind and period. */
 
-import { today } from "../../core/time/periods.ts";
 import type { ComponentChildren, ComponentProps } from "preact";
 import type { Done } from "../../core/api/nodes.ts";
 import type { PaperKind, PaperRow } from "../../core/schema.ts";
 import { t } from "../../core/texts/papers/index.ts";
 import { t as periodText } from "../../core/texts/periods/index.ts";
 import type { Days } from "../../core/time/periods.ts";
+import { today } from "../../core/time/periods.ts";
 import { Empty } from "../../ui/empty.tsx";
 import { Select } from "../../ui/forms/select.tsx";
 import { type Page, Paged } from "../paged.tsx";

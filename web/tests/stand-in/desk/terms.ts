@@ -2,10 +2,10 @@
 
 import type {
   Coupon,
+  DayStart,
   DispatchTerms,
   Fees,
   Holidays,
-  DayStart,
   Policy,
   RuleSet,
   Selling,

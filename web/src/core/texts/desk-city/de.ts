@@ -157,5 +157,6 @@ export const de: Translation<typeof en> = {
   zones_have_fees: "Wenn Sie Gebiete haben, stellen Sie deren Liefergebühr unter „Gebiete“ ein.",
   selling: "Verkauf",
   day_start: "Tagesbeginn",
-  day_start_about: "Verkäufe vor dieser Uhrzeit zählen in Berichten, Auszahlungen und Provisionsrechnungen zum Vortag. Frühere Verkäufe und das Datum von Belegen ändern sich nicht.",
+  day_start_about:
+    "Verkäufe vor dieser Uhrzeit zählen in Berichten, Auszahlungen und Provisionsrechnungen zum Vortag. Frühere Verkäufe und das Datum von Belegen ändern sich nicht.",
 };

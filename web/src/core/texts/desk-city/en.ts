@@ -161,5 +161,6 @@ export const en = {
   zones_have_fees: "If you have zones, set the delivery fee of each under Zones.",
   selling: "Selling",
   day_start: "Start of the day",
-  day_start_about: "Sales before this hour count for the day before in reports, payouts and commission invoices. Past sales and the dates of receipts do not change.",
+  day_start_about:
+    "Sales before this hour count for the day before in reports, payouts and commission invoices. Past sales and the dates of receipts do not change.",
 } as const;

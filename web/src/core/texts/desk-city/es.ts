@@ -157,5 +157,6 @@ export const es: Translation<typeof en> = {
   zones_have_fees: "Si tiene zonas, fije el envío de cada una en Zonas.",
   selling: "Venta",
   day_start: "Inicio del día",
-  day_start_about: "Las ventas anteriores a esta hora cuentan para el día anterior en informes, pagos y facturas de comisión. Las ventas pasadas y las fechas de los recibos no cambian.",
+  day_start_about:
+    "Las ventas anteriores a esta hora cuentan para el día anterior en informes, pagos y facturas de comisión. Las ventas pasadas y las fechas de los recibos no cambian.",
 };

@@ -159,5 +159,6 @@ export const fr: Translation<typeof en> = {
   zones_have_fees: "Si vous avez des zones, fixez leurs frais de livraison dans Zones.",
   selling: "Vente",
   day_start: "Début de la journée",
-  day_start_about: "Les ventes avant cette heure comptent pour la veille dans les rapports, les versements et les factures de commission. Les ventes passées et les dates des reçus ne changent pas.",
+  day_start_about:
+    "Les ventes avant cette heure comptent pour la veille dans les rapports, les versements et les factures de commission. Les ventes passées et les dates des reçus ne changent pas.",
 };

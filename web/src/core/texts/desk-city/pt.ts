@@ -156,5 +156,6 @@ export const pt: Translation<typeof en> = {
   zones_have_fees: "Se tiver zonas, defina a taxa de entrega de cada uma em Zonas.",
   selling: "Venda",
   day_start: "Início do dia",
-  day_start_about: "As vendas antes desta hora contam para o dia anterior nos relatórios, pagamentos e faturas de comissão. As vendas passadas e as datas dos recibos não mudam.",
+  day_start_about:
+    "As vendas antes desta hora contam para o dia anterior nos relatórios, pagamentos e faturas de comissão. As vendas passadas e as datas dos recibos não mudam.",
 };
