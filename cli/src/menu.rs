@@ -288,7 +288,7 @@ fn summary(taken: &MenuFileTaken) -> String {
         ),
     ];
     if taken.changed_groups > 0 {
-        lines.push(("option groups", format!("{} new or changed", taken.changed_groups)));
+        lines.push(("options", format!("{} groups are new or changed", taken.changed_groups)));
     }
     if taken.marked_alcohol > 0 {
         let drinks = taken.marked_alcohol;
