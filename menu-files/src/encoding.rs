@@ -1,8 +1,9 @@
 //! Decodes text files. Their encoding is not stated, so it is detected: by a byte order mark, by
 //! whether the text is valid UTF-8 or UTF-16, and otherwise by which encoding results in words.
 
+use crate::cells::{Cell, Sheet};
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{Encoding, MACINTOSH, UTF_16BE, UTF_16LE};
+use encoding_rs::{Encoding, MACINTOSH, UTF_16BE, UTF_16LE, WINDOWS_1252};
 
 /// A text and the encoding in which it was stored.
 #[derive(Debug, PartialEq, Eq)]
@@ -131,6 +132,29 @@ fn domain_of(language: &str) -> Option<&'static [u8]> {
         ("zh", b"cn"),
     ];
     domains.iter().find(|(name, _)| *name == language).map(|(_, domain)| *domain)
+}
+
+/// Restores the letters of a UTF-8 file that a spreadsheet program has opened as Western text. Its
+/// first cell then shows the byte order mark. Cells that were typed afterwards stay as they are.
+pub(crate) fn restore_misread(sheet: &mut Sheet) {
+    let first = sheet.rows.first().map(|row| row.cell(0));
+    if !matches!(first, Some(Cell::Text(text)) if text.starts_with("ï»¿")) {
+        return;
+    }
+    let byte = |letter: char| {
+        u8::try_from(letter).ok().or_else(|| match *WINDOWS_1252.encode(&letter.to_string()).0 {
+            [byte] => Some(byte),
+            _ => None,
+        })
+    };
+    for cell in sheet.rows.iter_mut().flat_map(|row| &mut row.cells) {
+        if let Cell::Text(text) = cell
+            && let Some(bytes) = text.chars().map(byte).collect::<Option<Vec<u8>>>()
+            && let Ok(restored) = String::from_utf8(bytes)
+        {
+            *text = restored.replace('\u{feff}', "");
+        }
+    }
 }
 
 #[cfg(test)]

@@ -8,7 +8,7 @@ use crate::currency::Currency;
 use crate::headings::{self, ColumnKind, Columns, guess, layout};
 use crate::text::{bare, category_key, same_name};
 use crate::{Corrections, FileError, MenuFile, ReadOptions, Remark};
-use crate::{codes, export, item, repeats, unread};
+use crate::{codes, encoding, export, item, repeats, unread};
 use domain::limits::{MENU_CATEGORIES, MENU_DISHES};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,6 +23,7 @@ pub(crate) fn read(
     options: &ReadOptions,
     given: &Corrections,
 ) -> Result<MenuFile, FileError> {
+    sheets.iter_mut().for_each(encoding::restore_misread);
     sheets.iter_mut().for_each(Sheet::shorten);
     if sheets.iter().any(|sheet| export::read(sheet, currency, &mut file)) {
         return Ok(file);
