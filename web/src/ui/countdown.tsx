@@ -9,6 +9,9 @@ import { countdown, time } from "../core/format.ts";
 import { now } from "../core/time/clock.ts";
 import "./countdown.css";
 
+/** Time before the deadline at which the countdown appears. */
+const LONGEST_S = 3_600;
+
 type Countdown = {
   until: string | number;
   /** Number of remaining seconds from which the countdown is red. */
@@ -30,6 +33,7 @@ export const Countdown = ({ until, urgent_s = 30, onEnd }: Countdown) => {
     tick();
     return () => clearTimeout(timer);
   }, [end]);
+  if (left.value > LONGEST_S) return null;
   return (
     <time
       class={left.value <= urgent_s ? "countdown number urgent" : "countdown number"}

@@ -49,6 +49,12 @@ test("kitchen sees and prints allergies, and new sizes follow their dish", { ski
   assert.equal(await page.locator(".paper .warning").textContent(), "Allergy: peanuts and milk");
   await page.keyboard.press("Escape");
 
+  const { receipt } = kitchen.place("S4TY", { allergies: ["peanuts", "milk"], accept_in: 600 });
+  for (const line of receipt.lines) line.allergens = ["gluten", "peanuts"];
+
+  await shows(ticket(page, "S4TY").getByRole("listitem"), "this dish contains peanuts");
+  assert.equal(await ticket(page, "S4TY").locator(".countdown").count(), 0);
+
   for (const name of ["Manage", /^Menu/, "Option groups"]) {
     await page.getByRole("link", { name }).first().click();
   }

@@ -15,6 +15,9 @@ test("owner corrects a preview, exports the menu, and is warned of alcohol", {
   const page = await open("/kitchen/menu/file");
   await press(page, "Log in");
   await logIn(page, { login: "kitchen@marisol.example", password: "ramen ramen" });
+  // After a reload, this page appears before the language of the city is known.
+  await page.locator("input[type=file]").waitFor({ state: "attached" });
+  await Promise.all([page.waitForResponse(/\/v1\/city(\?|$)/), page.reload()]);
   const file = { name: "carta.csv", mimeType: "text/csv", buffer: Buffer.from("Plato;Precio") };
   await page.locator("input[type=file]").setInputFiles(file);
   await shows(page, "Guessed");
@@ -27,8 +30,8 @@ test("owner corrects a preview, exports the menu, and is warned of alcohol", {
   await page.getByRole("button", { name: /valid dishes/ }).click();
   const sent = new URL((await saving).url()).searchParams;
   assert.deepEqual(
-    ["columns", "codes", "mark_alcohol"].map((name) => sent.get(name)),
-    ["E=price,A=name:pt", "allergens:X=sesame,diets:V=vegetarian", "false"],
+    ["language", "columns", "codes", "mark_alcohol"].map((name) => sent.get(name)),
+    ["es", "E=price,A=name:pt", "allergens:X=sesame,diets:V=vegetarian", "false"],
   );
 
   const download = page.waitForEvent("download");

@@ -16,7 +16,6 @@ const OF_PROGRAMS = [
   "city_founded",
   "city_wrong",
   "cold_off",
-  "time_in_doubt",
   "cursor_expired",
   "field_unknown",
   "id_reused",

@@ -50,7 +50,7 @@ export const DetailSheet = ({ order, onReject, onReplace, onClose }: Details) =>
       )}
       <Allergies order={order} />
       {note && <Note text={note} />}
-      <Dishes lines={order.receipt.lines} />
+      <Dishes lines={order.receipt.lines} allergies={order.allergies} />
       {substitution && <p class="asked">{t("asked")}</p>}
       {isCooking && !substitution && (
         <>

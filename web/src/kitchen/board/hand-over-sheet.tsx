@@ -38,7 +38,7 @@ export const HandOverSheet = ({ order, onClose }: { order: Order; onClose: () =>
       }
     >
       <Allergies order={order} />
-      <Dishes lines={order.receipt.lines} />
+      <Dishes lines={order.receipt.lines} allergies={order.allergies} />
       {order.payment_state === "cash_due" && (
         <p class="asked">
           {t("to_pay")} <b class="number">{money(order.receipt.total)}</b>

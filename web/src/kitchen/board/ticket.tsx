@@ -65,7 +65,7 @@ export const Ticket = ({ order, way, end, look, place, onTouch, onOpen, children
           {isRemade(order) && <Note urgent={false} text={rescued("cook_again")} />}
           <Allergies order={order} />
           {isUrgent && <Note text={note} />}
-          <Dishes lines={order.receipt.lines} />
+          <Dishes lines={order.receipt.lines} allergies={order.allergies} />
           {note && !isUrgent && <Note text={note} />}
           {age > 0 && <Note urgent={false} text={t("check_age", { age })} />}
           <CourierNote order={order} />
@@ -77,14 +77,24 @@ export const Ticket = ({ order, way, end, look, place, onTouch, onOpen, children
 };
 
 /** Names the allergies of an order. Empty if it has none. */
-export const allergyWords = ({ allergies = [] }: Order): string =>
+export const allergyWords = ({ allergies = [] }: Pick<Order, "allergies">): string =>
   list(allergies.map((name) => t.find(`allergen_${name}`) ?? name));
 
 export const Allergies = ({ order }: { order: Order }) =>
   order.allergies?.length ? <Note urgent text={allergyWords(order)} /> : null;
 
+const Conflict = ({ line, avoided = [] }: { line: ReceiptLine; avoided: Order["allergies"] }) => {
+  const allergens = allergyWords({
+    allergies: avoided.filter((it) => line.allergens?.includes(it)),
+  });
+  return allergens ? <Note urgent text={t("line_contains", { allergens })} /> : null;
+};
+
 /** Dishes of an order, each with its own note. */
-export const Dishes = ({ lines }: { lines: ReceiptLine[] }) => (
+export const Dishes = ({
+  lines,
+  allergies,
+}: { lines: ReceiptLine[] } & Pick<Order, "allergies">) => (
   <ul class="dishes">
     {lines.map((line, place) => (
       <li key={place}>
@@ -100,6 +110,7 @@ export const Dishes = ({ lines }: { lines: ReceiptLine[] }) => (
               ))}
             </p>
           )}
+          <Conflict line={line} avoided={allergies} />
           {line.note && <Note text={line.note} />}
         </div>
       </li>

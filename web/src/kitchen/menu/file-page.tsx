@@ -34,7 +34,7 @@ const SHOWN = 200;
 
 /** Creates the owner's settings for reading a file. */
 const useReading = () => ({
-  language: useSignal(writing()),
+  language: useSignal<string | undefined>(),
   currency: useText(),
   headingRow: useText(),
   sizes: useText(),
@@ -47,7 +47,7 @@ type Reading = ReturnType<typeof useReading>;
 const listed = (answers: Answers) => answers.map((one) => one.join("=")).join() || undefined;
 
 const queryOf = (reading: Reading) => ({
-  language: reading.language.value,
+  language: reading.language.value ?? writing(),
   currency: reading.currency.value.trim() || undefined,
   heading_row: reading.headingRow.value.trim() ? Number(reading.headingRow.value) : undefined,
   sizes: reading.sizes.value.trim() || undefined,
@@ -131,7 +131,7 @@ const Settings = ({ reading: { language, currency, headingRow, sizes }, onLook }
     <div class="stack">
       <Select
         label={m("file_language")}
-        value={language.value}
+        value={language.value ?? writing()}
         options={fileLanguages()}
         onChange={into(language)}
       />

@@ -99,7 +99,8 @@ export const de: Translation<typeof en> = {
   standard_rate: "Speisen, Standard",
   general_rate: "Alkohol, Gebühren und Provision",
   usual_taxes: "Üblich in Ihrem Land",
-  usual_taxes_about: "Stand: {date}. Gesetze ändern sich, fragen Sie daher Ihre Steuerberatung.",
+  usual_taxes_about:
+    "Stand: {date}. Gesetze ändern sich, fragen Sie daher Ihre Steuerberatung. Für alkoholfreie Getränke kann der höhere Satz gelten, den Restaurants in ihrer Speisekarte wählen.",
   use_usual: "Diese Sätze übernehmen",
   present_taxes: "Ihre jetzigen Sätze",
   commission_tax: "der Steuersatz der Provision",

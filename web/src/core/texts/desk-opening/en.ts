@@ -95,7 +95,8 @@ export const en = {
   standard_rate: "Food, standard",
   general_rate: "Alcohol, fees and commission",
   usual_taxes: "Usual in your country",
-  usual_taxes_about: "As of {date}. Laws change, so ask your tax adviser.",
+  usual_taxes_about:
+    "As of {date}. Laws change, so ask your tax adviser. Soft drinks may need the higher rate, which restaurants choose in their menu.",
   use_usual: "Use these rates",
   present_taxes: "Your rates now",
   commission_tax: "the tax rate of the commission",

@@ -96,7 +96,8 @@ export const es: Translation<typeof en> = {
   standard_rate: "Comida, estándar",
   general_rate: "Alcohol, gastos y comisión",
   usual_taxes: "Lo habitual en su país",
-  usual_taxes_about: "A fecha de {date}. Las leyes cambian, así que consulte a su asesor fiscal.",
+  usual_taxes_about:
+    "A fecha de {date}. Las leyes cambian, así que consulte a su asesor fiscal. Los refrescos pueden llevar el tipo más alto, que los restaurantes eligen en su carta.",
   use_usual: "Usar estos tipos",
   present_taxes: "Sus tipos actuales",
   commission_tax: "el tipo impositivo de la comisión",

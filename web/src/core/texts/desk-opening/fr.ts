@@ -98,7 +98,8 @@ export const fr: Translation<typeof en> = {
   standard_rate: "Plats, standard",
   general_rate: "Alcool, frais et commission",
   usual_taxes: "Taux usuels dans votre pays",
-  usual_taxes_about: "Au {date}. Les lois changent, consultez donc votre conseiller fiscal.",
+  usual_taxes_about:
+    "Au {date}. Les lois changent, consultez donc votre conseiller fiscal. Les boissons sans alcool peuvent relever d’un autre taux, que les restaurants choisissent dans leur menu.",
   use_usual: "Utiliser ces taux",
   present_taxes: "Vos taux actuels",
   commission_tax: "le taux de taxe de la commission",

@@ -96,7 +96,8 @@ export const pt: Translation<typeof en> = {
   standard_rate: "Comida, padrão",
   general_rate: "Álcool, taxas e comissão",
   usual_taxes: "Habitual no seu país",
-  usual_taxes_about: "Em {date}. As leis mudam, por isso consulte o seu contabilista.",
+  usual_taxes_about:
+    "Em {date}. As leis mudam, por isso consulte o seu contabilista. Os refrigerantes podem ter a taxa mais alta, que os restaurantes escolhem no seu menu.",
   use_usual: "Usar estas taxas",
   present_taxes: "As suas taxas atuais",
   commission_tax: "a taxa de imposto da comissão",

@@ -181,4 +181,5 @@ export const de: Translation<typeof en> = {
   switch_to: "Wechseln",
   may_go_dark:
     "Der Bildschirm kann ausgehen. Tippen Sie hier, damit er anbleibt, oder schalten Sie den Ruhezustand aus.",
+  line_contains: "dieses Gericht enthält {allergens}",
 };

@@ -184,4 +184,5 @@ export const en = {
   about_other: "This notification is about {name}.",
   switch_to: "Switch",
   may_go_dark: "The screen may turn off. Tap here to keep it on, or turn off sleep mode.",
+  line_contains: "this dish contains {allergens}",
 } as const;

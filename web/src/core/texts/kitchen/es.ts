@@ -175,4 +175,5 @@ export const es: Translation<typeof en> = {
   switch_to: "Cambiar",
   may_go_dark:
     "La pantalla puede apagarse. Toque aquí para mantenerla encendida o desactive la suspensión.",
+  line_contains: "este plato contiene {allergens}",
 };

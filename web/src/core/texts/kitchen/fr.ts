@@ -182,4 +182,5 @@ export const fr: Translation<typeof en> = {
   switch_to: "Changer",
   may_go_dark:
     "L’écran peut s’éteindre. Touchez ici pour le garder allumé, ou désactivez la veille.",
+  line_contains: "ce plat contient\u00a0: {allergens}",
 };

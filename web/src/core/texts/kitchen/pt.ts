@@ -175,4 +175,5 @@ export const pt: Translation<typeof en> = {
   about_other: "Esta notificação é de {name}.",
   switch_to: "Mudar",
   may_go_dark: "O ecrã pode apagar-se. Toque aqui para o manter ligado ou desative a suspensão.",
+  line_contains: "este prato contém {allergens}",
 };
