@@ -272,7 +272,7 @@ tests:
             exp_annotations:
               summary: 'The time of a has jumped, so deletions and invoices wait'
               description: >-
-                Check it with `fdctl city time`. If it is right, run `fdctl city time confirm`.
+                Check it with `timedatectl`. If it is right, run `fdctl city time confirm`.
       - eval_time: 600s
         alertname: FdCityTimeUnconfirmed
         exp_alerts: []

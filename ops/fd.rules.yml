@@ -133,7 +133,7 @@ groups:
         annotations:
           summary: 'The time of {{ $labels.city }} has jumped, so deletions and invoices wait'
           description: >-
-            Check it with `fdctl city time`. If it is right, run `fdctl city time confirm`.
+            Check it with `timedatectl`. If it is right, run `fdctl city time confirm`.
       - alert: FdCertificateEnds
         expr: 'fd_certificate_end_timestamp_seconds - time() < 7 * 86400'
         for: 1h

@@ -48,5 +48,5 @@ fn shown(time: &CityTime) -> String {
         lines.push(advice.to_owned());
         lines.extend(time.orders_ahead.iter().map(ToString::to_string));
     }
-    lines.join("\n")
+    lines.join("\n") + "\n"
 }

@@ -104,8 +104,9 @@ fn values(text: &str) -> Vec<(String, Result<Value, Vec<String>>)> {
 
 /// Checks that a text is meant as one list or object, whose lines say nothing on their own.
 fn is_one_value(text: &str) -> bool {
-    let first = text.lines().map(str::trim).find(|line| line.starts_with(['[', '{']));
-    first.is_some_and(|line| line.starts_with('[') || line == "{")
+    let mut lines = text.lines().map(str::trim);
+    let Some(first) = lines.find(|line| line.starts_with(['[', '{'])) else { return false };
+    first.starts_with('[') || (first == "{" && !lines.next().is_some_and(|it| it.starts_with('{')))
 }
 
 /// Removes fields that are null. Programs write them for empty cells of a table.

@@ -62,7 +62,8 @@ mod tests {
             rrrrrrrrrrrrrrrr\a6former\91\84\a8payee_id\c4\10rrrrrrrrrrrrrrrr\a4name\82\aalega
             l_name\a4Alba\a6vat_id\a3ES1\a7address\a5Rua 1\a5until\02\a8replaced\92\82\aalega
             l_name\a4Alba\a6vat_id\a3ES1\03
-        "#]].assert_eq(&round_trip(&sold));
+        "#]]
+        .assert_eq(&round_trip(&sold));
     }
 
     #[test]

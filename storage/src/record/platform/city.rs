@@ -51,7 +51,8 @@ mod tests {
             s\84\a7push_ms\cd\af\c8\a6sms_ms\ce\00\01_\90\a7call_ms\ce\00\02I\f0\acoperators_
             ms\ce\00\02\bf \a7founder\c4\10aaaaaaaaaaaaaaaa\a4time\82\a7trustedB\a8setbacks\91
             \83\a5index\09\a4fromC\a2toA
-        "#]].assert_eq(&round_trip(&City { time, ..samples::city() }));
+        "#]]
+        .assert_eq(&round_trip(&City { time, ..samples::city() }));
     }
 
     #[test]
