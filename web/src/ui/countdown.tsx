@@ -9,17 +9,16 @@ import { countdown, time } from "../core/format.ts";
 import { now } from "../core/time/clock.ts";
 import "./countdown.css";
 
-/** Time before the deadline at which the countdown appears. */
-const LONGEST_S = 3_600;
-
 type Countdown = {
   until: string | number;
   /** Number of remaining seconds from which the countdown is red. */
   urgent_s?: number;
+  /** Number of remaining seconds from which the countdown appears. Always, if absent. */
+  shown_s?: number;
   onEnd?: () => void;
 };
 
-export const Countdown = ({ until, urgent_s = 30, onEnd }: Countdown) => {
+export const Countdown = ({ until, urgent_s = 30, shown_s, onEnd }: Countdown) => {
   const end = new Date(until).getTime();
   const left = useSignal((end - now()) / 1_000);
   useEffect(() => {
@@ -33,7 +32,7 @@ export const Countdown = ({ until, urgent_s = 30, onEnd }: Countdown) => {
     tick();
     return () => clearTimeout(timer);
   }, [end]);
-  if (left.value > LONGEST_S) return null;
+  if (shown_s && left.value > shown_s) return null;
   return (
     <time
       class={left.value <= urgent_s ? "countdown number urgent" : "countdown number"}

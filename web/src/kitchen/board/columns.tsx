@@ -106,7 +106,9 @@ const Fresh = ({ order, place, onOpen }: Card) => {
       place={place}
       look={isRinging(order) ? "new" : undefined}
       way={<Way order={order} />}
-      end={order.accept_by && <Countdown until={order.accept_by} urgent_s={URGENT_S} />}
+      end={
+        order.accept_by && <Countdown until={order.accept_by} urgent_s={URGENT_S} shown_s={3_600} />
+      }
       onTouch={() => void touch(order)}
       onOpen={() => onOpen("details", order)}
     >
