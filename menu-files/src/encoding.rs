@@ -144,7 +144,8 @@ pub(crate) fn restore_misread(sheet: &mut Sheet) {
     let byte = |letter: char| {
         u8::try_from(letter).ok().or_else(|| match *WINDOWS_1252.encode(&letter.to_string()).0 {
             [byte] => Some(byte),
-            _ => None,
+            // LibreOffice writes the bytes that this encoding lacks as U+F1xx.
+            _ => u8::try_from(u32::from(letter).checked_sub(0xf100)?).ok(),
         })
     };
     for cell in sheet.rows.iter_mut().flat_map(|row| &mut row.cells) {

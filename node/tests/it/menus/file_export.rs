@@ -57,6 +57,9 @@ async fn exported_menu_imports_again_with_only_the_edits_of_the_owner() {
         file.clone(),
         // A program has opened the file as Latin-1.
         file.bytes().map(char::from).collect(),
+        String::from_iter(file.bytes().map(char::from))
+            .replace('\u{95}', "•")
+            .replace('\u{89}', "\u{f189}"),
         api.get(&format!("{path}/file?semicolons=true")).await.text(),
         sorted.join("\n").replace(".00,", ",").replace("12.50", "12.5").replace("yes", "WAHR"),
         file.replace("'007", "007").replace("ต้มยำ", "?????").replace('\u{feff}', ""),
