@@ -180,7 +180,7 @@ pub(crate) fn found_and_lead(
     spawn(tasks, check_settings(parts.clone(), stop.clone()));
     let (confirmed, leading) = (parts.settings.confirmed.clone(), stop.clone());
     spawn(tasks, async move {
-        // Nobody is charged before the currency is certain.
+        // Payments wait until the currency is certain.
         if leading.run_until_cancelled(confirmed.cancelled()).await.is_some() {
             run_while_leading(desk, leading).await;
         }

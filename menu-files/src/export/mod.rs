@@ -1,6 +1,6 @@
 //! fd's own table of a menu, with a row for each dish, option group and option.
 //!
-//! Nothing is guessed in it: a dish may be called `Total`, or cost nothing. An import applies only
+//! Cells are read as written: a dish may be called `Total`, or cost nothing. An import applies only
 //! the cells that differ from a new export, so a table that nobody edited changes nothing.
 
 mod apply;
