@@ -2,6 +2,7 @@
 
 use crate::checks;
 use crate::country::{COUNTRY, country_of, is_country};
+use crate::memory::BUDGET_MIB;
 use crate::reader::TableReader;
 use domain::city;
 use domain::ids::CityNumber;
@@ -86,6 +87,9 @@ pub struct Node {
     /// Folder for the keys that encrypt each person's data, which are stored encrypted. If `None`,
     /// it is `vault` in `data_dir`.
     pub vault_dir: Option<PathBuf>,
+    /// Memory budget in MiB. If `None`, it is that of the machine. See [`Node::memory`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub memory_mib: Option<u64>,
     /// Address for apps and browsers.
     pub http_listen: SocketAddr,
     /// `host:port` at which others reach `http_listen`.
@@ -313,6 +317,10 @@ impl Node {
         }
         let data_dir = s.required("data_dir");
         let vault_dir = s.optional("vault_dir");
+        let memory_mib: Option<u64> = s.optional("memory_mib");
+        if memory_mib.is_some_and(|mib| !BUDGET_MIB.contains(&mib)) {
+            s.wrong("memory_mib", "must be 256 to 16777216 MiB");
+        }
         let http_listen = s.required("http_listen");
         let http_advertise = checks::advertised(s, "http_advertise", http_listen);
         let raft_listen = s.required("raft_listen");
@@ -325,6 +333,7 @@ impl Node {
             region,
             data_dir: data_dir?,
             vault_dir,
+            memory_mib,
             http_listen: http_listen?,
             http_advertise: http_advertise?,
             raft_listen: raft_listen?,

@@ -135,6 +135,7 @@ impl Folder {
             data_dir: PathBuf::from(format!("data/node{id}")),
             region: config.node.region,
             vault_dir: config.node.vault_dir,
+            memory_mib: config.node.memory_mib,
             http_listen: http,
             http_advertise: http.to_string(),
             raft_listen: raft,

@@ -296,6 +296,7 @@ fn new_config(city: CityConfig, founder_login: String) -> Config {
             region: None,
             data_dir: PathBuf::new(),
             vault_dir: None,
+            memory_mib: None,
             http_listen: nowhere,
             http_advertise: String::new(),
             raft_listen: nowhere,

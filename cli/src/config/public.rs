@@ -58,6 +58,7 @@ pub(super) fn add_nodes(
             data_dir: format!("/var/lib/fd/node{id}").into(),
             region: regions.next().cloned(),
             vault_dir: None,
+            memory_mib: None,
             http_listen: SocketAddr::from((Ipv4Addr::UNSPECIFIED, HTTPS_PORT)),
             http_advertise: http,
             raft_listen: SocketAddr::from((Ipv4Addr::UNSPECIFIED, RAFT_PORT)),
