@@ -104,7 +104,7 @@ pub use messages::{notice, webhook};
 pub use ordering::{claim, order, pricing, quote, rating};
 use people::access;
 pub use people::{account, joining, key, role};
-pub use platform::{city, cold, company};
+pub use platform::{city, cold, company, setup};
 pub use trust::{fraud, moderation, quality};
 pub use values::{area, calendar, currency, ids, limits, money, position, sealed, time};
 use values::{cursor, pieces};

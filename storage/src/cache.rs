@@ -146,6 +146,7 @@ hot! {
     roster: Roster, 1;
     teams: Team, 0;
     erased_contacts: ErasedContact, 0;
+    setups: SetupEntry, 0;
     trails: Trail, 0;
     level: CityLevel, 1;
     cold: ColdProgress, 1;

@@ -141,6 +141,7 @@ pub(crate) enum KeyKind {
     Revocation = 120,
     SentToday = 121,
     Certificates = 122,
+    Setup = 149,
     PayeeTerms = 126,
     Books = 127,
     PaperSeries = 128,

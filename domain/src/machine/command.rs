@@ -43,7 +43,7 @@ use crate::webhook::WebhookCommand;
 use crate::{Actor, Level, Outcome, Stamp, View};
 use crate::{account, city, claim, cold, company, coupon, courier, deadline, delivery};
 use crate::{fire_deadline, image, ledger, level, menu, order, payment, quote, rating, refund};
-use crate::{restaurant, slot, stock};
+use crate::{restaurant, setup, slot, stock};
 use serde::{Deserialize, Serialize};
 
 commands! {
@@ -218,6 +218,8 @@ commands! {
         Books(c: Box<BooksCommand>) in BooksCommand => c.decide(city, stamp, actor);
         Cold(c: Box<ColdCommand>) in ColdCommand => cold::apply_cold(city, stamp, actor, *c);
         Time(c: TimeCommand) in TimeCommand => c.decide(city, stamp, actor);
+        SetSetup(c: setup::SetSetup) = "set_setup", since Level::FOUR, about text(c.part.name()),
+            while_closed true => setup::set_setup(city, stamp, actor, c);
     }
 
     /// Id of the thing that the command changes, for the audit chain.

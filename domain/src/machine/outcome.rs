@@ -128,6 +128,7 @@ pub enum Write {
     ConfirmedSteps(Arc<ConfirmedSteps>),
     SentToday(Arc<SentToday>),
     Certificates(Arc<Certificates>),
+    Setup(Arc<SetupEntry>),
     /// Quality record of a restaurant or courier.
     Quality(Arc<Quality>),
     /// Way that a courier took for an order.

@@ -31,6 +31,7 @@ pub use crate::restaurant::Restaurant;
 pub use crate::role::Roster;
 pub use crate::sales::{Period, PeriodDishes, PeriodSums};
 pub use crate::sealed::Digest;
+pub use crate::setup::{SetupEntry, SetupPart};
 pub use crate::slot::Slot;
 pub use crate::stock::{Stock, StockTarget};
 pub use crate::time::Timestamp;
@@ -212,6 +213,8 @@ macro_rules! records {
             /// Erased account of a contact, by the keyed hash of that.
             erased_contacts: erased_contact(login: Digest) -> ErasedContact = login,
                 [ErasedContact(it) = it.login, DropErasedContact(login)];
+            /// A part of the setup. `None` if it was never entered.
+            setups: setup(part: SetupPart) -> SetupEntry = part, [Setup(it) = it.part];
         }
     };
 }

@@ -3,3 +3,4 @@
 pub mod city;
 pub mod cold;
 pub mod company;
+pub mod setup;

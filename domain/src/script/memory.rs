@@ -69,6 +69,7 @@ pub struct MemoryCity {
     pub sent_today: Option<Arc<SentToday>>,
     pub teams: BTreeMap<RestaurantId, Arc<Team>>,
     pub erased_contacts: BTreeMap<Digest, Arc<ErasedContact>>,
+    pub setups: BTreeMap<SetupPart, Arc<SetupEntry>>,
     pub certificates: Option<Arc<Certificates>>,
     pub webhooks: BTreeMap<WebhookId, Arc<Webhook>>,
     pub webhooks_of: BTreeMap<WebhookOwner, Arc<WebhooksOf>>,

@@ -4,4 +4,5 @@ mod certificates;
 mod city;
 pub(crate) mod cold;
 mod company;
+mod setup;
 mod terms;

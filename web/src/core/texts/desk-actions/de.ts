@@ -151,6 +151,7 @@ export const de: Translation<typeof en> = {
   reject_courier: "Kurier: ablehnen",
   reapply_restaurant: "Restaurant: erneut bewerben",
   reject_restaurant: "Restaurant: ablehnen",
+  set_setup: "Einrichtung: ändern",
   set_company: "Firma: ändern",
   confirm_revocation: "Andere Stadt: Änderung bestätigen",
   follow_home: "Gast: mit Heimatstadt abgleichen",

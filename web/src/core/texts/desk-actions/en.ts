@@ -148,6 +148,7 @@ export const en = {
   reject_courier: "Courier: reject",
   reapply_restaurant: "Restaurant: apply again",
   reject_restaurant: "Restaurant: reject",
+  set_setup: "Setup: change",
   set_company: "Company: change",
   confirm_revocation: "Other city: confirm change",
   follow_home: "Visitor: follow home city",

@@ -151,6 +151,7 @@ export const es: Translation<typeof en> = {
   reject_courier: "Repartidor: rechazar",
   reapply_restaurant: "Restaurante: nueva solicitud",
   reject_restaurant: "Restaurante: rechazar",
+  set_setup: "Configuración: cambiar",
   set_company: "Empresa: cambiar",
   confirm_revocation: "Otra ciudad: confirmar cambio",
   follow_home: "Visitante: actualizar desde su ciudad",

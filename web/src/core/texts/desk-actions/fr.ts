@@ -151,6 +151,7 @@ export const fr: Translation<typeof en> = {
   reject_courier: "Livreur : refuser",
   reapply_restaurant: "Restaurant : nouvelle demande",
   reject_restaurant: "Restaurant : refuser",
+  set_setup: "Configuration : modifier",
   set_company: "Entreprise : modifier",
   confirm_revocation: "Autre ville : confirmer la modification",
   follow_home: "Visiteur : actualiser depuis sa ville",

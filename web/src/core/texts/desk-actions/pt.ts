@@ -151,6 +151,7 @@ export const pt: Translation<typeof en> = {
   reject_courier: "Estafeta: recusar",
   reapply_restaurant: "Restaurante: nova candidatura",
   reject_restaurant: "Restaurante: recusar",
+  set_setup: "Configuração: alterar",
   set_company: "Empresa: alterar",
   confirm_revocation: "Outra cidade: confirmar alteração",
   follow_home: "Visitante: atualizar a partir da sua cidade",
