@@ -1,12 +1,13 @@
 //! Place and schedule of the backup.
 
 use crate::checks::{ADDRESS, is_address};
+use crate::entered::Secret;
 use crate::reader::{Document, TableReader};
 use crate::sections::Node;
 use serde::Serialize;
 use std::path::{Path, PathBuf};
 
-const BUCKET: &str = "s3://";
+pub(crate) const BUCKET: &str = "s3://";
 const PLACE: &str = "must be s3://bucket/folder, or a folder that all nodes can reach";
 const OF_A_BUCKET: &str = "only allowed if `to` is a bucket, such as s3://fd-backup/marisol";
 
@@ -47,6 +48,9 @@ pub struct BackupLocation {
     /// File with lines as in `~/.aws/credentials`. `None` reads the environment.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub credentials_file: Option<PathBuf>,
+    /// Entered credentials, as the text that `credentials_file` would have.
+    #[serde(skip)]
+    pub credentials: Option<Secret>,
 }
 
 impl BackupLocation {
@@ -56,6 +60,7 @@ impl BackupLocation {
             endpoint: s.optional("endpoint"),
             region: s.optional("region"),
             credentials_file: s.optional("credentials_file"),
+            credentials: None,
         };
         if place.to.as_deref().is_some_and(|to| !is_place(to)) {
             s.wrong("to", PLACE);

@@ -15,6 +15,7 @@ mod cold;
 mod country;
 mod directory;
 mod dispatch;
+pub mod entered;
 mod http;
 mod key_source;
 mod limits;
@@ -28,6 +29,7 @@ mod raft;
 mod reader;
 mod secrets;
 mod sections;
+mod setup;
 mod shared;
 mod test_only;
 mod text_file;
@@ -59,6 +61,7 @@ pub use sections::{
     Centre, CityConfig, Cluster, Feed, Log, LogFormat, Member, NatsSink, Node, Rules, Sinks,
     Storage, Tls, Webhooks,
 };
+pub use setup::Setup;
 pub use shared::SharedSettings;
 pub use text_file::{decoded, read_text};
 pub use tracking::Tracking;

@@ -15,6 +15,7 @@ use crate::raft::Raft;
 use crate::reader::{Document, TableReader, opened};
 use crate::secrets::Secrets;
 use crate::sections::{CityConfig, Cluster, Feed, Log, Node, Sinks, Storage, Tls, Webhooks};
+use crate::setup::Setup;
 use crate::tracking::Tracking;
 use crate::upgrade::Upgrade;
 use crate::{REFERENCE, SAMPLE_CITY, test_only};
@@ -54,6 +55,9 @@ pub struct Config {
     // Left out if it has the defaults, for the same reason.
     #[serde(skip_serializing_if = "Cities::is_default")]
     pub cities: Cities,
+    // Left out if it has the defaults, for the same reason.
+    #[serde(skip_serializing_if = "Setup::is_default")]
+    pub setup: Setup,
     pub payments: Payments,
     pub notices: Notices,
     pub webhooks: Webhooks,
@@ -89,7 +93,21 @@ impl Config {
     /// Writes the configuration as TOML, without comments. Reading the text returns the same
     /// configuration.
     pub fn to_toml(&self) -> String {
-        toml::to_string(self).expect("every value of a configuration is one of TOML")
+        let text = toml::to_string(self).expect("every value of a configuration is one of TOML");
+        // A default that is written down would win over the desk.
+        let is_default = |line: &str| {
+            (line.starts_with("gateway = ") && !self.names_gateway())
+                || (line.starts_with("adapter = ") && !self.names_adapter())
+        };
+        text.split_inclusive('\n').filter(|line| !is_default(line)).collect()
+    }
+
+    pub(crate) fn names_gateway(&self) -> bool {
+        self.payments.names_default || self.payments.gateway != self.setup.default_gateway()
+    }
+
+    pub(crate) fn names_adapter(&self) -> bool {
+        self.notices.names_default || self.notices.adapter != self.setup.default_adapter()
     }
 
     /// Writes the configuration without some of its tables, so that they can be appended.
@@ -160,8 +178,9 @@ impl Config {
         let dispatch = s.section("dispatch", Dispatch::read);
         let tracking = s.section("tracking", Tracking::read);
         let cities = s.section("cities", Cities::read);
-        let payments = s.section("payments", Payments::read);
-        let notices = s.section("notices", Notices::read);
+        let setup = s.section("setup", Setup::read).unwrap_or_default();
+        let payments = s.section("payments", |s| Payments::read_for(s, &setup));
+        let notices = s.section("notices", |s| Notices::read_for(s, &setup));
         let webhooks = s.section("webhooks", Webhooks::read);
         let sinks = s.section("sinks", Sinks::read);
         let http = s.section("http", Http::read);
@@ -179,11 +198,9 @@ impl Config {
         if let Some(raft) = &raft {
             check_raft(document, raft, node.as_ref());
         }
-        if let (Some(city), Some(payments)) = (&city, &payments) {
-            check_currency(document, city, payments);
-        }
-        if let (Some(city), Some(notices)) = (&city, &notices) {
-            check_countries(document, city, notices);
+        if let Some(city) = &city {
+            payments.iter().for_each(|payments| check_currency(document, city, payments));
+            notices.iter().for_each(|notices| check_countries(document, city, notices));
         }
         if let Some(tls) = &tls {
             check_tls(document, tls, (node.as_ref(), cluster.as_ref(), raft.as_ref()));
@@ -204,6 +221,7 @@ impl Config {
             dispatch: dispatch?,
             tracking: tracking?,
             cities: cities?,
+            setup,
             payments: payments?,
             notices: notices?,
             webhooks: webhooks?,
@@ -224,6 +242,7 @@ impl Config {
         self.cities.ca.iter_mut().for_each(root);
         self.backup.root(base_dir);
         self.cold.root(base_dir);
+        self.setup.folders.iter_mut().for_each(root);
         self.sinks.nats.credentials_file.iter_mut().for_each(root);
         self.map.file.iter_mut().for_each(root);
         self.map.roads.iter_mut().for_each(root);
@@ -281,6 +300,7 @@ defaults! {
     Dispatch "dispatch"
     Tracking "tracking"
     Cities "cities"
+    Setup "setup"
     Payments "payments"
     Notices "notices"
     Webhooks "webhooks"

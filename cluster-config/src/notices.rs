@@ -1,7 +1,9 @@
 //! Settings for push messages, text messages, emails and phone calls to people.
 
 use crate::checks::is_loopback;
+use crate::entered::Secret;
 use crate::reader::TableReader;
+use crate::setup::Setup;
 use crate::twilio::Twilio;
 use serde::{Deserialize, Serialize};
 use std::path::PathBuf;
@@ -38,6 +40,12 @@ pub struct Notices {
     /// `None` unless Twilio sends text messages and makes calls.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub twilio: Option<Twilio>,
+    /// True if the file names the adapter although it is the default.
+    #[serde(skip)]
+    pub names_default: bool,
+    /// Entered password, in place of `mail_password_file`.
+    #[serde(skip)]
+    pub mail_password: Option<Secret>,
 }
 
 /// Way of sending messages to people.
@@ -65,7 +73,11 @@ impl Notices {
     }
 
     pub(crate) fn read(s: &mut TableReader<'_, '_>) -> Option<Self> {
-        let adapter = s.required("adapter");
+        Self::read_for(s, &Setup::default())
+    }
+
+    pub(crate) fn read_for(s: &mut TableReader<'_, '_>, setup: &Setup) -> Option<Self> {
+        let (adapter, names_default) = s.with_default("adapter", setup.default_adapter());
         let allow_unsent = s.required("allow_unsent");
         let web_push = s.required("web_push");
         let push_url = s.optional("push_url");
@@ -91,6 +103,8 @@ impl Notices {
             token_file,
             timeout_ms: timeout_ms?,
             twilio: twilio?,
+            names_default,
+            mail_password: None,
         };
         for (key, url) in notices.urls() {
             let mails = key == "email_url" && url.is_some_and(|url| is_smtp(url));
@@ -104,7 +118,7 @@ impl Notices {
         }
         let some = notices.urls().iter().any(|(_, url)| url.is_some()) || notices.twilio.is_some();
         match notices.adapter {
-            NoticeAdapter::Http if !some => {
+            NoticeAdapter::Http if !some && setup.imitations => {
                 s.wrong(
                     "adapter",
                     "\"http\" needs [notices.twilio], or one of push_url, sms_url, email_url and \

@@ -1,7 +1,9 @@
 //! Settings for payments.
 
 use crate::checks;
+use crate::entered::Secret;
 use crate::reader::TableReader;
+use crate::setup::Setup;
 use serde::{Deserialize, Serialize};
 use std::path::PathBuf;
 
@@ -45,6 +47,15 @@ pub struct Payments {
     pub endpoint_requests_per_s: Option<u32>,
     /// Simulated response time of the embedded gateway, in milliseconds.
     pub embedded_latency_ms: u64,
+    /// True if the file names the gateway although it is the default. It then wins over the desk.
+    #[serde(skip)]
+    pub names_default: bool,
+    /// Entered secret key, in place of `key_file`.
+    #[serde(skip)]
+    pub key: Option<Secret>,
+    /// Entered secret of webhooks, in place of `webhook_secret_file`.
+    #[serde(skip)]
+    pub webhook_secret: Option<Secret>,
 }
 
 /// A payment gateway.
@@ -63,7 +74,11 @@ pub enum Gateway {
 
 impl Payments {
     pub(crate) fn read(s: &mut TableReader<'_, '_>) -> Option<Self> {
-        let gateway: Option<Gateway> = s.required("gateway");
+        Self::read_for(s, &Setup::default())
+    }
+
+    pub(crate) fn read_for(s: &mut TableReader<'_, '_>, setup: &Setup) -> Option<Self> {
+        let (gateway, names_default) = s.with_default("gateway", setup.default_gateway());
         let allow_test_cards = s.required("allow_test_cards");
         let mut address = |key: &str| -> Option<String> {
             let text: String = s.optional(key)?;
@@ -114,6 +129,9 @@ impl Payments {
             requests_per_s,
             endpoint_requests_per_s,
             embedded_latency_ms: latency?,
+            names_default,
+            key: None,
+            webhook_secret: None,
         })
     }
 }

@@ -122,6 +122,18 @@ impl<'d, 't> TableReader<'d, 't> {
         None
     }
 
+    /// Reads a key whose default depends on other keys. Also returns whether the text names that
+    /// default.
+    pub(crate) fn with_default<T: DeserializeOwned + PartialEq>(
+        &mut self,
+        key: &str,
+        default: T,
+    ) -> (Option<T>, bool) {
+        let (is_named, value) = (self.has(key), self.required::<T>(key));
+        let names_default = is_named && value.as_ref() == Some(&default);
+        (if is_named { value } else { Some(default) }, names_default)
+    }
+
     /// Reads and validates a text.
     pub(crate) fn text(
         &mut self,

@@ -80,7 +80,7 @@ impl SharedSettings {
             payments.gateway, payments.url, payments.public_key, payments.return_url,
             notices.adapter, notices.web_push, notices.mail_from, webhooks.plain_on_loopback,
             sinks.nats.enabled, sinks.nats.stream, sinks.nats.subject_prefix, http.desk_host,
-            map.straight_lines, limits.codes_to_strangers));
+            map.straight_lines, limits.codes_to_strangers, setup.imitations));
         let Config { city, cities, backup, cold, notices, http, map, .. } = config;
         let sorted = |list: &[String]| text(&BTreeSet::from_iter(list));
         let twilio = notices.twilio.as_ref().map(|it| {
@@ -105,6 +105,7 @@ impl SharedSettings {
             ("notices.voice_url", notices.voice_url.is_some()),
             ("map.file", map.file.is_some()),
             ("map.roads", map.roads.is_some()),
+            ("setup.folders", config.setup.folders.is_some()),
         ];
         all.extend(present.map(|(key, is_set)| (key.to_owned(), is_set.to_string())));
         // Other checks report a file that cannot be read.

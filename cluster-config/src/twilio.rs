@@ -2,6 +2,7 @@
 
 use crate::checks;
 use crate::country::is_country;
+use crate::entered::Secret;
 use crate::reader::TableReader;
 use serde::Serialize;
 use std::path::PathBuf;
@@ -29,6 +30,9 @@ pub struct Twilio {
     pub countries: Vec<String>,
     /// Maximum number of text messages and calls on one local day.
     pub daily_limit: u32,
+    /// Entered Auth Token. `token_file` is then empty.
+    #[serde(skip)]
+    pub token: Option<Secret>,
 }
 
 impl Twilio {
@@ -61,6 +65,7 @@ impl Twilio {
             url: url?,
             countries: countries?,
             daily_limit: daily_limit?,
+            token: None,
         }))
     }
 }

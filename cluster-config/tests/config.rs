@@ -83,12 +83,10 @@ fn smallest_configuration_of_a_node_is_valid() {
         keep_days = 30
 
         [payments]
-        gateway = "embedded"
         reconcile_s = 60
         embedded_latency_ms = 20
 
         [notices]
-        adapter = "embedded"
         timeout_ms = 5000
 
         [webhooks]
@@ -148,8 +146,8 @@ fn reference_file_contains_the_default_of_every_key() {
     assert_eq!(read.secrets, Secrets::default());
     assert_eq!(read.raft, Raft::default());
     assert_eq!(read.storage, Storage::default());
-    assert_eq!(read.payments, Payments::default());
-    assert_eq!(read.notices, Notices::default());
+    assert_eq!(read.payments, Payments { names_default: true, ..Payments::default() });
+    assert_eq!(read.notices, Notices { names_default: true, ..Notices::default() });
     assert_eq!(read.http, Http::default());
     assert_eq!(read.log, Log::default());
 }

@@ -268,8 +268,8 @@ mod tests {
         write(at("city/token"), "\u{feff}\r\n").unwrap();
         let text = read_to_string(at("city/node1.toml")).unwrap();
         let relays = "adapter = \"http\"\ntoken_file = \"token\"\nsms_url = \"https://a.example\"";
-        assert!(text.contains("adapter = \"embedded\""), "{text}");
-        write(at("city/node1.toml"), text.replace("adapter = \"embedded\"", relays)).unwrap();
+        let relays = format!("[notices]\n{relays}");
+        write(at("city/node1.toml"), text.replace("[notices]", &relays)).unwrap();
         let said = found();
         assert!(said.contains("node1.pem is not the expected kind of PEM file"), "{said}");
         assert!(said.contains("secrets.city_key: "), "{said}");

@@ -320,6 +320,7 @@ fn new_config(city: CityConfig, founder_login: String) -> Config {
         dispatch: cluster_config::Dispatch::default(),
         tracking: cluster_config::Tracking::default(),
         cities: cluster_config::Cities::default(),
+        setup: cluster_config::Setup::default(),
         backup: Backup::default(),
         cold: cluster_config::Cold::default(),
         pictures: cluster_config::Pictures { keep_private_days: Some(KEEP_PRIVATE_DAYS) },

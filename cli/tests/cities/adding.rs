@@ -107,7 +107,7 @@ fn config_check_finds_mistakes_between_files() {
         ("one/node1.toml", "directories =", "#", "cities.directories: "),
         ("two/node1.toml", "number = 2", "number = 1", "marisol in one/node1.toml has the same"),
         ("two/node2.toml", "heartbeat_ms = 300", "", "differs from two/node1.toml"),
-        ("two/node2.toml", "gateway = \"embedded\"", "gateway = \"none\"", "payments.gateway: d"),
+        ("two/node2.toml", "[payments]", "[payments]\ngateway = \"none\"", "payments.gateway: d"),
         ("two/node2.toml", "keep_private_days", "#", "pictures.keep_private_days: differs"),
         (
             "two/node2.toml",

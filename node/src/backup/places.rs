@@ -10,9 +10,10 @@ use node_process::secrets;
 /// # Errors
 /// If the credentials cannot be read.
 pub(super) fn destination(place: &BackupLocation) -> anyhow::Result<Option<Destination>> {
-    let BackupLocation { to, endpoint, region, credentials_file } = place;
+    let BackupLocation { to, endpoint, region, credentials_file, credentials: entered } = place;
     let Some(to) = to.clone() else { return Ok(None) };
     let credentials = credentials_file.as_deref().map(secrets::file).transpose()?;
+    let credentials = credentials.or_else(|| Some(entered.as_ref()?.expose().to_owned()));
     let (endpoint, region) = (endpoint.clone(), region.clone());
     Ok(Some(Destination { to, endpoint, region, credentials }))
 }

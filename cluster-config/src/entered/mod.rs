@@ -1,0 +1,153 @@
+//! Services that operators enter in the desk, and the configuration that results from them.
+//!
+//! The city stores these types as JSON, so their fields keep their names. No value names a file, a
+//! variable or a program. A [`Problem`] has the name of the entered field as its key.
+
+mod addresses;
+mod places;
+mod providers;
+
+pub use addresses::{host_of_url, is_metadata_address};
+pub use places::{EnteredBackup, EnteredCold, EnteredPlace};
+pub use providers::{EnteredMail, EnteredPayments, EnteredTwilio, MailSecurity};
+
+use crate::{Config, NoticeAdapter, Problem, Problems};
+use domain::setup::SetupPart;
+use serde::{Deserialize, Serialize};
+use std::fmt;
+use std::path::{Path, PathBuf};
+
+/// A password or key, which `Debug` does not show.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Secret(String);
+
+impl Secret {
+    pub fn new(text: impl Into<String>) -> Self {
+        Self(text.into())
+    }
+
+    /// Returns the text, which must go only to its provider.
+    pub fn expose(&self) -> &str {
+        &self.0
+    }
+}
+
+impl fmt::Debug for Secret {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("(secret)")
+    }
+}
+
+/// All entered services. Serializing them writes their secrets.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EnteredServices {
+    pub payments: Option<EnteredPayments>,
+    pub mail: Option<EnteredMail>,
+    pub twilio: Option<EnteredTwilio>,
+    pub backup: Option<EnteredBackup>,
+    pub cold: Option<EnteredCold>,
+}
+
+impl Config {
+    /// Returns the keys by which this file sets a service, and so wins over the desk. Empty if the
+    /// desk decides. Not meaningful for a result of [`Self::with_entered`].
+    pub fn keys_that_set(&self, part: SetupPart) -> Vec<&'static str> {
+        use SetupPart::{Backup, Cold, Mail, Payments, Twilio};
+        let Self { payments, notices, backup, cold, .. } = self;
+        let is_embedded = self.names_adapter() && notices.adapter == NoticeAdapter::Embedded;
+        let keys = [
+            (Payments, "payments.gateway", self.names_gateway()),
+            (Payments, "payments.url", payments.url.is_some()),
+            (Payments, "payments.key_file", payments.key_file.is_some()),
+            (Payments, "payments.public_key", payments.public_key.is_some()),
+            (Payments, "payments.webhook_secret_file", payments.webhook_secret_file.is_some()),
+            (Mail, "notices.adapter", is_embedded),
+            (Mail, "notices.email_url", notices.email_url.is_some()),
+            (Mail, "notices.mail_from", notices.mail_from.is_some()),
+            (Mail, "notices.mail_password_file", notices.mail_password_file.is_some()),
+            (Twilio, "notices.adapter", is_embedded),
+            (Twilio, "notices.twilio", notices.twilio.is_some()),
+            (Twilio, "notices.sms_url", notices.sms_url.is_some()),
+            (Twilio, "notices.voice_url", notices.voice_url.is_some()),
+            (Backup, "backup.to", backup.place.to.is_some()),
+            (Backup, "backup.vault", backup.vault.to.is_some()),
+            (Cold, "cold.to", cold.place.to.is_some()),
+            (Cold, "cold.copy", cold.copy.to.is_some()),
+        ];
+        keys.into_iter().filter(|(of, _, is_set)| *of == part && *is_set).map(|it| it.1).collect()
+    }
+
+    /// Adds the entered services that this file does not set. [`Self::to_toml`] leaves out their
+    /// secrets, so the result must not be written to a file.
+    ///
+    /// # Errors
+    /// If this node cannot use one of them.
+    pub fn with_entered(&self, entered: &EnteredServices) -> Result<Self, Problems> {
+        match self.with_usable(entered) {
+            (config, unusable) if unusable.is_empty() => Ok(config),
+            (_, unusable) => Err(Problems::Wrong(unusable.into_iter().map(|it| it.1).collect())),
+        }
+    }
+
+    /// Adds the services like [`Self::with_entered`], but leaves out those that this node cannot
+    /// use. Returns the first problem of each.
+    pub fn with_usable(&self, entered: &EnteredServices) -> (Self, Vec<(SetupPart, Problem)>) {
+        let (mut config, mut unusable) = (self.clone(), Vec::new());
+        let mut add = |part, put: &dyn Fn(&mut Self) -> Result<(), Problem>| {
+            if self.keys_that_set(part).is_empty() {
+                let mut next = config.clone();
+                match put(&mut next).and_then(|()| next.check_against(&config)) {
+                    Ok(()) => config = next,
+                    Err(problem) => unusable.push((part, problem)),
+                }
+            }
+        };
+        let EnteredServices { payments, mail, twilio, backup, cold } = entered;
+        payments.iter().for_each(|it| add(SetupPart::Payments, &|to| it.put(to)));
+        mail.iter().for_each(|it| add(SetupPart::Mail, &|to| it.put(to)));
+        twilio.iter().for_each(|it| add(SetupPart::Twilio, &|to| it.put(to)));
+        backup.iter().for_each(|it| add(SetupPart::Backup, &|to| it.put(to)));
+        cold.iter().for_each(|it| add(SetupPart::Cold, &|to| it.put(to)));
+        (config, unusable)
+    }
+
+    /// Applies the rules of files, and returns the first problem that `before` does not have.
+    fn check_against(&self, before: &Self) -> Result<(), Problem> {
+        let is_new = |it: &Problem| !before.problems().iter().any(|old| old.key == it.key);
+        let Some(Problem { key, what, .. }) = self.problems().into_iter().find(is_new) else {
+            return Ok(());
+        };
+        let field = key.trim_start_matches("notices.").split_once('.').map_or(&*key, |it| it.1);
+        Err(match field {
+            "to" | "endpoint" | "region" => problem(&format!("place.{field}"), what),
+            "vault" | "copy" => problem(&format!("{field}.to"), what),
+            _ => problem(field, what),
+        })
+    }
+
+    fn problems(&self) -> Vec<Problem> {
+        let mut file = self.clone();
+        if file.payments.key.is_some() {
+            file.payments.key_file = Some(PathBuf::new());
+            file.payments.webhook_secret_file = Some(PathBuf::new());
+        }
+        let problems = Self::parse(&file.to_toml(), Path::new("/")).err();
+        problems.map(|it| it.all().to_vec()).unwrap_or_default()
+    }
+}
+
+fn problem(field: &str, what: impl Into<String>) -> Problem {
+    Problem { line: None, key: field.to_owned(), what: what.into() }
+}
+
+fn require(holds: bool, field: &str, what: &str) -> Result<(), Problem> {
+    if holds { Ok(()) } else { Err(problem(field, what)) }
+}
+
+/// Checks a key that goes into a header or a line of credentials.
+fn require_word(text: &str, field: &str) -> Result<(), Problem> {
+    require(!text.is_empty(), field, "required")?;
+    let is_word = text.bytes().all(|byte| byte.is_ascii_graphic());
+    require(is_word, field, "must have no blanks or special letters: copy it again")
+}
