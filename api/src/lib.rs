@@ -27,6 +27,7 @@ pub mod problem;
 pub mod restaurants;
 #[cfg(feature = "server")]
 pub mod server;
+pub mod setup;
 mod site;
 pub mod strict_json;
 pub mod texts;

@@ -177,6 +177,7 @@ pub(crate) fn found_and_lead(
     let (desk, backup) = (desk(parts, config), back_up(parts, config, city_key)?);
     let city = desk.city.clone();
     spawn(tasks, founding::run(found, city.clone(), stop.clone()));
+    spawn(tasks, parts.setup.clone().run(city.clone(), stop.clone()));
     spawn(tasks, check_settings(parts.clone(), stop.clone()));
     let (confirmed, leading) = (parts.settings.confirmed.clone(), stop.clone());
     spawn(tasks, async move {

@@ -53,6 +53,7 @@ pub mod recovering;
 pub mod restoring;
 mod settings;
 mod settings_check;
+mod setup;
 
 pub use node_payments::{sandbox, signature};
 pub use node_process::logs;

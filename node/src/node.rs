@@ -8,6 +8,7 @@ use crate::certificates::OrderedCertificates;
 use crate::cold::ColdStorage;
 use crate::http::{AppState, BriefReads, Limits, NodeParts, SavedStateHash, UploadQuota};
 use crate::settings_check::SettingsCheck;
+use crate::setup::Setup;
 use crate::{backup, catch_up, founding, http, settings};
 use anyhow::Context;
 use api::server::{ClosedPort, listen, serve};
@@ -117,7 +118,7 @@ impl Node {
         let (room, https) = (settings::room(&config)?, settings::https(&config)?);
         let (city_key, keys, passwords, found) = read_secrets(&config, hashing).await?;
         let (writer, reader, vault) = open_data(&config, &keys)?;
-        let (check, map) = (SettingsCheck::adopt(&mut config, &reader)?, CityMap::of(&config)?);
+        let ((check, setup), map) = (adopt(&mut config, &reader, &keys)?, CityMap::of(&config)?);
         let (tokens, metrics) = (settings::tokens(&config, &keys)?, Metrics::new());
         let (cities, recent) = (OtherCities::of(&config, &tokens, &metrics)?, reader.recent());
         let cold = ColdStorage::open(&config, &city_key, &reader, &metrics)?;
@@ -170,9 +171,9 @@ impl Node {
             hosting: Arc::new(settings::hosting(&config)),
             backup: BackupState::default(),
             cold,
+            setup,
         });
-        let router = router(&parts, &config)?;
-        let node = Self::of(&parts, port.address()?, threads, stop);
+        let (router, node) = (router(&parts)?, Self::of(&parts, port.address()?, threads, stop));
         found_and_lead(&parts, &config, (found, &city_key), &node.tasks, &node.stop)?;
         keep_https(&parts, (https.clone(), plain), &node.tasks, &node.stop);
         follow(parts, &config, indexer, reached, &node.tasks, &node.stop);
@@ -327,8 +328,17 @@ fn open_data(config: &Config, keys: &CityKeys) -> anyhow::Result<(storage::Write
     Ok((writer, reader, Vault::new(keys.clone(), people)))
 }
 
-fn router(parts: &AppState, config: &Config) -> anyhow::Result<axum::Router> {
-    let cors = http::cors(&settings::callers(config), parts.about.nodes.clone())?;
+/// Takes over the settings that the city has stored: those of its founding, and entered services.
+fn adopt(
+    config: &mut Config,
+    reader: &Reader,
+    keys: &CityKeys,
+) -> anyhow::Result<(Arc<SettingsCheck>, Setup)> {
+    Ok((SettingsCheck::adopt(config, reader)?, Setup::open(config, reader, keys)))
+}
+
+fn router(parts: &AppState) -> anyhow::Result<axum::Router> {
+    let cors = http::cors(&settings::callers(parts.setup.file()), parts.about.nodes.clone())?;
     Ok(http::router(parts.clone(), cors))
 }
 

@@ -74,6 +74,7 @@ const LISTED: [(&str, &[&str]); 4] = [
             "drop_payment_method",
             "set_bank_account",
             "set_connect_account",
+            "set_setup",
         ],
     ),
     (

@@ -17,6 +17,7 @@ mod orders;
 mod request;
 mod restaurants;
 mod route_macro;
+mod setup;
 mod site;
 mod state;
 mod subject;
@@ -56,6 +57,7 @@ fn documented_routes() -> OpenApiRouter<AppState> {
         events::routes::all(),
         admin::routes::all(),
         cluster::routes::all(),
+        setup::routes::all(),
     ];
     let empty = OpenApiRouter::with_openapi(openapi::document());
     subjects.into_iter().fold(empty, |all, subject| all.merge(subject.with_prefixes()))

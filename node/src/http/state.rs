@@ -84,6 +84,7 @@ node_parts! {
     pub facts: Arc<CityFacts>,
     pub about: CityDescription,
     pub settings: Arc<crate::settings_check::SettingsCheck>,
+    pub setup: crate::setup::Setup,
     pub vault: Vault,
     pub contacts: Contacts,
     pub tokens: Tokens,

@@ -107,7 +107,8 @@ impl CityKeys {
         close_repeatably(&self.keys.seal, BY_THE_CITY, label, plain)
     }
 
-    pub(super) fn open_bytes_of_city(&self, label: AccountId, sealed: &Sealed) -> Option<Vec<u8>> {
+    /// Decrypts a result of [`Self::seal_for_city`]. `None` for another key or label.
+    pub fn open_bytes_of_city(&self, label: AccountId, sealed: &Sealed) -> Option<Vec<u8>> {
         open(&self.keys.seal, BY_THE_CITY, label, sealed)
     }
 

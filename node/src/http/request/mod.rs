@@ -8,6 +8,7 @@ pub(crate) mod cached_json;
 pub(crate) mod csv_table;
 pub(crate) mod cursors;
 pub(crate) mod error;
+pub(crate) mod fresh;
 pub(crate) mod headers;
 pub(crate) mod marks;
 pub(crate) mod messages;

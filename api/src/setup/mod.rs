@@ -1,0 +1,1 @@
+//! Types of the routes that set up the city without a file.
