@@ -34,6 +34,7 @@ mod sealing;
 mod segment;
 mod store;
 mod tar_file;
+mod trial;
 mod verify;
 
 pub use archive::{Archive, Owner};
@@ -46,6 +47,7 @@ pub use receipt::Receipt;
 pub use sealing::{Keys, hash_of};
 pub use segment::{Segment, StoredSegment};
 pub use store::Destination;
+pub use trial::TrialReport;
 pub use verify::{Depth, RestorableRange, VerifyReport};
 
 /// Milliseconds since 1970 by the clock of this machine.

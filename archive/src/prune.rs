@@ -1,5 +1,5 @@
-//! Deletes objects that are no longer needed. Nodes never delete anything, so their credentials
-//! need no permission for it.
+//! Deletes objects that are no longer needed. Nothing else in a backup needs the permission to
+//! delete.
 
 use crate::archive::{Archive, open_name};
 use crate::base::{self, FILES, part_name};

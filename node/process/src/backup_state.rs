@@ -75,6 +75,8 @@ pub struct BackupProgress {
     pub lost_at: Option<Instant>,
     /// Settings whose bucket keeps deleted objects.
     pub versioned: BTreeSet<&'static str>,
+    /// Further warnings by their subject. Anybody may read them, so they name no place.
+    notices: BTreeMap<&'static str, String>,
     /// Whether this node has searched the backup for the keys of people that it lacks.
     pub keys_searched: bool,
     /// When an operator's request last began that search anew, in milliseconds since 1970.
@@ -91,6 +93,29 @@ impl BackupState {
             known.problems.entry(*part).or_insert_with(|| format!("{}: {OVERDUE}", part.failure()));
         }
         known
+    }
+
+    /// Forgets all about the places so far. Requests for a full backup pass to the next place.
+    pub fn begin(&self, configured: bool, keys_configured: bool) {
+        self.due.lock().clear();
+        self.note(|known| {
+            let asked = known.asked;
+            let answered = if configured { known.answered } else { asked };
+            *known = BackupProgress {
+                configured,
+                keys_configured,
+                asked,
+                answered,
+                ..Default::default()
+            };
+        });
+    }
+
+    /// Sets the warning about a subject. `None` ends it.
+    pub fn warn(&self, subject: &'static str, warning: Option<String>) {
+        let notices = &mut self.known.lock().notices;
+        notices.remove(subject);
+        notices.extend(warning.map(|warning| (subject, warning)));
     }
 
     /// Runs a step, which is overdue after `within` but goes on. Readers compare the time, since a
@@ -175,7 +200,8 @@ impl BackupProgress {
     /// Describes the findings that do not stop the backup.
     pub fn warnings(&self) -> Vec<String> {
         let lost = self.lost_at.filter(|at| at.elapsed() < LOSS_SHOWN).map(|_| LOSS.to_owned());
-        lost.into_iter().chain(self.versioned.iter().copied().map(versions_warning)).collect()
+        let versioned = self.versioned.iter().copied().map(versions_warning);
+        lost.into_iter().chain(versioned).chain(self.notices.values().cloned()).collect()
     }
 
     /// Number of full backups requested so far. `None` if all requests are finished.

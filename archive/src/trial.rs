@@ -1,0 +1,48 @@
+//! Tries a folder or bucket with one small object, before a city relies on it.
+
+use crate::error::Error;
+use crate::sealing::hash_of;
+use crate::store::{BackupStore, Destination};
+use ring::rand::{SystemRandom, generate};
+
+/// Folder of the objects of trials. Backups and cold storage ignore it.
+const FOLDER: &str = "trials";
+
+/// Findings about a place that can be written, read and listed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TrialReport {
+    /// True if the object could be deleted again.
+    pub may_delete: bool,
+    /// True if a write replaced the object although it asked not to. A backup cannot use the place.
+    pub overwrites: bool,
+    /// True for a bucket that keeps deleted objects.
+    pub keeps_versions: bool,
+}
+
+impl Destination {
+    /// Writes an object of a random name, reads it back, lists it and deletes it.
+    ///
+    /// # Errors
+    /// If a step other than the deletion fails.
+    pub async fn try_out(&self) -> Result<TrialReport, Error> {
+        let wrong = |why: &str| Error::Place { place: self.to.clone(), why: why.to_owned() };
+        let drawn = generate::<[u8; 32]>(&SystemRandom::new());
+        let bytes = drawn.map_err(|_| wrong("the system provides no random numbers"))?.expose();
+        let (store, name) = (BackupStore::open(self)?, format!("{FOLDER}/{}", hash_of(&bytes)));
+        store.create(&name, bytes.to_vec()).await?;
+        let checked = async {
+            if store.read(&name).await?.as_deref() != Some(&bytes[..]) {
+                return Err(wrong("a file is not read back as it was written"));
+            }
+            if !store.list(FOLDER, None).await?.iter().any(|listed| listed.name == name) {
+                return Err(wrong("a file that was written is not listed"));
+            }
+            store.create(&name, bytes.to_vec()).await
+        };
+        let overwrites = checked.await;
+        // A store may close the connection after the write that it has refused.
+        let may_delete = store.remove(&name).await.is_ok() || store.remove(&name).await.is_ok();
+        let keeps_versions = store.keeps_versions();
+        Ok(TrialReport { may_delete, overwrites: overwrites?, keeps_versions })
+    }
+}
