@@ -13,6 +13,8 @@ pub struct Setup {
     pub folders: Option<PathBuf>,
     /// True if payments and messages are imitated while no service is set.
     pub imitations: bool,
+    /// True if operators may download the recovery file, which contains the city's keys.
+    pub download_keys: bool,
 }
 
 impl Setup {
@@ -21,7 +23,12 @@ impl Setup {
     }
 
     pub(crate) fn read(s: &mut TableReader<'_, '_>) -> Option<Self> {
-        Some(Self { folders: s.optional("folders"), imitations: s.required("imitations")? })
+        let (imitations, download_keys) = (s.required("imitations"), s.required("download_keys"));
+        Some(Self {
+            folders: s.optional("folders"),
+            imitations: imitations?,
+            download_keys: download_keys?,
+        })
     }
 
     /// Gateway of a file that names none.

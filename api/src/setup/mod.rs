@@ -1,1 +1,3 @@
 //! Types of the routes that set up the city without a file.
+
+pub mod recovery;

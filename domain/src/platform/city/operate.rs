@@ -62,6 +62,8 @@ commands! {
         /// Asks the gateway about a payment again.
         AskGateway { payment_id: PaymentId } = "ask_gateway", since Level::TWO,
             about text(payment_id) => OperatorRole::Support;
+        /// Hands out the recovery file, which contains the city's keys.
+        DownloadKeys = "download_keys", since Level::FOUR => OperatorRole::Operator;
     }
 
     /// The node with its addresses, or the payment, for the audit chain.

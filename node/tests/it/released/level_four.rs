@@ -4,8 +4,8 @@ use super::logins::{send_code, use_code};
 use super::scene::{SAME, Scene, YES};
 use domain::account::{AttemptCommand, BanAccount, CodeAction, CodePurpose};
 use domain::books::BooksCommand;
-use domain::city::RestoreCommand;
 use domain::city::TimeCommand;
+use domain::city::{Operate, RestoreCommand};
 use domain::company::{CompanyCommand, ConfirmOpeningStep};
 use domain::ids::BookingId;
 use domain::ledger::Payee;
@@ -19,6 +19,8 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     scene.send("system", Command::RaiseLevel(RaiseLevel { to: Level::FOUR }), SAME);
     super::open_applications::tell(scene);
     scene.lines(&["open r1-own", "courier carl-own", "terms selling restaurant allowance 100"]);
+    scene.send("r1-own", Command::Operate(Operate::DownloadKeys), "Forbidden");
+    scene.send("op", Command::Operate(Operate::DownloadKeys), YES);
     uncollected_pay(scene);
     paid_while_closed(scene);
     sold_restaurant(scene);

@@ -46,6 +46,7 @@ export const de: Translation<typeof en> = {
   approve_restaurant: "Restaurant: freigeben",
   put_restaurant: "Restaurant: speichern",
   ask_gateway: "Zahlung: prüfen",
+  download_keys: "Notfalldatei: herunterladen",
   compare_payments: "Zahlung: abgleichen",
   retry_payment: "Zahlung: wiederholen",
   ban_account: "Konto: sperren",

@@ -43,6 +43,7 @@ export const en = {
   approve_restaurant: "Restaurant: approve",
   put_restaurant: "Restaurant: save",
   ask_gateway: "Payment: check",
+  download_keys: "Recovery file: download",
   compare_payments: "Payment: compare",
   retry_payment: "Payment: repeat",
   ban_account: "Account: ban",

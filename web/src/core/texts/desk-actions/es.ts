@@ -46,6 +46,7 @@ export const es: Translation<typeof en> = {
   approve_restaurant: "Restaurante: aprobar",
   put_restaurant: "Restaurante: guardar",
   ask_gateway: "Pago: comprobar",
+  download_keys: "Archivo de recuperación: descargar",
   compare_payments: "Pago: comparar",
   retry_payment: "Pago: repetir",
   ban_account: "Cuenta: bloquear",

@@ -46,6 +46,7 @@ export const fr: Translation<typeof en> = {
   approve_restaurant: "Restaurant : approuver",
   put_restaurant: "Restaurant : enregistrer",
   ask_gateway: "Paiement : vérifier",
+  download_keys: "Fichier de secours : télécharger",
   compare_payments: "Paiement : comparer",
   retry_payment: "Paiement : relancer",
   ban_account: "Compte : bloquer",

@@ -46,6 +46,7 @@ export const pt: Translation<typeof en> = {
   approve_restaurant: "Restaurante: aprovar",
   put_restaurant: "Restaurante: guardar",
   ask_gateway: "Pagamento: verificar",
+  download_keys: "Ficheiro de recuperação: transferir",
   compare_payments: "Pagamento: comparar",
   retry_payment: "Pagamento: repetir",
   ban_account: "Conta: bloquear",
