@@ -4,7 +4,7 @@
  */
 
 import { useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
+import { useLayoutEffect } from "preact/hooks";
 import { inCurrency } from "../core/format.ts";
 import { t } from "../core/texts/numbers/index.ts";
 import { Field } from "../ui/forms/field.tsx";
@@ -34,7 +34,7 @@ export const NumberField = (props: NumberField) => {
   const typed = useSignal(shown(value));
   const isEdited = useSignal(false);
   const passed = useSignal(value ?? null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     // The value was changed elsewhere, so the typed text is replaced.
     if (isEdited.peek() && passed.peek() === (value ?? null)) return;
     passed.value = value ?? null;

@@ -136,12 +136,20 @@ test("changes of two operators to the fees are both kept", { skip }, async (t) =
   await page.getByRole("link", { name: "Fees" }).click();
   const bag = page.getByLabel("Bag (EUR)");
   await bag.fill("0.20");
+  // The field changes together with the note, so no frame shows the note beside the old value.
+  const seen = await page.getByLabel("Service fee (EUR)").evaluateHandle((it: HTMLInputElement) => {
+    const values: string[] = [];
+    new MutationObserver(() => {
+      if (document.body.textContent?.includes("Somebody else")) values.push(it.value);
+    }).observe(document.body, { childList: true, subtree: true });
+    return values;
+  });
   const address = `${node.url}/v1/admin/fees`;
   const { now, version } = await (await fetch(address)).json();
   const headers = { "If-Match": `"${version}"`, "Content-Type": "application/json" };
   await fetch(address, { method: "PUT", headers, body: JSON.stringify({ ...now, service: 120 }) });
   await page.getByText("Somebody else has changed these settings").waitFor();
-  assert.equal(await page.getByLabel("Service fee (EUR)").inputValue(), "1.20");
+  assert.equal((await seen.jsonValue())[0], "1.20");
   assert.equal(await bag.inputValue(), "0.20");
   await page.getByRole("button", { name: "Apply changes" }).click();
   const sheet = page.getByRole("dialog");

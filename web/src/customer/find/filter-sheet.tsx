@@ -1,6 +1,6 @@
 /** Dialog with the sort order and all filters except the cuisine. */
 
-import { useEffect } from "preact/hooks";
+import { useLayoutEffect } from "preact/hooks";
 import { ALLERGENS } from "../../core/food/contents.ts";
 import { amountOf, count, decimalsOf, inCurrency, minutes } from "../../core/format.ts";
 import { t as first } from "../../core/texts/customer/index.ts";
@@ -47,7 +47,7 @@ const PriceLimit = () => {
   const typed = useText(limit ? `${limit / 10 ** decimalsOf(currency)}` : "");
   const read = (text: string) => amountOf(text, currency)?.amount || undefined;
   // Empties the field when all filters are removed.
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (limit === undefined && read(typed.peek())) typed.value = "";
   });
   return (

@@ -1,7 +1,7 @@
 /** Field for a search by words. It shows suggestions while the customer types. */
 
 import { useSignal } from "@preact/signals";
-import { useEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { call } from "../../core/api/nodes.ts";
 import type { Point } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer/index.ts";
@@ -41,7 +41,7 @@ export const SearchBox = ({ words, point }: { words: string; point: Point }) => 
   const text = useText(words);
   const { found, ask, clear } = useSuggestions(point);
   const list = useRef<HTMLFormElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     text.value = words;
   }, [words, text]);
   const search = (q: string) => {

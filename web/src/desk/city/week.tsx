@@ -1,7 +1,7 @@
 /** Fields for the hours of each weekday, such as `18:00-22:00, 23:00-01:00`. */
 
 import { useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
+import { useLayoutEffect } from "preact/hooks";
 import { language } from "../../core/language.ts";
 import type { Hours } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
@@ -43,7 +43,7 @@ type Day = { name: string; ranges: string[]; onChange: (ranges: string[]) => voi
 const Day = ({ name, ranges, onChange }: Day) => {
   const typed = useSignal(ranges.join(", "));
   const there = ranges.join();
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (rangesIn(typed.peek()).join() !== there) typed.value = there.replaceAll(",", ", ");
   }, [there]);
   return (
