@@ -52,7 +52,8 @@ usage: cargo xtask <command>
                     `--seconds N` for each instead of 600; `fuzz <target> <file>` repeats an input
   tidy              check the project rules
   release           write data of this version into `released/`, to test later versions with it
-  package           build a Debian package with services and alerts
+  package           build an archive and a Debian package, with their checksums
+                    `--programs DIR` packs programs that are built already
   prepare           check this machine and build RocksDB into the user's cache
   web [--check]     lint, check, test and build the web apps; needs Node 20 or newer
                     `--check sources`, `stories` or `bundle` runs one part of the check
@@ -92,6 +93,7 @@ fn dispatch(args: &[&str]) -> Result<()> {
         ["prepare"] => prepare::prepare().map(|_| ()),
         ["package"] => package::package(Profile::Release),
         ["package", build::OPTIMIZED] => package::package(Profile::Optimized),
+        ["package", "--programs", folder] => package::pack(folder.as_ref()),
         ["release", rest @ ..] => release::release(rest),
         ["web", rest @ ..] => web::web(rest),
         ["peers"] => peers::install_all(),

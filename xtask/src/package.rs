@@ -1,11 +1,11 @@
-//! `cargo xtask package`: creates a Debian package of the programs, with Debian's own tools.
+//! `cargo xtask package`: creates an archive and a Debian package with the same files.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result};
 
 use crate::build::{self, Profile};
 use crate::metadata::Metadata;
@@ -13,9 +13,13 @@ use crate::{prepare, run};
 
 /// Programs that the package installs for operators.
 const PROGRAMS: [&str; 3] = ["fdnode", "fddirectory", "fdctl"];
+/// Service of a node with a configuration file.
+const NODE_UNIT: &str = "ops/fdnode@.service";
+/// File for `sha256sum --check`, beside archive and package.
+const CHECKSUMS: &str = "SHA256SUMS";
 /// Other installed files, with their paths in the repository and on the machine.
 const FILES: [(&str, &str); 13] = [
-    ("ops/fdnode@.service", "usr/lib/systemd/system/fdnode@.service"),
+    (NODE_UNIT, "usr/lib/systemd/system/fdnode@.service"),
     ("ops/fddirectory.service", "usr/lib/systemd/system/fddirectory.service"),
     ("ops/fd.rules.yml", "usr/share/fd/fd.rules.yml"),
     ("ops/grafana.json", "usr/share/fd/grafana.json"),
@@ -45,15 +49,16 @@ if [ \"$1\" = configure ]; then
 fi
 ";
 
-/// Builds the programs, packs them, and prints the path of the package.
+/// Builds the programs, and packs them.
 pub(crate) fn package(profile: Profile) -> Result<()> {
-    if let Some(missing) = TOOLS.iter().find(|tool| !run::works(tool, &["--version"])) {
-        bail!("{missing} is missing: `apt-get install dpkg-dev`");
-    }
     let prepared = prepare::prepare_for(profile)?;
     build::programs(&prepared, profile)?;
-    let metadata = Metadata::members_only()?;
-    let target = metadata.target_directory()?;
+    pack(&Metadata::members_only()?.target_directory()?.join(profile.folder()))
+}
+
+/// Packs the programs in this folder, and prints the paths of the results.
+pub(crate) fn pack(programs: &Path) -> Result<()> {
+    let target = Metadata::members_only()?.target_directory()?;
     let folder = target.join("package");
     if folder.exists() {
         fs::remove_dir_all(&folder).with_context(|| folder.display().to_string())?;
@@ -61,7 +66,7 @@ pub(crate) fn package(profile: Profile) -> Result<()> {
     let root = folder.join("fd");
     for name in PROGRAMS {
         let to = root.join("usr/bin").join(name);
-        put(&build::program(profile, name)?, &to, 0o755)?;
+        put(&programs.join(name), &to, 0o755)?;
         run::check(Command::new("strip").arg("--strip-unneeded").arg(&to))?;
     }
     let tree = run::root()?;
@@ -72,12 +77,58 @@ pub(crate) fn package(profile: Profile) -> Result<()> {
     let fdctl = root.join("usr/bin/fdctl").display().to_string();
     let completions = run::output(&fdctl, &["completions", "bash"])?;
     write(&root.join("usr/share/bash-completion/completions/fdctl"), &completions, 0o644)?;
+    let unit = serve_unit(&fs::read_to_string(tree.join(NODE_UNIT))?);
+    write(&root.join("usr/lib/systemd/system/fd.service"), &unit, 0o644)?;
+    let version = version(&fdctl)?;
+    let mut names = vec![archive(&root, &version, &target)?];
+    if TOOLS.iter().all(|tool| run::works(tool, &["--version"])) {
+        names.push(debian_package(&folder, &version, &target)?);
+    } else {
+        eprintln!("xtask: no Debian package was made: it needs `apt-get install dpkg-dev`");
+    }
+    write_checksums(&target, &names)?;
+    for name in names.iter().map(String::as_str).chain([CHECKSUMS]) {
+        eprintln!("{}", target.join(name).display());
+    }
+    Ok(())
+}
+
+/// Makes the service for `fdnode serve` from that of a configured node, so that both have the same
+/// protections. It never founds a city, since it knows no name.
+fn serve_unit(node_unit: &str) -> String {
+    let unit = node_unit.split_once("[Unit]\n").map_or(node_unit, |(_, rest)| rest);
+    let unit = unit
+        .replace("fd, node %i", "fd, the city of `fdnode serve`")
+        .replace("/usr/bin/fdnode --config /etc/fd/%i.toml", "fdnode serve /var/lib/fd/%i");
+    format!("[Unit]\nAssertDirectoryNotEmpty=/var/lib/fd/%i\n{unit}").replace("%i", "city")
+}
+
+/// Packs `root/usr` as one folder, whose content fits into `/usr/local`. Returns the file's name.
+fn archive(root: &Path, version: &str, target: &Path) -> Result<String> {
+    let top = format!("fd-{version}-linux-{}", std::env::consts::ARCH);
+    let name = format!("{top}.tar.gz");
+    let mut tar = Command::new("tar");
+    tar.args(["--sort=name", "--owner=0", "--group=0", "--numeric-owner", "--mode=go=rX"]);
+    tar.arg(format!("--transform=s/^usr/{top}/")).arg("-czf").arg(target.join(&name));
+    run::check(tar.arg("-C").arg(root).arg("usr"))?;
+    Ok(name)
+}
+
+fn write_checksums(target: &Path, names: &[String]) -> Result<()> {
+    let file = fs::File::create(target.join(CHECKSUMS)).context(CHECKSUMS)?;
+    run::check(Command::new("sha256sum").args(names).current_dir(target).stdout(file))
+}
+
+/// Packs `folder/fd` with Debian's own tools. Returns the file's name.
+fn debian_package(folder: &Path, version: &str, target: &Path) -> Result<String> {
+    let (root, architecture) = (folder.join("fd"), architecture()?);
     write(&root.join("DEBIAN/postinst"), AFTER_INSTALL, 0o755)?;
-    let control = control(&version(&fdctl)?, &architecture()?, &libraries(&folder)?);
+    let control = control(version, &architecture, &libraries(folder)?);
     write(&root.join("DEBIAN/control"), &control, 0o644)?;
     run::check(
-        Command::new("dpkg-deb").args(["--root-owner-group", "--build"]).arg(&root).arg(&target),
-    )
+        Command::new("dpkg-deb").args(["--root-owner-group", "--build"]).arg(&root).arg(target),
+    )?;
+    Ok(format!("fd_{version}_{architecture}.deb"))
 }
 
 /// Copies the pages of the manual, since help texts and alerts name them.
@@ -155,6 +206,38 @@ mod tests {
         for (from, _) in FILES {
             assert!(tree.join(from).is_file(), "{from}");
         }
+    }
+
+    #[test]
+    fn service_for_one_server_continues_a_city_with_the_protections_of_a_node() {
+        let unit = serve_unit(&fs::read_to_string(run::root().unwrap().join(NODE_UNIT)).unwrap());
+        for line in [
+            "AssertDirectoryNotEmpty=/var/lib/fd/city",
+            "ExecStart=fdnode serve /var/lib/fd/city",
+            "StateDirectory=fd/city",
+            "ProtectSystem=strict",
+        ] {
+            assert!(unit.lines().any(|it| it == line), "{line} in {unit}");
+        }
+    }
+
+    #[test]
+    fn archive_has_one_folder_and_a_checksum_that_notices_damage() {
+        let folder = std::env::temp_dir().join(format!("fd-archive-{}", std::process::id()));
+        write(&folder.join("usr/bin/fdnode"), "program", 0o700).unwrap();
+        let name = archive(&folder, "1.2.3", &folder).unwrap();
+        let file = folder.join(&name);
+        let list = run::output("tar", &["-tvzf", file.to_str().unwrap()]).unwrap();
+        let program = list.lines().last().unwrap();
+        assert!(program.starts_with("-rwxr-xr-x 0/0"), "{list}");
+        assert!(program.ends_with(&name.replace(".tar.gz", "/bin/fdnode")), "{list}");
+        write_checksums(&folder, &[name]).unwrap();
+        let mut check = Command::new("sha256sum");
+        check.args(["--check", "--status", CHECKSUMS]).current_dir(&folder);
+        assert!(check.status().unwrap().success());
+        fs::write(file, "damaged").unwrap();
+        assert!(!check.status().unwrap().success());
+        fs::remove_dir_all(folder).unwrap();
     }
 
     #[test]
