@@ -25,7 +25,6 @@ mod doctor;
 mod every_command;
 mod feed;
 mod fraud;
-mod gazetteer;
 mod key;
 mod ledger;
 mod login;
@@ -50,7 +49,7 @@ mod webhook;
 
 use api::terms::{DayStart, Policy, Settings};
 use requests::{connection, everywhere, members, request_key};
-use terminal::{amount, city_time, exit, files, listing, normalize, output, word};
+use terminal::{amount, city_time, exit, files, listing, output, word};
 
 use api::texts::shown_lines;
 use api::version::VERSION;

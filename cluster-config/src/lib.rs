@@ -2,7 +2,7 @@
 //! once.
 //!
 //! `reference.toml` and `directory.toml` contain both the defaults and the documentation. No
-//! default is in the code. This crate opens no sockets and reads no secrets.
+//! default is in the code. This crate opens no sockets, and only [`folder`] touches secrets.
 
 mod acme;
 mod add_city;
@@ -16,12 +16,15 @@ mod country;
 mod directory;
 mod dispatch;
 pub mod entered;
+pub mod folder;
+pub mod gazetteer;
 mod http;
 mod key_source;
 mod limits;
 mod map;
 mod memory;
 mod node;
+pub mod normalize;
 mod notices;
 mod payments;
 mod problem;
@@ -46,6 +49,7 @@ pub use cold::{Cold, Pictures};
 pub use country::{CountryDefaults, country_of, customs_of};
 pub use directory::{DirectoryCity, DirectoryConfig};
 pub use dispatch::{Dispatch, DispatchMethod};
+pub use folder::{CityFolder, NodeAddresses};
 pub use http::Http;
 pub use key_source::{KeySource, KeySourceError};
 pub use limits::Limits;

@@ -129,13 +129,14 @@ impl Config {
     pub fn missing_files(&self) -> Vec<Problem> {
         let Tls { ca, certificate, key, plain_on_loopback: _ } = &self.tls;
         let keys = self.secrets.keys().map(|(name, key)| (name, key.file()));
+        let password = &*self.secrets.founder_password_file;
         [
             ("city.boundary", self.city.boundary.as_deref()),
             ("cities.ca", self.cities.ca.as_deref()),
             ("tls.ca", ca.as_deref()),
             ("tls.certificate", certificate.as_deref()),
             ("tls.key", key.as_deref()),
-            ("secrets.founder_password_file", Some(&*self.secrets.founder_password_file)),
+            ("secrets.founder_password_file", (!self.secrets.founds_by_link()).then_some(password)),
             ("notices.mail_password_file", self.notices.mail_password_file.as_deref()),
             ("notices.token_file", self.notices.token_file.as_deref()),
             ("notices.twilio.token_file", self.notices.twilio.as_ref().map(|it| &*it.token_file)),

@@ -29,6 +29,15 @@ pub struct Secrets {
 }
 
 impl Secrets {
+    /// Value of `founder_login` in a city whose first operator chooses a login through a link. No
+    /// mail can reach this address.
+    pub const UNCLAIMED_LOGIN: &str = "founder@link.invalid";
+
+    /// Returns true if the city is founded without a password, so that its file is not read.
+    pub fn founds_by_link(&self) -> bool {
+        self.founder_login == Self::UNCLAIMED_LOGIN
+    }
+
     pub(crate) fn read(s: &mut TableReader<'_, '_>) -> Option<Self> {
         let itself =
             "the city key cannot be \"city\": use the path of a file, env:NAME or run:PROGRAM";

@@ -79,7 +79,10 @@ pub(crate) async fn wishes(
 ) -> anyhow::Result<Vec<FoundCity>> {
     let contact = Contacts::of(config.city.country()).login(&config.secrets.founder_login);
     let contact = contact.map_err(|why| anyhow::anyhow!("secrets.founder_login: {why}"))?;
-    let password = passwords.hash(founder_password).await?;
+    let password = match founder_password.is_empty() {
+        true => founder_password,
+        false => passwords.hash(founder_password).await?,
+    };
     let wish = |login| wish(config, founder(config, login, password.clone(), keys)?);
     contact.spellings().map(wish).collect()
 }

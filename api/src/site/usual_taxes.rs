@@ -46,6 +46,11 @@ pub struct UsualTaxes {
 }
 
 impl UsualTaxes {
+    /// Looks up the rate for food, in millionths. `None` if it is unknown.
+    pub fn on_food(country: &str, time_zone: &str) -> Option<i64> {
+        Self::of(country, time_zone).map(|usual| usual.taxes.classes[STANDARD])
+    }
+
     /// Looks the rates up. `None` if those of this country or region are unknown.
     pub fn of(country: &str, time_zone: &str) -> Option<Self> {
         let row = RATES.iter().find(|row| row.0 == country);

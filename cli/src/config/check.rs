@@ -110,7 +110,7 @@ fn wrong_contents(config: &Config) -> Vec<Problem> {
         }
     }
     let password = read_text(founder_password_file).unwrap_or_default();
-    if password.trim().chars().count() < 8 {
+    if !config.secrets.founds_by_link() && password.trim().chars().count() < 8 {
         let what = format!("{} contains fewer than 8 characters", founder_password_file.display());
         problems.push(problem("secrets.founder_password_file", what));
     }
@@ -230,8 +230,8 @@ pub(super) fn check_chain(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::config::authority::Authority;
     use crate::config::init::Init;
+    use cluster_config::folder::Authority;
     use std::fs::{copy, read_to_string, write};
 
     #[test]
@@ -249,11 +249,7 @@ mod tests {
 
         let ca = read_to_string(at("city/tls/ca-key.pem")).unwrap();
         let authority = Authority::of_key("marisol", &ca).unwrap();
-        let old = authority.node_with(1, |params| {
-            params.not_before = rcgen::date_time_ymd(2001, 1, 1);
-            params.not_after = rcgen::date_time_ymd(2002, 1, 1);
-        });
-        let old = old.unwrap();
+        let old = authority.node_as_of(1, 2001).unwrap();
         write(at("city/tls/node1.pem"), old.certificate).unwrap();
         assert!(found().contains("tls.certificate: it has expired"), "{}", found());
         copy(at("city/tls/node2.pem"), at("city/tls/node1.pem")).unwrap();

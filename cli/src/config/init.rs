@@ -1,27 +1,26 @@
 //! `fdctl config init` and `join`: write the configuration of a new city, or of another node, into
 //! one folder.
 
-use super::authority::Authority;
 use super::directory_file::{DirectoryFile, empty_directory};
-use super::folder::{CA, CA_KEY, CITY_KEY, Folder, OTHER_KEYS, PASSWORD, addresses, header};
-use super::place::{CityOptions, Founding};
 use super::{next_steps, public, regions, vacancy};
 use crate::exit::Exit;
 use crate::output::Output;
 use anyhow::{Context, ensure};
 use api::texts::shown_lines;
-use cluster_config::{
-    Backup, CityConfig, Cluster, Config, DirectoryCity, DirectoryConfig, Feed, Http, KeySource,
-    Limits, Log, Map, Member, Node, Notices, Payments, Raft, Secrets, Sinks, Storage, Tls, Upgrade,
-    Webhooks, read_text,
+use api::usual_taxes::UsualTaxes;
+use cluster_config::folder::{
+    Authority, BOUNDARY, CA, CA_KEY, CityOptions, DIRECTORY_CA, Folder, Founding, addresses,
+    header, new_config, node_files,
 };
+use cluster_config::{
+    CityConfig, Cluster, Config, DirectoryCity, DirectoryConfig, Member, read_text,
+};
+use rustls::pki_types::ServerName;
 use std::cmp::Reverse;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::{Path, PathBuf};
 
 const DIRECTORY: &str = "directory.toml";
-const DIRECTORY_CA: &str = "tls/directory-ca.pem";
-pub(super) const BOUNDARY: &str = "boundary.geojson";
 
 /// The arguments of `config init`.
 #[derive(Debug, clap::Args)]
@@ -60,7 +59,7 @@ pub(crate) struct Init {
     https_hosts: Vec<String>,
     /// Domain of a public city, such as food.example.net. Its nodes run on servers of their own at
     /// node1.DOMAIN and so on, and order their certificates from Let's Encrypt
-    #[arg(long, value_parser = public::domain, requires = "agree",
+    #[arg(long, value_parser = cluster_config::folder::domain, requires = "agree",
         conflicts_with_all = ["plain", "https", "directory", "base_port"])]
     domain: Option<String>,
     /// Accept the terms of Let's Encrypt: https://letsencrypt.org/repository/
@@ -110,7 +109,7 @@ impl Init {
     }
 
     pub(super) fn write(&self) -> anyhow::Result<WrittenFiles> {
-        let Founding { mut city, boundary, derived } = self.about.founding()?;
+        let Founding { mut city, boundary, derived } = self.about.founding(UsualTaxes::on_food)?;
         let regions = regions::checked(&self.regions, self.nodes)?;
         let mut folder = Folder::create(&self.dir)?;
         let shared = self.directory.as_deref().map(DirectoryFile::open).transpose()?;
@@ -135,7 +134,7 @@ impl Init {
             public::add_nodes(&mut folder, config, (domain, self.nodes), &regions)?;
             let message = chosen + &public::next_steps(domain, self.nodes);
             return Ok(WrittenFiles {
-                files: folder.write(|| Ok(()))?,
+                files: folder.write(|| anyhow::Ok(()))?,
                 city: slug,
                 city_number,
                 message,
@@ -157,7 +156,7 @@ impl Init {
             let text = DirectoryConfig { cities, ..directory }.to_toml();
             DirectoryConfig::parse(&text, &folder.root)?;
             folder.public(DIRECTORY, &(header("fddirectory", DIRECTORY) + &text));
-            folder.write(|| Ok(()))?
+            folder.write(|| anyhow::Ok(()))?
         };
         Ok(WrittenFiles { files, city: slug, city_number, message })
     }
@@ -195,7 +194,12 @@ impl Init {
         let authority = if self.plain { None } else { Some(folder.authority(&config.city.slug)?) };
         folder.secrets()?;
         if let Some(authority) = authority.as_ref().filter(|_| self.https) {
-            folder.https(&authority.https(&self.https_hosts)?, &mut config.http);
+            let hosts = Vec::from_iter(self.https_hosts.iter().map(|host| host.trim().to_owned()));
+            for host in &hosts {
+                let what = || format!("--https-hosts takes names or IP addresses, not \"{host}\"");
+                ServerName::try_from(host.as_str()).with_context(what)?;
+            }
+            folder.https(&authority.https(&hosts)?, &mut config.http);
         }
         let mut members = Vec::new();
         for (id, port) in (1..=self.nodes).zip(base_port + 1..) {
@@ -255,7 +259,7 @@ impl Join {
         let cluster = Cluster { bootstrap: false, members: Vec::new() };
         let (city, city_number) = (config.city.slug.clone(), config.city.number);
         folder.node(config, self.id, self.port, cluster, authority.as_ref())?;
-        let files = folder.write(|| Ok(()))?;
+        let files = folder.write(|| anyhow::Ok(()))?;
         Ok(WrittenFiles { files, city, city_number, message: String::new() })
     }
 }
@@ -264,13 +268,8 @@ impl Join {
 /// gateway may have changed since the folder was created.
 fn newest_config(root: &Path) -> anyhow::Result<Config> {
     let mut files = Vec::new();
-    for entry in std::fs::read_dir(root).with_context(|| root.display().to_string())? {
-        let path = entry?.path();
-        let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-        let id = name.strip_prefix("node").and_then(|name| name.strip_suffix(".toml"));
-        if let Some(id) = id.and_then(|id| id.parse::<u64>().ok()) {
-            files.push((path.metadata()?.modified()?, Reverse(id), path));
-        }
+    for (id, path) in node_files(root)? {
+        files.push((path.metadata()?.modified()?, Reverse(id), path));
     }
     let newest = files.into_iter().max();
     let (_, _, path) = newest.with_context(|| {
@@ -279,60 +278,6 @@ fn newest_config(root: &Path) -> anyhow::Result<Config> {
     let text = read_text(&path).with_context(|| path.display().to_string())?;
     // Keeps paths relative, because the new file is in the same folder.
     Config::parse(&text, Path::new("")).with_context(|| path.display().to_string())
-}
-
-/// Days for which a new city keeps private pictures. Disputes are looked for during 180.
-const KEEP_PRIVATE_DAYS: u32 = 200;
-
-/// Settings shared by all nodes of a new city; each node gets its own addresses and certificates.
-fn new_config(city: CityConfig, founder_login: String) -> Config {
-    let [vault_keys, token_keys, backup_keys, cold_keys] =
-        OTHER_KEYS.map(|file| vec![KeySource::File(file.into())]);
-    let nowhere = SocketAddr::from((Ipv4Addr::LOCALHOST, 0));
-    Config {
-        city,
-        node: Node {
-            id: 0,
-            region: None,
-            data_dir: PathBuf::new(),
-            vault_dir: None,
-            memory_mib: None,
-            http_listen: nowhere,
-            http_advertise: String::new(),
-            raft_listen: nowhere,
-            raft_advertise: String::new(),
-        },
-        cluster: Cluster { bootstrap: false, members: Vec::new() },
-        tls: Tls { ca: None, certificate: None, key: None, plain_on_loopback: true },
-        secrets: Secrets {
-            city_key: KeySource::File(CITY_KEY.into()),
-            vault_keys,
-            token_keys,
-            backup_keys,
-            cold_keys,
-            founder_password_file: PASSWORD.into(),
-            founder_login,
-        },
-        raft: Raft::default(),
-        storage: Storage::default(),
-        feed: Feed::default(),
-        upgrade: Upgrade::default(),
-        dispatch: cluster_config::Dispatch::default(),
-        tracking: cluster_config::Tracking::default(),
-        cities: cluster_config::Cities::default(),
-        setup: cluster_config::Setup::default(),
-        backup: Backup::default(),
-        cold: cluster_config::Cold::default(),
-        pictures: cluster_config::Pictures { keep_private_days: Some(KEEP_PRIVATE_DAYS) },
-        payments: Payments::default(),
-        notices: Notices::default(),
-        webhooks: Webhooks::default(),
-        sinks: Sinks::default(),
-        http: Http::default(),
-        map: Map::default(),
-        limits: Limits::default(),
-        log: Log::default(),
-    }
 }
 
 impl WrittenFiles {
@@ -346,9 +291,9 @@ impl WrittenFiles {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::config::folder::CITY_KEY_BYTES;
     use base64::Engine;
     use base64::engine::general_purpose::STANDARD;
+    use cluster_config::folder::{CITY_KEY, CITY_KEY_BYTES, PASSWORD};
 
     fn args(dir: &Path, more: &[&str]) -> Init {
         #[derive(clap::Parser)]
@@ -369,13 +314,11 @@ mod tests {
     }
 
     #[test]
-    fn public_city_is_valid_once_payments_and_messages_are_appended() {
+    fn public_city_is_valid_without_services_and_with_appended_ones() {
         let dir = tempfile::tempdir().unwrap();
         args(dir.path(), &["--domain", "food.example.net", "--agree"]).write().unwrap();
         let text = read_text(&dir.path().join("node2.toml")).unwrap();
-        let missing = Config::parse(&text, dir.path()).unwrap_err();
-        let keys: Vec<_> = missing.all().iter().map(|problem| &*problem.key).collect();
-        assert_eq!(keys, ["payments.gateway", "notices.adapter"]);
+        assert!(!Config::parse(&text, dir.path()).unwrap().setup.imitations);
 
         let page = include_str!("../../../docs/start/going-public.md");
         let appended = page.split("<<'END'").nth(1).unwrap().split("    END").next().unwrap();
@@ -482,8 +425,8 @@ mod tests {
             let text = std::fs::read_to_string(file(id)).unwrap();
             let text = text.replace("token_keys = [", "token_keys = [\"new\", ");
             let text = text.replace(
-                "gateway = \"embedded\"",
-                "gateway = \"stripe\"\nkey_file = \"key\"\nwebhook_secret_file = \"hook\"",
+                "[payments]",
+                "[payments]\ngateway = \"stripe\"\nkey_file = \"key\"\nwebhook_secret_file = \"hook\"",
             );
             // Some editors add a byte order mark.
             std::fs::write(file(id), format!("\u{feff}{text}")).unwrap();

@@ -1,12 +1,9 @@
 //! `fdctl config`: writes and checks configurations of nodes and directories.
 
-mod authority;
 mod check;
 mod directory_file;
-mod folder;
 mod init;
 mod next_steps;
-mod place;
 mod public;
 mod regions;
 mod together;

@@ -1,7 +1,7 @@
 //! The message after `config init`: the city's number, and the steps until it takes orders.
 
-use super::folder::PASSWORD;
 use super::vacancy::{is_local, proxy_address};
+use cluster_config::folder::PASSWORD;
 use cluster_config::{Boundary, Config, DirectoryConfig};
 use std::path::Path;
 

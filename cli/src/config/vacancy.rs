@@ -1,7 +1,7 @@
 //! Finds a number and ports for a new city or node that the others leave free.
 
-use super::folder::{RAFT_PORTS, addresses};
 use anyhow::{Context, bail, ensure};
+use cluster_config::folder::{RAFT_PORTS, addresses};
 use cluster_config::{Config, DirectoryConfig};
 use std::collections::BTreeMap;
 use std::net::{IpAddr, TcpListener};

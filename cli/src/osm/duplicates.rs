@@ -1,8 +1,8 @@
 //! Merges restaurants that are on the map twice, mostly as a point and as the building around it.
 
 use super::{FoodPlace, Tags};
-use crate::gazetteer::distance_m;
-use crate::normalize::{key, plain};
+use cluster_config::gazetteer::distance_m;
+use cluster_config::normalize::{key, plain};
 use serde::Serialize;
 use std::collections::BTreeMap;
 

@@ -5,6 +5,5 @@ pub(crate) mod city_time;
 pub(crate) mod exit;
 pub(crate) mod files;
 pub(crate) mod listing;
-pub(crate) mod normalize;
 pub(crate) mod output;
 pub(crate) mod word;

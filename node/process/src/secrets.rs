@@ -25,7 +25,8 @@ const PRINTED_BYTES: u64 = 4_096;
 /// runs without them, because it does not need them.
 const NOT_PASSED_ON: [&str; 3] = ["FD_LOGIN", "FD_PASSWORD", "FD_TOKEN"];
 
-/// Reads the city's key (`secrets.city_key`) and the first operator's password.
+/// Reads the city's key (`secrets.city_key`) and the first operator's password, which is empty if
+/// they choose it through a link.
 ///
 /// # Errors
 /// If one is missing or invalid. The error names it.
@@ -33,6 +34,9 @@ pub fn of_city(config: &Config) -> anyhow::Result<([u8; 32], String)> {
     let of = &config.secrets;
     let key = given(&of.city_key).context("secrets.city_key")?;
     let key = key.context("secrets.city_key cannot be \"city\"")?;
+    if of.founds_by_link() {
+        return Ok((key, String::new()));
+    }
     let password = file(&of.founder_password_file)?.trim().to_owned();
     ensure!(password.chars().count() >= 8, "{} is too short", of.founder_password_file.display());
     Ok((key, password))

@@ -14,7 +14,7 @@ const OWNERS: &[(&str, &[&str])] = &[
     ("rmp-serde", &["storage"]),
     ("tantivy", &["search"]),
     // For search, and for names in menu files, on maps and on papers.
-    ("unicode-normalization", &["search", "menu-files", "cli", "papers"]),
+    ("unicode-normalization", &["search", "menu-files", "cluster-config", "papers"]),
     ("calamine", &["menu-files"]),
     // `fuzz` packs mutated sheets into valid workbooks, with this and with `zip`.
     ("cfb", &["menu-files", "fuzz"]),
@@ -61,7 +61,16 @@ const OWNERS: &[(&str, &[&str])] = &[
     ("tar", &["archive"]),
     (
         "ring",
-        &["archive", "node", "node-outbound", "node-payments", "node-people", "cli", "storage"],
+        &[
+            "archive",
+            "node",
+            "node-outbound",
+            "node-payments",
+            "node-people",
+            "cli",
+            "cluster-config",
+            "storage",
+        ],
     ),
     ("prometheus-client", &["node-process", "directory"]),
     ("utoipa", &["api", "node"]),
@@ -77,8 +86,11 @@ const OWNERS: &[(&str, &[&str])] = &[
     ("bincode", &["roads"]),
     ("opening-hours", &["cli"]),
     ("opening-hours-syntax", &["cli"]),
-    // Creates certificates and their keys: in the tool for operators, for ACME, and in tests.
-    ("rcgen", &["api", "cli", "directory", "raft", "node", "node-outbound", "node-people"]),
+    // Creates certificates and their keys: for the nodes of a city, for ACME, and in tests.
+    (
+        "rcgen",
+        &["api", "cluster-config", "directory", "raft", "node", "node-outbound", "node-people"],
+    ),
     ("instant-acme", &["node-outbound"]),
     ("x509-parser", &["node-outbound"]),
     ("web-push-native", &["node-outbound"]),

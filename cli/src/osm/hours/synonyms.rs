@@ -2,7 +2,7 @@
 //!
 //! All words here are in lower case without accents, as returned by [`fold`].
 
-use crate::normalize::plain;
+use cluster_config::normalize::plain;
 
 /// A word, number or sign with a known meaning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

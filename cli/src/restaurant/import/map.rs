@@ -2,7 +2,6 @@
 
 use super::{Import, ImportEntry, Summary, bar};
 use crate::connection::CityClient;
-use crate::gazetteer::nearest;
 use crate::menu_sample;
 use crate::osm::duplicates::{MergedDuplicate, merged};
 use crate::osm::hours::{HoursContext, Sun, national_holidays};
@@ -12,6 +11,7 @@ use anyhow::Context;
 use api::restaurants::RestaurantSummary;
 use api::terms::{Holidays, TermsSection};
 use api::wire::{PAGE_MOST, Page};
+use cluster_config::gazetteer::nearest;
 use cluster_config::{Boundary, country_of};
 use domain::calendar::LocalDate;
 use domain::ids::{CityNumber, RestaurantId};

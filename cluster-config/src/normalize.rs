@@ -4,7 +4,7 @@ use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
 /// Converts a text to lower case without accents: `München` and `MUNCHEN` both become `munchen`.
-pub(crate) fn plain(text: &str) -> String {
+pub fn plain(text: &str) -> String {
     let letters = text.nfkd().filter(|letter| !is_combining_mark(*letter));
     let mut plain = String::with_capacity(text.len());
     for letter in letters.flat_map(char::to_lowercase) {
@@ -24,7 +24,7 @@ pub(crate) fn plain(text: &str) -> String {
 }
 
 /// Converts a text to lower case letters and digits, without accents, punctuation and spaces.
-pub(crate) fn key(text: &str) -> String {
+pub fn key(text: &str) -> String {
     plain(text).chars().filter(|letter| letter.is_alphanumeric()).collect()
 }
 

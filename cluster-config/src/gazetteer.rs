@@ -1,42 +1,42 @@
 //! Cities of the world with their locations and time zones. Missing settings of a new city or of a
 //! map are derived from them.
 
+use crate::country_of;
 use crate::normalize::key;
-use cluster_config::country_of;
 use domain::position::Position;
 
-const TABLE: &str = include_str!("cities.tab");
+const TABLE: &str = include_str!("../cities.tab");
 /// Approximate length of one degree of latitude.
 const METRES_PER_DEGREE: f64 = 111_320.0;
 
 /// A city with at least 50,000 inhabitants.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Town {
-    pub(crate) name: &'static str,
+pub struct Town {
+    pub name: &'static str,
     /// Names in other languages, normalized by [`key`].
     others: &'static str,
     /// The centre, accurate to a kilometre.
-    pub(crate) position: Position,
+    pub position: Position,
     /// Inhabitants in thousands.
-    pub(crate) people: u32,
+    pub people: u32,
     /// IANA name of the time zone.
-    pub(crate) time_zone: &'static str,
+    pub time_zone: &'static str,
 }
 
 impl Town {
     /// Country code of ISO 3166.
-    pub(crate) fn country(&self) -> Option<&'static str> {
+    pub fn country(&self) -> Option<&'static str> {
         country_of(self.time_zone)
     }
 
     /// Distance from the centre to a position, in metres.
-    pub(crate) fn distance_m(&self, place: Position) -> f64 {
+    pub fn distance_m(&self, place: Position) -> f64 {
         distance_m(self.position, place)
     }
 }
 
 /// Distance between two positions in metres. Accurate only for short distances.
-pub(crate) fn distance_m(one: Position, other: Position) -> f64 {
+pub fn distance_m(one: Position, other: Position) -> f64 {
     let north = one.lat() - other.lat();
     // Takes the short way round the Earth, also across the date line.
     let east = (one.lng() - other.lng() + 540.0).rem_euclid(360.0) - 180.0;
@@ -60,7 +60,7 @@ fn towns() -> impl Iterator<Item = Town> {
 }
 
 /// Finds cities by name in any known spelling, the largest first.
-pub(crate) fn named(name: &str) -> Vec<Town> {
+pub fn named(name: &str) -> Vec<Town> {
     let name = key(name);
     let is_it =
         |town: &Town| key(town.name) == name || town.others.split('|').any(|other| other == name);
@@ -70,7 +70,7 @@ pub(crate) fn named(name: &str) -> Vec<Town> {
 }
 
 /// Finds the city that is nearest to a position.
-pub(crate) fn nearest(place: Position) -> Option<Town> {
+pub fn nearest(place: Position) -> Option<Town> {
     towns().min_by(|one, other| one.distance_m(place).total_cmp(&other.distance_m(place)))
 }
 

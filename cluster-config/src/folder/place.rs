@@ -3,11 +3,10 @@
 //! Missing settings are derived from the location. If that is not possible, an error asks for them.
 //! Without a name and a location the city is Marisol, the sample city.
 
-use super::init::BOUNDARY;
+use super::{BOUNDARY, FolderError, invalid, read};
 use crate::gazetteer::{Town, named, nearest};
 use crate::normalize::{key, plain};
-use anyhow::{Context, ensure};
-use cluster_config::{Boundary, Centre, CityConfig, country_of, customs_of};
+use crate::{Boundary, Centre, CityConfig, country_of, customs_of};
 use domain::money::Currency;
 use domain::position::Position;
 use serde_json::json;
@@ -24,13 +23,16 @@ const SLUG_LETTERS: usize = 40;
 const IS_SAMPLE: &str = "This city has the name, centre and delivery area of Marisol, the sample \
     city: for another place, set --name or --centre\n";
 
-/// The options of `config init` that are about the city.
+/// Finds the usual tax on food in millionths, by country and time zone.
+type UsualTax = fn(&str, &str) -> Option<i64>;
+
+/// The options of `fdctl config init` and `fdnode serve` that are about the city.
 #[derive(Debug, clap::Args)]
-pub(super) struct CityOptions {
+pub struct CityOptions {
     /// Number of the city, different from those of your other cities; ids created in the city start
-    /// with it, so it can never be changed. A free one with --directory, and else 1, if omitted
+    /// with it, so it can never be changed. If omitted, 1 or a free one of the directory
     #[arg(long, value_parser = clap::value_parser!(u16).range(1..))]
-    pub(super) city_number: Option<u16>,
+    pub city_number: Option<u16>,
     /// Short name of the city; derived from its name if omitted
     #[arg(long)]
     slug: Option<String>,
@@ -60,12 +62,12 @@ pub(super) struct CityOptions {
 
 /// A city to found, with its boundary.
 #[derive(Debug)]
-pub(super) struct Founding {
-    pub(super) city: CityConfig,
+pub struct Founding {
+    pub city: CityConfig,
     /// The boundary as GeoJSON.
-    pub(super) boundary: String,
+    pub boundary: String,
     /// Message about the settings that were derived. `None` if the sample city was asked for.
-    pub(super) derived: Option<String>,
+    pub derived: Option<String>,
 }
 
 fn read_centre(text: &str) -> Result<Centre, String> {
@@ -82,7 +84,7 @@ impl CityOptions {
     ///
     /// # Errors
     /// If a required setting is missing and cannot be derived, or the boundary is invalid.
-    pub(super) fn founding(&self) -> anyhow::Result<Founding> {
+    pub fn founding(&self, usual_tax: UsualTax) -> Result<Founding, FolderError> {
         let is_sample = self.name.as_deref().is_none_or(|name| key(name) == "marisol");
         if is_sample && self.centre.is_none() && self.boundary.is_none() {
             return self.sample();
@@ -90,34 +92,54 @@ impl CityOptions {
         let drawn = match &self.boundary {
             None => None,
             Some(path) => {
-                let at = || path.display().to_string();
-                let text = cluster_config::read_text(path).with_context(at)?;
-                Some((Boundary::parse(&text).with_context(at)?, text))
+                let text = read(path)?;
+                let wrong = |why| invalid(format!("{}: {why}", path.display()));
+                Some((Boundary::parse(&text).map_err(wrong)?, text))
             }
         };
         let (centre, others) = self.middle(drawn.as_ref().map(|(boundary, _)| boundary))?;
         if let Some((boundary, _)) = &drawn {
             let is_inside = boundary.contains(centre.position());
             let at = format!("{},{}", centre.lat, centre.lng);
-            ensure!(
+            require!(
                 is_inside,
                 "the centre, {at}, is outside of the boundary: set it with --centre"
             );
         }
         let town = nearest(centre.position());
         let town = town.filter(|town| town.distance_m(centre.position()) < NEAR_M);
-        let city = self.city(centre, town)?;
+        let city = self.city(centre, town, usual_tax)?;
         let boundary = drawn.map(|(_, text)| text);
         let derived = Some(self.told(&city, boundary.is_none(), &others));
         let boundary = boundary.unwrap_or_else(|| around(&city));
         Ok(Founding { city, boundary, derived })
     }
 
+    /// Lists the given options that contradict an existing city, each with the city's value.
+    pub fn contradictions(&self, city: &CityConfig) -> Vec<String> {
+        let place = |it: Centre| format!("{:.4},{:.4}", it.lat, it.lng);
+        let pairs = [
+            ("name", self.name.clone(), city.name.clone()),
+            ("slug", self.slug.clone(), city.slug.clone()),
+            ("city-number", self.city_number.map(|it| it.to_string()), city.number.to_string()),
+            ("currency", self.currency.clone(), city.currency.as_str().to_owned()),
+            ("time-zone", self.time_zone.clone(), city.time_zone.clone()),
+            ("country", self.country.clone(), city.country().unwrap_or("-").to_owned()),
+            ("language", self.language.clone(), city.language.clone()),
+            ("centre", self.centre.map(place), place(city.centre)),
+        ];
+        let differing = pairs.into_iter().filter_map(|(option, given, own)| {
+            (plain(&given?) != plain(&own)).then(|| format!("--{option} {own}"))
+        });
+        differing.collect()
+    }
+
     /// The sample city with the given options.
-    fn sample(&self) -> anyhow::Result<Founding> {
+    fn sample(&self) -> Result<Founding, FolderError> {
         let sample = CityConfig::sample();
         let or = |said: &Option<String>, sample: String| said.clone().unwrap_or(sample);
-        let currency = self.currency.clone().map(Currency::try_from).transpose()?;
+        let currency =
+            self.currency.clone().map(Currency::try_from).transpose().map_err(invalid)?;
         let city = CityConfig {
             number: self.city_number.unwrap_or(sample.number),
             slug: or(&self.slug, sample.slug),
@@ -128,20 +150,20 @@ impl CityOptions {
             language: or(&self.language, sample.language),
             ..sample
         };
-        let boundary = cluster_config::SAMPLE_BOUNDARY.to_owned();
+        let boundary = crate::SAMPLE_BOUNDARY.to_owned();
         let is_changed = self.slug.is_some() || self.time_zone.is_some() || self.country.is_some();
         let derived = (is_changed && self.name.is_none()).then(|| IS_SAMPLE.to_owned());
         Ok(Founding { city, boundary, derived })
     }
 
     /// Returns the centre of the new city, and other known cities of the same name.
-    fn middle(&self, boundary: Option<&Boundary>) -> anyhow::Result<(Centre, Vec<Town>)> {
+    fn middle(&self, boundary: Option<&Boundary>) -> Result<(Centre, Vec<Town>), FolderError> {
         let degrees = |place: Position| Centre { lat: place.lat(), lng: place.lng() };
         if let Some(centre) = self.centre {
             let towns = self.name.as_deref().map(named).unwrap_or_default();
             let is_near = |place| towns.iter().any(|town| town.distance_m(place) < NEAR_M);
             let Centre { lat, lng } = centre;
-            ensure!(
+            require!(
                 is_near(centre.position()) || !Position::from_degrees(lng, lat).is_ok_and(is_near),
                 "are lat and lng swapped? A city of this name is at --centre {lng},{lat}"
             );
@@ -151,40 +173,48 @@ impl CityOptions {
             return Ok((degrees(boundary.middle()), Vec::new()));
         }
         let name = self.name.as_deref().unwrap_or_default();
-        let mut towns = named(name).into_iter();
-        let town = towns.next().with_context(|| {
-            format!(
+        let mut towns = named(name);
+        towns.sort_by_key(|it| self.country.is_some() && it.country() != self.country.as_deref());
+        let mut towns = towns.into_iter();
+        let town = towns.next().ok_or_else(|| {
+            invalid(format!(
                 "{name} is not a known city: set its centre, for example with --centre 43.55,-5.92"
-            )
+            ))
         })?;
         Ok((degrees(town.position), towns.collect()))
     }
 
-    fn city(&self, centre: Centre, town: Option<Town>) -> anyhow::Result<CityConfig> {
+    fn city(
+        &self,
+        centre: Centre,
+        town: Option<Town>,
+        usual_tax: UsualTax,
+    ) -> Result<CityConfig, FolderError> {
         let time_zone = self.time_zone.clone().or(town.map(|town| town.time_zone.to_owned()));
-        let time_zone =
-            time_zone.context("set its time zone, for example with --time-zone Europe/Lisbon")?;
+        let time_zone = time_zone.ok_or_else(|| {
+            invalid("set its time zone, for example with --time-zone Europe/Lisbon")
+        })?;
         let name = self.name.clone().or(town.map(|town| town.name.to_owned()));
-        let name = name.context("set its name with --name")?;
+        let name = name.ok_or_else(|| invalid("set its name with --name"))?;
         let country = self.country.as_deref().or_else(|| country_of(&time_zone));
         let customs = country.and_then(customs_of);
         let currency = self.currency.clone().or(customs.map(|it| it.currency.to_owned()));
-        let currency = currency.context("set its currency, for example with --currency EUR")?;
+        let currency =
+            currency.ok_or_else(|| invalid("set its currency, for example with --currency EUR"))?;
         let language = self.language.clone().or(customs.map(|it| it.language.to_owned()));
         let slug = self.slug.clone().or_else(|| slug_of(&name, language.as_deref()));
-        let slug = slug.with_context(|| {
-            format!("set a short name for {name} with --slug, using the letters a to z")
+        let slug = slug.ok_or_else(|| {
+            invalid(format!("set a short name for {name} with --slug, using the letters a to z"))
         })?;
         let mut rules = CityConfig::sample().rules;
-        if let Some(usual) = country.and_then(|it| api::usual_taxes::UsualTaxes::of(it, &time_zone))
-        {
-            rules.tax_millionths = usual.taxes.classes[domain::city::STANDARD];
+        if let Some(usual) = country.and_then(|it| usual_tax(it, &time_zone)) {
+            rules.tax_millionths = usual;
         }
         Ok(CityConfig {
             number: self.city_number.unwrap_or(1),
             slug,
             name,
-            currency: Currency::try_from(currency)?,
+            currency: Currency::try_from(currency).map_err(invalid)?,
             time_zone,
             country: self.country.clone(),
             language: language.unwrap_or_else(|| "en".to_owned()),
@@ -266,14 +296,16 @@ fn around(city: &CityConfig) -> String {
 mod tests {
     use super::*;
 
-    fn founded(options: &[&str]) -> anyhow::Result<Founding> {
+    fn founded(options: &[&str]) -> Result<Founding, FolderError> {
         #[derive(clap::Parser)]
         struct CityLine {
             #[command(flatten)]
             about: CityOptions,
         }
         let line = std::iter::once("init").chain(options.iter().copied());
-        <CityLine as clap::Parser>::parse_from(line).about.founding()
+        <CityLine as clap::Parser>::parse_from(line)
+            .about
+            .founding(|country, _| (country == "CH").then_some(26_000))
     }
 
     #[test]
@@ -322,6 +354,8 @@ mod tests {
         assert!(!village.boundary.contains("Marisol"), "not the sample city's boundary");
         let leon = founded(&["--name", "León"]).unwrap().derived.unwrap();
         assert!(leon.contains("in ES would be --centre 42.6,-5.57"), "{leon}");
+        let spanish = founded(&["--name", "León", "--country", "ES"]).unwrap();
+        assert_eq!(spanish.city.time_zone, "Europe/Madrid");
     }
 
     #[test]
@@ -356,7 +390,7 @@ mod tests {
         for options in said {
             let Founding { city, boundary, derived } = founded(options).unwrap();
             assert_eq!((city, derived), (CityConfig::sample(), None));
-            assert_eq!(boundary, cluster_config::SAMPLE_BOUNDARY);
+            assert_eq!(boundary, crate::SAMPLE_BOUNDARY);
         }
         let german = founded(&["--language", "de", "--currency", "CHF"]).unwrap().city;
         assert_eq!((german.slug.as_str(), german.language.as_str()), ("marisol", "de"));
