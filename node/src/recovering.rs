@@ -4,7 +4,7 @@
 //! which that password is entered recognises it, and changes the account.
 
 use anyhow::Context;
-use cluster_config::Config;
+use cluster_config::{Config, Secrets};
 use domain::limits::RECOVERY_PASSWORD_MS;
 use domain::time::MINUTE_MS;
 use node_people::contacts::Contacts;
@@ -23,7 +23,7 @@ pub struct Recover {
     /// Configuration file of a node of the city. The node can keep running.
     #[arg(long, env = "FD_CONFIG")]
     config: PathBuf,
-    /// E-mail address or phone number of the account; `secrets.founder_login` if omitted.
+    /// E-mail address or phone number of the account; that of the first operator if omitted.
     login: Option<String>,
 }
 
@@ -39,9 +39,13 @@ impl Recover {
         let typed = self.login.as_ref().unwrap_or(&config.secrets.founder_login);
         let contact = Contacts::of(config.city.country()).login(typed);
         let contact = contact.map_err(|why| anyhow::anyhow!("{typed}: {why}"))?.text;
+        let who = match contact == Secrets::UNCLAIMED_LOGIN {
+            true => "the first operator",
+            false => &contact,
+        };
         eprintln!(
-            "Log in as {contact} with this password within {} minutes, and then change it.\n\
-             If the account has another contact by now, run this command again and name it.",
+            "Log in as {who} with this password within {} minutes, and then change it.\n\
+             For another contact, run this command again and name it.",
             RECOVERY_PASSWORD_MS / MINUTE_MS
         );
         let password = recovery::password(&CityKeys::new(&key), &contact, clock::now());

@@ -60,6 +60,32 @@ pub struct LoginRequest {
     pub password: String,
 }
 
+/// Request body of `POST /v1/first-operator`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct FirstOperatorRequest {
+    /// Text after `#first=` in the link that `fdnode serve` prints.
+    #[schema(example = "3f9c1b7e5a2d4c6e8f0a1b2c3d4e5f60")]
+    pub secret: String,
+    /// Name that colleagues see.
+    #[schema(example = "Olga")]
+    pub name: String,
+    /// E-mail address or phone number to log in with.
+    #[schema(example = "olga@example.org")]
+    pub login: String,
+    /// Password to log in with.
+    #[schema(example = "correct horse battery")]
+    pub password: String,
+}
+
+/// The answer to `GET /v1/first-operator`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct FirstOperatorState {
+    /// True until the link that `fdnode serve` prints is used.
+    #[schema(example = false)]
+    pub awaited: bool,
+}
+
 /// Tokens of a login.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct Tokens {

@@ -22,6 +22,7 @@ mod site;
 mod state;
 mod subject;
 
+pub(crate) use accounts::first_operator::first_link;
 pub(crate) use cluster::hashes::SavedStateHash;
 pub(crate) use cluster::members::answer_peer;
 pub(crate) use menus::menu_upload::MENU_PARSER;

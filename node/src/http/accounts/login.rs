@@ -16,6 +16,7 @@ use axum::http::header;
 use axum::http::request::Parts;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use cluster_config::Secrets;
 use domain::account::{
     Account, AttemptCommand, CodeAction, CountWrongPassword, OpenSession, OwnCommand, SetPassword,
     SignUp, UseCode, password_locked_until,
@@ -152,7 +153,12 @@ impl LoginContext {
         // Both contacts of an account share its attempts.
         let login = account.as_ref().map_or(login, |it| it.login);
         self.limits.login(self.origin, &login)?;
-        if let Some(made_at) = recovery::made_at(&self.vault, &contact.text, &body.password) {
+        // No file has the login that the first operator has chosen.
+        let is_founder = view.city()?.map(|it| it.founder) == account.as_ref().map(|it| it.id);
+        let names = [Some(&*contact.text), is_founder.then_some(Secrets::UNCLAIMED_LOGIN)];
+        let made_at = |name| recovery::made_at(&self.vault, name, &body.password);
+        let made_at = names.into_iter().flatten().find_map(made_at);
+        if let Some(made_at) = made_at {
             account = Box::pin(recover(self, account, &body.password, made_at)).await?;
             view = self.reads.here();
         }

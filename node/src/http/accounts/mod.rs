@@ -6,6 +6,7 @@ mod code_login;
 pub(super) mod codes;
 mod exchange;
 mod favourites;
+pub(super) mod first_operator;
 pub(super) mod login;
 mod notice_checks;
 mod notice_reports;

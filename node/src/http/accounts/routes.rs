@@ -2,8 +2,8 @@
 
 use super::security::{admin, contacts, factors};
 use super::{
-    addresses, code_login, codes, exchange, favourites, notice_checks, notice_reports, notices,
-    people, profile, security, sessions,
+    addresses, code_login, codes, exchange, favourites, first_operator, notice_checks,
+    notice_reports, notices, people, profile, security, sessions,
 };
 use crate::http::accounts;
 use crate::http::route_macro::routes;
@@ -24,6 +24,8 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(code_login::login_channels))
             .routes(routes!(code_login::send_login_code))
             .routes(routes!(code_login::verify_login_code))
+            .routes(routes!(first_operator::show_first_operator))
+            .routes(routes!(first_operator::set_first_operator))
             .routes(routes!(codes::ask))
             .routes(routes!(codes::verify))
             .routes(routes!(codes::guest))

@@ -7,7 +7,7 @@ use domain::account::CodePurpose;
 use domain::account::security::{
     AddFactor, CheckFactor, DropContact, DropFactor, Factor, FactorKind, FactorProof,
     FactorRequirement, OwnContact, RecoverAccount, ResetFactors, SecurityCommand, SetContact,
-    SetRecoveryCodes,
+    SetFirstOperator, SetRecoveryCodes,
 };
 use domain::ids::AccountId;
 use domain::limits::RECOVERY_PASSWORD_MS;
@@ -26,6 +26,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     answers(scene, id);
     operators(scene, &uma, id);
     recoveries(scene, id);
+    first_operator(scene, id);
 }
 
 /// Opens the session `NAME-fresh`.
@@ -159,4 +160,18 @@ fn recoveries(scene: &mut Scene<'_>, account_id: AccountId) {
     repeat(scene, &Actor::System, recover(oldest.plus_ms(-1)), &["CredentialsWrong"]);
     repeat(scene, &Actor::System, recover(oldest), ONCE);
     scene.line("login uma-safe session s4-safe token a password argon3", YES);
+}
+
+/// The founder of this city has had a password from the start, so nobody can claim the account.
+fn first_operator(scene: &mut Scene<'_>, other: AccountId) {
+    let founder = scene.script.city.city.as_ref().unwrap().founder;
+    let claim = |account_id, password: &str| {
+        let contact = OwnContact { login: digest("first"), contact: sealed() };
+        let (name, password) = (sealed(), password.to_owned());
+        SecurityCommand::SetFirstOperator(SetFirstOperator { account_id, contact, name, password })
+    };
+    scene.send("op", claim(founder, "argon4").into(), "Forbidden");
+    repeat(scene, &Actor::System, claim(founder, ""), &["FieldInvalid"]);
+    repeat(scene, &Actor::System, claim(founder, "argon4"), &["CodeWrong"]);
+    repeat(scene, &Actor::System, claim(other, "argon4"), &["CodeWrong"]);
 }

@@ -137,7 +137,7 @@ pub(super) fn drop_contact(
 }
 
 /// Replaces the contact that visited cities know. Returns the keyed hash of the old one.
-fn replace_first(stamp: &Stamp, account: &mut Account, new: OwnContact) -> Digest {
+pub(super) fn replace_first(stamp: &Stamp, account: &mut Account, new: OwnContact) -> Digest {
     (account.contact, account.request) = (new.contact, NO_REQUEST);
     account.contacts_index = Some(stamp.index);
     std::mem::replace(&mut account.login, new.login)

@@ -4,12 +4,14 @@
 mod check;
 mod contacts;
 mod factors;
+mod first_operator;
 mod requirements;
 mod reset;
 
 pub use check::{CheckFactor, FactorProof};
 pub use contacts::{DropContact, OwnContact, SetContact};
 pub use factors::{AddFactor, DropFactor, Factor, FactorKind, SecondFactor, SetRecoveryCodes};
+pub use first_operator::SetFirstOperator;
 pub use requirements::{FactorRequirement, lacks_required_factor};
 pub use reset::{RecoverAccount, ResetFactors};
 
@@ -61,6 +63,9 @@ commands! {
         /// Makes one of the actor's sessions end after a day without use.
         ShortenSession { session_id: SessionId } = "shorten_session", since Level::FOUR,
             about text(session_id) => shorten_session(city, stamp, actor, session_id);
+        SetFirstOperator(c: SetFirstOperator) = "set_first_operator", since Level::FOUR,
+            about text(c.account_id), while_closed true
+            => first_operator::set_first_operator(city, stamp, actor, c);
     }
 
     /// Id of the account or session that the command is about, for the audit chain.

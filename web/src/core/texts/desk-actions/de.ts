@@ -199,6 +199,7 @@ export const de: Translation<typeof en> = {
   check_second_factor: "Zweiter Faktor: prüfen",
   reset_second_factor: "Zweiter Faktor: zurücksetzen",
   require_second_factor: "Zweiter Faktor: verlangen",
+  set_first_operator: "Erster Betreiber: Anmeldung wählen",
   recover_account: "Konto: vom Server aus wiederherstellen",
   set_contact: "Eigener Kontakt: ändern",
   drop_contact: "Eigener Kontakt: entfernen",

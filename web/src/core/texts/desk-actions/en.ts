@@ -196,6 +196,7 @@ export const en = {
   check_second_factor: "Second factor: check",
   reset_second_factor: "Second factor: reset",
   require_second_factor: "Second factor: require",
+  set_first_operator: "First operator: choose the login",
   recover_account: "Account: recover from the server",
   set_contact: "Own contact: change",
   drop_contact: "Own contact: remove",

@@ -199,6 +199,7 @@ export const es: Translation<typeof en> = {
   check_second_factor: "Segundo factor: comprobar",
   reset_second_factor: "Segundo factor: restablecer",
   require_second_factor: "Segundo factor: exigir",
+  set_first_operator: "Primer operador: elegir el acceso",
   recover_account: "Cuenta: recuperar desde el servidor",
   set_contact: "Contacto propio: cambiar",
   drop_contact: "Contacto propio: quitar",

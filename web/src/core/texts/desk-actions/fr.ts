@@ -199,6 +199,7 @@ export const fr: Translation<typeof en> = {
   check_second_factor: "Second facteur\u00a0: vérifier",
   reset_second_factor: "Second facteur\u00a0: réinitialiser",
   require_second_factor: "Second facteur\u00a0: exiger",
+  set_first_operator: "Premier opérateur\u00a0: choisir l’identifiant",
   recover_account: "Compte\u00a0: récupérer depuis le serveur",
   set_contact: "Contact personnel\u00a0: modifier",
   drop_contact: "Contact personnel\u00a0: retirer",

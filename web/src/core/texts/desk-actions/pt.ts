@@ -199,6 +199,7 @@ export const pt: Translation<typeof en> = {
   check_second_factor: "Segundo fator: verificar",
   reset_second_factor: "Segundo fator: repor",
   require_second_factor: "Segundo fator: exigir",
+  set_first_operator: "Primeiro operador: escolher o acesso",
   recover_account: "Conta: recuperar a partir do servidor",
   set_contact: "Contacto próprio: alterar",
   drop_contact: "Contacto próprio: remover",
