@@ -73,7 +73,12 @@ impl OrderedCertificates {
         self.hosts.iter().filter_map(warning).collect()
     }
 
-    fn host(&self, name: &str) -> HostCertificate {
+    /// Returns true if the node serves a certificate for this host that has not expired.
+    pub(crate) fn is_valid_for(&self, name: &str) -> bool {
+        left_ms(&self.host(name), clock::now()) > 0
+    }
+
+    pub(crate) fn host(&self, name: &str) -> HostCertificate {
         self.stored.read().hosts.get(name).cloned().unwrap_or_default()
     }
 
@@ -147,7 +152,7 @@ async fn redirect(State(port): State<PlainPort>, headers: HeaderMap, uri: Uri) -
     let asked = headers.get(header::HOST).and_then(|host| host.to_str().ok()).unwrap_or_default();
     let named = certificates.hosts.iter().find(|(host, _)| is_host(asked, host));
     match named.or(certificates.hosts.first()) {
-        Some((host, origin)) if left_ms(&certificates.host(host), clock::now()) > 0 => {
+        Some((host, origin)) if certificates.is_valid_for(host) => {
             let rest = uri.path_and_query().map(|it| it.as_str()).filter(|it| it.starts_with('/'));
             Redirect::permanent(&format!("{origin}{}", rest.unwrap_or("/"))).into_response()
         }

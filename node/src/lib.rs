@@ -51,6 +51,7 @@ mod peers;
 mod progress;
 pub mod recovering;
 pub mod restoring;
+pub mod serve;
 mod settings;
 mod settings_check;
 mod setup;

@@ -1,5 +1,6 @@
-//! `fdnode --config FILE` runs one node of a city. `fdnode restore` restores a city from its backup
-//! or from one data folder. `fdnode backup` reads a backup without a running node.
+//! `fdnode serve DIR` founds or continues a city in a folder, and `fdnode --config FILE` runs one
+//! node from its file. `fdnode restore` restores a city from its backup or from one data folder.
+//! `fdnode backup` reads a backup without a running node.
 
 use anyhow::Context;
 use api::version::VERSION;
@@ -9,6 +10,7 @@ use node::backup::{BackupCommand, ColdPrune};
 use node::node::Node;
 use node::recovering::Recover;
 use node::restoring::Restore;
+use node::serve::{Serve, ServedFolder};
 use raft::{StartError, WallClock};
 use sd_notify::NotifyState;
 use std::path::PathBuf;
@@ -24,7 +26,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 /// Exit code of a node that must be replaced. `ops/fdnode@.service` does not restart it.
 const DO_NOT_RESTART: u8 = 78;
 
-/// Runs one node of a food-delivery city.
+/// Runs one node of a food-delivery city. Begin with `fdnode serve DIR --name TOWN`.
 #[derive(Debug, Parser)]
 #[command(name = "fdnode", version = VERSION)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
@@ -42,6 +44,7 @@ struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Command {
+    Serve(Box<Serve>),
     Restore(Restore),
     Backup(BackupCommand),
     Recover(Recover),
@@ -78,6 +81,10 @@ async fn run() -> anyhow::Result<()> {
         );
     }
     match args.command {
+        Some(Command::Serve(serve)) => {
+            let folder = Box::pin(serve.prepare()).await?;
+            return Box::pin(run_node(&folder.config, Some(&folder))).await;
+        }
         Some(Command::Restore(restore)) => return restore.run().await,
         Some(Command::Backup(backup)) => return backup.run().await,
         Some(Command::ColdPrune(prune)) => return prune.run().await,
@@ -88,6 +95,11 @@ async fn run() -> anyhow::Result<()> {
     #[cfg(feature = "mutants")]
     node::mutant::plant()?;
     let config = Config::load(&file).with_context(|| file.display().to_string())?;
+    Box::pin(run_node(&config, None)).await
+}
+
+/// Runs a node until a signal or a failure.
+async fn run_node(config: &Config, folder: Option<&ServedFolder>) -> anyhow::Result<()> {
     node::logs::begin(&config.log)?;
     let ended = stop_signal()?;
     // SIGHUP reloads the HTTPS certificate. Without this handler it would end a node that has none.
@@ -96,7 +108,10 @@ async fn run() -> anyhow::Result<()> {
         let node = Node::start_until(config.clone(), WallClock::default(), &ended).await?;
         // Tells systemd that the node accepts requests, if systemd started it.
         let _ = sd_notify::notify(&[NotifyState::Ready]);
-        let failed = ended.run_until_cancelled(node.failed()).await;
+        let failed = tokio::select! {
+            failed = ended.run_until_cancelled(node.failed()) => failed,
+            Some(never) = async { folder?.welcome(&node).await } => never,
+        };
         let starts_again = node.must_start_again();
         node.stop().await;
         match failed {

@@ -69,8 +69,18 @@ pub struct Node {
     /// Signal that the node was built with other values than its city has.
     outdated: CancellationToken,
     cold: (ColdStorage, Reader),
+    pub(crate) parts: SharedParts,
     /// Clock of a test, and the threads on which requests and tasks follow it.
     given: Option<(GivenClock, Threads)>,
+}
+
+/// The parts of a running node, for `fdnode serve`. Keeps the node's files open.
+pub(crate) struct SharedParts(pub(crate) AppState);
+
+impl std::fmt::Debug for SharedParts {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("SharedParts")
+    }
 }
 
 impl Node {
@@ -198,6 +208,7 @@ impl Node {
             progress,
             outdated,
             cold,
+            parts: SharedParts(parts.clone()),
             given: None,
         }
     }
@@ -264,6 +275,7 @@ impl Node {
         let Self {
             city, stop, tasks, threads: [log, long_reads], cold: (cold, reader), given, ..
         } = self;
+        drop(self.parts);
         stop.cancel();
         // Another node becomes the leader while requests end.
         city.shutdown().await;

@@ -20,11 +20,21 @@ pub(crate) fn with_words(
     by: &TestPerson,
     words: &[&str],
 ) -> impl Future<Output = Result<String, String>> + use<> {
+    at(city.url(city.running()[0]), city.dir(), by, words)
+}
+
+/// Runs a command like [`with_words`] in a folder, against the node at a URL.
+pub(crate) fn at(
+    url: &str,
+    dir: &Path,
+    by: &TestPerson,
+    words: &[&str],
+) -> impl Future<Output = Result<String, String>> + use<> {
     let program = Path::new(env!("CARGO_BIN_EXE_fdnode")).with_file_name("fdctl");
     let mut command = tokio::process::Command::new(program);
-    command.args(words).current_dir(city.dir()).stdin(Stdio::null()).kill_on_drop(true);
-    command.env_clear().env("HOME", city.dir()).env("FD_TOKEN", &by.token);
-    command.env("FD_URL", city.url(city.running()[0]));
+    command.args(words).current_dir(dir).stdin(Stdio::null()).kill_on_drop(true);
+    command.env_clear().env("HOME", dir).env("FD_TOKEN", &by.token);
+    command.env("FD_URL", url);
     async move {
         let output = command.output().await.expect("`cargo xtask test` builds fdctl");
         let printed = String::from_utf8_lossy(&output.stdout).into_owned();

@@ -28,6 +28,7 @@ mod receiver;
 mod relay;
 mod request;
 mod restaurants;
+mod served;
 mod site;
 
 mod released;

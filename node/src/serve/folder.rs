@@ -1,0 +1,94 @@
+//! Decides what the folder of `fdnode serve` contains, and keeps other processes out of it.
+
+use anyhow::{Context, bail, ensure};
+use cluster_config::folder::{Folder, node_files, replace_file};
+use cluster_config::{Config, read_text};
+use std::fs::{DirBuilder, File, TryLockError};
+use std::os::unix::fs::DirBuilderExt;
+use std::path::{Path, PathBuf};
+
+/// A folder with the files of one node. No other `fdnode serve` can use it while this exists.
+#[derive(Debug)]
+pub struct ServedFolder {
+    pub config: Config,
+    /// Path of the configuration.
+    pub file: PathBuf,
+    pub(super) _lock: File,
+}
+
+impl ServedFolder {
+    /// Turns `cluster.bootstrap` off. Otherwise a single node that loses its data would found a
+    /// second city with the same keys, since no other node objects.
+    pub(super) fn end_founding(&self) -> anyhow::Result<()> {
+        if self.config.cluster.bootstrap && self.config.cluster.members.len() == 1 {
+            let text = read_text(&self.file)?.replace("\nbootstrap = true", "\nbootstrap = false");
+            replace_file(&self.file, &text)?;
+        }
+        Ok(())
+    }
+}
+
+/// Creates and locks the folder, and removes what a killed process had begun to write.
+pub(super) fn lock(dir: &Path) -> anyhow::Result<File> {
+    let made = DirBuilder::new().recursive(true).mode(0o700).create(dir);
+    let what = || format!("{} must be a folder that this user may write to", dir.display());
+    let folder = made.and_then(|()| File::open(dir)).with_context(what)?;
+    match folder.try_lock() {
+        Ok(()) => Folder::remove_unfinished(dir),
+        Err(TryLockError::WouldBlock) => {
+            bail!("another `fdnode serve` is already running in {}: stop it first", dir.display())
+        }
+        Err(TryLockError::Error(error)) => {
+            bail!("{} cannot be locked ({error}): use a folder on a local disk", dir.display())
+        }
+    }
+    Ok(folder)
+}
+
+/// Finds the configuration of the node that runs in this folder. `None` if there is none.
+pub(super) fn node_file(dir: &Path) -> anyhow::Result<Option<PathBuf>> {
+    let mut files = Vec::from_iter(node_files(dir)?.into_values());
+    if let [first, _, ..] = &files.clone()[..] {
+        files.retain(|file| Config::load(file).is_ok_and(|config| has_data(&config)));
+        ensure!(
+            files.len() == 1,
+            "{} has the files of several nodes: start each of them like `fdnode --config {}`",
+            dir.display(),
+            first.display()
+        );
+    }
+    Ok(files.pop())
+}
+
+/// Fails if the folder has more than a new disk or a new home folder has.
+pub(super) fn require_empty(dir: &Path) -> anyhow::Result<()> {
+    for entry in std::fs::read_dir(dir)? {
+        let name = entry?.file_name().to_string_lossy().into_owned();
+        ensure!(
+            name == "lost+found" || name.starts_with('.'),
+            "{} is not empty (it has {name}), and has no file of a city such as node1.toml: name \
+             an empty or a new folder",
+            dir.display()
+        );
+    }
+    Ok(())
+}
+
+/// Returns true if a node has run with this configuration, or was restored for it.
+pub(super) fn has_data(config: &Config) -> bool {
+    config.node.data_dir.join("node.id").exists()
+}
+
+/// Fails if the node is a member of an existing city, and its data is missing.
+pub(super) fn require_data(config: &Config) -> anyhow::Result<()> {
+    ensure!(
+        has_data(config) || config.cluster.bootstrap || config.cluster.members.is_empty(),
+        "the data of {} is missing in {}, so nothing was started.\nIf it is on another disk, mount \
+         that. If --join or --restore was interrupted, repeat that line.\nIf it is lost, use an \
+         empty folder: with --restore and your downloaded keys, or with --join if the city has \
+         other servers. Keep this folder until then, since it has the keys too.",
+        config.city.name,
+        config.node.data_dir.display()
+    );
+    Ok(())
+}

@@ -1,0 +1,82 @@
+//! `fdnode serve DIR`: founds a city of one node in an empty folder, or continues the one there.
+//!
+//! This only prepares the usual files, and tells the operator how to go on. The node then runs as
+//! with `fdnode --config`.
+
+mod folder;
+mod machine;
+mod welcome;
+
+pub use folder::ServedFolder;
+
+use anyhow::{Context, ensure};
+use api::usual_taxes::UsualTaxes;
+use cluster_config::folder::{CityOptions, change_node_file};
+use cluster_config::{CityFolder, Cluster, Config};
+use machine::MachineOptions;
+use std::path::{Path, PathBuf};
+
+/// Found a city in an empty folder, or continue the one that is there.
+///
+/// Prints a link to the desk, where you choose your login and set up everything else. The options
+/// are stored in the folder, so `fdnode serve DIR` is enough from then on.
+#[derive(Debug, clap::Args)]
+pub struct Serve {
+    /// Folder for the city's settings, keys and data; created if it is missing
+    dir: PathBuf,
+    #[command(flatten)]
+    machine: MachineOptions,
+    #[command(flatten, next_help_heading = "A new city (cannot be changed later)")]
+    about: CityOptions,
+}
+
+impl Serve {
+    /// Locks the folder, fills it if it is empty, and stores changed options in it.
+    ///
+    /// # Errors
+    /// If the folder or a port is in use, or the options do not fit the city in the folder.
+    pub async fn prepare(self) -> anyhow::Result<ServedFolder> {
+        let lock = folder::lock(&self.dir)?;
+        let file = self.fill().await?;
+        let mut config = load(&file)?;
+        let contradictions = self.about.contradictions(&config.city);
+        ensure!(
+            contradictions.is_empty(),
+            "the city in {} was founded with {}, which cannot be changed: leave that option out, \
+             or found another city in an empty folder",
+            self.dir.display(),
+            contradictions.join(" ")
+        );
+        self.machine.apply(&mut config);
+        self.machine.check(&config)?;
+        change_node_file(&file, |config| self.machine.apply(config))?;
+        Ok(ServedFolder { config: load(&file)?, file, _lock: lock })
+    }
+
+    /// Returns the node's configuration file, after writing the folder if it has none.
+    async fn fill(&self) -> anyhow::Result<PathBuf> {
+        let Some(file) = folder::node_file(&self.dir)? else { return self.found() };
+        folder::require_data(&load(&file)?)?;
+        Ok(file)
+    }
+
+    fn found(&self) -> anyhow::Result<PathBuf> {
+        folder::require_empty(&self.dir)?;
+        let mut founding = self.about.founding(UsualTaxes::on_food)?;
+        let derived = founding.derived.take();
+        let city = CityFolder::new(founding)?;
+        let mut config = city.config()?;
+        let addresses = self.machine.addresses(&config);
+        addresses.assign(&mut config.node, 1);
+        config.cluster = Cluster { bootstrap: true, members: vec![addresses.member(1)] };
+        self.machine.apply(&mut config);
+        self.machine.check(&config)?;
+        let file = city.write_config(&self.dir, config)?;
+        derived.iter().for_each(|text| welcome::say(text));
+        Ok(file)
+    }
+}
+
+fn load(file: &Path) -> anyhow::Result<Config> {
+    Config::load(file).with_context(|| file.display().to_string())
+}

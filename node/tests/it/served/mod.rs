@@ -1,0 +1,3 @@
+//! Tests of real processes of `fdnode serve`.
+
+pub(crate) mod process;
