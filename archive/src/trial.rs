@@ -45,4 +45,14 @@ impl Destination {
         let keeps_versions = store.keeps_versions();
         Ok(TrialReport { may_delete, overwrites: overwrites?, keeps_versions })
     }
+
+    /// Finds out whether objects may be deleted. At most one small object is left behind.
+    ///
+    /// # Errors
+    /// If the place cannot be written.
+    pub async fn may_delete(&self) -> Result<bool, Error> {
+        let (store, name) = (BackupStore::open(self)?, format!("{FOLDER}/deletion"));
+        store.write_named(&name, vec![0]).await?;
+        Ok(store.remove(&name).await.is_ok())
+    }
 }
