@@ -1,6 +1,6 @@
 //! Starts the background tasks of a node, and gives each the parts that it needs.
 
-use crate::backup::Backup;
+use crate::backup::BackupTask;
 use crate::certificates::PlainPort;
 use crate::cold::ColdTask;
 use crate::http::{AppState, NodeParts};
@@ -103,7 +103,8 @@ pub(crate) fn keep_https(
 /// Starts the tasks of cold storage.
 fn keep_cold(parts: &AppState, tasks: &TaskTracker, stop: &CancellationToken) {
     let task = ColdTask {
-        cold: parts.cold.clone(),
+        storage: parts.cold.clone(),
+        cold: parts.cold.current(),
         city: parts.city.clone(),
         reader: parts.reader.clone(),
         facts: Arc::clone(&parts.facts),
@@ -121,12 +122,8 @@ fn load_roads(parts: &AppState, config: &Config, tasks: &TaskTracker, stop: &Can
     spawn_if_some(tasks, keeper.map(|keeper| keeper.run(stop.clone())));
 }
 
-/// Creates the tasks that write the backup. `None` if no place is configured.
-fn back_up(
-    parts: &AppState,
-    config: &Config,
-    city_key: &[u8; 32],
-) -> anyhow::Result<Option<Backup>> {
+/// Creates the tasks that write the backup.
+fn back_up(parts: &AppState, city_key: &[u8; 32]) -> anyhow::Result<BackupTask> {
     let of = backup::BackupContext {
         city: parts.city.clone(),
         reader: parts.reader.clone(),
@@ -136,7 +133,7 @@ fn back_up(
         reached: parts.reached.clone(),
         long_reads: parts.long_reads.clone(),
     };
-    Backup::new(config, city_key, of)
+    BackupTask::new(of, parts.setup.clone(), *city_key)
 }
 
 /// Collects everything that the leader's tasks need.
@@ -174,7 +171,7 @@ pub(crate) fn found_and_lead(
     tasks: &TaskTracker,
     stop: &CancellationToken,
 ) -> anyhow::Result<()> {
-    let (desk, backup) = (desk(parts, config), back_up(parts, config, city_key)?);
+    let (desk, backup) = (desk(parts, config), back_up(parts, city_key)?);
     let city = desk.city.clone();
     spawn(tasks, founding::run(found, city.clone(), stop.clone()));
     spawn(tasks, parts.setup.clone().run(city.clone(), stop.clone()));
@@ -187,7 +184,7 @@ pub(crate) fn found_and_lead(
         }
     });
     keep_cold(parts, tasks, stop);
-    spawn_if_some(tasks, backup.clone().map(|backup| backup.run(stop.clone())));
+    spawn(tasks, backup.clone().run(stop.clone()));
     spawn(tasks, bootstrap(city, settings::founders(config), backup, stop.clone()));
     Ok(())
 }
@@ -203,12 +200,12 @@ async fn check_settings(parts: AppState, stop: CancellationToken) {
 async fn bootstrap(
     city: CityHandle,
     founders: Option<Vec<raft::Member>>,
-    backup: Option<Backup>,
+    backup: BackupTask,
     stop: CancellationToken,
 ) {
     let Some(members) = founders else { return };
     let mut pause = FOUNDING_PAUSE;
-    let objection = || Box::pin(async { backup.as_ref()?.objection_to_founding().await });
+    let objection = || Box::pin(backup.objection_to_founding());
     while let Err(error) = city.bootstrap_unless(members.clone(), objection()).await {
         tracing::debug!(%error, "the group is not founded yet");
         tokio::select! {

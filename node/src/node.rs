@@ -68,7 +68,7 @@ pub struct Node {
     progress: DerivedProgress,
     /// Signal that the node was built with other values than its city has.
     outdated: CancellationToken,
-    cold: (ColdStorage, Reader),
+    cold: ColdStorage,
     pub(crate) parts: SharedParts,
     /// Clock of a test, and the threads on which requests and tasks follow it.
     given: Option<(GivenClock, Threads)>,
@@ -131,7 +131,7 @@ impl Node {
         let ((check, setup), map) = (adopt(&mut config, &reader, &keys)?, CityMap::of(&config)?);
         let (tokens, metrics) = (settings::tokens(&config, &keys)?, Metrics::new());
         let (cities, recent) = (OtherCities::of(&config, &tokens, &metrics)?, reader.recent());
-        let cold = ColdStorage::open(&config, &city_key, &reader, &metrics)?;
+        let cold = ColdStorage::open(&setup, &city_key, &reader, &metrics)?;
         let ((port, plain), stop) = (bind(&config)?, CancellationToken::new());
         let (facts, reached) = (Arc::new(settings::facts(&config)?), watch::Sender::new(0));
         let (threads, city) = start_log(&config, &keys, &clock, writer).await?;
@@ -197,7 +197,7 @@ impl Node {
         threads: [Threads; 2],
         stop: CancellationToken,
     ) -> Self {
-        let (city, cold) = (parts.city.clone(), (parts.cold.clone(), parts.reader.clone()));
+        let (city, cold) = (parts.city.clone(), parts.cold.clone());
         let (progress, outdated) = (DerivedProgress::of(parts), parts.settings.outdated.clone());
         Self {
             city,
@@ -272,15 +272,13 @@ impl Node {
     /// Stops the node: hands leadership over to another node, waits for running requests and closes
     /// the database.
     pub async fn stop(self) {
-        let Self {
-            city, stop, tasks, threads: [log, long_reads], cold: (cold, reader), given, ..
-        } = self;
+        let Self { city, stop, tasks, threads: [log, long_reads], cold, given, .. } = self;
         drop(self.parts);
         stop.cancel();
         // Another node becomes the leader while requests end.
         city.shutdown().await;
-        cold.end_compaction(&reader);
-        drop(reader);
+        cold.end_compaction();
+        drop(cold);
         tasks.close();
         if tokio::time::timeout(DRAIN, tasks.wait()).await.is_err() {
             tracing::warn!("some tasks did not stop in time");

@@ -1,6 +1,7 @@
 //! Uploads the whole state every few hours, after many log entries, or when an operator requests
 //! it. The files are those of a snapshot, which the node makes anyway.
 
+use super::places::{Exposure, is_spread};
 use super::replay::BESIDE_NODE;
 use super::{Backup, BackupPart, TO, keys, ticks};
 use anyhow::{Context, bail, ensure};
@@ -35,6 +36,11 @@ pub(super) async fn run(backup: &Backup) {
         tokio::select! {
             () = backup.of.state.base_requested() => {}
             _ = ticks.tick() => {}
+        }
+        if backup.is_entered {
+            // Nodes join, and disks are mounted, without a change of the settings.
+            let exposed = Exposure::of_backup(&backup.config, is_spread(&backup.of.city));
+            backup.of.state.warn("folder", exposed);
         }
         let asked = backup.of.state.known().asked();
         let is_early = looked.is_some_and(|looked| looked.elapsed() < backup.check_every());
@@ -171,7 +177,11 @@ async fn make(backup: &Backup, archive: &Archive) -> anyhow::Result<()> {
     let base = describe(backup, &folders).await.context("reading the snapshot")?;
     let (index, made_ms) = (base.index, base.made_ms);
     let sent = archive.put_base(city.incarnation(), base, &folders.files, &names).await?;
-    backup.mark_open(archive, &mut false).await?;
+    if backup.is_entered {
+        archive.mark_open(city.incarnation()).await?;
+    } else {
+        backup.mark_open(archive, &mut false).await?;
+    }
     tracing::info!(index, sent, "the backup has a new copy of the state");
     backup.of.state.note(|known| known.base = Some((index, made_ms)));
     Ok(())

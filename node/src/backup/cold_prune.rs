@@ -48,6 +48,7 @@ impl ColdPrune {
     pub async fn run(self) -> anyhow::Result<()> {
         let config =
             Config::load(&self.config).with_context(|| self.config.display().to_string())?;
+        let config = super::with_saved_places(config)?;
         let named: NamedFiles = serde_json::from_reader(io::BufReader::new(io::stdin()))
             .context("the list of files is incomplete: run `fdctl cold prune`")?;
         let (city_key, _) = secrets::of_city(&config)?;
@@ -56,7 +57,7 @@ impl ColdPrune {
         ensure!(*city == config.city.slug, "{file} is no node of {city}, which has answered");
         ensure!(
             !config.cold.read_only && !named.status.read_only,
-            "cold.read_only is set, so the files belong to another city"
+            "cold.read_only is set or the city is closed, so the files may belong to another city"
         );
         places.marks().await?;
         let restorable = restorable(&config, &city_key, named.status.incarnation).await;

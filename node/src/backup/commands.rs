@@ -84,6 +84,7 @@ impl BackupCommand {
     pub async fn run(self) -> anyhow::Result<()> {
         let file = self.config.as_deref().context("--config is missing")?;
         let config = Config::load(file).with_context(|| file.display().to_string())?;
+        let config = super::with_saved_places(config)?;
         let (city_key, _) = secrets::of_city(&config)?;
         let keys = Arc::new(places::keys(&config, &city_key)?);
         let from = places::named(&config, self.from.as_deref())?;
@@ -166,15 +167,14 @@ async fn prune(archive: &Archive, config: &Config, json: bool) -> anyhow::Result
             eprintln!("Warning: {}", versions_warning(setting));
         }
     };
-    super::prune_guard::check_clock(archive, config).await?;
-    let mut pruned = archive.prune(config.backup.keep_days).await?;
+    let vault = open_vault(config)?;
+    let pruned = super::pruning::prune(archive, vault.as_ref(), config).await?;
     warn(archive, TO);
-    if let Some(vault) = open_vault(config)? {
-        pruned.keys = vault.prune_keys().await?.keys;
-        // Lists and deletions do not show versions, but a read does.
-        if vault.owner().await.is_ok() {
-            warn(&vault, VAULT);
-        }
+    // Lists and deletions do not show versions, but a read does.
+    if let Some(vault) = vault
+        && vault.owner().await.is_ok()
+    {
+        warn(&vault, VAULT);
     }
     let PruneReport { bases, segments, files, keys } = pruned;
     let text = format!(

@@ -3,11 +3,9 @@
 
 use super::{Backup, BackupPart, VAULT, ticks};
 use anyhow::Context;
-use api::version::VERSION;
-use archive::{Archive, KeyCopyKind, KeyCopyOwner};
+use archive::{Archive, Destination, KeyCopyKind, KeyCopyOwner};
 use node_people::vault::KeyState;
 use node_process::clock;
-use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::{Instant, timeout};
@@ -67,7 +65,7 @@ pub(super) async fn run(backup: &Backup) {
     let of = KeyCopyOwner { incarnation: city.incarnation(), node: city.status().node_id };
     // Changes from before the start of this node are not recorded, so it begins with all keys.
     let (times, checked_at) = (Vec::new(), Instant::now());
-    let mut copies = OwnCopies { backup, archive, of, times, all_at: None, checked_at };
+    let mut copies = OwnCopies { backup, archive, of, times, all_at: None, checked_at, applied: 0 };
     let (mut ticks, mut asked) = (ticks(backup.every), backup.key_uploads.asked.subscribe());
     loop {
         tokio::select! {
@@ -98,6 +96,8 @@ struct OwnCopies<'a> {
     all_at: Option<Instant>,
     /// Time at which all of `times` were last found in the backup.
     checked_at: Instant,
+    /// Last log entry at the previous update.
+    applied: u64,
 }
 
 impl OwnCopies<'_> {
@@ -108,8 +108,13 @@ impl OwnCopies<'_> {
         if wants_all {
             self.all_at = None;
         }
-        let check = self.backup.check_place(&self.archive, VAULT);
-        let was_emptied = self.backup.look(BackupPart::Keys, check).await?;
+        let check = || self.backup.check_place(&self.archive, VAULT);
+        // An idle city asks the store only when a check is due.
+        let (applied, known) = (self.backup.of.city.applied(), self.backup.of.state.known());
+        let is_idle = std::mem::replace(&mut self.applied, applied) == applied
+            && !is_due
+            && !known.problems.contains_key(&BackupPart::Keys);
+        let was_emptied = !is_idle && self.backup.look(BackupPart::Keys, check()).await?;
         if was_emptied || checks && self.has_lost_copy().await? {
             self.all_at = None;
         }
@@ -117,7 +122,7 @@ impl OwnCopies<'_> {
             true => self.write_all().await?,
             false => self.write_changes().await?,
         }
-        self.search_missing().await
+        search_missing(self.backup, &self.archive).await
     }
 
     async fn has_lost_copy(&mut self) -> anyhow::Result<bool> {
@@ -171,28 +176,45 @@ impl OwnCopies<'_> {
         self.times.push(self.backup.transfer(BackupPart::Keys, upload).await?);
         Ok(())
     }
+}
 
-    /// Searches the backup for keys that no node has: once, and again before they are replaced.
-    async fn search_missing(&self) -> anyhow::Result<()> {
-        let Backup { of, to, keys, .. } = self.backup;
-        // While a node starts, it is still finding out which keys it lacks.
-        let lacks = *of.reached.borrow() > 0 && of.people.without_key() > 0;
-        if lacks && !of.state.known().keys_searched {
-            let mut opened = Archive::open(to, Arc::clone(keys), VERSION)?.opened().await?;
-            opened.push(self.of.incarnation);
-            let (people, mut copies) = (of.people.clone(), of.people.merged());
-            for problem in self.archive.all_keys(&opened, |copy| copies.add(copy)).await? {
-                tracing::warn!("{VAULT}: {problem}");
-            }
-            let is_locked = people.lacking(None, usize::MAX).iter().any(|(_, name)| {
-                copies.has_seen(*name) && copies.state(*name) == KeyState::Missing
-            });
-            let found = tokio::task::spawn_blocking(move || people.recover(&copies)).await??;
-            tracing::info!(found, "{VAULT} was searched for missing keys of people");
-            of.state.note(|known| (known.keys_searched, known.keys_locked) = (true, is_locked));
-        } else if !lacks {
-            of.state.note(|known| (known.keys_searched, known.keys_locked) = (false, false));
+/// Searches for missing keys like [`run`], but uploads none. Never returns.
+pub(super) async fn only_search(backup: &Backup, at: &Destination) {
+    let (mut ticks, mut vault) = (ticks(backup.every), None);
+    loop {
+        ticks.tick().await;
+        let searched = async {
+            let opened = vault.take().map_or_else(|| backup.open(at), Ok)?;
+            search_missing(backup, vault.insert(opened)).await
+        };
+        match searched.await {
+            Ok(()) => backup.works(BackupPart::Keys),
+            Err(error) => backup.failed(BackupPart::Keys, error.as_ref()),
         }
-        Ok(())
     }
+}
+
+/// Searches the backup for keys that no node has: once, and again before they are replaced.
+async fn search_missing(backup: &Backup, vault: &Archive) -> anyhow::Result<()> {
+    let Backup { of, to, .. } = backup;
+    // While a node starts, it is still finding out which keys it lacks.
+    let lacks = *of.reached.borrow() > 0 && of.people.without_key() > 0;
+    if lacks && !of.state.known().keys_searched {
+        let mut opened = backup.open(to)?.opened().await?;
+        opened.push(of.city.incarnation());
+        let (people, mut copies) = (of.people.clone(), of.people.merged());
+        for problem in vault.all_keys(&opened, |copy| copies.add(copy)).await? {
+            tracing::warn!("{VAULT}: {problem}");
+        }
+        let is_locked = people
+            .lacking(None, usize::MAX)
+            .iter()
+            .any(|(_, name)| copies.has_seen(*name) && copies.state(*name) == KeyState::Missing);
+        let found = tokio::task::spawn_blocking(move || people.recover(&copies)).await??;
+        tracing::info!(found, "{VAULT} was searched for missing keys of people");
+        of.state.note(|known| (known.keys_searched, known.keys_locked) = (true, is_locked));
+    } else if !lacks {
+        of.state.note(|known| (known.keys_searched, known.keys_locked) = (false, false));
+    }
+    Ok(())
 }

@@ -1,11 +1,13 @@
 //! Backup of the city. The leader uploads the log (log.rs). One follower uploads the whole state
 //! from time to time (base.rs). Every node uploads people's encryption keys to a separate location
-//! (keys.rs). Requests never wait for any of it. restore.rs restores a city.
+//! (keys.rs). Requests never wait for any of it. following.rs starts these tasks, and restore.rs
+//! restores a city.
 
 mod base;
 mod cold_prune;
 mod commands;
 mod drill;
+mod following;
 mod from_node;
 mod from_snapshot;
 mod key_census;
@@ -13,18 +15,21 @@ mod keys;
 mod later;
 mod later_money;
 mod log;
-mod places;
-mod prune_guard;
+pub(crate) mod places;
+mod pruning;
 mod replay;
 mod restore;
+mod saved_places;
 mod verify;
 
 pub use cold_prune::ColdPrune;
 pub use commands::BackupCommand;
+pub(crate) use following::BackupTask;
 pub(crate) use from_node::from_node;
 pub(crate) use from_snapshot::from_snapshot;
 use node_process::backup_state::BackupPart;
 pub(crate) use restore::{FromBackup, RestoreReport, check_complete};
+pub(crate) use saved_places::with_saved_places;
 
 use api::version::VERSION;
 use archive::{Archive, Destination, Keys, Owner};
@@ -39,7 +44,6 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use storage::Reader;
 use tokio::time::{Interval, MissedTickBehavior, interval};
-use tokio_util::sync::CancellationToken;
 
 /// Names of the two places in the configuration.
 const TO: &str = "backup.to";
@@ -55,8 +59,11 @@ const ROUNDS_BEHIND: u32 = 3;
 
 /// Settings, keys and locations that the backup tasks share.
 #[derive(Clone)]
-pub(crate) struct Backup {
+struct Backup {
     of: BackupContext,
+    config: Arc<Config>,
+    /// True if the places come from the desk.
+    is_entered: bool,
     owner: Owner,
     keys: Arc<Keys>,
     to: Destination,
@@ -89,22 +96,17 @@ impl Backup {
     ///
     /// # Errors
     /// If a file with keys or credentials cannot be read.
-    pub(crate) fn new(
-        config: &Config,
+    fn new(
+        config: Arc<Config>,
         city_key: &[u8; 32],
         of: BackupContext,
     ) -> anyhow::Result<Option<Self>> {
         let Some(to) = places::destination(&config.backup.place)? else { return Ok(None) };
         let keys_to = places::destination(&config.backup.vault)?;
-        of.state.note(|known| {
-            known.configured = true;
-            known.keys_configured = keys_to.is_some();
-        });
-        of.metrics.follow_backup(&of.state);
         Ok(Some(Self {
             of,
-            owner: places::owner(config),
-            keys: Arc::new(places::keys(config, city_key)?),
+            owner: places::owner(&config),
+            keys: Arc::new(places::keys(&config, city_key)?),
             to,
             keys_to,
             every: Duration::from_secs(config.backup.every_s.into()),
@@ -113,26 +115,18 @@ impl Backup {
             old_versions_expire: config.backup.old_versions_expire,
             key_uploads: keys::KeyUploads::default(),
             data_dir: config.node.data_dir.clone(),
+            is_entered: false,
+            config,
         }))
     }
 
-    /// Runs the tasks until `stop`, on the threads for long reads: compression and encryption must
-    /// not delay requests.
-    pub(crate) async fn run(self, stop: CancellationToken) {
-        let long_reads = self.of.long_reads.clone();
-        let tasks = Box::pin(async move {
-            self.has_city().await;
-            tokio::join!(log::run(&self), base::run(&self), keys::run(&self));
-        });
-        tokio::select! {
-            () = stop.cancelled() => {}
-            _ = long_reads.run(tasks) => {}
-        }
+    fn open(&self, at: &Destination) -> Result<Archive, archive::Error> {
+        Archive::open(at, Arc::clone(&self.keys), VERSION)
     }
 
     /// Returns the reason why empty nodes must not found a city, if there is one. A new city would
     /// hide the loss of the old one, and replace the keys of its people in the backup.
-    pub(crate) async fn objection_to_founding(&self) -> Option<String> {
+    async fn objection_to_founding(&self) -> Option<String> {
         let why = match tokio::time::timeout(LOOK_WITHIN, self.holds_a_city()).await {
             Ok(Ok(false)) => return None,
             Ok(Ok(true)) => {
@@ -153,30 +147,12 @@ impl Backup {
     /// Returns whether the backup location or the location for people's encryption keys already
     /// contains data of a city.
     async fn holds_a_city(&self) -> Result<bool, archive::Error> {
-        let open = |at| Archive::open(at, Arc::clone(&self.keys), VERSION);
-        if !open(&self.to)?.opened().await?.is_empty() {
+        if !self.open(&self.to)?.opened().await?.is_empty() {
             return Ok(true);
         }
         match &self.keys_to {
-            Some(at) => open(at)?.has_keys().await,
+            Some(at) => self.open(at)?.has_keys().await,
             None => Ok(false),
-        }
-    }
-
-    /// Waits until this node has the data of its city. An empty node does not yet know whether the
-    /// city was restored, and could write to the backup from before the restore.
-    async fn has_city(&self) {
-        // Until the end of the uploaded log is known, nothing may be cut.
-        self.of.city.keep_log_from(0);
-        let mut applied = self.of.city.applied_watch();
-        loop {
-            applied.borrow_and_update();
-            if matches!(self.of.reader.view().city(), Ok(Some(_))) {
-                return;
-            }
-            if applied.changed().await.is_err() {
-                return std::future::pending().await;
-            }
         }
     }
 
@@ -205,14 +181,13 @@ impl Backup {
     }
 
     async fn claim(&self, at: &Destination) -> Result<Archive, archive::Error> {
-        let archive = Archive::open(at, Arc::clone(&self.keys), VERSION)?;
+        let archive = self.open(at)?;
         archive.claim(&self.owner).await?;
         let incarnation = self.of.city.incarnation();
         if incarnation > 0 {
             // The incarnation is the time of the restore in seconds.
             let restored_ms = i64::try_from(incarnation).unwrap_or(0).saturating_mul(1_000);
-            let main = Archive::open(&self.to, Arc::clone(&self.keys), VERSION)?;
-            main.check_succession(incarnation, restored_ms).await?;
+            self.open(&self.to)?.check_succession(incarnation, restored_ms).await?;
         }
         Ok(archive)
     }
@@ -220,6 +195,11 @@ impl Backup {
     /// Records in the backup that the city, since its founding or last restore, has been opened for
     /// orders. Restores ignore a city that has never taken orders.
     async fn mark_open(&self, archive: &Archive, is_marked: &mut bool) -> anyhow::Result<()> {
+        // An entered backup begins only at the opening. Until it has a full backup, restores must
+        // still choose the city from before.
+        if self.is_entered && self.of.state.known().base.is_none() {
+            return Ok(());
+        }
         if !*is_marked && self.of.reader.view().city()?.is_some_and(|city| !city.is_closed()) {
             archive.mark_open(self.of.city.incarnation()).await?;
             *is_marked = true;

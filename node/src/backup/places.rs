@@ -1,15 +1,26 @@
-//! Reads the places and keys of backups from the configuration.
+//! Reads the places and keys of backups from the configuration, and judges folders.
 
 use anyhow::Context;
 use archive::{Destination, Keys, Owner};
 use cluster_config::{BackupLocation, Config};
 use node_process::secrets;
+use raft::CityHandle;
+use std::collections::BTreeSet;
+use std::fs;
+use std::os::unix::fs::MetadataExt;
+use std::path::Path;
+
+/// Warning about a backup that cannot prune itself.
+pub(crate) const MAY_NOT_DELETE: &str = "the backup may not delete, so it grows without end and \
+    keeps the data of erased people: allow its credentials to delete";
+/// Beginnings of the names of file systems that several machines can share.
+const NETWORK_DISKS: [&str; 7] = ["nfs", "cifs", "smb", "ceph", "fuse.", "9p", "virtiofs"];
 
 /// Returns a configured backup location, with its credentials. `None` if none is configured.
 ///
 /// # Errors
 /// If the credentials cannot be read.
-pub(super) fn destination(place: &BackupLocation) -> anyhow::Result<Option<Destination>> {
+pub(crate) fn destination(place: &BackupLocation) -> anyhow::Result<Option<Destination>> {
     let BackupLocation { to, endpoint, region, credentials_file, credentials: entered } = place;
     let Some(to) = to.clone() else { return Ok(None) };
     let credentials = credentials_file.as_deref().map(secrets::file).transpose()?;
@@ -40,7 +51,7 @@ pub(super) fn named(config: &Config, from: Option<&str>) -> anyhow::Result<Desti
 ///
 /// # Errors
 /// If one is missing or invalid.
-pub(super) fn keys(config: &Config, city_key: &[u8; 32]) -> anyhow::Result<Keys> {
+pub(crate) fn keys(config: &Config, city_key: &[u8; 32]) -> anyhow::Result<Keys> {
     let of_city = Keys::of_city(city_key);
     let keys = config.secrets.backup_keys.iter().map(|source| secrets::key(source, &of_city));
     let keys = keys.collect::<anyhow::Result<Vec<_>>>().context("secrets.backup_keys")?;
@@ -48,6 +59,92 @@ pub(super) fn keys(config: &Config, city_key: &[u8; 32]) -> anyhow::Result<Keys>
 }
 
 /// Returns the city that the backup belongs to.
-pub(super) fn owner(config: &Config) -> Owner {
+pub(crate) fn owner(config: &Config) -> Owner {
     Owner { city: config.city.slug.clone(), number: config.city.number }
+}
+
+/// Returns the path of a place that is a folder.
+pub(crate) fn folder(place: &BackupLocation) -> Option<&Path> {
+    place.to.as_deref().filter(|to| !to.starts_with("s3://")).map(Path::new)
+}
+
+/// Returns true if the nodes of the city have addresses on several machines.
+pub(crate) fn is_spread(city: &CityHandle) -> bool {
+    let members = city.status().members;
+    let hosts = members.iter().filter_map(|it| Some(it.member.raft_addr.rsplit_once(':')?.0));
+    BTreeSet::from_iter(hosts).len() > 1
+}
+
+/// Weakness of a folder that was chosen in the desk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Exposure {
+    /// The city's other machines cannot reach it.
+    OneMachine,
+    /// It is lost together with the node's data.
+    SameDisk,
+}
+
+impl Exposure {
+    /// Judges a place, whose folder need not exist yet. `None` for a bucket.
+    pub(crate) fn of(config: &Config, place: &BackupLocation, is_spread: bool) -> Option<Self> {
+        let real = folder(place)?.ancestors().find_map(|path| fs::canonicalize(path).ok())?;
+        let mounts = || fs::read_to_string("/proc/self/mounts").unwrap_or_default();
+        if is_spread && !is_on_network_disk(&real, &mounts()) {
+            return Some(Self::OneMachine);
+        }
+        let disk = |path: &Path| fs::metadata(path).ok().map(|it| it.dev());
+        (disk(&real)? == disk(&config.node.data_dir)?).then_some(Self::SameDisk)
+    }
+
+    /// Warns about the folders of the backup, without naming them.
+    pub(crate) fn of_backup(config: &Config, is_spread: bool) -> Option<String> {
+        let of = |place| Self::of(config, place, is_spread);
+        let found = of(&config.backup.place).or_else(|| of(&config.backup.vault))?;
+        Some(format!("the backup {}", found.describe()))
+    }
+
+    /// Warns about the folders of cold storage. One place on another disk is a protection.
+    pub(crate) fn of_cold(config: &Config, is_spread: bool) -> Option<String> {
+        let all = Vec::from_iter(config.cold.places().map(|it| Self::of(config, it.1, is_spread)));
+        let counts = |it: &&Self| **it == Self::OneMachine || !all.contains(&None);
+        Some(format!("cold storage {}", all.iter().flatten().find(counts)?.describe()))
+    }
+
+    /// Continues a sentence whose subject uses the folder.
+    pub(crate) fn describe(self) -> &'static str {
+        match self {
+            Self::OneMachine => {
+                "is in a folder that only one machine reaches, but the city has several: use a \
+                 bucket, or a network disk that all have mounted"
+            }
+            Self::SameDisk => {
+                "is in a folder on the same disk as the city's data, which is no protection \
+                 against the loss of that disk or server: use a bucket"
+            }
+        }
+    }
+}
+
+/// Looks up the file system of a folder in the text of `/proc/self/mounts`.
+fn is_on_network_disk(folder: &Path, mounts: &str) -> bool {
+    let above = mounts.lines().filter_map(|line| {
+        let mut words = line.split(' ').skip(1);
+        let (point, kind) = (words.next()?.replace("\\040", " "), words.next()?);
+        folder.starts_with(&point).then_some((point.len(), kind))
+    });
+    let nearest = above.max_by_key(|(length, _)| *length);
+    nearest.is_some_and(|(_, kind)| NETWORK_DISKS.iter().any(|name| kind.starts_with(name)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn nearest_mount_decides_whether_a_folder_is_on_a_network_disk() {
+        let mounts = "a / ext4 rw\nb /n\\040s autofs rw\nb /n\\040s nfs4 rw\nc /n\\040s/usb xfs rw";
+        let found = ["/srv", "/n s/fd", "/n s/usb/fd", "/n side"]
+            .map(|folder| is_on_network_disk(Path::new(folder), mounts));
+        assert_eq!(found, [false, true, false, false]);
+    }
 }

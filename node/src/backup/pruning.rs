@@ -1,14 +1,108 @@
-//! Keeps a clock that is far ahead from making all backups and copies of keys look old.
+//! Deletes what a backup no longer needs: by command, and daily if it was entered in the desk.
 
+use super::Backup;
+use super::places::MAY_NOT_DELETE;
 use anyhow::ensure;
-use archive::Archive;
+use archive::{Archive, PruneReport};
 use cluster_config::Config;
 use domain::limits::TIME_LARGE_JUMP_MS;
-use domain::time::{HOUR_MS, Timestamp};
+use domain::time::{DAY_MS, HOUR_MS, Timestamp};
 use node_process::clock;
+use node_process::pacer::Pacer;
+use node_process::time_check::TimeCheck;
+use std::time::Duration;
 
-/// Fails if the newest full backup is long overdue by this machine's clock.
-pub(super) async fn check_clock(archive: &Archive, config: &Config) -> anyhow::Result<()> {
+/// Interval for checking the permission to delete again, and for looking for an opened copy.
+const AGAIN: Duration = Duration::from_secs(3_600);
+const SUBJECT: &str = "pruning";
+const FAILS: &str = "old backups are not deleted: the log of this node names the cause";
+const TAKEN_OVER: &str = "a restored copy of this city was opened and has written to the backup, \
+    so a restore would bring back that copy. Stop one of the two. If this city goes on, enter \
+    another folder for its backup";
+
+/// Prunes the backup, and the place with the keys of people.
+///
+/// # Errors
+/// If the clock is in doubt, a place refuses, or a full backup is damaged.
+pub(super) async fn prune(
+    archive: &Archive,
+    vault: Option<&Archive>,
+    config: &Config,
+) -> anyhow::Result<PruneReport> {
+    check_clock(archive, config).await?;
+    let mut pruned = archive.prune(config.backup.keep_days).await?;
+    if let Some(vault) = vault {
+        pruned.keys = vault.prune_keys().await?.keys;
+    }
+    Ok(pruned)
+}
+
+/// Prunes when this node begins to lead, and daily from then on.
+pub(super) async fn run(backup: &Backup) {
+    let mut leadership = backup.of.city.leadership();
+    while leadership.wait_for(|now| now.leads).await.is_ok() {
+        let has_ended = async { drop(leadership.wait_for(|now| !now.leads).await) };
+        tokio::select! {
+            () = Box::pin(daily(backup)) => {}
+            () = has_ended => backup.of.state.warn(SUBJECT, None),
+        }
+        // The leadership of a log that has ended no longer changes.
+        tokio::time::sleep(backup.every).await;
+    }
+}
+
+async fn daily(backup: &Backup) {
+    let (mut pacer, mut pruned_at, mut retry) = (Pacer::default(), None, backup.every);
+    loop {
+        let warning = prune_if_due(backup, &mut pruned_at).await.unwrap_or_else(|error| {
+            tracing::error!("old backups are not deleted: {error:#}. This is tried again");
+            Some(FAILS)
+        });
+        backup.of.state.warn(SUBJECT, warning.map(str::to_owned));
+        let has_failed = warning == Some(FAILS);
+        retry = if has_failed { AGAIN.min(retry * 2) } else { backup.every };
+        pacer.pause(if has_failed { retry } else { AGAIN }).await;
+    }
+}
+
+/// Returns a warning if nothing may be deleted.
+async fn prune_if_due(
+    backup: &Backup,
+    pruned_at: &mut Option<Timestamp>,
+) -> anyhow::Result<Option<&'static str>> {
+    let archive = backup.open(&backup.to)?;
+    let (newest, own) = (archive.opened().await?.pop(), Some(backup.of.city.incarnation()));
+    if newest > own {
+        return Ok(Some(TAKEN_OVER));
+    }
+    let Some(now) = TimeCheck::of(&backup.of.city).certain() else { return Ok(None) };
+    if pruned_at.is_some_and(|at| (0..DAY_MS).contains(&now.ms_since(at))) {
+        return Ok(None);
+    }
+    // Otherwise a missing permission would show only when the first object has expired.
+    let mut may_delete = true;
+    for at in [Some(&backup.to), backup.keys_to.as_ref()].into_iter().flatten() {
+        may_delete &= at.may_delete().await?;
+    }
+    if !may_delete {
+        return Ok(Some(MAY_NOT_DELETE));
+    }
+    // A restored city deletes nothing before it has a backup of its own.
+    if newest == own {
+        let vault = backup.keys_to.as_ref().map(|at| backup.open(at)).transpose()?;
+        for place in [Some(&archive), vault.as_ref()].into_iter().flatten() {
+            place.claim(&backup.owner).await?;
+        }
+        let pruned = prune(&archive, vault.as_ref(), &backup.config).await?;
+        tracing::info!(?pruned, "old backups are deleted");
+        *pruned_at = Some(now);
+    }
+    Ok(None)
+}
+
+/// Fails if the newest full backup is long overdue by this machine's clock. A clock that is far
+/// ahead would make all backups and copies of keys look old.
+async fn check_clock(archive: &Archive, config: &Config) -> anyhow::Result<()> {
     let Some(of) = archive.opened().await?.pop() else { return Ok(()) };
     let Some(index) = archive.bases(of).await?.pop() else { return Ok(()) };
     let (made, now) = (Timestamp(archive.base(of, index).await?.made_ms), clock::now());

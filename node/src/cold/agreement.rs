@@ -8,7 +8,7 @@ use anyhow::bail;
 use archive::cold::sha256;
 use domain::cold::{ColdCommand, ColdNote, ColdProgress};
 use domain::sealed::Digest;
-use std::sync::atomic::Ordering;
+use futures_util::future::OptionFuture;
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
 
@@ -70,6 +70,7 @@ impl ColdTask {
     pub(super) async fn note_marks(&self) {
         loop {
             let progress = self.progress().unwrap_or_default();
+            *self.cold.exposure.lock() = self.storage.exposure(&self.city);
             let found = timeout(CHECK_WITHIN, self.mark(&progress)).await.map_or_else(
                 |_| Err("a place of cold storage does not answer".to_owned()),
                 |mark| mark.map_err(|error| error.to_string()),
@@ -81,13 +82,15 @@ impl ColdTask {
                 _ => found.as_ref().err().filter(|_| is_marked).cloned(),
             });
             let (node, mark) = (self.city.status().node_id, found.unwrap_or(NO_MARK));
+            let may_work = self.may_work().unwrap_or(false);
             let is_noted = *progress.marks.get(&node).unwrap_or(&NO_MARK) == mark
-                || (self.may_work().unwrap_or(false)
+                || (may_work
                     && self
                         .propose(ColdCommand::Note(ColdNote::Mark { node, mark }))
                         .await
                         .is_ok());
-            self.pause(CHECK_AFTER[usize::from(!is_noted || mark == NO_MARK)], &progress).await;
+            let has_failed = (may_work && !is_noted) || mark == NO_MARK;
+            self.pause(CHECK_AFTER[usize::from(has_failed)], &progress, may_work).await;
         }
     }
 
@@ -101,17 +104,18 @@ impl ColdTask {
         *self.cold.problem.lock() = problem;
     }
 
-    /// Waits for a time, or until there is a new catalog or a read has failed.
-    async fn pause(&self, time: Duration, known: &ColdProgress) {
+    /// Waits for a time, or until there is a new catalog, a read has failed or work may begin.
+    async fn pause(&self, time: Duration, known: &ColdProgress, could_work: bool) {
         let has_changed = async {
-            loop {
-                sleep(LOOK_EVERY).await;
-                let mut places = self.cold.places.iter();
-                if places.any(|it| it.has_failed.swap(false, Ordering::Relaxed))
-                    || self.progress().is_ok_and(|now| now.catalog != known.catalog)
-                {
-                    return;
-                }
+            sleep(LOOK_EVERY).await;
+            let failure = self.cold.places.as_ref().map(|it| it.has_failed.notified());
+            let has_news = || {
+                self.progress().is_ok_and(|now| now.catalog != known.catalog)
+                    || (!could_work && self.may_work().unwrap_or(false))
+            };
+            tokio::select! {
+                Some(()) = OptionFuture::from(failure) => {}
+                () = self.until(has_news) => {}
             }
         };
         let _ = timeout(time, has_changed).await; // either way the next check is due

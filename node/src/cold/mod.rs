@@ -16,26 +16,40 @@ mod tables;
 mod task;
 mod verify;
 
-pub(crate) use places::{Places, catalog_of};
+pub(crate) use places::{Places, catalog_of, check_apart};
 pub(crate) use reads::attach_reader;
 pub(crate) use task::ColdTask;
 pub(crate) use verify::missing_files;
 
+use crate::backup::places::{Exposure, is_spread};
+use crate::setup::Setup;
 use cluster_config::Config;
 use domain::Rule;
 use domain::calendar::LocalDate;
 use domain::cold::ColdKind;
+use domain::setup::SetupPart;
 use domain::time::{DAY_MS, Timestamp};
 use node_process::metrics::Metrics;
 use parking_lot::Mutex;
+use raft::CityHandle;
+use reads::ReadPlaces;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use storage::{CityView, Reader};
 
-/// Settings and places of cold storage, and what this node knows about them. Cheap to clone.
-#[derive(Clone, Debug)]
-pub(crate) struct ColdStorage(Arc<SharedCold>);
+/// Cold storage of a node, which follows the settings in the desk. Cheap to clone.
+#[derive(Clone)]
+pub(crate) struct ColdStorage {
+    setup: Setup,
+    city_key: [u8; 32],
+    reader: Reader,
+    metrics: Metrics,
+    read_places: ReadPlaces,
+    current: Arc<Mutex<Arc<SharedCold>>>,
+    is_compacting: Arc<AtomicBool>,
+}
 
+/// One version of the settings and places, and what this node knows about them.
 #[derive(Debug)]
 pub(crate) struct SharedCold {
     pub(crate) settings: cluster_config::Cold,
@@ -45,14 +59,14 @@ pub(crate) struct SharedCold {
     time_zone: String,
     /// Reason why this node cannot use a place.
     problem: Mutex<Option<String>>,
-    is_compacting: AtomicBool,
+    /// Warning about the folders, as of the last check.
+    exposure: Mutex<Option<String>>,
 }
 
-impl std::ops::Deref for ColdStorage {
-    type Target = SharedCold;
-
-    fn deref(&self) -> &SharedCold {
-        &self.0
+impl std::fmt::Debug for ColdStorage {
+    /// Leaves out the keys.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("ColdStorage")
     }
 }
 
@@ -60,26 +74,89 @@ impl ColdStorage {
     /// Reads the settings, and lets `reader` read the places. They need not answer yet.
     ///
     /// # Errors
-    /// If a file with keys or credentials cannot be read.
+    /// If the node's file names a place whose keys or credentials cannot be read.
     pub(crate) fn open(
-        config: &Config,
+        setup: &Setup,
         city_key: &[u8; 32],
         reader: &Reader,
         metrics: &Metrics,
     ) -> anyhow::Result<Self> {
-        let places = Places::of(config, city_key)?;
+        let storage = Self {
+            setup: setup.clone(),
+            city_key: *city_key,
+            reader: reader.clone(),
+            metrics: metrics.clone(),
+            read_places: ReadPlaces::default(),
+            current: Arc::new(Mutex::new(SharedCold::new(setup.file(), None))),
+            is_compacting: Arc::default(),
+        };
+        *storage.current.lock() = SharedCold::new(setup.file(), storage.attach(setup.file())?);
+        storage.current();
+        Ok(storage)
+    }
+
+    /// Returns the settings and places as of the last applied entry.
+    pub(crate) fn current(&self) -> Arc<SharedCold> {
+        let mut current = self.current.lock();
+        let config = self.setup.current();
+        if current.settings != config.cold {
+            let places = self.attach(&config);
+            self.setup.report(SetupPart::Cold, places.as_ref().err().map(|it| format!("{it:#}")));
+            *current = SharedCold::new(&config, places.unwrap_or_default());
+        }
+        Arc::clone(&current)
+    }
+
+    fn attach(&self, config: &Config) -> anyhow::Result<Option<Arc<Places>>> {
+        let places = Places::of(config, &self.city_key)?;
         if let Some(places) = &places {
             places.failed.keep_in(&config.node.data_dir);
-            attach_reader(places, reader, Some(metrics.clone()))?;
+            self.read_places.set(places, &self.reader, Some(self.metrics.clone()))?;
         }
-        Ok(Self(Arc::new(SharedCold {
+        Ok(places)
+    }
+
+    /// Returns true if the desk decides about the places, since the node's file names none.
+    pub(crate) fn is_entered(&self) -> bool {
+        self.setup.file().cold.place.to.is_none()
+    }
+
+    /// Returns true if the files may belong to another city. A restored copy brings entered places
+    /// along, so it only reads them while it is closed.
+    pub(crate) fn is_read_only(&self) -> bool {
+        let is_closed = || matches!(self.reader.view().city(), Ok(Some(it)) if it.is_closed());
+        let now = self.current();
+        now.settings.read_only || (now.places.is_some() && self.is_entered() && is_closed())
+    }
+
+    /// Warnings for `/health`. Anybody can read them, so they name no place.
+    pub(crate) fn warnings(&self) -> Vec<String> {
+        self.current().warnings(&self.reader.view())
+    }
+
+    /// Judges the folders that were chosen in the desk.
+    fn exposure(&self, city: &CityHandle) -> Option<String> {
+        self.is_entered().then(|| Exposure::of_cold(&self.setup.current(), is_spread(city)))?
+    }
+
+    /// Ends a running compaction, so that the node can stop.
+    pub(crate) fn end_compaction(&self) {
+        if self.is_compacting.load(Ordering::SeqCst) {
+            self.reader.end_compactions();
+        }
+    }
+}
+
+impl SharedCold {
+    fn new(config: &Config, places: Option<Arc<Places>>) -> Arc<Self> {
+        Arc::new(Self {
             settings: config.cold.clone(),
             keep_private_days: config.pictures.keep_private_days,
             places,
             time_zone: config.city.time_zone.clone(),
             problem: Mutex::default(),
-            is_compacting: AtomicBool::new(false),
-        })))
+            exposure: Mutex::default(),
+        })
     }
 
     /// The places that this node may write to. `None` if there are none, or it only reads.
@@ -118,8 +195,7 @@ impl ColdStorage {
         self.problem.lock().clone().or((has_moved && self.places.is_none()).then(|| unset.into()))
     }
 
-    /// Warnings for `/health`. Anybody can read them, so they name no place.
-    pub(crate) fn warnings(&self, view: &CityView) -> Vec<String> {
+    fn warnings(&self, view: &CityView) -> Vec<String> {
         let fails = view.cold_progress().is_ok_and(|progress| progress.problem.is_some());
         let is_in_use = self.places.is_some() || self.keep_private_days.is_some();
         let is_too_early = view.has_rule(Rule::ColdStorage).is_ok_and(|has| !has);
@@ -130,18 +206,12 @@ impl ColdStorage {
         let all = all.into_iter().filter(|(applies, _)| *applies && !is_too_early);
         all.map(|(_, what)| format!("{what}: `fdctl cold status` has the reason"))
             .chain(self.damage())
+            .chain(self.exposure.lock().clone())
             .collect()
     }
 
     /// Describes the last failed check or read. `None` if a full check has passed since.
     pub(crate) fn damage(&self) -> Option<String> {
         self.places.as_ref()?.failed.warning()
-    }
-
-    /// Ends a running compaction, so that the node can stop.
-    pub(crate) fn end_compaction(&self, reader: &Reader) {
-        if self.is_compacting.load(Ordering::SeqCst) {
-            reader.end_compactions();
-        }
     }
 }

@@ -6,6 +6,7 @@ use super::choose::{Chooser, NextWork};
 use super::files::{self, NewFile};
 use super::places::{PlaceError, Places, catalog_path};
 use super::tables::TableContext;
+use super::verify::named_files;
 use anyhow::Context;
 use bytes::Bytes;
 use domain::cold::{BlockPlace, BlockStep, ColdBatch, ColdCommand, ColdKind, ColdNote, NextBlock};
@@ -36,10 +37,14 @@ impl<'a> Mover<'a> {
 
     /// Moves all from before `asked`, or without it all that has its configured age.
     pub(super) async fn run(&self, asked: Option<Timestamp>) -> anyhow::Result<()> {
-        if self.task.progress()?.last_batch == 0 {
+        let (progress, is_entered) = (self.task.progress()?, self.task.storage.is_entered());
+        if progress.last_batch == 0 || (is_entered && progress.bytes == 0) {
             for (setting, place) in &self.places.all {
                 self.places.claim(place).await.map_err(PlaceError::of(setting))?;
             }
+        } else if is_entered {
+            let named = self.task.read(|view| Ok(named_files(&view)?));
+            self.places.fill_new(named).await?;
         }
         self.places.marks().await?;
         let moved = self.move_all(asked).await;

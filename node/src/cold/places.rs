@@ -2,8 +2,8 @@
 
 use super::failures::FailedBatches;
 use anyhow::Context;
+use archive::Keys;
 use archive::cold::{ColdError, ColdPlace, sha256};
-use archive::{Destination, Keys};
 use bytes::Bytes;
 use cluster_config::Config;
 use domain::cold::{ColdBatch, ColdFile};
@@ -13,9 +13,9 @@ use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
-use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 use storage::BatchBlock;
+use tokio::sync::Notify;
 use tokio::time::timeout;
 
 /// Time in which a place must show its mark.
@@ -27,8 +27,8 @@ pub(crate) struct Places {
     /// Each place with the name of its setting, `cold.to` first.
     pub(crate) all: Vec<(&'static str, ColdPlace)>,
     pub(super) keys: Arc<Keys>,
-    /// True if a read has failed since the places were last checked.
-    pub(super) has_failed: AtomicBool,
+    /// Signal that a read has failed since the places were last checked.
+    pub(super) has_failed: Notify,
     pub(crate) failed: FailedBatches,
     /// Place and block of the last read that was refused. `None` once it succeeds.
     pub(super) refused: Mutex<Option<(usize, BatchBlock)>>,
@@ -89,7 +89,7 @@ pub(crate) fn catalog_of(path: &str) -> Option<u64> {
 }
 
 /// Rejects a folder that is another one under a second name, such as a relative path or a link.
-fn check_apart(config: &Config) -> anyhow::Result<()> {
+pub(crate) fn check_apart(config: &Config) -> anyhow::Result<()> {
     let real = |to: &Option<String>| std::fs::canonicalize(to.as_ref()?).ok();
     let (cold, backup) = (&config.cold, &config.backup);
     let others = [
@@ -125,12 +125,7 @@ impl Places {
         let keys = keys.collect::<anyhow::Result<Vec<_>>>().context("secrets.cold_keys")?;
         let (keys, mut all) = (Arc::new(Keys::new(&keys)), Vec::new());
         for (setting, place) in config.cold.places() {
-            let at = Destination {
-                to: place.to.clone().unwrap_or_default(),
-                endpoint: place.endpoint.clone(),
-                region: place.region.clone(),
-                credentials: place.credentials_file.as_deref().map(secrets::file).transpose()?,
-            };
+            let at = crate::backup::places::destination(place)?.unwrap_or_default();
             all.push((setting, ColdPlace::new(at, Arc::clone(&keys))));
         }
         let city = (config.city.slug.clone(), config.city.number);
@@ -142,7 +137,7 @@ impl Places {
     ///
     /// # Errors
     /// If the place does not answer, or belongs to another city.
-    pub(super) async fn mark_of(&self, place: &ColdPlace) -> Result<Option<Vec<u8>>, ColdError> {
+    pub(crate) async fn mark_of(&self, place: &ColdPlace) -> Result<Option<Vec<u8>>, ColdError> {
         let Some(bytes) = place.mark().await? else { return Ok(None) };
         let PlaceMark { city, number, .. } =
             serde_json::from_slice(&bytes).map_err(|_| ColdError::Damaged("city".to_owned()))?;

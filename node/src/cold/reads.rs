@@ -8,7 +8,7 @@ use node_process::threads::{COLD_WAITERS, Threads};
 use parking_lot::Mutex;
 use std::pin::pin;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, mpsc};
+use std::sync::{Arc, OnceLock, mpsc};
 use std::time::{Duration, Instant};
 use storage::{BatchBlock, ColdFailure, Reader};
 use tokio::runtime::{Handle, RuntimeFlavor};
@@ -44,17 +44,48 @@ pub(crate) fn attach_reader(
     reader: &Reader,
     metrics: Option<Metrics>,
 ) -> std::io::Result<()> {
-    let (threads, waiters) = (Threads::of_cold_storage()?, Semaphore::new(COLD_WAITERS));
-    let (preferred, silent_at) = Default::default();
-    let blocks =
-        Arc::new(BlockReader { places: Arc::clone(places), metrics, preferred, silent_at });
+    ReadPlaces::default().set(places, reader, metrics)
+}
+
+/// The places that the readers of a store use, which can be replaced. Cheap to clone.
+#[derive(Clone, Default)]
+pub(super) struct ReadPlaces(Arc<OnceLock<Arc<Mutex<Arc<BlockReader>>>>>);
+
+impl ReadPlaces {
+    /// Sends all further reads to these places. Fails like [`attach_reader`].
+    pub(super) fn set(
+        &self,
+        places: &Arc<Places>,
+        reader: &Reader,
+        metrics: Option<Metrics>,
+    ) -> std::io::Result<()> {
+        let (preferred, silent_at) = Default::default();
+        let blocks =
+            Arc::new(BlockReader { places: Arc::clone(places), metrics, preferred, silent_at });
+        if let Some(current) = self.0.get() {
+            *current.lock() = blocks;
+        } else {
+            let threads = Threads::of_cold_storage()?;
+            attach(
+                Arc::clone(self.0.get_or_init(|| Arc::new(Mutex::new(blocks)))),
+                threads,
+                reader,
+            );
+        }
+        Ok(())
+    }
+}
+
+fn attach(current: Arc<Mutex<Arc<BlockReader>>>, threads: Threads, reader: &Reader) {
+    let waiters = Semaphore::new(COLD_WAITERS);
     reader.attach_cold(Box::new(move |wanted| {
+        let blocks = Arc::clone(&current.lock());
         let away = || vec![Err(ColdFailure::Away(AWAY.to_owned())); wanted.len()];
         let is_resting = blocks.silent_at.lock().is_some_and(|at| at.elapsed() < REST);
         let Some(_place) = waiters.try_acquire().ok().filter(|_| !is_resting) else {
             return away();
         };
-        let ((answer, answered), blocks) = (mpsc::channel(), Arc::clone(&blocks));
+        let (answer, answered) = mpsc::channel();
         let wanted = wanted.to_vec();
         threads.handle().spawn(async move {
             // The caller may be gone.
@@ -62,7 +93,6 @@ pub(crate) fn attach_reader(
         });
         waiting(|| answered.recv_timeout(2 * ANSWER_WITHIN)).unwrap_or_else(|_| away())
     }));
-    Ok(())
 }
 
 /// Runs code that blocks, without stopping the other tasks of this thread.
@@ -99,7 +129,7 @@ impl BlockReader {
 
     fn note_failure(&self) {
         self.metrics.iter().for_each(Metrics::cold_failed);
-        self.places.has_failed.store(true, Ordering::Relaxed);
+        self.places.has_failed.notify_one();
     }
 
     /// Asks the preferred place, and the other one if that fails or is slow.

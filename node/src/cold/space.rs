@@ -5,7 +5,7 @@ use super::ColdTask;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-/// Interval for looking at the amount that has moved.
+/// Interval for looking at the amount that has moved, during a move.
 const LOOK_EVERY: Duration = Duration::from_secs(5);
 /// The state is compacted once the new files in cold storage have this part of its size. Each
 /// compaction makes the next full backup upload everything again.
@@ -17,12 +17,15 @@ const WORTH_BYTES: u64 = 1 << 20;
 pub(super) async fn run(task: &ColdTask) {
     let (mut pacer, mut moved) = (task.clock.pacer(), 0);
     let stored = || task.progress().map_or(0, |progress| progress.bytes);
-    let mut known = stored();
+    let (mut known, mut is_idle) = (stored(), true);
     loop {
-        pacer.pause(LOOK_EVERY).await;
+        tokio::select! {
+            () = pacer.pause(if is_idle { Duration::MAX } else { LOOK_EVERY }) => {}
+            () = task.until(move || stored() != known), if is_idle => {}
+        }
         let before = std::mem::replace(&mut known, stored());
         moved += known.saturating_sub(before);
-        let is_idle = known == before
+        is_idle = known == before
             && task.progress().is_ok_and(|it| it.moving.is_none() && it.request.is_none());
         if is_idle && moved >= WORTH_BYTES && moved >= task.reader.state_bytes() / STATE_PART {
             compact(task).await;
@@ -39,9 +42,9 @@ async fn compact(task: &ColdTask) {
             return;
         }
         let reader = task.reader.clone();
-        task.cold.is_compacting.store(true, Ordering::SeqCst);
+        task.storage.is_compacting.store(true, Ordering::SeqCst);
         task.long_reads.block(move || reader.compact(&step)).await;
-        task.cold.is_compacting.store(false, Ordering::SeqCst);
+        task.storage.is_compacting.store(false, Ordering::SeqCst);
     }
     tracing::info!(before, bytes = task.reader.state_bytes(), "the state is compacted");
 }

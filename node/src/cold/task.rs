@@ -2,7 +2,7 @@
 //! space. The leader moves records every hour, and when an operator asks.
 
 use super::mover::Mover;
-use super::{ColdStorage, pictures, space};
+use super::{ColdStorage, SharedCold, pictures, space};
 use anyhow::{Context, bail};
 use domain::cold::{ColdCommand, ColdNote, ColdProgress};
 use domain::limits::TEXT_LETTERS;
@@ -20,7 +20,9 @@ use std::time::Duration;
 use storage::{CityView, Reader};
 use tokio_util::sync::CancellationToken;
 
-/// Interval for looking for work.
+/// Longest pause of the leader, after which a failed run is due again.
+const CLOCK_EVERY: Duration = Duration::from_secs(61);
+/// Shortest time between two looks for work while log entries arrive.
 pub(super) const LOOK_EVERY: Duration = Duration::from_millis(500);
 /// Timeout for the result of a command.
 const VERDICT_WITHIN: Duration = Duration::from_secs(10);
@@ -30,7 +32,9 @@ const RUN_AFTER_MS: [i64; 2] = [HOUR_MS, MINUTE_MS];
 /// Parts of the node that the tasks use.
 #[derive(Clone)]
 pub(crate) struct ColdTask {
-    pub(crate) cold: ColdStorage,
+    pub(crate) storage: ColdStorage,
+    /// Settings and places with which the tasks have started.
+    pub(crate) cold: Arc<SharedCold>,
     pub(crate) city: CityHandle,
     pub(crate) reader: Reader,
     pub(crate) facts: Arc<CityFacts>,
@@ -49,16 +53,39 @@ struct Schedule {
 }
 
 impl ColdTask {
-    /// Runs the tasks until `stop`. A node without the settings has none.
-    pub(crate) async fn run(self, stop: CancellationToken) {
-        if self.cold.places.is_none() && self.cold.keep_private_days.is_none() {
-            return;
-        }
-        let long_reads = self.long_reads.clone();
+    /// Runs the tasks until `stop`, and starts them again when the settings change.
+    pub(crate) async fn run(mut self, stop: CancellationToken) {
+        let (long_reads, mut changes) = (self.long_reads.clone(), self.storage.setup.config());
         let tasks = Box::pin(async move {
-            tokio::join!(self.lead(), self.note_marks(), space::run(&self));
+            loop {
+                self.cold = self.storage.current();
+                let is_in_use = self.cold.places.is_some() || self.cold.keep_private_days.is_some();
+                let work =
+                    async { tokio::join!(self.lead(), self.note_marks(), space::run(&self)) };
+                let changed = async {
+                    while changes.changed().await.is_ok()
+                        && Arc::ptr_eq(&self.cold, &self.storage.current())
+                    {}
+                };
+                tokio::select! {
+                    _ = work, if is_in_use => {}
+                    () = changed => {}
+                }
+            }
         });
         stop.run_until_cancelled(long_reads.run(tasks)).await;
+    }
+
+    /// Waits until `holds` is true. It is asked again only after new log entries or a new leader.
+    pub(super) async fn until(&self, holds: impl Fn() -> bool) {
+        let (mut applied, mut leadership) = (self.city.applied_watch(), self.city.leadership());
+        while !holds() {
+            tokio::time::sleep(LOOK_EVERY).await;
+            tokio::select! {
+                _ = applied.changed() => {}
+                _ = leadership.changed() => {}
+            }
+        }
     }
 
     pub(super) fn progress(&self) -> Result<Arc<ColdProgress>, storage::Error> {
@@ -101,9 +128,26 @@ impl ColdTask {
     async fn lead(&self) {
         let (mut pacer, mut schedule) = (self.clock.pacer(), Schedule::default());
         let mut leadership = self.city.leadership();
+        let is_turn = || {
+            let leads = self.city.leadership().borrow().leads;
+            leads && self.may_work().unwrap_or(false)
+        };
         loop {
-            pacer.pause(LOOK_EVERY).await;
-            if !leadership.borrow().leads || !self.may_work().unwrap_or(false) {
+            let Schedule { run_at, request, .. } = schedule;
+            let has_news = || {
+                let asked = self.progress().ok().and_then(|it| Some(it.request?.index));
+                let is_due = self.clock.now() >= run_at || asked.is_some() && asked != request;
+                if is_turn() { is_due } else { run_at != Timestamp::default() }
+            };
+            let news = async {
+                tokio::time::sleep(LOOK_EVERY).await;
+                self.until(has_news).await;
+            };
+            tokio::select! {
+                () = pacer.pause(CLOCK_EVERY) => {}
+                () = news => {}
+            }
+            if !is_turn() {
                 schedule = Schedule::default();
                 continue;
             }

@@ -1,12 +1,14 @@
 //! Checks the files that the state names, and mends one place from the other.
 
 use super::places::{PlaceError, Places};
+use anyhow::{anyhow, ensure};
 use api::cold::{ColdVerified, ColdVerifyRequest};
-use archive::cold::ColdError;
+use archive::cold::{ColdError, ColdPlace};
 use cluster_config::Config;
 use domain::cold::{ColdBatch, ColdFile};
 use futures_util::future::join_all;
 use node_process::secrets;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use storage::CityView;
@@ -64,17 +66,53 @@ impl Places {
         Ok(found)
     }
 
-    /// Marks an empty place as this city's, if the other one is.
-    async fn claim_empty(&self) -> Result<(), PlaceError> {
+    /// Returns the place without a mark, if the other one has this city's.
+    async fn empty_place(&self) -> Result<Option<&(&'static str, ColdPlace)>, PlaceError> {
         let mut empty = Vec::new();
-        for (setting, place) in &self.all {
-            if self.mark_of(place).await.map_err(PlaceError::of(setting))?.is_none() {
-                empty.push((setting, place));
+        for named in &self.all {
+            if self.mark_of(&named.1).await.map_err(PlaceError::of(named.0))?.is_none() {
+                empty.push(named);
             }
         }
-        if let ([(setting, place)], 2) = (&*empty, self.all.len()) {
-            self.claim(place).await.map_err(PlaceError::of(setting))?;
+        Ok(empty.pop().filter(|_| empty.is_empty() && self.all.len() == 2))
+    }
+
+    /// Marks an empty place as this city's, if the other one is.
+    async fn claim_empty(&self) -> Result<(), PlaceError> {
+        let Some((setting, place)) = self.empty_place().await? else { return Ok(()) };
+        self.claim(place).await.map_err(PlaceError::of(setting))
+    }
+
+    /// Fills a new place from the other one. The mark comes last, so the next leader continues.
+    pub(super) async fn fill_new(
+        &self,
+        named: impl Future<Output = anyhow::Result<Vec<(String, ColdFile)>>>,
+    ) -> anyhow::Result<()> {
+        let Some((_, new)) = self.empty_place().await? else { return Ok(()) };
+        let mut found = ColdVerified::default();
+        for (path, file) in named.await? {
+            if new.check(&path, file.bytes).await.is_err() {
+                self.mend(&path, file, true, &mut found).await?;
+            }
         }
+        self.claim_empty().await?;
+        found.problems.into_iter().next().map_or(Ok(()), |problem| Err(anyhow!(problem)))
+    }
+
+    /// Checks that these places can take over: one has all files, and the other too or is new.
+    ///
+    /// # Errors
+    /// Names a file that is missing.
+    pub(crate) async fn check_can_take_over(&self, view: CityView) -> anyhow::Result<()> {
+        let (named, mut has_all) = (named_files(&view)?, false);
+        for (_, place) in &self.all {
+            if self.mark_of(place).await?.is_some() {
+                let lost = lost_in(place, &named).await?;
+                ensure!(lost.is_empty(), "{}: {}", place.to(), lost[0]);
+                has_all = true;
+            }
+        }
+        ensure!(has_all, "it has no file `city`");
         Ok(())
     }
 
@@ -120,10 +158,7 @@ impl Places {
 /// # Errors
 /// If the state, the keys or the credentials cannot be read.
 pub(crate) async fn missing_files(config: &Config, view: CityView) -> anyhow::Result<Vec<String>> {
-    let batches =
-        view.cold_batches(0).filter(|it| !it.as_ref().is_ok_and(|it| it.blocks.is_empty()));
-    let named = batches.map(|batch| Ok(Vec::from_iter(batch?.files())));
-    let named = named.collect::<Result<Vec<_>, storage::Error>>()?.concat();
+    let named = named_files(&view)?;
     if named.is_empty() {
         return Ok(Vec::new());
     }
@@ -132,14 +167,30 @@ pub(crate) async fn missing_files(config: &Config, view: CityView) -> anyhow::Re
     };
     let mut problems = Vec::from_iter(places.marks().await.err().map(|error| error.to_string()));
     for (setting, place) in places.all.iter().filter(|_| problems.is_empty()).collect::<Vec<_>>() {
-        let listed = place.list().await.map_err(PlaceError::of(setting))?;
-        let sizes =
-            std::collections::BTreeMap::from_iter(listed.into_iter().map(|it| (it.path, it.bytes)));
-        let lost = named.iter().filter_map(|(path, file)| match sizes.get(path) {
-            None => Some(ColdError::Missing(path.clone())),
-            Some(bytes) => (*bytes != file.bytes).then(|| ColdError::Damaged(path.clone())),
-        });
-        problems.extend(lost.take(NAMED).map(|error| format!("{setting}: {error}")));
+        let lost = lost_in(place, &named).await.map_err(PlaceError::of(setting))?;
+        problems.extend(lost.iter().map(|error| format!("{setting}: {error}")));
     }
     Ok(problems)
+}
+
+/// Lists the files that a state needs.
+pub(super) fn named_files(view: &CityView) -> Result<Vec<(String, ColdFile)>, storage::Error> {
+    let batches =
+        view.cold_batches(0).filter(|it| !it.as_ref().is_ok_and(|it| it.blocks.is_empty()));
+    let named = batches.map(|batch| Ok(Vec::from_iter(batch?.files())));
+    Ok(named.collect::<Result<Vec<_>, storage::Error>>()?.concat())
+}
+
+/// Returns the first files that a place lacks, or has in another length.
+async fn lost_in(
+    place: &ColdPlace,
+    named: &[(String, ColdFile)],
+) -> Result<Vec<ColdError>, ColdError> {
+    let listed = place.list().await?;
+    let sizes = BTreeMap::from_iter(listed.into_iter().map(|it| (it.path, it.bytes)));
+    let lost = named.iter().filter_map(|(path, file)| match sizes.get(path) {
+        None => Some(ColdError::Missing(path.clone())),
+        Some(bytes) => (*bytes != file.bytes).then(|| ColdError::Damaged(path.clone())),
+    });
+    Ok(lost.take(NAMED).collect())
 }

@@ -2,6 +2,7 @@
 //! the resulting configuration without a restart.
 
 pub(crate) mod store;
+pub(crate) mod try_places;
 
 use cluster_config::entered::EnteredServices;
 use cluster_config::{Config, Gateway, NoticeAdapter};

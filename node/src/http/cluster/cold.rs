@@ -23,7 +23,7 @@ use serde::Deserialize;
 use std::time::Duration;
 use storage::PAGE;
 
-const NO_PLACE: &str = "set a place in `cold.to` on every node, and restart the nodes";
+const NO_PLACE: &str = "enter a place for cold storage in the desk, or in `cold.to` on every node";
 /// Timeout for one request of a check. It is below the time limit of all requests.
 const CHECK_WITHIN: Duration = Duration::from_secs(9);
 /// Timeout for telling the other nodes that a check has passed.
@@ -38,13 +38,13 @@ pub(super) async fn show(
     reads: Reads,
 ) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
-    let (cold, progress) = (&parts.cold, view.cold_progress()?);
+    let (cold, progress) = (parts.cold.current(), view.cold_progress()?);
     let rows = |kind| progress.rows.get(&kind).copied().unwrap_or(0);
     let status = ColdStatus {
         city: parts.facts.slug.clone(),
         incarnation: parts.city.incarnation(),
         places: cold.settings.places().filter_map(|(_, place)| place.to.clone()).collect(),
-        read_only: cold.settings.read_only,
+        read_only: parts.cold.is_read_only(),
         after_days: cold.settings.after_days,
         keep_years: cold.settings.keep_years,
         keep_private_days: cold.keep_private_days,
@@ -80,8 +80,9 @@ pub(super) async fn run(
     log: Log,
     Json(ColdRunRequest { older_than_s }): Json<ColdRunRequest>,
 ) -> ApiResult<impl IntoResponse> {
-    if parts.cold.writable().is_none() {
-        let is_copy = parts.cold.places.is_some();
+    let cold = parts.cold.current();
+    if cold.writable().is_none() {
+        let is_copy = cold.places.is_some();
         let why = if is_copy { "cold.read_only is set, as for a copy of a city" } else { NO_PLACE };
         return Err(ApiError::because(Code::ColdOff, why));
     }
@@ -144,12 +145,12 @@ pub(super) async fn verify(
     reads: Reads,
     Json(asked): Json<ColdVerifyRequest>,
 ) -> ApiResult<axum::Json<ColdVerified>> {
-    let places =
-        parts.cold.places.clone().ok_or_else(|| ApiError::because(Code::ColdOff, NO_PLACE))?;
+    let places = parts.cold.current().places.clone();
+    let places = places.ok_or_else(|| ApiError::because(Code::ColdOff, NO_PLACE))?;
     let view = reads.newest().await?.view;
     let batches = view.cold_batches(asked.after).take(PAGE).collect::<Result<Vec<_>, _>>()?;
     drop(view);
-    let may_write = parts.cold.writable().is_some();
+    let may_write = !parts.cold.is_read_only();
     // Hashing whole files must not delay requests.
     let checked =
         parts.long_reads.run(async move { places.verify(&batches, asked, may_write).await });
@@ -168,7 +169,7 @@ pub(super) async fn verify(
 
 /// Ends the warnings of all nodes about the batches above `after` and up to `last`.
 async fn clear_failures(parts: &AppState, after: u64, last: u64) {
-    parts.cold.places.iter().for_each(|places| places.failed.clear(after, last));
+    parts.cold.current().places.iter().for_each(|places| places.failed.clear(after, last));
     let told = ask_others::<bool>(parts, PeerTopic::ColdIntact { after, last });
     // A node that misses this warns until the next full check.
     let _ = tokio::time::timeout(TELL_WITHIN, told).await;

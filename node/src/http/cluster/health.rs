@@ -78,7 +78,7 @@ fn health(parts: &NodeParts) -> shape::Health {
             status.warnings(),
             Vec::from_iter(TimeCheck::of(city).warning()),
             backup.warnings(),
-            parts.cold.warnings(&parts.reader.view()),
+            parts.cold.warnings(),
             Vec::from_iter(vault.people().warning()),
             failing,
             certificates.warnings(),
@@ -86,7 +86,7 @@ fn health(parts: &NodeParts) -> shape::Health {
         ]
         .concat(),
         without_backup: backup.uncovered().map(str::to_owned),
-        cold_places: parts.cold.writable().map(|places| places.all.len()),
+        cold_places: parts.cold.current().writable().map(|places| places.all.len()),
         members: status.members.iter().map(address).collect(),
         city: Some(facts.slug.clone()),
         city_number: Some(facts.city_number.0),
@@ -137,7 +137,7 @@ pub(super) async fn metrics(
         metrics.levels(levels.city.0, levels.supported.0);
     }
     let view = parts.reader.view();
-    let due = parts.cold.oldest_due(&view, parts.clock.now()).ok().flatten();
+    let due = parts.cold.current().oldest_due(&view, parts.clock.now()).ok().flatten();
     if let Ok(progress) = view.cold_progress() {
         metrics.cold_storage(due.map_or(0, |(_, age_s)| age_s), progress.bytes, progress.recalls);
     }

@@ -97,7 +97,7 @@ pub(crate) async fn answer_peer(parts: &AppState, about: PeerTopic) -> Option<Ve
         }
         PeerTopic::Settings => written(Ok(&parts.settings.shared)),
         PeerTopic::ColdIntact { after, last } => {
-            parts.cold.places.as_ref()?.failed.clear(after, last);
+            parts.cold.current().places.as_ref()?.failed.clear(after, last);
             written(Ok([true]))
         }
         PeerTopic::Keys => {
