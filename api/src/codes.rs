@@ -245,6 +245,9 @@ codes! {
     ColdOff "cold_off" 409 false
         "This city does not write to cold storage"
         "`detail` names the setting. Change it on each node, and restart them.";
+    MapRefused "map_refused" 409 false
+        "The map cannot be made like this"
+        "`detail` says what to do, and `reason` names the case. The city keeps its map.";
     TimeInDoubt "time_in_doubt" 409 false
         "The city's time or the clock may be wrong"
         "Compare both with `fdctl city time`, and do what `detail` says.";

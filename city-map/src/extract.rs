@@ -18,7 +18,7 @@ use std::path::Path;
 /// Attribution that must be shown on each map made from these extracts.
 const ATTRIBUTION: &str = "© OpenStreetMap contributors";
 /// Number of times that the file is read from the beginning.
-const READINGS: f64 = 3.0;
+pub(crate) const READINGS: f64 = 3.0;
 /// Position that stands for points that are missing in the extract.
 const NOWHERE: Position = Position { lat_e7: i32::MIN, lng_e7: i32::MIN };
 
@@ -59,7 +59,7 @@ pub(crate) fn read(
 
 /// Calls `each` for all elements of an OpenStreetMap extract. Returns the bounding box from the
 /// header of the file, if it has one.
-fn each_element(
+pub(crate) fn each_element(
     path: &Path,
     progress: &dyn Fn(u64),
     mut each: impl FnMut(Element<'_>),
@@ -202,14 +202,14 @@ impl Survey {
 }
 
 /// Positions of the points of all lines.
-struct Nodes {
+pub(crate) struct Nodes {
     /// Sorted ids of the points.
     ids: Vec<i64>,
     places: Vec<Position>,
 }
 
 impl Nodes {
-    fn of(wanted: &[i64]) -> Self {
+    pub(crate) fn of(wanted: &[i64]) -> Self {
         let mut ids = wanted.to_vec();
         ids.sort_unstable();
         ids.dedup();
@@ -220,29 +220,38 @@ impl Nodes {
     /// Stores the position of a point. A point with tags is also added to the map, for example a
     /// station or a house number.
     fn take(&mut self, element: Element<'_>, maker: &mut MapBuilder) {
-        let (id, at, meaning) = match element {
-            Element::Node(node) => {
-                let at = place(node.decimicro_lat(), node.decimicro_lon());
-                (node.id(), at, TagMeaning::of(&Tags::of(node.tags())))
-            }
-            Element::DenseNode(node) => {
-                let at = place(node.decimicro_lat(), node.decimicro_lon());
-                (node.id(), at, TagMeaning::of(&Tags::of(node.tags())))
-            }
-            Element::Way(_) | Element::Relation(_) => return,
-        };
-        if let Ok(number) = self.ids.binary_search(&id) {
-            self.places[number] = at;
-        }
+        let Some((id, at, tags)) = point(&element) else { return };
+        self.locate(id, at);
+        let meaning = TagMeaning::of(&tags);
         if !meaning.is_nothing() {
             maker.take(meaning, ElementShape::Point(at));
         }
     }
 
+    /// Stores the position of a point, if a line needs it.
+    pub(crate) fn locate(&mut self, id: i64, at: Position) {
+        if let Ok(number) = self.ids.binary_search(&id) {
+            self.places[number] = at;
+        }
+    }
+
     /// Positions of a line, without the points that are missing in the extract.
-    fn line(&self, nodes: &[i64]) -> Vec<Position> {
+    pub(crate) fn line(&self, nodes: &[i64]) -> Vec<Position> {
         let place = |id: &i64| self.ids.binary_search(id).ok().map(|number| self.places[number]);
         nodes.iter().filter_map(place).filter(|at| *at != NOWHERE).collect()
+    }
+}
+
+/// Returns the id, position and tags of an element. `None` if it is no point.
+pub(crate) fn point<'a>(element: &Element<'a>) -> Option<(i64, Position, Tags<'a>)> {
+    match element {
+        Element::Node(it) => {
+            Some((it.id(), place(it.decimicro_lat(), it.decimicro_lon()), Tags::of(it.tags())))
+        }
+        Element::DenseNode(it) => {
+            Some((it.id(), place(it.decimicro_lat(), it.decimicro_lon()), Tags::of(it.tags())))
+        }
+        Element::Way(_) | Element::Relation(_) => None,
     }
 }
 

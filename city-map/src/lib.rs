@@ -12,7 +12,7 @@
 //!
 //! `fdctl map make` writes the file (`make.rs`), and `node/derived/src/maps.rs` reads it.
 //! `node/src/http/site/map.rs` serves its tiles, and `places.rs` finds addresses
-//! (docs/adr/0023-city-map.md).
+//! (docs/adr/0023-city-map.md). `node/src/map_upload` makes the same file from an upload.
 
 mod coast;
 mod cut;
@@ -27,6 +27,7 @@ mod label;
 mod make;
 mod places;
 mod plane;
+mod surroundings;
 mod tags;
 mod tile;
 mod word_index;
@@ -39,3 +40,4 @@ pub use file::{Map, MapInfo, unpacked};
 pub use make::{BuiltMap, MapCounts, from_drawing, from_extract};
 pub use places::{AddressNotation, MatchKind, PlaceMatch, Places};
 pub use plane::{Bounds, LEVELS};
+pub use surroundings::{AdministrativeArea, Surroundings};

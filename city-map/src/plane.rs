@@ -33,7 +33,7 @@ pub struct Bounds {
 
 impl Bounds {
     /// Smallest area that contains all positions. `None` if there are none.
-    pub(crate) fn around(places: impl IntoIterator<Item = Position>) -> Option<Self> {
+    pub fn around(places: impl IntoIterator<Item = Position>) -> Option<Self> {
         let mut places = places.into_iter();
         let first = places.next()?;
         let (mut low, mut high) = (first, first);
@@ -47,7 +47,8 @@ impl Bounds {
     }
 
     /// Extends the area by a distance in metres on each side.
-    pub(crate) fn wider(self, metres: f64) -> Self {
+    #[must_use]
+    pub fn wider(self, metres: f64) -> Self {
         let north = metres / DEGREE_M;
         let east = north / self.north.abs().max(self.south.abs()).to_radians().cos().max(0.01);
         Self {
@@ -55,6 +56,17 @@ impl Bounds {
             south: self.south - north,
             east: self.east + east,
             north: self.north + north,
+        }
+    }
+
+    /// Returns the part of the area that is also in another one, which must overlap it.
+    #[must_use]
+    pub fn within(self, other: Self) -> Self {
+        Self {
+            west: self.west.max(other.west),
+            south: self.south.max(other.south),
+            east: self.east.min(other.east),
+            north: self.north.min(other.north),
         }
     }
 

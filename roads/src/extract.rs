@@ -9,6 +9,7 @@ use crate::map::{Road, Vehicles};
 use crate::tags::{self, Obstacle, Tags};
 use domain::position::Position;
 use osmpbf::{BlobDecode, BlobReader, Element, RelMemberType, Relation};
+use std::io::Seek;
 use std::path::Path;
 
 /// Rectangular part of an OpenStreetMap extract, in degrees.
@@ -78,10 +79,23 @@ impl Extract {
     /// # Errors
     /// If the file cannot be read or is not a complete extract.
     pub fn read(path: &Path, part: Option<BoundingBox>) -> Result<Self, RoadsError> {
-        let inside = part.map(|part| points_inside(path, part)).transpose()?;
+        Self::read_with_progress(path, part, &|_| {})
+    }
+
+    /// Reads like [`Self::read`]. `progress` gets the progress, from 0 to 1.
+    ///
+    /// # Errors
+    /// As [`Self::read`].
+    pub fn read_with_progress(
+        path: &Path,
+        part: Option<BoundingBox>,
+        progress: &dyn Fn(f64),
+    ) -> Result<Self, RoadsError> {
+        let reading = |number: f64| move |done: f64| progress((number + done) / 3.0);
+        let inside = part.map(|part| points_inside(path, part, &reading(0.0))).transpose()?;
         let is_inside = |id: i64| inside.as_ref().is_none_or(|ids| ids.binary_search(&id).is_ok());
         let mut extract = Self::default();
-        each_element(path, |element| match element {
+        each_element(path, &reading(1.0), |element| match element {
             Element::Way(way) if way.refs().any(is_inside) => {
                 extract.add_way(way.id(), way.refs(), &way.tags().collect::<Vec<_>>());
             }
@@ -91,7 +105,7 @@ impl Extract {
         let mut used: Vec<i64> = extract.ways.iter().flat_map(|way| &way.points).copied().collect();
         used.sort_unstable();
         used.dedup();
-        each_element(path, |element| {
+        each_element(path, &reading(2.0), |element| {
             let point = point(&element).filter(|(id, _)| used.binary_search(id).is_ok());
             let Some((id, position)) = point else { return };
             let tags: Vec<_> = match &element {
@@ -157,9 +171,9 @@ impl Extract {
 }
 
 /// Sorted ids of the points in a part of the extract.
-fn points_inside(path: &Path, part: BoundingBox) -> Result<Vec<i64>, RoadsError> {
+fn points_inside(path: &Path, part: BoundingBox, progress: &dyn Fn(f64)) -> Result<Vec<i64>, RoadsError> {
     let mut ids = Vec::new();
-    each_element(path, |element| {
+    each_element(path, progress, |element| {
         ids.extend(point(&element).filter(|(_, at)| part.contains(*at)).map(|(id, _)| id));
     })?;
     ids.sort_unstable();
@@ -175,11 +189,13 @@ fn point(element: &Element<'_>) -> Option<(i64, Position)> {
     Some((id, Position { lat_e7, lng_e7 }))
 }
 
-fn each_element(path: &Path, mut each: impl FnMut(Element<'_>)) -> Result<(), RoadsError> {
+fn each_element(path: &Path, progress: &dyn Fn(f64), mut each: impl FnMut(Element<'_>)) -> Result<(), RoadsError> {
     let broken = |error: osmpbf::Error| RoadsError::NoExtract(Box::new(error));
     let file = std::fs::File::open(path).map_err(RoadsError::Unreadable)?;
+    let bytes = file.metadata().map_err(RoadsError::Unreadable)?.len().max(1);
     let mut is_empty = true;
-    for blob in BlobReader::new(std::io::BufReader::new(file)) {
+    for blob in BlobReader::new(std::io::BufReader::new(&file)) {
+        progress((&file).stream_position().unwrap_or(0) as f64 / bytes as f64);
         is_empty = false;
         match blob.map_err(broken)?.decode().map_err(broken)? {
             BlobDecode::OsmData(block) => block.for_each_element(&mut each),

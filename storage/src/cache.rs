@@ -120,6 +120,8 @@ hot! {
     notified: Notified, 1;
     sent_today: SentToday, 0;
     certificates: Certificates, 0;
+    uploaded_maps: UploadedMaps, 0;
+    map_pieces: MapPiece, 0;
     works: Work, 8;
     attempts: Attempts, 4;
     traces: Trace, 160;

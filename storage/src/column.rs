@@ -15,7 +15,7 @@
 //! | | kind, subject kind, id | history of a person, device, card or address |
 //! | | kind, id; kind | fraud case; fraud rules |
 //! | | kind, party kind, id | quality record of a restaurant or courier |
-//! | | kind | level of the city |
+//! | | kind | level of the city; its uploaded map |
 //! | | kind | paid messages of the day; certificates for HTTPS |
 //! | | kind; kind, holder; kind, id | books; accounts for payouts; counter of a series of papers |
 //! | | kind, scope, day, (id) | sums or sold dishes of a day or month |
@@ -24,6 +24,7 @@
 //! | `menus` | kind, restaurant, (id) | restaurant, menu, dish, option group, stock, slot, score |
 //! | `quotes` | id | quote; separate, since quotes are many and soon deleted |
 //! | `images` | kind, hash | image; separate, since compactions would copy its large data |
+//! | | kind, upload, number | piece of an uploaded map |
 //! | `index` | kind, owner, (state), time, id | empty, since the key contains everything |
 //! | `queues` | kind, time or number, id | next tasks of the leader |
 //! | `feed` | log index, number | event |
@@ -142,6 +143,7 @@ pub(crate) enum KeyKind {
     SentToday = 121,
     Certificates = 122,
     Setup = 149,
+    UploadedMaps = 152,
     PayeeTerms = 126,
     Books = 127,
     PaperSeries = 128,
@@ -163,6 +165,7 @@ pub(crate) enum KeyKind {
     Quote = 48,
     // images
     Image = 56,
+    MapPiece = 57,
     // index
     OrderOfRestaurant = 64,
     OrderOfCustomer = 65,

@@ -28,7 +28,7 @@
 use crate::access::AccessCommand;
 use crate::account::{AttemptCommand, OwnCommand};
 use crate::books::BooksCommand;
-use crate::city::{Operate, RestoreCommand, TimeCommand};
+use crate::city::{MapCommand, Operate, RestoreCommand, TimeCommand};
 use crate::cold::ColdCommand;
 use crate::command_table::{self, commands, text};
 use crate::company::CompanyCommand;
@@ -220,6 +220,7 @@ commands! {
         Time(c: TimeCommand) in TimeCommand => c.decide(city, stamp, actor);
         SetSetup(c: setup::SetSetup) = "set_setup", since Level::FOUR, about text(c.part.name()),
             while_closed true => setup::set_setup(city, stamp, actor, c);
+        Map(c: Box<MapCommand>) in MapCommand, while_closed true => c.decide(city, stamp, actor);
     }
 
     /// Id of the thing that the command changes, for the audit chain.

@@ -129,6 +129,9 @@ pub enum Write {
     SentToday(Arc<SentToday>),
     Certificates(Arc<Certificates>),
     Setup(Arc<SetupEntry>),
+    UploadedMaps(Arc<UploadedMaps>),
+    MapPiece(Arc<MapPiece>),
+    DropMapPiece(u64, u32),
     /// Quality record of a restaurant or courier.
     Quality(Arc<Quality>),
     /// Way that a courier took for an order.

@@ -4,7 +4,7 @@
 pub use crate::account::visit::{Revocation, Visitor};
 pub use crate::account::{Account, Attempts, Belongings, ErasedContact, Session, Tab, Team};
 pub use crate::books::Books;
-pub use crate::city::{Certificates, City, CityTerms};
+pub use crate::city::{Certificates, City, CityTerms, MapPiece, UploadedMaps};
 pub use crate::claim::Claim;
 pub use crate::cold::{ColdBatch, ColdId, ColdProgress, ColdStub, ColdWaiting};
 pub use crate::company::{Company, CompanyVersion, ConfirmedSteps};
@@ -168,6 +168,11 @@ macro_rules! records {
             sent_today: sent_today() -> SentToday = (), [SentToday(it) = ()];
             /// Certificates for HTTPS. `None` unless the city has ordered any.
             certificates: certificates() -> Certificates = (), [Certificates(it) = ()];
+            /// The uploaded map. `None` before the first upload.
+            uploaded_maps: uploaded_maps() -> UploadedMaps = (), [UploadedMaps(it) = ()];
+            /// A piece of an uploaded map.
+            map_pieces: map_piece(id: u64, number: u32) -> MapPiece = (id, number),
+                [MapPiece(it) = (it.id, it.number), DropMapPiece(id, number)];
             /// A webhook.
             webhooks: webhook(id: WebhookId) -> Webhook = id,
                 [Webhook(it) = it.id, DropWebhook(id)];

@@ -71,6 +71,8 @@ pub struct MemoryCity {
     pub erased_contacts: BTreeMap<Digest, Arc<ErasedContact>>,
     pub setups: BTreeMap<SetupPart, Arc<SetupEntry>>,
     pub certificates: Option<Arc<Certificates>>,
+    pub uploaded_maps: Option<Arc<UploadedMaps>>,
+    pub map_pieces: BTreeMap<(u64, u32), Arc<MapPiece>>,
     pub webhooks: BTreeMap<WebhookId, Arc<Webhook>>,
     pub webhooks_of: BTreeMap<WebhookOwner, Arc<WebhooksOf>>,
     pub api_keys: BTreeMap<KeyOwner, Arc<ApiKeys>>,

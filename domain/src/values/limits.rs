@@ -165,6 +165,12 @@ pub const RECENT_SENDINGS: usize = 128;
 pub const CERTIFICATE_HOSTS: usize = 32;
 /// Maximum length of a certificate chain in PEM form.
 pub const CERTIFICATE_LETTERS: usize = 32_768;
+/// Maximum length of the name of an uploaded OpenStreetMap extract.
+pub const MAP_NAME_LETTERS: usize = 255;
+/// Maximum size of one piece of an uploaded map.
+pub const MAP_PIECE_BYTES: usize = 256 << 10;
+/// Maximum number of pieces of an uploaded map with its roads.
+pub const MAP_PIECES: u32 = 1_024;
 /// Maximum number of people at a restaurant or the platform who are notified of one event.
 pub const NOTICE_PEOPLE: usize = 100;
 /// Unanswered orders in a row after which a restaurant is paused.

@@ -5,6 +5,7 @@ pub(crate) mod day_start;
 mod dispatch;
 pub(crate) mod founding;
 pub(crate) mod lost_key;
+mod map;
 pub(crate) mod operate;
 pub(crate) mod policy;
 pub(crate) mod restore;
@@ -23,6 +24,9 @@ pub use day_start::DayStart;
 pub use dispatch::{DispatchTerms, Misfit, TRIP_ORDERS, VehicleLimits};
 pub use founding::FoundCity;
 pub use lost_key::{RecoverContact, ReplaceLostKey};
+pub use map::{
+    MapCommand, MapPiece, OpenMapUpload, StoredMap, StoredMapContent, UploadedExtract, UploadedMaps,
+};
 pub use operate::Operate;
 pub use policy::Policy;
 pub use restore::{LastRestore, RestoreCommand};

@@ -5,4 +5,5 @@ mod city;
 pub(crate) mod cold;
 mod company;
 mod setup;
+mod map;
 mod terms;
