@@ -231,7 +231,7 @@ async fn obey(noun: Noun, global: &GlobalOptions) -> anyhow::Result<Exit> {
         Noun::Ledger(command) => ledger::run(command, global).await,
         Noun::Restaurant(command) => restaurant::run(command, global).await,
         Noun::Menu(command) => menu::run(command, global).await,
-        Noun::Map(command) => map::run(command, global.output()),
+        Noun::Map(command) => map::run(command, global).await,
         Noun::Courier(command) => courier::run(command, global).await,
         Noun::Delivery(command) => delivery::run(command, global).await,
         Noun::Account(command) => account::run(command, global).await,

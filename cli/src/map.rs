@@ -1,7 +1,9 @@
 //! `fdctl map`: creates the map that nodes serve to the apps, and the roads for couriers.
 
 mod prepare_roads;
+mod upload;
 
+use crate::connection::GlobalOptions;
 use crate::exit::Exit;
 use crate::output::{Output, facts};
 use anyhow::{Context, bail};
@@ -18,6 +20,15 @@ const STEPS: f64 = 1_000.0;
 /// Create the city map that apps show, and the roads for travel times
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Command {
+    /// Upload an OpenStreetMap extract, from which the city makes its map and roads
+    ///
+    /// All nodes use them without a restart. Without a choice of the boundary, the city keeps its
+    /// present one, or the areas of the extract are listed. Repeat the command to continue.
+    Upload(upload::UploadMapArgs),
+    /// Show the uploaded map, and the progress of an upload
+    Status,
+    /// Cancel the open upload; the city keeps its map
+    Cancel,
     /// Create a map with address search from an OpenStreetMap extract
     ///
     /// Copy the map to each node and set `[map] file` in its configuration. docs/operate/map.md
@@ -74,8 +85,12 @@ struct Summary {
 ///
 /// # Errors
 /// If the file is not an extract or drawing, the area is empty, or the map cannot be written.
-pub(crate) fn run(command: Command, output: Output) -> anyhow::Result<Exit> {
+pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Result<Exit> {
+    let output = global.output();
     match command {
+        Command::Upload(upload) => Box::pin(upload.run(global)).await,
+        Command::Status => upload::status(global, false).await,
+        Command::Cancel => upload::status(global, true).await,
         Command::Make(make) => make.run(output),
         Command::Roads(roads) => roads.run(output),
     }
@@ -104,9 +119,7 @@ impl MakeMapArgs {
         let name = self.file.display().to_string();
         let made = match name.to_lowercase() {
             lower if lower.ends_with(".pbf") => {
-                let template = "{msg:>8} {wide_bar} {percent:>3} %  {eta}";
-                let style = ProgressStyle::with_template(template).expect("the template is right");
-                let bar = ProgressBar::new(STEPS as u64).with_message("reading").with_style(style);
+                let bar = progress_bar("reading");
                 let tell = |part: f64| bar.set_position((part * STEPS) as u64);
                 let made = city_map::from_extract(&self.file, self.bbox, &tell);
                 bar.finish_and_clear();
@@ -122,6 +135,12 @@ impl MakeMapArgs {
         };
         made.with_context(|| format!("creating a map from {name}"))
     }
+}
+
+fn progress_bar(message: &'static str) -> ProgressBar {
+    let template = "{msg:>8} {wide_bar} {percent:>3} %  {eta}";
+    let style = ProgressStyle::with_template(template).expect("the template is right");
+    ProgressBar::new(STEPS as u64).with_message(message).with_style(style)
 }
 
 /// Writes a file completely or not at all, because a node may start and read it at the same time.
