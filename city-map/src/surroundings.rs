@@ -103,8 +103,12 @@ impl Surroundings {
         areas.truncate(MOST_AREAS);
         towns.sort_by_key(|(is_quarter, _, at)| (*is_quarter, distance(*at, centre)));
         let towns = towns.into_iter().take(MOST_TOWNS);
-        let stated = header
-            .map(|it| Bounds { west: it.left, south: it.bottom, east: it.right, north: it.top });
+        let stated = header.map(|it| Bounds {
+            west: it.left,
+            south: it.bottom,
+            east: it.right,
+            north: it.top,
+        });
         Ok(Self {
             covered: stated.filter(|it| it.contains(centre)).unwrap_or(seen),
             areas,

@@ -12,6 +12,8 @@ const BYTES: u64 = 64 << 20;
 /// Maximum number of values for a corner: longitude, latitude and height. More of them mean that
 /// numbers were written with decimal commas.
 const NUMBERS: usize = 3;
+const CORNERS: u32 = 24;
+const METRES_PER_DEGREE: f64 = 111_320.0;
 
 /// Area that a city serves: polygons, which can have holes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -83,6 +85,20 @@ impl Boundary {
             }
         }
         if polygons.is_empty() { Err(BoundaryError::Empty) } else { Ok(Self { polygons }) }
+    }
+
+    /// Returns the longitudes and latitudes of a closed ring around a position.
+    pub fn circle(centre: Position, radius_m: f64) -> Vec<[f64; 2]> {
+        let (lat, lng) = (centre.lat(), centre.lng());
+        let degrees = radius_m / METRES_PER_DEGREE;
+        let four_places = |degrees: f64| (degrees * 1e4).round() / 1e4;
+        let corner = |n: u32| {
+            let turn = f64::from(n % CORNERS) / f64::from(CORNERS) * std::f64::consts::TAU;
+            let east = degrees * turn.cos() / lat.to_radians().cos().max(0.01);
+            let (lng, lat) = (lng + east, lat + degrees * turn.sin());
+            [four_places(lng.clamp(-180.0, 180.0)), four_places(lat.clamp(-90.0, 90.0))]
+        };
+        (0..=CORNERS).map(corner).collect()
     }
 
     /// Whether a position is inside the boundary.

@@ -4,6 +4,7 @@ use crate::backup::BackupTask;
 use crate::certificates::PlainPort;
 use crate::cold::ColdTask;
 use crate::http::{AppState, NodeParts};
+use crate::map_upload::MapLoader;
 use crate::{backup, founding, peers, settings};
 use api::server::Https;
 use cluster_config::Config;
@@ -14,7 +15,6 @@ use node_derived::menu_indexer::MenuIndexer;
 use node_derived::plans::fetch_suggestions;
 use node_leader::{CertificateSettings, LeaderContext, run_while_leading};
 use node_live::hub::Announcer;
-use node_live::roads::RoadKeeper;
 use node_live::tracking::TrackingKeeper;
 use node_process::tasks::{spawn, spawn_if_some};
 use raft::CityHandle;
@@ -42,7 +42,7 @@ pub(crate) fn follow(
     tasks: &TaskTracker,
     stop: &CancellationToken,
 ) {
-    load_roads(&parts, config, tasks, stop);
+    keep_map(&parts, config, tasks, stop);
     spawn_if_some(tasks, parts.cities.clone().map(|cities| cities.run(stop.clone())));
     let NodeParts { city, reader, vault, tracking, clock, metrics, long_reads, .. } = &*parts;
     let announcer = Announcer {
@@ -115,11 +115,19 @@ fn keep_cold(parts: &AppState, tasks: &TaskTracker, stop: &CancellationToken) {
     spawn(tasks, task.run(stop.clone()));
 }
 
-/// Starts the task that loads the roads and learns their speeds, if roads are configured.
-fn load_roads(parts: &AppState, config: &Config, tasks: &TaskTracker, stop: &CancellationToken) {
-    let NodeParts { roads, couriers, reader, metrics, .. } = &**parts;
-    let keeper = RoadKeeper::of(config, roads, couriers, reader, metrics);
-    spawn_if_some(tasks, keeper.map(|keeper| keeper.run(stop.clone())));
+/// Starts the tasks that keep map and roads current, and that work on uploaded extracts.
+fn keep_map(parts: &AppState, config: &Config, tasks: &TaskTracker, stop: &CancellationToken) {
+    let loader = MapLoader {
+        uploads: Arc::clone(&parts.map_uploads),
+        config: config.clone(),
+        map: parts.map.clone(),
+        kitchens: Arc::clone(&parts.kitchens),
+        roads: parts.roads.clone(),
+        couriers: Arc::clone(&parts.couriers),
+        metrics: parts.metrics.clone(),
+    };
+    spawn(tasks, loader.start(stop.clone()));
+    spawn(tasks, Arc::clone(&parts.map_uploads).work(stop.clone()));
 }
 
 /// Creates the tasks that write the backup.

@@ -44,6 +44,7 @@ mod cold;
 pub mod contract;
 mod founding;
 mod http;
+mod map_upload;
 #[cfg(feature = "mutants")]
 pub mod mutant;
 pub mod node;
@@ -63,5 +64,9 @@ pub use node_process::private::keep_private;
 /// Lets nodes start this program again to parse an uploaded file. Call it first in `main`: in such
 /// a child it does the work and exits.
 pub fn parse_upload_if_child() {
-    node_process::parsers::serve_if_child(&[http::MENU_PARSER, node_people::pictures::PARSER]);
+    node_process::parsers::serve_if_child(&[
+        http::MENU_PARSER,
+        node_people::pictures::PARSER,
+        map_upload::PARSER,
+    ]);
 }

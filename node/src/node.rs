@@ -7,6 +7,7 @@ use crate::background::{follow, found_and_lead, keep_https};
 use crate::certificates::OrderedCertificates;
 use crate::cold::ColdStorage;
 use crate::http::{AppState, BriefReads, Limits, NodeParts, SavedStateHash, UploadQuota};
+use crate::map_upload::MapUploads;
 use crate::settings_check::SettingsCheck;
 use crate::setup::Setup;
 use crate::{backup, catch_up, founding, http, settings};
@@ -164,6 +165,7 @@ impl Node {
             couriers,
             menus,
             map,
+            map_uploads: MapUploads::of(&config, &city, &reader),
             roads,
             reached: reached.subscribe(),
             pictures: Pictures::new(),

@@ -29,6 +29,10 @@ pub(crate) async fn run(parts: AppState, stop: CancellationToken) {
 }
 
 async fn answer(parts: AppState, question: PeerQuestion) {
+    if crate::map_upload::is_map_question(&question) {
+        parts.map_uploads.answer(question).await;
+        return;
+    }
     let people = parts.vault.people().clone();
     vault::answer(people, &parts.city, question, |about| answer_peer(&parts, about)).await;
 }

@@ -171,7 +171,11 @@ impl Extract {
 }
 
 /// Sorted ids of the points in a part of the extract.
-fn points_inside(path: &Path, part: BoundingBox, progress: &dyn Fn(f64)) -> Result<Vec<i64>, RoadsError> {
+fn points_inside(
+    path: &Path,
+    part: BoundingBox,
+    progress: &dyn Fn(f64),
+) -> Result<Vec<i64>, RoadsError> {
     let mut ids = Vec::new();
     each_element(path, progress, |element| {
         ids.extend(point(&element).filter(|(_, at)| part.contains(*at)).map(|(id, _)| id));
@@ -189,7 +193,11 @@ fn point(element: &Element<'_>) -> Option<(i64, Position)> {
     Some((id, Position { lat_e7, lng_e7 }))
 }
 
-fn each_element(path: &Path, progress: &dyn Fn(f64), mut each: impl FnMut(Element<'_>)) -> Result<(), RoadsError> {
+fn each_element(
+    path: &Path,
+    progress: &dyn Fn(f64),
+    mut each: impl FnMut(Element<'_>),
+) -> Result<(), RoadsError> {
     let broken = |error: osmpbf::Error| RoadsError::NoExtract(Box::new(error));
     let file = std::fs::File::open(path).map_err(RoadsError::Unreadable)?;
     let bytes = file.metadata().map_err(RoadsError::Unreadable)?.len().max(1);

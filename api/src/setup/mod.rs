@@ -1,3 +1,4 @@
 //! Types of the routes that set up the city without a file.
 
+pub mod map;
 pub mod recovery;

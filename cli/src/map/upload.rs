@@ -6,7 +6,8 @@ use crate::output::facts;
 use anyhow::{Context, bail};
 use api::client::ApiCall;
 use api::setup::map::{
-    BoundaryChoice, MapProgress, MapStage, MapStatus, MapSurvey, MapUpload, NewMapUpload, PART_BYTES,
+    BoundaryChoice, MapProgress, MapStage, MapStatus, MapSurvey, MapUpload, NewMapUpload,
+    PART_BYTES,
 };
 use indicatif::ProgressBar;
 use std::fs::File;
@@ -65,7 +66,8 @@ impl UploadMapArgs {
                 let survey = city.get(&format!("{path}/survey"), &[]).await?;
                 choice.area_id = Some(area_id(&survey, &self.area.unwrap_or_default())?);
             }
-            let _: MapProgress = city.send(ApiCall::put(&format!("{path}/boundary"), &choice)).await?;
+            let _: MapProgress =
+                city.send(ApiCall::put(&format!("{path}/boundary"), &choice)).await?;
             status = wait(&city, upload.id, &bar).await?;
         }
         bar.finish_and_clear();
@@ -87,7 +89,8 @@ async fn send(
         let mut part = vec![0; (upload.bytes - offset).min(size as u64) as usize];
         file.read_exact_at(&mut part, offset).context("reading the extract")?;
         let (query, began) = ([("offset", offset.to_string())], Instant::now());
-        let progress: MapProgress = city.send(ApiCall::post_file(&path, &part).query(&query)).await?;
+        let progress: MapProgress =
+            city.send(ApiCall::post_file(&path, &part).query(&query)).await?;
         show(bar, progress);
         offset = progress.received;
         size = if began.elapsed() < QUICK_PART { size * 2 } else { size / 2 };
@@ -133,7 +136,8 @@ fn stage(progress: MapProgress) -> &'static str {
 /// Finds the only area with this name or id.
 fn area_id(survey: &MapSurvey, wanted: &str) -> anyhow::Result<i64> {
     let (all, wanted) = (survey.areas.iter(), wanted.to_lowercase());
-    let found = all.clone().filter(|it| [it.name.to_lowercase(), it.id.to_string()].contains(&wanted));
+    let found =
+        all.clone().filter(|it| [it.name.to_lowercase(), it.id.to_string()].contains(&wanted));
     if let [area] = found.collect::<Vec<_>>()[..] {
         return Ok(area.id);
     }

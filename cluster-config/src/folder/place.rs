@@ -14,8 +14,6 @@ use std::path::PathBuf;
 
 /// Distance from the centre to the default boundary.
 const RADIUS_M: f64 = 10_000.0;
-const CORNERS: u32 = 24;
-const METRES_PER_DEGREE: f64 = 111_320.0;
 /// Maximum distance to a known city whose time zone can be used.
 const NEAR_M: f64 = 150_000.0;
 const SLUG_LETTERS: usize = 40;
@@ -274,16 +272,7 @@ fn slug_of(name: &str, language: Option<&str>) -> Option<String> {
 
 /// Draws a circle around the centre, as GeoJSON.
 fn around(city: &CityConfig) -> String {
-    let Centre { lat, lng } = city.centre;
-    let degrees = RADIUS_M / METRES_PER_DEGREE;
-    let four_places = |degrees: f64| (degrees * 1e4).round() / 1e4;
-    let corner = |n: u32| {
-        let turn = f64::from(n % CORNERS) / f64::from(CORNERS) * std::f64::consts::TAU;
-        let east = degrees * turn.cos() / lat.to_radians().cos().max(0.01);
-        let (lng, lat) = (lng + east, lat + degrees * turn.sin());
-        [four_places(lng.clamp(-180.0, 180.0)), four_places(lat.clamp(-90.0, 90.0))]
-    };
-    let ring: Vec<_> = (0..=CORNERS).map(corner).collect();
+    let ring = Boundary::circle(city.centre.position(), RADIUS_M);
     let boundary = json!({
         "type": "Feature",
         "properties": { "slug": city.slug, "name": city.name },

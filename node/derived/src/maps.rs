@@ -1,9 +1,10 @@
 //! Provides the city map for the apps.
 //!
 //! It is read from its file when the node starts. The sample city needs no file: its map is built
-//! from a drawing at the first request.
+//! from a drawing at the first request. An uploaded map replaces that while the node runs.
 
 use anyhow::Context;
+use arc_swap::ArcSwapOption;
 use city_map::{AddressNotation, Bounds, LEVELS, Map};
 use cluster_config::Config;
 use domain::position::Position;
@@ -23,6 +24,7 @@ static SAMPLE: LazyLock<Map> = LazyLock::new(|| {
 #[derive(Clone, Debug)]
 pub struct CityMap {
     source: MapSource,
+    uploaded: Arc<ArcSwapOption<Map>>,
     centre: Position,
 }
 
@@ -63,10 +65,27 @@ impl CityMap {
             None if config.city.is_sample() => MapSource::Sample,
             None => MapSource::Nothing,
         };
-        Ok(Self { source, centre: config.city.centre.position() })
+        Ok(Self { source, uploaded: Arc::default(), centre: config.city.centre.position() })
     }
 
-    /// The city map. `None` if the city has none.
+    /// Puts the content of a map file to use, for all clones.
+    ///
+    /// # Errors
+    /// If it is not a map that this release supports.
+    pub fn replace(&self, file: Vec<u8>, config: &Config) -> anyhow::Result<()> {
+        let customs = AddressNotation::of(config.city.country(), search::normalise);
+        self.uploaded.store(Some(Arc::new(Map::read(file.into(), customs)?)));
+        Ok(())
+    }
+
+    /// Returns a clone whose [`Self::get`] has the map that is in use now.
+    #[must_use]
+    pub fn newest(&self) -> Self {
+        let source = self.uploaded.load_full().map_or_else(|| self.source.clone(), MapSource::File);
+        Self { source, ..self.clone() }
+    }
+
+    /// The city map at the start, or at the call of [`Self::newest`]. `None` if there was none.
     pub fn get(&self) -> Option<&Map> {
         match &self.source {
             MapSource::Nothing => None,
@@ -82,7 +101,7 @@ impl CityMap {
 
     /// Information about the city map for `GET /v1/city`. `None` if there is no map.
     pub fn map_facts(&self) -> Option<MapFacts> {
-        let facts = self.get()?.facts().clone();
+        let facts = self.newest().get()?.facts().clone();
         let city_map::MapInfo { hash, bounds, attribution } = facts;
         Some(MapFacts { hash, levels: LEVELS, attribution, bounds })
     }

@@ -61,6 +61,8 @@ pub struct RoadKeeper {
     metrics: Metrics,
     /// `None` for the roads of the sample city.
     file: Option<PathBuf>,
+    /// Prepared roads from an upload, until they are loaded. They replace `file`.
+    uploaded: Option<Vec<u8>>,
     /// False in a simulation, whose couriers are faster than any road.
     learns: bool,
     prepared: PathBuf,
@@ -82,8 +84,22 @@ impl RoadKeeper {
         if config.map.straight_lines || (config.map.roads.is_none() && !is_drawn) {
             return None;
         }
-        roads.state.send_replace(RoadState::Loading(tokio::time::Instant::now() + AWAITED_FOR));
-        Some(Self {
+        Some(Self::new(config, roads, couriers, reader, metrics))
+    }
+
+    /// Creates the task for a city that has roads. Loaded ones stay in use until it has its own.
+    pub fn new(
+        config: &Config,
+        roads: &CityRoads,
+        couriers: &Arc<Couriers>,
+        reader: &Reader,
+        metrics: &Metrics,
+    ) -> Self {
+        if !matches!(*roads.state.borrow(), RoadState::Loaded(_)) {
+            roads.state.send_replace(RoadState::Loading(tokio::time::Instant::now() + AWAITED_FOR));
+        }
+        Self {
+            uploaded: None,
             file: config.map.roads.clone(),
             learns: config.dispatch.simulated_speed == 1,
             roads: roads.clone(),
@@ -93,13 +109,20 @@ impl RoadKeeper {
             prepared: config.node.data_dir.join(PREPARED),
             country: config.city.country().map(str::to_owned),
             centre: config.city.centre.position(),
-        })
+        }
+    }
+
+    /// Uses the content of a file of prepared roads instead of the configured ones.
+    #[must_use]
+    pub fn with_uploaded(self, file: Vec<u8>) -> Self {
+        Self { uploaded: Some(file), ..self }
     }
 
     /// Runs until `stop`, or until the roads turn out to be unusable.
-    pub async fn run(self, stop: CancellationToken) {
-        self.metrics.roads_in_use(&TravelTimes::default());
-        match stop.run_until_cancelled(self.load()).await {
+    pub async fn run(mut self, stop: CancellationToken) {
+        self.metrics.roads_in_use(&self.roads.times());
+        let uploaded = self.uploaded.take();
+        match stop.run_until_cancelled(self.load(uploaded)).await {
             Some(Ok(times)) => {
                 self.roads.state.send_replace(RoadState::Loaded(times.clone()));
                 self.publish(times);
@@ -131,13 +154,16 @@ impl RoadKeeper {
         }
     }
 
-    async fn load(&self) -> anyhow::Result<TravelTimes> {
+    async fn load(&self, uploaded: Option<Vec<u8>>) -> anyhow::Result<TravelTimes> {
         let (file, prepared) = (self.file.clone(), self.prepared.clone());
         let (country, began) = (self.country.clone(), Instant::now());
         let (done, loaded) = tokio::sync::oneshot::channel();
         // Preparing an extract can take minutes. A stopping node does not wait for a plain thread.
         std::thread::Builder::new().name("roads".to_owned()).spawn(move || {
-            let map = file.map_or_else(sample::roads, |file| read(&file, &prepared));
+            let map = match uploaded {
+                Some(bytes) => RoadMap::from_bytes(&bytes).map_err(anyhow::Error::from),
+                None => file.map_or_else(sample::roads, |file| read(&file, &prepared)),
+            };
             let times = map.map(|map| TravelTimes::on(map, country.as_deref()));
             let _ = done.send(times);
         })?;

@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 use std::process::{ExitStatus, Stdio};
 use std::sync::OnceLock;
 use std::time::Duration;
-use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::process::Command;
+use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
+use tokio::process::{Child, Command};
 use tokio::task::JoinError;
 
 /// Most memory that a child can allocate.
@@ -20,6 +20,10 @@ const ENDED_WITHIN: Duration = Duration::from_secs(60);
 const RESULT_BYTES: u64 = 32 << 20;
 /// First argument of a child. The second is the name of its parser.
 const ARGUMENT: &str = "--parse-upload";
+/// Variable with the memory of a child that works for minutes, in bytes.
+const LONG_WORK: &str = "FD_LONG_WORK_BYTES";
+/// `nice` value of such a child, which gives it a tenth of the time of a busy thread.
+const LONG_WORK_NICE: i32 = 10;
 /// Exit code of a Rust program after a panic.
 const PANICKED: i32 = 101;
 /// Path of the running program, even after an upgrade has replaced its file.
@@ -79,7 +83,43 @@ impl Parser {
         result.inspect_err(|error| tracing::warn!(?error, kind = self.name, "a file was not read"))
     }
 
-    async fn in_child(self, program: &Path, input: Vec<u8>) -> Result<Vec<u8>, ParseError> {
+    /// Does long work in a child with a low priority, which is killed if the future is dropped.
+    /// `progress` gets what the parser passes to [`report_progress`]. The result must be one line
+    /// of text, and no bare number.
+    ///
+    /// # Errors
+    /// If the child exceeds a cap or fails, or if there is no program to start.
+    pub async fn run_long(
+        self,
+        input: Vec<u8>,
+        memory_bytes: u64,
+        progress: impl Fn(f64),
+    ) -> Result<Vec<u8>, ParseError> {
+        let program = PROGRAM.get_or_init(find_program).as_deref();
+        let program = program.ok_or_else(|| io::Error::other("fdnode was not found"))?;
+        let memory = memory_bytes.to_string();
+        // The stack of each further thread would count towards the cap.
+        let variables = [(LONG_WORK, memory.as_str()), ("RAYON_NUM_THREADS", "1")];
+        let mut child = self.start(program, &input, &variables).await?;
+        let output = child.stdout.take().expect("stdout is a pipe").take(RESULT_BYTES);
+        let (mut lines, mut result) = (BufReader::new(output).lines(), Vec::new());
+        while let Some(line) = lines.next_line().await? {
+            match line.parse() {
+                Ok(done) => progress(done),
+                Err(_) => result = line.into_bytes(),
+            }
+        }
+        drop(lines);
+        let status = child.wait().await?;
+        if status.success() { Ok(result) } else { Err(failure(status)) }
+    }
+
+    async fn start(
+        self,
+        program: &Path,
+        input: &[u8],
+        variables: &[(&str, &str)],
+    ) -> io::Result<Child> {
         let mut child = Command::new(program)
             .arg0("fdnode")
             .args([ARGUMENT, self.name])
@@ -88,12 +128,18 @@ impl Parser {
             .envs(std::env::vars_os().filter(|(name, _)| name == "LD_LIBRARY_PATH"))
             // Otherwise the allocator maps a gigabyte before the cap is set.
             .env("MIMALLOC_ARENA_RESERVE", "0")
+            .envs(variables.iter().copied())
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
             .kill_on_drop(true)
             .spawn()?;
-        child.stdin.take().expect("stdin is a pipe").write_all(&input).await?;
+        child.stdin.take().expect("stdin is a pipe").write_all(input).await?;
+        Ok(child)
+    }
+
+    async fn in_child(self, program: &Path, input: Vec<u8>) -> Result<Vec<u8>, ParseError> {
+        let mut child = self.start(program, &input, &[]).await?;
         let mut output = child.stdout.take().expect("stdout is a pipe").take(RESULT_BYTES);
         let mut result = Vec::new();
         output.read_to_end(&mut result).await?;
@@ -110,7 +156,13 @@ impl Parser {
         let _ = crate::private::keep_private();
         // If the machine runs out of memory first, Linux ends the child and not the node.
         let _ = std::fs::write("/proc/self/oom_score_adj", "1000");
-        for (resource, cap) in [(Resource::Data, MEMORY_BYTES), (Resource::Cpu, self.seconds)] {
+        let long_work = std::env::var(LONG_WORK).ok().and_then(|bytes| bytes.parse().ok());
+        if long_work.is_some() {
+            // A system that forbids it only makes the node slower meanwhile.
+            let _ = rustix::process::nice(LONG_WORK_NICE);
+        }
+        let memory_bytes: u64 = long_work.unwrap_or(MEMORY_BYTES);
+        for (resource, cap) in [(Resource::Data, memory_bytes), (Resource::Cpu, self.seconds)] {
             let cap = Some(getrlimit(resource).current.map_or(cap, |given| given.min(cap)));
             setrlimit(resource, Rlimit { current: cap, maximum: cap })?;
         }
@@ -118,6 +170,13 @@ impl Parser {
         io::stdin().read_to_end(&mut input)?;
         io::stdout().write_all(&(self.parse)(&input)?)?;
         io::stdout().flush()
+    }
+}
+
+/// Tells the node the progress of [`Parser::run_long`], from 0 to 1. Exits if the node is gone.
+pub fn report_progress(done: f64) {
+    if writeln!(io::stdout(), "{done:.3}").is_err() {
+        std::process::exit(1);
     }
 }
 

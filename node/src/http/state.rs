@@ -99,6 +99,7 @@ node_parts! {
     pub couriers: Arc<Couriers>,
     pub menus: MenuIndex,
     pub map: CityMap,
+    pub map_uploads: Arc<crate::map_upload::MapUploads>,
     pub roads: CityRoads,
     pub names: Names,
     pub outlook: Arc<CityOutlook>,

@@ -43,7 +43,8 @@ pub(super) enum ChildTask {
 
 impl ChildTask {
     fn run(self, folder: &Path) -> Result<Value, MapRefusal> {
-        let (extract, reading) = (folder.join(EXTRACT), |done: f64| report_progress(done * READING));
+        let (extract, reading) =
+            (folder.join(EXTRACT), |done: f64| report_progress(done * READING));
         Ok(match self {
             Self::Survey(centre) => {
                 let found = Surroundings::read(&extract, centre, &report_progress)?;
@@ -73,7 +74,8 @@ impl ChildTask {
 }
 
 fn survey(Surroundings { areas, roads, waters, towns, .. }: Surroundings) -> MapSurvey {
-    let area = |AdministrativeArea { id, name, km2, polygons }| SurveyedArea { id, name, km2, polygons };
+    let area =
+        |AdministrativeArea { id, name, km2, polygons }| SurveyedArea { id, name, km2, polygons };
     let towns = towns.into_iter().map(|(name, at)| SurveyedTown { name, at }).collect();
     MapSurvey { areas: areas.into_iter().map(area).collect(), roads, waters, towns }
 }

@@ -62,18 +62,12 @@ impl MapRefusal {
                 "the map needs too much memory: choose a smaller boundary or extract, or give \
                  the node more memory (node.memory_mib)"
             }
-            Self::TooLarge => {
-                "map and roads are larger than 256 MiB: choose a smaller boundary"
-            }
+            Self::TooLarge => "map and roads are larger than 256 MiB: choose a smaller boundary",
             Self::DiskFull => {
                 "the disk of the node is too full: free some space, or upload a smaller extract"
             }
-            Self::Busy => {
-                "another upload is open: wait for its end, or cancel it"
-            }
-            Self::Ended => {
-                "this upload has ended: upload the extract again"
-            }
+            Self::Busy => "another upload is open: wait for its end, or cancel it",
+            Self::Ended => "this upload has ended: upload the extract again",
             Self::OutOfTurn => {
                 "the upload is at another step: read its state, and continue from there"
             }

@@ -21,7 +21,9 @@ pub(crate) enum UploadStep {
     Progress,
     Survey,
     /// Writes the data into the extract.
-    Write { offset: u64 },
+    Write {
+        offset: u64,
+    },
     /// Makes the map. The data is the boundary.
     Make,
 }

@@ -56,7 +56,8 @@ impl MapUploads {
         let is_here = |upload: &OpenMapUpload| upload.extract.node_id == self.node_id;
         let upload = self.until(|maps| maps.upload.clone().filter(is_here)).await;
         let id = upload.id;
-        let ended = self.until(|maps| maps.upload.as_ref().is_none_or(|it| it.id != id).then_some(()));
+        let ended =
+            self.until(|maps| maps.upload.as_ref().is_none_or(|it| it.id != id).then_some(()));
         let working = async {
             if let Err(why) = Box::pin(self.process(&upload)).await {
                 // The log takes no entry while the extract fills the disk.
@@ -84,7 +85,9 @@ impl MapUploads {
         self.job.send_modify(|job| job.survey = Some(survey));
         let mut problem = None;
         loop {
-            self.job.send_modify(|job| (job.progress.stage, job.problem) = (MapStage::Choosing, problem));
+            self.job.send_modify(|job| {
+                (job.progress.stage, job.problem) = (MapStage::Choosing, problem)
+            });
             self.wait_for(MapStage::Making).await?;
             match self.make(id, covered).await {
                 Ok(content) => return self.store(id, content).await,
@@ -135,7 +138,8 @@ impl MapUploads {
     ) -> Result<T, MapRefusal> {
         let input = serde_json::to_vec(&(self.folder(id), &task)).map_err(MapRefusal::failed)?;
         self.advance(&percent, 0.0);
-        let running = PARSER.run_long(input, self.memory_bytes, |done| self.advance(&percent, done));
+        let running =
+            PARSER.run_long(input, self.memory_bytes, |done| self.advance(&percent, done));
         let result = match running.await {
             Ok(json) => serde_json::from_slice(&json).map_err(MapRefusal::failed)?,
             Err(ParseError::TooCostly) => Err(MapRefusal::Memory),

@@ -12,7 +12,8 @@ use super::table::Table;
 use super::trip::Departure;
 use crate::lists::pace::Pace;
 use api::hours::OpenState;
-use arc_swap::ArcSwap;
+use arc_swap::{ArcSwap, ArcSwapOption};
+use cluster_config::Boundary;
 use domain::city::{CityTerms, ScheduledValue, SearchWeights};
 use domain::ids::RestaurantId;
 use domain::money::Money;
@@ -40,6 +41,7 @@ const RENEWED_FOR: Duration = Duration::from_millis(20);
 #[derive(Debug)]
 pub struct Kitchens {
     pub(crate) area: Area,
+    boundary: ArcSwapOption<Boundary>,
     /// IANA time zone of the opening hours.
     pub time_zone: String,
     /// Currency of all amounts.
@@ -188,6 +190,7 @@ impl Kitchens {
     pub fn new(area: Area, time_zone: String, currency: String, slug: Option<String>) -> Self {
         Self {
             area,
+            boundary: ArcSwapOption::empty(),
             time_zone,
             currency,
             slug,
@@ -204,6 +207,16 @@ impl Kitchens {
     /// Area that the city map covers. Restaurants outside are not found.
     pub fn area(&self) -> Area {
         self.area
+    }
+
+    /// Boundary of the uploaded map. `None` without one, and if the configuration names a file.
+    pub fn boundary(&self) -> Option<Arc<Boundary>> {
+        self.boundary.load_full()
+    }
+
+    /// Replaces [`Self::boundary`].
+    pub fn set_boundary(&self, boundary: Boundary) {
+        self.boundary.store(Some(Arc::new(boundary)));
     }
 
     /// Adds or replaces a restaurant.

@@ -43,7 +43,6 @@ use domain::ids::{OrderId, RestaurantId};
 use domain::order::{Fulfilment, Order, OrderState};
 use domain::restaurant::{ApproveRestaurant, Restaurant};
 use domain::{Actor, Command, Rejection, Rule, Stamp};
-use geo_index::Area;
 use node_derived::lists::kitchens::Kitchens;
 use node_people::contacts::Contacts;
 use node_people::vault::Vault;
@@ -317,9 +316,9 @@ pub(super) async fn bulk(
     if body.items.is_empty() || body.items.len() > shape::BULK_ITEMS {
         return Err(ApiError::field(Code::FieldInvalid, "/items", "must have 1 to 500 items"));
     }
-    let (actor, area) = (operator.caller.actor(), kitchens.area());
+    let actor = operator.caller.actor();
     let mut bulk =
-        Bulk { facts, contacts, area, log, reads, actor, dry_run, judged: BTreeSet::new() };
+        Bulk { facts, contacts, kitchens, log, reads, actor, dry_run, judged: BTreeSet::new() };
     let mut results = Vec::with_capacity(body.items.len());
     for (place, item) in body.items.into_iter().enumerate() {
         results.push(match bulk.one(item, &format!("/items/{place}")).await {
@@ -339,7 +338,7 @@ pub(super) async fn bulk(
 struct Bulk {
     contacts: Contacts,
     facts: Arc<CityFacts>,
-    area: Area,
+    kitchens: Arc<Kitchens>,
     log: Log,
     reads: Reads,
     actor: Actor,
@@ -426,7 +425,7 @@ impl Bulk {
         let mut commands = Vec::with_capacity(2);
         if let Some(body) = itself {
             let at = format!("{at}/profile");
-            let area = CityArea { square: self.area, boundary: self.facts.boundary.as_ref() };
+            let area = CityArea::of(&self.kitchens, &self.facts);
             let mut wish = restaurant_wish(area, &self.contacts, restaurant_id, *body, &at)?;
             // Nodes at level 1 do not know this field.
             wish.profile.sample_hours &= level.has(Rule::SampleHours);

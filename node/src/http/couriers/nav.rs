@@ -85,7 +85,7 @@ impl NavRequest {
             return Err(invalid("coordinates", rule));
         }
         // Couriers also ride outside of the boundary within which the city delivers.
-        let area = places::CityArea { square: parts.kitchens.area(), boundary: None };
+        let area = places::CityArea::without_boundary(parts.kitchens.area());
         let point = |(number, text): (usize, &str)| {
             let pointer = format!("coordinates/{number}");
             let numbers = text.split_once(',').map(|(lng, lat)| (lng.parse(), lat.parse()));

@@ -19,15 +19,27 @@ pub(crate) struct CityArea<'a> {
     /// Outline of the area that the city serves. `None` if it serves the whole square around its
     /// centre.
     pub(crate) boundary: Option<&'a Boundary>,
+    /// Holder of the boundary that came with an uploaded map.
+    uploaded: Option<&'a Kitchens>,
 }
 
 impl<'a> CityArea<'a> {
-    pub(crate) fn of(kitchens: &Kitchens, facts: &'a CityFacts) -> Self {
-        Self { square: kitchens.area(), boundary: facts.boundary.as_ref() }
+    pub(crate) fn of(kitchens: &'a Kitchens, facts: &'a CityFacts) -> Self {
+        Self {
+            square: kitchens.area(),
+            boundary: facts.boundary.as_ref(),
+            uploaded: Some(kitchens),
+        }
+    }
+
+    pub(crate) fn without_boundary(square: Area) -> Self {
+        Self { square, boundary: None, uploaded: None }
     }
 
     fn contains(self, position: Position) -> bool {
-        self.square.contains(position) && self.boundary.is_none_or(|it| it.contains(position))
+        let uploaded = self.uploaded.and_then(Kitchens::boundary);
+        let boundary = self.boundary.or(uploaded.as_deref());
+        self.square.contains(position) && boundary.is_none_or(|it| it.contains(position))
     }
 }
 
@@ -40,7 +52,7 @@ pub(crate) fn place(area: CityArea<'_>, pointer: &str, point: Point) -> ApiResul
 /// Validates a polygon that covers a part of the city. Corners may lie outside, since zones are
 /// often drawn generously. A corner that is outside because of a typical mistake is rejected.
 pub(crate) fn polygon(square: Area, pointer: &str, corners: Vec<Point>) -> ApiResult<Polygon> {
-    let area = CityArea { square, boundary: None };
+    let area = CityArea::without_boundary(square);
     let mut positions = Vec::with_capacity(corners.len());
     for (number, corner) in corners.into_iter().enumerate() {
         let pointer = format!("{pointer}/{number}");
@@ -93,7 +105,7 @@ mod tests {
     }
 
     fn told(lat: f64, lng: f64) -> String {
-        told_in(CityArea { square: marisol(), boundary: None }, lat, lng)
+        told_in(CityArea::without_boundary(marisol()), lat, lng)
     }
 
     fn told_in(area: CityArea<'_>, lat: f64, lng: f64) -> String {
@@ -145,7 +157,9 @@ mod tests {
         let text = format!(r#"{{"type":"Polygon","coordinates":[{land},{lake}]}}"#);
         let boundary = Boundary::parse(&text).unwrap();
         let square = Area::around(Position::from_degrees(51.5, -0.12).unwrap(), 100_000.0).unwrap();
-        let told = |lat, lng| told_in(CityArea { square, boundary: Some(&boundary) }, lat, lng);
+        let told = |lat, lng| {
+            told_in(CityArea { square, boundary: Some(&boundary), uploaded: None }, lat, lng)
+        };
         assert_eq!(told(51.5, -0.12), "taken");
         assert_eq!(told(51.5, 0.12), "is outside of the city: is a minus sign missing?");
         assert_eq!(told(-0.12, 51.5), "is outside of the city: are lat and lng swapped?");

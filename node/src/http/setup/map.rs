@@ -76,7 +76,8 @@ pub(super) async fn show_map(
 }
 
 async fn status(parts: &AppState, reads: &Reads) -> ApiResult<axum::Json<shape::MapStatus>> {
-    let maps = Arc::unwrap_or_clone(reads.newest().await?.view.uploaded_maps()?.unwrap_or_default());
+    let maps =
+        Arc::unwrap_or_clone(reads.newest().await?.view.uploaded_maps()?.unwrap_or_default());
     let job = match &maps.upload {
         Some(upload) => step(parts, upload, UploadStep::Progress, Bytes::new()).await.ok(),
         None => None,
@@ -218,18 +219,19 @@ pub(super) async fn choose_boundary(
     };
     let present = parts.facts.boundary.clone();
     let present = present.or_else(|| parts.kitchens.boundary().map(Arc::unwrap_or_clone));
-    let chosen = match (choice.area_id, choice.radius_m, choice.geojson) {
-        (Some(id), None, None) => {
-            let area = survey(&parts, &upload).await?.areas.into_iter().find(|it| it.id == id);
-            parsed(&boundary::geojson(&area.ok_or(MapRefusal::NoBoundary)?.polygons))?
-        }
-        (None, Some(metres), None) if RADIUS_M.contains(&metres) => {
-            parsed(&boundary::geojson(&[vec![Boundary::circle(parts.map.centre(), metres.into())]]))?
-        }
-        (None, None, Some(text)) => parsed(&text)?,
-        (None, None, None) => present.clone().ok_or(MapRefusal::NoBoundary)?,
-        _ => return Err(MapRefusal::NoBoundary.into()),
-    };
+    let chosen =
+        match (choice.area_id, choice.radius_m, choice.geojson) {
+            (Some(id), None, None) => {
+                let area = survey(&parts, &upload).await?.areas.into_iter().find(|it| it.id == id);
+                parsed(&boundary::geojson(&area.ok_or(MapRefusal::NoBoundary)?.polygons))?
+            }
+            (None, Some(metres), None) if RADIUS_M.contains(&metres) => parsed(
+                &boundary::geojson(&[vec![Boundary::circle(parts.map.centre(), metres.into())]]),
+            )?,
+            (None, None, Some(text)) => parsed(&text)?,
+            (None, None, None) => present.clone().ok_or(MapRefusal::NoBoundary)?,
+            _ => return Err(MapRefusal::NoBoundary.into()),
+        };
     let text = boundary::checked(&chosen, parts.kitchens.area())?;
     if !choice.leave_restaurants_outside && present.as_ref() != Some(&chosen) {
         check_restaurants(&reads, &chosen)?;

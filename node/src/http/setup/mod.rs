@@ -1,3 +1,4 @@
 //! Lets operators set up the city without editing a file.
 
+mod map;
 pub(super) mod routes;

@@ -5,5 +5,8 @@ use crate::http::subject::SubjectRoutes;
 use utoipa_axum::router::OpenApiRouter;
 
 pub(crate) fn all() -> SubjectRoutes {
-    SubjectRoutes { admin: OpenApiRouter::new(), ..SubjectRoutes::default() }
+    SubjectRoutes {
+        admin: OpenApiRouter::new().merge(super::map::admin_routes()),
+        ..SubjectRoutes::default()
+    }
 }

@@ -37,6 +37,7 @@ pub(super) async fn tile(
     Path((hash, level, x, tile)): Path<(String, String, String, String)>,
 ) -> ApiResult<Response> {
     let unknown = || ApiError::new(Code::MapUnknown);
+    let map = map.newest();
     let map = map.get().filter(|map| map.facts().hash == hash).ok_or_else(unknown)?;
     let (level, x, y) = place(&level, &x, &tile).ok_or_else(unknown)?;
     let json = (header::CONTENT_TYPE, "application/json");
@@ -124,7 +125,7 @@ pub(super) async fn find(
             ));
         }
     };
-    let found = map.get().map(|map| map.places().find(&q, near, limit));
+    let found = map.newest().get().map(|map| map.places().find(&q, near, limit));
     Ok(answer(found.unwrap_or_default()))
 }
 
@@ -150,7 +151,7 @@ pub(super) async fn near(
     Params(Point { lat, lng, limit }): Params<Point>,
 ) -> ApiResult<axum::Json<shape::PlacesFound>> {
     let (at, limit) = (params::place(lat, lng)?, most(limit)?);
-    let found = map.get().map(|map| map.places().near(at, limit));
+    let found = map.newest().get().map(|map| map.places().near(at, limit));
     Ok(answer(found.unwrap_or_default()))
 }
 

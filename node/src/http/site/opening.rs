@@ -214,7 +214,7 @@ fn node_steps(parts: &AppState) -> Vec<OpeningStep> {
     let mut steps = vec![
         of_setting("payments", TestSetting::TestCards),
         of_setting("messages", TestSetting::UnsentMessages),
-        step("map", parts.map.map_facts().is_some(), "run `fdctl map make`, and set `map.file`"),
+        step("map", parts.map.map_facts().is_some(), "upload an extract: `fdctl map upload`"),
         reported(backup),
     ];
     // Few cities ever turn this on, so it is no step for the others.

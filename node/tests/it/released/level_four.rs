@@ -31,6 +31,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     erasures(scene);
     super::fallbacks::tell(scene);
     first_codes(scene);
+    super::uploaded_map::tell(scene);
     super::login_security::tell(scene);
 }
 

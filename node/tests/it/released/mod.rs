@@ -19,6 +19,7 @@ mod people;
 mod scene;
 mod story;
 mod unscripted;
+mod uploaded_map;
 mod write;
 
 use crate::http::send;

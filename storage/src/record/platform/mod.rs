@@ -4,6 +4,6 @@ mod certificates;
 mod city;
 pub(crate) mod cold;
 mod company;
-mod setup;
 mod map;
+mod setup;
 mod terms;
