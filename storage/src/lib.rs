@@ -81,6 +81,9 @@ use live_state::LiveState;
 use std::path::Path;
 use std::sync::Arc;
 
+/// Usual size of the state's write buffers, in bytes.
+pub const BUFFER_BYTES: usize = 96 << 20;
+
 /// Memory limits of storage. RocksDB's write buffers need up to about 250 MiB in addition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
@@ -103,8 +106,22 @@ impl Default for Settings {
 /// newer release has written the data. `Corrupt` or `Io` if it cannot be read or another process
 /// has opened it.
 pub fn open(dir: &Path, settings: &Settings) -> Result<(Writer, Reader), Error> {
-    let cache = engine::rocks::BlockCache::new(settings.block_cache_bytes);
-    open_on(Disk::Rocks(cache), dir, settings)
+    open_with_buffers(dir, settings, BUFFER_BYTES)
+}
+
+/// Opens the databases with another size than [`BUFFER_BYTES`]. The buffers of the log and the
+/// cache of cold storage change in proportion.
+///
+/// # Errors
+/// As [`open`].
+pub fn open_with_buffers(
+    dir: &Path,
+    settings: &Settings,
+    buffer_bytes: usize,
+) -> Result<(Writer, Reader), Error> {
+    let mut cache = engine::rocks::BlockCache::new(settings.block_cache_bytes);
+    cache.buffer_bytes = buffer_bytes;
+    open_on(Disk::Rocks(cache), dir, settings, buffer_bytes)
 }
 
 /// Returns the largest number of files that an open store needs, for the process's current limit of
@@ -126,14 +143,20 @@ pub fn open_in_memory(
     dir: &Path,
     settings: &Settings,
 ) -> Result<(Writer, Reader), Error> {
-    open_on(Disk::Memory(disk.clone()), dir, settings)
+    open_on(Disk::Memory(disk.clone()), dir, settings, BUFFER_BYTES)
 }
 
-fn open_on(disk: Disk, dir: &Path, settings: &Settings) -> Result<(Writer, Reader), Error> {
+fn open_on(
+    disk: Disk,
+    dir: &Path,
+    settings: &Settings,
+    buffer_bytes: usize,
+) -> Result<(Writer, Reader), Error> {
     private_folder(dir).map_err(Error::io("make the data directory"))?;
     let log = LogDb::open(&disk, &dir.join("raft-log"), &dir.join("raft-log.mark"))?;
     let live = Arc::new(LiveState::open(dir, disk, settings.cached_records)?);
-    let reader = Reader { live, cold: Some(Arc::default()) };
+    let cold = cold::ColdBlocks::new(buffer_bytes as u64 / 3 * 2);
+    let reader = Reader { live, cold: Some(Arc::new(cold)) };
     Ok((Writer { log, reader: reader.clone() }, reader))
 }
 

@@ -23,8 +23,6 @@ use domain::time::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
-/// Memory for decoded blocks, in bytes.
-const CACHE_BYTES: u64 = 64 << 20;
 /// Usual size of a decoded block, in bytes.
 const BLOCK_BYTES: u64 = 64 << 10;
 /// Number of blocks that are read at once.
@@ -62,7 +60,11 @@ impl quick_cache::Weighter<BlockPlace, (Arc<ColdRows>, u64)> for ByBytes {
 
 /// Source and cache of blocks. Empty on a node without cold storage.
 #[derive(Default)]
-pub(crate) struct ColdBlocks(OnceLock<(BlockSource, BlockCache)>);
+pub(crate) struct ColdBlocks {
+    attached: OnceLock<(BlockSource, BlockCache)>,
+    /// Memory for decoded blocks.
+    cache_bytes: u64,
+}
 
 impl std::fmt::Debug for ColdBlocks {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -71,14 +73,19 @@ impl std::fmt::Debug for ColdBlocks {
 }
 
 impl ColdBlocks {
+    pub(crate) fn new(cache_bytes: u64) -> Self {
+        Self { attached: OnceLock::new(), cache_bytes }
+    }
+
     pub(crate) fn attach(&self, source: BlockSource) {
-        let blocks = (CACHE_BYTES / BLOCK_BYTES) as usize;
-        self.0.get_or_init(|| (source, BlockCache::with_weighter(blocks, CACHE_BYTES, ByBytes)));
+        let blocks = (self.cache_bytes / BLOCK_BYTES) as usize;
+        self.attached
+            .get_or_init(|| (source, BlockCache::with_weighter(blocks, self.cache_bytes, ByBytes)));
     }
 
     /// Returns blocks in the given order.
     fn read(&self, wanted: &[BatchBlock]) -> Vec<BlockResult> {
-        let Some((source, cache)) = self.0.get() else {
+        let Some((source, cache)) = self.attached.get() else {
             let why = "this is in cold storage, but `cold.to` is not set on this node";
             return vec![Err(ColdFailure::Away(why.to_owned())); wanted.len()];
         };

@@ -38,7 +38,7 @@ mod tests {
     #[test]
     fn flushes_and_compactions_run_with_a_lower_priority() {
         let dir = tempfile::tempdir().unwrap();
-        let _log = RocksEngine::open_log(dir.path()).unwrap();
+        let _log = RocksEngine::open_log(dir.path(), crate::BUFFER_BYTES).unwrap();
         let mut found = Vec::new();
         for thread in fs::read_dir("/proc/self/task").unwrap().map(Result::unwrap) {
             let name = fs::read_to_string(thread.path().join("comm")).unwrap_or_default();

@@ -38,7 +38,9 @@ impl Disk {
     /// Opens the raft log in `dir`. Creates it if it does not exist.
     pub(crate) fn open_log(&self, dir: &Path) -> Result<Engine, Error> {
         Ok(match self {
-            Self::Rocks(_) => Engine::Rocks(rocks::RocksEngine::open_log(dir)?),
+            Self::Rocks(cache) => {
+                Engine::Rocks(rocks::RocksEngine::open_log(dir, cache.buffer_bytes)?)
+            }
             #[cfg(feature = "memory")]
             Self::Memory(disk) => {
                 let kind = memory::DatabaseKind::Log;

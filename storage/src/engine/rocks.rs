@@ -31,13 +31,17 @@ const NEXT_FLUSHES: u64 = 4;
 /// Texts of the system errors EMFILE, ENFILE and ENOMEM, since RocksDB returns no error numbers.
 const OUT_OF_MEANS: [&str; 2] = ["Too many open files", "Cannot allocate memory"];
 
-/// Cache of file blocks for all states of this process.
+/// Cache of file blocks for all states of this process, and the size of their write buffers.
 #[derive(Clone)]
-pub(crate) struct BlockCache(rocksdb::Cache);
+pub(crate) struct BlockCache {
+    blocks: rocksdb::Cache,
+    /// Size of a state's memtables at which they are flushed.
+    pub(crate) buffer_bytes: usize,
+}
 
 impl BlockCache {
     pub(crate) fn new(bytes: usize) -> Self {
-        Self(rocksdb::Cache::new_lru_cache(bytes))
+        Self { blocks: rocksdb::Cache::new_lru_cache(bytes), buffer_bytes: crate::BUFFER_BYTES }
     }
 }
 
@@ -62,10 +66,10 @@ impl fmt::Debug for RocksEngine {
 }
 
 impl RocksEngine {
-    pub(crate) fn open_log(dir: &Path) -> Result<Self, Error> {
+    pub(crate) fn open_log(dir: &Path, buffer_bytes: usize) -> Result<Self, Error> {
         check_columns("the raft log", dir, &OF_LOG)?;
         let families = [
-            ColumnFamilyDescriptor::new(Column::Log.name(), tuning::log_column()),
+            ColumnFamilyDescriptor::new(Column::Log.name(), tuning::log_column(buffer_bytes)),
             ColumnFamilyDescriptor::new(Column::LogMeta.name(), Options::default()),
         ];
         let db = DB::open_cf_descriptors(&tuning::log(), dir, families)
@@ -77,10 +81,10 @@ impl RocksEngine {
     pub(crate) fn open_state(dir: &Path, create: bool, cache: &BlockCache) -> Result<Self, Error> {
         check_columns("the state", dir, &Column::ALL)?;
         let families = Column::ALL.map(|column| {
-            let options = tuning::state_column(column, &cache.0);
+            let options = tuning::state_column(column, &cache.blocks, cache.buffer_bytes);
             ColumnFamilyDescriptor::new(column.name(), options)
         });
-        let db = DB::open_cf_descriptors(&tuning::state(create), dir, families)
+        let db = DB::open_cf_descriptors(&tuning::state(create, cache.buffer_bytes), dir, families)
             .map_err(refused("open the state"))?;
         let mut patient = WriteOptions::default();
         patient.disable_wal(true); // until the next flush, the raft log has the data

@@ -9,10 +9,8 @@ use rocksdb::{
 };
 use rustix::process::{Resource, getrlimit};
 
-/// Total size of all memtables before they are flushed, in bytes.
-const MEMTABLES: usize = 96 << 20;
-/// Size of one column's memtable, in bytes.
-const MEMTABLE: usize = 32 << 20;
+/// Divisor of the size of all write buffers: one column's memtable may have a third of it.
+const MEMTABLE_PART: usize = 3;
 /// Upper limit for flushes and compactions, in bytes a second. RocksDB allows only what they need,
 /// which leaves bandwidth for the log's fsync, but at least a twentieth of this. With less, a flush
 /// takes several seconds.
@@ -76,13 +74,13 @@ pub(super) fn has_prefixes(column: Column) -> bool {
 }
 
 /// Returns the options for the database of the state.
-pub(crate) fn state(create: bool) -> Options {
+pub(crate) fn state(create: bool, buffer_bytes: usize) -> Options {
     background::start_threads();
     let mut o = Options::default();
     o.create_if_missing(create);
     o.create_missing_column_families(true);
     o.set_atomic_flush(true); // keeps the columns consistent without a WAL
-    o.set_db_write_buffer_size(MEMTABLES);
+    o.set_db_write_buffer_size(buffer_bytes);
     o.set_max_background_jobs(2);
     o.set_max_subcompactions(1);
     o.set_bytes_per_sync(1 << 20);
@@ -125,7 +123,7 @@ fn with_text_options(column: Column) -> Options {
 }
 
 /// Returns the options for a column of the state.
-pub(crate) fn state_column(column: Column, cache: &Cache) -> Options {
+pub(crate) fn state_column(column: Column, cache: &Cache, buffer_bytes: usize) -> Options {
     let mut table = BlockBasedOptions::default();
     table.set_block_cache(cache);
     table.set_format_version(6);
@@ -133,7 +131,7 @@ pub(crate) fn state_column(column: Column, cache: &Cache) -> Options {
     table.set_pin_l0_filter_and_index_blocks_in_cache(true);
     table.set_optimize_filters_for_memory(true);
     let mut o = with_text_options(column);
-    o.set_write_buffer_size(MEMTABLE);
+    o.set_write_buffer_size(buffer_bytes / MEMTABLE_PART);
     o.set_max_write_buffer_number(4);
     o.set_compression_type(DBCompressionType::Lz4);
     o.set_level_compaction_dynamic_level_bytes(true);
@@ -199,9 +197,9 @@ pub(crate) fn log() -> Options {
 }
 
 /// Returns the options for the column with the log entries.
-pub(crate) fn log_column() -> Options {
+pub(crate) fn log_column(buffer_bytes: usize) -> Options {
     let mut o = Options::default();
-    o.set_write_buffer_size(32 << 20);
+    o.set_write_buffer_size(buffer_bytes / MEMTABLE_PART);
     o.set_max_write_buffer_number(4);
     o.set_compression_type(DBCompressionType::Lz4);
     o.set_level_zero_file_num_compaction_trigger(8); // most entries are purged before that
@@ -210,6 +208,7 @@ pub(crate) fn log_column() -> Options {
     o.set_target_file_size_base(32 << 20);
     let mut table = BlockBasedOptions::default();
     table.set_block_size(LOG_BLOCK);
+    table.set_block_cache(&Cache::new_lru_cache(buffer_bytes / MEMTABLE_PART));
     o.set_block_based_table_factory(&table);
     o
 }
@@ -242,7 +241,8 @@ mod tests {
     fn memtables_of_lists_and_queues_use_insert_hints() {
         for (column, prefix) in [(Column::Index, PREFIX), (Column::Queues, QUEUE_MINUTE)] {
             let dir = tempfile::tempdir().unwrap();
-            let mut options = state_column(column, &Cache::new_lru_cache(1 << 20));
+            let mut options =
+                state_column(column, &Cache::new_lru_cache(1 << 20), crate::BUFFER_BYTES);
             options.create_if_missing(true);
             drop(DB::open(&options, dir.path()).unwrap());
             let files = std::fs::read_dir(dir.path()).unwrap().map(|file| file.unwrap());
@@ -257,7 +257,8 @@ mod tests {
     fn new_files_of_events_and_audit_entries_are_not_rewritten() {
         let is_rewritten = |column| {
             let dir = tempfile::tempdir().unwrap();
-            let mut options = state_column(column, &Cache::new_lru_cache(1 << 20));
+            let mut options =
+                state_column(column, &Cache::new_lru_cache(1 << 20), crate::BUFFER_BYTES);
             options.create_if_missing(true);
             let db = DB::open(&options, dir.path()).unwrap();
             let file = || db.live_files().unwrap().pop().unwrap().name;
