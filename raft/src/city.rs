@@ -112,7 +112,8 @@ impl CityHandle {
         let config = Arc::new(config(&settings)?);
         let (settings, writer) = (Arc::new(settings), Arc::new(writer));
         let io = |doing| move |source| StartError::Io { doing, source };
-        let log = LogStore::open(writer.log()).map_err(io("read the raft log"))?;
+        let log = LogStore::with_tail(writer.log(), settings.limits.tail_bytes());
+        let log = log.map_err(io("read the raft log"))?;
         let (free, clock) = (settings.limits.free_disk_percent, settings.wall_clock.clone());
         let machine = StateMachine::open(writer.clone(), free, clock);
         let machine = machine.map_err(io("read the state"))?.supporting(settings.level)?;

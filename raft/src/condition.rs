@@ -35,6 +35,8 @@ pub(crate) struct Condition {
     pub(crate) heard: LeaderContacts,
     pub(crate) leader_loss: LeaderLoss,
     pub(crate) other_city: OtherCity,
+    /// Start of this node.
+    pub(crate) began: Instant,
     disk: Mutex<Option<DiskStatus>>,
     certificate_ends_ms: Option<i64>,
 }
@@ -48,6 +50,7 @@ impl Condition {
             heard: LeaderContacts::default(),
             leader_loss: LeaderLoss::default(),
             other_city: OtherCity::default(),
+            began: Instant::now(),
             disk: Mutex::default(),
             certificate_ends_ms: ends,
         }
@@ -87,7 +90,7 @@ pub(crate) async fn watch(node: Arc<Node>) {
     let (mut told, mut handed_over) = (ReportedProblems::default(), None::<Instant>);
     let last_resort = LAST_RESORT.max(node.settings.timings.lease() * 2);
     loop {
-        ticks.tick().await;
+        node.next_look(&mut ticks).await;
         node.look_at_disk(&mut told);
         node.look_at_certificate(&mut told);
         node.look_at_leader(&mut told);

@@ -20,6 +20,7 @@
 //! contradicts stops, and `recovery/repair.rs` replaces its state at the next start
 //! (docs/adr/0025-replica-checksums.md).
 
+mod alone;
 mod callers;
 mod certificate;
 mod city;

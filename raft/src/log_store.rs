@@ -52,6 +52,8 @@ impl FirstKeptIndex {
 #[derive(Debug)]
 struct LogStoreState {
     db: LogDb,
+    /// Most bytes of entries in `tail`.
+    tail_bytes: usize,
     tail: RwLock<Tail>,
     last_purged: RwLock<Option<LogId>>,
     kept: FirstKeptIndex,
@@ -62,17 +64,26 @@ struct LogStoreState {
 
 impl LogStore {
     pub(crate) fn open(db: LogDb) -> io::Result<Self> {
+        Self::with_tail(db, TAIL_BYTES)
+    }
+
+    /// Opens a log that keeps at most `tail_bytes` of its newest entries in memory.
+    pub(crate) fn with_tail(db: LogDb, tail_bytes: usize) -> io::Result<Self> {
         let last_purged = read_log_id(&db, PURGED)?;
         let vote = read_vote(&db)?;
         let mut tail = Tail::default();
-        for (_, bytes) in db.newest(TAIL_ENTRIES_AT_OPEN)?.into_iter().rev() {
+        // Each entry may have megabytes.
+        let entries = if tail_bytes < TAIL_BYTES { 1 } else { TAIL_ENTRIES_AT_OPEN };
+        for (_, bytes) in db.newest(entries)?.into_iter().rev() {
             tail.push(wire::decode_entry(bytes)?);
         }
         let kept = last_purged.map_or(0, |id| id.index() + 1);
         let kept = FirstKeptIndex(Arc::new(AtomicU64::new(kept)));
         let (tail, last_purged, vote) =
             (RwLock::new(tail), RwLock::new(last_purged), RwLock::new(vote));
-        Ok(Self { shared: Arc::new(LogStoreState { db, tail, last_purged, kept, vote }) })
+        Ok(Self {
+            shared: Arc::new(LogStoreState { db, tail_bytes, tail, last_purged, kept, vote }),
+        })
     }
 
     /// Returns a shared handle to the first index of the log. Its value rises when old entries are
@@ -226,7 +237,7 @@ impl RaftLogStorage<TypeConfig> for LogStore {
         {
             let mut tail = self.shared.tail.write();
             entries.into_iter().for_each(|e| tail.push(e));
-            tail.shrink_to(TAIL_BYTES);
+            tail.shrink_to(self.shared.tail_bytes);
         }
         self.shared.db.sync(Box::new(move |result| callback.io_completed(result)))
     }

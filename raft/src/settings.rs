@@ -249,6 +249,13 @@ pub struct Limits {
     pub free_disk_bytes: u64,
 }
 
+impl Limits {
+    /// Bytes of the newest log entries that stay in memory: twice those in flight.
+    pub(crate) fn tail_bytes(&self) -> usize {
+        self.bytes_in_flight.saturating_mul(2).min(TAIL_BYTES)
+    }
+}
+
 impl Default for Limits {
     fn default() -> Self {
         Self {

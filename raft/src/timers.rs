@@ -37,6 +37,7 @@ pub(crate) async fn follow_leadership(node: Arc<Node>) {
             let term = m.vote.leader_id().term;
             Leadership { leader, term, leads: m.state == ServerState::Leader }
         };
+        node.switch_heartbeats();
         if now.leads && !node.knows_the_time() && asked.replace(now.term) != Some(now.term) {
             // The leader stamps entries with the time, so it must first compare its clock with the
             // others.
@@ -94,7 +95,7 @@ pub(crate) async fn make_snapshots(node: Arc<Node>) {
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let (mut last, mut wants) = (Instant::now(), None);
     loop {
-        ticks.tick().await;
+        node.next_look(&mut ticks).await;
         let entries = node.progress.entries_since_snapshot.load(Ordering::Relaxed);
         let bytes = node.progress.bytes_since_snapshot.load(Ordering::Relaxed);
         let due = entries >= policy.entries

@@ -81,6 +81,7 @@ impl LeaderLoss {
 pub(crate) async fn watch(node: Arc<Node>) {
     let (heartbeat, mut checks) = (node.settings.timings.heartbeat(), 0_u32);
     loop {
+        node.rest_while_alone().await;
         let broke = timeout(heartbeat, node.condition.leader_loss.stream_broke.notified()).await;
         let is_silent = node.silence() >= heartbeat * MISSED_HEARTBEATS;
         checks = if is_silent { checks.saturating_add(1) } else { 0 };

@@ -172,6 +172,7 @@ pub(crate) async fn watch(node: Arc<Node>) {
             tracing::warn!("{short}");
         }
         is_logged = short.is_some();
+        node.rest_while_alone().await;
     }
 }
 

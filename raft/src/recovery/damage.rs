@@ -76,7 +76,7 @@ pub(crate) async fn notice(node: Arc<Node>) {
     let mut ticks = interval(LOOK);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
-        ticks.tick().await;
+        node.next_look(&mut ticks).await;
         if let Some(damage) = node.writer.damage() {
             return stop(&node, &damage);
         }
