@@ -94,7 +94,7 @@ pub(crate) fn keep_https(
     let Some(listener) = plain else { return spawn(tasks, https.follow_files(stop.clone())) };
     let NodeParts { certificates, city, reader, vault, metrics, .. } = &**parts;
     certificates.load(reader, vault, &https);
-    let sources = (reader.clone(), vault.clone(), metrics.clone());
+    let sources = (city.clone(), reader.clone(), vault.clone(), metrics.clone());
     spawn(tasks, certificates.clone().follow(sources, https, stop.clone()));
     let (certificates, city, reader) = (certificates.clone(), city.clone(), reader.clone());
     spawn(tasks, PlainPort { certificates, city, reader }.serve(listener, stop.clone()));

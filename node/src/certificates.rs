@@ -14,6 +14,7 @@ use node_leader::CERTIFICATE_KEYS;
 use node_people::vault::Vault;
 use node_process::clock;
 use node_process::metrics::Metrics;
+use node_process::ticks::Ticks;
 use parking_lot::RwLock;
 use raft::CityHandle;
 use std::sync::Arc;
@@ -104,11 +105,12 @@ impl OrderedCertificates {
     /// Follows the stored certificates until `stop`.
     pub(crate) async fn follow(
         self,
-        (reader, vault, metrics): (Reader, Vault, Metrics),
+        (city, reader, vault, metrics): (CityHandle, Reader, Vault, Metrics),
         https: Https,
         stop: CancellationToken,
     ) {
-        while stop.run_until_cancelled(tokio::time::sleep(LOOK_EVERY)).await.is_some() {
+        let mut ticks = Ticks::new(LOOK_EVERY, city.applied_watch());
+        while stop.run_until_cancelled(ticks.changed()).await.is_some() {
             self.load(&reader, &vault, &https);
             for (name, _) in self.hosts.iter() {
                 let host = self.host(name);

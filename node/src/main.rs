@@ -52,6 +52,17 @@ enum Command {
     ColdPrune(ColdPrune),
 }
 
+impl Args {
+    /// Returns true if little memory counts for more than the last tenth of speed.
+    fn saves_memory(&self) -> bool {
+        // A pipe could not be read a second time.
+        let file = self.config.as_deref().filter(|file| file.is_file());
+        let config = file.and_then(|file| Config::load(file).ok());
+        matches!(self.command, Some(Command::Serve(_)))
+            || config.map_or_else(node_process::memory::budget, |it| it.node.memory()).is_small()
+    }
+}
+
 fn main() -> ExitCode {
     node::parse_upload_if_child();
     run_and_report()
@@ -74,6 +85,10 @@ async fn run() -> anyhow::Result<()> {
     let args = Args::parse();
     if args.contract {
         return Ok(node::contract::print()?);
+    }
+    if args.saves_memory() {
+        node_process::memory::restart_lean()
+            .context("cannot start this program again: set MIMALLOC_PURGE_DELAY=0 to go without")?;
     }
     if let Err(error) = node::keep_private() {
         eprintln!(

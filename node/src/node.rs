@@ -117,6 +117,8 @@ impl Node {
         clock: WallClock,
         ended: &CancellationToken,
     ) -> anyhow::Result<Self> {
+        node_process::memory::set_budget(config.node.memory());
+        tracing::info!(mib = config.node.memory().mib(), "memory budget");
         Self::start(config, clock, Passwords::new, ended).await
     }
 
@@ -313,7 +315,8 @@ async fn start_log(
 fn store(config: &Config) -> anyhow::Result<(storage::Writer, Reader)> {
     let dir = &config.node.data_dir;
     backup::check_complete(dir)?;
-    storage::open(dir, &settings::storage(config))
+    let buffer_bytes = config.node.memory().scaled(storage::BUFFER_BYTES);
+    storage::open_with_buffers(dir, &settings::storage(config), buffer_bytes)
         .with_context(|| format!("opening {}", dir.display()))
 }
 

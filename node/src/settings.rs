@@ -277,9 +277,10 @@ pub(crate) fn webhooks(config: &Config) -> Sender {
 }
 
 pub(crate) fn storage(config: &Config) -> storage::Settings {
+    let sizes = config.storage.within(config.node.memory());
     storage::Settings {
-        block_cache_bytes: config.storage.block_cache_mib << 20,
-        cached_records: config.storage.cached_records,
+        block_cache_bytes: sizes.block_cache_mib << 20,
+        cached_records: sizes.cached_records,
     }
 }
 
@@ -313,6 +314,7 @@ pub(crate) fn raft(
         }),
         _ => None,
     };
+    let in_flight = config.node.memory().scaled(Limits::default().bytes_in_flight);
     Ok(raft::Settings {
         city_id: config.city.slug.clone(),
         node_id: config.node.id,
@@ -331,7 +333,10 @@ pub(crate) fn raft(
             election_max_ms: of.election_max_ms,
             ..Timings::default()
         },
-        limits: Limits::default(),
+        limits: Limits {
+            bytes_in_flight: in_flight.max(2 * raft::PROPOSAL_BYTES),
+            ..Limits::default()
+        },
         snapshots: Snapshots {
             entries: of.snapshot_every_entries,
             bytes: of.snapshot_log_bytes,

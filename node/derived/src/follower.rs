@@ -20,6 +20,7 @@ use node_live::tracking::Tracking;
 use node_people::vault::{People, Vault};
 use node_process::metrics::Metrics;
 use node_process::threads::LongReads;
+use node_process::ticks::Ticks;
 use raft::CityHandle;
 use search::MenuIndex;
 use std::collections::BTreeSet;
@@ -27,7 +28,6 @@ use std::sync::Arc;
 use std::time::Duration;
 use storage::{Cursor, FEED_PAGE, Reader};
 use tokio::sync::watch;
-use tokio::time::MissedTickBehavior;
 use tokio_util::sync::CancellationToken;
 
 /// Interval for updating opening times that were computed in advance.
@@ -134,8 +134,7 @@ impl Follower {
                 return tracing::error!(%error, "the search index and the maps cannot be built");
             }
         };
-        let mut renew_ticks = tokio::time::interval(RENEW_EVERY);
-        renew_ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        let mut renew_ticks = Ticks::from_now(RENEW_EVERY, self.city.applied_watch());
         let kitchens = Arc::clone(&self.kitchens);
         loop {
             tokio::select! {
@@ -153,13 +152,13 @@ impl Follower {
                         }
                     }
                 }
-                _ = renew_ticks.tick() => {
+                () = renew_ticks.changed() => {
                     let renew = |this: &mut Self| this.renew();
                     let Some((more, this)) = self.apart(&aside, renew).await else { return };
                     self = this;
                     if more {
                         // Continues at once, but new events come first.
-                        renew_ticks.reset_immediately();
+                        renew_ticks.hurry();
                     }
                 }
             }

@@ -68,7 +68,9 @@ impl Indexing {
     /// Works off the backlog on the threads for long reads, until these stop.
     pub(crate) async fn run(self: Arc<Self>, aside: LongReads) {
         loop {
-            let _ = timeout(LOOK_EVERY, self.changed.notified()).await;
+            let has_work = self.indexer.try_lock().is_none_or(|indexer| indexer.has_new_words());
+            let pause = if has_work { LOOK_EVERY } else { Duration::MAX };
+            let _ = timeout(pause, self.changed.notified()).await;
             let (began, this) = (Instant::now(), Arc::clone(&self));
             match aside.block(move || this.work()).await {
                 Some(true) => sleep_until(began + INDEX_EVERY).await,

@@ -4,6 +4,7 @@
 use crate::lists::cards::{Cards, all_words, categories};
 use crate::lists::kitchens::Kitchens;
 use domain::ids::RestaurantId;
+use node_process::memory::budget;
 use search::{DishDoc, MenuIndex, MenuWriter, RestaurantDoc, SearchError, Settings};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -54,7 +55,9 @@ impl MenuIndexer {
         kitchens: &Arc<Kitchens>,
         language: &str,
     ) -> Result<(MenuIndex, Self), SearchError> {
-        let (index, writer) = MenuIndex::in_memory(Settings::default())?;
+        let full = Settings::default();
+        let cache_bytes = budget().scaled(full.cache_bytes as usize) as u64;
+        let (index, writer) = MenuIndex::in_memory(Settings { cache_bytes, ..full })?;
         let (kitchens, language) = (Arc::clone(kitchens), language.to_owned());
         let (indexed, has_new_words, suggested) = (BTreeMap::new(), false, None);
         Ok((index, Self { reader, writer, kitchens, language, has_new_words, suggested, indexed }))
@@ -86,6 +89,11 @@ impl MenuIndexer {
         if self.indexed.len() < SUGGESTED_AT_ONCE_BELOW || self.suggested.is_none() {
             self.suggest();
         }
+    }
+
+    /// Returns true if texts have changed since the last [`Self::suggest`].
+    pub(crate) fn has_new_words(&self) -> bool {
+        self.has_new_words
     }
 
     /// Returns whether [`Self::suggest`] should be called now.

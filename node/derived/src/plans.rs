@@ -19,6 +19,7 @@ use node_live::roads::CityRoads;
 use node_people::vault::PeerTopic;
 use node_people::vault::Vault;
 use node_process::clock::Clock;
+use node_process::ticks::Ticks;
 use parking_lot::Mutex;
 use raft::CityHandle;
 use std::collections::{BTreeMap, HashMap};
@@ -225,8 +226,9 @@ pub async fn fetch_suggestions(
     stop: CancellationToken,
 ) {
     let fetching = async {
+        let mut ticks = Ticks::new(SUGGESTIONS_EVERY, city.applied_watch());
         loop {
-            tokio::time::sleep(SUGGESTIONS_EVERY).await;
+            ticks.next(true).await;
             if plans.is_wanted()
                 && let Some(fetched) = fetch(&city, &reader, &vault).await
             {

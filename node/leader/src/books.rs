@@ -24,10 +24,10 @@ const LOOK_EVERY: Duration = Duration::from_secs(1);
 const BETWEEN_PAGES: Duration = Duration::from_millis(20);
 
 pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
-    let mut pacer = desk.clock.pacer();
+    let (mut pacer, mut ticks) = (desk.clock.pacer(), desk.clock.ticks(LOOK_EVERY));
     let work = async {
         loop {
-            pacer.pause(LOOK_EVERY).await;
+            pacer.wait(ticks.changed()).await;
             while step(&desk).await {
                 tokio::time::sleep(BETWEEN_PAGES).await;
             }

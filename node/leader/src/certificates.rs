@@ -64,13 +64,14 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
         while keeper.desk.city.read_barrier(CAUGHT_UP_WITHIN).await.is_err() {
             tokio::time::sleep(TICK).await;
         }
+        let mut ticks = keeper.desk.clock.ticks(TICK);
         loop {
             for host in keeper.settings.hosts.clone() {
                 if let Err(error) = Box::pin(keeper.look_after(&host)).await {
                     tracing::error!(%error, "the certificates cannot be read");
                 }
             }
-            tokio::time::sleep(TICK).await;
+            ticks.next(true).await;
         }
     };
     stop.run_until_cancelled(rounds).await;

@@ -13,6 +13,7 @@ use domain::mutant::{Mutant, is_planted};
 use domain::time::Timestamp;
 use domain::{Command, Verdict};
 use futures_util::future::join_all;
+use node_process::ticks::LONGEST_REST_MS;
 use std::time::Duration;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
@@ -25,7 +26,7 @@ const LARGEST_BATCH: usize = 64;
 const DELAY_PER_DEADLINE: Duration = Duration::from_millis(50);
 /// Delay of the oldest deadline from which batches follow each other without a pause.
 const NO_PAUSE_FROM: Duration = Duration::from_secs(30);
-/// Interval for reading the deadlines that are due.
+/// Shortest interval for reading the deadlines that are due.
 const LOOK_EVERY: Duration = Duration::from_millis(200);
 /// Milliseconds by which deadlines are too early in tests that activate the deliberate bug
 /// `EarlyTimer`.
@@ -33,7 +34,8 @@ const EARLY_MS: i64 = 5_000;
 
 pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     let (mut pacer, mut jump) = (desk.clock.pacer(), JumpWatch::default());
-    while stop.run_until_cancelled(pacer.pause(LOOK_EVERY)).await.is_some() {
+    let mut ticks = desk.clock.ticks(LOOK_EVERY);
+    while stop.run_until_cancelled(pacer.wait(ticks.due_in(next_in_ms(&desk)))).await.is_some() {
         while let Some(pause) = fire(&desk, &mut jump).await {
             if stop.run_until_cancelled(tokio::time::sleep(pause)).await.is_none() {
                 break;
@@ -41,6 +43,13 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
         }
     }
     desk.metrics.deadlines_delayed(Duration::ZERO);
+}
+
+/// Returns the time until the next deadline. `None` if none is due soon.
+fn next_in_ms(desk: &LeaderContext) -> Option<i64> {
+    let now = desk.clock.now();
+    let soon = desk.reader.deadlines_after(None, now.plus_ms(LONGEST_REST_MS), 1).ok()?;
+    Some(soon.first()?.due_at.ms_since(now))
 }
 
 /// Proposes the commands of one batch of deadlines that are due. Returns the pause before the next

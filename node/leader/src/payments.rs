@@ -11,6 +11,7 @@ use domain::payment::{
     DifferenceKind, GatewayAnswer, RecordDifference, RecordGatewayAnswer, Work, WorkId,
 };
 use node_payments::gateways::{GatewayJob, NoAnswer, work_name};
+use node_process::ticks::Ticks;
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -46,8 +47,7 @@ type OpenRequests = Arc<Mutex<BTreeMap<WorkId, Instant>>>;
 
 pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     let mut applied = desk.city.applied_watch();
-    let mut counts = tokio::time::interval(COUNT_EVERY);
-    counts.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    let mut counts = Ticks::from_now(COUNT_EVERY, desk.city.applied_watch());
     // Customers wait for authorizations, so those do not queue behind captures and refunds.
     let [authorizing, others] = [(); 2].map(|()| Arc::new(Semaphore::new(AT_ONCE)));
     let (open, told) = (OpenRequests::default(), ReportedErrors::default());
@@ -82,10 +82,11 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
         if more {
             continue;
         }
+        let has_work = !tasks.is_empty();
         tokio::select! {
             () = stop.cancelled() => break,
             Some(_) = tasks.join_next(), if tasks.len() >= KNOWN => {}
-            _ = counts.tick() => {
+            () = counts.next(has_work) => {
                 let open = open.lock();
                 let oldest = open.values().min().map_or(Duration::ZERO, Instant::elapsed);
                 desk.metrics.outbox(open.len(), oldest);

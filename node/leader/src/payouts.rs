@@ -33,15 +33,17 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     // A gateway that hangs must not delay the release of SEPA files.
     let releases = async {
         let mut pacer = desk.clock.pacer();
+        let mut ticks = desk.clock.ticks(LOOK_EVERY);
         loop {
-            pacer.pause(LOOK_EVERY).await;
+            pacer.wait(ticks.next(has_work(&desk))).await;
             report(release_runs(&desk).await);
         }
     };
     let transfers = async {
         let (mut pacer, mut delays) = (desk.clock.pacer(), Delays::new());
+        let mut ticks = desk.clock.ticks(LOOK_EVERY);
         loop {
-            pacer.pause(LOOK_EVERY).await;
+            pacer.wait(ticks.next(has_work(&desk))).await;
             report(make_transfers(&desk, &mut delays).await);
         }
     };
@@ -53,6 +55,13 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     };
     stop.run_until_cancelled(async { tokio::join!(releases, transfers, accounts) }).await;
     desk.metrics.payouts_wait(Duration::ZERO);
+}
+
+/// Returns true if a run or a transfer is waiting.
+fn has_work(desk: &LeaderContext) -> bool {
+    let view = desk.reader.view();
+    view.unreleased_runs().is_ok_and(|runs| !runs.is_empty())
+        || view.open_transfers(None).is_ok_and(|page| !page.records.is_empty())
 }
 
 fn report(result: Result<(), storage::Error>) {

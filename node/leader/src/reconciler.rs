@@ -66,12 +66,13 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     // Counters that begin at 0 show their first increase.
     desk.metrics.reconciled(0, 0);
     let show_ages = async {
+        let mut ticks = desk.clock.ticks(LOOK_EVERY);
         loop {
             for one in &all {
                 let age_ms = desk.clock.outside().ms_since(*one.completed.lock());
                 desk.metrics.reconcile_age(one.name, age_ms, one.every_ms);
             }
-            tokio::time::sleep(LOOK_EVERY).await;
+            ticks.changed().await;
         }
     };
     let repeats: Vec<_> = all.iter().map(|one| one.repeat(&reconciler, every_ms)).collect();
@@ -123,8 +124,9 @@ impl RegularComparison {
 
 /// Waits until `ms` have passed since a moment, or the clock was set back before it.
 async fn wait(reconciler: &Reconciler, since: Timestamp, ms: i64) {
+    let mut ticks = reconciler.clock.ticks(LOOK_EVERY);
     while (since..since.plus_ms(ms)).contains(&reconciler.clock.outside()) {
-        tokio::time::sleep(LOOK_EVERY).await;
+        ticks.due_in(Some(ms - reconciler.clock.outside().ms_since(since))).await;
     }
 }
 

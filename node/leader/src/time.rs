@@ -22,6 +22,7 @@ const SMALLEST_JUMP_MS: i64 = 2 * MINUTE_MS;
 
 pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     let (mut pacer, mut jump, mut logged) = (desk.clock.pacer(), JumpWatch::default(), None);
+    let mut ticks = desk.clock.ticks(LOOK_EVERY);
     loop {
         let time = jump.look(&desk);
         let warning = time.warning();
@@ -37,7 +38,7 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
             let note = desk.propose("time", Command::Time(TimeCommand::Note { at: time.now }));
             stop.run_until_cancelled(note).await;
         }
-        if stop.run_until_cancelled(pacer.pause(LOOK_EVERY)).await.is_none() {
+        if stop.run_until_cancelled(pacer.wait(ticks.next(jump.is_recent(&time)))).await.is_none() {
             return;
         }
     }
@@ -54,8 +55,9 @@ fn takes_notes(desk: &LeaderContext) -> bool {
 pub(super) async fn next_setback(desk: &LeaderContext) {
     let last = || desk.reader.view().time_history().ok()?.setbacks.pop();
     let before = last();
+    let mut ticks = desk.clock.ticks(LOOK_EVERY);
     while last() == before {
-        tokio::time::sleep(LOOK_EVERY).await;
+        ticks.changed().await;
     }
 }
 

@@ -15,6 +15,7 @@ use domain::time::{HOUR_MS, Timestamp};
 use domain::webhook::{Webhook, WebhookKeeper, WebhookOwner};
 use domain::{Cursor, Event};
 use futures_util::FutureExt;
+use node_process::ticks::Ticks;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
@@ -39,17 +40,17 @@ const AGAIN_AFTER_MS: i64 = 1_000;
 
 pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     let mut applied = desk.city.applied_watch();
-    let mut ticks = tokio::time::interval(LOOK_EVERY);
-    ticks.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    let mut ticks = Ticks::from_now(LOOK_EVERY, desk.city.applied_watch());
     let mut desks = WebhookScheduler::new(desk, stop.clone());
     while let Err(error) = desks.begin() {
         tracing::error!(%error, "webhooks cannot be read");
         tokio::select! {
             () = stop.cancelled() => return,
-            _ = ticks.tick() => {}
+            () = ticks.next(true) => {}
         }
     }
     loop {
+        let due_in_ms = desks.waiting.first().map(|(at, _)| at.ms_since(desks.desk.clock.now()));
         tokio::select! {
             () = stop.cancelled() => break,
             Some(ended) = desks.running.join_next() => desks.rest(ended),
@@ -58,7 +59,7 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
                     break;
                 }
             }
-            _ = ticks.tick() => desks.look_at_the_clock(),
+            () = ticks.due_in(due_in_ms) => desks.look_at_the_clock(),
         }
         desks.read();
         desks.start();

@@ -22,6 +22,7 @@ use node_process::clock;
 use node_process::metrics::Metrics;
 use node_process::ping_counts::PingCounts;
 use node_process::threads::LongReads;
+use node_process::ticks::Ticks;
 use parking_lot::Mutex;
 use raft::CityHandle;
 use std::collections::HashMap;
@@ -111,14 +112,17 @@ impl Pings {
         long_reads: LongReads,
         stop: CancellationToken,
     ) {
+        let ticks = Ticks::new(CHECK_INDEX_EVERY, city.applied_watch());
+        let index = self.keep_index(long_reads, ticks);
         let gossip = Gossip::new(self.clone(), city, reader).run();
-        stop.run_until_cancelled(async { tokio::join!(gossip, self.keep_index(long_reads)) }).await;
+        stop.run_until_cancelled(async { tokio::join!(gossip, index) }).await;
     }
 
-    async fn keep_index(&self, long_reads: LongReads) {
+    async fn keep_index(&self, long_reads: LongReads, mut ticks: Ticks) {
         let (mut built, mut took) = (Instant::now(), Duration::ZERO);
+        let mut have_moved = false;
         loop {
-            tokio::time::sleep(CHECK_INDEX_EVERY).await;
+            ticks.next(have_moved || self.couriers.strays() > 0).await;
             if !self.couriers.is_rebuild_due(built.elapsed(), took) {
                 continue;
             }
@@ -130,6 +134,7 @@ impl Pings {
             };
             let Some(report) = long_reads.block(rebuild).await else { return };
             (built, took) = (Instant::now(), began.elapsed());
+            have_moved = report.strays_before > 0;
             self.metrics.position_index_built(took, report.strays_before);
         }
     }

@@ -8,6 +8,7 @@
 use crate::vault::CityKeys;
 use argon2::password_hash::phc::{Output, ParamsString, PasswordHash, Salt};
 use argon2::{ARGON2ID_IDENT, Algorithm, Argon2, Block, Params, PasswordVerifier, Version};
+use node_process::memory::{budget, is_lean};
 use node_process::threads::set_priority;
 use parking_lot::Mutex;
 use std::collections::{HashSet, VecDeque};
@@ -118,7 +119,7 @@ impl Passwords {
         let nobody = nobody.map_err(|_| HashingFailed::Failed)?.to_string();
         let (queue, jobs) = mpsc::unbounded_channel::<HashJob>();
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        let threads = (cores / 2).clamp(*AT_ONCE.start(), *AT_ONCE.end());
+        let threads = (cores / 2).clamp(*AT_ONCE.start(), budget().scaled(*AT_ONCE.end()));
         let jobs = Arc::new(Mutex::new(jobs));
         let finished = Arc::new(AtomicU64::new(0));
         for _ in 0..threads {
@@ -256,8 +257,8 @@ fn help_out(mut jobs: mpsc::UnboundedReceiver<HashJob>, params: &Params) {
     }
 }
 
-/// Hashes passwords with Argon2id in memory that is reserved once. Allocating and freeing 19 MiB
-/// for each password would delay every thread of the node.
+/// Hashes passwords with Argon2id in memory that is reserved once, since allocating and freeing
+/// 19 MiB delays every thread of the node. A [lean](is_lean) process accepts that, and keeps none.
 struct Hasher {
     argon2: Argon2<'static>,
     memory: Vec<Block>,
@@ -265,7 +266,7 @@ struct Hasher {
 
 impl Hasher {
     fn new(params: &Params) -> Self {
-        let memory = vec![Block::default(); params.block_count()];
+        let memory = vec![Block::default(); if is_lean() { 0 } else { params.block_count() }];
         Self { argon2: Argon2::new(Algorithm::Argon2id, Version::V0x13, params.clone()), memory }
     }
 
@@ -300,7 +301,10 @@ impl Hasher {
     ) -> argon2::password_hash::Result<PasswordHash> {
         let mut out = [0; HASH_BYTES];
         let peppered = keys.pepper(password);
-        self.argon2.hash_password_into_with_memory(&peppered, salt, &mut out, &mut self.memory)?;
+        let mut own =
+            vec![Block::default(); self.argon2.params().block_count() - self.memory.len()];
+        let memory = if own.is_empty() { &mut self.memory } else { &mut own };
+        self.argon2.hash_password_into_with_memory(&peppered, salt, &mut out, memory)?;
         encoded(self.argon2.params(), salt, &out)
     }
 }

@@ -18,6 +18,7 @@ use domain::sealed::Sealed;
 use image::codecs::jpeg::JpegEncoder;
 use image::imageops::FilterType;
 use image::{DynamicImage, ImageDecoder, ImageError, ImageFormat, ImageReader, Limits, RgbImage};
+use node_process::memory::budget;
 use node_process::parsers::{ParseError, Parser};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -105,7 +106,7 @@ impl Default for Pictures {
 impl Pictures {
     /// Creates a converter that has no uploads to convert yet.
     pub fn new() -> Self {
-        Self { turns: Arc::new(Semaphore::new(AT_ONCE)) }
+        Self { turns: Arc::new(Semaphore::new(budget().scaled(AT_ONCE))) }
     }
 
     /// Converts an uploaded picture and returns the command that stores it. Private pictures are

@@ -30,7 +30,7 @@ pub fn skip(ms: i64) {
 /// Clocks for the tasks of the leader. They follow the machine's clock, except in tests.
 #[derive(Clone, Debug)]
 pub struct Clock {
-    city: CityHandle,
+    pub(crate) city: CityHandle,
     outside: WallClock,
 }
 

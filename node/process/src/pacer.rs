@@ -30,8 +30,17 @@ impl Default for Pacer {
 impl Pacer {
     /// Waits for this time, or until [`GivenClock::run_rounds`] is called.
     pub async fn pause(&mut self, time: Duration) {
+        self.wait(tokio::time::sleep(time)).await;
+    }
+
+    /// Waits for a tick, or until [`GivenClock::run_rounds`] is called.
+    pub async fn wait(&mut self, tick: impl Future<Output = ()>) {
         self.running = None;
-        self.running = tokio::time::timeout(time, self.requests.recv()).await.ok().flatten();
+        self.running = tokio::select! {
+            biased;
+            request = self.requests.recv() => request,
+            () = tick => None,
+        };
     }
 }
 

@@ -14,6 +14,8 @@ use tokio::task::JoinError;
 
 /// Most memory that a child can allocate.
 const MEMORY_BYTES: u64 = 512 << 20;
+/// Variable with a child's share of the node's budget, in bytes.
+const SHARE: &str = "FD_PARSER_BYTES";
 /// Longest wait for a child on a busy machine. A request usually ends it earlier.
 const ENDED_WITHIN: Duration = Duration::from_secs(60);
 /// Largest result that the node reads from a child.
@@ -128,6 +130,7 @@ impl Parser {
             .envs(std::env::vars_os().filter(|(name, _)| name == "LD_LIBRARY_PATH"))
             // Otherwise the allocator maps a gigabyte before the cap is set.
             .env("MIMALLOC_ARENA_RESERVE", "0")
+            .env(SHARE, crate::memory::budget().child_bytes().min(MEMORY_BYTES).to_string())
             .envs(variables.iter().copied())
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
@@ -156,12 +159,13 @@ impl Parser {
         let _ = crate::private::keep_private();
         // If the machine runs out of memory first, Linux ends the child and not the node.
         let _ = std::fs::write("/proc/self/oom_score_adj", "1000");
-        let long_work = std::env::var(LONG_WORK).ok().and_then(|bytes| bytes.parse().ok());
+        let bytes_in = |name| std::env::var(name).ok()?.parse::<u64>().ok();
+        let long_work = bytes_in(LONG_WORK);
         if long_work.is_some() {
             // A system that forbids it only makes the node slower meanwhile.
             let _ = rustix::process::nice(LONG_WORK_NICE);
         }
-        let memory_bytes: u64 = long_work.unwrap_or(MEMORY_BYTES);
+        let memory_bytes = long_work.or(bytes_in(SHARE)).unwrap_or(MEMORY_BYTES);
         for (resource, cap) in [(Resource::Data, memory_bytes), (Resource::Cpu, self.seconds)] {
             let cap = Some(getrlimit(resource).current.map_or(cap, |given| given.min(cap)));
             setrlimit(resource, Rlimit { current: cap, maximum: cap })?;

@@ -4,6 +4,7 @@ use anyhow::{Context, bail, ensure};
 use archive::{Archive, BaseBackup};
 use data_encoding::HEXLOWER;
 use futures_util::StreamExt;
+use node_process::memory::budget;
 use raft::{Replay, ReplayLimit};
 use std::fs;
 use std::path::Path;
@@ -33,7 +34,11 @@ pub(super) async fn begin(
     settings: &storage::Settings,
 ) -> anyhow::Result<Replay> {
     storage::private_folder(dir).with_context(|| dir.display().to_string())?;
-    let opened = storage::open(dir, settings);
+    let settings = storage::Settings {
+        block_cache_bytes: budget().scaled(settings.block_cache_bytes),
+        cached_records: budget().scaled(settings.cached_records),
+    };
+    let opened = storage::open_with_buffers(dir, &settings, budget().scaled(storage::BUFFER_BYTES));
     let (writer, _reader) = opened.with_context(|| dir.display().to_string())?;
     Ok(Replay::begin(writer, files).await?)
 }
@@ -139,7 +144,9 @@ pub(super) async fn go_on(
     // The next entry is in the last segment that begins with it or before it.
     let from = firsts.partition_point(|first| *first <= replay.applied() + 1).saturating_sub(1);
     let segments = futures_util::stream::iter(&firsts[from..]);
-    let mut segments = segments.map(|first| archive.segment(incarnation, *first)).buffered(AT_ONCE);
+    let mut segments = segments
+        .map(|first| archive.segment(incarnation, *first))
+        .buffered(budget().scaled(AT_ONCE));
     let mut before: Option<String> = None;
     // Stops before it reads a segment that is not needed, since that may be damaged.
     let is_reached = || matches!(until, ReplayLimit::Index(last) if replay.applied() >= last);

@@ -13,6 +13,7 @@ use domain::ids::{CourierId, OrderId, RestaurantId};
 use domain::order::{Order, OrderState, OrderTiming};
 use domain::time::{SECOND_MS, Timestamp};
 use node_process::threads::LongReads;
+use node_process::ticks::Ticks;
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -143,15 +144,18 @@ impl Learner {
         }
     }
 
-    /// Updates the statistics every second until the node stops. The work runs on the thread pool
-    /// for slow reads.
+    /// Updates the statistics up to once a second until the node stops. The work runs on the thread
+    /// pool for slow reads.
     pub async fn run(self, aside: LongReads) {
-        let (mut pacer, mut pause) = (self.eta.clock.pacer(), Duration::ZERO);
+        let mut pacer = self.eta.clock.pacer();
+        let mut ticks = Ticks::from_now(LEARN_EVERY, self.reached.clone());
         let mut this = Box::new(self);
         loop {
+            // Couriers move without a log entry.
+            let has_couriers = !this.eta.projector.supply.read().couriers.is_empty();
             tokio::select! {
                 () = this.stop.cancelled() => return,
-                () = pacer.pause(pause) => pause = LEARN_EVERY,
+                () = pacer.wait(ticks.next(has_couriers)) => {}
             }
             let round = aside.block(move || (this.round(), this));
             let Some((outcome, back)) = round.await else { return };
@@ -160,7 +164,8 @@ impl Learner {
                 tracing::error!(%error, "arrival times cannot be learnt");
                 // The events of this round are lost, so the next one reads the database.
                 this.eta.inbox.lock().is_incomplete = true;
-                pause = RETRY_AFTER;
+                this.stop.run_until_cancelled(pacer.pause(RETRY_AFTER)).await;
+                ticks.hurry();
             }
         }
     }

@@ -54,7 +54,7 @@ pub(super) struct CourierSupply {
     /// Number that rises with each renewal. 0 before the first one.
     pub version: u64,
     made_at: Timestamp,
-    couriers: Vec<CourierMark>,
+    pub(super) couriers: Vec<CourierMark>,
 }
 
 /// Revision of a courier, and the rough place and age of the last position.

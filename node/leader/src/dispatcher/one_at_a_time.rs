@@ -26,11 +26,12 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     let mut weights = Weights::default().faster(desk.plans.settings.simulated_speed);
     // The range of each vehicle limits the last ring.
     weights.rings_m[2] = domain::limits::DELIVERY_RADIUS_M.into();
-    let mut pacer = desk.clock.pacer();
+    let (mut pacer, mut ticks) = (desk.clock.pacer(), desk.clock.ticks(TICK));
     loop {
+        let has_work = desk.reader.open_deliveries(1).is_ok_and(|open| !open.is_empty());
         tokio::select! {
             () = stop.cancelled() => return,
-            () = pacer.pause(TICK) => {}
+            () = pacer.wait(ticks.next(has_work)) => {}
         }
         let snapshot = match snapshot(&desk, &weights) {
             Ok(Some(snapshot)) => snapshot,

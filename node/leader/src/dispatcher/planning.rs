@@ -34,11 +34,13 @@ pub(super) async fn run(desk: &LeaderContext, stop: &CancellationToken) -> Resul
     *desk.plans.fleet().await = Some(Fleet::new(seed, desk.plans.timing()));
     let mut roster = Roster::default();
     let (mut pause, mut last) = (Duration::ZERO, None::<(u64, Timestamp)>);
-    let mut pacer = desk.clock.pacer();
+    let (mut pacer, mut ticks, mut is_idle) = (desk.clock.pacer(), desk.clock.ticks(TICK), false);
     loop {
+        let rest = tokio::time::sleep(pause);
+        let rest = async { if is_idle { ticks.changed().await } else { rest.await } };
         tokio::select! {
             () = stop.cancelled() => return Ok(()),
-            () = pacer.pause(pause) => pause = TICK,
+            () = pacer.wait(rest) => pause = TICK,
         }
         let (applied, now) = (desk.city.applied(), desk.clock.outside());
         let is_recent = |at| (0..QUIET_TICK_MS).contains(&now.ms_since(at));
@@ -48,7 +50,8 @@ pub(super) async fn run(desk: &LeaderContext, stop: &CancellationToken) -> Resul
         let began = Instant::now();
         last = Some((applied, now));
         let mut fleet = desk.plans.fleet().await;
-        if fleet.as_ref().is_some_and(|fleet| roster.is_idle(desk, fleet)) {
+        is_idle = fleet.as_ref().is_some_and(|fleet| roster.is_idle(desk, fleet));
+        if is_idle {
             continue;
         }
         let context = desk.clone();

@@ -15,6 +15,7 @@ use domain::ids::CourierId;
 use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
 use domain::{Command, Cursor, Event, Level, Rule};
 use futures_util::future::join_all;
+use node_process::ticks::Ticks;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -53,8 +54,9 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     stop.run_until_cancelled(desk.city.read_barrier(CAUGHT_UP_WITHIN)).await;
     let fresh = || DeliveryWatch { began: desk.clock.now(), ..DeliveryWatch::default() };
     let (mut watch, mut pacer) = (fresh(), desk.clock.pacer());
-    let (mut first, mut jump) = (Some(Duration::ZERO), JumpWatch::default());
-    while stop.run_until_cancelled(pacer.pause(first.take().unwrap_or(EVERY))).await.is_some() {
+    let mut ticks = Ticks::from_now(EVERY, desk.city.applied_watch());
+    let mut jump = JumpWatch::default();
+    while stop.run_until_cancelled(pacer.wait(ticks.next(true))).await.is_some() {
         let time = jump.look(&desk);
         if jump.is_recent(&time) {
             // Every courier would seem silent, and every kitchen late.

@@ -7,11 +7,11 @@ use domain::ids::NoticeId;
 use domain::notice::{Channel, Notice, SendingState, TriedNotice, TryResult};
 use domain::time::{HOUR_MS, MINUTE_MS, SECOND_MS, Timestamp};
 use node_outbound::notices::SendError;
+use node_process::ticks::{LONGEST_REST_MS, Ticks};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::task::JoinSet;
-use tokio::time::{MissedTickBehavior, interval};
 
 /// Interval for checking whether stored messages are due.
 const LOOK_EVERY: Duration = Duration::from_millis(250);
@@ -32,13 +32,13 @@ const WAITS_MS: [i64; 8] = [
 
 /// Sends the stored messages of one channel, until the node stops leading.
 pub(super) async fn run(notifier: &Arc<Notifier>, channel: Channel) {
-    let mut ticks = interval(LOOK_EVERY);
-    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let mut ticks = Ticks::from_now(LOOK_EVERY, notifier.desk.city.applied_watch());
     let mut running: JoinSet<(NoticeId, u32, Option<TryResult>)> = JoinSet::new();
     let (mut taken, mut tried) = (BTreeSet::<NoticeId>::new(), Vec::new());
     loop {
+        let due_in_ms = if taken.is_empty() { notifier.next_in_ms(channel) } else { Some(0) };
         tokio::select! {
-            _ = ticks.tick() => {}
+            () = ticks.due_in(due_in_ms) => {}
             () = notifier.stored[channel as usize].notified() => {}
             Some(Ok((id, tries, result))) = running.join_next() => {
                 match result {
@@ -76,6 +76,13 @@ pub(super) async fn run(notifier: &Arc<Notifier>, channel: Channel) {
 }
 
 impl Notifier {
+    /// Returns the time until the next stored message of a channel. `None` if none is due soon.
+    fn next_in_ms(&self, channel: Channel) -> Option<i64> {
+        let now = self.desk.clock.now();
+        let soon = self.desk.reader.notices_due(channel, now.plus_ms(LONGEST_REST_MS), 1).ok()?;
+        Some(soon.first()?.next_at?.ms_since(now))
+    }
+
     /// Takes the next step for a stored message. `None` if there is nothing to record.
     async fn attempt(&self, notice: &Notice) -> Result<Option<TryResult>, Unreadable> {
         if notice.sending == Some(SendingState::Accepted) {

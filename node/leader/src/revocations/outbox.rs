@@ -42,6 +42,7 @@ pub(crate) async fn run(desk: LeaderContext, stop: CancellationToken) {
     let revocations = Revocations { city, reader, vault, gateway, cities };
     let mut tasks = JoinSet::new();
     let delivering = async {
+        let mut ticks = clock.ticks(LOOK_EVERY);
         let mut running: BTreeMap<OutboxLane, AbortHandle> = BTreeMap::new();
         loop {
             while tasks.try_join_next().is_some() {}
@@ -49,7 +50,7 @@ pub(crate) async fn run(desk: LeaderContext, stop: CancellationToken) {
             for lane in logged(revocations.lanes()).unwrap_or_default() {
                 running.entry(lane).or_insert_with(|| tasks.spawn(revocations.clone().work(lane)));
             }
-            sleep(LOOK_EVERY).await;
+            ticks.next(!running.is_empty()).await;
         }
     };
     let counting = async {

@@ -12,12 +12,12 @@ use geo_index::message::{Layout, PositionsMessage, WireDevice};
 use geo_index::{OFFLINE_MS, Ping, PingOrigin, PingOutcome};
 use node_process::clock;
 use node_process::pacer::Pacer;
+use node_process::ticks::Ticks;
 use raft::CityHandle;
 use std::ops::Range;
 use std::time::Duration;
 use storage::Reader;
 use tokio::sync::broadcast::error::RecvError;
-use tokio::time::MissedTickBehavior;
 
 /// Interval for sending new positions to the other nodes.
 const TICK: Duration = Duration::from_millis(100);
@@ -56,13 +56,12 @@ impl Gossip {
     /// Runs until the connections to the other nodes are closed.
     pub(super) async fn run(mut self) {
         let mut heard = self.city.datagrams();
-        let mut ticks = tokio::time::interval(TICK);
-        ticks.set_missed_tick_behavior(MissedTickBehavior::Skip);
+        let mut ticks = Ticks::from_now(TICK, self.city.applied_watch());
         // Only a test that skips time ends this pause.
         let mut pacer = Pacer::default();
         loop {
             tokio::select! {
-                _ = ticks.tick() => self.tell().await,
+                () = ticks.next(!self.city.is_alone()) => self.tell().await,
                 () = pacer.pause(Duration::MAX) => self.tell().await,
                 message = heard.recv() => match message {
                     Ok(bytes) => self.hear(bytes),

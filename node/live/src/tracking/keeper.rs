@@ -17,13 +17,15 @@ use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
 use node_people::vault::Vault;
 use node_process::clock::{self, Clock};
+use node_process::memory::budget;
 use node_process::metrics::Metrics;
+use node_process::ticks::Ticks;
 use raft::CityHandle;
 use std::collections::{BTreeSet, HashMap, HashSet, VecDeque};
 use std::sync::Arc;
 use std::time::Duration;
 use storage::{CityView, Error, Reader};
-use tokio::time::{Instant, MissedTickBehavior};
+use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 /// Interval of the work that is due at a time.
@@ -114,13 +116,14 @@ impl TrackingKeeper {
     pub async fn run(mut self, stop: CancellationToken) {
         let shared = Arc::clone(&self.tracking.shared);
         let mut proposals = FuturesUnordered::new();
-        let mut ticks = tokio::time::interval(TICK);
-        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        let mut ticks = Ticks::from_now(TICK, self.city.applied_watch());
         loop {
+            let is_idle =
+                self.agenda.is_empty() && self.off_shift.is_empty() && self.trails.is_empty();
             tokio::select! {
                 () = stop.cancelled() => return,
                 () = shared.has_chores.notified() => self.take_chores(),
-                _ = ticks.tick() => self.tick(),
+                () = ticks.next(!is_idle) => self.tick(),
                 Some(()) = proposals.next() => {}
                 () = tokio::task::yield_now(), if !self.changed.is_empty() => {}
             }
@@ -165,7 +168,7 @@ impl TrackingKeeper {
                 forget(&self.tracking, id, &mut courier);
             }
         }
-        while self.trails.len() > TRAILS
+        while self.trails.len() > budget().scaled(TRAILS)
             && let Some((_, id, order_id)) = self.trails.pop_first()
             && let Some(entry) = self.tracking.entry_of(id)
         {
