@@ -149,6 +149,20 @@ impl Cluster {
         })
     }
 
+    /// Takes over the started node of a city without a directory.
+    pub(crate) fn of_one(node: Process, config: &Config, (login, password): (&str, &str)) -> Self {
+        let centre = Point { lat: config.city.centre.lat, lng: config.city.centre.lng };
+        Self {
+            processes: vec![("node1".to_owned(), node)],
+            addresses: vec![config.node.http_listen],
+            directory_address: config.node.http_listen,
+            founding: Founding { login: login.to_owned(), password: password.to_owned(), centre },
+            city_name: config.city.name.clone(),
+            city_number: config.city.number,
+            _temporary: None,
+        }
+    }
+
     /// Waits until every node reports that it is ready.
     ///
     /// # Errors

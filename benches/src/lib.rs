@@ -6,6 +6,7 @@
 
 pub mod arrivals;
 pub mod bench;
+mod cgroup;
 pub mod cluster;
 pub mod compare_dispatch;
 pub mod demo;

@@ -44,6 +44,8 @@ enum Command {
 enum Bench {
     /// Find the highest rate of whole orders, with searches, kitchens, couriers and tracking.
     Evening(evening::Options),
+    /// Run a town's evening on one node under a cap on memory, and measure it idle. Needs root.
+    Small(evening::small::Options),
     /// Measure the memory of open streams.
     Streams(streams::Options),
     /// Measure acknowledged orders per second and their latency.
@@ -106,6 +108,7 @@ async fn run(command: Command) -> Result<()> {
     let measured = async {
         match &bench {
             Bench::Evening(options) => Box::pin(evening::run(options, &setup)).await,
+            Bench::Small(options) => Box::pin(evening::small::run(options, &setup)).await,
             Bench::Streams(options) => Box::pin(streams::run(options, &setup)).await,
             Bench::Orders(options) => orders::run(options, &setup).await,
             Bench::Pings(options) => Box::pin(pings::run(options, &setup)).await,

@@ -1,5 +1,8 @@
 //! Processor time and memory that processes and the machine use.
 
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
 use jepsen_style_tests::process::Pulse;
 
 /// Processor seconds that a process has used. `None` if it has ended.
@@ -39,10 +42,20 @@ pub fn machine_cpu_s() -> Option<f64> {
 
 /// Memory that a process uses, in bytes. `None` if it has ended.
 pub fn memory_bytes(pid: u32) -> Option<u64> {
-    let text = std::fs::read_to_string(format!("/proc/{pid}/status")).ok()?;
-    let resident = text.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;
-    let kib: u64 = resident.split_whitespace().next()?.parse().ok()?;
-    Some(kib * 1_024)
+    Some(figure(format!("/proc/{pid}/status").as_ref(), "VmRSS:")? * 1_024)
+}
+
+/// Number of times that each thread of a process has gone to sleep, and so has woken.
+pub(crate) fn wake_ups(pid: u32) -> BTreeMap<PathBuf, u64> {
+    let threads = std::fs::read_dir(format!("/proc/{pid}/task")).into_iter().flatten().flatten();
+    let count = |file: PathBuf| figure(&file, "voluntary_ctxt_switches:").map(|it| (file, it));
+    threads.filter_map(|thread| count(thread.path().join("status"))).collect()
+}
+
+/// Reads the number after the name that begins a line in a file of the kernel.
+pub(crate) fn figure(file: &Path, name: &str) -> Option<u64> {
+    let text = std::fs::read_to_string(file).ok()?;
+    text.lines().find_map(|line| line.strip_prefix(name))?.split_whitespace().next()?.parse().ok()
 }
 
 fn seconds(ticks: u64) -> f64 {

@@ -1,4 +1,4 @@
-//! Benchmarks behind `cargo xtask bench`. All of them run against three real nodes.
+//! Benchmarks behind `cargo xtask bench`. All of them run against real nodes.
 
 pub mod backup;
 pub mod browse;

@@ -57,10 +57,7 @@ impl BenchCity {
     /// # Errors
     /// The city rejects a request.
     pub async fn open(cluster: &Cluster, cash: bool) -> Result<Self> {
-        let nodes = Arc::new(Nodes::new(&cluster.addresses));
-        let founding = &cluster.founding;
-        let (login, password) = (&founding.login, &founding.password);
-        let (operator, _) = SimulatedPerson::log_in(&nodes, "/login", login, password).await?;
+        let Self { nodes, operator, .. } = Self::empty(cluster).await?;
         let menus = furnish(&nodes, &operator, cluster).await?;
         let customers = populate::sign_up(&nodes, "customer", 1, CUSTOMERS).await?;
         let customers: Vec<_> = customers.into_iter().map(|(person, _)| person).collect();
@@ -70,6 +67,15 @@ impl BenchCity {
         }
         let shots = write_orders(cluster, &menus, &bearers, cash)?;
         Ok(Self { nodes, operator, customers, shots })
+    }
+
+    /// Logs the operator in, and adds nothing to the city.
+    pub(crate) async fn empty(cluster: &Cluster) -> Result<Self> {
+        let nodes = Arc::new(Nodes::new(&cluster.addresses));
+        let founding = &cluster.founding;
+        let (login, password) = (&founding.login, &founding.password);
+        let (operator, _) = SimulatedPerson::log_in(&nodes, "/login", login, password).await?;
+        Ok(Self { nodes, operator, customers: Vec::new(), shots: Arc::default() })
     }
 
     /// Replaces the customers by new ones, because each may order only so much in a day. Each call

@@ -5,6 +5,7 @@ mod courier;
 mod customer;
 mod kitchen;
 mod period;
+pub mod small;
 mod stage;
 
 use std::sync::Arc;
@@ -16,6 +17,7 @@ use serde_json::json;
 use tokio::task::JoinSet;
 
 use crate::bench::pings::couriers::start_city;
+use crate::bench::shop::BenchCity;
 use crate::bench::{cores, print_data};
 use crate::cluster::{CitySetup, Cluster};
 use crate::random::Random;
@@ -89,27 +91,37 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     let setup = CitySetup { accept_s: None, ..setup.clone() };
     let (mut cluster, mailbox) = start_city(&setup, 3 * couriers + options.restaurants).await?;
     let measured = async {
-        let stage = Stage::build(options, &cluster, &mailbox, couriers).await?;
+        let counts = [options.restaurants, options.customers.get(), couriers];
+        let shop = BenchCity::open(&cluster, false).await?;
+        let stage = Stage::build(shop, &cluster, &mailbox, counts).await?;
         // Phones do not wait for the cores of the nodes. This needs a permission.
         if rustix::process::setpriority_process(None, GENERATOR_NICE).is_err() {
             eprintln!("the generator has the usual priority: its own waits count as the city's");
         }
-        let (people, periods, random) = (JoinSet::new(), Vec::new(), Random::new(5));
-        let (cluster, customers) = (&mut cluster, JoinSet::new());
-        Evening { cluster, stage, people, customers, on_shift: 0, meals: 0, random, periods }
-            .measure(options)
-            .await
+        Evening::begin(&mut cluster, stage).measure(options).await
     };
     let measured = measured.await;
     cluster.stop().await;
     measured
 }
 
-impl Evening<'_> {
+impl<'a> Evening<'a> {
+    /// Opens the kitchens.
+    fn begin(cluster: &'a mut Cluster, stage: Arc<Stage>) -> Self {
+        let work = |number| kitchen::work(Arc::clone(&stage), number);
+        let people = (0..stage.kitchens.len()).map(work).collect();
+        let (customers, periods, random) = (JoinSet::new(), Vec::new(), Random::new(5));
+        Self { cluster, stage, people, customers, on_shift: 0, meals: 0, random, periods }
+    }
+
+    /// Waits for the last orders, and stops all people.
+    async fn end(&mut self) {
+        let served = async { while self.customers.join_next().await.is_some() {} };
+        let _ = tokio::time::timeout(SERVED_WITHIN, served).await; // the rest is not delivered
+        tokio::join!(self.people.shutdown(), self.customers.shutdown());
+    }
+
     async fn measure(mut self, options: &Options) -> Result<()> {
-        for number in 0..self.stage.kitchens.len() {
-            self.people.spawn(kitchen::work(Arc::clone(&self.stage), number));
-        }
         let lasts = Duration::from_secs(options.seconds);
         let highest = self.find_highest(options, lasts).await?;
         if let Some(rate) = highest.filter(|_| options.overload) {
@@ -118,9 +130,7 @@ impl Evening<'_> {
             self.period("recovering", rate / 2.0, OVERLOAD).await?;
             self.period("recovered", rate / 2.0, lasts).await?;
         }
-        let served = async { while self.customers.join_next().await.is_some() {} };
-        let _ = tokio::time::timeout(SERVED_WITHIN, served).await; // the rest is not delivered
-        tokio::join!(self.people.shutdown(), self.customers.shutdown());
+        self.end().await;
         let delivered = self.stage.delivered.load(Ordering::Relaxed);
         let (acknowledged, missing) = self.stage.check_orders(self.cluster).await?;
         let text = match options.json {

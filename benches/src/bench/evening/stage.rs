@@ -16,7 +16,6 @@ use parking_lot::Mutex;
 use serde_json::json;
 
 use crate::bench::browse::searchable;
-use crate::bench::evening::Options;
 use crate::bench::pings::couriers::{Roster, sign_up_with_codes};
 use crate::bench::pings::mailbox::Mailbox;
 use crate::bench::shop::BenchCity;
@@ -74,16 +73,16 @@ pub(super) struct Tally {
 }
 
 impl Stage {
-    /// Opens the restaurants, and signs up their cooks, the customers and this many couriers.
+    /// Opens the restaurants, and signs up their cooks, the customers and the couriers.
     pub(super) async fn build(
-        options: &Options,
+        mut shop: BenchCity,
         cluster: &Cluster,
         mailbox: &Mailbox,
-        couriers: usize,
+        [restaurants, customers, couriers]: [usize; 3],
     ) -> Result<Arc<Self>> {
-        let (mut shop, centre) = (BenchCity::open(cluster, false).await?, cluster.founding.centre);
-        eprintln!("opening {} restaurants", options.restaurants);
-        let houses = town::houses(centre, options.restaurants);
+        let centre = cluster.founding.centre;
+        eprintln!("opening {restaurants} restaurants");
+        let houses = town::houses(centre, restaurants);
         let index = town::open(&shop, cluster, &houses).await?;
         let Point { lat, lng } = centre;
         let newest = format!("/v1/search?q=pizza&lat={lat}&lng={lng}&after={index}");
@@ -105,7 +104,7 @@ impl Stage {
         });
         let kitchens: Vec<_> = kitchens.buffered(AT_ONCE).try_collect().await?;
         ensure!(!kitchens.is_empty(), "no restaurant is always open: use more --restaurants");
-        shop.customers = sign_up_with_codes(&shop.nodes, mailbox, options.customers.get()).await?;
+        shop.customers = sign_up_with_codes(&shop.nodes, mailbox, customers).await?;
         Ok(Arc::new(Self {
             roster: Roster::sign_up(cluster, &shop, mailbox, couriers).await?,
             shop,

@@ -28,7 +28,7 @@ type Recipients = Arc<Mutex<HashMap<String, oneshot::Sender<String>>>>;
 #[derive(Debug)]
 pub(in crate::bench) struct Mailbox {
     /// Address to which the nodes send their e-mails.
-    pub(super) address: SocketAddr,
+    pub(in crate::bench) address: SocketAddr,
     recipients: Recipients,
     _server: JoinSet<()>,
 }
@@ -42,7 +42,7 @@ struct Mail {
 
 impl Mailbox {
     /// Starts the relay at a free port of this machine.
-    pub(super) async fn open() -> Result<Self> {
+    pub(in crate::bench) async fn open() -> Result<Self> {
         let listener = TcpListener::bind(("127.0.0.1", 0)).await?;
         let (address, recipients) = (listener.local_addr()?, Recipients::default());
         let mut server = JoinSet::new();
