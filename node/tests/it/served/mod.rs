@@ -1,3 +1,4 @@
 //! Tests of real processes of `fdnode serve`.
 
 pub(crate) mod process;
+mod small;
