@@ -21,7 +21,7 @@ const OURS: &str = "aws_access_key_id = ours\naws_secret_access_key = a\n";
 const THEIRS: &str = "aws_access_key_id = theirs\naws_secret_access_key = b\n";
 
 /// Answers for two buckets: `locked` has versions and needs checksums, `old` refuses them.
-async fn store(
+pub(crate) async fn store(
     State(objects): State<Arc<Mutex<BTreeMap<String, Bytes>>>>,
     Query(query): Query<BTreeMap<String, String>>,
     (method, uri, headers): (Method, Uri, HeaderMap),

@@ -3,7 +3,7 @@
 mod alerts;
 pub(crate) mod backup;
 mod backup_losses;
-mod buckets;
+pub(crate) mod buckets;
 mod distance;
 mod files;
 mod first_start;

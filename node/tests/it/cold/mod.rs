@@ -5,6 +5,7 @@ mod bucket;
 mod counterparts;
 mod crowd;
 mod doctor;
+mod entered;
 mod faults;
 mod pictures;
 mod recalls;
