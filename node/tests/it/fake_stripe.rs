@@ -62,6 +62,8 @@ struct FakeState {
     requests: Vec<(Instant, String)>,
     /// Requests whose method and URL contain this text get status 503.
     outage: Option<String>,
+    /// The only valid secret key. `None` for [`KEY`].
+    key: Option<&'static str>,
 }
 
 impl Drop for FakeStripe {
@@ -92,6 +94,11 @@ impl FakeStripe {
     /// Files with the secret keys for Stripe, which the configuration of the nodes refers to.
     pub(crate) fn files(&self) -> Vec<(&'static str, String)> {
         vec![("stripe-key", KEY.to_owned()), ("stripe-secret", SECRET.to_owned())]
+    }
+
+    /// Replaces the secret key. The old one is refused at once.
+    pub(crate) fn roll_key(&self, key: &'static str) {
+        self.desk().key = Some(key);
     }
 
     /// Creates a card, as an app does with Stripe's library.
@@ -231,9 +238,9 @@ async fn answer(
     let said = |name: &str| headers.get(name).map(|value| value.to_str().unwrap());
     let text = if method == Method::POST { body.as_str() } else { uri.query().unwrap_or_default() };
     let form = Url::parse(&format!("http://form/?{text}")).unwrap();
-    let key = format!("Bearer {KEY}");
     let fields = form.query_pairs().into_owned().collect();
     let (line, mut desk) = (format!("{method} {uri}"), desk.lock().unwrap());
+    let key = format!("Bearer {}", desk.key.unwrap_or(KEY));
     let asked = StripeRequest { method, path: uri.path().to_owned(), fields };
     let StripeResponse { status, body, headers: told } =
         if let Some(id) = uri.path().strip_prefix("/bank/confirm/") {
@@ -242,6 +249,12 @@ async fn answer(
             StripeResponse { status: 200, body: json!({}), headers: Vec::new() }
         } else if desk.outage.as_ref().is_some_and(|part| line.contains(part)) {
             StripeResponse { status: 503, ..failed() }
+        } else if body == "key=pk_test_unknown" {
+            StripeResponse { status: 401, ..refused("", "", "Invalid API Key provided: pk_test_*") }
+        } else if body.starts_with("key=pk_") {
+            refused("parameter_missing", "", "You must supply a card")
+        } else if key.contains("rk_test_reads") && asked.method == Method::POST {
+            StripeResponse { status: 403, ..refused("", "", "This key lacks rak_charge_write") }
         } else if said("authorization") != Some(key.as_str()) {
             StripeResponse { status: 401, ..refused("", "", "Invalid API Key provided") }
         } else if said("stripe-version").is_none() {

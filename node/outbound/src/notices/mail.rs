@@ -93,6 +93,18 @@ impl Mailer {
         timeout(TAKEN_WITHIN, self.deliver(connection, &mail)).await.map_err(late)?
     }
 
+    /// Logs in and names a sender and a recipient, but sends no mail.
+    pub(super) async fn try_login(&self) -> Result<(), SendError> {
+        // Many servers check the sender only with the first recipient.
+        match self.begin(self.from.email.clone(), &[]).await {
+            Ok(mut connection) => drop(connection.quit().await),
+            // The sender need not have a mailbox.
+            Err(SendError::Refused(_)) => {}
+            Err(error) => return Err(error),
+        }
+        Ok(())
+    }
+
     fn mail(&self, letter: &OutgoingMessage, to: &Address) -> Result<Vec<u8>, SendError> {
         // Every attempt has the same id, so that servers and mail programs can detect repeats.
         let id = format!("<{}@{}>", letter.key, self.from.email.domain());
@@ -214,7 +226,7 @@ fn said(error: &Error) -> String {
         Some(status) => format!("{status} {text}"),
         None if error.is_timeout() => "time-out".to_owned(),
         None if text.contains("corrupt message") => {
-            format!("{text}; a port for STARTTLS needs smtp:// with ?tls=required")
+            format!("{text}; this port may need STARTTLS (smtp:// with ?tls=required)")
         }
         None => with_advice(text),
     }

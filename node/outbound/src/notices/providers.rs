@@ -33,6 +33,9 @@ type SendProgress = watch::Receiver<Option<Result<(), SendError>>>;
 #[derive(Clone)]
 pub struct Providers {
     all: Arc<ProviderClients>,
+    begun: Arc<Cache<NoticeId, SendProgress>>,
+    /// Mails that are being sent.
+    mails: TaskTracker,
 }
 
 struct ProviderClients {
@@ -47,9 +50,6 @@ struct ProviderClients {
     /// `None` if the city has providers.
     embedded: Option<EmbeddedProvider>,
     health: ProviderHealth,
-    begun: Cache<NoticeId, SendProgress>,
-    /// Mails that are being sent.
-    mails: TaskTracker,
 }
 
 /// Contents of the files that `[notices]` names, and the key of Web Push.
@@ -99,10 +99,27 @@ impl Providers {
             relays: Relays::new(of, secrets.relay_token)?,
             embedded: (of.adapter == NoticeAdapter::Embedded).then(EmbeddedProvider::default),
             health: ProviderHealth::default(),
-            begun: Cache::new(BEGUN),
-            mails: TaskTracker::new(),
         };
-        Ok(Self { all: Arc::new(all) })
+        Ok(Self {
+            all: Arc::new(all),
+            begun: Arc::new(Cache::new(BEGUN)),
+            mails: TaskTracker::new(),
+        })
+    }
+
+    /// Takes over the messages that earlier providers have begun, so that none is sent twice.
+    #[must_use]
+    pub fn after(self, earlier: &Self) -> Self {
+        Self { all: self.all, ..earlier.clone() }
+    }
+
+    /// Checks that the SMTP server takes the login and the sender, but sends no mail.
+    ///
+    /// # Errors
+    /// If there is no such server, or it does not answer or refuses.
+    pub async fn try_mail(&self) -> Result<(), SendError> {
+        let missing = || SendError::Refused("its address must begin with smtp".to_owned());
+        Box::pin(self.all.mailer.as_ref().ok_or_else(missing)?.try_login()).await
     }
 
     /// Lists the providers of a channel. Empty if the city cannot use it.
@@ -190,7 +207,7 @@ impl Providers {
             embedded.take(letter);
             return Ok(());
         }
-        let begun = &self.all.begun;
+        let begun = &self.begun;
         let mut progress =
             begun.get_or_insert_with(&letter.key, || self.begin(letter, can_wait))?;
         let result = progress.wait_for(Option::is_some).await.ok().and_then(|it| it.clone());
@@ -206,7 +223,7 @@ impl Providers {
         let (provider, permit) = (self.of(letter)?, self.reserve(letter, can_wait)?);
         let (report, progress) = watch::channel(None);
         let (all, letter) = (Arc::clone(&self.all), letter.clone());
-        let mail = (provider == NoticeProvider::Smtp).then(|| all.mails.token());
+        let mail = (provider == NoticeProvider::Smtp).then(|| self.mails.token());
         tokio::spawn(async move {
             let result = match (&letter.web_push, all.mailer.as_ref().zip(mail.as_ref())) {
                 (Some(details), _) => Box::pin(all.web_push.send(&letter, details)).await,
@@ -274,8 +291,8 @@ impl Providers {
     /// Waits until no mail is being sent. The next leader would have to send an interrupted one
     /// again.
     pub async fn idle(&self) {
-        self.all.mails.close();
-        self.all.mails.wait().await;
+        self.mails.close();
+        self.mails.wait().await;
     }
 
     /// Returns the last messages that this node stored instead of sending them, newest first. Empty

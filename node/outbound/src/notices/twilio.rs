@@ -199,8 +199,33 @@ impl Twilio {
         is_signed.then(|| self.outcomes.note_callback(attempt.id, is_stored, form))
     }
 
+    /// Checks the account, its token and the sender's number, but sends nothing.
+    ///
+    /// # Errors
+    /// If Twilio does not answer, or does not know one of them.
+    pub async fn try_account(&self) -> Result<(), SendError> {
+        let newest = self.client.get(self.url(Channel::Sms, "")).query(&[("PageSize", "1")]);
+        if !self.ask(newest).await?["messages"].is_array() {
+            return Err(SendError::Refused("this is not Twilio's API: check the address".into()));
+        }
+        let from = &self.config.from;
+        if !from.starts_with('+') {
+            return Ok(());
+        }
+        let numbers = self.client.get(self.resource("IncomingPhoneNumbers", ""));
+        let (_, found) = self.exchange(numbers.query(&[("PhoneNumber", from)])).await?;
+        if found["incoming_phone_numbers"].as_array().is_some_and(Vec::is_empty) {
+            let why = format!("the account has no number {from}: enter one of its active numbers");
+            return Err(SendError::Refused(why));
+        }
+        Ok(())
+    }
+
     fn url(&self, channel: Channel, item: &str) -> String {
-        let list = if channel == Channel::Voice { "Calls" } else { "Messages" };
+        self.resource(if channel == Channel::Voice { "Calls" } else { "Messages" }, item)
+    }
+
+    fn resource(&self, list: &str, item: &str) -> String {
         let (api, account) = (self.config.url.trim_end_matches('/'), &self.config.account);
         format!("{api}/2010-04-01/Accounts/{account}/{list}{item}.json")
     }
@@ -229,7 +254,7 @@ fn judged((status, body): (StatusCode, Value)) -> Result<Value, SendError> {
         _ if status.is_success() => Ok(body),
         StatusCode::TOO_MANY_REQUESTS => Err(SendError::NoAnswer(said)),
         StatusCode::UNAUTHORIZED => {
-            Err(SendError::NotAccepted(format!("{said}; check account and token_file")))
+            Err(SendError::NotAccepted(format!("{said}; check account and Auth Token")))
         }
         _ if status.is_server_error() => Err(SendError::Unknown(said)),
         _ => Err(SendError::Refused(said)),

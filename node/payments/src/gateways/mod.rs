@@ -61,7 +61,7 @@ pub enum NoAnswer {
     #[error("the gateway answered with status {0}")]
     Status(u16),
     /// The gateway rejects the configured API key. Somebody must check the configuration.
-    #[error("the gateway rejected the key in payments.key_file ({0})")]
+    #[error("the gateway rejected the key of the desk or of payments.key_file ({0})")]
     KeyRefused(u16),
     /// The gateway rejects the request without asking a bank. Either the request is wrong, or the
     /// city's account at the gateway is not set up for it.
@@ -346,10 +346,14 @@ struct GatewayResponse {
 
 /// Sends a request to the gateway and reads the whole response.
 async fn fetch(request: reqwest::RequestBuilder) -> Result<GatewayResponse, NoAnswer> {
-    let no_answer = |error: &reqwest::Error| {
-        if error.is_timeout() { NoAnswer::TimedOut } else { NoAnswer::Unreachable }
-    };
-    let mut response = request.send().await.map_err(|error| no_answer(&error))?;
+    read_response(request.send().await.map_err(|error| no_answer(&error))?).await
+}
+
+fn no_answer(error: &reqwest::Error) -> NoAnswer {
+    if error.is_timeout() { NoAnswer::TimedOut } else { NoAnswer::Unreachable }
+}
+
+async fn read_response(mut response: reqwest::Response) -> Result<GatewayResponse, NoAnswer> {
     let (status, headers) = (response.status().as_u16(), response.headers().clone());
     let mut body = Vec::new();
     while let Some(chunk) = response.chunk().await.map_err(|error| no_answer(&error))? {

@@ -33,6 +33,7 @@ mod events;
 mod fetch;
 mod ownership;
 mod requests;
+mod trial;
 
 use convert::{StripeConverter, furthest, named_intent, secret_url, text};
 use customers::is_name;

@@ -11,13 +11,13 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use std::time::Duration;
 
-pub(super) const ACCOUNT: &str = "AC0123456789abcdef0123456789abcdef";
-pub(super) const TOKEN: &str = "the-auth-token";
-pub(super) const SENDER: &str = "+34911000099";
+pub(crate) const ACCOUNT: &str = "AC0123456789abcdef0123456789abcdef";
+pub(crate) const TOKEN: &str = "the-auth-token";
+pub(crate) const SENDER: &str = "+34911000099";
 
 /// Reaction to one request that creates a message.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Reaction {
+pub(crate) enum Reaction {
     /// Takes the message, and answers after this time.
     Takes(Duration),
     /// Takes the message, and answers with 500.
@@ -28,25 +28,25 @@ pub(super) enum Reaction {
 
 /// A request to create a message or call.
 #[derive(Clone, Debug)]
-pub(super) struct TwilioRequest {
-    pub(super) path: String,
-    pub(super) headers: HeaderMap,
-    pub(super) form: BTreeMap<String, String>,
-    pub(super) is_taken: bool,
+pub(crate) struct TwilioRequest {
+    pub(crate) path: String,
+    pub(crate) headers: HeaderMap,
+    pub(crate) form: BTreeMap<String, String>,
+    pub(crate) is_taken: bool,
     created: String,
 }
 
 #[derive(Clone, Default)]
-pub(super) struct FakeTwilio {
-    pub(super) url: String,
+pub(crate) struct FakeTwilio {
+    pub(crate) url: String,
     requests: Arc<Mutex<Vec<TwilioRequest>>>,
     reactions: Arc<Mutex<VecDeque<Reaction>>>,
     /// Error code with which all messages fail after they were taken.
-    pub(super) undelivered: Arc<Mutex<Option<u32>>>,
+    pub(crate) undelivered: Arc<Mutex<Option<u32>>>,
 }
 
 impl FakeTwilio {
-    pub(super) async fn start() -> Self {
+    pub(crate) async fn start() -> Self {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let twilio =
             Self { url: format!("http://{}", listener.local_addr().unwrap()), ..Self::default() };
@@ -59,7 +59,7 @@ impl FakeTwilio {
     }
 
     /// Settings of a city that uses this stand-in. `more` is added to `[notices.twilio]`.
-    pub(super) fn setup(&self, more: &str) -> CitySetup {
+    pub(crate) fn setup(&self, more: &str) -> CitySetup {
         let tables = format!(
             "[notices]\nadapter = \"http\"\n[notices.twilio]\naccount = \"{ACCOUNT}\"\n\
              token_file = \"twilio\"\nfrom = \"{SENDER}\"\nurl = \"{}\"\n{more}\n",
@@ -69,16 +69,16 @@ impl FakeTwilio {
     }
 
     /// Sets the reactions to the next requests. Later ones are taken at once.
-    pub(super) fn reacts(&self, reactions: impl IntoIterator<Item = Reaction>) {
+    pub(crate) fn reacts(&self, reactions: impl IntoIterator<Item = Reaction>) {
         *self.reactions.lock() = reactions.into_iter().collect();
     }
 
-    pub(super) fn requests(&self) -> Vec<TwilioRequest> {
+    pub(crate) fn requests(&self) -> Vec<TwilioRequest> {
         self.requests.lock().clone()
     }
 
     /// Waits for the request with this number, counted from 1.
-    pub(super) async fn request(&self, number: usize) -> TwilioRequest {
+    pub(crate) async fn request(&self, number: usize) -> TwilioRequest {
         until("Twilio gets a request", async || self.requests().get(number - 1).cloned()).await
     }
 
@@ -118,18 +118,29 @@ async fn create(
 
 async fn list(
     State(twilio): State<FakeTwilio>,
-    Path((_, list)): Path<(String, String)>,
+    Path((account, list)): Path<(String, String)>,
     RawQuery(query): RawQuery,
-) -> Json<Value> {
+) -> Result<Json<Value>, (StatusCode, Json<Value>)> {
+    if account != ACCOUNT {
+        let error = json!({"code": 20_003, "message": "Authenticate", "status": 401});
+        return Err((StatusCode::UNAUTHORIZED, Json(error)));
+    }
     let query = query.unwrap_or_default();
     let query: BTreeMap<_, _> = form_urlencoded::parse(query.as_bytes()).collect();
+    if let Some(number) = query.get("PhoneNumber") {
+        let own = (number == SENDER).then(|| json!({"phone_number": SENDER}));
+        return Ok(Json(json!({"incoming_phone_numbers": Vec::from_iter(own)})));
+    }
     let is_listed = |it: &&TwilioRequest| {
-        it.is_taken && it.path.ends_with(&list) && it.form["To"] == query["To"]
+        it.is_taken
+            && it.path.ends_with(&list)
+            && query.get("To").is_none_or(|to| it.form["To"] == *to)
     };
     let requests = twilio.requests();
     let rows: Vec<_> =
         requests.iter().rev().filter(is_listed).map(|it| twilio.resource(it)).collect();
-    Json(json!({list.trim_end_matches(".json").to_lowercase(): rows, "next_page_uri": null}))
+    let name = list.trim_end_matches(".json").to_lowercase();
+    Ok(Json(json!({name: rows, "next_page_uri": null})))
 }
 
 async fn fetch(State(twilio): State<FakeTwilio>) -> Json<Value> {

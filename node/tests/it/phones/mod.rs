@@ -2,7 +2,7 @@
 
 mod counterparts;
 mod failures;
-mod fake_twilio;
+pub(crate) mod fake_twilio;
 mod trackers;
 mod twilio;
 mod undelivered;
@@ -68,7 +68,7 @@ impl Cast {
 }
 
 /// Returns a subscription with valid keys, for a push service that does not decrypt.
-async fn subscription_at(api: &crate::http::Api, endpoint: &str, app: &str) -> Value {
+pub(crate) async fn subscription_at(api: &crate::http::Api, endpoint: &str, app: &str) -> Value {
     // Any point of the curve will do.
     let key = api.get("/v1/city").await.ok(200)["push_key"].take();
     json!({"endpoint": endpoint, "keys": {"p256dh": key, "auth": "A".repeat(22)}, "app": app})

@@ -109,7 +109,7 @@ async fn overload_and_a_wrong_token_are_retried_and_other_refusals_show_their_co
             let all = city.by(1, &cast.founder).get("/v1/admin/notices/channels").await.ok(200);
             let problem = format!(
                 "Twilio: not accepted: 401, error 20003 No message to … today; check account and \
-                 token_file (at node {})",
+                 Auth Token (at node {})",
                 city.leader().await
             );
             assert_eq!(all["channels"][1]["problem"], problem, "{all}");

@@ -36,9 +36,9 @@ const USED_UP: usize = 10_000;
 
 /// Client for Stripe's API with the secret key of an account.
 pub(super) struct Api {
-    http: reqwest::Client,
+    pub(super) http: reqwest::Client,
     pub(super) url: String,
-    key: String,
+    pub(super) key: String,
     /// Limit of all requests together.
     pace: RateLimiter,
     endpoint_per_s: u32,
@@ -210,7 +210,7 @@ impl Api {
     }
 
     /// Waits until the rate limits allow a request, and begins to build it.
-    async fn request(&self, method: Method, path: &str) -> RequestBuilder {
+    pub(super) async fn request(&self, method: Method, path: &str) -> RequestBuilder {
         let name = endpoint(&method, path);
         let most = if name.ends_with("/search") { SEARCH_PER_S } else { u32::MAX };
         let new = || Arc::new(RateLimiter::new(self.endpoint_per_s.min(most)));
