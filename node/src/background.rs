@@ -13,7 +13,7 @@ use node_derived::eta::Learner;
 use node_derived::follower::{Follower, FollowerContext};
 use node_derived::menu_indexer::MenuIndexer;
 use node_derived::plans::fetch_suggestions;
-use node_leader::{CertificateSettings, LeaderContext, run_while_leading};
+use node_leader::{CertificateSettings, LeaderContext, lead_with};
 use node_live::hub::Announcer;
 use node_live::tracking::TrackingKeeper;
 use node_process::tasks::{spawn, spawn_if_some};
@@ -151,8 +151,8 @@ fn desk(parts: &AppState, config: &Config) -> LeaderContext {
         reader: parts.reader.clone(),
         couriers: Arc::clone(&parts.couriers),
         plans: parts.plans.clone(),
-        gateway: parts.gateway.clone(),
-        providers: parts.providers.clone(),
+        gateway: parts.clients.now().gateway.clone(),
+        providers: parts.providers(),
         webhooks: parts.webhooks.clone(),
         certificates: config
             .http
@@ -185,10 +185,11 @@ pub(crate) fn found_and_lead(
     spawn(tasks, parts.setup.clone().run(city.clone(), stop.clone()));
     spawn(tasks, check_settings(parts.clone(), stop.clone()));
     let (confirmed, leading) = (parts.settings.confirmed.clone(), stop.clone());
+    let clients = parts.clients.clone();
     spawn(tasks, async move {
         // Payments wait until the currency is certain.
         if leading.run_until_cancelled(confirmed.cancelled()).await.is_some() {
-            run_while_leading(desk, leading).await;
+            lead_with(desk, Arc::new(move || clients.now()), leading).await;
         }
     });
     keep_cold(parts, tasks, stop);

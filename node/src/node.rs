@@ -10,6 +10,7 @@ use crate::http::{AppState, BriefReads, Limits, NodeParts, SavedStateHash, Uploa
 use crate::map_upload::MapUploads;
 use crate::settings_check::SettingsCheck;
 use crate::setup::Setup;
+use crate::setup::clients::Clients;
 use crate::{backup, catch_up, founding, http, settings};
 use anyhow::Context;
 use api::server::{ClosedPort, listen, serve};
@@ -173,10 +174,9 @@ impl Node {
             pictures: Pictures::new(),
             live: LiveHub::new(stop.clone(), metrics.clone()),
             webhooks: settings::webhooks(&config),
-            providers: settings::providers(&config, &facts, &keys, reader.clone())?,
+            clients: Clients::open(&setup, &city, &facts)?,
             facts,
             certificates: OrderedCertificates::of(&config),
-            gateway: settings::gateway(&config, reader)?,
             clock,
             metrics,
             kept_hash: SavedStateHash::default(),

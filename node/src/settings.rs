@@ -8,6 +8,7 @@ use api::server::{
     raise_open_files,
 };
 use api::version::VERSION;
+use cluster_config::entered::Secret;
 use cluster_config::{Config, NoticeAdapter};
 use domain::Level;
 use domain::Rule;
@@ -80,7 +81,7 @@ fn boundary(file: &std::path::Path) -> anyhow::Result<cluster_config::Boundary> 
     read.map_err(|why| anyhow::anyhow!("city.boundary: {}: {why}", file.display()))
 }
 
-/// Parts of the configuration that only work for tests. Logs a warning for each.
+/// Parts of the configuration that only work for tests.
 fn test_only(config: &Config) -> anyhow::Result<Vec<TestSetting>> {
     let key = secrets::line(config.payments.key_file.as_ref())?;
     let found = [
@@ -89,11 +90,11 @@ fn test_only(config: &Config) -> anyhow::Result<Vec<TestSetting>> {
         (config.webhooks.plain_on_loopback, TestSetting::PlainWebhooks),
     ];
     let found = found.into_iter().filter(|(holds, _)| *holds);
-    let found: Vec<_> = found.map(|(_, what)| what).collect();
-    for what in &found {
-        tracing::warn!("for tests only: {}", what.describe());
-    }
-    Ok(found)
+    Ok(found.map(|(_, what)| what).collect())
+}
+
+fn entered(secret: Option<&Secret>) -> Option<String> {
+    secret.map(|it| it.expose().to_owned())
 }
 
 /// Providers that send this city's messages.
@@ -108,8 +109,12 @@ pub(crate) fn providers(
     let read = |file: Option<&Path>| file.filter(|_| is_used).map(secrets::file).transpose();
     let secrets = ProviderSecrets {
         relay_token: read(of.token_file.as_deref())?,
-        mail_password: read(of.mail_password_file.as_deref())?,
-        twilio_token: read(of.twilio.as_ref().map(|twilio| &*twilio.token_file))?,
+        mail_password: read(of.mail_password_file.as_deref())?
+            .or(entered(of.mail_password.as_ref())),
+        twilio_token: match &of.twilio {
+            Some(twilio) if twilio.token.is_some() => entered(twilio.token.as_ref()),
+            twilio => read(twilio.as_ref().map(|twilio| &*twilio.token_file))?,
+        },
         push_seed: *keys.push_seed(),
     };
     let can_count =
@@ -117,14 +122,15 @@ pub(crate) fn providers(
     Providers::new(config, facts, secrets, can_count)
 }
 
-/// The payment gateway, with the secrets from their files.
+/// The payment gateway, with the secrets that were entered or are in their files.
 pub(crate) fn gateway(config: &Config, reader: Reader) -> anyhow::Result<Gateway> {
     let of = &config.payments;
-    let key = secrets::line(of.key_file.as_ref())?;
+    let key = secrets::line(of.key_file.as_ref())?.or(entered(of.key.as_ref()));
     if let Some(problem) = key.as_deref().and_then(|key| config.wrong_gateway_key(key)) {
         bail!("{problem}");
     }
     let webhook_secret = secrets::line(of.webhook_secret_file.as_ref())?;
+    let webhook_secret = webhook_secret.or(entered(of.webhook_secret.as_ref()));
     let webhook_secret = webhook_secret.unwrap_or_default().into_bytes();
     let currency = config.city.currency.as_str();
     Ok(match of.gateway {
@@ -176,8 +182,10 @@ pub(crate) fn plain_port(config: &Config) -> Option<SocketAddr> {
 /// Settings for the web server of the apps.
 pub(crate) fn hosting(config: &Config) -> Hosting {
     Hosting {
-        // A device keeps the page of one city, and uses it in all others.
-        pays_by_stripe: config.payments.gateway == cluster_config::Gateway::Stripe
+        // A device keeps the page of one city, and uses it in all others. It also still has the
+        // page from before Stripe was entered.
+        pays_by_stripe: (!config.setup.imitations
+            && config.keys_that_set(domain::setup::SetupPart::Payments).is_empty())
             || !config.cities.directories.is_empty(),
         desk_host: config.http.desk_host.clone(),
         monitors: config.http.monitors.clone(),

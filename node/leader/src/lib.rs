@@ -40,6 +40,7 @@ mod payouts;
 mod reconciler;
 mod retention;
 mod revocations;
+mod services;
 mod sink;
 mod time;
 mod webhooks;
@@ -48,6 +49,7 @@ pub use certificates::{CERTIFICATE_KEYS, CertificateSettings};
 pub use levels::begin_at_newest;
 pub use notifier::settled_by;
 pub use revocations::Revocations;
+pub use services::{CurrentClients, ServiceClients};
 
 use domain::{Actor, Command, Cursor, Proposal, Verdict};
 use futures_util::FutureExt;
@@ -63,6 +65,7 @@ use node_process::clock::Clock;
 use node_process::facts::CityFacts;
 use node_process::metrics::Metrics;
 use raft::CityHandle;
+use services::following;
 use std::sync::Arc;
 use std::time::Duration;
 use storage::Reader;
@@ -152,13 +155,20 @@ impl LeaderContext {
 
 /// Runs the leader's tasks whenever this node is the leader, until `stop`.
 pub async fn run_while_leading(desk: LeaderContext, stop: CancellationToken) {
+    let LeaderContext { gateway, providers, facts, .. } = desk.clone();
+    let fixed = Arc::new(ServiceClients { gateway, public_key: None, providers, facts });
+    lead_with(desk, Arc::new(move || Arc::clone(&fixed)), stop).await;
+}
+
+/// Runs the leader's tasks like [`run_while_leading`], with services that may change.
+pub async fn lead_with(desk: LeaderContext, clients: CurrentClients, stop: CancellationToken) {
     let mut leadership = desk.city.leadership();
     loop {
         let leads = leadership.borrow_and_update().leads;
         let changed = if leads {
             tracing::info!("this node is now the leader");
             let tasks = stop.child_token();
-            let mut running = start(&desk, &tasks);
+            let mut running = start(&desk, &clients, &tasks);
             let changed = next_change(&mut leadership, &stop).await;
             tasks.cancel();
             while running.join_next().await.is_some() {}
@@ -190,17 +200,17 @@ async fn next_change(
 
 /// Starts all tasks of the leader. In a city that was restored and is not opened yet, only those
 /// run that raise the feature level, keep the certificates and read visitors from their homes.
-fn start(desk: &LeaderContext, stop: &CancellationToken) -> JoinSet<()> {
+fn start(desk: &LeaderContext, clients: &CurrentClients, stop: &CancellationToken) -> JoinSet<()> {
     let mut running = JoinSet::new();
     running.spawn(levels::run(desk.clone(), stop.clone()).boxed());
     running.spawn(certificates::run(desk.clone(), stop.clone()).boxed());
-    running.spawn(revocations::run(desk.clone(), stop.clone()).boxed());
-    let (desk, stop) = (desk.clone(), stop.clone());
+    running.spawn(following(revocations::run, desk, clients, stop));
+    let (desk, clients, stop) = (desk.clone(), Arc::clone(clients), stop.clone());
     running.spawn(async move {
         while !stop.is_cancelled() && opening::is_open(&desk, &stop).await {
             // The tasks remember times, so they begin again when the time is set back.
             let tasks = stop.child_token();
-            let mut running = start_in_open_city(&desk, &tasks);
+            let mut running = start_in_open_city(&desk, &clients, &tasks);
             stop.run_until_cancelled(time::next_setback(&desk)).await;
             tasks.cancel();
             while running.join_next().await.is_some() {}
@@ -209,15 +219,19 @@ fn start(desk: &LeaderContext, stop: &CancellationToken) -> JoinSet<()> {
     running
 }
 
-fn start_in_open_city(desk: &LeaderContext, stop: &CancellationToken) -> JoinSet<()> {
+fn start_in_open_city(
+    desk: &LeaderContext,
+    clients: &CurrentClients,
+    stop: &CancellationToken,
+) -> JoinSet<()> {
     JoinSet::from_iter([
         books::run(desk.clone(), stop.clone()).boxed(),
         deadlines::run(desk.clone(), stop.clone()).boxed(),
         dispatcher::run(desk.clone(), stop.clone()).boxed(),
-        notifier::run(desk.clone(), stop.clone()).boxed(),
-        payments::run(desk.clone(), stop.clone()).boxed(),
-        payouts::run(desk.clone(), stop.clone()).boxed(),
-        reconciler::run(desk.clone(), stop.clone()).boxed(),
+        following(notifier::run, desk, clients, stop),
+        following(payments::run, desk, clients, stop),
+        following(payouts::run, desk, clients, stop),
+        following(reconciler::run, desk, clients, stop),
         retention::run(desk.clone(), desk.keep_days, stop.clone()).boxed(),
         webhooks::run(desk.clone(), stop.clone()).boxed(),
         sink::run(desk.clone(), stop.clone()).boxed(),

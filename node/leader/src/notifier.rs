@@ -65,6 +65,7 @@ struct Notifier {
 pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     let notifier = Arc::new(Notifier { desk, stored: Default::default(), gone: Mutex::default() });
     tokio::select! {
+        biased;
         () = stop.cancelled() => {}
         () = notifier.follow() => {}
         _ = join_all(Channel::ALL.map(|channel| retries::run(&notifier, channel))) => {}

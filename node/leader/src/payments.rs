@@ -70,6 +70,7 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
                     let (open, stop) = (Arc::clone(&open), stop.clone());
                     tasks.spawn(async move {
                         tokio::select! {
+                            biased;
                             () = stop.cancelled() => {}
                             () = turn.see_to(id, &work) => {}
                         }

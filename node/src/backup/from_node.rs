@@ -6,6 +6,7 @@ use super::restore::{check_complete, commands, keys_in};
 use crate::settings;
 use anyhow::{Context, ensure};
 use cluster_config::Config;
+use domain::setup::SetupPart;
 use domain::time::Timestamp;
 use raft::{Member, RestoredCity, StoppedNode};
 use std::path::Path;
@@ -30,7 +31,7 @@ pub(crate) async fn from_node(
     let shown = dir.display();
     ensure!(dir.join("node.id").is_file(), "{shown} is not the data folder of a node");
     check_complete(dir)?;
-    let (writer, _reader) = storage::open(dir, &storage::Settings::default())
+    let (writer, reader) = storage::open(dir, &storage::Settings::default())
         .with_context(|| format!("{shown} cannot be opened: stop the fdnode that uses it"))?;
     let node = StoppedNode::open(writer).await?;
     let new = new_members(&node, config)?;
@@ -42,6 +43,11 @@ pub(crate) async fn from_node(
         node.node_id
     );
     let next = if voters.len() == 1 { ALONE } else { WITH_OTHERS };
+    // No file tells such a copy from the original: its accounts and places are in its data.
+    let mut closed = closed || config.is_some_and(|it| !it.setup.imitations);
+    for part in SetupPart::SERVICES {
+        closed |= reader.view().setup(part)?.is_some();
+    }
     let (incarnation, notes, last) = if closed {
         let keys = config.map_or_else(|| dir.join(KEYS), |it| settings::vault_file_in(it, dir));
         let (incarnation, notes) = Box::pin(close(node, voters, &keys)).await?;

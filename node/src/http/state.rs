@@ -18,9 +18,7 @@ use node_live::pings::Pings;
 use node_live::roads::CityRoads;
 use node_live::tracking::Tracking;
 use node_outbound::cities::OtherCities;
-use node_outbound::notices::Providers;
 use node_outbound::webhooks::Sender;
-use node_payments::gateways::Gateway;
 use node_people::contacts::Contacts;
 use node_people::passwords::Passwords;
 use node_people::pictures::Pictures;
@@ -66,6 +64,9 @@ macro_rules! node_parts {
     ($(pub $name:ident: $part:ty,)*) => {
         /// The parts of a running node. Each is cheap to clone.
         pub(crate) struct NodeParts {
+            /// Facts by the node's file. For `takes_cards` and `test_only`, which the desk changes,
+            /// extract the facts or ask `clients`.
+            pub facts: Arc<CityFacts>,
             $(pub $name: $part,)*
         }
 
@@ -81,7 +82,6 @@ node_parts! {
     pub city: CityHandle,
     pub reader: Reader,
     pub number: CityNumber,
-    pub facts: Arc<CityFacts>,
     pub about: CityDescription,
     pub settings: Arc<crate::settings_check::SettingsCheck>,
     pub setup: crate::setup::Setup,
@@ -110,8 +110,7 @@ node_parts! {
     pub pictures: Pictures,
     pub webhooks: Sender,
     pub live: LiveHub,
-    pub providers: Providers,
-    pub gateway: Gateway,
+    pub clients: crate::setup::clients::Clients,
     pub clock: Clock,
     pub metrics: Metrics,
     pub kept_hash: SavedStateHash,

@@ -1,8 +1,10 @@
 //! Settings that are entered in the desk. Each node adds them to its file, and its parts follow
 //! the resulting configuration without a restart.
 
+pub(crate) mod clients;
 pub(crate) mod store;
 pub(crate) mod try_places;
+pub(crate) mod try_providers;
 
 use cluster_config::entered::EnteredServices;
 use cluster_config::{Config, Gateway, NoticeAdapter};

@@ -52,6 +52,7 @@ impl Revocations {
             let done = if reader == self.cities.own() {
                 self.read(asked.accounts.first()?.city(), &asked.accounts).await?
             } else {
+                logged(self.reader.view().city())?.filter(|city| !city.is_closed())?;
                 match self.cities.call(reader, READ_AGAIN, &asked, READ_AGAIN_WITHIN).await {
                     Ok(PeopleList { accounts }) => accounts,
                     Err(_) if is_planted(Mutant::OutboxDropped) => asked.accounts,

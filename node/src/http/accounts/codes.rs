@@ -117,7 +117,7 @@ pub(crate) fn channel_of(contact: &str) -> Channel {
 
 /// Explains why no code can reach a normalised contact. `None` if one can.
 pub(super) fn why_unreachable(desk: &LoginContext, to: &str) -> Option<String> {
-    let (providers, channel) = (&desk.parts.providers, channel_of(to));
+    let (providers, channel) = (desk.parts.providers(), channel_of(to));
     if !providers.offered().contains(&channel) {
         return Some(format!("this city sends no {}", channel.name()));
     }

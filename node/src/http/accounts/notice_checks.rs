@@ -39,15 +39,15 @@ pub(super) async fn channels(
     State(parts): State<AppState>,
     _: Operator,
 ) -> ApiResult<axum::Json<NoticeChannels>> {
-    let mut problems = own_problems(&parts);
+    let (providers, mut problems) = (parts.providers(), own_problems(&parts));
     problems.extend(members::ask_others::<ProviderProblem>(&parts, PeerTopic::Providers).await);
     let status = |channel| ChannelStatus {
         channel,
-        providers: parts.providers.of_channel(channel),
+        providers: providers.of_channel(channel),
         problem: problems.iter().find(|it| it.channel == channel).map(|it| it.text.clone()),
     };
     let sent = parts.reader.view().sent_today()?.unwrap_or_default();
-    let twilio = parts.providers.twilio().map(|twilio| TwilioUse {
+    let twilio = providers.twilio().map(|twilio| TwilioUse {
         sent_today: sent.count_at(parts.clock.now(), &parts.facts.time_zone),
         daily_limit: twilio.daily_limit(),
         countries: twilio.countries().to_vec(),
@@ -115,7 +115,7 @@ async fn push(
     let mut letters = {
         let view = reads.current().await?.view;
         let (vault, facts, now) = (&parts.vault, &*parts.facts, parts.clock.now());
-        let people = People { view: &view, vault, facts, now, providers: &parts.providers };
+        let people = People { view: &view, vault, facts, now, providers: &parts.providers() };
         let tests = people.push_tests(caller.account_id(), &vault.random::<16>()?);
         tests.map_err(|error| ApiError::internal("reading devices", &error))?
     };
@@ -137,14 +137,14 @@ async fn push(
 
 /// Sends a test. Twilio accepts messages that then fail, so it is asked for a while.
 async fn try_out(parts: &AppState, log: &Log, letter: &OutgoingMessage) -> Result<(), SendError> {
-    let until = Instant::now() + TEST_WITHIN;
+    let (providers, until) = (parts.providers(), Instant::now() + TEST_WITHIN);
     let sent = timeout_at(
         until,
         Box::pin(send_now(parts, log, letter, letter.key.0.last_chunk().copied())),
     )
     .await;
     let id = sent.map_err(|_| SendError::Unknown("no answer within 8 seconds".to_owned()))??;
-    let Some((twilio, id)) = parts.providers.twilio().zip(id) else { return Ok(()) };
+    let Some((twilio, id)) = providers.twilio().zip(id) else { return Ok(()) };
     for _ in 0..DELIVERY_CHECKS.0 {
         let asking = async {
             sleep(DELIVERY_CHECKS.1).await;
@@ -160,8 +160,9 @@ async fn try_out(parts: &AppState, log: &Log, letter: &OutgoingMessage) -> Resul
 }
 
 fn shown(parts: &AppState, letter: &OutgoingMessage, result: Result<(), SendError>) -> NoticeTest {
-    let first = || parts.providers.of_channel(letter.channel).first().copied();
-    let provider = parts.providers.of(letter).ok().or_else(first).unwrap_or(NoticeProvider::Unsent);
+    let providers = parts.providers();
+    let first = || providers.of_channel(letter.channel).first().copied();
+    let provider = providers.of(letter).ok().or_else(first).unwrap_or(NoticeProvider::Unsent);
     let stored = "no provider is set up, so the message was only stored";
     let unsent = (provider == NoticeProvider::Unsent).then(|| stored.to_owned());
     let reason = result.err().map(|error| error.to_string()).or(unsent);

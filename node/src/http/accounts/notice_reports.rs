@@ -84,7 +84,7 @@ pub(super) async fn twilio(
     let signature = headers.get("x-twilio-signature").and_then(|it| it.to_str().ok());
     let origins = [parts.about.nodes.all(), vec![parts.facts.own_url.clone()]].concat();
     let is_stored = reads.here().notice(id)?.is_some();
-    let report = parts.providers.twilio().zip(signature).and_then(|(twilio, signature)| {
+    let report = parts.providers().twilio().zip(signature).and_then(|(twilio, signature)| {
         twilio.report(&origins, NoticeAttempt { id, tries }, is_stored, signature, &form)
     });
     let wrong = "X-Twilio-Signature does not match notices.twilio.token_file and http.public_urls";
@@ -96,7 +96,7 @@ pub(super) async fn twilio(
         let has_failed = matches!(report, DeliveryReport::Failed(_));
         let result = {
             let (view, now) = (parts.reader.view(), parts.clock.now());
-            let (vault, facts, providers) = (&parts.vault, &*parts.facts, &parts.providers);
+            let (vault, facts, providers) = (&parts.vault, &*parts.facts, &parts.providers());
             let people = People { view: &view, vault, facts, now, providers };
             let result = people.or_by_mail(&notice, node_leader::settled_by(report, now));
             result.map_err(|error| ApiError::internal("reading a recipient", &error))?

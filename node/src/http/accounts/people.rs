@@ -11,6 +11,7 @@ use crate::http::orders::claims;
 use crate::http::orders::render::{self, OrderAudience};
 use crate::http::request::auth::{Operator, Person, Writes};
 use crate::http::request::body::Json;
+use crate::http::request::closed::forget_at_gateway;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params;
 use crate::http::request::reading::Reads;
@@ -28,7 +29,7 @@ use domain::money::Money;
 use domain::notice::Preferences;
 use domain::order::Order;
 use domain::{Actor, Command};
-use node_payments::gateways::{Gateway, GatewayDeletion};
+use node_payments::gateways::GatewayDeletion;
 use node_people::vault::Vault;
 use node_process::clock;
 use node_process::facts::CityFacts;
@@ -146,7 +147,7 @@ pub(crate) struct ErasureContext {
     #[from_request(via(State))]
     city: CityHandle,
     #[from_request(via(State))]
-    gateway: Gateway,
+    parts: crate::http::AppState,
 }
 
 impl ErasureContext {
@@ -169,7 +170,7 @@ impl ErasureContext {
         let account =
             view.account(account_id)?.ok_or_else(|| ApiError::new(Code::AccountUnknown))?;
         let erased = account.erased.ok_or_else(|| ApiError::new(Code::VerdictUnknown))?;
-        self.gateway.forget_soon(GatewayDeletion::Person(account_id));
+        forget_at_gateway(self.parts.clone(), GatewayDeletion::Person(account_id));
         let mut destroyed_at = Vec::new();
         if let Some(key) = account.key {
             let gone = self.vault.forget(&self.city, account_id, key, erased.index).await;

@@ -43,7 +43,8 @@ pub(super) async fn ready(State(parts): State<AppState>) -> impl IntoResponse {
 }
 
 fn health(parts: &NodeParts) -> shape::Health {
-    let NodeParts { city, reached, vault, facts, backup, providers, certificates, .. } = parts;
+    let NodeParts { city, reached, vault, backup, certificates, .. } = parts;
+    let node_leader::ServiceClients { facts, providers, .. } = &*parts.clients.now();
     let failing = |it: ProviderProblem| match it.channel {
         // Anybody can read this, and people choose their push services.
         Channel::Push => "push messages fail: `fdctl notice channels` has the reason".to_owned(),
@@ -132,7 +133,8 @@ pub(super) async fn metrics(
         let who = "only this machine and the addresses in `http.monitors` can read the metrics";
         return Err(ApiError::because(Code::Forbidden, who));
     }
-    let NodeParts { metrics, city, couriers, vault, providers, .. } = &*parts;
+    let NodeParts { metrics, city, couriers, vault, .. } = &*parts;
+    let providers = parts.providers();
     if let Ok(levels) = city.levels() {
         metrics.levels(levels.city.0, levels.supported.0);
     }

@@ -68,7 +68,7 @@ pub(crate) async fn ask_others<T: DeserializeOwned>(parts: &AppState, about: Pee
 
 /// Lists the providers that have failed this node lately, each with the node's id.
 pub(crate) fn own_problems(parts: &AppState) -> Vec<ProviderProblem> {
-    let (mut problems, id) = (parts.providers.problems(), parts.city.status().node_id);
+    let (mut problems, id) = (parts.providers().problems(), parts.city.status().node_id);
     problems.iter_mut().for_each(|problem| problem.text += &format!(" (at node {id})"));
     problems
 }

@@ -4,6 +4,7 @@ use super::cursor;
 use crate::http::middleware::frame::Key;
 use crate::http::request::auth::{Bearer, WebhookKeys};
 use crate::http::request::body::{Json, KeyedJson};
+use crate::http::request::closed::require_open;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::headers::KEY;
 use crate::http::request::params::{self, Params, if_match};
@@ -255,6 +256,7 @@ pub(super) async fn test(
 ) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     let webhook = found(&view, &person, &id)?;
+    require_open(&view)?;
     let Ok(_one_of_few) = TESTS.try_acquire() else {
         return Err(ApiError::new(Code::RateLimited).retry_after_ms(1_000));
     };

@@ -78,7 +78,7 @@ pub(super) async fn invite(
     let letter = OutgoingMessage::new(key, to, (title, text), language, DAY_MS);
     let letter = letter.signed(logins.reads.here().company()?.as_deref(), language);
     // Twilio knows no keys, and would send it again.
-    let is_paid = logins.parts.providers.of(&letter) == Ok(NoticeProvider::Twilio);
+    let is_paid = logins.parts.providers().of(&letter) == Ok(NoticeProvider::Twilio);
     let sent = (done.changed || !is_paid)
         && logins.limits.count_invitation(restaurant_id)
         && send(&logins, letter).await;
@@ -93,7 +93,7 @@ async fn send(logins: &LoginContext, letter: OutgoingMessage) -> bool {
         if let Err(error) = &result {
             tracing::warn!(%error, ?letter, "an invitation could not be sent");
         }
-        result.is_ok() && !parts.providers.only_stores()
+        result.is_ok() && !parts.providers().only_stores()
     });
     matches!(tokio::time::timeout(SENT_WITHIN, sending).await, Ok(Ok(true)))
 }

@@ -1,9 +1,11 @@
 //! Payment methods: those in an order, and saved ones.
 
+use crate::http::AppState;
 use crate::http::accounts::addresses::{decide, opened_text};
 use crate::http::middleware::frame::Key;
 use crate::http::request::auth::Person;
 use crate::http::request::body::KeyedJson;
+use crate::http::request::closed::forget_at_gateway;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::headers::KEY;
 use crate::http::request::params;
@@ -25,7 +27,7 @@ use domain::ids::{AccountId, CityNumber, PaymentMethodId};
 use domain::limits::NAME_LETTERS;
 use domain::payment::Method;
 use domain::sealed::Sealed;
-use node_payments::gateways::{Gateway, GatewayDeletion};
+use node_payments::gateways::GatewayDeletion;
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
 use serde::{Deserialize, Serialize};
@@ -126,7 +128,7 @@ pub(super) async fn prefer(
     responses((status = 204, description = "Deleted")))]
 pub(super) async fn remove(
     State(vault): State<Vault>,
-    State(gateway): State<Gateway>,
+    State(parts): State<AppState>,
     person: Person,
     log: Log,
     reads: Reads,
@@ -138,7 +140,7 @@ pub(super) async fn remove(
     let wish = BelongingsChange::DropPaymentMethod(DropPaymentMethod { payment_method_id });
     let done = decide(&log, &person, wish).await?;
     if let Some(token) = token {
-        gateway.forget_soon(GatewayDeletion::Card(token));
+        forget_at_gateway(parts, GatewayDeletion::Card(token));
     }
     Ok((StatusCode::NO_CONTENT, done, ()))
 }

@@ -5,6 +5,7 @@ use super::refunds;
 use crate::http::AppState;
 use crate::http::request::auth::{Operator, Writes};
 use crate::http::request::body::Json;
+use crate::http::request::closed::require_open;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params;
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
@@ -132,6 +133,7 @@ pub(super) async fn compare(
     }
     if !body.dry_run {
         operator.may_write()?;
+        require_open(&reads.newest().await?.view)?;
         log.note(&operator.caller, Operate::ComparePayments).await?;
     }
     reads.newest().await?;
@@ -163,6 +165,7 @@ pub(super) async fn retry(
 ) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, .. } = reads.newest().await?;
     let payment = known(&view, &id)?;
+    require_open(&view)?;
     log.note(&operator.caller, Operate::AskGateway { payment_id: payment.id }).await?;
     let mut asked = Vec::new();
     let refunds = view.refunds_of_order(payment.order_id)?;

@@ -1,6 +1,7 @@
 //! Sends the messages that a request causes and that are not stored: one-time codes, invitations
 //! and tests.
 
+use super::closed::{CLOSED, require_open};
 use super::writing::Log;
 use crate::http::AppState;
 use api::notices::NoticeProvider;
@@ -19,7 +20,8 @@ pub(crate) async fn send_now(
     letter: &OutgoingMessage,
     once: Option<[u8; 8]>,
 ) -> Result<Option<TwilioId>, SendError> {
-    let providers = &parts.providers;
+    require_open(&parts.reader.view()).map_err(|_| SendError::Refused(CLOSED.to_owned()))?;
+    let providers = parts.providers();
     let is_paid = providers.of(letter)? == NoticeProvider::Twilio;
     let Some(twilio) = providers.twilio().filter(|_| is_paid) else {
         return providers.send(letter, false).await.map(|()| None);

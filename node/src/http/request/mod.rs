@@ -5,6 +5,7 @@ pub(crate) mod auth;
 pub(crate) mod body;
 pub(crate) mod body_limits;
 pub(crate) mod cached_json;
+pub(crate) mod closed;
 pub(crate) mod csv_table;
 pub(crate) mod cursors;
 pub(crate) mod error;

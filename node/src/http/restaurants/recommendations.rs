@@ -19,6 +19,7 @@ use domain::limits::BASKET_LINES;
 use domain::order::Fulfilment;
 use node_derived::recommendations::Recommender;
 use node_process::clock;
+use node_process::facts::CityFacts;
 use search::Filters;
 use serde::Deserialize;
 use std::collections::BTreeSet;
@@ -51,13 +52,14 @@ impl DishQuery {
     fn recommender<'a>(
         &self,
         parts: &'a AppState,
+        facts: &'a CityFacts,
         read: &'a ReadSnapshot,
         login: OptionalLogin,
     ) -> ApiResult<Recommender<'a>> {
         Ok(Recommender {
             histories: &parts.histories,
             view: &read.view,
-            facts: &parts.facts,
+            facts,
             filters: Filters {
                 diets: listed("diet", self.diet.as_deref())?.into_iter().collect(),
                 without: listed("without", self.without.as_deref())?.into_iter().collect(),
@@ -104,10 +106,11 @@ pub(super) async fn for_basket(
     if basket.len() > BASKET_LINES {
         return Err(ApiError::field(Code::ParamInvalid, "with", "must have at most 100 dishes"));
     }
-    let read = snapshot(&parts, &reads).await?;
+    let (read, clients) = (snapshot(&parts, &reads).await?, parts.clients.now());
     let kitchen = parts.kitchens.kitchen(id);
     let kitchen = kitchen.ok_or_else(|| ApiError::new(Code::RestaurantUnknown))?;
-    let data = query.recommender(&parts, &read, login)?.for_basket(&kitchen, basket)?;
+    let data =
+        query.recommender(&parts, &clients.facts, &read, login)?.for_basket(&kitchen, basket)?;
     Ok(answer(read.index, data))
 }
 
@@ -135,8 +138,8 @@ pub(super) async fn for_place(
     Params(query): Params<DishQuery>,
 ) -> ApiResult<Response> {
     let place = params::place(place.lat, place.lng)?;
-    let read = snapshot(&parts, &reads).await?;
-    let recommender = query.recommender(&parts, &read, login)?;
+    let (read, clients) = (snapshot(&parts, &reads).await?, parts.clients.now());
+    let recommender = query.recommender(&parts, &clients.facts, &read, login)?;
     let data = recommender.for_place(&parts.kitchens, place, read.index)?;
     Ok(answer(read.index, data))
 }

@@ -37,7 +37,7 @@ const FOR_EVER: &str = "public, max-age=31536000, immutable";
 /// Configuration of the web apps.
 #[derive(Clone, Debug)]
 pub(crate) struct Hosting {
-    /// Whether Stripe may take card payments in the pages of this city.
+    /// True if the pages allow Stripe even while it is not this city's gateway.
     pub(crate) pays_by_stripe: bool,
     /// Host name that serves only the operators' app.
     pub(crate) desk_host: Option<String>,
@@ -114,8 +114,9 @@ async fn page(State(parts): State<AppState>, request: Request) -> ApiResult<Resp
     let view = reader.view();
     let (branding, plain) =
         (Branding { app, view: &view, facts }, String::from_utf8_lossy(file.plain));
-    let content = policy::content(app, &about.nodes.all(), hosting.pays_by_stripe);
-    let device = policy::device(app, hosting.pays_by_stripe);
+    let by_stripe = hosting.pays_by_stripe || parts.clients.now().gateway.name() == "stripe";
+    let content = policy::content(app, &about.nodes.all(), by_stripe);
+    let device = policy::device(app, by_stripe);
     let branded = match file.name.rsplit('.').next() {
         // A device keeps the page with its headers until the service worker changes.
         Some("js") if name == "sw.js" => {

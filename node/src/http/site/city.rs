@@ -3,6 +3,7 @@
 use crate::http::middleware::origins::NodeUrls;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::headers::is_known;
+use crate::setup::clients::Clients;
 use api::city as shape;
 use axum::extract::State;
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
@@ -10,8 +11,7 @@ use axum::response::{IntoResponse, Response};
 use data_encoding::HEXLOWER;
 use domain::Rule;
 use node_derived::maps::{CityMap, MapFacts};
-use node_outbound::notices::Providers;
-use node_process::facts::CityFacts;
+use node_leader::ServiceClients;
 use sha2::{Digest as _, Sha256};
 use std::sync::Arc;
 use storage::Reader;
@@ -59,16 +59,18 @@ pub(super) async fn show(
     State(about): State<CityDescription>,
     State(map): State<CityMap>,
     State(reader): State<Reader>,
-    State(facts): State<Arc<CityFacts>>,
-    State(providers): State<Providers>,
+    State(clients): State<Clients>,
     headers: HeaderMap,
 ) -> ApiResult<Response> {
+    let clients = clients.now();
+    let ServiceClients { gateway, public_key, providers, facts } = &*clients;
     let company = reader.view().company()?.map(|company| facts.company(&company));
     let samples_blocked = facts.blocks_samples();
     let has_push = reader.view().has_rule(Rule::PhoneNotices)?;
     let push_key = providers.push_key().filter(|_| has_push).map(str::to_owned);
     let mut city = shape::CityInfo { company, samples_blocked, push_key, ..about.now(&map) };
     let now = node_process::clock::now();
+    (city.payment.gateway, city.payment.public_key) = (gateway.name().into(), public_key.clone());
     city.payment.no_cash = reader.view().terms()?.is_some_and(|it| it.selling.at(now).refuses_cash);
     let hour = reader.view().terms()?.map(|it| it.day.at(now).begins_hour);
     city.day_begins_hour = hour.filter(|hour| *hour > 0);

@@ -155,7 +155,7 @@ fn cash_step(parts: &AppState, view: &CityView) -> ApiResult<Option<OpeningStep>
     let refuses_cash = view.terms()?.is_some_and(|it| it.selling.at(clock::now()).refuses_cash);
     let advice = "nobody can pay: run `fdctl selling set --cash true`, or set `payments.gateway`";
     let lacking = OpeningStep { required: true, ..step("cash", false, advice) };
-    Ok((refuses_cash && !parts.facts.takes_cards).then_some(lacking))
+    Ok((refuses_cash && !parts.clients.now().facts.takes_cards).then_some(lacking))
 }
 
 /// Taxes and fees are done once operators have changed or confirmed them.
@@ -200,7 +200,7 @@ fn login_steps(view: &CityView) -> ApiResult<Vec<OpeningStep>> {
 fn node_steps(parts: &AppState) -> Vec<OpeningStep> {
     let reported = |step| OpeningStep { required: true, in_health: true, ..step };
     let of_setting = |name: &str, setting: TestSetting| {
-        let test_only = parts.facts.test_only.contains(&setting);
+        let test_only = parts.clients.now().facts.test_only.contains(&setting);
         reported(OpeningStep { test_only, ..step(name, !test_only, setting.describe()) })
     };
     let failures = parts.backup.warnings();

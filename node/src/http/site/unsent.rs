@@ -37,5 +37,5 @@ pub(crate) fn own_unsent(parts: &AppState) -> Vec<UnsentMessage> {
         title,
         text,
     };
-    parts.providers.outbox().into_iter().take(PER_NODE).map(row).collect()
+    parts.providers().outbox().into_iter().take(PER_NODE).map(row).collect()
 }

@@ -14,6 +14,7 @@ pub(crate) use home::routes;
 use super::login::LoginContext;
 use crate::http::cities::visits;
 use crate::http::request::auth::visitor::home_unreachable;
+use crate::http::request::closed::require_open;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::writing::WriteResult;
 use api::accounts::{PasswordRequest, Tokens};
@@ -64,6 +65,7 @@ pub(super) async fn change_password(
     passwords: PasswordRequest,
 ) -> ApiResult<(Tokens, WriteResult)> {
     let cities = desk.parts.cities.as_ref().ok_or_else(home_unreachable)?;
+    require_open(&desk.reads.here())?;
     let question = PasswordQuestion { account_id, passwords, client: desk.client() };
     let changed = cities.call(account_id.city(), "change-password", &question, HOME_WITHIN).await;
     let at_home: Tokens = changed.map_err(refusal)?;

@@ -5,6 +5,7 @@
 
 use crate::http::accounts::codes::{channel_of, language_of};
 use crate::http::accounts::login::LoginContext;
+use crate::http::request::closed::opened;
 use crate::http::request::error::ApiResult;
 use crate::http::request::messages::send_now;
 use domain::account::Account;
@@ -31,6 +32,9 @@ pub(super) fn warn(desk: &LoginContext, before: &Account, change: LoginChange) -
         let (parts, log) = (desk.parts.clone(), desk.log.clone());
         let stop = parts.live.stop.clone();
         tokio::spawn(stop.run_until_cancelled_owned(async move {
+            if opened(&parts).await.is_none() || parts.providers().of(&letter).is_err() {
+                return;
+            }
             for pause in PAUSES_S {
                 tokio::time::sleep(Duration::from_secs(pause)).await;
                 match Box::pin(send_now(&parts, &log, &letter, None)).await {

@@ -4,6 +4,7 @@
 use crate::http::AppState;
 use crate::http::request::auth::visitor::{Admission, Arrival, home_unreachable};
 use crate::http::request::auth::{Person, bearer};
+use crate::http::request::closed::require_open;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::reading::Reads;
 use crate::http::request::writing::Log;
@@ -67,7 +68,7 @@ impl CityLinks {
             city: self.parts.city.clone(),
             reader: self.parts.reader.clone(),
             vault: self.parts.vault.clone(),
-            gateway: self.parts.gateway.clone(),
+            gateway: self.parts.clients.now().gateway.clone(),
         })
     }
 
@@ -137,6 +138,9 @@ impl CityLinks {
         wish: T,
         within: Duration,
     ) -> ApiResult<Option<A>> {
+        if name != super::export::EXPORT {
+            require_open(&self.reads.here())?;
+        }
         let request = HomeRequest { token: bearer(&self.headers)?.to_owned(), account_id, wish };
         match self.call(account_id.city(), name, &request, within).await {
             Ok(answer) => Ok(Some(answer)),

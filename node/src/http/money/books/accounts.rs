@@ -6,6 +6,7 @@ use super::{companies, uncollected};
 use crate::http::money::earnings::require_manager;
 use crate::http::request::auth::{CourierSelf, FullAccess, Operator, Staff};
 use crate::http::request::body::Json;
+use crate::http::request::closed::require_open;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::{self, Params};
 use crate::http::request::reading::FdIndex;
@@ -184,6 +185,7 @@ pub(super) async fn connect(
     if let Some(why) = refusal.map_err(|error| ApiError::internal("reading a login", &error))? {
         return Err(why.into());
     }
+    require_open(&view)?;
     if !context.facts.takes_cards {
         let why = "this city has no payment gateway: enter a bank account";
         return Err(ApiError::because(Code::MethodOff, why));
