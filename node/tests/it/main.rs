@@ -24,6 +24,7 @@ mod money;
 mod orders;
 mod people;
 mod phones;
+mod providers;
 mod receiver;
 mod relay;
 mod request;

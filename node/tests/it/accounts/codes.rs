@@ -185,6 +185,9 @@ async fn one_time_code_is_sent_by_mail() {
         server.port
     );
     let city = TestCity::start_as(&CitySetup { tables, ..CitySetup::default() }).await;
+    let (desk, entered) =
+        (city.by(1, &city.founder().await), crate::providers::mail_at(server.port));
+    desk.post("/v1/admin/services/mail/try", entered).await.ok(200);
     let asked = json!({"login": "zoe@example.org", "purpose": "sign_up"});
     assert_eq!(city.at(2).post("/v1/otp", asked).await.status, 202);
     let text = until("the mail is there", async || {

@@ -123,6 +123,9 @@ async fn stripe_payment_is_captured_refunded_and_disputed() {
     );
     let files = vec![("stripe-key", KEY.to_owned()), ("stripe-secret", SECRET.to_owned())];
     let paying = PaymentCity::open(&CitySetup { tables, files, ..CitySetup::default() }).await;
+    let keys = json!({"url": stripe.url, "secret_key": KEY, "public_key": "pk_test_paper",
+        "webhook_secret": SECRET});
+    paying.city.by(1, &paying.founder).post("/v1/admin/services/payments/try", keys).await.ok(200);
     let hook = json!({"url": format!("{}/v1/gateway/stripe", paying.city.url(2)),
         "secret": SECRET});
     let hook = stripe.api().post("/_config/webhooks/city", hook).await;
