@@ -8,7 +8,7 @@ import { language } from "../../core/language.ts";
 import { account } from "../../core/login/session.ts";
 import type { SavedPaymentMethod, SavedPaymentMethods } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { city } from "../../screens/city.ts";
+import { city, loadCity } from "../../screens/city.ts";
 import { OneOf, type Option, Switch } from "../../ui/forms/choice.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import {
@@ -103,6 +103,8 @@ export const useWallet = (
   useEffect(() => {
     if (account.value) void loadCards();
   }, [account.value]);
+  // An operator may have entered another gateway since the app was opened.
+  useEffect(() => void loadCity(), []);
   const wallet = { choice, keep, problem, form, cash: false, named: false, ...how };
   const whole: Wallet = { ...wallet, ready: () => readMeans(whole) };
   return whole;

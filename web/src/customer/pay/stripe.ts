@@ -50,6 +50,8 @@ const letStripeIn = ({ trustedTypes }: Page) => {
 
 const load = async (key: string): Promise<Stripe> => {
   const page = window as unknown as Page;
+  const loaded = page.Stripe?.(key);
+  if (loaded) return loaded;
   letStripeIn(page);
   await new Promise((resolve, reject) => {
     const script = document.createElement("script");
@@ -63,8 +65,12 @@ const load = async (key: string): Promise<Stripe> => {
 };
 
 let loading: Promise<Stripe> | undefined;
+let usedKey: string | undefined;
 /** Loads Stripe's script once. If this fails, the next call tries again. */
 const stripe = (key: string): Promise<Stripe> => {
+  // An operator can enter other keys while the app is open.
+  if (key !== usedKey) loading = undefined;
+  usedKey = key;
   loading ??= load(key).catch((error: unknown) => {
     loading = undefined;
     throw error;
