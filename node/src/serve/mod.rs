@@ -72,7 +72,7 @@ impl Serve {
         self.machine.apply(&mut config);
         self.machine.check(&config)?;
         let file = city.write_config(&self.dir, config)?;
-        derived.iter().for_each(|text| welcome::say(text));
+        derived.iter().for_each(|text| welcome::say(text.trim_end()));
         Ok(file)
     }
 }

@@ -19,3 +19,4 @@ export { Why } from "./plans/why.tsx";
 export { Fraud } from "./queues/fraud.tsx";
 export { Messages } from "./queues/messages.tsx";
 export { Rescue } from "./rescue/sheet.tsx";
+export { FirstOperator } from "./setup/first-operator.tsx";

@@ -230,9 +230,25 @@ const Page = () => {
   );
 };
 
+/** Secret of the link that `fdnode serve` prints. Browsers send no fragment to any server. */
+const firstSecret = () => /^#first=(\w*)/.exec(location.hash)?.[1];
+const secret = firstSecret();
+addEventListener("hashchange", () => firstSecret() !== secret && location.reload());
+
+const FirstPage = () => (
+  <Frame title={city().value?.name ?? t("app")} app={t("app")} ways={[]} menu="side">
+    <Later page="FirstOperator" secret={secret ?? ""} />
+  </Frame>
+);
+
 const onStart = () => {
   void forgetPeople();
   startPush("desk", "/desk/", pages.go);
 };
 
-void startApp({ name: "desk", path: "/desk/", page: Page, onStart });
+void startApp({
+  name: "desk",
+  path: "/desk/",
+  page: secret === undefined ? Page : FirstPage,
+  onStart,
+});
