@@ -325,7 +325,7 @@ fn check_nodes(nodes: &[NodeHealth], findings: &mut Findings) {
                 .wrong(&about, format!("for tests only: {what}: see docs/start/going-public.md"));
         }
         if let Some(what) = &health.without_backup {
-            let what = format!("no backup of {what}: set `backup.to` and `backup.vault`");
+            let what = format!("no backup of {what}: set it up in the desk, or under [backup]");
             findings.wrong(&about, what);
         }
     }
@@ -368,6 +368,7 @@ mod tests {
 
     #[test]
     fn healthy_city_has_no_findings() {
+        assert!(wrong_in(&[node(1, |_| {})]).is_empty());
         assert!(wrong_in(&[node(1, |_| {}), node(2, |_| {}), node(3, |_| {})]).is_empty());
     }
 
@@ -416,7 +417,7 @@ mod tests {
             [
                 "node 2: for tests only: test cards are taken as paid: \
                  see docs/start/going-public.md",
-                "node 2: no backup of the whole city: set `backup.to` and `backup.vault`"
+                "node 2: no backup of the whole city: set it up in the desk, or under [backup]"
             ]
         );
     }

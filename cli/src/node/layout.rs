@@ -87,7 +87,9 @@ fn loss_of_nodes(voters: &[&Placement<'_>], timers_fit: bool) -> Option<Finding>
     let problem = match voters.len() {
         0 => return None,
         1 => {
-            "only one node: a lost disk loses all orders. Add two with `fdctl node add`".to_owned()
+            let risk = "one node: the city stops while its server is down, and a lost disk loses \
+                all that is not in the backup. Three servers survive the loss of one";
+            return voters[0].works.then(|| Ok(risk.to_owned()));
         }
         even if even % 2 == 0 => {
             format!("{even} nodes survive no more failures than {}: add or remove one", even - 1)
