@@ -1,4 +1,5 @@
 //! Tests of real processes of `fdnode serve`.
 
+mod founding;
 pub(crate) mod process;
 mod small;

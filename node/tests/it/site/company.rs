@@ -17,7 +17,7 @@ pub(crate) async fn change(api: &Api, seen: u64, body: Value) -> HttpResponse {
     send(request.header("If-Match", format!("\"{seen}\"")).json(&body)).await
 }
 
-pub(super) fn company() -> Value {
+pub(crate) fn company() -> Value {
     json!({
         "brand": MARKUP, "colour": "#FFEE00", "legal_name": "Reparto <S.L.>",
         "address": "Calle 1\r\nMarisol", "vat_id": "ESB1", "support_phone": "+34 911 000 000",

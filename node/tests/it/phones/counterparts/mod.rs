@@ -6,4 +6,5 @@ mod closed_apps;
 mod pebble;
 mod push;
 mod push_service;
+mod served_domain;
 mod twilio_library;
