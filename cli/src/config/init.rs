@@ -320,7 +320,7 @@ mod tests {
         let text = read_text(&dir.path().join("node2.toml")).unwrap();
         assert!(!Config::parse(&text, dir.path()).unwrap().setup.imitations);
 
-        let page = include_str!("../../../docs/start/going-public.md");
+        let page = include_str!("../../../docs/start/from-files.md");
         let appended = page.split("<<'END'").nth(1).unwrap().split("    END").next().unwrap();
         let config = Config::parse(&format!("{text}{appended}"), dir.path()).unwrap();
         let hosts =

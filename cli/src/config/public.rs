@@ -44,7 +44,7 @@ pub(super) fn add_nodes(
 /// Returns the steps until the city takes orders.
 pub(super) fn next_steps(domain: &str, nodes: u64) -> String {
     format!(
-        "Next steps, as in docs/start/going-public.md:\n\
+        "Next steps, as in docs/start/from-files.md:\n\
          1. In DNS, give node1.{domain} .. node{nodes}.{domain} one server each,\n   \
          and {domain} and desk.{domain} all of them.\n\
          2. Copy the files to the servers, and start the nodes.\n\
