@@ -395,6 +395,9 @@ codes! {
     UrlRefused "url_refused" 422 false
         "This URL is not allowed for webhooks"
         "Use an https URL of a public host, with port 443 or a port from 1024 on.";
+    ServiceRefused "service_refused" 422 false
+        "The outside service cannot be used like this"
+        "Nothing was stored. `detail` has the reason, in the provider's words if it gave any.";
     IdReused "id_reused" 422 false
         "The Idempotency-Key was already used for a different request"
         "Use a new key for each new request.";

@@ -6,6 +6,8 @@
 mod addresses;
 mod places;
 mod providers;
+#[cfg(test)]
+mod tests;
 
 pub use addresses::{host_of_url, is_metadata_address};
 pub use places::{EnteredBackup, EnteredCold, EnteredPlace};
@@ -76,6 +78,32 @@ impl Config {
             (Cold, "cold.copy", cold.copy.to.is_some()),
         ];
         keys.into_iter().filter(|(of, _, is_set)| *of == part && *is_set).map(|it| it.1).collect()
+    }
+
+    /// Returns this file as it would be without the keys that set a service.
+    pub fn without(&self, part: SetupPart) -> Self {
+        let mut config = self.clone();
+        let Self { payments, notices, backup, cold, .. } = &mut config;
+        match part {
+            SetupPart::Payments => {
+                (payments.gateway, payments.names_default) = (self.setup.default_gateway(), false);
+                (payments.url, payments.public_key) = (None, None);
+                (payments.key_file, payments.webhook_secret_file) = (None, None);
+            }
+            SetupPart::Mail => {
+                (notices.adapter, notices.email_url) = (NoticeAdapter::Http, None);
+                (notices.mail_from, notices.mail_password_file) = (None, None);
+            }
+            SetupPart::Twilio => {
+                (notices.adapter, notices.twilio) = (NoticeAdapter::Http, None);
+                (notices.sms_url, notices.voice_url) = (None, None);
+            }
+            SetupPart::Backup => (backup.place, backup.vault) = Default::default(),
+            SetupPart::Cold => (cold.place, cold.copy) = Default::default(),
+            SetupPart::KeysProof | SetupPart::Invitations | SetupPart::Members | SetupPart::Map => {
+            }
+        }
+        config
     }
 
     /// Adds the entered services that this file does not set. [`Self::to_toml`] leaves out their

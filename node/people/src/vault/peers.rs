@@ -73,6 +73,8 @@ pub enum PeerTopic {
     Keys,
     /// Settings of the other node that must be equal on all nodes.
     Settings,
+    /// Entered services that the other node does not use.
+    Services,
     /// Tells the other node that batches of cold storage have passed a full check.
     ColdIntact {
         /// Id of the batch before the first checked one.
