@@ -85,6 +85,21 @@ impl Setup {
         loaded.unusable.get(&part).or(loaded.reported.get(&part)).cloned()
     }
 
+    /// Warnings for `/health`. Anybody can read them, so they have no entered value.
+    pub(crate) fn warnings(&self) -> Vec<String> {
+        let entries = self.loaded.lock().entries.clone();
+        let warning = |part: SetupPart| {
+            let why = match self.file.keys_that_set(part).join(", ") {
+                keys if keys.is_empty() => {
+                    self.problem(part).map(|_| "`fdctl service list` says why".to_owned())?
+                }
+                keys => format!("delete {keys} from its file and restart it"),
+            };
+            Some(format!("this node does not use the entered settings of {}: {why}", part.name()))
+        };
+        entries.iter().filter(|it| it.sealed.is_some()).filter_map(|it| warning(it.part)).collect()
+    }
+
     /// Makes the configuration again if a stored service has changed.
     pub(crate) fn refresh(&self) {
         // The lock comes before the view, so that an older state never replaces a newer one.

@@ -84,6 +84,7 @@ fn health(parts: &NodeParts) -> shape::Health {
             failing,
             certificates.warnings(),
             parts.settings.warnings(),
+            parts.setup.warnings(),
         ]
         .concat(),
         without_backup: backup.uncovered().map(str::to_owned),

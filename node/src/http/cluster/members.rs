@@ -8,6 +8,7 @@ use super::health::cluster_seen;
 use crate::http::AppState;
 use crate::http::couriers::plans::{own_choice, own_page};
 use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::setup::services::own_exceptions;
 use crate::http::site::unsent::own_unsent;
 use api::codes::Code;
 use futures_util::future::join_all;
@@ -95,6 +96,7 @@ pub(crate) async fn answer_peer(parts: &AppState, about: PeerTopic) -> Option<Ve
         PeerTopic::Tracker { courier } => {
             written(Ok(Vec::from_iter(parts.pings.tracker_heard_at(courier))))
         }
+        PeerTopic::Services => written(Ok(own_exceptions(parts))),
         PeerTopic::Settings => written(Ok(&parts.settings.shared)),
         PeerTopic::ColdIntact { after, last } => {
             parts.cold.current().places.as_ref()?.failed.clear(after, last);

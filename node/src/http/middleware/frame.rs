@@ -39,6 +39,8 @@ const DEADLINE: Duration = Duration::from_secs(10);
 const POLL_DEADLINE: Duration = Duration::from_secs(35);
 /// Route whose requests may wait for new events, which has the longer time limit.
 const POLL_ROUTE: &str = "/v1/events";
+/// Start of the routes that wait for an outside service, which have the longer time limit too.
+const TRIAL_ROUTES: &str = "/v1/admin/services/";
 
 /// Data that the middleware needs.
 pub(crate) struct Frame {
@@ -66,7 +68,8 @@ pub(crate) async fn frame(
     let (method, uri) = (request.method().clone(), request.uri().clone());
 
     let (request, rest) = drain_body::lend(request);
-    let deadline = if route == Some(POLL_ROUTE) { POLL_DEADLINE } else { DEADLINE };
+    let waits = route.is_some_and(|it| it == POLL_ROUTE || it.starts_with(TRIAL_ROUTES));
+    let deadline = if waits { POLL_DEADLINE } else { DEADLINE };
     let answering = frame.answer(route, request, next);
     let mut response = match tokio::time::timeout(deadline, answering).await {
         Ok(response) => response,

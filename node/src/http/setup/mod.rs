@@ -2,3 +2,5 @@
 
 mod map;
 pub(super) mod routes;
+mod service_input;
+pub(super) mod services;

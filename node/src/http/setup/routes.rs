@@ -1,12 +1,17 @@
 //! Lists the routes that set up the city.
 
+use super::services;
 use crate::http::route_macro::routes;
 use crate::http::subject::SubjectRoutes;
 use utoipa_axum::router::OpenApiRouter;
 
 pub(crate) fn all() -> SubjectRoutes {
     SubjectRoutes {
-        admin: OpenApiRouter::new().merge(super::map::admin_routes()),
+        admin: OpenApiRouter::new()
+            .merge(super::map::admin_routes())
+            .routes(routes!(services::list_services))
+            .routes(routes!(services::set_service, services::remove_service))
+            .routes(routes!(services::try_service)),
         ..SubjectRoutes::default()
     }
 }

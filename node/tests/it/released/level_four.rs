@@ -13,6 +13,7 @@ use domain::level::RaiseLevel;
 use domain::money::Money;
 use domain::payout::{CompanyName, DecideUncollected, SetRestaurantCompany, SettleRun};
 use domain::script::{NUMBER, digest};
+use domain::setup::{SETUP_BYTES, SetSetup, SetupPart};
 use domain::{Command, Level};
 
 pub(super) fn tell(scene: &mut Scene<'_>) {
@@ -32,7 +33,37 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     super::fallbacks::tell(scene);
     first_codes(scene);
     super::uploaded_map::tell(scene);
+    setup(scene);
     super::login_security::tell(scene);
+}
+
+fn setup(scene: &mut Scene<'_>) {
+    let set = |part, expected_version, bytes: Option<usize>| {
+        let sealed = bytes.map(|bytes| domain::sealed::Sealed(vec![1; bytes]));
+        Command::SetSetup(SetSetup { part, expected_version, sealed })
+    };
+    for (by, version, bytes, expected) in [
+        ("r1-own", 0, Some(9), "Forbidden"),
+        ("op", 0, None, SAME),
+        ("system", 0, Some(SETUP_BYTES + 1), "FieldInvalid"),
+        ("system", 0, Some(SETUP_BYTES), YES),
+        ("op", 0, Some(9), "VersionChanged"),
+        ("op", 1, None, YES),
+        ("op", 1, None, SAME),
+    ] {
+        scene.send(by, set(SetupPart::KeysProof, version, bytes), expected);
+    }
+    scene.send("op", set(SetupPart::Mail, 0, Some(9)), "LoginNotFresh");
+    scene.line("login op session op-setup token a", YES);
+    let account_id = scene.script.account_id("op");
+    let session_id = Some(scene.script.session_id("op-setup"));
+    let epoch = scene.script.city.accounts[&account_id].epoch;
+    for (version, bytes) in [(0, Some(9)), (1, None)] {
+        let fresh = domain::Actor::Account { account_id, session_id, epoch };
+        scene.send_as(fresh, set(SetupPart::Mail, version, bytes), YES);
+    }
+    let step = ConfirmOpeningStep { step: "payments".to_owned() };
+    scene.send("op", Command::Company(CompanyCommand::Confirm(step)), YES);
 }
 
 fn uncollected_pay(scene: &mut Scene<'_>) {

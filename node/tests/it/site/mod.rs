@@ -10,5 +10,6 @@ mod map;
 mod map_upload;
 mod openapi;
 mod opening;
+mod services;
 mod tour;
 mod typed_addresses;
