@@ -42,6 +42,7 @@ mod restaurant;
 mod review;
 mod role;
 mod search;
+mod service;
 mod shifts;
 mod terminal;
 mod terms;
@@ -88,6 +89,8 @@ enum Noun {
     City(city::Command),
     #[command(subcommand)]
     Company(company::Command),
+    #[command(subcommand)]
+    Service(service::Command),
     #[command(subcommand)]
     Node(node::Command),
     #[command(subcommand)]
@@ -220,6 +223,7 @@ async fn obey(noun: Noun, global: &GlobalOptions) -> anyhow::Result<Exit> {
         Noun::Doctor(command) => doctor::run(command, global).await,
         Noun::City(command) => city::run(command, global).await,
         Noun::Company(command) => company::run(command, global).await,
+        Noun::Service(command) => service::run(command, global).await,
         Noun::Node(command) => node::run(command, global).await,
         Noun::Backup(command) => backup::run(command, global).await,
         Noun::Cold(command) => cold::run(command, global).await,
