@@ -62,3 +62,49 @@ test("operator of a new city sets the brand without undoing another's edit", {
   await page.getByText("Contact our support.").waitFor();
   await page.locator('a[href="tel:+34911000000"]').waitFor();
 });
+
+test("typed mail settings outlast a new login, a refusal and another's change", {
+  skip,
+}, async (t) => {
+  const refusals = [
+    refuse(403, "login_not_fresh"),
+    refuse(422, "service_refused", { detail: "535 <b>no</b>" }),
+    refuse(412, "version_changed", { version: 4 }),
+  ];
+  let saved: unknown;
+  const services: Part = {
+    "PUT /v1/admin/services/{service}": ({ body, headers }) => {
+      if (refusals.length > 0) throw refusals.shift();
+      saved = [headers["if-match"], body];
+      return { version: 5, warnings: [] };
+    },
+  };
+  const { open } = await openApps(t, [{ ...deskPart(), ...openingPart(STEP_NAMES), ...services }]);
+  const page = await open("/desk/city/opening?step=messages");
+  const logIn = async () => {
+    await page.getByLabel("Password", { exact: true }).fill("correct horse");
+    await page.keyboard.press("Enter");
+  };
+  await page.getByLabel("Mobile number or e-mail").fill("operator@marisol.example");
+  await logIn();
+  const mail = page.getByRole("region", { name: "Mail server" });
+  const save = () => mail.getByRole("button", { name: "Try and save" }).click();
+  await mail.getByLabel("SMTP server").fill(" smtp.example.net ");
+  await mail.getByLabel("Port").fill("2525");
+  await mail.getByLabel("SMTP password").fill("hush@:/%");
+  await save();
+  await logIn();
+  await mail.getByText("535 <b>no</b>").waitFor();
+  await save();
+  await mail.getByText("Somebody else has changed this").waitFor();
+  await save();
+  await mail.getByText("It works, and is saved.").waitFor();
+  const typed = {
+    host: "smtp.example.net",
+    port: 2525,
+    security: "starttls",
+    password: "hush@:/%",
+  };
+  assert.deepEqual(saved, ['"4"', typed]);
+  assert.equal(await mail.getByLabel("SMTP password").inputValue(), "");
+});

@@ -77,7 +77,7 @@ const State = ({ of: { providers, problem } }: { of: Channel }) => {
 };
 
 /** Text of a provider. It is English, and is shown in every language because it names the cause. */
-const Reason = ({ text }: { text?: string | null }) =>
+export const Reason = ({ text }: { text?: string | null }) =>
   text ? (
     <pre lang="en" dir="ltr">
       {text}

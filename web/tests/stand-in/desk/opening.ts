@@ -3,6 +3,7 @@
 import type { Company, CompanyWithTexts } from "../../../src/core/schema.ts";
 import { type Part, refuse } from "../server.ts";
 import { checklistOf, company } from "./company.ts";
+import { SERVICES } from "./services.ts";
 
 /** A test changes `saved` to act as another operator. */
 export const openingPart = (
@@ -16,6 +17,7 @@ export const openingPart = (
       left = left.filter((step) => step !== body.step);
       return checklistOf(left);
     },
+    "GET /v1/admin/services": () => SERVICES,
     "GET /v1/company": () => saved,
     "PATCH /v1/admin/company": ({ body: { legal, logo: _, ...details }, headers }) => {
       const { version } = saved.company;

@@ -34,21 +34,16 @@ export const de: Translation<typeof en> = {
   accept: "Mit Warnung annehmen",
   accept_about: "Kommt kein Kurier, zahlt Ihre Firma das gekochte Essen.",
   payments: "Zahlungen",
-  payments_about: "Testkarten gelten als bezahlt. Es fließt kein Geld.",
-  payments_how:
-    "Eröffnen Sie ein Stripe-Konto, und speichern Sie den Live-Schlüssel und das Geheimnis des Webhooks in den zwei Dateien unten. Erfundene Speisekarten sind dann nicht mehr bestellbar. Die Adresse des Webhooks ist:",
+  payments_about: "Nehmen Sie echte Karten mit Stripe an.",
   messages: "Nachrichten",
-  messages_about: "Codes und Nachrichten werden nicht gesendet, nur der Leitung gezeigt.",
-  messages_how:
-    "Mitteilungen brauchen keine Einrichtung. Für den Anfang genügt ein E-Mail-Konto. SMS und Anrufe brauchen Twilio ([notices.twilio]) oder ein Relay. Links in Nachrichten nutzen die erste öffentliche Adresse.",
+  messages_about:
+    "Codes und Nachrichten werden noch nicht gesendet. Ein Mailkonto genügt für den Anfang.",
   map: "Karte",
   map_about: "Ohne Karte kann niemand eine Adresse suchen.",
   map_how:
     "Laden Sie einen OpenStreetMap-Auszug Ihrer Region, führen Sie diese Befehle aus, und kopieren Sie beide Dateien auf jeden Knoten:",
   backup: "Datensicherung",
   backup_about: "Ohne vollständige Sicherung können Bestellungen und Konten verloren gehen.",
-  backup_how:
-    "Legen Sie zwei S3-Buckets an, oder zwei Ordner, die alle Knoten teilen. Bewahren Sie eine Kopie des Stadtschlüssels woanders auf: Ohne ihn ist die Sicherung unlesbar. Dieser Befehl zeigt, ob sie läuft:",
   working_backup: "eine funktionierende Sicherung",
   webhooks: "Webhooks",
   webhooks_about: "Webhooks dürfen den Rechner des Knotens unverschlüsselt aufrufen.",
@@ -117,7 +112,6 @@ export const de: Translation<typeof en> = {
   cash: "Eine Zahlungsart",
   cash_about:
     "Diese Stadt nimmt weder Karten noch Bargeld, daher kann niemand bestellen. Erlauben Sie Bargeld.",
-  without_cards: "Um stattdessen nur Bargeld zu nehmen, setzen Sie:",
   contact: "Ihr eigener Kontakt",
   contact_about:
     "Bestätigen Sie eine echte E-Mail-Adresse oder Telefonnummer, damit Warnungen und Codes Sie erreichen.",

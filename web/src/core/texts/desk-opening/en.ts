@@ -31,21 +31,15 @@ export const en = {
   accept: "Accept them with a warning",
   accept_about: "If no courier comes, your company pays for the cooked food.",
   payments: "Payments",
-  payments_about: "Test cards are taken as paid. No money moves.",
-  payments_how:
-    "Open a Stripe account, and store its live key and the secret of its webhook in the two files below. Invented menus can then no longer be ordered. The webhook's address is:",
+  payments_about: "Take real cards with Stripe.",
   messages: "Messages",
-  messages_about: "Codes and messages are not sent, only shown to operators.",
-  messages_how:
-    "Notifications need no set-up. A mail account is enough to begin. Text messages and calls need Twilio ([notices.twilio]) or a relay. Links in messages use the first public address.",
+  messages_about: "Codes and messages are not sent yet. A mail account is enough to begin.",
   map: "Map",
   map_about: "Without a map, nobody can search for an address.",
   map_how:
     "Download an OpenStreetMap extract of your region, run these commands, and copy both files to every node:",
   backup: "Backup",
   backup_about: "Without a complete backup, orders and accounts can be lost.",
-  backup_how:
-    "Create two S3 buckets, or two folders that all nodes share. Keep a copy of the city key elsewhere: nobody can read the backup without it. This command shows whether the backup works:",
   working_backup: "a backup that works",
   webhooks: "Webhooks",
   webhooks_about: "Webhooks may call the node's own machine without encryption.",
@@ -111,7 +105,6 @@ export const en = {
   seller_about: "This decides who owes the VAT on the food, and whose name is on receipts.",
   cash: "A way to pay",
   cash_about: "This city takes neither cards nor cash, so nobody can order. Allow cash.",
-  without_cards: "To take only cash instead, set:",
   contact: "Your own contact",
   contact_about:
     "Confirm a real e-mail address or phone number, so that alerts and codes reach you.",

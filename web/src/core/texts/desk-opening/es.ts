@@ -32,21 +32,15 @@ export const es: Translation<typeof en> = {
   accept: "Aceptarlos con un aviso",
   accept_about: "Si no llega ningún repartidor, su empresa paga la comida preparada.",
   payments: "Pagos",
-  payments_about: "Se aceptan tarjetas de prueba. No se mueve dinero.",
-  payments_how:
-    "Abra una cuenta de Stripe y guarde su clave real y el secreto del webhook en los dos archivos de abajo. Ya no se podrá pedir de cartas inventadas. La dirección del webhook es:",
+  payments_about: "Acepta tarjetas reales con Stripe.",
   messages: "Mensajes",
-  messages_about: "Los códigos y mensajes no se envían; solo los ve dirección.",
-  messages_how:
-    "Las notificaciones no requieren configuración. Para empezar basta una cuenta de correo. Los SMS y las llamadas necesitan Twilio ([notices.twilio]) o una pasarela. Los enlaces usan la primera dirección pública.",
+  messages_about: "Aún no se envían códigos ni mensajes. Basta una cuenta de correo para empezar.",
   map: "Mapa",
   map_about: "Sin mapa, nadie puede buscar una dirección.",
   map_how:
     "Descargue un extracto de OpenStreetMap de su región, ejecute estos comandos y copie ambos archivos a cada nodo:",
   backup: "Copia de seguridad",
   backup_about: "Sin una copia completa pueden perderse pedidos y cuentas.",
-  backup_how:
-    "Cree dos buckets S3, o dos carpetas comunes a todos los nodos. Guarde aparte la clave de la ciudad: sin ella la copia es ilegible. Este comando muestra si funciona:",
   working_backup: "una copia que funcione",
   webhooks: "Webhooks",
   webhooks_about: "Los webhooks pueden llamar sin cifrar a la máquina del nodo.",
@@ -113,7 +107,6 @@ export const es: Translation<typeof en> = {
   cash: "Una forma de pago",
   cash_about:
     "Esta ciudad no acepta tarjetas ni efectivo, así que nadie puede pedir. Permita el efectivo.",
-  without_cards: "Para aceptar solo efectivo, configure:",
   contact: "Tu propio contacto",
   contact_about: "Confirma un correo o teléfono real para recibir avisos y códigos.",
   second_factor: "Segundo factor",

@@ -34,21 +34,16 @@ export const fr: Translation<typeof en> = {
   accept: "Les accepter avec un avertissement",
   accept_about: "Si aucun livreur ne vient, votre entreprise paie le repas préparé.",
   payments: "Paiements",
-  payments_about: "Les cartes de test sont acceptées. Aucun argent ne circule.",
-  payments_how:
-    "Ouvrez un compte Stripe, puis enregistrez sa clé réelle et le secret du webhook dans les deux fichiers ci-dessous. Les cartes inventées ne pourront plus être commandées. L'adresse du webhook est :",
+  payments_about: "Acceptez de vraies cartes avec Stripe.",
   messages: "Messages",
-  messages_about: "Les codes et messages ne sont pas envoyés ; seule la direction les voit.",
-  messages_how:
-    "Les notifications ne demandent aucun réglage. Un compte e-mail suffit pour commencer. Les SMS et les appels demandent Twilio ([notices.twilio]) ou un relais. Les liens utilisent la première adresse publique.",
+  messages_about:
+    "Les codes et messages ne sont pas encore envoyés. Un compte e-mail suffit pour commencer.",
   map: "Carte",
   map_about: "Sans carte, personne ne peut chercher une adresse.",
   map_how:
     "Téléchargez un extrait OpenStreetMap de votre région, lancez ces commandes et copiez les deux fichiers sur chaque nœud :",
   backup: "Sauvegarde",
   backup_about: "Sans sauvegarde complète, commandes et comptes peuvent être perdus.",
-  backup_how:
-    "Créez deux buckets S3, ou deux dossiers communs à tous les nœuds. Gardez ailleurs la clé de la ville : sans elle, la sauvegarde est illisible. Cette commande montre si elle fonctionne :",
   working_backup: "une sauvegarde qui fonctionne",
   webhooks: "Webhooks",
   webhooks_about: "Les webhooks peuvent appeler la machine du nœud sans chiffrement.",
@@ -115,7 +110,6 @@ export const fr: Translation<typeof en> = {
   cash: "Un moyen de paiement",
   cash_about:
     "Cette ville n’accepte ni cartes ni espèces\u00a0: personne ne peut commander. Autorisez les espèces.",
-  without_cards: "Pour n’accepter que les espèces, indiquez\u00a0:",
   contact: "Votre propre contact",
   contact_about: "Confirmez un vrai e-mail ou téléphone pour recevoir alertes et codes.",
   second_factor: "Second facteur",

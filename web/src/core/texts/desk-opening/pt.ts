@@ -32,21 +32,16 @@ export const pt: Translation<typeof en> = {
   accept: "Aceitar com um aviso",
   accept_about: "Se não vier nenhum estafeta, a sua empresa paga a comida preparada.",
   payments: "Pagamentos",
-  payments_about: "Os cartões de teste são aceites. Não há dinheiro real.",
-  payments_how:
-    "Abra uma conta Stripe e guarde a chave real e o segredo do webhook nos dois ficheiros abaixo. As ementas inventadas deixam de aceitar encomendas. O endereço do webhook é:",
+  payments_about: "Aceite cartões reais com o Stripe.",
   messages: "Mensagens",
-  messages_about: "Os códigos e as mensagens não são enviados; só a direção os vê.",
-  messages_how:
-    "As notificações não precisam de configuração. Para começar basta uma conta de e-mail. Os SMS e as chamadas precisam do Twilio ([notices.twilio]) ou de um serviço de envio. As ligações usam o primeiro endereço público.",
+  messages_about:
+    "Os códigos e as mensagens ainda não são enviados. Basta uma conta de e-mail para começar.",
   map: "Mapa",
   map_about: "Sem mapa, ninguém pode procurar uma morada.",
   map_how:
     "Transfira um extrato do OpenStreetMap da sua região, execute estes comandos e copie os dois ficheiros para cada nó:",
   backup: "Cópia de segurança",
   backup_about: "Sem uma cópia completa, podem perder-se encomendas e contas.",
-  backup_how:
-    "Crie dois buckets S3, ou duas pastas comuns a todos os nós. Guarde a chave da cidade noutro local: sem ela, a cópia é ilegível. Este comando mostra se funciona:",
   working_backup: "uma cópia que funcione",
   webhooks: "Webhooks",
   webhooks_about: "Os webhooks podem chamar a máquina do nó sem cifra.",
@@ -113,7 +108,6 @@ export const pt: Translation<typeof en> = {
   cash: "Uma forma de pagamento",
   cash_about:
     "Esta cidade não aceita cartões nem dinheiro, por isso ninguém pode encomendar. Permita dinheiro.",
-  without_cards: "Para aceitar só dinheiro, defina:",
   contact: "O seu próprio contacto",
   contact_about: "Confirme um e-mail ou telefone real para receber avisos e códigos.",
   second_factor: "Segundo fator",
