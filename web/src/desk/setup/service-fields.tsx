@@ -13,7 +13,9 @@ const STRIPE_WEBHOOK = `2025-08-27.basil
 
 payment_intent.*
 refund.*
-charge.dispute.*`;
+charge.dispute.funds_withdrawn
+charge.dispute.funds_reinstated
+charge.dispute.closed`;
 const MAIL_PORTS: Record<string, string> = { starttls: "587", tls: "465", none: "25" };
 
 export type FieldsProps = {
