@@ -151,7 +151,7 @@ const openCity = async () => {
   await desk.press(opening("save"));
   await desk.sees(opening("title"));
   await openStep(opening("payments_about"));
-  await desk.sees('gateway = "stripe"');
+  await desk.sees("/v1/gateway/stripe");
 };
 
 const registerRestaurant = async (contact: string, name: string, restaurant: string) => {

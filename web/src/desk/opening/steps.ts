@@ -3,6 +3,7 @@
 import type { ComponentType } from "preact";
 import type { OpeningStep } from "../../core/schema.ts";
 import { SellerStep, SellingPage } from "../city/selling.tsx";
+import { ServicesStep } from "../setup/services.tsx";
 import { AvailabilityStep } from "./availability.tsx";
 import { CashLimitStep } from "./cash-limit.tsx";
 import { CompanyStep, LegalStep, SupportStep } from "./company.tsx";
@@ -23,10 +24,10 @@ export const STEPS: Record<string, ComponentType<StepProps>> = {
   cash_limit: CashLimitStep,
   fees: FeesStep,
   availability: AvailabilityStep,
-  payments: ConfigurationStep,
-  messages: ConfigurationStep,
+  payments: ServicesStep,
+  messages: ServicesStep,
   map: ConfigurationStep,
-  backup: ConfigurationStep,
+  backup: ServicesStep,
   webhooks: ConfigurationStep,
   contact: ContactStep,
   second_factor: FactorStep,
