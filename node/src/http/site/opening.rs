@@ -14,11 +14,13 @@ use api::company::{ConfirmStepRequest, OpeningChecklist, OpeningStep};
 use api::usual_taxes::UsualTaxes;
 use axum::extract::State;
 use axum::response::IntoResponse;
+use cluster_config::{Gateway, Notices};
 use domain::account::OperatorRole;
 use domain::city::CityTerms;
 use domain::city::GENERAL;
 use domain::company::{CompanyCommand, ConfirmOpeningStep, LegalPage};
 use domain::limits::NOTICE_PEOPLE;
+use domain::setup::SetupPart;
 use domain::{Command, Rule, Stamp};
 use node_process::clock;
 use node_process::facts::TestSetting;
@@ -70,6 +72,7 @@ fn checklist(parts: &AppState, view: &CityView) -> ApiResult<OpeningChecklist> {
     steps.push(fees);
     steps.push(availability_step(view)?);
     steps.extend(node_steps(parts));
+    reopen_missing_services(parts, view, &mut steps)?;
     steps.extend(login_steps(view)?);
     steps.extend(cash_step(parts, view)?);
     steps.extend([
@@ -153,7 +156,7 @@ fn cash_limit_step(view: &CityView) -> ApiResult<Option<OpeningStep>> {
 /// The step appears only while customers have no way to pay.
 fn cash_step(parts: &AppState, view: &CityView) -> ApiResult<Option<OpeningStep>> {
     let refuses_cash = view.terms()?.is_some_and(|it| it.selling.at(clock::now()).refuses_cash);
-    let advice = "nobody can pay: run `fdctl selling set --cash true`, or set `payments.gateway`";
+    let advice = "nobody can pay: run `fdctl selling set --cash true`, or enter Stripe";
     let lacking = OpeningStep { required: true, ..step("cash", false, advice) };
     Ok((refuses_cash && !parts.clients.now().facts.takes_cards).then_some(lacking))
 }
@@ -205,7 +208,7 @@ fn node_steps(parts: &AppState) -> Vec<OpeningStep> {
     };
     let failures = parts.backup.warnings();
     let backup = match parts.backup.uncovered() {
-        Some(_) => step("backup", false, "set `backup.to` and `backup.vault`"),
+        Some(_) => step("backup", false, "use the desk, or `fdctl service set backup`"),
         None => OpeningStep {
             lacks: Vec::from_iter(failures.first().map(|_| "working_backup".to_owned())),
             ..step("backup", failures.is_empty(), &failures.join("; "))
@@ -220,6 +223,34 @@ fn node_steps(parts: &AppState) -> Vec<OpeningStep> {
     // Few cities ever turn this on, so it is no step for the others.
     steps.extend(Some(of_setting("webhooks", TestSetting::PlainWebhooks)).filter(|it| !it.done));
     steps
+}
+
+/// Without imitations no test setting shows that a service is missing. A city can run like that.
+fn reopen_missing_services(
+    parts: &AppState,
+    view: &CityView,
+    steps: &mut [OpeningStep],
+) -> ApiResult<()> {
+    let config = parts.setup.current();
+    let has_chosen_cash = !parts.setup.file().keys_that_set(SetupPart::Payments).is_empty()
+        || view.confirmed_steps()?.is_some_and(|it| it.steps.contains("payments"));
+    let Notices { email_url, sms_url, push_url, voice_url, twilio, .. } = &config.notices;
+    let has_url = [email_url, sms_url, push_url, voice_url].iter().any(|url| url.is_some());
+    for done in steps.iter_mut().filter(|it| it.done) {
+        let advice = match done.step.as_str() {
+            "payments" if config.payments.gateway == Gateway::None && !has_chosen_cash => {
+                "enter Stripe in the desk or with `fdctl service set payments`, or take only cash \
+                 with `fdctl company confirm payments`"
+            }
+            "messages" if !has_url && twilio.is_none() => {
+                "nobody gets codes: enter a mail server in the desk, or with `fdctl service set \
+                 mail`"
+            }
+            _ => continue,
+        };
+        *done = step(&done.step, false, advice);
+    }
+    Ok(())
 }
 
 fn has_restaurant(view: &CityView) -> ApiResult<bool> {
