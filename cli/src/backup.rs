@@ -1,7 +1,7 @@
 //! `fdctl backup`: backups of the city.
 //!
-//! `status` and `create` ask a running city. All other commands run `fdnode`, which can read a
-//! backup without a city.
+//! `status`, `create`, `download-keys` and `prove` ask a running city. All other commands run
+//! `fdnode`, which can read a backup without a city.
 
 use crate::city_time::{in_message, local};
 use crate::connection::{CityClient, GlobalOptions};
@@ -40,6 +40,16 @@ pub(crate) enum Command {
         /// Configuration file of a node; only needed for --to
         #[arg(long, value_name = "FILE")]
         config: Option<PathBuf>,
+    },
+    /// Save the recovery file: all keys, and the place and credentials of the backup
+    DownloadKeys {
+        /// New file; keep it secret, away from the server and its backup
+        file: PathBuf,
+    },
+    /// Let a node test a restore from a saved recovery file and the backup, and record the result
+    Prove {
+        /// The saved recovery file
+        file: PathBuf,
     },
     /// List the copies of the state in the backup, and the end of the log
     List(Offline),
@@ -100,6 +110,8 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
     match command {
         Command::Status => status(global).await,
         Command::Create { to, config } => create(global, to.zip(config)).await,
+        Command::DownloadKeys { file } => crate::recovery::download(&file, global).await,
+        Command::Prove { file } => crate::recovery::prove(&file, global).await,
         Command::List(of) => fdnode("backup", &["list".into()], &of, global).await,
         Command::Verify { of, full, scratch } => {
             let mut words = [vec!["verify".into()], option("--scratch", scratch)].concat();

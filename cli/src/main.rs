@@ -37,6 +37,7 @@ mod order;
 mod osm;
 mod payments;
 mod quality;
+mod recovery;
 mod requests;
 mod restaurant;
 mod review;

@@ -132,12 +132,13 @@ impl Restore {
             without_keys: self.without_keys,
         };
         let restored = Box::pin(wish.run(&config)).await?;
-        write!(io::stdout().lock(), "{}", in_words(&restored)).context("writing to stdout")
+        write!(io::stdout().lock(), "{}{NEXT_STEPS}", in_words(&restored))
+            .context("writing to stdout")
     }
 }
 
-/// Describes the result and the next steps.
-fn in_words(restored: &RestoreReport) -> String {
+/// Describes the result.
+pub(crate) fn in_words(restored: &RestoreReport) -> String {
     let RestoreReport { dir, index, at, hash, incarnation, erased, not_erased, notes } = restored;
     let mut text = format!(
         "{} has the city as it was at {at}, after entry {index}. It is closed, and begins \
@@ -157,5 +158,5 @@ fn in_words(restored: &RestoreReport) -> String {
         );
     }
     text.extend(notes.iter().map(|note| format!("{note}\n")));
-    text + NEXT_STEPS
+    text
 }

@@ -66,6 +66,7 @@ impl CityFolder {
         let mut config = new_config(founding.city, Secrets::UNCLAIMED_LOGIN.to_owned());
         end_imitations(&mut config);
         config.setup.folders = Some(DESK_FOLDERS.into());
+        config.setup.download_keys = true;
         config.http.monitors = Some(Vec::new());
         let mut files = new_keys()?;
         files.extend([(BOUNDARY, founding.boundary), (CA, pair.certificate), (CA_KEY, pair.key)]);

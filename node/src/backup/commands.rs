@@ -1,7 +1,7 @@
 //! Implements `fdnode backup`, which reads a backup without a running node. `fdctl backup` runs it.
 
 use super::key_census::open_vault;
-use super::replay::in_scratch;
+use super::replay::{ALONE, in_scratch};
 use super::verify::Verification;
 use super::{TO, VAULT, drill, places};
 use anyhow::Context;
@@ -105,7 +105,7 @@ impl BackupCommand {
             }
             BackupAction::Drill { scratch } => {
                 let scratch = scratch.unwrap_or(config.node.data_dir.with_extension("drill"));
-                let drilled = Box::pin(drill::run(&archive, &config, &scratch));
+                let drilled = Box::pin(drill::run(&archive, &config, &scratch, &ALONE));
                 let drilled = in_scratch(&scratch, drilled).await?;
                 print(self.json, &drilled, &drilled.to_string())
             }

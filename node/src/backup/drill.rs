@@ -61,6 +61,7 @@ pub(super) async fn run(
     archive: &Archive,
     config: &Config,
     scratch: &Path,
+    settings: &storage::Settings,
 ) -> anyhow::Result<DrillReport> {
     let began = Instant::now();
     let missing = || Error::Missing { what: "copy of the state".to_owned() };
@@ -73,7 +74,7 @@ pub(super) async fn run(
         [] => return Err(missing().into()),
     };
     let base = archive.base(of, first).await?;
-    let replay = replay::of_base(archive, &base, scratch).await?;
+    let replay = replay::of_base(archive, &base, scratch, settings).await?;
     if next.is_none() {
         let hash = replay::hash(&replay)?;
         ensure!(hash == base.state_hash, "the state at entry {first} is not that of the city");

@@ -51,6 +51,7 @@ pub(super) async fn of_base(
     archive: &Archive,
     base: &BaseBackup,
     dir: &Path,
+    settings: &storage::Settings,
 ) -> anyhow::Result<Replay> {
     storage::private_folder(dir).with_context(|| dir.display().to_string())?;
     let files = dir.join(FETCHED);
@@ -60,7 +61,7 @@ pub(super) async fn of_base(
         fs::remove_dir_all(&files).with_context(|| files.display().to_string())?;
         return Err(error.into());
     }
-    let replay = begin(dir, &files, &ALONE).await?;
+    let replay = begin(dir, &files, settings).await?;
     fs::remove_dir_all(&files).with_context(|| files.display().to_string())?;
     ensure!(
         replay.applied() == base.index,
@@ -90,7 +91,7 @@ pub(super) async fn before(
             }
             let fetched = match archive.base(of, index).await {
                 Ok(base) if matches!(until, ReplayLimit::Time(ms) if base.at_ms > ms) => continue,
-                Ok(base) => of_base(archive, &base, dir).await,
+                Ok(base) => of_base(archive, &base, dir, &ALONE).await,
                 Err(error) => Err(error.into()),
             };
             match fetched {

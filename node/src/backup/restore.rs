@@ -34,6 +34,9 @@ const WITHOUT_KEYS: &str = "names and addresses would be lost, so nothing was re
     backup.vault, or put the `vault` folder of an old node into the data folder. To restore all \
     the same, add --without-keys";
 
+/// Function that returns further first commands for a restored state.
+type Adaptation<'a> = &'a dyn Fn(&Replay) -> anyhow::Result<Vec<Command>>;
+
 /// Options of a restore.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FromBackup {
@@ -93,8 +96,17 @@ impl FromBackup {
     /// If the folder is in use, or the backup does not contain that moment, is damaged, belongs to
     /// another city or was encrypted with other keys. The folder is empty then.
     pub(crate) async fn run(&self, config: &Config) -> anyhow::Result<RestoreReport> {
+        self.run_with(config, &|_| Ok(Vec::new())).await
+    }
+
+    /// Fills the data folder like [`Self::run`], and adds commands to the closed city.
+    pub(crate) async fn run_with(
+        &self,
+        config: &Config,
+        adapt: Adaptation<'_>,
+    ) -> anyhow::Result<RestoreReport> {
         let dir = self.to.clone().unwrap_or_else(|| config.node.data_dir.clone());
-        fill(&dir, Box::pin(self.run_in(config, &dir))).await
+        fill(&dir, Box::pin(self.run_in(config, &dir, adapt))).await
     }
 
     /// Returns the point at which the restore stops replaying the log: a time, a log index or the
@@ -108,7 +120,12 @@ impl FromBackup {
         })
     }
 
-    async fn run_in(&self, config: &Config, dir: &Path) -> anyhow::Result<RestoreReport> {
+    async fn run_in(
+        &self,
+        config: &Config,
+        dir: &Path,
+        adapt: Adaptation<'_>,
+    ) -> anyhow::Result<RestoreReport> {
         let (archive, opened) = open(config, self.from.as_deref()).await?;
         let (members, until) = (members(config)?, self.until()?);
         // Checked before the state, which may take hours, so that a problem is found at once.
@@ -150,7 +167,7 @@ impl FromBackup {
             incarnation,
             newest_index: newest_index(&archive).await?,
             members,
-            commands: commands(&replay, index, &erased)?,
+            commands: [commands(&replay, index, &erased)?, adapt(&replay)?].concat(),
         };
         let reader = replay.reader();
         replay.found(founds).await?;
@@ -220,7 +237,10 @@ impl FromBackup {
 
 /// Opens the backup in `from`, or the configured one. Also returns its incarnations that have taken
 /// orders.
-async fn open(config: &Config, from: Option<&str>) -> anyhow::Result<(Archive, Vec<u64>)> {
+pub(super) async fn open(
+    config: &Config,
+    from: Option<&str>,
+) -> anyhow::Result<(Archive, Vec<u64>)> {
     let keys = Arc::new(places::keys(config, &secrets::of_city(config)?.0)?);
     let (from, wanted) = (places::named(config, from)?, places::owner(config));
     let archive = Archive::open(&from, keys, VERSION)?;

@@ -7,6 +7,9 @@ use std::fs::{DirBuilder, File, TryLockError};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 
+/// Subfolder in which a restore builds the city.
+pub(super) const BUILDING: &str = "restore-unfinished";
+
 /// A folder with the files of one node. No other `fdnode serve` can use it while this exists.
 #[derive(Debug)]
 pub struct ServedFolder {
@@ -62,10 +65,18 @@ pub(super) fn node_file(dir: &Path) -> anyhow::Result<Option<PathBuf>> {
 
 /// Fails if the folder has more than a new disk or a new home folder has.
 pub(super) fn require_empty(dir: &Path) -> anyhow::Result<()> {
+    require_empty_but(dir, &[])
+}
+
+/// Fails like [`require_empty`], but allows these files and folders too.
+pub(super) fn require_empty_but(dir: &Path, kept: &[PathBuf]) -> anyhow::Result<()> {
+    let kept = Vec::from_iter(kept.iter().filter_map(|path| path.canonicalize().ok()));
     for entry in std::fs::read_dir(dir)? {
         let name = entry?.file_name().to_string_lossy().into_owned();
+        let is_kept = dir.join(&name).canonicalize().is_ok_and(|path| kept.contains(&path));
+        ensure!(!name.starts_with(BUILDING), "a restore was interrupted here: repeat its line");
         ensure!(
-            name == "lost+found" || name.starts_with('.'),
+            is_kept || name == "lost+found" || name.starts_with('.'),
             "{} is not empty (it has {name}), and has no file of a city such as node1.toml: name \
              an empty or a new folder",
             dir.display()

@@ -5,6 +5,8 @@
 
 mod folder;
 mod machine;
+mod moved_backup;
+mod restore;
 mod welcome;
 
 pub use folder::ServedFolder;
@@ -28,6 +30,8 @@ pub struct Serve {
     machine: MachineOptions,
     #[command(flatten, next_help_heading = "A new city (cannot be changed later)")]
     about: CityOptions,
+    #[command(flatten, next_help_heading = "A lost city")]
+    lost: restore::RestoreOptions,
 }
 
 impl Serve {
@@ -55,6 +59,9 @@ impl Serve {
 
     /// Returns the node's configuration file, after writing the folder if it has none.
     async fn fill(&self) -> anyhow::Result<PathBuf> {
+        if let Some(path) = &self.lost.restore {
+            self.lost.fill(path, &self.dir, &self.machine).await?;
+        }
         let Some(file) = folder::node_file(&self.dir)? else { return self.found() };
         folder::require_data(&load(&file)?)?;
         Ok(file)

@@ -26,6 +26,14 @@ impl S3Server {
     /// # Panics
     /// If the server does not start.
     pub fn start(dir: &Path, buckets: &[&str]) -> Option<Self> {
+        Self::start_with_secret(dir, buckets, "fd-test-secret")
+    }
+
+    /// Starts a server like [`Self::start`], with another secret access key.
+    ///
+    /// # Panics
+    /// If the server does not start.
+    pub fn start_with_secret(dir: &Path, buckets: &[&str], secret: &str) -> Option<Self> {
         let program = crate::installed_file("minio", "bin/minio")?;
         for bucket in buckets {
             std::fs::create_dir_all(dir.join("data").join(bucket)).expect("the folder is writable");
@@ -35,7 +43,7 @@ impl S3Server {
         let mut command = Command::new(program);
         command.args(["server", "--quiet", "--address", &format!("127.0.0.1:{port}")]);
         command.arg("--certs-dir").arg(dir.join("certs")).arg(dir.join("data"));
-        command.env("MINIO_ROOT_USER", "fd-test").env("MINIO_ROOT_PASSWORD", "fd-test-secret");
+        command.env("MINIO_ROOT_USER", "fd-test").env("MINIO_ROOT_PASSWORD", secret);
         // Without these it would look for updates, and open a second port.
         command.env("MINIO_UPDATE", "off").env("MINIO_BROWSER", "off");
         let process = command.stdout(Stdio::null()).spawn().expect("MinIO starts");

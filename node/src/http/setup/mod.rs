@@ -1,6 +1,7 @@
 //! Lets operators set up the city without editing a file.
 
 mod map;
+pub(super) mod recovery;
 pub(super) mod routes;
 mod service_input;
 pub(super) mod services;

@@ -1,6 +1,7 @@
 //! Lists the routes that set up the city.
 
-use super::services;
+use super::{recovery, services};
+use crate::http::request::body_limits::large_body;
 use crate::http::route_macro::routes;
 use crate::http::subject::SubjectRoutes;
 use utoipa_axum::router::OpenApiRouter;
@@ -11,7 +12,10 @@ pub(crate) fn all() -> SubjectRoutes {
             .merge(super::map::admin_routes())
             .routes(routes!(services::list_services))
             .routes(routes!(services::set_service, services::remove_service))
-            .routes(routes!(services::try_service)),
+            .routes(routes!(services::try_service))
+            .routes(routes!(recovery::show_recovery))
+            .routes(routes!(recovery::download_keys))
+            .merge(OpenApiRouter::new().routes(routes!(recovery::prove_keys)).layer(large_body())),
         ..SubjectRoutes::default()
     }
 }

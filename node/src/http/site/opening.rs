@@ -10,6 +10,7 @@ use crate::http::request::body::Json;
 use crate::http::request::error::ApiResult;
 use crate::http::request::reading::{FdIndex, Reads};
 use crate::http::request::writing::Log;
+use crate::http::setup::recovery::keys_step;
 use api::company::{ConfirmStepRequest, OpeningChecklist, OpeningStep};
 use api::usual_taxes::UsualTaxes;
 use axum::extract::State;
@@ -73,6 +74,7 @@ fn checklist(parts: &AppState, view: &CityView) -> ApiResult<OpeningChecklist> {
     steps.push(availability_step(view)?);
     steps.extend(node_steps(parts));
     reopen_missing_services(parts, view, &mut steps)?;
+    steps.extend(keys_step(parts)?.map(|(done, advice)| step("keys", done, advice)));
     steps.extend(login_steps(view)?);
     steps.extend(cash_step(parts, view)?);
     steps.extend([

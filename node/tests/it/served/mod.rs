@@ -2,4 +2,5 @@
 
 mod founding;
 pub(crate) mod process;
+mod recovery;
 mod small;

@@ -1,0 +1,56 @@
+//! `fdctl backup download-keys` and `fdctl backup prove`: the recovery file of a city.
+
+use crate::connection::{CityClient, GlobalOptions};
+use crate::exit::Exit;
+use anyhow::{Context, ensure};
+use api::client::ApiCall;
+use api::setup::recovery::{RecoveryDownload, RecoveryStatus};
+use std::fs::{self, OpenOptions};
+use std::io::Write;
+use std::path::Path;
+use std::time::Duration;
+
+/// Interval for checking whether the proof has ended. The node limits its duration.
+const LOOK: Duration = Duration::from_millis(500);
+
+/// Saves the recovery file as a new file that only its owner can read.
+pub(crate) async fn download(path: &Path, global: &GlobalOptions) -> anyhow::Result<Exit> {
+    let shown = path.display();
+    ensure!(!path.exists(), "{shown} exists, and may have older keys: name a new file");
+    let city = CityClient::open(global).await?;
+    let answer: RecoveryDownload = city.post_for("/v1/admin/recovery/file", &()).await?;
+    let mut options = OpenOptions::new();
+    options.write(true).create_new(true);
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+    let mut file = options.open(path).with_context(|| format!("creating {shown}"))?;
+    let written = file.write_all(answer.text.as_bytes()).and_then(|()| file.sync_all());
+    let written = written.inspect_err(|_| drop(fs::remove_file(path)));
+    written.with_context(|| format!("writing {shown}"))?;
+    eprintln!(
+        "{shown} has all keys of the city. Keep it secret, away from the server and its backup. \
+         Then run `fdctl backup prove` with that copy."
+    );
+    Ok(Exit::Yes)
+}
+
+/// Starts the proof of a saved file, and waits for its result.
+pub(crate) async fn prove(path: &Path, global: &GlobalOptions) -> anyhow::Result<Exit> {
+    let file = fs::read(path).with_context(|| format!("reading {}", path.display()))?;
+    let city = CityClient::open(global).await?;
+    let start = ApiCall::post_file("/v1/admin/recovery/proof", &file);
+    let mut status: RecoveryStatus = city.send(start).await?;
+    eprintln!("a node restores a copy from this file and the backup ...");
+    while status.state == "running" {
+        tokio::time::sleep(LOOK).await;
+        status = city.get("/v1/admin/recovery", &[]).await?;
+    }
+    if status.in_folder {
+        eprintln!("warning: the backup is in a folder, and is lost with the disk that has it");
+    }
+    global.output().value(&status, || match &status.advice {
+        None => "The city can be restored from this file and the backup.\n".to_owned(),
+        Some(why) => format!("The proof has failed: {}\n", api::texts::shown_lines(why)),
+    })?;
+    Ok(if status.state == "proved" { Exit::Yes } else { Exit::No })
+}

@@ -1,0 +1,211 @@
+//! `fdnode serve DIR --restore FILE`: brings a city back as one closed node, from its recovery file
+//! and its backup.
+//!
+//! The city is built in a subfolder and then moved up, with its configuration last. So a folder
+//! that has a configuration is complete.
+
+use super::folder::{self, BUILDING};
+use super::machine::{MachineOptions, domain_of};
+use super::moved_backup::MovedBackup;
+use super::{load, welcome};
+use crate::backup::FromBackup;
+use crate::backup::proof::RecoveryRecord;
+use crate::backup::recovery_file::{RecoveryFile, WrongFile};
+use crate::setup::store;
+use anyhow::{Context, anyhow, ensure};
+use cluster_config::entered::{EnteredBackup, EnteredCold, EnteredServices};
+use cluster_config::folder::replace_file;
+use cluster_config::{Cluster, Config, read_text};
+use domain::Command;
+use domain::setup::SetupPart;
+use domain::time::Timestamp;
+use node_people::vault::CityKeys;
+use node_process::secrets;
+use raft::Replay;
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+
+/// Name of [`BUILDING`] from when it is complete.
+const BUILT: &str = "restore-unfinished-move";
+const NODE_FILE: &str = "node1.toml";
+/// File with the result of the restore. Its first line names the wanted moment.
+const REPORT: &str = "restored.txt";
+const FAILED: &str = "nothing was restored. If the backup has moved or has new credentials, add \
+    --from, --s3-endpoint or --s3-credentials. The cause";
+const NEXT_STEPS: &str = "The city is closed: it takes no orders, sends no messages and moves no \
+    money. Keep the old servers off. Log in to the desk as before, and reopen it in the overview.";
+
+#[derive(Debug, clap::Args)]
+pub(super) struct RestoreOptions {
+    /// Bring a lost city back into an empty folder, from this recovery file and its backup
+    #[arg(long, value_name = "FILE")]
+    pub(super) restore: Option<PathBuf>,
+    /// Restore the city as it was at this time, such as 2026-03-02T11:30:00Z
+    #[arg(long, value_name = "TIME", requires = "restore")]
+    at: Option<Timestamp>,
+    /// Restore the city as it was after this log entry
+    #[arg(long, value_name = "ENTRY", requires = "restore", conflicts_with = "at")]
+    index: Option<u64>,
+    /// Restore even if the backup lacks keys of people, whose names and addresses are lost
+    #[arg(long, requires = "restore")]
+    without_keys: bool,
+    #[command(flatten)]
+    moved: MovedBackup,
+}
+
+impl RestoreOptions {
+    /// Restores the city of the recovery file at `path`, unless the same line has done that before.
+    pub(super) async fn fill(
+        &self,
+        path: &Path,
+        dir: &Path,
+        machine: &MachineOptions,
+    ) -> anyhow::Result<()> {
+        let (building, built) = (dir.join(BUILDING), dir.join(BUILT));
+        if built.exists() {
+            move_up(&built, dir)?;
+        }
+        if let Some(node_file) = folder::node_file(dir)? {
+            return self.check_repeat(path, dir, &load(&node_file)?);
+        }
+        let (file, mut config) = read(path)?;
+        if building.exists() {
+            fs::remove_dir_all(&building).with_context(|| building.display().to_string())?;
+        }
+        let kept = [Some(path.to_owned()), config.setup.folders.as_ref().map(|it| dir.join(it))];
+        folder::require_empty_but(dir, &Vec::from_iter(kept.into_iter().flatten()))?;
+        make_single(&mut config, machine);
+        machine.check(&config)?;
+        let report = Box::pin(self.build(&file, config, dir)).await;
+        // The next attempt removes whatever stays.
+        let report = report.inspect_err(|_| drop(fs::remove_dir_all(&building))).context(FAILED)?;
+        fs::rename(&building, &built)?;
+        move_up(&built, dir)?;
+        welcome::say(&format!("{report}{NEXT_STEPS}\n"));
+        Ok(())
+    }
+
+    fn heading(&self) -> String {
+        let entry = self.index.map(|index| format!("entry {index}"));
+        let moment = self.at.map(|at| at.to_string()).or(entry);
+        format!("Restored up to {}.\n", moment.as_deref().unwrap_or("the end of the backup"))
+    }
+
+    /// Lets a service keep its line, even after the recovery file was deleted.
+    fn check_repeat(&self, path: &Path, dir: &Path, config: &Config) -> anyhow::Result<()> {
+        let shown = dir.display();
+        ensure!(
+            read_text(&dir.join(REPORT)).is_ok_and(|it| it.starts_with(&self.heading())),
+            "{shown} has a city, which a restore never replaces: name an empty folder, or \
+             continue this city without --restore"
+        );
+        let is_same = !path.exists() || read(path)?.0.is_of(config);
+        ensure!(is_same, "{shown} has a city, and {}", WrongFile::FOREIGN.text);
+        welcome::say(&format!("{shown} was restored before, and goes on with its own data.\n"));
+        Ok(())
+    }
+
+    /// Builds the city in the subfolder, and returns the report.
+    async fn build(
+        &self,
+        file: &RecoveryFile,
+        mut config: Config,
+        dir: &Path,
+    ) -> anyhow::Result<String> {
+        let (dir, building) = (std::path::absolute(dir)?, dir.join(BUILDING));
+        let backup = self.moved.locate(file, &dir, &mut config)?;
+        let folders = config.setup.folders.as_ref().map(|it| dir.join(it));
+        let written = file.folder.clone().with_authority()?.write_config(&building, config)?;
+        let mut config = load(&written)?;
+        config.setup.folders = folders;
+        let entered = EnteredServices { backup, ..EnteredServices::default() };
+        let config = config.with_entered(&entered)?;
+        let keys = CityKeys::new(&secrets::of_city(&config)?.0);
+        let Self { at, index, without_keys, .. } = *self;
+        let wish = FromBackup { at, index, without_keys, ..FromBackup::default() };
+        let adapt = |state: &Replay| self.adapt(file, entered.backup.as_ref(), &keys, state);
+        let mut restored = wish.run_with(&config, &adapt).await?;
+        restored.dir = dir;
+        let report = self.heading() + &crate::restoring::in_words(&restored);
+        replace_file(&building.join(REPORT), &report)?;
+        Ok(report)
+    }
+
+    /// Returns the commands that fit the stored setup to this machine. The backup goes on where it
+    /// has just been read.
+    fn adapt(
+        &self,
+        file: &RecoveryFile,
+        backup: Option<&EnteredBackup>,
+        keys: &CityKeys,
+        state: &Replay,
+    ) -> anyhow::Result<Vec<Command>> {
+        use SetupPart::{Backup, Cold, Invitations, KeysProof};
+        let (view, mut commands) = (state.reader().view(), Vec::new());
+        if state.level()? < domain::Level::FOUR {
+            return Ok(commands);
+        }
+        let stored = store::read::<EnteredBackup>(&view, keys, Backup)?;
+        if let Some(old) = &file.backup {
+            let is_later = view.setup(Backup)?.is_some_and(|it| it.revision > file.index);
+            let is_named = self.moved != MovedBackup::default();
+            match stored.value.as_ref().filter(|it| is_later && !is_named && *it != old) {
+                Some(new) => ensure!(
+                    (&new.place.to, &new.place.endpoint) == (&old.place.to, &old.place.endpoint),
+                    "the backup moved to {} after this file was made: use a newer file, or name \
+                     the place that you mean with --from",
+                    new.place.to
+                ),
+                None if stored.value.as_ref() == backup => {}
+                None => commands.push(store::command(keys, Backup, stored.version, backup)?),
+            }
+        }
+        let stored = store::read::<EnteredCold>(&view, keys, Cold)?;
+        let mut cold = stored.value.clone();
+        for place in cold.iter_mut().flat_map(|it| it.copy.iter_mut().chain([&mut it.place])) {
+            self.moved.follow(file, place)?;
+        }
+        if cold != stored.value {
+            commands.push(store::command(keys, Cold, stored.version, cold.as_ref())?);
+        }
+        if let Some(entry) = view.setup(Invitations)? {
+            commands.push(store::command::<()>(keys, entry.part, entry.version, None)?);
+        }
+        let stored = store::read::<RecoveryRecord>(&view, keys, KeysProof)?;
+        let record = RecoveryRecord {
+            proof: stored.value.and_then(|it| it.proof).filter(|it| it.result.is_some()),
+            restored: Some((state.applied(), Timestamp(state.at_ms()?))),
+        };
+        commands.push(store::command(keys, KeysProof, stored.version, Some(&record))?);
+        Ok(commands)
+    }
+}
+
+fn read(path: &Path) -> anyhow::Result<(RecoveryFile, Config)> {
+    let bytes = fs::read(path).with_context(|| format!("reading {}", path.display()))?;
+    RecoveryFile::parse(bytes).map_err(|why| anyhow!("{}: {}", path.display(), why.text))
+}
+
+/// Makes the shared settings those of the city's only node, on this machine.
+fn make_single(config: &mut Config, machine: &MachineOptions) {
+    let addresses = machine.addresses(config);
+    addresses.assign(&mut config.node, 1);
+    config.cluster = Cluster { bootstrap: false, members: vec![addresses.member(1)] };
+    if domain_of(config).is_some() {
+        // The port may be new, and no authority would reach the names of the lost nodes.
+        let address = addresses.http_advertise.trim_end_matches(":443");
+        config.http.public_urls = vec![format!("https://{address}")];
+    }
+    machine.apply(config);
+}
+
+/// Moves what is left in `built` to `dir`.
+fn move_up(built: &Path, dir: &Path) -> std::io::Result<()> {
+    let mut entries = fs::read_dir(built)?.collect::<Result<Vec<_>, _>>()?;
+    entries.sort_by_key(|it| it.file_name() == NODE_FILE);
+    for entry in entries {
+        fs::rename(entry.path(), dir.join(entry.file_name()))?;
+        File::open(dir)?.sync_all()?;
+    }
+    fs::remove_dir(built)
+}
