@@ -20,3 +20,4 @@ export { Fraud } from "./queues/fraud.tsx";
 export { Messages } from "./queues/messages.tsx";
 export { Rescue } from "./rescue/sheet.tsx";
 export { FirstOperator } from "./setup/first-operator.tsx";
+export { RestoredNotice } from "./setup/restored.tsx";

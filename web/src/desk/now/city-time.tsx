@@ -11,7 +11,7 @@ import { Deed } from "../parts/deed.tsx";
 import { openOver } from "../parts/over.ts";
 import { may } from "../rights.ts";
 
-const moment = (at: string) => `${date(at)}, ${time(at)}`;
+export const moment = (at: string) => `${date(at)}, ${time(at)}`;
 
 export const TimeNotice = ({ of, onDone }: { of: CityTime; onDone: () => unknown }) => {
   const [now, clock] = [moment(of.now), moment(of.clock)];

@@ -10,6 +10,7 @@ import { Badge } from "../../ui/badge.tsx";
 import { ButtonLink } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
+import { Reopen } from "../now/reopen.tsx";
 import { pages } from "../pages.ts";
 import { ChannelsLink, ChannelsPage } from "./channels.tsx";
 import { checklist, openingPage, readChecklist } from "./checklist.ts";
@@ -65,6 +66,7 @@ const Steps = ({ steps, public_url }: OpeningChecklist) => {
   const done = steps.filter((step) => step.done).length;
   return (
     <>
+      <Reopen />
       <section class="card stack">
         <h2>{t(done === steps.length ? "all_done" : "title")}</h2>
         <label>

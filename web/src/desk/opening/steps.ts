@@ -3,6 +3,7 @@
 import type { ComponentType } from "preact";
 import type { OpeningStep } from "../../core/schema.ts";
 import { SellerStep, SellingPage } from "../city/selling.tsx";
+import { KeysStep } from "../setup/keys.tsx";
 import { ServicesStep } from "../setup/services.tsx";
 import { AvailabilityStep } from "./availability.tsx";
 import { CashLimitStep } from "./cash-limit.tsx";
@@ -29,6 +30,7 @@ export const STEPS: Record<string, ComponentType<StepProps>> = {
   map: ConfigurationStep,
   backup: ServicesStep,
   webhooks: ConfigurationStep,
+  keys: KeysStep,
   contact: ContactStep,
   second_factor: FactorStep,
   restaurant: JoiningStep,

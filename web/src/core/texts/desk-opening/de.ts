@@ -45,6 +45,8 @@ export const de: Translation<typeof en> = {
   backup: "Datensicherung",
   backup_about: "Ohne vollständige Sicherung können Bestellungen und Konten verloren gehen.",
   working_backup: "eine funktionierende Sicherung",
+  keys: "Schlüssel aufbewahren",
+  keys_about: "Speichern Sie die Notfalldatei. Ohne sie kann niemand die Sicherung lesen.",
   webhooks: "Webhooks",
   webhooks_about: "Webhooks dürfen den Rechner des Knotens unverschlüsselt aufrufen.",
   configure:

@@ -41,6 +41,8 @@ export const en = {
   backup: "Backup",
   backup_about: "Without a complete backup, orders and accounts can be lost.",
   working_backup: "a backup that works",
+  keys: "Keys to keep",
+  keys_about: "Save the recovery file. Nobody can read the backup without it.",
   webhooks: "Webhooks",
   webhooks_about: "Webhooks may call the node's own machine without encryption.",
   configure:

@@ -42,6 +42,8 @@ export const es: Translation<typeof en> = {
   backup: "Copia de seguridad",
   backup_about: "Sin una copia completa pueden perderse pedidos y cuentas.",
   working_backup: "una copia que funcione",
+  keys: "Claves que guardar",
+  keys_about: "Guarde el archivo de recuperación. Sin él nadie puede leer la copia.",
   webhooks: "Webhooks",
   webhooks_about: "Los webhooks pueden llamar sin cifrar a la máquina del nodo.",
   configure:

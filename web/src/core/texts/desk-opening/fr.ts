@@ -45,6 +45,8 @@ export const fr: Translation<typeof en> = {
   backup: "Sauvegarde",
   backup_about: "Sans sauvegarde complète, commandes et comptes peuvent être perdus.",
   working_backup: "une sauvegarde qui fonctionne",
+  keys: "Clés à conserver",
+  keys_about: "Enregistrez le fichier de secours. Sans lui, personne ne peut lire la sauvegarde.",
   webhooks: "Webhooks",
   webhooks_about: "Les webhooks peuvent appeler la machine du nœud sans chiffrement.",
   configure:

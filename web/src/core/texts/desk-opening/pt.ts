@@ -43,6 +43,8 @@ export const pt: Translation<typeof en> = {
   backup: "Cópia de segurança",
   backup_about: "Sem uma cópia completa, podem perder-se encomendas e contas.",
   working_backup: "uma cópia que funcione",
+  keys: "Chaves a guardar",
+  keys_about: "Guarde o ficheiro de recuperação. Sem ele ninguém consegue ler a cópia.",
   webhooks: "Webhooks",
   webhooks_about: "Os webhooks podem chamar a máquina do nó sem cifra.",
   configure:

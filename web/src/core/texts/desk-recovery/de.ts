@@ -1,0 +1,41 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const de: Translation<typeof en> = {
+  risks: "Was ein einzelner Server riskiert",
+  risk_down:
+    "Solange er ausfällt, kann niemand bestellen, und Küchen und Kuriere erhalten nichts Neues.",
+  risk_disk:
+    "Mit seiner Festplatte geht alles seit der letzten Sicherung verloren: meist 10 Sekunden, auch bezahlte Bestellungen.",
+  risk_keys:
+    "Für die Rückkehr brauchen Sie Sicherung und Notfalldatei. Fehlt eine, ist die Stadt endgültig verloren.",
+  in_folder:
+    "Die Sicherung liegt in einem Ordner. Ist er auf diesem Server, geht er mit ihm verloren. Nutzen Sie einen Bucket.",
+  no_backup: "Zuerst die Sicherung einrichten",
+  save: "1. Datei speichern",
+  save_about:
+    "Wer sie hat, kann alle Daten der Stadt lesen und als Betreiber handeln. Bewahren Sie sie im Passwortmanager auf, nicht auf dem Server oder im Bucket.",
+  download: "Notfalldatei herunterladen",
+  prove: "2. Datei erproben",
+  prove_about:
+    "Der Server stellt aus Ihrer Datei und der Sicherung eine Kopie her, prüft und löscht sie. Bestellungen laufen weiter, nichts wird versendet.",
+  choose: "Gespeicherte Datei wählen",
+  running: "Die Probe läuft. Sie können diese Seite verlassen.",
+  proved: "Die Wiederherstellung aus Ihrer Datei ist gelungen: {at}.",
+  failed: "Die Probe ist gescheitert. Beheben Sie die Ursache und wählen Sie die Datei erneut.",
+  outdated:
+    "Ihre Datei ist veraltet: Schlüssel, Domain oder Sicherung haben sich geändert. Laden Sie sie neu herunter.",
+  file_unknown: "Das ist keine Notfalldatei.",
+  file_damaged: "Diese Datei ist unvollständig oder verändert. Laden Sie sie neu herunter.",
+  file_foreign: "Diese Datei gehört zu einer anderen Stadt.",
+  closed: "Öffnen Sie zuerst die Stadt wieder, in der Übersicht.",
+  back: "Wenn der Server verloren ist",
+  back_about:
+    "Lassen Sie den alten Server aus. Richten Sie Ihre Domain auf einen neuen, kopieren Sie fd und die Datei dorthin und führen Sie diese Zeile mit dem Dateinamen aus. Melden Sie sich dann an und öffnen Sie die Stadt.",
+  restored_to: "Ihre letzte Änderung ist vom {at}. Alles Spätere fehlt.",
+  check: "Sie versendet nichts und bewegt kein Geld. Vor dem Öffnen:",
+  check_old: "Sorgen Sie dafür, dass die alten Server aus bleiben.",
+  check_orders: "Fragen Sie die Küchen nach Bestellungen, die hier fehlen.",
+  check_payments: "Gleichen Sie die Zahlungen mit dem Anbieter ab.",
+  check_services: "Prüfen Sie Zahlungen, E-Mail und Sicherung in der Checkliste.",
+};

@@ -1,0 +1,41 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const es: Translation<typeof en> = {
+  risks: "Qué arriesga un solo servidor",
+  risk_down:
+    "Mientras está caído, nadie puede pedir, y cocinas y repartidores no reciben novedades.",
+  risk_disk:
+    "Si se pierde su disco, se pierde todo desde la última copia: normalmente 10 segundos, incluidos pedidos pagados.",
+  risk_keys:
+    "Para volver necesita la copia y el archivo de recuperación. Si falta uno, la ciudad se pierde para siempre.",
+  in_folder:
+    "La copia está en una carpeta. Si está en este servidor, se pierde con él. Use un bucket.",
+  no_backup: "Configure primero la copia de seguridad",
+  save: "1. Guarde el archivo",
+  save_about:
+    "Quien lo tenga puede leer todos los datos de la ciudad y actuar como operador. Guárdelo en un gestor de contraseñas, no en el servidor ni en el bucket.",
+  download: "Descargar el archivo de recuperación",
+  prove: "2. Compruebe que funciona",
+  prove_about:
+    "El servidor hace una restauración de prueba con su archivo y la copia, la comprueba y la borra. Los pedidos siguen y no se envía nada.",
+  choose: "Elegir el archivo guardado",
+  running: "La prueba está en curso. Puede salir de esta página.",
+  proved: "La restauración con su archivo funcionó: {at}.",
+  failed: "La prueba falló. Corrija la causa y elija el archivo de nuevo.",
+  outdated:
+    "Su archivo está anticuado: cambiaron las claves, el dominio o la copia. Descárguelo de nuevo.",
+  file_unknown: "No es un archivo de recuperación.",
+  file_damaged: "Este archivo está cortado o modificado. Descárguelo de nuevo.",
+  file_foreign: "Este archivo es de otra ciudad.",
+  closed: "Reabra primero la ciudad, en el resumen.",
+  back: "Si se pierde el servidor",
+  back_about:
+    "Deje apagado el servidor antiguo. Apunte su dominio a uno nuevo, copie allí fd y el archivo y ejecute esta línea con el nombre del archivo. Luego entre y reabra la ciudad.",
+  restored_to: "Su último cambio es del {at}. Falta todo lo posterior.",
+  check: "No envía mensajes ni mueve dinero. Antes de reabrirla:",
+  check_old: "Asegúrese de que los servidores antiguos sigan apagados.",
+  check_orders: "Pregunte a las cocinas por pedidos que falten aquí.",
+  check_payments: "Compare los pagos con los del proveedor.",
+  check_services: "Revise pagos, correo y copia en la lista de pasos.",
+};

@@ -1,0 +1,41 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const fr: Translation<typeof en> = {
+  risks: "Les risques d’un seul serveur",
+  risk_down:
+    "Pendant une panne, personne ne peut commander, et cuisines et livreurs ne reçoivent plus rien.",
+  risk_disk:
+    "Si son disque est perdu, tout ce qui suit la dernière sauvegarde l’est aussi : en général 10 secondes, commandes payées comprises.",
+  risk_keys:
+    "Pour revenir, il faut la sauvegarde et le fichier de secours. S’il en manque un, la ville est perdue pour de bon.",
+  in_folder:
+    "La sauvegarde est dans un dossier. S’il est sur ce serveur, il sera perdu avec lui. Utilisez un bucket.",
+  no_backup: "Configurez d’abord la sauvegarde",
+  save: "1. Enregistrez le fichier",
+  save_about:
+    "Qui le détient peut lire toutes les données de la ville et agir en opérateur. Gardez-le dans un gestionnaire de mots de passe, pas sur le serveur ni dans le bucket.",
+  download: "Télécharger le fichier de secours",
+  prove: "2. Vérifiez qu’il fonctionne",
+  prove_about:
+    "Le serveur restaure une copie avec votre fichier et la sauvegarde, la vérifie et la supprime. Les commandes continuent et rien n’est envoyé.",
+  choose: "Choisir le fichier enregistré",
+  running: "L’essai est en cours. Vous pouvez quitter cette page.",
+  proved: "La restauration avec votre fichier a réussi : {at}.",
+  failed: "L’essai a échoué. Corrigez la cause et choisissez à nouveau le fichier.",
+  outdated:
+    "Votre fichier est périmé : les clés, le domaine ou la sauvegarde ont changé. Téléchargez-le à nouveau.",
+  file_unknown: "Ce n’est pas un fichier de secours.",
+  file_damaged: "Ce fichier est tronqué ou modifié. Téléchargez-le à nouveau.",
+  file_foreign: "Ce fichier appartient à une autre ville.",
+  closed: "Rouvrez d’abord la ville, dans l’aperçu.",
+  back: "Si le serveur est perdu",
+  back_about:
+    "Laissez l’ancien serveur éteint. Dirigez votre domaine vers un nouveau, copiez-y fd et le fichier, puis lancez cette ligne avec le nom du fichier. Connectez-vous ensuite et rouvrez la ville.",
+  restored_to: "Sa dernière modification date du {at}. Tout ce qui suit manque.",
+  check: "Elle n’envoie aucun message et ne déplace pas d’argent. Avant de la rouvrir :",
+  check_old: "Assurez-vous que les anciens serveurs restent éteints.",
+  check_orders: "Demandez aux cuisines les commandes qui manquent ici.",
+  check_payments: "Comparez les paiements avec ceux du prestataire.",
+  check_services: "Vérifiez paiements, e-mail et sauvegarde dans la liste des étapes.",
+};
