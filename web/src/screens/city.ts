@@ -1,7 +1,7 @@
 /** Data of the city. Formats, map and requests change when it is loaded. */
 
 import { effect } from "@preact/signals";
-import { answer, knowNodes, loadFile } from "../core/api/nodes.ts";
+import { answer, knowNodes, loadFile, pauseFor } from "../core/api/nodes.ts";
 import { Content } from "../core/api/store.ts";
 import { hasCities, openCity } from "../core/cities.ts";
 import { dayBeginsHour, lacksRegion, setRegion } from "../core/format.ts";
@@ -52,6 +52,10 @@ const follow = (map: CityMap | undefined) => {
   if (map?.hash === hash) return;
   hash = map?.hash;
   const load = (level: number, x: number, y: number) =>
-    loadFile<TileFile>(`/map/${hash}/${level}/${x}/${y}.json`);
+    loadFile<TileFile>(`/map/${hash}/${level}/${x}/${y}.json`).catch(async (error) => {
+      // The city has a new map. The pause keeps the tile from being requested again at once.
+      if (error.code === "map_unknown") await loadCity().then(() => pauseFor(2_000));
+      throw error;
+    });
   ground.value = map && new Ground({ ...map, load });
 };

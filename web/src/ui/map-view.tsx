@@ -11,7 +11,7 @@ import { shared } from "../core/texts/shared/index.ts";
 import { pointsOf } from "../map/areas.ts";
 import { CityMap, type Room } from "../map/city-map.ts";
 import type { Place } from "../map/projection.ts";
-import { ground } from "../map/tiles.ts";
+import { type Ground, ground } from "../map/tiles.ts";
 import { Icon, type IconName } from "./icon.tsx";
 import "./map-view.css";
 
@@ -50,6 +50,8 @@ type MapView = {
   room?: Partial<Room>;
   line?: Place[];
   areas?: Area[];
+  /** Tiles that replace those of the city. */
+  ground?: Ground;
   /** Called when the user clicks a position on the map. */
   onPlace?: (at: Place) => void;
   /** Whether the map is fixed. Touching it then scrolls the page. */
@@ -74,7 +76,7 @@ export const MapView = (props: MapView) => {
   const onMove = useRef(props.onMove);
   onMove.current = props.onMove;
   const scale = useSignal({ metres: 0, width: 0 });
-  const own = ground.value;
+  const own = props.ground ?? ground.value;
 
   useEffect(() => {
     if (!host.current) return;

@@ -7,11 +7,12 @@ import { useContent } from "../../core/api/store.ts";
 import type { Point, Zone, Zones } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { isIn } from "../../map/areas.ts";
+import type { Ground } from "../../map/tiles.ts";
 import { city } from "../../screens/city.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { Field } from "../../ui/forms/field.tsx";
 import { showInvalidField } from "../../ui/forms/invalid.ts";
-import { MapView } from "../../ui/map-view.tsx";
+import { MapView, type Pin } from "../../ui/map-view.tsx";
 import type { Draft } from "../parts/draft.ts";
 import { Fields } from "../parts/fields.tsx";
 import { rounded, square, withCorner, withMiddle } from "./corners.ts";
@@ -110,14 +111,18 @@ const centreOf = (zones: Zone[]): Point =>
 
 type Shaped = {
   isFixed: boolean;
-  onChoose: (at: number) => void;
+  onChoose?: (at: number) => void;
+  label?: string;
+  ground?: Ground;
+  /** Pins besides the corners. */
+  marks?: Pin[];
   zones: Zone[];
   at: number;
   onChange: (zone: Zone) => void;
 };
 
 /** Map with all zones. The corners of the selected one can be moved. */
-const ZoneMap = ({ zones, at, isFixed, onChoose, onChange }: Shaped) => {
+export const ZoneMap = ({ zones, at, isFixed, onChoose, onChange, ...view }: Shaped) => {
   const corner = useSignal<number | undefined>(undefined);
   // The map section does not change while a corner is being moved.
   const fit = useSignal(
@@ -136,7 +141,7 @@ const ZoneMap = ({ zones, at, isFixed, onChoose, onChange }: Shaped) => {
   };
   const press = (place: Point) => {
     const found = zones.findIndex((one) => isIn(place, one.area));
-    if (found >= 0 && !isIn(place, area)) onChoose(found);
+    if (found >= 0 && !isIn(place, area)) onChoose?.(found);
     else if (!isFixed) shape(withCorner(area, place));
   };
   const pins = area.map((place, number) => ({
@@ -166,11 +171,12 @@ const ZoneMap = ({ zones, at, isFixed, onChoose, onChange }: Shaped) => {
         </div>
       )}
       <MapView
-        label={t("zones")}
+        label={view.label ?? t("zones")}
+        ground={view.ground}
         fit={fit.value}
         areas={areas}
         onPlace={press}
-        pins={isFixed ? [] : pins}
+        pins={[...(view.marks ?? []), ...(isFixed ? [] : pins)]}
       />
     </div>
   );

@@ -4,6 +4,7 @@ import type { ComponentType } from "preact";
 import type { OpeningStep } from "../../core/schema.ts";
 import { SellerStep, SellingPage } from "../city/selling.tsx";
 import { KeysStep } from "../setup/keys.tsx";
+import { MapStep } from "../setup/map/step.tsx";
 import { ServicesStep } from "../setup/services.tsx";
 import { AvailabilityStep } from "./availability.tsx";
 import { CashLimitStep } from "./cash-limit.tsx";
@@ -27,7 +28,7 @@ export const STEPS: Record<string, ComponentType<StepProps>> = {
   availability: AvailabilityStep,
   payments: ServicesStep,
   messages: ServicesStep,
-  map: ConfigurationStep,
+  map: MapStep,
   backup: ServicesStep,
   webhooks: ConfigurationStep,
   keys: KeysStep,

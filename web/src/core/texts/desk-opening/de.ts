@@ -40,8 +40,6 @@ export const de: Translation<typeof en> = {
     "Codes und Nachrichten werden noch nicht gesendet. Ein Mailkonto genügt für den Anfang.",
   map: "Karte",
   map_about: "Ohne Karte kann niemand eine Adresse suchen.",
-  map_how:
-    "Laden Sie einen OpenStreetMap-Auszug Ihrer Region, führen Sie diese Befehle aus, und kopieren Sie beide Dateien auf jeden Knoten:",
   backup: "Datensicherung",
   backup_about: "Ohne vollständige Sicherung können Bestellungen und Konten verloren gehen.",
   working_backup: "eine funktionierende Sicherung",

@@ -36,8 +36,6 @@ export const en = {
   messages_about: "Codes and messages are not sent yet. A mail account is enough to begin.",
   map: "Map",
   map_about: "Without a map, nobody can search for an address.",
-  map_how:
-    "Download an OpenStreetMap extract of your region, run these commands, and copy both files to every node:",
   backup: "Backup",
   backup_about: "Without a complete backup, orders and accounts can be lost.",
   working_backup: "a backup that works",

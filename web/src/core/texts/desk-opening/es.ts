@@ -37,8 +37,6 @@ export const es: Translation<typeof en> = {
   messages_about: "Aún no se envían códigos ni mensajes. Basta una cuenta de correo para empezar.",
   map: "Mapa",
   map_about: "Sin mapa, nadie puede buscar una dirección.",
-  map_how:
-    "Descargue un extracto de OpenStreetMap de su región, ejecute estos comandos y copie ambos archivos a cada nodo:",
   backup: "Copia de seguridad",
   backup_about: "Sin una copia completa pueden perderse pedidos y cuentas.",
   working_backup: "una copia que funcione",

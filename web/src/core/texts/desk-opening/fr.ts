@@ -40,8 +40,6 @@ export const fr: Translation<typeof en> = {
     "Les codes et messages ne sont pas encore envoyés. Un compte e-mail suffit pour commencer.",
   map: "Carte",
   map_about: "Sans carte, personne ne peut chercher une adresse.",
-  map_how:
-    "Téléchargez un extrait OpenStreetMap de votre région, lancez ces commandes et copiez les deux fichiers sur chaque nœud :",
   backup: "Sauvegarde",
   backup_about: "Sans sauvegarde complète, commandes et comptes peuvent être perdus.",
   working_backup: "une sauvegarde qui fonctionne",

@@ -38,8 +38,6 @@ export const pt: Translation<typeof en> = {
     "Os códigos e as mensagens ainda não são enviados. Basta uma conta de e-mail para começar.",
   map: "Mapa",
   map_about: "Sem mapa, ninguém pode procurar uma morada.",
-  map_how:
-    "Transfira um extrato do OpenStreetMap da sua região, execute estes comandos e copie os dois ficheiros para cada nó:",
   backup: "Cópia de segurança",
   backup_about: "Sem uma cópia completa, podem perder-se encomendas e contas.",
   working_backup: "uma cópia que funcione",
