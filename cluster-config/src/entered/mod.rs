@@ -100,8 +100,7 @@ impl Config {
             }
             SetupPart::Backup => (backup.place, backup.vault) = Default::default(),
             SetupPart::Cold => (cold.place, cold.copy) = Default::default(),
-            SetupPart::KeysProof | SetupPart::Invitations | SetupPart::Members | SetupPart::Map => {
-            }
+            SetupPart::KeysProof | SetupPart::Invitations | SetupPart::Members => {}
         }
         config
     }

@@ -53,7 +53,8 @@ pub struct CityOptions {
     /// Centre of the city as LAT,LNG; that of the boundary or of the named city if omitted
     #[arg(long, allow_hyphen_values = true, value_parser = read_centre)]
     centre: Option<Centre>,
-    /// GeoJSON file with the delivery area; 10 km around the centre if omitted
+    /// GeoJSON file with the delivery area. If omitted, `config init` takes 10 km around the
+    /// centre, and `serve` leaves it to the desk
     #[arg(long)]
     boundary: Option<PathBuf>,
 }
@@ -111,6 +112,17 @@ impl CityOptions {
         let derived = Some(self.told(&city, boundary.is_none(), &others));
         let boundary = boundary.unwrap_or_else(|| around(&city));
         Ok(Founding { city, boundary, derived })
+    }
+
+    /// Leaves `city.boundary` unset unless `--boundary` was given, since it would win over the
+    /// boundary that the operator chooses with the map. The file still serves imports.
+    pub fn leave_boundary_to_the_desk(&self, founding: &mut Founding) {
+        if self.boundary.is_none() {
+            founding.city.boundary = None;
+            founding.derived = founding.derived.take().map(|text| {
+                text.split_inclusive('\n').filter(|line| !line.contains("(--boundary)")).collect()
+            });
+        }
     }
 
     /// Lists the given options that contradict an existing city, each with the city's value.

@@ -29,7 +29,6 @@ pub enum SetupPart {
     KeysProof = 5,
     Invitations = 6,
     Members = 7,
-    Map = 8,
 }
 
 impl SetupPart {
@@ -48,7 +47,6 @@ impl SetupPart {
             Self::KeysProof => "keys_proof",
             Self::Invitations => "invitations",
             Self::Members => "members",
-            Self::Map => "map",
         }
     }
 }

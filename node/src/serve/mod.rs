@@ -70,6 +70,7 @@ impl Serve {
     fn found(&self) -> anyhow::Result<PathBuf> {
         folder::require_empty(&self.dir)?;
         let mut founding = self.about.founding(UsualTaxes::on_food)?;
+        self.about.leave_boundary_to_the_desk(&mut founding);
         let derived = founding.derived.take();
         let city = CityFolder::new(founding)?;
         let mut config = city.config()?;

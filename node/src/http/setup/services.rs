@@ -234,7 +234,7 @@ impl ServiceEdit {
             SetupPart::Twilio => try_providers::twilio(parts, config, to).await,
             SetupPart::Backup => try_places::backup(parts, config).await,
             SetupPart::Cold => try_places::cold(parts, config).await,
-            SetupPart::KeysProof | SetupPart::Invitations | SetupPart::Members | SetupPart::Map => {
+            SetupPart::KeysProof | SetupPart::Invitations | SetupPart::Members => {
                 Err("this is no service".to_owned())
             }
         };
