@@ -13,6 +13,7 @@ use crate::membership::own_address;
 use crate::openraft_config::config;
 use crate::peers::datagrams::Datagrams;
 use crate::peers::network::{Network, Peers};
+use crate::peers::newcomers::PeerPort;
 use crate::peers::questions::QuestionQueue;
 use crate::peers::server::Server;
 use crate::peers::transport::{self, Links};
@@ -28,8 +29,7 @@ use crate::types::TypeConfig;
 use crate::write::gate::Gate;
 use crate::write::propose::{AppliedProposal, QueuedProposal};
 use crate::write::{append, forward};
-use crate::{levels, read, regions};
-use crate::{timers, world};
+use crate::{levels, read, regions, timers, world};
 use futures_util::future::BoxFuture;
 use openraft::Raft;
 use parking_lot::Mutex;
@@ -70,6 +70,7 @@ pub(crate) struct Node {
     pub(crate) stopped: watch::Sender<Option<String>>,
     pub(crate) datagrams: Datagrams,
     pub(crate) asked: QuestionQueue,
+    pub(crate) port: PeerPort,
     pub(crate) callers: Callers,
     pub(crate) condition: Condition,
     pub(crate) folder: Arc<Folder>,
@@ -128,8 +129,8 @@ impl CityHandle {
         let has_data = !is_new || machine.progress.applied() > 0;
         let is_member = own_address::check(&settings, &folder, links, &log, &machine).await?;
         let machine = Box::pin(repair::if_needed(&settings, &folder, &log, machine)).await?;
-        let addr = settings.listen;
-        let incoming = world::listen(addr).await;
+        let (addr, port) = (settings.listen, PeerPort::default());
+        let incoming = world::listen(addr, port.clone()).await;
         let incoming = incoming.map_err(|source| StartError::Listen { addr, source })?;
         let peers = Arc::new(Peers::new(settings.clone(), folder.clone(), &log, &machine));
         let raft = Raft::build(id, config, Network(peers.clone()), log, machine.clone());
@@ -150,6 +151,7 @@ impl CityHandle {
             stopped: watch::Sender::default(),
             datagrams: Datagrams::default(),
             asked: QuestionQueue::default(),
+            port,
             callers: Callers::default(),
             condition: Condition::new(&settings),
             folder,

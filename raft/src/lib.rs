@@ -56,6 +56,7 @@ pub use crate::membership::member::{Leadership, Member};
 pub use crate::peers::datagrams::DATAGRAM_BYTES;
 pub use crate::peers::heartbeats::HeartbeatCounts;
 pub use crate::peers::hello::{FIRST_LEVEL, Hello};
+pub use crate::peers::newcomers::{NewcomerCall, ask_as_newcomer, authority_der};
 pub use crate::peers::questions::{PeerQuestion, QUESTION_BYTES};
 pub use crate::peers::round_trips::ShortTimers;
 pub use crate::recovery::backup_source::CommittedEntries;

@@ -28,7 +28,7 @@ const TRANSFER_LEASES: u32 = 3;
 /// Time in which a new node must receive all data.
 pub(crate) const CATCH_UP: Duration = Duration::from_secs(30 * 60);
 /// Timeout for the answer of a node that would remain after a removal.
-const ANSWER_WITHIN: Duration = Duration::from_secs(3);
+pub(super) const ANSWER_WITHIN: Duration = Duration::from_secs(3);
 /// Time in which a new leader must apply the entries from before its election.
 const CURRENT_WITHIN: Duration = Duration::from_secs(5);
 /// Time for which a request waits for a leader with a lease.
@@ -88,14 +88,14 @@ impl Node {
     }
 
     /// Waits for the end of another change, which may be an earlier attempt of the same request.
-    async fn alone(&self) -> Result<MutexGuard<'_, ()>, MembershipError> {
+    pub(super) async fn alone(&self) -> Result<MutexGuard<'_, ()>, MembershipError> {
         let what = "a node is still being added or removed: repeat the request later";
         let turn = timeout(TURN_WITHIN, self.changing.lock()).await;
         turn.map_err(|_| MembershipError::Unknown(what.into()))
     }
 
     /// Waits until the current membership is committed. A new leader must not change it before.
-    async fn settled(&self) -> MembershipResult {
+    pub(super) async fn settled(&self) -> MembershipResult {
         let mut metrics = self.raft.server_metrics();
         let settled = async {
             loop {
@@ -163,7 +163,7 @@ impl Node {
 
     /// Checks that the id was never used before, except by a current member. The caller must
     /// prevent other membership changes in the meantime.
-    async fn check_number(&self, id: u64) -> MembershipResult {
+    pub(super) async fn check_number(&self, id: u64) -> MembershipResult {
         // Applies the entries of earlier leaders before the state is read.
         let current = self.read_barrier(CURRENT_WITHIN).await;
         current.map_err(|_| self.not_changed(Refusal::NoQuorum))?;
@@ -265,7 +265,7 @@ impl Node {
         }
     }
 
-    async fn change(&self, change: ChangeMembers<u64, CityNode>) -> MembershipResult {
+    pub(super) async fn change(&self, change: ChangeMembers<u64, CityNode>) -> MembershipResult {
         let before = *self.membership().log_id();
         let unchanged = Precondition::LastMembershipLogId { last_membership_log_id: before };
         let changed = self.raft.change_membership_if(change, false, [unchanged]).await;
@@ -336,7 +336,7 @@ impl Node {
     }
 
     /// Returns the members in the applied state, and the highest id that was ever used.
-    fn stored_members(&self) -> io::Result<proto::StoredMembership> {
+    pub(super) fn stored_members(&self) -> io::Result<proto::StoredMembership> {
         let stored = self.writer.membership().map_err(io::Error::other)?;
         wire::from_bytes(stored.unwrap_or_default().as_slice())
     }

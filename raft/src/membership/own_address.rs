@@ -14,12 +14,28 @@ use crate::types::CityNode;
 use crate::wire::proto;
 use openraft::StorageHelper;
 use std::collections::{BTreeMap, BTreeSet};
-use std::io;
+use std::fs::{self, File};
+use std::io::{self, Write};
 use std::net::SocketAddr;
+use std::path::Path;
 use std::time::Duration;
 
 /// Timeout for an answer from this node's own address.
 const WITHIN: Duration = Duration::from_secs(1);
+/// File with the addresses that this node had before, while its configuration may still have one.
+const FORMER: &str = "former-addresses";
+
+/// Lets the node start with `address` after the city has stored another one.
+pub(super) fn note_former(data_dir: &Path, address: &str) -> io::Result<()> {
+    let mut file = File::options().create(true).append(true).open(data_dir.join(FORMER))?;
+    writeln!(file, "{address}")?;
+    file.sync_all()?;
+    File::open(data_dir)?.sync_all()
+}
+
+pub(super) fn forget_former(data_dir: &Path) {
+    let _usually_missing = fs::remove_file(data_dir.join(FORMER));
+}
 
 /// Checks at the start that this node's address is its own. Returns whether the node already
 /// belongs to a city.
@@ -35,7 +51,10 @@ pub(crate) async fn check(
 ) -> Result<bool, StartError> {
     let members = members(log, machine).await;
     let members = members.map_err(|source| StartError::Io { doing: "read the members", source })?;
-    check_address(settings, &members).await?;
+    let former = fs::read_to_string(machine.writer.data_dir().join(FORMER)).unwrap_or_default();
+    if !former.lines().any(|address| address == settings.raft_addr) {
+        check_address(settings, &members).await?;
+    }
     check_alone(settings, links, folder).await?;
     Ok(!members.is_empty())
 }

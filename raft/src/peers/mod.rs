@@ -5,6 +5,7 @@ pub(crate) mod heartbeats;
 pub(crate) mod hello;
 pub(crate) mod leader_loss;
 pub(crate) mod network;
+pub(crate) mod newcomers;
 pub(crate) mod peer_monitor;
 pub(crate) mod questions;
 pub(crate) mod round_trips;

@@ -7,6 +7,7 @@ compile_error!(
      flags of .cargo/config.toml: unset it, or add the flag to it"
 );
 
+use crate::peers::newcomers::PeerPort;
 use crate::types::Vote;
 use futures_util::Stream;
 use futures_util::stream;
@@ -77,6 +78,7 @@ pub(crate) async fn blocking<T: Send + 'static>(
 /// The port is in use.
 pub(crate) async fn listen(
     addr: SocketAddr,
+    _port: PeerPort,
 ) -> io::Result<impl Stream<Item = io::Result<AcceptedStream>> + Send> {
     let listener = TcpListener::bind((Ipv4Addr::UNSPECIFIED, addr.port())).await?;
     Ok(stream::unfold(listener, |listener| async move {

@@ -45,7 +45,8 @@ const OWNERS: &[(&str, &[&str])] = &[
     ("prost", &["raft", "geo-index"]),
     // `api` contains the server that both programs use.
     ("axum", &["api", "node", "node-live", "node-payments", "directory"]),
-    ("tokio-rustls", &["api"]),
+    // For HTTPS, and for machines that join a city.
+    ("tokio-rustls", &["api", "raft"]),
     ("argon2", &["node-people"]),
     ("totp-rs", &["node-people"]),
     ("webauthn-rs", &["node-people"]),
