@@ -327,7 +327,9 @@ fn check_members(document: &Document, node: &Node, cluster: &Cluster) {
             document.wrong(&key("id"), format!("{} is listed twice", member.id));
         }
         for (name, address) in [("raft", &member.raft), ("http", &member.http)] {
-            if !addresses.insert(address) {
+            // Each machine has its own loopback.
+            let is_private = is_loopback(address) && !is_loopback(&member.raft);
+            if !is_private && !addresses.insert(address) {
                 document.wrong(&key(name), format!("{address} is listed twice"));
             }
         }

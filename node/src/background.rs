@@ -5,7 +5,7 @@ use crate::certificates::PlainPort;
 use crate::cold::ColdTask;
 use crate::http::{AppState, NodeParts};
 use crate::map_upload::MapLoader;
-use crate::{backup, founding, peers, settings};
+use crate::{admitting, backup, founding, growing, peers, settings};
 use api::server::Https;
 use cluster_config::Config;
 use domain::city::FoundCity;
@@ -79,6 +79,7 @@ pub(crate) fn follow(
         tasks,
         fetch_suggestions(plans, city.clone(), reader.clone(), vault.clone(), stop.clone()),
     );
+    spawn(tasks, admitting::run(parts.clone(), stop.clone()));
     spawn(tasks, peers::run(parts, stop.clone()));
 }
 
@@ -154,11 +155,13 @@ fn desk(parts: &AppState, config: &Config) -> LeaderContext {
         gateway: parts.clients.now().gateway.clone(),
         providers: parts.providers(),
         webhooks: parts.webhooks.clone(),
-        certificates: config
-            .http
-            .acme
-            .clone()
-            .map(|acme| Arc::new(CertificateSettings { acme, hosts: config.http.hosts() })),
+        certificates: config.http.acme.clone().map(|acme| {
+            Arc::new(CertificateSettings {
+                acme,
+                hosts: config.http.hosts(),
+                names: growing::node_names(config, &parts.city),
+            })
+        }),
         cities: parts.cities.clone(),
         sink: settings::sink(config),
         vault: parts.vault.clone(),

@@ -14,6 +14,7 @@ use node_leader::CERTIFICATE_KEYS;
 use node_people::vault::Vault;
 use node_process::clock;
 use node_process::metrics::Metrics;
+use node_process::node_names::NodeNames;
 use node_process::ticks::Ticks;
 use parking_lot::RwLock;
 use raft::CityHandle;
@@ -31,10 +32,11 @@ const CAUGHT_UP_WITHIN: Duration = Duration::from_secs(3);
 const CONNECTIONS: (u32, u32) = (128, 16);
 
 /// The ordered certificates, as this node knows them. Cheap to clone.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub(crate) struct OrderedCertificates {
     /// Configured host names, each with its origin. Empty unless the city orders certificates.
     hosts: Arc<[(String, String)]>,
+    names: NodeNames,
     stored: Arc<RwLock<Arc<Certificates>>>,
 }
 
@@ -47,13 +49,20 @@ pub(crate) struct PlainPort {
 }
 
 impl OrderedCertificates {
-    pub(crate) fn of(config: &Config) -> Self {
+    pub(crate) fn of(config: &Config, city: &CityHandle) -> Self {
         let hosts = config.http.acme.iter().flat_map(|_| config.http.hosts()).map(|host| {
             let is_its = |url: &&String| is_host(url.trim_start_matches("https://"), &host);
             let origin = config.http.public_urls.iter().find(is_its).cloned();
             (host.clone(), origin.unwrap_or_else(|| format!("https://{host}")))
         });
-        Self { hosts: hosts.collect(), stored: Arc::default() }
+        let names = crate::growing::node_names(config, city);
+        Self { hosts: hosts.collect(), names, stored: Arc::default() }
+    }
+
+    /// Lists the configured host names and those of the members, each with its origin.
+    fn hosts(&self) -> Vec<(String, String)> {
+        let joined = self.names.list(false).into_iter().filter(|it| !self.hosts.contains(it));
+        self.hosts.iter().cloned().chain(joined).collect()
     }
 
     /// Describes each host without a certificate, and each whose renewal fails.
@@ -71,7 +80,7 @@ impl OrderedCertificates {
                 )),
             }
         };
-        self.hosts.iter().filter_map(warning).collect()
+        self.hosts().iter().filter_map(warning).collect()
     }
 
     /// Returns true if the node serves a certificate for this host that has not expired.
@@ -92,7 +101,10 @@ impl OrderedCertificates {
         if stored.revision == self.stored.read().revision {
             return;
         }
-        let usable = self.hosts.iter().filter_map(|(host, _)| {
+        // A snapshot can bring a member's certificate before this node knows that member.
+        let is_own = |host: &String| self.hosts.iter().any(|(own, _)| own == host);
+        let joined = stored.hosts.keys().filter(|it| self.names.domain.is_some() && !is_own(it));
+        let usable = self.hosts.iter().map(|(host, _)| host).chain(joined).filter_map(|host| {
             let issued = stored.hosts.get(host)?.issued.as_ref()?;
             Some((host.clone(), issued.chain.clone(), vault.open(CERTIFICATE_KEYS, &issued.key)?))
         });
@@ -112,7 +124,7 @@ impl OrderedCertificates {
         let mut ticks = Ticks::new(LOOK_EVERY, city.applied_watch());
         while stop.run_until_cancelled(ticks.changed()).await.is_some() {
             self.load(&reader, &vault, &https);
-            for (name, _) in self.hosts.iter() {
+            for (name, _) in &self.hosts() {
                 let host = self.host(name);
                 let left_s = left_ms(&host, clock::now()) / SECOND_MS;
                 metrics.https_certificate(name, left_s, host.failure.is_some());
@@ -152,8 +164,9 @@ async fn challenge(State(port): State<PlainPort>, Path(token): Path<String>) -> 
 async fn redirect(State(port): State<PlainPort>, headers: HeaderMap, uri: Uri) -> Response {
     let certificates = &port.certificates;
     let asked = headers.get(header::HOST).and_then(|host| host.to_str().ok()).unwrap_or_default();
-    let named = certificates.hosts.iter().find(|(host, _)| is_host(asked, host));
-    match named.or(certificates.hosts.first()) {
+    let hosts = certificates.hosts();
+    let named = hosts.iter().find(|(host, _)| is_host(asked, host));
+    match named.or(hosts.first()) {
         Some((host, origin)) if certificates.is_valid_for(host) => {
             let rest = uri.path_and_query().map(|it| it.as_str()).filter(|it| it.starts_with('/'));
             Redirect::permanent(&format!("{origin}{}", rest.unwrap_or("/"))).into_response()

@@ -36,6 +36,7 @@
 //! `storage` read them from the files, and `raft/src/write/recall.rs` brings one back when a
 //! command needs it (docs/adr/0031-cold-storage.md).
 
+mod admitting;
 mod background;
 pub mod backup;
 mod catch_up;
@@ -43,6 +44,7 @@ mod certificates;
 mod cold;
 pub mod contract;
 mod founding;
+pub mod growing;
 mod http;
 mod map_upload;
 #[cfg(feature = "mutants")]

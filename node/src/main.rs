@@ -13,7 +13,7 @@ use node::restoring::Restore;
 use node::serve::{Serve, ServedFolder};
 use raft::{StartError, WallClock};
 use sd_notify::NotifyState;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
@@ -98,7 +98,7 @@ async fn run() -> anyhow::Result<()> {
     match args.command {
         Some(Command::Serve(serve)) => {
             let folder = Box::pin(serve.prepare()).await?;
-            return Box::pin(run_node(&folder.config, Some(&folder))).await;
+            return Box::pin(run_node(&folder.file, &folder.config, Some(&folder))).await;
         }
         Some(Command::Restore(restore)) => return restore.run().await,
         Some(Command::Backup(backup)) => return backup.run().await,
@@ -110,11 +110,15 @@ async fn run() -> anyhow::Result<()> {
     #[cfg(feature = "mutants")]
     node::mutant::plant()?;
     let config = Config::load(&file).with_context(|| file.display().to_string())?;
-    Box::pin(run_node(&config, None)).await
+    Box::pin(run_node(&file, &config, None)).await
 }
 
 /// Runs a node until a signal or a failure.
-async fn run_node(config: &Config, folder: Option<&ServedFolder>) -> anyhow::Result<()> {
+async fn run_node(
+    file: &Path,
+    config: &Config,
+    folder: Option<&ServedFolder>,
+) -> anyhow::Result<()> {
     node::logs::begin(&config.log)?;
     let ended = stop_signal()?;
     // SIGHUP reloads the HTTPS certificate. Without this handler it would end a node that has none.
@@ -126,6 +130,7 @@ async fn run_node(config: &Config, folder: Option<&ServedFolder>) -> anyhow::Res
         let failed = tokio::select! {
             failed = ended.run_until_cancelled(node.failed()) => failed,
             Some(never) = async { folder?.welcome(&node).await } => never,
+            never = node::growing::keep_file_current(file, config, node.city()) => never,
         };
         let starts_again = node.must_start_again();
         node.stop().await;

@@ -176,7 +176,7 @@ impl Node {
             webhooks: settings::webhooks(&config),
             clients: Clients::open(&setup, &city, &facts)?,
             facts,
-            certificates: OrderedCertificates::of(&config),
+            certificates: OrderedCertificates::of(&config, &city),
             clock,
             metrics,
             kept_hash: SavedStateHash::default(),

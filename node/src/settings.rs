@@ -244,7 +244,7 @@ pub(crate) fn describe_city(
         nodes: Vec::new(),
         version: VERSION.to_owned(),
     };
-    Ok(CityDescription::new(city_itself, NodeUrls::new(&config.http, city)))
+    Ok(CityDescription::new(city_itself, NodeUrls::new(config, city)))
 }
 
 /// Languages of the messages, as BCP 47 tags.

@@ -1,5 +1,6 @@
 //! Types of the routes that set up the city without a file.
 
+pub mod invitations;
 pub mod map;
 pub mod recovery;
 pub mod services;

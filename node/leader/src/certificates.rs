@@ -15,6 +15,7 @@ use domain::sealed::Sealed;
 use domain::time::{HOUR_MS, MINUTE_MS, SECOND_MS, Timestamp};
 use domain::{Command, Level, Rule, Verdict};
 use node_outbound::acme::{AcmeError, Authority, validity};
+use node_process::node_names::NodeNames;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -42,6 +43,15 @@ const REASON_LETTERS: usize = 400;
 pub struct CertificateSettings {
     pub acme: Acme,
     pub hosts: Vec<String>,
+    pub names: NodeNames,
+}
+
+impl CertificateSettings {
+    /// Lists the configured host names and those of the members.
+    fn all_hosts(&self) -> Vec<String> {
+        let joined = self.names.list(false).into_iter().map(|(host, _)| host);
+        self.hosts.iter().cloned().chain(joined.filter(|it| !self.hosts.contains(it))).collect()
+    }
 }
 
 struct CertificateKeeper {
@@ -66,7 +76,7 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
         }
         let mut ticks = keeper.desk.clock.ticks(TICK);
         loop {
-            for host in keeper.settings.hosts.clone() {
+            for host in keeper.settings.all_hosts() {
                 if let Err(error) = Box::pin(keeper.look_after(&host)).await {
                     tracing::error!(%error, "the certificates cannot be read");
                 }
@@ -105,7 +115,8 @@ impl CertificateKeeper {
         let is_valid =
             |it: &HostCertificate| it.issued.as_ref().is_some_and(|it| now < it.expires_at);
         let has_room = all.hosts.len() <= domain::limits::CERTIFICATE_HOSTS;
-        all.hosts.retain(|name, it| self.settings.hosts.contains(name) || has_room && is_valid(it));
+        let wanted = self.settings.all_hosts();
+        all.hosts.retain(|name, it| wanted.contains(name) || has_room && is_valid(it));
         if all != *stored {
             let command = Command::StoreCertificates(Box::new(all));
             if let Some(Verdict::Yes { index, .. }) =

@@ -8,6 +8,7 @@ mod given_clock;
 pub mod logs;
 pub mod memory;
 pub mod metrics;
+pub mod node_names;
 pub mod pacer;
 pub mod parsers;
 pub mod ping_counts;

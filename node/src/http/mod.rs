@@ -24,6 +24,7 @@ mod subject;
 
 pub(crate) use accounts::first_operator::first_link;
 pub(crate) use cluster::hashes::SavedStateHash;
+pub(crate) use cluster::invited;
 pub(crate) use cluster::members::answer_peer;
 pub(crate) use menus::menu_upload::MENU_PARSER;
 pub(crate) use middleware::brief_reads::BriefReads;

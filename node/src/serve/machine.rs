@@ -1,5 +1,6 @@
 //! Options of `fdnode serve` that can change at any start: addresses, domain and memory.
 
+pub(super) use crate::growing::addresses::domain_of;
 use crate::settings;
 use anyhow::{bail, ensure};
 use cluster_config::folder::{HTTPS_PORT, RAFT_PORT, RAFT_PORTS};
@@ -128,11 +129,6 @@ impl MachineOptions {
         }
         Ok(())
     }
-}
-
-/// Returns the first name for which the city orders a certificate. `None` if it orders none.
-pub(super) fn domain_of(config: &Config) -> Option<String> {
-    config.http.acme.as_ref().and(config.http.hosts().into_iter().next())
 }
 
 /// Returns the address at which this machine reaches one of its listeners.

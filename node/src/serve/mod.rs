@@ -4,6 +4,7 @@
 //! with `fdnode --config`.
 
 mod folder;
+mod join;
 mod machine;
 mod moved_backup;
 mod restore;
@@ -26,6 +27,15 @@ use std::path::{Path, PathBuf};
 pub struct Serve {
     /// Folder for the city's settings, keys and data; created if it is missing
     dir: PathBuf,
+    /// Join a running city as a further server, with the token from its desk (City > Nodes) or from
+    /// `fdctl node invite`
+    #[arg(long, value_name = "TOKEN", conflicts_with_all = ["restore", "domain", "name"])]
+    join: Option<String>,
+    /// IP address or host name at which the city's servers reach this one [default: the address
+    /// from which it calls them]
+    #[arg(long, value_name = "HOST", requires = "join",
+        value_parser = crate::growing::addresses::host)]
+    address: Option<String>,
     #[command(flatten)]
     machine: MachineOptions,
     #[command(flatten, next_help_heading = "A new city (cannot be changed later)")]
@@ -59,6 +69,9 @@ impl Serve {
 
     /// Returns the node's configuration file, after writing the folder if it has none.
     async fn fill(&self) -> anyhow::Result<PathBuf> {
+        if let Some(token) = &self.join {
+            return Box::pin(self.join(token)).await;
+        }
         if let Some(path) = &self.lost.restore {
             self.lost.fill(path, &self.dir, &self.machine).await?;
         }

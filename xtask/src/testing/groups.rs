@@ -46,6 +46,7 @@ const SLOW: &[(&str, &[Pattern])] = &[
             Program("benches", "dispatch"),
             Named("jepsen-style-tests", "volume"),
             Named("jepsen-style-tests", "cpu"),
+            Named("node", "three_machines"),
         ],
     ),
     ("of demos and benchmarks", &[DEMOS, BENCHMARKS]),

@@ -107,6 +107,8 @@ pub enum PeerTopic {
     },
     /// Places where the leader suggests that idle couriers wait for their next order.
     WaitingPlaces,
+    /// Progress of a new node in copying the data and the keys of people.
+    CopyProgress,
 }
 
 /// Answer of a node to a request about encryption keys, or for information.

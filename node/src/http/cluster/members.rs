@@ -91,6 +91,7 @@ pub(crate) async fn answer_peer(parts: &AppState, about: PeerTopic) -> Option<Ve
         PeerTopic::Plans { after, limit } => written(Ok(own_page(parts, after, limit).await?)),
         PeerTopic::Choice { delivery } => written(Ok(own_choice(parts, delivery).await?)),
         PeerTopic::WaitingPlaces => written(Ok(parts.plans.wire_suggestions())),
+        PeerTopic::CopyProgress => written(Ok(super::invited::progress(parts).await)),
         PeerTopic::Unsent => written(Ok(own_unsent(parts))),
         PeerTopic::Providers => written(Ok(own_problems(parts))),
         PeerTopic::Tracker { courier } => {

@@ -4,6 +4,7 @@ mod backups;
 mod cold;
 pub(crate) mod hashes;
 mod health;
+pub(crate) mod invited;
 mod levels;
 mod lost_keys;
 pub(crate) mod members;

@@ -1,9 +1,11 @@
 //! Public URLs of the nodes, and the web pages that may call the API (CORS).
 
+use crate::growing;
 use anyhow::Context;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, Request, Response, header, request};
-use cluster_config::Http;
+use cluster_config::Config;
 use futures_util::FutureExt;
+use node_process::node_names::NodeNames;
 use raft::CityHandle;
 use std::borrow::Cow;
 use std::convert::Infallible;
@@ -44,29 +46,45 @@ pub(crate) struct NodeUrls {
     /// URL scheme of nodes on this machine.
     scheme: &'static str,
     city: CityHandle,
+    /// True if members come by invitations, so that no file lists them.
+    grows: bool,
+    names: NodeNames,
 }
 
 impl NodeUrls {
-    /// Uses the configured URLs. Without any, only nodes on this machine are known.
-    pub(crate) fn new(http: &Http, city: CityHandle) -> Self {
+    /// Uses the configured URLs. Without any, only invited nodes and those on this machine are
+    /// known.
+    pub(crate) fn new(config: &Config, city: CityHandle) -> Self {
+        let (http, names) = (&config.http, growing::node_names(config, &city));
         let scheme = if http.scheme() == "https" { "https://" } else { "http://" };
-        Self { given: http.public_urls.as_slice().into(), scheme, city }
+        Self {
+            given: http.public_urls.as_slice().into(),
+            scheme,
+            city,
+            grows: growing::is_allowed(config),
+            names,
+        }
     }
 
     /// Lists the URLs of all nodes. Empty if they are not known.
     pub(crate) fn all(&self) -> Vec<String> {
         if !self.given.is_empty() {
-            return self.given.to_vec();
+            let joined = self.names.list(true).into_iter().map(|(_, origin)| origin);
+            let joined = joined.filter(|origin| !self.given.contains(origin));
+            return self.given.iter().cloned().chain(joined).collect();
         }
         let voters = self.city.status().members.into_iter().filter(|it| it.voter);
         let members = voters.map(|it| it.member.http_addr);
-        let here = members.filter(|address| local_port(address).is_some());
-        here.map(|address| format!("{}{address}", self.scheme)).collect()
+        let known = members.filter(|address| self.grows || local_port(address).is_some());
+        let mut urls = Vec::from_iter(known.map(|address| format!("{}{address}", self.scheme)));
+        urls.dedup();
+        urls
     }
 
     /// Whether an origin is one of the nodes.
     fn has(&self, origin: &str) -> bool {
-        if self.given.iter().any(|url| url.eq_ignore_ascii_case(origin)) {
+        let is_it = |url: &String| url.eq_ignore_ascii_case(origin);
+        if self.given.iter().any(is_it) || self.grows && self.all().iter().any(is_it) {
             return true;
         }
         // On this machine a node may be opened as `localhost`, while the city knows its IP address.

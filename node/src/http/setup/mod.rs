@@ -1,5 +1,6 @@
 //! Lets operators set up the city without editing a file.
 
+mod invitations;
 mod map;
 pub(super) mod recovery;
 pub(super) mod routes;

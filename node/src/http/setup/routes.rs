@@ -1,6 +1,6 @@
 //! Lists the routes that set up the city.
 
-use super::{recovery, services};
+use super::{invitations, recovery, services};
 use crate::http::request::body_limits::large_body;
 use crate::http::route_macro::routes;
 use crate::http::subject::SubjectRoutes;
@@ -13,6 +13,8 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(services::list_services))
             .routes(routes!(services::set_service, services::remove_service))
             .routes(routes!(services::try_service))
+            .routes(routes!(invitations::list_server_invitations, invitations::invite_server))
+            .routes(routes!(invitations::revoke_server_invitation))
             .routes(routes!(recovery::show_recovery))
             .routes(routes!(recovery::download_keys))
             .merge(OpenApiRouter::new().routes(routes!(recovery::prove_keys)).layer(large_body())),

@@ -1,6 +1,9 @@
 //! Tests of real processes of `fdnode serve`.
 
 mod founding;
+pub(crate) mod invitations;
+mod network;
 pub(crate) mod process;
 mod recovery;
 mod small;
+mod three_machines;

@@ -3,6 +3,7 @@
 
 mod certificates;
 mod closed_apps;
+mod grown_domain;
 mod pebble;
 mod push;
 mod push_service;
