@@ -1,6 +1,7 @@
 //! `fdctl node`: manages the nodes of the city.
 
 mod hash;
+mod invite;
 pub(crate) mod layout;
 mod remove;
 mod snapshot;
@@ -9,12 +10,30 @@ use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{or_dash, table};
 use api::admin::{AddNodeRequest, ClusterStatus, TransferRequest};
+use api::setup::invitations::InviteServerRequest;
 
 /// Manage the city's nodes
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Command {
     /// List nodes with their addresses
     List,
+    /// Print the line with which one more server joins the city
+    Invite {
+        /// IP address or host name at which other servers reach the city's single node; detected
+        /// if omitted
+        #[arg(long)]
+        address: Option<String>,
+        /// Minutes for which the line works; 60 if omitted
+        #[arg(long, value_parser = clap::value_parser!(u32).range(1..=1_440))]
+        minutes: Option<u32>,
+    },
+    /// List the invitations that no server has used yet
+    Invitations,
+    /// End an invitation, so that its line no longer works
+    Uninvite {
+        /// Number of the invitation, such as 2
+        id: u64,
+    },
     /// Add a running node without data to the city; returns when it has all data
     Add {
         /// Id of the node; it must never have been used in this city
@@ -68,6 +87,15 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
     match command {
         Command::List => return list(&city, global).await,
         Command::Hash => return hash::hash(&city, global).await,
+        Command::Invite { address, minutes } => {
+            let request = InviteServerRequest { address, valid_s: minutes.map(|it| it * 60) };
+            invite::invite(&city, global, &request).await?;
+        }
+        Command::Invitations => invite::list(&city, global).await?,
+        Command::Uninvite { id } => {
+            city.delete(&format!("{}/{id}", invite::PATH), None::<&()>).await?;
+            eprintln!("invitation {id} has ended");
+        }
         Command::Add { id, raft_addr, http_addr, standby } => {
             let body = AddNodeRequest { id, raft_addr, http_addr, standby };
             city.post("/v1/admin/cluster/nodes", &body).await?;

@@ -67,7 +67,7 @@ async fn line_admits_one_machine_and_each_mistake_leaves_the_city_as_it_was() {
     desk.post(INVITATIONS, json!({"address": "127.0.0.1:9080"})).await.ok(422);
     let (expired, _) = invite(&desk, json!({"address": "127.0.0.1", "valid_s": 1})).await;
     let (revoked, id) = invite(&desk, here.clone()).await;
-    first.fdctl(&operator, &["node", "revoke", &id.to_string()]).await.unwrap();
+    first.fdctl(&operator, &["node", "uninvite", &id.to_string()]).await.unwrap();
     let open = async || desk.get(INVITATIONS).await.ok(200)["open"].clone();
     until("both have ended", async || (open().await == json!([])).then_some(())).await;
     let (token, id) = invite(&desk, here.clone()).await;
