@@ -5,9 +5,16 @@ import { useEffect } from "preact/hooks";
 import { call, healthOf } from "../../core/api/nodes.ts";
 import { hasCities } from "../../core/cities.ts";
 import { count, date, time } from "../../core/format.ts";
-import type { CityLevel, ClusterStatus, ColdStatus, Health } from "../../core/schema.ts";
+import type {
+  CityLevel,
+  ClusterStatus,
+  ColdStatus,
+  Health,
+  ServerInvitations,
+} from "../../core/schema.ts";
 import { t as cityText } from "../../core/texts/desk-cities/index.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
+import { t as serverText } from "../../core/texts/desk-servers/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
 import { city } from "../../screens/city.ts";
 import { Badge } from "../../ui/badge.tsx";
@@ -21,6 +28,7 @@ import { openOver } from "../parts/over.ts";
 import { said } from "../parts/said.ts";
 import { ServerText } from "../parts/server-text.tsx";
 import { may } from "../rights.ts";
+import { RemoveDeed, Servers } from "../setup/servers.tsx";
 import { ColdStorage } from "./cold.tsx";
 
 const LOOK_MS = 5_000;
@@ -29,6 +37,7 @@ const LOOK_MS = 5_000;
 export type Seen = {
   id: number;
   address: string;
+  raft_addr?: string;
   role: string;
   region?: string | null;
   /** Round trip from the leader. */
@@ -40,7 +49,12 @@ export type Seen = {
   health?: Health;
   level?: CityLevel["members"][number];
 };
-export type City = { nodes: Seen[]; level: CityLevel; cold?: ColdStatus };
+export type City = {
+  nodes: Seen[];
+  level: CityLevel;
+  cold?: ColdStatus;
+  invited?: ServerInvitations;
+};
 
 const settled = <T,>(promise: Promise<T>): Promise<T | undefined> => promise.catch(() => undefined);
 
@@ -64,6 +78,7 @@ const look = async (): Promise<City> => {
     return {
       id: member.id,
       address: member.http_addr,
+      raft_addr: member.raft_addr,
       role: own?.role ?? unseen,
       // Only the leader knows the progress of the other nodes.
       lag: atLeader?.lag,
@@ -74,7 +89,10 @@ const look = async (): Promise<City> => {
       level: level.members.find(({ id }) => id === member.id),
     };
   });
-  return { nodes, level, cold: await settled(call("GET /v1/admin/cold")) };
+  const invited = may("operator")
+    ? await settled(call("GET /v1/admin/cluster/invitations", { within_ms: 3_000 }))
+    : undefined;
+  return { nodes, level, invited, cold: await settled(call("GET /v1/admin/cold")) };
 };
 
 export const Nodes = () => {
@@ -102,9 +120,18 @@ export const Nodes = () => {
 };
 
 export const NodesView = ({ of, onDone }: { of: City; onDone: () => unknown }) => {
-  const { nodes, level, cold } = of;
+  const { nodes, level, cold, invited } = of;
+  const voters = nodes.filter(({ role }) => role !== "learner");
+  const removal = ({ id }: Seen) => {
+    const left = voters.filter((it) => it.id !== id);
+    const goesOn = left.filter(({ own }) => own).length * 2 > left.length;
+    if (!may("operator") || !goesOn) return undefined;
+    const leavesTooFew = left.length < Math.min(voters.length, 3);
+    return () => openOver(<RemoveDeed id={id} leavesTooFew={leavesTooFew} onDone={onDone} />);
+  };
   return (
     <div class="stack apart">
+      {invited && <Servers of={invited} voters={voters.length} onDone={onDone} />}
       <section class="card side wrap">
         <div class="grow">
           <h2>{t("level", { level: `${level.level}` })}</h2>
@@ -130,7 +157,7 @@ export const NodesView = ({ of, onDone }: { of: City; onDone: () => unknown }) =
       <ul class="columns">
         {nodes.map((node) => (
           <li key={node.id}>
-            <Node of={node} />
+            <Node of={node} joins={invited?.waiting.includes(node.id)} onRemove={removal(node)} />
           </li>
         ))}
       </ul>
@@ -151,19 +178,20 @@ const stateOf = ({ own, health, level }: Seen) => {
   return <Badge kind="good">{t("ready")}</Badge>;
 };
 
-const Node = ({ of }: { of: Seen }) => {
+const Node = ({ of, joins, onRemove }: { of: Seen; joins?: boolean; onRemove?: () => void }) => {
   const { id, address, role, region, round_trip_ms: trip, lag, own, health, level } = of;
+  const withoutVote = joins ? serverText("joining") : cityText("standby");
   const complaints = [...missingAt(health), ...(health?.warnings ?? [])];
   return (
     <article class="card stack">
       <header class="side wrap">
         <h3 class="grow">{t("node", { id: `${id}` })}</h3>
         <Badge kind={role === "leader" ? "good" : "plain"}>
-          {role === "learner" ? cityText("standby") : say("node", role)}
+          {role === "learner" ? withoutVote : say("node", role)}
         </Badge>
         {stateOf(of)}
       </header>
-      {role === "learner" && <p class="soft">{cityText("standby_hint")}</p>}
+      {role === "learner" && !joins && <p class="soft">{cityText("standby_hint")}</p>}
       {complaints.length > 0 && (
         <div class="note">
           <ServerText of={complaints} />
@@ -172,6 +200,7 @@ const Node = ({ of }: { of: Seen }) => {
       <Facts
         of={[
           [t("address"), address],
+          [serverText("for_nodes"), of.raft_addr],
           [cityText("region"), region],
           [cityText("round_trip"), region && trip != null && `${count(trip)} ms`],
           [t("release_name"), level?.release],
@@ -185,6 +214,11 @@ const Node = ({ of }: { of: Seen }) => {
           ],
         ]}
       />
+      {onRemove && (
+        <Button kind="quiet" onPress={onRemove}>
+          {serverText("remove", { id: `${id}` })}
+        </Button>
+      )}
     </article>
   );
 };

@@ -72,6 +72,22 @@ const member = (id: number) => ({
   lag: id === 3 ? 214 : 0,
 });
 
+export const invitation = {
+  id: 4,
+  expires_at: minutesAgo(-60),
+  line: `fdnode serve marisol --join fd1_${"q7Zk0aXw".repeat(11)}`,
+};
+
+export const invitations = {
+  single: false,
+  address: "10.0.0.1",
+  port: 9080,
+  domain: "food.example.net",
+  folders: ["/srv/fd/backup"],
+  open: [invitation],
+  waiting: [],
+};
+
 /** Creates the answers about settings. `onChange` is called with each new version. */
 export const cityTerms = (onChange: (version: number) => void): Part => {
   const held = terms();
@@ -160,6 +176,7 @@ export const cityTerms = (onChange: (version: number) => void): Part => {
         supported_level: 2,
       };
     },
+    "GET /v1/admin/cluster/invitations": () => invitations,
     "GET /v1/admin/cold": () => ({
       city: "marisol",
       incarnation: 0,
