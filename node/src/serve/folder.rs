@@ -3,6 +3,7 @@
 use anyhow::{Context, bail, ensure};
 use cluster_config::folder::{Folder, node_files, replace_file};
 use cluster_config::{Config, read_text};
+use raft::{CityHandle, Member};
 use std::fs::{DirBuilder, File, TryLockError};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
@@ -16,10 +17,26 @@ pub struct ServedFolder {
     pub config: Config,
     /// Path of the configuration.
     pub file: PathBuf,
+    /// Address for other nodes that the options ask for. `None` if it stays.
+    pub(super) moves_to: Option<String>,
     pub(super) _lock: File,
 }
 
 impl ServedFolder {
+    /// Stores changed addresses of a single node in the log, from which apps and new nodes learn
+    /// them.
+    pub(super) async fn announce(&self, city: &CityHandle) -> anyhow::Result<()> {
+        let [(stored, _)] = &city.members()[..] else { return Ok(()) };
+        let raft_addr = self.moves_to.as_ref().unwrap_or(&stored.raft_addr).clone();
+        let (id, http_addr) = (self.config.node.id, self.config.node.http_advertise.clone());
+        let own = Member { id, raft_addr, http_addr };
+        if stored.id == id && *stored != own {
+            city.leadership().wait_for(|now| now.leads).await?;
+            city.change_addresses(own).await?;
+        }
+        Ok(())
+    }
+
     /// Turns `cluster.bootstrap` off. Otherwise a single node that loses its data would found a
     /// second city with the same keys, since no other node objects.
     pub(super) fn end_founding(&self) -> anyhow::Result<()> {

@@ -52,7 +52,7 @@ impl Serve {
     pub async fn prepare(self) -> anyhow::Result<ServedFolder> {
         let lock = folder::lock(&self.dir)?;
         let file = self.fill().await?;
-        let mut config = load(&file)?;
+        let config = load(&file)?;
         let contradictions = self.about.contradictions(&config.city);
         ensure!(
             contradictions.is_empty(),
@@ -61,10 +61,34 @@ impl Serve {
             self.dir.display(),
             contradictions.join(" ")
         );
-        self.machine.apply(&mut config);
-        self.machine.check(&config)?;
-        change_node_file(&file, |config| self.machine.apply(config))?;
-        Ok(ServedFolder { config: load(&file)?, file, _lock: lock })
+        let moves_to = self.store_options(&file, config)?;
+        Ok(ServedFolder { config: load(&file)?, file, moves_to, _lock: lock })
+    }
+
+    /// Writes changed options into the file. Returns the node's new address for other nodes, if
+    /// it has one: the node must start with the old one, and then change it in the log.
+    fn store_options(&self, file: &Path, old: Config) -> anyhow::Result<Option<String>> {
+        let mut new = old.clone();
+        self.machine.apply(&mut new);
+        ensure!(
+            old.cluster.members.len() <= 1 || new.cluster == old.cluster,
+            "the city's other nodes know this one at {} and {}: leave out the options that change \
+             that, or replace the node",
+            old.node.http_advertise,
+            old.node.raft_advertise
+        );
+        self.machine.check(&new)?;
+        let known = &old.node.raft_advertise;
+        let moves_to =
+            Some(new.node.raft_advertise).filter(|it| it != known && folder::has_data(&old));
+        change_node_file(file, |config| {
+            self.machine.apply(config);
+            if moves_to.is_some() {
+                config.node.raft_advertise.clone_from(known);
+                config.cluster.members.iter_mut().for_each(|own| own.raft.clone_from(known));
+            }
+        })?;
+        Ok(moves_to)
     }
 
     /// Returns the node's configuration file, after writing the folder if it has none.

@@ -26,6 +26,9 @@ impl ServedFolder {
         if let Err(error) = self.end_founding() {
             tracing::warn!("set cluster.bootstrap = false by hand: {error:#}");
         }
+        if let Err(error) = self.announce(&parts.city).await {
+            tracing::warn!("the city still lists the old address; restart the node: {error:#}");
+        }
         parts.reached.clone().wait_for(|index| *index > 0).await?;
         let link = first_link(&parts.reader.view(), &parts.vault)?;
         say(&self.greeting(link.map(|(_, secret)| secret)));
