@@ -19,6 +19,7 @@ mod few_couriers;
 mod http;
 mod joining;
 mod live;
+mod mail_server;
 mod menus;
 mod money;
 mod orders;

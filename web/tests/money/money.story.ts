@@ -8,6 +8,7 @@ import { after, afterEach, describe, test } from "node:test";
 import type { BrowserContext, Page } from "playwright-core";
 import { Devices, type Login, PHONE, skip } from "../city/devices.ts";
 import { logIn, openCourier, openDesk, openKitchen, press, shows } from "../city/people.ts";
+import { exceptStripe, giveStripe } from "./stripe.ts";
 
 /** Currency, a price as a kitchen types it, and as customers see it. */
 const PRICES = [
@@ -24,26 +25,10 @@ type Cities = Record<(typeof PRICES)[number][0], { node: string; kitchen: Login 
   Record<"bank" | "order" | "restaurant", string> & { cards: Record<Card, string> };
 const told: Cities = JSON.parse(process.env.FD_CITIES ?? "{}");
 
-const STRIPE = "https://js.stripe.com/";
-/** Replacement for Stripe's script. The test chooses the card and plays the bank. */
-const SCRIPT = `
-  window.Stripe = () => ({
-    elements: () => ({
-      create: () => ({ mount: (host) => host.append("Card form"), destroy() {}, on() {} }),
-    }),
-    createPaymentMethod: async () => ({
-      paymentMethod: { id: await typedCard(), card: { brand: "visa", last4: "4242" } },
-    }),
-    handleNextAction: ({ clientSecret }) => askBank(clientSecret.split("_secret")[0]),
-  });`;
-
 let card: Card = "declined";
 let confirms = false;
 const withStripe = async (device: BrowserContext) => {
-  await device.route(`${STRIPE}**`, (route) =>
-    route.fulfill({ contentType: "text/javascript", body: SCRIPT }),
-  );
-  await device.exposeFunction("typedCard", () => told.cards[card]);
+  await giveStripe(device, () => told.cards[card]);
   await device.exposeFunction("askBank", async (intent: string) => {
     if (!confirms) return { error: { message: "The bank's window was closed." } };
     await fetch(`${told.bank}/${intent}`, { method: "POST" });
@@ -71,10 +56,7 @@ describe("money in running cities", { skip }, () => {
   afterEach(() => devices.draw());
   after(async () => {
     await devices.close();
-    assert.deepEqual(
-      devices.complaints.filter((one) => !one.startsWith(`asked for ${STRIPE}`)),
-      [],
-    );
+    assert.deepEqual(exceptStripe(devices.complaints), []);
   });
 
   for (const [currency, typed, shown] of PRICES) {

@@ -1,15 +1,12 @@
 //! Tests one-time codes for logins on three nodes, and limits that count the attempts at all nodes
 //! together.
 
-use crate::city::{CitySetup, TestCity, own_ports, until};
+use crate::city::{CitySetup, TestCity, until};
 use crate::http::HttpResponse;
+use crate::mail_server::MailServer;
 use crate::people::{PASSWORD, TestPerson};
 use api::codes::Code;
 use serde_json::{Value, json};
-use std::io::{BufRead, BufReader};
-use std::net::{TcpListener, TcpStream};
-use std::process::{Child, Command, Stdio};
-use std::sync::{Arc, Mutex};
 
 /// Requests a one-time code from a node and reads it among the messages that the node has stored
 /// instead of sending them.
@@ -130,50 +127,6 @@ async fn wrong_passwords_on_all_nodes_are_counted_together() {
         assert!((1..=60).contains(&wait), "{wait}");
     }
     city.end().await;
-}
-
-/// A process of the independent mail server aiosmtpd. It prints the mails that it receives.
-struct MailServer {
-    child: Child,
-    port: u16,
-    printed: Arc<Mutex<Vec<String>>>,
-    _ports: TcpListener,
-}
-
-impl MailServer {
-    /// Starts the mail server. Skips the test and returns `None` if it is not installed.
-    async fn start() -> Option<Self> {
-        let python = test_needs::python_program("aiosmtpd", "python")?;
-        let (kept, ports) = own_ports();
-        let port = ports[0];
-        let mut command = Command::new(python);
-        command.args(["-u", "-m", "aiosmtpd", "-n", "-l", &format!("127.0.0.1:{port}")]);
-        command.args(["-c", "aiosmtpd.handlers.Debugging", "stdout"]);
-        let mut child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
-        let printed: Arc<Mutex<Vec<String>>> = Arc::default();
-        let (lines, into) = (BufReader::new(child.stdout.take().unwrap()), Arc::clone(&printed));
-        // The thread ends with the child process.
-        std::thread::spawn(move || {
-            lines.lines().map_while(Result::ok).for_each(|line| into.lock().unwrap().push(line));
-        });
-        let server = Self { child, port, printed, _ports: kept };
-        until("the mail server listens", async || {
-            TcpStream::connect(("127.0.0.1", server.port)).ok().map(drop)
-        })
-        .await;
-        Some(server)
-    }
-
-    fn text(&self) -> String {
-        self.printed.lock().unwrap().join("\n")
-    }
-}
-
-impl Drop for MailServer {
-    fn drop(&mut self) {
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -1,5 +1,6 @@
 //! Tests of real processes of `fdnode serve`.
 
+mod browser;
 mod founding;
 pub(crate) mod invitations;
 mod network;

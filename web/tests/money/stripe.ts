@@ -1,0 +1,28 @@
+/** Stripe in the browser, for tests. */
+
+import type { BrowserContext } from "playwright-core";
+
+const STRIPE = "https://js.stripe.com/";
+/** Replacement for Stripe's script. The test chooses the card and plays the bank. */
+const SCRIPT = `
+  window.Stripe = () => ({
+    elements: () => ({
+      create: () => ({ mount: (host) => host.append("Card form"), destroy() {}, on() {} }),
+    }),
+    createPaymentMethod: async () => ({
+      paymentMethod: { id: await typedCard(), card: { brand: "visa", last4: "4242" } },
+    }),
+    handleNextAction: ({ clientSecret }) => askBank(clientSecret.split("_secret")[0]),
+  });`;
+
+/** Gives the device that script, whose form returns this card. */
+export const giveStripe = async (device: BrowserContext, card: () => string) => {
+  await device.route(`${STRIPE}**`, (route) =>
+    route.fulfill({ contentType: "text/javascript", body: SCRIPT }),
+  );
+  await device.exposeFunction("typedCard", card);
+};
+
+/** Returns the complaints of devices, but for their requests for that script. */
+export const exceptStripe = (complaints: string[]) =>
+  complaints.filter((one) => !one.startsWith(`asked for ${STRIPE}`));
