@@ -141,7 +141,10 @@ pub(super) async fn of_members(
             Some(health) => HealthReply::Node(Box::new(health)),
             None => ask_at(&format!("{scheme}://{http_addr}")).await,
         };
-        NodeHealth { id, http_addr, https_problem: said.https_problem(), health: said.health() }
+        let https_problem = said.https_problem();
+        // Members on several machines can have the same address on loopback.
+        let health = said.health().filter(|it| it.node_id == id);
+        NodeHealth { id, http_addr, https_problem, health }
     };
     join_all(members.into_iter().map(&of_member)).await
 }
