@@ -18,7 +18,7 @@ Fields, with * for secrets:
   mail      host port security (starttls, tls, none) user password* from test_to
   twilio    account token* from voice_from countries daily_limit url test_to
   backup    place.to place.endpoint place.region place.access_key_id place.secret_access_key*,
-            and the same with vault. for the keys of people
+            the same with vault. for the keys of people, and old_versions_expire
   cold      the same with place., and with copy. for a second place
 
 Example:
@@ -102,7 +102,9 @@ fn set(settings: &mut Value, field: &str) -> anyhow::Result<()> {
         _ if SECRET_FIELDS.contains(&key) => secret(path, text)?.into(),
         "place" | "vault" | "copy" => return Err(wrong().into()),
         "countries" => text.split(',').collect(),
-        "port" | "daily_limit" | "allow_test_cards" => text.parse().unwrap_or_else(|_| json!(text)),
+        "port" | "daily_limit" | "allow_test_cards" | "old_versions_expire" => {
+            text.parse().unwrap_or_else(|_| json!(text))
+        }
         _ => text.into(),
     };
     Ok(())

@@ -54,6 +54,8 @@ pub struct ServiceSettings {
     pub place: Option<ServicePlace>,
     /// Backup: place for the keys of people; the folder of `place` with `-keys` if absent.
     pub vault: Option<ServicePlace>,
+    /// Backup: true if the buckets have a rule that deletes old versions of objects.
+    pub old_versions_expire: Option<bool>,
     /// Cold storage: a second place, which gets the same files.
     pub copy: Option<ServicePlace>,
 }

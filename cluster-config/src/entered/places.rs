@@ -29,6 +29,8 @@ pub struct EnteredBackup {
     pub place: EnteredPlace,
     /// Place for the keys of people. `None` for the folder of `place` with `-keys` appended.
     pub vault: Option<EnteredPlace>,
+    /// True if the buckets have a rule that deletes old versions of objects.
+    pub old_versions_expire: bool,
 }
 
 /// Places of cold storage.
@@ -47,6 +49,7 @@ impl EnteredBackup {
         let to = format!("{}-keys", config.backup.place.to.as_deref().unwrap_or_default());
         let vault = self.vault.clone().unwrap_or(EnteredPlace { to, ..self.place.clone() });
         config.backup.vault = vault.location(config, "vault", "backup-keys")?;
+        config.backup.old_versions_expire |= self.old_versions_expire;
         Ok(())
     }
 }

@@ -16,8 +16,8 @@ const OVERDUE: &str = "its store does not answer, or is too slow. Check it and t
 pub fn versions_warning(setting: &str) -> String {
     format!(
         "the bucket of {setting} keeps old versions of deleted objects, so data of erased people \
-         stays. Give it a rule that expires noncurrent versions, then set \
-         backup.old_versions_expire = true"
+         stays. Give it a rule that expires noncurrent versions, then confirm that in the \
+         desk, or set backup.old_versions_expire = true"
     )
 }
 

@@ -89,13 +89,16 @@ async fn three_nodes_follow_a_new_backup_new_credentials_a_new_place_and_its_rem
     let founder = city.founder().await;
     let desks = [1, 2, 3].map(|node| city.by(node, &founder));
     let with_key = |id: &str| {
-        json!({"place": {"to": "s3://locked", "endpoint": endpoint, "access_key_id": id,
+        json!({"old_versions_expire": id == "second",
+            "place": {"to": "s3://locked", "endpoint": endpoint, "access_key_id": id,
             "secret_access_key": "planted-secret"}})
     };
     says(&enter(&desks[0], "backup", with_key("wrong")).await, false, "Not you (AccessDenied)");
     for id in ["first", "second"] {
         key.send_replace(id);
-        says(&enter(&desks[0], "backup", with_key(id)).await, true, "may not delete");
+        let answer = enter(&desks[0], "backup", with_key(id)).await;
+        says(&answer, true, "may not delete");
+        assert_eq!(answer.text().contains("old versions"), id == "first");
         city.somebody().await;
         shipped(&city, &founder, city.applied()).await;
         for desk in &desks {

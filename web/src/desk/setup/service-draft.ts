@@ -60,6 +60,7 @@ export class ServiceDraft {
   private parsed(name: string): unknown {
     const text = this.text(name);
     if (name === "allow_test_cards") return this.hasTestKeys();
+    if (name === "old_versions_expire") return true;
     if (name === "countries") return text.toUpperCase().match(/[^\s,;]+/g);
     // Twilio's console shows numbers with blanks and brackets.
     if (name.endsWith("from") && /^\+[\d ()-]+$/.test(text)) return text.replace(/[ ()-]/g, "");

@@ -154,11 +154,22 @@ const Place = ({ draft, saved, folders, at }: FieldsProps & { at: PlaceName }) =
 
 const placesWith = (second: "vault" | "copy") => (props: FieldsProps) => {
   const kind = props.draft.field(`${second}/kind`);
+  const expire = props.draft.field("old_versions_expire");
   return (
     <>
       <Place {...props} at="place" />
+      {second === "vault" && (
+        <Switch
+          label={t("old_versions_expire")}
+          on={!!expire.value}
+          onChange={(on) => {
+            expire.value = on ? "true" : "";
+          }}
+        />
+      )}
       <Switch
         label={t(second)}
+        detail={t.find(`${second}_hint`)}
         on={!!kind.value}
         onChange={(on) => {
           kind.value = on ? "bucket" : "";

@@ -57,6 +57,9 @@ export const fr: Translation<typeof en> = {
   secret_access_key: "Clé d’accès secrète",
   secret_access_key_hint: "Le fournisseur ne l’affiche qu’à sa création.",
   vault: "Garder à part les clés des personnes",
+  vault_hint:
+    "Protège les noms et adresses si la sauvegarde est volée. Une restauration exige alors les deux emplacements.",
+  old_versions_expire: "Une règle du fournisseur supprime les anciennes versions des fichiers",
   copy: "Garder une copie à un second endroit",
   kept: "Enregistré, jamais réaffiché. Laissez vide pour le garder, sauf si l’adresse ou l’utilisateur change.",
   not_a_number: "Saisissez un nombre entier.",
