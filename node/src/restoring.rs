@@ -122,7 +122,7 @@ impl Restore {
     }
 
     async fn run_from_backup(&self) -> anyhow::Result<()> {
-        let config = self.config()?;
+        let config = crate::backup::with_saved_places(self.config()?)?;
         let Self { from, to, at, index, .. } = self;
         let wish = FromBackup {
             from: from.clone(),

@@ -4,15 +4,20 @@ use super::{Backup, BackupContext, BackupPart, base, keys, log, pruning, saved_p
 use crate::setup::Setup;
 use cluster_config::Config;
 use domain::city::City;
+use domain::setup::SetupPart;
 use futures_util::future::OptionFuture;
+use node_process::backup_state::BackupProgress;
 use std::future::pending;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::time::{sleep, timeout};
+use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
 /// Pause before a key is read again, or the places are saved again, after a failure.
 const AGAIN: Duration = Duration::from_secs(30);
+/// Longest wait for the last upload to an old place, and the interval for looking at it.
+const FINISH_WITHIN: Duration = Duration::from_secs(5);
+const FINISH_LOOK: Duration = Duration::from_millis(10);
 const PAUSED: &str = "the backup waits until this restored city is opened. If it is only a copy, \
     remove its backup in the desk before you open it";
 
@@ -80,11 +85,30 @@ impl BackupTask {
         loop {
             let config = self.setup.current();
             self.begin(&config);
-            let changed = async { drop(changes.wait_for(|it| it.backup != config.backup).await) };
+            let changed = async {
+                drop(changes.wait_for(|it| it.backup != config.backup).await);
+                self.finish_log().await;
+            };
             tokio::select! {
                 () = changed => tracing::info!("the settings of the backup have changed"),
                 () = self.run_entered(&config) => sleep(AGAIN).await,
             }
+        }
+    }
+
+    /// Lets the old place get the log up to the change, so that a restore from it can tell where
+    /// the backup has moved.
+    async fn finish_log(&self) {
+        let (state, give_up) = (&self.of.state, Instant::now() + FINISH_WITHIN);
+        let entry = self.of.reader.view().setup(SetupPart::Backup).ok().flatten();
+        let changed_at = entry.map(|it| it.revision);
+        let is_open = |known: BackupProgress| {
+            let is_uploading = known.shipped_ms.is_some() && known.problems.is_empty();
+            is_uploading && known.shipped < changed_at
+        };
+        while is_open(state.known()) && Instant::now() < give_up {
+            state.want_log();
+            sleep(FINISH_LOOK).await;
         }
     }
 
