@@ -51,6 +51,7 @@ mod map_upload;
 pub mod mutant;
 pub mod node;
 mod peers;
+mod places;
 mod progress;
 pub mod recovering;
 pub mod restoring;

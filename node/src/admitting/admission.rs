@@ -1,12 +1,12 @@
 //! Answers machines that call with an invitation.
 
 use super::WITHIN;
-use crate::backup::places::Exposure;
 use crate::growing::messages::{Admission, CheckedJoin, JoinAnswer, JoinQuestion};
 use crate::growing::token::hash;
 use crate::growing::{addresses, listed};
 use crate::http::AppState;
 use crate::http::invited::Invitations;
+use crate::places::Exposure;
 use anyhow::{Context, ensure};
 use api::version::VERSION;
 use cluster_config::{CityFolder, Config};

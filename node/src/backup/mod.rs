@@ -15,7 +15,6 @@ mod keys;
 mod later;
 mod later_money;
 mod log;
-pub(crate) mod places;
 pub(crate) mod proof;
 mod pruning;
 pub(crate) mod recovery_file;
@@ -33,6 +32,7 @@ use node_process::backup_state::BackupPart;
 pub(crate) use restore::{FromBackup, RestoreReport, check_complete};
 pub(crate) use saved_places::with_saved_places;
 
+use crate::places;
 use api::version::VERSION;
 use archive::{Archive, Destination, Keys, Owner};
 use cluster_config::Config;

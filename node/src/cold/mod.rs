@@ -21,7 +21,7 @@ pub(crate) use reads::attach_reader;
 pub(crate) use task::ColdTask;
 pub(crate) use verify::missing_files;
 
-use crate::backup::places::{Exposure, is_spread};
+use crate::places::{Exposure, is_spread};
 use crate::setup::Setup;
 use cluster_config::Config;
 use domain::Rule;

@@ -125,7 +125,7 @@ impl Places {
         let keys = keys.collect::<anyhow::Result<Vec<_>>>().context("secrets.cold_keys")?;
         let (keys, mut all) = (Arc::new(Keys::new(&keys)), Vec::new());
         for (setting, place) in config.cold.places() {
-            let at = crate::backup::places::destination(place)?.unwrap_or_default();
+            let at = crate::places::destination(place)?.unwrap_or_default();
             all.push((setting, ColdPlace::new(at, Arc::clone(&keys))));
         }
         let city = (config.city.slug.clone(), config.city.number);

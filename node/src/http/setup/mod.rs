@@ -6,3 +6,4 @@ pub(super) mod recovery;
 pub(super) mod routes;
 mod service_input;
 pub(super) mod services;
+mod try_places;

@@ -34,7 +34,7 @@ pub(crate) fn destination(place: &BackupLocation) -> anyhow::Result<Option<Desti
 ///
 /// # Errors
 /// If there is no place, or the credentials cannot be read.
-pub(super) fn named(config: &Config, from: Option<&str>) -> anyhow::Result<Destination> {
+pub(crate) fn named(config: &Config, from: Option<&str>) -> anyhow::Result<Destination> {
     let configured = destination(&config.backup.place)?;
     match (from, configured) {
         (None, configured) => {

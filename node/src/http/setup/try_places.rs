@@ -1,9 +1,9 @@
 //! Tries the places of the backup and of cold storage before they are stored, and guards changes
 //! that would lose records. A trial leaves a place unclaimed.
 
-use crate::backup::places::{self, Exposure};
 use crate::cold::Places;
 use crate::http::NodeParts;
+use crate::places::{self, Exposure};
 use anyhow::{Context, anyhow, bail, ensure};
 use api::version::VERSION;
 use archive::cold::ColdError;
