@@ -32,6 +32,20 @@ test("forgotten password is set by a code in a city that sends only e-mail", {
   await shows(page, "Your password is saved", "Start the shift");
 });
 
+test("new people sign up with a password in a city that sends no codes", { skip }, async (t) => {
+  const { open, context } = await openApps(t, [], { serviceWorkers: "block" });
+  const json = { sms: false, email: false, test_mode: false };
+  await context.route("**/v1/login/channels", (route) => route.fulfill({ json }));
+  const page = await open("/kitchen/");
+  await press(page, "Log in");
+  await press(page, "Create account");
+  await page.getByLabel("Your name").fill("Ana");
+  await page.locator("[autocomplete=username]").fill("kitchen@marisol.example");
+  await page.locator("[autocomplete=new-password]").fill("correct horse battery");
+  await press(page, "Create account");
+  await shows(page, "Start the shift");
+});
+
 test("mistyped password at the first code does not clear the account", { skip }, async (t) => {
   const unconfirmed: Part = {
     "POST /v1/login/otp/verify": (ask) => {

@@ -16,6 +16,13 @@ const LOGOUT_MS = 3_000;
 export const logIn = async (contact: string, password: string): Promise<void> =>
   enter(await call("POST /v1/login", { body: { login: contact, password }, anonymous: true }));
 
+/** Creates an account with a password, and logs in. */
+export const signUp = async (name: string, contact: string, password: string): Promise<void> => {
+  const to = contact.includes("@") ? { email: contact } : { phone: contact };
+  const body = { ...to, name, password, locale: language.peek() };
+  await enter(await call("POST /v1/signup", { body, anonymous: true }));
+};
+
 /** Logs in with a code, or returns the answer that names what the request still needs. */
 export const enterCode = async (said: CodeLoginRequest): Promise<CodeLoginAnswer | undefined> => {
   const body = { ...said, locale: language.peek() };

@@ -6,7 +6,7 @@ import { useEffect } from "preact/hooks";
 import { isRefused } from "../../core/api/call-error.ts";
 import { explain } from "../../core/api/problems.ts";
 import { awaitedCode, forgetCode, type Purpose, sendCode } from "../../core/login/codes.ts";
-import { logIn } from "../../core/login/logins.ts";
+import { logIn, signUp } from "../../core/login/logins.ts";
 import { type Asking, account, type FactorAsking, guest, me } from "../../core/login/session.ts";
 import { isHomeSilent, isLoginRefused, visit } from "../../core/login/visits.ts";
 import type { LoginChannels, Me } from "../../core/schema.ts";
@@ -15,14 +15,14 @@ import { t } from "../../core/texts/visits/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
-import { SupportContact } from "../company.tsx";
+import { LegalConsent, SupportContact } from "../company.tsx";
 import { limitOf, useChannels, whyNoCode } from "./channels.ts";
 import { CodeSteps } from "./code.tsx";
 import { FactorSheet } from "./factor.tsx";
 import { AccountForm } from "./form.tsx";
 import { LinkSheet } from "./link.tsx";
 
-type Way = Purpose | "password";
+type Way = Purpose | "password" | "new";
 
 type LoginSheet = { asked: Asking; first?: "password" };
 
@@ -92,7 +92,10 @@ const LoginSteps = ({ asked, first, children }: LoginSheet & { children: Compone
       {text}
     </Button>
   );
-  const title = shared(way.value === "reset" ? "set_password" : "log_in");
+  const hasCodes = channels.sms || channels.email;
+  const title = shared(
+    way.value === "reset" ? "set_password" : way.value === "new" ? "create_account" : "log_in",
+  );
   return (
     <Sheet title={title} onClose={() => asked.answer(false)}>
       {asked.why === "ended" && <p class="soft">{shared("login_ended")}</p>}
@@ -102,11 +105,18 @@ const LoginSteps = ({ asked, first, children }: LoginSheet & { children: Compone
         <CodeSteps awaited={awaited} isTest={channels.test_mode}>
           {(!account.value || asked.why === "fresh") && link(way.value, shared("other_contact"))}
         </CodeSteps>
-      ) : way.value === "password" ? (
+      ) : way.value === "new" ? (
+        <>
+          <PasswordStep key="new" contact={contact} isNew />
+          {link("password", shared("back"))}
+        </>
+      ) : way.value === "password" || (way.value === "login" && !hasCodes) ? (
         <>
           <PasswordStep contact={contact} />
           {link("reset", shared("forgot_password"))}
-          {link("login", shared("with_code"))}
+          {hasCodes
+            ? link("login", shared("with_code"))
+            : asked.why !== "fresh" && link("new", shared("create_account"))}
         </>
       ) : (
         <>
@@ -164,27 +174,41 @@ const ContactStep = ({ contact, purpose, channels, own }: ContactStep) => {
   );
 };
 
-const PasswordStep = ({ contact }: { contact: Signal<string> }) => {
+/** With `isNew` it creates the account, as a city without codes must. */
+const PasswordStep = ({ contact, isNew }: { contact: Signal<string>; isNew?: boolean }) => {
+  const name = useText();
   const password = useText();
-  const send = () => logIn(contact.value, password.value);
+  const send = () =>
+    isNew
+      ? signUp(name.value.trim(), contact.value, password.value)
+      : logIn(contact.value, password.value);
   return (
-    <AccountForm action={shared("log_in")} onSend={send}>
+    <AccountForm action={shared(isNew ? "create_account" : "log_in")} onSend={send}>
       {(problems) => (
         <>
+          {isNew && (
+            <Field
+              label={shared("your_name")}
+              value={name}
+              autocomplete="name"
+              problem={problems["/name"]}
+            />
+          )}
           <Field
             label={shared("contact")}
             value={contact}
             inputMode="email"
             autocomplete="username"
-            problem={problems["/login"]}
+            problem={problems["/login"] ?? problems["/email"] ?? problems["/phone"]}
           />
           <Field
             label={shared("password")}
             type="password"
             value={password}
-            autocomplete="current-password"
+            autocomplete={isNew ? "new-password" : "current-password"}
             problem={problems["/password"]}
           />
+          {isNew && <LegalConsent />}
         </>
       )}
     </AccountForm>
