@@ -104,7 +104,12 @@ pub(crate) async fn run(
             }
         })
     };
-    tokio::task::spawn_blocking(work).await?
+    tokio::task::spawn_blocking(work).await?.map_err(|error: anyhow::Error| {
+        match error.downcast_ref().is_some_and(archive::Error::is_loss) {
+            true => anyhow::anyhow!("{error:#}. Choose another folder for the backup"),
+            false => error,
+        }
+    })
 }
 
 async fn restore_copy(

@@ -18,9 +18,9 @@ use cluster_config::folder::replace_file;
 use cluster_config::{Cluster, Config, read_text};
 use domain::Command;
 use domain::setup::SetupPart;
-use domain::time::Timestamp;
+use domain::time::{HOUR_MS, Timestamp};
 use node_people::vault::CityKeys;
-use node_process::secrets;
+use node_process::{clock, secrets};
 use raft::Replay;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -126,6 +126,14 @@ impl RestoreOptions {
         let adapt = |state: &Replay| self.adapt(file, entered.backup.as_ref(), &keys, state);
         let mut restored = wish.run_with(&config, &adapt).await?;
         restored.dir = dir;
+        // A running city writes its time into the log twice an hour.
+        let hours = (clock::now().0 - restored.at.0) / HOUR_MS;
+        if hours > 1 && at.is_none() && index.is_none() {
+            restored.notes.push(format!(
+                "Warning: this backup ends {hours} hours ago. If the city ran longer, its backup \
+                 had failed or moved: look for a newer recovery file before you reopen it."
+            ));
+        }
         let report = self.heading() + &crate::restoring::in_words(&restored);
         replace_file(&building.join(REPORT), &report)?;
         Ok(report)

@@ -23,8 +23,8 @@ test("operator reopens a restored city, and saves and proves its keys", { skip }
   let [closed, uploads] = [true, 0];
   const part: Part = {
     ...desk,
-    "GET /v1/admin/cluster": async (...ask) => {
-      const usual = await desk["GET /v1/admin/cluster"]?.(...ask);
+    "GET /v1/admin/cluster": (ask) => {
+      const usual = desk["GET /v1/admin/cluster"]?.(ask);
       assert.ok(usual);
       return { ...usual, closed, time };
     },

@@ -54,7 +54,7 @@ pub(super) async fn show_recovery(
 /// login and `setup.download_keys` in the node's file, and is recorded in the audit chain.
 #[utoipa::path(post, path = "/recovery/file", tag = "admin",
     responses((status = 200, body = RecoveryDownload, description = "The file"),
-        (status = 409, body = Problem, description = "The city has no backup")))]
+        (status = 422, body = Problem, description = "The city has no backup")))]
 pub(super) async fn download_keys(
     State(parts): State<AppState>,
     operator: FreshOperator,
@@ -82,8 +82,7 @@ pub(super) async fn download_keys(
 #[utoipa::path(post, path = "/recovery/proof", tag = "admin",
     request_body(content = Vec<u8>, content_type = "application/octet-stream"),
     responses((status = 200, body = RecoveryStatus, description = "Started"),
-        (status = 409, body = Problem, description = "The city has no backup, or is closed"),
-        (status = 422, body = Problem, description = "Not this city's current recovery file")))]
+        (status = 422, body = Problem, description = "Wrong file, no backup, or a closed city")))]
 pub(super) async fn prove_keys(
     State(parts): State<AppState>,
     operator: Operator<FullAccess>,
@@ -99,7 +98,7 @@ pub(super) async fn prove_keys(
     })?;
     if is_closed {
         let why = "open the city first: until then its backup holds the city before the restore";
-        return Err(ApiError::because(Code::OutOfOrder, why).with("cause", "closed".into()));
+        return Err(ApiError::because(Code::ServiceRefused, why).with("cause", "closed".into()));
     }
     let before = status(&parts)?;
     let scratch = match ProofFolder::take(parts.setup.file()) {
@@ -120,7 +119,7 @@ pub(super) async fn prove_keys(
     let begin = begin.map_err(|it| ApiError::internal("sealing a proof", it.as_ref()))?;
     let index = log.propose(operator.caller.actor(), begin).await?.index;
     reads.after_write(index).await?;
-    // A new copy of the state and of all keys mends most causes of a failure.
+    // A new copy of the state and of all keys mends gaps in the backup.
     if before.state == "failed" || parts.backup.known().base.is_none() {
         parts.backup.want_base();
     }
@@ -173,7 +172,7 @@ fn require_offered(parts: &AppState) -> ApiResult<()> {
         return Err(ApiError::because(Code::Forbidden, why));
     }
     let has_backup = parts.setup.current().backup.vault.to.is_some();
-    if has_backup { Ok(()) } else { Err(ApiError::because(Code::OutOfOrder, NO_BACKUP)) }
+    if has_backup { Ok(()) } else { Err(ApiError::because(Code::ServiceRefused, NO_BACKUP)) }
 }
 
 /// Returns whether the checklist's step is done, and an advice that anybody may read. `None` if

@@ -23,7 +23,9 @@ async fn download(desk: &Api) -> String {
 }
 
 async fn upload(desk: &Api, text: &str) -> HttpResponse {
-    send(desk.request(Method::POST, "/v1/admin/recovery/proof").body(text.to_owned())).await
+    let request = || desk.request(Method::POST, "/v1/admin/recovery/proof").body(text.to_owned());
+    let ask = async || Some(send(request()).await).filter(|it| it.status != 503);
+    until("the last proof has deleted its copy", ask).await
 }
 
 /// Proves a file, after which the backup has all earlier changes.
@@ -34,7 +36,11 @@ async fn prove(desk: &Api, text: &str) {
 }
 
 async fn result(desk: &Api) -> Value {
-    let look = async || Some(desk.get(STATUS).await.ok(200)).filter(|it| it["state"] != "running");
+    let mut looks = tokio::time::interval(Duration::from_millis(250));
+    let look = async || {
+        looks.tick().await;
+        Some(desk.get(STATUS).await.ok(200)).filter(|it| it["state"] != "running")
+    };
     until("the proof ends", look).await
 }
 
@@ -144,7 +150,7 @@ mod counterparts {
 async fn file_is_proved_and_restores_an_earlier_moment_from_a_moved_folder() {
     let (mut old, operator) = ServedNode::found(&[]).await;
     let desk = old.by(&operator);
-    assert_eq!(desk.post(FILE, json!({})).await.code(), Code::OutOfOrder);
+    assert_eq!(desk.post(FILE, json!({})).await.code(), Code::ServiceRefused);
     desk.put(BACKUP, json!({"place": {"to": "first"}})).await.ok(200);
     let first = download(&desk).await;
     assert_eq!(step(&desk).await, Some(false));
@@ -193,7 +199,18 @@ async fn file_is_proved_and_restores_an_earlier_moment_from_a_moved_folder() {
     let desk = reopen(&new).await;
     assert_eq!(desk.get("/v1/me").await.ok(200)["name"], "Olga");
     assert!(new.api().with(&token).get(&path).await.text().contains("Calle Mayor 1"));
-    prove(&desk, &download(&desk).await).await;
+    let text = download(&desk).await;
+    prove(&desk, &text).await;
+
+    for file in fs::read_dir(new.home.path().join("disk/second/files")).unwrap().flatten() {
+        let mut bytes = fs::read(file.path()).unwrap();
+        *bytes.last_mut().unwrap() ^= 1;
+        fs::write(file.path(), bytes).unwrap();
+    }
+    upload(&desk, &text).await.ok(200);
+    let ended = result(&desk).await;
+    assert!(ended["advice"].to_string().contains("Choose another folder"), "{ended}");
+    assert_eq!(step(&desk).await, Some(false));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -225,11 +242,11 @@ async fn three_nodes_hand_out_keys_only_as_their_files_allow_and_come_back_as_on
     let mut new = machine_with(&text);
     new.start(&["--restore", "keys.txt"]).await;
     let copy = new.by(&new.log_in().await);
-    assert_eq!(upload(&copy, &text).await.ok(409)["cause"], "closed");
+    assert_eq!(upload(&copy, &text).await.ok(422)["cause"], "closed");
     assert_eq!(copy.get(STATUS).await.ok(200)["one_server"], true);
     assert_eq!(new.by(&helper).get("/v1/me").await.ok(200)["name"], "Ana");
     // The folder is now that of a city with another key.
-    fs::write(new.dir.join("secrets/city-key"), format!("{}=", "A".repeat(43))).unwrap();
+    fs::write(new.dir.join("secrets/city-key"), format!("{}=", "Q".repeat(43))).unwrap();
     assert_eq!(upload(&copy, &text).await.ok(422)["cause"], "file_foreign");
     refused(&mut new, &["--restore", "keys.txt"], "another city").await;
 
