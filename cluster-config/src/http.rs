@@ -22,6 +22,9 @@ pub struct Http {
     // Not written if unset, because the previous release does not know this key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub desk_host: Option<String>,
+    /// True if every host name serves the web app for operators while `desk_host` is not set.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub shared_desk: bool,
     /// Addresses that may read the metrics, in addition to this machine. `None` for all.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub monitors: Option<Vec<IpAddr>>,
@@ -83,6 +86,7 @@ impl Http {
         if desk_host.as_deref().is_some_and(|host| !checks::is_host(host)) {
             s.wrong("desk_host", checks::HOST);
         }
+        let shared_desk = s.required("shared_desk");
         let monitors = s.optional("monitors");
         let (certificate, key) = https(s);
         let acme = s.section("acme", Acme::read);
@@ -90,6 +94,7 @@ impl Http {
             cors_origins: cors_origins?,
             public_urls: public_urls?,
             desk_host,
+            shared_desk: shared_desk?,
             monitors,
             certificate,
             key,

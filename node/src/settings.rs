@@ -188,6 +188,7 @@ pub(crate) fn hosting(config: &Config) -> Hosting {
             && config.keys_that_set(domain::setup::SetupPart::Payments).is_empty())
             || !config.cities.directories.is_empty(),
         desk_host: config.http.desk_host.clone(),
+        shared_desk: config.http.shared_desk,
         monitors: config.http.monitors.clone(),
         proxies: config.limits.proxies.clone(),
     }

@@ -67,7 +67,7 @@ impl CityFolder {
         end_imitations(&mut config);
         config.setup.folders = Some(DESK_FOLDERS.into());
         config.setup.download_keys = true;
-        config.http.monitors = Some(Vec::new());
+        (config.http.monitors, config.http.shared_desk) = (Some(Vec::new()), true);
         let mut files = new_keys()?;
         files.extend([(BOUNDARY, founding.boundary), (CA, pair.certificate), (CA_KEY, pair.key)]);
         let files = files.into_iter().map(|(name, text)| (name.to_owned(), text)).collect();

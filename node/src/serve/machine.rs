@@ -22,6 +22,10 @@ pub(super) struct MachineOptions {
     /// this you accept the terms of Let's Encrypt: https://letsencrypt.org/repository/
     #[arg(long, value_parser = cluster_config::folder::domain)]
     pub(super) domain: Option<String>,
+    /// Serve the desk only at this second name, such as desk.food.example.net. Browsers then keep
+    /// the logins of operators apart from the other apps
+    #[arg(long, value_name = "NAME", value_parser = cluster_config::folder::domain)]
+    desk_host: Option<String>,
     /// IP address to listen on; a container needs 0.0.0.0 [default: 127.0.0.1, or 0.0.0.0 with
     /// --domain]
     #[arg(long, value_name = "IP")]
@@ -101,6 +105,7 @@ impl MachineOptions {
         for own in cluster.members.iter_mut().filter(|member| member.id == node.id) {
             (own.http, own.raft) = (node.http_advertise.clone(), node.raft_advertise.clone());
         }
+        http.desk_host = self.desk_host.clone().or(http.desk_host.take());
         node.memory_mib = self.memory.or(node.memory_mib);
     }
 
@@ -108,6 +113,8 @@ impl MachineOptions {
     pub(super) fn check(&self, config: &Config) -> anyhow::Result<()> {
         let names_acme = self.acme_directory.is_some() || self.acme_port.is_some();
         ensure!(config.http.acme.is_some() || !names_acme, "the --acme options need --domain");
+        let is_apart = |desk: &String| domain_of(config).is_some_and(|domain| domain != *desk);
+        ensure!(self.desk_host.iter().all(is_apart), "--desk-host needs a different --domain");
         let plain = settings::plain_port(config).map(|at| (at, "--acme-port"));
         let own = [(config.node.http_listen, "--port"), (config.node.raft_listen, "--raft-port")];
         let mut held = Vec::new();

@@ -15,8 +15,9 @@ pub use folder::ServedFolder;
 use anyhow::{Context, ensure};
 use api::usual_taxes::UsualTaxes;
 use cluster_config::folder::{CityOptions, change_node_file};
-use cluster_config::{CityFolder, Cluster, Config};
+use cluster_config::{CityFolder, Cluster, Config, Log};
 use machine::MachineOptions;
+use std::io::IsTerminal;
 use std::path::{Path, PathBuf};
 
 /// Found a city in an empty folder, or continue the one that is there.
@@ -62,7 +63,12 @@ impl Serve {
             contradictions.join(" ")
         );
         let moves_to = self.store_options(&file, config)?;
-        Ok(ServedFolder { config: load(&file)?, file, moves_to, _lock: lock })
+        let mut config = load(&file)?;
+        if std::io::stderr().is_terminal() && config.log == Log::default() {
+            // Routine messages would hide the link.
+            config.log.level = "warn".to_owned();
+        }
+        Ok(ServedFolder { config, file, moves_to, _lock: lock })
     }
 
     /// Writes changed options into the file. Returns the node's new address for other nodes, if

@@ -40,8 +40,10 @@ impl ServedFolder {
         let Config { city, http, node, .. } = &self.config;
         let own = format!("{}://{}", http.scheme(), node.http_advertise);
         let url = http.public_urls.first().unwrap_or(&own);
-        let desk = http.desk_host.as_ref();
-        let desk = desk.map_or(format!("{url}/desk/"), |host| format!("https://{host}/"));
+        let desk = match http.desk_host.as_ref().zip(http.hosts().first()) {
+            Some((desk, first)) => url.replacen(first, desk, 1),
+            None => url.clone(),
+        } + "/desk/";
         let (name, currency, zone) = (&city.name, city.currency.as_str(), &city.time_zone);
         let mut text = format!("\n{name} ({currency}, {zone}) is running at {url}\n");
         if city.centre == CityConfig::sample().centre && *name == CityConfig::sample().name {

@@ -236,7 +236,7 @@ const secret = firstSecret();
 addEventListener("hashchange", () => firstSecret() !== secret && location.reload());
 
 const FirstPage = () => (
-  <Frame title={city().value?.name ?? t("app")} app={t("app")} ways={[]} menu="side">
+  <Frame title={city().value?.name ?? t("app")} app={t("app")} ways={[]} menu="side" login={Login}>
     <Later page="FirstOperator" secret={secret ?? ""} />
   </Frame>
 );

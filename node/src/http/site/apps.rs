@@ -41,6 +41,8 @@ pub(crate) struct Hosting {
     pub(crate) pays_by_stripe: bool,
     /// Host name that serves only the operators' app.
     pub(crate) desk_host: Option<String>,
+    /// True if all host names serve the operators' app while it has none of its own.
+    pub(crate) shared_desk: bool,
     /// Reverse proxies in front of this node.
     pub(crate) proxies: Vec<IpAddr>,
     /// Other machines that may read the metrics. `None` for all.
@@ -196,16 +198,17 @@ impl File {
 impl Hosting {
     /// Checks that an app is served at this host name. Pages of one origin can read each other's
     /// stored data. Operators have full access, so their app has a host name of its own or is only
-    /// available on this machine.
+    /// available on this machine, unless `http.shared_desk` is set.
     ///
     /// # Errors
     /// `route_unknown`, with the place where the app is available.
     fn check(&self, app: App, request: &Request) -> ApiResult<()> {
         let host = host(request);
         let here = is_loopback(host);
+        let is_shared = self.shared_desk && self.desk_host.is_none();
         let (served, elsewhere) = match app {
             App::Desk => (
-                self.is_desk(host) || (here && self.is_local(request)),
+                is_shared || self.is_desk(host) || (here && self.is_local(request)),
                 "the operators' app is only available at the host name in `http.desk_host` of \
                  the node's configuration, and on the node's own machine",
             ),
@@ -340,6 +343,7 @@ mod tests {
         let hosting = Hosting {
             pays_by_stripe: false,
             desk_host: Some("desk.example".to_owned()),
+            shared_desk: true,
             proxies: Vec::new(),
             monitors: None,
         };

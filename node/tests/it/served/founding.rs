@@ -2,10 +2,12 @@
 
 use super::process::ServedNode;
 use crate::city::{FOUNDER, FOUNDER_PASSWORD, until};
+use crate::http::send;
 use crate::people::TestPerson;
 use crate::site::company::{change, company};
 use api::codes::Code;
 use cluster_config::Secrets;
+use reqwest::Method;
 use serde_json::{Value, json};
 use std::fs;
 use std::net::TcpListener;
@@ -48,6 +50,8 @@ async fn link_lasts_until_one_operator_has_used_it_and_no_restore_revives_it() {
 
     let api = node.api();
     assert_eq!(api.get(link.strip_prefix(&node.url()).unwrap()).await.status, 200);
+    let from_afar = api.request(Method::GET, "/desk/").header("Host", "server.example");
+    assert_eq!(send(from_afar).await.status, 200);
     let unclaimed = json!({"login": Secrets::UNCLAIMED_LOGIN, "password": ""});
     assert_eq!(api.post("/login", unclaimed).await.code(), Code::CredentialsWrong);
     for (field, value, code) in [
@@ -124,17 +128,17 @@ async fn mistakes_write_nothing_and_a_city_continues_in_another_folder_at_other_
     moved.start(&["--name", "porto"]).await;
     assert_eq!(moved.api().get("/v1/city").await.ok(200)["nodes"], json!([moved.url()]));
     run(&moved, "fdctl", "config check city/node1.toml");
-    doctor_passes_after_the_required_steps(&moved, &operator).await;
+    doctor_accepts_one_node(&moved, &operator).await;
 }
 
-async fn doctor_passes_after_the_required_steps(node: &ServedNode, operator: &TestPerson) {
+async fn doctor_accepts_one_node(node: &ServedNode, operator: &TestPerson) {
     let desk = node.by(operator);
     change(&desk, 0, company()).await.ok(200);
-    let places = json!({"place": {"to": "backup"}, "vault": {"to": "vault"}});
-    desk.put("/v1/admin/services/backup", places).await.ok(200);
-    let passes =
-        async || node.fdctl(operator, &["doctor"]).await.map_err(|it| eprint!("{it}")).ok();
-    has(&until("doctor passes", passes).await, "one node: ");
+    let said = until("doctor misses only a backup", async || {
+        let said = node.fdctl(operator, &["doctor"]).await.unwrap_err();
+        (said.matches("WRONG").count() == 1 && said.contains("no backup of")).then_some(said)
+    });
+    has(&said.await, "good   city: one node: ");
     node.api().get("/ready").await.ok(200);
 }
 

@@ -29,4 +29,8 @@ async fn domain_is_added_to_a_local_city_and_the_terminal_explains_a_missing_cer
     let api = Api::new(browser.build().unwrap(), url);
     assert_eq!(api.get("/desk/").await.status, 200);
     api.post("/v1/first-operator", node.claim_request().await).await.ok(200);
+
+    node.start(&["--desk-host", "desk.example.test"]).await;
+    node.printed(&format!("Your desk: https://desk.example.test:{}/desk/", node.ports[0])).await;
+    assert_eq!(api.get("/desk/").await.status, 404);
 }
