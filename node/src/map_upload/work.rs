@@ -137,9 +137,11 @@ impl MapUploads {
         percent: Range<u8>,
     ) -> Result<T, MapRefusal> {
         let input = serde_json::to_vec(&(self.folder(id), &task)).map_err(MapRefusal::failed)?;
+        // A node must have room for its map, and beside it for the making of the next one.
+        let is_trial = matches!(task, ChildTask::Trial);
+        let memory_bytes = if is_trial { self.memory_bytes / 3 * 2 } else { self.memory_bytes };
         self.advance(&percent, 0.0);
-        let running =
-            PARSER.run_long(input, self.memory_bytes, |done| self.advance(&percent, done));
+        let running = PARSER.run_long(input, memory_bytes, |done| self.advance(&percent, done));
         let result = match running.await {
             Ok(json) => serde_json::from_slice(&json).map_err(MapRefusal::failed)?,
             Err(ParseError::TooCostly) => Err(MapRefusal::Memory),
@@ -148,7 +150,7 @@ impl MapUploads {
                 Err(MapRefusal::failed(error))
             }
         };
-        let memory_mib = self.memory_bytes >> 20;
+        let memory_mib = memory_bytes >> 20;
         result.inspect_err(|why| tracing::warn!(?why, ?task, memory_mib, "a step of a map failed"))
     }
 

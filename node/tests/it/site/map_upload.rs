@@ -10,9 +10,9 @@ use serde_json::{Value, json};
 
 const UPLOADS: &str = "/v1/admin/map/uploads";
 
-/// Returns settings under which waiting for a slow machine uses up no rate limit.
+/// Returns settings with roads, under which waiting for a slow machine uses up no rate limit.
 fn setup() -> CitySetup {
-    let tables = "[limits]\nper_account = 1000000\nper_address = 1000000".to_owned();
+    let tables = "[map]\n[limits]\nper_account = 1000000\nper_address = 1000000".to_owned();
     CitySetup { tables, ..CitySetup::default() }
 }
 

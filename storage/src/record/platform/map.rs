@@ -41,6 +41,13 @@ mod tests {
             revision: 9,
         };
         let piece = MapPiece { id: 8, number: 0, bytes: Sealed(b"tile".to_vec()) };
-        expect_test::expect![[""]].assert_eq(&(round_trip(&maps) + &round_trip(&piece)));
+        expect_test::expect![[r#"
+            \01\01\84\a7current\84\a2id\07\a4name\a3old\a2at2\a7content\84\a4ends\93\01\02\03
+            \a7streets\04\a9addresses\05\a8roads_km\06\a6upload\83\a2id\08\a7extract\84\a4nam
+            e\a3new\a5bytes\09\a7node_id\01\a3run\02\a6pieces\01\a7failure\a3why\a8revision\09
+
+            \01\01\83\a2id\08\a6number\00\a5bytes\c4\04tile
+        "#]]
+        .assert_eq(&(round_trip(&maps) + &round_trip(&piece)));
     }
 }
