@@ -71,8 +71,10 @@ impl UploadMapArgs {
             status = wait(&city, upload.id, &bar).await?;
         }
         bar.finish_and_clear();
+        let is_made = status.current.as_ref().is_some_and(|map| map.id == upload.id);
+        anyhow::ensure!(is_made || status.problem.is_some(), "somebody has cancelled the upload");
         global.output().value(&status, || shown(&status))?;
-        Ok(if status.current.is_some_and(|map| map.id == upload.id) { Exit::Yes } else { Exit::No })
+        Ok(if is_made { Exit::Yes } else { Exit::No })
     }
 }
 
