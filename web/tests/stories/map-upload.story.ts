@@ -53,6 +53,20 @@ test("operator continues an upload, draws the boundary and reloads", { skip }, a
 
   await page.reload();
   await page.getByRole("progressbar", { name: "Making map and roads" }).waitFor();
+  // The map changes once more, which the page learns only from a refused tile.
+  let hash = "first";
+  await page.context().route(/\/v1\/city\b/, async (route) => {
+    const city = await (await route.fetch()).json();
+    await route.fulfill({
+      json: { ...city, map: { hash, levels: [13], attribution: `${hash} map` } },
+    });
+  });
+  await page.context().route(/\/map\/(first|second)\//, (route) => {
+    hash = "second";
+    const isOld = route.request().url().includes("first");
+    return route.fulfill(isOld ? { status: 404, json: { code: "map_unknown" } } : { json: {} });
+  });
   status = { ...mapAt(), current: MADE };
   await page.getByText("The map is ready").waitFor();
+  await page.getByText("second map").waitFor();
 });

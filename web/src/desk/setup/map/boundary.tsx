@@ -77,7 +77,7 @@ export const BoundaryForm = (props: BoundaryForm) => {
   const marks: Pin[] = [{ name: "centre", at: centre, label: t("centre"), kind: "dot free" }];
   const view = { label: t("boundary"), ground };
   return (
-    <div class="stack">
+    <div class="map-sketch stack">
       <OneOf
         label={view.label}
         hint={t("boundary_hint")}
