@@ -1,6 +1,7 @@
 //! Gives invited members their votes, once they have caught up and make three voters or more.
 
 use super::WITHIN;
+use crate::growing::addresses;
 use crate::http::AppState;
 use crate::http::invited::{CopyProgress, Invitations, progress};
 use futures_util::StreamExt;
@@ -32,6 +33,11 @@ pub(super) async fn run(parts: &AppState) {
 async fn promote(parts: &AppState) -> anyhow::Result<()> {
     let (city, members) = (&parts.city, parts.city.members());
     let voters = members.iter().filter(|(_, votes)| *votes).count();
+    if voters > 1 {
+        // Promoting two takes two entries, and between them the city still needs its first node.
+        // Adding a voter again writes the second one if it is missing, and nothing otherwise.
+        city.add_node(addresses::own(parts.setup.file(), city)?).await?;
+    }
     if voters == members.len() {
         return Ok(());
     }
