@@ -1,4 +1,4 @@
-//! Lets a city grow by invitations (docs/adr/0036-joining.md).
+//! Lets a city grow by invitations (docs/adr/0035-joining.md).
 //!
 //! An operator gets a token. With it a new machine (`serve/join.rs`) calls `admitting`, which
 //! makes it a member without a vote and gives it the city's files. It promotes such members
