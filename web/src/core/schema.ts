@@ -300,6 +300,12 @@ export type Booked = {
   booking_id: string;
   left: Money;
 };
+export type BoundaryChoice = {
+  area_id?: number | null;
+  geojson?: string | null;
+  leave_restaurants_outside?: boolean;
+  radius_m?: number | null;
+};
 export type BulkAnswer = {
   results: BulkResult[];
 };
@@ -1064,7 +1070,7 @@ export type Erased = {
   index: number;
   pending?: OtherCity[];
 };
-export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "second_factor_needed" | "second_factor_wrong" | "second_factor_missing" | "contact_unconfirmed" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "time_in_doubt" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "debt_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
+export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "second_factor_needed" | "second_factor_wrong" | "second_factor_missing" | "contact_unconfirmed" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "map_refused" | "time_in_doubt" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "debt_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "service_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
 export type EtaWindow = {
   from: Time;
   to: Time;
@@ -1875,6 +1881,15 @@ export type FileSize = {
   no_allergens?: boolean;
   price: Money;
 };
+export type FirstOperatorRequest = {
+  login: string;
+  name: string;
+  password: string;
+  secret: string;
+};
+export type FirstOperatorState = {
+  awaited: boolean;
+};
 export type FoundExplained = {
   dish_id?: string | null;
   distance_m: number;
@@ -1989,6 +2004,10 @@ export type InviteRequest = {
   contact: string;
   role: StaffRole;
 };
+export type InviteServerRequest = {
+  address?: string | null;
+  valid_s?: number | null;
+};
 export type InvoiceTo = {
   address?: string;
   name: string;
@@ -2063,6 +2082,30 @@ export type LostKeysRequest = {
   reason: string;
   vault_key_is_lost?: boolean;
 };
+export type MapProblem = {
+  detail: string;
+  reason: string;
+};
+export type MapProgress = {
+  percent: number;
+  received: number;
+  stage: MapStage;
+};
+export type MapStage = "receiving" | "reading" | "choosing" | "making";
+export type MapStatus = {
+  current?: UploadedMap | null;
+  has_boundary: boolean;
+  most_bytes: number;
+  problem?: MapProblem | null;
+  set_in_file: string[];
+  upload?: MapUpload | null;
+};
+export type MapSurvey = {
+  areas: SurveyedArea[];
+  roads: ((number[])[])[];
+  towns: SurveyedTown[];
+  waters: ((number[])[])[];
+};
 export type MapTile = {
   b?: string | null;
   g?: string | null;
@@ -2075,6 +2118,13 @@ export type MapTile = {
   s?: string | null;
   t?: string | null;
   w?: string | null;
+};
+export type MapUpload = {
+  bytes: number;
+  id: number;
+  name: string;
+  node_id: number;
+  progress?: MapProgress | null;
 };
 export type Me = {
   account_id: string;
@@ -2314,6 +2364,10 @@ export type NewKey = {
 export type NewKeyAnswer = {
   bearer?: string | null;
   key: Key;
+};
+export type NewMapUpload = {
+  bytes: number;
+  name: string;
 };
 export type NewTracker = {
   key: string;
@@ -3133,6 +3187,18 @@ export type ReconcileRequest = {
 export type RecoveryCodes = {
   recovery_codes: string[];
 };
+export type RecoveryDownload = {
+  name: string;
+  text: string;
+};
+export type RecoveryStatus = {
+  advice?: string | null;
+  in_folder: boolean;
+  one_server: boolean;
+  restored_to?: Time | null;
+  state: string;
+  tried_at?: Time | null;
+};
 export type RefreshRequest = {
   refresh_token: string;
 };
@@ -3537,6 +3603,74 @@ export type Selling = {
   uncollected_allowance?: number | null;
   unconfirmed_cash_limit?: number | null;
 };
+export type ServerInvitation = {
+  expires_at: Time;
+  id: number;
+  line?: string | null;
+};
+export type ServerInvitations = {
+  address?: string | null;
+  domain?: string | null;
+  folders: string[];
+  open: ServerInvitation[];
+  port: number;
+  refusal?: string | null;
+  single: boolean;
+  waiting: number[];
+};
+export type ServiceException = {
+  file_keys: string[];
+  node: number;
+  problem?: string | null;
+};
+export type ServiceList = {
+  can_enter: boolean;
+  folders?: string | null;
+  services: ServiceState[];
+  silent_nodes: number[];
+};
+export type ServicePlace = {
+  access_key_id?: string | null;
+  endpoint?: string | null;
+  region?: string | null;
+  secret_access_key?: string | null;
+  to?: string | null;
+};
+export type ServiceResult = {
+  version: number;
+  warnings: string[];
+};
+export type ServiceSettings = {
+  account?: string | null;
+  allow_test_cards?: boolean | null;
+  copy?: ServicePlace | null;
+  countries?: string[] | null;
+  daily_limit?: number | null;
+  from?: string | null;
+  host?: string | null;
+  old_versions_expire?: boolean | null;
+  password?: string | null;
+  place?: ServicePlace | null;
+  port?: number | null;
+  public_key?: string | null;
+  secret_key?: string | null;
+  security?: string | null;
+  test_to?: string | null;
+  token?: string | null;
+  url?: string | null;
+  user?: string | null;
+  vault?: ServicePlace | null;
+  voice_from?: string | null;
+  webhook_secret?: string | null;
+};
+export type ServiceState = {
+  changed_at?: Time | null;
+  changed_by?: string | null;
+  exceptions: ServiceException[];
+  service: string;
+  settings?: ServiceSettings | null;
+  version: number;
+};
 export type Session = {
   device?: string | null;
   ends_at: Time;
@@ -3709,6 +3843,16 @@ export type Suggestions = {
   suggestions: string[];
 };
 export type Supply = "in_stock" | "out_of_stock" | "quantity" | "hidden";
+export type SurveyedArea = {
+  id: number;
+  km2: number;
+  name: string;
+  polygons: (((number[])[])[])[];
+};
+export type SurveyedTown = {
+  at: number[];
+  name: string;
+};
 export type Tab = {
   account_id: string;
   charged_orders: number;
@@ -3879,6 +4023,15 @@ export type UnsentMessages = {
 export type Unsettled = {
   data: Attempt[];
   has_more: boolean;
+};
+export type UploadedMap = {
+  addresses: number;
+  id: number;
+  loaded: boolean;
+  made_at: Time;
+  name: string;
+  roads_km: number;
+  streets: number;
 };
 export type UsedCoupon = {
   amount: Money;
@@ -4194,6 +4347,27 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: Comparison;
+  };
+  "GET /v1/admin/cluster/invitations": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: ServerInvitations;
+  };
+  "POST /v1/admin/cluster/invitations": {
+    path: None;
+    query: None;
+    headers: None;
+    body: InviteServerRequest;
+    answer: ServerInvitation;
+  };
+  "DELETE /v1/admin/cluster/invitations/{id}": {
+    path: { id: number };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: undefined;
   };
   "GET /v1/admin/cluster/level": {
     path: None;
@@ -4517,6 +4691,48 @@ export type Routes = {
     body: undefined;
     answer: Page_LedgerRow;
   };
+  "GET /v1/admin/map": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: MapStatus;
+  };
+  "POST /v1/admin/map/uploads": {
+    path: None;
+    query: None;
+    headers: None;
+    body: NewMapUpload;
+    answer: MapStatus;
+  };
+  "DELETE /v1/admin/map/uploads/{upload}": {
+    path: { upload: number };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: undefined;
+  };
+  "PUT /v1/admin/map/uploads/{upload}/boundary": {
+    path: { upload: number };
+    query: None;
+    headers: None;
+    body: BoundaryChoice;
+    answer: MapProgress;
+  };
+  "POST /v1/admin/map/uploads/{upload}/parts": {
+    path: { upload: number };
+    query: { offset: number };
+    headers: None;
+    body: Blob;
+    answer: MapProgress;
+  };
+  "GET /v1/admin/map/uploads/{upload}/survey": {
+    path: { upload: number };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: MapSurvey;
+  };
   "GET /v1/admin/notices": {
     path: None;
     query: { state?: NoticeState; limit?: number; cursor?: string };
@@ -4811,6 +5027,27 @@ export type Routes = {
     body: ActionRequest;
     answer: Quality;
   };
+  "GET /v1/admin/recovery": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: RecoveryStatus;
+  };
+  "POST /v1/admin/recovery/file": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: RecoveryDownload;
+  };
+  "POST /v1/admin/recovery/proof": {
+    path: None;
+    query: None;
+    headers: None;
+    body: Blob;
+    answer: RecoveryStatus;
+  };
   "GET /v1/admin/refunds/owed": {
     path: None;
     query: { cursor?: string; limit?: number };
@@ -4957,6 +5194,34 @@ export type Routes = {
     headers: { "If-Match": string };
     body: Selling;
     answer: TermsPut;
+  };
+  "GET /v1/admin/services": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: ServiceList;
+  };
+  "PUT /v1/admin/services/{service}": {
+    path: { service: string };
+    query: None;
+    headers: { "If-Match"?: string | null };
+    body: ServiceSettings;
+    answer: ServiceResult;
+  };
+  "DELETE /v1/admin/services/{service}": {
+    path: { service: string };
+    query: None;
+    headers: { "If-Match"?: string | null };
+    body: undefined;
+    answer: ServiceResult;
+  };
+  "POST /v1/admin/services/{service}/try": {
+    path: { service: string };
+    query: None;
+    headers: None;
+    body: ServiceSettings;
+    answer: ServiceResult;
   };
   "GET /v1/admin/settings": {
     path: None;
@@ -5279,6 +5544,20 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: EventStream;
+  };
+  "GET /v1/first-operator": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: FirstOperatorState;
+  };
+  "POST /v1/first-operator": {
+    path: None;
+    query: None;
+    headers: None;
+    body: FirstOperatorRequest;
+    answer: LoginAnswer;
   };
   "GET /v1/fleet/live": {
     path: None;
