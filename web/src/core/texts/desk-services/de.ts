@@ -57,7 +57,7 @@ export const de: Translation<typeof en> = {
   secret_access_key_hint: "Der Anbieter zeigt ihn einmal, beim Anlegen.",
   vault: "Schlüssel der Personen getrennt aufbewahren",
   vault_hint:
-    "Schützt Namen und Adressen, falls die Sicherung gestohlen wird. Die Wiederherstellung braucht dann beide Orte.",
+    "Alte Kopien der Sicherung verraten so keine gelöschte Person. Die Wiederherstellung braucht dann beide Orte.",
   old_versions_expire: "Eine Regel beim Anbieter löscht alte Dateiversionen",
   copy: "Kopie an einem zweiten Ort aufbewahren",
   kept: "Gespeichert, wird nie mehr angezeigt. Zum Behalten leer lassen, außer Adresse oder Benutzer ändern sich.",

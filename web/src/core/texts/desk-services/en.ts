@@ -56,7 +56,7 @@ export const en = {
   secret_access_key_hint: "The provider shows it once, when you create the key.",
   vault: "Keep the keys of people elsewhere",
   vault_hint:
-    "Protects names and addresses if the backup is stolen. A restore then needs both places.",
+    "Old copies of the backup then reveal no erased person. A restore then needs both places.",
   old_versions_expire: "A rule at the provider deletes old versions of files",
   copy: "Keep a copy in a second place",
   kept: "Saved, and never shown again. Leave it empty to keep it, unless address or user change.",

@@ -58,7 +58,7 @@ export const es: Translation<typeof en> = {
   secret_access_key_hint: "El proveedor la muestra una vez, al crearla.",
   vault: "Guardar aparte las claves de las personas",
   vault_hint:
-    "Protege nombres y direcciones si roban la copia. Para restaurar hacen falta entonces ambos lugares.",
+    "Así las copias antiguas no revelan a ninguna persona borrada. Para restaurar hacen falta entonces ambos lugares.",
   old_versions_expire: "Una regla del proveedor borra las versiones antiguas de los archivos",
   copy: "Guardar una copia en otro lugar",
   kept: "Guardado; no se vuelve a mostrar. Déjalo vacío para conservarlo, salvo que cambien dirección o usuario.",

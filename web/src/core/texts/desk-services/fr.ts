@@ -58,7 +58,7 @@ export const fr: Translation<typeof en> = {
   secret_access_key_hint: "Le fournisseur ne l’affiche qu’à sa création.",
   vault: "Garder à part les clés des personnes",
   vault_hint:
-    "Protège les noms et adresses si la sauvegarde est volée. Une restauration exige alors les deux emplacements.",
+    "Les anciennes copies ne révèlent ainsi aucune personne effacée. Une restauration exige alors les deux emplacements.",
   old_versions_expire: "Une règle du fournisseur supprime les anciennes versions des fichiers",
   copy: "Garder une copie à un second endroit",
   kept: "Enregistré, jamais réaffiché. Laissez vide pour le garder, sauf si l’adresse ou l’utilisateur change.",

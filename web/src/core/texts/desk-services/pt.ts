@@ -58,7 +58,7 @@ export const pt: Translation<typeof en> = {
   secret_access_key_hint: "O fornecedor mostra-a uma vez, ao criá-la.",
   vault: "Guardar à parte as chaves das pessoas",
   vault_hint:
-    "Protege nomes e moradas se a cópia for roubada. O restauro exige então os dois locais.",
+    "Assim as cópias antigas não revelam nenhuma pessoa apagada. O restauro exige então os dois locais.",
   old_versions_expire: "Uma regra do fornecedor apaga as versões antigas dos ficheiros",
   copy: "Guardar uma cópia noutro local",
   kept: "Guardado; não volta a ser mostrado. Deixe vazio para o manter, salvo se o endereço ou o utilizador mudar.",
