@@ -59,6 +59,7 @@ pub mod serve;
 mod settings;
 mod settings_check;
 mod setup;
+mod site_settings;
 
 pub use node_payments::{sandbox, signature};
 pub use node_process::logs;

@@ -11,6 +11,7 @@ use crate::map_upload::MapUploads;
 use crate::settings_check::SettingsCheck;
 use crate::setup::Setup;
 use crate::setup::clients::Clients;
+use crate::site_settings::{describe_city, hosting};
 use crate::{backup, catch_up, founding, http, settings};
 use anyhow::Context;
 use api::server::{ClosedPort, listen, serve};
@@ -150,7 +151,7 @@ impl Node {
             city: city.clone(),
             reader: reader.clone(),
             number: CityNumber(config.city.number),
-            about: settings::describe_city(&config, city.clone())?,
+            about: describe_city(&config, city.clone())?,
             settings: check,
             tokens,
             names: Names::new(reader.clone(), vault.clone()),
@@ -182,7 +183,7 @@ impl Node {
             kept_hash: SavedStateHash::default(),
             long_reads: LongReads::on(&threads[1]),
             brief_reads: BriefReads::new(),
-            hosting: Arc::new(settings::hosting(&config)),
+            hosting: Arc::new(hosting(&config)),
             backup: BackupState::default(),
             cold,
             setup,

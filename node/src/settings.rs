@@ -1,8 +1,6 @@
 //! Converts the configuration to the settings of each part.
 
-use crate::http::{CityDescription, Hosting, NodeUrls};
 use anyhow::{Context, bail};
-use api::city::{CityBounds, CityPayment};
 use api::server::{
     self, CertificateFiles, ConnectionLimiter, Https, TooFewFiles, connections_for,
     raise_open_files,
@@ -14,7 +12,7 @@ use domain::Level;
 use domain::Rule;
 use domain::ids::CityNumber;
 use geo_index::{Area, MAX_HALF_SIDE_M};
-use node_outbound::notices::{Language, ProviderSecrets, Providers};
+use node_outbound::notices::{ProviderSecrets, Providers};
 use node_outbound::sinks::Nats;
 use node_outbound::webhooks::Sender;
 use node_payments::gateways::{Account, EmbeddedGateway, Gateway, SandboxClient, Stripe};
@@ -179,80 +177,11 @@ pub(crate) fn plain_port(config: &Config) -> Option<SocketAddr> {
     config.http.acme.as_ref().map(|acme| acme.listen.unwrap_or(usual))
 }
 
-/// Settings for the web server of the apps.
-pub(crate) fn hosting(config: &Config) -> Hosting {
-    Hosting {
-        // A device keeps the page of one city, and uses it in all others. It also still has the
-        // page from before Stripe was entered.
-        pays_by_stripe: (!config.setup.imitations
-            && config.keys_that_set(domain::setup::SetupPart::Payments).is_empty())
-            || !config.cities.directories.is_empty(),
-        desk_host: config.http.desk_host.clone(),
-        shared_desk: config.http.shared_desk,
-        monitors: config.http.monitors.clone(),
-        proxies: config.limits.proxies.clone(),
-    }
-}
-
 /// Origins that may call the API, in addition to the nodes: the configured ones and the host of the
 /// operators' app.
 pub(crate) fn callers(config: &Config) -> Vec<String> {
     let desk = config.http.desk_host.iter().map(|host| format!("https://{host}"));
     config.http.cors_origins.iter().cloned().chain(desk).collect()
-}
-
-/// Facts about the city for apps.
-pub(crate) fn describe_city(
-    config: &Config,
-    city: raft::CityHandle,
-) -> anyhow::Result<CityDescription> {
-    let (of, payments) = (&config.city, &config.payments);
-    let gateway = match payments.gateway {
-        cluster_config::Gateway::Embedded => "embedded",
-        cluster_config::Gateway::Sandbox => "sandbox",
-        cluster_config::Gateway::Stripe => "stripe",
-        cluster_config::Gateway::None => "none",
-    };
-    let [south_west, north_east] = area(config)?.corners();
-    let currency = of.currency.as_str();
-    let city_itself = api::city::CityInfo {
-        slug: of.slug.clone(),
-        number: of.number,
-        name: of.name.clone(),
-        currency: currency.to_owned(),
-        decimals: domain::money::decimals(currency),
-        time_zone: of.time_zone.clone(),
-        language: of.language.clone(),
-        languages: languages(),
-        country: of.country().map(str::to_owned),
-        centre: of.centre.position().into(),
-        bounds: CityBounds {
-            west: south_west.lng(),
-            south: south_west.lat(),
-            east: north_east.lng(),
-            north: north_east.lat(),
-        },
-        map: None,
-        payment: CityPayment {
-            gateway: gateway.to_owned(),
-            public_key: payments.public_key.clone(),
-            no_cash: false,
-        },
-        company: None,
-        samples_blocked: false,
-        day_begins_hour: None,
-        push_key: None,
-        nodes: Vec::new(),
-        version: VERSION.to_owned(),
-    };
-    Ok(CityDescription::new(city_itself, NodeUrls::new(config, city)))
-}
-
-/// Languages of the messages, as BCP 47 tags.
-fn languages() -> Vec<String> {
-    let mut tags = Language::ALL.map(|language| language.tag().to_owned());
-    tags.sort_unstable();
-    tags.into()
 }
 
 /// Area of the city, outside of which positions are rejected.

@@ -18,7 +18,9 @@ use node_live::pings::Pings;
 use node_live::roads::CityRoads;
 use node_live::tracking::Tracking;
 use node_outbound::cities::OtherCities;
+use node_outbound::notices::Providers;
 use node_outbound::webhooks::Sender;
+use node_payments::gateways::Gateway;
 use node_people::contacts::Contacts;
 use node_people::passwords::Passwords;
 use node_people::pictures::Pictures;
@@ -120,4 +122,29 @@ node_parts! {
     pub backup: BackupState,
     pub cold: crate::cold::ColdStorage,
     pub certificates: OrderedCertificates,
+}
+
+impl NodeParts {
+    /// Returns the current providers of messages.
+    pub(crate) fn providers(&self) -> Providers {
+        self.clients.now().providers.clone()
+    }
+}
+
+impl FromRef<AppState> for Providers {
+    fn from_ref(state: &AppState) -> Self {
+        state.providers()
+    }
+}
+
+impl FromRef<AppState> for Gateway {
+    fn from_ref(state: &AppState) -> Self {
+        state.clients.now().gateway.clone()
+    }
+}
+
+impl FromRef<AppState> for Arc<CityFacts> {
+    fn from_ref(state: &AppState) -> Self {
+        Self::clone(&state.clients.now().facts)
+    }
 }

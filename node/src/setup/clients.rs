@@ -3,9 +3,7 @@
 //! than the replica.
 
 use super::Setup;
-use crate::http::{AppState, NodeParts};
 use crate::settings;
-use axum::extract::FromRef;
 use cluster_config::{Config, NoticeAdapter};
 use domain::setup::SetupPart;
 use node_leader::ServiceClients;
@@ -107,7 +105,8 @@ impl Clients {
     }
 }
 
-pub(super) fn providers(
+/// Creates the providers of a configuration.
+pub(crate) fn providers(
     setup: &Setup,
     config: &Config,
     facts: &CityFacts,
@@ -122,29 +121,4 @@ fn marked(facts: &CityFacts, setting: TestSetting, holds: bool) -> CityFacts {
     facts.test_only.extend(holds.then_some(setting));
     facts.test_only.sort_by_key(|it| *it as u8);
     facts
-}
-
-impl NodeParts {
-    /// Returns the current providers of messages.
-    pub(crate) fn providers(&self) -> Providers {
-        self.clients.now().providers.clone()
-    }
-}
-
-impl FromRef<AppState> for Providers {
-    fn from_ref(state: &AppState) -> Self {
-        state.providers()
-    }
-}
-
-impl FromRef<AppState> for Gateway {
-    fn from_ref(state: &AppState) -> Self {
-        state.clients.now().gateway.clone()
-    }
-}
-
-impl FromRef<AppState> for Arc<CityFacts> {
-    fn from_ref(state: &AppState) -> Self {
-        Self::clone(&state.clients.now().facts)
-    }
 }

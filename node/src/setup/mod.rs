@@ -3,7 +3,6 @@
 
 pub(crate) mod clients;
 pub(crate) mod store;
-pub(crate) mod try_providers;
 
 use cluster_config::entered::EnteredServices;
 use cluster_config::{Config, Gateway, NoticeAdapter};

@@ -7,3 +7,4 @@ pub(super) mod routes;
 mod service_input;
 pub(super) mod services;
 mod try_places;
+mod try_providers;

@@ -3,7 +3,7 @@
 use super::service_input::{
     check_hosts, is_secret, redacted, replaced, settings_of, trimmed, without_secrets,
 };
-use super::try_places;
+use super::{try_places, try_providers};
 use crate::http::AppState;
 use crate::http::request::auth::{Caller, FullAccess, Operator};
 use crate::http::request::body::Json;
@@ -12,7 +12,7 @@ use crate::http::request::fresh::FreshOperator;
 use crate::http::request::params::if_match;
 use crate::http::request::reading::{FdIndex, Reads};
 use crate::http::request::writing::Log;
-use crate::setup::{store, try_providers};
+use crate::setup::store;
 use api::codes::Code;
 use api::setup::services::{
     ServiceException, ServiceList, ServiceResult, ServiceSettings, ServiceState,

@@ -1,9 +1,9 @@
 //! Tries Stripe, a mail server and Twilio before they are stored. No trial moves money, and a
 //! message is sent only on request. Each error is a reason for the operator.
 
-use super::clients::providers;
 use crate::http::NodeParts;
 use crate::settings;
+use crate::setup::clients::providers;
 use cluster_config::Config;
 use cluster_config::entered::Secret;
 use domain::ids::NoticeId;
