@@ -50,7 +50,9 @@ impl ServedFolder {
 
 /// Creates and locks the folder, and removes what a killed process had begun to write.
 pub(super) fn lock(dir: &Path) -> anyhow::Result<File> {
-    let made = DirBuilder::new().recursive(true).mode(0o700).create(dir);
+    // Only the city's folder is private: a service's user must pass through those above it.
+    let above = dir.parent().map_or(Ok(()), std::fs::create_dir_all);
+    let made = above.and_then(|()| DirBuilder::new().recursive(true).mode(0o700).create(dir));
     let what = || format!("{} must be a folder that this user may write to", dir.display());
     let folder = made.and_then(|()| File::open(dir)).with_context(what)?;
     match folder.try_lock() {
@@ -119,4 +121,18 @@ pub(super) fn require_data(config: &Config) -> anyhow::Result<()> {
         config.node.data_dir.display()
     );
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use std::os::unix::fs::MetadataExt;
+
+    #[test]
+    fn only_the_folder_of_the_city_is_private() {
+        let top = tempfile::tempdir().unwrap();
+        super::lock(&top.path().join("fd/city")).unwrap();
+        std::fs::create_dir(top.path().join("usual")).unwrap();
+        let mode = |name| top.path().join(name).metadata().unwrap().mode() & 0o777;
+        assert_eq!([mode("fd"), mode("fd/city")], [mode("usual"), 0o700]);
+    }
 }
