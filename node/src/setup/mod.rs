@@ -128,6 +128,15 @@ impl Setup {
     }
 }
 
+/// Leaves a city whose Stripe is removed or unusable with cash only, unless its file names a
+/// gateway. The imitation would take test cards, and report real refunds as paid.
+pub(crate) fn end_imitated_payments(file: &Config, config: &mut Config) {
+    let is_default = file.keys_that_set(SetupPart::Payments).is_empty();
+    if is_default && config.payments.gateway == Gateway::Embedded {
+        config.payments.gateway = Gateway::None;
+    }
+}
+
 impl LoadedSetup {
     fn configure(&mut self, file: &Config, keys: &CityKeys) -> Config {
         self.unusable.clear();
@@ -144,11 +153,12 @@ impl LoadedSetup {
         for (part, why) in &self.unusable {
             tracing::warn!(service = part.name(), "this node cannot use what was entered: {why}");
             // An imitation must not take the place of a real service.
-            if *part == SetupPart::Payments {
-                config.payments.gateway = Gateway::None;
-            } else if matches!(part, SetupPart::Mail | SetupPart::Twilio) {
+            if matches!(part, SetupPart::Mail | SetupPart::Twilio) {
                 config.notices.adapter = NoticeAdapter::Http;
             }
+        }
+        if self.entries.iter().any(|it| it.part == SetupPart::Payments) {
+            end_imitated_payments(file, &mut config);
         }
         config
     }

@@ -12,7 +12,7 @@ use crate::http::request::fresh::FreshOperator;
 use crate::http::request::params::if_match;
 use crate::http::request::reading::{FdIndex, Reads};
 use crate::http::request::writing::Log;
-use crate::setup::store;
+use crate::setup::{end_imitated_payments, store};
 use api::codes::Code;
 use api::setup::services::{
     ServiceException, ServiceList, ServiceResult, ServiceSettings, ServiceState,
@@ -157,7 +157,8 @@ pub(super) async fn remove_service(
 ) -> ApiResult<Response> {
     let edit = ServiceEdit::of(parts, reads, &name, Value::Null).await?;
     edit.check_version(&headers)?;
-    let (candidate, _) = edit.parts.setup.file().with_usable(&edit.after);
+    let (mut candidate, _) = edit.parts.setup.file().with_usable(&edit.after);
+    end_imitated_payments(edit.parts.setup.file(), &mut candidate);
     Box::pin(edit.store(&candidate, &log, operator.caller, Vec::new())).await
 }
 

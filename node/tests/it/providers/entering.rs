@@ -81,6 +81,8 @@ async fn stripe_replaces_the_imitation_on_all_nodes_and_open_payments_keep_their
     // No key could make this refund, so it holds up no change.
     paying.refund(&id, "of the test account", 100).await;
     desk.delete(PAYMENTS, json!({})).await.ok(200);
+    // The imitation would report that refund as paid.
+    all_show(&paying.city, "/v1/city", "/payment/gateway", json!("none")).await;
     paying.city.end().await;
 }
 
