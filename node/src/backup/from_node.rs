@@ -17,6 +17,8 @@ const ALONE: &str = "This node is now the only one of the city. Keep the old nod
     change the key of the payment gateway in case they return. Start this node, and add two more \
     soon with `fdctl node add`.\n";
 const CLOSED: &str = "It is closed: check the city, then run `fdctl city open`.\n";
+const NOT_CLOSED: &str = "This has not closed the city: it may charge cards and send messages as \
+    soon as it starts. For a copy, first run this again with --closed.\n";
 
 /// Makes `dir` the start of a new incarnation of its city. Returns the result and the next steps,
 /// in words.
@@ -53,7 +55,7 @@ pub(crate) async fn from_node(
         let (incarnation, notes) = Box::pin(close(node, voters, &keys)).await?;
         (incarnation, notes, CLOSED)
     } else {
-        (node.restore(&new).await?, String::new(), "")
+        (node.restore(&new).await?, String::new(), NOT_CLOSED)
     };
     Ok(format!("{shown} begins incarnation {incarnation} of its city.\n{notes}{next}{last}"))
 }

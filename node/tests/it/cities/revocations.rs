@@ -239,6 +239,8 @@ async fn restore(network: &mut Network, number: usize) {
     let data = &city.config(1).node.data_dir;
     std::fs::remove_dir_all(data).unwrap();
     std::fs::rename(city.dir().join("copy"), data).unwrap();
+    let told = fdnode(city.config(1), &["restore", "--from-node", data.to_str().unwrap()]).unwrap();
+    assert!(told.contains("again with --closed"), "{told}");
     fdnode(city.config(1), &["restore", "--closed", "--from-node", data.to_str().unwrap()])
         .unwrap();
     city.start_node(1).await;
