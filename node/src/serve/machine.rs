@@ -80,7 +80,9 @@ impl MachineOptions {
         let ip = self.listen.unwrap_or(usual.ip());
         let new = SocketAddr::new(ip, self.port.unwrap_or(usual.port()));
         let Config { node, http, cluster, .. } = config;
-        let raft_ip = if ip == old.ip() { node.raft_listen.ip() } else { ip };
+        // Other nodes keep calling the address that they know.
+        let stays = ip == old.ip() || cluster.members.len() > 1;
+        let raft_ip = if stays { node.raft_listen.ip() } else { ip };
         let raft = SocketAddr::new(raft_ip, self.raft_port.unwrap_or(node.raft_listen.port()));
         move_to(new, &mut node.http_listen, &mut node.http_advertise);
         move_to(raft, &mut node.raft_listen, &mut node.raft_advertise);
@@ -171,7 +173,7 @@ fn mebibytes(typed: &str) -> Result<u64, &'static str> {
 mod tests {
     use super::*;
     use clap::Parser;
-    use cluster_config::CityConfig;
+    use cluster_config::{CityConfig, Member};
 
     #[derive(Parser)]
     struct ServeLine {
@@ -199,5 +201,11 @@ mod tests {
             }
         }
         assert_eq!(config.node.memory_mib, Some(2_048));
+
+        let member = |id| Member { id, raft: String::new(), http: String::new() };
+        config.cluster.members = vec![member(1), member(2)];
+        ServeLine::parse_from(["serve", "--listen", "127.0.0.1"]).machine.apply(&mut config);
+        let listeners = [config.node.http_listen, config.node.raft_listen];
+        assert_eq!(listeners.map(|it| it.to_string()), ["127.0.0.1:8443", "0.0.0.0:9080"]);
     }
 }

@@ -76,8 +76,12 @@ impl Serve {
     fn store_options(&self, file: &Path, old: Config) -> anyhow::Result<Option<String>> {
         let mut new = old.clone();
         self.machine.apply(&mut new);
+        // A node that has just joined lists no members yet.
+        let is_single = old.cluster.members.len() == 1;
+        let advertised =
+            |it: &Config| [&it.node.http_advertise, &it.node.raft_advertise].map(String::clone);
         ensure!(
-            old.cluster.members.len() <= 1 || new.cluster == old.cluster,
+            is_single || advertised(&new) == advertised(&old),
             "the city's other nodes know this one at {} and {}: leave out the options that change \
              that, or replace the node",
             old.node.http_advertise,

@@ -92,6 +92,8 @@ async fn line_admits_one_machine_and_each_mistake_leaves_the_city_as_it_was() {
     second.spawn(&["--join", &token]);
     second.printed("Another node runs on the same machine").await;
     second.kill();
+    let other_port = second.ports[2].to_string();
+    refused(&mut second, &token, &["--raft-port", &other_port], "know this one at").await;
     std::fs::remove_dir_all(&second.dir).unwrap();
     second.start(&["--join", &token]).await;
     refused(&mut third, &token, &[], "already used, for node 2").await;
