@@ -66,7 +66,8 @@ impl OrderingCustomers<'_> {
         for [token, id, lines] in placed {
             until(&format!("{id} is paid and goes to {lines}"), async || {
                 let answer = api.with(&token).try_get(&format!("/v1/order/{id}")).await;
-                let order = answer.filter(|it| it.status != 503)?.ok(200);
+                // If the leader is slow, a replica that is behind answers by itself.
+                let order = answer.filter(|it| it.status == 200)?.ok(200);
                 // No kitchen answers, so a slow run sees the first orders given back.
                 let is_paid = ["authorized", "voided"].contains(&order["payment_state"].as_str()?);
                 (is_paid && order["address"]["lines"] == lines).then_some(())
