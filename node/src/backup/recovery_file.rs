@@ -167,3 +167,33 @@ pub(crate) fn fingerprint(
     let domain = file.http.acme.as_ref().and(file.http.hosts().into_iter().next());
     checksum(json!([keys, places, entered, domain]).to_string().as_bytes())
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::places::destination;
+    use cluster_config::entered::EnteredServices;
+
+    /// Operators keep such files for years. Never change the sample: add one for a new format.
+    #[test]
+    fn sample_of_format_1_gives_its_keys_and_places() {
+        let sample = include_bytes!("recovery-format-1.txt");
+        let (file, settings) = RecoveryFile::parse(sample.to_vec()).unwrap();
+        assert_eq!(file.folders.as_deref(), Some(Path::new("/srv/city/storage")));
+        let dir = tempfile::tempdir().unwrap();
+        let written = file.folder.write_config(dir.path(), settings).unwrap();
+        let config = Config::load(&written).unwrap();
+        assert_eq!(config.missing_files(), []);
+        assert!(file.is_of(&config));
+        let entered = EnteredServices { backup: file.backup, ..EnteredServices::default() };
+        let backup = config.with_entered(&entered).unwrap().backup;
+        assert!(backup.old_versions_expire);
+        for (place, to) in [(backup.place, "s3://a/backup"), (backup.vault, "s3://b/backup-keys")] {
+            let at = destination(&place).unwrap().unwrap();
+            assert_eq!(at.to, to);
+            assert_eq!(at.endpoint.as_deref(), Some("https://s3.example.net"));
+            assert_eq!(at.region.as_deref(), Some("eu-west-1"));
+            assert!(at.credentials.unwrap().contains("sample-secret"));
+        }
+    }
+}
