@@ -164,6 +164,13 @@ impl SharedCold {
         self.places.as_ref().filter(|_| !self.settings.read_only)
     }
 
+    /// Returns true if other settings keep all of these places, perhaps with new credentials.
+    pub(crate) fn stays_in(&self, other: &cluster_config::Cold) -> bool {
+        self.settings.places().all(|(_, old)| {
+            other.places().any(|(_, new)| old.to == new.to && old.endpoint == new.endpoint)
+        })
+    }
+
     /// Returns the start of the day that lies `days` before `now`, so that whole days move.
     fn days_before(&self, now: Timestamp, days: u32) -> Timestamp {
         let then = now.plus_ms(-i64::from(days) * DAY_MS);

@@ -2,8 +2,9 @@
 //! space. The leader moves records every hour, and when an operator asks.
 
 use super::mover::Mover;
+use super::verify::named_files;
 use super::{ColdStorage, SharedCold, pictures, space};
-use anyhow::{Context, bail};
+use anyhow::{Context, bail, ensure};
 use domain::cold::{ColdCommand, ColdNote, ColdProgress};
 use domain::limits::TEXT_LETTERS;
 use domain::sales::PastCursor;
@@ -58,10 +59,18 @@ impl ColdTask {
         let (long_reads, mut changes) = (self.long_reads.clone(), self.storage.setup.config());
         let tasks = Box::pin(async move {
             loop {
-                self.cold = self.storage.current();
+                let former = std::mem::replace(&mut self.cold, self.storage.current());
                 let is_in_use = self.cold.places.is_some() || self.cold.keep_private_days.is_some();
-                let work =
-                    async { tokio::join!(self.lead(), self.note_marks(), space::run(&self)) };
+                let lead = async {
+                    if let Err(error) = Box::pin(self.take_over(&former)).await {
+                        tracing::error!(
+                            "files may be left in the old place of cold storage: {error:#}. Keep \
+                             it until `fdctl cold verify --full` passes"
+                        );
+                    }
+                    self.lead().await;
+                };
+                let work = async { tokio::join!(lead, self.note_marks(), space::run(&self)) };
                 let changed = async {
                     while changes.changed().await.is_ok()
                         && Arc::ptr_eq(&self.cold, &self.storage.current())
@@ -74,6 +83,19 @@ impl ColdTask {
             }
         });
         stop.run_until_cancelled(long_reads.run(tasks)).await;
+    }
+
+    /// Fetches, on the leader, a batch that was recorded between the check of a new place and the
+    /// change to it.
+    async fn take_over(&self, former: &SharedCold) -> anyhow::Result<()> {
+        let (Some(old), Some(new)) = (&former.places, &self.cold.places) else { return Ok(()) };
+        let leads = self.city.leadership().borrow().leads;
+        if !leads || former.stays_in(&self.cold.settings) || self.storage.is_read_only() {
+            return Ok(());
+        }
+        self.city.read_barrier(VERDICT_WITHIN).await?;
+        let named = self.read(|view| Ok(named_files(&view)?)).await?;
+        new.fetch_from(old, &named).await
     }
 
     /// Waits until `holds` is true. It is asked again only after new log entries or a new leader.
@@ -103,6 +125,8 @@ impl ColdTask {
 
     /// Proposes a command, and waits until this node has applied it. Returns its log index.
     pub(super) async fn propose(&self, command: ColdCommand) -> anyhow::Result<u64> {
+        // The tasks are started again only a moment after a change of the places.
+        ensure!(Arc::ptr_eq(&self.cold, &self.storage.current()), "the settings have changed");
         // The clock may jump during a run.
         TimeCheck::of(&self.city).certain().context("the city's time is in doubt")?;
         let (name, command) = (command.name(), Command::Cold(Box::new(command)));

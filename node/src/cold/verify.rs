@@ -1,14 +1,14 @@
 //! Checks the files that the state names, and mends one place from the other.
 
 use super::places::{PlaceError, Places};
-use anyhow::{anyhow, ensure};
+use anyhow::{Context, anyhow, ensure};
 use api::cold::{ColdVerified, ColdVerifyRequest};
 use archive::cold::{ColdError, ColdPlace};
 use cluster_config::Config;
 use domain::cold::{ColdBatch, ColdFile};
 use futures_util::future::join_all;
 use node_process::secrets;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use storage::CityView;
@@ -97,6 +97,31 @@ impl Places {
         }
         self.claim_empty().await?;
         found.problems.into_iter().next().map_or(Ok(()), |problem| Err(anyhow!(problem)))
+    }
+
+    /// Copies the named files that these places lack from the former ones, and then marks them.
+    pub(super) async fn fetch_from(
+        &self,
+        former: &Self,
+        named: &[(String, ColdFile)],
+    ) -> anyhow::Result<()> {
+        for (_, place) in &self.all {
+            let mut present = BTreeSet::new();
+            if self.mark_of(place).await?.is_some() {
+                present = place.list().await?.into_iter().map(|it| it.path).collect();
+            }
+            for (path, file) in named {
+                if !present.contains(path) {
+                    let copies = former.read_each(path, *file).await;
+                    let copy = copies.into_iter().reduce(Result::or);
+                    let bytes = copy.context("there is no place")??;
+                    place.write(path, bytes.to_vec()).await?;
+                    place.read(path, &file.hash.0).await?;
+                }
+            }
+            self.claim(place).await?;
+        }
+        Ok(())
     }
 
     /// Checks that these places can take over: one has all files, and the other too or is new.
@@ -193,4 +218,32 @@ async fn lost_in(
         Some(bytes) => (*bytes != file.bytes).then(|| ColdError::Damaged(path.clone())),
     });
     Ok(lost.take(NAMED).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use archive::cold::sha256;
+    use cluster_config::SAMPLE_CITY;
+    use domain::sealed::Digest;
+
+    #[tokio::test]
+    async fn new_place_fetches_files_that_reached_only_the_former_one() {
+        let dirs = [tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap()];
+        let text = format!("{SAMPLE_CITY}\n[node]\nid = 1\n[tls]\nplain_on_loopback = true");
+        let [old, new] = dirs.each_ref().map(|dir| {
+            let mut config = Config::parse(&text, dir.path()).unwrap();
+            config.cold.place.to = Some(dir.path().display().to_string());
+            Places::of(&config, &[7; 32]).unwrap().unwrap()
+        });
+        old.claim(&old.all[0].1).await.unwrap();
+        let file = ColdFile { hash: Digest(sha256(b"late")), bytes: 4 };
+        // The new place has no mark at first.
+        for path in ["sealed/first", "sealed/second"] {
+            old.all[0].1.write(path, b"late".to_vec()).await.unwrap();
+            new.fetch_from(&old, &[(path.to_owned(), file)]).await.unwrap();
+            new.all[0].1.read(path, &file.hash.0).await.unwrap();
+            new.marks().await.unwrap();
+        }
+    }
 }

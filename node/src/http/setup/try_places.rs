@@ -90,11 +90,7 @@ pub(crate) async fn cold(parts: &NodeParts, candidate: &Config) -> Result<Vec<St
 /// The reason for the operator.
 pub(crate) async fn may_change_cold(parts: &NodeParts, candidate: &Config) -> Result<(), String> {
     let (config, reader, now) = (candidate.clone(), parts.reader.clone(), parts.cold.current());
-    let is_same = |old: &BackupLocation, new: &BackupLocation| {
-        (&old.to, &old.endpoint) == (&new.to, &new.endpoint)
-    };
-    let stays = |old| config.cold.places().any(|(_, new)| is_same(old, new));
-    if now.places.is_some() && now.settings.places().all(|(_, old)| stays(old)) {
+    if now.places.is_some() && now.stays_in(&config.cold) {
         return Ok(());
     }
     bounded(parts, async move {
