@@ -103,8 +103,8 @@ impl BackupTask {
         let entry = self.of.reader.view().setup(SetupPart::Backup).ok().flatten();
         let changed_at = entry.map(|it| it.revision);
         let is_open = |known: BackupProgress| {
-            let is_uploading = known.shipped_ms.is_some() && known.problems.is_empty();
-            is_uploading && known.shipped < changed_at
+            let has_failed = known.problems.contains_key(&BackupPart::Log);
+            known.shipped_ms.is_some() && !has_failed && known.shipped < changed_at
         };
         while is_open(state.known()) && Instant::now() < give_up {
             state.want_log();

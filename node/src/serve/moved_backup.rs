@@ -37,6 +37,11 @@ fn place(typed: &str) -> std::io::Result<String> {
 }
 
 impl MovedBackup {
+    /// Returns true if the operator has chosen the place, and not only its credentials.
+    pub(super) fn names_place(&self) -> bool {
+        self.from.is_some() || self.s3_endpoint.is_some()
+    }
+
     /// Returns the entered backup as this machine reaches it, and allows its folder in `config`.
     /// A backup that the node's file sets is changed in `config` instead.
     pub(super) fn locate(

@@ -22,6 +22,7 @@ use domain::time::{HOUR_MS, Timestamp};
 use node_people::vault::CityKeys;
 use node_process::{clock, secrets};
 use raft::Replay;
+use std::cell::Cell;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
@@ -123,9 +124,11 @@ impl RestoreOptions {
         let keys = CityKeys::new(&secrets::of_city(&config)?.0);
         let Self { at, index, without_keys, .. } = *self;
         let wish = FromBackup { at, index, without_keys, ..FromBackup::default() };
-        let adapt = |state: &Replay| self.adapt(file, entered.backup.as_ref(), &keys, state);
+        let (backup, warning) = (entered.backup.as_ref(), Cell::new(None));
+        let adapt = |state: &Replay| self.adapt(file, backup, &keys, state, &warning);
         let mut restored = wish.run_with(&config, &adapt).await?;
         restored.dir = dir;
+        restored.notes.extend(warning.take());
         // A running city writes its time into the log twice an hour.
         let hours = (clock::now().0 - restored.at.0) / HOUR_MS;
         if hours > 1 && at.is_none() && index.is_none() {
@@ -147,6 +150,7 @@ impl RestoreOptions {
         backup: Option<&EnteredBackup>,
         keys: &CityKeys,
         state: &Replay,
+        warning: &Cell<Option<String>>,
     ) -> anyhow::Result<Vec<Command>> {
         use SetupPart::{Backup, Cold, Invitations, KeysProof};
         let (view, mut commands) = (state.reader().view(), Vec::new());
@@ -157,15 +161,19 @@ impl RestoreOptions {
         if let Some(old) = &file.backup {
             let is_later = view.setup(Backup)?.is_some_and(|it| it.revision > file.index);
             let is_named = self.moved != MovedBackup::default();
-            match stored.value.as_ref().filter(|it| is_later && !is_named && *it != old) {
-                Some(new) => ensure!(
-                    (&new.place.to, &new.place.endpoint) == (&old.place.to, &old.place.endpoint),
-                    "the backup moved to {} after this file was made: use a newer file, or name \
-                     the place that you mean with --from",
-                    new.place.to
-                ),
-                None if stored.value.as_ref() == backup => {}
-                None => commands.push(store::command(keys, Backup, stored.version, backup)?),
+            if is_later && let Some(change) = departure(old, stored.value.as_ref()) {
+                ensure!(
+                    self.moved.names_place(),
+                    "{change}: use a newer file, or name the place that you mean with --from"
+                );
+                warning.set(Some(format!(
+                    "Warning: {change}. Its old place lacks all later orders: check that you have \
+                     named the newest place before you reopen the city."
+                )));
+            }
+            let is_newer = is_later && !is_named && stored.value.as_ref() != Some(old);
+            if !is_newer && stored.value.as_ref() != backup {
+                commands.push(store::command(keys, Backup, stored.version, backup)?);
             }
         }
         let stored = store::read::<EnteredCold>(&view, keys, Cold)?;
@@ -187,6 +195,16 @@ impl RestoreOptions {
         commands.push(store::command(keys, KeysProof, stored.version, Some(&record))?);
         Ok(commands)
     }
+}
+
+/// Describes how the backup has left the place that a recovery file names. `None` if it has not.
+fn departure(old: &EnteredBackup, new: Option<&EnteredBackup>) -> Option<String> {
+    let change = match new.map(|it| &it.place) {
+        Some(new) if new.to == old.place.to && new.endpoint == old.place.endpoint => return None,
+        Some(new) => format!("moved to {}", new.to),
+        None => "was removed".to_owned(),
+    };
+    Some(format!("the backup {change} after this file was made"))
 }
 
 fn read(path: &Path) -> anyhow::Result<(RecoveryFile, Config)> {

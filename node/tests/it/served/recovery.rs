@@ -93,6 +93,15 @@ async fn reopen(node: &ServedNode) -> Api {
     desk
 }
 
+async fn restore_from_before_the_move(old: &ServedNode, file: &str) {
+    let mut stale = machine_with(file);
+    refused(&mut stale, &["--restore", "keys.txt", "--s3-region", "x"], "the backup moved to")
+        .await;
+    let place = old.dir.join("storage/first");
+    stale.spawn(&["--restore", "keys.txt", "--from", place.to_str().unwrap()]);
+    stale.printed("Warning: the backup moved to").await;
+}
+
 mod counterparts {
     use super::*;
     use test_needs::S3Server;
@@ -182,6 +191,7 @@ async fn file_is_proved_and_restores_an_earlier_moment_from_a_moved_folder() {
     desk.patch("/v1/me", json!({"name": "A mistake"})).await.ok(200);
     prove(&desk, &text).await;
     refused(&mut old, &["--restore", "k"], "never replaces").await;
+    restore_from_before_the_move(&old, &first).await;
 
     let mut new = machine_with(&format!("\u{feff}{}", text.replace('\n', "\r\n")));
     fs::rename(old.dir.join("storage"), new.home.path().join("disk")).unwrap();
