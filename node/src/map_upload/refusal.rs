@@ -53,7 +53,8 @@ impl MapRefusal {
                 "the extract is cut off or damaged: download it again, and upload the new file"
             }
             Self::OtherPlace => {
-                "the extract has no street near the city's centre: upload that of your region"
+                "the extract has no street near the city's centre: upload that of your region. If \
+                 the city was founded at the wrong place, found a new one with --name and --centre"
             }
             Self::NoRoads => {
                 "the extract has no roads for couriers there: choose a larger boundary"

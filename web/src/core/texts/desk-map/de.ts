@@ -32,7 +32,8 @@ export const de: Translation<typeof en> = {
   why_no_extract:
     "Das ist kein OpenStreetMap-Auszug. Wählen Sie eine Datei mit der Endung .osm.pbf.",
   why_damaged: "Der Auszug ist unvollständig oder beschädigt. Laden Sie ihn erneut herunter.",
-  why_other_place: "Der Auszug hat keine Straße nahe dem Zentrum. Wählen Sie den Ihrer Region.",
+  why_other_place:
+    "Der Auszug hat keine Straße nahe dem Zentrum. Wählen Sie den Ihrer Region. Eine Stadt am falschen Ort muss mit --name und --centre neu gegründet werden.",
   why_no_roads: "Hier gibt es keine Wege für Kuriere. Wählen Sie eine weitere Grenze.",
   why_memory:
     "Der Server hat zu wenig Arbeitsspeicher für diese Karte. Wählen Sie eine engere Grenze oder einen kleineren Auszug.",

@@ -26,7 +26,8 @@ export const en = {
   why_huge: "The file is too large. Download the extract of a smaller region.",
   why_no_extract: "This is no OpenStreetMap extract. Choose a file that ends in .osm.pbf.",
   why_damaged: "The extract is cut off or damaged. Download it again.",
-  why_other_place: "The extract has no street near the city's centre. Choose that of your region.",
+  why_other_place:
+    "The extract has no street near the city's centre. Choose that of your region. If the city lies at the wrong place, found a new one with --name and --centre.",
   why_no_roads: "There are no roads for couriers in this area. Choose a larger boundary.",
   why_memory:
     "The server has too little memory for this map. Choose a smaller boundary or extract.",

@@ -31,7 +31,8 @@ export const es: Translation<typeof en> = {
   why_huge: "El archivo es demasiado grande. Descargue el extracto de una región menor.",
   why_no_extract: "No es un extracto de OpenStreetMap. Elija un archivo acabado en .osm.pbf.",
   why_damaged: "El extracto está cortado o dañado. Descárguelo de nuevo.",
-  why_other_place: "El extracto no tiene calles cerca del centro. Elija el de su región.",
+  why_other_place:
+    "El extracto no tiene calles cerca del centro. Elija el de su región. Si la ciudad está mal situada, hay que fundar otra con --name y --centre.",
   why_no_roads: "En esta zona no hay vías para repartidores. Elija un límite mayor.",
   why_memory: "El servidor tiene poca memoria para este mapa. Elija un límite o un extracto menor.",
   why_too_large: "El mapa sería demasiado grande. Elija un límite menor.",

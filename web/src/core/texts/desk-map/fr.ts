@@ -30,7 +30,8 @@ export const fr: Translation<typeof en> = {
   why_huge: "Le fichier est trop gros. Téléchargez l’extrait d’une région plus petite.",
   why_no_extract: "Ce n’est pas un extrait OpenStreetMap. Choisissez un fichier en .osm.pbf.",
   why_damaged: "L’extrait est tronqué ou endommagé. Téléchargez-le à nouveau.",
-  why_other_place: "L’extrait n’a aucune rue près du centre. Choisissez celui de votre région.",
+  why_other_place:
+    "L’extrait n’a aucune rue près du centre. Choisissez celui de votre région. Si la ville est mal située, il faut en fonder une autre avec --name et --centre.",
   why_no_roads: "Cette zone n’a pas de routes pour les livreurs. Élargissez la limite.",
   why_memory: "Le serveur manque de mémoire pour cette carte. Réduisez la limite ou l’extrait.",
   why_too_large: "La carte serait trop grande. Réduisez la limite.",

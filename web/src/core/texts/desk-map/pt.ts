@@ -30,7 +30,8 @@ export const pt: Translation<typeof en> = {
   why_huge: "O ficheiro é demasiado grande. Descarregue o extrato de uma região menor.",
   why_no_extract: "Não é um extrato do OpenStreetMap. Escolha um ficheiro terminado em .osm.pbf.",
   why_damaged: "O extrato está cortado ou danificado. Descarregue-o de novo.",
-  why_other_place: "O extrato não tem ruas perto do centro. Escolha o da sua região.",
+  why_other_place:
+    "O extrato não tem ruas perto do centro. Escolha o da sua região. Se a cidade estiver no lugar errado, é preciso fundar outra com --name e --centre.",
   why_no_roads: "Esta zona não tem vias para estafetas. Escolha um limite maior.",
   why_memory: "O servidor tem pouca memória para este mapa. Escolha um limite ou um extrato menor.",
   why_too_large: "O mapa seria demasiado grande. Escolha um limite menor.",
