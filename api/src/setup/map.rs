@@ -19,6 +19,7 @@ pub struct MapStatus {
     /// Reason why the last attempt has failed. Null if it has not.
     pub problem: Option<MapProblem>,
     /// Keys in the file of this node that win over an upload, such as `map.file`.
+    #[schema(example = json!(["map.roads"]))]
     pub set_in_file: Vec<String>,
     /// Whether the city has a boundary, which an upload can keep.
     pub has_boundary: bool,
@@ -32,6 +33,7 @@ pub struct UploadedMap {
     /// Id of its upload.
     pub id: u64,
     /// Name of the extract.
+    #[schema(example = "asturias-latest.osm.pbf")]
     pub name: String,
     /// Time at which it replaced the map before.
     pub made_at: Time,
@@ -51,6 +53,7 @@ pub struct MapUpload {
     /// Id of the upload.
     pub id: u64,
     /// Name of the extract.
+    #[schema(example = "asturias-latest.osm.pbf")]
     pub name: String,
     /// Size of the extract.
     pub bytes: u64,
@@ -90,8 +93,10 @@ pub enum MapStage {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct MapProblem {
     /// Name of the case, such as `other_place`.
+    #[schema(example = "damaged")]
     pub reason: String,
     /// Advice in English.
+    #[schema(example = "the extract is cut off: download it again")]
     pub detail: String,
 }
 
@@ -126,6 +131,7 @@ pub struct SurveyedArea {
     /// Id of its relation in OpenStreetMap.
     pub id: i64,
     /// Name of the area.
+    #[schema(example = "Marisol")]
     pub name: String,
     /// Size in square kilometres.
     pub km2: f64,
@@ -137,6 +143,7 @@ pub struct SurveyedArea {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct SurveyedTown {
     /// Name of the town.
+    #[schema(example = "Marisol")]
     pub name: String,
     /// Longitude and latitude.
     pub at: [f64; 2],
@@ -152,6 +159,7 @@ pub struct BoundaryChoice {
     #[schema(example = 5_000)]
     pub radius_m: Option<u32>,
     /// Text of a GeoJSON file with polygons.
+    #[schema(example = r#"{"type":"Polygon","coordinates":[[[-7,43],[-5,43],[-6,44],[-7,43]]]}"#)]
     pub geojson: Option<String>,
     /// Accepts a boundary although approved restaurants are outside of it.
     #[serde(default)]
