@@ -66,10 +66,24 @@ fn health(ready: bool) -> Value {
         "missing": missing })
 }
 
+/// Plays node 2, which is ready.
+fn second_node() -> PlayedCity {
+    let mut said = health(true);
+    said["node_id"] = json!(2);
+    PlayedCity::start(move |_, _| FakeResponse::new(200, &said))
+}
+
+fn cluster_at(first: &str, second: &str) -> FakeResponse {
+    let mut status = cluster(first);
+    status["members"][1]["http_addr"] = json!(second);
+    FakeResponse::new(200, &status)
+}
+
 #[test]
 fn status_of_a_healthy_city_exits_with_0() {
-    let city = PlayedCity::start(|city, request| match request.route().as_str() {
-        "GET /v1/admin/cluster" => FakeResponse::new(200, &cluster(&city.address())),
+    let second = second_node();
+    let city = PlayedCity::start(move |city, request| match request.route().as_str() {
+        "GET /v1/admin/cluster" => cluster_at(&city.address(), &second.address()),
         "GET /health" => FakeResponse::new(200, &health(true)),
         _ => problem(404, "route_unknown"),
     });
@@ -126,6 +140,8 @@ fn status_of_an_unhealthy_city_exits_with_1() {
     let output = run(&city, &["city", "status"]);
     assert_exit(&output, 1);
     assert!(text(&output.stdout).contains("no leader"), "{}", text(&output.stdout));
+    // Node 1 answers at the address of node 2, which says nothing about node 2.
+    assert!(text(&output.stdout).contains("does not answer"), "{}", text(&output.stdout));
 }
 
 #[test]
@@ -136,8 +152,9 @@ fn city_status_exits_with_1_if_a_node_has_a_warning_but_not_for_test_only_settin
         ("warnings", "the clocks of the nodes differ by 2 hours", 1),
         ("test_only", "test cards are taken as paid", 0),
     ] {
+        let second = second_node();
         let city = PlayedCity::start(move |city, request| match request.route().as_str() {
-            "GET /v1/admin/cluster" => FakeResponse::new(200, &cluster(&city.address())),
+            "GET /v1/admin/cluster" => cluster_at(&city.address(), &second.address()),
             _ => {
                 let mut said = health(true);
                 said[member] = json!([words]);
@@ -207,7 +224,7 @@ fn city_status_needs_no_login_if_a_majority_of_the_nodes_is_down() {
 
 #[test]
 fn city_status_shows_all_nodes_if_the_named_one_is_cut_off_and_cannot_log_in() {
-    let well = PlayedCity::start(|_, _| FakeResponse::new(200, &health(true)));
+    let well = second_node();
     let address = well.address();
     let cut_off = PlayedCity::start(move |city, request| match request.route().as_str() {
         "GET /health" => {
