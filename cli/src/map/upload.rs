@@ -144,8 +144,9 @@ fn area_id(survey: &MapSurvey, wanted: &str) -> anyhow::Result<i64> {
         return Ok(area.id);
     }
     let lines = all.map(|it| format!("\n  --area {}  ({}, {:.0} km²)", it.id, it.name, it.km2));
+    let why = if wanted.is_empty() { "" } else { ", but has no single area of that name" };
     bail!(
-        "the extract has arrived. Repeat the command with one boundary:{}\n  \
+        "the extract has arrived{why}. Repeat the command with one boundary:{}\n  \
          --radius-km 5\n  --boundary FILE.geojson",
         lines.collect::<String>()
     )

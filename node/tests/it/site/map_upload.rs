@@ -127,6 +127,8 @@ async fn failed_uploads_keep_the_map_and_files_win_over_it() {
     write_marisol(&city.dir().join("m.osm.pbf"));
     let listed = fdctl(&city, &founder, "map upload m.osm.pbf").await.unwrap_err();
     assert!(listed.contains("(Concejo, 43 km²)"), "{listed}");
+    let unknown = fdctl(&city, &founder, "map upload m.osm.pbf --area Porto").await.unwrap_err();
+    assert!(unknown.contains("no single area") && !listed.contains("no single"), "{unknown}");
     fdctl(&city, &founder, "map upload m.osm.pbf --area concejo").await.unwrap();
     wait_for_map(&api, "Calle del Faro").await;
 
