@@ -76,6 +76,7 @@ const enterServices = async () => {
     [services("webhook_secret")]: outside.webhookSecret,
     [services("url")]: outside.stripe,
   });
+  await desk.sees("Needed once other machines reach the city.");
   await openStep(opening("messages_about"));
   await desk.field(services("plain")).check();
   await desk.top.getByRole("textbox", { name: /^Port/ }).fill(outside.mailPort);

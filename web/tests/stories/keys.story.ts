@@ -50,6 +50,7 @@ test("operator reopens a restored city, and saves and proves its keys", { skip }
   await page.getByLabel("Password", { exact: true }).fill("correct horse");
   await page.keyboard.press("Enter");
   await page.getByText("Anything later is missing.").waitFor();
+  await page.getByText("The backup continues once you reopen.").waitFor();
   await button("Confirm the time").waitFor();
   await button("Reopen the city").click();
   await page.getByRole("dialog").getByRole("button", { name: "Reopen the city" }).click();

@@ -34,6 +34,7 @@ test("operator gets a line for a corrected address, and removes a node", { skip 
   await page.getByRole("button", { name: "Show the line" }).click();
   await dialog.getByText(invitation.line).waitFor();
   await dialog.getByText("node2.food.example.net").waitFor();
+  await dialog.getByText("know only the present servers").waitFor();
   await page.keyboard.press("Escape");
   await dialog.waitFor({ state: "hidden" });
   for (const name of ["Revoke", "Remove node 3"]) {

@@ -73,6 +73,7 @@ export const JoinLine = ({ of, made }: { of: ServerInvitations; made: ServerInvi
       <Copyable text={made.line ?? ""} />
       <p class="note">{t("secret")}</p>
       {of.domain && <p>{t("dns", { domain: of.domain })}</p>}
+      <p>{t("reload")}</p>
     </div>
   </Sheet>
 );

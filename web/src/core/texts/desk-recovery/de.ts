@@ -37,5 +37,6 @@ export const de: Translation<typeof en> = {
   check_old: "Sorgen Sie dafür, dass die alten Server aus bleiben.",
   check_orders: "Fragen Sie die Küchen nach Bestellungen, die hier fehlen.",
   check_payments: "Gleichen Sie die Zahlungen mit dem Anbieter ab.",
-  check_services: "Prüfen Sie Zahlungen, E-Mail und Sicherung in der Checkliste.",
+  check_services:
+    "Prüfen Sie Zahlungen und E-Mail in der Checkliste. Die Sicherung läuft nach dem Öffnen weiter.",
 };

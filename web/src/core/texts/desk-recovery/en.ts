@@ -32,5 +32,5 @@ export const en = {
   check_old: "Make sure that the old servers stay off.",
   check_orders: "Ask the kitchens for orders that are missing here.",
   check_payments: "Compare the payments with the provider's.",
-  check_services: "Check payments, mail and backup in the checklist.",
+  check_services: "Check payments and mail in the checklist. The backup continues once you reopen.",
 } as const;

@@ -37,5 +37,5 @@ export const es: Translation<typeof en> = {
   check_old: "Asegúrese de que los servidores antiguos sigan apagados.",
   check_orders: "Pregunte a las cocinas por pedidos que falten aquí.",
   check_payments: "Compare los pagos con los del proveedor.",
-  check_services: "Revise pagos, correo y copia en la lista de pasos.",
+  check_services: "Revise pagos y correo en la lista de pasos. La copia continúa al reabrir.",
 };

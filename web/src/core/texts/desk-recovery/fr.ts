@@ -37,5 +37,6 @@ export const fr: Translation<typeof en> = {
   check_old: "Assurez-vous que les anciens serveurs restent éteints.",
   check_orders: "Demandez aux cuisines les commandes qui manquent ici.",
   check_payments: "Comparez les paiements avec ceux du prestataire.",
-  check_services: "Vérifiez paiements, e-mail et sauvegarde dans la liste des étapes.",
+  check_services:
+    "Vérifiez paiements et e-mail dans la liste des étapes. La sauvegarde reprend à la réouverture.",
 };

@@ -36,5 +36,5 @@ export const pt: Translation<typeof en> = {
   check_old: "Garanta que os servidores antigos ficam desligados.",
   check_orders: "Pergunte às cozinhas por encomendas que faltem aqui.",
   check_payments: "Compare os pagamentos com os do fornecedor.",
-  check_services: "Verifique pagamentos, e-mail e cópia na lista de passos.",
+  check_services: "Verifique pagamentos e e-mail na lista de passos. A cópia continua ao reabrir.",
 };

@@ -36,4 +36,6 @@ export const de: Translation<typeof en> = {
     "Der Knoten kann nicht zurückkehren. Nehmen Sie ihn aus dem DNS und löschen Sie seinen Ordner mit den Schlüsseln und Daten der Stadt.",
   remove_few:
     "Es bleiben weniger als drei Server, der nächste Ausfall hält also die Stadt an. Fügen Sie besser zuerst den neuen hinzu.",
+  reload:
+    "Laden Sie diese Seite und die Tablets der Küchen zweimal neu, wenn alle Server beigetreten sind. Offene Seiten kennen nur die bisherigen Server.",
 };

@@ -30,4 +30,6 @@ export const en = {
     "The node cannot come back. Take it out of DNS and erase its folder, which has the keys and data of the city.",
   remove_few:
     "Fewer than three servers remain, so the next failure stops the city. Better add the new server first.",
+  reload:
+    "When all servers have joined, reload the desk and the kitchens' tablets twice. Pages that are open now know only the present servers.",
 } as const;

@@ -36,4 +36,6 @@ export const es: Translation<typeof en> = {
     "El nodo no puede volver. Quítelo del DNS y borre su carpeta, que contiene las claves y los datos de la ciudad.",
   remove_few:
     "Quedan menos de tres servidores, así que el próximo fallo detiene la ciudad. Mejor añada primero el nuevo.",
+  reload:
+    "Cuando se hayan unido todos los servidores, recargue dos veces esta página y las tabletas de las cocinas. Las páginas abiertas solo conocen los servidores actuales.",
 };

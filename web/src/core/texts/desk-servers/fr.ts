@@ -37,4 +37,6 @@ export const fr: Translation<typeof en> = {
     "Le nœud ne pourra pas revenir. Retirez-le du DNS et effacez son dossier, qui contient les clés et les données de la ville.",
   remove_few:
     "Il restera moins de trois serveurs, donc la prochaine panne arrêtera la ville. Ajoutez plutôt d’abord le nouveau.",
+  reload:
+    "Une fois tous les serveurs ajoutés, rechargez deux fois cette page et les tablettes des cuisines. Les pages ouvertes ne connaissent que les serveurs actuels.",
 };

@@ -35,4 +35,6 @@ export const pt: Translation<typeof en> = {
     "O nó não pode voltar. Retire-o do DNS e apague a sua pasta, que contém as chaves e os dados da cidade.",
   remove_few:
     "Ficam menos de três servidores, pelo que a próxima falha para a cidade. É melhor adicionar primeiro o novo.",
+  reload:
+    "Depois de juntar todos os servidores, recarregue duas vezes esta página e os tablets das cozinhas. As páginas abertas só conhecem os servidores atuais.",
 };

@@ -24,7 +24,8 @@ export const de: Translation<typeof en> = {
   webhook_secret: "Signaturschlüssel",
   webhook_secret_hint: "Auf der Seite Ihres Webhooks. Beginnt mit whsec_.",
   allow_test_cards: "Testkarten erlauben",
-  allow_test_cards_hint: "Mit Testschlüsseln kann jeder bestellen, ohne zu zahlen.",
+  allow_test_cards_hint:
+    "Nötig, sobald andere Rechner die Stadt erreichen. Mit Testschlüsseln kann jeder bestellen, ohne zu zahlen.",
   url: "API-Adresse",
   url_hint: "Leer lassen für die des Anbieters.",
   host: "SMTP-Server",

@@ -23,7 +23,8 @@ export const en = {
   webhook_secret: "Signing secret",
   webhook_secret_hint: "On the page of your webhook. Begins with whsec_.",
   allow_test_cards: "Allow test cards",
-  allow_test_cards_hint: "With test keys anybody can order without paying.",
+  allow_test_cards_hint:
+    "Needed once other machines reach the city. With test keys anybody can order without paying.",
   url: "API address",
   url_hint: "Leave it empty for the provider's own.",
   host: "SMTP server",

@@ -25,7 +25,8 @@ export const es: Translation<typeof en> = {
   webhook_secret: "Secreto de firma",
   webhook_secret_hint: "En la página de tu webhook. Empieza por whsec_.",
   allow_test_cards: "Permitir tarjetas de prueba",
-  allow_test_cards_hint: "Con claves de prueba cualquiera puede pedir sin pagar.",
+  allow_test_cards_hint:
+    "Necesario cuando otros equipos acceden a la ciudad. Con claves de prueba cualquiera puede pedir sin pagar.",
   url: "Dirección de la API",
   url_hint: "Déjala vacía para usar la del proveedor.",
   host: "Servidor SMTP",

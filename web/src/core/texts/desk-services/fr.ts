@@ -25,7 +25,8 @@ export const fr: Translation<typeof en> = {
   webhook_secret: "Clé de signature",
   webhook_secret_hint: "Sur la page de votre webhook. Commence par whsec_.",
   allow_test_cards: "Autoriser les cartes de test",
-  allow_test_cards_hint: "Avec des clés de test, chacun peut commander sans payer.",
+  allow_test_cards_hint:
+    "Nécessaire dès que d’autres machines accèdent à la ville. Avec des clés de test, chacun peut commander sans payer.",
   url: "Adresse de l’API",
   url_hint: "Laissez vide pour celle du fournisseur.",
   host: "Serveur SMTP",

@@ -25,7 +25,8 @@ export const pt: Translation<typeof en> = {
   webhook_secret: "Segredo de assinatura",
   webhook_secret_hint: "Na página do seu webhook. Começa por whsec_.",
   allow_test_cards: "Permitir cartões de teste",
-  allow_test_cards_hint: "Com chaves de teste qualquer pessoa pode pedir sem pagar.",
+  allow_test_cards_hint:
+    "Necessário quando outras máquinas acedem à cidade. Com chaves de teste qualquer pessoa pode pedir sem pagar.",
   url: "Endereço da API",
   url_hint: "Deixe vazio para usar o do fornecedor.",
   host: "Servidor SMTP",
