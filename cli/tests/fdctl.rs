@@ -140,7 +140,16 @@ fn status_of_an_unhealthy_city_exits_with_1() {
     let output = run(&city, &["city", "status"]);
     assert_exit(&output, 1);
     assert!(text(&output.stdout).contains("no leader"), "{}", text(&output.stdout));
-    // Node 1 answers at the address of node 2, which says nothing about node 2.
+}
+
+#[test]
+fn answer_of_node_1_at_the_address_of_node_2_does_not_count_for_node_2() {
+    let city = PlayedCity::start(|city, request| match request.route().as_str() {
+        "GET /v1/admin/cluster" => FakeResponse::new(200, &cluster(&city.address())),
+        _ => FakeResponse::new(200, &health(true)),
+    });
+    let output = run(&city, &["city", "status"]);
+    assert_exit(&output, 1);
     assert!(text(&output.stdout).contains("does not answer"), "{}", text(&output.stdout));
 }
 
