@@ -13,6 +13,8 @@ const AT_ONCE: &str = "test-at-once";
 /// Suffixes of the URL paths that report a node's current condition. Requests to them do not wait
 /// until the node has all earlier writes.
 const PROBES: [&str; 3] = ["/health", "/ready", "/metrics"];
+/// Header that marks the requests of [`Api::patient`].
+const PATIENT: &str = "test-patient";
 /// Suffixes of the URL paths whose `POST` can be repeated without an idempotency key.
 const REPEATABLE: [&str; 3] = ["/login", "/signup", "/bulk"];
 
@@ -24,6 +26,7 @@ pub(crate) struct Api {
     token: Option<String>,
     city: Option<&'static str>,
     at_once: bool,
+    patient: bool,
     renewal: Option<TokenRenewal>,
 }
 
@@ -43,7 +46,7 @@ pub(crate) fn http() -> reqwest::Client {
 
 impl Api {
     pub(crate) fn new(http: reqwest::Client, url: String) -> Self {
-        Self { http, url, token: None, city: None, at_once: false, renewal: None }
+        Self { http, url, token: None, city: None, at_once: false, patient: false, renewal: None }
     }
 
     /// Returns a client that replaces its token once that has expired.
@@ -67,10 +70,16 @@ impl Api {
         Self { at_once: true, ..self.clone() }
     }
 
+    /// Returns a client that repeats requests also at a busy node in another process.
+    pub(crate) fn patient(self) -> Self {
+        Self { patient: true, ..self }
+    }
+
     /// Creates a request. The caller can add headers or a body and must then send it.
     pub(crate) fn request(&self, method: Method, path: &str) -> RequestBuilder {
         let request = self.http.request(method, format!("{}{path}", self.url));
         let request = if self.at_once { request.header(AT_ONCE, "true") } else { request };
+        let request = if self.patient { request.header(PATIENT, "true") } else { request };
         let request = self.city.into_iter().fold(request, |it, city| it.header("Fd-City", city));
         let Some(token) = &self.token else { return request };
         let renewed = self.renewal.as_ref().and_then(|it| it.renewed(token));
@@ -121,6 +130,7 @@ pub(crate) async fn respond(request: RequestBuilder) -> reqwest::Result<reqwest:
     let (http, request) = request.build_split();
     let mut request = request?;
     let waits = request.headers_mut().remove(AT_ONCE).is_none();
+    let is_patient = request.headers_mut().remove(PATIENT).is_some();
     let (url, began) = (request.url().clone(), Instant::now());
     if PROBES.iter().any(|end| url.path().ends_with(end)) {
         return http.execute(request).await;
@@ -129,7 +139,8 @@ pub(crate) async fn respond(request: RequestBuilder) -> reqwest::Result<reqwest:
         if waits {
             caught_up(&url).await;
         }
-        let repeats = url.port().is_some_and(has_majority) && began.elapsed() < PATIENCE;
+        let repeats =
+            (is_patient || url.port().is_some_and(has_majority)) && began.elapsed() < PATIENCE;
         let Some(copy) = request.try_clone().filter(|_| repeats) else {
             return http.execute(request).await;
         };

@@ -128,9 +128,9 @@ impl ServedNode {
         format!("http://{}:{}", self.host, self.ports[0])
     }
 
-    /// Returns a client without a login. It neither waits for the node nor repeats a request.
+    /// Returns a client without a login. It repeats requests while the node is busy.
     pub(crate) fn api(&self) -> Api {
-        Api::new(http(), self.url())
+        Api::new(http(), self.url()).patient()
     }
 
     pub(crate) fn by(&self, person: &TestPerson) -> Api {
