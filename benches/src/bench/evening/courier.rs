@@ -99,6 +99,10 @@ impl Courier<'_> {
             self.at = travel::toward(self.at, stop.point, SPEED_MPS, TICK);
             return;
         }
+        let is_cooking = self.stage.cooking().contains(&delivery.order_id);
+        if is_cooking && delivery.state == DeliveryState::AtStore {
+            return;
+        }
         let steps = [
             (DeliveryState::Assigned, "at_store"),
             (DeliveryState::AtStore, "picked_up"),

@@ -61,9 +61,11 @@ pub(super) async fn work(stage: Arc<Stage>, number: usize) {
 async fn prepare(stage: Arc<Stage>, number: usize, order: OrderId) {
     let kitchen = &stage.kitchens[number];
     let path = format!("/v1/restaurant/{}/order/{order}/status", kitchen.menu.restaurant_id);
+    stage.cooking().insert(order);
     for status in ["accepted", "ready"] {
         tokio::time::sleep(STEP_TAKES).await;
         let step = send(Method::PATCH, &path, &json!({"status": status}));
         stage.ask(status, &kitchen.cook, step).await;
     }
+    stage.cooking().remove(&order);
 }

@@ -1,13 +1,15 @@
 //! The city of an evening with its people, and what they count.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 use std::net::SocketAddr;
+use std::ops::DerefMut;
 use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
 
 use anyhow::{Result, ensure};
 use api::menus::Menu;
 use api::wire::Point;
+use domain::ids::OrderId;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use http_body_util::BodyExt;
 use hyper::Method;
@@ -47,6 +49,8 @@ pub(super) struct Stage {
     pub(super) ledger: Ledger,
     /// Number of completed orders in all periods.
     pub(super) delivered: AtomicU64,
+    /// Orders whose food is not ready yet. Their couriers wait at the counter.
+    cooking: Mutex<HashSet<OrderId>>,
     addresses: Vec<SocketAddr>,
     tally: Mutex<Tally>,
 }
@@ -113,6 +117,7 @@ impl Stage {
             lists: town::lists(centre, READS),
             ledger: Ledger::default(),
             delivered: AtomicU64::new(0),
+            cooking: Mutex::default(),
             addresses: cluster.addresses.clone(),
             tally: Mutex::default(),
         }))
@@ -134,6 +139,10 @@ impl Stage {
     /// Returns what was counted, and begins again.
     pub(super) fn take_tally(&self) -> Tally {
         std::mem::take(&mut self.tally.lock())
+    }
+
+    pub(super) fn cooking(&self) -> impl DerefMut<Target = HashSet<OrderId>> {
+        self.cooking.lock()
     }
 
     /// Sends a request as this person, at any node. A failure is counted.
