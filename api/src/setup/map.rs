@@ -21,7 +21,7 @@ pub struct MapStatus {
     /// Keys in the file of this node that win over an upload, such as `map.file`.
     #[schema(example = json!(["map.roads"]))]
     pub set_in_file: Vec<String>,
-    /// Whether the city has a boundary, which an upload can keep.
+    /// True if the city has a boundary, which an upload can keep.
     pub has_boundary: bool,
     /// Size of the largest extract that is accepted.
     pub most_bytes: u64,
@@ -43,7 +43,7 @@ pub struct UploadedMap {
     pub addresses: u64,
     /// Length of all roads.
     pub roads_km: u64,
-    /// Whether the node that answers has loaded the map and the boundary.
+    /// True if the node that answers has loaded the map and the boundary.
     pub loaded: bool,
 }
 

@@ -100,7 +100,7 @@ impl Config {
             }
             SetupPart::Backup => (backup.place, backup.vault) = Default::default(),
             SetupPart::Cold => (cold.place, cold.copy) = Default::default(),
-            SetupPart::KeysProof | SetupPart::Invitations | SetupPart::Members => {}
+            SetupPart::KeysProof | SetupPart::Invitations => {}
         }
         config
     }

@@ -28,7 +28,6 @@ pub enum SetupPart {
     Cold = 4,
     KeysProof = 5,
     Invitations = 6,
-    Members = 7,
 }
 
 impl SetupPart {
@@ -46,7 +45,6 @@ impl SetupPart {
             Self::Cold => "cold",
             Self::KeysProof => "keys_proof",
             Self::Invitations => "invitations",
-            Self::Members => "members",
         }
     }
 }
