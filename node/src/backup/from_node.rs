@@ -6,10 +6,12 @@ use super::restore::{check_complete, commands, keys_in};
 use crate::settings;
 use anyhow::{Context, ensure};
 use cluster_config::Config;
+use domain::Command;
 use domain::setup::SetupPart;
 use domain::time::Timestamp;
 use raft::{Member, RestoredCity, StoppedNode};
 use std::path::Path;
+use storage::Reader;
 
 const WITH_OTHERS: &str = "Now empty the data folders of all other nodes (keep `vault`), set \
     cluster.bootstrap = false there, and start all nodes.\n";
@@ -45,11 +47,10 @@ pub(crate) async fn from_node(
         node.node_id
     );
     let next = if voters.len() == 1 { ALONE } else { WITH_OTHERS };
-    // No file tells such a copy from the original: its accounts and places are in its data.
-    let mut closed = closed || config.is_some_and(|it| !it.setup.imitations);
-    for part in SetupPart::SERVICES {
-        closed |= reader.view().setup(part)?.is_some();
-    }
+    let closed = closed
+        || !recovers_in_place(&node, &voters)
+        || config.is_some_and(|it| !it.setup.imitations)
+        || has_entered_service(&node, &reader)?;
     let (incarnation, notes, last) = if closed {
         let keys = config.map_or_else(|| dir.join(KEYS), |it| settings::vault_file_in(it, dir));
         let (incarnation, notes) = Box::pin(close(node, voters, &keys)).await?;
@@ -58,6 +59,27 @@ pub(crate) async fn from_node(
         (node.restore(&new).await?, String::new(), NOT_CLOSED)
     };
     Ok(format!("{shown} begins incarnation {incarnation} of its city.\n{notes}{next}{last}"))
+}
+
+/// Returns whether nodes of the city go on at their addresses after a majority is lost. Any other
+/// folder may be a copy that runs beside the original. A city of one node has no majority to lose.
+fn recovers_in_place(node: &StoppedNode, voters: &[Member]) -> bool {
+    let known: Vec<&Member> = node.voters.iter().chain(&node.standby).collect();
+    let stays = |new: &Member| known.iter().any(|old| old.raft_addr == new.raft_addr);
+    known.len() > 1 && voters.iter().all(stays)
+}
+
+/// Returns whether the data has an account or place from the desk. No file keeps a copy from
+/// using it.
+fn has_entered_service(node: &StoppedNode, reader: &Reader) -> anyhow::Result<bool> {
+    for part in SetupPart::SERVICES {
+        if reader.view().setup(part)?.is_some() {
+            return Ok(true);
+        }
+    }
+    Ok(node.has_unapplied(
+        |command| matches!(command, Command::SetSetup(it) if SetupPart::SERVICES.contains(&it.part)),
+    )?)
 }
 
 /// Returns the members that replace the stored ones. Empty if those stay.
