@@ -77,6 +77,11 @@ impl Revocations {
         matches!(applied.verdict, Verdict::Yes { .. }).then_some(())
     }
 
+    /// Returns whether the city is restored and not yet opened. `None` if that cannot be read.
+    fn is_closed(&self) -> Option<bool> {
+        Some(logged(self.reader.view().city())?.is_some_and(|city| city.is_closed()))
+    }
+
     /// Returns a view with everything that the city has decided. `None` without a leader.
     async fn newest(&self) -> Option<CityView> {
         self.city.read_barrier(VERDICT_WITHIN).await.ok()?;

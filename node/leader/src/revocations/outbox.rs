@@ -115,8 +115,8 @@ impl Revocations {
 
     /// Carries out the record about all people of a home. `None` if it is left.
     async fn follow_restore(&self, reader: CityNumber, home: CityNumber) -> Option<()> {
-        let (own, mut after) = (self.cities.own(), Revocation::everybody_of(home));
-        let record = logged(self.reader.view().revocation(reader, after))??;
+        let (own, everybody) = (self.cities.own(), Revocation::everybody_of(home));
+        let record = logged(self.reader.view().revocation(reader, everybody))??;
         if reader != own {
             return (self.deliver(reader, std::slice::from_ref(&*record)).await? == 1)
                 .then_some(());
@@ -128,9 +128,26 @@ impl Revocations {
             }
             return self.propose(RevocationCommand::ReadAll { own, others }.into()).await;
         }
+        let was_closed = self.is_closed()?;
+        self.read_visitors(home).await?;
+        if !was_closed {
+            return self.confirm(&record).await;
+        }
+        // A closed city deletes nothing at the gateway, so the record stays for another pass.
+        let mut applied = self.city.applied_watch();
+        let revision = || Some(logged(self.reader.view().revocation(own, everybody))??.revision);
+        while self.is_closed()? && revision()? == record.revision {
+            applied.changed().await.ok()?;
+        }
+        None
+    }
+
+    /// Reads all visitors of a home again. `None` if this city cannot be read.
+    async fn read_visitors(&self, home: CityNumber) -> Option<()> {
+        let (own, mut after) = (self.cities.own(), Revocation::everybody_of(home));
         loop {
             let page = logged(self.reader.view().visitors_after(after, PEOPLE_IN_CALL))?;
-            let Some(last) = page.last() else { return self.confirm(&record).await };
+            let Some(last) = page.last() else { return Some(()) };
             let people: Vec<_> = page.iter().map(|it| it.home_id).collect();
             let done = self.read(home, &people).await.unwrap_or_default();
             // An erasure that waits for an order has a record of its own.

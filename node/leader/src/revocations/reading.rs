@@ -132,7 +132,10 @@ impl Revocations {
     /// the nodes has done so.
     async fn destroy_key(&self, account: &Account) -> Option<()> {
         let index = account.erased?.index;
-        self.gateway.forget_soon(GatewayDeletion::Person(account.id));
+        // `follow_restore` reads all visitors once more when the city has been opened.
+        if !self.is_closed()? {
+            self.gateway.forget_soon(GatewayDeletion::Person(account.id));
+        }
         let Some(key) = account.key else { return Some(()) };
         self.vault.forget(&self.city, account.id, key, index).await.by_majority.then_some(())
     }

@@ -6,6 +6,7 @@ use super::visits::{exchange, me, operator, refresh, sign_up, text, token};
 use crate::accounts::vault::holding;
 use crate::city::{CitySetup, until};
 use crate::cluster::backup::fdnode;
+use crate::fake_stripe::FakeStripe;
 use crate::http::Api;
 use crate::live::Stream;
 use crate::people::PASSWORD;
@@ -240,9 +241,7 @@ async fn restore(network: &mut Network, number: usize) {
     std::fs::remove_dir_all(data).unwrap();
     std::fs::rename(city.dir().join("copy"), data).unwrap();
     let told = fdnode(city.config(1), &["restore", "--from-node", data.to_str().unwrap()]).unwrap();
-    assert!(told.contains("again with --closed"), "{told}");
-    fdnode(city.config(1), &["restore", "--closed", "--from-node", data.to_str().unwrap()])
-        .unwrap();
+    assert!(told.contains("It is closed"), "{told}");
     city.start_node(1).await;
 }
 
@@ -260,6 +259,41 @@ async fn restored_city_reads_its_visitors_again_before_it_opens() {
     until_refused(&banned, Code::Banned).await;
     until_refused(&erased, Code::TokenExpired).await;
     super::erasure::until_destroyed_keys(&network, 2, 1).await;
+    network.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn closed_city_has_no_code_sent_at_a_home_and_deletes_at_stripe_once_it_is_open() {
+    let stripe = FakeStripe::start().await;
+    let setup =
+        CitySetup { tables: stripe.tables(), files: stripe.files(), ..CitySetup::default() };
+    let mut network = Network::prepare(2, 1, &setup);
+    network.start_all().await;
+    let (home, desk) = (operator(&network, 1).await, operator(&network, 2).await);
+    let (ana, bob) = (network.city(1).somebody().await, network.city(1).somebody().await);
+    visit(&network, 2, &bob.token).await;
+    keep_copy(&mut network, 2).await;
+    network.kill_city(2).await;
+    network.at(1).with(&bob.token).delete("/v1/me", json!({"password": PASSWORD})).await.ok(200);
+    // Each deletion begins with a search.
+    let deletions = || stripe.requests("/v1/customers/search").len();
+    until("the home deletes him", async || (deletions() == 1).then_some(())).await;
+
+    restore(&mut network, 2).await;
+    super::erasure::until_destroyed_keys(&network, 2, 1).await;
+    let outbox = async || home.get("/v1/admin/notices/outbox").await.ok(200)["messages"].take();
+    let (before, copy) = (outbox().await, network.city(2).at(1));
+    let reset = json!({"login": ana.login, "purpose": "reset"});
+    for (path, body) in [("/v1/otp", &reset), ("/v1/login/otp", &json!({"login": ana.login}))] {
+        assert_eq!(copy.post(path, body.clone()).await.code(), Code::CityClosed, "{path}");
+    }
+    copy.post("/login", json!({"login": ana.login, "password": PASSWORD})).await.ok(200);
+    assert_eq!((outbox().await, deletions()), (before.clone(), 1));
+
+    desk.post("/v1/admin/cluster/open", json!({})).await.ok(200);
+    until("the opened city deletes him", async || (deletions() > 1).then_some(())).await;
+    copy.post("/v1/otp", reset).await.ok(202);
+    until("the home sends the code", async || (outbox().await != before).then_some(())).await;
     network.end().await;
 }
 

@@ -41,8 +41,10 @@ pub(super) fn answer(
             cities.expect_first_list().await;
         }
         // A city that is being founded lacks its founder, and must not look for them elsewhere.
-        let is_founded = desk.reads.here().city()?.is_some();
-        if !is_founded || cities.is_alone() {
+        // A closed city may be a copy, which must not make a home send a code or a warning.
+        let sends_nothing = matches!(attempt, LoginAttempt::Password(..));
+        let may_ask = desk.reads.here().city()?.is_some_and(|it| sends_nothing || !it.is_closed());
+        if !may_ask || cities.is_alone() {
             return attempt.run_here(desk).await;
         }
         RoutedLogin::answer(desk, cities, attempt).await
