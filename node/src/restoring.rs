@@ -39,7 +39,7 @@ const NEXT_STEPS: &str = "Now empty the data folders of all other nodes (keep `v
 ///
 /// From a node, if a city has lost a majority of its nodes, or to continue from a copy: changes
 /// that this folder does not have are lost, so choose the folder of the node that was most up to
-/// date. The city is closed if a node gets a new address, if it had only one node, or if a service
+/// date. The city is closed if a node gets a new address, if it has only one node, or if a service
 /// was entered in the desk. Otherwise, without --closed, it charges cards and sends messages as
 /// soon as it starts.
 ///

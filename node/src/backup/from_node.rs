@@ -62,11 +62,11 @@ pub(crate) async fn from_node(
 }
 
 /// Returns whether nodes of the city go on at their addresses after a majority is lost. Any other
-/// folder may be a copy that runs beside the original. A city of one node has no majority to lose.
+/// folder may be a copy that runs beside the original, and one voter needs nobody else for that.
 fn recovers_in_place(node: &StoppedNode, voters: &[Member]) -> bool {
     let known: Vec<&Member> = node.voters.iter().chain(&node.standby).collect();
     let stays = |new: &Member| known.iter().any(|old| old.raft_addr == new.raft_addr);
-    known.len() > 1 && voters.iter().all(stays)
+    voters.len() > 1 && voters.iter().all(stays)
 }
 
 /// Returns whether the data has an account or place from the desk. No file keeps a copy from

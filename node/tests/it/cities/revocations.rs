@@ -271,6 +271,7 @@ async fn closed_city_has_no_code_sent_at_a_home_and_deletes_at_stripe_once_it_is
     network.start_all().await;
     let (home, desk) = (operator(&network, 1).await, operator(&network, 2).await);
     let (ana, bob) = (network.city(1).somebody().await, network.city(1).somebody().await);
+    visit(&network, 2, &ana.token).await;
     visit(&network, 2, &bob.token).await;
     keep_copy(&mut network, 2).await;
     network.kill_city(2).await;

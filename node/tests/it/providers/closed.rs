@@ -166,4 +166,7 @@ async fn data_folder_stays_open_only_at_its_addresses_and_without_an_entered_ser
     let mut moved = city.config(1).clone();
     moved.cluster.members[2].raft = "127.0.0.1:9".to_owned();
     assert!(is_closed(&moved));
+    let mut alone = city.config(1).clone();
+    alone.cluster.members.truncate(1);
+    assert!(is_closed(&alone));
 }
