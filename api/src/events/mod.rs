@@ -1,5 +1,6 @@
 //! Event feed: pages of events, and the data of each event type.
 
+pub mod states;
 pub mod webhooks;
 
 use crate::choices;

@@ -47,7 +47,7 @@ pub(super) async fn assignments(
 }
 
 /// Current offers and deliveries of a courier.
-pub(super) fn work_of(
+pub(crate) fn work_of(
     view: &CityView,
     facts: &CityFacts,
     vault: &Vault,

@@ -2,7 +2,7 @@
 
 mod batch;
 mod courier_socket;
-mod deliveries;
+pub(crate) mod deliveries;
 mod doorstep;
 pub(crate) mod export;
 mod fleet;

@@ -5,6 +5,7 @@ mod keys;
 pub(super) mod routes;
 pub(crate) mod sockets;
 pub(crate) mod stream_access;
+mod stream_state;
 pub(crate) mod streams;
 mod webhooks;
 

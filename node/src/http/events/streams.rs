@@ -4,11 +4,14 @@
 //! Events have the ids of the event feed. A client that sends the last one as `Last-Event-ID`, to
 //! any node, continues after it. Keep-alive messages contain an id too, so that a client with few
 //! events still advances in the feed. Courier positions have no id, and only the newest is sent.
+//! With `?with_state=true`, events are preceded by the state that they have led to.
 
 use super::stream_access::{LOOK_EVERY, StreamAccess};
+use super::stream_state::{StateSubject, StateWatch};
 use super::{cursor, expired, types};
+use crate::http::AppState;
 use crate::http::orders::render::OrderAudience;
-use crate::http::orders::{delivery_of, tracked};
+use crate::http::orders::{delivery_of, tracked, visible};
 use crate::http::request::auth::{
     AsKnown, Audience, CourierSelf, Person, Principal, Staff, viewer_at,
 };
@@ -22,12 +25,12 @@ use axum::extract::{FromRef, FromRequestParts, Path, State};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
-use bytes::{Bytes, BytesMut};
+use bytes::Bytes;
 use domain::ids::OrderId;
 use domain::order::Order;
 use domain::{Cursor, Viewer};
 use node_derived::eta::Eta;
-use node_live::hub::{EventFilter, FeedFollower, FollowEnd, LiveHub, Seat, frame};
+use node_live::hub::{EventFilter, FeedFollower, FollowEnd, LiveEvent, LiveHub, Seat, frame};
 use node_live::tracking::{CourierTracker, Tracking, next_position};
 use node_process::facts::CityFacts;
 use serde::Deserialize;
@@ -56,6 +59,24 @@ pub(super) struct StreamQuery {
 pub(super) struct ArrivalQuery {
     #[serde(default)]
     arrival: bool,
+}
+
+/// Query parameter of a stream that asks for the event `state`.
+#[derive(Debug, Deserialize)]
+pub(super) struct StateQuery {
+    #[serde(default)]
+    with_state: bool,
+}
+
+impl StateQuery {
+    fn watch(
+        &self,
+        parts: AppState,
+        caller: Principal,
+        of: StateSubject,
+    ) -> Option<Box<StateWatch>> {
+        self.with_state.then(|| Box::new(StateWatch::new(parts, caller, of)))
+    }
 }
 
 /// Services that every stream needs.
@@ -116,6 +137,8 @@ pub(super) async fn all(
     params(("order_id" = String, Path, description = "Order id, ord_.."),
         ("arrival" = Option<bool>, Query,
             description = "Also send `arrival` of the status as an event, whenever it changes"),
+        ("with_state" = Option<bool>, Query,
+            description = "Also send the order and its status as events `state`: StreamedOrder"),
         ("Last-Event-ID" = Option<String>, Header,
             description = "Send events after this event id, such as 812.0"),
         ("after" = Option<String>, Query,
@@ -124,23 +147,24 @@ pub(super) async fn all(
             description = "The events")))]
 pub(super) async fn of_order(
     source: StreamContext,
-    State(city): State<raft::CityHandle>,
-    State(tracking): State<Tracking>,
-    State(eta): State<Arc<Eta>>,
+    State(parts): State<AppState>,
     AsKnown(person): AsKnown<Person>,
     headers: HeaderMap,
     Params(start): Params<StreamQuery>,
     Params(wanted): Params<ArrivalQuery>,
+    Params(with): Params<StateQuery>,
     Path(order_id): Path<String>,
 ) -> ApiResult<Response> {
-    let reads = Reads::plain(city, source.reader.clone());
-    let (order, which, map) = followed(&source, &reads, &tracking, &person, &order_id).await?;
+    let reads = Reads::plain(parts.city.clone(), source.reader.clone());
+    let (order, which, map) =
+        followed(&source, &reads, &parts.tracking, &person, &order_id).await?;
     let after = match start.place(&headers)? {
         Some(after) => after,
         None => beginning(&source.reader, &order)?,
     };
-    let mut stream = Stream::new(&source, Principal::Person(person.caller), which, after)?;
-    stream.map = map;
+    let (caller, eta) = (Principal::Person(person.caller), Arc::clone(&parts.eta));
+    let states = with.watch(parts, caller, StateSubject::Order(order.id));
+    let mut stream = Stream { states, map, ..Stream::new(&source, caller, which, after)? };
     let look_at = Instant::now();
     stream.arrival =
         wanted.arrival.then(|| ArrivalWatch { eta, order_id: order.id, sent: None, look_at });
@@ -153,6 +177,8 @@ pub(super) async fn of_order(
 /// now on.
 #[utoipa::path(get, path = "/restaurant/{id}/stream", tag = "restaurants",
     params(("id" = String, Path, description = "Restaurant id, res_.."),
+        ("with_state" = Option<bool>, Query,
+            description = "Also send the current orders as events `state`: StreamedTickets"),
         ("Last-Event-ID" = Option<String>, Header,
             description = "Send events after this event id, such as 812.0"),
         ("after" = Option<String>, Query,
@@ -161,13 +187,16 @@ pub(super) async fn of_order(
             description = "The events")))]
 pub(super) async fn of_restaurant(
     source: StreamContext,
+    State(parts): State<AppState>,
     staff: Staff,
     headers: HeaderMap,
     Params(start): Params<StreamQuery>,
+    Params(with): Params<StateQuery>,
 ) -> ApiResult<Response> {
     let which = EventFilter::all_for(staff.viewer);
     let after = start.place(&headers)?.unwrap_or_else(|| source.live.head());
-    Ok(Stream::new(&source, staff.caller, which, after)?.response())
+    let states = with.watch(parts, staff.caller, StateSubject::Kitchen(staff.restaurant_id));
+    Ok(Stream { states, ..Stream::new(&source, staff.caller, which, after)? }.response())
 }
 
 /// Follow a courier's offers and deliveries (server-sent events)
@@ -176,6 +205,8 @@ pub(super) async fn of_restaurant(
 /// from now on.
 #[utoipa::path(get, path = "/delivery/{id}/stream", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own"),
+        ("with_state" = Option<bool>, Query,
+            description = "Also send the assignments as events `state`: StreamedWork"),
         ("Last-Event-ID" = Option<String>, Header,
             description = "Send events after this event id, such as 812.0"),
         ("after" = Option<String>, Query,
@@ -184,13 +215,17 @@ pub(super) async fn of_restaurant(
             description = "The events")))]
 pub(super) async fn of_courier(
     source: StreamContext,
+    State(parts): State<AppState>,
     courier: CourierSelf,
     headers: HeaderMap,
     Params(start): Params<StreamQuery>,
+    Params(with): Params<StateQuery>,
 ) -> ApiResult<Response> {
     let which = EventFilter::all_for(Viewer::Courier(courier.courier_id));
     let after = start.place(&headers)?.unwrap_or_else(|| source.live.head());
-    Ok(Stream::new(&source, Principal::Person(courier.caller), which, after)?.response())
+    let caller = Principal::Person(courier.caller);
+    let states = with.watch(parts, caller, StateSubject::Courier(courier.courier_id));
+    Ok(Stream { states, ..Stream::new(&source, caller, which, after)? }.response())
 }
 
 impl StreamQuery {
@@ -218,8 +253,12 @@ pub(super) async fn followed(
     person: &Person,
     order_id: &str,
 ) -> ApiResult<(Arc<Order>, EventFilter, Option<CourierTracker>)> {
-    let read = reads.tracking().await?;
-    let (order, eyes) = tracked(&read, &person.account, order_id)?;
+    // Later events come in the stream, so this replica is enough, unless a delivery gives the right.
+    let known = visible(&reads.here(), &person.account, order_id).ok();
+    let (order, eyes) = match known.filter(|(_, eyes)| *eyes != OrderAudience::Courier) {
+        Some(known) => known,
+        None => tracked(&reads.tracking().await?, &person.account, order_id)?,
+    };
     let viewer = match eyes {
         OrderAudience::Customer => Viewer::Person(order.customer_id, None),
         OrderAudience::Operator => Viewer::Operator,
@@ -250,6 +289,7 @@ struct Stream {
     standing: StreamAccess,
     map: Option<CourierTracker>,
     arrival: Option<ArrivalWatch>,
+    states: Option<Box<StateWatch>>,
     beats: Interval,
     state: Phase,
     _seat: Seat,
@@ -280,6 +320,7 @@ impl Stream {
             standing,
             map: None,
             arrival: None,
+            states: None,
             beats: every(LOOK_EVERY),
             state: Phase::Opened,
             _seat: seat,
@@ -305,7 +346,7 @@ impl Stream {
         match self.state {
             Phase::Opened => {
                 self.state = Phase::Runs;
-                return Some(format!("retry: {AGAIN_MS}\n\n").into());
+                return Some(self.after_state(&[], format!("retry: {AGAIN_MS}\n\n").into()).await);
             }
             Phase::Runs => {}
             Phase::Over => return None,
@@ -314,7 +355,7 @@ impl Stream {
         loop {
             let look = tokio::select! {
                 () = stop.cancelled() => return None,
-                told = self.follow.next() => return self.tell(told),
+                told = self.follow.next() => return self.tell(told).await,
                 () = self.standing.stirs() => false,
                 _ = self.beats.tick() => true,
                 seen = next_position(&mut self.map) => return Some(seen.frame()),
@@ -327,12 +368,13 @@ impl Stream {
             }
             if look {
                 // The id is a cursor from which the client can continue.
-                return Some(format!(": alive\nid: {}\n\n", self.follow.passed()).into());
+                let alive = format!(": alive\nid: {}\n\n", self.follow.passed());
+                return Some(self.after_state(&[], alive.into()).await);
             }
         }
     }
 
-    fn tell(&mut self, told: Result<Arc<node_live::hub::LiveEvent>, FollowEnd>) -> Option<Bytes> {
+    async fn tell(&mut self, told: Result<Arc<LiveEvent>, FollowEnd>) -> Option<Bytes> {
         let told = match told {
             Ok(told) => told,
             Err(FollowEnd::Over) => return None,
@@ -345,19 +387,29 @@ impl Stream {
         if let Some(watch) = &mut self.arrival {
             watch.look_at = Instant::now();
         }
-        let first = told.frame();
+        let (mut bytes, mut events) = (told.frame().len(), vec![told]);
         // Adds events that are already available. An error is returned by the next call.
-        let Ok(Some(mut told)) = self.follow.try_next() else { return Some(first) };
-        let mut together = BytesMut::from(first);
-        loop {
-            together.extend_from_slice(&told.frame());
-            if together.len() >= TOGETHER_BYTES {
-                return Some(together.freeze());
-            }
-            match self.follow.try_next() {
-                Ok(Some(next)) => told = next,
-                Ok(None) | Err(_) => return Some(together.freeze()),
-            }
+        while bytes < TOGETHER_BYTES
+            && let Ok(Some(next)) = self.follow.try_next()
+        {
+            bytes += next.frame().len();
+            events.push(next);
+        }
+        let frames = match &events[..] {
+            [only] => only.frame(),
+            all => Vec::from_iter(all.iter().map(|it| it.frame())).concat().into(),
+        };
+        Some(self.after_state(&events, frames).await)
+    }
+
+    /// Puts a new state before `frames`, if the stream has one. A reader then never sees an event
+    /// without its result.
+    async fn after_state(&mut self, events: &[Arc<LiveEvent>], frames: Bytes) -> Bytes {
+        let (Some(states), standing) = (&mut self.states, &self.standing) else { return frames };
+        match states.next(events, || standing.look()).await {
+            Ok(Some(state)) => [state, frames].concat().into(),
+            Ok(None) => frames,
+            Err(why) => self.end("end", None, why),
         }
     }
 

@@ -1,7 +1,9 @@
 //! The kitchen's tablet: incoming orders and their progress.
 
 use super::OrderStateQuery;
-use super::{render, shortage};
+use super::render;
+use super::tickets::TicketReader;
+use crate::http::AppState;
 use crate::http::request::auth::{OrderKeys, Staff};
 use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
@@ -21,7 +23,6 @@ use domain::order::{
 };
 use domain::time::{MINUTE_MS, Timestamp};
 use domain::{Command, Rejection};
-use node_derived::eta::Eta;
 use node_people::vault::Vault;
 use node_process::clock::Clock;
 use node_process::facts::CityFacts;
@@ -43,9 +44,7 @@ const READY_IN_MINUTES: std::ops::RangeInclusive<i64> = 2..=179;
             description = "`next_cursor` of the previous page; the first page if absent")),
     responses((status = 200, body = Page<shape::Order>, description = "One page")))]
 pub(super) async fn orders(
-    State(facts): State<Arc<CityFacts>>,
-    State(vault): State<Vault>,
-    State(eta): State<Arc<Eta>>,
+    State(parts): State<AppState>,
     staff: Staff<OrderKeys>,
     reads: Reads,
     Params(by_state): Params<OrderStateQuery>,
@@ -66,12 +65,8 @@ pub(super) async fn orders(
     let mut page = view.orders_of_restaurant(staff.restaurant_id, &states, cursor, limit)?;
     // Orders that ended while they were pending stay hidden too, as in the event feed.
     page.orders.retain(|order| order.came_to_the_kitchen());
-    let reader = &staff.caller;
-    let render = |order: Arc<Order>| {
-        let mut shown = render::kitchen_order(&facts, &vault, &view, &order, reader)?;
-        shortage::add_collection(&eta, &view, &order, &mut shown).map(|()| shown)
-    };
-    Ok((FdIndex(index), axum::Json(order_page(page, render)?)))
+    let tickets = TicketReader::new(&parts, &view, &staff.caller);
+    Ok((FdIndex(index), axum::Json(order_page(page, |order| tickets.ticket(&order))?)))
 }
 
 /// Accept or reject an order, or report its next step, such as ready

@@ -20,7 +20,9 @@ pub(super) mod routes;
 mod samples;
 pub(crate) mod shortage;
 mod substitutions;
+pub(crate) mod tickets;
 
+use super::AppState;
 use super::couriers::introduce;
 use super::middleware::frame::Key;
 use super::money;
@@ -35,13 +37,13 @@ use api::codes::Code;
 use api::orders as shape;
 use api::problem::Problem;
 use api::wire::{Page, Time};
-use axum::extract::{Path, State};
+use axum::extract::{FromRef, Path, State};
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use domain::account::Account;
 use domain::cold::{ColdId, ListedStub};
 use domain::delivery::Delivery;
-use domain::ids::OrderId;
+use domain::ids::{AccountId, OrderId};
 use domain::order::{Order, OrderState};
 use domain::time::Timestamp;
 use node_derived::eta::Eta;
@@ -106,31 +108,39 @@ fn placed(facts: &CityFacts, order: &Order) -> shape::OrderPlaced {
     responses((status = 200, body = shape::OrderStatus,
         description = "Status of the order, payment and delivery")))]
 pub(super) async fn status(
-    State(eta): State<Arc<Eta>>,
-    State(tracking): State<Tracking>,
-    State(facts): State<Arc<CityFacts>>,
-    State(vault): State<Vault>,
-    State(gateway): State<Gateway>,
+    State(parts): State<AppState>,
     AsKnown(person): AsKnown<Person>,
     reads: Reads,
     Path(order_id): Path<String>,
 ) -> ApiResult<impl IntoResponse> {
     let read = reads.tracking().await?;
     let (order, eyes) = tracked(&read, &person.account, &order_id)?;
-    let (index, stale) = (read.index, read.stale);
-    let mut answer = follow(&read.view, &tracking, &eta, &order, eyes, stale, clock::now())?;
+    let answer = status_of(&parts, &read.view, &order, eyes, read.stale).await?;
+    Ok((FdIndex(read.index), axum::Json(answer)))
+}
+
+/// Builds the status of an order with the courier and payment, as far as the audience sees them.
+pub(super) async fn status_of(
+    parts: &AppState,
+    view: &CityView,
+    order: &Order,
+    eyes: OrderAudience,
+    stale: bool,
+) -> ApiResult<shape::OrderStatus> {
+    let mut answer = follow(view, &parts.tracking, &parts.eta, order, eyes, stale, clock::now())?;
     if let Some(courier) = &mut answer.courier {
-        introduce(&read.view, &vault, courier)?;
+        introduce(view, &parts.vault, courier)?;
     }
     if matches!(eyes, OrderAudience::Customer | OrderAudience::Operator) {
-        let payment = read.view.payment(order.payment_id)?;
+        let (facts, payment) = (Arc::<CityFacts>::from_ref(parts), view.payment(order.payment_id)?);
         answer.payment = payment.map(|payment| money::render_payment(&facts, &payment));
     }
     if eyes == OrderAudience::Customer {
-        answer.courier_phone = contact::courier_phone(&read.view, &vault, &order)?;
-        money::confirmations(&gateway, &read.view, answer.payment.iter_mut().collect()).await?;
+        answer.courier_phone = contact::courier_phone(view, &parts.vault, order)?;
+        let payments = answer.payment.iter_mut().collect();
+        money::confirmations(&Gateway::from_ref(parts), view, payments).await?;
     }
-    Ok((FdIndex(index), axum::Json(answer)))
+    Ok(answer)
 }
 
 /// Returns an order for tracking, and the caller's relation to it. If the order is unknown and this
@@ -204,21 +214,33 @@ pub(super) fn delivery_of(view: &CityView, order: &Order) -> ApiResult<Option<Ar
     params(("order_id" = String, Path, description = "Order id, ord_..")),
     responses((status = 200, body = shape::Order, description = "The order")))]
 pub(super) async fn show(
-    State(facts): State<Arc<CityFacts>>,
-    State(vault): State<Vault>,
-    State(gateway): State<Gateway>,
+    State(parts): State<AppState>,
     person: Person,
     reads: Reads,
     Path(order_id): Path<String>,
 ) -> ApiResult<impl IntoResponse> {
     let read = reads.current().await?;
     let (order, eyes) = visible(&read.view, &person.account, &order_id)?;
-    let mut answer = render::order(&facts, &vault, &read.view, &order, eyes)?;
-    contact::add_for_staff(&read.view, &vault, &order, person.account.id, &mut answer)?;
-    if eyes == OrderAudience::Customer {
-        money::confirmations(&gateway, &read.view, answer.payments.iter_mut().collect()).await?;
-    }
+    let answer = details(&parts, &read.view, &order, eyes, person.account.id).await?;
     Ok((FdIndex(read.index), axum::Json(answer)))
+}
+
+/// Converts an order with all that its reader may see of it.
+pub(super) async fn details(
+    parts: &AppState,
+    view: &CityView,
+    order: &Order,
+    eyes: OrderAudience,
+    reader: AccountId,
+) -> ApiResult<shape::Order> {
+    let facts = Arc::<CityFacts>::from_ref(parts);
+    let mut answer = render::order(&facts, &parts.vault, view, order, eyes)?;
+    contact::add_for_staff(view, &parts.vault, order, reader, &mut answer)?;
+    if eyes == OrderAudience::Customer {
+        let payments = answer.payments.iter_mut().collect();
+        money::confirmations(&Gateway::from_ref(parts), view, payments).await?;
+    }
+    Ok(answer)
 }
 
 /// List my orders, newest first

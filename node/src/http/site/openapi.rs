@@ -32,8 +32,14 @@ const WITHOUT_ERRORS: [&str; 4] =
              with the same key, at any node, is executed only once.",
         license(name = "MIT OR Apache-2.0", identifier = "MIT OR Apache-2.0")
     ),
-    // Shapes of parameters come here by hand: the routes collect those of bodies alone.
-    components(schemas(api::problem::Problem, api::deliveries::ProofKind))
+    // Shapes of parameters and streams come here by hand: the routes collect those of bodies alone.
+    components(schemas(
+        api::problem::Problem,
+        api::deliveries::ProofKind,
+        api::events::states::StreamedOrder,
+        api::events::states::StreamedTickets,
+        api::events::states::StreamedWork
+    ))
 )]
 struct Document;
 

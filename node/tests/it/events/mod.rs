@@ -3,4 +3,5 @@
 mod feed;
 mod keys;
 mod sinks;
+mod states;
 mod webhooks;

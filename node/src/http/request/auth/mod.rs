@@ -238,7 +238,7 @@ pub(crate) fn bearer(headers: &HeaderMap) -> Result<&str, ApiError> {
 }
 
 /// Rejects the request if this replica is not current, since it may lack a recent ban or logout.
-async fn current<S>(state: &S) -> Result<(), ApiError>
+pub(crate) async fn current<S>(state: &S) -> Result<(), ApiError>
 where
     CityHandle: FromRef<S>,
 {
@@ -382,6 +382,14 @@ where
     still_there(&Reader::from_ref(state), caller)
 }
 
+/// Refuses an account that may not use the routes of this restaurant's kitchen.
+pub(crate) fn require_staff(account: &Account, restaurant_id: RestaurantId) -> ApiResult<()> {
+    let may = account.staff.get(&restaurant_id) >= Some(&StaffRole::Kitchen)
+        || account.operator >= Some(OperatorRole::Support);
+    let why = "you do not work at this restaurant";
+    if may { Ok(()) } else { Err(ApiError::because(Code::Forbidden, why)) }
+}
+
 impl<S, A: KeyPolicy> FromRequestParts<S> for Staff<A>
 where
     S: Send + Sync,
@@ -396,10 +404,7 @@ where
         let id = path_param(parts, state, "id").await?;
         let restaurant_id: RestaurantId =
             id.parse().map_err(|_| ApiError::new(Code::RestaurantUnknown))?;
-        let works_there = |account: &Account| {
-            account.staff.get(&restaurant_id) >= Some(&StaffRole::Kitchen)
-                || account.operator >= Some(OperatorRole::Support)
-        };
+        let works_there = |account: &Account| require_staff(account, restaurant_id).is_ok();
         let account = with_role(state, &caller, account, works_there).await?;
         let known = Reader::from_ref(state).view().restaurant(restaurant_id)?.is_some();
         if !known {
@@ -408,9 +413,7 @@ where
         if !caller.reaches(restaurant_id) {
             return Err(ApiError::because(Code::Forbidden, OTHER_RESTAURANT));
         }
-        if !works_there(&account) {
-            return Err(ApiError::because(Code::Forbidden, "you do not work at this restaurant"));
-        }
+        require_staff(&account, restaurant_id)?;
         let viewer = viewer_at(&account, restaurant_id);
         Ok(Self { caller, restaurant_id, viewer, admits: PhantomData })
     }
