@@ -3826,6 +3826,22 @@ export type Stop = {
 };
 export type StopCommitment = "accepted" | "offered" | "planned";
 export type StopKind = "pickup" | "drop";
+export type StreamedOrder = {
+  index: number;
+  order: Order;
+  status: OrderStatus;
+};
+export type StreamedTickets = {
+  cancellations: Order[];
+  changed?: string[] | null;
+  has_more: boolean;
+  index: number;
+  orders: Order[];
+};
+export type StreamedWork = {
+  assignments: Assignments;
+  index: number;
+};
 export type SubscriptionKeys = {
   auth: string;
   p256dh: string;
@@ -5491,7 +5507,7 @@ export type Routes = {
   };
   "GET /v1/delivery/{id}/stream": {
     path: { id: string };
-    query: { after?: string };
+    query: { with_state?: boolean; after?: string };
     headers: None;
     body: undefined;
     answer: EventStream;
@@ -6058,7 +6074,7 @@ export type Routes = {
   };
   "GET /v1/order/{order_id}/stream": {
     path: { order_id: string };
-    query: { arrival?: boolean; after?: string };
+    query: { arrival?: boolean; with_state?: boolean; after?: string };
     headers: None;
     body: undefined;
     answer: EventStream;
@@ -6541,7 +6557,7 @@ export type Routes = {
   };
   "GET /v1/restaurant/{id}/stream": {
     path: { id: string };
-    query: { after?: string };
+    query: { with_state?: boolean; after?: string };
     headers: None;
     body: undefined;
     answer: EventStream;

@@ -40,6 +40,27 @@ test("a broken stream continues at another node, and each event arrives once", a
   assert.equal(second.asked[0]?.headers["last-event-id"], "alive-9");
 });
 
+test("events have a state only on a connection that has sent one", async (t) => {
+  const withState: Act = (answer) => {
+    answer.writeHead(200, { "Content-Type": "text/event-stream" });
+    answer.end(
+      'event: state\ndata: {"index":1}\n\nid: 1\nevent: order.ready\ndata: {"id":"1"}\n\n',
+    );
+  };
+  const node = await madeUpNode(t, withState, events(2, 2, open));
+  knowNodes([node.url]);
+  const stop = new AbortController();
+  const told: unknown[] = [];
+  await follow("GET /v1/order/{order_id}/stream", asked(stop.signal), {
+    onState: (state) => told.push(state),
+    onEvent: ({ id }, hasState) => {
+      told.push([id, hasState]);
+      if (id === "2") stop.abort();
+    },
+  });
+  assert.deepEqual(told, [{ index: 1 }, ["1", true], ["2", false]]);
+});
+
 test("a keep-alive message is reported, but not as an event", async (t) => {
   const node = await madeUpNode(t, events(1, 0, open));
   knowNodes([node.url]);

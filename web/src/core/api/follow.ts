@@ -10,7 +10,7 @@ import type { CourierOnMap, Event } from "../schema.ts";
 import { CallError, type Refusal } from "./call-error.ts";
 import { missed, reached } from "./connection.ts";
 import { frameReader } from "./event-frames.ts";
-import { leaveNode, openStream, pauseFor, renewed } from "./nodes.ts";
+import { learnIndex, leaveNode, openStream, pauseFor, renewed } from "./nodes.ts";
 import { type Asked, pathOf, type StreamRoute } from "./requests.ts";
 
 /**
@@ -21,9 +21,15 @@ const SILENT_MS = 15_000;
 const PAUSE_FIRST_MS = 250;
 const PAUSE_LONGEST_MS = 5_000;
 
-export type Listener = {
-  /** Called for each event. Events of unknown types are ignored. */
-  onEvent: (event: Event) => void;
+export type Listener<State = unknown> = {
+  /**
+   * Called for each event. Events of unknown types are ignored. `hasState` is true if `onState` has
+   * got its result. Otherwise the page must read its data: the node is of release 0.3, or cannot
+   * confirm that it is current.
+   */
+  onEvent: (event: Event, hasState: boolean) => void;
+  /** Called with the state that the stream sends, if it was asked `with_state`. */
+  onState?: (state: State) => void;
   /** Called when the courier has moved. Only the stream of a single order reports this. */
   onPosition?: (courier: CourierOnMap) => void;
   /**
@@ -43,10 +49,10 @@ export type Listener = {
 };
 
 /** Follows a stream until `signal` ends it. Throws a `CallError` if the server rejects it. */
-export const follow = async <R extends StreamRoute>(
+export const follow = async <R extends StreamRoute, State>(
   route: R,
   asked: Pick<Asked[R], "path" | "query"> & { signal: AbortSignal },
-  listener: Listener,
+  listener: Listener<State>,
 ): Promise<void> => {
   const { path, query, signal } = asked;
   const address = pathOf(route, path as Record<string, string>, query as Record<string, string>);
@@ -67,11 +73,11 @@ export const follow = async <R extends StreamRoute>(
 };
 
 /** Reads one connection until it is lost or must be opened again for another reason. */
-const readOnce = async (
+const readOnce = async <State>(
   address: string,
   after: string | undefined,
   signal: AbortSignal,
-  listener: Listener,
+  listener: Listener<State>,
   onId: (id: string) => void,
 ): Promise<"lost" | "again"> => {
   if (!listener.whileHidden) await visible(signal);
@@ -90,6 +96,7 @@ const readOnce = async (
     listener.onOpen?.();
     const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
     const frames = frameReader();
+    let hasState = false;
     for (;;) {
       const { done, value } = await reader.read();
       if (done) return "lost";
@@ -102,8 +109,13 @@ const readOnce = async (
         // The last event that this page knows is too old. `id` is the current one, and the page
         // reads all its data again.
         if (type === "resync") return "again";
-        if (type === "position") listener.onPosition?.(JSON.parse(data));
-        else if (data) listener.onEvent(JSON.parse(data));
+        if (type === "state") {
+          const state: State & { index: number } = JSON.parse(data);
+          hasState = true;
+          learnIndex(state.index);
+          listener.onState?.(state);
+        } else if (type === "position") listener.onPosition?.(JSON.parse(data));
+        else if (data) listener.onEvent(JSON.parse(data), hasState);
       }
     }
   } catch (error) {

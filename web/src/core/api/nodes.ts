@@ -42,6 +42,8 @@ export type Done<T> = {
   replayed: boolean;
   /** Age of the data, if the node states it. */
   age_ms?: number;
+  /** Log index that the data includes, if the node states it. */
+  index?: number;
 };
 
 /** Login that requests use. `session.ts` sets it. `city` is `undefined` for that of the page. */
@@ -66,6 +68,9 @@ let city: string | undefined;
 /** Highest log index of each city so far. Later reads must include at least this entry. */
 const indexes = new Map<number | undefined, number>();
 export const knownIndex = (city?: number): number => indexes.get(city) ?? 0;
+export const learnIndex = (index: number, city?: number) => {
+  indexes.set(city, Math.max(knownIndex(city), index));
+};
 let identity: Identity = { header: async () => undefined, renew: async () => false };
 
 /**
@@ -251,11 +256,12 @@ const judged = async (response: Response, { cache, city }: Sent): Promise<Tried>
     const value = await contentOf(response);
     // An answer from the browser's cache does not show that the network works.
     if (cache === "no-store") reached();
-    indexes.set(city, Math.max(knownIndex(city), Number(headers.get("Fd-Index") ?? 0)));
+    const index = Number(headers.get("Fd-Index") ?? 0);
+    learnIndex(index, city);
     const age = headers.get("Fd-Age-Ms");
     const done = { value, status, replayed: headers.get("Idempotency-Replayed") === "true" };
     const etag = headers.get("ETag") ?? undefined;
-    return { done: { ...done, etag, age_ms: age === null ? undefined : Number(age) } };
+    return { done: { ...done, etag, index, age_ms: age === null ? undefined : Number(age) } };
   }
   const problem = await response.json().catch(() => undefined);
   // The answer is not from a node that works: it comes from a proxy, or the node stopped meanwhile.

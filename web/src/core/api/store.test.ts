@@ -99,3 +99,28 @@ test("content is deleted when the account changes or when it is too old", async 
   await Promise.all([old.load(lost), fresh.load(lost)]);
   assert.deepEqual([old.value, fresh.value], [undefined, "menu"]);
 });
+
+test("of a stream's state and an answer, the one with the later log index is shown", async () => {
+  const content = new Content<string>("order/1");
+  const loading = content.load(() => answered("placed", { index: 5 }));
+  content.take("accepted", 7);
+  await loading;
+  assert.deepEqual([content.value, content.isStreamed], ["accepted", true]);
+  await content.load(() => answered("ready", { index: 9 }));
+  content.take("preparing", 8);
+  assert.equal(content.value, "ready");
+  content.take("handed_off", 9);
+  assert.equal(content.value, "handed_off");
+});
+
+test("content follows a restored city whose log indexes are lower", async (t) => {
+  t.mock.timers.enable({ apis: ["Date"], now: Date.now() });
+  const content = new Content<string>("orders/1");
+  content.take("before", 10_000);
+  await content.load(() => answered("asked before", { index: 10_001 }));
+  t.mock.timers.tick(6_000);
+  content.take("restored", 9_000);
+  assert.equal(content.value, "restored");
+  await content.load(() => answered("asked again", { index: 8_999 }));
+  assert.equal(content.value, "asked again");
+});

@@ -17,6 +17,12 @@ const KEEP_MS = 14 * 24 * 3_600_000;
 /** Maximum time that a request waits for the version that is stored on the device. */
 const RECALL_MS = 50;
 
+/** Time for which content counts as streamed. Streams repeat it every 30 seconds. */
+const STREAMED_MS = 40_000;
+
+/** Time for which an answer wins over older states. A restored city may use log indexes again. */
+const OVERTAKEN_MS = 5_000;
+
 type Stored<T> = { name: string; value: T; at: number; etag?: string };
 /** Header with the known version, for routes that answer 304 if it is the current one. */
 export type Known = { "If-None-Match"?: string };
@@ -31,6 +37,10 @@ export class Content<T> {
   #etag: string | undefined;
   #loading: Promise<void> | undefined;
   #again: Promise<void> | undefined;
+  /** Log index and time of the last answer. */
+  #answered = { index: 0, at: 0 };
+  /** Log index and time of the last state of a stream. */
+  #streamed: { index: number; at: number } | undefined;
 
   constructor(name: string) {
     this.#name = name;
@@ -53,6 +63,18 @@ export class Content<T> {
 
   get isLoading(): boolean {
     return this.#isLoading.value;
+  }
+
+  /** True if a stream keeps the content current, so that it needs no polling. */
+  get isStreamed(): boolean {
+    return this.#streamed !== undefined && now() - this.#streamed.at < STREAMED_MS;
+  }
+
+  /** Sets content from a stream, unless an answer was newer. */
+  take(value: T, index: number) {
+    if (index < this.#answered.index && now() - this.#answered.at < OVERTAKEN_MS) return;
+    this.#streamed = { index, at: now() };
+    this.set(value);
   }
 
   /**
@@ -116,12 +138,16 @@ export class Content<T> {
 
   async #load(read: Read<T>): Promise<void> {
     this.#isLoading.value = true;
+    const before = this.#streamed;
     const recalled = this.#value.peek() === undefined ? this.recall() : undefined;
     // Opening the storage can take seconds on a busy device. The request does not wait that long.
     if (recalled) await Promise.race([recalled, new Promise((go) => setTimeout(go, RECALL_MS))]);
     try {
       const known = this.#etag ? { "If-None-Match": this.#etag } : {};
-      const { value, status, etag, age_ms } = await read(known);
+      const { value, status, etag, age_ms, index } = await read(known);
+      // The stream has overtaken this answer.
+      if (index && this.#streamed !== before && index < (this.#streamed?.index ?? 0)) return;
+      this.#answered = { index: index ?? 0, at: now() };
       const kept = status === 304 ? this.#value.peek() : value;
       this.set(kept as T, now() - (age_ms ?? 0), etag ?? this.#etag);
     } catch (error) {

@@ -3,9 +3,9 @@
  * them.
  */
 
-import { answer } from "../../core/api/nodes.ts";
+import { answer, knownIndex } from "../../core/api/nodes.ts";
 import { type Content, contentOf, type Read } from "../../core/api/store.ts";
-import type { Assignments } from "../../core/schema.ts";
+import type { Assignments, StreamedWork } from "../../core/schema.ts";
 import { rememberOnly } from "./memory.ts";
 import { moved, type Step } from "./steps.ts";
 
@@ -16,13 +16,17 @@ export const assignments = (): Content<Assignments> => contentOf<Assignments>("w
  * Steps that the server accepted while an answer was on its way. The answer may not include them.
  */
 let since: Step[] = [];
+/** Log index of the last state that the stream has sent while an answer was on its way. */
+let streamedIndex = 0;
 let asking: Promise<void> | undefined;
 let isOutdated = false;
 
 const read: Read<Assignments> = async () => {
   since = [];
+  streamedIndex = 0;
   const done = await answer("GET /v1/delivery/assignments");
-  rememberOnly(done.value.deliveries);
+  // The store drops an answer that the stream has overtaken.
+  if (!done.index || done.index >= streamedIndex) rememberOnly(done.value.deliveries);
   return { ...done, value: moved(done.value, since) };
 };
 
@@ -40,6 +44,14 @@ const ask = async () => {
     isOutdated = false;
     await assignments().load(read);
   }
+};
+
+/** Takes the assignments from the stream, or loads them if they may lack a step of this phone. */
+export const takeWork = ({ assignments: work, index }: StreamedWork) => {
+  if (index < knownIndex()) return void refresh();
+  streamedIndex = index;
+  rememberOnly(work.deliveries);
+  assignments().take(work, index);
 };
 
 /**

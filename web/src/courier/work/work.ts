@@ -27,7 +27,7 @@ import { readMissedNews } from "../news/missed-news.ts";
 import { hear, type Item, lastHeard, news, noteUnasked } from "../news/news.ts";
 import { measured, ride } from "../route/riding.ts";
 import { isOnShift, turns } from "../shift/turns.ts";
-import { assignments, refresh } from "./assignments.ts";
+import { assignments, refresh, takeWork } from "./assignments.ts";
 import { memoryOf, openMemory, remember } from "./memory.ts";
 import { momentOfStep, outbox, type Said, type Told } from "./outbox.ts";
 import { moved, numberOf } from "./steps.ts";
@@ -178,15 +178,15 @@ export const sayAgain = async (order_id: string) => {
 };
 
 const listen = async (whileHidden: boolean, onNews: (item: Item) => void, signal: AbortSignal) => {
-  const onEvent = (event: Event) => {
+  const onEvent = (event: Event, hasState: boolean) => {
     const item = hear(event, city().value?.currency ?? "EUR");
     const { order_id } = event.data as { order_id?: string };
     if (order_id && event.type.startsWith("order.")) readQuietly(order_id);
     if (event.type.startsWith("courier.")) void contentOf<Courier>("courier").load(readCourier);
     if (item) onNews(item);
-    void refresh();
+    if (!hasState) void refresh();
   };
-  const asked = { path: { id: "me" }, query: { after: lastHeard() }, signal };
+  const asked = { path: { id: "me" }, query: { after: lastHeard(), with_state: true }, signal };
   const catchUp = async () => {
     // A hand-over ends the shift.
     if (asked.query.after || isOnShift()) return;
@@ -200,7 +200,7 @@ const listen = async (whileHidden: boolean, onNews: (item: Item) => void, signal
       .then(catchUp)
       .catch(() => undefined);
   };
-  const listener = { onEvent, onOpen, whileHidden };
+  const listener = { onEvent, onOpen, onState: takeWork, whileHidden };
   await follow("GET /v1/delivery/{id}/stream", asked, listener).catch((error: unknown) => {
     // Users without a login, or who are not couriers, get no events.
     if (!(error instanceof CallError)) throw error;
@@ -271,7 +271,8 @@ export const startWork = async (onNews: (item: Item) => void) => {
   during(
     () => isIdle.value,
     (signal) => {
-      const timer = setInterval(() => document.hidden || refresh(), WAITING_MS);
+      const poll = () => document.hidden || assignments().isStreamed || refresh();
+      const timer = setInterval(poll, WAITING_MS);
       signal.addEventListener("abort", () => clearInterval(timer));
     },
   );

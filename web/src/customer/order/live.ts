@@ -1,13 +1,19 @@
-/**
- * Live data of one order. It is loaded again after each event, and contains the courier's position.
- */
+/** Live data of one order from its stream, with the courier's position. */
 
 import { type ReadonlySignal, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { follow } from "../../core/api/follow.ts";
 import { answer } from "../../core/api/nodes.ts";
 import { type Content, contentOf, useContent } from "../../core/api/store.ts";
-import type { CourierOnMap, Order, OrderStatus, Point, Restaurant } from "../../core/schema.ts";
+import type {
+  CourierOnMap,
+  Event,
+  Order,
+  OrderStatus,
+  Point,
+  Restaurant,
+  StreamedOrder,
+} from "../../core/schema.ts";
 import { now } from "../../core/time/clock.ts";
 import { isOver } from "./order-state.ts";
 import { loadOrders } from "./orders.ts";
@@ -23,7 +29,7 @@ export type LiveOrder = {
   load: () => Promise<void>;
 };
 
-/** Time between two requests for the expected arrival, which changes without an event. */
+/** Time between two requests for the expected arrival, while no stream sends it. */
 const ARRIVAL_MS = 30_000;
 
 export const orderOf = (id: string): Content<Order> => contentOf<Order>(`order/${id}`);
@@ -43,13 +49,16 @@ export const useLiveOrder = (id: string): LiveOrder => {
   const seen = useSignal<Seen | undefined>();
   const path = { order_id: id };
   const readStatus = () => answer("GET /v1/order/{order_id}/status", { path });
+  const showCourier = () => {
+    const courier = status.value?.courier;
+    seen.value = courier ? (seenOf(courier) ?? seen.value) : undefined;
+  };
   const load = async () => {
     await Promise.all([
       order.refresh(() => answer("GET /v1/order/{order_id}", { path })),
       status.refresh(readStatus),
     ]);
-    const courier = status.value?.courier;
-    seen.value = courier ? (seenOf(courier) ?? seen.value) : undefined;
+    showCourier();
   };
   const isEnded = order.value !== undefined && isOver(order.value);
   useEffect(() => {
@@ -61,16 +70,23 @@ export const useLiveOrder = (id: string): LiveOrder => {
     }
     const end = new AbortController();
     const listener = {
-      onOpen: () => void load(),
-      onEvent: () => void load(),
+      // A request may have failed while there was no network.
+      onOpen: () => (order.error ?? status.error) !== undefined && void load(),
+      onEvent: (_: Event, hasState: boolean) => hasState || void load(),
+      onState: (state: StreamedOrder) => {
+        status.take(state.status, state.index);
+        order.take(state.order, state.index);
+        showCourier();
+      },
       onPosition: (courier: CourierOnMap) => {
         seen.value = seenOf(courier) ?? seen.value;
       },
     };
-    const asked = { path, signal: end.signal };
+    const asked = { path, query: { with_state: true }, signal: end.signal };
     // If the stream is rejected, loading the order fails with the same error and shows it.
     follow("GET /v1/order/{order_id}/stream", asked, listener).catch(() => undefined);
-    const timer = setInterval(() => document.hidden || status.load(readStatus), ARRIVAL_MS);
+    const poll = () => document.hidden || status.isStreamed || status.load(readStatus);
+    const timer = setInterval(poll, ARRIVAL_MS);
     return () => {
       end.abort();
       clearInterval(timer);

@@ -8,9 +8,9 @@ import type { Order } from "../../core/schema.ts";
 import { Loaded } from "../../ui/loaded.tsx";
 import { minuteNow } from "../shift/clock.ts";
 import { Columns, type Opening } from "./columns.tsx";
+import { orders } from "./current.ts";
 import { DetailSheet } from "./detail-sheet.tsx";
 import { HandOverSheet } from "./hand-over-sheet.tsx";
-import { orders } from "./orders.ts";
 import { RejectSheet } from "./reject-sheet.tsx";
 import { ReplaceSheet } from "./replace-sheet.tsx";
 import { placesOf } from "./view.ts";
@@ -34,7 +34,7 @@ const Open = ({ orders: known }: { orders: Order[] }) => {
   // Kitchens get no events about shifts, or about the other work of couriers.
   usePolling(
     known.some((one) => one.fulfilment === "delivery" && one.state !== "handed_off"),
-    orders.refresh,
+    () => orders.content().isStreamed || orders.refresh(),
   );
   const minute = minuteNow();
   const places = useMemo(() => placesOf(known, minute), [known, minute]);

@@ -1,68 +1,16 @@
-/** Current orders of the restaurant, and functions to change their state. */
+/** Changes the state of the restaurant's current orders. */
 
 import { signal } from "@preact/signals";
-import { answer, call, type Done } from "../../core/api/nodes.ts";
+import { call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
-import type { Instead, Order, OrderState, StaffStatusPatch } from "../../core/schema.ts";
+import type { Instead, Order, StaffStatusPatch } from "../../core/schema.ts";
 import { now } from "../../core/time/clock.ts";
 import { toast } from "../../ui/layout/toast.tsx";
-import { followed } from "../shift/followed.ts";
 import { here } from "../shift/tablet.ts";
+import { orders, take } from "./current.ts";
 import { rings } from "./view.ts";
 
-/** States of current orders. `handed_off` is included for food that comes back from the door. */
-const STATES: OrderState[] = ["placed", "accepted", "preparing", "ready", "handed_off"];
-const PAGE = 100;
-/** Maximum number of pages that are loaded. No restaurant has more current orders. */
-const PAGES_MOST = 5;
 const MINUTE_MS = 60_000;
-
-/**
- * Orders from answers to this tablet's own changes. A list whose loading began earlier may contain
- * older versions.
- */
-const answered = new Map<string, Order>();
-
-const newest = (read: Order): Order => {
-  const known = answered.get(read.order_id);
-  if (known && known.revision > read.revision) return known;
-  answered.delete(read.order_id);
-  return read;
-};
-
-const readAll = async (): Promise<Done<Order[]>> => {
-  const orders: Order[] = [];
-  let cursor: string | undefined;
-  for (let page = 1; ; page++) {
-    const query = { state: STATES, limit: PAGE, cursor };
-    const done = await answer("GET /v1/restaurant/{id}/orders", { path: here(), query });
-    orders.push(...done.value.data);
-    cursor = done.value.next_cursor ?? undefined;
-    if (cursor && page < PAGES_MOST) continue;
-    for (const id of answered.keys()) {
-      if (!orders.some(({ order_id }) => order_id === id)) answered.delete(id);
-    }
-    return { ...done, value: orders.map(newest) };
-  }
-};
-
-/** Orders that the page shows. */
-export const orders = followed<Order[]>(() => `orders/${here().id}`, readAll);
-
-/** Shows the answer to a change at once, without waiting for the event. */
-const take = (order: Order) => {
-  answered.set(order.order_id, order);
-  const content = orders.content();
-  // Only lists tell of the courier.
-  const changed = ({ lacks_courier, courier_expected_at }: Order) => ({
-    ...order,
-    lacks_courier,
-    courier_expected_at,
-  });
-  content.set(
-    (content.value ?? []).map((one) => (one.order_id === order.order_id ? changed(one) : one)),
-  );
-};
 
 /** Error message if a change failed. `undefined` if it succeeded. */
 export type Refused = string | undefined;

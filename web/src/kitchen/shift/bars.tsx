@@ -11,7 +11,7 @@ import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { Cancellations } from "../board/cancellations.tsx";
-import { orders } from "../board/orders.ts";
+import { orders } from "../board/current.ts";
 import { SetupBar } from "../join/setup.tsx";
 import { pages } from "../pages.ts";
 import { house, sayHowItIs } from "./house.ts";

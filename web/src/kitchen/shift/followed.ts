@@ -1,6 +1,6 @@
 /**
- * Content that is loaded again after each event about it. The content of the events is not used, so
- * two tablets can never show different results.
+ * Content that is loaded again after each event about it, unless the stream sends it. Nothing is
+ * computed from events, so two tablets can never show different results.
  */
 
 import { isRefused } from "../../core/api/call-error.ts";

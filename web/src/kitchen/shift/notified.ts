@@ -5,7 +5,7 @@ import { me } from "../../core/login/session.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { closeNotifications } from "../../screens/push/device.ts";
 import { toast } from "../../ui/layout/toast.tsx";
-import { orders } from "../board/orders.ts";
+import { orders } from "../board/current.ts";
 import { pages } from "../pages.ts";
 import { changeTablet, isOnShift, tablet } from "./tablet.ts";
 

@@ -11,9 +11,9 @@ import { follow } from "../../core/api/follow.ts";
 import { pauseFor } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
 import { readMe } from "../../core/login/session.ts";
-import type { Event } from "../../core/schema.ts";
+import type { Event, StreamedTickets } from "../../core/schema.ts";
+import { orders, takeTickets } from "../board/current.ts";
 import { cancellations } from "../board/ended.ts";
-import { orders } from "../board/orders.ts";
 import { menu } from "../menu/menu.ts";
 import { stock } from "../stock/stock.ts";
 import { house } from "./house.ts";
@@ -37,7 +37,15 @@ const ABOUT: Record<string, () => unknown> = {
   staff: () => readMe().catch(() => undefined),
 };
 
-const told = ({ type }: Event) => ABOUT[type.split(".")[0] ?? ""]?.();
+const told = ({ type }: Event, hasState: boolean) => {
+  const subject = type.split(".")[0] ?? "";
+  if (!hasState || !["order", "delivery"].includes(subject)) ABOUT[subject]?.();
+};
+
+const onState = (state: StreamedTickets) => {
+  takeTickets(orders.content(), state.orders, state);
+  takeTickets(cancellations.content(), state.cancellations, state);
+};
 
 /**
  * Records that data was received, but only if the orders could be loaded too. Otherwise the alarm
@@ -66,12 +74,14 @@ export const watch = async (id: string, signal: AbortSignal): Promise<void> => {
     onAlive: heardAll,
     onLost: () => failed(),
     onEvent: told,
+    onState,
     whileHidden: true,
   };
   while (!signal.aborted) {
     try {
       refusal.value = undefined;
-      await follow("GET /v1/restaurant/{id}/stream", { path: { id }, signal }, listener);
+      const asked = { path: { id }, query: { with_state: true }, signal };
+      await follow("GET /v1/restaurant/{id}/stream", asked, listener);
     } catch (error) {
       refusal.value = explain(error).text;
       failed();

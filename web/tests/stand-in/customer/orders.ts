@@ -175,6 +175,8 @@ export class Orders {
     const streams = this.#streams.get(order_id) ?? new Set();
     this.#streams.set(order_id, streams.add(stream));
     stream.onClose(() => streams.delete(stream));
+    // A node begins with the earlier events. This one sends no state, like release 0.3.
+    stream.tell({ type: "order.pending", subject: order_id });
   }
 
   courier(order: Order): NonNullable<OrderStatus["courier"]> {
