@@ -97,21 +97,27 @@ async fn place(
     Some(order)
 }
 
-/// Loads the order and its status after each event. `None` if it is not delivered.
+/// Loads the order and its status, and follows its stream. `None` if it is not delivered.
 async fn follow(
     stage: &Stage,
     (person, number): (&SimulatedPerson, usize),
     order: &AcknowledgedOrder,
 ) -> Option<()> {
     let path = format!("/v1/order/{}", order.order_id);
-    let mut events = stage.follow(person, stage.node_of(number), &format!("{path}/stream")).await?;
+    let load = async |after: Option<u64>| {
+        let ask = |end| HttpRequest::get(&format!("{path}{end}?after={}", after.unwrap_or(0)));
+        tokio::join!(
+            stage.ask("order", person, ask("")),
+            stage.ask("status", person, ask("/status"))
+        )
+    };
+    load(order.index).await;
+    let mut events = stage.follow(person, stage.node_of(number), &path).await?;
     loop {
         let news = events.next().await?;
-        let load = |end| HttpRequest::get(&format!("{path}{end}?after={}", news.index));
-        tokio::join!(
-            stage.ask("order", person, load("")),
-            stage.ask("status", person, load("/status"))
-        );
+        if stage.reloads {
+            load(Some(news.index)).await;
+        }
         if news.types.iter().any(|it| it == "order.completed") {
             return Some(());
         }

@@ -1,4 +1,4 @@
-//! A kitchen of the evening. Like the app, it loads its lists again after each event.
+//! A kitchen of the evening. Like the app, it gets its orders from its stream.
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -12,8 +12,9 @@ use serde::Deserialize;
 use serde_json::json;
 use tokio::task::JoinSet;
 
-use crate::bench::evening::stage::Stage;
+use crate::bench::evening::stage::{News, Stage};
 use crate::http::HttpRequest;
+use crate::world::person::SimulatedPerson;
 use crate::world::send;
 
 /// States of the orders that the app shows.
@@ -28,26 +29,26 @@ struct Ticket {
     state: OrderState,
 }
 
+/// The part of an event `state` that a cook needs.
+#[derive(Debug, Deserialize)]
+struct Tickets {
+    orders: Vec<Ticket>,
+}
+
 /// Serves the orders of one restaurant. Never returns.
 pub(super) async fn work(stage: Arc<Stage>, number: usize) {
     let kitchen = &stage.kitchens[number];
     let (path, cook) = (format!("/v1/restaurant/{}", kitchen.menu.restaurant_id), &*kitchen.cook);
     let (mut begun, mut stove) = (HashSet::new(), JoinSet::new());
     loop {
-        let mut events = stage.follow(cook, stage.node_of(number), &format!("{path}/stream")).await;
+        let mut events = stage.follow(cook, stage.node_of(number), &path).await;
         while let Some(news) = async { events.as_mut()?.next().await }.await {
-            let has = |kind| news.types.iter().any(|it| it.starts_with(kind));
-            if !has("order.") && !has("delivery.") {
-                continue;
+            let states = news.states.iter().filter_map(|it| serde_json::from_str(it).ok());
+            let mut tickets: Vec<_> = states.flat_map(|it: Tickets| it.orders).collect();
+            if stage.reloads {
+                tickets.extend(reload(&stage, (cook, &path), &news).await.unwrap_or_default());
             }
-            let list = |name| HttpRequest::get(&format!("{path}/{name}after={}", news.index));
-            let orders =
-                stage.ask("orders", cook, list(format!("orders?state={STATES}&limit=100&")));
-            let ended = has("order.").then(|| list("cancellations?".to_owned()));
-            let ended = async { stage.ask("cancellations", cook, ended?).await };
-            let page = tokio::join!(orders, ended).0;
-            let page = page.and_then(|it| serde_json::from_slice::<Page<Ticket>>(&it.body).ok());
-            for Ticket { order_id, state } in page.into_iter().flat_map(|page| page.data) {
+            for Ticket { order_id, state } in tickets {
                 if state == OrderState::Placed && begun.insert(order_id) {
                     stove.spawn(prepare(Arc::clone(&stage), number, order_id));
                 }
@@ -56,6 +57,24 @@ pub(super) async fn work(stage: Arc<Stage>, number: usize) {
         }
         tokio::time::sleep(STEP_TAKES).await;
     }
+}
+
+/// Loads the lists that these events may have changed. Returns the current orders.
+async fn reload(
+    stage: &Stage,
+    (cook, path): (&SimulatedPerson, &str),
+    news: &News,
+) -> Option<Vec<Ticket>> {
+    let has = |kind| news.types.iter().any(|it| it.starts_with(kind));
+    if !has("order.") && !has("delivery.") {
+        return None;
+    }
+    let list = |name| HttpRequest::get(&format!("{path}/{name}after={}", news.index));
+    let orders = stage.ask("orders", cook, list(format!("orders?state={STATES}&limit=100&")));
+    let ended = has("order.").then(|| list("cancellations?".to_owned()));
+    let ended = async { stage.ask("cancellations", cook, ended?).await };
+    let page = tokio::join!(orders, ended).0?;
+    Some(serde_json::from_slice::<Page<Ticket>>(&page.body).ok()?.data)
 }
 
 async fn prepare(stage: Arc<Stage>, number: usize, order: OrderId) {

@@ -58,6 +58,9 @@ pub struct Options {
     /// At the end, offer twice the highest rate for a minute, and then half of it.
     #[arg(long)]
     pub overload: bool,
+    /// Load orders and lists after each event, like the apps of release 0.3.
+    #[arg(long)]
+    pub reload: bool,
     /// Print one JSON document instead of a table.
     #[arg(long)]
     pub json: bool,
@@ -93,7 +96,7 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     let measured = async {
         let counts = [options.restaurants, options.customers.get(), couriers];
         let shop = BenchCity::open(&cluster, false).await?;
-        let stage = Stage::build(shop, &cluster, &mailbox, counts).await?;
+        let stage = Stage::build(shop, &cluster, &mailbox, counts, options.reload).await?;
         // Phones do not wait for the cores of the nodes. This needs a permission.
         if rustix::process::setpriority_process(None, GENERATOR_NICE).is_err() {
             eprintln!("the generator has the usual priority: its own waits count as the city's");

@@ -149,7 +149,7 @@ async fn play(options: &Options, cluster: &mut Cluster, mailbox: &Mailbox, pid: 
         [lasts.as_secs_f64(), COURIERS_AN_ORDER].map(|each| (each * options.rate).ceil() as usize);
     let (shop, counts) =
         (BenchCity::empty(cluster).await?, [options.restaurants, customers, couriers]);
-    let stage = Stage::build(shop, cluster, mailbox, counts).await?;
+    let stage = Stage::build(shop, cluster, mailbox, counts, false).await?;
     let mut evening = Evening::begin(cluster, Arc::clone(&stage));
     evening.people.spawn(log_in(Arc::clone(&stage)));
     evening.people.spawn(upload_photos(Arc::clone(&stage)));

@@ -47,6 +47,8 @@ pub(super) struct Stage {
     pub(super) searches: Vec<HttpRequest>,
     pub(super) lists: Vec<HttpRequest>,
     pub(super) ledger: Ledger,
+    /// True if people load their orders after each event, and ask their streams for no state.
+    pub(super) reloads: bool,
     /// Number of completed orders in all periods.
     pub(super) delivered: AtomicU64,
     /// Orders whose food is not ready yet. Their couriers wait at the counter.
@@ -83,6 +85,7 @@ impl Stage {
         cluster: &Cluster,
         mailbox: &Mailbox,
         [restaurants, customers, couriers]: [usize; 3],
+        reloads: bool,
     ) -> Result<Arc<Self>> {
         let centre = cluster.founding.centre;
         eprintln!("opening {restaurants} restaurants");
@@ -116,6 +119,7 @@ impl Stage {
             searches: town::searches(centre, READS).iter().map(Search::ask).collect(),
             lists: town::lists(centre, READS),
             ledger: Ledger::default(),
+            reloads,
             delivered: AtomicU64::new(0),
             cooking: Mutex::default(),
             addresses: cluster.addresses.clone(),
@@ -155,7 +159,7 @@ impl Stage {
         person.ask(&self.shop.nodes, what, ask).await.inspect_err(|it| self.failed(it)).ok()
     }
 
-    /// Opens a stream of events at a node. A failure is counted.
+    /// Opens the stream of the order or restaurant with this path. A failure is counted.
     pub(super) async fn follow(
         &self,
         person: &SimulatedPerson,
@@ -163,7 +167,8 @@ impl Stage {
         path: &str,
     ) -> Option<EventStream> {
         let bearer = person.bearer(&self.shop.nodes).await.ok()?;
-        let code = match open_stream(node, &HttpRequest::get(path).as_bearer(&bearer)).await {
+        let path = format!("{path}/stream?with_state={}", !self.reloads);
+        let code = match open_stream(node, &HttpRequest::get(&path).as_bearer(&bearer)).await {
             Ok(answer) if answer.status().is_success() => {
                 return Some(EventStream { body: answer.into_body(), unread: Vec::new() });
             }
@@ -194,6 +199,8 @@ pub(super) struct News {
     pub(super) types: Vec<String>,
     /// Log index of the last one.
     pub(super) index: u64,
+    /// Data of those of the type `state`.
+    pub(super) states: Vec<String>,
 }
 
 impl EventStream {
@@ -213,10 +220,13 @@ impl EventStream {
 /// Removes the complete events from the text of a stream.
 fn take_news(unread: &mut Vec<u8>) -> News {
     let end = unread.windows(2).rposition(|it| it == b"\n\n").map_or(0, |at| at + 2);
-    let mut news = News::default();
+    let (mut news, mut is_state) = (News::default(), false);
     for line in String::from_utf8_lossy(&unread[..end]).lines() {
         if let Some(id) = line.strip_prefix("id: ") {
             news.index = id.split('.').next().and_then(|it| it.parse().ok()).unwrap_or(0);
+        }
+        if std::mem::replace(&mut is_state, line == "event: state") {
+            news.states.extend(line.strip_prefix("data: ").map(str::to_owned));
         }
         let kind = line.strip_prefix("event: ").filter(|kind| *kind != "position");
         news.types.extend(kind.map(str::to_owned));
@@ -233,8 +243,9 @@ mod tests {
     fn only_complete_events_are_news_and_positions_are_none() {
         let mut text = b"event: position\ndata: {}\n\nid: 7.1\nevent: order.ready\n".to_vec();
         assert_eq!(take_news(&mut text), News::default());
-        text.extend(b"data: {}\n\nid: 9");
-        assert_eq!(take_news(&mut text), News { types: vec!["order.ready".to_owned()], index: 7 });
+        text.extend(b"data: {}\n\nevent: state\ndata: 5\n\nid: 9");
+        let (types, states) = (vec!["order.ready".into(), "state".into()], vec!["5".into()]);
+        assert_eq!(take_news(&mut text), News { types, index: 7, states });
         assert_eq!(text, b"id: 9");
     }
 }
