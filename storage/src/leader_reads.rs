@@ -39,7 +39,8 @@ impl Reader {
         limit: usize,
     ) -> Result<Vec<Deadline>, Error> {
         let after = after.map(|it| deadline::row(&it).byte(0));
-        let rows = self.queue_rows(Queues::deadlines, after, deadline::behind(until), limit)?;
+        let rows =
+            self.queue_rows(Queues::deadlines, after, deadline::behind(until), limit.min(TASKS))?;
         let deadline =
             |(key, _): &KeyValue| deadline::deadline_of(key).ok_or_else(|| corrupt_row(key));
         rows.iter().map(deadline).collect()
@@ -61,11 +62,11 @@ impl Reader {
             let id = work::id_of(key).ok_or_else(|| corrupt_row(key))?;
             Ok((id, Work::of_bytes(value)?))
         };
-        self.queue_rows(Queues::works, after, end, limit)?.iter().map(work).collect()
+        self.queue_rows(Queues::works, after, end, limit.min(TASKS))?.iter().map(work).collect()
     }
 
-    /// Returns up to `limit` deliveries (at most [`TASKS`]) that need a courier. Those whose food
-    /// is ready first come first.
+    /// Returns up to `limit` deliveries that need a courier. Those whose food is ready first come
+    /// first.
     ///
     /// # Errors
     /// The database could not be read.
@@ -106,8 +107,7 @@ impl Reader {
                 return Ok(Vec::new());
             }
             let rows = view.rows(Column::Queues, from, Some(end.clone()));
-            let found: Vec<KeyValue> =
-                rows.take(limit.clamp(1, TASKS)).collect::<Result<_, _>>()?;
+            let found: Vec<KeyValue> = rows.take(limit.max(1)).collect::<Result<_, _>>()?;
             if from == scan.from {
                 scan.raise_lower_bound(found.first().map_or(&end, |(key, _)| key));
             }

@@ -43,7 +43,8 @@ impl Reader {
         limit: usize,
     ) -> Result<Vec<Arc<Notice>>, Error> {
         let end = notice::behind(channel, until);
-        let rows = self.queue_rows(|queues| queues.notices(channel), None, end, limit)?;
+        let rows =
+            self.queue_rows(|queues| queues.notices(channel), None, end, limit.min(crate::TASKS))?;
         let view = self.view();
         let mut found = Vec::with_capacity(rows.len());
         for (key, _) in &rows {

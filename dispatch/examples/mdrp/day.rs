@@ -44,6 +44,8 @@ pub struct DayConditions {
     pub choose_at_counter: bool,
     /// Maximum number of routes whose cost the planner calculates in one minute.
     pub effort: u64,
+    /// Most deliveries without a courier in one round of a city.
+    pub round: usize,
     /// Minutes between two searches for better waiting places. 0 turns them off.
     pub moves_every: i32,
     /// Whether idle couriers stop at restaurants on the way to their waiting place. They can be
@@ -81,6 +83,8 @@ pub struct Bundle {
 #[derive(Clone, Debug, Default)]
 pub struct DayResults {
     pub delivered: Vec<Option<Delivered>>,
+    /// Minute in which a city first asked a courier for each order.
+    pub offered: Vec<Option<i32>>,
     pub bundles: Vec<Bundle>,
     /// Trips of each courier: minute of departure, start and destination.
     pub moves: Vec<Vec<(i32, PlaceId, PlaceId)>>,
@@ -159,6 +163,7 @@ impl<'a> Day<'a> {
         };
         let diary = DayResults {
             delivered: vec![None; orders],
+            offered: vec![None; orders],
             moves: vec![Vec::new(); couriers],
             ..DayResults::default()
         };

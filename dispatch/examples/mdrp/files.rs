@@ -91,9 +91,14 @@ impl InstanceFiles {
         Ok(rows)
     }
 
+    /// Creates files that have only their first lines.
+    pub fn without_rows() -> Self {
+        Self { texts: COLUMNS.map(|columns| columns.join("\t") + "\n") }
+    }
+
     /// Lays several instances over each other, as one city with the parameters of the first.
     pub fn merged(parts: &[Self]) -> Result<Self, String> {
-        let mut texts = COLUMNS.map(|columns| columns.join("\t") + "\n");
+        let Self { mut texts } = Self::without_rows();
         for (number, part) in parts.iter().enumerate() {
             for row in part.tables()?.iter().flatten().filter(|row| row.file < 3 || number == 0) {
                 let cells = row.cells.iter().zip(COLUMNS[row.file]).map(|(cell, column)| {

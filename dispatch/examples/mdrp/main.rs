@@ -12,6 +12,7 @@ mod forecast;
 mod instance;
 mod published;
 mod report;
+mod rush;
 mod settings;
 mod solution;
 mod stopwatch;
@@ -34,7 +35,7 @@ use std::time::Instant;
 #[derive(Clone, Debug, Parser)]
 struct Arguments {
     /// A folder with one folder for each instance, or the folder of one instance.
-    #[arg(long, required_unless_present = "cold_start")]
+    #[arg(long, required_unless_present_any = ["cold_start", "rush"])]
     instances: Option<PathBuf>,
     /// Folder for the solutions, with a folder for each instance.
     #[arg(long)]
@@ -67,6 +68,9 @@ struct Arguments {
     /// Play nothing, but measure the first plan for this many deliveries and couriers: 2000x5000.
     #[arg(long, value_parser = cold_start::size, exclusive = true)]
     cold_start: Option<[usize; 2]>,
+    /// Play a generated rush with so many orders a minute, as one city and as five: 240.
+    #[arg(long, value_parser = rush::rate, conflicts_with_all = ["instances", "out", "json"])]
+    rush: Option<u64>,
 }
 
 fn main() -> ExitCode {
@@ -86,6 +90,10 @@ fn main() -> ExitCode {
 fn run(arguments: &Arguments) -> Result<String, String> {
     if let Some(size) = arguments.cold_start {
         return Ok(cold_start::measure(size));
+    }
+    if let Some(rate) = arguments.rush {
+        let world = [&["city".to_owned()], &arguments.world[..]].concat();
+        return rush::measure(rate, &settings::world(&world, &arguments.set)?);
     }
     let world = settings::world(&arguments.world, &arguments.set)?;
     let days = read(arguments)?;

@@ -2,7 +2,7 @@
 //! build.
 
 use crate::day::{CityHabits, DayConditions};
-use dispatch::fleet::city_weights;
+use dispatch::fleet::{ROUND_DELIVERIES, city_weights};
 use dispatch::planner::Weights;
 use domain::city::TRIP_ORDERS;
 
@@ -40,6 +40,7 @@ pub fn world(world: &[String], settings: &[String]) -> Result<DayConditions, Str
         declines_permille: 0,
         choose_at_counter: false,
         effort: 5_000,
+        round: ROUND_DELIVERIES,
         moves_every: 1,
         stops_on_way: true,
         seed: 1,
@@ -110,6 +111,7 @@ fn set(world: &mut DayConditions, name: &str, value: i64) -> Result<(), String> 
         "soon_free" => weights.soon_free_s = short,
         "approach" => weights.approach_s = short,
         "effort" => world.effort = value as u64,
+        "round" => world.round = habits.map(|_| value as usize)?,
         "moves_every" => world.moves_every = short,
         "stops_on_way" => world.stops_on_way = value != 0,
         "choose_at_counter" => world.choose_at_counter = value != 0,
@@ -120,7 +122,7 @@ fn set(world: &mut DayConditions, name: &str, value: i64) -> Result<(), String> 
                  patience impatience horizon slack longest_lead answer offer change_of_mind \
                  longest_move move_gain taken soon_free approach broken_promise; the run: effort \
                  moves_every stops_on_way choose_at_counter seed orders learns uncertain; a city: \
-                 announce auto_accept"
+                 announce auto_accept round"
             ));
         }
     }

@@ -8,7 +8,7 @@ use crate::instance::Instance;
 use crate::report::Figures;
 use crate::settings;
 use crate::solution::Solution;
-use crate::{Arguments, cold_start, run};
+use crate::{Arguments, cold_start, run, rush};
 use clap::Parser;
 use rand_pcg::Pcg64;
 use rand_pcg::rand_core::{Rng, SeedableRng};
@@ -189,4 +189,14 @@ fn first_plan_of_a_new_planner_leaves_no_delivery_unplanned() {
     let text = cold_start::measure(cold_start::size("8x60").expect("a size"));
     assert!(text.contains("at most 0 unplanned"), "{text}");
     cold_start::size("2000").expect_err("only one number");
+}
+
+#[test]
+fn rush_is_as_fast_in_one_city_as_in_five_unless_its_rounds_are_too_small() {
+    let mean = |it: &rush::RushFigures| it.to_door.iter().sum::<f64>() / it.to_door.len() as f64;
+    let [one, five] = rush::play(5, &world("city", "moves_every=0")).unwrap();
+    assert_eq!([one.undelivered, five.undelivered], [0, 0]);
+    assert!(mean(&one) < mean(&five) * 1.05, "{} and {}", mean(&one), mean(&five));
+    let [cut, _] = rush::play(5, &world("city", "moves_every=0,round=1")).unwrap();
+    assert!(mean(&cut) > mean(&one) * 1.05, "{} and {}", mean(&cut), mean(&one));
 }

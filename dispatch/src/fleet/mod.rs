@@ -7,6 +7,7 @@ mod commands;
 mod demand;
 mod itinerary;
 mod outlook;
+mod round;
 #[cfg(test)]
 mod tests;
 mod timing;
@@ -14,6 +15,7 @@ mod waiting;
 
 pub use itinerary::{Itinerary, TimedStop, itinerary};
 pub use outlook::{Outlook, UsualOrders};
+pub use round::{ROUND_DELIVERIES, RoundDeliveries};
 pub use timing::{Timing, city_weights, for_few_couriers};
 
 use crate::planner::{self, JobState, Planner, PlannerJob, ReadyTime, StopKind};

@@ -4,7 +4,7 @@ use crate::city::TestStore;
 use crate::samples;
 use domain::Write;
 use domain::deadline::{Deadline, Due};
-use domain::delivery::DeliveryStatus;
+use domain::delivery::{Delivery, DeliveryStatus};
 use domain::ids::{DeliveryId, NoticeId, OrderId};
 use domain::notice::{Channel, NoticeState};
 use domain::payment::WorkId;
@@ -75,6 +75,12 @@ fn delivery_is_in_the_queue_while_it_has_no_courier() {
     assert_eq!(open(&city), [2]);
     city.apply([delivery(1, 50, DeliveryStatus::Unassigned)]);
     assert_eq!(open(&city), [1, 2], "and back");
+
+    city.apply((0..=storage::TASKS as u128).map(|number| {
+        let (id, status) = (DeliveryId(number.to_be_bytes()), DeliveryStatus::Unassigned);
+        Write::Delivery(Delivery { id, status, ..samples::delivery() }.into())
+    }));
+    assert_eq!(city.reader.open_deliveries(2 * storage::TASKS).unwrap().len(), storage::TASKS + 3);
 }
 
 proptest! {

@@ -6,7 +6,9 @@ use super::{CityHabits, Day, DayResults, name, number};
 use crate::forecast::{Forecast, moment};
 use crate::instance::HALF_SERVICE;
 use crate::stopwatch::timed;
-use dispatch::fleet::{CourierWork, Fleet, FleetSnapshot, Job, Outlook, Timing, itinerary};
+use dispatch::fleet::{
+    CourierWork, Fleet, FleetSnapshot, Job, Outlook, RoundDeliveries, Timing, itinerary,
+};
 use dispatch::planner::{PlaceId, ReadyTime};
 use domain::city::DispatchTerms;
 use domain::courier::{Courier, Shift, Vehicle};
@@ -17,6 +19,7 @@ use domain::ids::{CourierId, DeliveryId, RestaurantId};
 use domain::script::Script;
 use domain::{Command, Level};
 use std::collections::BTreeMap;
+use std::convert::Infallible;
 use std::sync::Arc;
 
 /// Vehicle of all couriers. The benchmark's 19 to 26 km/h in a straight line need a motor.
@@ -61,7 +64,8 @@ pub(super) fn play(day: Day<'_>, habits: CityHabits, end: i32) -> DayResults {
             }
             commands.into_iter().for_each(|command| city.follow(command));
         }
-        (0..city.couriers.len()).for_each(|courier| city.work(courier));
+        let (_, held) = city.orders();
+        held.iter().enumerate().for_each(|(courier, orders)| city.work(courier, orders));
         if world.moves_every > 0 {
             city.go_to_waiting_places(&fleet);
         }
@@ -198,24 +202,34 @@ impl<'a> City<'a> {
         job
     }
 
-    /// Orders that a courier has accepted and not handed over, or with `None` the open ones.
-    fn orders_of(&self, courier: Option<usize>) -> impl Iterator<Item = usize> {
-        self.jobs.keys().copied().filter(move |order| self.day.promised[*order] == courier)
+    /// Lists the open orders, and those that each courier has accepted and not handed over.
+    fn orders(&self) -> (Vec<usize>, Vec<Vec<usize>>) {
+        let (mut open, mut held) = (Vec::new(), vec![Vec::new(); self.couriers.len()]);
+        for order in self.jobs.keys() {
+            self.day.promised[*order].map_or(&mut open, |courier| &mut held[courier]).push(*order);
+        }
+        (open, held)
     }
 
     fn snapshot(&self) -> FleetSnapshot {
-        let now = moment(self.day.now);
-        let jobs_of = |courier| self.orders_of(courier).map(|it| self.reported(it)).collect();
+        let (now, (mut open, held)) = (moment(self.day.now), self.orders());
+        open.sort_by_cached_key(|order| self.jobs[order].delivery.ready_at);
+        open.truncate(self.day.world.round);
+        let delivery = |order| Arc::clone(&self.jobs[order].delivery);
+        let first = |most| Ok::<_, Infallible>(open.iter().take(most).map(delivery).collect());
+        let Ok(round) = RoundDeliveries::choose(now, first);
+        open.truncate(round.open.len());
+        let jobs_of = |orders: &[usize]| orders.iter().map(|it| self.reported(*it)).collect();
         let online = self.couriers.iter().enumerate().filter(|(_, record)| record.online);
         let couriers = online.map(|(courier, record)| {
-            let jobs: Vec<Job> = jobs_of(Some(courier));
+            let jobs: Vec<Job> = jobs_of(&held[courier]);
             let carrying = jobs.iter().map(|job| job.delivery.id).collect();
             let revision = self.day.fleet[courier].version;
             let record = Arc::new(Courier { carrying, revision, ..record.clone() });
             let position = self.streets.courier(courier, self.ride(courier).0);
             CourierWork { record, seen: Some((position, now)), is_woken_by_push: false, jobs }
         });
-        let (open, couriers) = (jobs_of(None), couriers.collect());
+        let (open, couriers) = (jobs_of(&open), couriers.collect());
         FleetSnapshot { now, level: Level::NEWEST, terms: self.terms, open, couriers }
     }
 
@@ -240,6 +254,7 @@ impl<'a> City<'a> {
             counter if counter == state.place => state.arrives,
             counter => state.free.max(now) + instance.minutes(state.place, counter),
         };
+        self.day.diary.offered[order].get_or_insert(now);
         let record = &mut self.couriers[courier];
         if there + HALF_SERVICE <= instance.shifts[courier].off && !self.day.declines() {
             record.answers.accepted += 1;
@@ -258,7 +273,9 @@ impl<'a> City<'a> {
     fn assign(&mut self, (order, courier): (usize, usize)) {
         let room = self.terms.orders(&self.couriers[courier]) as usize;
         assert!(self.day.promised[order].is_none(), "order {order} has two couriers");
-        assert!(self.orders_of(Some(courier)).count() < room, "courier {courier} is full");
+        let held = self.jobs.keys().filter(|it| self.day.promised[**it] == Some(courier));
+        assert!(held.count() < room, "courier {courier} is full");
+        self.day.diary.offered[order].get_or_insert(self.day.now);
         self.day.promise(order, courier);
         self.day.fleet[courier].version += 1;
         let job = self.jobs.get_mut(&order).expect("only known orders are assigned");
@@ -266,12 +283,12 @@ impl<'a> City<'a> {
     }
 
     /// Lets a courier with an empty bag follow the itinerary that their app shows.
-    fn work(&mut self, courier: usize) {
+    fn work(&mut self, courier: usize, orders: &[usize]) {
         let (instance, state, now) = (self.day.instance, self.day.fleet[courier], self.day.now);
         if state.free > now || !self.couriers[courier].online {
             return;
         }
-        let jobs: Vec<Job> = self.orders_of(Some(courier)).map(|it| self.reported(it)).collect();
+        let jobs: Vec<Job> = orders.iter().map(|it| self.reported(*it)).collect();
         let from = (self.streets.position(state.place), VEHICLE);
         let timing = self.streets.timing(Vec::new()).with_weights(self.day.world.weights.clone());
         let stops = itinerary(&jobs.iter().collect::<Vec<_>>(), from, moment(now), &timing).stops;
