@@ -337,6 +337,50 @@ tests:
       - eval_time: 1800s
         alertname: FdPushFails
         exp_alerts: []
+  - name: FdMessagesLate
+    interval: 60s
+    input_series:
+      - series: 'fd_notices_delay_seconds{city="a",instance="n1"}'
+        values: '90x30'
+      - series: 'fd_raft_leads{city="a",instance="n1"}'
+        values: '1x12 0x18'
+    alert_rule_test:
+      - eval_time: 660s
+        alertname: FdMessagesLate
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              severity: 'page'
+            exp_annotations:
+              summary: 'a: messages about orders are over a minute late'
+              description: >-
+                The leader does not keep up with the events. Look at its processor load and its log.
+                See docs/operate/sizing.md.
+      - eval_time: 1800s
+        alertname: FdMessagesLate
+        exp_alerts: []
+  - name: FdLimitReached
+    interval: 60s
+    input_series:
+      - series: 'fd_limit_reached{city="a",instance="n1",task="dispatch"}'
+        values: '1x12 0x18'
+      - series: 'fd_raft_leads{city="a",instance="n1"}'
+        values: '1x30'
+    alert_rule_test:
+      - eval_time: 660s
+        alertname: FdLimitReached
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              task: 'dispatch'
+              severity: 'page'
+            exp_annotations:
+              summary: 'a: dispatch leaves out orders'
+              description: >-
+                Find out why orders pile up, or divide the city. See docs/operate/sizing.md.
+      - eval_time: 1800s
+        alertname: FdLimitReached
+        exp_alerts: []
   - name: FdMessagesGivenUp
     interval: 60s
     input_series:

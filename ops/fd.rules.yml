@@ -164,6 +164,25 @@ groups:
           summary: '{{ $labels.city }}: a push service fails'
           description: >-
             `fdctl notice channels` has its host and its reason. See docs/operate/messages.md.
+      - alert: FdMessagesLate
+        expr: 'max by (city) (fd_notices_delay_seconds and fd_raft_leads == 1) > 60'
+        for: 2m
+        labels:
+          severity: page
+        annotations:
+          summary: '{{ $labels.city }}: messages about orders are over a minute late'
+          description: >-
+            The leader does not keep up with the events. Look at its processor load and its log.
+            See docs/operate/sizing.md.
+      - alert: FdLimitReached
+        expr: 'max by (city, task) (fd_limit_reached and ignoring (task) fd_raft_leads == 1) == 1'
+        for: 2m
+        labels:
+          severity: page
+        annotations:
+          summary: '{{ $labels.city }}: {{ $labels.task }} leaves out orders'
+          description: >-
+            Find out why orders pile up, or divide the city. See docs/operate/sizing.md.
       - alert: FdMessagesGivenUp
         expr: 'sum by (city) (increase(fd_notices_total{result="failed"}[10m])) >= 5'
         for: 1m

@@ -139,6 +139,8 @@ impl Notifier {
             }
             page => page?,
         };
+        let oldest = page.events.first().map_or(0, |it| self.desk.clock.now().ms_since(it.at));
+        self.desk.metrics.notices_delay(oldest / 1_000);
         if page.events.is_empty() {
             self.desk.metrics.notices_at(self.desk.city.applied());
             return Ok(FollowStep::Idle(quiet));

@@ -2,6 +2,7 @@
 
 mod backup;
 mod catalog;
+mod ceilings;
 mod cities;
 mod cold;
 mod dispatch;
@@ -71,6 +72,7 @@ struct MetricFamilies {
     roads: self::roads::RoadMetrics,
     time: time::TimeMetrics,
     planning: self::dispatch::Planning,
+    ceilings: ceilings::Ceilings,
     tracking: self::tracking::TrackingMetrics,
     positions: positions::PositionMetrics,
 }
@@ -242,6 +244,7 @@ impl Metrics {
             roads: Default::default(),
             time: time::TimeMetrics::new(&mut registry),
             planning: self::dispatch::Planning::new(&mut registry),
+            ceilings: ceilings::Ceilings::new(&mut registry),
             tracking: self::tracking::TrackingMetrics::new(&mut registry),
             positions: positions::PositionMetrics::new(&mut registry),
             registry,

@@ -33,6 +33,7 @@ pub(super) struct Projector {
     /// `None` until the database has been read.
     ids: Mutex<Option<ActiveIds>>,
     pub is_town: AtomicBool,
+    is_full: AtomicBool,
     /// True if the projection may contain an order that was refused.
     pub is_doubtful: AtomicBool,
     pub supply: RwLock<CourierSupply>,
@@ -61,6 +62,11 @@ pub(super) struct CourierSupply {
 type CourierMark = (u64, Option<([i32; 2], bool)>);
 
 impl Eta {
+    /// Returns whether the city has more open orders than the estimates can consider.
+    pub fn leaves_orders_out(&self) -> bool {
+        self.projector.is_full.load(Ordering::Relaxed)
+    }
+
     /// Reads couriers and open orders from the database, which must include the log entry `index`.
     pub(super) fn read_supply(&self, index: u64) -> Result<(), Error> {
         let ids = ActiveIds::read(&self.reader.view(), index, self.clock.now())?;
@@ -97,6 +103,7 @@ impl Survey<'_> {
             && ids.are_within(TOWN_COURIERS, TOWN_ORDERS, self.now)
             && placing.len() <= TOWN_ORDERS;
         projector.is_town.store(is_town, Ordering::Relaxed);
+        projector.is_full.store(ids.is_full(), Ordering::Relaxed);
         if only_town && !is_town {
             return Ok(());
         }

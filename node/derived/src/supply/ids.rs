@@ -14,8 +14,6 @@ use storage::{CityView, Cursor, Error, FEED_PAGE, PAGE};
 const COURIERS: usize = 200_000;
 /// Most open orders that are remembered, scheduled ones included.
 const ORDERS: usize = 20_000;
-/// Most open orders that are read for one projection.
-const READ_ORDERS: usize = 5_000;
 /// Time before its cooking from which a scheduled order counts.
 const AHEAD_MS: i64 = 3 * HOUR_MS;
 const OPEN: [OrderState; 6] = [
@@ -54,7 +52,7 @@ impl ActiveIds {
             couriers.extend(page.iter().filter(|it| matters(it, now)).map(|it| (it.id, now)));
         }
         let (mut orders, mut before) = (BTreeMap::new(), None);
-        for _ in 0..READ_ORDERS / PAGE {
+        for _ in 0..ORDERS / PAGE {
             let page = view.orders(&OPEN, before, PAGE)?;
             orders.extend(page.orders.iter().map(|order| (order.id, Timestamp::default())));
             before = page.next;
@@ -106,6 +104,11 @@ impl ActiveIds {
         self.has_news |= event.order_id().is_some() && !self.couriers.is_empty();
     }
 
+    /// Returns whether further orders are left out.
+    pub(crate) fn is_full(&self) -> bool {
+        self.orders.len() >= ORDERS
+    }
+
     /// Returns whether a projection would read at most so many couriers and orders.
     pub(crate) fn are_within(&self, couriers: usize, orders: usize, now: Timestamp) -> bool {
         let mut counting = self.orders.values().filter(|from| **from <= now);
@@ -133,7 +136,7 @@ impl ActiveIds {
         now: Timestamp,
     ) -> Result<Vec<Arc<Order>>, Error> {
         let (mut found, mut ended) = (Vec::new(), Vec::new());
-        let most = if self.couriers.is_empty() { 0 } else { READ_ORDERS };
+        let most = if self.couriers.is_empty() { 0 } else { ORDERS };
         for (id, from) in self.orders.iter_mut().filter(|(_, from)| **from <= now).take(most) {
             match view.order(*id)? {
                 Some(it) if it.delivery_id.is_some() && !it.status.state().is_terminal() => {

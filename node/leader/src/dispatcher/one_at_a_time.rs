@@ -66,6 +66,7 @@ async fn propose(desk: &LeaderContext, offer: dispatch::Offer) -> bool {
 /// open.
 fn snapshot(desk: &LeaderContext, weights: &Weights) -> Result<Option<Snapshot>, storage::Error> {
     let open = desk.reader.open_deliveries(JOBS)?;
+    desk.metrics.limit_reached("dispatch", open.len() >= JOBS);
     if open.is_empty() {
         return Ok(None);
     }

@@ -4,7 +4,7 @@
 use super::candidates::nearest_idle;
 use super::{FRESH_MS, REACH_M};
 use crate::LeaderContext;
-use dispatch::fleet::{Fleet, FleetSnapshot};
+use dispatch::fleet::{Fleet, FleetSnapshot, RoundDeliveries};
 use domain::Level;
 use domain::city::DispatchTerms;
 use domain::courier::Courier;
@@ -14,8 +14,6 @@ use geo_index::NearbyCourier;
 use std::collections::{BTreeMap, BTreeSet};
 use storage::{CityView, Error, PAGE};
 
-/// Maximum number of open deliveries in one round. Those whose food is ready first are preferred.
-const JOBS: usize = 1_000;
 /// Base number of nearby couriers that are considered for a restaurant. One more is added for each
 /// of its open deliveries and each declined offer.
 const NEAR: usize = 16;
@@ -46,7 +44,9 @@ impl Roster {
         desk: &LeaderContext,
         fleet: &Fleet,
     ) -> Result<FleetSnapshot, Error> {
-        let open = desk.reader.open_deliveries(JOBS)?;
+        let first = |most| desk.reader.open_deliveries(most);
+        let RoundDeliveries { open, is_full } = RoundDeliveries::choose(desk.clock.now(), first)?;
+        desk.metrics.limit_reached("dispatch", is_full);
         let (view, now) = (desk.reader.view(), desk.clock.now());
         let mut ids = match &self.working {
             Some(working) => working.clone(),

@@ -86,6 +86,7 @@ impl Metrics {
             revocations: _,
             roads: _,
             planning: _,
+            ceilings: _,
             positions: _,
             tracking: _,
             cold: _,
@@ -103,6 +104,7 @@ impl Metrics {
         metrics.providers_failing(&[]);
         metrics.https_certificate("", 0, false);
         metrics.dispatched("", "");
+        metrics.limit_reached("", false);
         metrics.tracking_proposed("", "");
         metrics.roads_in_use(&::roads::TravelTimes::default());
         backup.follow(&every_backup_time());

@@ -145,6 +145,7 @@ pub(super) async fn metrics(
         metrics.cold_storage(due.map_or(0, |(_, age_s)| age_s), progress.bytes, progress.recalls);
     }
     metrics.city_time(&TimeCheck::of(city));
+    metrics.limit_reached("arrival_times", parts.eta.leaves_orders_out());
     metrics.people_without_key(vault.people().without_key());
     metrics.providers_failing(&Vec::from_iter(providers.problems().iter().map(|it| it.channel)));
     let accept = request.headers().get(header::ACCEPT).and_then(|accept| accept.to_str().ok());
