@@ -1,4 +1,4 @@
-//! Plays the dinner rush of a generated large city, and the same orders and couriers as five cities.
+//! Plays the rush of a generated large city, and the same orders and couriers as five cities.
 
 use crate::day::{self, DayConditions, DayResults};
 use crate::files::InstanceFiles;

@@ -49,7 +49,6 @@ struct MetricFamilies {
     money: Money,
     offers: Counter,
     notices: Family<NoticeLabels, Counter>,
-    notices_at: Gauge,
     pings: Counter,
     outside: OutboundMetrics,
     applied: Gauge,
@@ -226,7 +225,6 @@ impl Metrics {
         let in_flight = gauge("proposals_in_flight", "Changes waiting for a result");
         let couriers = gauge("couriers_known", "Couriers whose position this node knows");
         let feed_index = gauge("derived_index", "Last log entry included in search and maps");
-        let notices_at = gauge("notices_index", "Last log entry with messages sent, on the leader");
         let streams = gauge("streams_open", "Open event streams and WebSockets on this node");
         let (lag, deadline_delay) = (Family::<NodeLabels, Gauge>::default(), Gauge::default());
         registry.register("raft_lag", "Log entries that a node still lacks", lag.clone());
@@ -253,7 +251,6 @@ impl Metrics {
             deadline_delay,
             offers,
             notices,
-            notices_at,
             pings,
             applied,
             committed,
@@ -339,11 +336,6 @@ impl Metrics {
     pub fn notice(&self, channel: Channel, result: &'static str) {
         let channel = channel.name();
         self.parts.notices.get_or_create(&NoticeLabels { channel, result }).inc();
-    }
-
-    /// Sets the index of the last log entry whose messages were sent to people.
-    pub fn notices_at(&self, index: u64) {
-        self.parts.notices_at.set(signed(index));
     }
 
     /// Counts received courier positions.

@@ -77,9 +77,8 @@ fn has_entered_service(node: &StoppedNode, reader: &Reader) -> anyhow::Result<bo
             return Ok(true);
         }
     }
-    Ok(node.has_unapplied(
-        |command| matches!(command, Command::SetSetup(it) if SetupPart::SERVICES.contains(&it.part)),
-    )?)
+    let is_service = |part| SetupPart::SERVICES.contains(&part);
+    Ok(node.has_unapplied(|it| matches!(it, Command::SetSetup(set) if is_service(set.part)))?)
 }
 
 /// Returns the members that replace the stored ones. Empty if those stay.

@@ -66,7 +66,6 @@ impl Metrics {
             deadlines: _,
             deadline_delay: _,
             offers: _,
-            notices_at: _,
             pings: _,
             applied: _,
             committed: _,

@@ -253,7 +253,7 @@ pub(super) async fn followed(
     person: &Person,
     order_id: &str,
 ) -> ApiResult<(Arc<Order>, EventFilter, Option<CourierTracker>)> {
-    // Later events come in the stream, so this replica is enough, unless a delivery gives the right.
+    // Later events come in the stream, so only a courier, whose right can end, needs newer data.
     let known = visible(&reads.here(), &person.account, order_id).ok();
     let (order, eyes) = match known.filter(|(_, eyes)| *eyes != OrderAudience::Courier) {
         Some(known) => known,
