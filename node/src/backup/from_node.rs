@@ -33,7 +33,11 @@ pub(crate) async fn from_node(
     closed: bool,
 ) -> anyhow::Result<String> {
     let shown = dir.display();
-    ensure!(dir.join("node.id").is_file(), "{shown} is not the data folder of a node");
+    ensure!(
+        dir.join("node.id").is_file(),
+        "{shown} is not the data folder of a node: name the folder of node.data_dir, which has \
+         the file node.id. For `fdnode serve DIR`, that is DIR/data/node1"
+    );
     check_complete(dir)?;
     let (writer, reader) = storage::open(dir, &storage::Settings::default())
         .with_context(|| format!("{shown} cannot be opened: stop the fdnode that uses it"))?;

@@ -8,8 +8,8 @@ use node_payments::gateways::GatewayDeletion;
 use storage::CityView;
 
 /// Reason for which something was not sent.
-pub(crate) const CLOSED: &str =
-    "a restored city sends nothing and moves no money until an operator opens it";
+pub(crate) const CLOSED: &str = "a restored city sends nothing and moves no money until an \
+    operator opens it, in the desk or with `fdctl city open`";
 
 /// Refuses with `city_closed` in a closed city.
 pub(crate) fn require_open(view: &CityView) -> ApiResult<()> {

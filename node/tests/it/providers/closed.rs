@@ -67,7 +67,7 @@ impl Outside {
             ("/v1/admin/payments/reconcile", json!({"dry_run": false}), "city_closed"),
             (webhook.as_str(), json!({}), "city_closed"),
             ("/v1/login/otp", json!({"login": "eva@example.org"}), "city_closed"),
-            (test, json!({"channel": "email", "to": "eva@example.org"}), "sends nothing"),
+            (test, json!({"channel": "email", "to": "eva@example.org"}), "fdctl city open"),
             (test, json!({"channel": "voice", "to": "+34600999999"}), "sends nothing"),
             (test, json!({"channel": "push"}), "sends nothing"),
             ("/v1/admin/services/mail/try", trial("eva@example.org"), "not opened"),
@@ -161,6 +161,8 @@ async fn data_folder_stays_open_only_at_its_addresses_and_without_an_entered_ser
         assert_ne!(told.contains("It is closed"), told.contains("again with --closed"), "{told}");
         told.contains("It is closed")
     };
+    let outer = fdnode(&killed, &["restore", "--from-node", city.dir().to_str().unwrap()]);
+    assert!(outer.unwrap_err().contains("DIR/data/node1"));
     assert!(is_closed(&killed));
     assert!(!is_closed(city.config(1)));
     let mut moved = city.config(1).clone();
