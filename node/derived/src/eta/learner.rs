@@ -16,6 +16,7 @@ use node_process::threads::LongReads;
 use node_process::ticks::Ticks;
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 use storage::{CityView, PAGE};
 use tokio::sync::watch;
@@ -150,6 +151,8 @@ impl Learner {
         let mut pacer = self.eta.clock.pacer();
         let mut ticks = Ticks::from_now(LEARN_EVERY, self.reached.clone());
         let mut this = Box::new(self);
+        // The first round then has the restaurants, and requests wait for it.
+        let _ = this.stop.run_until_cancelled(this.reached.wait_for(|index| *index > 0)).await;
         loop {
             // Couriers move without a log entry.
             let has_couriers = !this.eta.projector.supply.read().couriers.is_empty();
@@ -160,6 +163,7 @@ impl Learner {
             let round = aside.block(move || (this.round(), this));
             let Some((outcome, back)) = round.await else { return };
             this = back;
+            this.eta.has_started.cancel();
             if let Err(error) = outcome {
                 tracing::error!(%error, "arrival times cannot be learnt");
                 // The events of this round are lost, so the next one reads the database.
@@ -180,6 +184,8 @@ impl Learner {
         let has_news = is_incomplete || !plans.is_empty() || !ended.is_empty();
         if is_incomplete {
             self.load(&view, now)?;
+            // The projection has the durations of the old statistics.
+            self.eta.projector.is_doubtful.store(true, Ordering::Relaxed);
         } else {
             for (restaurant_id, order_id, ready_at) in plans {
                 self.model.plan(restaurant_id, order_id, ready_at, now);

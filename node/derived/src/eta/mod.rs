@@ -43,9 +43,15 @@ use node_process::clock::Clock;
 use parking_lot::Mutex;
 use projector::Projector;
 use std::sync::Arc;
+use std::time::Duration;
 use steady::ShownArrivals;
 use storage::Reader;
 use survey::{Survey, is_in_bag};
+use tokio_util::sync::CancellationToken;
+
+/// Longest waits for the statistics after a start. Stated times are better than no answer.
+const SHOWN_WAITS: Duration = Duration::from_secs(2);
+const PROMISE_WAITS: Duration = Duration::from_millis(300);
 
 /// Estimated time of an event, such as an order's arrival, as three percentiles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,6 +89,8 @@ pub struct Eta {
     speed: u32,
     inbox: Mutex<Inbox>,
     shown: ShownArrivals,
+    /// Cancelled after the first attempt to learn from the stored orders.
+    has_started: CancellationToken,
 }
 
 impl Eta {
@@ -104,6 +112,7 @@ impl Eta {
             speed,
             inbox: Mutex::default(),
             shown: ShownArrivals::new(),
+            has_started: CancellationToken::new(),
         }
     }
 
@@ -114,6 +123,23 @@ impl Eta {
         self.read_supply(index)?;
         self.pace_all(index);
         Ok(())
+    }
+
+    /// Waits a moment if this node has just started and not learnt from the stored orders yet. It
+    /// would show the kitchens' stated times until then.
+    pub async fn learnt(&self) {
+        self.learnt_within(SHOWN_WAITS).await;
+    }
+
+    /// Waits like [`Self::learnt`] before a promise, but only for a part of an order's second.
+    pub async fn learnt_for_promise(&self) {
+        self.learnt_within(PROMISE_WAITS).await;
+    }
+
+    async fn learnt_within(&self, most: Duration) {
+        if !self.has_started.is_cancelled() {
+            let _ = tokio::time::timeout(most, self.has_started.cancelled()).await;
+        }
     }
 
     fn survey(&self) -> Survey<'_> {

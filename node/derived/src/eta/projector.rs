@@ -34,7 +34,7 @@ pub(super) struct Projector {
     ids: Mutex<Option<ActiveIds>>,
     pub is_town: AtomicBool,
     is_full: AtomicBool,
-    /// True if the projection may contain an order that was refused.
+    /// True if the projection may contain an order that was refused, or outdated durations.
     pub is_doubtful: AtomicBool,
     pub supply: RwLock<CourierSupply>,
 }

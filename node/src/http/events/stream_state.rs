@@ -74,6 +74,7 @@ impl StateWatch {
             return Ok(None);
         }
         let changed = (is_kitchen && !is_due).then_some(changed);
+        self.parts.eta.learnt().await;
         current(&self.parts).await?;
         // The check follows the view, so a revoked right never sees a later state.
         let view = self.parts.reader.view();

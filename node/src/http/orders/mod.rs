@@ -113,6 +113,7 @@ pub(super) async fn status(
     reads: Reads,
     Path(order_id): Path<String>,
 ) -> ApiResult<impl IntoResponse> {
+    parts.eta.learnt().await;
     let read = reads.tracking().await?;
     let (order, eyes) = tracked(&read, &person.account, &order_id)?;
     let answer = status_of(&parts, &read.view, &order, eyes, read.stale).await?;

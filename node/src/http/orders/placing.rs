@@ -205,6 +205,7 @@ impl PlaceContext {
     async fn propose(&self, mut order: Box<PlaceOrder>) -> ApiResult<OrderVerdict> {
         let Self { customer: Customer(person), log, reads, facts, eta, .. } = self;
         let tried = || Command::PlaceOrder(order.clone());
+        eta.learnt_for_promise().await;
         shortage::refuse_unserved(eta, reads, person.caller.actor(), tried).await?;
         let (_in_queue, command) = (eta.promise(&mut order), Command::PlaceOrder(order));
         samples::refuse_sample(facts, reads, &command).await?;

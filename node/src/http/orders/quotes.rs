@@ -73,6 +73,7 @@ pub(super) async fn make(
     };
     let saved = saved.as_deref();
     let wanted = convert_basket(&vault, &kitchens, &roads, &reads, customer, saved, said).await?;
+    eta.learnt_for_promise().await;
     let wanted = eta.with_forecast(wanted);
     let wish = MakeQuote { quote_id, wanted, request, allergies: None };
     let command = Command::MakeQuote(Box::new(wish));

@@ -109,7 +109,9 @@ async fn new_orders_get_learnt_arrival_times_and_earlier_ones_keep_their_promise
 
     city.stop_node(3).await;
     city.start_node(3).await;
-    city.ready().await;
+    let quote = city.by(3, &ana).at_once().post("/v1/quotes", basket(&kitchen)).await.ok(201);
+    let quoted = minutes_between(&second["placed_at"], &quote["promised"]["from"]);
+    assert!(quoted < STATED_MINUTES / 2, "a node that has just started: {quote}");
     list_is_learnt(&city, 3).await;
     for (key, placed) in [("first", &first), ("second", &second)] {
         assert_eq!(&city.by(3, &ana).post_keyed("/order", key, &order).await.ok(201), placed);
