@@ -278,7 +278,9 @@ async fn running_node_warns_of_vanished_objects_and_writes_new_ones() {
         folders.iter().for_each(|folder| empty(&place.path().join(folder)));
         until("both places are written again", async || {
             let base = city.by(1, &founder).get(BACKUP).await.json()["base"].as_u64()?;
-            (base >= index && losses().await >= before + 2).then_some(())
+            // One place alone can count two losses.
+            let has_keys = !files(&place.path().join("vault/keys")).is_empty();
+            (has_keys && base >= index && losses().await >= before + 2).then_some(())
         })
         .await;
         keys_backed_up(&city, 1, &founder).await;
