@@ -20,8 +20,13 @@ const SEARCH_FOR: Duration = Duration::from_millis(50);
 /// The pause after a round is at least this many times as long as the round, so that planning takes
 /// at most a quarter of one core.
 const REST_FACTOR: u32 = 3;
-/// Longest pause after a round, even if that exceeds the share of a core: couriers wait for offers.
+/// Longest pause for a slow round, even beyond the share of a core: couriers wait for offers.
 const LONGEST_REST: Duration = Duration::from_secs(1);
+/// Pause for each delivery that waits for its offer. A busy city always has news, and a round reads
+/// all its work again, while offers are planned with at least 25 seconds to spare.
+const REST_A_DELIVERY: Duration = Duration::from_millis(4);
+/// Longest such pause. The next round can still withdraw an offer.
+const BUSY_REST: Duration = Duration::from_secs(2);
 
 /// Plans deliveries in repeated rounds until `stop` is cancelled.
 ///
@@ -61,9 +66,16 @@ pub(super) async fn run(desk: &LeaderContext, stop: &CancellationToken) -> Resul
         });
         let commands;
         (roster, commands) = planned.await?;
-        pause = (began.elapsed() * REST_FACTOR).clamp(TICK, LONGEST_REST);
+        pause =
+            rest_after(began.elapsed(), roster.open_count(), desk.plans.settings.simulated_speed);
         join_all(commands.into_iter().map(|command| propose(desk, command))).await;
     }
+}
+
+/// Returns the pause after a round with this many open deliveries. `speed` is 1 in a real city.
+fn rest_after(took: Duration, open: usize, speed: u32) -> Duration {
+    let busy = (REST_A_DELIVERY * open as u32).min(BUSY_REST) / speed;
+    (took * REST_FACTOR).clamp(TICK, LONGEST_REST).max(busy)
 }
 
 /// Reads open deliveries and couriers, and runs the planner once. Returns the commands that are
@@ -97,5 +109,17 @@ pub(super) async fn propose(desk: &LeaderContext, command: Command) {
     desk.metrics.dispatched(name, result);
     if result == "accepted" && matches!(name, "offer_delivery" | "offer_planned_delivery") {
         desk.metrics.offers_made(1);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn large_city_plans_less_often_than_a_town_unless_it_is_simulated() {
+        let rest = |(ms, open, speed)| rest_after(Duration::from_millis(ms), open, speed);
+        let rounds = [(5, 60, 1), (900, 60, 1), (60, 300, 1), (300, 10_000, 1), (60, 1_000, 20)];
+        assert_eq!(rounds.map(|it| rest(it).as_millis()), [250, 1_000, 1_200, 2_000, 250]);
     }
 }

@@ -38,6 +38,11 @@ impl Roster {
             && desk.reader.open_deliveries(1).is_ok_and(|open| open.is_empty())
     }
 
+    /// Number of deliveries without a courier in the last round.
+    pub(super) fn open_count(&self) -> usize {
+        self.open.len()
+    }
+
     /// Reads the open deliveries, the couriers near their restaurants, and those who have work.
     pub(super) fn snapshot(
         &mut self,
