@@ -25,7 +25,8 @@ pub(crate) const MAX_CHANGES: usize = 50;
 /// Memory with which the writer of a commit's small index begins, in bytes.
 const COMMIT_INDEX_BYTES: usize = 200_000;
 
-/// Cache of the matches of earlier queries. The key contains the text of the query.
+/// Cache of the matches of earlier queries. The key contains the text of the query, or the
+/// words of the index that it has come to mean.
 pub(crate) type MatchCache = Cache<Vec<u8>, CachedMatches, Bytes>;
 
 /// Matches of a query, with the version of the index for which they are known to be right.

@@ -5,6 +5,7 @@
 
 use crate::postings::Postings;
 use std::cmp::Ordering;
+use std::slice::from_ref;
 use std::sync::Arc;
 
 /// Score of a document that does not match.
@@ -35,6 +36,8 @@ pub(crate) struct Conditions {
     /// Clauses that only add to the score.
     pub(crate) bonuses: Vec<Clause>,
     pub(crate) excluded: Vec<Clause>,
+    /// Clauses that a document must all match in order to have every word of the text itself.
+    pub(crate) literal: Vec<Clause>,
 }
 
 impl Conditions {
@@ -57,6 +60,21 @@ impl Conditions {
                 Some(place * u64::BITS + lowest)
             })
         })
+    }
+
+    /// Returns for each of these matching documents whether it has every word of the text itself.
+    pub(crate) fn are_literal(&self, documents: &[u32]) -> Vec<bool> {
+        let mut all = vec![false; documents.len()];
+        Clause::All(self.literal.clone()).visit(documents, &|_| 1.0, &mut |at, _| all[at] = true);
+        all
+    }
+
+    /// Appends a cache key. In one version of an index, equal keys have equal matches and scores.
+    pub(crate) fn write_key(&self, rarity: Rarity<'_>, key: &mut Vec<u8>) {
+        for clauses in [&self.required, &self.bonuses, &self.excluded, &self.literal] {
+            clauses.iter().for_each(|clause| clause.write_key(rarity, key));
+            key.push(b';');
+        }
     }
 
     /// Returns the score of each of these matching documents.
@@ -83,6 +101,25 @@ impl Clause {
     /// Multiplies the scores by a factor.
     pub(crate) fn weighted(self, factor: f32) -> Self {
         Self::Weighted(Box::new(self), factor)
+    }
+
+    fn write_key(&self, rarity: Rarity<'_>, key: &mut Vec<u8>) {
+        let (kind, number, parts) = match self {
+            Self::Word(word) => (b'w', rarity(word), &[][..]),
+            Self::Fixed(clause, score) => (b'=', *score, from_ref(&**clause)),
+            Self::Weighted(clause, factor) => (b'*', *factor, from_ref(&**clause)),
+            Self::All(clauses) => (b'&', 0.0, &clauses[..]),
+            Self::Any(clauses) => (b'|', 0.0, &clauses[..]),
+        };
+        key.push(kind);
+        key.extend(number.to_le_bytes());
+        if let Self::Word(word) = self {
+            key.push(word.term.field().field_id() as u8);
+            key.extend(word.term.serialized_value_bytes());
+        }
+        parts.iter().for_each(|part| part.write_key(rarity, key));
+        // No word has this byte, since it is not UTF-8.
+        key.push(u8::MAX);
     }
 
     fn bits(&self, length: usize) -> Vec<u64> {

@@ -9,6 +9,10 @@ use crate::postings::TextIndex;
 use crate::query::MAX_VISITED;
 use domain::ids::RestaurantId;
 use std::mem::size_of;
+use std::sync::Arc;
+
+/// Factor for the score of a dish that has every word of the text, and not only their meaning.
+const LITERAL: f32 = 2.0;
 
 /// Id and place of a restaurant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,12 +22,15 @@ pub(crate) struct Location {
 }
 
 /// Restaurants and dishes of one index that match the words of a query.
-#[derive(Debug, Default)]
+/// Clones share the lists.
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Matches {
     /// Matching restaurants, in a tree that finds them by location and score.
-    pub(crate) restaurants: PlaceTree<Matched>,
+    pub(crate) restaurants: Arc<PlaceTree<Matched>>,
     /// Matching dishes, grouped by restaurant. The best of each group comes first.
-    dishes: Vec<MatchedDish>,
+    dishes: Arc<[MatchedDish]>,
+    /// Highest score without the factor for literal words, which must make no other dish weak.
+    pub(crate) best: f32,
     /// Score below which a dish is a weak match. 0 if none is.
     pub(crate) weak_below: f32,
     /// Statistics of each word of the query in this index.
@@ -73,7 +80,7 @@ impl Matches {
     pub(crate) fn bytes(&self) -> usize {
         size_of::<Self>()
             + self.restaurants.bytes()
-            + self.dishes.capacity() * size_of::<MatchedDish>()
+            + self.dishes.len() * size_of::<MatchedDish>()
             + self.words.capacity() * 2 * size_of::<WordFacts>()
     }
 }
@@ -87,13 +94,16 @@ pub(crate) fn collect(
 ) -> Matches {
     let mut matching = conditions.matching(index.size);
     let documents = Vec::from_iter(matching.by_ref().take(MAX_VISITED));
-    let rows = documents.iter().zip(conditions.scores(&documents, rarity));
-    let rows = rows.map(|(document, score)| {
+    let scores = conditions.scores(&documents, rarity);
+    let best = scores.iter().copied().fold(0.0, f32::max);
+    let rows = documents.iter().zip(scores).zip(conditions.are_literal(&documents));
+    let rows = rows.map(|((document, score), is_literal)| {
+        let score = if is_literal { score * LITERAL } else { score };
         let (restaurant, number) = index.numbers(*document);
         (restaurant, MatchedDish { number, score })
     });
     let truncated = matching.next().is_some();
-    Matches { truncated, ..by_restaurant(rows.collect(), with_dishes, locations) }
+    Matches { truncated, best, ..by_restaurant(rows.collect(), with_dishes, locations) }
 }
 
 fn by_restaurant(
@@ -103,7 +113,7 @@ fn by_restaurant(
 ) -> Matches {
     // Restaurants are indexed in the order of their numbers, so the list is nearly sorted already.
     rows.sort_by_key(|(restaurant, _)| *restaurant);
-    let (mut matches, mut placed) = (Matches::default(), Vec::new());
+    let (mut dishes, mut placed) = (Vec::new(), Vec::new());
     for group in rows.chunk_by_mut(|one, other| one.0 == other.0) {
         // The order of segments is random. So dishes with equal scores are sorted by number.
         group.sort_unstable_by(|(_, one), (_, other)| {
@@ -111,15 +121,14 @@ fn by_restaurant(
         });
         let (number, best) = group[0];
         let Some(location) = locations.get(number as usize) else { continue };
-        let first = matches.dishes.len() as u32;
+        let first = dishes.len() as u32;
         if with_dishes {
-            matches.dishes.extend(group.iter().map(|(_, dish)| *dish));
+            dishes.extend(group.iter().map(|(_, dish)| *dish));
         }
-        let count = matches.dishes.len() as u32 - first;
+        let count = dishes.len() as u32 - first;
         let matched = Matched { number, score: best.score, first, count };
         placed.push((location.place_m.map(|metres| metres as f32), best.score, matched));
     }
-    matches.restaurants = PlaceTree::new(placed);
-    matches.dishes.shrink_to_fit();
-    matches
+    let restaurants = Arc::new(PlaceTree::new(placed));
+    Matches { restaurants, dishes: dishes.into(), ..Matches::default() }
 }

@@ -46,6 +46,15 @@ impl Expander<'_> {
             return Ok(Some(all));
         }
         all.bonuses.extend(self.varieties(lookup)?);
+        let has_several_names = lookup.terms.windows(2).any(|it| it[0].name != it[1].name);
+        if has_several_names && lookup.has_concepts() {
+            let words = lookup.terms.iter().zip(expansions).map(|(term, expansion)| {
+                let corrected = expansion.facts.nearest.iter().map(|(word, _)| word);
+                let any = corrected.chain([&term.word]).map(|word| self.in_own_texts(word));
+                any.collect::<Result<_, _>>().map(Clause::Any)
+            });
+            all.literal = words.collect::<Result<_, _>>()?;
+        }
         // "Spaghe" begins both "Spaghetti" and "Spaghettieis", but most likely means pasta.
         let begun = lookup.terms.iter().filter_map(|term| term.senses.first());
         for sense in begun.filter(|sense| sense.how == How::Begun) {
@@ -67,6 +76,13 @@ impl Expander<'_> {
 
     fn in_name(&self, word: &str) -> Result<Clause, SearchError> {
         self.index.postings(self.fields.name.field, word).map(Clause::Word)
+    }
+
+    /// Clause for dishes that have a word in their title or description.
+    fn in_own_texts(&self, word: &str) -> Result<Clause, SearchError> {
+        let own = self.fields.texts().filter(|it| it.own);
+        let any = own.map(|it| self.index.postings(it.field, word).map(Clause::Word));
+        any.collect::<Result<_, _>>().map(Clause::Any)
     }
 
     fn in_concepts(&self, word: &str) -> Result<Clause, SearchError> {

@@ -2,28 +2,27 @@
 //! comes with its number of documents.
 
 use crate::error::SearchError;
-use crate::meaning::corrections;
 use crate::postings::TextIndex;
-use std::cell::OnceCell;
+use quick_cache::sync::Cache;
 use std::collections::BTreeMap;
 use tantivy::Term;
 use tantivy::query::{DfaWrapper, FuzzyTermQuery};
 use tantivy::schema::Field;
 
+/// Most results of a search for typos that is cached.
+const CACHED_WORDS: usize = 16;
+
+/// Cache of the words that are near a typed one. Each step of a relaxed query asks for them again.
+pub(crate) type NearWords = Cache<(Term, Typos), Vec<(String, u64)>>;
+
 /// Ways to correct one typed word. Each is prepared once for all fields, if one needs it.
 #[derive(Default)]
 pub(crate) struct Corrections {
-    /// Words of the lexicon that it may mean.
-    known: OnceCell<Vec<&'static str>>,
     /// Automata for words with one typo, for words that begin so, and for words with two typos.
     automata: [Option<DfaWrapper>; 3],
 }
 
 impl Corrections {
-    pub(crate) fn known(&self, typed: &str) -> &[&'static str] {
-        self.known.get_or_init(|| corrections(typed))
-    }
-
     fn automaton(&mut self, term: Term, typos: Typos) -> Result<&DfaWrapper, SearchError> {
         Ok(match &mut self.automata[typos as usize] {
             Some(known) => known,
@@ -40,7 +39,7 @@ impl Corrections {
 }
 
 /// Largest difference between a typed word and a word that it may mean.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Typos {
     One,
     OneInPrefix,
@@ -98,7 +97,11 @@ impl TextIndex {
         typos: Typos,
         corrections: &mut Corrections,
     ) -> Result<Vec<(String, u64)>, SearchError> {
-        let automaton = corrections.automaton(Term::from_field_text(field, typed), typos)?;
+        let key = (Term::from_field_text(field, typed), typos);
+        if let Some(known) = self.near_words.get(&key) {
+            return Ok(known);
+        }
+        let automaton = corrections.automaton(key.0.clone(), typos)?;
         let mut words = BTreeMap::new();
         for segment in self.searcher.segment_readers() {
             let inverted = segment.inverted_index(field)?;
@@ -112,6 +115,9 @@ impl TextIndex {
         words.sort_by_key(|(word, documents)| {
             (word.chars().next() != first, std::cmp::Reverse(*documents))
         });
+        if words.len() <= CACHED_WORDS {
+            self.near_words.insert(key, words.clone());
+        }
         Ok(words)
     }
 }

@@ -77,6 +77,11 @@ impl Lookup<'_> {
         self.terms.is_empty() || self.terms.iter().any(|term| self.is_by_concept(term))
     }
 
+    /// Returns whether no word is corrected, loosened or left out.
+    pub(crate) fn is_as_typed(&self) -> bool {
+        matches!(self.step, Step::WholeName | Step::Close) && self.terms == self.reading.terms
+    }
+
     /// Whether a term is looked up by its concept rather than by its letters, at the current
     /// strictness of the search.
     fn is_by_concept(&self, term: &reading::Term) -> bool {
@@ -208,7 +213,7 @@ impl<'a> Expander<'a> {
             }
         }
         if lookup.is_by_concept(term) && !term.is_known() && !expansion.words.is_empty() {
-            let meant = corrections.known(&term.word).first();
+            let meant = term.meant.first();
             expansion.facts.nearest = meant.map(|word| ((*word).to_owned(), u64::MAX));
         }
         Ok(expansion)
@@ -341,7 +346,7 @@ impl<'a> Expander<'a> {
             let mut words = index.near(field, typed, typos, corrections)?;
             // The lexicon knows better which of its words was meant: "piza" is pizza, and not pita.
             if lookup.is_by_concept(term) && !matches!(typos, Typos::OneInPrefix) {
-                let is_meant = |word: &str| corrections.known(typed).contains(&word);
+                let is_meant = |word: &str| term.meant.contains(&word);
                 words.retain(|(word, _)| !is_known_word(word) || is_meant(word));
             }
             Ok::<_, SearchError>(words)

@@ -1,6 +1,7 @@
 //! Search index for readers, with a cache for the matches of queries.
 
 use crate::cache::{CachedMatches, Commit, MatchCache};
+use crate::clause::Conditions;
 use crate::collect::{Location, Matches, collect};
 use crate::error::SearchError;
 use crate::expand::{Expander, Expansion, Lookup, Step};
@@ -302,7 +303,7 @@ impl Access<'_> {
         lookup: &Lookup<'_>,
         weighed: &VersionedWeights,
     ) -> Result<Arc<Matches>, SearchError> {
-        let (View { texts, cache, commits, .. }, weights) = (self.view, &weighed.weights);
+        let (View { cache, commits, .. }, weights) = (self.view, &weighed.weights);
         let key = key(section, lookup, weighed.version);
         // Queries on a newer version of the index use the same cache.
         let known = cache.get(&key).filter(|known| known.commits <= commits.len());
@@ -310,7 +311,7 @@ impl Access<'_> {
             Some(known) if known.commits == commits.len() => return Ok(known.matches),
             _ if self.is_brief => return Err(SearchError::NotBrief),
             Some(known) if self.is_current(&known, section, lookup, weights)? => known.matches,
-            Some(_) | None => Arc::new(texts.matches(section, lookup, weights, self.locations)?),
+            Some(_) | None => Arc::new(self.find(section, lookup, weights)?),
         };
         cache.insert(key, CachedMatches { commits: commits.len(), matches: Arc::clone(&matches) });
         Ok(matches)
@@ -346,33 +347,46 @@ impl Access<'_> {
         }
         Ok(true)
     }
-}
 
-impl Texts {
-    /// Finds all matches of a lookup.
-    fn matches(
+    /// Finds all matches of a lookup. Many texts are the same query once their typos are corrected
+    /// or words are left out, so these share their matches.
+    fn find(
         &self,
         section: Section,
         lookup: &Lookup<'_>,
         weights: &Weights,
-        locations: &[Location],
     ) -> Result<Matches, SearchError> {
-        let (expander, expansions) = self.expand(section, lookup, weights)?;
+        let View { texts, cache, commits, .. } = self.view;
+        let (expander, expansions) = texts.expand(section, lookup, weights)?;
+        let rarity = |word: &Postings| expander.rarity(word);
+        let all = |query: &Conditions| {
+            collect(expander.index, (query, &rarity), section == Section::Dishes, self.locations)
+        };
         let mut matches = match expander.combine(lookup, &expansions)? {
-            Some(query) => {
-                let rarity = |word: &Postings| expander.rarity(word);
-                collect(expander.index, (&query, &rarity), section == Section::Dishes, locations)
-            }
             None => Matches::default(),
+            Some(query) if lookup.is_as_typed() => all(&query),
+            Some(query) => {
+                // The key of a lookup begins with a version of the weights, which is never so high.
+                let mut key = [&u64::MAX.to_le_bytes()[..], &[section as u8]].concat();
+                query.write_key(&rarity, &mut key);
+                let known = cache.get(&key).filter(|known| known.commits == commits.len());
+                let shared = known.unwrap_or_else(|| {
+                    let new = CachedMatches { commits: commits.len(), matches: all(&query).into() };
+                    cache.insert(key, new.clone());
+                    new
+                });
+                Matches::clone(&shared.matches)
+            }
         };
         if section == Section::Dishes && lookup.has_concepts() {
-            let best = matches.restaurants.items().iter().map(|it| it.score).fold(0.0, f32::max);
-            matches.weak_below = best * WEAK_BELOW;
+            matches.weak_below = matches.best * WEAK_BELOW;
         }
         matches.words = expansions.into_iter().map(|expansion| expansion.facts).collect();
         Ok(matches)
     }
+}
 
+impl Texts {
     fn expand<'a>(
         &'a self,
         section: Section,

@@ -26,9 +26,10 @@
 //! asks `index.rs`. The meaning of a text and the matches of its words are cached, and a change of
 //! a menu removes only the matches that it affects (`cache.rs`). For a new text, `expand.rs` finds
 //! the words that it may mean in Tantivy's dictionary, and `clause.rs` intersects their lists of
-//! documents, which `postings.rs` keeps decoded. `rank.rs` visits the most promising restaurants
-//! first, and stops when no other can reach the page. `node/derived/src/lib.rs` describes how a
-//! node updates the index and turns results into a page.
+//! documents, which `postings.rs` keeps decoded. Texts that are equal after their corrections share
+//! the result. `rank.rs` visits the most promising restaurants first, and stops when no other can
+//! reach the page. `node/derived/src/lib.rs` describes how a node updates the index and turns
+//! results into a page.
 
 mod cache;
 mod clause;

@@ -3,6 +3,7 @@
 //! Texts rarely repeat, but their words do. Documents are numbered through all segments, so a query
 //! works on plain sorted lists.
 
+use crate::dictionary::NearWords;
 use crate::error::SearchError;
 use crate::schema::{DISH, RESTAURANT};
 use quick_cache::sync::{Cache, DefaultLifecycle};
@@ -24,6 +25,8 @@ const LEAST_BYTES: u64 = 1 << 20;
 const SHARDS: usize = 2;
 /// Number of words for which the cache is laid out.
 const WORDS: usize = 16_384;
+/// Cached searches for typos for each document, so that a small index stays small.
+const NEAR_WORDS_A_DOCUMENT: usize = 4;
 
 /// Documents that contain one word in one field.
 #[derive(Debug)]
@@ -71,6 +74,7 @@ pub(crate) struct TextIndex {
     pub(crate) size: u32,
     segments: Vec<Columns>,
     words: Cache<Term, Arc<Postings>, Bytes>,
+    pub(crate) near_words: NearWords,
 }
 
 impl TextIndex {
@@ -88,7 +92,8 @@ impl TextIndex {
             .expect("both capacities are set");
         let (hasher, lifecycle) = (DefaultHashBuilder::default(), DefaultLifecycle::default());
         let words = Cache::with_options(options, Bytes, hasher, lifecycle);
-        Ok(Self { searcher, size, segments, words })
+        let near_words = Cache::new(WORDS.min(size as usize * NEAR_WORDS_A_DOCUMENT));
+        Ok(Self { searcher, size, segments, words, near_words })
     }
 
     /// Returns the documents that contain a word in a field.

@@ -3,7 +3,7 @@
 
 use crate::filters::{Allergens, Diets, Filters};
 use crate::meaning::{Concept, Filter, How, Kind, Meaning, Part, Sense, Sort, understand};
-use crate::meaning::{READ_LETTERS, diets_of_title};
+use crate::meaning::{READ_LETTERS, corrections, diets_of_title};
 use crate::text::{MAX_WORDS, question};
 use domain::menu::{Allergen, Diet};
 use domain::money::Money;
@@ -39,6 +39,8 @@ pub(crate) struct Term {
     pub(crate) place: usize,
     /// Concepts that the word may name, the most likely first.
     pub(crate) senses: Vec<Sense>,
+    /// Words of the lexicon that a mistyped word may mean, the most likely first.
+    pub(crate) meant: Vec<&'static str>,
     /// Position in the query of the first word of the name, such as "hot dog", that this term
     /// belongs to. When a query is relaxed, terms with the same position and role are left out
     /// together.
@@ -80,6 +82,7 @@ impl Term {
             word: concept.name().to_owned(),
             place: 0,
             senses,
+            meant: Vec::new(),
             name: 0,
             dish: 0,
             role: Role::Dish,
@@ -107,7 +110,9 @@ impl Term {
         if role == Role::Plain {
             senses.clear();
         }
-        Self { word, place, senses, name: part.words.start, dish: part.dish, role }
+        let is_mistyped = senses.first().is_some_and(|it| matches!(it.how, How::Mistyped(_)));
+        let meant = if is_mistyped { corrections(&word) } else { Vec::new() };
+        Self { word, place, senses, meant, name: part.words.start, dish: part.dish, role }
     }
 }
 
@@ -129,6 +134,7 @@ impl Reading {
                     word,
                     place,
                     senses: Vec::new(),
+                    meant: Vec::new(),
                     name: place,
                     dish: 0,
                     role: Role::Plain,
@@ -167,6 +173,7 @@ impl Reading {
         is_partly_known.then(|| Term {
             word: word.clone(),
             senses: Vec::new(),
+            meant: Vec::new(),
             role: Role::Plain,
             ..*term
         })

@@ -230,7 +230,7 @@ fn query_without_results_is_relaxed() {
         expect![[r#"
             spicy pizza xyzzyx     3 -xyzzyx |  | Pizza Diavola @ Bella Napoli
             sushi with pineapple   3 -pineapple | Sakura | Salmon Nigiri @ Sakura
-            margheri pizsa         1 |  | Margherita @ Pizza Palace, Pizza Margherita @ Bella Napoli | margherita pizza?
+            margheri pizsa         1 |  | Pizza Margherita @ Bella Napoli, Margherita @ Pizza Palace | margherita pizza?
             qqqqqqqq               2 |  |
             qqqqqqqq wwwwwww       3 |  |
                                    1 |  |
@@ -837,5 +837,20 @@ proptest! {
             prop_assert!(suggested.len() <= 5);
             Ok(())
         })?;
+    }
+}
+
+#[test]
+fn dish_with_all_words_comes_before_a_nearer_one_that_only_has_their_meaning() {
+    let lines = ["Near | asian | Foz | Udon: with tuna", "Far | asian | Foz | Noodles: with tuna"];
+    let city = City::new(lines.map(restaurant).into());
+    let standing = |it| Standing::of(Worth::Now(if it == number("Near") { 1.0 } else { 0.6 }));
+    for (text, expected) in [
+        ("noodles tuna", ["Far", "Near"]),
+        ("noodwles tuna", ["Far", "Near"]),
+        ("noodles", ["Near", "Far"]),
+    ] {
+        let dishes = city.index.search(&question(text, &standing)).unwrap().dishes;
+        assert_eq!(Vec::from_iter(dishes.iter().map(|hit| name(hit.number))), expected, "{text}");
     }
 }

@@ -133,3 +133,20 @@ fn brief_search_answers_only_after_a_full_search_of_the_same_text() {
     assert_eq!(index.known_reading("ramen", "EUR").as_deref(), Some(&Reading::of("ramen", "EUR")));
     assert_eq!(index.known_reading("ramen", "USD"), None);
 }
+
+#[test]
+fn texts_that_share_their_matches_get_the_answers_of_an_index_without_a_cache() {
+    let both = [city(Settings::default().cache_bytes), city(0)];
+    let texts = ["lasxgne", "lasagxe", "paelxa", "paelxa xyzzy", "paelxa without rice", "zobro"];
+    for text in texts.into_iter().chain(["zorbx", "zorbx soup", "ramen xyzzy", "casx", "csaa 7"]) {
+        let answers =
+            both.each_ref().map(|it| with_query(&it.0, text, |q| it.0.search(q).unwrap()));
+        assert_eq!(answers[0], answers[1], "{text}");
+    }
+    let added = |text| {
+        let before = both[0].0.stats().cached;
+        assert_eq!(found(&both[0].0, text).0.len(), 100, "{text}");
+        both[0].0.stats().cached - before
+    };
+    assert!(added("falxfel") > added("falafxl"), "the second typo uses the matches of the first");
+}

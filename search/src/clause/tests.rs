@@ -52,7 +52,7 @@ fn query(clause: &Clause) -> Box<dyn Query> {
 }
 
 fn by_tantivy(index: &TextIndex, conditions: &Conditions) -> BTreeMap<u32, f32> {
-    let Conditions { required, bonuses, excluded } = conditions;
+    let Conditions { required, bonuses, excluded, .. } = conditions;
     let parts = [(Occur::Must, required), (Occur::Should, bonuses), (Occur::MustNot, excluded)];
     let parts = parts.iter().flat_map(|(occur, all)| all.iter().map(|it| (*occur, query(it))));
     let scoring = EnableScoring::enabled_from_searcher(&index.searcher);
@@ -84,7 +84,7 @@ fn matches_and_scores_equal_those_of_tantivy() {
     });
     let some = |count| prop::collection::vec(clause.clone(), count);
     proptest!(|(required in some(1..3), bonuses in some(0..3), excluded in some(0..2))| {
-        let conditions = Conditions { required, bonuses, excluded };
+        let conditions = Conditions { required, bonuses, excluded, literal: Vec::new() };
         let documents = Vec::from_iter(conditions.matching(index.size));
         let scores = conditions.scores(&documents, &|it: &Postings| index.rarity(it.count));
         let expected = by_tantivy(&index, &conditions);

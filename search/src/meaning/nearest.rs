@@ -1,7 +1,9 @@
 //! Corrects typos: finds the known words that are most similar to a typed one.
 
 use super::lexicon::{LEXICON, Lexicon};
+use quick_cache::sync::Cache;
 use std::collections::HashMap;
+use std::sync::OnceLock;
 
 /// Minimum length of a word in which one typo is corrected. Too many words differ from "tea" by one
 /// letter.
@@ -23,6 +25,11 @@ const KEPT: usize = 4;
 const ENDING: usize = 2;
 /// Maximum length of words that are compared.
 const LONGEST: usize = 24;
+/// Maximum number of typed words whose similar words are cached.
+const CACHED: usize = 8_192;
+
+/// Numbers of known words, each with the cost of the correction.
+type SimilarWords = Vec<(u32, u32)>;
 
 /// Letters of the known words, by length. They show quickly that most words are not similar to a
 /// typed one.
@@ -31,6 +38,8 @@ pub(super) struct Outlines {
     by_length: [Vec<Outline>; LONGEST + 1],
     /// Number of the first word with each [`sound`].
     by_sound: HashMap<Vec<u8>, u32>,
+    /// Similar words of typed ones. One search asks for them several times.
+    similar: OnceLock<Cache<String, SimilarWords>>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -99,6 +108,10 @@ fn nearest_to(lexicon: &Lexicon, typed: &str) -> Vec<(u32, u32)> {
     if !typed.is_ascii() || letters.len() < MIN_ONE_TYPO || letters.len() > LONGEST {
         return Vec::new();
     }
+    let cache = lexicon.outlines.similar.get_or_init(|| Cache::new(CACHED));
+    if let Some(known) = cache.get(typed) {
+        return known;
+    }
     let typos = if letters.len() < MIN_TWO_TYPOS { 1 } else { 2 };
     let (mask, limit) = (mask(letters), typos * LETTER);
     let mut found: Vec<(u32, u32)> = Vec::new();
@@ -123,7 +136,9 @@ fn nearest_to(lexicon: &Lexicon, typed: &str) -> Vec<(u32, u32)> {
     let best = found.first().map_or(0, |(cost, _)| *cost);
     found.retain(|(cost, _)| *cost <= best + BESIDE);
     found.truncate(KEPT);
-    found.into_iter().map(|(cost, word)| (word, cost)).collect()
+    let found = Vec::from_iter(found.iter().map(|&(cost, word)| (word, cost)));
+    cache.insert(typed.to_owned(), found.clone());
+    found
 }
 
 /// Reduces a word to its sounds, so that spellings which sound alike in Spanish, Portuguese or
