@@ -19,7 +19,7 @@ use tempfile::TempDir;
 use crate::figures::{NodeFigures, leader_of};
 use crate::http::{Connection, HttpRequest};
 use crate::map;
-use crate::usage::{cpu_s, memory_bytes};
+use crate::usage::{cpu_s, memory_bytes, packets};
 use crate::world::populate::Founding;
 
 /// Number of nodes in a city.
@@ -59,6 +59,10 @@ pub struct CitySetup {
     pub single_node: bool,
     /// True if the nodes use no roads.
     pub straight_lines: bool,
+    /// File of prepared roads, and the area of a city on them. If `None`, `city` decides.
+    pub roads: Option<(PathBuf, map::Extent)>,
+    /// True if the nodes serve HTTPS.
+    pub https: bool,
     /// Settings for finding couriers. If `None`, the defaults apply.
     pub dispatch: Option<cluster_config::Dispatch>,
     /// Address of an HTTP relay that takes the city's e-mails. If `None`, no messages are sent.
@@ -125,6 +129,9 @@ impl Cluster {
             let name = format!("node{number}");
             configs.push(Config::load(&dir.join(format!("{name}.toml")))?);
             processes.push((name.clone(), started(dir, "fdnode", &name)?));
+        }
+        for config in configs.iter().filter(|_| setup.https) {
+            crate::tls::trust(config.node.http_listen, &dir.join("tls/ca.pem"))?;
         }
         let own = dir.join("directory.toml");
         let directory_config = DirectoryConfig::load(setup.directory.as_ref().unwrap_or(&own))?;
@@ -281,6 +288,12 @@ impl Cluster {
         memory_bytes(self.processes[place].1.pid().ok()?)
     }
 
+    /// Packets with data that the nodes have exchanged on their open connections. `None` without
+    /// the program `ss`.
+    pub(crate) async fn packets(&self) -> Option<u64> {
+        packets(self.addresses.iter().map(|address| address.port() + RAFT_PORTS)).await
+    }
+
     /// Runs `fdctl` against this city.
     ///
     /// # Errors
@@ -330,8 +343,11 @@ pub(crate) async fn configure(dir: &Path, setup: &CitySetup) -> Result<()> {
     say("base-port", base_port.to_string());
     // Must exist until the boundary has been read.
     let scratch = tempfile::tempdir()?;
-    if let Some(file) = &setup.city {
-        let extent = map::extent_of(file)?;
+    let area = match &setup.city {
+        Some(file) => Some((file.clone(), map::extent_of(file)?)),
+        None => setup.roads.clone(),
+    };
+    if let Some((file, extent)) = area {
         let name = file.file_name().map(|name| name.to_string_lossy().into_owned());
         let name = name.unwrap_or_default();
         let name = name.split('.').next().unwrap_or_default().replace('_', " ");
@@ -343,11 +359,12 @@ pub(crate) async fn configure(dir: &Path, setup: &CitySetup) -> Result<()> {
     if let Some(zone) = &setup.time_zone {
         say("time-zone", zone.clone());
     }
+    args.extend(setup.https.then(|| "--https".to_owned()));
     let args: Vec<_> = args.iter().map(String::as_str).collect();
     fdctl(&args, &[]).await?;
     let roads = match setup.city.as_deref().filter(|file| map::is_map(file)) {
         Some(extract) => prepare_roads(extract, dir).await?,
-        None => None,
+        None => setup.roads.clone().map(|(file, _)| file),
     };
     let is_usual = setup.accept_s.is_none() && !setup.backup && setup.dispatch.is_none();
     if is_usual && roads.is_none() && setup.mail_relay.is_none() && !setup.straight_lines {

@@ -1,6 +1,7 @@
 //! HTTP/1.1 keep-alive connection, built directly on hyper. The load generator must use little
 //! processor time beside the nodes that it measures, and needs the exact time of each answer.
 
+use std::io::Read;
 use std::net::SocketAddr;
 use std::time::Duration;
 
@@ -12,6 +13,8 @@ use hyper::{Method, Request, StatusCode, Uri};
 use hyper_util::rt::TokioIo;
 use serde_json::Value;
 use tokio::net::TcpStream;
+
+use crate::tls;
 
 /// Time limit of an answer. After that the node counts as dead, paused or overloaded.
 pub const ANSWER_WITHIN: Duration = Duration::from_secs(10);
@@ -62,6 +65,9 @@ pub enum NoAnswer {
     /// The connection broke before the answer was complete.
     #[error("the connection broke")]
     Broken(#[from] hyper::Error),
+    /// The body cannot be decompressed.
+    #[error("the answer is damaged")]
+    Damaged(#[source] std::io::Error),
     /// The time limit passed.
     #[error("no answer within {} s", ANSWER_WITHIN.as_secs())]
     TooLate,
@@ -197,9 +203,18 @@ impl Connection {
             Some(_) | None => connect(self.to).await?,
         };
         open.ready().await?;
-        let answer = open.send_request(ask.request(&self.host)).await?;
-        let (head, body) = answer.into_parts();
-        let body = body.collect().await?.to_bytes();
+        let mut request = ask.request(&self.host);
+        // With HTTPS, the client stands for a browser.
+        if tls::is_used(self.to) {
+            request.headers_mut().insert(header::ACCEPT_ENCODING, HeaderValue::from_static("gzip"));
+        }
+        let (head, body) = open.send_request(request).await?.into_parts();
+        let mut body = body.collect().await?.to_bytes();
+        if head.headers.contains_key(header::CONTENT_ENCODING) {
+            let (mut packed, mut plain) = (flate2::bufread::GzDecoder::new(&body[..]), Vec::new());
+            packed.read_to_end(&mut plain).map_err(NoAnswer::Damaged)?;
+            body = plain.into();
+        }
         self.open = Some(open);
         Ok(HttpResponse { status: head.status, headers: head.headers, body })
     }
@@ -246,6 +261,7 @@ async fn connect(to: SocketAddr) -> Result<SendRequest<Full<Bytes>>, NoAnswer> {
     let unreachable = |source| NoAnswer::Unreachable { to, source };
     let stream = TcpStream::connect(to).await.map_err(unreachable)?;
     stream.set_nodelay(true).map_err(unreachable)?;
+    let stream = tls::secure(to, stream).await.map_err(unreachable)?;
     let (sender, connection) = handshake(TokioIo::new(stream)).await?;
     // Transfers the data until the connection closes. The sender gets any error too.
     tokio::spawn(async move {

@@ -19,6 +19,7 @@ pub mod load;
 pub mod map;
 pub mod nodes;
 pub mod stop;
+mod tls;
 pub mod usage;
 pub mod verify;
 pub mod world;

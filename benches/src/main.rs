@@ -44,6 +44,8 @@ enum Command {
 enum Bench {
     /// Find the highest rate of whole orders, with searches, kitchens, couriers and tracking.
     Evening(evening::Options),
+    /// Find the largest city that keeps the limits in a dinner rush at true pace.
+    Rush(evening::rush::Options),
     /// Run a town's evening on one node under a cap on memory, and measure it idle. Needs root.
     Small(evening::small::Options),
     /// Measure the memory of open streams.
@@ -108,6 +110,7 @@ async fn run(command: Command) -> Result<()> {
     let measured = async {
         match &bench {
             Bench::Evening(options) => Box::pin(evening::run(options, &setup)).await,
+            Bench::Rush(options) => Box::pin(evening::rush::run(options, &setup)).await,
             Bench::Small(options) => Box::pin(evening::small::run(options, &setup)).await,
             Bench::Streams(options) => Box::pin(streams::run(options, &setup)).await,
             Bench::Orders(options) => orders::run(options, &setup).await,

@@ -80,7 +80,8 @@ fn line_points(file: &Path) -> Result<Vec<Point>> {
     Ok(points)
 }
 
-fn extent(points: Vec<Point>) -> Option<Extent> {
+/// Returns the area around these points. `None` if there are none.
+pub(crate) fn extent(points: Vec<Point>) -> Option<Extent> {
     let sorted = |of: fn(&Point) -> f64| {
         let mut all: Vec<_> = points.iter().map(of).collect();
         all.sort_by(f64::total_cmp);

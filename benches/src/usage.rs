@@ -1,4 +1,4 @@
-//! Processor time and memory that processes and the machine use.
+//! Processor time, memory and packets that processes and the machine use.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -50,6 +50,17 @@ pub(crate) fn wake_ups(pid: u32) -> BTreeMap<PathBuf, u64> {
     let threads = std::fs::read_dir(format!("/proc/{pid}/task")).into_iter().flatten().flatten();
     let count = |file: PathBuf| figure(&file, "voluntary_ctxt_switches:").map(|it| (file, it));
     threads.filter_map(|thread| count(thread.path().join("status"))).collect()
+}
+
+/// Number of packets with data, in both directions, on the open connections to these ports of this
+/// machine. `None` without the program `ss`.
+pub(crate) async fn packets(ports: impl Iterator<Item = u16>) -> Option<u64> {
+    let filter = Vec::from_iter(ports.map(|port| format!("sport = :{port}"))).join(" or ");
+    let output = tokio::process::Command::new("ss").args(["-Htin", &filter]).output().await.ok()?;
+    let text = String::from_utf8_lossy(&output.stdout);
+    let counts = text.split_whitespace().filter(|word| word.starts_with("data_segs_"));
+    let counts = counts.filter_map(|word| word.split_once(':')?.1.parse::<u64>().ok());
+    output.status.success().then(|| counts.sum())
 }
 
 /// Reads the number after the name that begins a line in a file of the kernel.

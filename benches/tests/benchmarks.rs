@@ -56,6 +56,17 @@ fn evening_benchmark_delivers_every_acknowledged_order() {
 }
 
 #[test]
+fn rush_benchmark_begins_with_open_orders_and_its_apps_are_served_over_https() {
+    let report = bench(17_400, "rush --rates 0.005 --settle 0 --seconds 20 --single-node");
+    let city = &report["cities"][0];
+    // At this rate, a new order comes only every 200 seconds.
+    assert!(city["open"].as_u64() >= Some(4), "{report}");
+    assert_eq!(city["acknowledged"], city["open"], "{report}");
+    assert_eq!(city["failed"], serde_json::json!({}), "{report}");
+    assert!(city["round_ms"].as_f64() > Some(0.0), "{report}");
+}
+
+#[test]
 fn streams_benchmark_opens_each_number_of_streams() {
     let report = bench(17_500, "streams --streams 3,12 --seconds 1");
     assert_eq!([0, 1].map(|row| &report["rows"][row]["streams"]), [3, 12], "{report}");

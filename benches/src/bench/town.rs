@@ -24,7 +24,7 @@ const FIRST: usize = 1_000;
 /// Largest distance of restaurants from the centre, in metres.
 const RADIUS_M: f64 = 9_000.0;
 /// Largest distance of customers from the centre, in metres.
-const LIVE_WITHIN_M: f64 = 7_000.0;
+pub(super) const LIVE_WITHIN_M: f64 = 7_000.0;
 /// Opening hours of most restaurants.
 const ALWAYS: &str = "00:00-24:00";
 
@@ -213,7 +213,7 @@ pub struct SampleRestaurant {
     delivery_fee: usize,
     /// Smallest order, in minor units.
     pub minimum: usize,
-    preparation_minutes: usize,
+    pub(super) preparation_minutes: usize,
 }
 
 /// Dish on a menu.
@@ -373,6 +373,26 @@ pub fn rare_searches(centre: Point, count: usize) -> Vec<Search> {
     (0..count).map(search).collect()
 }
 
+/// Searches for any two foods, which few dishes have together. Half of the words have a wrong
+/// letter.
+pub fn odd_searches(centre: Point, count: usize) -> Vec<Search> {
+    let foods = Vec::from_iter(CUISINES.iter().flat_map(|it| it.1).chain(WITH));
+    let mut random = Random::new(10);
+    let search = |_| {
+        let meant = [(); 2].map(|()| plain(one(&foods, &mut random)));
+        let typed = meant.clone().map(|mut word| {
+            if random.chance(50) {
+                let (at, other) = (random.below(word.len()), b'a' + random.below(26) as u8);
+                word.replace_range(at..=at, &char::from(other).to_string());
+            }
+            word
+        });
+        let home = travel::near(centre, LIVE_WITHIN_M, &mut random);
+        Search { typed: typed.join(" "), meant: meant.join(" "), home }
+    };
+    (0..count).map(search).collect()
+}
+
 /// Drops, swaps, replaces or adds a letter after the first. Short words stay as they are.
 fn typo(word: String, random: &mut Random) -> String {
     let mut letters: Vec<char> = word.chars().collect();
@@ -405,6 +425,11 @@ impl Search {
 
 /// Requests for lists of nearby restaurants. Some of them filter or sort.
 pub fn lists(centre: Point, count: usize) -> Vec<HttpRequest> {
+    lists_within(centre, LIVE_WITHIN_M, count)
+}
+
+/// Requests like [`lists`], of customers within this distance of the centre.
+pub(super) fn lists_within(centre: Point, within_m: f64, count: usize) -> Vec<HttpRequest> {
     let mut random = Random::new(8);
     let ask = |_| {
         let (cuisine, _) = CUISINES[random.below(CUISINES.len())];
@@ -414,7 +439,7 @@ pub fn lists(centre: Point, count: usize) -> Vec<HttpRequest> {
             8 => "&sort=rating".to_owned(),
             _ => "&open_now=true&max_fee=300".to_owned(),
         };
-        let home = travel::near(centre, LIVE_WITHIN_M, &mut random);
+        let home = travel::near(centre, within_m, &mut random);
         HttpRequest::get(&format!("/restaurants?{}{wish}", at(home)))
     };
     (0..count).map(ask).collect()

@@ -168,7 +168,7 @@ impl SimulatedCourier {
     /// next step.
     async fn tick(&mut self, world: &World) {
         let _ = report(world, &self.person, self.id, self.at).await;
-        let ask = HttpRequest::get("/delivery/assignments");
+        let ask = self.person.get("/delivery/assignments");
         let Ok(work) = world.read::<Assignments>("assignments", &self.person, ask).await else {
             return;
         };
@@ -225,7 +225,7 @@ impl SimulatedCourier {
             [] => None,
             [only] => stop_of(only),
             _ => {
-                let ask = HttpRequest::get("/v1/delivery/me/route");
+                let ask = self.person.get("/v1/delivery/me/route");
                 let route = world.read::<CourierRoute>("route", &self.person, ask).await.ok()?;
                 route.stops.first().map(|stop| (stop.kind, stop.point))
             }

@@ -1,6 +1,7 @@
 //! Account with a login. Access tokens are valid for ten minutes. They are renewed in time. If this
 //! fails, the person logs in again.
 
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use api::accounts::{LoginRequest, RefreshRequest, SignupAnswer, SignupRequest, Tokens};
@@ -26,6 +27,8 @@ pub struct SimulatedPerson {
     password: String,
     door: &'static str,
     held: Mutex<SessionTokens>,
+    /// Highest log index of the answers so far.
+    seen: AtomicU64,
 }
 
 #[derive(Debug)]
@@ -138,7 +141,19 @@ impl SimulatedPerson {
         tokens: &Tokens,
     ) -> Result<Self, RequestFailure> {
         let held = Mutex::new(SessionTokens::of(tokens)?);
-        Ok(Self { login: login.to_owned(), password: password.to_owned(), door, held })
+        let seen = AtomicU64::new(0);
+        Ok(Self { login: login.to_owned(), password: password.to_owned(), door, held, seen })
+    }
+
+    /// Creates a read like the apps: it includes all that this person has seen, and the node need
+    /// not ask the leader. The path has no query.
+    pub(crate) fn get(&self, path: &str) -> HttpRequest {
+        HttpRequest::get(&format!("{path}?after={}", self.seen.load(Ordering::Relaxed)))
+    }
+
+    /// Notes a log index that later reads must include.
+    pub(crate) fn saw(&self, index: u64) {
+        self.seen.fetch_max(index, Ordering::Relaxed);
     }
 
     /// Returns an access token that stays valid for a while.
@@ -184,7 +199,7 @@ impl SimulatedPerson {
                     attempt += 1;
                     self.held.lock().await.until = Instant::now();
                 }
-                settled => return settled,
+                settled => return settled.inspect(|it| self.saw(it.index().unwrap_or(0))),
             }
         }
     }

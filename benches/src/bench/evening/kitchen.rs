@@ -11,15 +11,18 @@ use hyper::Method;
 use serde::Deserialize;
 use serde_json::json;
 use tokio::task::JoinSet;
+use tokio::time::{Instant, sleep, sleep_until};
 
+use crate::bench::evening::food::Food;
 use crate::bench::evening::stage::{News, Stage};
 use crate::http::HttpRequest;
+use crate::nodes::PATIENCE;
 use crate::world::person::SimulatedPerson;
 use crate::world::send;
 
 /// States of the orders that the app shows.
 const STATES: &str = "placed,accepted,preparing,ready,handed_off";
-/// Time until a cook accepts an order, and from then until it is ready.
+/// Time until a cook accepts an order, and at least from then until it is ready.
 const STEP_TAKES: Duration = Duration::from_millis(1_500);
 
 /// The fields of an order that a cook needs.
@@ -55,7 +58,7 @@ pub(super) async fn work(stage: Arc<Stage>, number: usize) {
             }
             while stove.try_join_next().is_some() {}
         }
-        tokio::time::sleep(STEP_TAKES).await;
+        sleep(STEP_TAKES).await;
     }
 }
 
@@ -80,11 +83,19 @@ async fn reload(
 async fn prepare(stage: Arc<Stage>, number: usize, order: OrderId) {
     let kitchen = &stage.kitchens[number];
     let path = format!("/v1/restaurant/{}/order/{order}/status", kitchen.menu.restaurant_id);
-    stage.cooking().insert(order);
-    for status in ["accepted", "ready"] {
-        tokio::time::sleep(STEP_TAKES).await;
-        let step = send(Method::PATCH, &path, &json!({"status": status}));
-        stage.ask(status, &kitchen.cook, step).await;
+    sleep(STEP_TAKES).await;
+    // The customer knows the time of the food, but may not have the order's id yet.
+    let began = Instant::now();
+    while stage.is_true_pace() && !stage.food().contains_key(&order) && began.elapsed() < PATIENCE {
+        sleep(STEP_TAKES).await;
     }
-    stage.cooking().remove(&order);
+    let ready_at = stage.food().entry(order).or_insert(Food::new(Instant::now())).ready_at;
+    let minutes = ((ready_at - Instant::now()).as_secs() + 30) / 60;
+    let minutes = stage.is_true_pace().then_some(minutes.max(2));
+    let accept = json!({"status": "accepted", "ready_in_minutes": minutes});
+    stage.ask("accepted", &kitchen.cook, send(Method::PATCH, &path, &accept)).await;
+    sleep_until(ready_at.max(Instant::now() + STEP_TAKES)).await;
+    let ready = send(Method::PATCH, &path, &json!({"status": "ready"}));
+    stage.ask("ready", &kitchen.cook, ready).await;
+    stage.food().entry(order).and_modify(|food| food.is_ready = true);
 }

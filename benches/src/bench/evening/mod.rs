@@ -3,16 +3,21 @@
 
 mod courier;
 mod customer;
+mod food;
 mod kitchen;
 mod period;
+mod phone;
+pub mod rush;
 pub mod small;
 mod stage;
+mod streets;
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
+use rustix::process::{getpriority_process, setpriority_process};
 use serde_json::json;
 use tokio::task::JoinSet;
 
@@ -22,7 +27,7 @@ use crate::bench::{cores, print_data};
 use crate::cluster::{CitySetup, Cluster};
 use crate::random::Random;
 use period::{Counters, Period};
-use stage::Stage;
+use stage::{Cast, Stage};
 
 /// Couriers on shift for each order a second. A simulated delivery takes about 15 seconds.
 const COURIERS_AN_ORDER: f64 = 25.0;
@@ -96,16 +101,32 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     let measured = async {
         let counts = [options.restaurants, options.customers.get(), couriers];
         let shop = BenchCity::open(&cluster, false).await?;
-        let stage = Stage::build(shop, &cluster, &mailbox, counts, options.reload).await?;
-        // Phones do not wait for the cores of the nodes. This needs a permission.
-        if rustix::process::setpriority_process(None, GENERATOR_NICE).is_err() {
-            eprintln!("the generator has the usual priority: its own waits count as the city's");
-        }
+        let cast = Cast { counts, reloads: options.reload, ..Cast::default() };
+        let stage = Stage::build(shop, &cluster, &mailbox, cast).await?;
+        let _priority = raise_priority();
         Evening::begin(&mut cluster, stage).measure(options).await
     };
     let measured = measured.await;
     cluster.stop().await;
     measured
+}
+
+/// Former priority of the generator. It returns at the drop, so that later nodes inherit it.
+struct RaisedPriority(i32);
+
+/// Prefers the generator, since phones do not wait for the cores of the nodes.
+fn raise_priority() -> RaisedPriority {
+    let former = getpriority_process(None).unwrap_or(0);
+    if setpriority_process(None, GENERATOR_NICE).is_err() {
+        eprintln!("the generator has the usual priority: its own waits count as the city's");
+    }
+    RaisedPriority(former)
+}
+
+impl Drop for RaisedPriority {
+    fn drop(&mut self) {
+        let _ = setpriority_process(None, self.0);
+    }
 }
 
 impl<'a> Evening<'a> {
@@ -147,7 +168,7 @@ impl<'a> Evening<'a> {
                 "{}\nhighest rate within the limits: {}; {} cores for all programs\n\
                  acknowledged {acknowledged}, delivered {delivered}, \
                  missing {missing} (each looked for at each node)",
-                period::table(&self.periods),
+                period::table(self.periods.iter()),
                 highest.map_or("none".to_owned(), |rate| format!("{rate:.0} orders a second")),
                 cores(),
             ),
@@ -199,11 +220,7 @@ impl<'a> Evening<'a> {
 
     /// Lets customers arrive at random moments, whether or not the earlier ones were served.
     async fn offer(&mut self, rate: f64, lasts: Duration) {
-        let needed = (rate * COURIERS_AN_ORDER).ceil() as usize;
-        while self.on_shift < needed.min(self.stage.roster.couriers.len()) {
-            self.people.spawn(courier::work(Arc::clone(&self.stage), self.on_shift));
-            self.on_shift += 1;
-        }
+        self.begin_shifts((rate * COURIERS_AN_ORDER).ceil() as usize);
         let mut due = tokio::time::Instant::now();
         let end = due + lasts;
         loop {
@@ -212,9 +229,23 @@ impl<'a> Evening<'a> {
             if due >= end {
                 return;
             }
-            self.meals += 1;
-            self.customers.spawn(customer::meal(Arc::clone(&self.stage), self.meals));
-            while self.customers.try_join_next().is_some() {}
+            self.serve(due);
         }
+    }
+
+    /// Lets couriers begin until this many work.
+    fn begin_shifts(&mut self, needed: usize) {
+        while self.on_shift < needed.min(self.stage.roster.couriers.len()) {
+            self.people.spawn(courier::work(Arc::clone(&self.stage), self.on_shift));
+            self.on_shift += 1;
+        }
+    }
+
+    /// Starts the order of a customer who came at `due`. False if it would have ended by now.
+    fn serve(&mut self, due: tokio::time::Instant) -> bool {
+        while self.customers.try_join_next().is_some() {}
+        self.meals += 1;
+        let meal = customer::Meal::of(&self.stage, self.meals, due);
+        meal.map(|meal| self.customers.spawn(meal.order())).is_some()
     }
 }

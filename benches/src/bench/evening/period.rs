@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use anyhow::Result;
 use serde::Serialize;
@@ -23,7 +23,9 @@ const COMPLETED_SHARE: f64 = 0.85;
 #[derive(Debug)]
 pub(super) struct Counters {
     at: Instant,
-    nodes_cpu_s: f64,
+    nodes_cpu_s: Vec<f64>,
+    /// Packets between the nodes. `None` if they cannot be counted.
+    packets: Option<u64>,
     generator_cpu_s: f64,
     /// Memory of the largest node.
     memory_bytes: u64,
@@ -35,34 +37,53 @@ pub(super) struct Counters {
 #[derive(Debug, Serialize)]
 pub(super) struct Period {
     name: &'static str,
-    offered_per_s: f64,
+    pub(super) offered_per_s: f64,
     placed_per_s: f64,
     completed_per_s: f64,
     read_p99_ms: f64,
     order_p99_ms: f64,
     pub(super) keeps_limits: bool,
-    /// The next five are for each completed order.
+    /// The next six are for each completed order.
     nodes_cpu_ms: f64,
     generator_cpu_ms: f64,
     log_entries: f64,
     read_barriers: f64,
     requests: f64,
+    packets: Option<f64>,
+    pub(super) busiest_node_cores: f64,
+    #[serde(skip)]
+    pub(super) deliveries: DeliveryFigures,
     memory_mb: u64,
     elections: f64,
     failed: BTreeMap<String, u64>,
 }
 
+/// Quality of the deliveries in one period at true pace.
+#[derive(Clone, Copy, Debug, Default, Serialize)]
+pub(super) struct DeliveryFigures {
+    /// Mean times from order to door, and from ready food to its pick-up. 0 if none was measured.
+    pub(super) to_door_min: f64,
+    pub(super) food_waits_min: f64,
+    /// Longest wait of ready food for its first offer, also if it still waits.
+    pub(super) longest_unoffered_s: f64,
+    /// Mean time of a round of planning.
+    pub(super) round_ms: f64,
+    /// Failed requests and lost orders for each placed one.
+    pub(super) failures: f64,
+}
+
 impl Counters {
     pub(super) async fn read(cluster: &Cluster) -> Result<Self> {
         let (at, nodes) = (Instant::now(), 0..cluster.addresses.len());
-        let nodes_cpu_s = nodes.clone().filter_map(|node| cluster.node_cpu_s(node)).sum();
+        let nodes_cpu_s = nodes.clone().filter_map(|node| cluster.node_cpu_s(node)).collect();
         let memory_bytes = nodes.filter_map(|node| cluster.memory_bytes(node)).max().unwrap_or(0);
         let (generator_cpu_s, mut metrics) = (own_cpu_s().unwrap_or(0.0), Vec::new());
         for address in &cluster.addresses {
             let answer = Connection::new(*address).send(&HttpRequest::get("/metrics")).await?;
             metrics.push(String::from_utf8_lossy(&answer.body).into_owned());
         }
-        Ok(Self { at, nodes_cpu_s, generator_cpu_s, memory_bytes, metrics })
+        let packets = cluster.packets().await;
+        Ok(Self { at, nodes_cpu_s, packets, generator_cpu_s, memory_bytes, metrics })
     }
 
     fn sum(&self, name: &str) -> f64 {
@@ -93,7 +114,25 @@ impl Period {
         let (read_p99_ms, order_p99_ms) = (tally.reads.ms_at(0.99), tally.orders.ms_at(0.99));
         let each =
             |figure: &dyn Fn(&Counters) -> f64| ratio(figure(after) - figure(before), completed);
+        let rounds = ["sum", "count"].map(|part| format!("fd_dispatch_round_seconds_{part}"));
+        let [planned_s, rounds] = rounds.map(|name| after.sum(&name) - before.sum(&name));
+        let mean_min = |all: &[Duration]| {
+            ratio(all.iter().sum::<Duration>().as_secs_f64() / 60.0, all.len() as f64)
+        };
+        let failed = tally.failed.values().sum::<u64>() as f64;
+        let used = after.nodes_cpu_s.iter().zip(&before.nodes_cpu_s).map(|(now, then)| now - then);
+        let packets =
+            after.packets.zip(before.packets).and_then(|(now, then)| now.checked_sub(then));
         Self {
+            deliveries: DeliveryFigures {
+                to_door_min: mean_min(&tally.to_door),
+                food_waits_min: mean_min(&tally.food_waits),
+                longest_unoffered_s: tally.longest_unoffered.as_secs_f64(),
+                failures: ratio(failed, tally.placed as f64),
+                round_ms: ratio(planned_s * 1_000.0, rounds),
+            },
+            busiest_node_cores: used.fold(0.0, f64::max) / seconds,
+            packets: packets.map(|count| ratio(count as f64, completed)),
             name,
             offered_per_s,
             placed_per_s: tally.placed as f64 / seconds,
@@ -103,7 +142,7 @@ impl Period {
             keeps_limits: read_p99_ms <= READ_LIMIT_MS
                 && order_p99_ms <= ORDER_LIMIT_MS
                 && ratio(completed, tally.placed as f64) >= COMPLETED_SHARE,
-            nodes_cpu_ms: each(&|it| it.nodes_cpu_s * 1_000.0),
+            nodes_cpu_ms: each(&|it| it.nodes_cpu_s.iter().sum::<f64>() * 1_000.0),
             generator_cpu_ms: each(&|it| it.generator_cpu_s * 1_000.0),
             log_entries: each(&|it| it.most("fd_log_applied_index")),
             read_barriers: each(&|it| it.sum("fd_raft_read_barriers_total")),
@@ -117,7 +156,7 @@ impl Period {
     pub(super) fn line(&self) -> String {
         let mut line = format!(
             "{:<10} {:>7.1} {:>6.1} {:>6.1} {:>8.0} {:>8.0} {:>6} {:>6.1} {:>6.1} {:>7.1} {:>8.1} \
-             {:>8.1} {:>5} {:>9}",
+             {:>8.1} {:>7} {:>5} {:>9}",
             self.name,
             self.offered_per_s,
             self.placed_per_s,
@@ -130,6 +169,7 @@ impl Period {
             self.log_entries,
             self.read_barriers,
             self.requests,
+            self.packets.map_or("-".to_owned(), |count| format!("{count:.0}")),
             self.memory_mb,
             self.elections,
         );
@@ -140,13 +180,14 @@ impl Period {
     }
 }
 
-pub(super) fn table(periods: &[Period]) -> String {
-    let lines = Vec::from_iter(periods.iter().map(Period::line)).join("\n");
+pub(super) fn table<'a>(periods: impl Iterator<Item = &'a Period>) -> String {
+    let lines = Vec::from_iter(periods.map(Period::line)).join("\n");
     format!(
         "              orders a second        p99 in ms            for each completed order\n\
          period     offered placed   done    reads   orders limits  nodes   load entries barriers \
-         requests    MB elections\n{lines}\n\n\
+         requests packets    MB elections\n{lines}\n\n\
          nodes, load: processor time in ms of all nodes and of the generator. MB: largest node.\n\
+         packets: those with data between the nodes.\n\
          limits: {READ_LIMIT_MS} ms for searches and menus, {ORDER_LIMIT_MS} ms for placing, \
          and orders do not pile up."
     )

@@ -14,7 +14,7 @@ use jepsen_style_tests::programs::{built, fdctl};
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 
-use super::stage::Stage;
+use super::stage::{Cast, Stage};
 use super::{COURIERS_AN_ORDER, Evening, rate};
 use crate::bench::pings::mailbox::Mailbox;
 use crate::bench::print_data;
@@ -149,7 +149,7 @@ async fn play(options: &Options, cluster: &mut Cluster, mailbox: &Mailbox, pid: 
         [lasts.as_secs_f64(), COURIERS_AN_ORDER].map(|each| (each * options.rate).ceil() as usize);
     let (shop, counts) =
         (BenchCity::empty(cluster).await?, [options.restaurants, customers, couriers]);
-    let stage = Stage::build(shop, cluster, mailbox, counts, false).await?;
+    let stage = Stage::build(shop, cluster, mailbox, Cast { counts, ..Cast::default() }).await?;
     let mut evening = Evening::begin(cluster, Arc::clone(&stage));
     evening.people.spawn(log_in(Arc::clone(&stage)));
     evening.people.spawn(upload_photos(Arc::clone(&stage)));

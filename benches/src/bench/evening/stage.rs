@@ -1,10 +1,11 @@
 //! The city of an evening with its people, and what they count.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, HashMap};
 use std::net::SocketAddr;
 use std::ops::DerefMut;
 use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
+use std::time::Duration;
 
 use anyhow::{Result, ensure};
 use api::menus::Menu;
@@ -17,6 +18,8 @@ use hyper::body::Incoming;
 use parking_lot::Mutex;
 use serde_json::json;
 
+use super::food::Food;
+use super::streets::Streets;
 use crate::bench::browse::searchable;
 use crate::bench::pings::couriers::{Roster, sign_up_with_codes};
 use crate::bench::pings::mailbox::Mailbox;
@@ -26,8 +29,9 @@ use crate::cluster::Cluster;
 use crate::http::{HttpRequest, HttpResponse, open_stream};
 use crate::latency::Latency;
 use crate::ledger::Ledger;
+use crate::random::Random;
 use crate::world::person::SimulatedPerson;
-use crate::world::{RequestFailure, parse, populate, send};
+use crate::world::{RequestFailure, parse, populate, send, travel};
 
 /// Number of restaurants that share one cook. An account may have 64 streams at a node.
 const KITCHENS_A_COOK: usize = 50;
@@ -35,6 +39,16 @@ const KITCHENS_A_COOK: usize = 50;
 const READS: usize = 4_000;
 /// Number of concurrent requests while the kitchens get their staff.
 const AT_ONCE: usize = 32;
+
+/// Size of a city, and the habits of its people.
+#[derive(Debug, Default)]
+pub(super) struct Cast {
+    /// Numbers of restaurants, customers and couriers.
+    pub(super) counts: [usize; 3],
+    /// Streets for the true pace, and the radius in which restaurants lie. `None` for fast orders.
+    pub(super) streets: Option<(Streets, f64)>,
+    pub(super) reloads: bool,
+}
 
 /// Everything that the simulated people share.
 #[derive(Debug)]
@@ -51,8 +65,8 @@ pub(super) struct Stage {
     pub(super) reloads: bool,
     /// Number of completed orders in all periods.
     pub(super) delivered: AtomicU64,
-    /// Orders whose food is not ready yet. Their couriers wait at the counter.
-    cooking: Mutex<HashSet<OrderId>>,
+    streets: Option<Streets>,
+    food: Mutex<HashMap<OrderId, Food>>,
     addresses: Vec<SocketAddr>,
     tally: Mutex<Tally>,
 }
@@ -62,6 +76,8 @@ pub(super) struct Kitchen {
     pub(super) menu: Menu,
     pub(super) position: Point,
     pub(super) minimum: i64,
+    /// Usual time for an order at true pace.
+    pub(super) cooks_for: Duration,
     pub(super) cook: Arc<SimulatedPerson>,
 }
 
@@ -74,6 +90,11 @@ pub(super) struct Tally {
     pub(super) orders: Latency,
     pub(super) placed: u64,
     pub(super) completed: u64,
+    /// Time from order to door, for each order that is not backdated.
+    pub(super) to_door: Vec<Duration>,
+    /// Time from ready food to its pick-up, for each order.
+    pub(super) food_waits: Vec<Duration>,
+    pub(super) longest_unoffered: Duration,
     /// Number of failed requests, by their name and code.
     pub(super) failed: BTreeMap<String, u64>,
 }
@@ -84,12 +105,18 @@ impl Stage {
         mut shop: BenchCity,
         cluster: &Cluster,
         mailbox: &Mailbox,
-        [restaurants, customers, couriers]: [usize; 3],
-        reloads: bool,
+        Cast { counts: [restaurants, customers, couriers], streets, reloads }: Cast,
     ) -> Result<Arc<Self>> {
         let centre = cluster.founding.centre;
         eprintln!("opening {restaurants} restaurants");
-        let houses = town::houses(centre, restaurants);
+        let (mut houses, mut random) = (town::houses(centre, restaurants), Random::new(13));
+        let (mut searches, mut within_m) = (town::searches(centre, READS), town::LIVE_WITHIN_M);
+        if let Some((streets, radius_m)) = &streets {
+            let places = houses.iter_mut().map(|house| &mut house.position);
+            let places = places.chain(searches.iter_mut().map(|search| &mut search.home));
+            places.for_each(|place| *place = streets.near(centre, *radius_m, &mut random));
+            within_m = *radius_m;
+        }
         let index = town::open(&shop, cluster, &houses).await?;
         let Point { lat, lng } = centre;
         let newest = format!("/v1/search?q=pizza&lat={lat}&lng={lng}&after={index}");
@@ -107,7 +134,8 @@ impl Stage {
             let menu = HttpRequest::get(&format!("/v1/restaurants/{id}/menu"));
             let menu = parse("menu", &operator.ask(nodes, "menu", menu).await?)?;
             let (position, minimum) = (house.position, house.minimum as i64);
-            anyhow::Ok(Kitchen { menu, position, minimum, cook: Arc::clone(cook) })
+            let cooks_for = Duration::from_secs(60 * house.preparation_minutes as u64);
+            anyhow::Ok(Kitchen { menu, position, minimum, cooks_for, cook: Arc::clone(cook) })
         });
         let kitchens: Vec<_> = kitchens.buffered(AT_ONCE).try_collect().await?;
         ensure!(!kitchens.is_empty(), "no restaurant is always open: use more --restaurants");
@@ -116,12 +144,13 @@ impl Stage {
             roster: Roster::sign_up(cluster, &shop, mailbox, couriers).await?,
             shop,
             kitchens,
-            searches: town::searches(centre, READS).iter().map(Search::ask).collect(),
-            lists: town::lists(centre, READS),
+            searches: searches.iter().map(Search::ask).collect(),
+            lists: town::lists_within(centre, within_m, READS),
             ledger: Ledger::default(),
             reloads,
             delivered: AtomicU64::new(0),
-            cooking: Mutex::default(),
+            streets: streets.map(|(streets, _)| streets),
+            food: Mutex::default(),
             addresses: cluster.addresses.clone(),
             tally: Mutex::default(),
         }))
@@ -142,11 +171,40 @@ impl Stage {
 
     /// Returns what was counted, and begins again.
     pub(super) fn take_tally(&self) -> Tally {
-        std::mem::take(&mut self.tally.lock())
+        let tally = std::mem::take(&mut *self.tally.lock());
+        let longest = self.food().values().map(Food::unoffered).max().unwrap_or_default();
+        Tally { longest_unoffered: longest.max(tally.longest_unoffered), ..tally }
     }
 
-    pub(super) fn cooking(&self) -> impl DerefMut<Target = HashSet<OrderId>> {
-        self.cooking.lock()
+    /// Returns whether orders take as long as in life.
+    pub(super) fn is_true_pace(&self) -> bool {
+        self.streets.is_some()
+    }
+
+    /// Returns a random place within this distance, on a street if the city has any.
+    pub(super) fn near(&self, around: Point, within_m: f64, random: &mut Random) -> Point {
+        match &self.streets {
+            Some(streets) => streets.near(around, within_m, random),
+            None => travel::near(around, within_m, random),
+        }
+    }
+
+    /// Food that has not been picked up, by its order.
+    pub(super) fn food(&self) -> impl DerefMut<Target = HashMap<OrderId, Food>> {
+        self.food.lock()
+    }
+
+    /// Notes that a courier sees an offer.
+    pub(super) fn offered(&self, order: OrderId) {
+        if let Some(food) = self.food().get_mut(&order) {
+            self.count(|it| it.longest_unoffered = it.longest_unoffered.max(food.unoffered()));
+            food.is_offered = true;
+        }
+    }
+
+    pub(super) fn picked_up(&self, order: OrderId) {
+        let waited = self.food().remove(&order).and_then(|food| food.waited());
+        self.count(|tally| tally.food_waits.extend(waited));
     }
 
     /// Sends a request as this person, at any node. A failure is counted.

@@ -57,7 +57,7 @@ pub(in crate::bench) async fn start_city(
     setup: &CitySetup,
     connections: usize,
 ) -> Result<(Cluster, Mailbox)> {
-    allow_open_files(connections as u64 + OTHER_FILES)?;
+    allow_connections(connections)?;
     let is_used = setup.data.as_ref().is_some_and(|data| data.join("node1.toml").exists());
     ensure!(!is_used, "this benchmark needs a new city: give --data an empty folder");
     let mailbox = Mailbox::open().await?;
@@ -66,7 +66,8 @@ pub(in crate::bench) async fn start_city(
 }
 
 /// Raises the limit of open files of this program and of those that it starts afterwards.
-fn allow_open_files(needed: u64) -> Result<()> {
+pub(in crate::bench) fn allow_connections(connections: usize) -> Result<()> {
+    let needed = connections as u64 + OTHER_FILES;
     let limit = getrlimit(Resource::Nofile);
     if limit.current.is_none_or(|current| current >= needed) {
         return Ok(());

@@ -10,6 +10,7 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
 use crate::http::ANSWER_WITHIN;
+use crate::tls::{NodeStream, secure};
 
 /// Path of a courier's own socket.
 pub(in crate::bench) const COURIER_PATH: &str = "/v1/delivery/me/live";
@@ -29,7 +30,7 @@ const MASK: [u8; 4] = [0x37, 0xfa, 0x21, 0x3d];
 /// Open WebSocket.
 #[derive(Debug)]
 pub(in crate::bench) struct PingSocket {
-    stream: TcpStream,
+    stream: NodeStream,
     /// Received bytes that have not been parsed yet.
     unread: Vec<u8>,
 }
@@ -89,7 +90,8 @@ impl PingSocket {
             bearer.to_str()?
         );
         let upgrade = async {
-            let mut socket = Self { stream: connect(to).await?, unread: Vec::new() };
+            let stream = secure(to, connect(to).await?).await?;
+            let mut socket = Self { stream, unread: Vec::new() };
             socket.send(request.as_bytes()).await?;
             loop {
                 socket.read_more().await?;
@@ -107,7 +109,8 @@ impl PingSocket {
 
     /// Sends frames that [`put_frame`] has prepared.
     pub(in crate::bench) async fn send(&mut self, frames: &[u8]) -> Result<()> {
-        Ok(self.stream.write_all(frames).await?)
+        self.stream.write_all(frames).await?;
+        Ok(self.stream.flush().await?)
     }
 
     /// Waits for the next text or binary message, and returns its operation code and payload.
@@ -131,7 +134,8 @@ impl PingSocket {
 
     /// Returns the connection for writes that never wait. The runtime no longer watches it.
     pub(super) fn into_unwatched(self) -> Result<std::net::TcpStream> {
-        Ok(self.stream.into_std()?)
+        let NodeStream::Left(plain) = self.stream else { bail!("TLS needs the runtime") };
+        Ok(plain.into_std()?)
     }
 
     async fn read_more(&mut self) -> Result<()> {

@@ -76,8 +76,9 @@ async fn measure_at(
     fill(&mut connection, &task.houses).await?;
 
     let mut rows = Vec::new();
-    for (task, name) in [(task, name), (&task.with_rare_searches(), "Meilisearch, rare".to_owned())]
-    {
+    let mixes = task.rare_mixes();
+    let rare = mixes.iter().map(|(mix, task)| (task, format!("Meilisearch, {mix}")));
+    for (task, name) in std::iter::once((task, name)).chain(rare) {
         let asks = task.searches.iter().map(ask).collect();
         let read = |place: usize, reply: &Reply| match reply {
             Reply::Http(answer) => delivering(&answer.json(), task.searches[place].home),

@@ -108,10 +108,12 @@ async fn measure(options: &Options, task: &Task, cluster: &mut Cluster) -> Resul
     let recall = recall(task, &searches, &read).await?;
     let (mut searches, mut searchers) = measure_one("searches", &searches, options, task).await?;
     let (mut lists, mut browsers) = measure_one("lists", &lists, options, task).await?;
-    let of_rare = task.with_rare_searches();
-    let [_, target, _] = targets(&of_rare, cluster);
-    let mut rare = compare(options, &of_rare, "rare searches".to_owned(), &target, &read).await?;
-    for row in [&mut searches, &mut rare, &mut lists] {
+    let mut rare = Vec::new();
+    for (mix, task) in task.rare_mixes() {
+        let [_, target, _] = targets(&task, cluster);
+        rare.push(compare(options, &task, format!("{mix} searches"), &target, &read).await?);
+    }
+    for row in rare.iter_mut().chain([&mut searches, &mut lists]) {
         let most = health.measured.per_second.max(f64::EPSILON);
         row.of_health = Some(row.measured.per_second / most);
     }
@@ -122,7 +124,7 @@ async fn measure(options: &Options, task: &Task, cluster: &mut Cluster) -> Resul
     let by_searches = beside::orders(options, city, &mut searchers, &mut searches).await?;
     let by_lists = beside::orders(options, city, &mut browsers, &mut lists).await?;
     cluster.check_alive()?;
-    Ok(vec![health, searches, rare, lists, by_searches, by_lists])
+    Ok([health, searches].into_iter().chain(rare).chain([lists, by_searches, by_lists]).collect())
 }
 
 /// Measures searches and lists in a larger city.

@@ -89,8 +89,9 @@ async fn measure_at(options: &Options, task: &Task, folder: &Path) -> Result<Vec
         Reply::Http(_) => anyhow::bail!("PostgreSQL does not speak HTTP"),
     };
     let mut rows = Vec::new();
-    for (task, name) in [(task, name), (&task.with_rare_searches(), "PostgreSQL, rare".to_owned())]
-    {
+    let mixes = task.rare_mixes();
+    let rare = mixes.iter().map(|(mix, task)| (task, format!("PostgreSQL, {mix}")));
+    for (task, name) in std::iter::once((task, name)).chain(rare) {
         let (folder, searches) = (folder.to_owned(), Arc::clone(&task.searches));
         let target = Target::Postgres { folder, centre: task.centre, searches };
         rows.push(compare(options, task, name, &target, &read).await?);

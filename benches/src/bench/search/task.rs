@@ -32,15 +32,15 @@ pub(super) struct Task {
 }
 
 impl Task {
-    /// Returns the same restaurants with searches that are rarely repeated.
-    pub(super) fn with_rare_searches(&self) -> Self {
-        let searches = town::rare_searches(self.centre, RARE_SEARCHES).into();
-        Self {
+    /// Returns the same restaurants with each mix of searches that rarely repeat, and its name.
+    pub(super) fn rare_mixes(&self) -> [(&'static str, Self); 2] {
+        let with = |mix: fn(Point, usize) -> Vec<Search>| Self {
             centre: self.centre,
             houses: self.houses.clone(),
-            searches,
+            searches: mix(self.centre, RARE_SEARCHES).into(),
             relevant: OnceLock::new(),
-        }
+        };
+        [("rare", with(town::rare_searches)), ("odd", with(town::odd_searches))]
     }
 
     pub(super) fn new(centre: Point, restaurants: usize) -> Self {
