@@ -24,6 +24,7 @@ export type Ask<R extends Route> = {
 export type Stream = {
   tell: (event: Partial<Event> & { type: string }) => void;
   position: (courier: CourierOnMap) => void;
+  state: (state: object) => void;
   onClose: (act: () => void) => void;
 };
 /** Answers for the routes of one app. */
@@ -98,6 +99,9 @@ const streamTo = (answer: ServerResponse): Stream => {
     },
     position: (courier) => {
       answer.write(`event: position\ndata: ${JSON.stringify(courier)}\n\n`);
+    },
+    state: (state) => {
+      answer.write(`event: state\ndata: ${JSON.stringify(state)}\n\n`);
     },
     onClose: (act) => answer.on("close", act),
   };

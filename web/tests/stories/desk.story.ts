@@ -9,7 +9,7 @@ import type { Page } from "playwright-core";
 import type { Order } from "../../src/core/schema.ts";
 import { orders } from "../stand-in/desk/made.ts";
 import { deskPart } from "../stand-in/desk.ts";
-import { type Part, refuse } from "../stand-in/server.ts";
+import { type Part, refuse, type Stream } from "../stand-in/server.ts";
 import { openApps, skip } from "./opened.ts";
 
 const DESK = { viewport: { width: 1_440, height: 900 }, reducedMotion: "reduce" } as const;
@@ -89,6 +89,44 @@ test("operator finds an order by its number and refunds it with the keyboard alo
   await page.keyboard.press("Enter");
   await page.getByText("The refund is on its way.").first().waitFor();
   await page.getByText("Refund in progress", { exact: true }).waitFor();
+});
+
+test("order follows its stream on the way, and events after its end", { skip }, async (t) => {
+  const riding = orders.find((it) => it.courier_id && it.state === "handed_off") as Order;
+  let [stored, reads] = [riding, 0];
+  const streams: { order?: Stream; city?: Stream } = {};
+  const part: Part = {
+    "GET /v1/order/{order_id}": () => {
+      reads++;
+      return stored;
+    },
+    "GET /v1/events/stream": (_, stream) => {
+      streams.city = stream;
+    },
+    "GET /v1/order/{order_id}/stream": ({ query }, stream) => {
+      streams.order = stream;
+      stored = { ...riding, number: "FIRST" };
+      if (query.with_state) stream.state({ index: 1, order: stored });
+    },
+  };
+  const page = await (await openApps(t, [part, deskPart()], DESK)).open("/desk/");
+  const shows = (it: string) => page.getByRole("heading", { name: `Order ${it}` }).waitFor();
+  await begin(page);
+  await page.keyboard.press("Control+k");
+  await page.keyboard.type(riding.number.toLowerCase());
+  await page.keyboard.press("Enter");
+  await shows("FIRST");
+  const before = reads;
+  streams.city?.tell({ type: "delivery.at_door", subject: riding.order_id });
+  streams.order?.state({ index: 2, order: { ...riding, number: "SECOND" } });
+  await shows("SECOND");
+  assert.equal(reads, before);
+  stored = { ...riding, number: "ENDED", state: "completed" };
+  streams.order?.state({ index: 3, order: stored });
+  await shows("ENDED");
+  stored = { ...stored, number: "LATER" };
+  streams.city?.tell({ type: "order.completed", subject: riding.order_id });
+  await shows("LATER");
 });
 
 test("error message is shown next to the data that was entered", { skip }, async (t) => {

@@ -24,7 +24,7 @@ import { OrderState } from "./orders.tsx";
 import { Paid, Priced } from "./paid.tsx";
 import { RefundDeed } from "./refund.tsx";
 import { Timeline } from "./timeline.tsx";
-import { Way } from "./way.tsx";
+import { hasStream, Way } from "./way.tsx";
 import { refundable, tipsLeft } from "./worth.ts";
 import "./order.css";
 
@@ -41,8 +41,12 @@ export const orderTitle = (id: string): string => {
 };
 
 export const OrderPage = ({ id }: { id: string }) => {
-  const load = () => contentOf<Order>(nameOf(id)).refresh(read(id));
-  useTold({ id }, load);
+  const content = contentOf<Order>(nameOf(id));
+  const load = () => content.refresh(read(id));
+  useTold(
+    { id },
+    () => (content.isStreamed && content.value && hasStream(content.value)) || load(),
+  );
   return (
     <Shown<Order> name={nameOf(id)} read={read(id)}>
       {(order) => <OrderView order={order} onChange={load} />}

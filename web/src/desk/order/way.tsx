@@ -4,8 +4,9 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { follow } from "../../core/api/follow.ts";
 import { call } from "../../core/api/nodes.ts";
+import { contentOf } from "../../core/api/store.ts";
 import { ago } from "../../core/format.ts";
-import type { CourierOnMap, Order, OrderParty } from "../../core/schema.ts";
+import type { CourierOnMap, Order, OrderParty, StreamedOrder } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
@@ -24,14 +25,17 @@ import { may, mayJudge } from "../rights.ts";
 import { canBeDirected, DirectDeed } from "./carrying.tsx";
 import { isOver } from "./worth.ts";
 
+/** Returns whether the page follows the stream of this order. */
+export const hasStream = (order: Order): boolean => Boolean(order.courier_id) && !isOver(order);
+
 /**
  * Position of the courier from the stream of this order. Until the first event, the one from the
- * map of the city is used.
+ * map of the city is used. The stream also keeps the order current.
  */
 const useCourier = (order: Order): { at: CourierOnMap["position"]; seen?: number } | undefined => {
   const told = useSignal<(CourierOnMap & { seen: number }) | undefined>(undefined);
   const { order_id: id, courier_id: courier } = order;
-  const isRiding = Boolean(courier) && !isOver(order);
+  const isRiding = hasStream(order);
   useEffect(() => {
     if (!isRiding) return;
     void couriers().load(readCouriers);
@@ -39,8 +43,10 @@ const useCourier = (order: Order): { at: CourierOnMap["position"]; seen?: number
     const onPosition = (found: CourierOnMap) => {
       told.value = { ...found, seen: Date.now() - (found.age_ms ?? 0) };
     };
-    const listener = { onEvent: () => undefined, onPosition };
-    const asked = { path: { order_id: id }, signal: end.signal };
+    const onState = (state: StreamedOrder) =>
+      contentOf<Order>(`order/${id}`).take(state.order, state.index);
+    const listener = { onEvent: () => undefined, onPosition, onState };
+    const asked = { path: { order_id: id }, query: { with_state: true }, signal: end.signal };
     follow("GET /v1/order/{order_id}/stream", asked, listener).catch(() => undefined);
     return () => end.abort();
   }, [id, isRiding]);
