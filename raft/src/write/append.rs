@@ -1,8 +1,8 @@
 //! Appends proposals to the leader's log in groups.
 //!
 //! Messages, syncs, commits and changes of thread cost about the same for one entry as for fifty.
-//! So proposals that arrive while a group is being decided wait for it, and form the next group. An
-//! idle leader appends a proposal at once, and a busy one may wait for a few more (gather.rs).
+//! So proposals that arrive while a group is being decided wait for it, and form the next group. Only
+//! the leader's own proposals may wait longer (gather.rs).
 
 use crate::city::Node;
 use crate::error::UnknownCause;
@@ -24,7 +24,7 @@ type GroupResults = BoxStream<'static, Result<WriteResult<TypeConfig>, Fatal<Typ
 
 /// Passes waiting proposals to openraft, one group after another. The gate limits their number.
 pub(crate) async fn groups(node: Arc<Node>, queue: mpsc::Receiver<QueuedProposal>) {
-    let mut gatherer = Gatherer::new(queue);
+    let mut gatherer = Gatherer::new(queue, |it| it.is_urgent);
     while let Some(mut group) = gatherer.next().await {
         group.retain(|waiting| !waiting.reply.is_closed()); // abandoned: not appended
         let Some(until) = group.iter().map(|waiting| waiting.until).max() else { continue };

@@ -1,4 +1,5 @@
-//! Delays the leader's next append for a moment if that makes its group larger.
+//! Delays the leader's own proposals for a moment if that makes their group larger. An urgent
+//! proposal, such as a person's, never waits, and takes the others along.
 //!
 //! Up to a few hundred proposals a second, most are decided before the next one arrives. Each then
 //! pays for the messages, syncs and changes of thread of a whole group. A short wait shares that
@@ -18,6 +19,7 @@ const WITHOUT_WAIT: [u32; 8] = [0, 0, 1, 2, 4, 8, 32, 256];
 #[derive(Debug)]
 pub(crate) struct Gatherer<T> {
     queue: mpsc::Receiver<T>,
+    is_urgent: fn(&T) -> bool,
     /// Number of useless waits in a row, as an index of [`WITHOUT_WAIT`].
     useless_waits: usize,
     /// Number of small groups that are still appended without a wait.
@@ -25,8 +27,8 @@ pub(crate) struct Gatherer<T> {
 }
 
 impl<T> Gatherer<T> {
-    pub(crate) fn new(queue: mpsc::Receiver<T>) -> Self {
-        Self { queue, useless_waits: 0, without_wait: 0 }
+    pub(crate) fn new(queue: mpsc::Receiver<T>, is_urgent: fn(&T) -> bool) -> Self {
+        Self { queue, is_urgent, useless_waits: 0, without_wait: 0 }
     }
 
     /// Waits for the next group. `None` if the queue is closed. Not cancel safe: proposals that
@@ -37,7 +39,7 @@ impl<T> Gatherer<T> {
             return None;
         }
         let was_idle = asked.elapsed() >= GATHER_WAIT;
-        if was_idle || group.len() >= GATHER_PROPOSALS {
+        if was_idle || self.is_due(&group) {
             return Some(group);
         }
         if self.without_wait > 0 {
@@ -51,12 +53,16 @@ impl<T> Gatherer<T> {
         Some(group)
     }
 
-    /// Adds proposals that arrive soon. Returns true if the wait was useful: it filled the group,
+    fn is_due(&self, group: &[T]) -> bool {
+        group.len() >= GATHER_PROPOSALS || group.iter().any(self.is_urgent)
+    }
+
+    /// Adds proposals that arrive soon. Returns true if the wait was useful: the group became due,
     /// or a proposal arrived in its second half.
     async fn fill(&mut self, group: &mut Vec<T>) -> bool {
         let (began, most) = (Instant::now(), self.queue.max_capacity());
         let mut last_arrival = began;
-        while group.len() < GATHER_PROPOSALS {
+        while !self.is_due(group) {
             let more = self.queue.recv_many(group, most);
             let Ok(1..) = timeout_at(began + GATHER_WAIT, more).await else {
                 return last_arrival >= began + GATHER_WAIT / 2;
@@ -85,7 +91,8 @@ mod tests {
                 proposals.send(Instant::now()).await.unwrap();
             }
         });
-        let (mut gatherer, mut sizes, mut longest) = (Gatherer::new(queue), vec![], Duration::ZERO);
+        let (mut gatherer, mut sizes, mut longest) =
+            (Gatherer::new(queue, |_| false), vec![], Duration::ZERO);
         while let Some(group) = gatherer.next().await {
             longest = longest.max(group[0].elapsed());
             sizes.push(group.len());
@@ -110,7 +117,24 @@ mod tests {
 
     fn queue() -> (mpsc::Sender<()>, Gatherer<()>) {
         let (proposals, queue) = mpsc::channel(64);
-        (proposals, Gatherer::new(queue))
+        (proposals, Gatherer::new(queue, |_| false))
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn urgent_proposal_never_waits_and_takes_the_waiting_ones_along() {
+        let (proposals, queue) = mpsc::channel(64);
+        let mut gatherer = Gatherer::new(queue, |it: &(bool, Instant)| it.0);
+        tokio::spawn(async move {
+            let mut ticks = interval(Duration::from_millis(5));
+            for is_urgent in [true, false, false, true, true, false, true] {
+                proposals.send((is_urgent, ticks.tick().await)).await.unwrap();
+            }
+            proposals.closed().await;
+        });
+        for size in [1, 3, 1, 2] {
+            let group = gatherer.next().await.unwrap();
+            assert_eq!(group[size - 1..], [(true, Instant::now())]);
+        }
     }
 
     #[tokio::test(start_paused = true)]

@@ -11,7 +11,7 @@ use crate::types::{Command, EntryAnswer, TypeConfig};
 use crate::wire::proto;
 use bytes::Bytes;
 use domain::ids::OrderId;
-use domain::{Proposal, Verdict};
+use domain::{Actor, Proposal, Verdict};
 use openraft::errors::{ClientWriteError, ForwardReason, ForwardToLeader, RaftError};
 use std::time::Duration;
 use tokio::sync::oneshot;
@@ -40,6 +40,8 @@ pub(crate) type ProposeResult = Result<AppliedProposal, ProposeError>;
 pub(crate) struct QueuedProposal {
     pub(crate) proposal: Bytes,
     pub(crate) until: Instant,
+    /// False if this node proposes it in the system's name. It may then wait for others.
+    pub(crate) is_urgent: bool,
     pub(crate) reply: oneshot::Sender<ProposeResult>,
 }
 
@@ -105,7 +107,8 @@ impl Node {
             Some(false) => &self.forward,
         };
         let (reply, outcome) = oneshot::channel();
-        if queue.send(QueuedProposal { proposal, until, reply }).await.is_err() {
+        let is_urgent = wish.actor != Actor::System;
+        if queue.send(QueuedProposal { proposal, until, is_urgent, reply }).await.is_err() {
             return Err(refused(leader, Refusal::Stopped));
         }
         outcome_of(outcome, until).await
@@ -153,7 +156,9 @@ impl Node {
         let mut replies = Vec::with_capacity(queued.len());
         for (place, proposal) in queued {
             let (reply, outcome) = oneshot::channel();
-            match self.appends.send(QueuedProposal { proposal, until, reply }).await {
+            // A late answer would also delay the follower's next message.
+            let waiting = QueuedProposal { proposal, until, is_urgent: true, reply };
+            match self.appends.send(waiting).await {
                 Ok(()) => replies.push((place, outcome)),
                 Err(_) => outcomes[place] = Err(refused(None, Refusal::Stopped)),
             }
