@@ -30,6 +30,9 @@ const RETRY_AFTER: Duration = Duration::from_secs(30);
 const PACE_EVERY_MS: i64 = 5 * SECOND_MS;
 /// The pause after a projection or an update of the lists is this many times as long as it was.
 const REST_FACTOR: u32 = 20;
+/// Least such pause for each open delivery. Among thousands, a few seconds change little, and the
+/// orders that this node places enter the projection at once.
+const REST_A_DELIVERY: Duration = Duration::from_millis(5);
 /// Longest such pause.
 const LONGEST_REST: Duration = Duration::from_secs(10);
 /// Maximum number of couriers whose last door is remembered.
@@ -121,10 +124,9 @@ struct FinishedOrder {
     trip: Option<(CourierId, Vehicle, MapPoint, MapPoint)>,
 }
 
-/// End of the pause after work that has begun at `began`.
-fn rest_end(now: Timestamp, began: Instant) -> Timestamp {
-    let rest = (began.elapsed() * REST_FACTOR).min(LONGEST_REST);
-    now.plus_ms(rest.saturating_sub(LEARN_EVERY).as_millis() as i64)
+/// Returns the pause after work on this many open deliveries. `speed` is 1 in a real city.
+fn rest_after(took: Duration, open: usize, speed: u32) -> Duration {
+    (took * REST_FACTOR).max(REST_A_DELIVERY * open as u32 / speed).min(LONGEST_REST)
 }
 
 impl Learner {
@@ -217,15 +219,22 @@ impl Learner {
                 outcome => outcome?,
             }
             self.samples.take(&self.eta.survey());
-            self.rests_until[0] = rest_end(now, began);
+            self.rests_until[0] = self.rest_end(now, began);
         }
         let (version, began) = (self.eta.projector.supply.read().version, Instant::now());
         let is_old = self.model.has_learnt() && now.ms_since(self.paced.0) >= PACE_EVERY_MS;
         if now >= self.rests_until[1] && (is_old || version != self.paced.1) {
             self.eta.pace_all(index);
-            (self.paced, self.rests_until[1]) = ((now, version), rest_end(now, began));
+            (self.paced, self.rests_until[1]) = ((now, version), self.rest_end(now, began));
         }
         Ok(())
+    }
+
+    /// End of the pause after work that has begun at `began`.
+    fn rest_end(&self, now: Timestamp, began: Instant) -> Timestamp {
+        let open = self.eta.projector.supply.read().loads.len();
+        let rest = rest_after(began.elapsed(), open, self.eta.speed);
+        now.plus_ms(rest.saturating_sub(LEARN_EVERY).as_millis() as i64)
     }
 
     /// Builds the statistics from the newest orders in the database.
@@ -310,5 +319,17 @@ impl Learner {
         } else if is_plausible && !order.is_scheduled {
             self.samples.settle(order.id, placed_at + delivered, &mut self.model.margins);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn large_city_renews_its_projection_less_often_unless_it_is_simulated() {
+        let rest = |(ms, open, speed)| rest_after(Duration::from_millis(ms), open, speed);
+        let rounds = [(1, 48, 1), (20, 1_000, 1), (20, 1_000, 60), (90, 8_000, 1)];
+        assert_eq!(rounds.map(|it| rest(it).as_millis()), [240, 5_000, 400, 10_000]);
     }
 }
