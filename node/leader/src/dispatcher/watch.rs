@@ -9,6 +9,7 @@ use super::planning::propose;
 use super::roster::all_working;
 use crate::LeaderContext;
 use crate::time::JumpWatch;
+use dispatch::fleet::RoundDeliveries;
 use domain::Unreadable;
 use domain::delivery::{Delivery, DeliveryPairing, DispatchCommand, PassReason};
 use domain::ids::CourierId;
@@ -26,8 +27,6 @@ use tokio_util::sync::CancellationToken;
 const EVERY: Duration = Duration::from_secs(3);
 /// Time that phones get to reach a new leader before it concludes anything from their silence.
 const WARM_UP_MS: i64 = 30 * SECOND_MS;
-/// Most open deliveries in one round. Those whose food is ready first are preferred.
-const OPEN: usize = 500;
 /// Most commands of each of the three kinds in one round.
 const COMMANDS: usize = 32;
 /// Most pages of events in one round, and the events on each.
@@ -121,7 +120,8 @@ impl DeliveryWatch {
 
     fn due(&mut self, city: &Candidates<'_>) -> Result<Vec<DispatchCommand>, Error> {
         self.shifts.retain(|_, at| city.now.ms_since(*at) < NEW_SHIFT_MS);
-        let open = city.desk.reader.open_deliveries(OPEN)?;
+        let first = |most| city.desk.reader.open_deliveries(most);
+        let open = RoundDeliveries::choose(city.now, first)?.open;
         let mut due = self.ended_pauses(city.view, &open)?;
         if !self.holders.is_empty() {
             due.extend(self.of_holders(city, &open)?);
