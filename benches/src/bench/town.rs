@@ -319,10 +319,11 @@ impl SampleRestaurant {
     fn menu(&self) -> Result<MenuInput> {
         let refs: Vec<_> = (0..self.dishes.len()).map(|number| format!("d{number}")).collect();
         let rows = refs.iter().zip(&self.dishes).map(|(name, dish)| {
-            json!({
-                "ref": name, "title": {"en": dish.title},
-                "description": {"en": dish.description}, "price": dish.price,
-            })
+            let mut row = json!({"ref": name, "title": {"en": dish.title}, "price": dish.price});
+            if !dish.description.is_empty() {
+                row["description"] = json!({"en": dish.description});
+            }
+            row
         });
         let rows: Vec<_> = rows.collect();
         let menu = json!({
@@ -394,7 +395,7 @@ pub fn odd_searches(centre: Point, count: usize) -> Vec<Search> {
 }
 
 /// Drops, swaps, replaces or adds a letter after the first. Short words stay as they are.
-fn typo(word: String, random: &mut Random) -> String {
+pub(super) fn typo(word: String, random: &mut Random) -> String {
     let mut letters: Vec<char> = word.chars().collect();
     if letters.len() < 5 {
         return word;

@@ -6,6 +6,7 @@
 mod beside;
 mod compare;
 mod crowd;
+mod dish_list;
 mod meilisearch;
 mod postgres;
 mod report;
@@ -13,6 +14,7 @@ mod task;
 
 use std::collections::HashMap;
 use std::num::NonZero;
+use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
 use anyhow::Result;
@@ -26,6 +28,7 @@ use crate::cluster::{CitySetup, Cluster};
 use crate::http::HttpRequest;
 use compare::{compare, found_by_node, recall};
 use crowd::{Crowd, Reply, Target};
+use dish_list::DishList;
 use report::{Report, Row};
 use task::{SEARCHES, Task};
 
@@ -35,6 +38,10 @@ pub struct Options {
     /// Restaurants in the city, each with 24 dishes.
     #[arg(long, default_value_t = 5_000)]
     pub restaurants: usize,
+    /// Dishes for the menus, in UTF-8: a title on each line, and after a tab its description
+    /// [default: made-up dishes].
+    #[arg(long, value_name = "FILE")]
+    pub dishes: Option<PathBuf>,
     /// Number of connections. Each sends its requests one after another, without a pause.
     #[arg(long, default_value_t = 16)]
     pub connections: usize,
@@ -66,9 +73,10 @@ pub struct Options {
 /// # Errors
 /// A program of fd does not start, or a request fails. Other search engines may be missing.
 pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
+    let dishes = options.dishes.as_deref().map(DishList::read).transpose()?;
     let setup = CitySetup { single_node: options.single_node, ..setup.clone() };
     let mut cluster = Cluster::start(&setup).await?;
-    let task = Task::new(cluster.founding.centre, options.restaurants);
+    let task = Task::new(cluster.founding.centre, options.restaurants, dishes.clone());
     let measured = measure(options, &task, &mut cluster).await;
     cluster.stop().await;
     let mut report = Report { rows: measured?, ..Report::default() };
@@ -86,7 +94,7 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     if options.times > 1 {
         let data = setup.data.as_ref().map(|data| data.join("larger"));
         let mut cluster = Cluster::start(&CitySetup { data, ..setup }).await?;
-        let task = Task::new(cluster.founding.centre, options.restaurants * options.times);
+        let task = Task::new(cluster.founding.centre, options.restaurants * options.times, dishes);
         let measured = measure_larger(options, &task, &mut cluster).await;
         cluster.stop().await;
         report.rows.extend(measured?);

@@ -6,6 +6,7 @@ use std::sync::{Arc, OnceLock};
 
 use api::wire::Point;
 
+use super::dish_list::DishList;
 use crate::bench::town::{self, SampleRestaurant, Search, plain};
 use crate::world::travel;
 
@@ -19,7 +20,7 @@ pub(super) const JUDGED: usize = 300;
 pub(super) const FIRST: usize = 20;
 
 /// Data and searches of a comparison.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Task {
     /// Centre of the city.
     pub(super) centre: Point,
@@ -27,6 +28,8 @@ pub(super) struct Task {
     pub(super) houses: Vec<SampleRestaurant>,
     /// Searches of customers.
     pub(super) searches: Arc<[Search]>,
+    /// `None` if the menus are made up.
+    dishes: Option<DishList>,
     /// Numbers of the relevant restaurants for each judged search.
     relevant: OnceLock<Vec<HashSet<usize>>>,
 }
@@ -34,22 +37,22 @@ pub(super) struct Task {
 impl Task {
     /// Returns the same restaurants with each mix of searches that rarely repeat, and its name.
     pub(super) fn rare_mixes(&self) -> [(&'static str, Self); 2] {
-        let with = |mix: fn(Point, usize) -> Vec<Search>| Self {
-            centre: self.centre,
-            houses: self.houses.clone(),
-            searches: mix(self.centre, RARE_SEARCHES).into(),
-            relevant: OnceLock::new(),
+        let with = |mix: fn(Point, usize) -> Vec<Search>, is_odd| {
+            let mut searches = mix(self.centre, RARE_SEARCHES);
+            self.dishes.iter().for_each(|dishes| dishes.reword(&mut searches, is_odd, 50));
+            Self { searches: searches.into(), relevant: OnceLock::new(), ..self.clone() }
         };
-        [("rare", with(town::rare_searches)), ("odd", with(town::odd_searches))]
+        [("rare", with(town::rare_searches, false)), ("odd", with(town::odd_searches, true))]
     }
 
-    pub(super) fn new(centre: Point, restaurants: usize) -> Self {
-        Self {
-            centre,
-            houses: town::houses(centre, restaurants),
-            searches: town::searches(centre, SEARCHES).into(),
-            relevant: OnceLock::new(),
+    pub(super) fn new(centre: Point, restaurants: usize, dishes: Option<DishList>) -> Self {
+        let mut houses = town::houses(centre, restaurants);
+        let mut searches = town::searches(centre, SEARCHES);
+        if let Some(dishes) = &dishes {
+            dishes.fill(&mut houses);
+            dishes.reword(&mut searches, false, 5);
         }
+        Self { centre, houses, searches: searches.into(), dishes, relevant: OnceLock::new() }
     }
 
     /// Returns the share of the relevant restaurants that are among the first 20 results. If more
@@ -100,7 +103,7 @@ mod tests {
 
     #[test]
     fn recall_is_share_of_relevant_restaurants_among_first_results() {
-        let task = Task::new(Point { lat: 43.55, lng: -5.92 }, 300);
+        let task = Task::new(Point { lat: 43.55, lng: -5.92 }, 300, None);
         let relevant = relevant(&task.houses, &task.searches);
         assert!(relevant.iter().any(|all| !all.is_empty()));
         let complete: Vec<Vec<usize>> =

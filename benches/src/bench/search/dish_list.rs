@@ -1,0 +1,99 @@
+//! Dishes from a file, whose vocabulary is larger than that of the made-up menus.
+
+use std::path::Path;
+
+use anyhow::{Context, Result, ensure};
+use domain::limits::NAME_LETTERS;
+
+use crate::bench::town::{SampleRestaurant, Search, typo};
+use crate::random::Random;
+
+/// Fewest letters of a word that somebody searches for.
+const SHORTEST_WORD: usize = 4;
+
+/// Titles and descriptions, in lower case and without punctuation. Each dish has a word to search.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct DishList(Vec<[String; 2]>);
+
+impl DishList {
+    pub(super) fn read(file: &Path) -> Result<Self> {
+        let list = || Self::parse(&std::fs::read_to_string(file)?);
+        list().with_context(|| format!("--dishes {}", file.display()))
+    }
+
+    fn parse(text: &str) -> Result<Self> {
+        let lines = text.split(['\r', '\n']).map(|it| it.split_once('\t').unwrap_or((it, "")));
+        let dishes = lines.map(|(title, description)| [title, description].map(only_words));
+        let dishes = Vec::from_iter(dishes.filter(|it| !it[0].is_empty() && !words(it).is_empty()));
+        ensure!(
+            !dishes.is_empty(),
+            "no dish found: give each line a title, and a word of {SHORTEST_WORD} letters from a \
+             to z"
+        );
+        Ok(Self(dishes))
+    }
+
+    /// Replaces the texts of all menus with random dishes.
+    pub(super) fn fill(&self, houses: &mut [SampleRestaurant]) {
+        let mut random = Random::new(14);
+        for dish in houses.iter_mut().flat_map(|house| &mut house.dishes) {
+            [dish.title, dish.description] = self.0[random.below(self.0.len())].clone();
+        }
+    }
+
+    /// Replaces the text of each search with two words: of one dish, or of two if `is_odd`. Each
+    /// word is mistyped with this chance.
+    pub(super) fn reword(&self, searches: &mut [Search], is_odd: bool, typo_percent: u32) {
+        let (all, mut random) = (Vec::from_iter(self.0.iter().map(words)), Random::new(15));
+        for search in searches {
+            let one = &all[random.below(all.len())];
+            let other = if is_odd { &all[random.below(all.len())] } else { one };
+            let mut meant = Vec::from([one, other].map(|it| it[random.below(it.len())]));
+            meant.dedup();
+            let typed = meant.iter().map(|&word| match random.chance(typo_percent) {
+                true => typo(word.to_owned(), &mut random),
+                false => word.to_owned(),
+            });
+            (search.typed, search.meant) = (Vec::from_iter(typed).join(" "), meant.join(" "));
+        }
+    }
+}
+
+/// Removes what the engines would divide into words in different ways, and cuts a long text.
+fn only_words(text: &str) -> String {
+    let text: String = text.to_lowercase().chars().take(NAME_LETTERS).collect();
+    let words = text.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
+    Vec::from_iter(words).join(" ")
+}
+
+fn words(dish: &[String; 2]) -> Vec<&str> {
+    let all = dish.iter().flat_map(|text| text.split(' '));
+    all.filter(|it| it.len() >= SHORTEST_WORD && it.bytes().all(|b| b.is_ascii_lowercase()))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::bench::town;
+    use api::wire::Point;
+
+    const DISHES: &str = "lamb stew\twith barley\napple crumble";
+
+    #[test]
+    fn file_from_a_spreadsheet_has_the_same_dishes_and_an_empty_one_is_rejected() {
+        let saved = "\u{feff}Lamb stew\t\"with: barley\"\r\n\t\r\nApple-crumble\t\r\n7 up\r\n";
+        assert_eq!(DishList::parse(saved).unwrap(), DishList::parse(DISHES).unwrap());
+        assert!(DishList::parse("\n").unwrap_err().to_string().starts_with("no dish found"));
+    }
+
+    #[test]
+    fn only_odd_searches_combine_the_words_of_two_dishes() {
+        for is_odd in [false, true] {
+            let mut searches = town::searches(Point { lat: 43.55, lng: -5.92 }, 200);
+            DishList::parse(DISHES).unwrap().reword(&mut searches, is_odd, 50);
+            assert_eq!(searches.iter().any(|it| it.meant == "lamb crumble"), is_odd);
+            assert!(searches.iter().any(|it| it.typed != it.meant));
+        }
+    }
+}
