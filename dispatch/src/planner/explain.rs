@@ -1,11 +1,9 @@
 //! Explains why a courier was chosen, and why others were not.
 
+use super::Planner;
 use super::input::Travel;
-use super::{NOBODY, Planner};
 use domain::ids::{CourierId, DeliveryId};
 use domain::time::Timestamp;
-use std::cmp::Reverse;
-use std::collections::BinaryHeap;
 
 /// Maximum number of couriers in the explanation of a choice, including the chosen one.
 const TOLD: usize = 5;
@@ -45,13 +43,21 @@ impl Planner {
     pub fn explain(&mut self, delivery: DeliveryId, travel: &impl Travel) -> Vec<Candidate> {
         let Some(job) = self.job(delivery) else { return Vec::new() };
         let chosen = self.owner[job as usize];
-        let near = self.soonest(job, travel);
+        let mut near: Vec<(bool, i64, u32)> = (0..self.couriers.len() as u32)
+            .filter_map(|who| {
+                let bound = self.field.bound(who, job, travel);
+                let bound = if who == chosen { bound.or(Some(0)) } else { bound };
+                bound.map(|bound| (who != chosen, bound, who))
+            })
+            .collect();
+        near.sort_unstable();
+        near.truncate(TOLD);
         let old =
             (self.routes.get(chosen as usize).copied(), self.costs.get(chosen as usize).copied());
         let saved = self.take(job, travel);
         let candidates = near
             .into_iter()
-            .map(|who| Candidate {
+            .map(|(_, _, who)| Candidate {
                 courier: self.couriers[who as usize].id,
                 door_at: self.moment(self.field.alone(who, job, travel).door),
                 verdict: match who == chosen {
@@ -66,32 +72,6 @@ impl Planner {
             self.owner[job as usize] = chosen;
         }
         candidates
-    }
-
-    /// Returns the planned courier, and those for whom the delivery alone costs least. A travel
-    /// time is asked for only if the straight line puts a courier ahead of the others.
-    fn soonest(&self, job: u32, travel: &impl Travel) -> Vec<u32> {
-        let (field, chosen) = (&self.field, self.owner[job as usize]);
-        let (load, mut rides) = (&field.loads[job as usize], [None; 4]);
-        let others = (0_u32..).zip(&field.starts).filter(|(who, _)| *who != chosen);
-        let estimates = others.filter_map(|(who, start)| {
-            let ride = || field.way(load.pickup, load.drop, start.vehicle, travel);
-            let ride = *rides[start.vehicle as usize].get_or_insert_with(ride);
-            let there = self.fleet.earliest(who, job, field, travel);
-            Some(Reverse((field.bound_from(start, load, there, ride)?, who, false)))
-        });
-        let mut queue: BinaryHeap<_> = estimates.collect();
-        let mut found = Vec::from_iter((chosen != NOBODY).then_some(chosen));
-        while found.len() < TOLD
-            && let Some(Reverse((_, who, is_exact))) = queue.pop()
-        {
-            if is_exact {
-                found.push(who);
-            } else {
-                queue.extend(field.bound(who, job, travel).map(|cost| Reverse((cost, who, true))));
-            }
-        }
-        found
     }
 
     fn verdict(&mut self, who: u32, job: u32, saved: i64, travel: &impl Travel) -> PlannerVerdict {

@@ -107,10 +107,6 @@ struct Source {
 }
 
 impl Source {
-    fn pace(vehicle: Vehicle, travel: &impl Travel) -> i64 {
-        (3_600 << 16) / travel.top_speed_m_per_h(vehicle).max(1)
-    }
-
     /// Lower bound of the time at which a courier is at a counter.
     #[inline]
     fn earliest(&self, counter: &Area, walk_in_s: i32) -> i32 {
@@ -171,7 +167,7 @@ impl Fleet {
         let mut fleet = Self { plane, ..Self::default() };
         for alike in sorted.chunk_by(|a, b| a.0 == b.0) {
             fleet.vehicles.push(alike[0].0);
-            let pace = Source::pace(alike[0].0, travel);
+            let pace = (3_600 << 16) / travel.top_speed_m_per_h(alike[0].0).max(1);
             for neighbours in alike.chunks(GROUP) {
                 let first = fleet.members.len() as u32;
                 let mut group = Source { area: neighbours[0].3, free: i32::MAX, pace };
@@ -204,15 +200,6 @@ impl Fleet {
     pub(super) fn counter(&self, job: u32) -> Option<&Area> {
         let area = &self.rankings[self.ranking_of[job as usize] as usize].area;
         (area.low != Area::ANYWHERE.low).then_some(area)
-    }
-
-    /// Lower bound of the time at which any courier, in the index or not, is at a delivery's
-    /// counter.
-    pub(super) fn earliest(&self, who: u32, job: u32, field: &Field, travel: &impl Travel) -> i32 {
-        let start = &field.starts[who as usize];
-        let area = self.area(travel.position(start.place));
-        let source = Source { area, free: start.free, pace: Source::pace(start.vehicle, travel) };
-        self.counter(job).map_or(start.free, |it| source.earliest(it, field.weights.walk_in_s))
     }
 
     /// Returns the courier who could be `rank`-th earliest at the restaurant of a delivery,

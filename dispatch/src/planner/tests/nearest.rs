@@ -94,25 +94,3 @@ fn planner_computes_no_travel_times_for_distant_couriers() {
     assert!(!(0..250).all(|number| planner.plan(who(number), &counted.0).is_empty()));
     assert!(counted.1.get() < 12 * 250 / 5, "{} travel times", counted.1.get());
 }
-
-#[test]
-fn explanation_names_the_soonest_couriers_without_asking_for_distant_ones() {
-    for centre in CENTRES {
-        let (mut city, lines) = city(centre);
-        // Couriers with an old position are in no ranking, but operators want to see them.
-        city.couriers.iter_mut().step_by(3).for_each(|it| it.seen_at = minute(-60));
-        let counted = Counted(lines, Cell::new(0));
-        let mut planner = Planner::new(1, Weights::default());
-        planner.sync(&city, &counted.0);
-        planner.insert_open(&counted.0);
-        for job in 0..12 {
-            let mut all = Vec::from_iter(0..250);
-            let cost = |who| planner.field.bound(who, job as u32, &counted.0).unwrap_or(i64::MAX);
-            all.sort_by_cached_key(|who| (*who != planner.owner[job], cost(*who)));
-            let named = planner.explain(planner.jobs[job].delivery, &counted);
-            let named = named.iter().filter_map(|it| planner.courier(it.courier));
-            assert_eq!(Vec::from_iter(named), all[..5]);
-        }
-        assert!(counted.1.get() < 12 * 250 / 3, "{} travel times", counted.1.get());
-    }
-}
