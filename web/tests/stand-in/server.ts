@@ -25,6 +25,7 @@ export type Stream = {
   tell: (event: Partial<Event> & { type: string }) => void;
   position: (courier: CourierOnMap) => void;
   state: (state: object) => void;
+  close: () => void;
   onClose: (act: () => void) => void;
 };
 /** Answers for the routes of one app. */
@@ -103,6 +104,7 @@ const streamTo = (answer: ServerResponse): Stream => {
     state: (state) => {
       answer.write(`event: state\ndata: ${JSON.stringify(state)}\n\n`);
     },
+    close: () => answer.destroy(),
     onClose: (act) => answer.on("close", act),
   };
 };

@@ -104,9 +104,11 @@ test("order follows its stream on the way, and events after its end", { skip }, 
       streams.city = stream;
     },
     "GET /v1/order/{order_id}/stream": ({ query }, stream) => {
+      const isOldNode = streams.order !== undefined;
       streams.order = stream;
-      stored = { ...riding, number: "FIRST" };
-      if (query.with_state) stream.state({ index: 1, order: stored });
+      stored = { ...riding, number: isOldNode ? "STATELESS" : "FIRST" };
+      if (isOldNode) stream.tell({ type: "delivery.at_door", subject: riding.order_id });
+      else if (query.with_state) stream.state({ index: 1, order: stored });
     },
   };
   const page = await (await openApps(t, [part, deskPart()], DESK)).open("/desk/");
@@ -117,15 +119,20 @@ test("order follows its stream on the way, and events after its end", { skip }, 
   await page.keyboard.press("Enter");
   await shows("FIRST");
   const before = reads;
-  streams.city?.tell({ type: "delivery.at_door", subject: riding.order_id });
+  assert.ok(streams.city);
+  streams.city.tell({ type: "delivery.at_door", subject: riding.order_id });
   streams.order?.state({ index: 2, order: { ...riding, number: "SECOND" } });
   await shows("SECOND");
+  // The desk may put a request off for three seconds.
+  await page.waitForTimeout(3_200);
   assert.equal(reads, before);
+  streams.order?.close();
+  await shows("STATELESS");
   stored = { ...riding, number: "ENDED", state: "completed" };
   streams.order?.state({ index: 3, order: stored });
   await shows("ENDED");
   stored = { ...stored, number: "LATER" };
-  streams.city?.tell({ type: "order.completed", subject: riding.order_id });
+  streams.city.tell({ type: "order.completed", subject: riding.order_id });
   await shows("LATER");
 });
 

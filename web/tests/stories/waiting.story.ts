@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Page } from "playwright-core";
 import { courierCity } from "../stand-in/courier-city.ts";
 import { inMinutes, ORDER_IDS, offerOf, START } from "../stand-in/deliveries.ts";
 import { type Part, refuse } from "../stand-in/server.ts";
@@ -13,6 +14,47 @@ const PHONE = {
   geolocation: { latitude: START.lat, longitude: START.lng },
   permissions: ["geolocation"],
 };
+
+const beginShift = async (page: Page) => {
+  const button = (name: string) => page.getByRole("button", { name, exact: true });
+  await button("Log in").click();
+  await button("Use a password").click();
+  await page.getByLabel("Mobile number or e-mail").fill("courier@marisol.example");
+  await page.getByRole("dialog").getByLabel("Password").fill("correct horse battery");
+  await page.keyboard.press("Enter");
+  await page.getByRole("switch").click();
+};
+
+test("full list of waiting deliveries is loaded less often", { skip }, async (t) => {
+  let [length, reads] = [10, 0];
+  const part: Part = {
+    ...courierCity().part,
+    "GET /v1/delivery/{id}/waiting": () => {
+      reads++;
+      return {
+        data: Array.from({ length }, (_, at) => ({ ...offerOf(ramen), order_id: `${at}` })),
+      };
+    },
+  };
+  const page = await (await openApps(t, [part], PHONE)).open("/courier/");
+  await page.clock.install();
+  await beginShift(page);
+  const row = (at: number) => page.getByRole("button", { name: "Take it" }).nth(at);
+  await row(9).waitFor();
+  // Each answer with the courier's work loads the list too.
+  let works = 0;
+  page.on("response", (it) => {
+    if (it.url().includes("/assignments")) works++;
+  });
+  await page.waitForTimeout(3_000);
+  const before = reads;
+  await page.clock.fastForward(7_000);
+  await page.waitForTimeout(1_000);
+  assert.ok(reads - before <= works, `${reads - before} requests`);
+  length = 9;
+  await page.clock.runFor(30_000);
+  await row(9).waitFor({ state: "detached" });
+});
 
 test("courier takes a waiting delivery, and again after a silence", { skip }, async (t) => {
   const city = courierCity();
@@ -34,12 +76,7 @@ test("courier takes a waiting delivery, and again after a silence", { skip }, as
   };
   const page = await (await openApps(t, [part], PHONE)).open("/courier/");
   const button = (name: string) => page.getByRole("button", { name, exact: true });
-  await button("Log in").click();
-  await button("Use a password").click();
-  await page.getByLabel("Mobile number or e-mail").fill("courier@marisol.example");
-  await page.getByRole("dialog").getByLabel("Password").fill("correct horse battery");
-  await page.keyboard.press("Enter");
-  await page.getByRole("switch").click();
+  await beginShift(page);
 
   await button("Take it").first().click();
   await page.getByText("Another courier may have been faster.").first().waitFor();

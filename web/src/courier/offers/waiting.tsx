@@ -20,19 +20,28 @@ import { assigned } from "../work/work.ts";
 
 /** Time between two requests for the list, which changes without an event. */
 const EVERY_MS = 10_000;
+/** Length of a full list. Its city is busy, and may have thousands of couriers who ask. */
+const FULL = 10;
+/**
+ * Requests that are left out after a full list or a failure. The stream's state, which comes after
+ * 30 to 35 seconds, usually loads it first.
+ */
+const BUSY_SKIPS = 3;
 
 export const LiveWaiting = ({ here }: { here?: Place }) => {
   const list = useSignal<Offer[]>([]);
   useEffect(() => {
     const stop = new AbortController();
     const asked = { path: { id: "me" }, signal: stop.signal, within_ms: EVERY_MS };
+    let skips = 0;
     const read = async () => {
       const found = await call("GET /v1/delivery/{id}/waiting", asked).catch(() => undefined);
+      skips = (found?.data.length ?? FULL) >= FULL ? BUSY_SKIPS : 0;
       // Without an answer, nothing could be taken either.
       if (!stop.signal.aborted) list.value = found?.data ?? [];
     };
     void read();
-    const timer = setInterval(() => document.hidden || read(), EVERY_MS);
+    const timer = setInterval(() => skips-- > 0 || document.hidden || read(), EVERY_MS);
     return () => {
       clearInterval(timer);
       stop.abort();

@@ -32,7 +32,10 @@ export const hasStream = (order: Order): boolean => Boolean(order.courier_id) &&
  * Position of the courier from the stream of this order. Until the first event, the one from the
  * map of the city is used. The stream also keeps the order current.
  */
-const useCourier = (order: Order): { at: CourierOnMap["position"]; seen?: number } | undefined => {
+const useCourier = (
+  order: Order,
+  load: () => unknown,
+): { at: CourierOnMap["position"]; seen?: number } | undefined => {
   const told = useSignal<(CourierOnMap & { seen: number }) | undefined>(undefined);
   const { order_id: id, courier_id: courier } = order;
   const isRiding = hasStream(order);
@@ -45,9 +48,10 @@ const useCourier = (order: Order): { at: CourierOnMap["position"]; seen?: number
     };
     const onState = (state: StreamedOrder) =>
       contentOf<Order>(`order/${id}`).take(state.order, state.index);
-    const listener = { onEvent: () => undefined, onPosition, onState };
+    const onEvent = (_: unknown, hasState: boolean) => hasState || void load();
+    const listener = { onEvent, onPosition, onState };
     const asked = { path: { order_id: id }, query: { with_state: true }, signal: end.signal };
-    follow("GET /v1/order/{order_id}/stream", asked, listener).catch(() => undefined);
+    follow("GET /v1/order/{order_id}/stream", asked, listener).catch(load);
     return () => end.abort();
   }, [id, isRiding]);
   if (!isRiding) return undefined;
@@ -63,7 +67,7 @@ const isRounded = ({ lat, lng }: { lat: number; lng: number }) =>
   [lat, lng].every((degrees) => Number(degrees.toFixed(2)) === degrees);
 
 export const Way = ({ order, onDone }: { order: Order; onDone: () => unknown }) => {
-  const rider = useCourier(order);
+  const rider = useCourier(order, onDone);
   useRestaurants();
   const { address, restaurant_id: kitchen, courier_id: courier, delivery_state: state } = order;
   const pins: Pin[] = [];
