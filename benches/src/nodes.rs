@@ -16,8 +16,9 @@ pub const PATIENCE: Duration = Duration::from_secs(20);
 const PAUSE: Duration = Duration::from_millis(25);
 /// Longest pause between two rounds over all nodes.
 const PAUSE_LONGEST: Duration = Duration::from_millis(400);
-/// Number of idle connections that are kept for each node.
-const IDLE: usize = 64;
+/// Number of idle connections that are kept for each node. Phones keep theirs, so a burst of
+/// requests must not become one of TLS handshakes.
+const IDLE: usize = 512;
 
 /// HTTP client for all nodes of a city, with a pool of idle connections for each.
 #[derive(Debug)]

@@ -39,6 +39,9 @@ pub(super) const TRUE_PACE: Pace =
 /// Ticks after which the app loads the waiting deliveries again, and the route.
 const WAITING_EVERY: usize = 2;
 const ROUTE_EVERY: usize = 12;
+/// Length of a full list of waiting deliveries, and the ticks after which the app loads that again.
+const FULL_LIST: usize = 10;
+const FULL_LIST_EVERY: usize = 6;
 /// Largest distance from a restaurant at the start of the shift, in metres.
 const BEGINS_WITHIN_M: f64 = 500.0;
 /// Report that follows each state.
@@ -62,6 +65,8 @@ struct Courier<'a> {
     busy_until: Instant,
     /// True at a counter or a door.
     is_inside: bool,
+    /// True if the last list of waiting deliveries was full, or was refused.
+    is_city_busy: bool,
     /// The last report, which the phone may not show yet.
     reported: Option<(OrderId, &'static str)>,
 }
@@ -79,6 +84,7 @@ pub(super) async fn work(stage: Arc<Stage>, number: usize) {
         way: None,
         busy_until: Instant::now(),
         is_inside: false,
+        is_city_busy: false,
         reported: None,
     };
     loop {
@@ -115,13 +121,13 @@ impl Courier<'_> {
         self.stage.ask(what, self.person, ask).await
     }
 
-    async fn poll(&self, tick: usize) {
-        let (what, every) = match self.deliveries.is_empty() {
-            true => ("waiting", WAITING_EVERY),
-            false => ("route", ROUTE_EVERY),
-        };
-        if tick.is_multiple_of(every) {
-            self.load(what, &format!("/v1/delivery/me/{what}")).await;
+    async fn poll(&mut self, tick: usize) {
+        let every = if self.is_city_busy { FULL_LIST_EVERY } else { WAITING_EVERY };
+        if self.deliveries.is_empty() && tick.is_multiple_of(every) {
+            let list = self.load("waiting", "/v1/delivery/me/waiting").await;
+            self.is_city_busy = list.is_none_or(|it| !it.json()["data"][FULL_LIST - 1].is_null());
+        } else if !self.deliveries.is_empty() && tick.is_multiple_of(ROUTE_EVERY) {
+            self.load("route", "/v1/delivery/me/route").await;
         }
     }
 

@@ -42,7 +42,7 @@ const SLOWER_BY: f64 = 1.05;
 /// Options of `fdload bench rush`.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Options {
-    /// Orders per second of each city, the smallest first. Each means about 1,800 open orders.
+    /// Orders per second of each city, the smallest first. Each means about 2,000 open orders.
     #[arg(long, default_value = "0.5,1,2,4", value_delimiter = ',', value_parser = rate)]
     pub rates: Vec<f64>,
     /// Seconds for which each city is measured.

@@ -17,18 +17,22 @@ pub(super) struct DishList(Vec<[String; 2]>);
 
 impl DishList {
     pub(super) fn read(file: &Path) -> Result<Self> {
-        let list = || Self::parse(&std::fs::read_to_string(file)?);
-        list().with_context(|| format!("--dishes {}", file.display()))
+        let list = || Self::parse(&std::fs::read(file)?);
+        let list = list().with_context(|| format!("--dishes {}", file.display()))?;
+        eprintln!("{} dishes of {} have a word to search for", list.0.len(), file.display());
+        Ok(list)
     }
 
-    fn parse(text: &str) -> Result<Self> {
+    fn parse(bytes: &[u8]) -> Result<Self> {
+        let text = str::from_utf8(bytes).ok().filter(|text| !text.contains('\0'));
+        let text = text.context("the file has another encoding: save it as UTF-8")?;
         let lines = text.split(['\r', '\n']).map(|it| it.split_once('\t').unwrap_or((it, "")));
         let dishes = lines.map(|(title, description)| [title, description].map(only_words));
         let dishes = Vec::from_iter(dishes.filter(|it| !it[0].is_empty() && !words(it).is_empty()));
         ensure!(
             !dishes.is_empty(),
-            "no dish found: give each line a title, and a word of {SHORTEST_WORD} letters from a \
-             to z"
+            "no dish found: give each line a title, and a word of at least {SHORTEST_WORD} \
+             letters from a to z"
         );
         Ok(Self(dishes))
     }
@@ -48,8 +52,9 @@ impl DishList {
         for search in searches {
             let one = &all[random.below(all.len())];
             let other = if is_odd { &all[random.below(all.len())] } else { one };
-            let mut meant = Vec::from([one, other].map(|it| it[random.below(it.len())]));
-            meant.dedup();
+            let mut meant = vec![one[random.below(one.len())]];
+            let rest = Vec::from_iter(other.iter().copied().filter(|word| *word != meant[0]));
+            meant.extend(random.pick(&rest));
             let typed = meant.iter().map(|&word| match random.chance(typo_percent) {
                 true => typo(word.to_owned(), &mut random),
                 false => word.to_owned(),
@@ -78,13 +83,15 @@ mod tests {
     use crate::bench::town;
     use api::wire::Point;
 
-    const DISHES: &str = "lamb stew\twith barley\napple crumble";
+    const DISHES: &[u8] = b"lamb stew\twith barley\napple crumble";
 
     #[test]
-    fn file_from_a_spreadsheet_has_the_same_dishes_and_an_empty_one_is_rejected() {
+    fn file_from_a_spreadsheet_has_the_same_dishes_and_an_unusable_one_is_rejected() {
         let saved = "\u{feff}Lamb stew\t\"with: barley\"\r\n\t\r\nApple-crumble\t\r\n7 up\r\n";
-        assert_eq!(DishList::parse(saved).unwrap(), DishList::parse(DISHES).unwrap());
-        assert!(DishList::parse("\n").unwrap_err().to_string().starts_with("no dish found"));
+        assert_eq!(DishList::parse(saved.as_bytes()).unwrap(), DishList::parse(DISHES).unwrap());
+        for (bytes, why) in [(&b"\n"[..], "no dish"), (b"caf\xe9", "UTF-8"), (b"a\0b\0", "UTF-8")] {
+            assert!(DishList::parse(bytes).unwrap_err().to_string().contains(why), "{bytes:?}");
+        }
     }
 
     #[test]
@@ -94,6 +101,7 @@ mod tests {
             DishList::parse(DISHES).unwrap().reword(&mut searches, is_odd, 50);
             assert_eq!(searches.iter().any(|it| it.meant == "lamb crumble"), is_odd);
             assert!(searches.iter().any(|it| it.typed != it.meant));
+            assert!(searches.iter().all(|it| it.meant.contains(' ')));
         }
     }
 }
