@@ -11,8 +11,11 @@ use domain::position::Position;
 use quick_cache::sync::Cache;
 use std::sync::Arc;
 
-/// Most starts and goals that are cached for one vehicle. Each takes about 2 KB.
+/// Starts and goals that are cached for one vehicle: in a town, and at most. Each takes about 2 KB.
 const CACHED_ENDS: usize = 8_192;
+const MOST_CACHED_ENDS: usize = 65_536;
+/// Starts and goals for each courier, so that those of a round of planning last until the next.
+const ENDS_A_COURIER: usize = 8;
 
 /// Travel times on one map with one set of speeds. It never changes, and is cheap to clone. The
 /// default has no map and answers with the [`estimate`].
@@ -145,6 +148,14 @@ impl TravelTimes {
         on_roads.unwrap_or_else(|| estimate::seconds(from, to, vehicle))
     }
 
+    /// Sizes the cache of [`Self::seconds`] for a city with this many couriers.
+    pub fn make_room_for(&self, couriers: usize) {
+        let ends = couriers.saturating_mul(ENDS_A_COURIER).clamp(CACHED_ENDS, MOST_CACHED_ENDS);
+        for vehicle in self.0.iter().flat_map(|roads| &roads.vehicles) {
+            vehicle.ends.set_capacity(ends as u64);
+        }
+    }
+
     /// Prepares a position for many trips. The place stays valid while [`Self::version`] does.
     pub fn place(&self, at: Position, vehicle: Vehicle) -> Place {
         let ends = self.0.as_ref().and_then(|roads| {
@@ -186,5 +197,29 @@ impl Place {
         let ends = self.ends.as_deref().zip(to.ends.as_deref()).filter(|_| is_alike);
         let on_roads = ends.and_then(|([start, _], [_, goal])| seconds_between(start, goal));
         on_roads.unwrap_or_else(|| estimate::seconds(self.position, to.position, self.vehicle))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Extract;
+
+    #[test]
+    fn cache_keeps_the_places_of_a_large_fleet_and_stays_small_in_a_town() {
+        let at = |north: i32| Position { lat_e7: 435_500_000 + north, lng_e7: -59_200_000 };
+        let mut extract = Extract::default();
+        extract.add_point(1, at(0), &[]);
+        extract.add_point(2, at(20_000), &[]);
+        extract.add_way(1, [1, 2], &[("highway", "residential")]);
+        let times = TravelTimes::on(extract.prepare().unwrap(), None);
+        let cached = [100, 4_000].map(|couriers| {
+            times.make_room_for(couriers);
+            for north in 1..20_000 {
+                times.seconds(at(north), at(0), Vehicle::Car);
+            }
+            times.0.as_ref().unwrap().vehicles[slot(Vehicle::Car)].ends.len()
+        });
+        assert_eq!(cached, [CACHED_ENDS, 20_000]);
     }
 }

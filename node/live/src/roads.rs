@@ -199,6 +199,7 @@ impl RoadKeeper {
         if applies && let Some(times) = speeds.apply(&times, now) {
             self.publish(times);
         }
+        self.roads.times().make_room_for(self.couriers.len());
     }
 }
 
