@@ -226,3 +226,26 @@ fn size_follows_the_menu_the_owner_and_substitutions() {
         assert_eq!(why(town, &id).await["size"], 3);
     });
 }
+
+#[test]
+fn full_round_of_dispatch_shows_in_the_metrics_until_a_delivery_gets_an_offer() {
+    Town::play_as(one_at_a_time(), async |town| {
+        let mut body = order_to(&town.kitchen, away(500.0, 0.0), 1);
+        body["payment"] = json!({"method": "cash"});
+        let accepted = async |_| {
+            let placed = town.by(&town.customer).post("/order", body.clone()).await.ok(201);
+            let (id, word) = (placed["order_id"].as_str().unwrap(), json!({"status": "accepted"}));
+            town.kitchen_says(&town.kitchen, id, word).await.ok(200);
+        };
+        for _ in 0..20 {
+            futures_util::future::join_all((0..25).map(&accepted)).await;
+        }
+        let shows = async |value: u8| {
+            let line = format!("fd_limit_reached{{task=\"dispatch\"}} {value}");
+            town.desk().get("/metrics").await.text().contains(&line).then_some(())
+        };
+        town.within(30, "the round is full", async || shows(1).await).await;
+        town.courier("bicycle", away(0.0, 900.0)).await;
+        town.within(300, "the round has room", async || shows(0).await).await;
+    });
+}
