@@ -1,8 +1,8 @@
 //! Appends proposals to the leader's log in groups.
 //!
 //! Messages, syncs, commits and changes of thread cost about the same for one entry as for fifty.
-//! So proposals that arrive while a group is being decided wait for it, and form the next group. Only
-//! the leader's own proposals may wait longer (gather.rs).
+//! So proposals that arrive while a group is being decided wait for it, and form the next group.
+//! Only the leader's own proposals may wait longer (gather.rs).
 
 use crate::city::Node;
 use crate::error::UnknownCause;
