@@ -95,7 +95,7 @@ impl RoadKeeper {
         reader: &Reader,
         metrics: &Metrics,
     ) -> Self {
-        if !matches!(*roads.state.borrow(), RoadState::Loaded(..)) {
+        if !matches!(*roads.state.borrow(), RoadState::Loaded(_)) {
             roads.state.send_replace(RoadState::Loading(tokio::time::Instant::now() + AWAITED_FOR));
         }
         Self {
@@ -124,7 +124,7 @@ impl RoadKeeper {
         let uploaded = self.uploaded.take();
         match stop.run_until_cancelled(self.load(uploaded)).await {
             Some(Ok(times)) => {
-                self.roads.state.send_replace(RoadState::loaded(times.clone()));
+                self.roads.state.send_replace(RoadState::Loaded(times.clone()));
                 self.publish(times);
             }
             Some(Err(error)) => {
