@@ -17,6 +17,7 @@ use utoipa::{PartialSchema, ToSchema};
 /// Domain enums that do not provide a list of their own values, so this file has to list them.
 mod known {
     pub(super) use crate::orders::WaitsFor;
+    pub(super) use crate::orders::corrections::Phrase;
     pub(super) use crate::payouts::{PayeeFlag, PayoutStatus, PayoutWay, StepName};
     pub(super) use crate::plans::{ReasonSource, StopCommitment};
     pub(super) use crate::shifts::{DemandBasis, ShiftState};
@@ -25,6 +26,7 @@ mod known {
     pub(super) use domain::account::{CodePurpose, DebtSettlement, OperatorRole, StaffRole};
     pub(super) use domain::city::{Misfit, Seller};
     pub(super) use domain::claim::ClaimKind;
+    pub(super) use domain::correction::{AdditionState, DeliveryTruth, MessageParty};
     pub(super) use domain::courier::Vehicle;
     pub(super) use domain::delivery::{ChoiceVerdict, Direction, FailReason, ProofNeeded};
     pub(super) use domain::fraud::{Decision, ReviewTimeoutAction, RulesMode};
@@ -123,8 +125,17 @@ choices! {
     /// Why a delivery failed.
     FailReason = all!(FailReason: CustomerAbsent WrongAddress Refused Unsafe Damaged Lost Accident
         Vehicle), as "refused";
+    /// State of a request for more dishes.
+    AdditionState = all!(AdditionState: Asked Accepted Refused), as "asked";
+    /// True state of an order that was reported as delivered.
+    DeliveryTruth = all!(DeliveryTruth: UnderWay NotDelivered CashNotCollected), as "under_way";
+    /// Sender or recipient of a message in an order.
+    MessageParty = all!(MessageParty: Customer Courier Desk), as "courier";
+    /// Ready-made message, which apps show in their reader's language.
+    Phrase = all!(Phrase: AtDoor BackEntrance CannotFind RunningLate ComingDown BellBroken
+        PleaseCall Understood), as "back_entrance";
     /// Decision about a stuck delivery.
-    DeliveryDirection = all!(Direction: Returning Returned Disposed Resumed Lost Delivered),
+    DeliveryDirection = all!(Direction: Returning Returned Disposed Resumed Lost Delivered Absent),
         as "disposed";
     /// Proof that a courier needs at pickup or delivery.
     ProofNeeded = all!(ProofNeeded: Pin Photo Signature AgeCheck Code), as "pin";
@@ -211,7 +222,8 @@ choices! {
     LedgerWhat = all!(LedgerKind: OrderEnded Captured CapturedUnowed CashCollected TipCaptured
         Refunded RefundedByHand RefundReturned DisputeOpened DisputeWon DisputeLost DebtPaid
         DebtForgiven PaidOut Rescued PayoutSettled PayoutFailed CashHandedIn RefundHandedOver
-        TaxPaid PayRefused DebtMoved), as "order_ended";
+        TaxPaid PayRefused DebtMoved EndReversed CashReversed Adjusted DifferenceBooked),
+        as "order_ended";
     /// Type of a difference between a payment and the gateway's record.
     DifferenceKind = all!(DifferenceKind: OnlyTheirs OnlyOurs Status Captured Refunded Refused
         Inquiry), as "captured";
@@ -252,9 +264,9 @@ choices! {
     NodeRole = ["leader", "follower", "candidate", "learner", "stopped"], as "leader";
 }
 
-fn posting_kinds() -> [known::PostingKind; 18] {
+fn posting_kinds() -> [known::PostingKind; 19] {
     all!(PostingKind: Dishes Coupon Commission DeliveryFee Fees Tax Tip DeliveryBase Distance
-        CallOut Loss Capture Cash Refund Dispute Debt Payout CommissionTax)
+        CallOut Loss Capture Cash Refund Dispute Debt Payout CommissionTax Adjustment)
 }
 
 fn earning_steps() -> Vec<Value> {

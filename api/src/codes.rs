@@ -266,6 +266,18 @@ codes! {
     CashLimit "cash_limit" 409 false
         "Your open cash orders would exceed the `limit` for an unconfirmed contact"
         "Confirm the contact by logging in with a code, or pay by card.";
+    SupportNeeded "support_needed" 409 false
+        "Only support can make this change now"
+        "Write to support in the order, or call them.";
+    PaymentTooLow "payment_too_low" 409 false
+        "The card is not authorized for the new `total`"
+        "Confirm the `payment` with the bank or send another card, and repeat the request.";
+    NotAtDoor "not_at_door" 409 false
+        "The courier's position is not near the door"
+        "Send a position from the door, or ask support to report the absence.";
+    VoucherLimit "voucher_limit" 409 false
+        "The voucher is above the limit for support"
+        "Give at most what is `left`, or ask an operator.";
     NotDeliverable "not_deliverable" 409 false
         "The restaurant does not deliver to this address"
         "Choose another restaurant or address.";

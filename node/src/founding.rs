@@ -87,6 +87,16 @@ pub(crate) async fn wishes(
     contact.spellings().map(wish).collect()
 }
 
+/// First name of the founder's account, in the city's language.
+fn founder_name(language: &str) -> &'static str {
+    match language.get(..2) {
+        Some("de") => "Betreiber",
+        Some("es" | "pt") => "Operador",
+        Some("fr") => "Exploitant",
+        _ => "The founder",
+    }
+}
+
 fn founder(
     config: &Config,
     login: &str,
@@ -101,7 +111,7 @@ fn founder(
         // Every node proposes the same values at every start, so the founder has no key of their
         // own.
         contact: keys.seal_for_city(account_id, login)?,
-        name: keys.seal_for_city(account_id, "The founder")?,
+        name: keys.seal_for_city(account_id, founder_name(&config.city.language))?,
         password,
         locale: None,
         // Gives the founder the same request digest on every node and at every start.

@@ -308,6 +308,7 @@ impl PlaceBench {
             forecast: None,
         };
         let command = Command::PlaceOrder(Box::new(PlaceOrder {
+            phone_tag: None,
             buyer: None,
             allergies: None,
             order_id: OrderId(bytes(7, self.pick(u64::MAX))),

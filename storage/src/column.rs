@@ -200,6 +200,7 @@ pub(crate) enum KeyKind {
     BlockOfHolder = 144,
     BlockOfOrder = 145,
     PictureByAge = 146,
+    OrderByTag = 153,
     // queues
     Deadline = 80,
     Work = 81,

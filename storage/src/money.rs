@@ -159,6 +159,22 @@ impl CityView {
         self.decoded(from, difference::all(), limit)
     }
 
+    /// Returns up to 100 differences that no operator has settled.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn open_differences(&self) -> Result<Vec<Arc<Difference>>, Error> {
+        const MOST: usize = 100;
+        let (mut open, mut after) = (Vec::new(), None);
+        while open.len() < MOST {
+            let page = self.differences(after, MOST - open.len())?;
+            let Some(last) = page.last() else { break };
+            after = Some(last.key);
+            open.extend(page.into_iter().filter(|it| it.remedy.is_none()));
+        }
+        Ok(open)
+    }
+
     /// Decodes records of one kind, starting at a key.
     fn decoded<T: Record>(
         &self,

@@ -229,8 +229,36 @@ impl CityView {
         }
     }
 
-    /// Finds orders by number. There is no index for it, so the ids of orders are read, newest
-    /// first.
+    /// Reads all orders that have not ended, and returns the wanted ones, newest first.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn running_orders(
+        &self,
+        is_wanted: impl Fn(&Order) -> bool,
+    ) -> Result<Vec<Arc<Order>>, Error> {
+        let states = Vec::from_iter(OrderState::ALL.into_iter().filter(|it| !it.is_terminal()));
+        let (mut found, mut before) = (Vec::new(), None);
+        loop {
+            let page = self.orders(&states, before, PAGE)?;
+            found.extend(page.orders.into_iter().filter(|it| is_wanted(it)));
+            before = page.next;
+            if before.is_none() {
+                return Ok(found);
+            }
+        }
+    }
+
+    /// Returns the newest orders whose short number or phone tag has these bytes. The index lacks
+    /// orders from below feature level 4 and those in cold storage.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn tagged_orders(&self, tag: &[u8]) -> Result<Vec<Arc<Order>>, Error> {
+        Ok(self.order_page([order::tagged(tag)].into_iter(), None, PAGE)?.orders)
+    }
+
+    /// Finds orders of any age by number. Reads the ids of orders, newest first.
     fn orders_called(
         &self,
         number: &str,

@@ -190,6 +190,9 @@ pub struct Archive {
     /// Next shift of the courier; absent if none was announced.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next_shift: Option<crate::shifts::NextShift>,
+    /// Announced shifts after the next one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub later_shifts: Vec<crate::shifts::NextShift>,
     /// Notification settings.
     pub notifications: Notifications,
     /// Devices with push notifications.
@@ -240,6 +243,12 @@ pub struct Archive {
     /// Your work as a courier; absent if you are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub courier_work: Option<CourierWork>,
+    /// Messages that you have written in running orders.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub order_messages: Vec<crate::orders::corrections::OrderMessage>,
+    /// Your unused vouchers.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub vouchers: Vec<crate::money::remedies::Voucher>,
 }
 
 /// A ban of the person.

@@ -132,6 +132,12 @@ pub enum NeedKind {
     KitchenSilent,
     /// An order is later than promised.
     OrderLate,
+    /// A customer or courier has written to the desk.
+    Message,
+    /// The last shift ends soon, while restaurants are open.
+    LastShiftEnds,
+    /// The gateway's record of a payment differs.
+    PaymentDifference,
     /// An order looks like fraud.
     FraudCase,
     /// A claim waits for a decision.
@@ -142,7 +148,7 @@ pub enum NeedKind {
 
 impl NeedKind {
     /// All reasons.
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 14] = [
         Self::DeliveryFailed,
         Self::PinLocked,
         Self::CourierLeft,
@@ -151,6 +157,9 @@ impl NeedKind {
         Self::CourierMissing,
         Self::KitchenSilent,
         Self::OrderLate,
+        Self::Message,
+        Self::LastShiftEnds,
+        Self::PaymentDifference,
         Self::FraudCase,
         Self::Claim,
         Self::FailedNotice,
@@ -167,6 +176,9 @@ impl NeedKind {
             Self::CourierMissing => "There is no courier",
             Self::KitchenSilent => "The restaurant does not react",
             Self::OrderLate => "Late",
+            Self::Message => "Message to answer",
+            Self::LastShiftEnds => "The last shift ends soon",
+            Self::PaymentDifference => "Difference with the gateway",
             Self::FraudCase => "Possible fraud",
             Self::Claim => "Claim to decide",
             Self::FailedNotice => "Message could not be sent",

@@ -25,6 +25,9 @@ pub struct Assignments {
     /// Next shift of the courier; absent if none was announced.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next_shift: Option<crate::shifts::NextShift>,
+    /// Announced shifts after the next one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub later_shifts: Vec<crate::shifts::NextShift>,
     /// Open offers.
     pub offers: Vec<Offer>,
     /// Current deliveries of the courier.
@@ -119,6 +122,9 @@ pub struct AssignedDelivery {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = 3)]
     pub size: Option<u32>,
+    /// Messages of the running order.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub conversation: Option<crate::orders::corrections::Conversation>,
 }
 
 /// The courier, as shown to the customer.

@@ -59,6 +59,9 @@ pub struct Courier {
     /// Next shift of the courier; absent if none was announced.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next_shift: Option<crate::shifts::NextShift>,
+    /// Announced shifts after the next one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub later_shifts: Vec<crate::shifts::NextShift>,
     /// Whether orders of a restaurant that the courier is going to are added without asking.
     #[serde(default)]
     pub auto_accept: bool,

@@ -17,6 +17,25 @@ pub struct NextShift {
     pub until: Time,
 }
 
+/// Change of one announced shift. The others stay.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ShiftPatch {
+    /// Start of the shift to withdraw.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub replaces: Option<Time>,
+    /// Shift to announce.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shift: Option<NextShift>,
+}
+
+impl NextShift {
+    /// Lists a courier's announced shifts after the next one.
+    pub fn later(courier: &domain::courier::Courier, now: domain::time::Timestamp) -> Vec<Self> {
+        courier.announced_shifts(now).skip(1).map(Self::from).collect()
+    }
+}
+
 impl From<domain::courier::Shift> for NextShift {
     fn from(shift: domain::courier::Shift) -> Self {
         Self { from: Time(shift.from), until: Time(shift.until) }
@@ -114,6 +133,9 @@ pub struct CourierShifts {
     /// Announced shift; absent if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next_shift: Option<NextShift>,
+    /// Announced shifts after the next one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub later_shifts: Vec<NextShift>,
 }
 
 /// State of a courier's shift. Those that need a call come first.

@@ -4,6 +4,7 @@ pub mod papers;
 pub mod payouts;
 pub mod reconcile;
 pub mod refunds;
+pub mod remedies;
 pub mod reports;
 
 use crate::choices;

@@ -47,4 +47,6 @@ pub enum CourierStatus {
     Failed,
     Returning,
     Returned,
+    /// Takes `at_door` back.
+    LeftDoor,
 }

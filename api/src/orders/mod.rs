@@ -2,6 +2,7 @@
 
 mod arrival;
 pub mod claims;
+pub mod corrections;
 mod courier_status;
 pub mod quotes;
 pub mod ratings;
@@ -352,6 +353,23 @@ pub struct Order {
     pub timeline: Vec<TimelineStep>,
     /// Increases with each change.
     pub revision: u64,
+    /// The last request for more dishes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub addition: Option<corrections::Addition>,
+    /// Messages of the running order. Absent for others than its customer, courier and support.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub conversation: Option<corrections::Conversation>,
+    /// First name and initial of the customer. Only for support staff and operators.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Ana S.")]
+    pub customer_name: Option<String>,
+    /// The same of the courier.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Rui M.")]
+    pub courier_name: Option<String>,
+    /// True if the delivery has a photo as its proof.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_photo: bool,
 }
 
 /// Answer to `GET /order/{order_id}/status`.

@@ -22,7 +22,7 @@ pub struct TimelineStep {
 
 /// Timeline steps that are not a change of state. A new step must be added here by hand: the
 /// compiler checks only the `match` in `TimelineStep::name`.
-const OTHERS: [StepKind; 7] = [
+const OTHERS: [StepKind; 11] = [
     StepKind::Delayed,
     StepKind::KitchenDue,
     StepKind::SubstitutionProposed,
@@ -30,6 +30,10 @@ const OTHERS: [StepKind; 7] = [
     StepKind::Refunded,
     StepKind::HandOver,
     StepKind::Remake,
+    StepKind::Changed,
+    StepKind::TicketChanged,
+    StepKind::ReadyUndone,
+    StepKind::Corrected,
 ];
 
 impl TimelineStep {
@@ -45,6 +49,10 @@ impl TimelineStep {
             StepKind::Refunded => "order.refunded".to_owned(),
             StepKind::HandOver => "delivery.hand_over".to_owned(),
             StepKind::Remake => "order.remake".to_owned(),
+            StepKind::Changed => "order.changed".to_owned(),
+            StepKind::TicketChanged => "order.ticket_changed".to_owned(),
+            StepKind::ReadyUndone => "order.ready_undone".to_owned(),
+            StepKind::Corrected => "order.corrected".to_owned(),
         }
     }
 

@@ -282,6 +282,7 @@ impl SimulatedCourier {
             | CourierStatus::AtStore
             | CourierStatus::PickedUp
             | CourierStatus::AtDoor
+            | CourierStatus::LeftDoor
             | CourierStatus::Failed
             | CourierStatus::Returning
             | CourierStatus::Returned => None,
@@ -364,6 +365,7 @@ fn word(status: CourierStatus) -> &'static str {
         CourierStatus::AtStore => "at store",
         CourierStatus::PickedUp => "pick up",
         CourierStatus::AtDoor => "at door",
+        CourierStatus::LeftDoor => "leave door",
         CourierStatus::Delivered => "deliver",
         CourierStatus::Failed => "fail",
         CourierStatus::Returning => "return",

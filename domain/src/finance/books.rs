@@ -4,13 +4,14 @@ use crate::calendar::LocalDate;
 use crate::city::City;
 use crate::command_table::{commands, text};
 use crate::entry::{Actor, Stamp};
-use crate::ledger::booking::{hand_in_cash, pay_tax};
+use crate::ledger::booking::{AdjustPay, adjust_pay, hand_in_cash, pay_tax};
 use crate::ledger::{HandInCash, PayTax};
 use crate::level::Level;
 use crate::order::case::inconsistent;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::paper::IssueInvoices;
 use crate::paper::invoice::issue_invoices;
+use crate::payment::remedy::{SettleDifference, settle_difference};
 use crate::payout::*;
 use crate::refund::HandOverRefund;
 use crate::refund::hand_over::hand_over_refund;
@@ -108,6 +109,10 @@ commands! {
         SetRestaurantCompany(c: SetRestaurantCompany) = "set_restaurant_company",
             since Level::FOUR, about text(c.restaurant_id)
             => company::set_company(city, stamp, actor, c);
+        AdjustPay(c: AdjustPay) = "adjust_pay", since Level::FOUR, about text(c.payee.holder()),
+            because &*c.reason => adjust_pay(city, stamp, actor, c);
+        SettleDifference(c: SettleDifference) = "settle_difference", since Level::FOUR,
+            because &*c.reason => settle_difference(city, stamp, actor, c);
     }
 
     /// Id of the thing that the command changes, for the audit chain.

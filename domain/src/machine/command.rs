@@ -32,6 +32,7 @@ use crate::city::{MapCommand, Operate, RestoreCommand, TimeCommand};
 use crate::cold::ColdCommand;
 use crate::command_table::{self, commands, text};
 use crate::company::CompanyCommand;
+use crate::correction::CorrectionCommand;
 use crate::delivery::DispatchCommand;
 use crate::fraud::FraudCommand;
 use crate::moderation::ModerationCommand;
@@ -138,7 +139,7 @@ commands! {
             => delivery::release::unassign_delivery(city, stamp, actor, c);
         AdvanceDelivery(c: delivery::AdvanceDelivery) = "advance_delivery", since Level::ONE,
             about text(c.order_id) => delivery::advance::advance_delivery(city, stamp, actor, c);
-        FailDelivery(c: delivery::FailDelivery) = "fail_delivery", since Level::ONE,
+        FailDelivery(c: delivery::FailDelivery) = "fail_delivery", since c.since(),
             about text(c.order_id), because c.reason.name()
             => delivery::fail::fail_delivery(city, stamp, actor, c);
         RateOrder(c: Box<rating::RateOrder>) = "rate_order", since Level::ONE,
@@ -196,7 +197,7 @@ commands! {
             about text(c.order_id) => delivery::contact::log_contact(city, stamp, actor, c);
         AttachProof(c: delivery::AttachProof) = "attach_proof", since Level::ONE,
             about text(c.order_id) => delivery::proof::attach_proof(city, stamp, actor, c);
-        DirectDelivery(c: delivery::DirectDelivery) = "direct_delivery", since Level::ONE,
+        DirectDelivery(c: delivery::DirectDelivery) = "direct_delivery", since c.since(),
             about text(c.delivery_id), because &*c.reason
             => delivery::direct::direct_delivery(city, stamp, actor, c);
         Moderation(c: Box<ModerationCommand>) in ModerationCommand => c.decide(city, stamp, actor);
@@ -221,6 +222,14 @@ commands! {
         SetSetup(c: setup::SetSetup) = "set_setup", since Level::FOUR, about text(c.part.name()),
             while_closed true => setup::set_setup(city, stamp, actor, c);
         Map(c: Box<MapCommand>) in MapCommand, while_closed true => c.decide(city, stamp, actor);
+        Correction(c: Box<CorrectionCommand>) in CorrectionCommand => c.decide(city, stamp, actor);
+        AnnounceDisruption(c: city::Disruption) = "announce_disruption", since Level::FOUR,
+            about text(c.id) => city::disruption::announce(city, stamp, actor, c);
+        EndDisruption(c: city::EndDisruption) = "end_disruption", since Level::FOUR,
+            about text(c.id) => city::disruption::end(city, stamp, actor, c);
+        GiveVoucher(c: coupon::GiveVoucher) = "give_voucher", since Level::FOUR,
+            about text(c.account_id), because &*c.reason
+            => coupon::voucher::give_voucher(city, stamp, actor, c);
     }
 
     /// Id of the thing that the command changes, for the audit chain.

@@ -6,6 +6,7 @@ mod table;
 
 use crate::account::OperatorRole;
 use crate::audience::{EventField, EventKind, Party, SubjectKind};
+use crate::correction::MessageParty;
 use crate::cursor::Cursor;
 use crate::delivery::FailReason;
 use crate::ids::*;
@@ -505,4 +506,46 @@ events! {
     LoginChanged = "account.login_changed" of account_id for account_id to [account] {
         account_id: AccountId
     }
+    /// Door, contact, note, time or dishes have changed.
+    OrderChanged = "order.changed" of order_id by order_id with courier_id
+        to [customer, restaurant, courier] {
+        order_id: OrderId, courier_id: Option<CourierId>, total: Money
+    }
+    /// The kitchen has a new note or time, or is asked for more dishes.
+    TicketChanged = "order.ticket_changed" of order_id by order_id to [customer, restaurant] {
+        order_id: OrderId, restaurant_id: RestaurantId
+    }
+    AdditionAnswered = "order.addition_answered" of order_id by order_id to [customer, restaurant] {
+        order_id: OrderId, restaurant_id: RestaurantId, accepted: bool
+    }
+    ReadyUndone = "order.ready_undone" of order_id by order_id with courier_id
+        to [customer, restaurant, courier] {
+        order_id: OrderId, restaurant_id: RestaurantId, ready_at: Timestamp,
+        courier_id: Option<CourierId>
+    }
+    /// The desk has corrected a wrong "delivered". With `under_way`, the order runs again.
+    DeliveredCorrected = "order.corrected" of order_id by order_id with courier_id
+        to [customer, restaurant, courier] {
+        order_id: OrderId, courier_id: CourierId, under_way: bool
+    }
+    MessageSent = "order.message_sent" of order_id by order_id with courier_id for account_id
+        to [courier, account] {
+        order_id: OrderId, account_id: Option<AccountId>, courier_id: Option<CourierId>,
+        recipient: MessageParty
+    }
+    ReceiptReissued = "order.receipt_reissued" of order_id by order_id to [customer] {
+        order_id: OrderId
+    }
+    DisruptionChanged = "city.disruption_changed" of disruption_id to [] {
+        disruption_id: DisruptionId
+    }
+    VoucherGiven = "coupon.given" of coupon_id for account_id to [account] {
+        coupon_id: CouponId, account_id: AccountId, amount: Money
+    }
+    PayAdjusted = "payout.adjusted" of booking_id with courier_id at restaurant_id
+        to [restaurant, courier] {
+        booking_id: BookingId, restaurant_id: Option<RestaurantId>, courier_id: Option<CourierId>,
+        amount: Money
+    }
+    DifferenceSettled = "payment.difference_settled" of gateway_ref to [] { gateway_ref: String }
 }

@@ -362,6 +362,16 @@ pub enum Rejection {
     /// The command needs a record that has moved. Nodes recall it, and repeat the command.
     #[error("this is in cold storage, which cannot be read now: try again later")]
     Cold { id: crate::cold::ColdId },
+
+    // ---- corrections ----
+    #[error("only support can make this change now: write to them in the order, or call")]
+    SupportNeeded,
+    #[error("the card is not authorized for the new total: confirm it, or send another card")]
+    PaymentTooLow { total: i64 },
+    #[error("your position is not near the door: go there, or ask support")]
+    NotAtDoor,
+    #[error("support may not give this much: give less, or ask an operator")]
+    VoucherLimit { left: i64 },
 }
 
 /// Reason why a payout or run does not allow a step.

@@ -180,6 +180,8 @@ rules! {
     SealedDoorPoints since FOUR;
     /// The leader notes the time, and an operator can confirm it or set it back.
     GuardedTime since FOUR;
+    /// Orders have messages and a tag for the desk's search, and "nobody opens" needs a position.
+    Corrections since FOUR;
 }
 
 impl Level {

@@ -478,6 +478,7 @@ impl Script {
         let pin = |number: &str| Some(Pin { digest: digest(number), sealed: sealed(number) });
         let (pickup, door, handover) = (pin("123456"), pin("1234"), pin("4321"));
         Command::PlaceOrder(Box::new(PlaceOrder {
+            phone_tag: None,
             buyer: words.get("buyer").map(sealed),
             allergies: words.get("allergies").map(sealed),
             order_id: self.order_id(words.subject),

@@ -58,8 +58,15 @@ impl Script {
                     ("unsafe", FailReason::Unsafe),
                 ];
                 let reason = words.choose(&reasons).unwrap_or(FailReason::Damaged);
-                let wish =
-                    FailDelivery { courier_id, order_id, reason, fence, occurred_at, event_id };
+                let wish = FailDelivery {
+                    courier_id,
+                    order_id,
+                    reason,
+                    fence,
+                    occurred_at,
+                    event_id,
+                    away: words.has("away"),
+                };
                 ("carl", Command::FailDelivery(wish))
             }
             _ => return self.dispatch(words),

@@ -206,6 +206,8 @@ ids! {
     PaperId "doc_";
     /// Id of a hand-in of cash or a payment of tax.
     BookingId "bkg_";
+    /// Id of a pause, of extra minutes, or of a line for customers.
+    DisruptionId "dis_";
     /// Id of an order's delivery.
     DeliveryId "dlv_";
     /// Id of an offer of a delivery to a courier.

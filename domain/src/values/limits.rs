@@ -446,3 +446,34 @@ pub const APPOINTERS: usize = 8;
 pub const ERASED_CONTACT_MS: i64 = 365 * DAY_MS;
 /// Maximum number of erased accounts whose coupons count for a contact.
 pub const EARLIER_ACCOUNTS: usize = 32;
+
+/// Distance in metres by which a door can move at the same price.
+pub const FREE_MOVE_M: i64 = 300;
+/// Most corrections of one order.
+pub const ORDER_CORRECTIONS: usize = 40;
+/// Corrections of an order after which its customer needs the desk.
+pub const CUSTOMER_CORRECTIONS: usize = 12;
+/// Number of times that "ready", "at the door" or a receipt can be taken back without the desk.
+pub const STEPS_BACK: usize = 3;
+/// Time after "delivered" in which the desk can send the courier on.
+pub const REOPEN_MS: i64 = 180 * MINUTE_MS;
+/// Time after "delivered" in which the desk can correct it otherwise.
+pub const CORRECT_DELIVERED_MS: i64 = 7 * DAY_MS;
+/// Most messages of each party in one order.
+pub const ORDER_MESSAGES: u32 = 20;
+/// Longest message in an order.
+pub const MESSAGE_LETTERS: usize = 300;
+/// Most present and planned disruptions.
+pub const DISRUPTIONS: usize = 50;
+/// Longest disruption.
+pub const DISRUPTION_MS: i64 = 31 * DAY_MS;
+/// Most minutes that a disruption adds.
+pub const EXTRA_MINUTES: i64 = 120;
+/// Time for which a voucher is valid.
+pub const VOUCHER_MS: i64 = 90 * DAY_MS;
+/// Most recent vouchers of one person.
+pub const VOUCHERS: usize = 100;
+/// Most adjustments of one payee between two statements.
+pub const OPEN_ADJUSTMENTS: usize = 100;
+/// Longest reason of an adjustment.
+pub const ADJUSTMENT_LETTERS: usize = 140;

@@ -286,7 +286,7 @@ impl Follower {
             | Event::RatingWithdrawn { restaurant_id, .. }
             | Event::RatingRestored { restaurant_id, .. }
             | Event::OrderRated { restaurant_id, .. } => self.refresh(*restaurant_id),
-            Event::TermsChanged { .. } => {
+            Event::TermsChanged { .. } | Event::DisruptionChanged { .. } => {
                 self.kitchens.put_terms(self.reader.view().terms()?);
                 self.weigh();
                 Ok(())

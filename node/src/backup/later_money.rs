@@ -10,7 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use storage::{CityView, PAGE};
 
 /// Kinds of ledger entries for money that people have moved by hand.
-const BY_HAND: [LedgerKind; 5] = [
+const BY_HAND: [LedgerKind; 7] = [
+    LedgerKind::Adjusted,
+    LedgerKind::DifferenceBooked,
     LedgerKind::CashHandedIn,
     LedgerKind::RefundHandedOver,
     LedgerKind::TaxPaid,

@@ -150,7 +150,7 @@ impl TableContext {
             return Ok(Some((settlement.commission, settlement.courier_pay)));
         }
         let entries = self.view.ledger_of_order(order.id)?;
-        Ok(entries.iter().find(|entry| entry.what == LedgerKind::OrderEnded).map(|end| {
+        Ok(entries.iter().rfind(|entry| entry.what == LedgerKind::OrderEnded).map(|end| {
             let cost = |kind: PostingKind| -> i64 {
                 let own = end.postings.iter().filter(|it| it.holder == Holder::Platform);
                 own.filter(|it| it.kind == kind).map(|it| it.amount.0).sum()

@@ -96,6 +96,7 @@ fn facts(paper: &Paper, locale: Locale) -> Vec<(Phrase, String)> {
         (words::NUMBER, paper.number().unwrap_or_default()),
         (words::DATE, locale.date(paper.date)),
     ];
+    facts.extend(paper.supplied.map(|day| (words::SUPPLIED, locale.date(day))));
     if let Some(original) = &paper.corrects {
         let cancels = is_cancellation(paper) || paper.kind == PaperKind::Statement;
         let label = if cancels { words::CANCELS } else { words::CORRECTS };
@@ -145,6 +146,7 @@ fn reason_for_no_invoice(paper: &Paper) -> Option<Phrase> {
 /// Draws the sentences below the totals.
 pub(super) fn draw_remarks(pages: &mut Pages<'_>, paper: &Paper, locale: Locale) {
     let of_kind = match paper.kind {
+        _ if paper.supplied.is_some() => None,
         PaperKind::Receipt => paper.no_invoice.is_none().then_some(words::DATE_OF_SUPPLY),
         PaperKind::CreditNote => is_cancellation(paper).then_some(words::REFUND_RETURNED),
         PaperKind::CommissionInvoice => Some(words::ALREADY_DEDUCTED),

@@ -82,7 +82,7 @@ fn entry(paper: &Paper, line: &PaperLine, has_tax: bool, locale: Locale) -> Entr
 fn label<'a>(paper: &Paper, line: &'a PaperLine, locale: Locale) -> &'a str {
     let is_courier = matches!(paper.payee, Some(Payee::Courier(_)));
     locale.word(match &line.item {
-        LineItem::Dish(title) => return title,
+        LineItem::Dish(title) | LineItem::Adjustment(title) => return title,
         LineItem::DeliveryFee => words::DELIVERY_FEE,
         LineItem::OtherFees => words::OTHER_FEES,
         LineItem::Commission => words::COMMISSION,
@@ -110,6 +110,7 @@ fn earning(kind: PostingKind, is_cost: bool, is_courier: bool) -> Phrase {
         PostingKind::Distance => words::DISTANCE,
         PostingKind::CallOut if is_cost && !is_courier => words::CALL_OUTS_BORNE,
         PostingKind::CallOut => words::CALL_OUTS,
+        PostingKind::Adjustment => words::ADJUSTMENTS,
         PostingKind::Loss => words::COMPENSATION,
         PostingKind::Capture => words::CAPTURES,
         PostingKind::Cash => words::CASH_TAKEN,

@@ -134,6 +134,13 @@ pub(super) const PREPARED_BY: Phrase = &[
     "Commande préparée par le restaurant {}.",
     "Pedido preparado pelo restaurante {}.",
 ];
+pub(super) const SUPPLIED: Phrase = &[
+    "Date of supply",
+    "Leistungsdatum",
+    "Fecha de operación",
+    "Date de la vente",
+    "Data da operação",
+];
 pub(super) const DATE_OF_SUPPLY: Phrase = &[
     "The date of supply is the date of this invoice.",
     "Das Leistungsdatum entspricht dem Rechnungsdatum.",
@@ -300,6 +307,8 @@ pub(super) const DISTANCE: Phrase = &[
     "Rémunération de la distance",
     "Pagamento por distância",
 ];
+pub(super) const ADJUSTMENTS: Phrase =
+    &["Adjustments", "Korrekturen", "Ajustes", "Ajustements", "Acertos"];
 pub(super) const CALL_OUTS: Phrase = &[
     "Pay for trips of cancelled orders",
     "Vergütung für Fahrten bei stornierten Bestellungen",

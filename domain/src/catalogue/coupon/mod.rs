@@ -3,8 +3,10 @@
 mod owned;
 pub(crate) mod put;
 pub(crate) mod redeem;
+pub(crate) mod voucher;
 
 pub use put::PutCoupon;
+pub use voucher::{GiveVoucher, Voucher};
 
 use crate::ids::{AccountId, CouponId, RestaurantId};
 use crate::money::Money;
@@ -29,6 +31,9 @@ pub struct Coupon {
     /// Restaurant that made the coupon. `None` if an operator made it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub owner: Option<CouponOwner>,
+    /// The only person who can redeem a voucher. `None` for other coupons.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub only_for: Option<AccountId>,
 }
 
 /// The restaurant that made a coupon. It alone accepts the coupon, and pays for it.

@@ -79,6 +79,7 @@ pub(crate) fn put_coupon(
         }
         None => owned::put_by_operator(before, &terms)?,
     };
+    let only_for = before.and_then(|it| it.only_for);
     let (used, spent) = found.map_or((0, Money::ZERO), |coupon| (coupon.used, coupon.spent));
     let (version, revision) = (version + 1, stamp.index);
     changes.write(Write::Coupon(Arc::new(Coupon {
@@ -89,6 +90,7 @@ pub(crate) fn put_coupon(
         version,
         revision,
         owner,
+        only_for,
     })));
     changes.event(Event::CouponPut { coupon_id, version });
     Ok(changes.yes())

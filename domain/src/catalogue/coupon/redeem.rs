@@ -60,7 +60,8 @@ pub(crate) fn find_coupon(
     code: &str,
 ) -> Result<Redemption, Stop> {
     let coupon_id = CouponId::of(founded.number, code);
-    let coupon = city.coupon(coupon_id)?.ok_or(CouponProblem::Unknown)?;
+    let coupon = city.coupon(coupon_id)?.filter(|it| it.only_for.is_none_or(|id| id == account_id));
+    let coupon = coupon.ok_or(CouponProblem::Unknown)?;
     let terms = &coupon.terms;
     let elsewhere = !terms.restaurants.is_empty() && !terms.restaurants.contains(&restaurant_id);
     let problem = if terms.disabled {

@@ -67,6 +67,7 @@ pub(crate) fn take(
     let before = city.slot(restaurant.id, start)?;
     let capacity = restaurant.capacity_at(now).unwrap_or_default();
     let sought = SlotQuery {
+        door: wanted.destination.as_ref().map(|it| it.position),
         fulfilment: wanted.fulfilment,
         way_ms,
         dishes,

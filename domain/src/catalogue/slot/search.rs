@@ -7,6 +7,7 @@ use crate::level::Level;
 use crate::limits::{SCHEDULED_MS, SLOT_MS};
 use crate::money::Money;
 use crate::order::Fulfilment;
+use crate::position::Position;
 use crate::restaurant::{Restaurant, UnavailableReason};
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
@@ -15,6 +16,8 @@ use crate::view::{Unreadable, View};
 #[derive(Clone, Copy, Debug)]
 pub struct SlotQuery {
     pub fulfilment: Fulfilment,
+    /// Position of the door. `None` for pickup, and if it is unknown.
+    pub door: Option<Position>,
     /// Travel time in milliseconds. 0 for pickup.
     pub way_ms: i64,
     /// Number of dishes in the order.
@@ -45,13 +48,14 @@ pub fn free_slots(
     let capacity = restaurant.capacity_at(now).unwrap_or_default();
     let mut start = at_or_after(sought.from.max(now.plus_ms(*SCHEDULED_MS.start())));
     let end = sought.to.min(now.plus_ms(*SCHEDULED_MS.end() + 1));
+    let disruptions = terms.disruptions_for(fulfilment, sought.door, now);
     let mut free = Vec::new();
     let mut looks = 0;
     while start < end && free.len() < sought.at_most && looks < sought.looks {
         let holidays = terms.holidays.at(start);
         let opens = match restaurant.taking_orders(start, fulfilment, &founded.time_zone, holidays)
         {
-            Ok(()) => start,
+            Ok(()) => disruptions.paused_until(restaurant.id, start).unwrap_or(start),
             Err(
                 UnavailableReason::Closed { next_open: Some(opens) }
                 | UnavailableReason::Paused { until: opens },
@@ -83,11 +87,12 @@ pub fn free_slots(
 pub(super) fn in_time(
     (founded, terms, level): (&City, &CityTerms, Level),
     restaurant: &Restaurant,
-    &SlotQuery { fulfilment, now, way_ms, .. }: &SlotQuery,
+    &SlotQuery { fulfilment, door, now, way_ms, .. }: &SlotQuery,
     start: Timestamp,
 ) -> bool {
     let lead_ms = restaurant.slot_preparation_ms(start, way_ms, level).saturating_add(way_ms);
-    let cooks_at = start.plus_ms(-lead_ms);
+    let extra_ms = terms.disruptions_for(fulfilment, door, now).extra_ms(restaurant.id, start);
+    let cooks_at = start.plus_ms(-lead_ms - extra_ms);
     let stays_open = || {
         let (zone, holidays) = (&founded.time_zone, terms.holidays.at(cooks_at));
         let closes = restaurant.calendar(fulfilment, zone, holidays).state_at(cooks_at).until;

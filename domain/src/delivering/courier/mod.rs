@@ -85,6 +85,9 @@ pub struct Courier {
     pub tracker: Option<TrackerKey>,
     /// Log index of the last change.
     pub revision: u64,
+    /// Announced shifts after `next_shift`, the earliest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub later_shifts: Vec<Shift>,
 }
 
 impl Courier {

@@ -1,4 +1,4 @@
-//! Times of shifts: the end of the current one, and the next one.
+//! Times of shifts: the end of the current one, and the announced ones.
 
 use super::Courier;
 use super::online::end_shift;
@@ -9,6 +9,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::CourierId;
+use crate::level::Level;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::time::{DAY_MS, MINUTE_MS, Timestamp};
@@ -24,6 +25,9 @@ const STARTS_EARLY_MS: i64 = 30 * MINUTE_MS;
 const LONGEST_MS: i64 = DAY_MS;
 /// Longest time until the start of an announced shift.
 const AHEAD_MS: i64 = 14 * DAY_MS;
+
+/// Most announced shifts of one courier.
+const ANNOUNCED: usize = 28;
 
 /// A shift that a courier has announced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -46,6 +50,14 @@ pub enum ShiftChange {
     End(Option<Timestamp>),
     /// Announces the next shift. `None` withdraws it.
     Next(Option<Shift>),
+    /// Withdraws the shift that starts at `replaces`, announces `shift`, and keeps all others.
+    One { replaces: Option<Timestamp>, shift: Option<Shift> },
+}
+
+impl SetCourierShift {
+    pub(crate) fn since(&self) -> Level {
+        if matches!(self.change, ShiftChange::One { .. }) { Level::FOUR } else { Level::THREE }
+    }
 }
 
 impl Courier {
@@ -64,13 +76,34 @@ impl Courier {
     /// The announced shift, while the city can count on it. Its start may be a few minutes ago.
     /// `None` also if the courier has not come, or may not work.
     pub fn coming_shift(&self, now: Timestamp) -> Option<Shift> {
-        let is_expected = |it: &Shift| now < it.from.plus_ms(EXPECTED_FOR_MS).min(it.until);
-        self.next_shift.filter(|shift| self.may_carry() && is_expected(shift))
+        self.coming_shifts(now).next()
+    }
+
+    /// All announced shifts that the city can count on, the earliest first.
+    pub fn coming_shifts(&self, now: Timestamp) -> impl Iterator<Item = Shift> {
+        self.announced_shifts(now)
+            .filter(move |it| self.may_carry() && now < it.from.plus_ms(EXPECTED_FOR_MS))
     }
 
     /// The announced shift until its end, whether or not the courier is still expected.
     pub fn announced_shift(&self, now: Timestamp) -> Option<Shift> {
-        self.next_shift.filter(|shift| now < shift.until)
+        self.announced_shifts(now).next()
+    }
+
+    /// All announced shifts that have not ended, the earliest first.
+    pub fn announced_shifts(&self, now: Timestamp) -> impl Iterator<Item = Shift> {
+        self.next_shift.iter().chain(&self.later_shifts).copied().filter(move |it| now < it.until)
+    }
+
+    /// Moves a later shift up if the next one is gone or over.
+    fn advance_shifts(&mut self, now: Timestamp) {
+        while !self.later_shifts.is_empty() && self.next_shift.is_none_or(|it| it.until <= now) {
+            self.next_shift = Some(self.later_shifts.remove(0));
+        }
+    }
+
+    fn shift_times(&self) -> (Option<Timestamp>, Option<Shift>, Vec<Shift>) {
+        (self.shift_until, self.next_shift, self.later_shifts.clone())
     }
 
     /// Deadline at which the current shift ends, or runs into the announced one.
@@ -82,8 +115,10 @@ impl Courier {
 
     /// Changes `online` or the times of shifts, and moves the deadline that depends on them.
     pub(super) fn change_shift(&mut self, changes: &mut Changes, change: impl FnOnce(&mut Self)) {
-        let (times, before) = ((self.shift_until, self.next_shift), self.shift_deadline());
+        let (times, before) = (self.shift_times(), self.shift_deadline());
+        self.advance_shifts(changes.stamp().at);
         change(self);
+        self.advance_shifts(changes.stamp().at);
         let after = self.shift_deadline();
         if before != after {
             let dropped = before.map(Write::DropDeadline);
@@ -91,7 +126,7 @@ impl Courier {
                 changes.write(write);
             }
         }
-        if times != (self.shift_until, self.next_shift) {
+        if times != self.shift_times() {
             changes.event(Event::CourierShiftChanged { courier_id: self.id });
         }
     }
@@ -105,7 +140,7 @@ impl Courier {
 
     /// Deletes the announced shift of a courier who is banned or erased.
     pub(crate) fn forget_next_shift(&mut self, changes: &mut Changes) {
-        self.change_shift(changes, |courier| courier.next_shift = None);
+        self.change_shift(changes, |it| (it.next_shift, it.later_shifts) = (None, Vec::new()));
     }
 }
 
@@ -142,26 +177,44 @@ pub(crate) fn set_courier_shift(
         require_operator(city, actor, OperatorRole::Operator)?;
     }
     let courier = city.courier(courier_id)?.ok_or(Rejection::CourierUnknown)?;
-    let times = match change {
-        ShiftChange::End(until) => (until, courier.next_shift),
-        ShiftChange::Next(next) => (courier.shift_until, next),
-    };
-    if times == (courier.shift_until, courier.next_shift) {
+    let mut shifts = Vec::from_iter(courier.announced_shifts(stamp.at));
+    let mut times = courier.shift_times();
+    match change {
+        ShiftChange::End(until) => times.0 = until,
+        ShiftChange::Next(next) => drop(shifts.splice(..shifts.len().min(1), next)),
+        ShiftChange::One { replaces, shift } => {
+            shifts.retain(|it| Some(it.from) != replaces && Some(*it) != shift);
+            shifts.extend(shift);
+        }
+    }
+    shifts.sort_by_key(|it| it.from);
+    if !matches!(change, ShiftChange::End(_)) {
+        (times.1, times.2) = (shifts.first().copied(), shifts.iter().skip(1).copied().collect());
+    }
+    if times == courier.shift_times() {
         return Ok(Outcome::unchanged(courier.revision));
     }
     match change {
         ShiftChange::End(Some(until)) => check_end(until, courier.online, stamp.at)?,
-        ShiftChange::Next(Some(next)) => {
+        ShiftChange::Next(Some(next)) | ShiftChange::One { shift: Some(next), .. } => {
             let is_banned = city.account(courier.account_id)?.is_some_and(|it| it.ban.is_some());
             if is_banned || courier.ban.is_some() || !courier.approved {
                 return Err(Rejection::CourierNotReady.into());
             }
             check_next(next, stamp.at)?;
+            field::length("/shifts", shifts.len(), 1..=ANNOUNCED)?;
+            if !shifts.is_sorted_by(|one, next| one.until <= next.from) {
+                return Err(
+                    field::invalid("/from", "must not overlap another announced shift").into()
+                );
+            }
         }
-        ShiftChange::End(None) | ShiftChange::Next(None) => {}
+        ShiftChange::End(None) | ShiftChange::Next(None) | ShiftChange::One { shift: None, .. } => {
+        }
     }
     let (mut changes, mut courier) = (Changes::new(stamp), Arc::unwrap_or_clone(courier));
-    courier.change_shift(&mut changes, |it| (it.shift_until, it.next_shift) = times);
+    courier
+        .change_shift(&mut changes, |it| (it.shift_until, it.next_shift, it.later_shifts) = times);
     courier.revision = stamp.index;
     changes.write(Write::Courier(Arc::new(courier)));
     Ok(changes.yes())

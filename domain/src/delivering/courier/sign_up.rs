@@ -54,6 +54,7 @@ pub(crate) fn sign_up_courier(
         online: false,
         shift_until: None,
         next_shift: None,
+        later_shifts: Vec::new(),
         carrying: BTreeSet::new(),
         other_stop_at: None,
         offered: None,

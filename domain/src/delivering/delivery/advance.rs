@@ -240,7 +240,7 @@ impl OrderCase {
     }
 
     /// Stores the id of a phone's report. Drops the oldest id if there are too many.
-    pub(super) fn hear(&mut self, event_id: Option<Digest>) {
+    pub(crate) fn hear(&mut self, event_id: Option<Digest>) {
         let Some(event_id) = event_id else { return };
         self.change_delivery(|delivery| {
             if delivery.heard.len() >= HEARD_EVENTS {
@@ -252,7 +252,7 @@ impl OrderCase {
 
     /// Accepts a step that the courier reported before. Stores the id of the report, so that a
     /// repeat is accepted after the next step as well.
-    pub(super) fn accept_repeated_step(mut self, event_id: Option<Digest>) -> Outcome {
+    pub(crate) fn accept_repeated_step(mut self, event_id: Option<Digest>) -> Outcome {
         if event_id.is_none() {
             let revision = self.delivery().map_or(self.order().revision, |it| it.revision);
             return Outcome::unchanged(revision);
@@ -343,7 +343,7 @@ impl OrderCase {
     }
 
     /// Ends an order whose food was picked up and not delivered.
-    pub(super) fn end_undelivered(&mut self, city: &impl View) -> Result<(), Unreadable> {
+    pub(crate) fn end_undelivered(&mut self, city: &impl View) -> Result<(), Unreadable> {
         let (ending, situation) = match self.late_at_door(city)? {
             Some(fault) => (
                 OrderEnding::Cancelled(CancelReason::TooSlow, fault),

@@ -7,6 +7,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{CourierId, DeliveryId};
+use crate::level::Level;
 use crate::limits::TEXT_LETTERS;
 use crate::order::case::OrderCase;
 use crate::order::ending::OrderEnding;
@@ -42,6 +43,14 @@ pub enum Direction {
     /// The food was delivered without the PIN. Requires five wrong PINs, a photo, and the
     /// operator's confirmation.
     Delivered,
+    /// Nobody opens the door, and the courier's position does not show that they are there.
+    Absent,
+}
+
+impl DirectDelivery {
+    pub(crate) fn since(&self) -> Level {
+        if self.to == Direction::Absent { Level::FOUR } else { Level::ONE }
+    }
 }
 
 pub(crate) fn direct_delivery(
@@ -82,6 +91,7 @@ fn may_direct(state: DeliveryState, to: Direction) -> bool {
             matches!(state, D::Failed | D::Returning)
         }
         Direction::Lost => matches!(state, D::PickedUp | D::AtDoor | D::Failed | D::Returning),
+        Direction::Absent => state == D::AtDoor,
         Direction::Delivered => matches!(state, D::PickedUp | D::AtDoor),
     }
 }
@@ -95,6 +105,7 @@ impl Direction {
             Self::Disposed => DeliveryState::Disposed,
             Self::Resumed => DeliveryState::PickedUp,
             Self::Lost => DeliveryState::Lost,
+            Self::Absent => DeliveryState::Failed,
             Self::Delivered => DeliveryState::Delivered,
         }
     }
@@ -126,6 +137,24 @@ impl OrderCase {
         self.free_courier();
     }
 
+    /// Sends the courier to the door again.
+    pub(crate) fn resume(&mut self) {
+        let order_id = self.order().id;
+        let Some((delivery_id, courier_id)) = self.order().delivery_id.zip(self.holder()) else {
+            return;
+        };
+        // The next attempt at the door starts a new wait and new attempts to reach the
+        // customer.
+        self.change_delivery(|delivery| {
+            delivery.fail_reason = None;
+            delivery.left_at = None;
+            delivery.at_door_at = None;
+            delivery.contacts.clear();
+        });
+        self.move_delivery(DeliveryStatus::PickedUp { courier_id });
+        self.event(Event::DeliveryResumed { delivery_id, order_id, courier_id });
+    }
+
     fn direct(
         &mut self,
         city: &impl View,
@@ -146,16 +175,14 @@ impl OrderCase {
                 self.end_undelivered(city)
             }
             Direction::Resumed => {
-                // The next attempt at the door starts a new wait and new attempts to reach the
-                // customer.
-                self.change_delivery(|delivery| {
-                    delivery.fail_reason = None;
-                    delivery.left_at = None;
-                    delivery.at_door_at = None;
-                    delivery.contacts.clear();
-                });
-                self.move_delivery(DeliveryStatus::PickedUp { courier_id });
-                self.event(Event::DeliveryResumed { delivery_id, order_id, courier_id });
+                self.resume();
+                Ok(())
+            }
+            Direction::Absent => {
+                let reason = FailReason::CustomerAbsent;
+                self.change_delivery(|delivery| delivery.fail_reason = Some(reason));
+                self.move_delivery(DeliveryStatus::Failed { courier_id, reason });
+                self.event(Event::DeliveryFailed { delivery_id, order_id, courier_id, reason });
                 Ok(())
             }
             Direction::Lost => {

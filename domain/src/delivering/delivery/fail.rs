@@ -6,6 +6,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{CourierId, OrderId};
+use crate::level::Level;
 use crate::limits::{ABSENT_WAIT_MS, CONTACTS_BEFORE_ABSENT};
 use crate::outcome::{Outcome, Stop};
 use crate::rejection::Rejection;
@@ -24,6 +25,15 @@ pub struct FailDelivery {
     pub occurred_at: Option<Timestamp>,
     /// Id of the phone's report, so that sending it twice changes nothing.
     pub event_id: Option<Digest>,
+    /// True if the courier reports an absent customer without a position near the door.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub away: bool,
+}
+
+impl FailDelivery {
+    pub(crate) fn since(&self) -> Level {
+        if self.away { Level::FOUR } else { Level::ONE }
+    }
 }
 
 /// Reason why a delivery failed.
@@ -62,7 +72,7 @@ pub(crate) fn fail_delivery(
     actor: &Actor,
     command: FailDelivery,
 ) -> Result<Outcome, Stop> {
-    let FailDelivery { courier_id, order_id, reason, fence, occurred_at, event_id } = command;
+    let FailDelivery { courier_id, order_id, reason, fence, occurred_at, event_id, away } = command;
     let mut case = order_of_courier(city, stamp, actor, courier_id, order_id, fence, event_id)?;
     let delivery = case.delivery().ok_or(Rejection::OrderUnknown)?;
     let delivery_id = delivery.id;
@@ -91,6 +101,9 @@ pub(crate) fn fail_delivery(
     if reason == FailReason::CustomerAbsent && !has_waited(delivery, stamp.at, occurred_at) {
         let rule = "absent: only after 8 minutes at the door and 2 attempts to reach the customer";
         return Err(field::invalid("/reason", rule).into());
+    }
+    if away {
+        return Err(Rejection::NotAtDoor.into());
     }
     case.change_delivery(|delivery| {
         delivery.last_step_at = Some(occurred_at);

@@ -55,7 +55,7 @@ commands! {
         Rules(c: SetCourierRules) = "set_courier_rules", since Level::TWO, about text(c.courier_id)
             => set_courier_rules(city, stamp, actor, c);
         /// Changes the times of a courier's shifts.
-        Shift(c: SetCourierShift) = "set_courier_shift", since Level::THREE,
+        Shift(c: SetCourierShift) = "set_courier_shift", since c.since(),
             about text(c.courier_id) => set_courier_shift(city, stamp, actor, c);
         /// Assigns a waiting delivery to the courier who sends the command.
         Take(c: TakeDelivery) = "take_delivery", since Level::THREE,

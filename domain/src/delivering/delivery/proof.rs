@@ -191,7 +191,7 @@ impl OrderCase {
     }
 
     /// Stores the proof, and deletes images that a new one replaces.
-    pub(super) fn keep(&mut self, proven: StoredProof) {
+    pub(crate) fn keep(&mut self, proven: StoredProof) {
         let Some(before) = self.delivery().map(|delivery| delivery.proven) else { return };
         let now = [proven.photo, proven.signature];
         for old in [before.photo, before.signature].into_iter().flatten() {

@@ -161,7 +161,7 @@ fn is_done(order: &Order, delivery: &Delivery, by: &Rescue) -> bool {
 
 impl OrderCase {
     /// Frees the courier, and forgets everything about the attempt so far.
-    fn restart_delivery(&mut self) {
+    pub(crate) fn restart_delivery(&mut self) {
         let order_id = self.order().id;
         let delivery_id = DeliveryId::of(order_id);
         self.withdraw_offer();
@@ -244,7 +244,7 @@ impl OrderCase {
     }
 
     /// Pays for the wasted trip and the lost meal. The end of the order pays for the last ones.
-    fn book_rescue(
+    pub(crate) fn book_rescue(
         &mut self,
         city: &impl View,
         courier: Option<CourierId>,

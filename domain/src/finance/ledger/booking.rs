@@ -1,4 +1,4 @@
-//! Money that operators book by hand: cash from couriers, and tax for the state.
+//! Money that operators book by hand: cash from couriers, adjustments, and tax for the state.
 
 use super::{Holder, LedgerDraft, LedgerKind, PostingKind, balance_of};
 use crate::account::OperatorRole;
@@ -7,9 +7,11 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{BookingId, CourierId};
-use crate::limits::{BOOKED_AMOUNT, TEXT_LETTERS};
+use crate::ledger::Payee;
+use crate::limits::{ADJUSTMENT_LETTERS, AMOUNT, BOOKED_AMOUNT, OPEN_ADJUSTMENTS, TEXT_LETTERS};
 use crate::money::Money;
 use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
+use crate::payout::company::restaurant_of;
 use crate::payout::uncollected::require_other_collector;
 use crate::rejection::Rejection;
 use crate::sealed::Digest;
@@ -37,6 +39,28 @@ pub struct PayTax {
     pub amount: Money,
     pub reason: String,
     pub request: Digest,
+}
+
+/// Books a bonus or a deduction at the platform's cost or gain. Allowed for operators only.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AdjustPay {
+    /// Derived from the operator and the request's idempotency key.
+    pub booking_id: BookingId,
+    pub payee: Payee,
+    /// Negative for a deduction.
+    pub amount: Money,
+    /// Text on the payee's statement.
+    pub reason: String,
+    pub request: Digest,
+}
+
+/// A bonus or deduction that waits for its statement.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Adjustment {
+    /// Log index of its booking.
+    pub index: u64,
+    pub amount: Money,
+    pub reason: String,
 }
 
 /// A booking that was made. It is stored so that a repeat is recognised.
@@ -92,6 +116,37 @@ pub(crate) fn pay_tax(
     let booking = Booking { id: booking_id, holder, made_index: stamp.index, request };
     let mut changes = booked(city, stamp, draft, booking)?;
     changes.event(Event::TaxPaid { booking_id, amount });
+    Ok(changes.yes())
+}
+
+pub(crate) fn adjust_pay(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    AdjustPay { booking_id, payee, amount, reason, request }: AdjustPay,
+) -> Result<Outcome, Stop> {
+    require_operator(city, actor, OperatorRole::Operator)?;
+    require_other_judge(city, stamp, actor, &[payee.concerned(city)?])?;
+    let (holder, index) = (payee.holder(), stamp.index);
+    if let Some(made) = city.booking(booking_id)? {
+        return repeated(made.holder == holder && made.request == request, made.made_index);
+    }
+    let (restaurant_id, courier_id) = match payee {
+        Payee::Restaurant(id) => {
+            (Some(restaurant_of(city, id)?.ok_or(Rejection::RestaurantUnknown)?.id), None)
+        }
+        Payee::Courier(id) => (None, Some(city.courier(id)?.ok_or(Rejection::CourierUnknown)?.id)),
+    };
+    field::letters("/reason", reason.trim(), 1..=ADJUSTMENT_LETTERS)?;
+    field::number("/amount", amount.0.saturating_abs(), 1..=AMOUNT)?;
+    let mut draft = LedgerDraft::new(LedgerKind::Adjusted);
+    draft.owe(Holder::Platform, holder, PostingKind::Adjustment, amount);
+    let booking = Booking { id: booking_id, holder, made_index: index, request };
+    let mut changes = booked(city, stamp, draft, booking)?;
+    let open = &mut changes.balance_mut(city, holder)?.adjustments;
+    field::length("/adjustments", open.len() + 1, 1..=OPEN_ADJUSTMENTS)?;
+    open.push(Adjustment { index, amount, reason: reason.trim().to_owned() });
+    changes.event(Event::PayAdjusted { booking_id, restaurant_id, courier_id, amount });
     Ok(changes.yes())
 }
 

@@ -77,6 +77,26 @@ impl OrderCase {
         self.lose_cover(city, Money::ZERO, cause)
     }
 
+    /// Removes the uncollected pay of an end that is cancelled.
+    pub(super) fn uncover_end(
+        &mut self,
+        city: &impl View,
+        end: &LedgerDraft,
+    ) -> Result<(), Unreadable> {
+        let Some(cover) = self.order().cover else { return Ok(()) };
+        for (payee, covered) in
+            self.payees(self.carrier()).into_iter().zip([cover.kitchen, cover.courier])
+        {
+            let (Some(holder), (changes, order)) = (payee, self.changes_and_order()) else {
+                continue;
+            };
+            changes
+                .balance_mut(city, holder)?
+                .take_uncollected(order.id, (end.earned(payee) - covered.0).max(0));
+        }
+        Ok(())
+    }
+
     /// Notes that nobody pays for the wasted trip and the lost meal of a rescue.
     pub(crate) fn cover_rescue(
         &mut self,

@@ -12,7 +12,7 @@ pub(crate) mod order_end;
 pub(crate) mod payout;
 pub(crate) mod refund;
 
-pub use booking::{Booking, HandInCash, PayTax};
+pub use booking::{AdjustPay, Adjustment, Booking, HandInCash, PayTax};
 pub use cover::Cover;
 pub use payout::{MakePayout, Payee, Payout};
 
@@ -99,6 +99,8 @@ pub enum PostingKind {
     Payout,
     /// Tax on the commission, if the restaurant sells the food.
     CommissionTax,
+    /// Bonus, deduction or correction that an operator has booked.
+    Adjustment,
 }
 
 /// Kind of ledger entry.
@@ -132,11 +134,18 @@ pub enum LedgerKind {
     /// A customer has received the refund of a cash order.
     RefundHandedOver,
     TaxPaid,
-    /// An operator has refused pay for which no money came in. This and the following kind are
+    /// An operator has refused pay for which no money came in. This and the following kinds are
     /// written from feature level 4 on.
     PayRefused,
     /// The debt of an erased account has passed to a new one with the same contact.
     DebtMoved,
+    /// The opposite of `OrderEnded`, after a wrong "delivered".
+    EndReversed,
+    /// The opposite of `CashCollected`.
+    CashReversed,
+    Adjusted,
+    /// An operator has booked a difference with the gateway.
+    DifferenceBooked,
 }
 
 /// An entry of the ledger.
@@ -185,6 +194,9 @@ pub struct Balance {
     /// Paid debts of a customer, or cash that a courier has handed in, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub paid: Vec<PaidSpan>,
+    /// Adjustments that are on no statement yet, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub adjustments: Vec<Adjustment>,
 }
 
 /// Amounts that a restaurant or courier has earned, by purpose. Costs are negative.
@@ -219,6 +231,7 @@ pub(crate) fn balance_of(city: &impl View, holder: Holder) -> Result<Balance, Un
         unpaid: Earnings::new(),
         uncollected: Vec::new(),
         paid: Vec::new(),
+        adjustments: Vec::new(),
     };
     Ok(city.balance(holder)?.map_or(none, Arc::unwrap_or_clone))
 }

@@ -106,6 +106,29 @@ impl OrderCase {
         if self.level().has(Rule::RefundSplits) && bill.is_owed_for() {
             self.order_mut().settlement = Some(settlement);
         }
+        let draft = self.end_draft(bill, settlement, courier);
+        self.cover_end(city, &draft, bill, courier)?;
+        self.book(city, draft)
+    }
+
+    /// Posts the opposite of a completed order's end.
+    pub(crate) fn reverse_end(&mut self, city: &impl View) -> Result<(), Unreadable> {
+        let Some((bill, settlement)) = self.order().bill.zip(self.order().settlement) else {
+            return Ok(());
+        };
+        let mut draft = self.end_draft(&bill, settlement, self.carrier());
+        self.uncover_end(city, &draft)?;
+        draft.what = LedgerKind::EndReversed;
+        draft.postings.values_mut().for_each(|amount| *amount = -*amount);
+        self.book(city, draft)
+    }
+
+    fn end_draft(
+        &self,
+        bill: &Bill,
+        settlement: Settlement,
+        courier: Option<CourierId>,
+    ) -> LedgerDraft {
         let mut draft = self.draft(LedgerKind::OrderEnded);
         sell(&mut draft, self.order(), bill, courier, settlement.payer);
         pay_kitchen(&mut draft, self.order(), bill, settlement, self.level());
@@ -117,8 +140,7 @@ impl OrderCase {
                 Money(settlement.courier_pay.0 + bill.callout.0).min(before.unwrap_or_default());
             draft.owe(Holder::Courier(courier), Holder::Platform, PostingKind::CallOut, twice);
         }
-        self.cover_end(city, &draft, bill, courier)?;
-        self.book(city, draft)
+        draft
     }
 
     /// Computes the commission at the current rate and the pay, by the rules of a feature level.

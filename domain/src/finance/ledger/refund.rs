@@ -210,6 +210,10 @@ impl OrderCase {
             | LedgerKind::TaxPaid
             | LedgerKind::PayRefused
             | LedgerKind::DebtMoved
+            | LedgerKind::EndReversed
+            | LedgerKind::CashReversed
+            | LedgerKind::Adjusted
+            | LedgerKind::DifferenceBooked
             | LedgerKind::PaidOut => {
                 draft.owe(Holder::Disputed, Holder::Gateway, PostingKind::Dispute, amount);
                 self.lose_cover(city, amount, UncollectedCause::Disputed)?;

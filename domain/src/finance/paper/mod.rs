@@ -6,6 +6,7 @@
 pub(crate) mod invoice;
 mod issue;
 mod of_order;
+pub(crate) mod reissue;
 mod statement;
 mod titles;
 
@@ -13,6 +14,7 @@ pub use invoice::IssueInvoices;
 pub use issue::PaperSeries;
 pub(crate) use issue::SeriesChanges;
 pub use of_order::unnumbered_receipt;
+pub use reissue::ReissueReceipt;
 
 use crate::calendar::LocalDate;
 use crate::city::Seller;
@@ -96,6 +98,9 @@ pub struct Paper {
     /// boxes. Set from feature level 4 on.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub transliterates: bool,
+    /// Day of the sale, on the papers by which a correction cancels and replaces others.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub supplied: Option<LocalDate>,
 }
 
 /// Name, address and VAT id on a paper. Each may be empty.
@@ -179,6 +184,8 @@ pub enum LineItem {
     CarriedForward,
     /// Collected cash that a courier keeps in place of pay.
     CashKept,
+    /// A bonus or deduction, with its reason.
+    Adjustment(String),
 }
 
 /// Reason why a paper is no tax invoice.

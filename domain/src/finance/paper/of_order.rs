@@ -32,7 +32,8 @@ impl OrderCase {
         let buyer = self.order_mut().buyer.take();
         let (changes, order) = self.changes_and_order();
         for share in shares(order, &paid_parts(order), true) {
-            let id = PaperId::of_receipt(order.id, share.seller);
+            let id =
+                PaperId::of_receipt(order.id, share.seller).in_edition(order.corrections.edition);
             let mut paper = begin(city, (id, PaperKind::Receipt), at, order, is_cash, share)?;
             paper.recipient = buyer.clone().map(Recipient::Person);
             paper.translate_dishes(city, order)?;
@@ -57,14 +58,16 @@ impl OrderCase {
         let is_returned = way == RefundDirection::Returned;
         let (changes, order) = self.changes_and_order();
         for mut share in shares(order, &split.parts, false) {
-            let credit =
-                |is_cancelled| PaperId::of_credit_note(refund.id, share.seller, is_cancelled);
+            let edition = order.corrections.edition;
+            let credit = |is_cancelled| {
+                PaperId::of_credit_note(refund.id, share.seller, is_cancelled).in_edition(edition)
+            };
             let id = credit(is_returned);
             let original = if is_returned {
                 city.paper(credit(false))?
             } else {
                 share.negate();
-                city.paper(PaperId::of_receipt(order.id, share.seller))?
+                city.paper(PaperId::of_receipt(order.id, share.seller).in_edition(edition))?
             };
             let mut paper = begin(city, (id, PaperKind::CreditNote), at, order, is_cash, share)?;
             paper.no_invoice = Some(NoInvoice::BeforeNumbering);

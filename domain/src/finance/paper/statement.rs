@@ -5,7 +5,7 @@ use super::{
     LineItem, Paper, PaperKind, PaperLine, PaperParty, PaperReference, PaperSubject, Recipient,
 };
 use crate::ids::{PaperId, PayoutId};
-use crate::ledger::{Payee, Payout};
+use crate::ledger::{Payee, Payout, PostingKind};
 use crate::money::Money;
 use crate::outcome::Changes;
 use crate::view::{Unreadable, View};
@@ -27,6 +27,33 @@ impl Payout {
 }
 
 impl Changes {
+    /// Returns the lines of a statement, with one for each adjustment up to a log index. Those of a
+    /// payout that the bank has returned stay one sum.
+    fn with_reasons(
+        &mut self,
+        city: &impl View,
+        payout: &Payout,
+        upto: u64,
+    ) -> Result<Vec<PaperLine>, Unreadable> {
+        let (mut lines, holder) = (payout.lines(), payout.payee.holder());
+        if city.balance(holder)?.is_none_or(|it| it.adjustments.is_empty()) {
+            return Ok(lines);
+        }
+        let sum = LineItem::Earned(PostingKind::Adjustment);
+        let place = lines.iter().position(|it| it.item == sum);
+        let mut rest = place.map_or(0, |place| lines.remove(place).net.0);
+        let mut own = Vec::new();
+        for it in self.balance_mut(city, holder)?.adjustments.extract_if(.., |it| it.index <= upto)
+        {
+            rest -= it.amount.0;
+            own.push(PaperLine::untaxed(LineItem::Adjustment(it.reason), it.amount));
+        }
+        own.extend((rest != 0).then(|| PaperLine::untaxed(sum, Money(rest))));
+        let place = place.unwrap_or(lines.len());
+        lines.splice(place..place, own);
+        Ok(lines)
+    }
+
     /// Issues a statement that cancels the one of a payout.
     pub(crate) fn reverse_statement(
         &mut self,
@@ -79,7 +106,7 @@ impl Changes {
         let paper = Paper {
             recipient: Some(recipient),
             payee: Some(payout.payee),
-            lines: payout.lines(),
+            lines: self.with_reasons(city, payout, details.upto)?,
             no_invoice: None,
             ..Paper::begin(city, name, self.stamp().at, subject)?
         };

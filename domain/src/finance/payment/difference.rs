@@ -1,5 +1,5 @@
 //! Differences between the city's payment records and those of the gateway. They are shown to
-//! operators and repair nothing.
+//! operators, who settle them in `remedy.rs`.
 
 use super::Payment;
 use crate::authority::require_system;
@@ -83,6 +83,9 @@ pub struct Difference {
     pub found_at: Timestamp,
     /// Log index of the last change.
     pub revision: u64,
+    /// Operator's decision. `None` while the difference is open, and after it has changed again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub remedy: Option<super::Remedy>,
 }
 
 /// Computes the storage key of a reconciliation difference. Each payment of the gateway has at most
@@ -109,7 +112,7 @@ pub(crate) fn record_difference(
     let found_at = before.as_ref().map_or(stamp.at, |before| before.found_at);
     let now = difference(command, found_at, stamp.index);
     if let Some(before) = before {
-        let same = Difference { revision: before.revision, ..now.clone() };
+        let same = Difference { revision: before.revision, remedy: before.remedy, ..now.clone() };
         if *before == same {
             return Ok(Outcome::unchanged(before.revision));
         }
@@ -129,7 +132,17 @@ fn check(wish: &RecordDifference) -> Result<(), Rejection> {
 fn difference(wish: RecordDifference, found_at: Timestamp, revision: u64) -> Difference {
     let RecordDifference { gateway_ref, payment_id, kind, ours, theirs } = wish;
     let key = difference_key(&gateway_ref, kind);
-    Difference { key, gateway_ref, payment_id, kind, ours, theirs, found_at, revision }
+    Difference {
+        key,
+        gateway_ref,
+        payment_id,
+        kind,
+        ours,
+        theirs,
+        found_at,
+        revision,
+        remedy: None,
+    }
 }
 
 impl Difference {

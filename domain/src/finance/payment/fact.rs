@@ -204,6 +204,9 @@ impl OrderCase {
         self.event(Event::PaymentAuthorized { payment_id, order_id });
         match self.payment().purpose {
             Purpose::Tip { .. } => self.capture(self.payment().amount),
+            Purpose::Order if self.order().corrections.raise == Some(payment_id) => {
+                self.finish_raise(city)?
+            }
             Purpose::Order => self.paid(city)?,
         }
         Ok(FactEffect::Moved)
@@ -217,6 +220,7 @@ impl OrderCase {
         asked
             && match payment.purpose {
                 Purpose::Tip { .. } => payment.to_capture > Money::ZERO,
+                Purpose::Order if self.order().corrections.raise == Some(payment.id) => true,
                 Purpose::Order => {
                     payment.id == self.order().payment_id
                         && matches!(self.order().status, OrderStatus::Pending { .. })
@@ -458,7 +462,11 @@ impl OrderCase {
     }
 
     /// Refunds money that nobody owes. The platform bears the cost.
-    fn refund_unowed(&mut self, city: &impl View, amount: Money) -> Result<(), Unreadable> {
+    pub(crate) fn refund_unowed(
+        &mut self,
+        city: &impl View,
+        amount: Money,
+    ) -> Result<(), Unreadable> {
         let gift = NewRefund {
             refund_id: RefundId::of_unowed(self.payment().id),
             amount,

@@ -9,6 +9,7 @@ pub(crate) mod difference;
 mod dispute;
 pub(crate) mod fact;
 pub(crate) mod inbox;
+pub(crate) mod remedy;
 pub(crate) mod retry;
 pub(crate) mod stuck;
 pub(crate) mod tip;
@@ -17,6 +18,7 @@ pub use answer::{GatewayAnswer, RecordGatewayAnswer};
 pub use difference::{Difference, DifferenceKind, RecordDifference, difference_key};
 pub use fact::GatewayFact;
 pub use inbox::{GatewayEvent, RecordGatewayEvent, gateway_event_key};
+pub use remedy::{Remedy, SettleDifference};
 pub use retry::RetryPayment;
 pub use tip::TipOrder;
 

@@ -69,7 +69,7 @@ pub(crate) fn retry_payment(
     check_bans(city, stamp, &marks)?;
     let mut case = OrderCase::load(city, stamp, order_id)?.ok_or(Rejection::OrderUnknown)?;
     case.give_up_attempt()?;
-    let judged = reassess(city, stamp, &order, marks)?;
+    let judged = reassess(city, stamp, &order, &order, marks)?;
     if judged.verdict() == FraudVerdict::Deny {
         return judged.deny(city, stamp);
     }
@@ -89,10 +89,11 @@ pub(crate) fn retry_payment(
     Ok(case.yes())
 }
 
-/// Applies the fraud rules again with the new card or device.
-fn reassess(
+/// Applies the fraud rules again with the new card or device, or to a changed order.
+pub(crate) fn reassess(
     city: &impl View,
     stamp: &Stamp,
+    before: &Order,
     order: &Order,
     marks: Marks,
 ) -> Result<AssessedOrder, Unreadable> {
@@ -105,7 +106,7 @@ fn reassess(
         destination: order.destination.as_ref(),
         total: order.receipt.total,
         coupon: order.holds.coupon.is_some(),
-        before: Some(order),
+        before: Some(before),
     };
     judge(city, &founded, stamp, &asked)
 }

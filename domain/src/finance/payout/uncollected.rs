@@ -21,6 +21,7 @@ use crate::sealed::Digest;
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Part of a payee's balance for which no money came in.
@@ -80,7 +81,7 @@ pub struct DecideUncollected {
 }
 
 /// Uncollected pay that one run gives one payee.
-fn allowance(city: &impl View, at: Timestamp) -> Result<Money, Unreadable> {
+pub(crate) fn allowance(city: &impl View, at: Timestamp) -> Result<Money, Unreadable> {
     let chosen = city.terms()?.and_then(|terms| terms.selling.at(at).uncollected_allowance);
     Ok(chosen.unwrap_or(Money(UNCOLLECTED_ALLOWANCE)))
 }
@@ -256,6 +257,9 @@ pub(crate) fn decide_uncollected(
         let mut draft = LedgerDraft::new(LedgerKind::PayRefused);
         draft.owe(holder, Holder::Platform, PostingKind::Loss, amount);
         changes.book(city, draft)?;
+        for id in BTreeSet::from_iter(decided.iter().filter_map(|it| it.order_id)) {
+            changes.note_refused_pay(city, id)?;
+        }
     }
     changes.note_payout(city)?;
     let booking = Booking { id: booking_id, holder, made_index: stamp.index, request };

@@ -208,6 +208,25 @@ impl OrderCase {
     /// Creates a refund. The caller has checked that its id is new.
     pub(crate) fn give(&mut self, city: &impl View, gift: NewRefund) -> Result<(), Stop> {
         let status = self.may_give(&gift)?;
+        self.store_refund(city, gift, status)
+    }
+
+    /// Books a refund that somebody has made at the gateway itself.
+    pub(crate) fn book_made_refund(
+        &mut self,
+        city: &impl View,
+        gift: NewRefund,
+    ) -> Result<(), Stop> {
+        self.may_give(&gift)?;
+        self.store_refund(city, gift, RefundStatus::Done)
+    }
+
+    fn store_refund(
+        &mut self,
+        city: &impl View,
+        gift: NewRefund,
+        status: RefundStatus,
+    ) -> Result<(), Stop> {
         let split = self.split(city, &gift)?;
         let NewRefund { refund_id, amount, lines, target, fault, reason, request } = gift;
         let (order_id, payment_id) = (self.order().id, self.payment().id);
@@ -235,12 +254,16 @@ impl OrderCase {
             self.count(city, CounterKind::Refunds)?;
         }
         self.step(StepKind::Refunded);
-        if status == RefundStatus::ByHand {
-            let before = self.payment().refunded;
-            self.book_refund(city, &refund, RefundDirection::Back, true, before)?;
+        if status != RefundStatus::Pending {
+            let (before, by_hand) = (self.payment().refunded, status == RefundStatus::ByHand);
+            self.book_refund(city, &refund, RefundDirection::Back, by_hand, before)?;
             self.write(Write::Refund(Arc::new(refund)));
             self.payment_mut().refunded.0 += amount.0;
-            self.event(Event::RefundByHand { refund_id, order_id, amount, fault });
+            self.event(if by_hand {
+                Event::RefundByHand { refund_id, order_id, amount, fault }
+            } else {
+                Event::RefundDone { refund_id, order_id, amount }
+            });
             return Ok(());
         }
         self.payment_mut().refunding.0 += amount.0;
@@ -258,6 +281,9 @@ impl OrderCase {
     fn may_give(&self, gift: &NewRefund) -> Result<RefundStatus, Rejection> {
         field::reason(self.level(), &gift.reason, 1)?;
         field::number("/amount", gift.amount.0, 1..=AMOUNT)?;
+        if self.order().corrections.reopened && self.order().ended_at.is_none() {
+            return Err(Rejection::OrderMovedOn { state: self.order().status.state() });
+        }
         let status = match self.payment().status {
             PaymentStatus::Capturing | PaymentStatus::Captured => RefundStatus::Pending,
             PaymentStatus::CashCollected => RefundStatus::ByHand,

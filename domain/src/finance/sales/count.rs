@@ -99,7 +99,9 @@ impl DayTally {
         let sign = i64::from(is_refund) - i64::from(entry.what == LedgerKind::RefundReturned);
         for posting in &entry.postings {
             tally.sums.count_posting(entry.what, posting, order, sign != 0);
-            if let (LedgerKind::PayRefused, Holder::Restaurant(id)) = (entry.what, posting.holder) {
+            if let (LedgerKind::PayRefused | LedgerKind::Adjusted, Holder::Restaurant(id)) =
+                (entry.what, posting.holder)
+            {
                 tally.restaurant_id = Some(id);
             }
         }
@@ -163,7 +165,7 @@ impl Sums {
         is_refund: bool,
     ) {
         let earned = -amount.0;
-        if kind == PostingKind::Tip && earned > 0 {
+        if kind == PostingKind::Tip && (earned > 0) != (what == LedgerKind::EndReversed) {
             self.figures.add(Figure::Tips, earned);
         }
         if holder == Holder::Platform {
@@ -214,5 +216,25 @@ impl OrderCase {
         let tally = DayTally::of_order(order, is_cash, &founded(city)?.time_zone);
         let date = DayStart::booking_date(city, order.ended_at.unwrap_or(order.placed_at))?;
         changes.add_tally(city, &DayTally { date, ..tally })
+    }
+
+    /// Takes a completed order out of the sums: its money today, like its credit note and its
+    /// ledger entry, and its counts on the day that has them.
+    pub(crate) fn uncount_sale(&mut self, city: &impl View) -> Result<(), Unreadable> {
+        self.order_mut().counted = false;
+        let (now, is_cash) = (self.at(), self.payment().method == Method::Cash);
+        let (changes, order) = self.changes_and_order();
+        let mut counts = DayTally::of_order(order, is_cash, &founded(city)?.time_zone);
+        counts.date = DayStart::booking_date(city, order.ended_at.unwrap_or(now))?;
+        let mut sums = Sums { taxes: std::mem::take(&mut counts.sums.taxes), ..Sums::default() };
+        sums.taxes.iter_mut().for_each(|row| (row.net.0, row.tax.0) = (-row.net.0, -row.tax.0));
+        for figure in
+            [Figure::CashDishes, Figure::CashFees, Figure::DishDiscounts, Figure::FeeDiscounts]
+        {
+            sums.figures.add(figure, -counts.sums.figures.0.remove(&figure).unwrap_or(0));
+        }
+        changes.remove_counts(city, &counts)?;
+        let date = DayStart::booking_date(city, now)?;
+        changes.add_tally(city, &DayTally { date, sums, dishes: SoldDishes::new(), ..counts })
     }
 }

@@ -208,12 +208,11 @@ impl SalesChanges {
         sums.chain(self.dishes.into_values().map(|it| Write::PeriodDishes(Arc::new(it))))
     }
 
-    fn add_sums(
+    fn sums_mut(
         &mut self,
         city: &impl View,
         (period, restaurant_id): (Period, Option<RestaurantId>),
-        more: &Sums,
-    ) -> Result<(), Unreadable> {
+    ) -> Result<&mut Sums, Unreadable> {
         let stored = match self.sums.entry((period, restaurant_id)) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(new) => {
@@ -222,16 +221,14 @@ impl SalesChanges {
                 new.insert(stored.map_or_else(empty, Arc::unwrap_or_clone))
             }
         };
-        stored.sums.add(more);
-        Ok(())
+        Ok(&mut stored.sums)
     }
 
-    fn add_dishes(
+    fn dishes_mut(
         &mut self,
         city: &impl View,
         (period, restaurant_id): (Period, RestaurantId),
-        more: &SoldDishes,
-    ) -> Result<(), Unreadable> {
+    ) -> Result<&mut SoldDishes, Unreadable> {
         let stored = match self.dishes.entry((period, restaurant_id)) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(new) => {
@@ -240,8 +237,7 @@ impl SalesChanges {
                 new.insert(stored.map_or_else(empty, Arc::unwrap_or_clone))
             }
         };
-        add_dishes(&mut stored.dishes, more);
-        Ok(())
+        Ok(&mut stored.dishes)
     }
 }
 
@@ -251,13 +247,36 @@ impl Changes {
         if tally.is_empty() {
             return Ok(());
         }
-        self.sales.add_sums(city, (Period::Day(tally.date), None), &tally.sums)?;
+        self.sales.sums_mut(city, (Period::Day(tally.date), None))?.add(&tally.sums);
         let Some(restaurant_id) = tally.restaurant_id else { return Ok(()) };
         for period in [Period::Day(tally.date), Period::Month(tally.date.month_start())] {
-            self.sales.add_sums(city, (period, Some(restaurant_id)), &tally.sums)?;
+            self.sales.sums_mut(city, (period, Some(restaurant_id)))?.add(&tally.sums);
             if !tally.dishes.is_empty() {
-                self.sales.add_dishes(city, (period, restaurant_id), &tally.dishes)?;
+                add_dishes(self.sales.dishes_mut(city, (period, restaurant_id))?, &tally.dishes);
             }
+        }
+        Ok(())
+    }
+
+    /// Subtracts the figures, delivery times and dishes of a tally that was added before.
+    fn remove_counts(&mut self, city: &impl View, tally: &DayTally) -> Result<(), Unreadable> {
+        let (day, month) = (Period::Day(tally.date), Period::Month(tally.date.month_start()));
+        for (period, owner) in
+            [(day, None), (day, tally.restaurant_id), (month, tally.restaurant_id)]
+        {
+            let sums = self.sales.sums_mut(city, (period, owner))?;
+            tally.sums.figures.0.iter().for_each(|(figure, it)| sums.figures.add(*figure, -it));
+            sums.delivery_minutes.retain(|minutes, count| {
+                *count =
+                    count.saturating_sub(*tally.sums.delivery_minutes.get(minutes).unwrap_or(&0));
+                *count > 0
+            });
+            let Some(id) = owner else { continue };
+            self.sales.dishes_mut(city, (period, id))?.retain(|id, sold| {
+                let (portions, price) = tally.dishes.get(id).copied().unwrap_or_default();
+                *sold = (sold.0.saturating_sub(portions), Money(sold.1.0 - price.0));
+                sold.0 > 0
+            });
         }
         Ok(())
     }

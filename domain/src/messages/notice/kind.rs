@@ -150,6 +150,16 @@ kinds! {
     CourierAccountSet = "courier_account_set": Work Courier, Person true 2880;
     OperatorsAccountSet = "operators_account_set": Work Desk, Person false 2880;
     OperatorsPayout = "operators_payout": Work Desk, Person false 1440;
+    /// Messages about corrections, sent from feature level 4 on.
+    OrderMessage = "order_message": Orders Customer, Apps true 15;
+    CourierMessage = "courier_message": Work Courier, Apps true 15;
+    OperatorsMessage = "operators_message": Work Desk, Apps true 15;
+    CourierChanged = "courier_changed": Work Courier, Apps true 30;
+    KitchenChanged = "kitchen_changed": Work Kitchen, Apps true 30;
+    OrderChanged = "order_changed": Orders Customer, Apps false 30;
+    AdditionRefused = "addition_refused": Orders Customer, Apps false 30;
+    OrderUnderWay = "order_under_way": Orders Customer, Person true 30;
+    VoucherGiven = "voucher_given": Orders Customer, Person false 10080;
 }
 
 impl NoticeKind {

@@ -5,6 +5,7 @@
 
 use super::NoticeKind;
 use crate::Rule;
+use crate::correction::MessageParty;
 use crate::delivery::pass::is_quiet_offer;
 use crate::event::Event;
 use crate::fraud::{CaseAbout, CaseStatus};
@@ -70,6 +71,7 @@ pub fn planned(city: &impl View, event: &Event) -> Result<Vec<PlannedNotice>, Un
     plan.of_other_events(event);
     plan.of_fraud_cases(city, event)?;
     plan.of_measures(event);
+    plan.of_corrections(event);
     plan.of_payouts(city, event)?;
     plan.said.extend(crate::joining::notice::planned(city, event)?);
     Ok(plan.said)
@@ -80,12 +82,19 @@ pub fn planned(city: &impl View, event: &Event) -> Result<Vec<PlannedNotice>, Un
 pub fn is_wanted(kind: NoticeKind, order: &Order) -> bool {
     let state = order.status.state();
     let waits = order.alert.is_some() || order.unanswered_at.is_some();
+    let is_unseen = waits && order.seen_at.is_none();
     match kind {
         NoticeKind::KitchenNew | NoticeKind::KitchenDue => !state.is_terminal(),
-        NoticeKind::KitchenAgain | NoticeKind::KitchenSms | NoticeKind::KitchenCall => {
-            waits && order.seen_at.is_none()
-        }
+        NoticeKind::KitchenAgain | NoticeKind::KitchenSms | NoticeKind::KitchenCall => is_unseen,
         NoticeKind::OperatorsAlert => waits,
+        NoticeKind::OrderMessage
+        | NoticeKind::CourierMessage
+        | NoticeKind::OperatorsMessage
+        | NoticeKind::CourierChanged
+        | NoticeKind::KitchenChanged
+        | NoticeKind::OrderChanged
+        | NoticeKind::AdditionRefused
+        | NoticeKind::OrderUnderWay => !state.is_terminal(),
         // A finished order has a notification of its own.
         NoticeKind::PaymentDeclined => state == OrderState::Pending,
         NoticeKind::SubstitutionProposed => order.substitution.is_some(),
@@ -135,6 +144,7 @@ pub fn is_wanted(kind: NoticeKind, order: &Order) -> bool {
         | NoticeKind::OperatorsMoney
         | NoticeKind::OperatorsDispute
         | NoticeKind::OperatorsDifference
+        | NoticeKind::VoucherGiven
         | NoticeKind::WebhookOff
         | NoticeKind::WebhookEnded => true,
     }
@@ -364,6 +374,48 @@ impl NoticePlanner {
         self.say(RecipientGroup::Deciders(restaurant_id), kind, about);
         if kind == NoticeKind::KitchenPaused && !by_hand {
             self.say(RecipientGroup::Operators, NoticeKind::OperatorsPaused, about);
+        }
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "few events are corrections")]
+    fn of_corrections(&mut self, event: &Event) {
+        let mut about = self.about();
+        let (for_customer, for_courier) = match *event {
+            Event::MessageSent { recipient, .. } => match recipient {
+                MessageParty::Customer => (Some(NoticeKind::OrderMessage), None),
+                MessageParty::Courier => (None, Some(NoticeKind::CourierMessage)),
+                MessageParty::Desk => return self.operators(NoticeKind::OperatorsMessage),
+            },
+            Event::OrderChanged { .. } => {
+                (Some(NoticeKind::OrderChanged), Some(NoticeKind::CourierChanged))
+            }
+            Event::DeliveredCorrected { .. } => {
+                (Some(NoticeKind::OrderUnderWay), Some(NoticeKind::CourierChanged))
+            }
+            Event::ReadyUndone { ready_at, .. } => {
+                about.moment = Some(ready_at);
+                let collects = self.order.as_ref().is_some_and(|it| it.delivery_id.is_none());
+                (collects.then_some(NoticeKind::OrderDelayed), Some(NoticeKind::CourierChanged))
+            }
+            Event::AdditionAnswered { accepted: false, .. } => {
+                (Some(NoticeKind::AdditionRefused), None)
+            }
+            Event::TicketChanged { restaurant_id, .. } => {
+                return self.kitchen(restaurant_id, NoticeKind::KitchenChanged);
+            }
+            Event::VoucherGiven { account_id, amount, .. } => {
+                about.amount = Some(amount);
+                return self.say(
+                    RecipientGroup::Customer(account_id),
+                    NoticeKind::VoucherGiven,
+                    about,
+                );
+            }
+            _ => return,
+        };
+        for_customer.into_iter().for_each(|kind| self.customer_with(kind, about));
+        if let Some((id, kind)) = event.courier_id().zip(for_courier) {
+            self.say(RecipientGroup::Courier(id), kind, about);
         }
     }
 

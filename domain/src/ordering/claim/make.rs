@@ -118,8 +118,13 @@ struct EarlierClaims {
 fn earlier(city: &impl View, case: &OrderCase) -> Result<EarlierClaims, Unreadable> {
     let mut earlier =
         EarlierClaims { lines: refunded_lines(city, case)?, ..EarlierClaims::default() };
-    for claim_id in &case.order().claims {
-        let Some(claim) = city.claim(*claim_id)? else { continue };
+    let order = case.order();
+    // Claims about an end that was cancelled have got no money.
+    let since = order.ended_at.filter(|_| order.corrections.reopened);
+    for claim_id in &order.claims {
+        let Some(claim) = city.claim(*claim_id)?.filter(|it| Some(it.made_at) >= since) else {
+            continue;
+        };
         earlier.lines.extend_from_slice(&claim.lines);
         earlier.late |= claim.kind == ClaimKind::Late;
         earlier.never_came |= claim.kind == ClaimKind::NeverCame;

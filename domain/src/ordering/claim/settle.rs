@@ -105,6 +105,27 @@ impl OrderCase {
         Ok(())
     }
 
+    /// Settles the open claims without money, because the end that they dispute was cancelled.
+    pub(crate) fn close_claims(
+        &mut self,
+        city: &impl View,
+        fault: Fault,
+    ) -> Result<(), crate::Unreadable> {
+        let (order_id, restaurant_id, amount) =
+            (self.order().id, self.order().restaurant_id, Money::ZERO);
+        for claim_id in self.order().claims.clone() {
+            let is_open = |it: &Arc<Claim>| {
+                matches!(it.status, ClaimStatus::Open { .. } | ClaimStatus::Contested)
+            };
+            let Some(claim) = city.claim(claim_id)?.filter(is_open) else { continue };
+            self.answered(&claim);
+            let status = ClaimStatus::Settled { amount, fault, refund_id: None };
+            self.keep_claim(Claim { status, ..Arc::unwrap_or_clone(claim) });
+            self.event(Event::ClaimSettled { claim_id, order_id, restaurant_id, amount, fault });
+        }
+        Ok(())
+    }
+
     fn refuse_claim(&mut self, mut claim: Claim) {
         let (claim_id, order_id) = (claim.id, claim.order_id);
         let restaurant_id = claim.restaurant_id;

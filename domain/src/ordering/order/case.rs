@@ -3,6 +3,8 @@
 //! All steps of an order go through `OrderCase`. It keeps the records, their deadlines and the
 //! timeline consistent, and writes each record once.
 
+mod payments;
+
 use super::{Order, OrderStatus, OrderStep, StepKind};
 use crate::Rule;
 use crate::account::Tab;
@@ -356,36 +358,6 @@ impl OrderCase {
         }
     }
 
-    /// Continues with another payment of the same order, and writes the previous one.
-    pub(crate) fn next_payment(&mut self, payment: Payment) {
-        self.write_payment();
-        self.payment = payment;
-        self.touched.payment = true;
-        self.money_was = None;
-    }
-
-    /// Writes the payment, and sets the deadline that alerts operators if it makes no progress.
-    fn write_payment(&mut self) {
-        if !self.touched.payment {
-            return;
-        }
-        let patience = self.payment.patience(&self.rules);
-        let now = Some((self.payment.status, patience));
-        if now != self.money_was {
-            let payment_id = self.payment.id;
-            if let Some(before) = self.payment.stuck_at.take() {
-                self.drop_deadline(before, Due::MoneyStuck(payment_id));
-            }
-            if let Some(patience) = patience {
-                let stuck_at = self.at().plus_ms(patience);
-                self.payment.stuck_at = Some(stuck_at);
-                self.set_deadline(stuck_at, Due::MoneyStuck(payment_id));
-            }
-        }
-        self.payment.revision = self.revision();
-        self.changes.write(Write::Payment(Arc::new(self.payment.clone())));
-    }
-
     pub(crate) fn set_deadline(&mut self, due_at: Timestamp, due: Due) {
         self.changes.write(Write::Deadline(Deadline { due_at, due }));
     }
@@ -395,6 +367,9 @@ impl OrderCase {
     }
 
     pub(crate) fn move_order(&mut self, status: OrderStatus) {
+        if status == OrderStatus::Ready {
+            self.lapse_addition();
+        }
         self.order_mut().status = status;
         self.step(StepKind::Order(status.state()));
     }

@@ -41,8 +41,12 @@ impl OrderCase {
         self.tax_supply(city)?;
         let bill = Bill::of(self.order(), situation, self.rules().callout_fee);
         let carrier = self.carrier();
-        self.count_end_in_traces(city, ending, carrier)?;
-        self.judge_end(city, situation)?;
+        // The scores have counted a reopened order as completed already.
+        if !(self.order().corrections.reopened && matches!(ending, OrderEnding::Completed)) {
+            self.count_end_in_traces(city, ending, carrier)?;
+            self.judge_end(city, situation)?;
+        }
+        self.end_corrections(city)?;
         self.end_review(city)?;
         self.drop_proposal(city)?;
         self.drop_order_deadlines();
@@ -112,7 +116,7 @@ impl OrderCase {
         }
     }
 
-    fn drop_order_deadlines(&mut self) {
+    pub(crate) fn drop_order_deadlines(&mut self) {
         let order_id = self.order().id;
         self.silence();
         match self.order().status {
@@ -176,6 +180,15 @@ impl OrderCase {
         let payment_id = self.payment().id;
         let order_id = self.order().id;
         match self.payment().status {
+            // The card was charged at the end that was corrected.
+            PaymentStatus::Captured | PaymentStatus::Disputed | PaymentStatus::Lost
+                if self.order().corrections.reopened =>
+            {
+                let excess = Money(self.refundable().0 - owed.0);
+                if excess > Money::ZERO {
+                    self.refund_unowed(city, excess)?;
+                }
+            }
             PaymentStatus::Authorized if owed > Money::ZERO => {
                 self.capture(owed);
             }

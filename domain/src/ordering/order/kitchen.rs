@@ -46,25 +46,41 @@ impl OrderCase {
         terms: &CityTerms,
         restaurant: &Restaurant,
     ) {
-        let at = self.at();
         let order_id = self.order().id;
         let restaurant_id = self.order().restaurant_id;
         let accept_by = self.accept_by(founded, terms, restaurant);
         self.move_order(OrderStatus::Placed { accept_by });
         self.event(Event::OrderPlaced { order_id, restaurant_id, accept_by });
+        self.await_start();
+        if restaurant.profile.auto_accept {
+            let ready_at = self.planned_ready(restaurant);
+            self.accept(ready_at);
+        } else {
+            self.await_answer(accept_by, founded, terms, restaurant);
+        }
+    }
+
+    /// Sets the deadline at which the kitchen starts a scheduled order.
+    pub(crate) fn await_start(&mut self) {
+        let (order_id, at) = (self.order().id, self.at());
         let kitchen_at = self.order().kitchen_at;
         if matches!(self.order().when, OrderTiming::Slot { .. }) && kitchen_at > at {
             self.order_mut().kitchen_awaited = true;
             self.set_deadline(kitchen_at, Due::KitchenAt(order_id));
         }
-        if restaurant.profile.auto_accept {
-            let ready_at = self.planned_ready(restaurant);
-            self.accept(ready_at);
-        } else {
-            self.set_deadline(accept_by, Due::AcceptBy(order_id));
-            let since = self.alerts_start_at(founded, terms, restaurant);
-            self.ring(since);
-        }
+    }
+
+    /// Sets the deadline for the kitchen's answer, and starts the alerts.
+    pub(crate) fn await_answer(
+        &mut self,
+        accept_by: Timestamp,
+        founded: &City,
+        terms: &CityTerms,
+        restaurant: &Restaurant,
+    ) {
+        self.set_deadline(accept_by, Due::AcceptBy(self.order().id));
+        let since = self.alerts_start_at(founded, terms, restaurant);
+        self.ring(since);
     }
 
     /// When the alerts begin. For a scheduled order this is not before the kitchen opens.
@@ -87,7 +103,12 @@ impl OrderCase {
 
     /// Deadline for the kitchen's answer: a few minutes from now. For a scheduled order, it is half
     /// an hour from now, counting only opening hours, and before the kitchen should start.
-    fn accept_by(&self, founded: &City, terms: &CityTerms, restaurant: &Restaurant) -> Timestamp {
+    pub(crate) fn accept_by(
+        &self,
+        founded: &City,
+        terms: &CityTerms,
+        restaurant: &Restaurant,
+    ) -> Timestamp {
         let (at, accept_ms) = (self.at(), self.rules().accept_ms);
         match self.order().when {
             OrderTiming::Asap => at.plus_ms(accept_ms),

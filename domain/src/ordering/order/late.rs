@@ -218,7 +218,7 @@ impl OrderCase {
         let delivery = self.delivery().filter(|it| it.fail_reason == Some(FailReason::Refused));
         let at_door = [DeliveryState::AtDoor, DeliveryState::Failed].map(StepKind::Delivery);
         // Steps before a hand-over or a new meal belong to another attempt.
-        let steps = order.timeline.iter().rev();
+        let steps = order.timeline.iter().skip(order.corrections.steps_before_return).rev();
         let attempt =
             steps.take_while(|it| !matches!(it.what, StepKind::HandOver | StepKind::Remake));
         let first = delivery.and(attempt.filter(|step| at_door.contains(&step.what)).last());

@@ -24,6 +24,7 @@ mod ride;
 pub(crate) mod sale;
 pub(crate) mod schedule;
 pub(crate) mod start;
+mod status;
 mod step;
 pub(crate) mod substitute;
 mod supply;
@@ -48,6 +49,7 @@ pub use schedule::{
     ASAP_WINDOW_MS, Forecast, KitchenLoad, OrderTiming, RelativeWindow, Window, travel_ms,
 };
 pub use start::StartOrder;
+pub use status::{OrderState, OrderStatus};
 pub use step::{OrderStep, StepKind};
 pub use substitute::{
     AnswerSubstitution, ItemChange, ProposalAnswer, ProposeSubstitution, Substitution,
@@ -55,6 +57,7 @@ pub use substitute::{
 };
 
 use crate::city::CommissionTax;
+use crate::correction::{Corrections, is_default};
 use crate::coupon::CouponHold;
 use crate::entry::Stamp;
 use crate::fraud::{Assessment, Marks};
@@ -140,7 +143,7 @@ pub struct Order {
     /// The time that the kitchen promised when it accepted the order.
     #[serde(default)]
     pub first_ready_at: Option<Timestamp>,
-    /// Delivery or pickup time promised to the customer. It never changes.
+    /// Delivery or pickup time promised to the customer. Only another door or time changes it.
     #[serde(default)]
     pub promised: Window,
     /// Queue and busy mode of the kitchen when the order was placed. `None` if the kitchen had
@@ -224,6 +227,12 @@ pub struct Order {
     /// Money that covers the pay. Set at the end, from feature level 4 on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cover: Option<crate::ledger::Cover>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub corrections: Corrections,
+    /// Keyed hash of the phone number for the desk's search, too short to identify anybody. 0
+    /// without a number. `None` below feature level 4, and after an erasure.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub phone_tag: Option<u16>,
 }
 
 /// Way in which the customer gets the food.
@@ -275,50 +284,6 @@ pub struct Reservations {
     pub cooked: bool,
     pub slot: Option<SlotHold>,
     pub coupon: Option<CouponHold>,
-}
-
-/// Status of an order. The crate's documentation has the state diagram.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum OrderStatus {
-    /// Waits for its payment. The kitchen does not see it yet.
-    Pending { pay_by: Timestamp },
-    /// Waits for the kitchen's answer.
-    Placed { accept_by: Timestamp },
-    /// Accepted by the kitchen.
-    Accepted,
-    /// Being prepared.
-    Preparing,
-    /// Ready to be picked up.
-    Ready,
-    /// On its way with the courier.
-    HandedOff,
-    /// Delivered or picked up.
-    Completed,
-    /// Rejected by the kitchen.
-    Rejected { reason: RejectReason },
-    /// Not answered by the kitchen.
-    Expired,
-    /// Cancelled.
-    Cancelled { reason: CancelReason, fault: Fault },
-    /// Not accepted at the door, or not picked up.
-    NoShow,
-}
-
-/// Name of the status of an order, without details such as a time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum OrderState {
-    Pending,
-    Placed,
-    Accepted,
-    Preparing,
-    Ready,
-    HandedOff,
-    Completed,
-    Rejected,
-    Expired,
-    Cancelled,
-    NoShow,
 }
 
 impl Order {
@@ -381,6 +346,8 @@ impl Order {
             bill: None,
             settlement: None,
             cover: None,
+            corrections: Corrections::default(),
+            phone_tag: None,
             claims: Vec::new(),
             refunds: Vec::new(),
             flaws: BTreeSet::new(),
@@ -402,6 +369,16 @@ impl Order {
         step.map(|step| step.occurred_at.unwrap_or(step.at))
     }
 
+    /// Counts the steps of one kind on the timeline.
+    pub fn count_steps(&self, what: StepKind) -> usize {
+        self.timeline.iter().filter(|step| step.what == what).count()
+    }
+
+    /// Position of the door. `None` for pickup.
+    pub fn door(&self) -> Option<crate::position::Position> {
+        self.destination.as_ref().map(|it| it.position)
+    }
+
     /// The receipt as it was when the order was placed.
     pub fn placed_receipt(&self) -> &Receipt {
         self.first_receipt.as_deref().unwrap_or(&self.receipt)
@@ -410,68 +387,22 @@ impl Order {
     /// Whether the kitchen ever saw the order. False if the order ended before it was paid.
     pub fn came_to_the_kitchen(&self) -> bool {
         self.timeline.iter().any(|step| match step.what {
-            StepKind::Order(OrderState::Pending | OrderState::Cancelled) => false,
+            StepKind::Order(OrderState::Pending | OrderState::Cancelled) | StepKind::Changed => {
+                false
+            }
             StepKind::Order(_)
             | StepKind::Delivery(_)
             | StepKind::Delayed
             | StepKind::KitchenDue
             | StepKind::HandOver
             | StepKind::Remake
+            | StepKind::TicketChanged
+            | StepKind::ReadyUndone
+            | StepKind::Corrected
             | StepKind::SubstitutionProposed
             | StepKind::SubstitutionAnswered
             | StepKind::Refunded => true,
         })
-    }
-}
-
-impl OrderStatus {
-    /// The name of the status, without details such as a time.
-    pub fn state(&self) -> OrderState {
-        match self {
-            Self::Pending { .. } => OrderState::Pending,
-            Self::Placed { .. } => OrderState::Placed,
-            Self::Accepted => OrderState::Accepted,
-            Self::Preparing => OrderState::Preparing,
-            Self::Ready => OrderState::Ready,
-            Self::HandedOff => OrderState::HandedOff,
-            Self::Completed => OrderState::Completed,
-            Self::Rejected { .. } => OrderState::Rejected,
-            Self::Expired => OrderState::Expired,
-            Self::Cancelled { .. } => OrderState::Cancelled,
-            Self::NoShow => OrderState::NoShow,
-        }
-    }
-}
-
-impl OrderState {
-    /// Every state: first those of a successful order in order, then the others.
-    pub const ALL: [Self; 11] = [
-        Self::Pending,
-        Self::Placed,
-        Self::Accepted,
-        Self::Preparing,
-        Self::Ready,
-        Self::HandedOff,
-        Self::Completed,
-        Self::Rejected,
-        Self::Expired,
-        Self::Cancelled,
-        Self::NoShow,
-    ];
-
-    /// Whether the order has ended.
-    pub fn is_terminal(self) -> bool {
-        match self {
-            Self::Completed | Self::Rejected | Self::Expired | Self::Cancelled | Self::NoShow => {
-                true
-            }
-            Self::Pending
-            | Self::Placed
-            | Self::Accepted
-            | Self::Preparing
-            | Self::Ready
-            | Self::HandedOff => false,
-        }
     }
 }
 

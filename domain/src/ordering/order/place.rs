@@ -78,6 +78,9 @@ pub struct PlaceOrder {
     pub marks: Marks,
     /// SHA-256 of the request. Another request with the same id is rejected with `IdReused`.
     pub request: Digest,
+    /// Tag of the phone number: see [`Order::phone_tag`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub phone_tag: Option<u16>,
 }
 
 /// A quote, or a basket to be priced now.
@@ -116,7 +119,7 @@ impl PlaceOrder {
     /// Lowest feature level that the command needs.
     pub(crate) fn since(&self) -> Level {
         match &self.goods {
-            _ if self.allergies.is_some() => Level::FOUR,
+            _ if self.allergies.is_some() || self.phone_tag.is_some() => Level::FOUR,
             _ if self.contact.is_some() || self.forecast.is_some() => Level::THREE,
             _ if self.saved_revision.is_some() || self.buyer.is_some() => Level::THREE,
             OrderContent::Quote(_) => self.method.since(),
@@ -205,6 +208,7 @@ pub(crate) fn place_order(
     case.order_mut().company_version = city.company()?.map(|company| company.version);
     let allergies = command.allergies.as_ref().or_else(|| quote.as_ref()?.allergies.as_ref());
     case.order_mut().allergies = allergies.filter(|it| !it.0.is_empty()).cloned();
+    case.order_mut().phone_tag = command.phone_tag;
     case.measure_delivery(city)?;
     case.fix_pay();
     judged.keep(city, stamp, &mut case)?;
@@ -382,7 +386,7 @@ fn open_case(
     order.placed_as_pending = held || status == PaymentStatus::Authorizing;
     order.request = wish.request;
     order.status = OrderStatus::Pending { pay_by };
-    order.promised = plan.promised;
+    (order.promised, order.corrections.slowed) = (plan.promised, plan.is_slowed);
     order.kitchen_load = wanted.kitchen_load(&restaurant, stamp.at);
     order.kitchen_at = plan.kitchen_at;
     order.ready_at = match wanted.when {

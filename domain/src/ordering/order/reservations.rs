@@ -18,7 +18,7 @@ use std::sync::Arc;
 
 impl OrderCase {
     /// Writes the reservations that were checked when the basket was priced.
-    pub(super) fn take(
+    pub(crate) fn take(
         &mut self,
         stocks: Vec<Stock>,
         slot: Option<SlotReservation>,
@@ -117,7 +117,7 @@ impl OrderCase {
         self.change_tab(city, |tab| tab.charged_orders = tab.charged_orders.saturating_add(1))
     }
 
-    fn change_tab(
+    pub(crate) fn change_tab(
         &mut self,
         city: &impl View,
         change: impl FnOnce(&mut Tab),
@@ -132,7 +132,7 @@ impl OrderCase {
         Ok(())
     }
 
-    fn give_back_slot(
+    pub(crate) fn give_back_slot(
         &mut self,
         city: &impl View,
         held: &crate::slot::SlotHold,
@@ -149,7 +149,14 @@ impl OrderCase {
 /// Loads the debt record (tab) of a customer. Empty if they were never charged.
 pub(crate) fn tab_of(city: &impl View, account_id: AccountId) -> Result<Tab, Unreadable> {
     Ok(city.tab(account_id)?.map_or(
-        Tab { account_id, charged_orders: 0, debt: Money::ZERO, revision: 0, earlier: Vec::new() },
+        Tab {
+            account_id,
+            charged_orders: 0,
+            debt: Money::ZERO,
+            revision: 0,
+            earlier: Vec::new(),
+            vouchers: Vec::new(),
+        },
         Arc::unwrap_or_clone,
     ))
 }

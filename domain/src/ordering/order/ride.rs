@@ -70,16 +70,38 @@ impl Order {
     /// Computes the pay under these rules, rounded half up.
     fn pay_by(&self, rules: &Rules) -> RidePay {
         let metres = self.road.map_or(self.distance_m, |road| road.metres);
-        let exact = i128::from(rules.courier_per_km.0) * i128::from(metres);
-        let way = Money(i64::try_from((exact + 500) / 1_000).unwrap_or(0));
-        RidePay { base: rules.courier_base, way }
+
+        RidePay { base: rules.courier_base, way: way_pay(rules, metres) }
     }
 }
 
+fn way_pay(rules: &Rules, metres: u32) -> Money {
+    let exact = i128::from(rules.courier_per_km.0) * i128::from(metres);
+    Money(i64::try_from((exact + 500) / 1_000).unwrap_or(0))
+}
+
 impl OrderCase {
+    /// Sets the pay for a new door. It never falls below what a courier was offered. `onward_m` is
+    /// the way from the old door, if the courier has been there.
+    pub(crate) fn follow_door(&mut self, onward_m: Option<u32>) {
+        if self.delivery().is_none_or(|it| it.status.busy_with().is_none()) {
+            return self.fix_pay();
+        }
+        let (order, rules) = (self.order(), self.rules());
+        let agreed = order.agreed_pay(rules);
+        let least = order.corrections.least_way_pay.unwrap_or(agreed.way);
+        let ridden = onward_m.map_or(least, |it| Money(agreed.way.0 + way_pay(rules, it).0));
+        let way = order.pay_by(rules).way.max(ridden);
+        self.order_mut().corrections.least_way_pay = Some(ridden);
+        self.order_mut().ride_pay = Some(RidePay { way, ..agreed });
+    }
+
     /// Stores the pay under the current rules, so that later ones do not change an offer. A new
     /// order has it already: so an offer writes the order only if the rates have changed.
     pub(crate) fn fix_pay(&mut self) {
+        if self.order().corrections.least_way_pay.is_some() {
+            self.order_mut().corrections.least_way_pay = None;
+        }
         let pay = self.delivery().map(|_| self.order().pay_by(self.rules()));
         if self.level().has(Rule::PayByRoad) && self.order().ride_pay != pay {
             self.order_mut().ride_pay = pay;

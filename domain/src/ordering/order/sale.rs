@@ -49,7 +49,7 @@ pub(crate) fn sell(
     check(wanted, stamp.at)?;
     let restaurant = city.restaurant(wanted.restaurant_id)?.ok_or(Rejection::RestaurantUnknown)?;
     let terms = terms_of(city, founded)?;
-    let sold_at = sold_at(wanted.when, stamp.at);
+    let sold_at = wanted.when.sold_at(stamp.at);
     takes_orders(&restaurant, founded, &terms, wanted.fulfilment, sold_at)?;
     // A quote keeps the kind of distance that it was priced with.
     let by_road = promised.is_some() || terms.dispatch.at(stamp.at).road_fees;
@@ -67,22 +67,52 @@ pub(crate) fn sell(
     if receipt.dishes < restaurant.profile.minimum {
         return Err(Rejection::BelowMinimum { minimum: restaurant.profile.minimum.0 }.into());
     }
+    let plan = planned(&restaurant, &terms, wanted, stamp)?;
+    let stock = reserve(city, restaurant.id, &portions(&receipt), plan.kitchen_at)?;
+    let slot = take(city, founded, &restaurant, wanted, &plan, &receipt, stamp)?;
+    let coupon = redemption.map(|found| redeem(found, &receipt)).transpose()?;
+    Ok(Sale { restaurant, terms, receipt, plan, stock, slot, coupon, road })
+}
+
+/// Plans the times of an order. Rejects a time at which the desk has paused such orders.
+pub(crate) fn planned(
+    restaurant: &Restaurant,
+    terms: &CityTerms,
+    wanted: &OrderRequest,
+    stamp: &Stamp,
+) -> Result<OrderPlan, Rejection> {
+    let (door, at) =
+        (wanted.destination.as_ref().map(|it| it.position), wanted.when.sold_at(stamp.at));
+    let disruptions = terms.disruptions_for(wanted.fulfilment, door, stamp.at);
+    disruptions.require_open(restaurant.id, at)?;
+    let extra_ms = disruptions.extra_ms(restaurant.id, at);
     let preparation_ms = match wanted.when {
         OrderTiming::Asap => restaurant.preparation_ms_at(stamp.at),
         OrderTiming::Slot { start } => {
             restaurant.slot_preparation_ms(start, wanted.way_ms(), stamp.level)
         }
     };
-    let mut plan = plan(stamp.at, wanted.when, preparation_ms, wanted.way_ms());
+    let mut plan = plan(stamp.at, wanted.when, preparation_ms, wanted.way_ms() + extra_ms);
     let learnt = wanted.forecast.and_then(|forecast| forecast.window);
     if let (OrderTiming::Asap, Some(window)) = (wanted.when, learnt) {
         // Busy mode is added here, since it may have begun after the quote was made.
-        plan.promised = window.after(stamp.at.plus_ms(restaurant.busy_ms_at(stamp.at)))?;
+        plan.promised =
+            window.after(stamp.at.plus_ms(restaurant.busy_ms_at(stamp.at) + extra_ms))?;
     }
-    let stock = reserve(city, restaurant.id, &portions(&receipt), plan.kitchen_at)?;
-    let slot = take(city, founded, &restaurant, wanted, &plan, &receipt, stamp)?;
-    let coupon = redemption.map(|found| redeem(found, &receipt)).transpose()?;
-    Ok(Sale { restaurant, terms, receipt, plan, stock, slot, coupon, road })
+    Ok(OrderPlan { is_slowed: extra_ms > 0, ..plan })
+}
+
+/// Checks the start of a time slot.
+pub(crate) fn check_time(when: OrderTiming, now: Timestamp) -> Result<(), Rejection> {
+    if let OrderTiming::Slot { start } = when {
+        if start.0.rem_euclid(SLOT_MS) != 0 {
+            return Err(field::invalid("/when/slot", "a full quarter of an hour, such as 18:15"));
+        }
+        if !SCHEDULED_MS.contains(&start.ms_since(now)) {
+            return Err(field::invalid("/when/slot", "from 30 minutes to 6 days ahead"));
+        }
+    }
+    Ok(())
 }
 
 /// Checks that required fields are present and the others absent.
@@ -97,14 +127,7 @@ fn check(wanted: &OrderRequest, now: Timestamp) -> Result<(), Rejection> {
             return Err(field::invalid("/address", "no address for pickup orders"));
         }
     }
-    if let OrderTiming::Slot { start } = wanted.when {
-        if start.0.rem_euclid(SLOT_MS) != 0 {
-            return Err(field::invalid("/when/slot", "a full quarter of an hour, such as 18:15"));
-        }
-        if !SCHEDULED_MS.contains(&start.ms_since(now)) {
-            return Err(field::invalid("/when/slot", "from 30 minutes to 6 days ahead"));
-        }
-    }
+    check_time(wanted.when, now)?;
     if let Some(code) = &wanted.coupon_code {
         field::letters("/coupon_code", code, CODE_LETTERS)?;
     }
@@ -115,14 +138,6 @@ fn check(wanted: &OrderRequest, now: Timestamp) -> Result<(), Rejection> {
         }
     }
     Ok(())
-}
-
-/// The moment at which the kitchen must be open. The prices of this moment apply.
-fn sold_at(when: OrderTiming, now: Timestamp) -> Timestamp {
-    match when {
-        OrderTiming::Asap => now,
-        OrderTiming::Slot { start } => start,
-    }
 }
 
 /// Checks that the restaurant takes orders of this kind at this moment.
@@ -145,7 +160,7 @@ pub(crate) fn takes_orders(
 }
 
 /// Checks that the restaurant delivers to the destination. Returns the zone.
-fn reaches<'a>(
+pub(crate) fn reaches<'a>(
     restaurant: &Restaurant,
     terms: &'a CityTerms,
     wanted: &OrderRequest,
@@ -201,7 +216,7 @@ fn priced(
         time_zone: &founded.time_zone,
         menu_version: restaurant.menu_version,
         terms_version: terms.version,
-        at: sold_at(wanted.when, at),
+        at: wanted.when.sold_at(at),
         fulfilment: wanted.fulfilment,
         distance_m,
         restaurant_fee: restaurant.profile.delivery_fee,
@@ -233,7 +248,7 @@ fn check_still_on_menu(
 }
 
 /// Checks the position and the size of the address.
-fn check_destination(destination: &Destination) -> Result<(), Rejection> {
+pub(crate) fn check_destination(destination: &Destination) -> Result<(), Rejection> {
     field::position("/address/position", destination.position)?;
     field::sealed("/address", &destination.address)
 }

@@ -16,6 +16,16 @@ pub enum OrderTiming {
     Slot { start: Timestamp },
 }
 
+impl OrderTiming {
+    /// The moment at which the kitchen must be open. The prices of this moment apply.
+    pub fn sold_at(self, now: Timestamp) -> Timestamp {
+        match self {
+            Self::Asap => now,
+            Self::Slot { start } => start,
+        }
+    }
+}
+
 /// A promised period of time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Window {
@@ -80,6 +90,8 @@ pub(crate) struct OrderPlan {
     pub(crate) kitchen_at: Timestamp,
     /// When the food should be ready.
     pub(crate) ready_at: Timestamp,
+    /// True if a disruption has added minutes.
+    pub(crate) is_slowed: bool,
 }
 
 /// Plans an order. `way_ms` is 0 for pickup.
@@ -94,12 +106,17 @@ pub(crate) fn plan(
             let ready_at = now.plus_ms(preparation_ms);
             let from = ready_at.plus_ms(way_ms);
             let promised = Window { from, to: from.plus_ms(ASAP_WINDOW_MS) };
-            OrderPlan { promised, kitchen_at: now, ready_at }
+            OrderPlan { promised, kitchen_at: now, ready_at, is_slowed: false }
         }
         OrderTiming::Slot { start } => {
             let ready_at = start.plus_ms(-way_ms);
             let promised = Window { from: start, to: start.plus_ms(SLOT_MS) };
-            OrderPlan { promised, kitchen_at: ready_at.plus_ms(-preparation_ms).max(now), ready_at }
+            OrderPlan {
+                promised,
+                kitchen_at: ready_at.plus_ms(-preparation_ms).max(now),
+                ready_at,
+                is_slowed: false,
+            }
         }
     }
 }

@@ -31,4 +31,11 @@ pub enum StepKind {
     HandOver,
     /// The kitchen is asked to cook the order again.
     Remake,
+    /// Door, contact, note, time or dishes have changed.
+    Changed,
+    /// The kitchen has a new note or time, or is asked for more dishes.
+    TicketChanged,
+    ReadyUndone,
+    /// The desk has corrected a wrong "delivered".
+    Corrected,
 }

@@ -119,7 +119,7 @@ pub struct Receipt {
     /// Version of the city's terms with which the basket was priced.
     #[serde(default)]
     pub terms_version: u64,
-    /// Increases with each substitution. The total never increases.
+    /// Increases with each change of the dishes or of the delivery fee.
     #[serde(default)]
     pub revision: u32,
 }

@@ -3,6 +3,7 @@
 
 use super::rounding::{bounded, share};
 use super::{Receipt, ReceiptLine, TaxLine};
+use crate::city::Taxes;
 use crate::claim::ClaimLine;
 use crate::money::Money;
 use std::collections::BTreeMap;
@@ -99,18 +100,51 @@ impl Receipt {
                 next.lines.remove(line);
             }
         }
-        if let Some(coupon) = &mut next.coupon {
-            coupon.amount = Money(next.discount.0 + next.delivery_discount.0);
+        next.revised(taxes)
+    }
+
+    /// Adds priced lines. Fees and discount stay. `None` if the total exceeds the limit.
+    pub fn with_lines(&self, lines: &[ReceiptLine]) -> Option<Self> {
+        let (mut next, mut taxes) = (self.clone(), ReceiptTaxes::of(self));
+        for line in lines {
+            let line =
+                ReceiptLine { tax: line.tax_after(Money::ZERO, self.tax_on_top), ..line.clone() };
+            taxes.count(&line, 1);
+            next.dishes = next.dishes.checked_add(line.total)?;
+            next.lines.push(line);
+        }
+        next.revised(taxes)
+    }
+
+    /// Sets the delivery fee, of which a coupon pays no more than before. `rates` count only if the
+    /// receipt has had no fee yet.
+    pub(crate) fn with_delivery_fee(&self, fee: Money, rates: &Taxes) -> Option<Self> {
+        let usual = || (rates.fees_class.clone(), rates.rate(Some(&rates.fees_class)));
+        let (class, rate) = self.tax_of_fees().map_or_else(usual, |it| (it.class, it.millionths));
+        let (mut next, mut taxes) = (self.clone(), ReceiptTaxes::of(self));
+        (next.delivery_fee, next.delivery_discount) = (fee, self.delivery_discount.min(fee));
+        let [old, new] = [self, &next].map(|it| it.delivery_fee.0 - it.delivery_discount.0);
+        next.delivery_tax = super::rounding::tax(Money(new), rate, self.tax_on_top);
+        let more_tax = Money(next.delivery_tax.0 - self.delivery_tax.0);
+        taxes.tax.0 += more_tax.0;
+        super::count(&mut taxes.table, &class, rate, Money(new - old), more_tax);
+        next.revised(taxes)
+    }
+
+    /// Completes a changed receipt with its sums and the next revision.
+    fn revised(mut self, taxes: ReceiptTaxes) -> Option<Self> {
+        if let Some(coupon) = &mut self.coupon {
+            coupon.amount = Money(self.discount.0 + self.delivery_discount.0);
         }
         if self.tax_on_top {
-            next.tax_added = taxes.tax;
+            self.tax_added = taxes.tax;
         } else {
-            next.tax_included = taxes.tax;
+            self.tax_included = taxes.tax;
         }
-        next.taxes = taxes.table;
-        next.total = bounded(next.sum())?;
-        next.revision = self.revision.checked_add(1)?;
-        Some(next)
+        self.taxes = taxes.table;
+        self.total = bounded(self.sum())?;
+        self.revision = self.revision.checked_add(1)?;
+        Some(self)
     }
 
     /// Returns a receipt line with a lower quantity, to pass to [`Receipt::replaced`]. `None` if

@@ -189,6 +189,10 @@ fn ended_at(order: &Order) -> Option<Timestamp> {
             | StepKind::KitchenDue
             | StepKind::HandOver
             | StepKind::Remake
+            | StepKind::Changed
+            | StepKind::TicketChanged
+            | StepKind::ReadyUndone
+            | StepKind::Corrected
             | StepKind::SubstitutionProposed
             | StepKind::SubstitutionAnswered
             | StepKind::Refunded => None,

@@ -269,6 +269,7 @@ pub(crate) fn clear_order(order: &mut Order) {
     order.note = Sealed::default();
     order.contact = None;
     order.allergies = None;
+    order.phone_tag = None;
 }
 
 /// Removes the customer's personal data from a delivery.

@@ -29,6 +29,9 @@ pub struct Tab {
     /// Erased accounts with the same contact, newest first. Their coupons count as used.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub earlier: Vec<AccountId>,
+    /// Vouchers that the person has got or given lately, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub vouchers: Vec<crate::coupon::Voucher>,
 }
 
 /// Marks a debt as paid or waived. Allowed for support staff and operators.

@@ -3,6 +3,7 @@
 pub(crate) mod certificates;
 pub(crate) mod day_start;
 mod dispatch;
+pub(crate) mod disruption;
 pub(crate) mod founding;
 pub(crate) mod lost_key;
 mod map;
@@ -22,6 +23,7 @@ pub use certificates::{
 };
 pub use day_start::DayStart;
 pub use dispatch::{DispatchTerms, Misfit, TRIP_ORDERS, VehicleLimits};
+pub use disruption::{Disruption, Disruptions, EndDisruption};
 pub use founding::FoundCity;
 pub use lost_key::{RecoverContact, ReplaceLostKey};
 pub use map::{

@@ -143,6 +143,7 @@ fn rolled(terms: CityTerms, at: Timestamp) -> CityTerms {
         selling: terms.selling.rolled(at),
         day: terms.day.rolled(at),
         revision: terms.revision,
+        disruptions: terms.disruptions,
     }
 }
 

@@ -35,6 +35,8 @@ pub struct CityTerms {
     pub day: ScheduledValue<DayStart>,
     /// Log index of the last change.
     pub revision: u64,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub disruptions: Vec<super::Disruption>,
 }
 
 /// A value, and one that replaces it at a later moment.
@@ -178,6 +180,7 @@ impl CityTerms {
             selling: ScheduledValue::default(),
             day: ScheduledValue::default(),
             revision: 0,
+            disruptions: Vec::new(),
         }
     }
 

@@ -197,6 +197,7 @@ fn free(script: &mut Script, at: &str) -> Vec<String> {
     let founded = script.city.city.clone().unwrap();
     let terms = crate::city::terms_of(&script.city, &founded).unwrap();
     let sought = SlotQuery {
+        door: None,
         fulfilment: Fulfilment::Pickup,
         way_ms: 0,
         dishes: 1,

@@ -86,7 +86,7 @@ proptest! {
         kitchen.availability.until = Some(later(now, pause));
         let mut founded = (*script.city.city().unwrap().unwrap()).clone();
         founded.time_zone = zone.to_owned();
-        let sought = SlotQuery {
+        let sought = SlotQuery { door: None,
             fulfilment: if ride == 0 { Fulfilment::Pickup } else { Fulfilment::Delivery },
             way_ms: later(now, ride).ms_since(now),
             dishes: 1,

@@ -463,6 +463,7 @@ pub(crate) fn dish(place: usize) -> Dish {
 pub(crate) fn coupon(gives: CouponDiscount) -> Coupon {
     Coupon {
         owner: None,
+        only_for: None,
         id: CouponId::of(NUMBER, "hello"),
         terms: CouponTerms {
             code: "hello".to_owned(),

@@ -51,7 +51,7 @@ pub(crate) struct AssessmentRequest<'a> {
     pub(crate) destination: Option<&'a Destination>,
     pub(crate) total: Money,
     pub(crate) coupon: bool,
-    /// The existing order, if the customer only changes the payment.
+    /// The existing order, if the customer changes it or its payment.
     pub(crate) before: Option<&'a Order>,
 }
 
@@ -97,17 +97,24 @@ pub(crate) fn judge(
     let links = OrderLinks {
         customer_id: asked.customer.id,
         carries: asked.customer.courier.is_some(),
-        fresh: traces.keys().copied().filter(|key| asked.is_new(*key)).collect(),
+        fresh: traces.keys().copied().filter(|key| asked.is_new(*key, founded)).collect(),
     };
     for trace in traces.values_mut() {
         links.tell(trace, stamp.at);
     }
     count_order(&mut traces, stamp.at, asked, &links.fresh);
     let mut values = values(&traces, stamp.at, asked, median);
-    if let Some(known) = asked.before.and_then(|order| order.assessment.as_ref()) {
-        // The stored totals now include this order, so the value from before is kept.
+    if let Some(order) = asked.before
+        && let Some(known) = &order.assessment
+    {
+        // The stored totals now include this order, so the value from before is scaled.
         let share = Signal::TotalPercentOfMedian;
-        values.set(share, known.values.get(share));
+        let (before, total) = (known.values.get(share), order.placed_receipt().total);
+        let is_same = asked.total == order.receipt.total || total.is_zero();
+        values.set(
+            share,
+            if is_same { before } else { before.saturating_mul(asked.total.0) / total.0 },
+        );
     }
     let points = set.points(&values);
     let believed = pass.is_some_and(|until| stamp.at < until);
@@ -120,10 +127,13 @@ pub(crate) fn judge(
 
 impl AssessmentRequest<'_> {
     /// Whether the order has not been counted in this fraud history yet.
-    fn is_new(&self, key: TraceKey) -> bool {
+    fn is_new(&self, key: TraceKey, founded: &City) -> bool {
         let Some(order) = self.before else { return true };
         match key {
-            TraceKey::Account(_) | TraceKey::Address(_) => false,
+            TraceKey::Account(_) => false,
+            TraceKey::Address(_) => {
+                order.door().is_some_and(|it| TraceKey::door(founded.number, it) != key)
+            }
             TraceKey::Device(_) | TraceKey::Card(_) => !order.marks.keys().any(|it| it == key),
         }
     }
@@ -350,13 +360,17 @@ impl AssessedOrder {
         if self.verdict() == FraudVerdict::Review {
             self.hold(city, stamp, case)?;
         }
-        let order = case.order_mut();
-        order.marks = self.marks;
-        order.assessment = Some(Box::new(self.assessment));
+        case.order_mut().assessment = Some(Box::new(self.keep_traces(case)));
+        Ok(())
+    }
+
+    /// Stores only the marks and the changed histories.
+    pub(crate) fn keep_traces(self, case: &mut OrderCase) -> Assessment {
+        case.order_mut().marks = self.marks;
         for trace in self.traces.into_values() {
             case.traces().put(trace);
         }
-        Ok(())
+        self.assessment
     }
 
     /// Opens a fraud case for the order, or updates an open one.

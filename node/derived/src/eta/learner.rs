@@ -64,6 +64,7 @@ impl Eta {
     pub fn note(&self, event: &Event) {
         let (plan, ended) = match *event {
             Event::OrderAccepted { order_id, restaurant_id, ready_at }
+            | Event::ReadyUndone { order_id, restaurant_id, ready_at, .. }
             | Event::OrderDelayed { order_id, restaurant_id, ready_at, .. } => {
                 (Some((restaurant_id, order_id, Some(ready_at))), None)
             }

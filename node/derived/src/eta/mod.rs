@@ -161,7 +161,15 @@ impl Eta {
         }
         let survey = self.survey();
         let delivered = delivery.and_then(|it| survey.at_door(order, &Arc::new(it.clone())));
-        let arrival = delivered.unwrap_or_else(|| survey.by_kitchen(order));
+        let mut arrival = delivered.unwrap_or_else(|| survey.by_kitchen(order));
+        // The desk knows of a delay that the past orders do not show.
+        if order.corrections.slowed && delivery.is_some_and(|it| it.food_with().is_none()) {
+            let extra_ms = order.promised.from.ms_since(arrival.from.0).max(0);
+            let Arrival { from, to, early, likely, late, .. } = &mut arrival;
+            [from, to, early, likely, late]
+                .into_iter()
+                .for_each(|at| at.0 = at.0.plus_ms(extra_ms));
+        }
         Some(self.shown.choose((order.id, order.revision), arrival, survey.now))
     }
 }

@@ -164,7 +164,7 @@ impl Survey<'_> {
                 // The courier is about to lose these.
                 waiting.extend(run.held.extract_if(.., |(it, _)| awaits_pickup(it)).map(|it| it.1));
             }
-            let coming = courier.coming_shift(self.now);
+            let coming = courier.coming_shifts(self.now);
             shifts.extend(coming.map(|it| [it.from.0 as f64, it.until.0 as f64]));
             let Some(mut lane) = self.lane(&run, is_present, &terms, &planned_ms) else { continue };
             shifts.extend(is_present.then_some([lane.now, lane.until]));

@@ -14,7 +14,7 @@ impl Kitchens {
     }
 
     /// Returns whether any restaurant is open for deliveries.
-    pub(crate) fn any_delivers(&self, at: Timestamp) -> bool {
+    pub fn any_delivers(&self, at: Timestamp) -> bool {
         let table = self.table.load();
         let context = (&*self.time_zone, table.terms.as_deref());
         table.all().any(|(_, kitchen)| kitchen.state(Fulfilment::Delivery, at, context).open)

@@ -4,6 +4,7 @@
 
 mod counts;
 mod list;
+mod times;
 
 use super::kitchens::{Kitchen, Kitchens};
 use super::offers::Offer;
@@ -93,6 +94,7 @@ pub struct Door<'a> {
     /// Delivery terms for the customer's address. `None` for pickup, and if no restaurant delivers
     /// there.
     way: Option<TripFee>,
+    disruptions: domain::city::Disruptions,
     /// Whether a search needs prices, diets and allergens of all dishes.
     needs_dishes: bool,
     /// Distance in metres at which a restaurant's search score is half of that at distance 0.
@@ -175,6 +177,8 @@ impl<'a> Door<'a> {
                 way_to(table.terms.as_deref(), place, now, at, &kitchens.time_zone)
             }
         };
+        let disruptions =
+            table.terms.as_ref().map(|it| it.disruptions_for(fulfilment, Some(place), now));
         let cuisine_bits = cuisine_bits(filters.cuisines.iter().map(String::as_str));
         let here = kitchens.area.metres(place);
         let needs_dishes = filters.ask_for_dishes();
@@ -189,6 +193,7 @@ impl<'a> Door<'a> {
             cuisine_bits,
             here,
             way,
+            disruptions: disruptions.unwrap_or_default(),
             needs_dishes,
             half_score_m,
             rating_share,
@@ -348,7 +353,7 @@ impl<'a> Door<'a> {
 
     fn seen<'k>(&'k self, kitchen: &'k Kitchen) -> Listing<'k> {
         let Occasion { place, fulfilment, at, .. } = self.question;
-        let (from, pace) = (kitchen.departure(at), kitchen.pace.as_ref());
+        let (from, pace) = (self.departure(kitchen, at), kitchen.pace.as_ref());
         let to = Trip::of(&from, pace, place, fulfilment, self.way.as_ref());
         Listing {
             kitchen,
@@ -366,21 +371,8 @@ impl<'a> Door<'a> {
 
     fn to(&self, kitchen: &Kitchen) -> Trip {
         let Occasion { place, fulfilment, at, .. } = self.question;
-        let (from, pace) = (kitchen.departure(at), kitchen.pace.as_ref());
+        let (from, pace) = (self.departure(kitchen, at), kitchen.pace.as_ref());
         Trip::of(&from, pace, place, fulfilment, self.way.as_ref())
-    }
-
-    fn state(&self, kitchen: &Kitchen, at: Timestamp) -> OpenState {
-        let context = (&*self.kitchens.time_zone, self.table.terms.as_deref());
-        kitchen.state(self.question.fulfilment, at, context)
-    }
-
-    fn is_open(&self, spot: &Spot, kitchen: &Kitchen, at: Timestamp) -> bool {
-        let known = spot.is_open(self.question.fulfilment, at);
-        known.unwrap_or_else(|| {
-            self.spend(CALENDAR_STEPS);
-            self.state(kitchen, at).open
-        })
     }
 
     /// Approximate distance from the customer to a restaurant, in metres. `None` if the restaurant

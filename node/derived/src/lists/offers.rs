@@ -180,6 +180,7 @@ mod tests {
             version: 1,
             revision: 1,
             owner: None,
+            only_for: None,
         })
     }
 

@@ -7,6 +7,8 @@ use api::hours::{ClosedReason, OpenState};
 use api::wire::Time;
 use domain::calendar::{Calendar, DayRule, LocalDate};
 use domain::city::CityTerms;
+use domain::city::Disruptions;
+use domain::ids::RestaurantId;
 use domain::order::Fulfilment;
 use domain::quality::MeasureLevel;
 use domain::restaurant::{AvailabilityMode, Restaurant, UnavailableReason};
@@ -62,6 +64,32 @@ pub fn state(
             closed(next_open, why)
         }
     }
+}
+
+/// Applies the desk's pauses to the states that a restaurant has by itself.
+pub fn with_pauses(
+    disruptions: &Disruptions,
+    id: RestaurantId,
+    at: Timestamp,
+    own: impl Fn(Timestamp) -> OpenState,
+) -> OpenState {
+    let opens = |at| {
+        let state = own(at);
+        if state.open { Some(at) } else { state.next_open.map(|it| it.0) }
+    };
+    let state = own(at);
+    if disruptions.0.is_empty() {
+        return state;
+    }
+    let (first, mut next) = (opens(at), opens(at));
+    while let Some(end) = next.and_then(|at| disruptions.paused_until(id, at)) {
+        next = opens(end);
+    }
+    if next == first {
+        return state;
+    }
+    let reason = if state.open { Some(ClosedReason::Paused) } else { state.reason };
+    OpenState { reason, ..OpenPeriod::closed(next, at, at, at).state }
 }
 
 /// Times at which a restaurant takes orders for delivery or for pickup, from an hour ago until

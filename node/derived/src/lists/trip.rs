@@ -46,6 +46,12 @@ impl Departure {
         let Profile { position, delivery_fee, minimum, preparation_ms, .. } = restaurant.profile;
         Self { position, delivery_fee, minimum, preparation_ms, busy_ms: restaurant.busy_ms_at(at) }
     }
+
+    /// Adds the extra time of a disruption.
+    #[must_use]
+    pub fn later(self, extra_ms: i64) -> Self {
+        Self { busy_ms: self.busy_ms + extra_ms, ..self }
+    }
 }
 
 /// Distance in metres between a restaurant and an address, as in a price quote.

@@ -58,7 +58,7 @@ impl Staff {
             let assumed = (*state == ShiftState::Working)
                 .then(|| next.map_or(self.open_end, |next| next.from.min(self.open_end)));
             courier.shift_until.or(assumed).is_some_and(|until| at < until)
-                || next.is_some_and(|next| (next.from..next.until).contains(&at))
+                || courier.coming_shifts(self.now).any(|next| (next.from..next.until).contains(&at))
         });
         there.count()
     }
@@ -75,6 +75,7 @@ impl Staff {
             state: *state,
             shift_until: courier.shift_until.map(Time),
             next_shift: courier.announced_shift(self.now).map(Into::into),
+            later_shifts: api::shifts::NextShift::later(courier, self.now),
         });
         let rows: Vec<CourierShifts> = rows.collect();
         let others = self.couriers.len() - rows.len();

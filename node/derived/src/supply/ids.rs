@@ -84,7 +84,11 @@ impl ActiveIds {
             Event::CourierWentOnline { courier_id } => {
                 self.couriers.insert(courier_id, at);
             }
-            Event::OrderPending { order_id, .. } if self.orders.len() < ORDERS => {
+            Event::OrderPending { order_id, .. }
+            | Event::OrderChanged { order_id, .. }
+            | Event::DeliveredCorrected { order_id, under_way: true, .. }
+                if self.orders.len() < ORDERS =>
+            {
                 self.orders.insert(order_id, Timestamp::default());
             }
             Event::OrderCompleted { order_id, .. }

@@ -373,7 +373,11 @@ fn update_legs(
 ) {
     let (now, area) = (clock::now(), tracking.shared.area);
     let newest = tracking.newest_fix(id, now);
-    legs.retain(|leg| deliveries.iter().any(|it| it.delivery.order_id == leg.order_id));
+    // An order that was reopened begins a new leg.
+    legs.retain(|leg| {
+        let mut own = deliveries.iter().filter(|it| it.delivery.order_id == leg.order_id);
+        own.any(|it| it.ended_at.is_some() || leg.ended_at().is_none())
+    });
     for DeliveryFacts { delivery, ended_at, is_trail_settled } in deliveries {
         let known = legs.iter().position(|leg| leg.order_id == delivery.order_id);
         let number = known.unwrap_or_else(|| {
@@ -398,6 +402,10 @@ fn update_legs(
             continue;
         }
         leg.fence = delivery.fence;
+        let door = area.metres(delivery.drop);
+        if leg.door != door {
+            (leg.door, leg.next_stop) = (door, None);
+        }
         leg.stage = stage_of(delivery.status.state());
         let has_food = leg.stage != Stage::BeforePickUp;
         leg.target = area.metres(if has_food { delivery.drop } else { delivery.pickup });

@@ -421,4 +421,67 @@ texts! {
         pt "Um webhook foi desligado: já não vale o papel ou a chave com que foi criado."
         fr "Un webhook a été coupé : le rôle ou la clé qui l'a créé n'est plus valable."
     }
+    OrderMessage {
+        en "You have a new message about order {number}."
+        de "Sie haben eine neue Nachricht zu Bestellung {number}."
+        es "Tiene un mensaje nuevo sobre el pedido {number}."
+        pt "Tem uma nova mensagem sobre a encomenda {number}."
+        fr "Vous avez un nouveau message pour la commande {number}."
+    }
+    CourierMessage {
+        en "New message about delivery {number}."
+        de "Neue Nachricht zu Lieferung {number}."
+        es "Mensaje nuevo sobre la entrega {number}."
+        pt "Nova mensagem sobre a entrega {number}."
+        fr "Nouveau message pour la livraison {number}."
+    }
+    OperatorsMessage {
+        en "A message in order {number} waits for an answer."
+        de "Eine Nachricht in Bestellung {number} wartet auf Antwort."
+        es "Un mensaje del pedido {number} espera respuesta."
+        pt "Uma mensagem da encomenda {number} aguarda resposta."
+        fr "Un message de la commande {number} attend une réponse."
+    }
+    CourierChanged {
+        en "Delivery {number} has changed. Please check it in the app."
+        de "Lieferung {number} hat sich geändert. Bitte in der App nachsehen."
+        es "La entrega {number} ha cambiado. Revísela en la app."
+        pt "A entrega {number} mudou. Veja na app."
+        fr "La livraison {number} a changé. Voyez dans l'appli."
+    }
+    KitchenChanged {
+        en "Order {number} has a change. Please look at it."
+        de "Bestellung {number} hat eine Änderung. Bitte ansehen."
+        es "El pedido {number} tiene un cambio. Revíselo."
+        pt "A encomenda {number} tem uma alteração. Veja-a."
+        fr "La commande {number} a une modification. Merci de la regarder."
+    }
+    OrderChanged {
+        en "Order {number} was changed."
+        de "Bestellung {number} wurde geändert."
+        es "El pedido {number} se ha modificado."
+        pt "A encomenda {number} foi alterada."
+        fr "La commande {number} a été modifiée."
+    }
+    AdditionRefused {
+        en "{restaurant} cannot add the dishes to order {number}."
+        de "{restaurant} kann Bestellung {number} nicht mehr ergänzen."
+        es "{restaurant} no puede añadir los platos al pedido {number}."
+        pt "{restaurant} não pode juntar os pratos à encomenda {number}."
+        fr "{restaurant} ne peut pas compléter la commande {number}."
+    }
+    OrderUnderWay {
+        en "Order {number} is still on its way. It was reported as delivered by mistake."
+        de "Bestellung {number} ist noch unterwegs. Sie wurde zu früh als zugestellt gemeldet."
+        es "El pedido {number} sigue en camino. Se marcó como entregado por error."
+        pt "A encomenda {number} ainda está a caminho. Foi dada como entregue por engano."
+        fr "La commande {number} est encore en route. Elle a été dite livrée par erreur."
+    }
+    VoucherGiven {
+        en "You have a voucher for {amount}. You find it at your next checkout."
+        de "Sie haben einen Gutschein über {amount}. Sie finden ihn beim nächsten Bezahlen."
+        es "Tiene un vale de {amount}. Lo verá al pagar su próximo pedido."
+        pt "Tem um vale de {amount}. Vai encontrá-lo ao pagar a próxima encomenda."
+        fr "Vous avez un bon de {amount}. Vous le trouverez au prochain paiement."
+    }
 }

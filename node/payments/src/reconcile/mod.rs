@@ -416,9 +416,12 @@ impl Reconciler {
         }
         let key = difference_key(&difference.gateway_ref, difference.kind);
         let (ours, theirs) = (&difference.ours, &difference.theirs);
-        let same = |known: Arc<Difference>| known.ours == *ours && known.theirs == *theirs;
-        let known = view.difference(key).ok().flatten().is_some_and(same);
-        if look.dry_run || known || self.propose(record).await {
+        let same = |known: &Arc<Difference>| known.ours == *ours && known.theirs == *theirs;
+        let known = view.difference(key).ok().flatten().filter(same);
+        if known.as_ref().is_some_and(|it| it.remedy.is_some()) {
+            return;
+        }
+        if look.dry_run || known.is_some() || self.propose(record).await {
             named(&mut report.differences, difference);
         } else {
             report.left += 1;

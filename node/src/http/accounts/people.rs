@@ -252,6 +252,13 @@ impl ExportContext {
             ban,
             shift_until: courier.as_ref().and_then(|it| it.shift_until).map(Time),
             next_shift: courier.as_ref().and_then(|it| it.next_shift).map(Into::into),
+            later_shifts: courier
+                .iter()
+                .flat_map(|it| &it.later_shifts)
+                .map(|it| (*it).into())
+                .collect(),
+            order_messages: crate::http::orders::messages::written_by(view, vault, id)?,
+            vouchers: crate::http::money::vouchers::unused(facts, view, id)?,
             courier_work: courier.as_ref().map(|it| work_of(facts, vault, view, it)).transpose()?,
             courier_rejection: courier.and_then(|it| rejection(vault, id, it.decision.as_ref())),
             notifications: notices::render_preferences(&preferences),

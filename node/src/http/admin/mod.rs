@@ -3,6 +3,7 @@
 mod audit;
 mod bans;
 mod contacts;
+mod disruptions;
 mod fraud;
 mod lookup;
 mod overview;
@@ -11,11 +12,12 @@ mod rescue;
 mod roles;
 pub(super) mod routes;
 mod stranded;
+mod table;
 mod terms;
 
 use super::menus::menu_input::convert_menu;
 use super::orders::OrderStateQuery;
-use super::orders::render::{self, OrderAudience};
+use super::orders::render::{self};
 use super::request::auth::{Operator, Writes};
 use super::request::body::Json;
 use super::request::error::{ApiError, ApiResult};
@@ -45,7 +47,6 @@ use domain::restaurant::{ApproveRestaurant, Restaurant};
 use domain::{Actor, Command, Rejection, Rule, Stamp};
 use node_derived::lists::kitchens::Kitchens;
 use node_people::contacts::Contacts;
-use node_people::vault::Vault;
 use node_process::clock;
 use node_process::facts::CityFacts;
 use serde::Deserialize;
@@ -233,8 +234,8 @@ impl OrdersQuery {
     responses((status = 200, body = Page<api::orders::Order>, description = "One page")))]
 pub(super) async fn orders(
     State(facts): State<Arc<CityFacts>>,
-    State(vault): State<Vault>,
-    _: Operator,
+    State(parts): State<super::AppState>,
+    operator: Operator,
     reads: Reads,
     Params(asked): Params<OrdersQuery>,
     Params(by_state): Params<OrderStateQuery>,
@@ -261,8 +262,7 @@ pub(super) async fn orders(
         view.restaurant(id)?.ok_or_else(|| ApiError::new(Code::RestaurantUnknown))?;
     }
     let page = view.find_orders(&wanted, cursor, limit)?;
-    let render =
-        |order: Arc<Order>| render::order(&facts, &vault, &view, &order, OrderAudience::Operator);
+    let render = |order: Arc<Order>| table::table_row(&parts, &view, operator.role, &order);
     Ok((FdIndex(index), axum::Json(order_page(page, render)?)))
 }
 

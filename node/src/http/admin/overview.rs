@@ -32,6 +32,8 @@ use storage::{CityView, Error, PAGE};
 
 /// Maximum number of problems that the operators' overview lists.
 const NEEDS: usize = 100;
+/// Time before the end of the last shift from which the overview warns.
+const LAST_SHIFT_MS: i64 = 45 * domain::time::MINUTE_MS;
 
 /// Count open orders and deliveries, and list problems that need an operator
 ///
@@ -70,7 +72,12 @@ impl OverviewSource<'_> {
         let (mut counts, mut needs) = (OverviewCounts::default(), Vec::new());
         (counts.restaurants_open, counts.restaurants_unapproved) =
             self.kitchens.open_and_unapproved(self.now);
-        self.couriers(&mut counts)?;
+        let shifts = self.couriers(&mut counts)?;
+        if self.level.has(Rule::Corrections) {
+            needs.extend(self.last_shift(shifts));
+            let oldest = self.view.open_differences()?.iter().map(|it| it.found_at).min();
+            needs.extend(oldest.map(|since| bare(NeedKind::PaymentDifference, since)));
+        }
         self.orders(&mut counts, &mut needs)?;
         self.queues(&mut counts, &mut needs)?;
         needs.sort_by_key(|need| (need.kind, need.since.0));
@@ -133,9 +140,11 @@ impl OverviewSource<'_> {
         let silent = order.unanswered_at.map(|at| (NeedKind::KitchenSilent, at, cause));
         let late = is_late(order, self.now);
         let late = late.then_some((NeedKind::OrderLate, order.promised.to, None));
-        Ok(found.or(silent).or(late).map(|(kind, since, detail)| AttentionItem {
+        let courier_id = delivery.and_then(|delivery| delivery.status.holder());
+        let asked = order.unanswered_message(courier_id).map(|it| (NeedKind::Message, it.at, None));
+        Ok(found.or(silent).or(asked).or(late).map(|(kind, since, detail)| AttentionItem {
             delivery_id: order.delivery_id,
-            courier_id: delivery.and_then(|delivery| delivery.status.holder()),
+            courier_id,
             detail: detail.map(str::to_owned),
             ..self.about(kind, since, order)
         }))
@@ -152,7 +161,24 @@ impl OverviewSource<'_> {
         }
     }
 
-    fn couriers(&mut self, counts: &mut OverviewCounts) -> Result<(), Error> {
+    /// Warns if the shifts that follow each other end soon, while a restaurant still delivers.
+    fn last_shift(&self, mut shifts: Vec<(Timestamp, Timestamp)>) -> Option<AttentionItem> {
+        shifts.sort_unstable();
+        let end =
+            shifts.iter().fold(self.now, |end, it| if it.0 <= end { end.max(it.1) } else { end });
+        let is_near = (1..=LAST_SHIFT_MS).contains(&end.ms_since(self.now));
+        (is_near && self.kitchens.any_delivers(end)).then(|| AttentionItem {
+            detail: Some(end.to_string()),
+            ..bare(NeedKind::LastShiftEnds, end.plus_ms(-LAST_SHIFT_MS))
+        })
+    }
+
+    /// Counts the couriers, and returns the start and end of their present and coming shifts.
+    fn couriers(
+        &mut self,
+        counts: &mut OverviewCounts,
+    ) -> Result<Vec<(Timestamp, Timestamp)>, Error> {
+        let mut shifts = Vec::new();
         each_courier(self.view, |courier| {
             let is_free = courier.carrying.is_empty() && courier.offered.is_none();
             counts.couriers_online += usize::from(courier.online);
@@ -162,8 +188,12 @@ impl OverviewSource<'_> {
                 usize::from(courier.online && is_free && !is_reachable);
             counts.couriers_unreachable += usize::from(courier.online && !is_reachable);
             counts.couriers_unapproved += usize::from(awaits_approval(self.view, courier)?);
+            let end = courier.shift_until.or(is_reachable.then_some(Timestamp(i64::MAX)));
+            shifts.extend(end.map(|end| (self.now, end)));
+            shifts.extend(courier.coming_shifts(self.now).map(|it| (it.from, it.until)));
             Ok(())
-        })
+        })?;
+        Ok(shifts)
     }
 
     /// Counts and lists fraud cases, claims and failed messages that wait for an operator.

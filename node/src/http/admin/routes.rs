@@ -1,6 +1,9 @@
 //! Lists the routes for running the business: approvals, roles, bans, quality, audit and terms.
 
-use super::{audit, bans, contacts, fraud, lookup, overview, quality, rescue, roles, terms};
+use super::{
+    audit, bans, contacts, disruptions, fraud, lookup, overview, quality, rescue, roles, table,
+    terms,
+};
 use crate::http::admin;
 use crate::http::request::body_limits::large_body;
 use crate::http::route_macro::routes;
@@ -11,9 +14,14 @@ pub(crate) fn all() -> SubjectRoutes {
     SubjectRoutes {
         v1: OpenApiRouter::new()
             .routes(routes!(quality::of_restaurant))
+            .routes(routes!(disruptions::disruptions))
             .routes(routes!(quality::of_courier)),
         admin: OpenApiRouter::new()
             .routes(routes!(lookup::find))
+            .routes(routes!(table::search_orders))
+            .routes(routes!(disruptions::announce_disruption))
+            .routes(routes!(disruptions::end_disruption))
+            .routes(routes!(disruptions::disrupted_orders))
             .routes(routes!(contacts::of_person))
             .routes(routes!(contacts::of_order))
             .routes(routes!(roles::list))

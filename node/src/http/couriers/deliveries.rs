@@ -3,6 +3,7 @@
 use super::meeting;
 use super::steps::{ReportedStep, Steps};
 use crate::http::orders::contact;
+use crate::http::orders::messages::conversation;
 use crate::http::orders::render::{self, OrderAudience};
 use crate::http::request::auth::CourierSelf;
 use crate::http::request::body::Json;
@@ -16,6 +17,7 @@ use api::wire::{Confirmation, Money, Time};
 use axum::extract::{Path, State};
 use axum::response::IntoResponse;
 use domain::city::{Rules, rules_at};
+use domain::correction::MessageParty;
 use domain::delivery::{Delivery, DeliveryState, DeliveryStatus, ProofNeeded};
 use domain::ids::CourierId;
 use domain::payment::PaymentStatus;
@@ -70,6 +72,7 @@ pub(crate) fn work_of(
         online: courier.online,
         shift_until: courier.shift_until.map(Time),
         next_shift: courier.announced_shift(clock::now()).map(Into::into),
+        later_shifts: api::shifts::NextShift::later(&courier, clock::now()),
         offers: offers.into_iter().flatten().collect(),
         deliveries: deliveries.collect::<ApiResult<_>>()?,
         wait_at: plans.waiting_place(view, courier_id)?,
@@ -202,6 +205,7 @@ fn assigned(
         from_courier: false,
     });
     Ok(shape::AssignedDelivery {
+        conversation: conversation(view, vault, &order, MessageParty::Courier)?,
         delivery_id: delivery.id,
         order_id: delivery.order_id,
         state,

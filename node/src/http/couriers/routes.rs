@@ -25,6 +25,7 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(couriers::online))
             .routes(routes!(shifts::put_end, shifts::drop_end))
             .routes(routes!(shifts::put_next, shifts::drop_next))
+            .routes(routes!(shifts::patch_shifts))
             .routes(routes!(couriers::positions))
             .routes(routes!(trackers::make_tracker, trackers::show_tracker, trackers::end_tracker))
             .routes(routes!(trackers::post_osmand, trackers::get_osmand))

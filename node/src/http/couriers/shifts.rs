@@ -57,7 +57,7 @@ pub(super) async fn drop_end(
 
 /// Announce a courier's next shift
 ///
-/// For the courier and for operators. It replaces the one announced before. The courier still has
+/// For the courier and for operators. It replaces the first announced one. The courier still has
 /// to go online, and is no longer expected 10 minutes after the start.
 #[utoipa::path(put, path = "/delivery/{id}/shift/next", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
@@ -85,6 +85,31 @@ pub(super) async fn drop_next(
     Path(id): Path<String>,
 ) -> ApiResult<impl IntoResponse> {
     propose(caller, log, reads, id, ShiftChange::Next(None)).await
+}
+
+/// Announce, move or withdraw one of a courier's shifts
+///
+/// For the courier and for operators. Up to 28 shifts can be announced, without overlaps.
+#[utoipa::path(patch, path = "/delivery/{id}/shifts", tag = "couriers",
+    params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
+    request_body = shape::ShiftPatch,
+    responses((status = 200, body = Confirmation, description = "Done")))]
+pub(super) async fn patch_shifts(
+    caller: Caller,
+    log: Log,
+    reads: Reads,
+    Path(id): Path<String>,
+    Json(body): Json<shape::ShiftPatch>,
+) -> ApiResult<impl IntoResponse> {
+    let shift = body.shift.map(|it| Shift { from: it.from.0, until: it.until.0 });
+    propose(
+        caller,
+        log,
+        reads,
+        id,
+        ShiftChange::One { replaces: body.replaces.map(|it| it.0), shift },
+    )
+    .await
 }
 
 async fn propose(

@@ -10,11 +10,13 @@ use api::deliveries as shape;
 use api::orders::CourierStatus;
 use axum::extract::{FromRef, FromRequestParts};
 use axum::http::request::Parts as RequestParts;
+use domain::correction::{CorrectionCommand, LeaveDoor};
 use domain::delivery::{
     AdvanceDelivery, DeclineOffer, DropDelivery, FailDelivery, FailReason, Progress, Proof,
     TakeOffer,
 };
 use domain::ids::{DeliveryId, OrderId};
+use domain::limits::{ABSENT_WAIT_MS, NEAR_DOOR_M};
 use domain::order::PinKind;
 use domain::sealed::Digest;
 use domain::time::{MINUTE_MS, Timestamp};
@@ -116,6 +118,13 @@ impl Steps {
             CourierStatus::Dropped => {
                 Ok(Command::DropDelivery(DropDelivery { courier_id, order_id, fence }))
             }
+            CourierStatus::LeftDoor => Ok(CorrectionCommand::LeaveDoor(LeaveDoor {
+                courier_id,
+                order_id,
+                fence,
+                event_id,
+            })
+            .into()),
             CourierStatus::AtStore => step(Progress::AtStore),
             CourierStatus::PickedUp => step(Progress::PickedUp),
             CourierStatus::AtDoor => step(Progress::AtDoor),
@@ -128,6 +137,7 @@ impl Steps {
                     return Err(ApiError::field(Code::FieldInvalid, "/reason", rule));
                 };
                 Ok(Command::FailDelivery(FailDelivery {
+                    away: reason == FailReason::CustomerAbsent && self.is_away(order_id)?,
                     courier_id,
                     order_id,
                     reason,
@@ -196,7 +206,6 @@ impl Steps {
         }
         let seen = self.couriers.get(self.courier.courier_id, now);
         let Some(seen) = seen.filter(|seen| seen.age_ms <= TAP_MS) else { return Ok(None) };
-        // The address of a delivery never changes, so any replica can answer.
         let delivery = self.reader.view().delivery(DeliveryId::of(order_id))?;
         Ok(delivery.map(|delivery| metres(haversine_m(seen.position, delivery.drop))))
     }
@@ -221,5 +230,17 @@ impl Steps {
         };
         let tries_left = order.pins.tries_left(kind);
         Err(Rejection::PinWrong { tries_left }.into())
+    }
+
+    /// Returns whether the courier's last position is not one from a wait at the door.
+    fn is_away(&self, order_id: OrderId) -> ApiResult<bool> {
+        let (view, seen) =
+            (self.reader.view(), self.couriers.get(self.courier.courier_id, clock::now()));
+        let is_near =
+            seen.zip(view.delivery(DeliveryId::of(order_id))?).is_some_and(|(seen, it)| {
+                seen.age_ms <= 2 * ABSENT_WAIT_MS
+                    && metres(haversine_m(seen.position, it.drop)) <= NEAR_DOOR_M
+            });
+        Ok(!is_near && view.has_rule(domain::Rule::Corrections)?)
     }
 }

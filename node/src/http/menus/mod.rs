@@ -19,6 +19,7 @@ use super::request::params;
 use super::request::reading::{FdIndex, ReadSnapshot, Reads};
 use super::request::titles;
 use super::request::writing::{Log, WriteResult};
+use crate::http::request::params::Params;
 use api::codes::Code;
 use api::menus as shape;
 use api::problem::Problem;
@@ -35,6 +36,7 @@ use menu_patch::{PatchCommand, merged};
 use menu_view::{Languages, MenuAudience, MenuView, Stocks};
 use node_process::clock;
 use node_process::facts::CityFacts;
+use serde::Deserialize;
 use serde_json::json;
 use sha2::{Digest as _, Sha256};
 use std::sync::Arc;
@@ -51,6 +53,8 @@ pub(super) const MERGES: usize = 5;
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("Accept-Language" = Option<String>, Header,
             description = "Preferred languages, best first"),
+        ("or_empty" = Option<bool>, Query,
+            description = "Answer with an empty menu of version 0 if there is none yet"),
         ("If-None-Match" = Option<String>, Header,
             description = "ETag of your copy; if it is current, the answer is 304 without a body")),
     responses((status = 200, body = shape::Menu, description = "The menu; ETag names its content",
@@ -61,9 +65,10 @@ pub(super) async fn show(
     reads: Reads,
     headers: HeaderMap,
     Path(id): Path<String>,
+    Params(asked): Params<MenuQuery>,
 ) -> ApiResult<Response> {
     let id: RestaurantId = params::id(&id, Code::RestaurantUnknown)?;
-    shown(&facts, &reads.browsing().await?, &headers, id, MenuAudience::Customer)
+    shown(&facts, &reads.browsing().await?, &headers, id, MenuAudience::Customer, asked)
 }
 
 /// Get a restaurant's menu with hidden dishes, for its staff
@@ -71,6 +76,8 @@ pub(super) async fn show(
 /// Includes hidden dishes. Use its ETag as If-Match to change the menu.
 #[utoipa::path(get, path = "/restaurant/{id}/menu", tag = "restaurants",
     params(("id" = String, Path, description = "Restaurant id, res_.."),
+        ("or_empty" = Option<bool>, Query,
+            description = "Answer with an empty menu of version 0 if there is none yet"),
         ("If-None-Match" = Option<String>, Header,
             description = "ETag of your copy; if it is current, the answer is 304 without a body")),
     responses((status = 200, body = shape::Menu, description = "The menu"),
@@ -79,10 +86,18 @@ pub(super) async fn show_to_staff(
     State(facts): State<Arc<CityFacts>>,
     staff: Staff<MenuKeys>,
     reads: Reads,
+    Params(asked): Params<MenuQuery>,
     headers: HeaderMap,
 ) -> ApiResult<Response> {
     let read = reads.current().await?;
-    shown(&facts, &read, &headers, staff.restaurant_id, MenuAudience::Staff)
+    shown(&facts, &read, &headers, staff.restaurant_id, MenuAudience::Staff, asked)
+}
+
+/// Query of a menu.
+#[derive(Clone, Copy, Debug, Deserialize)]
+pub(super) struct MenuQuery {
+    #[serde(default)]
+    or_empty: bool,
 }
 
 fn shown(
@@ -91,9 +106,21 @@ fn shown(
     headers: &HeaderMap,
     id: RestaurantId,
     reader: MenuAudience,
+    asked: MenuQuery,
 ) -> ApiResult<Response> {
     let Some(graph) = read.view.menu_graph(id)? else {
         let known = read.view.restaurant(id)?.is_some();
+        if known && asked.or_empty {
+            let (categories, dishes, option_groups) = Default::default();
+            return Ok(axum::Json(shape::Menu {
+                restaurant_id: id,
+                version: 0,
+                categories,
+                dishes,
+                option_groups,
+            })
+            .into_response());
+        }
         let detail = if known { "the restaurant has no menu yet" } else { "check the id" };
         return Err(ApiError::because(Code::RestaurantUnknown, detail));
     };

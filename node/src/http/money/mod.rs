@@ -11,6 +11,7 @@ pub(crate) mod payment_methods;
 mod reconcile;
 pub(crate) mod refunds;
 pub(super) mod routes;
+pub(crate) mod vouchers;
 
 use super::middleware::frame::Key;
 use super::request::auth::Person;

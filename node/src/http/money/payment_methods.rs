@@ -249,7 +249,7 @@ pub(crate) fn chosen(
 }
 
 /// Converts the payment method in the body to the types of the domain.
-pub(super) fn method(payment: &Payment, reads: &Reads) -> ApiResult<Method> {
+pub(crate) fn method(payment: &Payment, reads: &Reads) -> ApiResult<Method> {
     let token = || checked("/payment/token", payment.token.clone().unwrap_or_default());
     // Nodes of the release before keep every card, and any of them may send this payment.
     let is_single_use =

@@ -2,7 +2,7 @@
 
 use super::{
     books, coupons, debts, earnings, inbox, ledger, own_coupons, payment_methods, reconcile,
-    refunds,
+    refunds, vouchers,
 };
 use crate::http::money;
 use crate::http::route_macro::routes;
@@ -20,10 +20,12 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(own_coupons::change_own))
             .routes(routes!(money::retry))
             .routes(routes!(money::tip))
+            .routes(routes!(vouchers::own_vouchers))
             .routes(routes!(inbox::take)),
         admin: books::routes::of_operators()
             .routes(routes!(refunds::make))
             .routes(routes!(refunds::cancel))
+            .routes(routes!(vouchers::give_voucher))
             .routes(routes!(coupons::make, coupons::list))
             .routes(routes!(coupons::show, coupons::change))
             .routes(routes!(ledger::entries))

@@ -8,6 +8,7 @@ use crate::http::request::titles;
 use api::codes::Code;
 use api::orders as shape;
 use domain::Rule;
+use domain::account::OperatorRole;
 use domain::ids::AccountId;
 use domain::order::{Fulfilment, Order, OrderState};
 use domain::sealed::Sealed;
@@ -113,4 +114,38 @@ pub(super) fn courier_phone(
     }
     let Some(courier) = view.courier(id)? else { return Ok(None) };
     Ok(view.account(courier.account_id)?.and_then(|account| phone_of(vault, &account)))
+}
+
+/// Computes the tag under which the desk's search finds a normalised number. 0 without one.
+pub(crate) fn tag(vault: &Vault, phone: Option<&str>) -> u16 {
+    let hash = phone.map(|phone| vault.digest(format!("phone tag {phone}").as_bytes()).0);
+    hash.map_or(0, |hash| u16::from_be_bytes([hash[0], hash[1]]).max(1))
+}
+
+/// Adds the first names and initials of customer and courier, for support staff and operators.
+pub(crate) fn add_names(
+    view: &CityView,
+    vault: &Vault,
+    role: Option<OperatorRole>,
+    shown: &mut shape::Order,
+) -> ApiResult<()> {
+    if role < Some(OperatorRole::Support) {
+        return Ok(());
+    }
+    let courier = shown.courier_id.map(|id| view.courier(id)).transpose()?.flatten();
+    for (id, short) in [
+        (shown.account_id, &mut shown.customer_name),
+        (courier.map(|it| it.account_id), &mut shown.courier_name),
+    ] {
+        let account = id.map(|id| view.account(id)).transpose()?.flatten();
+        let name = account.and_then(|it| vault.open(it.id, &it.name)).unwrap_or_default();
+        let mut words = name.split_whitespace();
+        *short = words.next().map(|first| {
+            match words.next_back().and_then(|last| last.chars().next()) {
+                Some(initial) => format!("{first} {initial}."),
+                None => first.to_owned(),
+            }
+        });
+    }
+    Ok(())
 }

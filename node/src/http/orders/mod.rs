@@ -5,10 +5,13 @@ mod basket_input;
 mod cancellations;
 pub(crate) mod claims;
 pub(crate) mod contact;
+mod correcting;
+mod corrections;
 mod coupon_guesses;
 pub(crate) mod endings;
 mod kitchen;
 mod menu_line;
+pub(crate) mod messages;
 mod placing;
 mod quotes;
 mod ratings;
@@ -92,7 +95,7 @@ fn placed(facts: &CityFacts, order: &Order) -> shape::OrderPlaced {
         restaurant_id: order.restaurant_id,
         state,
         placed_at: Time(order.placed_at),
-        promised: Some(render::window(order.promised)),
+        promised: Some(render::window(order.corrections.first_promised.unwrap_or(order.promised))),
         receipt: render::receipt(facts, order.placed_receipt()),
         index: order.placed_index,
         links: render::links(order.id),
@@ -237,6 +240,12 @@ pub(super) async fn details(
     let facts = Arc::<CityFacts>::from_ref(parts);
     let mut answer = render::order(&facts, &parts.vault, view, order, eyes)?;
     contact::add_for_staff(view, &parts.vault, order, reader, &mut answer)?;
+    if let Some(account) = view.account(reader)?
+        && let Some(party) = order.party_of(&account, answer.courier_id)
+    {
+        answer.conversation = messages::conversation(view, &parts.vault, order, party)?;
+        contact::add_names(view, &parts.vault, account.operator, &mut answer)?;
+    }
     if eyes == OrderAudience::Customer {
         let payments = answer.payments.iter_mut().collect();
         money::confirmations(&Gateway::from_ref(parts), view, payments).await?;

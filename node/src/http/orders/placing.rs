@@ -111,14 +111,7 @@ impl PlaceContext {
         } else {
             self.propose(self.command(body, order_id, request, None).await?).await?
         };
-        let done = match verdict {
-            Ok(done) => done,
-            Err(Rejection::PriceChanged { receipt }) => {
-                let receipt = serde_json::json!(render::receipt(&self.facts, &receipt));
-                return Err(ApiError::new(Code::PriceChanged).with("receipt", receipt));
-            }
-            Err(why) => return Err(why.into()),
-        };
+        let done = verdict.map_err(|why| refusal(&self.facts, why))?;
         let view = self.reads.after_write(done.index).await?.view;
         Ok((done, view.order(order_id)?.ok_or_else(|| ApiError::new(Code::OrderUnknown))?))
     }
@@ -173,6 +166,11 @@ impl PlaceContext {
         let marks = marks_of(vault, *city, &person.account, device, &method);
         let (note, allergies) = allergies::seal_with_note(vault, reads, customer, &body)?;
         let contact = contact::sealed(vault, contacts, reads, customer, &body)?;
+        let phone = contact::typed_phone(contacts, body.phone.as_deref().unwrap_or_default())?;
+        let phone_tag = reads
+            .here()
+            .has_rule(Rule::Corrections)?
+            .then(|| contact::tag(vault, phone.as_deref()));
         let (tip, expected_total) = (Money(body.tip.unwrap_or(0)), body.expected_total.map(Money));
         let (contactless, pin_at_door) = (body.contactless, body.pin_at_door);
         let goods = match said(body)? {
@@ -191,6 +189,7 @@ impl PlaceContext {
             tip,
             note,
             contact,
+            phone_tag,
             buyer,
             allergies,
             contactless,
@@ -211,6 +210,13 @@ impl PlaceContext {
         samples::refuse_sample(facts, reads, &command).await?;
         log.decide(person.caller.actor(), command).await
     }
+}
+
+/// Converts a rejection. A changed price comes with its receipt.
+pub(super) fn refusal(facts: &CityFacts, why: Rejection) -> ApiError {
+    let Rejection::PriceChanged { receipt } = why else { return why.into() };
+    ApiError::new(Code::PriceChanged)
+        .with("receipt", serde_json::json!(render::receipt(facts, &receipt)))
 }
 
 /// Content of an order request: a quote, or a basket.

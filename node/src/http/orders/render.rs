@@ -19,7 +19,9 @@ use api::{couriers, orders, restaurants};
 use domain::account::Account;
 use domain::area::Polygon;
 use domain::ids::OrderId;
-use domain::order::{CancelReason, Fault, Fulfilment, Order, OrderStatus, PinKind, RejectReason};
+use domain::order::{
+    CancelReason, Fault, Fulfilment, Order, OrderStatus, PinKind, RejectReason, StepKind,
+};
 use domain::payment::Payment;
 use domain::restaurant::{AvailabilityMode, Restaurant};
 use domain::time::{MINUTE_MS, Timestamp};
@@ -187,7 +189,7 @@ pub(crate) fn taxes(facts: &CityFacts, rows: &[domain::pricing::TaxLine]) -> Vec
     rows.iter().map(row).collect()
 }
 
-fn receipt_line(
+pub(super) fn receipt_line(
     facts: &CityFacts,
     receipt: &domain::pricing::Receipt,
     line: &domain::pricing::ReceiptLine,
@@ -270,6 +272,7 @@ pub(crate) fn order(
     Ok(shown)
 }
 
+/// A courier only sees the address until the order has ended.
 fn without_allergies(
     facts: &CityFacts,
     vault: &Vault,
@@ -280,16 +283,11 @@ fn without_allergies(
     let payment = view.payment(order.payment_id)?.ok_or_else(|| half(order.id))?;
     let delivery = delivery_of(view, order)?;
     let StateDetails { accept_by, reject_reason, cancel_reason, fault } = particulars(order.status);
-    // A courier only sees the address until the order has ended.
     let carries = eyes == OrderAudience::Courier && !order.status.state().is_terminal();
-    let sees_door = carries || matches!(eyes, OrderAudience::Customer | OrderAudience::Operator);
     let sees_alert = matches!(eyes, OrderAudience::Kitchen | OrderAudience::Operator);
     let sees_note = sees_alert || eyes == OrderAudience::Customer;
-    let refunds = match sees_note && !order.refunds.is_empty() {
-        true => view.refunds_of_order(order.id)?,
-        false => Vec::new(),
-    };
-    let note = vault.open(order.customer_id, &order.note).filter(|note| !note.is_empty());
+    let refunds = (sees_note && !order.refunds.is_empty()).then(|| view.refunds_of_order(order.id));
+    let refunds = refunds.transpose()?.unwrap_or_default();
     let sees_customer = matches!(eyes, OrderAudience::Customer | OrderAudience::Operator);
     let restaurant = view.restaurant(order.restaurant_id)?;
     let contact = contact::seen_by(view, vault, order, eyes)?;
@@ -317,10 +315,10 @@ fn without_allergies(
         receipt: with_notes(facts, vault, order, sees_note),
         phone: contact.phone,
         recipient: contact.recipient,
-        address: if sees_door { address(vault, order) } else { None },
-        note: note.filter(|_| sees_note),
+        address: if carries || sees_customer { address(vault, order) } else { None },
+        note: vault.open(order.customer_id, &order.note).filter(|it| sees_note && !it.is_empty()),
         allergies: Vec::new(),
-        courier_id: delivery.and_then(|delivery| delivery.status.holder()),
+        courier_id: delivery.as_ref().and_then(|delivery| delivery.status.holder()),
         reject_reason,
         cancel_reason,
         fault,
@@ -338,6 +336,11 @@ fn without_allergies(
         courier_expected_at: None,
         unanswered_at: order.unanswered_at.filter(|_| sees_alert).map(Time),
         revision: order.revision,
+        addition: super::corrections::addition(facts, vault, order).filter(|_| sees_note),
+        conversation: None,
+        customer_name: None,
+        courier_name: None,
+        has_photo: delivery.is_some_and(|it| it.proven.photo.is_some()),
     })
 }
 
@@ -407,11 +410,11 @@ fn particulars(status: OrderStatus) -> StateDetails {
     }
 }
 
-/// Id of the printed ticket, so that two tablets print it only once. It changes when a substitution
-/// changes the order, and when the order is cooked again.
+/// Id of the printed ticket, so that two tablets print it only once. It changes with the dishes,
+/// the note and the time, and when the order is cooked again.
 fn ticket(order: &Order) -> String {
-    let remakes = order.rescues().filter(|it| *it == domain::order::StepKind::Remake).count();
-    format!("{}.{}", order.id, order.receipt.revision as usize + remakes)
+    let steps = order.count_steps(StepKind::Remake) + order.count_steps(StepKind::TicketChanged);
+    format!("{}.{}", order.id, order.receipt.revision as usize + steps)
 }
 
 /// Converts the receipt. Adds the customer's notes for each line if the audience may see them.
@@ -474,6 +477,7 @@ pub(crate) fn courier(
         online: courier.online,
         shift_until: courier.shift_until.map(Time),
         next_shift: courier.announced_shift(at).map(Into::into),
+        later_shifts: api::shifts::NextShift::later(courier, at),
         auto_accept: courier.auto_accept,
         quarantined: courier.quarantined,
         carrying: courier.carrying.iter().copied().collect(),

@@ -1,6 +1,6 @@
 //! Lists the routes for orders, from the quote to claims and ratings.
 
-use super::{cancellations, reviews};
+use super::{cancellations, corrections, messages, reviews};
 use super::{claims, endings, kitchen, quotes, ratings, reorder, substitutions};
 use crate::http::orders;
 use crate::http::route_macro::routes;
@@ -18,7 +18,12 @@ pub(crate) fn all() -> SubjectRoutes {
         v1: OpenApiRouter::new()
             .routes(routes!(quotes::make))
             .routes(routes!(quotes::show))
-            .routes(routes!(orders::show))
+            .routes(routes!(orders::show, corrections::change_order))
+            .routes(routes!(corrections::add_dishes))
+            .routes(routes!(corrections::answer_addition))
+            .routes(routes!(corrections::undo_ready))
+            .routes(routes!(corrections::reissue_receipt))
+            .routes(routes!(messages::send_message))
             .routes(routes!(orders::list))
             .routes(routes!(endings::cancel))
             .routes(routes!(reorder::reorder))
@@ -40,6 +45,7 @@ pub(crate) fn all() -> SubjectRoutes {
         admin: OpenApiRouter::new()
             .routes(routes!(claims::all))
             .routes(routes!(claims::settle))
+            .routes(routes!(corrections::correct_delivered))
             .routes(routes!(reviews::review_queue))
             .routes(routes!(reviews::moderate_review)),
         ..SubjectRoutes::default()

@@ -56,9 +56,7 @@ pub(super) async fn refuse_unserved(
     // This replica may lack the quote, a shift, or the order of an earlier attempt.
     let ReadSnapshot { view, index, .. } = reads.newest().await?;
     let Some(wanted) = request_in(&view, &command)? else { return Ok(()) };
-    let Some(shortage) = of_request(eta, &view, &wanted)?.filter(|it| it.refused) else {
-        return Ok(());
-    };
+    let Err(refusal) = require_courier(eta, &view, &wanted) else { return Ok(()) };
     // The log answers repeats, and requests that pickup would not mend, such as a closed kitchen.
     let unread = |error: domain::Unreadable| ApiError::internal("trying an order", &error);
     let stamp =
@@ -68,10 +66,16 @@ pub(super) async fn refuse_unserved(
     if !matches!(tried.verdict, Verdict::Yes { changed: true, .. }) {
         return Ok(());
     }
+    Err(refusal)
+}
+
+/// Fails with `no_courier` if the city refuses this delivery.
+pub(super) fn require_courier(eta: &Eta, view: &CityView, wanted: &OrderRequest) -> ApiResult<()> {
+    let Some(shortage) = of_request(eta, view, wanted)?.filter(|it| it.refused) else {
+        return Ok(());
+    };
     let error = ApiError::because(Code::NoCourier, advice(shortage.why));
-    Err(error
-        .with("why", json!(shortage.why))
-        .with("slots", json!(next_slots(eta, &view, &wanted)?)))
+    Err(error.with("why", json!(shortage.why)).with("slots", json!(next_slots(eta, view, wanted)?)))
 }
 
 /// Basket of a quote or an order. `None` if the view lacks the order's quote.

@@ -232,7 +232,10 @@ impl From<Rejection> for ApiError {
             | Rejection::ReplaysTooMany { at_most }
             | Rejection::LimitReached { at_most } => fail.with("at_most", json!(at_most)),
             Rejection::TipTooHigh { at_most, .. } => fail.with("at_most", json!(at_most)),
-            Rejection::OverCaptured { left } => fail.with("left", json!(left)),
+            Rejection::PaymentTooLow { total } => fail.with("total", json!(total)),
+            Rejection::OverCaptured { left } | Rejection::VoucherLimit { left } => {
+                fail.with("left", json!(left))
+            }
             Rejection::QuoteUsed { order_id } => fail.with("order_id", json!(order_id)),
             Rejection::OrderMovedOn { state } => fail.with("state", json!(state)),
             Rejection::OutOfOrder { state } => fail.with("state", json!(state)),

@@ -2,6 +2,7 @@
 //! [`Vault::open_reason`].
 
 use super::error::ApiResult;
+use domain::correction::CorrectionCommand;
 use domain::ids::{AccountId, ClaimId, CourierId, OrderId};
 use domain::limits::TEXT_LETTERS;
 use domain::moderation::{BanSubject, ImposeBan, LiftBan, ModerationCommand};
@@ -27,6 +28,13 @@ pub(super) fn of(command: &mut Command) -> Option<(ReasonSubject, &mut String)> 
         Command::RefundOrder(it) => (ReasonSubject::Order(it.order_id), &mut it.reason),
         Command::SettleClaim(it) => (ReasonSubject::Claim(it.claim_id), &mut it.reason),
         Command::ClearDebt(it) => (ReasonSubject::Account(it.account_id), &mut it.reason),
+        Command::GiveVoucher(it) => (ReasonSubject::Account(it.account_id), &mut it.reason),
+        Command::Correction(it) => match &mut **it {
+            CorrectionCommand::CorrectDelivered(it) => {
+                (ReasonSubject::Order(it.order_id), &mut it.reason)
+            }
+            _ => return None,
+        },
         Command::Moderation(it) => match &mut **it {
             ModerationCommand::Impose(ImposeBan { subject, reason, .. })
             | ModerationCommand::Lift(LiftBan { subject, reason }) => match *subject {

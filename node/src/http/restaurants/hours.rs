@@ -20,6 +20,7 @@ use domain::city::CityTerms;
 use domain::ids::{CityNumber, ClosingId, RestaurantId};
 use domain::money::Money;
 use domain::order::Fulfilment;
+use domain::position::Position;
 use domain::restaurant::{
     AvailabilityMode, DropDatedHours, HoursCommand, PutDatedHours, Restaurant, SetAvailability,
     SetHours,
@@ -37,17 +38,25 @@ use std::sync::Arc;
 /// Number of days shown in the answer to a change of opening hours.
 const DAYS_SHOWN: i64 = 14;
 
-/// Holidays of the city, if operators have set any.
+/// Holidays and disruptions of the city, with the door for which they count.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Holidays(Option<Arc<CityTerms>>);
+pub(crate) struct Holidays(Option<Arc<CityTerms>>, Option<Position>);
 
 impl Holidays {
     pub(crate) fn of(terms: Option<Arc<CityTerms>>) -> Self {
-        Self(terms)
+        Self(terms, None)
+    }
+
+    pub(crate) fn for_door(self, door: Option<Position>) -> Self {
+        Self(self.0, door)
+    }
+
+    pub(crate) fn disruptions(&self, by: Fulfilment, now: Timestamp) -> domain::city::Disruptions {
+        self.0.as_ref().map(|terms| terms.disruptions_for(by, self.1, now)).unwrap_or_default()
     }
 
     pub(crate) fn read(read: &ReadSnapshot) -> ApiResult<Self> {
-        Ok(Self(read.view.terms()?))
+        Ok(Self::of(read.view.terms()?))
     }
 
     /// Holidays in force at a moment.
@@ -65,7 +74,8 @@ pub(crate) fn open_state(
     restaurant: &Restaurant,
     fulfilment: Fulfilment,
 ) -> shape::OpenState {
-    opening::state(restaurant, fulfilment, at, &facts.time_zone, holidays.at(at))
+    let own = |at| opening::state(restaurant, fulfilment, at, &facts.time_zone, holidays.at(at));
+    opening::with_pauses(&holidays.disruptions(fulfilment, at), restaurant.id, at, own)
 }
 
 /// Converts special opening hours for certain dates to their form in the API.

@@ -173,6 +173,7 @@ pub(super) async fn show(
     let found = read.view.restaurant(id)?;
     let restaurant = found.ok_or_else(|| ApiError::new(Code::RestaurantUnknown))?;
     let (now, terms) = (clock::now(), read.view.terms()?);
+    let holidays = Holidays::of(terms.clone()).for_door(place);
     let to = place.map(|place| {
         let way = way_to(terms.as_deref(), place, now, now, &facts.time_zone);
         // Where the restaurant does not deliver, its own fee is shown.
@@ -182,12 +183,13 @@ pub(super) async fn show(
         let road_m = road.filter(|road| road.for_fees).map(|road| road.metres);
         let way = way.filter(|_| road_m.is_none_or(|m| m <= restaurant.profile.delivery_radius_m));
         let (pace, by) = (kitchens.kitchen(id).and_then(|it| it.pace), Fulfilment::Delivery);
-        let departure = Departure::of(&restaurant, now);
+        let departure =
+            Departure::of(&restaurant, now).later(holidays.disruptions(by, now).extra_ms(id, now));
         let trip =
             Trip::of(&departure, pace.as_ref(), place, by, way).by_road(&departure, way, road_m);
         (trip.with_window(&departure, pace.as_ref(), by), way.is_some())
     });
-    let mut answer = render::restaurant(&facts, &Holidays::of(terms), now, &restaurant, to);
+    let mut answer = render::restaurant(&facts, &holidays, now, &restaurant, to);
     if answer.summary.open && to.is_none_or(|(_, delivers)| delivers) {
         let straight_m = place.map_or(0, |it| metres(haversine_m(restaurant.profile.position, it)));
         let why = kitchens.kitchen(id).and_then(|it| it.pace?.shortage(straight_m));

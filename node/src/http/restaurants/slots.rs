@@ -86,6 +86,7 @@ pub(super) async fn free(
     let distance_m = distance_m(&restaurant, fulfilment, &asked)?;
     let sought = SlotQuery {
         fulfilment,
+        door: asked.lat.zip(asked.lng).and_then(|(lat, lng)| params::place(lat, lng).ok()),
         way_ms: distance_m.map_or(0, travel_ms),
         dishes: 1,
         money: Money::ZERO,
@@ -114,6 +115,7 @@ pub(crate) fn next_slots(
     let now = clock::now();
     let sought = SlotQuery {
         fulfilment: Fulfilment::Delivery,
+        door: wanted.destination.as_ref().map(|it| it.position),
         way_ms: travel_ms(wanted.distance_m),
         dishes: wanted.basket.iter().map(|line| line.quantity).fold(0, u32::saturating_add),
         money: Money::ZERO,

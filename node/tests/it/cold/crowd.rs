@@ -128,6 +128,7 @@ impl Crowd {
             tip: Money(100),
             note: Sealed::default(),
             contact: None,
+            phone_tag: None,
             buyer: None,
             allergies: None,
             contactless: false,

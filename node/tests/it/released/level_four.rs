@@ -30,6 +30,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     cash_limit(scene);
     allergies(scene);
     erasures(scene);
+    super::corrections::tell(scene);
     super::fallbacks::tell(scene);
     first_codes(scene);
     super::uploaded_map::tell(scene);

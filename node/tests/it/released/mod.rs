@@ -7,6 +7,7 @@
 mod backup;
 mod books;
 mod cold;
+mod corrections;
 mod fallbacks;
 mod folder;
 mod level_four;

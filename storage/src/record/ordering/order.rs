@@ -50,6 +50,13 @@ pub(crate) fn end_unseen(id: RestaurantId) -> RowKey {
     RowKey::new(KeyKind::UnseenEnd).bytes(&id.0)
 }
 
+/// Returns the start of the keys of orders with a short number, or with the tag of a phone number.
+pub(crate) fn tagged(tag: &[u8]) -> RowKey {
+    let mut padded = [0; 16];
+    padded.iter_mut().zip(tag).for_each(|(to, byte)| *to = *byte);
+    RowKey::new(KeyKind::OrderByTag).bytes(&padded)
+}
+
 /// Returns the number of a state in stored keys. It must never change.
 fn state_byte(state: OrderState) -> u8 {
     match state {
@@ -80,6 +87,13 @@ impl Record for Order {
         for list in lists(self.customer_id, self.restaurant_id, self.status.state()) {
             let row = list.time_backwards(self.placed_at).bytes(&self.id.0);
             into.push(IndexRow::new(Column::Index, row));
+        }
+        if let Some(tag) = self.phone_tag {
+            let by_phone = (tag != 0).then(|| tagged(&tag.to_be_bytes()));
+            for list in by_phone.into_iter().chain([tagged(self.id.number().as_bytes())]) {
+                let row = list.time_backwards(self.placed_at).bytes(&self.id.0);
+                into.push(IndexRow::new(Column::Index, row));
+            }
         }
         if self.end_unseen {
             let row = end_unseen(self.restaurant_id).time_backwards(self.placed_at);

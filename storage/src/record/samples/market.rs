@@ -62,6 +62,7 @@ pub(crate) fn terms() -> CityTerms {
         fees_class: "standard".to_owned(),
     };
     CityTerms {
+        disruptions: Vec::new(),
         selling: ScheduledValue::default(),
         day: ScheduledValue::default(),
         version: 2,
@@ -120,7 +121,16 @@ pub(crate) fn coupon() -> Coupon {
         public: false,
     };
     let spent = holds().coupon.unwrap().amount;
-    Coupon { id: CouponId(id(b'c')), terms, used: 1, spent, version: 3, revision: 33, owner: None }
+    Coupon {
+        only_for: None,
+        id: CouponId(id(b'c')),
+        terms,
+        used: 1,
+        spent,
+        version: 3,
+        revision: 33,
+        owner: None,
+    }
 }
 
 pub(crate) fn coupon_use() -> CouponUse {
@@ -134,6 +144,7 @@ pub(crate) fn coupon_use() -> CouponUse {
 
 pub(crate) fn tab() -> Tab {
     Tab {
+        vouchers: Vec::new(),
         account_id: AccountId(id(b'a')),
         charged_orders: 3,
         debt: bill().customer_pays,
@@ -203,6 +214,7 @@ pub(crate) fn gateway_event() -> GatewayEvent {
 pub(crate) fn difference() -> Difference {
     let kind = DifferenceKind::Captured;
     Difference {
+        remedy: None,
         key: difference_key("pi_1", kind),
         gateway_ref: "pi_1".to_owned(),
         payment_id: Some(PaymentId(id(b'p'))),
@@ -236,6 +248,7 @@ pub(crate) fn ledger_entry() -> LedgerEntry {
 pub(crate) fn balance() -> Balance {
     let holder = Holder::CourierCash(CourierId(id(b'c')));
     Balance {
+        adjustments: Vec::new(),
         holder,
         amount: Money(-1_350),
         entries: 3,

@@ -183,6 +183,7 @@ pub(crate) fn courier() -> Courier {
         online: true,
         shift_until: None,
         next_shift: None,
+        later_shifts: Vec::new(),
         other_stop_at: None,
         carrying: [DeliveryId(id(b'd'))].into(),
         offered: Some(DeliveryId(id(b'e'))),
@@ -558,6 +559,8 @@ pub(crate) fn order() -> Order {
         ],
         revision: 9,
         cover: None,
+        corrections: Default::default(),
+        phone_tag: None,
     }
 }
 

@@ -149,14 +149,20 @@ impl OrderCase {
         self.end(city, ending, situation)
     }
 
-    /// Stores the receipt after a substitution. Its total is never higher than before, so less cash
-    /// is due, or less is captured from the card.
-    fn put_receipt(&mut self, city: &impl View, receipt: Receipt) -> Result<(), Unreadable> {
+    /// Stores a changed receipt. The authorization of a card must cover its total.
+    pub(crate) fn put_receipt(
+        &mut self,
+        city: &impl View,
+        receipt: Receipt,
+    ) -> Result<(), Unreadable> {
         let total = receipt.total;
         self.shrink_coupon(city, receipt.coupon)?;
         let order = self.order_mut();
         let before = std::mem::replace(&mut order.receipt, receipt);
         order.first_receipt.get_or_insert_with(|| Box::new(before));
+        if self.payment().status == PaymentStatus::None && total > Money::ZERO {
+            self.move_payment(PaymentStatus::CashDue);
+        }
         match self.payment().status {
             PaymentStatus::CashDue => {
                 let payment = self.payment_mut();
@@ -222,7 +228,11 @@ impl OrderCase {
 
     /// Adds the stock reserved for the substitute to the order's reservations. Counts it as sold if
     /// the kitchen has started.
-    fn add_portions(&mut self, city: &impl View, holds: Vec<StockHold>) -> Result<(), Unreadable> {
+    pub(crate) fn add_portions(
+        &mut self,
+        city: &impl View,
+        holds: Vec<StockHold>,
+    ) -> Result<(), Unreadable> {
         if self.order().holds.cooked {
             for hold in &holds {
                 self.change_stock(city, hold.target, |stock| stock.sell(hold.quantity))?;

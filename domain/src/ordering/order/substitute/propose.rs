@@ -12,13 +12,13 @@ use crate::menu::Allergen;
 use crate::order::case::OrderCase;
 use crate::order::kitchen::order_of_kitchen;
 use crate::order::sale::on_sale;
-use crate::order::schedule::OrderTiming;
 use crate::order::{Order, OrderStatus, StepKind};
 use crate::outcome::{Outcome, Stop};
 use crate::pricing::{BasketLine, Receipt, ReceiptLine, Terms, price_line_alone};
 use crate::rejection::Rejection;
 use crate::stock::hold::{portions, reserve};
 use crate::stock::{StockHold, StockTarget};
+use crate::time::Timestamp;
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -113,7 +113,7 @@ fn priced(
         ItemChange::Replace(wanted) => ReceiptLine {
             note: before.note.clone(),
             if_unavailable: before.if_unavailable,
-            ..price_now(city, case, wanted)?
+            ..case.price_line(city, wanted, order.when.sold_at(case.at()))?
         },
     };
     if order.receipt.replaced(place, Some(priced.clone())).is_none() {
@@ -123,36 +123,41 @@ fn priced(
     Ok(Some(priced))
 }
 
-/// Prices an item with the current menu, at the prices that apply to the order's time.
-fn price_now(city: &impl View, case: &OrderCase, wanted: &BasketLine) -> Result<ReceiptLine, Stop> {
-    let order = case.order();
-    let (Some(founded), Some(restaurant)) = (city.city()?, city.restaurant(order.restaurant_id)?)
-    else {
-        return Err(Rejection::RestaurantUnknown.into());
-    };
-    let terms = terms_of(city, &founded)?;
-    let at = case.at();
-    let with = Terms {
-        level: Level::of(city)?,
-        language: &founded.language,
-        time_zone: &founded.time_zone,
-        menu_version: restaurant.menu_version,
-        terms_version: terms.version,
-        at: match order.when {
-            OrderTiming::Asap => at,
-            OrderTiming::Slot { start } => start,
-        },
-        fulfilment: order.fulfilment,
-        distance_m: order.charged_m(),
-        restaurant_fee: restaurant.profile.delivery_fee,
-        zone: None,
-        fees: terms.fees.at(at),
-        taxes: terms.taxes_for(order.when, at, case.level()),
-        coupon: None,
-    };
-    let found = on_sale(city, order.restaurant_id, std::slice::from_ref(wanted))?;
-    let priced = price_line_alone(wanted, &found, &with);
-    Ok(priced.map_err(|problem| Rejection::BasketInvalid { line: 0, problem })?)
+impl OrderCase {
+    /// Prices an item with the current menu, at the prices of the moment `sold_at`.
+    pub(crate) fn price_line(
+        &self,
+        city: &impl View,
+        wanted: &BasketLine,
+        sold_at: Timestamp,
+    ) -> Result<ReceiptLine, Stop> {
+        let order = self.order();
+        let (Some(founded), Some(restaurant)) =
+            (city.city()?, city.restaurant(order.restaurant_id)?)
+        else {
+            return Err(Rejection::RestaurantUnknown.into());
+        };
+        let terms = terms_of(city, &founded)?;
+        let at = self.at();
+        let with = Terms {
+            level: Level::of(city)?,
+            language: &founded.language,
+            time_zone: &founded.time_zone,
+            menu_version: restaurant.menu_version,
+            terms_version: terms.version,
+            at: sold_at,
+            fulfilment: order.fulfilment,
+            distance_m: order.charged_m(),
+            restaurant_fee: restaurant.profile.delivery_fee,
+            zone: None,
+            fees: terms.fees.at(at),
+            taxes: terms.taxes_for(order.when, at, self.level()),
+            coupon: None,
+        };
+        let found = on_sale(city, order.restaurant_id, std::slice::from_ref(wanted))?;
+        let priced = price_line_alone(wanted, &found, &with);
+        Ok(priced.map_err(|problem| Rejection::BasketInvalid { line: 0, problem })?)
+    }
 }
 
 /// Reserves the stock that the substitute needs in addition to that of the original item, until the

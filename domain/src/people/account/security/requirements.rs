@@ -16,8 +16,9 @@ use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// Commands that pay out money, give lasting access, or export or erase personal data.
-const NEED_FRESH_LOGIN: [&str; 19] = [
+const NEED_FRESH_LOGIN: [&str; 20] = [
     "add_node",
+    "adjust_pay",
     "change_webhook",
     "decide_uncollected_pay",
     "download_payout_file",

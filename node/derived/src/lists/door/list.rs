@@ -86,7 +86,7 @@ impl Door<'_> {
     ) -> Rank {
         let Occasion { place, fulfilment, at: wanted_at, .. } = self.question;
         self.spend(DETAIL_STEPS);
-        let from = kitchen.departure(wanted_at);
+        let from = self.departure(kitchen, wanted_at);
         let to = Trip::of(&from, pace, place, fulfilment, self.way.as_ref());
         let by = match sorting {
             Sorting::Distance => 0,

@@ -7,6 +7,7 @@ mod order_earnings;
 mod papers;
 mod payouts;
 mod preview;
+mod remedies;
 mod report_sums;
 mod report_tables;
 mod reports;

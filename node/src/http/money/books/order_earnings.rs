@@ -45,7 +45,7 @@ pub(super) async fn order_earnings(
         let row = earnings::row(facts, &entry, payee.holder());
         for part in &row.parts {
             // The steps before the ledger's own ones explain these two amounts.
-            let is_sale = entry.what == LedgerKind::OrderEnded
+            let is_sale = matches!(entry.what, LedgerKind::OrderEnded | LedgerKind::EndReversed)
                 && matches!(part.kind, PostingKind::Dishes | PostingKind::Tax);
             add_earning(
                 if is_sale { &mut sold } else { &mut earned },

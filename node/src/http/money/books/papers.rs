@@ -17,7 +17,6 @@ use axum::http::HeaderMap;
 use axum::response::{IntoResponse, Response};
 use domain::account::{Account, StaffRole};
 use domain::calendar::LocalDate;
-use domain::city::Seller;
 use domain::cold::ColdKind;
 use domain::ids::{OrderId, PaperId, RestaurantId};
 use domain::ledger::Payee;
@@ -29,8 +28,6 @@ use node_process::facts::CityFacts;
 use serde::Deserialize;
 use std::sync::Arc;
 use storage::{CityView, ListPosition, NewestPage, PAGE};
-
-const SELLERS: [Seller; 2] = [Seller::Restaurant, Seller::Platform];
 
 #[derive(Debug, Default, Deserialize)]
 pub(super) struct PaperQuery {
@@ -57,7 +54,7 @@ pub(super) async fn receipt_pdf(
 ) -> ApiResult<Response> {
     let read = context.reads.current().await?;
     let order = own_order(&read.view, &person.account, &order_id)?;
-    let mut receipts = stored(&read.view, SELLERS.map(|it| PaperId::of_receipt(order.id, it)))?;
+    let mut receipts = stored(&read.view, order.receipt_ids())?;
     if !order.counted {
         let made = unnumbered_receipt(&read.view, &order);
         let made = made.map_err(|error| ApiError::internal("making a receipt", &error))?;
@@ -327,13 +324,7 @@ fn stored(view: &CityView, ids: impl IntoIterator<Item = PaperId>) -> ApiResult<
 
 /// Returns the receipts of an order, then the credit notes of its refunds.
 pub(super) fn of_order(view: &CityView, order: &Order) -> ApiResult<Vec<Arc<Paper>>> {
-    let mut ids = SELLERS.map(|seller| PaperId::of_receipt(order.id, seller)).to_vec();
-    for refund_id in &order.refunds {
-        for is_cancelled in [false, true] {
-            ids.extend(SELLERS.map(|it| PaperId::of_credit_note(*refund_id, it, is_cancelled)));
-        }
-    }
-    stored(view, ids)
+    stored(view, order.paper_ids())
 }
 
 async fn draw(

@@ -1,7 +1,8 @@
 //! Lists the routes for reports, papers, payouts and cash.
 
 use super::{
-    accounts, cash, companies, order_earnings, papers, payouts, preview, reports, runs, uncollected,
+    accounts, cash, companies, order_earnings, papers, payouts, preview, remedies, reports, runs,
+    uncollected,
 };
 use crate::http::AppState;
 use crate::http::route_macro::routes;
@@ -43,6 +44,8 @@ pub(in crate::http::money) fn of_operators() -> OpenApiRouter<AppState> {
         .routes(routes!(payouts::retry_payout))
         .routes(routes!(cash::hand_in_cash))
         .routes(routes!(cash::pay_tax))
+        .routes(routes!(remedies::adjust_pay))
+        .routes(routes!(remedies::open_differences, remedies::settle_difference))
         .routes(routes!(cash::owed_refunds))
         .routes(routes!(cash::refund_paid))
 }

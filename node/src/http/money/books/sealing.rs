@@ -5,8 +5,7 @@ use crate::http::request::error::{ApiError, ApiResult};
 use api::codes::Code;
 use api::papers::InvoiceTo;
 use api::payouts::BankAccountRequest;
-use domain::city::Seller;
-use domain::ids::{AccountId, CourierId, PaperId};
+use domain::ids::{AccountId, CourierId};
 use domain::ledger::Holder;
 use domain::order::Order;
 use domain::paper::{PaperParty, Recipient};
@@ -80,22 +79,21 @@ pub(crate) fn exported_buyers(
     view: &CityView,
     orders: &[Arc<Order>],
 ) -> ApiResult<Vec<InvoiceTo>> {
-    let receipts =
-        |id| [Seller::Restaurant, Seller::Platform].map(|it| PaperId::of_receipt(id, it));
-    view.fetch_papers(orders.iter().flat_map(|order| receipts(order.id)))?;
+    view.fetch_papers(orders.iter().flat_map(|order| order.paper_ids()))?;
     let mut all = BTreeSet::new();
     for order in orders {
         // The buyer moves to the receipts when the order ends.
-        let mut buyer = order.buyer.clone();
-        for id in receipts(order.id) {
+        let mut buyers = Vec::from_iter(order.buyer.clone());
+        for id in order.paper_ids() {
             let receipt = view.paper(id)?;
             if let Some(Recipient::Person(sealed)) = receipt.and_then(|it| it.recipient.clone()) {
-                buyer = Some(sealed);
+                buyers.push(sealed);
             }
         }
-        let Some(buyer) = buyer else { continue };
-        let PaperParty { name, address, vat_id } = open_party(vault, &buyer)?;
-        all.insert((name, address, vat_id));
+        for buyer in buyers {
+            let PaperParty { name, address, vat_id } = open_party(vault, &buyer)?;
+            all.insert((name, address, vat_id));
+        }
     }
     Ok(all.into_iter().map(|(name, address, vat_id)| InvoiceTo { name, address, vat_id }).collect())
 }

@@ -1,0 +1,204 @@
+//! Corrections of orders: another door or time, added dishes, steps back, and messages.
+
+mod add;
+mod change;
+mod message;
+mod reopen;
+mod reschedule;
+mod total;
+mod undo;
+
+pub use add::{AddDishes, Addition, AdditionState, AnswerAddition};
+pub use change::{ChangeOrder, NewDoor};
+pub use message::{MessageParty, OrderMessage, SendMessage};
+pub use reopen::{CorrectDelivered, DeliveryTruth};
+pub use total::RaisePayment;
+pub use undo::{LeaveDoor, UndoReady};
+
+use crate::account::OperatorRole;
+use crate::authority::{is_operator, person};
+use crate::command_table::{commands, text};
+use crate::entry::{Actor, Stamp};
+use crate::event::Event;
+use crate::ids::{OrderId, PaymentId};
+use crate::level::Level;
+use crate::limits::{CUSTOMER_CORRECTIONS, ORDER_CORRECTIONS};
+use crate::money::Money;
+use crate::order::case::OrderCase;
+use crate::order::{StepKind, Window};
+use crate::outcome::{Outcome, Stop, repeated};
+use crate::paper::{ReissueReceipt, reissue};
+use crate::position::Position;
+use crate::rejection::Rejection;
+use crate::sealed::Digest;
+use crate::time::Timestamp;
+use crate::view::{Unreadable, View};
+use crate::{Command, field};
+use serde::{Deserialize, Serialize};
+
+commands! {
+    /// A command that corrects an order.
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum CorrectionCommand {
+        Change(c: ChangeOrder) = "change_order", since Level::FOUR, about text(c.order_id)
+            => change::change_order(city, stamp, actor, c);
+        AddDishes(c: AddDishes) = "add_dishes", since Level::FOUR, about text(c.order_id)
+            => add::add_dishes(city, stamp, actor, c);
+        AnswerAddition(c: AnswerAddition) = "answer_addition", since Level::FOUR,
+            about text(c.order_id), scope Orders => add::answer_addition(city, stamp, actor, c);
+        RaisePayment(c: RaisePayment) = "raise_payment", since Level::FOUR, about text(c.order_id)
+            => total::raise_payment(city, stamp, actor, c);
+        UndoReady(c: UndoReady) = "undo_ready", since Level::FOUR, about text(c.order_id),
+            scope Orders => undo::undo_ready(city, stamp, actor, c);
+        LeaveDoor(c: LeaveDoor) = "leave_door", since Level::FOUR, about text(c.order_id)
+            => undo::leave_door(city, stamp, actor, c);
+        CorrectDelivered(c: CorrectDelivered) = "correct_delivered", since Level::FOUR,
+            about text(c.order_id), because &*c.reason
+            => reopen::correct_delivered(city, stamp, actor, c);
+        SendMessage(c: SendMessage) = "send_message", since Level::FOUR, about text(c.order_id)
+            => message::send_message(city, stamp, actor, c);
+        ReissueReceipt(c: ReissueReceipt) = "reissue_receipt", since Level::FOUR,
+            about text(c.order_id) => reissue::reissue_receipt(city, stamp, actor, c);
+    }
+
+    /// Id of the order, for the audit chain.
+    pub fn subject(&self) -> Option<String>;
+    pub fn reason(&self) -> Option<&str>;
+    pub(crate) fn decide(city: &impl View, stamp: &Stamp, actor: &Actor) -> Result<Outcome, Stop>;
+}
+
+impl From<CorrectionCommand> for Command {
+    fn from(command: CorrectionCommand) -> Self {
+        Self::Correction(Box::new(command))
+    }
+}
+
+/// Data that corrections keep in an order. It is empty in most orders.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Corrections {
+    /// Requests that were carried out, so that a late repeat does not undo a newer one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub requests: Vec<RequestKey>,
+    /// Door that the price is for, after a move at the same price. Deleted at the order's end.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub priced_door: Option<Position>,
+    /// Distance that the price is for, after a move at the same price.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub priced_m: Option<u32>,
+    /// Time of the last change of `when`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub timed_at: Option<Timestamp>,
+    /// Pay for the way that the courier was offered or has ridden, after a move.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub least_way_pay: Option<Money>,
+    /// Length of the timeline when an arrival at the door was last taken back.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub steps_before_return: usize,
+    /// True if an operator has refused pay for the completed order.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub pay_refused: bool,
+    /// Time that was promised at first. `None` if it has not changed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub first_promised: Option<Window>,
+    /// The last request for more dishes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub addition: Option<Box<Addition>>,
+    /// Authorization that replaces the order's payment as soon as the bank grants it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub raise: Option<PaymentId>,
+    /// Messages, oldest first. Deleted at the order's end.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub messages: Vec<OrderMessage>,
+    /// Number of times that the order's papers were cancelled.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub edition: u8,
+    /// True if the order was completed by mistake. A card is charged already then.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub reopened: bool,
+    /// True if a disruption has added minutes to the promise.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub slowed: bool,
+}
+
+/// Identifies a request, so that its repeat is recognised.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RequestKey {
+    /// Keyed hash of the sender and their idempotency key.
+    pub id: Digest,
+    /// Keyed hash of the request's body.
+    pub content: Digest,
+}
+
+pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}
+
+impl RequestKey {
+    /// Stops a command whose key is among the known ones.
+    fn require_new(self, mut known: impl Iterator<Item = Self>, revision: u64) -> Result<(), Stop> {
+        match known.find(|it| it.id == self.id) {
+            Some(earlier) => repeated(earlier == self, revision).map(drop),
+            None => Ok(()),
+        }
+    }
+}
+
+/// Loads an order for its customer or for the desk. The flag is true for the desk.
+pub(crate) fn own_or_desk(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    order_id: OrderId,
+) -> Result<(OrderCase, bool), Stop> {
+    let case = OrderCase::load(city, stamp, order_id)?.ok_or(Rejection::OrderUnknown)?;
+    let by_desk = person(actor) != Some(case.order().customer_id);
+    if by_desk && !is_operator(city, actor, OperatorRole::Support)? {
+        return Err(Rejection::OrderUnknown.into());
+    }
+    Ok((case, by_desk))
+}
+
+impl OrderCase {
+    /// Stores the key of a correction, and stops its repeat. Customers cannot use up the limit.
+    pub(crate) fn begin_correction(&mut self, key: RequestKey, by_staff: bool) -> Result<(), Stop> {
+        let known = &self.order().corrections.requests;
+        key.require_new(known.iter().copied(), self.order().revision)?;
+        field::length("/corrections", known.len() + 1, 1..=ORDER_CORRECTIONS)?;
+        if !by_staff && known.len() >= CUSTOMER_CORRECTIONS {
+            return Err(Rejection::SupportNeeded.into());
+        }
+        self.order_mut().corrections.requests.push(key);
+        Ok(())
+    }
+
+    fn moved_on(&self) -> Stop {
+        Rejection::OrderMovedOn { state: self.order().status.state() }.into()
+    }
+
+    fn require_running(&self) -> Result<(), Stop> {
+        if self.order().status.state().is_terminal() { Err(self.moved_on()) } else { Ok(()) }
+    }
+
+    fn set_promise(&mut self, promised: Window) {
+        let order = self.order_mut();
+        if order.promised != promised {
+            order.corrections.first_promised.get_or_insert(order.promised);
+            order.promised = promised;
+        }
+    }
+
+    /// Tells all parties that the order has changed.
+    fn report_change(&mut self) {
+        let (order_id, total) = (self.order().id, self.order().receipt.total);
+        self.step(StepKind::Changed);
+        self.event(Event::OrderChanged { order_id, courier_id: self.holder(), total });
+    }
+
+    /// Deletes what only a running order needs.
+    pub(crate) fn end_corrections(&mut self, city: &impl View) -> Result<(), Unreadable> {
+        self.lapse_addition();
+        let corrections = &mut self.order_mut().corrections;
+        (corrections.priced_door, corrections.messages) = (None, Vec::new());
+        self.drop_raise(city)
+    }
+}

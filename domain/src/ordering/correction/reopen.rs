@@ -1,0 +1,187 @@
+//! Corrects a wrong "delivered". Opposite ledger entries and credit notes cancel the order's end. A
+//! card stays charged until the next end, which refunds what is not owed then.
+
+use super::RequestKey;
+use crate::account::OperatorRole;
+use crate::authority::{require_operator, require_other_judge};
+use crate::cold::hot_order;
+use crate::delivery::{FailReason, StoredProof};
+use crate::entry::{Actor, Stamp};
+use crate::event::Event;
+use crate::field;
+use crate::ids::{CourierId, DeliveryId, OrderId};
+use crate::ledger::{Holder, LedgerKind, PostingKind, balance_of};
+use crate::limits::{CORRECT_DELIVERED_MS, REOPEN_MS};
+use crate::money::Money;
+use crate::order::case::OrderCase;
+use crate::order::{Fault, OrderStatus, StepKind};
+use crate::outcome::{Changes, Outcome, Stop, Write};
+use crate::paper::Paper;
+use crate::payment::PaymentStatus;
+use crate::rejection::Rejection;
+use crate::view::{Unreadable, View};
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+
+/// Says what really happened to a delivered order. Allowed for support staff and operators.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CorrectDelivered {
+    pub order_id: OrderId,
+    pub key: RequestKey,
+    pub truth: DeliveryTruth,
+    /// Party that bears the loss of an order that was not delivered.
+    pub fault: Fault,
+    pub reason: String,
+}
+
+/// True state of an order that was reported as delivered.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum DeliveryTruth {
+    /// The courier still has the food, and goes on.
+    UnderWay,
+    /// The food will not arrive.
+    NotDelivered,
+    /// The customer has the food, and owes its price.
+    CashNotCollected,
+}
+
+pub(super) fn correct_delivered(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    CorrectDelivered { order_id, key, truth, fault, reason }: CorrectDelivered,
+) -> Result<Outcome, Stop> {
+    require_operator(city, actor, OperatorRole::Support)?;
+    let mut case = OrderCase::load(city, stamp, order_id)?.ok_or(Rejection::OrderUnknown)?;
+    require_other_judge(city, stamp, actor, &case.parties())?;
+    case.begin_correction(key, true)?;
+    field::reason(stamp.level, &reason, 1)?;
+    let courier_id = case.holder().filter(|_| case.order().status == OrderStatus::Completed);
+    let courier_id = courier_id.ok_or_else(|| case.moved_on())?;
+    case.require_correctable(city, truth, courier_id)?;
+    let cash = case.take_cash_back(city, courier_id)?;
+    case.step(StepKind::Corrected);
+    case.event(Event::DeliveredCorrected {
+        order_id,
+        courier_id,
+        under_way: truth == DeliveryTruth::UnderWay,
+    });
+    match truth {
+        DeliveryTruth::CashNotCollected => {
+            case.payment_mut().to_capture = Money::ZERO;
+            case.move_payment(PaymentStatus::None);
+            case.owe(city, cash)?;
+        }
+        DeliveryTruth::UnderWay => {
+            case.cancel_end(city, fault)?;
+            let courier = city.courier(courier_id)?.filter(|it| it.may_carry());
+            case.replace_courier(Arc::unwrap_or_clone(courier.ok_or(Rejection::CourierNotReady)?));
+            case.change_courier(|courier| courier.carrying.extend([DeliveryId::of(order_id)]));
+            // Reports from before the correction must not end the order again.
+            case.change_delivery(|delivery| delivery.fence += 1);
+            case.keep(StoredProof::default());
+            case.ride_on();
+        }
+        DeliveryTruth::NotDelivered => {
+            let reason = match fault {
+                Fault::Courier => Some(FailReason::Lost),
+                Fault::Customer => Some(FailReason::CustomerAbsent),
+                Fault::Platform => None,
+                Fault::Restaurant => {
+                    return Err(field::invalid("/fault", "courier, customer or platform").into());
+                }
+            };
+            case.cancel_end(city, fault)?;
+            case.change_delivery(|delivery| delivery.fail_reason = reason);
+            case.dispose();
+            case.end_undelivered(city)?;
+        }
+    }
+    Ok(case.yes())
+}
+
+impl OrderCase {
+    fn require_correctable(
+        &self,
+        city: &impl View,
+        truth: DeliveryTruth,
+        courier_id: CourierId,
+    ) -> Result<(), Stop> {
+        let (order, status) = (self.order(), self.payment().status);
+        let limit_ms =
+            if truth == DeliveryTruth::UnderWay { REOPEN_MS } else { CORRECT_DELIVERED_MS };
+        let is_recent = order.ended_at.is_some_and(|at| self.at().ms_since(at) <= limit_ms);
+        let has_customer = city.account(order.customer_id)?.is_some_and(|it| it.is_anybody());
+        if !is_recent || !has_customer || order.settlement.is_none() {
+            return Err(Rejection::TooLate.into());
+        }
+        let is_paid = status == PaymentStatus::Captured || order.receipt.total.is_zero();
+        let is_cash = status == PaymentStatus::CashCollected;
+        if !is_cash && (!is_paid || truth == DeliveryTruth::CashNotCollected) {
+            return Err(Rejection::PaymentMovedOn { status }.into());
+        }
+        let held = balance_of(city, Holder::CourierCash(courier_id))?.amount;
+        let rule = if !order.refunds.is_empty() || !order.tips.is_empty() {
+            "an order without refunds and later tips: refund the rest, and adjust the pay"
+        } else if order.corrections.pay_refused && truth != DeliveryTruth::CashNotCollected {
+            "an order whose pay was not refused: refund it, and adjust the pay"
+        } else if is_cash && held < self.payment().to_capture {
+            "an order whose cash is not settled: book it back to the courier first"
+        } else {
+            return Ok(());
+        };
+        Err(field::invalid("/order_id", rule).into())
+    }
+
+    /// Cancels the booking of collected cash, and returns its amount.
+    fn take_cash_back(
+        &mut self,
+        city: &impl View,
+        courier_id: CourierId,
+    ) -> Result<Money, Unreadable> {
+        if self.payment().status != PaymentStatus::CashCollected {
+            return Ok(Money::ZERO);
+        }
+        let (cash, mut draft) = (self.payment().to_capture, self.draft(LedgerKind::CashReversed));
+        let customer = Holder::Customer(self.order().customer_id);
+        draft.owe(customer, Holder::CourierCash(courier_id), PostingKind::Cash, cash);
+        self.move_payment(PaymentStatus::CashDue);
+        self.book(city, draft).map(|()| cash)
+    }
+
+    fn cancel_end(&mut self, city: &impl View, fault: Fault) -> Result<(), Unreadable> {
+        self.reverse_end(city)?;
+        self.uncount_sale(city)?;
+        self.close_claims(city, fault)?;
+        let receipt = self.cancel_papers(city)?.into_iter().next();
+        if let Some((_, Paper { recipient: Some(crate::paper::Recipient::Person(buyer)), .. })) =
+            receipt
+        {
+            self.order_mut().buyer = Some(buyer);
+        }
+        if !self.order().receipt.total.is_zero() {
+            self.change_tab(city, |tab| tab.charged_orders = tab.charged_orders.saturating_sub(1))?;
+        }
+        let order = self.order_mut();
+        (order.bill, order.settlement, order.cover, order.ended_at) = (None, None, None, None);
+        (order.status, order.corrections.reopened) = (OrderStatus::HandedOff, true);
+        Ok(())
+    }
+}
+
+impl Changes {
+    /// Notes refused pay on a completed order, since its reversal would deduct that pay again.
+    pub(crate) fn note_refused_pay(
+        &mut self,
+        city: &impl View,
+        id: OrderId,
+    ) -> Result<(), Unreadable> {
+        if let Some(order) = hot_order(city, id)?.filter(|it| it.status == OrderStatus::Completed) {
+            let mut order = Arc::unwrap_or_clone(order);
+            (order.corrections.pay_refused, order.revision) = (true, self.stamp().index);
+            self.write(Write::Order(Arc::new(order)));
+        }
+        Ok(())
+    }
+}
