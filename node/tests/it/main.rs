@@ -11,6 +11,7 @@ mod city;
 mod clock;
 mod cluster;
 mod cold;
+mod corrections;
 mod couriers;
 mod events;
 mod fake_stripe;

@@ -107,3 +107,18 @@ async fn invoice_address_is_no_formula_with_any_separator_and_papers_are_not_cac
     }
     city.end().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn receipt_for_a_company_replaces_the_first_one_and_keeps_the_date_of_supply() {
+    let Some(pdftotext) = test_needs::program("pdftotext") else { return };
+    let (city, business, at) = Business::start(&CitySetup::default()).await;
+    let id = business.sell(&at, &[("meal", 2)], json!({})).await;
+    business.refund(&id, json!({"amount": 500, "fault": "restaurant"})).await;
+    let ana = business.by(&business.customer);
+    ana.post(&format!("/v1/order/{id}/invoice-to"), json!({"name": "Alba S.L."})).await.ok(200);
+    let pdf = ana.get(&format!("/v1/order/{id}/receipt.pdf")).await.body;
+    let words = output(&pdftotext, &[], &pdf, &["-"]);
+    assert!(words.contains("Alba S.L.") && words.contains("Date of supply"), "{words}");
+    assert!(!words.contains("date of this invoice") && !words.contains("bank returned"), "{words}");
+    city.end().await;
+}

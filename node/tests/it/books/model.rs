@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 /// Pay for a delivery to the tests' address.
-const COURIER_PAY: i64 = 356;
+pub(super) const COURIER_PAY: i64 = 356;
 const DELIVERY_FEE: i64 = 250;
 const SERVICE_FEE: i64 = 149;
 /// Tax on fees and on the commission, in percent.
@@ -22,6 +22,8 @@ pub(super) struct Sale {
     pub(super) is_pickup: bool,
     pub(super) is_cash: bool,
     pub(super) tip: i64,
+    /// Higher delivery fee and higher pay, after a move to another door.
+    pub(super) moved: (i64, i64),
 }
 
 /// Expected amounts in cents.
@@ -59,7 +61,11 @@ impl Sale {
     }
 
     fn fees(&self) -> Vec<i64> {
-        if self.is_pickup { vec![SERVICE_FEE] } else { vec![SERVICE_FEE, DELIVERY_FEE] }
+        if self.is_pickup {
+            vec![SERVICE_FEE]
+        } else {
+            vec![SERVICE_FEE, DELIVERY_FEE + self.moved.0]
+        }
     }
 
     pub(super) fn total(&self) -> i64 {
@@ -137,11 +143,27 @@ impl Expected {
             *self.payable.entry(sale.restaurant.clone()).or_default() -= cash;
             return;
         }
-        self.add(date, "courier_pay", COURIER_PAY);
-        self.add(date, "margin", -COURIER_PAY);
-        *self.payable.entry("courier".to_owned()).or_default() += COURIER_PAY;
+        self.pay(date, "courier", COURIER_PAY + sale.moved.1);
         self.tip_courier(date, sale.tip);
         self.cash += cash;
+    }
+
+    /// Pays the courier or a restaurant at the platform's cost.
+    pub(super) fn pay(&mut self, date: &str, payee: &str, amount: i64) {
+        self.add(
+            date,
+            if payee == "courier" { "courier_pay" } else { "restaurant_earnings" },
+            amount,
+        );
+        self.add(date, "margin", -amount);
+        *self.payable.entry(payee.to_owned()).or_default() += amount;
+    }
+
+    /// Counts an order on the day of its true end. Its money stays on the day of the wrong one,
+    /// because the opposite entries and the new ones cancel each other.
+    pub(super) fn deliver_again(&mut self, first_date: &str, date: &str) {
+        self.add(first_date, "orders", -1);
+        self.add(date, "orders", 1);
     }
 
     pub(super) fn tip_courier(&mut self, date: &str, tip: i64) {

@@ -1,6 +1,8 @@
 //! Plays the week in which Madrid changes to summer time, and compares reports, papers, payouts and
 //! ledger with the amounts of `model.rs`.
 
+mod corrections;
+
 use super::model::{Expected, Sale};
 use super::{Business, IBANS, Restaurant, cents, rows, text};
 use crate::city::{CitySetup, until};
@@ -74,6 +76,7 @@ impl Week<'_> {
             is_pickup: number % 5 == 3,
             is_cash: number % 5 == 1 || number == 8,
             tip: [0, 0, 150, 99][number % 4],
+            moved: (0, 0),
         };
         let mut more = json!({"tip": sale.tip, "expected_total": sale.total()});
         more["fulfilment"] = json!(if sale.is_pickup { "pickup" } else { "delivery" });
@@ -132,6 +135,7 @@ impl Week<'_> {
                 _ => self.lose_dispute(9).await,
             }
             self.restaurant_sells = true;
+            Box::pin(self.correct(day)).await;
         }
         for (hour, minute) in [(0, 10), (1, 50), (3, 10), (23, 50)] {
             self.at(6, hour, minute).await;
@@ -195,10 +199,14 @@ impl Week<'_> {
 
     /// Checks receipts, credit notes and commission invoices by seller and rate.
     async fn check_papers(&self) {
-        let all = self.business.get("/v1/admin/papers?limit=100").await;
-        assert_eq!(all["has_more"], false);
+        let mut all = Vec::new();
+        for kind in ["receipt", "credit_note", "commission_invoice"] {
+            let page = self.business.get(&format!("/v1/admin/papers?limit=100&kind={kind}")).await;
+            assert_eq!(page["has_more"], false);
+            all.extend_from_slice(rows(&page["data"]));
+        }
         let (mut billed, mut invoices) = (BTreeMap::<_, (i64, i64)>::new(), BTreeMap::new());
-        for paper in rows(&all["data"]).iter().filter(|paper| paper["kind"] != "statement") {
+        for paper in &all {
             if paper["kind"] == "commission_invoice" {
                 invoices.insert(text(&paper["restaurant_id"]).to_owned(), cents(&paper["total"]));
             }
