@@ -71,6 +71,11 @@ const PAYMENT: TransitionTable = &[
     ("lost", &[]),
 ];
 
+/// Event that takes an order back to its state before `ready`.
+const READY_UNDONE: &str = "order.ready_undone";
+/// Event that restarts a delivery after its pickup. It follows `delivery.unassigned`.
+const HAND_OVER: &str = "delivery.hand_over_began";
+
 const MACHINES: [(&str, TransitionTable); 3] =
     [("order", ORDER), ("delivery", DELIVERY), ("payment", PAYMENT)];
 
@@ -87,6 +92,15 @@ fn moved(event: &Value) -> Option<(&'static str, &'static str)> {
             (noun, state(table, what)?)
         }
     })
+}
+
+/// Required state of a correction in the workloads, and its state machine with the new state.
+fn step_back(event: &Value) -> Option<(&'static str, (&'static str, &'static str))> {
+    match event["type"].as_str()? {
+        READY_UNDONE => Some(("ready", ("order", "accepted"))),
+        HAND_OVER => Some(("picked_up", ("delivery", "waiting"))),
+        _ => None,
+    }
 }
 
 /// Maps the verb of an event type to the state that it leads to, such as `started` to `preparing`.
@@ -109,8 +123,14 @@ pub(super) fn verdict(case: &ParsedHistory<'_>) -> Verdict {
     let (mut wrong, mut checked) = (Vec::new(), 0);
     if let Some(feed) = whole(&case.evidence) {
         let mut at: BTreeMap<(&str, &str), &str> = BTreeMap::new();
-        for told in &feed.events {
-            let Some((machine, to)) = moved(&told.event) else { continue };
+        for (place, told) in feed.events.iter().enumerate() {
+            if feed.events.get(place + 1).is_some_and(|next| next.event["type"] == HAND_OVER) {
+                continue;
+            }
+            let back = step_back(&told.event);
+            let Some((machine, to)) = back.map(|it| it.1).or_else(|| moved(&told.event)) else {
+                continue;
+            };
             let subject = told.event["subject"].as_str().unwrap_or_default();
             let table = MACHINES.iter().find(|(name, _)| *name == machine);
             let table = table.map_or(ORDER, |(_, table)| *table);
@@ -119,7 +139,7 @@ pub(super) fn verdict(case: &ParsedHistory<'_>) -> Verdict {
             checked += 1;
             // In a feed that does not begin at the start, the previous state is unknown.
             let unknown = begins && feed.from > domain::Cursor::START;
-            if !unknown && !may(table, from, to) {
+            if !unknown && !back.map_or_else(|| may(table, from, to), |it| it.0 == from) {
                 let from = if from.is_empty() { "nothing" } else { from };
                 wrong.push(Example::new(format!(
                     "{machine} {subject} went from {from} to {to} at {}",
@@ -141,18 +161,26 @@ fn timelines(case: &ParsedHistory<'_>, wrong: &mut Vec<Example>) -> usize {
         for order in [&seen.current, &seen.own].into_iter().flatten() {
             let steps = order["timeline"].as_array().into_iter().flatten();
             let states = steps.filter_map(|step| {
-                let what = step["what"].as_str()?.strip_prefix("order.")?;
-                state(ORDER, what)
+                let what = step["what"].as_str()?;
+                if what == READY_UNDONE {
+                    Some(what)
+                } else {
+                    state(ORDER, what.strip_prefix("order.")?)
+                }
             });
-            let mut from = "";
+            let (mut before, mut from) = ("", "");
             for to in states {
                 checked += 1;
+                if (from, to) == ("ready", READY_UNDONE) {
+                    from = before;
+                    continue;
+                }
                 if !may(ORDER, from, to) {
                     let (id, begin) =
                         (&seen.order_id, if from.is_empty() { "nothing" } else { from });
                     told.insert(format!("the timeline of {id} goes from {begin} to {to}"));
                 }
-                from = to;
+                (before, from) = (from, to);
             }
             let now = order["state"].as_str().unwrap_or(from);
             if !from.is_empty() && now != from {

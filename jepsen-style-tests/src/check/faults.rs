@@ -122,7 +122,7 @@ pub struct Gap {
 }
 
 /// Operations that never change state.
-const READS: [&str; 6] = ["read", "stock_read", "search", "look", "event", USE_ABROAD];
+const READS: [&str; 7] = ["read", "door_read", "stock_read", "search", "look", "event", USE_ABROAD];
 
 /// Whether an operation only reads. A read does not prove that a majority can write.
 pub fn is_read(asked: &HistoryLine) -> bool {

@@ -10,6 +10,7 @@ mod couriers;
 mod coverage;
 mod cycles;
 mod disk_faults;
+mod doors;
 mod edges;
 pub mod faults;
 pub mod feed;
@@ -124,7 +125,7 @@ fn verdict(promise: Invariant, case: &ParsedHistory<'_>) -> Verdict {
         Invariant::I2 => linearizable::verdict(case),
         Invariant::I3 => cycles::verdict(case),
         Invariant::I4 => edges::verdict(case),
-        Invariant::I5 => couriers::verdict(case),
+        Invariant::I5 => couriers::verdict(case).and(doors::verdict(case)),
         Invariant::I6 => bank::verdict(case),
         Invariant::I7 => keys::verdict(case),
         Invariant::I8 => stock::verdict(case),

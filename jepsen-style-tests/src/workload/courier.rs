@@ -4,9 +4,10 @@
 //! Each courier uses one node. Some offers are ignored until they expire. Sometimes a courier
 //! accepts an expired offer with its old fence or delivers an order that was not picked up, and
 //! both must be rejected. Sometimes an operator unassigns a delivery, and all later requests of
-//! this courier for it must be rejected.
+//! this courier for it must be rejected. Customers change the door during each pickup and delivery.
 
 use super::ClientSpawner;
+use super::orders::{SharedBoard, lock};
 use super::worker::{CallResult, Op, Worker};
 use crate::http::Request;
 use crate::shop::Courier;
@@ -29,10 +30,10 @@ const WRONG: usize = 5;
 /// Percentage of checked deliveries that an operator unassigns.
 const TAKEN_AWAY: usize = 15;
 
-/// Callback for the end of a delivery. It lets the workload continue with orders that are waiting.
-pub(super) type Delivered = Arc<dyn Fn() + Send + Sync>;
+/// Percentage of carried deliveries that an operator has handed over to another courier.
+const HANDED_OVER: usize = 20;
 
-pub(super) fn let_in(crowd: &mut ClientSpawner<'_>, delivered: &Delivered) {
+pub(super) fn let_in(crowd: &mut ClientSpawner<'_>, board: &SharedBoard) {
     // The first offer is ignored, so that even the shortest run contains an expired one.
     let is_first_offer = Arc::new(AtomicBool::new(true));
     for courier in crowd.scene.shop.couriers.clone() {
@@ -40,7 +41,8 @@ pub(super) fn let_in(crowd: &mut ClientSpawner<'_>, delivered: &Delivered) {
         let phone = Phone {
             worker,
             courier,
-            delivered: Arc::clone(delivered),
+            customer: crowd.worker(PACE),
+            board: Arc::clone(board),
             at: json!({"lat": 43.55, "lng": -5.92}),
             old: None,
             ignored: None,
@@ -53,7 +55,9 @@ pub(super) fn let_in(crowd: &mut ClientSpawner<'_>, delivered: &Delivered) {
 struct Phone {
     worker: Worker,
     courier: Courier,
-    delivered: Delivered,
+    /// Client for the requests of customers that race with the courier's.
+    customer: Worker,
+    board: SharedBoard,
     at: Value,
     /// An offer that has certainly ended: its order id and fencing token.
     old: Option<(String, u64)>,
@@ -64,10 +68,14 @@ struct Phone {
 }
 
 impl Phone {
-    async fn run(mut self) -> Result<()> {
+    async fn start_shift(&mut self) {
         let path = format!("/v1/delivery/{}/online", self.courier.courier_id);
         let shift = Request::put(path, &self.courier.token, json!({"online": true}));
         self.worker.prepare(&shift).await;
+    }
+
+    async fn run(mut self) -> Result<()> {
+        self.start_shift().await;
         for look in 0_u64.. {
             if !self.worker.goes_on().await {
                 break;
@@ -96,6 +104,10 @@ impl Phone {
         let courier = self.courier.courier_id.clone();
         let op = Op { f: "look", key: Some(&courier), value: Value::Null, request: &request };
         let CallResult::Yes { body } = self.worker.ask(op, carried).await else { return };
+        if body["online"] == false {
+            // A hand-over has ended it.
+            self.start_shift().await;
+        }
         for offer in body["offers"].as_array().into_iter().flatten() {
             self.answer(offer).await;
         }
@@ -140,13 +152,18 @@ impl Phone {
                 self.say("deliver", &order, fence, json!({"status": "delivered"})).await;
             }
             "assigned" if self.worker.random.below(100) < TAKEN_AWAY => {
-                self.taken_away(delivery).await;
+                self.taken_away(delivery, "unassign", json!({})).await;
                 self.old = Some((order.clone(), fence));
                 self.say("pick_up", &order, fence, json!({"status": "picked_up"})).await;
-                (self.delivered)();
+                lock(&self.board).end_delivery();
             }
             "assigned" | "at_store" => {
-                self.say("pick_up", &order, fence, json!({"status": "picked_up"})).await;
+                self.race("pick_up", &order, fence, "picked_up").await;
+            }
+            "picked_up" if self.worker.random.below(100) < HANDED_OVER => {
+                let body = json!({"from": self.courier.courier_id, "place": self.at});
+                self.taken_away(delivery, "hand-over", body).await;
+                self.say("deliver", &order, fence, json!({"status": "delivered"})).await;
             }
             "picked_up" | "at_door" => {
                 // The cluster checks the courier's position when an order is handed over.
@@ -154,39 +171,61 @@ impl Phone {
                     self.at = stop["point"].clone();
                     self.ping().await;
                 }
-                if self.say("deliver", &order, fence, json!({"status": "delivered"})).await {
-                    (self.delivered)();
+                if self.race("deliver", &order, fence, "delivered").await {
+                    lock(&self.board).end_delivery();
                 }
             }
             _ => {}
         }
     }
 
-    /// Unassigns the delivery as an operator. It can then be offered again with a new fencing
-    /// token.
-    async fn taken_away(&mut self, delivery: &Value) {
+    /// Reports a step while the customer changes the door. Returns whether the step was accepted.
+    async fn race(&mut self, f: &str, order: &str, fence: u64, status: &str) -> bool {
+        let is_pickup = f == "pick_up";
+        let door = lock(&self.board).door(order, is_pickup);
+        let word = json!({"status": status});
+        let step = report(&mut self.worker, &self.courier, f, (order, fence), word);
+        let Some(door) = door.filter(|it| !(is_pickup && it.was_moved)) else { return step.await };
+        let ((), is_done) = tokio::join!(door.change(&mut self.customer, is_pickup), step);
+        door.read(&mut self.customer).await;
+        is_done
+    }
+
+    /// Takes the delivery away as an operator. It is then offered with a new fencing token.
+    async fn taken_away(&mut self, delivery: &Value, action: &str, mut body: Value) {
         let id = delivery["delivery_id"].as_str().unwrap_or_default();
-        let path = format!("/v1/admin/delivery/{id}/unassign");
+        let path = format!("/v1/admin/delivery/{id}/{action}");
         let operator = self.worker.scene.shop.operator.clone();
-        let request = Request::say(path, &operator, json!({"reason": "a flat tyre"}));
+        body["reason"] = json!("a flat tyre");
+        let request = Request::say(path, &operator, body);
         let (order, fence) = named(delivery);
-        let value = json!({"order": order, "courier": self.courier.courier_id, "fence": fence});
+        let value = json!({"order": order, "courier": self.courier.courier_id, "fence": fence,
+            "by": action});
         let shown = value.clone();
         let op = Op { f: "unassign", key: Some(&order), value, request: &request };
         self.worker.ask(op, |_| shown.clone()).await;
     }
 
-    /// Sends a status update once. Returns whether it was accepted. The next poll shows the effect
-    /// of an unknown result.
-    async fn say(&mut self, f: &str, order: &str, fence: u64, mut word: Value) -> bool {
-        let path = format!("/v1/delivery/{}/order/{order}/status", self.courier.courier_id);
-        word["fence"] = json!(fence);
-        let request = Request::patch(path, &self.courier.token, word);
-        let value = json!({"order": order, "courier": self.courier.courier_id, "fence": fence});
-        let shown = value.clone();
-        let op = Op { f, key: Some(order), value, request: &request };
-        matches!(self.worker.ask(op, |_| shown.clone()).await, CallResult::Yes { .. })
+    async fn say(&mut self, f: &str, order: &str, fence: u64, word: Value) -> bool {
+        report(&mut self.worker, &self.courier, f, (order, fence), word).await
     }
+}
+
+/// Sends a status update once. Returns whether it was accepted. The next poll shows the effect of
+/// an unknown result.
+async fn report(
+    worker: &mut Worker,
+    courier: &Courier,
+    f: &str,
+    (order, fence): (&str, u64),
+    mut word: Value,
+) -> bool {
+    let path = format!("/v1/delivery/{}/order/{order}/status", courier.courier_id);
+    word["fence"] = json!(fence);
+    let request = Request::patch(path, &courier.token, word);
+    let value = json!({"order": order, "courier": courier.courier_id, "fence": fence});
+    let op = Op { f, key: Some(order), value: value.clone(), request: &request };
+    matches!(worker.ask(op, |_| value).await, CallResult::Yes { .. })
 }
 
 /// Order id and fencing token of a delivery.
@@ -195,12 +234,13 @@ fn named(delivery: &Value) -> (String, u64) {
     (order, delivery["fence"].as_u64().unwrap_or(0))
 }
 
-/// Extracts id, order, state and fencing token of each delivery in a courier's list.
+/// Extracts id, order, state, fencing token and door of each delivery in a courier's list.
 fn carried(body: &Value) -> Value {
     let rows = body["deliveries"].as_array().into_iter().flatten();
     let rows = rows.map(|row| {
+        let door = row["stops"].as_array().and_then(|stops| stops.last());
         json!({"delivery": row["delivery_id"], "order": row["order_id"], "state": row["state"],
-            "fence": row["fence"]})
+            "fence": row["fence"], "door": door.map(|stop| &stop["door_note"])})
     });
     rows.collect()
 }

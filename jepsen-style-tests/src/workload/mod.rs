@@ -2,6 +2,7 @@
 //! public API. They record each request and its result.
 
 mod courier;
+mod doors;
 pub mod feed;
 mod money;
 mod orders;

@@ -4,6 +4,7 @@
 //! not picked up, and requests with the fence of an expired offer. Two dishes have limited stock.
 //! They sell out, return to stock when orders are cancelled, and are refilled.
 
+use super::doors::OrderDoor;
 use super::worker::{Op, Worker};
 use super::{ClientSpawner, PLACE, PLACE_FAR};
 use crate::evidence::StockLine;
@@ -11,7 +12,7 @@ use crate::http::Request;
 use crate::workload::courier;
 use anyhow::{Result, bail};
 use serde_json::{Value, json};
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
@@ -53,6 +54,23 @@ pub(super) struct OrderBoard {
     /// Orders that can be cancelled, in any state.
     any: VecDeque<OpenOrder>,
     under_way: usize,
+    /// All placed orders, by id.
+    doors: BTreeMap<String, OrderDoor>,
+}
+
+impl OrderBoard {
+    /// Makes room for an order that waits.
+    pub(super) fn end_delivery(&mut self) {
+        self.under_way = self.under_way.saturating_sub(1);
+    }
+
+    /// Returns the door of an order, and notes that it is about to be moved far if `moves` is set.
+    pub(super) fn door(&mut self, order_id: &str, moves: bool) -> Option<OrderDoor> {
+        let door = self.doors.get_mut(order_id)?;
+        let before = door.clone();
+        door.was_moved |= moves;
+        Some(before)
+    }
 }
 
 /// Open orders, shared by all clients.
@@ -68,14 +86,7 @@ pub(super) fn let_in(crowd: &mut ClientSpawner<'_>) {
         let worker = crowd.worker(COUNT_PACE);
         crowd.people.spawn(count(worker));
     }
-    let delivered: Arc<dyn Fn() + Send + Sync> = {
-        let board = board.clone();
-        Arc::new(move || {
-            let under_way = &mut lock(&board).under_way;
-            *under_way = under_way.saturating_sub(1);
-        })
-    };
-    courier::let_in(crowd, &delivered);
+    courier::let_in(crowd, &board);
 }
 
 /// Starts only the customers, without kitchens.
@@ -88,7 +99,7 @@ pub(super) fn let_customers_in(crowd: &mut ClientSpawner<'_>) -> SharedBoard {
     board
 }
 
-fn lock(board: &SharedBoard) -> MutexGuard<'_, OrderBoard> {
+pub(super) fn lock(board: &SharedBoard) -> MutexGuard<'_, OrderBoard> {
     board.lock().expect("nobody panics with the board in hand")
 }
 
@@ -135,7 +146,14 @@ impl Customer {
             restaurant_id: text("restaurant_id"),
             customer: customer.clone(),
         };
+        let (order_id, address) = (open.order_id.clone(), meal["address"].clone());
+        let door = OrderDoor { order_id, customer: customer.clone(), address, was_moved: false };
+        if order.is_multiple_of(4) {
+            door.change(&mut self.worker, false).await;
+            door.read(&mut self.worker).await;
+        }
         let mut board = lock(&self.board);
+        board.doors.insert(open.order_id.clone(), door);
         board.any.push_back(open.clone());
         board.placed.push_back(open);
         Ok(())
@@ -238,8 +256,15 @@ impl Cook {
 
     async fn end(&mut self) {
         let open = lock(&self.board).cooking.pop_front();
-        if let Some(open) = open {
-            self.say("ready", &open, json!({"status": "ready"})).await;
+        let Some(open) = open else { return };
+        let is_ready = self.say("ready", &open, json!({"status": "ready"})).await;
+        if is_ready && self.worker.random.below(3) == 0 {
+            // This races with the pickup.
+            let (id, key) = (&open.order_id, format!("undo-{}", self.worker.random.below(1 << 30)));
+            let path = format!("/v1/restaurant/{}/order/{id}/undo", open.restaurant_id);
+            let request = Request::post(path, &self.worker.scene.shop.operator, &key, json!({}));
+            self.worker.insist("undo", Some(id), Value::Null, &request, |_| Value::Null).await;
+            lock(&self.board).cooking.push_back(open);
         }
     }
 
