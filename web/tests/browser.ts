@@ -53,6 +53,8 @@ export const openBrowser = (preferred: string[] = []): Promise<Browser> =>
 
 /** Collects the errors in the console of a page. */
 export const watch = (page: Page, complaints: string[]) => {
+  // People agree to lose unsaved input, unless a story replaces this listener.
+  page.on("dialog", (dialog) => void dialog.accept().catch(() => undefined));
   page.on("pageerror", (error) => complaints.push(error.message));
   page.on("console", (line) => {
     // Errors about unreachable nodes are ignored, because some tests stop nodes.

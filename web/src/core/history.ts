@@ -14,6 +14,12 @@ const entry = (): Entry => history.state ?? {};
 const dialogs: (() => void)[] = [];
 /** Entry that was shown last. `undefined` in a page without a router. */
 let shown: (Entry & { address: string }) | undefined;
+/** Questions of the forms on this page that have unsaved input. */
+export const unsaved = new Set<() => boolean>();
+
+/** Asks before unsaved input is lost. Returns whether the page may be left. */
+export const mayLeave = (): boolean => [...unsaved][0]?.() ?? true;
+
 const remember = () => {
   shown = { ...entry(), address: location.href };
 };
@@ -50,7 +56,8 @@ export const followHistory = (onPage: () => void) => {
         history.scrollRestoration = "auto";
         if (dialogs.length > 0) addSecondEntry();
       });
-    } else onPage();
+    } else if (mayLeave()) onPage();
+    else if (shown) visit(shown.address);
     remember();
   });
 };

@@ -7,7 +7,7 @@
 
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { inCity, leavesCity } from "./cities.ts";
-import { cameFrom, followHistory, goBack, visit } from "./history.ts";
+import { cameFrom, followHistory, goBack, mayLeave, visit } from "./history.ts";
 
 type ParametersOf<Path extends string> = Path extends `${string}:${infer Name}/${infer Rest}`
   ? Name | ParametersOf<Rest>
@@ -74,7 +74,7 @@ export const router = <const Pages extends Record<string, string>>(
     // The arrow in the head returns to the search and the place in the list, as Back does.
     const isArrow = event.target instanceof Element && event.target.closest("a.back");
     if (isArrow && cameFrom(address)) goBack();
-    else if (address !== location.href) go(address);
+    else if (address !== location.href && mayLeave()) go(address);
   });
   return {
     now,

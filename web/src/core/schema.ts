@@ -20,6 +20,21 @@ export type AddNodeRequest = {
   raft_addr: string;
   standby?: boolean;
 };
+export type Addition = {
+  lines: ReceiptLine[];
+  revision: number;
+  state: AdditionState;
+};
+export type AdditionAnswer = {
+  accept: boolean;
+  revision: number;
+};
+export type AdditionRequest = {
+  basket: BasketLine[];
+  expected_total?: number | null;
+  payment?: Payment | null;
+};
+export type AdditionState = "asked" | "accepted" | "refused";
 export type Address = {
   door_note?: string | null;
   lines: string;
@@ -30,6 +45,11 @@ export type AddressRequest = {
   label?: string | null;
   lines: string;
   point: Point;
+};
+export type AdjustmentRequest = {
+  amount: number;
+  payee: string;
+  reason: string;
 };
 export type AdminCancelRequest = {
   fault?: Fault | null;
@@ -81,10 +101,12 @@ export type Archive = {
   home_account_id?: string | null;
   index: number;
   invoice_to?: InvoiceTo[];
+  later_shifts?: NextShift[];
   made_at: Time;
   missing?: OtherCity[];
   next_shift?: NextShift | null;
   notifications: Notifications;
+  order_messages?: OrderMessage[];
   orders: Order[];
   payment_methods?: SavedPaymentMethod[];
   ratings: ArchivedRating[];
@@ -92,6 +114,7 @@ export type Archive = {
   sessions?: Session[];
   shift_until?: Time | null;
   signed_up_at: Time;
+  vouchers?: Voucher[];
 };
 export type ArchivePart = {
   archive: Record<string, unknown>;
@@ -136,6 +159,7 @@ export type Arrival = {
   waits_for?: WaitsFor | null;
 };
 export type Assigned = {
+  conversation?: Conversation | null;
   delivery_id: string;
   distance_m: number;
   fence: number;
@@ -152,6 +176,7 @@ export type Assigned = {
 export type Assignments = {
   courier_id: string;
   deliveries: Assigned[];
+  later_shifts?: NextShift[];
   next_shift?: NextShift | null;
   offers: Offer[];
   online: boolean;
@@ -651,6 +676,10 @@ export type ContactRequest = {
   event_id: string;
   fence?: number | null;
 };
+export type Conversation = {
+  may_write_to: MessageParty[];
+  messages: OrderMessage[];
+};
 export type Counts = {
   claims: number;
   couriers_free: number;
@@ -728,6 +757,7 @@ export type Courier = {
   awaits_approval?: boolean;
   carrying: string[];
   courier_id: string;
+  later_shifts?: NextShift[];
   name?: string | null;
   next_shift?: NextShift | null;
   offered?: string | null;
@@ -810,6 +840,7 @@ export type CourierRulesRequest = {
 export type CourierShifts = {
   account_id: string;
   courier_id: string;
+  later_shifts?: NextShift[];
   name?: string | null;
   next_shift?: NextShift | null;
   shift_until?: Time | null;
@@ -829,7 +860,7 @@ export type CourierStars = {
   speed?: number | null;
   stars: number;
 };
-export type CourierStatus = "accepted" | "declined" | "dropped" | "at_store" | "picked_up" | "at_door" | "delivered" | "failed" | "returning" | "returned";
+export type CourierStatus = "accepted" | "declined" | "dropped" | "at_store" | "picked_up" | "at_door" | "delivered" | "failed" | "returning" | "returned" | "left_door";
 export type CourierStatusPatch = {
   event_id?: string | null;
   fence?: number | null;
@@ -872,13 +903,18 @@ export type DecideRequest = {
 export type DelayRequest = {
   ready_at: Time;
 };
+export type DeliveredCorrection = {
+  fault?: Fault | null;
+  reason: string;
+  truth: DeliveryTruth;
+};
 export type DeliveryCouriers = {
   callout: Money;
   data: CourierOption[];
   food_at?: Point | null;
   state: DeliveryState;
 };
-export type DeliveryDirection = "returning" | "returned" | "disposed" | "resumed" | "lost" | "delivered";
+export type DeliveryDirection = "returning" | "returned" | "disposed" | "resumed" | "lost" | "delivered" | "absent";
 export type DeliveryFee = {
   base?: number | null;
   free_from?: number | null;
@@ -896,6 +932,7 @@ export type DeliveryTimes = {
   from_minutes: number;
   to_minutes?: number | null;
 };
+export type DeliveryTruth = "under_way" | "not_delivered" | "cash_not_collected";
 export type DemandBasis = "weeks" | "days" | "last_hour" | "nothing";
 export type Device = {
   app?: PushApp | null;
@@ -1028,6 +1065,29 @@ export type DispatchTerms = {
   road_fees: boolean;
   scooter: VehicleLimits;
 };
+export type Disruption = {
+  disruption_id: string;
+  extra_minutes: number;
+  from: Time;
+  notice: string;
+  pauses: boolean;
+  place: string;
+  restaurant_id?: string | null;
+  until: Time;
+  zone_id?: string | null;
+};
+export type DisruptionRequest = {
+  extra_minutes?: number;
+  from?: Time | null;
+  notice?: string;
+  pauses?: boolean;
+  restaurant_id?: string | null;
+  until: Time;
+  zone_id?: string | null;
+};
+export type Disruptions = {
+  data: Disruption[];
+};
 export type Done = {
   index: number;
 };
@@ -1039,7 +1099,7 @@ export type DryRun = {
   not_deliverable: number;
   orders: number;
 };
-export type EarningStep = "discount" | "tax_added" | "tax_of_platform" | "not_charged" | "dishes" | "coupon" | "commission" | "delivery_fee" | "fees" | "tax" | "tip" | "delivery_base" | "distance" | "call_out" | "loss" | "capture" | "cash" | "refund" | "dispute" | "debt" | "payout" | "commission_tax";
+export type EarningStep = "discount" | "tax_added" | "tax_of_platform" | "not_charged" | "dishes" | "coupon" | "commission" | "delivery_fee" | "fees" | "tax" | "tip" | "delivery_base" | "distance" | "call_out" | "loss" | "capture" | "cash" | "refund" | "dispute" | "debt" | "payout" | "commission_tax" | "adjustment";
 export type EarningStepShown = {
   amount: Money;
   step: EarningStep;
@@ -1070,7 +1130,7 @@ export type Erased = {
   index: number;
   pending?: OtherCity[];
 };
-export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "second_factor_needed" | "second_factor_wrong" | "second_factor_missing" | "contact_unconfirmed" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "map_refused" | "time_in_doubt" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "debt_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "service_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
+export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "second_factor_needed" | "second_factor_wrong" | "second_factor_missing" | "contact_unconfirmed" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "map_refused" | "time_in_doubt" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "support_needed" | "payment_too_low" | "not_at_door" | "voucher_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "debt_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "service_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
 export type EtaWindow = {
   from: Time;
   to: Time;
@@ -1112,6 +1172,9 @@ export type EventData = {
   "city.company_changed"?: {
     version: number;
   };
+  "city.disruption_changed"?: {
+    disruption_id: string;
+  };
   "city.founded"?: {
     number: number;
   };
@@ -1139,6 +1202,11 @@ export type EventData = {
     fault: Fault;
     order_id: string;
     restaurant_id: string;
+  };
+  "coupon.given"?: {
+    account_id: string;
+    amount: number;
+    coupon_id: string;
   };
   "coupon.put"?: {
     coupon_id: string;
@@ -1385,6 +1453,11 @@ export type EventData = {
     ready_at: number;
     restaurant_id: string;
   };
+  "order.addition_answered"?: {
+    accepted: boolean;
+    order_id: string;
+    restaurant_id: string;
+  };
   "order.alerted"?: {
     order_id: string;
     restaurant_id: string;
@@ -1396,9 +1469,19 @@ export type EventData = {
     reason: CancelReason;
     restaurant_id: string;
   };
+  "order.changed"?: {
+    courier_id: string | null;
+    order_id: string;
+    total: number;
+  };
   "order.completed"?: {
     order_id: string;
     restaurant_id: string;
+  };
+  "order.corrected"?: {
+    courier_id: string;
+    order_id: string;
+    under_way: boolean;
   };
   "order.courier_tipped"?: {
     amount: number;
@@ -1429,6 +1512,12 @@ export type EventData = {
     order_id: string;
     payment_id: string;
   };
+  "order.message_sent"?: {
+    account_id: string | null;
+    courier_id: string | null;
+    order_id: string;
+    recipient: MessageParty;
+  };
   "order.no_show"?: {
     order_id: string;
     restaurant_id: string;
@@ -1456,6 +1545,15 @@ export type EventData = {
     courier_id: string | null;
     order_id: string;
     restaurant_id: string;
+  };
+  "order.ready_undone"?: {
+    courier_id: string | null;
+    order_id: string;
+    ready_at: number;
+    restaurant_id: string;
+  };
+  "order.receipt_reissued"?: {
+    order_id: string;
   };
   "order.rejected"?: {
     order_id: string;
@@ -1488,6 +1586,10 @@ export type EventData = {
     order_id: string;
     restaurant_id: string;
   };
+  "order.ticket_changed"?: {
+    order_id: string;
+    restaurant_id: string;
+  };
   "payment.action_required"?: {
     order_id: string;
     payment_id: string;
@@ -1515,6 +1617,9 @@ export type EventData = {
     gateway_ref: string;
     kind: DifferenceKind;
     payment_id: string | null;
+  };
+  "payment.difference_settled"?: {
+    gateway_ref: string;
   };
   "payment.dispute_closed"?: {
     order_id: string;
@@ -1546,6 +1651,12 @@ export type EventData = {
   "payment.voiding"?: {
     order_id: string;
     payment_id: string;
+  };
+  "payout.adjusted"?: {
+    amount: number;
+    booking_id: string;
+    courier_id: string | null;
+    restaurant_id: string | null;
   };
   "payout.cash_handed_in"?: {
     amount: number;
@@ -1760,7 +1871,7 @@ export type EventPage = {
   next: string;
   oldest: string;
 };
-export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied" | "payout.uncollected_decided" | "account.login_changed";
+export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied" | "payout.uncollected_decided" | "account.login_changed" | "order.changed" | "order.ticket_changed" | "order.addition_answered" | "order.ready_undone" | "order.corrected" | "order.message_sent" | "order.receipt_reissued" | "city.disruption_changed" | "coupon.given" | "payout.adjusted" | "payment.difference_settled";
 export type Evidence = {
   contacts: number;
   delivery_id?: string | null;
@@ -2036,7 +2147,7 @@ export type LedgerRow = {
   postings: PostingShown[];
   what: LedgerWhat;
 };
-export type LedgerWhat = "order_ended" | "captured" | "captured_unowed" | "cash_collected" | "tip_captured" | "refunded" | "refunded_by_hand" | "refund_returned" | "dispute_opened" | "dispute_won" | "dispute_lost" | "debt_paid" | "debt_forgiven" | "paid_out" | "rescued" | "payout_settled" | "payout_failed" | "cash_handed_in" | "refund_handed_over" | "tax_paid" | "pay_refused" | "debt_moved";
+export type LedgerWhat = "order_ended" | "captured" | "captured_unowed" | "cash_collected" | "tip_captured" | "refunded" | "refunded_by_hand" | "refund_returned" | "dispute_opened" | "dispute_won" | "dispute_lost" | "debt_paid" | "debt_forgiven" | "paid_out" | "rescued" | "payout_settled" | "payout_failed" | "cash_handed_in" | "refund_handed_over" | "tax_paid" | "pay_refused" | "debt_moved" | "end_reversed" | "cash_reversed" | "adjusted" | "difference_booked";
 export type LegalPage = "terms" | "privacy" | "imprint";
 export type LineCount = {
   line: number;
@@ -2222,6 +2333,12 @@ export type MenuPatch = {
   dishes?: Record<string, unknown>;
   option_groups?: Record<string, unknown>;
 };
+export type MessageParty = "customer" | "courier" | "desk";
+export type MessageRequest = {
+  phrase?: Phrase | null;
+  text?: string | null;
+  to: MessageParty;
+};
 export type Misfit = "too_large" | "too_far" | "no_room";
 export type Mode = "open" | "busy" | "paused";
 export type ModerateReviewRequest = {
@@ -2343,7 +2460,7 @@ export type Need = {
   since: Time;
   title: string;
 };
-export type NeedKind = "delivery_failed" | "pin_locked" | "courier_left" | "courier_silent" | "hand_over_stuck" | "courier_missing" | "kitchen_silent" | "order_late" | "fraud_case" | "claim" | "failed_notice";
+export type NeedKind = "delivery_failed" | "pin_locked" | "courier_left" | "courier_silent" | "hand_over_stuck" | "courier_missing" | "kitchen_silent" | "order_late" | "message" | "last_shift_ends" | "payment_difference" | "fraud_case" | "claim" | "failed_notice";
 export type NewContactRequest = {
   code: string;
   contact: string;
@@ -2449,6 +2566,16 @@ export type OnlineRequest = {
   until?: Time | null;
   vehicle?: Vehicle | null;
 };
+export type OpenDifference = {
+  difference: Differs;
+  found_at: Time;
+  order_id?: string | null;
+  revision: number;
+  unbooked_refund?: Money | null;
+};
+export type OpenDifferences = {
+  data: OpenDifference[];
+};
 export type OpenState = {
   next_open?: Time | null;
   open: boolean;
@@ -2510,6 +2637,7 @@ export type OptionInput = {
 export type Order = {
   accept_by?: Time | null;
   account_id?: string | null;
+  addition?: Addition | null;
   address?: Address | null;
   allergies?: Allergen[];
   bill?: Bill | null;
@@ -2517,8 +2645,11 @@ export type Order = {
   claim_ids?: string[];
   company_version?: number | null;
   contactless?: boolean;
+  conversation?: Conversation | null;
   courier_expected_at?: Time | null;
   courier_id?: string | null;
+  courier_name?: string | null;
+  customer_name?: string | null;
   delivery_id?: string | null;
   delivery_state?: DeliveryState | null;
   door_pin?: string | null;
@@ -2526,6 +2657,7 @@ export type Order = {
   first_receipt?: Receipt | null;
   fulfilment: Fulfilment;
   handover_code?: string | null;
+  has_photo?: boolean;
   lacks_courier?: boolean;
   note?: string | null;
   number: string;
@@ -2572,7 +2704,23 @@ export type OrderLinks = {
   status: string;
   stream: string;
 };
+export type OrderMessage = {
+  at: Time;
+  from: MessageParty;
+  phrase?: Phrase | null;
+  text?: string | null;
+  to: MessageParty;
+};
 export type OrderParty = "customer" | "courier" | "restaurant";
+export type OrderPatch = {
+  address?: Address | null;
+  expected_total?: number | null;
+  keep_price?: boolean;
+  note?: string | null;
+  payment?: Payment | null;
+  phone?: string | null;
+  when?: When | null;
+};
 export type OrderPlaced = {
   index: number;
   links: OrderLinks;
@@ -2856,6 +3004,7 @@ export type PersonFound = {
 export type PersonRequest = {
   reason: string;
 };
+export type Phrase = "at_door" | "back_entrance" | "cannot_find" | "running_late" | "coming_down" | "bell_broken" | "please_call" | "understood";
 export type Picture = {
   hash: string;
   urls: PictureUrl[];
@@ -2952,7 +3101,7 @@ export type PositionsTaken = {
   stale: number;
   taken: number;
 };
-export type PostingKind = "dishes" | "coupon" | "commission" | "delivery_fee" | "fees" | "tax" | "tip" | "delivery_base" | "distance" | "call_out" | "loss" | "capture" | "cash" | "refund" | "dispute" | "debt" | "payout" | "commission_tax";
+export type PostingKind = "dishes" | "coupon" | "commission" | "delivery_fee" | "fees" | "tax" | "tip" | "delivery_base" | "distance" | "call_out" | "loss" | "capture" | "cash" | "refund" | "dispute" | "debt" | "payout" | "commission_tax" | "adjustment";
 export type PostingShown = {
   amount: Money;
   holder: string;
@@ -3235,6 +3384,14 @@ export type RemakeRequest = {
   from?: string | null;
   pay_courier?: boolean | null;
   reason: string;
+};
+export type RemedyRequest = {
+  amount?: number | null;
+  fault?: Fault | null;
+  gateway_ref: string;
+  kind: DifferenceKind;
+  reason: string;
+  revision: number;
 };
 export type Reorder = {
   allergen_warnings?: AllergenWarning[];
@@ -3714,6 +3871,10 @@ export type SettleClaimRequest = {
 export type ShiftEndRequest = {
   until: Time;
 };
+export type ShiftPatch = {
+  replaces?: Time | null;
+  shift?: NextShift | null;
+};
 export type ShiftState = "absent" | "silent" | "working" | "coming" | "off";
 export type ShortageCause = "busy" | "nobody" | "too_large" | "too_far";
 export type ShowContactRequest = {
@@ -3950,7 +4111,7 @@ export type TimelineStep = {
   occurred_at?: Time | null;
   what: TimelineWhat;
 };
-export type TimelineWhat = "order.pending" | "order.placed" | "order.accepted" | "order.preparing" | "order.ready" | "order.handed_off" | "order.completed" | "order.rejected" | "order.expired" | "order.cancelled" | "order.no_show" | "delivery.waiting" | "delivery.unassigned" | "delivery.offering" | "delivery.assigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.disposed" | "delivery.cancelled" | "delivery.lost" | "order.delayed" | "order.kitchen_due" | "substitution.proposed" | "substitution.answered" | "order.refunded" | "delivery.hand_over" | "order.remake";
+export type TimelineWhat = "order.pending" | "order.placed" | "order.accepted" | "order.preparing" | "order.ready" | "order.handed_off" | "order.completed" | "order.rejected" | "order.expired" | "order.cancelled" | "order.no_show" | "delivery.waiting" | "delivery.unassigned" | "delivery.offering" | "delivery.assigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.disposed" | "delivery.cancelled" | "delivery.lost" | "order.delayed" | "order.kitchen_due" | "substitution.proposed" | "substitution.answered" | "order.refunded" | "delivery.hand_over" | "order.remake" | "order.changed" | "order.ticket_changed" | "order.ready_undone" | "order.corrected";
 export type TipFor = "courier" | "kitchen";
 export type TipRequest = {
   amount: number;
@@ -4083,6 +4244,18 @@ export type VerifyRequest = {
   login: string;
   name?: string | null;
   purpose: CodePurpose;
+};
+export type Voucher = {
+  amount: Money;
+  code: string;
+  until?: Time | null;
+};
+export type VoucherRequest = {
+  amount: number;
+  reason: string;
+};
+export type Vouchers = {
+  data: Voucher[];
 };
 export type WaitingDeliveries = {
   data: Offer[];
@@ -4217,6 +4390,13 @@ export type Routes = {
     body: undefined;
     answer: Health;
   };
+  "POST /v1/admin/account/{id}/vouchers": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: VoucherRequest;
+    answer: Vouchers;
+  };
   "GET /v1/admin/accounts": {
     path: None;
     query: { q: string; limit?: number; cursor?: string };
@@ -4244,6 +4424,13 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: Tab;
+  };
+  "POST /v1/admin/adjustments": {
+    path: None;
+    query: None;
+    headers: None;
+    body: AdjustmentRequest;
+    answer: Booked;
   };
   "GET /v1/admin/applications": {
     path: None;
@@ -4630,6 +4817,20 @@ export type Routes = {
     body: undefined;
     answer: CourierReasons;
   };
+  "GET /v1/admin/differences": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: OpenDifferences;
+  };
+  "POST /v1/admin/differences": {
+    path: None;
+    query: None;
+    headers: None;
+    body: RemedyRequest;
+    answer: Done;
+  };
   "GET /v1/admin/dispatch": {
     path: None;
     query: None;
@@ -4643,6 +4844,27 @@ export type Routes = {
     headers: { "If-Match": string };
     body: DispatchTerms;
     answer: TermsPut;
+  };
+  "POST /v1/admin/disruptions": {
+    path: None;
+    query: None;
+    headers: None;
+    body: DisruptionRequest;
+    answer: Disruption;
+  };
+  "DELETE /v1/admin/disruptions/{id}": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Done;
+  };
+  "GET /v1/admin/disruptions/{id}/orders": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Page_Order;
   };
   "GET /v1/admin/fees": {
     path: None;
@@ -4826,9 +5048,23 @@ export type Routes = {
     body: undefined;
     answer: Trail;
   };
+  "POST /v1/admin/order/{order_id}/correct": {
+    path: { order_id: string };
+    query: None;
+    headers: None;
+    body: DeliveredCorrection;
+    answer: Order;
+  };
   "GET /v1/admin/orders": {
     path: None;
     query: { state?: OrderState[]; account_id?: string; restaurant_id?: string; number?: string; date?: string; from?: string; to?: string; unanswered?: boolean; limit?: number; cursor?: string };
+    headers: None;
+    body: undefined;
+    answer: Page_Order;
+  };
+  "GET /v1/admin/orders/search": {
+    path: None;
+    query: { q: string };
     headers: None;
     body: undefined;
     answer: Page_Order;
@@ -5505,6 +5741,13 @@ export type Routes = {
     body: undefined;
     answer: Done;
   };
+  "PATCH /v1/delivery/{id}/shifts": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: ShiftPatch;
+    answer: Done;
+  };
   "GET /v1/delivery/{id}/stream": {
     path: { id: string };
     query: { with_state?: boolean; after?: string };
@@ -5546,6 +5789,13 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: WaitingDeliveries;
+  };
+  "GET /v1/disruptions": {
+    path: None;
+    query: { lat?: number; lng?: number };
+    headers: None;
+    body: undefined;
+    answer: Disruptions;
   };
   "GET /v1/events": {
     path: None;
@@ -5946,6 +6196,13 @@ export type Routes = {
     body: undefined;
     answer: undefined;
   };
+  "GET /v1/me/vouchers": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Vouchers;
+  };
   "GET /v1/nav/nearest/{vehicle}/{coordinates}": {
     path: { vehicle: string; coordinates: string };
     query: { number?: number };
@@ -6002,6 +6259,20 @@ export type Routes = {
     body: undefined;
     answer: Order;
   };
+  "PATCH /v1/order/{order_id}": {
+    path: { order_id: string };
+    query: None;
+    headers: None;
+    body: OrderPatch;
+    answer: Order;
+  };
+  "POST /v1/order/{order_id}/addition": {
+    path: { order_id: string };
+    query: None;
+    headers: None;
+    body: AdditionRequest;
+    answer: Order;
+  };
   "POST /v1/order/{order_id}/cancel": {
     path: { order_id: string };
     query: { dry_run?: boolean };
@@ -6023,12 +6294,26 @@ export type Routes = {
     body: ClaimRequest;
     answer: Claim;
   };
+  "POST /v1/order/{order_id}/invoice-to": {
+    path: { order_id: string };
+    query: None;
+    headers: None;
+    body: InvoiceTo;
+    answer: Order;
+  };
   "GET /v1/order/{order_id}/live": {
     path: { order_id: string };
     query: { after?: string };
     headers: None;
     body: undefined;
     answer: undefined;
+  };
+  "POST /v1/order/{order_id}/messages": {
+    path: { order_id: string };
+    query: None;
+    headers: None;
+    body: MessageRequest;
+    answer: Order;
   };
   "GET /v1/order/{order_id}/papers": {
     path: { order_id: string };
@@ -6347,7 +6632,7 @@ export type Routes = {
   };
   "GET /v1/restaurant/{id}/menu": {
     path: { id: string };
-    query: None;
+    query: { or_empty?: boolean };
     headers: { "If-None-Match"?: string | null };
     body: undefined;
     answer: Menu;
@@ -6401,6 +6686,13 @@ export type Routes = {
     body: Blob;
     answer: MenuFileTaken;
   };
+  "POST /v1/restaurant/{id}/order/{order_id}/addition": {
+    path: { id: string; order_id: string };
+    query: None;
+    headers: None;
+    body: AdditionAnswer;
+    answer: Order;
+  };
   "POST /v1/restaurant/{id}/order/{order_id}/delay": {
     path: { id: string; order_id: string };
     query: None;
@@ -6427,6 +6719,13 @@ export type Routes = {
     query: None;
     headers: None;
     body: ProposeRequest;
+    answer: Order;
+  };
+  "POST /v1/restaurant/{id}/order/{order_id}/undo": {
+    path: { id: string; order_id: string };
+    query: None;
+    headers: None;
+    body: undefined;
     answer: Order;
   };
   "GET /v1/restaurant/{id}/orders": {
@@ -6585,7 +6884,7 @@ export type Routes = {
   };
   "GET /v1/restaurants/{id}/menu": {
     path: { id: string };
-    query: None;
+    query: { or_empty?: boolean };
     headers: { "If-None-Match"?: string | null };
     body: undefined;
     answer: Menu;

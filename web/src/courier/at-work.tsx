@@ -59,10 +59,7 @@ const says = (delivery: Assigned): Says => {
       toast({ text: t("was_delivered", { number }), kind: "good" });
   };
   return {
-    step: async (status, more) => {
-      await say(delivery, status, more);
-      praise(status);
-    },
+    step: (status, more) => say(delivery, status, more),
     number: async (status, more) => {
       const wrong = await sayNumber(delivery, status, more);
       praise(status);

@@ -28,6 +28,11 @@ export const loadLater = async (): Promise<Later | undefined> => {
   return later.peek();
 };
 
+/** Shows a part once the script is there, without hurrying its loading. */
+export const OnceLoaded = ({ children }: { children: (later: Later) => ComponentChildren }) => (
+  <>{later.value && children(later.value)}</>
+);
+
 export const FromLater = ({ children }: { children: (later: Later) => ComponentChildren }) => {
   useEffect(() => {
     void loadLater();

@@ -6,6 +6,7 @@
 export { returnToCity } from "../core/login/visits.ts";
 export { LoginSheet } from "../screens/login/sheet.tsx";
 export { startPush } from "../screens/push/device.ts";
+export { DisruptionNotes } from "./disruptions.tsx";
 export { FilterSheet } from "./find/filter-sheet.tsx";
 export { Found } from "./find/found.tsx";
 export { Liked } from "./find/liked.tsx";

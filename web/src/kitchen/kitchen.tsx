@@ -2,6 +2,9 @@
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
+import { useEffect } from "preact/hooks";
+import { answer } from "../core/api/nodes.ts";
+import { useContent } from "../core/api/store.ts";
 import { day, time } from "../core/format.ts";
 import { t } from "../core/texts/kitchen/index.ts";
 import { m } from "../core/texts/kitchen-manage/index.ts";
@@ -13,12 +16,13 @@ import { LoginSheet } from "../screens/login/sheet.tsx";
 import { Badge, Count } from "../ui/badge.tsx";
 import { Button, ButtonLink } from "../ui/forms/button.tsx";
 import type { Way } from "../ui/layout/shell.tsx";
+import { Pauses } from "./board/pauses.tsx";
 import { pages } from "./pages.ts";
 import { Bars } from "./shift/bars.tsx";
 import { minuteNow } from "./shift/clock.ts";
 import { house } from "./shift/house.ts";
 import { BusySheet, PauseSheet } from "./shift/how-it-is-sheet.tsx";
-import { workplace } from "./shift/tablet.ts";
+import { here, workplace } from "./shift/tablet.ts";
 import { isOut, stock } from "./stock/stock.ts";
 import "./kitchen.css";
 
@@ -75,18 +79,38 @@ export const OnBoard = ({ children }: { children: ComponentChildren }) => {
             {t("sold_out")}
             {out > 0 && <Count value={out} />}
           </ButtonLink>
+          <OpenClaims />
           <ButtonLink icon="settings" href={pages.to("manage")} label={t("manage")} />
         </nav>
       }
     >
       <div class="kitchen">
-        <Bars board />
+        <div>
+          <Bars board />
+          <Pauses />
+        </div>
         {children}
         {sheet.value === "busy" && <BusySheet onClose={close} />}
         {sheet.value === "pause" && <PauseSheet onClose={close} />}
       </div>
     </Frame>
   );
+};
+
+/** Link to the complaints that wait for an answer, since silence refunds them. */
+const OpenClaims = () => {
+  const { id } = here();
+  const read = () =>
+    answer("GET /v1/restaurant/{id}/claims", { path: { id }, query: { state: ["open"] } });
+  const claims = useContent(`claims-open/${id}`, read);
+  useEffect(() => void claims.load(read), [minuteNow()]);
+  const open = claims.value?.data.length;
+  return open ? (
+    <ButtonLink icon="alert" href={pages.to("claims")}>
+      {m("way_claims")}
+      <Count value={open} />
+    </ButtonLink>
+  ) : null;
 };
 
 type Managed = {

@@ -26,7 +26,7 @@ test("field of the city settings has its unit", () => {
     ["free_from", "service_millionths", "tip_ms", "offer_ms", "included_m", "deny_from"].map(
       unitOf,
     ),
-    ["money", "percent", "minutes", "seconds", "metres", "count"],
+    ["money", "percent", "hours", "seconds", "metres", "count"],
   );
 });
 

@@ -3,13 +3,15 @@
 import { amountOf, count, decimalOf, decimalsOf } from "../core/format.ts";
 
 /** Unit of a number. The API stores each as an integer in a small unit. */
-export type Unit = "money" | "percent" | "factor" | "minutes" | "seconds" | "metres" | "count";
+export type Unit =
+  "money" | "percent" | "factor" | "hours" | "minutes" | "seconds" | "metres" | "count";
 
 type Scale = { by: number; digits: number };
 const SCALES: Record<Exclude<Unit, "money">, Scale> = {
   percent: { by: 10_000, digits: 4 },
   // Surcharges are stored as factors: 1250000 millionths are a surcharge of 25 %.
   factor: { by: 10_000, digits: 4 },
+  hours: { by: 3_600_000, digits: 2 },
   minutes: { by: 60_000, digits: 2 },
   seconds: { by: 1_000, digits: 0 },
   metres: { by: 1, digits: 0 },
@@ -30,7 +32,8 @@ const FIELDS: [unit: Unit, names: string][] = [
   ],
   ["minutes", "late_cancel_ms no_courier_cancel_ms"],
   ["factor", "factor_millionths"],
-  ["minutes", "quote_ms pay_by_ms accept_ms substitution_ms no_courier_ms claim_answer_ms tip_ms"],
+  ["minutes", "quote_ms pay_by_ms accept_ms substitution_ms no_courier_ms"],
+  ["hours", "claim_answer_ms tip_ms"],
   ["seconds", "review_ms offer_ms alert_push_ms alert_sms_ms alert_call_ms alert_operators_ms"],
   ["metres", "included_m half_score_m to_restaurant_m to_door_m"],
 ];
@@ -51,6 +54,7 @@ export const isOptional = (field: string): boolean => OPTIONAL.includes(field);
 export const SIGNS: Partial<Record<Unit, string>> = {
   percent: "%",
   factor: "%",
+  hours: "h",
   minutes: "min",
   seconds: "s",
   metres: "m",

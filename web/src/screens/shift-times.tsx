@@ -16,7 +16,10 @@ import { Icon } from "../ui/icon.tsx";
 import { Sheet } from "../ui/layout/sheet.tsx";
 import "./shift-times.css";
 
-export type Times = Pick<Courier, "courier_id" | "shift_until" | "next_shift" | "name"> & {
+export type Times = Pick<
+  Courier,
+  "courier_id" | "shift_until" | "next_shift" | "later_shifts" | "name"
+> & {
   online?: boolean;
 };
 
@@ -39,9 +42,31 @@ export const EndLine = ({ of: { shift_until: at }, onPress }: Line) => (
   <TimeLine name={t("end")} text={at ? `${day(at)}, ${time(at)}` : t("no_end")} onPress={onPress} />
 );
 
-export const NextLine = ({ of: { next_shift: next }, onPress }: Line) => (
-  <TimeLine name={t("next")} text={next ? period(next) : t("not_announced")} onPress={onPress} />
-);
+/** A line for each announced shift, and one that adds another. */
+export const NextLines = ({
+  of,
+  onPress,
+}: {
+  of: Times;
+  onPress?: (shift?: NextShift) => void;
+}) => {
+  const all = [of.next_shift ?? [], of.later_shifts ?? []]
+    .flat()
+    .filter((it) => Date.parse(it.until) > now());
+  const lines = onPress || all.length === 0 ? [...all, undefined] : all;
+  return (
+    <>
+      {lines.map((shift, place) => (
+        <TimeLine
+          key={shift?.from ?? ""}
+          name={t(place === 0 ? "next" : "further")}
+          text={shift ? period(shift) : t(place === 0 ? "not_announced" : "add")}
+          onPress={onPress && (() => onPress(shift))}
+        />
+      ))}
+    </>
+  );
+};
 
 const TimeLine = ({
   name,
@@ -85,7 +110,8 @@ const Form = ({ of, title, hint, save, removal, remove, onSaved, onClose, childr
       await onSaved();
       onClose();
     } catch (error) {
-      problem.value = explain(error).text;
+      const { text, fields } = explain(error);
+      problem.value = fields["/from"] ? t("overlaps") : text;
     }
   };
   const foot = (
@@ -139,12 +165,16 @@ export const EndSheet = (dialog: Dialog) => {
   );
 };
 
-/** `suggested` fills the fields while no shift is announced. */
-export const NextSheet = (dialog: Dialog & { suggested?: NextShift }) => {
-  const { courier_id: id, next_shift, online } = dialog.of;
+/** Changes `shift`, or announces a new one, whose fields `suggested` fills. */
+export const NextSheet = (dialog: Dialog & { shift?: NextShift; suggested?: NextShift }) => {
+  const { courier_id: id, online } = dialog.of;
+  const replaces = dialog.shift?.from;
+  const patch = (shift?: NextShift) =>
+    call("PATCH /v1/delivery/{id}/shifts", { path: { id }, body: { replaces, shift } });
   const zone = timeZone();
   const soon = nextFullHour(now() + (online ? DAY_MS - HOUR_MS : 0), zone);
-  const first = next_shift ?? dialog.suggested ?? { from: iso(soon), until: iso(soon + USUAL_MS) };
+  const first = dialog.shift ??
+    dialog.suggested ?? { from: iso(soon), until: iso(soon + USUAL_MS) };
   const [firstDate, firstTime] = localOf(iso(Math.max(Date.parse(first.from), now())), zone);
   const date = useSignal(firstDate);
   const from = useSignal(firstTime);
@@ -153,18 +183,15 @@ export const NextSheet = (dialog: Dialog & { suggested?: NextShift }) => {
   const isDay = ahead >= 0 && ahead < AHEAD_MS;
   const start = isDay && from.value ? Date.parse(momentOf(date.value, from.value, zone)) : now();
   const passed = start <= now() - JUST_PASSED_MS ? t("has_passed") : undefined;
-  const save = () => {
-    const body = { from: iso(start), until: firstAfter(start, until.value, zone) };
-    return call("PUT /v1/delivery/{id}/shift/next", { path: { id }, body });
-  };
+  const save = () => patch({ from: iso(start), until: firstAfter(start, until.value, zone) });
   return (
     <Form
       {...dialog}
       title={t("next")}
       hint={t("next_hint")}
       save={save}
-      removal={next_shift ? t("withdraw") : undefined}
-      remove={() => call("DELETE /v1/delivery/{id}/shift/next", { path: { id } })}
+      removal={replaces ? t("withdraw") : undefined}
+      remove={() => patch()}
     >
       <Field
         type="date"

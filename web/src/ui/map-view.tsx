@@ -64,7 +64,7 @@ type MapView = {
 
 /** A touch that moves by less than this number of pixels counts as a click. */
 const STILL_PX = 5;
-const ROOM: Room = { top: 64, right: 48, bottom: 56, left: 48 };
+const ROOM: Room = { top: 64, right: 88, bottom: 56, left: 48 };
 
 export const MapView = (props: MapView) => {
   const { label, pins, line, room, still, areas = [], onPlace, children } = props;

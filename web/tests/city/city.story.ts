@@ -10,6 +10,7 @@ import { rings } from "../bells.ts";
 import { type City, Devices, MARKUP, PHONE, skip, toldCity } from "./devices.ts";
 import { inTurn } from "./in-turn.ts";
 import {
+  arrive,
   backToOrders,
   chooseAgain,
   column,
@@ -89,7 +90,7 @@ describe("several people use a running city", { skip }, () => {
     await shows(courier, DOOR_NOTE);
     await shows(status(customer), RESTAURANT, `Ana${MARKUP} is on the way.`);
     await courier.context().setGeolocation(DOOR);
-    await press(courier, "I am at the door");
+    await arrive(courier);
     await shows(status(customer), "is at your door.");
     const pin = await customer.locator(".pin-card .number").textContent();
     assert.match(pin ?? "", /^\d{4}$/);
@@ -153,7 +154,7 @@ describe("several people use a running city", { skip }, () => {
     await courier.getByText(/(One update is|2 updates are) waiting to be sent/).waitFor();
     await courier.reload();
     await courier.context().setGeolocation(DOOR);
-    await press(courier, "I am at the door");
+    await arrive(courier);
     await press(courier, "Delivered");
     await courier.getByText(/[34] updates are waiting to be sent/).waitFor();
     await shows(status(customer), "is at the restaurant.");
@@ -183,7 +184,7 @@ describe("several people use a running city", { skip }, () => {
     // The page can also be opened again, because the device has stored it.
     await customer.reload();
     await seesCourier(customer, "at the door");
-    await press(courier, "I am at the door");
+    await arrive(courier);
     await shows(status(customer), "is at your door.");
     await press(courier, "Delivered");
     await customer.getByRole("heading", { name: "Enjoy your meal!" }).waitFor();

@@ -29,7 +29,7 @@ export type City = ReturnType<typeof toldCity>;
 export const toldCity = () => ({
   /** The first node runs as a separate process, which a test can kill. */
   nodes: told("FD_NODES").split(","),
-  firstNode: Number(told("FD_FIRST_NODE_PID")),
+  firstNode: Number(process.env.FD_FIRST_NODE_PID),
   customer: loginOf("FD_CUSTOMER"),
   kitchen: loginOf("FD_KITCHEN"),
   courier: loginOf("FD_COURIER"),

@@ -14,7 +14,7 @@ const STREET = "Calle Mayor 58";
  * waits.
  */
 export const DOOR = { latitude: 43.5563, longitude: -5.91237 };
-const KITCHEN = { latitude: 43.55, longitude: -5.92 };
+export const KITCHEN = { latitude: 43.55, longitude: -5.92 };
 
 /** Text of the button for ordering, which contains the price. */
 export const toPay = /^Order and pay · €/;
@@ -186,6 +186,14 @@ export const fetchFood = async (page: Page, number: string) => {
   await press(page, "I am at the restaurant");
   await page.getByText("Is everything in the bag?").waitFor();
   await page.getByText(number, { exact: true }).first().waitFor();
+};
+
+/** Reports the arrival. The app asks first if the phone has not told it the new position yet. */
+export const arrive = async (page: Page) => {
+  await press(page, "I am at the door");
+  const yes = page.getByRole("button", { name: "Yes, I am there" });
+  await yes.or(page.getByRole("button", { name: "Nobody answers the door" })).waitFor();
+  if (await yes.isVisible()) await yes.click();
 };
 
 /** History of an order in the app for operators. */

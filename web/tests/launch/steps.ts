@@ -15,6 +15,7 @@ import {
   cooking,
   deciding,
   finding,
+  fix,
   joining,
   managing,
   menu,
@@ -283,6 +284,10 @@ export const deliver = async () => {
   }
   await courier.page.context().setGeolocation(DOOR);
   await courier.press(riding("at_door"));
+  // The app asks first if the phone has not told it the new position yet.
+  const yes = courier.page.getByRole("button", { name: fix("am_there") });
+  await yes.or(courier.page.getByRole("button", { name: riding("nobody_opens") })).waitFor();
+  if (await yes.isVisible()) await yes.click();
   await courier.press(riding("delivered"));
   await courier.sees(riding("waiting"), riding("deliveries", { count: 1 }));
 };

@@ -4,6 +4,7 @@ export { t as account } from "../../src/core/texts/account/index.ts";
 export { a as applying } from "../../src/core/texts/applying/index.ts";
 export { t as checkout } from "../../src/core/texts/checkout/index.ts";
 export { t as company } from "../../src/core/texts/company/index.ts";
+export { t as fix } from "../../src/core/texts/corrections/index.ts";
 export { t as riding } from "../../src/core/texts/courier/index.ts";
 export { t as finding } from "../../src/core/texts/customer/index.ts";
 export { t as menu } from "../../src/core/texts/customer-menu/index.ts";

@@ -69,7 +69,7 @@ test("an order reaches three closed apps, and a tap opens each", async (t) => {
   const kitchen = await tellsKitchen("kitchen_new");
   assert.equal(kitchen.shown.title, given("FD_RESTAURANT"));
   await press(kitchen.page, "Start the shift");
-  await press(kitchen.page, "10 min");
+  await press(kitchen.page, "10 min Accept");
   await press(kitchen.page, "Ready");
   await kitchen.page.getByRole("region", { name: "Ready" }).getByRole("article").waitFor();
   await kitchen.page.close();

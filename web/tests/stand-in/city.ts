@@ -7,6 +7,10 @@ const HASH = "marisol";
 const [north, south] = [placeAt(-2_600, -2_600), placeAt(2_600, 2_600)];
 
 export const cityPart = (): Part => ({
+  "GET /v1/disruptions": () => ({ data: [] }),
+  "GET /v1/me/vouchers": () => ({ data: [] }),
+  "GET /v1/admin/differences": () => ({ data: [] }),
+  "GET /v1/admin/orders/search": () => ({ data: [], has_more: false }),
   "GET /v1/city": () => ({
     slug: "marisol",
     number: 1,

@@ -17,8 +17,14 @@ export const shiftsPart = (find: (id: string) => object | undefined): Part => {
     "PUT /v1/delivery/{id}/shift/end": ({ path, body }) =>
       set(path.id, { shift_until: body.until }),
     "DELETE /v1/delivery/{id}/shift/end": ({ path }) => set(path.id, { shift_until: undefined }),
-    "PUT /v1/delivery/{id}/shift/next": ({ path, body }) => set(path.id, { next_shift: body }),
-    "DELETE /v1/delivery/{id}/shift/next": ({ path }) => set(path.id, { next_shift: undefined }),
+    "PATCH /v1/delivery/{id}/shifts": ({ path, body }) => {
+      const old: Partial<Courier> = find(path.id) ?? {};
+      const kept = [old.next_shift ?? [], old.later_shifts ?? []]
+        .flat()
+        .filter(({ from }) => from !== body.replaces);
+      const [next_shift, ...later_shifts] = [kept, body.shift ?? []].flat();
+      return set(path.id, { next_shift, later_shifts });
+    },
   };
 };
 

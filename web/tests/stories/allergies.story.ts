@@ -41,7 +41,7 @@ test("kitchen sees and prints allergies, and new sizes follow their dish", { ski
   await begin(page);
   kitchen.place("P4VE", { allergies: ["peanuts", "milk"] });
   await shows(ticket(page, "P4VE").locator(".allergy"), "Allergy: peanuts and milk");
-  await press(page, "15 min");
+  await press(page, "15 min Accept");
   await ticket(page, "P4VE").getByRole("button", { name: "Start" }).waitFor();
   await ticket(page, "P4VE").getByRole("button", { name: "Details" }).click();
   await shows(page.getByRole("dialog"), "Allergy: peanuts and milk");

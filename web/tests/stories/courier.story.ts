@@ -9,7 +9,7 @@ import type { Page } from "playwright-core";
 import type { City, Courier, Point } from "../../src/core/schema.ts";
 import { cityPart } from "../stand-in/city.ts";
 import { courierCity } from "../stand-in/courier-city.ts";
-import { ORDER_IDS, SISTER_ID, START } from "../stand-in/deliveries.ts";
+import { ORDER_IDS, offerOf, SISTER_ID, START } from "../stand-in/deliveries.ts";
 import { type Part, refuse } from "../stand-in/server.ts";
 import { placeAt } from "../stand-in/streets.ts";
 import { openApps, skip } from "./opened.ts";
@@ -111,6 +111,7 @@ test("courier delivers an order step by step", { skip }, async (t) => {
   await press(page, "I have the food");
   await page.getByText("Ring twice").waitFor();
   await press(page, "I am at the door");
+  await press(page, "Yes, I am there");
   await say(page, "1111");
   await press(page, "Delivered");
   await page.getByText("This PIN is wrong. 4 attempts left.").waitFor();
@@ -193,6 +194,7 @@ test("all steps of a delivery without a network arrive once", { skip }, async (t
   await page.reload();
   await page.getByRole("heading", { name: "Paseo del Puerto 3" }).waitFor();
   await press(page, "I am at the door");
+  await press(page, "Yes, I am there");
   await press(page, "Old enough");
   await page.getByText("Collect €42.80 in cash").waitFor();
   await press(page, "I have the money");
@@ -267,7 +269,7 @@ test("rejected step is shown with its reason", { skip }, async (t) => {
 });
 
 test("if nobody opens after two attempts and a wait, the food is returned", { skip }, async (t) => {
-  const { city, page } = await openCourier(t);
+  const { city, page, context } = await openCourier(t);
   city.standAtDoor(ramen, 9);
   await logIn(page);
   await press(page, "Nobody answers the door");
@@ -277,6 +279,10 @@ test("if nobody opens after two attempts and a wait, the food is returned", { sk
   await sheet.getByRole("button", { name: "I have tried" }).click();
   await sheet.getByText("Attempts:").waitFor();
   await sheet.getByRole("button", { name: "I have tried" }).click();
+  await sheet.getByText("Your position is not near the door.").waitFor();
+  assert.ok(await end.isDisabled());
+  const door = offerOf(ramen).drop.point;
+  await context.setGeolocation({ latitude: door.lat, longitude: door.lng });
   await end.click();
   await press(page, "I am on my way back");
   await say(page, "0815");
@@ -324,7 +330,13 @@ test("delivery can be completed with the keyboard alone", { skip }, async (t) =>
   await page.getByText("Waiting for offers").waitFor();
   city.callReady(ramen);
   city.offer(ramen);
-  for (const step of ["Accept", "I am at the restaurant", "I have the food", "I am at the door"]) {
+  for (const step of [
+    "Accept",
+    "I am at the restaurant",
+    "I have the food",
+    "I am at the door",
+    "Yes, I am there",
+  ]) {
     await go("button", step);
   }
   await page.getByText("Ask for the PIN").waitFor();

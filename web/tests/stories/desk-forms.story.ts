@@ -79,6 +79,7 @@ test("red field of a setting is neither saved nor hidden", { skip }, async (t) =
   await press(page, "Discard changes");
   assert.equal(await base.inputValue(), "1.99");
 
+  await page.getByRole("link", { name: "Prices and sales" }).click();
   await page.getByRole("link", { name: "Fees" }).click();
   await press(page, "Add busy hours");
   const monday = page.getByLabel("Mon", { exact: true }).last();
@@ -102,6 +103,7 @@ test("old order is found by its number, and its entries in a period", { skip }, 
   });
   await page.getByRole("heading", { name: `Order ${old.number}` }).waitFor();
   await page.getByRole("link", { name: "City" }).click();
+  await page.getByRole("link", { name: "System" }).click();
   await page.getByRole("link", { name: "Audit log" }).click();
   await page.getByLabel("Order number or ID").fill(old.number);
   await page.getByLabel("From").fill("2026-03-02");
@@ -125,4 +127,31 @@ test("operator makes and revokes a key, and logs out", { skip }, async (t) => {
   await page.getByRole("link", { name: "My account" }).click();
   await press(page, "Log out");
   await page.getByText("The desk is only for staff").waitFor();
+});
+
+test("refund at the gateway is booked from its task", { skip }, async (t) => {
+  const sent: unknown[] = [];
+  const difference = { gateway_ref: "ch_17", kind: "refunded", ours: "0", theirs: "1500" } as const;
+  const open = {
+    difference,
+    found_at: new Date().toISOString(),
+    revision: 7,
+    unbooked_refund: { amount: 1500, currency: "EUR" },
+  };
+  const page = await openDesk(t, "queues/unsettled", {
+    "GET /v1/admin/differences": () => ({ data: sent.length > 0 ? [] : [open] }),
+    "POST /v1/admin/differences": ({ body }) => {
+      sent.push(body);
+      return { index: 8 };
+    },
+  });
+  await press(page, "Settle");
+  const sheet = page.getByRole("dialog");
+  await sheet.getByText("€15.00").waitFor();
+  await sheet.getByLabel("Reason").fill("By hand");
+  await press(sheet, "Settle");
+  await page.getByText("ch_17").waitFor({ state: "detached" });
+  assert.deepEqual(sent, [
+    { gateway_ref: "ch_17", kind: "refunded", revision: 7, reason: "By hand", fault: "platform" },
+  ]);
 });

@@ -178,6 +178,7 @@ test("changes of two operators to the fees are both kept", { skip }, async (t) =
   const page = await open("/desk/");
   await begin(page);
   await page.getByRole("link", { name: "City" }).click();
+  await page.getByRole("link", { name: "Prices and sales" }).click();
   await page.getByRole("link", { name: "Fees" }).click();
   const bag = page.getByLabel("Bag (EUR)");
   await bag.fill("0.20");
@@ -226,9 +227,9 @@ const PAGES = [
   "city/nodes",
 ];
 const OF_OPERATORS =
-  /^(Ban|Lift|Give a role|Remove the role|Approve|Set a|Delete|Export|Allow|Reject|Pay out|Add|Edit|Change|Stay|Enter|Single|Record a tax)/;
+  /^(Ban|Lift|Give a role|Remove the role|Approve|Set a|Delete|Export|Allow|Reject|Pay out|Add|Edit|Change(?! order)|Stay|Enter|Single|Record a tax)/;
 const OF_SUPPORT =
-  /Decide|courier|Answer|Send again|Refund|Cancel the order|Clear|Record an|Record a hand|Mark as/;
+  /Change order|voucher|Correct|Slow down|Decide|courier|Answer|Send again|Refund|Cancel the order|Clear|Record an|Record a hand|Mark as/;
 
 for (const [role, refused] of [
   ["auditor", [OF_OPERATORS, OF_SUPPORT]],

@@ -27,7 +27,7 @@ test("order can be accepted and handed over with the keyboard alone", { skip }, 
   await page.getByRole("heading", { name: "New" }).waitFor();
   kitchen.place("P4VE", { fulfilment: "pickup", delivery_state: null });
   await ticket(page, "P4VE").waitFor();
-  await press("15 min");
+  await press("15 min Accept");
   await press("Start");
   await press("Ready");
   await press("Hand over");

@@ -62,7 +62,7 @@ test("cancellation rings until it is confirmed, also after a reload", { skip }, 
   const { kitchen, page } = await begin(t, "/kitchen/");
   await press(page, "Start the shift");
   const order = kitchen.place("K7P2");
-  await press(page, "10 min");
+  await press(page, "10 min Accept");
   await rings(page, false);
   kitchen.cancel(order);
   await rings(page, true);

@@ -43,6 +43,7 @@ test("operator refunds a part of a tip and changes terms of the city", { skip },
   const { now } = await (await fetch(`${node.url}/v1/admin/policy`)).json();
   assert.equal(now.tip_limit_millionths, 500_000);
 
+  await page.getByRole("link", { name: "Prices and sales" }).click();
   await page.getByRole("link", { name: "Start of the day" }).click();
   await page.getByRole("combobox", { name: "Start of the day" }).selectOption("5");
   await page.getByRole("button", { name: "Apply changes" }).click();

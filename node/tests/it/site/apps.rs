@@ -141,18 +141,47 @@ async fn people_use_the_apps() {
         (answer.status == 200).then_some(())
     })
     .await;
-    let mut stories = Command::new("npm");
+    let mut stories = stories_of(&city, [&kitchen.staff, &courier.person, &customer]);
     stories
         .args(["run", "city"])
         .current_dir(&web)
-        .env("FD_NODES", [1, 2, 3].map(|node| city.url(node)).join(","))
-        .env("FD_FIRST_NODE_PID", node.id().unwrap().to_string())
-        .envs([("FD_CUSTOMER", &customer.login), ("FD_KITCHEN", &kitchen.staff.login)])
-        .envs([("FD_COURIER", &*courier.person.login), ("FD_OPERATOR", FOUNDER)])
-        .envs([("FD_PASSWORD", PASSWORD), ("FD_MARKUP", MARKUP)])
-        .env("FD_OPERATOR_PASSWORD", FOUNDER_PASSWORD);
+        .env("FD_FIRST_NODE_PID", node.id().unwrap().to_string());
     run_stories(stories).await;
     city.end().await;
+}
+
+mod with_mistakes {
+    use super::*;
+
+    /// Runs `npm run mistakes` in `web/`: everybody makes mistakes and corrects them, in German.
+    #[tokio::test(flavor = "multi_thread")]
+    async fn people_use_the_apps() {
+        let Some(web) = web_folder().await else { return };
+        let city = TestCity::start_three().await;
+        let founder = city.founder().await;
+        let kitchen = city.kitchen(&founder, "Casa Marisol").await;
+        let (courier, customer) = (city.courier(&founder).await, city.somebody().await);
+let people = [&kitchen.staff, &courier.person, &customer];
+        for (person, name) in people.into_iter().zip(["Marisol", "Carl Berg", "Ana Vogel"]) {
+            city.by(1, person).patch("/v1/me", json!({"name": name})).await.ok(200);
+        }
+        let mut stories = stories_of(&city, people);
+        stories.args(["run", "mistakes"]).current_dir(&web);
+        run_stories(stories).await;
+        city.end().await;
+    }
+}
+
+/// Prepares `npm` with the nodes and with a login for each app.
+fn stories_of(city: &TestCity, [cook, courier, customer]: [&TestPerson; 3]) -> Command {
+    let mut stories = Command::new("npm");
+    stories
+        .env("FD_NODES", [1, 2, 3].map(|node| city.url(node)).join(","))
+        .envs([("FD_CUSTOMER", &customer.login), ("FD_KITCHEN", &cook.login)])
+        .envs([("FD_COURIER", &*courier.login), ("FD_OPERATOR", FOUNDER)])
+        .envs([("FD_PASSWORD", PASSWORD), ("FD_MARKUP", MARKUP)])
+        .env("FD_OPERATOR_PASSWORD", FOUNDER_PASSWORD);
+    stories
 }
 
 /// Adds [`MARKUP`] to the names of a dish, its option, and people.

@@ -245,8 +245,17 @@ const requestOf = (
   // A directory in front of several cities needs the name of the city. Nodes know it.
   const slug = sent.city ? (findCity(sent.city)?.slug ?? `${sent.city}`) : city;
   if (slug && (node === here[0] || hasCities())) headers["Fd-City"] = slug;
-  const { method, body, cache } = sent;
-  return { method, headers, body, cache, signal, redirect: "manual", credentials: "omit" };
+  const { method, body, cache, keepalive } = sent;
+  return {
+    method,
+    headers,
+    body,
+    cache,
+    keepalive,
+    signal,
+    redirect: "manual",
+    credentials: "omit",
+  };
 };
 
 /** Interprets an answer: success, rejection, or a reason for another attempt. */

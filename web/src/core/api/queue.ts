@@ -93,9 +93,10 @@ export class Queue<Work> {
     return entry;
   }
 
-  /** Removes a rejected entry. */
+  /** Removes a rejected entry, or one that is taken back before it was sent. */
   async dismiss(key: string): Promise<void> {
     await large.forget("work", this.#place(key));
+    this.#waiting.value = this.#waiting.value.filter((entry) => entry.key !== key);
     this.#refused.value = this.#refused.value.filter((entry) => entry.key !== key);
   }
 

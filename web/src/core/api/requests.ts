@@ -32,6 +32,8 @@ type Manner = {
   within_ms?: number;
   /** Whether a healthy node may take long, so that no other one is asked meanwhile. */
   slow?: boolean;
+  /** Whether the request goes on after the page was closed. For small bodies only. */
+  keepalive?: boolean;
   /** Whether the request is sent without the login. */
   anonymous?: boolean;
   /** Number of the city that is asked, with its login. The default is the city of the page. */
@@ -68,6 +70,7 @@ export type Sent = {
   within_ms?: number;
   slow?: boolean;
   anonymous?: boolean;
+  keepalive?: boolean;
   /** Number of the city that is asked. `undefined` for the city of the page. */
   city?: number;
 };
@@ -117,6 +120,7 @@ export const sentOf = (route: string, asked: Loose = {}, after = 0): Sent => {
     signal,
     within_ms,
     slow: slow || isFile,
+    keepalive: asked.keepalive,
     anonymous,
   };
 };

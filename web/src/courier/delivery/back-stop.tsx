@@ -5,7 +5,9 @@
 
 import { useSignal } from "@preact/signals";
 import { explainProblem } from "../../core/api/problems.ts";
+import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/courier/index.ts";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { PinPad } from "../../ui/forms/pin-pad.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { LaterStops, metresTo, NextTurn, RouteMap } from "../route/route-view.tsx";
@@ -23,6 +25,21 @@ export const BackStop = ({ task, says }: BackStop) =>
   ) : (
     <Returning task={task} says={says} />
   );
+
+/** Page after an accident or a breakdown. The desk decides what happens to the food. */
+export const Stay = ({ task, says }: BackStop) => (
+  <Stage>
+    <h2>{fix("stay")}</h2>
+    <p>{fix("stay_detail")}</p>
+    <ButtonLink kind="bad" large icon="phone" href="tel:112">
+      {t("call_emergency")}
+    </ButtonLink>
+    <Calls task={task} />
+    <Button kind="quiet" onPress={() => says.step("returning")}>
+      {t("riding_back")}
+    </Button>
+  </Stage>
+);
 
 const BackWays = ({ task }: { task: Task }) => {
   const stop = kitchenOf(task);

@@ -2,8 +2,11 @@
 
 import type { Assigned } from "../../core/schema.ts";
 import { t } from "../../core/texts/courier/index.ts";
+import { TalkButton, Unanswered } from "../../screens/orders/messages.tsx";
 import { ButtonLink } from "../../ui/forms/button.tsx";
-import { BackStop } from "./back-stop.tsx";
+import { refresh } from "../work/assignments.ts";
+import { BackStop, Stay } from "./back-stop.tsx";
+import { StageNews } from "./stage.tsx";
 import "./delivery.css";
 import { pages } from "../pages.ts";
 import { Screen } from "../screen.tsx";
@@ -29,20 +32,46 @@ const STEPS = {
   failed: { title: "bring_back", Page: BackStop },
   returning: { title: "bring_back", Page: BackStop },
 } as const;
+const STAYING = { title: "problem", Page: Stay } as const;
 
 export const Delivery = ({ task, says, all, onChoose }: Delivery) => {
   const { order_id, state } = task.delivery;
   // The state is from a later version of the server. The courier still takes the food to the door.
-  const { title, Page } = STEPS[state as keyof typeof STEPS] ?? STEPS.picked_up;
+  const isStuck = state === "failed" && task.memory.is_stuck;
+  const { title, Page } = isStuck
+    ? STAYING
+    : (STEPS[state as keyof typeof STEPS] ?? STEPS.picked_up);
+  const news = all.map((one) => (
+    <Unanswered
+      key={one.order_id}
+      of={one.conversation}
+      own="courier"
+      about={all.length > 1 ? one.number : undefined}
+    />
+  ));
   return (
     <Screen
       full
       menu="none"
       title={`${nameOf(task)} · ${t(title)}`}
       head={<Numbers all={all} open={order_id} onChoose={onChoose} />}
-      tools={<ButtonLink icon="list" label={t("menu")} href={pages.to("messages")} />}
+      tools={
+        <>
+          <TalkButton
+            round
+            key={order_id}
+            orderId={order_id}
+            of={task.delivery.conversation}
+            own="courier"
+            onSent={refresh}
+          />
+          <ButtonLink icon="list" label={t("menu")} href={pages.to("messages")} />
+        </>
+      }
     >
-      <Page key={`${order_id} ${state}`} task={task} says={says} />
+      <StageNews.Provider value={news}>
+        <Page key={`${order_id} ${state}`} task={task} says={says} />
+      </StageNews.Provider>
     </Screen>
   );
 };

@@ -7,11 +7,23 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { explainProblem } from "../../core/api/problems.ts";
 import { money } from "../../core/format.ts";
+import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/courier/index.ts";
 import { SupportContact } from "../../screens/company.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { PhotoInput } from "../../ui/forms/photo-input.tsx";
 import { PinPad } from "../../ui/forms/pin-pad.tsx";
+import { RouteMap } from "../route/route-view.tsx";
+import {
+  callTo,
+  cashOf,
+  doorOf,
+  farFromDoor,
+  type Need,
+  needsOf,
+  type Says,
+  type Task,
+} from "./task.ts";
 import "./hand-over.css";
 import { NextStep } from "./next-step.tsx";
 import { NobodySheet } from "./nobody-sheet.tsx";
@@ -19,7 +31,6 @@ import { ProblemSheet } from "./problem-sheet.tsx";
 import { SignatureField } from "./signature-field.tsx";
 import { Stage } from "./stage.tsx";
 import { StopHead, Ways } from "./stop-head.tsx";
-import { callTo, cashOf, doorOf, type Need, needsOf, type Says, type Task } from "./task.ts";
 
 type HandOver = { task: Task; says: Says };
 
@@ -77,6 +88,7 @@ const AtDoor = (props: HandOver & { foot?: ComponentChildren; children: Componen
   const sheetProps = { task, says, onClose: turn(undefined) };
   return (
     <Stage
+      map={farFromDoor(task) && <RouteMap label={t("bring_to")} task={task} />}
       ways={
         <Ways
           ways={[
@@ -95,6 +107,9 @@ const AtDoor = (props: HandOver & { foot?: ComponentChildren; children: Componen
         note={stop?.door_note}
       />
       <section class="proof">{children}</section>
+      <Button kind="quiet" icon="turn" onPress={() => says.step("left_door")}>
+        {fix("not_there")}
+      </Button>
       {sheet.value === "nobody" && <NobodySheet {...sheetProps} />}
       {sheet.value === "problem" && <ProblemSheet {...sheetProps} />}
     </Stage>

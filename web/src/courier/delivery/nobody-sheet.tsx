@@ -5,15 +5,25 @@
 
 import { useSignal } from "@preact/signals";
 import { list, time } from "../../core/format.ts";
+import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/courier/index.ts";
 import { now } from "../../core/time/clock.ts";
 import { Countdown } from "../../ui/countdown.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
+import {
+  arrivedAt,
+  callTo,
+  doorOf,
+  farFromDoor,
+  kitchenOf,
+  type Says,
+  signOf,
+  type Task,
+} from "./task.ts";
 import "./nobody-sheet.css";
 import { Ways } from "./stop-head.tsx";
-import { arrivedAt, callTo, doorOf, kitchenOf, type Says, signOf, type Task } from "./task.ts";
 
 /** Minimum waiting time at the door before the server accepts that the customer is absent. */
 const WAIT_MS = 8 * 60_000;
@@ -25,7 +35,7 @@ export const NobodySheet = (props: { task: Task; says: Says; onClose: () => void
   const until = (arrivedAt(task) ?? now()) + WAIT_MS;
   const isOver = useSignal(now() >= until);
   const [kitchen] = signOf(kitchenOf(task), task.order);
-  const isPossible = isOver.value && attempts.length >= ATTEMPTS;
+  const isPossible = isOver.value && attempts.length >= ATTEMPTS && !farFromDoor(task);
   const report = async () => {
     await says.step("failed", { reason: "customer_absent" });
     onClose();
@@ -70,6 +80,7 @@ export const NobodySheet = (props: { task: Task; says: Says; onClose: () => void
           <p>{t("paid_and_back", { kitchen })}</p>
         </Part>
       </ol>
+      {farFromDoor(task) && <p class="problem">{fix("absent_far")}</p>}
       {!isPossible && <p class="soft small">{t("not_yet")}</p>}
     </Sheet>
   );

@@ -5,6 +5,7 @@
 
 import { useSignal } from "@preact/signals";
 import { owner } from "../../core/login/session.ts";
+import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/courier/index.ts";
 import { w } from "../../core/texts/courier-waiting/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
@@ -94,15 +95,16 @@ const Then = ({ reason, kitchen }: { reason: Reason; kitchen: string }) => {
       {isTheirs && <p>{t("paid_and_back", { kitchen })}</p>}
       {reason === "unsafe" && <p>{t("then_unsafe")}</p>}
       {reason === "accident" && (
-        <p class="side wrap">
-          <span class="grow">{t("then_accident")}</span>
+        <p class="stack">
+          <span>{t("then_accident")}</span>
           <a class="button bad large" href="tel:112">
             <Icon name="phone" />
             {t("call_emergency")}
           </a>
         </p>
       )}
-      {!isTheirs && reason !== "unsafe" && <p>{t("then_unpaid")}</p>}
+      {(reason === "accident" || reason === "vehicle") && <p>{fix("stay")}</p>}
+      {(reason === "damaged" || reason === "lost") && <p>{t("then_unpaid")}</p>}
     </div>
   );
 };

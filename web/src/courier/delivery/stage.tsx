@@ -3,7 +3,8 @@
  * On wide screens map and task are side by side.
  */
 
-import type { ComponentChildren } from "preact";
+import { type ComponentChildren, createContext } from "preact";
+import { useContext } from "preact/hooks";
 import "./stage.css";
 
 type Stage = {
@@ -15,11 +16,17 @@ type Stage = {
   children: ComponentChildren;
 };
 
+/** Messages that stand above the task, whichever step it is at. */
+export const StageNews = createContext<ComponentChildren>(null);
+
 export const Stage = ({ map, ways, foot, children }: Stage) => (
   <div class={map ? "stage" : "stage bare"}>
     {map}
     <div class="panel">
-      <div class="stack">{children}</div>
+      <div class="stack">
+        {useContext(StageNews)}
+        {children}
+      </div>
       {ways}
       {foot && <div class="foot">{foot}</div>}
     </div>

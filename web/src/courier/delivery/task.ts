@@ -45,12 +45,24 @@ const PROOFS: Need[] = ["age_check", "cash", "pin", "signature", "photo"];
 /** Distance in metres from the door, beyond which a tap is not sufficient to prove the delivery. */
 const NEAR_M = 150;
 
-export const needsOf = ({ delivery, order, memory, here }: Task): Need[] => {
+/** Metres to the door. `undefined` if the courier is near it, or has no position. */
+export const farFromDoor = ({
+  delivery: {
+    stops: [door],
+  },
+  here,
+}: Task): number | undefined => {
+  const metres = here && door && metresBetween(here, door.point);
+  return metres && metres > NEAR_M ? metres : undefined;
+};
+
+export const needsOf = (task: Task): Need[] => {
+  const { delivery, order, memory } = task;
   const asked = new Set<string>([...(delivery.proof ?? []), ...memory.needed]);
-  const [door] = delivery.stops;
+
   const isShown = ["pin", "signature", "photo"].some((proof) => asked.has(proof));
-  const isFar = here && door && metresBetween(here, door.point) > NEAR_M;
-  if (!isShown && isFar) asked.add("photo");
+
+  if (!isShown && farFromDoor(task)) asked.add("photo");
   // After five wrong PINs none is accepted any more. The support checks a photo instead.
   if (memory.tries_left === 0 && asked.delete("pin")) asked.add("photo");
   if (order?.payment_state === "cash_due") asked.add("cash");
@@ -83,7 +95,7 @@ export const cashOf = ({ order }: Task): Amount | undefined =>
 
 /** Time at which the courier came to the door, from this phone or else from the order. */
 export const arrivedAt = ({ order, memory }: Task): number | undefined => {
-  const step = order?.timeline.find(({ what }) => what === "delivery.at_door");
+  const step = order?.timeline.findLast(({ what }) => what === "delivery.at_door");
   return memory.at_door ?? (step && Date.parse(step.occurred_at ?? step.at));
 };
 

@@ -11,6 +11,7 @@ import type { Item, NewsKind } from "./news.ts";
 
 const SIGNS: Record<NewsKind, IconName> = {
   approved: "check",
+  changed: "edit",
   banned: "alert",
   unbanned: "check",
   measured: "chart",

@@ -4,7 +4,7 @@ import type { Amount } from "../../core/format.ts";
 import type { Earnings, EarningsRow } from "../../core/schema.ts";
 
 /** Types of earnings that are shown separately. All others are rare and are shown as one sum. */
-const PARTS = ["delivery_base", "distance", "tip", "call_out"] as const;
+const PARTS = ["delivery_base", "distance", "tip", "call_out", "adjustment"] as const;
 type PartName = (typeof PARTS)[number] | "other";
 export type Earned = {
   total: Amount;
@@ -26,7 +26,12 @@ export const earnedIn = ({ data, balance: { currency } }: Earnings): Earned => {
   const names: PartName[] = [...PARTS, "other"];
   return {
     total: { amount: pay.reduce((sum, { amount }) => sum + amount.amount, 0), currency },
-    deliveries: pay.filter(({ parts }) => parts.some(isBase)).length,
+    deliveries: Math.max(
+      0,
+      pay
+        .flatMap(({ parts }) => parts.filter(isBase))
+        .reduce((sum, it) => sum + Math.sign(it.amount.amount), 0),
+    ),
     parts: names.flatMap((name) => {
       const amount = sums.get(name) ?? 0;
       return amount === 0 ? [] : [{ name, amount: { amount, currency } }];

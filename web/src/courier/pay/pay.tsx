@@ -73,6 +73,7 @@ export const Pay = ({ earnings, lacksAccount, table }: Pay) => {
 
 const titleOf = ({ what, order_id }: EarningsRow): string => {
   if (what === "paid_out") return t("row_payout");
+  if (what === "adjusted") return t("row_adjusted");
   if (what === "payout_failed") return t("row_payout_failed");
   return order_id ? t("row_order", { number: numberOf(order_id) }) : t("row_other");
 };
@@ -99,7 +100,11 @@ const Next = ({ earnings }: { earnings: Earnings }) => {
         </p>
       )}
       {next.amount < 0 && (
-        <p>{t("you_owe", { amount: money({ ...next, amount: -next.amount }) })}</p>
+        <p>
+          {t(cash?.amount ? "you_owe" : "deducted_later", {
+            amount: money({ ...next, amount: -next.amount }),
+          })}
+        </p>
       )}
     </section>
   );

@@ -3,13 +3,14 @@
 import { computed, signal, useSignal } from "@preact/signals";
 import { explain } from "../../core/api/problems.ts";
 import { minutes, time, timeZone } from "../../core/format.ts";
+import type { NextShift } from "../../core/schema.ts";
 import { t } from "../../core/texts/shifts/index.ts";
 import { now } from "../../core/time/clock.ts";
 import { HOUR_MS, iso, MINUTE_MS, nextFullHour } from "../../core/time/shifts.ts";
 import {
   EndLine,
   EndSheet,
-  NextLine,
+  NextLines,
   NextSheet,
   setEnd,
   type Times,
@@ -96,6 +97,7 @@ export const ShiftTimes = ({ of: times, isOn }: { of: Times; isOn: boolean }) =>
   const open = (name?: "end" | "next") => () => {
     sheet.value = name;
   };
+  const edited = useSignal<NextShift | undefined>();
   const at = clock.value;
   const next =
     times.next_shift && Date.parse(times.next_shift.until) > at ? times.next_shift : undefined;
@@ -119,14 +121,22 @@ export const ShiftTimes = ({ of: times, isOn }: { of: Times; isOn: boolean }) =>
           <Button onPress={open("end")}>{t("other_time")}</Button>
         </fieldset>
       )}
-      <NextLine of={of} onPress={open("next")} />
+      <NextLines
+        of={of}
+        onPress={(shift) => {
+          edited.value = shift;
+          sheet.value = "next";
+        }}
+      />
       {!isOn && next && Date.parse(next.from) <= at && (
         <p role="status" class="strong">
           {t("is_due")}
         </p>
       )}
       {sheet.value === "end" && <EndSheet of={of} onSaved={refresh} onClose={open()} />}
-      {sheet.value === "next" && <NextSheet of={of} onSaved={refresh} onClose={open()} />}
+      {sheet.value === "next" && (
+        <NextSheet of={of} shift={edited.value} onSaved={refresh} onClose={open()} />
+      )}
     </div>
   );
 };

@@ -23,6 +23,8 @@ export type Memory = {
   tries_left?: number;
   /** Whether a photo was sent to the support, which completes the delivery if no PIN works. */
   is_with_support?: boolean;
+  /** Whether the courier has reported that they cannot ride on. */
+  is_stuck?: boolean;
 };
 
 const NAME = "deliveries";

@@ -4,6 +4,7 @@
  */
 
 import { CallError, type Refusal } from "../../core/api/call-error.ts";
+import { isLeaving } from "../../core/api/leaving.ts";
 import { call } from "../../core/api/nodes.ts";
 import { type Entry, Queue, type Results } from "../../core/api/queue.ts";
 import { small } from "../../core/device/device.ts";
@@ -29,14 +30,18 @@ export type Said = About &
   );
 export type Waiting = Entry<Said>;
 
+/** Steps that can be taken back. Each promise says whether its step still stands. */
+export const held = new WeakMap<Said, Promise<boolean>>();
+
 const together = (waiting: Waiting[]): number => {
-  const other = waiting.findIndex(({ work }) => work.kind !== "step");
+  const other = waiting.findIndex(({ work }) => work.kind !== "step" || held.has(work));
   return Math.min(other < 0 ? waiting.length : other, MOST_STEPS);
 };
 
 const send = async (entries: Waiting[], signal: AbortSignal): Promise<Results> => {
   try {
     const [first] = entries;
+    if (first && (await held.get(first.work)) === false) return [];
     if (!first || first.work.kind === "step") return await sendSteps(entries, signal);
     await sendOne(first, signal);
     return [];
@@ -78,11 +83,16 @@ const sendPlaces = async (entries: Waiting[], signal: AbortSignal): Promise<void
 };
 
 const sendSteps = async (entries: Waiting[], signal: AbortSignal): Promise<Results> => {
-  await sendPlaces(entries, signal);
+  // A page that is being closed gets no answer any more, so the steps do not wait for one.
+  const places = sendPlaces(entries, signal);
+  if (isLeaving()) places.catch(() => undefined);
+  else await places;
   const ask = async (): Promise<BatchResult[]> => {
     const body = { events: entries.flatMap(eventOf) };
     const path = { id: "me" };
-    return (await call("POST /v1/delivery/{id}/batch", { path, body, signal })).results;
+    return (
+      await call("POST /v1/delivery/{id}/batch", { path, body, signal, keepalive: isLeaving() })
+    ).results;
   };
   let results = await ask();
   // The phone has just learned the server time from the answer, so the steps can be sent again.

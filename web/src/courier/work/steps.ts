@@ -48,6 +48,8 @@ export const moved = (work: Assignments, steps: Step[]): Assignments => ({
 });
 
 const further = (delivery: Assigned, { status }: Step): Assigned => {
+  if (status === "left_door" && delivery.state === "at_door")
+    return { ...delivery, state: "picked_up" };
   const to = STATES.indexOf(status as DeliveryState);
   const state = STATES[to];
   if (!state || to <= STATES.indexOf(delivery.state)) return delivery;

@@ -22,14 +22,16 @@ import type {
 import { t } from "../../core/texts/courier/index.ts";
 import { now } from "../../core/time/clock.ts";
 import { city } from "../../screens/city.ts";
+import { stillMeant } from "../../screens/second-thoughts.ts";
 import { toast } from "../../ui/layout/toast.tsx";
 import { readMissedNews } from "../news/missed-news.ts";
 import { hear, type Item, lastHeard, news, noteUnasked } from "../news/news.ts";
+import { ringOnce } from "../offers/alarm.ts";
 import { measured, ride } from "../route/riding.ts";
 import { isOnShift, turns } from "../shift/turns.ts";
 import { assignments, refresh, takeWork } from "./assignments.ts";
 import { memoryOf, openMemory, remember } from "./memory.ts";
-import { momentOfStep, outbox, type Said, type Told } from "./outbox.ts";
+import { held, momentOfStep, outbox, type Said, type Told } from "./outbox.ts";
 import { moved, numberOf } from "./steps.ts";
 import { unaskedIn } from "./unasked.ts";
 
@@ -38,6 +40,9 @@ const VERDICT_MS = 3_000;
 
 /** Time between two requests for a place to wait, which changes without an event. */
 const WAITING_MS = 30_000;
+
+/** Problems after which a courier waits for the desk, and brings nothing back. */
+const STUCK = ["accident", "vehicle", "lost"];
 
 const checked = signal<{ order_id: string; status: CourierStatus } | undefined>();
 const opened = signal(false);
@@ -103,8 +108,13 @@ type Only<Kind> = Omit<Extract<Said, { kind: Kind }>, "order_id" | "fence" | "nu
 const put = async (about: About, what: Only<"step"> | Only<"picture"> | Only<"attempt">) => {
   const { order_id, fence, number = numberOf(order_id) } = about;
   const said = { order_id, fence, number, ...what } as Said;
+  // A PIN is no slip of the thumb, and its answer is needed at once.
+  if (said.kind === "step" && said.status === "delivered" && !said.proof?.pin)
+    held.set(said, stillMeant(t("was_delivered", { number })));
   try {
-    return (await outbox.add(owner.peek() ?? "", said)).key;
+    const { key } = await outbox.add(owner.peek() ?? "", said);
+    void held.get(said)?.then((isMeant) => (isMeant ? undefined : outbox.dismiss(key)));
+    return key;
   } catch {
     toast({ text: t("nothing_kept"), kind: "bad" });
     return undefined;
@@ -117,8 +127,10 @@ export const say = async (
   status: CourierStatus,
   more: Pick<Told, "proof" | "reason"> = {},
 ): Promise<string | undefined> => {
-  if (status === "at_door") remember(delivery.order_id, { at_door: now() });
-  const place = status === "delivered" ? measured() : undefined;
+  if (status === "at_door") remember(delivery.order_id, { at_door: now(), attempts: [] });
+  if (status === "left_door") remember(delivery.order_id, { at_door: undefined, attempts: [] });
+  if (more.reason) remember(delivery.order_id, { is_stuck: STUCK.includes(more.reason) });
+  const place = status === "delivered" || status === "failed" ? measured() : undefined;
   const step = { kind: "step", status, occurred_at: momentOfStep(), place, ...more } as const;
   return put(delivery, step);
 };
@@ -184,6 +196,11 @@ const listen = async (whileHidden: boolean, onNews: (item: Item) => void, signal
     if (order_id && event.type.startsWith("order.")) readQuietly(order_id);
     if (event.type.startsWith("courier.")) void contentOf<Courier>("courier").load(readCourier);
     if (item) onNews(item);
+    if (
+      event.type === "order.message_sent" &&
+      (event.data as { recipient?: string }).recipient === "courier"
+    )
+      ringOnce();
     if (!hasState) void refresh();
   };
   const asked = { path: { id: "me" }, query: { after: lastHeard(), with_state: true }, signal };
@@ -260,7 +277,13 @@ export const startWork = async (onNews: (item: Item) => void) => {
       stayAwake(signal);
     },
   );
-  const carried = computed(() => work.value?.deliveries.map((it) => it.order_id).join());
+  // The cash to collect may have changed while the phone heard no events.
+  const isCash = (id: string) => orderOf(id).value?.payment_state === "cash_due";
+  const carried = computed(() =>
+    work.value?.deliveries
+      .map(({ order_id, state }) => [order_id, state === "at_door" && isCash(order_id)])
+      .join(),
+  );
   during(
     () => carried.value,
     () => {

@@ -89,6 +89,7 @@ export const FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }: Filter
   const { offers = false } = chosen.value;
   return (
     <Sheet
+      harmless
       title={first("filters")}
       onClose={onClose}
       foot={

@@ -15,7 +15,7 @@ import { Icon } from "../../ui/icon.tsx";
 import { Picture } from "../../ui/pictures/picture.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { baskets, countOf } from "../baskets.ts";
-import { FromLater } from "../from-later.tsx";
+import { FromLater, OnceLoaded } from "../from-later.tsx";
 import {
   lastOrder,
   loadOrders,
@@ -93,6 +93,7 @@ export const Find = () => {
         <SearchBox words={words} point={point} />
         <Filters point={point} words={words} />
       </div>
+      <OnceLoaded>{(later) => <later.DisruptionNotes />}</OnceLoaded>
       {!words && <UnderWay />}
       {!words && <BrowseShortage point={point} />}
       {!(words || isFiltered()) && <ForYou point={point} />}
@@ -173,7 +174,7 @@ const Again = ({ order }: { order: Order }) => (
       </span>
     </span>
     <Button kind="main" label={t("order_again")} onPress={() => orderAgain(order)}>
-      {t("order")}
+      {t("order_now")}
     </Button>
   </section>
 );

@@ -92,7 +92,12 @@ const Results = ({ words, point, found, next }: Results) => {
   // With filters in the words, these restaurants may only match the filters.
   const elsewhere = found.understood ? [] : (found.elsewhere ?? []).slice(0, MOST_ELSEWHERE);
   const nothing = restaurants.length + dishes.length === 0 && (
-    <Nothing words={words} elsewhere={elsewhere} hasWishes={Boolean(found.understood)} />
+    <Nothing
+      words={words}
+      point={point}
+      elsewhere={elsewhere}
+      hasWishes={Boolean(found.understood)}
+    />
   );
   const onOpen = () => keepAllergens(found);
   const load = async (from: string) => {
@@ -141,6 +146,7 @@ const Hints = ({ found }: { found: SearchAnswer }) => {
 };
 
 type Nothing = {
+  point: Point;
   words: string;
   elsewhere: RestaurantSummary[];
   /** Whether the words contain filters, such as "without nuts". */
@@ -148,8 +154,24 @@ type Nothing = {
 };
 
 /** Shown without results. Suggests fewer filters, pickup, or other words. */
-const Nothing = ({ words, elsewhere, hasWishes }: Nothing) => {
-  if (isFiltered() || countChosen() > 0) return <NoMatch />;
+/** Blames the filters only if the search finds something without them. */
+const Nothing = (props: Nothing) => {
+  if (!isFiltered() && countChosen() === 0) return <Unsold {...props} />;
+  const { fulfilment, at, sample } = queryAt(props.point);
+  const query = { q: props.words, ...props.point, fulfilment, at, sample, limit: 1 };
+  return (
+    <Shown<SearchAnswer>
+      name={`search/${JSON.stringify(query)}`}
+      read={() => answer("GET /v1/search", { query })}
+    >
+      {({ restaurants, dishes }) =>
+        restaurants.length + dishes.length > 0 ? <NoMatch /> : <Unsold {...props} />
+      }
+    </Shown>
+  );
+};
+
+const Unsold = ({ words, elsewhere, hasWishes }: Nothing) => {
   if (elsewhere.length > 0 && wish().fulfilment === "delivery") {
     const pickUp = () => wishFor({ fulfilment: "pickup" });
     const action = <Button onPress={pickUp}>{first("pick_up")}</Button>;

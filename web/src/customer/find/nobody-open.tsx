@@ -10,12 +10,14 @@ import { city } from "../../screens/city.ts";
 import { Shown } from "../../screens/shown.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";
+import { areDeliveriesPaused } from "../disruptions.tsx";
 import { wish, wishFor } from "../wish.ts";
 import { countChosen, isFiltered } from "./chosen.ts";
 import { NoMatch } from "./no-match.tsx";
 import { onlyOrderable } from "./sample.ts";
 
 export const NobodyOpen = ({ point, closed }: { point: Point; closed: RestaurantSummary[] }) => {
+  if (wish().fulfilment === "delivery" && areDeliveriesPaused()) return <PickUp />;
   if (closed.length > 0) return <AllClosed of={closed} />;
   if (isFiltered() || countChosen() > 0) return <NoMatch />;
   const centre = city().value?.centre ?? point;
@@ -44,15 +46,16 @@ const AllClosed = ({ of }: { of: RestaurantSummary[] }) => {
   );
 };
 
+const PickUp = () => (
+  <Button onPress={() => wishFor({ fulfilment: "pickup" })}>{first("pick_up")}</Button>
+);
+
 const OutOfReach = () => {
   const { door, fulfilment } = wish();
   if (!door) return <Empty icon="place" title={t("address_first")} />;
   if (fulfilment === "pickup") return <Empty icon="map" title={t("no_pickup_here")} />;
-  const pickUp = (
-    <Button onPress={() => wishFor({ fulfilment: "pickup" })}>{first("pick_up")}</Button>
-  );
   return (
-    <Empty icon="map" title={first("nobody_here")} action={pickUp}>
+    <Empty icon="map" title={first("nobody_here")} action={<PickUp />}>
       {first("nobody_here_hint")}
     </Empty>
   );

@@ -6,11 +6,14 @@ import { call } from "../../core/api/nodes.ts";
 import type { Point } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer/index.ts";
 import { Field, useText } from "../../ui/forms/field.tsx";
+import { chooseByKeys } from "../../ui/forms/suggestions.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { pages } from "../pages.ts";
 import { choose } from "./chosen.ts";
 
 const REST_MS = 120;
+/** Pause in the typing after which the results follow. */
+const RESULTS_MS = 400;
 const LIMIT = 6;
 
 /** Suggested search texts that begin with the typed one. */
@@ -40,30 +43,33 @@ const useSuggestions = (point: Point) => {
 export const SearchBox = ({ words, point }: { words: string; point: Point }) => {
   const text = useText(words);
   const { found, ask, clear } = useSuggestions(point);
-  const list = useRef<HTMLFormElement>(null);
+
   useLayoutEffect(() => {
-    text.value = words;
+    if (text.peek().trim() !== words) text.value = words;
   }, [words, text]);
+  const show = (q: string) => {
+    choose({ cuisine: undefined });
+    const how = words || !q.trim() ? "replace" : undefined;
+    pages.go(pages.to("find", {}, q.trim() ? { q: q.trim() } : {}), how);
+  };
   const search = (q: string) => {
     clear();
-    choose({ cuisine: undefined });
+    clearTimeout(timer.current);
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
-    pages.go(pages.to("find", {}, q.trim() ? { q: q.trim() } : {}));
+    show(q);
   };
-  const move = (event: KeyboardEvent) => {
-    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    const stops = [...(list.current?.querySelectorAll<HTMLElement>("input, .suggested") ?? [])];
-    const next = stops[stops.indexOf(document.activeElement as HTMLElement) + (step ?? 0)];
-    if (!step || !next) return;
-    event.preventDefault();
-    next.focus();
+  const timer = useRef(0);
+  useLayoutEffect(() => () => clearTimeout(timer.current), []);
+  const type = (q: string) => {
+    void ask(q);
+    clearTimeout(timer.current);
+    if (q.trim().length !== 1) timer.current = window.setTimeout(show, RESULTS_MS, q);
   };
   return (
     <form
-      ref={list}
       class="search"
       role="search"
-      onKeyDown={move}
+      onKeyDown={chooseByKeys}
       onSubmit={(event) => {
         event.preventDefault();
         search(text.value);
@@ -77,7 +83,7 @@ export const SearchBox = ({ words, point }: { words: string; point: Point }) => 
         type="search"
         autocomplete="off"
         value={text}
-        onInput={ask}
+        onInput={type}
       />
       {found.value.length > 0 && (
         <ul class="suggestions">

@@ -58,6 +58,7 @@ export const Where = ({ done, onClose }: { done: string; onClose: () => void }) 
   };
   return (
     <Sheet
+      harmless
       title={t("where_and_when")}
       onClose={onClose}
       foot={

@@ -2,12 +2,13 @@
 
 import { useSignal } from "@preact/signals";
 import { ALLERGENS } from "../../core/food/contents.ts";
+import { list } from "../../core/format.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { AnyOf } from "../../ui/forms/choice.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { avoid, avoided, countAvoided } from "../avoid.ts";
-import { DIETS } from "./allergens.ts";
+import { allergenWords, DIETS } from "./allergens.ts";
 
 export const Avoid = () => {
   const isOpen = useSignal(false);
@@ -16,10 +17,16 @@ export const Avoid = () => {
   };
   const count = countAvoided();
   const { allergens, diets } = avoided();
+  const words = [
+    allergens.length > 0 && t("avoid_chosen", { allergens: list(allergenWords(allergens)) }),
+    ...diets.map((it) => t.find(it) ?? it),
+  ]
+    .filter(Boolean)
+    .join(" · ");
   return (
     <>
       <Button icon="shield" pressed={count > 0} onPress={open(true)}>
-        {count > 0 ? t("avoid_chosen", { count }) : t("allergens")}
+        {count > 0 ? words : t("allergens")}
       </Button>
       {isOpen.value && (
         <Sheet

@@ -38,6 +38,8 @@ type Shown = {
   /** Line of the basket that is being changed, and its position. */
   line?: BasketLine;
   place?: number;
+  /** Takes the line in place of the basket. */
+  onAdd?: (line: BasketLine) => void;
 };
 
 /** Description, calories and diets of a dish. `contents` include the chosen options. */
@@ -95,7 +97,7 @@ const goTo = (body: HTMLElement | null, { option_group_id: id }: OptionGroup) =>
   question?.querySelector<HTMLElement>("input:enabled, button:enabled")?.focus();
 };
 
-export const DishSheet = ({ menu, dish, name, onClose, line, place }: Shown) => {
+export const DishSheet = ({ menu, dish, name, onClose, line, place, onAdd }: Shown) => {
   const groups = groupsOf(menu, dish);
   // Required options come first.
   const questions = [...groups].sort((a, b) => Number(b.min > 0) - Number(a.min > 0));
@@ -122,7 +124,8 @@ export const DishSheet = ({ menu, dish, name, onClose, line, place }: Shown) => 
       note: note.value.trim() || undefined,
       if_unavailable: instead.value === "remove" ? undefined : instead.value,
     };
-    putLine(menu.restaurant_id, name, wanted, place);
+    if (onAdd) onAdd(wanted);
+    else putLine(menu.restaurant_id, name, wanted, place);
     onClose();
   };
   const restaurant = restaurantOf(menu.restaurant_id).value;

@@ -9,6 +9,7 @@ import { Shown } from "../../screens/shown.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { avoided } from "../avoid.ts";
+import { DisruptionNotes } from "../disruptions.tsx";
 import { isOrderable } from "../find/sample.ts";
 import { pages } from "../pages.ts";
 import { Recommended } from "../recommended/recommended.tsx";
@@ -33,6 +34,7 @@ export const MenuPage = ({ id }: { id: string }) => (
       >
         {(restaurant) => <About restaurant={restaurant} />}
       </Shown>
+      <DisruptionNotes id={id} />
       <Shown<Menu> key={id} name={menuName(id)} read={readMenu(id)}>
         {(menu) => <Dishes menu={menu} />}
       </Shown>

@@ -4,6 +4,7 @@ import { type ReadonlySignal, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { follow } from "../../core/api/follow.ts";
 import { answer } from "../../core/api/nodes.ts";
+import { usePolling } from "../../core/api/polling.ts";
 import { type Content, contentOf, useContent } from "../../core/api/store.ts";
 import type {
   CourierOnMap,
@@ -15,6 +16,7 @@ import type {
   StreamedOrder,
 } from "../../core/schema.ts";
 import { now } from "../../core/time/clock.ts";
+import { HOUR_MS } from "../../core/time/shifts.ts";
 import { isOver } from "./order-state.ts";
 import { loadOrders } from "./orders.ts";
 
@@ -48,19 +50,21 @@ export const useLiveOrder = (id: string): LiveOrder => {
   const status = contentOf<OrderStatus>(`status/${id}`);
   const seen = useSignal<Seen | undefined>();
   const path = { order_id: id };
+  const readOrder = () => answer("GET /v1/order/{order_id}", { path });
   const readStatus = () => answer("GET /v1/order/{order_id}/status", { path });
   const showCourier = () => {
     const courier = status.value?.courier;
     seen.value = courier ? (seenOf(courier) ?? seen.value) : undefined;
   };
   const load = async () => {
-    await Promise.all([
-      order.refresh(() => answer("GET /v1/order/{order_id}", { path })),
-      status.refresh(readStatus),
-    ]);
+    await Promise.all([order.refresh(readOrder), status.refresh(readStatus)]);
     showCourier();
   };
   const isEnded = order.value !== undefined && isOver(order.value);
+  // The desk may correct a wrong "delivered", and the stream has ended by then.
+  const mayReopen = ({ delivery_state, timeline }: Order) =>
+    delivery_state === "delivered" && now() - Date.parse(timeline.at(-1)?.at ?? "") < HOUR_MS;
+  usePolling(isEnded, () => order.value && mayReopen(order.value) && order.refresh(readOrder));
   useEffect(() => {
     void load();
     if (isEnded) {

@@ -15,7 +15,7 @@ const statesOf = (file: string, name: string): string[] => {
 };
 
 test("page has a text for every state of an order", () => {
-  const orders = statesOf("ordering/order/mod.rs", "OrderState");
+  const orders = statesOf("ordering/order/status.rs", "OrderState");
   const deliveries = [undefined, ...statesOf("delivering/delivery/mod.rs", "DeliveryState")];
   const payments = statesOf("finance/payment/mod.rs", "PaymentStatus");
   assert.ok(orders.length >= 11 && deliveries.length >= 15 && payments.length >= 13);

@@ -6,13 +6,16 @@ import { explain } from "../../core/api/problems.ts";
 import { money } from "../../core/format.ts";
 import type { Order, OrderStatus } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
+import { TalkButton, Unanswered } from "../../screens/orders/messages.tsx";
 import { PushInvitation } from "../../screens/push/card.tsx";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
+import { DisruptionNotes } from "../disruptions.tsx";
 import { pages } from "../pages.ts";
 import { savePaidCard } from "../pay/cards.ts";
 import { Cancel } from "./cancel.tsx";
 import { PickupPlace } from "./contact.tsx";
+import { Corrections } from "./corrections.tsx";
 import { Delay } from "./delay.tsx";
 import { Ended } from "./ended.tsx";
 import { type LiveOrder, type Seen, useLiveOrder } from "./live.ts";
@@ -87,11 +90,14 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
             onChange={live.load}
           />
         )}
+        <Unanswered of={order.conversation} own="customer" />
         <Pin order={order} />
         {order.payment_state === "cash_due" && !hasFailed(happening) && (
           <p class="pin-card strong">{t("cash_ready", { amount: money(order.receipt.total) })}</p>
         )}
         {order.fulfilment === "pickup" && <PickupPlace order={order} />}
+        {!isPaying && <Corrections order={order} onChange={live.load} />}
+        <DisruptionNotes id={order.restaurant_id} point={order.address?.point} />
         {!(isPaying || hasFailed(happening)) && <PushInvitation app="customer" />}
         <div class="side wrap ways">
           {status?.courier_phone && (
@@ -99,6 +105,12 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
               {t("call_courier")}
             </ButtonLink>
           )}
+          <TalkButton
+            orderId={order.order_id}
+            of={order.conversation}
+            own="customer"
+            onSent={live.load}
+          />
           <ButtonLink icon="help" href={pages.to("help", { id: order.order_id })}>
             {t("something_wrong")}
           </ButtonLink>

@@ -6,6 +6,7 @@ import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/papers/index.ts";
 import { Download } from "../../screens/money/download.tsx";
 import { PaperList } from "../../screens/money/papers.tsx";
+import { InvoiceToButton } from "../../screens/orders/invoice-to.tsx";
 
 export const Papers = ({ order }: { order: Order }) => {
   const { order_id, number, state, refunds = [] } = order;
@@ -13,11 +14,13 @@ export const Papers = ({ order }: { order: Order }) => {
   // Each refund, and each failure of one, adds a credit note.
   const name = `papers/${order_id}/${refunds.map((refund) => refund.state)}`;
   const read = () => answer("GET /v1/order/{order_id}/papers", { path });
-  const papers = useContent(name, read).value?.data ?? [];
-  const notes = papers.filter(({ kind }) => kind === "credit_note");
+  const content = useContent(name, read);
+  const papers = content.value?.data ?? [];
+  const isCharged = papers.length > 0 && order.bill?.customer_pays.amount !== 0;
+  const notes = papers.filter(({ kind, corrects }) => kind === "credit_note" || corrects);
   return (
     <>
-      {(state === "completed" || papers.length > 0) && (
+      {(state === "completed" || isCharged) && (
         <Download
           kind="quiet"
           name={`receipt-${number}.pdf`}
@@ -26,6 +29,7 @@ export const Papers = ({ order }: { order: Order }) => {
           {t("get_receipt")}
         </Download>
       )}
+      {isCharged && <InvoiceToButton order={order} onChange={() => content.refresh(read)} />}
       {notes.length > 0 && <PaperList of={notes} />}
     </>
   );

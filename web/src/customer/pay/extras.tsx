@@ -1,9 +1,13 @@
 /** Optional parts of an order: a coupon and a tip. */
 
 import { useSignal } from "@preact/signals";
+import { answer } from "../../core/api/nodes.ts";
+import { useContent } from "../../core/api/store.ts";
 import { amountOf, decimalsOf, inCurrency, money } from "../../core/format.ts";
+import { account } from "../../core/login/session.ts";
 import type { Quote } from "../../core/schema.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
+import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
@@ -60,8 +64,25 @@ export const CouponPart = ({ id, quote, answer, problem }: CouponPart) => {
         </p>
       )}
       {applied && !quote && !isOurs && <p class="soft small">{checkoutText("coupon_later")}</p>}
+      {account.value && <OwnVouchers id={id} />}
       <Offers id={id} />
     </Part>
+  );
+};
+
+/** Vouchers from support, except for the applied one. */
+const OwnVouchers = ({ id }: { id: string }) => {
+  const all = useContent("vouchers", () => answer("GET /v1/me/vouchers")).value?.data ?? [];
+  return (
+    <>
+      {all
+        .filter(({ code }) => code !== couponOf(id))
+        .map(({ code, amount }) => (
+          <Button key={code} icon="heart" onPress={() => applyCoupon(id, code)}>
+            {fix("use_voucher", { amount: money(amount) })}
+          </Button>
+        ))}
+    </>
   );
 };
 

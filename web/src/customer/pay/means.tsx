@@ -132,6 +132,9 @@ const optionsOf = (wallet: Wallet): Option<MeansChoice>[] => {
   return options;
 };
 
+export const chosenName = (wallet: Wallet) =>
+  optionsOf(wallet).find(({ value }) => value === choiceOf(wallet))?.text;
+
 export const hasNoWay = (wallet: Wallet): boolean => optionsOf(wallet).length === 0;
 
 /** Returns whether the chosen way is not offered any more, as after its card was deleted. */
@@ -139,7 +142,8 @@ export const isChoiceGone = (wallet: Wallet): boolean =>
   Boolean(city().value && cards().value) &&
   !optionsOf(wallet).some(({ value }) => value === choiceOf(wallet));
 
-export const Ways = ({ wallet }: { wallet: Wallet }) => {
+/** With `once`, a new card cannot be saved. */
+export const Ways = ({ wallet, once }: { wallet: Wallet; once?: boolean }) => {
   const gateway = city().value?.payment.gateway;
   const choice = choiceOf(wallet);
   const isNew = takesCards() && (choice === "card" || choice.startsWith("test:"));
@@ -159,7 +163,7 @@ export const Ways = ({ wallet }: { wallet: Wallet }) => {
         }}
       />
       {isNew && choice === "card" && <CardForm wallet={wallet} />}
-      {isNew && (
+      {isNew && !once && (
         <Switch
           label={t("keep_card")}
           on={wallet.keep.value}

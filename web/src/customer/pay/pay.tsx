@@ -18,6 +18,7 @@ import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { Field } from "../../ui/forms/field.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { applyCoupon, checkoutOf, linesOf } from "../baskets.ts";
+import { DisruptionNotes } from "../disruptions.tsx";
 import { contentsOfLine } from "../menu/fit.ts";
 import { pages } from "../pages.ts";
 import { Recommended } from "../recommended/recommended.tsx";
@@ -42,7 +43,7 @@ import { DoorPart, InPerson } from "./door.tsx";
 import { entryOf } from "./entries.ts";
 import { CouponPart, TipChoice } from "./extras.tsx";
 import { Lines } from "./lines.tsx";
-import { useWallet, Ways } from "./means.tsx";
+import { chosenName, useWallet, Ways } from "./means.tsx";
 import { sendOrder } from "./ordering.ts";
 import { Part } from "./part.tsx";
 import { usePricing } from "./pricing.ts";
@@ -126,10 +127,11 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
   return (
     <div class="pay column">
       <div class="stack">
+        <DisruptionNotes id={id} />
         <Shortage id={id} shortage={shortage} answer={answer} />
         <Lines {...part} priced={quote?.receipt.lines} contents={contents} />
         <AllergiesPart id={id} />
-        <Recommended menu={menu} forBasket />
+
         <DoorPart {...part} conflict={conflicts.age} asked={asked} />
         <TimePart {...part} />
         {account.value ? (
@@ -154,6 +156,7 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
           refused={answer?.about === "buyer" ? { field: answer.field, text: words } : undefined}
           onCorrect={onCorrect}
         />
+        <Recommended menu={menu} forBasket />
       </div>
       <Summary
         id={id}
@@ -166,6 +169,7 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
         shortage={shortage}
         hasConflict={conflicts.hasAny}
         onOrder={goOn}
+        means={chosenName(wallet)}
       />
       {largeTip.sheet}
     </div>

@@ -1,5 +1,6 @@
 /** Fees, total price, and the button for ordering. They are always visible. */
 
+import type { ComponentChildren } from "preact";
 import type { Contents } from "../../core/food/contents.ts";
 import { inCurrency, money, span } from "../../core/format.ts";
 import { account } from "../../core/login/session.ts";
@@ -34,6 +35,8 @@ type Summary = {
   /** True while a section of the page asks for another choice. */
   hasConflict?: boolean;
   shortage?: CourierShortage;
+  /** Name of the chosen way to pay. */
+  means?: ComponentChildren;
   onOrder: () => Promise<unknown>;
 };
 
@@ -89,6 +92,15 @@ const Wait = ({ shortage, quote }: { shortage: CourierShortage; quote?: Quote })
   );
 };
 
+const allFees = (of: Quote["receipt"]) =>
+  inCurrency(
+    of.delivery_fee.amount -
+      of.delivery_discount.amount +
+      of.service_fee.amount +
+      of.small_order_fee.amount +
+      of.bag_fee.amount,
+  );
+
 export const Summary = (props: Summary) => {
   const { id, pricing, tip, problem, lost, isMissingDoor, onOrder } = props;
   const quote = pricing.quote.value;
@@ -123,6 +135,12 @@ export const Summary = (props: Summary) => {
           <p class="problem" role="alert">
             <Icon name="alert" />
             {problem ?? lost}
+          </p>
+        )}
+        {next === "order_for" && quote && (
+          <p class="small">
+            {props.means && <b>{props.means} · </b>}
+            {checkoutText("with_fees", { amount: money(allFees(quote.receipt)) })}
           </p>
         )}
         <Button

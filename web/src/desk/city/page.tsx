@@ -42,20 +42,38 @@ const PARTS = {
   nodes: Nodes,
 } as const;
 type Name = keyof typeof PARTS;
-const NAMES = Object.keys(PARTS) as Name[];
+const GROUPS = {
+  opening: ["opening"],
+  group_delivery: ["zones", "dispatch", "settings", "policy", "holidays"],
+  group_prices: ["fees", "taxes", "selling", "coupons", "ranking", "day_start"],
+  group_system: ["nodes", "integrations", "rules", "audit"],
+} satisfies Record<string, Name[]>;
 
 export const CityPage = ({ part = "zones" }: { part?: string }) => {
-  const open = NAMES.find((name) => name === part);
-  if (!open) return <Lost start={pages.to("city")} />;
+  const groups = Object.entries(GROUPS).map(([name, names]: [string, Name[]]) => ({
+    name,
+    names,
+    text: t(name as keyof typeof GROUPS),
+    href: pages.to("part", { part: names[0] ?? "" }),
+  }));
+  const group = groups.find(({ names }) => names.includes(part as Name));
+  const open = part as Name;
+  if (!group) return <Lost start={pages.to("city")} />;
   const Page = PARTS[open];
-  const parts = NAMES.map((name) => ({
+  const parts = group.names.map((name) => ({
     name,
     text: t(name),
     href: pages.to("part", { part: name }),
   }));
   return (
-    <Parts label={t("city")} parts={parts} open={open}>
-      <Page key={open} />
+    <Parts label={t("city")} parts={groups} open={group.name}>
+      {parts.length > 1 ? (
+        <Parts label={group.text} parts={parts} open={open}>
+          <Page key={open} />
+        </Parts>
+      ) : (
+        <Page />
+      )}
     </Parts>
   );
 };

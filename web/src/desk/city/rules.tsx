@@ -12,6 +12,7 @@ import { NumberField } from "../../screens/number-field.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { useText } from "../../ui/forms/field.tsx";
+import { useUnsaved } from "../../ui/forms/unsaved.ts";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { Deed, Reason } from "../parts/deed.tsx";
 import { Draft } from "../parts/draft.ts";
@@ -27,6 +28,7 @@ const LIMITS: (keyof RuleSet)[] = ["review_from", "deny_from", "review_s"];
 export const Rules = () => {
   const draft = useSignal<Draft<RuleSet> | undefined>(undefined);
   const problem = useSignal<string | undefined>(undefined);
+  useUnsaved(draft.value?.isChanged);
   const load = async () => {
     try {
       const { set, version } = await call("GET /v1/admin/fraud/rules");

@@ -14,6 +14,7 @@ import { shared } from "../../core/texts/shared/index.ts";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { useText } from "../../ui/forms/field.tsx";
+import { useUnsaved } from "../../ui/forms/unsaved.ts";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { Deed } from "../parts/deed.tsx";
 import { Draft } from "../parts/draft.ts";
@@ -54,6 +55,7 @@ export const Terms = <T extends Planned>({ read, put, about, children }: Terms<T
   const section = useSignal<Section<T> | undefined>(undefined);
   const problem = useSignal<string | undefined>(undefined);
   const draft = useSignal<Draft<T> | undefined>(undefined);
+  useUnsaved(draft.value?.isChanged);
   const load = async () => {
     try {
       const found = await read();

@@ -14,11 +14,21 @@ import { pageOf, pages } from "../pages.ts";
 import { Listed } from "../parts/listed.tsx";
 import { type Answered, type Rows as List, useRows } from "../parts/rows.ts";
 import { like, restaurants } from "../people/restaurants.ts";
+import { may } from "../rights.ts";
 import { usePeople } from "./people.ts";
 import { type Wanted, wanted } from "./wanted.ts";
 
 /** Finds the orders with a number, or the order of a payment. */
-const ordersOf = async ({ id, number }: Wanted, cursor?: string): Promise<Answered<Order>> => {
+const ordersOf = async (
+  { id, number, person }: Wanted,
+  cursor?: string,
+): Promise<Answered<Order>> => {
+  const q = number ?? person?.match(/^[+\d\s()/.-]{7,}$/)?.[0];
+  if (q && !cursor && may("support")) {
+    const found = await call("GET /v1/admin/orders/search", { query: { q } });
+    // The index lacks old orders, which the slower search below finds.
+    if (!number || found.data.some((one) => !isOver(one))) return found;
+  }
   if (number) return call("GET /v1/admin/orders", { query: { number, cursor, limit: 50 } });
   if (!id?.startsWith("pay_")) return { data: [] };
   const { ours } = await call("GET /v1/admin/payments/{id}", { path: { id } });
@@ -27,7 +37,7 @@ const ordersOf = async ({ id, number }: Wanted, cursor?: string): Promise<Answer
 
 export const Found = ({ text }: { text: string }) => {
   const { id = "", number, person } = wanted(text);
-  const orders = useRows(text, (cursor) => ordersOf({ id, number }, cursor));
+  const orders = useRows(text, (cursor) => ordersOf({ id, number, person }, cursor));
   const people = usePeople(person);
   const kitchens = useRows(text, async () => ({
     data: person ? (await restaurants("fresh")).filter(({ name }) => like(name, person)) : [],

@@ -3,7 +3,7 @@
 import type { CourierShifts, NextShift } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-hours/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { EndLine, EndSheet, NextLine, NextSheet, type Times } from "../../screens/shift-times.tsx";
+import { EndLine, EndSheet, NextLines, NextSheet, type Times } from "../../screens/shift-times.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { pageOf } from "../pages.ts";
 import { closeOver, openOver } from "../parts/over.ts";
@@ -15,11 +15,13 @@ type Editing = { suggested?: NextShift; onSaved: () => unknown };
 
 export const ShiftLines = (dialog: Editing & { of: Times }) => {
   const open = (Form: typeof NextSheet) =>
-    may("operator") ? () => openOver(<Form {...dialog} onClose={closeOver} />) : undefined;
+    may("operator")
+      ? (shift?: NextShift) => openOver(<Form {...dialog} shift={shift} onClose={closeOver} />)
+      : undefined;
   return (
     <div>
       {dialog.of.online && <EndLine of={dialog.of} onPress={open(EndSheet)} />}
-      <NextLine of={dialog.of} onPress={open(NextSheet)} />
+      <NextLines of={dialog.of} onPress={open(NextSheet)} />
     </div>
   );
 };

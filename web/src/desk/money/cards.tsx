@@ -13,6 +13,7 @@ import { PaperList } from "../../screens/money/papers.tsx";
 import { negative } from "../../screens/money/parts.ts";
 import { Payouts } from "../../screens/money/payouts.tsx";
 import { NumberField } from "../../screens/number-field.tsx";
+import { InvoiceToButton } from "../../screens/orders/invoice-to.tsx";
 import { Shown } from "../../screens/shown.tsx";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { Receipt } from "../../ui/money.tsx";
@@ -26,6 +27,7 @@ import { may, mayJudge } from "../rights.ts";
 import { accountOf, useCompanies } from "./accounts.ts";
 import { HandInButton } from "./cash.tsx";
 import { readBalances } from "./payable.ts";
+import { AdjustButton } from "./remedies.tsx";
 
 /** Number of payouts that the page of a payee shows at first. */
 const FIRST_PAYOUTS = 5;
@@ -39,6 +41,7 @@ export const PayeeMoney = ({ id }: { id: string }) => {
   const present = companies.at(-1)?.payee ?? id;
   return (
     <>
+      <AdjustButton id={id} />
       <div class="columns">
         <Shown<PayoutAccount> name={name} read={read}>
           {(account) => (
@@ -174,11 +177,15 @@ export const OrderPapers = ({ order }: { order: Order }) => {
   // The end of the order and each change of a refund may add a paper.
   const name = `papers/${order_id}/${state}/${refunds.map((refund) => refund.state)}`;
   const read = () => answer("GET /v1/order/{order_id}/papers", { path });
-  const papers = useContent(name, read).value?.data;
+  const content = useContent(name, read);
+  const papers = content.value?.data;
   if (!papers || (papers.length === 0 && state !== "completed")) return null;
   return (
     <section class="card stack">
       <h2>{paperText("papers")}</h2>
+      {papers.length > 0 && may("support") && (
+        <InvoiceToButton order={order} onChange={() => content.refresh(read)} />
+      )}
       {papers.length > 0 ? (
         <PaperList of={papers} />
       ) : (

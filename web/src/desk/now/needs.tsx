@@ -2,7 +2,7 @@
 
 import type { ComponentChild } from "preact";
 import { call } from "../../core/api/nodes.ts";
-import { minutes } from "../../core/format.ts";
+import { minutes, time } from "../../core/format.ts";
 import type { Need } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
@@ -20,12 +20,15 @@ import { openOver } from "../parts/over.ts";
 import { said } from "../parts/said.ts";
 import { step } from "../parts/table.tsx";
 import { may } from "../rights.ts";
+import { Steering } from "./disruptions.tsx";
 import { isUrgent, load, STUCK } from "./overview.ts";
 import { Reopen } from "./reopen.tsx";
 
 /** Address of the page that shows the record with the problem. */
 export const placeOf = ({ kind, order_id, case_id, claim_id }: Need): string => {
   if (kind === "failed_notice") return pages.to("queue", { part: "messages" });
+  if (kind === "payment_difference") return pages.to("queue", { part: "unsettled" });
+  if (kind === "last_shift_ends") return pages.to("hours");
   if (case_id) return pages.to("queue", { part: "fraud" });
   if (claim_id) return pages.to("queue", { part: "complaints" });
   return pageOf(order_id ?? "") ?? pages.to("orders");
@@ -33,6 +36,7 @@ export const placeOf = ({ kind, order_id, case_id, claim_id }: Need): string => 
 
 export const Needs = ({ needs, at }: { needs: Need[]; at: number }) => (
   <section class="needs" aria-labelledby="needs">
+    <Steering />
     <h2 id="needs">{t("needs_you")}</h2>
     <Reopen />
     <PushInvitation app="desk" />
@@ -54,7 +58,9 @@ const One = ({ need, at }: { need: Need; at: number }) => {
   const { kind, number, restaurant_name: kitchen, detail, since, title } = need;
   const passed = minutesSince(since, at);
   const more =
-    kind !== "failed_notice" && detail && (say.find("cause", detail) ?? say("fail", detail));
+    kind === "last_shift_ends"
+      ? detail && time(detail)
+      : kind !== "failed_notice" && detail && (say.find("cause", detail) ?? say("fail", detail));
   return (
     <li class="need">
       <span>
@@ -101,7 +107,10 @@ const Act = ({ need }: { need: Need }) => {
   if (kind === "delivery_failed" && delivery_id) {
     return (
       <>
-        {button(t("decide"), <DirectDeed deliveryId={delivery_id} state="failed" />)}
+        {button(
+          t("decide"),
+          <DirectDeed deliveryId={delivery_id} state="failed" orderId={order_id} />,
+        )}
         {MISHAPS.includes(need.detail ?? "") && button(t("rescue"), rescue)}
       </>
     );

@@ -9,7 +9,14 @@ export const SILENT_MS = 3 * 60_000;
 
 /** Tasks about a courier who has the delivery and does not get on. */
 export const STUCK = ["courier_silent", "courier_left", "hand_over_stuck"];
-const URGENT = ["delivery_failed", "pin_locked", "courier_missing", "kitchen_silent", "order_late"];
+const URGENT = [
+  "delivery_failed",
+  "pin_locked",
+  "courier_missing",
+  "kitchen_silent",
+  "order_late",
+  "message",
+];
 /** Whether people are waiting at a door or in a restaurant. */
 export const isUrgent = ({ kind }: Need) => URGENT.includes(kind) || STUCK.includes(kind);
 

@@ -1,5 +1,7 @@
 /** Table of orders, the newest first. It can be filtered by day, person, restaurant or lateness. */
 
+import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
 import { call } from "../../core/api/nodes.ts";
 import { day, date as fullDate, minutes, money, span, time } from "../../core/format.ts";
 import type { Order } from "../../core/schema.ts";
@@ -10,6 +12,7 @@ import { isDay } from "../../core/time/periods.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
+import { Select } from "../../ui/forms/select.tsx";
 import { pageOf, pages } from "../pages.ts";
 import { minutesSince } from "../parts/clock.ts";
 import { Tabled } from "../parts/listed.tsx";
@@ -17,6 +20,7 @@ import { useTold } from "../parts/live.ts";
 import { PAGE, useRows } from "../parts/rows.ts";
 import { type Column, Table } from "../parts/table.tsx";
 import { faultOfDay } from "../parts/until.tsx";
+import { knownRestaurants, useRestaurants } from "../people/restaurants.ts";
 import { isLate, isOver } from "./worth.ts";
 
 const UNDER_WAY: Order["state"][] = ["placed", "accepted", "preparing", "ready", "handed_off"];
@@ -36,6 +40,24 @@ export const OrderState = ({ of }: { of: Order }) => {
   );
 };
 
+/** Promised time, with its day if that is not the day of ordering. */
+export const promiseOf = ({ promised: { from, to }, placed_at }: Order): string =>
+  `${day(from) === day(placed_at) ? "" : `${day(from)}, `}${span(from, to)}`;
+
+const twoLines = (first: ComponentChildren, second: ComponentChildren) => (
+  <span>
+    <bdi>{first}</bdi> <br />
+    <bdi class="soft small">{second}</bdi>
+  </span>
+);
+
+const SORTINGS = {
+  placed: undefined,
+  promised: (order: Order) => order.promised.to,
+  restaurant: (order: Order) => order.restaurant_name,
+  courier: (order: Order) => order.courier_name ?? "",
+};
+
 const COLUMNS: () => Column<Order>[] = () => [
   {
     text: t("number"),
@@ -45,13 +67,24 @@ const COLUMNS: () => Column<Order>[] = () => [
   { text: t("state"), width: 1.6, show: (order) => <OrderState of={order} /> },
   { text: t("restaurant"), width: 1.8, show: (order) => <bdi>{order.restaurant_name}</bdi> },
   {
+    text: t("customer"),
+    width: 2,
+    show: (it) => twoLines(it.customer_name, it.address?.lines ?? say("fulfilment", it.fulfilment)),
+  },
+  { text: t("courier"), width: 1.1, show: (order) => <bdi>{order.courier_name}</bdi> },
+  {
     text: t("placed"),
     width: 1.2,
     show: ({ placed_at: at }) =>
       `${now() - Date.parse(at) > RECENT_MS ? fullDate(at) : day(at)}, ${time(at)}`,
   },
-  { text: t("promised"), width: 1, show: ({ promised }) => span(promised.from, promised.to) },
-  { text: t("total"), width: "6rem", number: true, show: ({ receipt }) => money(receipt.total) },
+  { text: t("promised"), width: 1.4, show: promiseOf },
+  {
+    text: t("total"),
+    width: "7rem",
+    number: true,
+    show: (it) => twoLines(money(it.receipt.total), say("payment", it.payment_state)),
+  },
 ];
 const table = () => ({
   label: t("orders"),
@@ -85,8 +118,17 @@ type Only = "open" | "late" | "unanswered" | "all";
 export const Orders = ({ query }: { query: URLSearchParams }) => {
   const only = (query.get("only") ?? "open") as Only;
   const date = useText(query.get("date") ?? "");
-  const rows = useRows(`${only}${date.value}`, (cursor) => {
-    const page = { cursor, limit: PAGE, date: isDay(date.value) ? date.value : undefined };
+  const kitchen = useSignal("");
+  const sorting = useSignal<keyof typeof SORTINGS>("placed");
+  useRestaurants();
+  const by = SORTINGS[sorting.value];
+  const rows = useRows(`${only}${date.value}${kitchen.value}`, (cursor) => {
+    const page = {
+      cursor,
+      restaurant_id: kitchen.value || undefined,
+      limit: PAGE,
+      date: isDay(date.value) ? date.value : undefined,
+    };
     const which = {
       open: { state: UNDER_WAY },
       late: { state: UNDER_WAY },
@@ -95,7 +137,7 @@ export const Orders = ({ query }: { query: URLSearchParams }) => {
     }[only];
     return call("GET /v1/admin/orders", { query: { ...page, ...which } });
   });
-  useTold({ types: ["order."] }, () => rows.again());
+  useTold({ types: ["order.", "delivery."] }, () => rows.again());
   const options = (["open", "late", "unanswered", "all"] as const).map((value) => ({
     value,
     text: t(`only_${value}`),
@@ -111,11 +153,34 @@ export const Orders = ({ query }: { query: URLSearchParams }) => {
           value={only}
           onChange={(value) => pages.go(pages.to("orders", {}, { only: value }), "replace")}
         />
-        <Field bare label={t("day")} type="date" value={date} invalid={faultOfDay(date.value)} />
+        <Field label={t("day")} type="date" value={date} invalid={faultOfDay(date.value)} />
+        <Select
+          label={t("restaurant")}
+          value={kitchen.value}
+          onChange={(id) => {
+            kitchen.value = id;
+          }}
+          options={[
+            { value: "", text: t("only_all") },
+            ...knownRestaurants().map((it) => ({ value: it.restaurant_id, text: it.name })),
+          ]}
+        />
+        <Select
+          label={t("sort_by")}
+          value={sorting.value}
+          onChange={(name) => {
+            sorting.value = name;
+          }}
+          options={(["placed", "promised", "restaurant", "courier"] as const).map((value) => ({
+            value,
+            text: t(value),
+          }))}
+        />
       </div>
       <Tabled
         {...table()}
         of={rows}
+        sort={by && ((one, other) => by(one).localeCompare(by(other)))}
         where={only === "late" ? (order) => isLate(order, now()) : undefined}
         empty={{ icon: "receipt", title: t("no_orders"), text: t("no_orders_more") }}
       />

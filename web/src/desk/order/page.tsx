@@ -3,7 +3,7 @@
 import { useEffect } from "preact/hooks";
 import { answer } from "../../core/api/nodes.ts";
 import { contentOf } from "../../core/api/store.ts";
-import { date, span } from "../../core/format.ts";
+import { date } from "../../core/format.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
@@ -20,9 +20,8 @@ import { AnswerDeed, nextOf } from "./answer.tsx";
 import { CancelDeed, canBeCancelled } from "./cancel.tsx";
 import { Changes } from "./changes.tsx";
 import { Claims } from "./claims.tsx";
-import { OrderState } from "./orders.tsx";
+import { OrderState, promiseOf } from "./orders.tsx";
 import { Paid, Priced } from "./paid.tsx";
-import { RefundDeed } from "./refund.tsx";
 import { Timeline } from "./timeline.tsx";
 import { hasStream, Way } from "./way.tsx";
 import { refundable, tipsLeft } from "./worth.ts";
@@ -65,12 +64,15 @@ export const OrderView = ({ order, onChange }: { order: Order; onChange: () => u
         {order.refund_state && <Badge>{say("refunded", order.refund_state)}</Badge>}
         <span class="grow soft">
           {say("fulfilment", order.fulfilment)} · {date(order.placed_at)} ·{" "}
-          {t("promised_at", { span: span(order.promised.from, order.promised.to) })}
+          {t("promised_at", { span: promiseOf(order) })}
         </span>
         <Acts order={order} onDone={onChange} />
       </header>
       <div class="columns">
         <div class="stack apart">
+          {order.conversation && mayJudge("support", order) && (
+            <Later page="OrderTalk" order={order} onDone={onChange} />
+          )}
           <Timeline order={order} />
           {order.delivery_id && <Later page="Why" deliveryId={order.delivery_id} />}
         </div>
@@ -109,8 +111,12 @@ const Acts = ({ order, onDone }: { order: Order; onDone: () => unknown }) => {
         </Button>
       )}
       <Changes order={order} onDone={onDone} />
+      <Later quiet page="OrderCorrections" order={order} onDone={onDone} />
       {(refundable(order).amount > 0 || tipsLeft(order).length > 0) && (
-        <Button icon="turn" onPress={() => openOver(<RefundDeed order={order} onDone={onDone} />)}>
+        <Button
+          icon="turn"
+          onPress={() => openOver(<Later quiet page="RefundDeed" order={order} onDone={onDone} />)}
+        >
           {t("refund")}
         </Button>
       )}

@@ -107,7 +107,7 @@ export const Way = ({ order, onDone }: { order: Order; onDone: () => unknown }) 
         </p>
       )}
       <Carrying order={order} onDone={onDone} />
-      {state === "delivered" && may("support") && (
+      {order.has_photo && may("support") && (
         <Photo
           name={order.order_id}
           label={t("proof")}
@@ -121,7 +121,11 @@ export const Way = ({ order, onDone }: { order: Order; onDone: () => unknown }) 
       <Facts
         of={[
           [t("courier"), courier && party("courier", courier, courierName(courier))],
-          [t("customer"), order.account_id && party("customer", order.account_id)],
+          [
+            t("customer"),
+            order.account_id &&
+              party("customer", order.account_id, order.customer_name ?? undefined),
+          ],
           [t("address"), address && <bdi>{address.lines}</bdi>],
           [t("door_note"), address?.door_note && <bdi>{address.door_note}</bdi>],
           [t("restaurant"), party("restaurant", kitchen, order.restaurant_name)],
@@ -145,7 +149,8 @@ const Carrying = ({ order, onDone }: { order: Order; onDone: () => unknown }) =>
   if (TAKEN.includes(state)) return rescue(t("unassign"), "unassign");
   if (FREE.includes(state)) return rescue(t("find_courier"));
   if (!canBeDirected(state)) return null;
-  const open = () => openOver(<DirectDeed deliveryId={id} state={state} onDone={onDone} />);
+  const open = () =>
+    openOver(<DirectDeed deliveryId={id} orderId={orderId} state={state} onDone={onDone} />);
   return (
     <>
       <Button onPress={open}>{t("decide")}</Button>

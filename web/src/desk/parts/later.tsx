@@ -1,4 +1,4 @@
-/** Loads a page from the second script of the app. The script is also loaded in the background. */
+/** Loads a page from the second script of the app. */
 
 import { signal } from "@preact/signals";
 import { type ComponentType, h } from "preact";
@@ -32,12 +32,14 @@ export const loadLater = async (): Promise<void> => {
 /** Shows the page with this name and passes it its properties. */
 export const Later = <Name extends keyof Script>({
   page,
+  quiet,
   ...props
-}: { page: Name } & Needs<Script[Name]>) => {
+}: { page: Name; quiet?: boolean } & Needs<Script[Name]>) => {
   useEffect(() => {
     if (!script.peek()) void loadLater();
   }, []);
   if (script.value) return h(script.value[page] as ComponentType, props);
+  if (quiet) return null;
   if (!isLost.value) return <Skeleton rows={6} />;
   const retry = <Button onPress={loadLater}>{shared("try_again")}</Button>;
   return <Empty icon="alert" title={problem("no_node")} action={retry} />;

@@ -56,17 +56,23 @@ export const Listed = <T,>({ of, empty, children }: Listed<T>) => {
 
 /**
  * Table that is loaded page by page. `where` hides loaded rows, for example by a word in their
- * name.
+ * name, and `sort` orders them.
  */
 export const Tabled = <T,>(
-  props: TableOf<T> & { of: Rows<T>; empty: Nothing; where?: (row: T) => boolean },
+  props: TableOf<T> & {
+    of: Rows<T>;
+    empty: Nothing;
+    where?: (row: T) => boolean;
+    sort?: (one: T, other: T) => number;
+  },
 ) => {
-  const { of, empty, where, ...table } = props;
+  const { of, empty, where, sort, ...table } = props;
   return (
     <Listed of={of} empty={empty}>
       {(rows) => {
         const shown = where ? rows.filter(where) : rows;
-        if (shown.length > 0 || of.hasMore) return <Table {...table} rows={shown} />;
+        if (shown.length > 0 || of.hasMore)
+          return <Table {...table} rows={sort ? shown.toSorted(sort) : shown} />;
         return (
           <Empty icon={empty.icon} title={empty.title}>
             {empty.text}

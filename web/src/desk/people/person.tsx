@@ -17,6 +17,7 @@ import { Button } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
+import { VoucherButton } from "../money/remedies.tsx";
 import { couriers, readCouriers } from "../now/overview.ts";
 import { OrdersOf } from "../order/orders.tsx";
 import { pageOf } from "../pages.ts";
@@ -108,6 +109,7 @@ const PersonView = ({ id, of }: { id: string; of: PersonFound }) => {
             </Button>
           )}
           {may("operator") && <Data id={id} name={name} />}
+          <VoucherButton id={id} />
           <BanState subject={id} />
         </div>
       </section>

@@ -172,7 +172,10 @@ const Dishes = ({ id }: { id: string }) => {
     return rate === undefined ? undefined : taxRate(rate);
   };
   return (
-    <Shown<Menu> name={`menu/${id}`} read={() => answer("GET /v1/restaurant/{id}/menu", { path })}>
+    <Shown<Menu>
+      name={`menu/${id}`}
+      read={() => answer("GET /v1/restaurant/{id}/menu", { path, query: { or_empty: true } })}
+    >
       {({ dishes }) => (
         <div class="stack">
           {dishes.map((dish) => (

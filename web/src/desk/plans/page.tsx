@@ -1,9 +1,10 @@
 /** Page with the next stops of all couriers, as the leader plans them. */
 
 import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
 import { call } from "../../core/api/nodes.ts";
 import { ago, time } from "../../core/format.ts";
-import type { CourierPlan, PlanStop, Plans } from "../../core/schema.ts";
+import type { CourierPlan, PlanStop, Plans, Point, Vehicle } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-plans/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Badge } from "../../ui/badge.tsx";
@@ -80,7 +81,41 @@ export const PlansView = ({ plans }: { plans: CourierPlan[] }) => {
   );
 };
 
-const PlanMap = ({ plan: { courier_id, position, stops, wait_at } }: { plan: CourierPlan }) => {
+/** Follows the roads through some points. Without roads, the points themselves are returned. */
+const useRoads = (points: Point[], vehicle: Vehicle): Point[] => {
+  const found = useSignal<Point[] | undefined>();
+  const coordinates = points.map(({ lat, lng }) => `${lng},${lat}`).join(";");
+  useEffect(() => {
+    const end = new AbortController();
+    const asked = {
+      path: { vehicle, coordinates },
+      query: { geometries: "geojson", overview: "full" },
+      signal: end.signal,
+    } as const;
+    const route =
+      points.length > 1
+        ? call("GET /v1/nav/route/{vehicle}/{coordinates}", asked)
+        : Promise.resolve(undefined);
+    void route
+      .catch(() => undefined)
+      .then((it) => {
+        const shape = it?.routes[0]?.geometry;
+        if (!end.signal.aborted)
+          found.value =
+            typeof shape === "object"
+              ? shape?.coordinates.map(([lng = 0, lat = 0]) => ({ lat, lng }))
+              : undefined;
+      });
+    return () => end.abort();
+  }, [coordinates]);
+  return found.value ?? points;
+};
+
+const PlanMap = ({
+  plan: { courier_id, vehicle, position, stops, wait_at },
+}: {
+  plan: CourierPlan;
+}) => {
   const name = courierName(courier_id);
   const pins: Pin[] = stopPins(
     stops.map((stop) => ({
@@ -92,7 +127,7 @@ const PlanMap = ({ plan: { courier_id, position, stops, wait_at } }: { plan: Cou
   if (wait_at) pins.push({ name: "wait", at: wait_at.point, label: wait_at.label, icon: "clock" });
   if (position) pins.push({ name: "me", at: position, label: name, icon: "bike", kind: "warm" });
   const line = [position ?? [], stops.map(({ point }) => point), wait_at?.point ?? []].flat();
-  return <MapView label={t("map_of_plan", { name })} pins={pins} line={line} />;
+  return <MapView label={t("map_of_plan", { name })} pins={pins} line={useRoads(line, vehicle)} />;
 };
 
 const COMMITMENTS = { accepted: "good", offered: "warm", planned: "plain" } as const;

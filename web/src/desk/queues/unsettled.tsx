@@ -13,6 +13,7 @@ import { Button } from "../../ui/forms/button.tsx";
 import { PaymentSheet } from "../order/payment.tsx";
 import { pageOf } from "../pages.ts";
 import { Facts } from "../parts/facts.tsx";
+import { Later } from "../parts/later.tsx";
 import { Tabled } from "../parts/listed.tsx";
 import { openOver } from "../parts/over.ts";
 import { useRows } from "../parts/rows.ts";
@@ -24,6 +25,7 @@ export const Unsettled = () => {
   const rows = useRows<Attempt>("unsettled", () => call("GET /v1/admin/payments/unsettled"));
   return (
     <div class="stack">
+      <Later quiet page="Differences" />
       <Compare onDone={() => rows.again()} />
       <Tabled
         label={t("unsettled")}
@@ -69,9 +71,11 @@ const Compare = ({ onDone }: { onDone: () => unknown }) => {
       <div class="side wrap">
         <p class="grow">{t("compare_what")}</p>
         <Button onPress={() => compare(true)}>{t("compare")}</Button>
-        {may("support") && typeof value === "object" && value.repaired.length > 0 && (
-          <Button onPress={() => compare(false)}>{t("repair")}</Button>
-        )}
+        {may("support") &&
+          typeof value === "object" &&
+          value.repaired.length + value.differences.length > 0 && (
+            <Button onPress={() => compare(false)}>{t("repair")}</Button>
+          )}
       </div>
       <div role="status">
         {typeof value === "string" && <p class="problem">{value}</p>}

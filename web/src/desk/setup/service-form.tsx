@@ -7,6 +7,7 @@ import { explain } from "../../core/api/problems.ts";
 import type { ServiceState } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-services/index.ts";
 import { Button, Submit } from "../../ui/forms/button.tsx";
+import { useUnsaved } from "../../ui/forms/unsaved.ts";
 import { Reason } from "../opening/channels.tsx";
 import { Deed } from "../parts/deed.tsx";
 import { openOver } from "../parts/over.ts";
@@ -27,6 +28,8 @@ export const ServiceForm = ({ service, state, onChange, ...context }: ServiceFor
   const version = useSignal(state.version);
   const outcome = useSignal<Outcome | undefined>();
   const isBusy = useSignal(false);
+  const isEdited = useSignal(false);
+  useUnsaved(isEdited.value);
   const request = { path: { service }, slow: true };
   const change = () => ({ ...request, headers: { "If-Match": `"${version.value}"` } });
 
@@ -59,12 +62,14 @@ export const ServiceForm = ({ service, state, onChange, ...context }: ServiceFor
     const saved = await call("PUT /v1/admin/services/{service}", { ...change(), body });
     version.value = saved.version;
     draft.value.forgetSecrets();
+    isEdited.value = false;
     onChange();
     return { text: t("saved"), reasons: saved.warnings, works: true };
   };
   const remove = async () => {
     version.value = (await call("DELETE /v1/admin/services/{service}", change())).version;
     draft.value = new ServiceDraft({});
+    isEdited.value = false;
     onChange();
     return undefined;
   };
@@ -85,7 +90,16 @@ export const ServiceForm = ({ service, state, onChange, ...context }: ServiceFor
 
   const Fields = SERVICE_FIELDS[service];
   return (
-    <form class="stack" onSubmit={submit} noValidate autocapitalize="off" spellcheck={false}>
+    <form
+      class="stack"
+      onSubmit={submit}
+      onInput={() => {
+        isEdited.value = true;
+      }}
+      noValidate
+      autocapitalize="off"
+      spellcheck={false}
+    >
       <Fields draft={draft.value} saved={state.settings} {...context} />
       {outcome.value && (
         <div class="stack" role={outcome.value.works ? "status" : "alert"}>

@@ -2,8 +2,9 @@
 
 import { useComputed, useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { day, minutes, time } from "../../core/format.ts";
+import { day, minutes, money, time } from "../../core/format.ts";
 import type { Order } from "../../core/schema.ts";
+import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { Count } from "../../ui/badge.tsx";
 import { Countdown } from "../../ui/countdown.tsx";
@@ -11,7 +12,7 @@ import { Button } from "../../ui/forms/button.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { second } from "../shift/clock.ts";
 import { house } from "../shift/house.ts";
-import { accept, isRinging, say, told, touch } from "./orders.ts";
+import { accept, isRinging, say, sayFinally, told, touch, undoReady } from "./orders.ts";
 import { Due, Ticket } from "./ticket.tsx";
 import { minutesTo, numberOf, type Places, READY_IN, usual } from "./view.ts";
 import "./columns.css";
@@ -113,7 +114,7 @@ const Fresh = ({ order, place, onOpen }: Card) => {
       onOpen={() => onOpen("details", order)}
     >
       <div class="side">
-        <p class="grow soft" aria-hidden="true">
+        <p class="grow strong" aria-hidden="true">
           {!slot && t("ready_in")}
         </p>
         <button type="button" class="cannot" onClick={() => onOpen("reject", order)}>
@@ -136,6 +137,7 @@ const Fresh = ({ order, place, onOpen }: Card) => {
             >
               <span class="answer number">
                 {answer} <small>min</small>
+                <small class="verb">{t("accept_short")}</small>
               </span>
             </Button>
           ))}
@@ -180,7 +182,7 @@ const Cooking = ({ order, place, onOpen }: Card) => {
             kind={isWaiting ? "plain" : "main"}
             large
             icon="check"
-            onPress={() => told(say(order, { status: "ready" }))}
+            onPress={() => sayFinally(order, { status: "ready" })}
           >
             {t("is_ready")}
           </Button>
@@ -229,6 +231,9 @@ const Ready = ({ order, place, onOpen }: Card) => (
         {t("hand_over")}
       </Button>
     )}
+    <Button kind="quiet" wide icon="turn" onPress={() => told(undoReady(order))}>
+      {fix("not_ready")}
+    </Button>
   </Ticket>
 );
 
@@ -254,7 +259,22 @@ const Returning = ({ order, place }: { order: Order; place: number }) => (
 
 /** Way in which the food leaves the restaurant. A courier who is already waiting is highlighted. */
 const Way = ({ order }: { order: Order }) => {
-  if (order.fulfilment === "pickup") return <>{t("pickup")}</>;
+  if (order.fulfilment === "pickup") {
+    return (
+      <>
+        {t("pickup")}
+        {order.recipient && (
+          <>
+            {" "}
+            · <bdi class="strong">{order.recipient}</bdi>
+          </>
+        )}
+        {order.payment_state === "cash_due" && (
+          <b> · {fix("cash", { amount: money(order.receipt.total) })}</b>
+        )}
+      </>
+    );
+  }
   if (order.state === "placed") return <>{t("delivery")}</>;
   if (order.delivery_state === "at_store") {
     return (

@@ -3,12 +3,14 @@
 import { signal } from "@preact/signals";
 import { call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
-import type { Instead, Order, StaffStatusPatch } from "../../core/schema.ts";
+import type { AdditionAnswer, Instead, Order, StaffStatusPatch } from "../../core/schema.ts";
+import { t as fix } from "../../core/texts/corrections/index.ts";
 import { now } from "../../core/time/clock.ts";
+import { stillMeant } from "../../screens/second-thoughts.ts";
 import { toast } from "../../ui/layout/toast.tsx";
 import { here } from "../shift/tablet.ts";
 import { orders, take } from "./current.ts";
-import { rings } from "./view.ts";
+import { numberOf, rings } from "./view.ts";
 
 const MINUTE_MS = 60_000;
 
@@ -37,7 +39,36 @@ const of = (order: Order) => ({ path: { ...here(), order_id: order.order_id } })
 
 /** Changes the state of an order. */
 export const say = (order: Order, body: StaffStatusPatch): Promise<Refused> =>
-  tried(() => call("PATCH /v1/restaurant/{id}/order/{order_id}/status", { ...of(order), body }));
+  tried(() =>
+    call("PATCH /v1/restaurant/{id}/order/{order_id}/status", {
+      ...of(order),
+      body,
+      keepalive: true,
+    }),
+  );
+
+/** Ids of the orders with a final step that can still be taken back, or is being sent. */
+export const pending = signal<string[]>([]);
+
+/** Sends a final step after five seconds. Returns whether it was made. */
+export const sayFinally = async (order: Order, body: StaffStatusPatch): Promise<boolean> => {
+  const id = order.order_id;
+  if (pending.value.includes(id)) return false;
+  pending.value = [...pending.value, id];
+  const isMeant = await stillMeant(
+    fix(body.status === "ready" ? "will_be_ready" : "will_end", { number: numberOf(order) }),
+  );
+  const text = isMeant ? await say(order, body) : undefined;
+  pending.value = pending.value.filter((one) => one !== id);
+  if (text) toast({ text, kind: "bad" });
+  return isMeant && !text;
+};
+
+export const undoReady = (order: Order): Promise<Refused> =>
+  tried(() => call("POST /v1/restaurant/{id}/order/{order_id}/undo", of(order)));
+
+export const answerAddition = (order: Order, body: AdditionAnswer): Promise<Refused> =>
+  tried(() => call("POST /v1/restaurant/{id}/order/{order_id}/addition", { ...of(order), body }));
 
 /** Accepts a new order. `minutes` is left out for scheduled orders, because their time is known. */
 export const accept = (order: Order, minutes?: number): Promise<Refused> =>

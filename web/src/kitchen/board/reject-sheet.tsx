@@ -8,8 +8,7 @@ import { AnyOf } from "../../ui/forms/choice.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { into } from "../into.ts";
 import { takeOff } from "../stock/stock.ts";
-import { say } from "./orders.ts";
-import { Problem } from "./problem.tsx";
+import { sayFinally } from "./orders.ts";
 import { numberOf } from "./view.ts";
 
 const REJECT = [
@@ -27,10 +26,10 @@ type Reason = (typeof REJECT)[number] | (typeof CANCEL)[number];
 export const RejectSheet = ({ order, onClose }: { order: Order; onClose: () => void }) => {
   const isNew = order.state === "placed";
   const missing = useSignal<string[] | undefined>();
-  const problem = useSignal<string | undefined>();
-  const end = async (reason: Reason) => {
-    problem.value = await say(order, { status: isNew ? "rejected" : "cancelled", reason });
-    if (!problem.value) onClose();
+
+  const end = (reason: Reason) => {
+    onClose();
+    return sayFinally(order, { status: isNew ? "rejected" : "cancelled", reason });
   };
   const choose = (reason: Reason) => {
     if (reason !== "out_of_stock") return end(reason);
@@ -40,8 +39,7 @@ export const RejectSheet = ({ order, onClose }: { order: Order; onClose: () => v
     return undefined;
   };
   const endWithout = async () => {
-    await end("out_of_stock");
-    if (!problem.value) await takeOff(missing.value ?? []);
+    if (await end("out_of_stock")) await takeOff(missing.value ?? []);
   };
   const title = t(isNew ? "reject" : "cancel_order", { number: numberOf(order) });
   if (missing.value) {
@@ -56,7 +54,6 @@ export const RejectSheet = ({ order, onClose }: { order: Order; onClose: () => v
           </Button>
         }
       >
-        <Problem text={problem.value} />
         <AnyOf
           bare
           label={t("what_is_out")}
@@ -71,7 +68,7 @@ export const RejectSheet = ({ order, onClose }: { order: Order; onClose: () => v
   return (
     <Sheet title={title} onClose={onClose}>
       <p class="soft">{t(isNew ? "reject_hint" : "cancel_hint")}</p>
-      <Problem text={problem.value} />
+
       {(isNew ? REJECT : CANCEL).map((reason) => (
         <Button key={reason} large wide onPress={() => choose(reason)}>
           {t(`because_${reason}`)}

@@ -5,12 +5,16 @@ import type { ComponentChildren } from "preact";
 import { isRemade } from "../../core/food/rescued.ts";
 import { list, minutes, time } from "../../core/format.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
+import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { rescued } from "../../core/texts/rescued/index.ts";
+import { shared } from "../../core/texts/shared/index.ts";
+import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { second } from "../shift/clock.ts";
 import { CourierNote } from "./courier-note.tsx";
-import { ageToCheck, isAllergy, minutesTo, numberOf } from "./view.ts";
+import { answerAddition, pending, told } from "./orders.ts";
+import { ageToCheck, hasUnseenChange, isAllergy, minutesTo, numberOf } from "./view.ts";
 import "./ticket.css";
 
 type Ticket = {
@@ -63,16 +67,49 @@ export const Ticket = ({ order, way, end, look, place, onTouch, onOpen, children
         </header>
         <div class="what">
           {isRemade(order) && <Note urgent={false} text={rescued("cook_again")} />}
+          {hasUnseenChange(order) && !order.addition && (
+            <Note urgent={false} text={fix("ticket_changed")} />
+          )}
           <Allergies order={order} />
           {isUrgent && <Note text={note} />}
           <Dishes lines={order.receipt.lines} allergies={order.allergies} />
           {note && !isUrgent && <Note text={note} />}
           {age > 0 && <Note urgent={false} text={t("check_age", { age })} />}
+          <AskedDishes order={order} />
           <CourierNote order={order} />
         </div>
-        {children && <footer>{children}</footer>}
+        {children && (
+          <footer>
+            {pending.value.includes(order.order_id) ? (
+              <p class="asked">{shared("sending")}</p>
+            ) : (
+              children
+            )}
+          </footer>
+        )}
       </div>
     </article>
+  );
+};
+
+/** Dishes that the customer wants to add. */
+const AskedDishes = ({ order }: { order: Order }) => {
+  if (order.addition?.state !== "asked") return null;
+  const { lines, revision } = order.addition;
+  const reply = (accept: boolean) => () => told(answerAddition(order, { accept, revision }));
+  return (
+    <div class="stack addition">
+      <Note urgent={false} text={fix("wants_more")} />
+      <Dishes lines={lines} allergies={order.allergies} />
+      <div class="side wrap">
+        <Button large icon="add" onPress={reply(true)}>
+          {fix("add_them")}
+        </Button>
+        <Button large onPress={reply(false)}>
+          {fix("refuse_them")}
+        </Button>
+      </div>
+    </div>
   );
 };
 

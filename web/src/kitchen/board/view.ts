@@ -35,15 +35,23 @@ const lastStep = (order: Order, what: string): number =>
  */
 export const rings = (order: Order): boolean => {
   if (order.seen_at) return false;
-  if (order.state === "placed") return true;
+  if (order.state === "placed" || hasUnseenChange(order)) return true;
   if (order.state !== "accepted") return false;
   const [placed, accepted] = [lastStep(order, "order.placed"), lastStep(order, "order.accepted")];
   const isByItself = order.timeline[placed]?.at === order.timeline[accepted]?.at;
   return isByItself || lastStep(order, "order.kitchen_due") > accepted;
 };
 
+/** Whether an order in the making has a new note, time or wish that nobody has looked at. */
+export const hasUnseenChange = (order: Order): boolean =>
+  !order.seen_at &&
+  ["accepted", "preparing"].includes(order.state) &&
+  lastStep(order, "order.ticket_changed") > lastStep(order, "order.accepted");
+
 const isLater = (order: Order, now: number): boolean =>
   order.when !== "asap" &&
+  !hasUnseenChange(order) &&
+  order.addition?.state !== "asked" &&
   order.state === "accepted" &&
   lastStep(order, "order.kitchen_due") < 0 &&
   timeOf(order.ready_at) - now > LATER_MS;

@@ -8,6 +8,7 @@ import type { Day as NextDay, Restaurant } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { OneOf, Switch } from "../../ui/forms/choice.tsx";
+import { useUnsaved } from "../../ui/forms/unsaved.ts";
 import { toast } from "../../ui/layout/toast.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Problem } from "../board/problem.tsx";
@@ -58,6 +59,7 @@ const Hours = (props: { restaurant: Restaurant; onSaved: (days: NextDay[]) => vo
   const problem = useSignal<string | undefined>();
   const typed = JSON.stringify([week.value, pickup.value, holidays.value, last.value]);
   const saved = useSignal(typed);
+  useUnsaved(saved.value !== typed);
   const save = async () => {
     try {
       const answer = await call("PUT /v1/restaurant/{id}/hours", {

@@ -17,7 +17,11 @@ const NOTHING = { version: 0, categories: [], dishes: [], option_groups: [] };
 
 /** Loads the menu. A restaurant without one gets an empty menu. */
 const read = async (known: { "If-None-Match"?: string }): Promise<Done<Menu>> => {
-  const asked = { path: here(), headers: { ...known, ...EVERY_LANGUAGE } };
+  const asked = {
+    path: here(),
+    query: { or_empty: true },
+    headers: { ...known, ...EVERY_LANGUAGE },
+  };
   try {
     return await answer("GET /v1/restaurant/{id}/menu", asked);
   } catch (error) {

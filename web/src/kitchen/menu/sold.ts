@@ -9,7 +9,12 @@ import { here } from "../shift/tablet.ts";
 
 export const sold = followed<Menu>(
   () => `sold/${here().id}`,
-  (known) => answer("GET /v1/restaurants/{id}/menu", { path: here(), headers: known }),
+  (known) =>
+    answer("GET /v1/restaurants/{id}/menu", {
+      path: here(),
+      query: { or_empty: true },
+      headers: known,
+    }),
 );
 
 /** Dishes that can replace a line: available now, and not more expensive. */

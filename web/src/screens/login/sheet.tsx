@@ -97,7 +97,7 @@ const LoginSteps = ({ asked, first, children }: LoginSheet & { children: Compone
     way.value === "reset" ? "set_password" : way.value === "new" ? "create_account" : "log_in",
   );
   return (
-    <Sheet title={title} onClose={() => asked.answer(false)}>
+    <Sheet harmless title={title} onClose={() => asked.answer(false)}>
       {asked.why === "ended" && <p class="soft">{shared("login_ended")}</p>}
       {asked.why === "fresh" && <p>{t("login_fresh")}</p>}
       {!awaited && children}

@@ -12,6 +12,7 @@ import { Button } from "../../ui/forms/button.tsx";
 import { OneOf, Switch } from "../../ui/forms/choice.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { PhotoInput } from "../../ui/forms/photo-input.tsx";
+import { useUnsaved } from "../../ui/forms/unsaved.ts";
 import { Picture } from "../../ui/pictures/picture.tsx";
 import { NumberField } from "../number-field.tsx";
 import { CuisineField } from "./cuisine-field.tsx";
@@ -40,6 +41,8 @@ type ProfileForm = {
 
 export const ProfileForm = ({ place, capacity, action, onSave, children }: ProfileForm) => {
   const changes = useSignal<Changes>({});
+  const saved = useSignal(changes.value);
+  useUnsaved(saved.value !== changes.value);
   const photo = useSignal<Blob | undefined>();
   const wrong = useSignal<Explained | undefined>();
   const failures = useSignal(0);
@@ -72,6 +75,7 @@ export const ProfileForm = ({ place, capacity, action, onSave, children }: Profi
         { hours: {}, ...draft, ...changed, name, address, position },
         asksWhy ? company.value : undefined,
       );
+      saved.value = changes.value;
     } catch (error) {
       wrong.value = explain(error);
       failures.value++;

@@ -39,6 +39,18 @@ type Field = {
   disabled?: boolean;
 };
 
+/** Lets Enter press the only main button of a dialog or card, as a form does by itself. */
+const saveOnEnter = (event: KeyboardEvent) => {
+  const input = event.target as HTMLInputElement;
+  if (event.key !== "Enter" || event.isComposing || input.form || input.type === "search") return;
+  const mains = (
+    input.closest("dialog, .terms") ?? input.closest(".card")
+  )?.querySelectorAll<HTMLElement>("button.main");
+  if (mains?.length !== 1) return;
+  event.preventDefault();
+  mains[0]?.click();
+};
+
 export const Field = (field: Field) => {
   const id = useId();
   const { label, value, hint, invalid, icon, lines, bare, optional } = field;
@@ -78,6 +90,7 @@ export const Field = (field: Field) => {
             type={(field.type ?? "text") as "text"}
             autocomplete={field.autocomplete}
             inputMode={field.inputMode}
+            onKeyDown={saveOnEnter}
           />
         )}
       </div>

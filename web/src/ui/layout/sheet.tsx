@@ -7,6 +7,7 @@ import type { ComponentChildren } from "preact";
 import { useContext, useEffect, useId, useLayoutEffect, useRef } from "preact/hooks";
 import { closeByBack } from "../../core/history.ts";
 import { shared } from "../../core/texts/shared/index.ts";
+import { mayDiscard } from "../forms/unsaved.ts";
 import { Icon } from "../icon.tsx";
 import { SheetEnd } from "./sheet-end.ts";
 import "./sheet.css";
@@ -24,18 +25,35 @@ type Sheet = {
    * operators.
    */
   aside?: boolean;
+  /** Whether closing loses nothing that is worth a question, as with filters or a login. */
+  harmless?: boolean;
+  /** Whether there is unsaved input. By default, typed text counts as that. */
+  changed?: boolean;
 };
 
 const FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file], [type=date])";
 
 /** Shows the dialog as long as it is rendered: `{open.value && <Sheet ..>}`. */
-export const Sheet = ({ title, onClose, children, foot, head, aside }: Sheet) => {
+export const Sheet = (props: Sheet) => {
+  const { title, onClose, children, foot, head, aside, harmless, changed } = props;
   const dialog = useRef<HTMLDialogElement>(null);
   const id = useId();
   const end = useContext(SheetEnd);
-  const close = useRef(onClose);
-  close.current = onClose;
-  useLayoutEffect(() => closeByBack(() => close.current()), []);
+  const typedIn = useRef(new Set<HTMLInputElement>()).current;
+  const isTyped = (it: HTMLInputElement) =>
+    it.isConnected && it.value && it.matches(FIELD) && it.type !== "search";
+  const hasInput = () => !harmless && (changed ?? [...typedIn].some(isTyped));
+  const dismiss = () => {
+    if (!hasInput() || mayDiscard()) onClose();
+  };
+  const latest = useRef({ dismiss, hasInput });
+  latest.current = { dismiss, hasInput };
+  useLayoutEffect(() => closeByBack(() => latest.current.dismiss()), []);
+  useLayoutEffect(() => {
+    const warn = (event: Event) => latest.current.hasInput() && event.preventDefault();
+    window.addEventListener("beforeunload", warn);
+    return () => window.removeEventListener("beforeunload", warn);
+  }, []);
   useEffect(() => {
     const { current } = dialog;
     const opener = document.activeElement;
@@ -52,7 +70,7 @@ export const Sheet = ({ title, onClose, children, foot, head, aside }: Sheet) =>
     };
   }, []);
   const closeOutside = (event: MouseEvent) => {
-    if (event.target === dialog.current) onClose();
+    if (event.target === dialog.current) dismiss();
   };
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes it, as every dialog
@@ -61,11 +79,12 @@ export const Sheet = ({ title, onClose, children, foot, head, aside }: Sheet) =>
       class={aside ? "sheet aside" : "sheet"}
       aria-labelledby={id}
       onClick={closeOutside}
+      onInput={({ target }) => typedIn.add(target as HTMLInputElement)}
       onCancel={(event) => {
         // Leaving the file picker of a photo field sends this event, too.
         if (event.target !== dialog.current) return;
         event.preventDefault();
-        onClose();
+        dismiss();
       }}
     >
       <div class="inside">
@@ -74,7 +93,7 @@ export const Sheet = ({ title, onClose, children, foot, head, aside }: Sheet) =>
           <h2 id={id} class="grow" tabIndex={-1}>
             {title}
           </h2>
-          <button type="button" class="shut" aria-label={shared("close")} onClick={onClose}>
+          <button type="button" class="shut" aria-label={shared("close")} onClick={dismiss}>
             <Icon name="close" />
           </button>
         </header>

@@ -25,13 +25,14 @@ let count = 0;
 /** Messages that are shown at the moment. */
 export const toasts: ReadonlySignal<Toast[]> = shown;
 
-/** Shows a message for a few seconds. */
+/** Shows a message for a few seconds. Returns a function that removes it earlier. */
 export const toast = (message: Toast) => {
   const id = ++count;
   // An equal message replaces the earlier one.
   shown.value = [...shown.value.filter(({ text }) => text !== message.text), { ...message, id }];
   announce(message.text);
   setTimeout(() => remove(id), message.action ? WITH_ACTION_MS : SHOWN_MS);
+  return () => remove(id);
 };
 
 /**

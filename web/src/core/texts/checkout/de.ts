@@ -43,4 +43,5 @@ export const de: Translation<typeof en> = {
   buyer_name: "Person oder Firma",
   buyer_address: "Rechnungsanschrift",
   buyer_missing: "Geben Sie einen Namen ein oder leeren Sie die beiden anderen Felder.",
+  with_fees: "inklusive {amount} für Lieferung und Gebühren",
 };

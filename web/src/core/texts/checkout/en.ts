@@ -39,4 +39,5 @@ export const en = {
   buyer_name: "Person or company",
   buyer_address: "Billing address",
   buyer_missing: "Enter a name, or empty the other two fields.",
+  with_fees: "includes {amount} of delivery and fees",
 } as const;

@@ -41,4 +41,5 @@ export const es: Translation<typeof en> = {
   buyer_name: "Persona o empresa",
   buyer_address: "Dirección de facturación",
   buyer_missing: "Escriba un nombre o vacíe los otros dos campos.",
+  with_fees: "incluye {amount} de envío y gastos",
 };

@@ -43,4 +43,5 @@ export const fr: Translation<typeof en> = {
   buyer_name: "Personne ou entreprise",
   buyer_address: "Adresse de facturation",
   buyer_missing: "Saisissez un nom, ou videz les deux autres champs.",
+  with_fees: "dont {amount} de livraison et de frais",
 };

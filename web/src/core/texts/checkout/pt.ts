@@ -40,4 +40,5 @@ export const pt: Translation<typeof en> = {
   buyer_name: "Pessoa ou empresa",
   buyer_address: "Morada de faturação",
   buyer_missing: "Escreva um nome ou esvazie os outros dois campos.",
+  with_fees: "inclui {amount} de entrega e taxas",
 };

@@ -265,4 +265,10 @@ export const de: Translation<typeof en> = {
   test_sound_hint: "Kein Ton? Stellen Sie lauter und schalten Sie den Stummmodus aus.",
   row_payout_failed: "Auszahlung zurückgekommen",
   news_settled: "Ihr Verdienst wurde mit Ihrem Bargeld verrechnet.",
+  part_adjustment: "Boni und Abzüge",
+  news_changed: "{number} wurde geändert. Bitte Adresse und Betrag prüfen.",
+  step_left_door: "„Ich bin noch nicht da“ wurde nicht angenommen",
+  row_adjusted: "Bonus oder Abzug",
+  deducted_later:
+    "{amount} werden von Ihrem nächsten Verdienst abgezogen. Der Grund steht auf Ihrer Abrechnung.",
 };

@@ -268,4 +268,10 @@ export const en = {
   test_sound_hint: "No sound? Turn the volume up, and turn off silent mode.",
   row_payout_failed: "Payout returned",
   news_settled: "Your earnings were set off against your cash.",
+  part_adjustment: "Bonuses and deductions",
+  news_changed: "{number} has changed. Check the address and the amount.",
+  step_left_door: "“I am not there yet” was not accepted",
+  row_adjusted: "Bonus or deduction",
+  deducted_later:
+    "{amount} will be deducted from your next earnings. Your statement shows the reason.",
 } as const;

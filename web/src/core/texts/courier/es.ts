@@ -257,4 +257,10 @@ export const es: Translation<typeof en> = {
   test_sound_hint: "¿No suena? Suba el volumen y desactive el modo silencio.",
   row_payout_failed: "Pago devuelto",
   news_settled: "Sus ingresos se han compensado con su efectivo.",
+  part_adjustment: "Bonificaciones y descuentos",
+  news_changed: "{number} ha cambiado. Revise la dirección y el importe.",
+  step_left_door: "No se aceptó «Aún no he llegado»",
+  row_adjusted: "Bonificación o descuento",
+  deducted_later:
+    "Se descontarán {amount} de sus próximas ganancias. El motivo figura en su liquidación.",
 };

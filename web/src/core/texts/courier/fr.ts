@@ -263,4 +263,10 @@ export const fr: Translation<typeof en> = {
   test_sound_hint: "Pas de son ? Montez le volume et désactivez le mode silencieux.",
   row_payout_failed: "Versement retourné",
   news_settled: "Vos gains ont été compensés par vos espèces.",
+  part_adjustment: "Primes et retenues",
+  news_changed: "{number} a changé. Vérifiez l'adresse et le montant.",
+  step_left_door: "« Je n’y suis pas encore » n’a pas été accepté",
+  row_adjusted: "Prime ou retenue",
+  deducted_later:
+    "{amount} seront déduits de vos prochains gains. Le motif figure sur votre relevé.",
 };

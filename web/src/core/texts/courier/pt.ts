@@ -256,4 +256,10 @@ export const pt: Translation<typeof en> = {
   test_sound_hint: "Sem som? Aumente o volume e desative o modo silencioso.",
   row_payout_failed: "Pagamento devolvido",
   news_settled: "Os seus ganhos foram compensados com o seu dinheiro.",
+  part_adjustment: "Bónus e descontos",
+  news_changed: "{number} mudou. Veja a morada e o valor.",
+  step_left_door: "«Ainda não cheguei» não foi aceite",
+  row_adjusted: "Bónus ou desconto",
+  deducted_later:
+    "Serão descontados {amount} dos seus próximos ganhos. O motivo consta do seu extrato.",
 };

@@ -36,10 +36,7 @@ export const de: Translation<typeof en> = {
   organic: "Bio",
   avoid: "Allergene und Ernährung",
   allergens: "Allergene und Ernährung",
-  avoid_chosen: {
-    one: "Allergene und Ernährung: eines ausgewählt",
-    other: "Allergene und Ernährung: {count} ausgewählt",
-  },
+  avoid_chosen: "Ohne: {allergens}",
   avoid_hint:
     "Speisekarten blenden aus, was nicht passt. Grundlage sind die Angaben der Restaurants. Fragen Sie bei einer schweren Allergie auch das Restaurant.",
   i_eat: "Ernährung",

@@ -38,10 +38,7 @@ export const en = {
   // Allergens and diets of the customer.
   avoid: "Allergens and diets",
   allergens: "Allergens and diets",
-  avoid_chosen: {
-    one: "Allergens and diets: one selected",
-    other: "Allergens and diets: {count} selected",
-  },
+  avoid_chosen: "Without: {allergens}",
   avoid_hint:
     "Menus hide dishes that do not match, based on what restaurants tell us. If you have a severe allergy, ask the restaurant too.",
   i_eat: "Diet",

@@ -36,10 +36,7 @@ export const es: Translation<typeof en> = {
   organic: "Ecológico",
   avoid: "Alérgenos y dietas",
   allergens: "Alérgenos y dietas",
-  avoid_chosen: {
-    one: "Alérgenos y dietas: uno seleccionado",
-    other: "Alérgenos y dietas: {count} seleccionados",
-  },
+  avoid_chosen: "Sin: {allergens}",
   avoid_hint:
     "Las cartas ocultan los platos que no coinciden, según lo que indican los restaurantes. Si su alergia es grave, pregunte también al restaurante.",
   i_eat: "Dieta",

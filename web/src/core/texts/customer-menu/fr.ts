@@ -36,10 +36,7 @@ export const fr: Translation<typeof en> = {
   organic: "Bio",
   avoid: "Allergènes et régimes",
   allergens: "Allergènes et régimes",
-  avoid_chosen: {
-    one: "Allergènes et régimes : un sélectionné",
-    other: "Allergènes et régimes : {count} sélectionnés",
-  },
+  avoid_chosen: "Sans : {allergens}",
   avoid_hint:
     "Les cartes masquent ce qui ne convient pas, selon les indications des restaurants. En cas d’allergie grave, demandez aussi au restaurant.",
   i_eat: "Régime",

@@ -36,10 +36,7 @@ export const pt: Translation<typeof en> = {
   organic: "Biológico",
   avoid: "Alergénios e dietas",
   allergens: "Alergénios e dietas",
-  avoid_chosen: {
-    one: "Alergénios e dietas: um selecionado",
-    other: "Alergénios e dietas: {count} selecionados",
-  },
+  avoid_chosen: "Sem: {allergens}",
   avoid_hint:
     "As ementas ocultam os pratos que não correspondem, segundo o que os restaurantes indicam. Se a alergia for grave, pergunte também ao restaurante.",
   i_eat: "Dieta",

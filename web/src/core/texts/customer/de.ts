@@ -105,4 +105,5 @@ export const de: Translation<typeof en> = {
   is_expired: "Keine Antwort",
   is_cancelled: "Storniert",
   is_no_show: "Nicht abgeholt",
+  order_now: "Bestellen",
 };

@@ -104,4 +104,5 @@ export const en = {
   is_expired: "No response",
   is_cancelled: "Cancelled",
   is_no_show: "Not collected",
+  order_now: "Order",
 } as const;

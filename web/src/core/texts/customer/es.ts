@@ -101,4 +101,5 @@ export const es: Translation<typeof en> = {
   is_expired: "Sin respuesta",
   is_cancelled: "Cancelado",
   is_no_show: "No recogido",
+  order_now: "Pedir",
 };

@@ -104,4 +104,5 @@ export const fr: Translation<typeof en> = {
   is_expired: "Sans réponse",
   is_cancelled: "Annulée",
   is_no_show: "Non récupérée",
+  order_now: "Commander",
 };

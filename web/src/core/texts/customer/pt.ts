@@ -100,4 +100,5 @@ export const pt: Translation<typeof en> = {
   is_expired: "Sem resposta",
   is_cancelled: "Cancelada",
   is_no_show: "Não recolhida",
+  order_now: "Encomendar",
 };

@@ -159,4 +159,7 @@ export const de: Translation<typeof en> = {
   day_start: "Tagesbeginn",
   day_start_about:
     "Verkäufe vor dieser Uhrzeit zählen in Berichten, Auszahlungen und Provisionsrechnungen zum Vortag. Frühere Verkäufe und das Datum von Belegen ändern sich nicht.",
+  group_delivery: "Betrieb",
+  group_prices: "Preise und Verkauf",
+  group_system: "System",
 };

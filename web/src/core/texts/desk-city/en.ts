@@ -163,4 +163,7 @@ export const en = {
   day_start: "Start of the day",
   day_start_about:
     "Sales before this hour count for the day before in reports, payouts and commission invoices. Past sales and the dates of receipts do not change.",
+  group_delivery: "Operations",
+  group_prices: "Prices and sales",
+  group_system: "System",
 } as const;

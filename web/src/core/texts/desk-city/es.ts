@@ -159,4 +159,7 @@ export const es: Translation<typeof en> = {
   day_start: "Inicio del día",
   day_start_about:
     "Las ventas anteriores a esta hora cuentan para el día anterior en informes, pagos y facturas de comisión. Las ventas pasadas y las fechas de los recibos no cambian.",
+  group_delivery: "Operaciones",
+  group_prices: "Precios y ventas",
+  group_system: "Sistema",
 };

@@ -161,4 +161,7 @@ export const fr: Translation<typeof en> = {
   day_start: "Début de la journée",
   day_start_about:
     "Les ventes avant cette heure comptent pour la veille dans les rapports, les versements et les factures de commission. Les ventes passées et les dates des reçus ne changent pas.",
+  group_delivery: "Exploitation",
+  group_prices: "Prix et ventes",
+  group_system: "Système",
 };

@@ -158,4 +158,7 @@ export const pt: Translation<typeof en> = {
   day_start: "Início do dia",
   day_start_about:
     "As vendas antes desta hora contam para o dia anterior nos relatórios, pagamentos e faturas de comissão. As vendas passadas e as datas dos recibos não mudam.",
+  group_delivery: "Operação",
+  group_prices: "Preços e vendas",
+  group_system: "Sistema",
 };

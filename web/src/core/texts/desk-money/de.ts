@@ -88,7 +88,7 @@ export const de: Translation<typeof en> = {
   run_while_closed:
     "Die Stadt ist nach einer Wiederherstellung geschlossen. Hat Ihre Bank diese Auszahlungen schon ausgeführt, überweisen Sie nichts und markieren Sie sie als bezahlt. Sonst öffnen Sie zuerst die Stadt.",
   not_released:
-    "Warten auf die Sicherung. Vorher fließt kein Geld, damit eine Wiederherstellung niemanden doppelt bezahlt. Dauert es lange, prüfen Sie die Sicherung unter Stadt › Knoten.",
+    "Warten auf die Sicherung. Vorher fließt kein Geld, damit eine Wiederherstellung niemanden doppelt bezahlt. Dauert es lange, prüfen Sie die Sicherung unter Stadt › System.",
   step_file: "Laden Sie die SEPA-Datei herunter und in Ihrem Onlinebanking hoch.",
   step_by_hand:
     "Bezahlen Sie alle mit „Direkte Zahlung“ selbst: zusammen {amount}. Die CSV-Datei enthält die bekannten IBANs.",

@@ -84,7 +84,7 @@ export const en = {
   run_while_closed:
     "The city is closed after a restore. If your bank has made these payouts already, send nothing and mark them as paid. If not, open the city first.",
   not_released:
-    "Waiting for the backup. No money leaves before it has this run, so that a restore cannot pay anybody twice. If this takes long, check the backup under City › Nodes.",
+    "Waiting for the backup. No money leaves before it has this run, so that a restore cannot pay anybody twice. If this takes long, check the backup under City › System.",
   step_file: "Download the SEPA file, and upload it in your online banking.",
   step_by_hand:
     "Pay those with “Direct payment” yourself: {amount} in all. The CSV has the known IBANs.",

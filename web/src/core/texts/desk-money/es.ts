@@ -83,7 +83,7 @@ export const es: Translation<typeof en> = {
   run_while_closed:
     "La ciudad está cerrada tras una restauración. Si su banco ya hizo estos pagos, no envíe nada y márquelos como pagados. Si no, abra primero la ciudad.",
   not_released:
-    "Esperando la copia de seguridad. Antes no sale dinero, para que una restauración no pague a nadie dos veces. Si tarda, revise la copia en Ciudad › Nodos.",
+    "Esperando la copia de seguridad. Antes no sale dinero, para que una restauración no pague a nadie dos veces. Si tarda, revise la copia en Ciudad › Sistema.",
   step_file: "Descargue el archivo SEPA y súbalo a su banca en línea.",
   step_by_hand:
     "Pague usted a quienes tienen «Pago directo»: {amount} en total. El CSV tiene los IBAN conocidos.",

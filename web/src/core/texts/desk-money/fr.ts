@@ -89,7 +89,7 @@ export const fr: Translation<typeof en> = {
   run_while_closed:
     "La ville est fermée après une restauration. Si votre banque a déjà fait ces versements, n’envoyez rien et marquez-les comme payés. Sinon, ouvrez d’abord la ville.",
   not_released:
-    "En attente de la sauvegarde. Aucun argent ne part avant, pour qu’une restauration ne paie personne deux fois. Si cela dure, vérifiez la sauvegarde dans Ville › Nœuds.",
+    "En attente de la sauvegarde. Aucun argent ne part avant, pour qu’une restauration ne paie personne deux fois. Si cela dure, vérifiez la sauvegarde dans Ville › Système.",
   step_file: "Téléchargez le fichier SEPA et déposez-le dans votre banque en ligne.",
   step_by_hand:
     "Payez vous-même ceux en «\u00a0Paiement direct\u00a0»\u00a0: {amount} au total. Le CSV contient les IBAN connus.",

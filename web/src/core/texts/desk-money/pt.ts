@@ -86,7 +86,7 @@ export const pt: Translation<typeof en> = {
   run_while_closed:
     "A cidade está fechada após um restauro. Se o seu banco já fez estes pagamentos, não envie nada e marque-os como pagos. Caso contrário, abra primeiro a cidade.",
   not_released:
-    "À espera da cópia de segurança. Antes disso não sai dinheiro, para que um restauro não pague a ninguém duas vezes. Se demorar, verifique a cópia em Cidade › Nós.",
+    "À espera da cópia de segurança. Antes disso não sai dinheiro, para que um restauro não pague a ninguém duas vezes. Se demorar, verifique a cópia em Cidade › Sistema.",
   step_file: "Descarregue o ficheiro SEPA e carregue-o no seu banco online.",
   step_by_hand:
     "Pague diretamente a quem tem «Pagamento direto»: {amount} no total. O CSV tem os IBAN conhecidos.",

@@ -219,4 +219,9 @@ export const de: Translation<typeof en> = {
   field_uncollected_allowance: "Ohne Geldeingang auszahlen bis",
   hint_uncollected_allowance:
     "Je Empfänger und Lauf. Zehnmal so viel Bargeld bei einem Kurier gilt als eingegangen.",
+  posting_adjustment: "Korrektur",
+  ledger_end_reversed: "Abschluss storniert",
+  ledger_cash_reversed: "Bargeld nicht kassiert",
+  ledger_adjusted: "Bonus oder Abzug",
+  ledger_difference_booked: "Abweichung gebucht",
 };

@@ -219,4 +219,9 @@ export const en = {
   field_uncollected_allowance: "Pay without money coming in, up to",
   hint_uncollected_allowance:
     "For each recipient and run. Ten times as much cash with one courier counts as collected.",
+  posting_adjustment: "adjustment",
+  ledger_end_reversed: "End of order cancelled",
+  ledger_cash_reversed: "Cash not collected",
+  ledger_adjusted: "Bonus or deduction",
+  ledger_difference_booked: "Difference booked",
 } as const;

@@ -219,4 +219,9 @@ export const es: Translation<typeof en> = {
   field_uncollected_allowance: "Pagar sin haber cobrado hasta",
   hint_uncollected_allowance:
     "Por destinatario y pago. Diez veces este importe en efectivo con un repartidor cuenta como cobrado.",
+  posting_adjustment: "ajuste",
+  ledger_end_reversed: "Cierre anulado",
+  ledger_cash_reversed: "Efectivo no cobrado",
+  ledger_adjusted: "Bonificación o descuento",
+  ledger_difference_booked: "Diferencia registrada",
 };

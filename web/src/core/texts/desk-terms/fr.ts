@@ -219,4 +219,9 @@ export const fr: Translation<typeof en> = {
   field_uncollected_allowance: "Verser sans encaissement jusqu’à",
   hint_uncollected_allowance:
     "Par bénéficiaire et versement. Dix fois ce montant en espèces chez un livreur compte comme encaissé.",
+  posting_adjustment: "ajustement",
+  ledger_end_reversed: "Fin de commande annulée",
+  ledger_cash_reversed: "Espèces non encaissées",
+  ledger_adjusted: "Prime ou retenue",
+  ledger_difference_booked: "Écart comptabilisé",
 };

@@ -219,4 +219,9 @@ export const pt: Translation<typeof en> = {
   field_uncollected_allowance: "Pagar sem ter cobrado até",
   hint_uncollected_allowance:
     "Por destinatário e pagamento. Dez vezes este valor em dinheiro com um estafeta conta como cobrado.",
+  posting_adjustment: "acerto",
+  ledger_end_reversed: "Fecho anulado",
+  ledger_cash_reversed: "Dinheiro não cobrado",
+  ledger_adjusted: "Bónus ou desconto",
+  ledger_difference_booked: "Diferença registada",
 };

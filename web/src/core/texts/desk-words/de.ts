@@ -197,4 +197,13 @@ export const de: Translation<typeof en> = {
   closed_paused: "pausiert",
   closed_off: "gerade keine Lieferung",
   closed_not_approved: "wartet auf Freigabe",
+  order_changed: "Geändert",
+  order_ticket_changed: "Küche über Änderung informiert",
+  order_ready_undone: "„Fertig“ zurückgenommen",
+  order_corrected: "„Zugestellt“ korrigiert",
+  need_message: "Nachricht zu beantworten",
+  need_last_shift_ends: "Die letzte Schicht endet bald",
+  need_payment_difference: "Abweichung beim Zahlungsdienst",
+  to_absent: "Niemand öffnet",
+  then_absent: "Der Kurier bringt das Essen zurück, und der Kunde zahlt.",
 };

@@ -207,4 +207,13 @@ export const en = {
   closed_paused: "paused",
   closed_off: "no delivery at the moment",
   closed_not_approved: "waiting for approval",
+  order_changed: "Changed",
+  order_ticket_changed: "Kitchen told of a change",
+  order_ready_undone: "“Ready” taken back",
+  order_corrected: "“Delivered” corrected",
+  need_message: "Message to answer",
+  need_last_shift_ends: "The last shift ends soon",
+  need_payment_difference: "Difference with the gateway",
+  to_absent: "Nobody opens",
+  then_absent: "The courier takes the food back, and the customer pays.",
 } as const;

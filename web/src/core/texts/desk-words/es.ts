@@ -197,4 +197,13 @@ export const es: Translation<typeof en> = {
   closed_paused: "en una pausa",
   closed_off: "ahora sin envíos",
   closed_not_approved: "pendiente de aprobación",
+  order_changed: "Modificado",
+  order_ticket_changed: "Cambio avisado a cocina",
+  order_ready_undone: "«Listo» anulado",
+  order_corrected: "«Entregado» corregido",
+  need_message: "Mensaje por responder",
+  need_last_shift_ends: "El último turno acaba pronto",
+  need_payment_difference: "Diferencia con la pasarela",
+  to_absent: "Nadie abre",
+  then_absent: "El repartidor devuelve la comida y el cliente paga.",
 };

@@ -198,4 +198,13 @@ export const fr: Translation<typeof en> = {
   closed_paused: "en pause",
   closed_off: "pas de livraison en ce moment",
   closed_not_approved: "en attente d’approbation",
+  order_changed: "Modifiée",
+  order_ticket_changed: "Cuisine prévenue d'un changement",
+  order_ready_undone: "« Prête » annulé",
+  order_corrected: "« Livrée » corrigé",
+  need_message: "Message sans réponse",
+  need_last_shift_ends: "Le dernier service finit bientôt",
+  need_payment_difference: "Écart avec le prestataire",
+  to_absent: "Personne n'ouvre",
+  then_absent: "Le livreur rapporte le repas, et le client paie.",
 };

@@ -197,4 +197,13 @@ export const pt: Translation<typeof en> = {
   closed_paused: "em pausa",
   closed_off: "agora sem entregas",
   closed_not_approved: "à espera de aprovação",
+  order_changed: "Alterada",
+  order_ticket_changed: "Cozinha avisada de alteração",
+  order_ready_undone: "«Pronta» anulado",
+  order_corrected: "«Entregue» corrigido",
+  need_message: "Mensagem por responder",
+  need_last_shift_ends: "O último turno acaba em breve",
+  need_payment_difference: "Diferença nos pagamentos",
+  to_absent: "Ninguém abre",
+  then_absent: "O estafeta devolve a comida e o cliente paga.",
 };

@@ -313,4 +313,7 @@ export const de: Translation<typeof en> = {
     "Die Auszahlung hat sich inzwischen geändert und erlaubt das nicht mehr.",
   problem_run_not_released:
     "Die Sicherung enthält diesen Lauf noch nicht. Versuchen Sie es gleich erneut.",
+  tell_courier: "Nachricht an den Kurier",
+  sort_by: "Sortieren nach",
+  steer: "Bremsen oder pausieren",
 };

@@ -312,4 +312,7 @@ export const en = {
   refund_is_owed: "Still to be paid back",
   problem_payout_moved_on: "The payout has changed meanwhile, and does not allow this any more.",
   problem_run_not_released: "The backup does not have this run yet. Try again in a moment.",
+  tell_courier: "Message for the courier",
+  sort_by: "Sort by",
+  steer: "Slow down or pause",
 } as const;

@@ -308,4 +308,7 @@ export const es: Translation<typeof en> = {
   problem_payout_moved_on: "La liquidación ha cambiado y ya no lo permite.",
   problem_run_not_released:
     "La copia de seguridad aún no tiene esta remesa. Inténtelo en un momento.",
+  tell_courier: "Mensaje para el repartidor",
+  sort_by: "Ordenar por",
+  steer: "Frenar o pausar",
 };

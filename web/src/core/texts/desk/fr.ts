@@ -313,4 +313,7 @@ export const fr: Translation<typeof en> = {
   problem_payout_moved_on: "Le versement a changé entre-temps et ne le permet plus.",
   problem_run_not_released:
     "La sauvegarde ne contient pas encore ce lot. Réessayez dans un instant.",
+  tell_courier: "Message au livreur",
+  sort_by: "Trier par",
+  steer: "Ralentir ou suspendre",
 };

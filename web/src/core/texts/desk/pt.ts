@@ -310,4 +310,7 @@ export const pt: Translation<typeof en> = {
   problem_payout_moved_on: "O pagamento mudou entretanto e já não o permite.",
   problem_run_not_released:
     "A cópia de segurança ainda não tem este lote. Tente dentro de momentos.",
+  tell_courier: "Mensagem para o estafeta",
+  sort_by: "Ordenar por",
+  steer: "Abrandar ou pausar",
 };

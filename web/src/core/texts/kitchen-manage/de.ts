@@ -326,4 +326,7 @@ export const de: Translation<typeof en> = {
   sells_platform:
     "Die Plattform hat diese Gerichte an den Kunden verkauft und führt die MwSt. darauf ab.",
   next_payout: "Kommt in die nächste Auszahlung",
+  entry_adjusted: "Bonus oder Abzug",
+  entry_end_reversed: "Bestellung korrigiert",
+  entry_pay_refused: "Vergütung abgelehnt",
 };

@@ -319,4 +319,7 @@ export const en = {
   sells_platform:
     "The platform has sold these dishes to the customer, and declares the VAT on that sale.",
   next_payout: "Goes into the next payout",
+  entry_adjusted: "Bonus or deduction",
+  entry_end_reversed: "Order corrected",
+  entry_pay_refused: "Pay refused",
 } as const;

@@ -316,4 +316,7 @@ export const es: Translation<typeof en> = {
     "Usted es el vendedor. El importe incluye el IVA de los platos, que declara usted.",
   sells_platform: "La plataforma ha vendido estos platos al cliente y declara el IVA de esa venta.",
   next_payout: "Entra en la próxima liquidación",
+  entry_adjusted: "Bonificación o descuento",
+  entry_end_reversed: "Pedido corregido",
+  entry_pay_refused: "Pago denegado",
 };

@@ -320,4 +320,7 @@ export const fr: Translation<typeof en> = {
     "Vous êtes le vendeur. Ce montant inclut la TVA sur les plats, que vous déclarez vous-même.",
   sells_platform: "La plateforme a vendu ces plats au client et déclare la TVA de cette vente.",
   next_payout: "Ira dans le prochain versement",
+  entry_adjusted: "Prime ou retenue",
+  entry_end_reversed: "Commande corrigée",
+  entry_pay_refused: "Paiement refusé",
 };

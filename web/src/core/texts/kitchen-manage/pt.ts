@@ -315,4 +315,7 @@ export const pt: Translation<typeof en> = {
   sells_restaurant: "É o vendedor. O valor inclui o IVA dos pratos, que lhe cabe declarar.",
   sells_platform: "A plataforma vendeu estes pratos ao cliente e declara o IVA dessa venda.",
   next_payout: "Entra no próximo pagamento",
+  entry_adjusted: "Bónus ou desconto",
+  entry_end_reversed: "Encomenda corrigida",
+  entry_pay_refused: "Pagamento recusado",
 };

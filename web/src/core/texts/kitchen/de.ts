@@ -182,4 +182,5 @@ export const de: Translation<typeof en> = {
   may_go_dark:
     "Der Bildschirm kann ausgehen. Tippen Sie hier, damit er anbleibt, oder schalten Sie den Ruhezustand aus.",
   line_contains: "dieses Gericht enthält {allergens}",
+  accept_short: "Annehmen",
 };

@@ -185,4 +185,5 @@ export const en = {
   switch_to: "Switch",
   may_go_dark: "The screen may turn off. Tap here to keep it on, or turn off sleep mode.",
   line_contains: "this dish contains {allergens}",
+  accept_short: "Accept",
 } as const;

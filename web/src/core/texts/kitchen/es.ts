@@ -176,4 +176,5 @@ export const es: Translation<typeof en> = {
   may_go_dark:
     "La pantalla puede apagarse. Toque aquí para mantenerla encendida o desactive la suspensión.",
   line_contains: "este plato contiene {allergens}",
+  accept_short: "Aceptar",
 };

@@ -183,4 +183,5 @@ export const fr: Translation<typeof en> = {
   may_go_dark:
     "L’écran peut s’éteindre. Touchez ici pour le garder allumé, ou désactivez la veille.",
   line_contains: "ce plat contient\u00a0: {allergens}",
+  accept_short: "Accepter",
 };

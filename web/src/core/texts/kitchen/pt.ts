@@ -176,4 +176,5 @@ export const pt: Translation<typeof en> = {
   switch_to: "Mudar",
   may_go_dark: "O ecrã pode apagar-se. Toque aqui para o manter ligado ou desative a suspensão.",
   line_contains: "este prato contém {allergens}",
+  accept_short: "Aceitar",
 };

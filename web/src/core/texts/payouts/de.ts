@@ -77,4 +77,5 @@ export const de: Translation<typeof en> = {
     "Stripe hat das nicht ausgeführt. Versuchen Sie es später erneut, und sagen Sie unserem Support Bescheid, wenn es so bleibt.",
   uncollected:
     "Für {amount} des Guthabens ist kein Geld eingegangen. Dieser Teil wartet eventuell auf eine Prüfung.",
+  part_adjustment: "Boni und Abzüge",
 };

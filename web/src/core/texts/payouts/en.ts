@@ -70,4 +70,5 @@ export const en = {
   connect_expired: "The link to Stripe has expired. Continue to get a new one.",
   gateway_silent: "Stripe has not done this. Try again later, and tell our support if it stays so.",
   uncollected: "No money came in for {amount} of the balance. That part may wait for a check.",
+  part_adjustment: "Bonuses and deductions",
 } as const;

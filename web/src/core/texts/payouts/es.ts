@@ -73,4 +73,5 @@ export const es: Translation<typeof en> = {
     "Stripe no lo ha hecho. Inténtelo más tarde y avise a nuestro soporte si sigue igual.",
   uncollected:
     "No se han cobrado {amount} del saldo. Esa parte puede quedar pendiente de revisión.",
+  part_adjustment: "Bonificaciones y descuentos",
 };

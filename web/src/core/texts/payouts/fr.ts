@@ -77,4 +77,5 @@ export const fr: Translation<typeof en> = {
     "Stripe ne l’a pas fait. Réessayez plus tard et prévenez notre assistance si cela persiste.",
   uncollected:
     "{amount} du solde n’ont pas été encaissés. Cette partie peut attendre une vérification.",
+  part_adjustment: "Primes et retenues",
 };

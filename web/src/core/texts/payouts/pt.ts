@@ -73,4 +73,5 @@ export const pt: Translation<typeof en> = {
   connect_expired: "A ligação à Stripe expirou. Continue para obter uma nova.",
   gateway_silent: "A Stripe não o fez. Tente mais tarde e avise o nosso apoio se continuar assim.",
   uncollected: "Não foram cobrados {amount} do saldo. Essa parte pode aguardar uma verificação.",
+  part_adjustment: "Bónus e descontos",
 };

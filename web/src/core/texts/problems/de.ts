@@ -114,4 +114,7 @@ export const de: Translation<typeof en> = {
   second_factor_missing: "Richten Sie zuerst in Ihrem Konto einen zweiten Faktor ein.",
   contact_unconfirmed: "Bestätigen Sie zuerst Ihre Telefonnummer oder E-Mail.",
   debt_open: "Eine Bestellung ist noch unbezahlt. Wenden Sie sich an den Support.",
+  support_needed: "Das kann jetzt nur der Support ändern. Bitte wenden Sie sich an ihn.",
+  not_at_door: "Sie sind nicht bei der Tür. Fahren Sie hin oder fragen Sie den Support.",
+  voucher_limit: "Das liegt über Ihrem Limit. Geben Sie weniger oder fragen Sie einen Betreiber.",
 };

@@ -103,4 +103,7 @@ export const en = {
   second_factor_missing: "Add a second factor in your account first.",
   contact_unconfirmed: "Confirm your phone number or e-mail first.",
   debt_open: "An order is still unpaid. Contact our support.",
+  support_needed: "Only support can change this now. Please contact them.",
+  not_at_door: "You are not near the door. Go there, or ask support.",
+  voucher_limit: "That is above your limit. Give less, or ask an operator.",
 } as const;

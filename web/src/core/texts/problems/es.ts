@@ -99,4 +99,7 @@ export const es: Translation<typeof en> = {
   second_factor_missing: "Añade primero un segundo factor en tu cuenta.",
   contact_unconfirmed: "Confirma primero tu teléfono o correo.",
   debt_open: "Hay un pedido sin pagar. Contacta con soporte.",
+  support_needed: "Ahora solo soporte puede cambiarlo. Contacte con ellos.",
+  not_at_door: "No está cerca de la puerta. Vaya allí o avise a soporte.",
+  voucher_limit: "Supera su límite. Dé menos o pida a un operador.",
 };

@@ -103,4 +103,7 @@ export const fr: Translation<typeof en> = {
   second_factor_missing: "Ajoutez d’abord un second facteur à votre compte.",
   contact_unconfirmed: "Confirmez d’abord votre téléphone ou e-mail.",
   debt_open: "Une commande reste impayée. Contactez l’assistance.",
+  support_needed: "Seule l'assistance peut encore le changer. Contactez-la.",
+  not_at_door: "Vous êtes loin de la porte. Allez-y ou contactez l'assistance.",
+  voucher_limit: "Cela dépasse votre limite. Donnez moins ou voyez un opérateur.",
 };

@@ -99,4 +99,7 @@ export const pt: Translation<typeof en> = {
   second_factor_missing: "Adicione primeiro um segundo fator na sua conta.",
   contact_unconfirmed: "Confirme primeiro o seu telefone ou e-mail.",
   debt_open: "Há um pedido por pagar. Contacte o apoio.",
+  support_needed: "Agora só o apoio pode alterar isto. Contacte-o.",
+  not_at_door: "Não está perto da porta. Vá lá ou contacte o apoio.",
+  voucher_limit: "Excede o seu limite. Dê menos ou peça a um operador.",
 };

@@ -72,4 +72,5 @@ export const de: Translation<typeof en> = {
     "Dieser Browser ist zu alt. Aktualisieren Sie ihn oder nutzen Sie einen anderen. Ein iPhone braucht iOS 17.5.",
   clears_account:
     "Wenn Sie noch nie einen Code benutzt haben, entfernt das Adressen, Karten, Bankkonten, API-Schlüssel und hinzugefügtes Personal.",
+  discard: "Ihre Eingaben verwerfen?",
 };

@@ -70,4 +70,5 @@ export const en = {
   too_old: "This browser is too old. Update it, or use another one. An iPhone needs iOS 17.5.",
   clears_account:
     "If you never used a code before, this removes saved addresses, cards, bank accounts, API keys and added staff.",
+  discard: "Discard what you have entered?",
 } as const;

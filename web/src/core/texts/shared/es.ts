@@ -72,4 +72,5 @@ export const es: Translation<typeof en> = {
     "Este navegador es demasiado antiguo. Actualícelo o use otro. Un iPhone necesita iOS 17.5.",
   clears_account:
     "Si nunca ha usado un código, se eliminan direcciones, tarjetas, cuentas bancarias, claves de API y personal añadido.",
+  discard: "¿Descartar lo que ha escrito?",
 };

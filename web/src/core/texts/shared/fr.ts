@@ -70,4 +70,5 @@ export const fr: Translation<typeof en> = {
     "Ce navigateur est trop ancien. Mettez-le à jour ou utilisez-en un autre. Un iPhone demande iOS 17.5.",
   clears_account:
     "Si vous n’avez jamais utilisé de code, cela supprime adresses, cartes, comptes bancaires, clés d’API et personnel ajouté.",
+  discard: "Abandonner votre saisie ?",
 };

@@ -71,4 +71,5 @@ export const pt: Translation<typeof en> = {
     "Este navegador é demasiado antigo. Atualize-o ou use outro. Um iPhone precisa do iOS 17.5.",
   clears_account:
     "Se nunca usou um código, são removidos moradas, cartões, contas bancárias, chaves de API e pessoal adicionado.",
+  discard: "Descartar o que escreveu?",
 };

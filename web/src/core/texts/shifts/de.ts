@@ -26,4 +26,8 @@ export const de: Translation<typeof en> = {
   keep_end: "OK",
   has_ended: "Ihre Schicht ist zu Ende.",
   finish_work: "Bitte stellen Sie Angenommenes noch zu.",
+  further: "Weitere Schicht",
+  add: "Ankündigen",
+  overlaps:
+    "Das überschneidet sich mit einer anderen Schicht. Ändern Sie diese oder wählen Sie andere Zeiten.",
 };

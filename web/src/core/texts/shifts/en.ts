@@ -23,4 +23,7 @@ export const en = {
   keep_end: "OK",
   has_ended: "Your shift has ended.",
   finish_work: "Please finish what you have accepted.",
+  further: "Another shift",
+  add: "Announce",
+  overlaps: "This overlaps another shift. Change that one, or choose other times.",
 } as const;

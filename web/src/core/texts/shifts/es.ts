@@ -26,4 +26,7 @@ export const es: Translation<typeof en> = {
   keep_end: "Vale",
   has_ended: "Su turno ha terminado.",
   finish_work: "Complete las entregas aceptadas.",
+  further: "Otro turno",
+  add: "Anunciar",
+  overlaps: "Se solapa con otro turno. Cambie ese o elija otras horas.",
 };

@@ -26,4 +26,7 @@ export const fr: Translation<typeof en> = {
   keep_end: "OK",
   has_ended: "Votre service est terminé.",
   finish_work: "Merci de terminer les livraisons acceptées.",
+  further: "Autre service",
+  add: "Annoncer",
+  overlaps: "Cela chevauche un autre service. Modifiez-le ou changez les heures.",
 };

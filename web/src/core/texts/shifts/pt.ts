@@ -26,4 +26,7 @@ export const pt: Translation<typeof en> = {
   keep_end: "OK",
   has_ended: "O seu turno terminou.",
   finish_work: "Conclua as entregas que aceitou.",
+  further: "Outro turno",
+  add: "Anunciar",
+  overlaps: "Sobrepõe-se a outro turno. Altere esse ou escolha outras horas.",
 };

@@ -1,0 +1,60 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const de: Translation<typeof en> = {
+  wrong_delivered: "„Zugestellt“ korrigieren",
+  correct: "Korrigieren",
+  corrected: "Die Bestellung wurde korrigiert.",
+  what_happened: "Was ist wirklich passiert?",
+  under_way: "Sie ist noch unterwegs",
+  under_way_then:
+    "Der Kurier bekommt die Lieferung zurück. Beleg, Vergütung und Bargeld werden bis dahin storniert.",
+  not_delivered: "Sie wurde nicht zugestellt",
+  not_delivered_then: "Die Bestellung endet. Der Kunde zahlt nur, wenn es an ihm lag.",
+  cash_not_collected: "Das Bargeld wurde nicht kassiert",
+  cash_not_collected_then: "Der Kunde schuldet es, der Kurier nicht mehr.",
+  bearer: "Wer trägt die Kosten?",
+  voucher: "Gutschein schenken",
+  voucher_what:
+    "Nur diese Person kann ihn einlösen, für eine Bestellung in 90 Tagen. Sie wird benachrichtigt.",
+  give: "{amount} schenken",
+  given: "Der Gutschein wurde verschenkt.",
+  adjust: "Bonus oder Abzug",
+  adjust_what: "Das zählt bei der nächsten Auszahlung. Der Grund steht auf der Abrechnung.",
+  bonus: "Bonus",
+  deduction: "Abzug",
+  book: "{amount} buchen",
+  booked: "Es ist erfasst.",
+  settle: "Klären",
+  settle_what: "Das ändert Ihre Bücher. Beim Zahlungsdienst fließt kein Geld.",
+  as_refund: "Erstattung mit Beleg buchen",
+  as_income: "Betrag als Einnahme buchen",
+  as_loss: "Betrag als Verlust buchen",
+  as_nothing: "Ohne Buchung schließen",
+  remedy_refunded: "Wurde das beim Zahlungsdienst erstattet, buchen Sie die Erstattung hier nach.",
+  remedy_only_theirs:
+    "Wurde geliefert, buchen Sie die Einnahme und geben Restaurant und Kurier einen Bonus. Sonst erstatten Sie beim Zahlungsdienst und schließen dies.",
+  remedy_refused:
+    "Prüfen Sie Schlüssel und Konto beim Zahlungsdienst, fragen Sie unten erneut an und schließen Sie dies dann.",
+  remedy_inquiry: "Antworten Sie der Bank beim Zahlungsdienst und schließen Sie dies dann.",
+  remedy_other:
+    "Vergleichen Sie die Zahlung der Bestellung mit dem Zahlungsdienst. Buchen Sie, was dort fehlt, als Verlust und einen Überschuss als Einnahme.",
+  announce: "Bekannt geben",
+  effect: "Was gilt für neue Bestellungen?",
+  pause: "Pause",
+  only_line: "Nur ein Hinweis",
+  where: "Wo",
+  whole_city: "Alle Lieferungen der Stadt",
+  zone: "Zone {name}",
+  line: "Hinweis für Kunden",
+  from_day: "Erster Tag",
+  from_time: "Ab",
+  until_day: "Letzter Tag",
+  until_time: "Bis",
+  ends_itself: "Das beginnt und endet von selbst.",
+  bad_end: "Das Ende muss nach dem Beginn und in der Zukunft liegen.",
+  end_now: "Jetzt beenden",
+  taken: "Schon angenommene Bestellungen",
+  taken_what:
+    "Diese Bestellungen bleiben bestehen. Öffnen Sie eine, um dem Kunden zu schreiben, sie zu verschieben oder zu stornieren.",
+};

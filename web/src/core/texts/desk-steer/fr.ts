@@ -1,0 +1,60 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const fr: Translation<typeof en> = {
+  wrong_delivered: "Corriger « livrée »",
+  correct: "Corriger",
+  corrected: "La commande a été corrigée.",
+  what_happened: "Que s’est-il vraiment passé ?",
+  under_way: "Elle est encore en route",
+  under_way_then:
+    "Le livreur reprend la livraison. Reçu, rémunération et espèces sont annulés d’ici là.",
+  not_delivered: "Elle n’a pas été livrée",
+  not_delivered_then: "La commande prend fin. Le client ne paie que s’il est en tort.",
+  cash_not_collected: "Les espèces n’ont pas été encaissées",
+  cash_not_collected_then: "Le client les doit, et non le livreur.",
+  bearer: "Qui en supporte le coût ?",
+  voucher: "Offrir un bon",
+  voucher_what:
+    "Seule cette personne peut l’utiliser, pour une commande sous 90 jours. Elle est prévenue.",
+  give: "Offrir {amount}",
+  given: "Le bon a été offert.",
+  adjust: "Prime ou retenue",
+  adjust_what: "Le montant compte au prochain versement, dont le relevé indique le motif.",
+  bonus: "Prime",
+  deduction: "Retenue",
+  book: "Comptabiliser {amount}",
+  booked: "C’est enregistré.",
+  settle: "Régler",
+  settle_what: "Cela modifie vos comptes. Rien ne bouge chez le prestataire.",
+  as_refund: "Comptabiliser le remboursement, avec un avoir",
+  as_income: "Comptabiliser une recette",
+  as_loss: "Comptabiliser une perte",
+  as_nothing: "Clore sans écriture",
+  remedy_refunded: "Si quelqu’un a remboursé chez le prestataire, comptabilisez-le ici.",
+  remedy_only_theirs:
+    "Si le repas a été livré, comptabilisez la recette et versez une prime au restaurant et au livreur. Sinon, remboursez chez le prestataire, puis fermez.",
+  remedy_refused:
+    "Vérifiez votre clé et votre compte chez le prestataire, relancez ci-dessous, puis fermez.",
+  remedy_inquiry: "Répondez à la banque chez le prestataire, puis fermez.",
+  remedy_other:
+    "Comparez le paiement avec le prestataire. Comptabilisez un manque en perte, un excédent en recette.",
+  announce: "Annoncer",
+  effect: "Quel effet sur les nouvelles commandes ?",
+  pause: "Pause",
+  only_line: "Un simple avis",
+  where: "Où",
+  whole_city: "Toutes les livraisons de la ville",
+  zone: "Zone {name}",
+  line: "Avis aux clients",
+  from_day: "Premier jour",
+  from_time: "De",
+  until_day: "Dernier jour",
+  until_time: "À",
+  ends_itself: "Le début et la fin sont automatiques.",
+  bad_end: "La fin doit suivre le début et être à venir.",
+  end_now: "Arrêter",
+  taken: "Commandes déjà prises",
+  taken_what:
+    "Ces commandes restent. Ouvrez-en une pour écrire au client, la déplacer ou l’annuler.",
+};

@@ -1,0 +1,193 @@
+/** The address of a running order, and the ways to change it or to add dishes. */
+
+import { useSignal } from "@preact/signals";
+import { answer, call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
+import { useContent } from "../../core/api/store.ts";
+import { withRefusals } from "../../core/food/options.ts";
+import { inCurrency, list, money } from "../../core/format.ts";
+import type { Address, BasketLine, Dish, Menu } from "../../core/schema.ts";
+import { t as fix } from "../../core/texts/corrections/index.ts";
+import { now } from "../../core/time/clock.ts";
+import { ChangeSheet } from "../../screens/orders/change.tsx";
+import {
+  type CardSource,
+  type Correcting,
+  CorrectionSheet,
+} from "../../screens/orders/correction.tsx";
+import { Shown } from "../../screens/shown.tsx";
+import { Button } from "../../ui/forms/button.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
+import { Icon } from "../../ui/icon.tsx";
+import { Opens } from "../../ui/layout/opens.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
+import { Row, Rows } from "../../ui/row.tsx";
+import { RiskWarning } from "../menu/contents-note.tsx";
+import { DishSheet } from "../menu/dish-sheet.tsx";
+import { contentsOfLine } from "../menu/fit.ts";
+import { inWords } from "../menu/menus.ts";
+import { priceOf } from "../menu/prices.ts";
+import { paymentOf } from "../pay/cards.ts";
+import { useWallet, Ways } from "../pay/means.tsx";
+import { menuName, readMenu } from "../restaurant.ts";
+import { Confirm, declineOf } from "./pay-again.tsx";
+
+type Changing = Pick<Correcting, "order" | "onChange">;
+
+const MOST_DISHES = 30;
+
+export const Corrections = ({ order, onChange }: Changing) => {
+  const { address, addition, state } = order;
+  const dishes = list(addition?.lines.map((it) => `${it.quantity} × ${it.title}`) ?? []);
+  const withdraw = async () => {
+    await call("POST /v1/order/{order_id}/addition", {
+      path: { order_id: order.order_id },
+      body: { basket: [] },
+    }).catch(complain);
+    await onChange();
+  };
+  return (
+    <>
+      {address && (
+        <p>
+          <Icon name="home" /> <bdi class="strong">{address.lines}</bdi>
+          {address.door_note && (
+            <>
+              {" "}
+              · <bdi>{address.door_note}</bdi>
+            </>
+          )}
+        </p>
+      )}
+      {addition && (
+        <p role="status">
+          {fix.find(`addition_${addition.state}`)} <bdi>{dishes}</bdi>
+        </p>
+      )}
+      <div class="side wrap ways">
+        <Opens icon="edit" text={fix("change_order")}>
+          {(onClose) => <Change {...{ order, onChange, onClose }} />}
+        </Opens>
+        {addition?.state === "asked" ? (
+          <Button onPress={withdraw}>{fix("withdraw")}</Button>
+        ) : (
+          ["placed", "accepted", "preparing"].includes(state) && (
+            <Opens icon="add" text={fix("add_dishes")}>
+              {(onClose) => <Add {...{ order, onChange, onClose }} />}
+            </Opens>
+          )
+        )}
+        {address && <SaveAddress address={address} />}
+      </div>
+    </>
+  );
+};
+
+const complain = (error: unknown) => toast({ text: explain(error).text, kind: "bad" });
+
+const SaveAddress = ({ address }: { address: Address }) => {
+  const read = () => answer("GET /v1/me/addresses");
+  const saved = useContent("addresses", read);
+  if (saved.value?.addresses.every(({ lines }) => lines !== address.lines) !== true) return null;
+  const save = () =>
+    call("POST /v1/me/addresses", { body: address }).then(() => saved.refresh(read), complain);
+  return (
+    <Button icon="heart" onPress={save}>
+      {fix("save_address")}
+    </Button>
+  );
+};
+
+const useCard = (): CardSource => {
+  const wallet = useWallet({ named: true });
+  return {
+    read: () => wallet.ready().then((means) => means && paymentOf(means)),
+    show: (attempt, again) => {
+      if (attempt?.action_url)
+        return <Confirm url={attempt.action_url} hint={fix("bank_waits")} onChange={again} />;
+      if (attempt && attempt.state !== "failed") return <p role="status">{fix("bank_waits")}</p>;
+      return (
+        <>
+          <p role="status">
+            {attempt && declineOf(attempt)} {fix("card_again")}
+          </p>
+          <Ways wallet={wallet} once />
+        </>
+      );
+    },
+  };
+};
+
+const Change = (props: Correcting) => <ChangeSheet {...props} card={useCard()} />;
+
+const Add = (props: Correcting) => {
+  const { order_id, restaurant_id: id, restaurant_name: name, allergies } = props.order;
+  const basket = useSignal<BasketLine[]>([]);
+  const opened = useSignal<Dish | undefined>();
+  const words = useText();
+  const open = (dish?: Dish) => () => {
+    opened.value = dish;
+  };
+  const put = (lines: BasketLine[]) => {
+    basket.value = lines;
+  };
+  const fits = (dish: Dish) =>
+    inWords(dish.title).toLowerCase().includes(words.value.trim().toLowerCase());
+  return (
+    <CorrectionSheet
+      {...props}
+      card={useCard()}
+      title={fix("add_dishes")}
+      act={fix("show_price")}
+      body={basket.value.length > 0 ? { basket: basket.value } : undefined}
+      send={(body, key) =>
+        call("POST /v1/order/{order_id}/addition", { path: { order_id }, body, key })
+      }
+    >
+      <p class="soft">{fix("add_hint")}</p>
+      <Shown<Menu> name={menuName(id)} read={readMenu(id)}>
+        {(menu) => (
+          <>
+            {basket.value.map((line, place) => (
+              <p key={place} class="side">
+                <bdi class="grow strong">
+                  {line.quantity} ×{" "}
+                  {inWords(menu.dishes.find((it) => it.dish_id === line.dish_id)?.title)}
+                </bdi>
+                <Button kind="quiet" onPress={() => put(basket.value.toSpliced(place, 1))}>
+                  {fix("remove")}
+                </Button>
+              </p>
+            ))}
+            <RiskWarning
+              of={basket.value.map((line) => contentsOfLine(menu, line))}
+              allergies={allergies}
+            />
+            <Field type="search" icon="search" label={fix("find_dish")} value={words} />
+            <Rows>
+              {menu.dishes
+                .filter(fits)
+                .slice(0, MOST_DISHES)
+                .map((dish) => (
+                  <Row
+                    key={dish.dish_id}
+                    title={<bdi>{inWords(dish.title)}</bdi>}
+                    detail={money(inCurrency(priceOf(dish, props.order.fulfilment, now())))}
+                    onPress={open(dish)}
+                  />
+                ))}
+            </Rows>
+            {opened.value && (
+              <DishSheet
+                {...{ menu, name }}
+                dish={opened.value}
+                onClose={open()}
+                onAdd={(line) => put([...basket.value, withRefusals(menu, line)])}
+              />
+            )}
+          </>
+        )}
+      </Shown>
+    </CorrectionSheet>
+  );
+};

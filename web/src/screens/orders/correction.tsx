@@ -1,0 +1,109 @@
+/** Dialog that corrects an order. If the total changes, it shows the new one and asks again. */
+
+import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { isRefused } from "../../core/api/call-error.ts";
+import { explain } from "../../core/api/problems.ts";
+import { drawKey } from "../../core/api/requests.ts";
+import { type Amount, money } from "../../core/format.ts";
+import type { Order, OrderPatch, Payment, PaymentShown, Receipt } from "../../core/schema.ts";
+import { t as fix } from "../../core/texts/corrections/index.ts";
+import { Button } from "../../ui/forms/button.tsx";
+import { Steady } from "../../ui/forms/steady.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
+/** Way to get a card for a higher total. Only customers have one. */
+export type CardSource = {
+  /** Shows the choice of a card, or the bank's confirmation. `retry` repeats the correction. */
+  show: (attempt: PaymentShown | undefined, retry: () => Promise<void>) => ComponentChildren;
+  read: () => Promise<Payment | undefined>;
+};
+
+export type Correcting = {
+  order: Order;
+  card?: CardSource;
+  onChange: () => unknown;
+  onClose: () => void;
+};
+
+type CorrectionSheet<Body> = Correcting & {
+  title: string;
+  act: string;
+  /** Content of the request. `undefined` while there is nothing to send. */
+  body: Body | undefined;
+  send: (
+    body: Body & Pick<OrderPatch, "expected_total" | "payment">,
+    key: string,
+  ) => Promise<unknown>;
+  children: ComponentChildren;
+};
+
+/** Answers so far to one content of the dialog. */
+type Progress = {
+  content: string;
+  key: string;
+  total?: Amount;
+  payment?: Payment;
+  tooLow?: { attempt?: PaymentShown };
+  problem?: string;
+};
+
+const learnt = (error: unknown, hasCard: boolean): Partial<Progress> => {
+  const refusal =
+    isRefused(error) && error.failure.kind === "refused" ? error.failure.problem : undefined;
+  if (refusal?.code === "price_changed") return { total: (refusal.receipt as Receipt).total };
+  if (refusal?.code !== "payment_too_low") {
+    const { text, fields } = explain(error);
+    return { problem: [...new Set([text, ...Object.values(fields)])].join(" ") };
+  }
+  return hasCard
+    ? { tooLow: { attempt: refusal.payment as PaymentShown | undefined } }
+    : { problem: fix("card_of_customer") };
+};
+
+export const CorrectionSheet = <Body,>(props: CorrectionSheet<Body>) => {
+  const { order, card, title, act, body, send, onChange, onClose, children } = props;
+  const last = useSignal<Progress | undefined>();
+  const content = JSON.stringify(body);
+  const state = last.value?.content === content ? last.value : undefined;
+  const submit = async () => {
+    if (!body) return;
+    const next: Progress = { content, key: drawKey(), ...state, problem: undefined };
+    if (next.tooLow && (next.tooLow.attempt?.state ?? "failed") === "failed") {
+      next.payment = await card?.read();
+      next.key = drawKey();
+      if (!next.payment) return;
+    }
+    try {
+      await send({ ...body, expected_total: next.total?.amount, payment: next.payment }, next.key);
+      await onChange();
+      onClose();
+    } catch (error) {
+      last.value = { ...next, ...learnt(error, card !== undefined) };
+    }
+  };
+  const total = state?.total && money(state.total);
+  const foot = (
+    <div class="stack grow">
+      {state?.problem && (
+        <p class="problem" role="alert">
+          {state.problem}
+        </p>
+      )}
+      {total && (
+        <p class="strong" role="status">
+          {fix("new_total", { total, before: money(order.receipt.total) })}
+        </p>
+      )}
+      <Steady key={total}>
+        <Button kind="main" wide disabled={!body} onPress={submit}>
+          {total ? fix("agree", { total }) : act}
+        </Button>
+      </Steady>
+    </div>
+  );
+  return (
+    <Sheet title={title} onClose={onClose} foot={foot} changed={body !== undefined}>
+      {state?.tooLow ? card?.show(state.tooLow.attempt, submit) : children}
+    </Sheet>
+  );
+};
