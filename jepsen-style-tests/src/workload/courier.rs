@@ -32,6 +32,8 @@ const TAKEN_AWAY: usize = 15;
 
 /// Percentage of carried deliveries that an operator has handed over to another courier.
 const HANDED_OVER: usize = 20;
+/// Longest head start of a change. It needs a read first, and would otherwise lose every race.
+const LEAD_MS: usize = 40;
 
 pub(super) fn let_in(crowd: &mut ClientSpawner<'_>, board: &SharedBoard) {
     // The first offer is ignored, so that even the shortest run contains an expired one.
@@ -186,6 +188,11 @@ impl Phone {
         let word = json!({"status": status});
         let step = report(&mut self.worker, &self.courier, f, (order, fence), word);
         let Some(door) = door.filter(|it| !(is_pickup && it.was_moved)) else { return step.await };
+        let lead = Duration::from_millis(self.customer.random.below(LEAD_MS) as u64);
+        let step = async {
+            tokio::time::sleep(lead).await;
+            step.await
+        };
         let ((), is_done) = tokio::join!(door.change(&mut self.customer, is_pickup), step);
         door.read(&mut self.customer).await;
         is_done
