@@ -64,7 +64,7 @@ const COLUMNS: () => Column<Order>[] = () => [
     width: "4.5rem",
     show: ({ number }) => <span class="number">{number}</span>,
   },
-  { text: t("state"), width: 1.6, show: (order) => <OrderState of={order} /> },
+  { text: t("state"), width: "13rem", show: (order) => <OrderState of={order} /> },
   { text: t("restaurant"), width: 1.8, show: (order) => <bdi>{order.restaurant_name}</bdi> },
   {
     text: t("customer"),
