@@ -271,6 +271,8 @@ export const deliver = async () => {
   await owner.sees(DISH, DRINK, NOTE);
   await owner.open(minutes(10));
   await owner.press(cooking("is_ready"));
+  // The step is sent after five seconds.
+  await owner.sees(fix("not_ready"));
   await courier.press(riding("take"));
   await courier.press(riding("at_kitchen"));
   await courier.sees(riding("check_bag"));
