@@ -161,7 +161,7 @@ mod with_mistakes {
         let founder = city.founder().await;
         let kitchen = city.kitchen(&founder, "Casa Marisol").await;
         let (courier, customer) = (city.courier(&founder).await, city.somebody().await);
-let people = [&kitchen.staff, &courier.person, &customer];
+        let people = [&kitchen.staff, &courier.person, &customer];
         for (person, name) in people.into_iter().zip(["Marisol", "Carl Berg", "Ana Vogel"]) {
             city.by(1, person).patch("/v1/me", json!({"name": name})).await.ok(200);
         }
