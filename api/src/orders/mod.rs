@@ -363,7 +363,7 @@ pub struct Order {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "Ana S.")]
     pub customer_name: Option<String>,
-    /// The same of the courier.
+    /// Short name of the courier, for the same readers as `customer_name`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "Rui M.")]
     pub courier_name: Option<String>,

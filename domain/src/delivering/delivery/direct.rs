@@ -43,7 +43,7 @@ pub enum Direction {
     /// The food was delivered without the PIN. Requires five wrong PINs, a photo, and the
     /// operator's confirmation.
     Delivered,
-    /// Nobody opens the door, and the courier's position does not show that they are there.
+    /// Reports an absent customer for a courier who has no position near the door.
     Absent,
 }
 

@@ -78,7 +78,7 @@ pub(super) fn change_order(
     }
     if let Some(note) = note {
         field::sealed("/note", &note)?;
-        // Nobody would read it, and it may name an allergy.
+        // The cooks would miss a later note, and it may name an allergy.
         if matches!(before.status, OrderStatus::Ready | OrderStatus::HandedOff) {
             return Err(case.moved_on());
         }
