@@ -43,6 +43,7 @@ mod known {
     pub(super) use domain::rating::ReportReason;
     pub(super) use domain::refund::RefundStatus;
     pub(super) use domain::sales::SoldItem;
+    pub(super) use domain::shop::{DeliveredBy, DoorProof, OrderSource};
     pub(super) use domain::stock::Supply;
     pub(super) use domain::webhook::OffReason;
 }
@@ -200,7 +201,13 @@ choices! {
     /// Party that sells something, and owes the tax on it.
     Seller = all!(Seller: Platform Restaurant), as "restaurant";
     /// Kind of taxed sale.
-    SoldItem = all!(SoldItem: Dishes Fees Commission), as "dishes";
+    SoldItem = all!(SoldItem: Dishes Fees Commission OwnDelivery CourierFees), as "dishes";
+    /// Way in which an order came in.
+    OrderSource = all!(OrderSource: App OwnPage Phone CourierRequest), as "phone";
+    /// Party that delivers. With `both`, the restaurant does, and may pass orders to the city.
+    DeliveredBy = all!(DeliveredBy: City Restaurant Both), as "restaurant";
+    /// Proof that a shop wants at the door.
+    DoorProof = all!(DoorProof: Pin Photo Signature), as "pin";
     /// Kind of numbered paper.
     PaperKind = domain::paper::PaperKind::ALL, as "receipt";
     /// Reason why a paper is no tax invoice.
@@ -264,9 +271,10 @@ choices! {
     NodeRole = ["leader", "follower", "candidate", "learner", "stopped"], as "leader";
 }
 
-fn posting_kinds() -> [known::PostingKind; 19] {
+fn posting_kinds() -> [known::PostingKind; 23] {
     all!(PostingKind: Dishes Coupon Commission DeliveryFee Fees Tax Tip DeliveryBase Distance
-        CallOut Loss Capture Cash Refund Dispute Debt Payout CommissionTax Adjustment)
+        CallOut Loss Capture Cash Refund Dispute Debt Payout CommissionTax Adjustment CollectedCash
+        CourierFee CourierFeeTax ShopPayment)
 }
 
 fn earning_steps() -> Vec<Value> {

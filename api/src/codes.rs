@@ -266,6 +266,10 @@ codes! {
     CashLimit "cash_limit" 409 false
         "Your open cash orders would exceed the `limit` for an unconfirmed contact"
         "Confirm the contact by logging in with a code, or pay by card.";
+    CreditLimit "credit_limit" 409 false "The shop has used its credit for couriers"
+        "Pay the balance, wait for running deliveries, or ask support for a higher limit.";
+    LinkEnded "link_ended" 410 false "The order of this link has ended, in the given `state`"
+        "Ask the shop if you have a question about it.";
     SupportNeeded "support_needed" 409 false
         "Only support can make this change now"
         "Write to support in the order, or call them.";

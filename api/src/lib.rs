@@ -28,6 +28,7 @@ pub mod restaurants;
 #[cfg(feature = "server")]
 pub mod server;
 pub mod setup;
+pub mod shops;
 mod site;
 pub mod strict_json;
 pub mod texts;

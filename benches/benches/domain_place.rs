@@ -43,6 +43,7 @@ fn proposal(city: &MemoryCity, like: &Order, order_id: OrderId, tip: i64) -> Pro
     });
     let payment = &city.payments[&like.payment_id];
     let command = Command::PlaceOrder(Box::new(PlaceOrder {
+        from_page: false,
         phone_tag: None,
         buyer: None,
         allergies: None,

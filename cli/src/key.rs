@@ -28,12 +28,15 @@ pub(crate) enum Command {
         /// Name by which you recognise the key in lists, such as till
         label: String,
         /// Permissions of the key, separated by commas: orders, menu, stock, webhooks, events
-        #[arg(long, required_unless_present = "fleet")]
+        #[arg(long, required_unless_present_any = ["fleet", "deliveries"])]
         #[arg(value_delimiter = ',', value_parser = word::<KeyScope>)]
         scopes: Vec<KeyScope>,
         /// Allow the key to report the positions of all couriers; only for a key of the whole city
         #[arg(long)]
         fleet: bool,
+        /// Let the key quote, request, change and cancel couriers
+        #[arg(long)]
+        deliveries: bool,
         /// Restaurant id, starting with res_, if the key is for one restaurant; the whole city if
         /// omitted
         #[arg(long)]
@@ -69,11 +72,18 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             let keys: Keys = city.get(KEYS, query.as_slice()).await?;
             output.value(&keys.data, || listed(&keys.data))?;
         }
-        Command::Add { label, scopes, fleet, restaurant, until, replaces } => {
+        Command::Add { label, scopes, deliveries, fleet, restaurant, until, replaces } => {
             let scopes = scopes.into_iter().collect();
             let expires_at = until.map(Time);
-            let body =
-                NewKey { label, scopes, fleet, restaurant_id: restaurant, expires_at, replaces };
+            let body = NewKey {
+                label,
+                scopes,
+                deliveries,
+                fleet,
+                restaurant_id: restaurant,
+                expires_at,
+                replaces,
+            };
             let made: NewKeyAnswer = city.send(ApiCall::post(KEYS, &body).drawn_key()).await?;
             eprintln!("{} is active", made.key.key_id);
             output.value(&made, || format!("{}\n", or_dash(made.bearer.clone())))?;
@@ -89,8 +99,13 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
 
 fn listed(keys: &[Key]) -> String {
     let rows = keys.iter().map(|key| {
-        let scopes: Vec<_> =
-            key.scopes.iter().map(name).chain(key.fleet.then(|| "fleet".to_owned())).collect();
+        let scopes: Vec<_> = key
+            .scopes
+            .iter()
+            .map(name)
+            .chain(key.fleet.then(|| "fleet".to_owned()))
+            .chain(key.deliveries.then(|| "deliveries".to_owned()))
+            .collect();
         [
             key.key_id.to_string(),
             key.label.clone(),

@@ -45,6 +45,7 @@ mod role;
 mod search;
 mod service;
 mod shifts;
+mod shop;
 mod terminal;
 mod terms;
 mod webhook;
@@ -147,6 +148,9 @@ enum Noun {
     Search(search::Command),
     #[command(subcommand)]
     Key(key::Command),
+    /// Couriers on request, and the settings, tariff and debt of a shop
+    #[command(subcommand)]
+    Shop(shop::Command),
     #[command(subcommand)]
     Coupon(coupon::Command),
     #[command(subcommand)]
@@ -246,6 +250,7 @@ async fn obey(noun: Noun, global: &GlobalOptions) -> anyhow::Result<Exit> {
         Noun::Quality(command) => quality::run(command, global).await,
         Noun::Role(command) => role::run(command, global).await,
         Noun::Search(command) => search::run(command, global).await,
+        Noun::Shop(command) => shop::run(command, global).await,
         Noun::Key(command) => key::run(command, global).await,
         Noun::Coupon(command) => coupon::run(command, global).await,
         Noun::Webhook(command) => webhook::run(command, global).await,

@@ -101,7 +101,7 @@ use machine::{
 };
 pub use machine::{audit, bulk, deadline, level, mutant, records};
 pub use messages::{notice, webhook};
-pub use ordering::{claim, correction, order, pricing, quote, rating};
+pub use ordering::{claim, correction, order, pricing, quote, rating, shop};
 use people::access;
 pub use people::{account, joining, key, role};
 pub use platform::{city, cold, company, setup};

@@ -27,6 +27,7 @@ mod moderation;
 mod money;
 pub mod month;
 mod prices;
+mod shops;
 mod stocks;
 mod webhooks;
 

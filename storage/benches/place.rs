@@ -308,6 +308,7 @@ impl PlaceBench {
             forecast: None,
         };
         let command = Command::PlaceOrder(Box::new(PlaceOrder {
+            from_page: false,
             phone_tag: None,
             buyer: None,
             allergies: None,

@@ -148,6 +148,8 @@ hot! {
     roster: Roster, 1;
     teams: Team, 0;
     erased_contacts: ErasedContact, 0;
+    agreements: Agreement, 0;
+    page_slugs: PageSlug, 0;
     setups: SetupEntry, 0;
     trails: Trail, 0;
     level: CityLevel, 1;

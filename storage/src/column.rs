@@ -153,6 +153,8 @@ pub(crate) enum KeyKind {
     ColdBatch = 142,
     Team = 147,
     ErasedContact = 148,
+    Agreement = 154,
+    PageSlug = 155,
     // menus
     Restaurant = 32,
     Menu = 33,

@@ -249,6 +249,19 @@ impl CityView {
         }
     }
 
+    /// Returns the courier requests of a shop that are not in cold storage, newest first.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn courier_requests(
+        &self,
+        id: RestaurantId,
+        before: Option<OrderCursor>,
+        limit: usize,
+    ) -> Result<OrderPage, Error> {
+        self.order_page([order::tagged(&id.0)].into_iter(), before, limit)
+    }
+
     /// Returns the newest orders whose short number or phone tag has these bytes. The index lacks
     /// orders from below feature level 4 and those in cold storage.
     ///

@@ -25,6 +25,8 @@ const PYTHON: &[(&str, &[&str])] = &[
     ("aiosmtpd", &["aiosmtpd==1.4.6", "atpublic==9.0.0", "attrs==26.1.0"]),
     ("duckdb", &["duckdb==2.0.1"]),
     ("twilio", &["twilio==9.14.1"]),
+    ("extruct", &["extruct==0.18.0"]),
+    ("openapi-client", &["openapi-python-client==0.29.1"]),
     ("sepaxml", &["sepaxml==2.7.0", "xmlschema==4.3.2", "elementpath==5.1.4"]),
 ];
 
@@ -51,6 +53,7 @@ const INSTALLED: &[(&str, &str)] = &[
     ("nft", "nftables"),
     ("xfs_io", "xfsprogs"),
     // For tests of the web apps in a browser.
+    ("zbarimg", "zbar-tools"),
     ("chromium", "chromium"),
     // Checks the gallery of the web apps faster. Without it, Chromium does that.
     ("chromium-headless-shell", "chromium-headless-shell"),

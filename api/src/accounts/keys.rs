@@ -29,13 +29,16 @@ pub struct NewKey {
     /// Name of the key.
     #[schema(example = "till at the counter")]
     pub label: String,
-    /// Permissions of the key; at least one, unless `fleet` is true.
+    /// Permissions of the key; at least one, unless `fleet` or `deliveries` is true.
     #[schema(example = json!(["orders", "stock"]))]
     pub scopes: BTreeSet<KeyScope>,
     /// Allows reporting the positions of couriers at `/v1/fleet/live`. Only for keys of the city.
     // A field of its own, because released programs know a fixed list of scopes.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub fleet: bool,
+    /// The scope `deliveries`: quote, request, change and cancel couriers.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub deliveries: bool,
     /// Restaurant of the key. If absent it is for the whole city, which only operators can create.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "res_0004hnq5w1k60vy4q8d3j2m7zc")]
@@ -64,6 +67,9 @@ pub struct Key {
     /// True if the key may report the positions of couriers.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub fleet: bool,
+    /// The scope `deliveries`: quote, request, change and cancel couriers.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub deliveries: bool,
     /// Restaurant of the key; the whole city if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "res_0004hnq5w1k60vy4q8d3j2m7zc")]

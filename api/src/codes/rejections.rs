@@ -94,6 +94,7 @@ decided! {
     Rejection::FileDownloaded { .. } => FileDownloaded,
     Rejection::CashBarred { .. } => CashBarred,
     Rejection::CashLimit { .. } => CashLimit,
+    Rejection::CreditLimit => CreditLimit,
     Rejection::SupportNeeded => SupportNeeded,
     Rejection::PaymentTooLow { .. } => PaymentTooLow,
     Rejection::NotAtDoor => NotAtDoor,

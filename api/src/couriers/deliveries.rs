@@ -125,6 +125,16 @@ pub struct AssignedDelivery {
     /// Messages of the running order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub conversation: Option<crate::orders::corrections::Conversation>,
+    /// Amount to collect at the door; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cash: Option<Money>,
+    /// Age to check for goods that are on no menu.
+    #[schema(example = 18)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub min_age: Option<u8>,
+    /// True for a shop's own sale, which has no dishes and needs no code at the pickup.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_request: bool,
 }
 
 /// The courier, as shown to the customer.

@@ -85,6 +85,9 @@ pub struct ReportFigures {
     /// Absent for owners.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub platform: Option<PlatformFigures>,
+    /// Figures by kind of order; absent if all came from the app and went by the city.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub kinds: Option<KindFigures>,
 }
 
 /// Figures that only operators see.
@@ -167,4 +170,25 @@ pub struct DeliveryTimes {
     pub to_minutes: Option<u16>,
     #[schema(example = 12)]
     pub deliveries: u64,
+}
+
+/// Completed orders and their money, by kind.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct KindFigures {
+    /// Part of `orders` that came by telephone.
+    #[schema(example = 3)]
+    pub phone_orders: i64,
+    /// Part of `orders` that came from a restaurant's own page.
+    #[schema(example = 5)]
+    pub own_page_orders: i64,
+    /// Part of `orders` that a restaurant has delivered. They are not in `delivered`.
+    #[schema(example = 7)]
+    pub own_deliveries: i64,
+    /// Deliveries of goods that were sold elsewhere. They are in no other count.
+    #[schema(example = 12)]
+    pub courier_requests: i64,
+    /// Fees that shops pay for couriers, with tax. They are not in `sales`.
+    pub courier_fees: Money,
+    /// Cash that couriers have collected for shops' own sales.
+    pub collected_cash: Money,
 }

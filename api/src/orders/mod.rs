@@ -47,7 +47,7 @@ pub struct Address {
 }
 
 /// `POST /order`: places an order from a quote, or from a basket that is priced now.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PlaceOrderRequest {
     /// Id of a quote; or send `restaurant_id` and `basket`.
@@ -116,6 +116,9 @@ pub struct PlaceOrderRequest {
     /// Buyer to name on the receipts; they name nobody if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub invoice_to: Option<crate::papers::InvoiceTo>,
+    /// True if the customer came from the restaurant's own page.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub from_own_page: bool,
 }
 
 #[allow(clippy::trivially_copy_pass_by_ref)] // serde requires a reference
@@ -370,6 +373,9 @@ pub struct Order {
     /// True if the delivery has a photo as its proof.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_photo: bool,
+    /// Origin and carrier; absent for an order from the app that the restaurant does not deliver.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub kind: Option<crate::shops::OrderKind>,
 }
 
 /// Answer to `GET /order/{order_id}/status`.

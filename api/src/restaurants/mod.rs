@@ -98,6 +98,9 @@ pub struct RestaurantSummary {
     /// searches.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub offer: Option<crate::coupons::Offer>,
+    /// True if the restaurant brings its orders itself, without a live map.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub delivers_itself: bool,
 }
 
 /// A restaurant with all details.

@@ -296,6 +296,7 @@ fn write_orders(
         let basket = basket::choose(menu, 500, &mut random).context("a menu feeds somebody")?;
         let door = travel::near(cluster.founding.centre, 1_500.0, &mut random);
         let request = PlaceOrderRequest {
+            from_own_page: false,
             invoice_to: None,
             allergies: None,
             quote_id: None,

@@ -119,6 +119,7 @@ impl Taste {
         let basket: Vec<BasketLine> = basket.into_iter().map(with_wish).collect();
         let address = (self.fulfilment == Fulfilment::Delivery).then_some(address);
         let mut request = PlaceOrderRequest {
+            from_own_page: false,
             invoice_to: None,
             allergies: None,
             quote_id: None,

@@ -14,7 +14,8 @@ pub(crate) struct ReportArgs {
     #[command(flatten)]
     scope: Scope,
     /// Table to show below the totals
-    #[arg(long, default_value = "days", value_parser = ["days", "restaurants", "taxes", "dishes"])]
+    #[arg(long, default_value = "days")]
+    #[arg(value_parser = ["days", "restaurants", "taxes", "dishes", "kinds"])]
     table: String,
     /// Print only the table, with all its columns, as CSV
     #[arg(long)]
@@ -80,6 +81,16 @@ fn details(report: &Report, which: &str) -> String {
             report.taxes.iter().map(|it| {
                 let [net, tax, gross] = [&it.net, &it.tax, &it.gross].map(amount);
                 [name(&it.seller), name(&it.item), percent(it.millionths), net, tax, gross]
+            }),
+        ),
+        "kinds" => table(
+            ["day", "phone", "own page", "own delivery", "requests", "courier fees"],
+            report.days.iter().filter_map(|day| {
+                let it = day.figures.kinds.as_ref()?;
+                let [phone, page, own, requests] =
+                    [it.phone_orders, it.own_page_orders, it.own_deliveries, it.courier_requests]
+                        .map(|it| it.to_string());
+                Some([day.date.to_string(), phone, page, own, requests, amount(&it.courier_fees)])
             }),
         ),
         "dishes" => table(

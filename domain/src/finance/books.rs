@@ -4,8 +4,8 @@ use crate::calendar::LocalDate;
 use crate::city::City;
 use crate::command_table::{commands, text};
 use crate::entry::{Actor, Stamp};
-use crate::ledger::booking::{AdjustPay, adjust_pay, hand_in_cash, pay_tax};
-use crate::ledger::{HandInCash, PayTax};
+use crate::ledger::booking::{AdjustPay, adjust_pay, hand_in_cash, pay_tax, record_shop_payment};
+use crate::ledger::{HandInCash, PayTax, RecordShopPayment};
 use crate::level::Level;
 use crate::order::case::inconsistent;
 use crate::outcome::{Changes, Outcome, Stop, Write};
@@ -113,6 +113,8 @@ commands! {
             because &*c.reason => adjust_pay(city, stamp, actor, c);
         SettleDifference(c: SettleDifference) = "settle_difference", since Level::FOUR,
             because &*c.reason => settle_difference(city, stamp, actor, c);
+        RecordShopPayment(c: RecordShopPayment) = "record_shop_payment", since Level::FOUR,
+            about text(c.payee_id) => record_shop_payment(city, stamp, actor, c);
     }
 
     /// Id of the thing that the command changes, for the audit chain.

@@ -39,6 +39,7 @@ use crate::moderation::ModerationCommand;
 use crate::notice::NoticeCommand;
 use crate::outcome::Stop;
 use crate::restaurant::HoursCommand;
+use crate::shop::ShopCommand;
 use crate::tracking::TrackingCommand;
 use crate::webhook::WebhookCommand;
 use crate::{Actor, Level, Outcome, Stamp, View};
@@ -230,6 +231,7 @@ commands! {
         GiveVoucher(c: coupon::GiveVoucher) = "give_voucher", since Level::FOUR,
             about text(c.account_id), because &*c.reason
             => coupon::voucher::give_voucher(city, stamp, actor, c);
+        Shop(c: Box<ShopCommand>) in ShopCommand => c.decide(city, stamp, actor);
     }
 
     /// Id of the thing that the command changes, for the audit chain.

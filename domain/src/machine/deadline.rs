@@ -90,6 +90,10 @@ pub enum Due {
     ShiftEnds(CourierId),
     /// Deletes the keyed hash of an erased contact. Exists since feature level 4.
     ErasedContactEnds(Digest),
+    /// Erases a guest.
+    GuestEnds(AccountId),
+    /// Reminds a restaurant of its own delivery, or completes it.
+    OwnDeliveryDue(OrderId),
 }
 
 impl Due {
@@ -126,7 +130,9 @@ impl Due {
             | Self::TraceEnds { .. } => Level::ONE,
             Self::TrailEnds { .. } => Level::TWO,
             Self::ShiftEnds { .. } => Level::THREE,
-            Self::ErasedContactEnds { .. } => Level::FOUR,
+            Self::ErasedContactEnds { .. }
+            | Self::GuestEnds { .. }
+            | Self::OwnDeliveryDue { .. } => Level::FOUR,
         }
     }
 
@@ -143,6 +149,7 @@ impl Due {
             | Self::BanAftermath(order_id)
             | Self::ReviewBy(order_id)
             | Self::TrailEnds(order_id)
+            | Self::OwnDeliveryDue(order_id)
             | Self::Alert(order_id, _) => order_id.to_string(),
             Self::AvailabilityEnds(restaurant_id)
             | Self::StockReturns(restaurant_id, _)
@@ -158,7 +165,7 @@ impl Due {
             Self::ScoreMoved(of) | Self::MeasureEnds(of) => of.to_string(),
             Self::SessionEnds(session_id) => session_id.to_string(),
             Self::ShiftEnds(courier_id) => courier_id.to_string(),
-            Self::RoleEnds(account_id) => account_id.to_string(),
+            Self::RoleEnds(account_id) | Self::GuestEnds(account_id) => account_id.to_string(),
             Self::ErasureGoesOn(account_id, _) => account_id.to_string(),
             Self::TraceEnds(TraceKey::Account(account_id)) => account_id.to_string(),
             Self::TraceEnds(TraceKey::Device(mark)) => mark.to_string(),

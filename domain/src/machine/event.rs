@@ -548,4 +548,13 @@ events! {
         amount: Money
     }
     DifferenceSettled = "payment.difference_settled" of gateway_ref to [] { gateway_ref: String }
+    /// Staff have entered the recipient or caller of an order, who has no login.
+    GuestEntered = "account.guest_entered" of account_id for account_id to [] {
+        account_id: AccountId }
+    /// A restaurant has not reported the end of a delivery of its own.
+    OwnDeliveryOverdue = "order.own_delivery_overdue" of order_id by order_id to [restaurant] {
+        order_id: OrderId, restaurant_id: RestaurantId }
+    /// A shop has paid a part of its debt.
+    ShopPaid = "payout.shop_paid" of booking_id at restaurant_id to [restaurant] {
+        booking_id: BookingId, restaurant_id: RestaurantId, amount: Money }
 }

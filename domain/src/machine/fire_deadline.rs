@@ -29,6 +29,8 @@ use crate::quote::make::forget_quote;
 use crate::rejection::Rejection;
 use crate::restaurant::availability::end_availability;
 use crate::role::end_role;
+use crate::shop::guest::erase_guest;
+use crate::shop::own::own_delivery_due;
 use crate::slot::hold::forget_slot;
 use crate::stock::returns::restock;
 use crate::tracking::end_trail;
@@ -86,6 +88,8 @@ pub(crate) fn fire_deadline(
             continue_erasure(city, stamp, deadline, account_id, done)
         }
         Due::ErasedContactEnds(login) => forget_contact(city, stamp, deadline, login),
+        Due::GuestEnds(id) => erase_guest(city, stamp, deadline, id),
+        Due::OwnDeliveryDue(id) => own_delivery_due(city, stamp, deadline, id),
         Due::TraceEnds(key) => forget_trace(city, stamp, deadline, key),
         Due::TrailEnds(order_id) => end_trail(city, stamp, deadline, order_id),
         Due::BanAftermath(order_id) => apply_ban_to_order(city, stamp, deadline, order_id),

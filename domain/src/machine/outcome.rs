@@ -167,6 +167,8 @@ pub enum Write {
     Team(Arc<Team>),
     ErasedContact(Arc<ErasedContact>),
     DropErasedContact(Digest),
+    Agreement(Arc<crate::shop::Agreement>),
+    PageSlug(Arc<crate::shop::PageSlug>),
 }
 
 /// Reason to stop deciding a command. Functions return it with `?`, and `apply` turns it into an

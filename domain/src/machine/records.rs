@@ -32,6 +32,7 @@ pub use crate::role::Roster;
 pub use crate::sales::{Period, PeriodDishes, PeriodSums};
 pub use crate::sealed::Digest;
 pub use crate::setup::{SetupEntry, SetupPart};
+pub use crate::shop::{Agreement, PageSlug};
 pub use crate::slot::Slot;
 pub use crate::stock::{Stock, StockTarget};
 pub use crate::time::Timestamp;
@@ -220,6 +221,11 @@ macro_rules! records {
                 [ErasedContact(it) = it.login, DropErasedContact(login)];
             /// A part of the setup. `None` if it was never entered.
             setups: setup(part: SetupPart) -> SetupEntry = part, [Setup(it) = it.part];
+            /// Tariff, credit and commissions of a shop.
+            agreements: agreement(id: RestaurantId) -> Agreement = id,
+                [Agreement(it) = it.restaurant_id];
+            /// The restaurant of a slug.
+            page_slugs: page_slug(key: Digest) -> PageSlug = key, [PageSlug(it) = it.key];
         }
     };
 }

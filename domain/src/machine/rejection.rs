@@ -372,6 +372,8 @@ pub enum Rejection {
     NotAtDoor,
     #[error("support may not give this much: give less, or ask an operator")]
     VoucherLimit { left: i64 },
+    #[error("the shop has used its credit: pay the balance, or ask support for a higher limit")]
+    CreditLimit,
 }
 
 /// Reason why a payout or run does not allow a step.

@@ -182,6 +182,8 @@ rules! {
     GuardedTime since FOUR;
     /// Orders have messages and a tag for the desk's search, and "nobody opens" needs a position.
     Corrections since FOUR;
+    /// Orders record that they came from a restaurant's own page, and invoices mention a debt.
+    OrderKinds since FOUR;
 }
 
 impl Level {

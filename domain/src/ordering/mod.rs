@@ -6,3 +6,4 @@ pub mod order;
 pub mod pricing;
 pub mod quote;
 pub mod rating;
+pub mod shop;

@@ -33,8 +33,7 @@ impl Script {
             "courier" => return self.new_courier(words, at),
             _ => {}
         }
-        let command = self.people(words, at);
-        let command = command.or_else(|| self.kitchens(words));
+        let command = self.people(words, at).or_else(|| self.kitchens(words));
         let command = command.or_else(|| self.moderation(words, at));
         let command = command.or_else(|| self.fraud(words));
         let command = command.or_else(|| self.opening(words));
@@ -43,7 +42,7 @@ impl Script {
         let command = command.or_else(|| self.deliveries(words));
         let command = command.or_else(|| self.own(words));
         let command = command.or_else(|| self.belongings(words));
-        let command = command.or_else(|| self.stocks(words));
+        let command = command.or_else(|| self.stocks(words)).or_else(|| self.shops(words, at));
         let command = command.or_else(|| self.after(words));
         let command = command.or_else(|| self.prices(words, at));
         let command = command.or_else(|| self.proofs(words));
@@ -469,7 +468,7 @@ impl Script {
         }))
     }
 
-    fn place(&mut self, words: &ScriptLine<'_>) -> Command {
+    pub(super) fn place(&mut self, words: &ScriptLine<'_>) -> Command {
         let goods = match words.get("from") {
             Some(quote) => OrderContent::Quote(self.quote_id(quote)),
             None => OrderContent::Basket(self.wanted(words)),
@@ -478,6 +477,7 @@ impl Script {
         let pin = |number: &str| Some(Pin { digest: digest(number), sealed: sealed(number) });
         let (pickup, door, handover) = (pin("123456"), pin("1234"), pin("4321"));
         Command::PlaceOrder(Box::new(PlaceOrder {
+            from_page: false,
             phone_tag: None,
             buyer: words.get("buyer").map(sealed),
             allergies: words.get("allergies").map(sealed),

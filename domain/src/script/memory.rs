@@ -69,6 +69,8 @@ pub struct MemoryCity {
     pub sent_today: Option<Arc<SentToday>>,
     pub teams: BTreeMap<RestaurantId, Arc<Team>>,
     pub erased_contacts: BTreeMap<Digest, Arc<ErasedContact>>,
+    pub agreements: BTreeMap<RestaurantId, Arc<Agreement>>,
+    pub page_slugs: BTreeMap<Digest, Arc<PageSlug>>,
     pub setups: BTreeMap<SetupPart, Arc<SetupEntry>>,
     pub certificates: Option<Arc<Certificates>>,
     pub uploaded_maps: Option<Arc<UploadedMaps>>,

@@ -477,3 +477,16 @@ pub const VOUCHERS: usize = 100;
 pub const OPEN_ADJUSTMENTS: usize = 100;
 /// Longest reason of an adjustment.
 pub const ADJUSTMENT_LETTERS: usize = 140;
+
+/// Time from an order until its guest's data and key are erased.
+pub const GUEST_KEPT_MS: i64 = 30 * DAY_MS;
+/// Couriers that one shop can have hired at once.
+pub const OPEN_HIRES: usize = 200;
+/// Portions of a delivery on request.
+pub const HIRE_PORTIONS: i64 = 999;
+/// Telephone orders with text messages that a kitchen can enter in 24 hours.
+pub const DAILY_CALLS: usize = 100;
+/// Telephone orders with text messages to one number that a kitchen can enter in 24 hours.
+pub const DAILY_CALLS_OF_NUMBER: usize = 3;
+/// Slugs that one restaurant's page can ever have.
+pub const PAGE_SLUGS: usize = 10;

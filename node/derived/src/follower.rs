@@ -301,7 +301,9 @@ impl Follower {
                 Ok(())
             }
             // An account that gets a new key loses its name.
-            Event::AccountSignedUp { account_id } | Event::AccountRenamed { account_id } => {
+            Event::AccountSignedUp { account_id }
+            | Event::GuestEntered { account_id }
+            | Event::AccountRenamed { account_id } => {
                 self.names.changed(*account_id);
                 self.person(*account_id, People::welcome)
             }

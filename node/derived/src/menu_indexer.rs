@@ -120,7 +120,7 @@ impl MenuIndexer {
         // Read before the database, so that the menu includes at least the changes that it counts.
         let Some(kitchen) = self.kitchens.kitchen(id) else { return Ok(false) };
         let view = self.reader.view();
-        let sells = view.restaurant(id)?.filter(|restaurant| restaurant.may_sell());
+        let sells = view.restaurant(id)?.filter(|restaurant| restaurant.is_listed());
         let Some(restaurant) = sells else {
             self.writer.remove_restaurant(number);
             return Ok(self.indexed.remove(&id).is_some());

@@ -86,7 +86,11 @@ fn invoices(view: &CityView, month: LocalDate) -> Result<BooksCommand, storage::
         let stored = stored?;
         let Some(id) = stored.restaurant_id else { continue };
         let has_commission = stored.sums.earnings.contains_key(&PostingKind::Commission)
-            || stored.sums.taxes.iter().any(|row| row.item == SoldItem::Commission);
+            || stored
+                .sums
+                .taxes
+                .iter()
+                .any(|row| matches!(row.item, SoldItem::Commission | SoldItem::CourierFees));
         if has_commission && !view.has_paper(PaperId::of_invoice(id, month))? {
             restaurants.insert(id);
         }

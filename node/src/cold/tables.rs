@@ -185,7 +185,10 @@ impl TableContext {
             ("fault", word(order.bill.and_then(|bill| bill.fault))),
             ("scheduled", Cell::Flag(order.when != OrderTiming::Asap)),
             ("currency", text(&self.currency)),
-            ("dishes", money(receipt.dishes)),
+            (
+                "dishes",
+                money(if order.is_courier_request() { Money::ZERO } else { receipt.dishes }),
+            ),
             ("discount", number(receipt.discount.0 + receipt.delivery_discount.0)),
             ("delivery_fee", money(receipt.delivery_fee)),
             ("other_fees", number(other_fees)),
@@ -201,6 +204,12 @@ impl TableContext {
             ("placed_at", time(order.placed_at)),
             ("promised_by", time(order.promised.to)),
             ("ended_at", or_null(order.ended_at.map(time))),
+            ("source", word(order.kind.source)),
+            ("delivered_by", word(order.delivered_by())),
+            (
+                "courier_fee",
+                or_null(order.bill.and_then(|it| Some(money(order.hire_charge(&it)?.gross())))),
+            ),
         ];
         self.add(rows, cells)
     }

@@ -18,6 +18,7 @@ mod request;
 mod restaurants;
 mod route_macro;
 mod setup;
+mod shops;
 mod site;
 mod state;
 mod subject;
@@ -53,6 +54,7 @@ fn documented_routes() -> OpenApiRouter<AppState> {
         restaurants::routes::all(),
         menus::routes::all(),
         orders::routes::all(),
+        shops::routes::all(),
         couriers::routes::all(),
         joining::routes::all(),
         money::routes::all(),
@@ -82,6 +84,7 @@ pub(crate) fn router(parts: AppState, cors: CorsLayer) -> Router {
     router
         .merge(openapi::routes())
         .merge(apps::routes())
+        .merge(site::own_page::routes())
         .merge(cities::routes::all())
         .route("/.well-known/jwks.json", axum::routing::get(sessions::jwks))
         .layer(from_fn_with_state(Arc::new(frame), frame::frame))

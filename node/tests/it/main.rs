@@ -32,6 +32,7 @@ mod relay;
 mod request;
 mod restaurants;
 mod served;
+mod shops;
 mod site;
 
 mod released;

@@ -6,7 +6,8 @@ use super::pages::{Cell, Edge, INSET, LEFT, Pages, RIGHT, Row, Rule};
 use super::text::{Line, Style};
 use super::words::{self, Phrase};
 use domain::city::Seller;
-use domain::paper::{NoInvoice, Paper, PaperKind, PaperParty, PaperSubject};
+use domain::ledger::PostingKind;
+use domain::paper::{LineItem, NoInvoice, Paper, PaperKind, PaperParty, PaperSubject};
 
 /// Width of the issuer and the recipient, in points.
 const PARTY_WIDTH: f32 = 215.0;
@@ -26,6 +27,10 @@ pub(super) fn is_cancellation(paper: &Paper) -> bool {
     paper.kind == PaperKind::CreditNote && paper.total().0 + paper.tip.0 > 0
 }
 
+fn has_courier_fees(paper: &Paper) -> bool {
+    paper.lines.iter().any(|it| it.item == LineItem::Earned(PostingKind::CourierFee))
+}
+
 /// Chooses the title. Only a tax invoice is called an invoice.
 fn title(paper: &Paper) -> Phrase {
     match (paper.kind, paper.no_invoice.is_none()) {
@@ -34,6 +39,7 @@ fn title(paper: &Paper) -> Phrase {
         (PaperKind::CreditNote, _) if is_cancellation(paper) => words::CANCELLATION,
         (PaperKind::CreditNote, true) => words::CORRECTING_INVOICE,
         (PaperKind::CreditNote, false) => words::CREDIT_NOTE,
+        (PaperKind::CommissionInvoice, true) if has_courier_fees(paper) => words::INVOICE,
         (PaperKind::CommissionInvoice, true) => words::COMMISSION_INVOICE,
         (PaperKind::CommissionInvoice, false) => words::COMMISSION_SUMMARY,
         (PaperKind::Statement, _) => words::STATEMENT,
@@ -149,6 +155,7 @@ pub(super) fn draw_remarks(pages: &mut Pages<'_>, paper: &Paper, locale: Locale)
         _ if paper.supplied.is_some() => None,
         PaperKind::Receipt => paper.no_invoice.is_none().then_some(words::DATE_OF_SUPPLY),
         PaperKind::CreditNote => is_cancellation(paper).then_some(words::REFUND_RETURNED),
+        PaperKind::CommissionInvoice if paper.may_be_owed => Some(words::BOOKED_TO_BALANCE),
         PaperKind::CommissionInvoice => Some(words::ALREADY_DEDUCTED),
         PaperKind::Statement => None,
     };

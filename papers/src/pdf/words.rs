@@ -390,3 +390,34 @@ pub(super) const MONTHS: [Phrase; 12] = [
     &["November", "November", "noviembre", "novembre", "novembro"],
     &["December", "Dezember", "diciembre", "décembre", "dezembro"],
 ];
+pub(super) const INVOICE: Phrase = &["Invoice", "Rechnung", "Factura", "Facture", "Fatura"];
+pub(super) const COURIER_FEES: Phrase = &[
+    "Couriers on request",
+    "Kuriere auf Abruf",
+    "Repartidores a petición",
+    "Coursiers à la demande",
+    "Estafetas a pedido",
+];
+pub(super) const COURIER_FEE_TAX: Phrase = &[
+    "Tax on couriers",
+    "Steuer auf Kuriere",
+    "Impuesto de repartos",
+    "Taxe sur les courses",
+    "Imposto de estafetas",
+];
+pub(super) const COLLECTED_CASH: Phrase = &[
+    "Cash collected for you",
+    "Für Sie kassiert",
+    "Cobrado para usted",
+    "Encaissé pour vous",
+    "Cobrado para si",
+];
+pub(super) const SHOP_PAYMENTS: Phrase =
+    &["Your payments", "Ihre Zahlungen", "Sus pagos", "Vos paiements", "Os seus pagamentos"];
+pub(super) const BOOKED_TO_BALANCE: Phrase = &[
+    "This amount is booked to your balance. If the app shows a debt, please transfer it.",
+    "Der Betrag ist in Ihrem Saldo gebucht. Zeigt die App eine Schuld, bitte überweisen.",
+    "Este importe está en su saldo. Si la app muestra una deuda, transfiérala.",
+    "Ce montant figure dans votre solde. Si l'appli indique une dette, merci de la régler.",
+    "Este valor está no seu saldo. Se a app mostrar uma dívida, transfira-a.",
+];

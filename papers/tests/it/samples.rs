@@ -71,6 +71,7 @@ pub(crate) fn receipt() -> Paper {
         tip: Money(250),
         no_invoice: None,
         transliterates: false,
+        may_be_owed: false,
         supplied: None,
     }
 }

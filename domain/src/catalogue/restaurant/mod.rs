@@ -14,6 +14,7 @@ pub use put::PutRestaurant;
 use crate::Rule;
 use crate::area::Polygon;
 use crate::calendar::{Calendar, DatedHours, LocalDate, Range, WeeklyHours};
+use crate::correction::is_default;
 use crate::ids::RestaurantId;
 use crate::image::ImageHash;
 use crate::joining::{ApplicationDecision, Invitation};
@@ -27,6 +28,7 @@ use crate::payout::Companies;
 use crate::position::Position;
 use crate::quality::{Measure, MeasureLevel};
 use crate::rating::Tally;
+use crate::shop::ShopSettings;
 use crate::slot::Capacity;
 use crate::time::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -82,6 +84,8 @@ pub struct Restaurant {
     /// Companies that have run the restaurant.
     #[serde(default, skip_serializing_if = "Companies::is_empty")]
     pub companies: Companies,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub shop: ShopSettings,
 }
 
 /// Profile of a restaurant.

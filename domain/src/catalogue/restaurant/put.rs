@@ -115,6 +115,7 @@ pub(crate) fn put_restaurant(
         measure: None,
         alert_phone: None,
         companies: Companies::default(),
+        shop: Default::default(),
         revision: stamp.index,
     })));
     Ok(changes.yes())

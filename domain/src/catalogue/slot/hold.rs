@@ -56,7 +56,7 @@ pub(crate) fn take(
     receipt: &Receipt,
     &Stamp { at: now, level, .. }: &Stamp,
 ) -> Result<Option<SlotReservation>, Stop> {
-    let way_ms = wanted.way_ms();
+    let way_ms = wanted.way_ms(restaurant);
     let start = match wanted.when {
         OrderTiming::Asap if restaurant.capacity_at(now).is_none() => return Ok(None),
         OrderTiming::Asap => slot_of(plan.ready_at),

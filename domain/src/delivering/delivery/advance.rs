@@ -209,7 +209,11 @@ impl OrderCase {
     /// kitchen.
     fn may_leave(&mut self, code: Option<Digest>) -> Result<PinCheck, Rejection> {
         let is_meeting = self.delivery().is_some_and(|delivery| delivery.meeting.is_some());
-        if is_meeting || self.order().status.state() == OrderState::Ready {
+        // A shop that only hires couriers may have no tablet.
+        if is_meeting
+            || self.order().is_courier_request()
+            || self.order().status.state() == OrderState::Ready
+        {
             return Ok(PinCheck::Right);
         }
         let Some(code) = code else {
@@ -262,7 +266,7 @@ impl OrderCase {
     }
 
     /// Marks the food as ready if a courier with the kitchen's code picks it up earlier.
-    fn leave_early(&mut self, city: &impl View) -> Result<(), Unreadable> {
+    pub(crate) fn leave_early(&mut self, city: &impl View) -> Result<(), Unreadable> {
         if self.order().status.state() == OrderState::Ready {
             return Ok(());
         }

@@ -14,6 +14,7 @@ use crate::order::{Order, PinKind};
 use crate::outcome::{Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::sealed::Digest;
+use crate::shop::DoorProof;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 
@@ -212,16 +213,19 @@ impl Order {
     /// Proof that is still missing.
     fn missing_proof(&self, proven: &StoredProof, pin_said: bool) -> Vec<ProofNeeded> {
         let restricted = self.is_restricted();
+        let asked = self.parcel().and_then(|it| it.proof);
         let mut needed = Vec::new();
         if self.pins.door.is_some() {
             if !pin_said {
                 needed.push(ProofNeeded::Pin);
             }
-        } else if restricted {
+        } else if restricted || asked == Some(DoorProof::Signature) {
             if proven.signature.is_none() {
                 needed.push(ProofNeeded::Signature);
             }
-        } else if (self.contactless || proven.far) && proven.photo.is_none() {
+        } else if (self.contactless || proven.far || asked == Some(DoorProof::Photo))
+            && proven.photo.is_none()
+        {
             needed.push(ProofNeeded::Photo);
         }
         if restricted && !proven.age_checked {
@@ -233,5 +237,6 @@ impl Order {
     /// Whether the order contains something with a minimum age.
     pub fn is_restricted(&self) -> bool {
         self.receipt.lines.iter().any(|line| line.min_age > 0)
+            || self.parcel().is_some_and(|it| it.min_age > 0)
     }
 }

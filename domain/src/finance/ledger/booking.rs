@@ -6,7 +6,7 @@ use crate::authority::{AffectedParty, require_operator, require_other_judge};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
-use crate::ids::{BookingId, CourierId};
+use crate::ids::{BookingId, CourierId, RestaurantId};
 use crate::ledger::Payee;
 use crate::limits::{ADJUSTMENT_LETTERS, AMOUNT, BOOKED_AMOUNT, OPEN_ADJUSTMENTS, TEXT_LETTERS};
 use crate::money::Money;
@@ -172,4 +172,42 @@ fn booked(
     changes.book(city, draft)?;
     changes.write(Write::Booking(Arc::new(booking)));
     Ok(changes)
+}
+
+/// Records that a shop has paid a part of its debt. Allowed for operators.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RecordShopPayment {
+    pub booking_id: BookingId,
+    /// Payee id of the shop's company.
+    pub payee_id: RestaurantId,
+    /// A negative amount takes back a mistake.
+    pub amount: Money,
+    pub request: Digest,
+}
+
+pub(crate) fn record_shop_payment(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    RecordShopPayment { booking_id, payee_id, amount, request }: RecordShopPayment,
+) -> Result<Outcome, Stop> {
+    require_operator(city, actor, OperatorRole::Operator)?;
+    require_other_judge(city, stamp, actor, &[Payee::Restaurant(payee_id).concerned(city)?])?;
+    let holder = Holder::Restaurant(payee_id);
+    if let Some(made) = city.booking(booking_id)? {
+        return repeated(made.holder == holder && made.request == request, made.made_index);
+    }
+    let restaurant_id = restaurant_of(city, payee_id)?.ok_or(Rejection::RestaurantUnknown)?.id;
+    // Collected cash may have lowered the debt meanwhile. The next payout returns the rest.
+    field::number("/amount", amount.0.saturating_abs(), 1..=AMOUNT)?;
+    let mut draft = LedgerDraft::new(LedgerKind::DebtPaid);
+    draft.owe(Holder::Bank, holder, PostingKind::ShopPayment, amount);
+    let mut changes = booked(
+        city,
+        stamp,
+        draft,
+        Booking { id: booking_id, holder, made_index: stamp.index, request },
+    )?;
+    changes.event(Event::ShopPaid { booking_id, restaurant_id, amount });
+    Ok(changes.yes())
 }

@@ -54,6 +54,10 @@ impl OrderCase {
         // One payee's debt covers nothing for the other, since it may never be paid.
         let [kitchen, carried] = payees.map(|it| Money(draft.earned(it).max(0)));
         let mut spare = bill.customer_pays.min(self.payment().amount).0 - kitchen.0 - carried.0;
+        if self.order().kind.hire.is_some() {
+            // The shop's credit limit bounds this debt, and the courier must not wait for it.
+            spare += (-draft.earned(payees[0])).max(0);
+        }
         let mut cause = UncollectedCause::NotCharged;
         if self.order().settlement.is_some_and(|it| it.payer == Some(Payer::Platform)) {
             // Anybody can invent such a customer, and the payees themselves report the cash.
@@ -247,6 +251,7 @@ impl OrderCase {
     fn is_linked(&self, city: &impl View) -> Result<bool, Unreadable> {
         let (order, courier) = (self.order(), self.carrier());
         let mut people = std::collections::BTreeSet::from([order.customer_id]);
+        people.extend(order.kind.entered_by);
         let own = city.trace(TraceKey::Account(order.customer_id))?;
         for mark in own.iter().flat_map(|trace| &trace.marks) {
             let Some(trace) = city.trace(*mark)? else { continue };

@@ -12,7 +12,7 @@ pub(crate) mod order_end;
 pub(crate) mod payout;
 pub(crate) mod refund;
 
-pub use booking::{AdjustPay, Adjustment, Booking, HandInCash, PayTax};
+pub use booking::{AdjustPay, Adjustment, Booking, HandInCash, PayTax, RecordShopPayment};
 pub use cover::Cover;
 pub use payout::{MakePayout, Payee, Payout};
 
@@ -101,6 +101,13 @@ pub enum PostingKind {
     CommissionTax,
     /// Bonus, deduction or correction that an operator has booked.
     Adjustment,
+    /// Cash that a courier has collected for a shop's own sale.
+    CollectedCash,
+    /// Fee that a shop pays for a courier, without tax.
+    CourierFee,
+    CourierFeeTax,
+    /// Money that a shop has transferred to pay its debt.
+    ShopPayment,
 }
 
 /// Kind of ledger entry.

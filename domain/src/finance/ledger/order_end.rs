@@ -103,7 +103,9 @@ impl OrderCase {
         courier: Option<CourierId>,
     ) -> Result<(), Unreadable> {
         let settlement = self.settlement(city, bill, self.level())?;
-        if self.level().has(Rule::RefundSplits) && bill.is_owed_for() {
+        if self.level().has(Rule::RefundSplits)
+            && (bill.is_owed_for() || self.order().is_courier_request())
+        {
             self.order_mut().settlement = Some(settlement);
         }
         let draft = self.end_draft(bill, settlement, courier);
@@ -132,6 +134,7 @@ impl OrderCase {
         let mut draft = self.draft(LedgerKind::OrderEnded);
         sell(&mut draft, self.order(), bill, courier, settlement.payer);
         pay_kitchen(&mut draft, self.order(), bill, settlement, self.level());
+        self.order().post_hire(&mut draft, bill, courier);
         if let Some(courier) = courier {
             pay_courier(&mut draft, self.order(), bill, self.rules(), courier);
             // A courier who has lost the delivery before was paid for a wasted trip then.
@@ -156,7 +159,7 @@ impl OrderCase {
             None => None,
         };
         let own = city.payee(Holder::Restaurant(order.restaurant_id))?;
-        let rate = own.and_then(|it| it.commission_millionths);
+        let rate = order.kind.commission_millionths.or(own.and_then(|it| it.commission_millionths));
         let commission =
             worth(&order.receipt, payer, level).part(rate.unwrap_or(rules.commission_millionths));
         let pay = order.agreed_pay(rules).total();
@@ -178,7 +181,15 @@ fn sell(
     let CustomerPayment { dishes, delivery, fees, tax, dish_tax, tip } =
         CustomerPayment::of(order, bill);
     draft.owe(customer, restaurant, PostingKind::Dishes, dishes);
-    draft.owe(customer, Holder::Platform, PostingKind::DeliveryFee, delivery);
+    // A restaurant that delivers sells the way like a dish.
+    let carrier = if order.kind.own.is_some() { restaurant } else { Holder::Platform };
+    let way_tax = if carrier == restaurant && tax > dish_tax {
+        order.receipt.delivery_tax
+    } else {
+        Money::ZERO
+    };
+    let dish_tax = Money(dish_tax.0 + way_tax.0);
+    draft.owe(customer, carrier, PostingKind::DeliveryFee, delivery);
     draft.owe(customer, Holder::Platform, PostingKind::Fees, fees);
     draft.owe(customer, dish_tax_holder(order), PostingKind::Tax, dish_tax);
     draft.owe(customer, Holder::Tax, PostingKind::Tax, Money(tax.0 - dish_tax.0));
@@ -186,7 +197,7 @@ fn sell(
     let whole = bill.is_owed_for() && (bill.fault.is_none() || bill.courier_paid);
     if whole && payer == Some(Payer::Restaurant) {
         let free_way = order.receipt.delivery_discount;
-        draft.owe(restaurant, Holder::Platform, PostingKind::Coupon, free_way);
+        draft.owe(restaurant, carrier, PostingKind::Coupon, free_way);
     }
 }
 
@@ -241,6 +252,8 @@ fn pay_courier(
 ) {
     let courier = Holder::Courier(courier);
     let bearer = match bill.fault {
+        // The fee of a hired courier covers this.
+        _ if order.kind.hire.is_some() => Holder::Platform,
         Some(Fault::Restaurant) => Holder::Restaurant(order.payee_id()),
         Some(Fault::Customer | Fault::Courier | Fault::Platform) | None => Holder::Platform,
     };

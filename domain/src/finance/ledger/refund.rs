@@ -129,7 +129,7 @@ impl OrderCase {
         };
         let tax: Money = split.parts.iter().map(|part| part.tax).sum();
         let rest = Money(refund.amount.0 - tax.0 - split.borne.0 - split.tip_back.0);
-        let dishes = split.parts.iter().filter(|part| part.item.is_dish());
+        let dishes = split.parts.iter().filter(|part| self.order().is_restaurants(part.item));
         let dish_tax: Money = dishes.map(|part| part.tax).sum();
         let dish_tax_kind = match self.order().seller() {
             Seller::Platform => PostingKind::Refund,

@@ -7,15 +7,15 @@ use crate::books::{Books, founded};
 use crate::calendar::LocalDate;
 use crate::city::DayStart;
 use crate::entry::{Actor, Stamp};
-use crate::field;
 use crate::ids::{PaperId, RestaurantId};
-use crate::ledger::{Payee, PostingKind};
+use crate::ledger::{Holder, Payee, PostingKind, balance_of};
 use crate::limits::INVOICES_AT_ONCE;
 use crate::money::Money;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::sales::{Period, SoldItem, Sums};
 use crate::view::{Unreadable, View};
+use crate::{Rule, field};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -80,6 +80,8 @@ fn invoice(
     } else if !restaurant.is_complete {
         paper.no_invoice = Some(NoInvoice::DetailsMissing);
     }
+    paper.may_be_owed = stamp.level.has(Rule::OrderKinds)
+        && balance_of(city, Holder::Restaurant(restaurant_id))?.amount > Money::ZERO;
     paper.recipient = Some(Recipient::Business(restaurant.party));
     Ok(Some(Paper { payee: Some(Payee::Restaurant(restaurant_id)), lines, ..paper }))
 }
@@ -100,6 +102,18 @@ fn lines(sums: &Sums) -> Vec<PaperLine> {
     let all = sums.earnings.get(&PostingKind::Commission).map_or(0, |it| -it.0);
     let taxed: Money = lines.iter().map(|line| line.net).sum();
     lines.push(PaperLine::untaxed(LineItem::Commission, Money(all - taxed.0)));
+    // A margin on the platform's own sales is no service, and must not stand in a tax invoice.
+    if sums.earnings.contains_key(&PostingKind::CourierFee) {
+        lines.pop();
+    }
+    let item = LineItem::Earned(PostingKind::CourierFee);
+    for row in sums.taxes.iter().filter(|row| row.item == SoldItem::CourierFees) {
+        lines.push(PaperLine {
+            millionths: Some(row.millionths),
+            tax: row.tax,
+            ..PaperLine::untaxed(item.clone(), row.net)
+        });
+    }
     lines.retain(|line| !line.gross().is_zero());
     lines
 }

@@ -118,6 +118,7 @@ impl Paper {
             tip: Money::ZERO,
             no_invoice,
             transliterates: false,
+            may_be_owed: false,
             supplied: None,
         })
     }

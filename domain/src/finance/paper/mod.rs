@@ -101,6 +101,9 @@ pub struct Paper {
     /// Day of the sale, on the papers by which a correction cancels and replaces others.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub supplied: Option<LocalDate>,
+    /// True on a monthly invoice if the restaurant was in debt when it was issued.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub may_be_owed: bool,
 }
 
 /// Name, address and VAT id on a paper. Each may be empty.

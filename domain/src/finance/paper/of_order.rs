@@ -139,7 +139,9 @@ impl SellerShare {
 fn shares(order: &Order, parts: &[PaidPart], is_whole: bool) -> Vec<SellerShare> {
     let share = |seller| SellerShare { seller, lines: Vec::new(), tip: Money::ZERO };
     let mut all = [share(Seller::Restaurant), share(Seller::Platform)];
-    let has_fees = paid_parts(order).iter().any(|it| it.item.is_fee() && !it.gross().is_zero());
+    let has_fees = paid_parts(order)
+        .iter()
+        .any(|it| it.item.is_fee() && !order.is_restaurants(it.item) && !it.gross().is_zero());
     let of_dishes = usize::from(order.seller() == Seller::Platform);
     let mut previous = None;
     for part in parts {
@@ -160,7 +162,9 @@ fn shares(order: &Order, parts: &[PaidPart], is_whole: bool) -> Vec<SellerShare>
                 all[of_dishes].lines.push(line(item, dish.quantity, dish.discount));
             }
             _ if part.gross().is_zero() => {}
-            PaidItem::DeliveryFee => all[1].lines.push(line(LineItem::DeliveryFee, 0, Money::ZERO)),
+            PaidItem::DeliveryFee => all[if order.kind.own.is_some() { of_dishes } else { 1 }]
+                .lines
+                .push(line(LineItem::DeliveryFee, 0, Money::ZERO)),
             PaidItem::OtherFees => all[1].lines.push(line(LineItem::OtherFees, 0, Money::ZERO)),
             // Without fees the platform has no receipt that could show the tip.
             PaidItem::Tip => all[if has_fees { 1 } else { of_dishes }].tip.0 += part.net.0,

@@ -10,7 +10,8 @@ use crate::fraud::{AssessedOrder, AssessmentRequest, FraudVerdict, Marks, check_
 use crate::ids::{OrderId, PaymentId};
 use crate::limits::ORDER_ATTEMPTS;
 use crate::order::case::{OrderCase, inconsistent};
-use crate::order::place::{cash_allowed, check_cash_limit, check_method};
+use crate::order::cash::{cash_allowed, check_cash_limit};
+use crate::order::place::check_method;
 use crate::order::{Order, OrderStatus};
 use crate::outcome::{Outcome, Stop, repeated};
 use crate::rejection::Rejection;

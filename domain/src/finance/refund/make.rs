@@ -279,6 +279,7 @@ impl OrderCase {
 
     /// Checks whether the refund is possible, and returns its first status.
     fn may_give(&self, gift: &NewRefund) -> Result<RefundStatus, Rejection> {
+        self.order().require_sale()?;
         field::reason(self.level(), &gift.reason, 1)?;
         field::number("/amount", gift.amount.0, 1..=AMOUNT)?;
         if self.order().corrections.reopened && self.order().ended_at.is_none() {

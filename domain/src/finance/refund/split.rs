@@ -87,7 +87,8 @@ impl OrderCase {
         earlier.retain(|refund| refund.fault == gift.fault);
         match gift.fault {
             Fault::Restaurant => {
-                split.borne = net_of(&split.parts, |item| item.is_dish() || target.names(item));
+                split.borne =
+                    net_of(&split.parts, |item| order.is_restaurants(item) || target.names(item));
                 if self.carrier().is_none() {
                     split.tip_back = split.tip();
                 }

@@ -17,6 +17,7 @@ use crate::outcome::Changes;
 use crate::payment::Method;
 use crate::refund::parts::{even_parts, paid_parts};
 use crate::refund::{PaidItem, PaidPart};
+use crate::shop::OrderSource;
 use crate::time::{MINUTE_MS, Timestamp};
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
@@ -51,10 +52,21 @@ impl DayTally {
         let mut tally = Self::empty(ended_at, Some(order), time_zone);
         let sums = &mut tally.sums;
         let is_completed = order.status == OrderStatus::Completed;
+        match order.kind.source {
+            OrderSource::App => {}
+            OrderSource::OwnPage => sums.figures.add(Figure::PageOrders, is_completed.into()),
+            OrderSource::Phone => sums.figures.add(Figure::PhoneOrders, is_completed.into()),
+            OrderSource::CourierRequest => {
+                sums.figures.add(Figure::CourierRequests, is_completed.into());
+                return tally;
+            }
+        }
         sums.figures.add(Figure::Orders, is_completed.into());
         sums.figures.add(Figure::CashOrders, (is_completed && is_cash).into());
         sums.figures.add(Figure::Cancelled, (!is_completed && order.came_to_the_kitchen()).into());
-        if is_completed && order.fulfilment == Fulfilment::Delivery {
+        if order.is_own_delivery() {
+            sums.figures.add(Figure::OwnDeliveries, is_completed.into());
+        } else if is_completed && order.fulfilment == Fulfilment::Delivery {
             sums.count_delivery(
                 order,
                 order.moment_of(DeliveryState::Delivered).unwrap_or(ended_at),
@@ -65,7 +77,8 @@ impl DayTally {
             let Some(row) = sums.row_of(order, &part) else { continue };
             row.net.0 += part.net.0;
             row.tax.0 += part.tax.0;
-            let cash = if part.item.is_dish() { Figure::CashDishes } else { Figure::CashFees };
+            let cash =
+                if order.is_restaurants(part.item) { Figure::CashDishes } else { Figure::CashFees };
             sums.figures.add(cash, if is_cash { part.gross().0 } else { 0 });
         }
         let receipt = &order.receipt;
@@ -138,6 +151,9 @@ impl Sums {
         let (seller, item) = match part.item {
             _ if part.gross().is_zero() => return None,
             PaidItem::Line(_) => (order.seller(), SoldItem::Dishes),
+            PaidItem::DeliveryFee if order.kind.own.is_some() => {
+                (order.seller(), SoldItem::OwnDelivery)
+            }
             PaidItem::DeliveryFee | PaidItem::OtherFees => (Seller::Platform, SoldItem::Fees),
             PaidItem::Tip => return None,
         };
@@ -176,10 +192,19 @@ impl Sums {
         if matches!(holder, Holder::Courier(_)) && kind != PostingKind::Tip && !is_refund {
             self.figures.add(Figure::CourierPay, earned);
         }
-        if !matches!(holder, Holder::Restaurant(_)) || kind == PostingKind::Cash {
+        if !matches!(holder, Holder::Restaurant(_))
+            || matches!(kind, PostingKind::Cash | PostingKind::ShopPayment)
+        {
             return;
         }
         add_earning(&mut self.earnings, kind, earned);
+        if let (PostingKind::CourierFee | PostingKind::CourierFeeTax, Some(hire)) =
+            (kind, order.and_then(|it| it.kind.hire.as_ref()))
+        {
+            let row = self.tax_row(Seller::Platform, SoldItem::CourierFees, hire.fee.millionths);
+            let sum = if kind == PostingKind::CourierFee { &mut row.net } else { &mut row.tax };
+            sum.0 += amount.0;
+        }
         let is_commission = matches!(kind, PostingKind::Commission | PostingKind::CommissionTax);
         let rate = order.and_then(|order| order.commission_tax.as_ref());
         let Some(rate) = rate.filter(|_| is_commission) else { return };

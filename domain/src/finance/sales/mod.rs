@@ -56,6 +56,10 @@ pub enum SoldItem {
     Fees,
     /// Commission on orders that restaurants sell.
     Commission,
+    /// Delivery fees of restaurants that deliver.
+    OwnDelivery,
+    /// Fees that shops pay for couriers.
+    CourierFees,
 }
 
 /// Sales and refunds of one seller and kind at one tax rate.
@@ -106,6 +110,14 @@ pub enum Figure {
     Late,
     /// Sum of the times from placing to delivery, for orders without a time slot.
     DeliveryMs,
+    /// Completed orders by telephone.
+    PhoneOrders,
+    /// Completed orders from a restaurant's own page.
+    PageOrders,
+    /// Completed orders that the restaurant has delivered.
+    OwnDeliveries,
+    /// Completed courier requests, which are in no other count.
+    CourierRequests,
 }
 
 impl Figures {

@@ -160,6 +160,16 @@ kinds! {
     AdditionRefused = "addition_refused": Orders Customer, Apps false 30;
     OrderUnderWay = "order_under_way": Orders Customer, Person true 30;
     VoucherGiven = "voucher_given": Orders Customer, Person false 10080;
+    /// Asks a caller to pay by their link.
+    GuestPay = "guest_pay": Orders Customer, Sms true 15;
+    /// Tells a caller that the kitchen has accepted.
+    GuestAccepted = "guest_accepted": Orders Customer, Sms true 30;
+    /// Sends a guest the link to their delivery.
+    GuestUnderWay = "guest_under_way": Orders Customer, Sms true 30;
+    /// Tells a caller that their order will not come.
+    GuestEnded = "guest_ended": Orders Customer, Sms true 120;
+    /// Reminds a kitchen to report the end of its own delivery.
+    KitchenOverdue = "kitchen_overdue": Work Kitchen, Apps true 45;
 }
 
 impl NoticeKind {

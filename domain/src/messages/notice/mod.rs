@@ -7,12 +7,14 @@ mod begin;
 mod channels;
 pub(crate) mod command;
 mod device;
+mod guest;
 mod kind;
 pub(crate) mod phone;
 mod plan;
 mod prefer;
 mod record;
 mod retry;
+mod wanted;
 
 pub use begin::{BeginSending, NoticeAttempt, SendingState, SentToday};
 pub use channels::{Reachability, choose_after_push, choose_channel, not_before};
@@ -20,10 +22,11 @@ pub use command::NoticeCommand;
 pub use device::{DropDevice, PutDevice};
 pub use kind::{NoticeKind, NoticeReach};
 pub use phone::{AlertPhone, SetAlertPhone};
-pub use plan::{NoticeDetails, PlannedNotice, RecipientGroup, is_wanted, planned};
+pub use plan::{NoticeDetails, PlannedNotice, RecipientGroup, planned};
 pub use prefer::SetPreferences;
 pub use record::{RecordNotices, TriedNotice, TryResult};
 pub use retry::RetryNotice;
+pub use wanted::is_wanted;
 
 use crate::account::Account;
 use crate::calendar::Range;

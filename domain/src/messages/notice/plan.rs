@@ -3,7 +3,7 @@
 //! Reads the current state, so that a late event causes no call about an order that was answered
 //! meanwhile. The sender finds the people behind a `RecipientGroup` and their channels.
 
-use super::NoticeKind;
+use super::{NoticeKind, is_wanted};
 use crate::Rule;
 use crate::correction::MessageParty;
 use crate::delivery::pass::is_quiet_offer;
@@ -12,7 +12,7 @@ use crate::fraud::{CaseAbout, CaseStatus};
 use crate::ids::{AccountId, CourierId, OrderId, RestaurantId};
 use crate::level::Level;
 use crate::money::Money;
-use crate::order::{AlertStep, CancelReason, Fulfilment, Order, OrderState, SubstitutionAnswer};
+use crate::order::{AlertStep, CancelReason, Fulfilment, Order, SubstitutionAnswer};
 use crate::quality::MeasureLevel;
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
@@ -77,79 +77,6 @@ pub fn planned(city: &impl View, event: &Event) -> Result<Vec<PlannedNotice>, Un
     Ok(plan.said)
 }
 
-/// Whether a notification still fits the order's state. False for a call about an order that was
-/// answered meanwhile.
-pub fn is_wanted(kind: NoticeKind, order: &Order) -> bool {
-    let state = order.status.state();
-    let waits = order.alert.is_some() || order.unanswered_at.is_some();
-    let is_unseen = waits && order.seen_at.is_none();
-    match kind {
-        NoticeKind::KitchenNew | NoticeKind::KitchenDue => !state.is_terminal(),
-        NoticeKind::KitchenAgain | NoticeKind::KitchenSms | NoticeKind::KitchenCall => is_unseen,
-        NoticeKind::OperatorsAlert => waits,
-        NoticeKind::OrderMessage
-        | NoticeKind::CourierMessage
-        | NoticeKind::OperatorsMessage
-        | NoticeKind::CourierChanged
-        | NoticeKind::KitchenChanged
-        | NoticeKind::OrderChanged
-        | NoticeKind::AdditionRefused
-        | NoticeKind::OrderUnderWay => !state.is_terminal(),
-        // A finished order has a notification of its own.
-        NoticeKind::PaymentDeclined => state == OrderState::Pending,
-        NoticeKind::SubstitutionProposed => order.substitution.is_some(),
-        NoticeKind::OperatorsReview => order.held_until.is_some(),
-        NoticeKind::CourierCalling => state == OrderState::HandedOff,
-        NoticeKind::OrderAccepted
-        | NoticeKind::OrderConfirmed
-        | NoticeKind::OrderRejected
-        | NoticeKind::OrderExpired
-        | NoticeKind::OrderCancelled
-        | NoticeKind::NoCourier
-        | NoticeKind::OrderDelayed
-        | NoticeKind::OrderReady
-        | NoticeKind::OrderPickedUp
-        | NoticeKind::CourierAtDoor
-        | NoticeKind::OrderDelivered
-        | NoticeKind::OrderNoShow
-        | NoticeKind::PaymentAction
-        | NoticeKind::RefundDone
-        | NoticeKind::DebtAdded
-        | NoticeKind::ClaimSettled
-        | NoticeKind::ClaimRefused
-        | NoticeKind::KitchenCancelled
-        | NoticeKind::KitchenAnswered
-        | NoticeKind::KitchenClaim
-        | NoticeKind::KitchenWarned
-        | NoticeKind::KitchenLimited
-        | NoticeKind::KitchenPaused
-        | NoticeKind::KitchenFreed
-        | NoticeKind::KitchenApproved
-        | NoticeKind::KitchenRejected
-        | NoticeKind::CourierApproved
-        | NoticeKind::CourierRejected
-        | NoticeKind::RefundOwed
-        | NoticeKind::KitchenAccountSet
-        | NoticeKind::CourierAccountSet
-        | NoticeKind::OperatorsAccountSet
-        | NoticeKind::OperatorsPayout
-        | NoticeKind::CourierMeasured
-        | NoticeKind::OperatorsPaused
-        | NoticeKind::CourierOffer
-        | NoticeKind::CourierReady
-        | NoticeKind::CourierReleased
-        | NoticeKind::OperatorsNoCourier
-        | NoticeKind::OperatorsFailed
-        | NoticeKind::OperatorsStranded
-        | NoticeKind::OperatorsMoney
-        | NoticeKind::OperatorsDispute
-        | NoticeKind::OperatorsDifference
-        | NoticeKind::VoucherGiven
-        | NoticeKind::WebhookOff
-        | NoticeKind::WebhookEnded => true,
-    }
-}
-
 struct NoticePlanner {
     order: Option<Arc<Order>>,
     said: Vec<PlannedNotice>,
@@ -176,8 +103,12 @@ impl NoticePlanner {
     }
 
     fn customer_with(&mut self, kind: NoticeKind, about: NoticeDetails) {
-        if let Some(order) = &self.order {
-            self.say(RecipientGroup::Customer(order.customer_id), kind, about);
+        let Some(order) = &self.order else { return };
+        let whom = RecipientGroup::Customer(order.customer_id);
+        if !order.is_for_guest() {
+            self.say(whom, kind, about);
+        } else if let Some(kind) = kind.for_guest(order) {
+            self.say(whom, kind, NoticeDetails { restaurant_id: None, ..about });
         }
     }
 
@@ -257,8 +188,21 @@ impl NoticePlanner {
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "most facts are not worth a word")]
     fn of_other_events(&mut self, event: &Event) {
+        let is = |test: fn(&Order) -> bool| self.order.as_deref().is_some_and(test);
         let with = |amount| NoticeDetails { amount: Some(amount), ..self.about() };
         match *event {
+            Event::OrderPending { .. } if is(Order::is_for_guest) => {
+                self.customer(NoticeKind::GuestPay)
+            }
+            Event::OrderHandedOff { .. } if is(Order::is_own_delivery) => {
+                self.customer(NoticeKind::OrderPickedUp)
+            }
+            Event::OrderCompleted { .. } if is(Order::is_own_delivery) => {
+                self.customer(NoticeKind::OrderDelivered)
+            }
+            Event::OwnDeliveryOverdue { restaurant_id, .. } => {
+                self.kitchen(restaurant_id, NoticeKind::KitchenOverdue)
+            }
             Event::PaymentFailed { .. } => self.customer(NoticeKind::PaymentDeclined),
             Event::PaymentActionRequired { .. } => self.customer(NoticeKind::PaymentAction),
             Event::PaymentStuck { .. } => self.operators(NoticeKind::OperatorsMoney),

@@ -146,7 +146,7 @@ fn asked(case: &OrderCase, wish: &MakeClaim, before: &EarlierClaims) -> Result<M
         // Lateness can be claimed once.
         ClaimKind::Late if before.late => Err(Rejection::ClaimClosed),
         ClaimKind::NeverCame if before.never_came => Err(Rejection::ClaimClosed),
-        ClaimKind::Late if case.delivery().is_none() => {
+        ClaimKind::Late if case.order().destination.is_none() => {
             Err(field::invalid("/kind", "late refunds the delivery fee, and this order had none"))
         }
         ClaimKind::Late if !is_late(case) => {
@@ -182,6 +182,12 @@ fn is_late(case: &OrderCase) -> bool {
 
 /// When the courier arrived at the door. Uses the phone's time if it was offline.
 fn arrived_at(case: &OrderCase) -> Option<Timestamp> {
+    if case.order().is_own_delivery() {
+        return case
+            .order()
+            .ended_at
+            .filter(|_| case.order().status == crate::order::OrderStatus::Completed);
+    }
     let delivery = case.delivery()?;
     match delivery.status {
         DeliveryStatus::Delivered { .. } => delivery.last_step_at.or(case.order().ended_at),
@@ -244,6 +250,7 @@ impl OrderCase {
         let MakeClaim { claim_id, order_id, kind, lines, photos, text, request } = wish;
         let restaurant_id = self.order().restaurant_id;
         let restaurants = match kind {
+            _ if self.order().is_own_delivery() => true,
             ClaimKind::Missing | ClaimKind::Wrong | ClaimKind::Quality | ClaimKind::Allergy => true,
             ClaimKind::Late => kitchen_was_late(self),
             ClaimKind::NeverCame => false,

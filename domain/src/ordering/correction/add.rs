@@ -78,6 +78,7 @@ pub(super) fn add_dishes(
 ) -> Result<Outcome, Stop> {
     let (mut case, by_desk) = own_or_desk(city, stamp, actor, order_id)?;
     case.begin_correction(key, by_desk)?;
+    case.order().require_sale()?;
     if !matches!(
         case.order().status.state(),
         OrderState::Placed | OrderState::Accepted | OrderState::Preparing
@@ -102,7 +103,9 @@ pub(super) fn add_dishes(
         }
         case.agree(city, stamp, &receipt, expected_total)?;
         let needs_pin = case.rules().pin_from.is_some_and(|from| receipt.total >= from);
-        let pin = pin.filter(|_| needs_pin && case.delivery().is_some());
+        let pin = pin.filter(|_| {
+            needs_pin && case.order().destination.is_some() && !case.order().is_for_guest()
+        });
         let addition = Addition { lines, state: AdditionState::Asked, pin, revision: stamp.index };
         case.order_mut().corrections.addition = Some(Box::new(addition));
     }

@@ -75,6 +75,7 @@ pub(super) fn change_order(
         field::sealed("/phone", &contact)?;
         let order = case.order_mut();
         (order.contact, order.phone_tag) = (Some(contact), Some(tag));
+        case.count_call(city)?;
     }
     if let Some(note) = note {
         field::sealed("/note", &note)?;
@@ -96,6 +97,13 @@ pub(super) fn change_order(
     }
     if let Some(when) = when {
         case.reschedule(city, stamp, (when, command.forecast), by_desk)?;
+    }
+    if is_far && !command.keep_price {
+        // The restaurant pays for the way, so its customer does not choose a longer one.
+        if before.kind.hire.is_some() && !by_desk {
+            return Err(Rejection::SupportNeeded.into());
+        }
+        case.reprice_hire(city, stamp)?;
     }
     if is_far || when.is_some() {
         let receipt = case.priced_way(city, is_far)?;
@@ -135,13 +143,24 @@ impl Order {
 
 impl OrderCase {
     /// Sets the door. Returns whether it is too far from the priced one for the same price.
-    fn move_door(&mut self, city: &impl View, door: NewDoor, by_desk: bool) -> Result<bool, Stop> {
+    pub(crate) fn move_door(
+        &mut self,
+        city: &impl View,
+        door: NewDoor,
+        by_desk: bool,
+    ) -> Result<bool, Stop> {
         check_destination(&door.destination)?;
         let no_door = || field::invalid("/address", "no address for pickup orders");
-        let (from, state) =
-            self.delivery().map(|it| (it.drop, it.status.state())).ok_or_else(no_door)?;
+        let (from, state) = self
+            .delivery()
+            .map(|it| (it.drop, it.status.state()))
+            .or(self.order().door().map(|it| (it, DeliveryState::Waiting)))
+            .ok_or_else(no_door)?;
         let (to, ride_ms) = (door.destination.position, self.order().ride_ms());
         self.order_mut().destination = Some(door.destination);
+        if self.order().is_own_delivery() {
+            self.alert_kitchen();
+        }
         if from == to {
             return Ok(false);
         }
@@ -188,16 +207,27 @@ impl OrderCase {
     /// Returns the receipt with the delivery fee for the present door and time.
     fn priced_way(&self, city: &impl View, is_new_door: bool) -> Result<Receipt, Stop> {
         let (order, now) = (self.order(), self.at());
-        let Some(door) = order.door() else { return Ok(order.receipt.clone()) };
+        let Some(door) = order.door().filter(|_| !order.is_courier_request()) else {
+            return Ok(order.receipt.clone());
+        };
         let founded = city.city()?.ok_or(Rejection::CityUnknown)?;
         let restaurant =
             city.restaurant(order.restaurant_id)?.ok_or(Rejection::RestaurantUnknown)?;
         let terms = terms_of(city, &founded)?;
         let zone = if is_new_door {
-            reaches(&restaurant, &terms, &order.as_request(), order.charged_m(), now)?
+            reaches(
+                &restaurant,
+                order.kind.own.is_none().then_some(&terms),
+                &order.as_request(),
+                order.charged_m(),
+                now,
+            )?
         } else {
             terms.zones.at(now).iter().find(|zone| Some(zone.id) == order.receipt.zone_id)
         };
+        if order.kind.own.is_some() {
+            return Ok(order.receipt.clone());
+        }
         let at = order.when.sold_at(order.corrections.timed_at.unwrap_or(order.placed_at));
         if zone.map(|it| it.id) != order.receipt.zone_id {
             terms

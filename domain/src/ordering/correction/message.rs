@@ -85,6 +85,7 @@ impl Order {
         all.retain(|to| match *to {
             _ if *to == from || self.status.state().is_terminal() => false,
             MessageParty::Courier => holder.is_some(),
+            MessageParty::Customer if self.is_for_guest() => false,
             MessageParty::Customer => from == MessageParty::Desk || has_food || has_written(*to),
             MessageParty::Desk => true,
         });

@@ -15,8 +15,8 @@ pub use reopen::{CorrectDelivered, DeliveryTruth};
 pub use total::RaisePayment;
 pub use undo::{LeaveDoor, UndoReady};
 
-use crate::account::OperatorRole;
-use crate::authority::{is_operator, person};
+use crate::account::{OperatorRole, StaffRole};
+use crate::authority::{is_operator, is_staff, person};
 use crate::command_table::{commands, text};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
@@ -151,7 +151,13 @@ pub(crate) fn own_or_desk(
     order_id: OrderId,
 ) -> Result<(OrderCase, bool), Stop> {
     let case = OrderCase::load(city, stamp, order_id)?.ok_or(Rejection::OrderUnknown)?;
-    let by_desk = person(actor) != Some(case.order().customer_id);
+    let order = case.order();
+    // A kitchen has the customer's rights in the telephone orders that it has entered.
+    let for_caller = order.kind.by_kitchen
+        && !order.is_courier_request()
+        && is_staff(city, actor, order.restaurant_id, StaffRole::Kitchen)?
+        && !is_operator(city, actor, OperatorRole::Support)?;
+    let by_desk = person(actor) != Some(order.customer_id) && !for_caller;
     if by_desk && !is_operator(city, actor, OperatorRole::Support)? {
         return Err(Rejection::OrderUnknown.into());
     }
@@ -171,7 +177,7 @@ impl OrderCase {
         Ok(())
     }
 
-    fn moved_on(&self) -> Stop {
+    pub(crate) fn moved_on(&self) -> Stop {
         Rejection::OrderMovedOn { state: self.order().status.state() }.into()
     }
 
@@ -188,7 +194,7 @@ impl OrderCase {
     }
 
     /// Tells all parties that the order has changed.
-    fn report_change(&mut self) {
+    pub(crate) fn report_change(&mut self) {
         let (order_id, total) = (self.order().id, self.order().receipt.total);
         self.step(StepKind::Changed);
         self.event(Event::OrderChanged { order_id, courier_id: self.holder(), total });

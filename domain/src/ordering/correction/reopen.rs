@@ -9,12 +9,13 @@ use crate::delivery::{FailReason, StoredProof};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
-use crate::ids::{CourierId, DeliveryId, OrderId};
+use crate::ids::{DeliveryId, OrderId};
 use crate::ledger::{Holder, LedgerKind, PostingKind, balance_of};
 use crate::limits::{CORRECT_DELIVERED_MS, REOPEN_MS};
 use crate::money::Money;
 use crate::order::case::OrderCase;
-use crate::order::{Fault, OrderStatus, StepKind};
+use crate::order::ending::OrderEnding;
+use crate::order::{Fault, OrderStatus, Situation, StepKind};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::paper::Paper;
 use crate::payment::PaymentStatus;
@@ -57,10 +58,17 @@ pub(super) fn correct_delivered(
     require_other_judge(city, stamp, actor, &case.parties())?;
     case.begin_correction(key, true)?;
     field::reason(stamp.level, &reason, 1)?;
+    if case.order().is_own_delivery()
+        && case.order().status == OrderStatus::Completed
+        && truth == DeliveryTruth::NotDelivered
+    {
+        case.correct_own(city)?;
+        return Ok(case.yes());
+    }
     let courier_id = case.holder().filter(|_| case.order().status == OrderStatus::Completed);
     let courier_id = courier_id.ok_or_else(|| case.moved_on())?;
-    case.require_correctable(city, truth, courier_id)?;
-    let cash = case.take_cash_back(city, courier_id)?;
+    case.require_correctable(city, truth, Holder::CourierCash(courier_id))?;
+    let cash = case.take_cash_back(city, Holder::CourierCash(courier_id))?;
     case.step(StepKind::Corrected);
     case.event(Event::DeliveredCorrected {
         order_id,
@@ -68,6 +76,12 @@ pub(super) fn correct_delivered(
         under_way: truth == DeliveryTruth::UnderWay,
     });
     match truth {
+        // The recipient owes the shop, and the city passes on only what it has collected.
+        DeliveryTruth::CashNotCollected if case.order().is_courier_request() => {
+            case.cancel_end(city, fault)?;
+            case.put_receipt(city, Default::default())?;
+            case.end(city, OrderEnding::Completed, Situation::Completed)?;
+        }
         DeliveryTruth::CashNotCollected => {
             case.payment_mut().to_capture = Money::ZERO;
             case.move_payment(PaymentStatus::None);
@@ -106,7 +120,7 @@ impl OrderCase {
         &self,
         city: &impl View,
         truth: DeliveryTruth,
-        courier_id: CourierId,
+        taker: Holder,
     ) -> Result<(), Stop> {
         let (order, status) = (self.order(), self.payment().status);
         let limit_ms =
@@ -121,12 +135,14 @@ impl OrderCase {
         if !is_cash && (!is_paid || truth == DeliveryTruth::CashNotCollected) {
             return Err(Rejection::PaymentMovedOn { status }.into());
         }
-        let held = balance_of(city, Holder::CourierCash(courier_id))?.amount;
+        let held = balance_of(city, taker)?.amount;
         let rule = if !order.refunds.is_empty() || !order.tips.is_empty() {
             "an order without refunds and later tips: refund the rest, and adjust the pay"
-        } else if order.corrections.pay_refused && truth != DeliveryTruth::CashNotCollected {
+        } else if order.corrections.pay_refused
+            && (truth != DeliveryTruth::CashNotCollected || order.is_courier_request())
+        {
             "an order whose pay was not refused: refund it, and adjust the pay"
-        } else if is_cash && held < self.payment().to_capture {
+        } else if is_cash && !order.is_own_delivery() && held < self.payment().to_capture {
             "an order whose cash is not settled: book it back to the courier first"
         } else {
             return Ok(());
@@ -135,17 +151,13 @@ impl OrderCase {
     }
 
     /// Cancels the booking of collected cash, and returns its amount.
-    fn take_cash_back(
-        &mut self,
-        city: &impl View,
-        courier_id: CourierId,
-    ) -> Result<Money, Unreadable> {
+    fn take_cash_back(&mut self, city: &impl View, taker: Holder) -> Result<Money, Unreadable> {
         if self.payment().status != PaymentStatus::CashCollected {
             return Ok(Money::ZERO);
         }
         let (cash, mut draft) = (self.payment().to_capture, self.draft(LedgerKind::CashReversed));
         let customer = Holder::Customer(self.order().customer_id);
-        draft.owe(customer, Holder::CourierCash(courier_id), PostingKind::Cash, cash);
+        draft.owe(customer, taker, PostingKind::Cash, cash);
         self.move_payment(PaymentStatus::CashDue);
         self.book(city, draft).map(|()| cash)
     }
@@ -166,6 +178,17 @@ impl OrderCase {
         let order = self.order_mut();
         (order.bill, order.settlement, order.cover, order.ended_at) = (None, None, None, None);
         (order.status, order.corrections.reopened) = (OrderStatus::HandedOff, true);
+        Ok(())
+    }
+
+    /// Ends a restaurant's own delivery again, as not delivered.
+    fn correct_own(&mut self, city: &impl View) -> Result<(), Stop> {
+        let till = Holder::Restaurant(self.order().payee_id());
+        self.require_correctable(city, DeliveryTruth::NotDelivered, till)?;
+        self.take_cash_back(city, till)?;
+        self.step(StepKind::Corrected);
+        self.cancel_end(city, Fault::Restaurant)?;
+        self.fail_own(city, FailReason::Lost)?;
         Ok(())
     }
 }

@@ -28,6 +28,7 @@ impl OrderCase {
         by_desk: bool,
     ) -> Result<(), Stop> {
         let (order, now) = (self.order(), stamp.at);
+        order.require_sale()?;
         if order.holds.cooked {
             return Err(self.moved_on());
         }

@@ -10,7 +10,8 @@ use crate::ids::{OrderId, PaymentId};
 use crate::limits::ORDER_ATTEMPTS;
 use crate::money::Money;
 use crate::order::case::OrderCase;
-use crate::order::place::{check_cash_limit, check_method};
+use crate::order::cash::check_cash_limit;
+use crate::order::place::check_method;
 use crate::outcome::{Outcome, Stop, repeated};
 use crate::payment::retry::reassess;
 use crate::payment::{Method, Payment, PaymentStatus, Purpose, Work};
@@ -51,7 +52,9 @@ pub(super) fn raise_payment(
     field::amount("/expected_total", amount)?;
     field::length("/attempts", case.order().attempts.len() + 1, 1..=ORDER_ATTEMPTS)?;
     let method = match (card, &case.payment().method) {
-        (Some(_), _) if by_desk => return Err(Rejection::Forbidden.into()),
+        (Some(_), _) if by_desk || case.order().is_for_guest() => {
+            return Err(Rejection::Forbidden.into());
+        }
         (Some((Method::Cash, _)), _) | (_, Method::Cash) => {
             return Err(
                 field::invalid("/payment/method", "a card, for an order paid by card").into()
@@ -112,6 +115,9 @@ impl OrderCase {
         if payment.method != Method::Cash {
             return Err(Rejection::PaymentTooLow { total: total.0 }.into());
         }
+        if order.is_for_guest() {
+            return Ok(());
+        }
         check_cash_limit(city, stamp, (order.id, order.customer_id), &payment.method, total)
     }
 
@@ -124,6 +130,9 @@ impl OrderCase {
         total: Money,
         marks: Marks,
     ) -> Result<bool, Stop> {
+        if self.order().is_for_guest() {
+            return Ok(true);
+        }
         let mut order = self.order().clone();
         order.receipt.total = total;
         let before = city.order(order.id)?.ok_or(Rejection::OrderUnknown)?;

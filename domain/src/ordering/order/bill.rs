@@ -86,6 +86,27 @@ impl Bill {
 
     /// Computes the bill. `callout_fee` is the city's pay for a courier's wasted trip.
     pub fn of(order: &Order, situation: Situation, callout_fee: Money) -> Self {
+        let bill = Self::of_sale(order, situation, callout_fee);
+        // A restaurant that finds no courier can still deliver by itself, so it is not compensated.
+        if order.kind.own.is_some()
+            && matches!(situation, Situation::Platform { assigned: false, .. })
+            && !order.was_rescued()
+        {
+            return Self { restaurant_paid: false, ..bill };
+        }
+        // A kitchen bears the risk of the cash orders that it has entered itself.
+        let is_own_risk = order.kind.by_kitchen
+            && !order.placed_as_pending
+            && bill.fault == Some(Fault::Customer);
+        if !order.is_courier_request() && !is_own_risk {
+            return bill;
+        }
+        // The city pays for no goods here, and only passes on the cash that it has collected.
+        let customer_pays = if bill.fault.is_none() { bill.customer_pays } else { Money::ZERO };
+        Self { customer_pays, restaurant_paid: false, ..bill }
+    }
+
+    fn of_sale(order: &Order, situation: Situation, callout_fee: Money) -> Self {
         let receipt = &order.receipt;
         let callout = |owed: bool| if owed { callout_fee } else { Money::ZERO };
         let free = |fault, restaurant_paid, callout| Self {
@@ -100,7 +121,7 @@ impl Bill {
                 customer_pays: receipt.total,
                 restaurant_paid: true,
                 callout: Money::ZERO,
-                courier_paid: order.fulfilment == Fulfilment::Delivery,
+                courier_paid: order.fulfilment == Fulfilment::Delivery && !order.is_own_delivery(),
                 fault: None,
             },
             Situation::BeforeAccept(fault) => free(fault, false, Money::ZERO),

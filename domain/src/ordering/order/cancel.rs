@@ -296,7 +296,7 @@ fn side(
     if is_support && !is_own {
         return Ok(CancellingParty::Platform);
     }
-    let hidden = matches!(order.status, OrderStatus::Pending { .. });
+    let hidden = matches!(order.status, OrderStatus::Pending { .. }) && !order.kind.by_kitchen;
     if !hidden && is_staff(city, actor, order.restaurant_id, StaffRole::Kitchen)? {
         return Ok(CancellingParty::Kitchen);
     }

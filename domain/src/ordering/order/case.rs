@@ -245,6 +245,12 @@ impl OrderCase {
         &mut self.payment
     }
 
+    /// Gives the order a new delivery, or none.
+    pub(crate) fn set_delivery(&mut self, delivery: Option<Delivery>) {
+        self.order_mut().delivery_id = delivery.as_ref().map(|it| it.id);
+        (self.delivery, self.touched.delivery) = (delivery, true);
+    }
+
     /// Changes the delivery. Does nothing for pickup orders.
     pub(crate) fn change_delivery(&mut self, change: impl FnOnce(&mut Delivery)) {
         if let Some(delivery) = self.delivery.as_mut() {

@@ -119,6 +119,7 @@ impl OrderCase {
     pub(crate) fn drop_order_deadlines(&mut self) {
         let order_id = self.order().id;
         self.silence();
+        self.watch_own(None, false);
         match self.order().status {
             OrderStatus::Pending { pay_by } => self.drop_deadline(pay_by, Due::PayBy(order_id)),
             OrderStatus::Placed { accept_by } => {

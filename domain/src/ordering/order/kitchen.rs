@@ -52,7 +52,9 @@ impl OrderCase {
         self.move_order(OrderStatus::Placed { accept_by });
         self.event(Event::OrderPlaced { order_id, restaurant_id, accept_by });
         self.await_start();
-        if restaurant.profile.auto_accept {
+        if restaurant.profile.auto_accept
+            || (self.order().kind.by_kitchen && !self.order().placed_as_pending)
+        {
             let ready_at = self.planned_ready(restaurant);
             self.accept(ready_at);
         } else {
@@ -158,6 +160,7 @@ impl OrderCase {
         self.move_order(OrderStatus::Accepted);
         self.event(Event::OrderAccepted { order_id, restaurant_id, ready_at });
         self.change_delivery(|delivery| delivery.ready_at = ready_at);
+        self.expect_own(ready_at);
         if !self.order().kitchen_awaited {
             self.open_search();
         }
@@ -180,6 +183,7 @@ impl OrderCase {
     pub(crate) fn promise(&mut self, ready_at: Timestamp) {
         self.order_mut().ready_at = Some(ready_at);
         self.change_delivery(|delivery| delivery.ready_at = ready_at);
+        self.expect_own(ready_at);
         if self.delivery().is_some_and(|delivery| delivery.no_courier_at.is_some()) {
             self.search_until(Some(ready_at));
         }

@@ -92,10 +92,11 @@ fn policy_if_late(
 /// Arrival by the kitchen's time and the usual ride. `None` before the kitchen has accepted, and
 /// once the courier has reached the door.
 fn stated_arrival(order: &Order, delivery: Option<&Delivery>, now: Timestamp) -> Option<Timestamp> {
-    let way_ms = delivery.map_or(0, |_| travel_ms(order.distance_m));
+    let way_ms =
+        delivery.map_or(order.kind.own.map_or(0, |it| it.ride_ms), |_| travel_ms(order.distance_m));
     match order.status.state() {
         // Food that waits for its customer does not get later.
-        OrderState::Ready if delivery.is_none() => order.ready_at,
+        OrderState::Ready if delivery.is_none() && order.kind.own.is_none() => order.ready_at,
         OrderState::Accepted | OrderState::Preparing | OrderState::Ready => {
             Some(order.ready_at?.max(now).plus_ms(way_ms))
         }
@@ -123,7 +124,10 @@ fn cause(
     now: Timestamp,
     delay_ms: i64,
 ) -> Result<Fault, Unreadable> {
-    let Some(delivery) = delivery else { return Ok(Fault::Restaurant) };
+    // A restaurant that sells the delivery answers for its time, since it may pass an order late.
+    let Some(delivery) = delivery.filter(|_| order.kind.own.is_none()) else {
+        return Ok(Fault::Restaurant);
+    };
     let kitchen_ms = kitchen_delay_ms(order, delivery, now);
     // A lack of couriers does not excuse a kitchen whose own delay makes cancelling free.
     if kitchen_ms * 2 >= delay_ms || kitchen_ms > Policy::at(city, now)?.late_cancel_ms {

@@ -40,7 +40,7 @@ pub(crate) fn seen_order(
 
 impl OrderCase {
     /// Needs no confirmation of an end that the kitchen caused, unless an operator acted for it.
-    pub(super) fn ended_by(&mut self, city: &impl View, actor: &Actor) -> Result<(), Unreadable> {
+    pub(crate) fn ended_by(&mut self, city: &impl View, actor: &Actor) -> Result<(), Unreadable> {
         let restaurant_id = self.order().restaurant_id;
         let is_kitchen = match actor {
             Actor::Account { account_id, .. } => {

@@ -5,6 +5,7 @@ pub(crate) mod alert;
 pub(crate) mod bill;
 pub(crate) mod cancel;
 pub(crate) mod case;
+pub(crate) mod cash;
 pub(crate) mod delay;
 mod destination;
 pub(crate) mod ending;
@@ -65,6 +66,7 @@ use crate::ids::{AccountId, ClaimId, DeliveryId, OrderId, PaymentId, RefundId, R
 use crate::pricing::Receipt;
 use crate::quality::Flaw;
 use crate::sealed::{Digest, Sealed};
+use crate::shop::OrderKind;
 use crate::slot::SlotHold;
 use crate::stock::StockHold;
 use crate::time::Timestamp;
@@ -119,7 +121,7 @@ pub struct Order {
     /// Tips, each a payment of its own.
     #[serde(default)]
     pub tips: Vec<PaymentId>,
-    /// Id of the order's delivery. `None` if the customer picks the order up.
+    /// Id of the order's delivery. `None` for pickup, and if the restaurant delivers.
     pub delivery_id: Option<DeliveryId>,
     pub placed_at: Timestamp,
     /// Index of the log entry that placed the order.
@@ -233,6 +235,8 @@ pub struct Order {
     /// without a number. `None` below feature level 4, and after an erasure.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub phone_tag: Option<u16>,
+    #[serde(default, skip_serializing_if = "crate::correction::is_default")]
+    pub kind: OrderKind,
 }
 
 /// Way in which the customer gets the food.
@@ -348,6 +352,7 @@ impl Order {
             cover: None,
             corrections: Corrections::default(),
             phone_tag: None,
+            kind: OrderKind::default(),
             claims: Vec::new(),
             refunds: Vec::new(),
             flaws: BTreeSet::new(),

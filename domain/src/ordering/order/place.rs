@@ -1,13 +1,13 @@
 //! Places orders. A single log entry checks an order and makes all its reservations.
 
 use super::case::{OrderCase, inconsistent};
+use super::cash::{cash_allowed, check_cash_limit};
 use super::sale::{Sale, sell};
-use super::schedule::{Forecast, KitchenLoad, OrderTiming, travel_ms};
+use super::schedule::{Forecast, KitchenLoad, OrderTiming};
 use super::tip_limit::check_tip_limit;
 use super::{Destination, Fulfilment, Order, OrderStatus, Pins, Reservations, RoadDistance};
 use crate::authority::person;
 use crate::city::{City, Rules};
-use crate::cold::hot_order;
 use crate::coupon::redeem::Redemption;
 use crate::deadline::Due;
 use crate::delivery::{Delivery, DeliveryStatus, StoredProof};
@@ -17,7 +17,7 @@ use crate::field;
 use crate::fraud::{AssessedOrder, AssessmentRequest, FraudVerdict, Marks, check_bans, judge};
 use crate::ids::{AccountId, DeliveryId, OrderId, PaymentId, QuoteId, RestaurantId};
 use crate::level::Level;
-use crate::limits::{OWN_ORDERS_LOOKED_AT, TOKEN_LETTERS};
+use crate::limits::TOKEN_LETTERS;
 use crate::money::Money;
 use crate::outcome::{Outcome, Stop, Write, repeated};
 use crate::payment::{Method, Payment, PaymentStatus, Purpose, Work};
@@ -26,8 +26,9 @@ use crate::quote::Quote;
 use crate::rejection::{BasketProblem, Rejection};
 use crate::restaurant::Restaurant;
 use crate::sealed::{Digest, Sealed};
+use crate::shop::{Agreement, OrderKind, OrderSource, OwnRide};
 use crate::time::Timestamp;
-use crate::view::{OrderOwner, Unreadable, View};
+use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -81,6 +82,9 @@ pub struct PlaceOrder {
     /// Tag of the phone number: see [`Order::phone_tag`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub phone_tag: Option<u16>,
+    /// True if the customer came from the restaurant's own page.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub from_page: bool,
 }
 
 /// A quote, or a basket to be priced now.
@@ -119,7 +123,9 @@ impl PlaceOrder {
     /// Lowest feature level that the command needs.
     pub(crate) fn since(&self) -> Level {
         match &self.goods {
-            _ if self.allergies.is_some() || self.phone_tag.is_some() => Level::FOUR,
+            _ if self.allergies.is_some() || self.from_page || self.phone_tag.is_some() => {
+                Level::FOUR
+            }
             _ if self.contact.is_some() || self.forecast.is_some() => Level::THREE,
             _ if self.saved_revision.is_some() || self.buyer.is_some() => Level::THREE,
             OrderContent::Quote(_) => self.method.since(),
@@ -144,9 +150,9 @@ impl OrderRequest {
     }
 
     /// Travel time in milliseconds. 0 for pickup.
-    pub(crate) fn way_ms(&self) -> i64 {
+    pub(crate) fn way_ms(&self, restaurant: &Restaurant) -> i64 {
         match self.fulfilment {
-            Fulfilment::Delivery => travel_ms(self.distance_m),
+            Fulfilment::Delivery => restaurant.way_ms(self.distance_m),
             Fulfilment::Pickup => 0,
         }
     }
@@ -173,9 +179,29 @@ pub(crate) fn place_order(
             order.placed_index,
         );
     }
+    let source = if command.from_page { OrderSource::OwnPage } else { OrderSource::App };
+    let opened = open_order(
+        city,
+        stamp,
+        customer_id,
+        &command,
+        OrderKind { source, ..OrderKind::default() },
+    )?;
+    Ok(opened.map_or_else(|denial| denial, OrderCase::yes))
+}
+
+/// Checks a new order and makes its records. The inner error is the denial of the fraud rules.
+pub(crate) fn open_order(
+    city: &impl View,
+    stamp: &Stamp,
+    customer_id: AccountId,
+    command: &PlaceOrder,
+    mut kind: OrderKind,
+) -> Result<Result<OrderCase, Outcome>, Stop> {
+    let order_id = command.order_id;
     let founded = city.city()?.ok_or(Rejection::CityUnknown)?;
     check_saved(city, customer_id, command.saved_revision)?;
-    check(&command)?;
+    check(command)?;
     let (wanted, quote) = match &command.goods {
         OrderContent::Quote(quote_id) => {
             let quote = usable(city, stamp, customer_id, *quote_id)?;
@@ -197,27 +223,43 @@ pub(crate) fn place_order(
         let receipt = Box::new(receipt);
         return Err(Rejection::PriceChanged { receipt }.into());
     }
-    check_cash_limit(city, stamp, (order_id, customer_id), &command.method, receipt.total)?;
     sale.receipt = receipt;
-    let judged = look_at(city, &founded, stamp, customer_id, &command, &wanted, &sale)?;
-    if judged.verdict() == FraudVerdict::Deny {
-        return judged.deny(city, stamp);
+    let mut judged = None;
+    // Staff have spoken to a caller, who would look like a new account each time.
+    if kind.entered_by.is_none() {
+        check_cash_limit(
+            city,
+            stamp,
+            (order_id, customer_id),
+            &command.method,
+            sale.receipt.total,
+        )?;
+        judged = Some(look_at(city, &founded, stamp, customer_id, command, &wanted, &sale)?);
     }
-    let held = judged.verdict() == FraudVerdict::Review;
-    let mut case = open_case(stamp, &founded, customer_id, &wanted, sale, &command, held);
+    if let Some(denied) = judged.take_if(|it| it.verdict() == FraudVerdict::Deny) {
+        return denied.deny(city, stamp).map(Err);
+    }
+    let held = judged.as_ref().is_some_and(|it| it.verdict() == FraudVerdict::Review);
+    let ride_ms = wanted.destination.as_ref().and(sale.restaurant.own_ride_ms());
+    kind.own = ride_ms.map(|ride_ms| OwnRide { ride_ms, due_at: None, reminded: false });
+    if kind != OrderKind::default() {
+        kind.commission_millionths =
+            Agreement::of(city, wanted.restaurant_id)?.commission(kind.source, kind.own.is_some());
+    }
+    let mut case = open_case(stamp, &founded, (customer_id, kind), &wanted, sale, command, held);
     case.order_mut().company_version = city.company()?.map(|company| company.version);
     let allergies = command.allergies.as_ref().or_else(|| quote.as_ref()?.allergies.as_ref());
     case.order_mut().allergies = allergies.filter(|it| !it.0.is_empty()).cloned();
     case.order_mut().phone_tag = command.phone_tag;
     case.measure_delivery(city)?;
     case.fix_pay();
-    judged.keep(city, stamp, &mut case)?;
+    judged.map_or(Ok(()), |it| it.keep(city, stamp, &mut case))?;
     if let Some(quote) = quote {
         let mut quote = Arc::unwrap_or_clone(quote);
         quote.used_by = Some(order_id);
         case.write(Write::Quote(Arc::new(quote)));
     }
-    Ok(case.yes())
+    Ok(Ok(case))
 }
 
 /// Applies the fraud rules. `apply` has checked that the customer exists.
@@ -286,63 +328,12 @@ fn usable(
     Ok(quote)
 }
 
-/// Rejects cash in a city without it, and from customers who owe money for an earlier cash order.
-pub(crate) fn cash_allowed(
-    city: &impl View,
-    stamp: &Stamp,
-    customer_id: AccountId,
-    method: &Method,
-) -> Result<(), Stop> {
-    match method {
-        Method::Cash => {}
-        Method::Card { .. } | Method::Wallet { .. } | Method::SingleUse { .. } => return Ok(()),
-    }
-    if city.terms()?.is_some_and(|terms| terms.selling.at(stamp.at).refuses_cash) {
-        return Err(Rejection::CashOff.into());
-    }
-    let debt = city.tab(customer_id)?.map_or(Money::ZERO, |tab| tab.debt);
-    if debt > Money::ZERO { Err(Rejection::CashBarred { debt: debt.0 }.into()) } else { Ok(()) }
-}
-
-/// Rejects cash if the open cash orders of a customer without a confirmed contact would together
-/// exceed the city's limit.
-pub(crate) fn check_cash_limit(
-    city: &impl View,
-    stamp: &Stamp,
-    (order_id, customer_id): (OrderId, AccountId),
-    method: &Method,
-    total: Money,
-) -> Result<(), Stop> {
-    if *method != Method::Cash {
-        return Ok(());
-    }
-    let limit = city.terms()?.and_then(|it| it.selling.at(stamp.at).unconfirmed_cash_limit);
-    let Some(Money(limit)) = limit else { return Ok(()) };
-    if city.account(customer_id)?.is_some_and(|it| it.verified_at.is_some()) {
-        return Ok(());
-    }
-    let newest = city.newest_orders(OrderOwner::Customer(customer_id), OWN_ORDERS_LOOKED_AT)?;
-    let mut sum = total.0;
-    for id in newest.iter().filter(|id| **id != order_id) {
-        if let Some(open) = hot_order(city, *id)?.filter(|it| !it.status.state().is_terminal())
-            && city.payment(open.payment_id)?.is_some_and(|it| it.method == Method::Cash)
-        {
-            sum += open.receipt.total.0;
-        }
-    }
-    // A full list may hide open orders behind cancelled ones.
-    if sum > limit || newest.len() >= OWN_ORDERS_LOOKED_AT {
-        return Err(Rejection::CashLimit { limit }.into());
-    }
-    Ok(())
-}
-
 /// Creates the records of a new order. If no payment is needed, the kitchen gets it in this log
 /// entry. Otherwise the leader asks the gateway afterwards.
 fn open_case(
     stamp: &Stamp,
     founded: &City,
-    customer_id: AccountId,
+    (customer_id, kind): (AccountId, OrderKind),
     wanted: &OrderRequest,
     sale: Sale,
     wish: &PlaceOrder,
@@ -352,12 +343,10 @@ fn open_case(
     let rules = terms.rules.at(stamp.at).clone();
     let (order_id, restaurant_id) = (wish.order_id, restaurant.id);
     let total = receipt.total;
-    let pay_by = stamp.at.plus_ms(rules.pay_by_ms);
-    let payment_id = PaymentId::of(order_id, 1);
-    let (whose, method) = ((order_id, customer_id), wish.method.clone());
-    let payment = Payment::open(payment_id, whose, Purpose::Order, method, total, stamp);
-    let status = payment.status;
-    let delivery = wanted.destination.as_ref().map(|destination| {
+    let (payment, pay_by) = first_payment(stamp, &rules, (customer_id, &kind), wish, total);
+    let (payment_id, status) = (payment.id, payment.status);
+    let is_unpaid = matches!(status, PaymentStatus::Authorizing | PaymentStatus::Failed);
+    let delivery = wanted.destination.as_ref().filter(|_| kind.own.is_none()).map(|destination| {
         new_delivery(stamp, customer_id, order_id, &restaurant, destination, plan.ready_at)
     });
     let pins = needed_pins(wish, wanted.fulfilment, total, &rules);
@@ -383,7 +372,7 @@ fn open_case(
     order.payment_id = payment_id;
     order.attempts = vec![payment_id];
     order.delivery_id = delivery.as_ref().map(|delivery| delivery.id);
-    order.placed_as_pending = held || status == PaymentStatus::Authorizing;
+    order.placed_as_pending = held || is_unpaid;
     order.request = wish.request;
     order.status = OrderStatus::Pending { pay_by };
     (order.promised, order.corrections.slowed) = (plan.promised, plan.is_slowed);
@@ -393,17 +382,36 @@ fn open_case(
         OrderTiming::Asap => None,
         OrderTiming::Slot { .. } => Some(plan.ready_at),
     };
-    order.holds = holds;
+    (order.holds, order.kind) = (holds, kind);
     let mut case = OrderCase::new(stamp, rules, order, payment, delivery);
     case.event(Event::OrderPending { order_id, restaurant_id, total });
     case.take(stock.stocks, slot, coupon);
-    if status == PaymentStatus::Authorizing {
+    if is_unpaid {
         case.set_deadline(pay_by, Due::PayBy(order_id));
-        case.ask(Work::Authorize { payment_id });
+        if status == PaymentStatus::Authorizing {
+            case.ask(Work::Authorize { payment_id });
+        }
     } else if !held {
         case.show_to_kitchen(founded, &terms, &restaurant);
     }
     case
+}
+
+/// Opens the first payment attempt, and says until when the order must be paid.
+fn first_payment(
+    stamp: &Stamp,
+    rules: &Rules,
+    (customer_id, kind): (AccountId, &OrderKind),
+    wish: &PlaceOrder,
+    total: Money,
+) -> (Payment, Timestamp) {
+    let (id, whose) = (PaymentId::of(wish.order_id, 1), (wish.order_id, customer_id));
+    let mut payment = Payment::open(id, whose, Purpose::Order, wish.method.clone(), total, stamp);
+    // A caller has named no card yet, so the order waits as it does after a declined one.
+    if kind.entered_by.is_some() && payment.status == PaymentStatus::Authorizing {
+        payment.status = PaymentStatus::Failed;
+    }
+    (payment, stamp.at.plus_ms(rules.pay_by_ms))
 }
 
 /// Selects the PINs and codes that this order needs.
@@ -420,7 +428,7 @@ fn needed_pins(wish: &PlaceOrder, fulfilment: Fulfilment, total: Money, rules: &
     }
 }
 
-fn new_delivery(
+pub(crate) fn new_delivery(
     stamp: &Stamp,
     customer_id: AccountId,
     order_id: OrderId,

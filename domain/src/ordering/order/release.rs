@@ -24,8 +24,10 @@ pub(crate) fn kitchen_at(
     case.kitchen_is_due();
     // An order that is not accepted yet has alerts of its own, and accepting it starts the search.
     if case.order().status.state() != OrderState::Placed {
-        case.order_mut().seen_at = None;
-        case.ring(stamp.at);
+        if !case.order().is_courier_request() {
+            case.order_mut().seen_at = None;
+            case.ring(stamp.at);
+        }
         case.open_search();
     }
     Ok(case.yes())

@@ -54,12 +54,12 @@ impl Order {
 
     /// Pay of the courier who has the delivery or its offer: base, distance and tip.
     pub fn courier_pay(&self, rules: &Rules) -> Money {
-        Money(self.agreed_pay(rules).total().0 + self.receipt.tip.0)
+        Money(self.agreed_pay(rules).total().0 + self.receipt.tip.0 + self.shop_tip().0)
     }
 
     /// Pay of a courier who takes the waiting delivery under these rules, with the tip.
     pub fn next_courier_pay(&self, rules: &Rules) -> Money {
-        Money(self.pay_by(rules).total().0 + self.receipt.tip.0)
+        Money(self.pay_by(rules).total().0 + self.receipt.tip.0 + self.shop_tip().0)
     }
 
     /// Pay that the courier was offered. Below feature level 3, the current rules decide it.
@@ -69,9 +69,12 @@ impl Order {
 
     /// Computes the pay under these rules, rounded half up.
     fn pay_by(&self, rules: &Rules) -> RidePay {
-        let metres = self.road.map_or(self.distance_m, |road| road.metres);
+        RidePay { base: rules.courier_base, way: way_pay(rules, self.paid_m()) }
+    }
 
-        RidePay { base: rules.courier_base, way: way_pay(rules, metres) }
+    /// Metres that a courier is paid for.
+    pub(crate) fn paid_m(&self) -> u32 {
+        self.road.map_or(self.distance_m, |road| road.metres)
     }
 }
 

@@ -55,7 +55,11 @@ pub(crate) fn sell(
     let by_road = promised.is_some() || terms.dispatch.at(stamp.at).road_fees;
     let road = wanted.road.map(|it| RoadDistance { for_fees: it.for_fees && by_road, ..it });
     let distance_m = RoadDistance::charged_m(road, wanted.distance_m);
-    let way = (reaches(&restaurant, &terms, wanted, distance_m, stamp.at)?, distance_m);
+    let is_own = restaurant.own_ride_ms().is_some();
+    let way = (
+        reaches(&restaurant, (!is_own).then_some(&terms), wanted, distance_m, stamp.at)?,
+        distance_m,
+    );
     let redemption = coupon(city, founded, stamp.at, customer_id, wanted)?;
     let receipt = match promised {
         Some(receipt) => {
@@ -64,6 +68,17 @@ pub(crate) fn sell(
         }
         None => priced(city, founded, &restaurant, &terms, wanted, way, stamp, &redemption)?,
     };
+    // The platform would pay a fee that the restaurant chooses.
+    let by_platform = redemption
+        .as_ref()
+        .is_some_and(|it| it.coupon().terms.payer == crate::coupon::Payer::Platform);
+    if is_own && by_platform && !receipt.delivery_discount.is_zero() {
+        return Err(field::invalid(
+            "/coupon_code",
+            "not for free delivery, since this restaurant delivers itself",
+        )
+        .into());
+    }
     if receipt.dishes < restaurant.profile.minimum {
         return Err(Rejection::BelowMinimum { minimum: restaurant.profile.minimum.0 }.into());
     }
@@ -89,10 +104,11 @@ pub(crate) fn planned(
     let preparation_ms = match wanted.when {
         OrderTiming::Asap => restaurant.preparation_ms_at(stamp.at),
         OrderTiming::Slot { start } => {
-            restaurant.slot_preparation_ms(start, wanted.way_ms(), stamp.level)
+            restaurant.slot_preparation_ms(start, wanted.way_ms(restaurant), stamp.level)
         }
     };
-    let mut plan = plan(stamp.at, wanted.when, preparation_ms, wanted.way_ms() + extra_ms);
+    let mut plan =
+        plan(stamp.at, wanted.when, preparation_ms, wanted.way_ms(restaurant) + extra_ms);
     let learnt = wanted.forecast.and_then(|forecast| forecast.window);
     if let (OrderTiming::Asap, Some(window)) = (wanted.when, learnt) {
         // Busy mode is added here, since it may have begun after the quote was made.
@@ -159,10 +175,11 @@ pub(crate) fn takes_orders(
     }
 }
 
-/// Checks that the restaurant delivers to the destination. Returns the zone.
+/// Checks that the restaurant delivers to the destination. Returns the zone. `terms` is `None`
+/// for a restaurant's own delivery, which the city's zones do not limit.
 pub(crate) fn reaches<'a>(
     restaurant: &Restaurant,
-    terms: &'a CityTerms,
+    terms: Option<&'a CityTerms>,
     wanted: &OrderRequest,
     distance_m: u32,
     at: Timestamp,
@@ -176,7 +193,7 @@ pub(crate) fn reaches<'a>(
     {
         return Err(Rejection::NotDeliverable);
     }
-    match terms.zone_of(destination.position, at) {
+    match terms.map_or(ZoneFound::NoZones, |it| it.zone_of(destination.position, at)) {
         ZoneFound::NoZones => Ok(None),
         ZoneFound::Inside(zone) => Ok(Some(zone)),
         ZoneFound::Outside => Err(Rejection::NotDeliverable),
@@ -210,6 +227,11 @@ fn priced(
     redemption: &Option<Redemption>,
 ) -> Result<Receipt, Stop> {
     let at = stamp.at;
+    let own_fees = restaurant.own_ride_ms().map(|_| crate::city::Fees {
+        delivery: Default::default(),
+        peaks: Vec::new(),
+        ..terms.fees.at(at).clone()
+    });
     let with = Terms {
         level: stamp.level,
         language: &founded.language,
@@ -221,7 +243,7 @@ fn priced(
         distance_m,
         restaurant_fee: restaurant.profile.delivery_fee,
         zone,
-        fees: terms.fees.at(at),
+        fees: own_fees.as_ref().unwrap_or(terms.fees.at(at)),
         taxes: terms.taxes_for(wanted.when, at, stamp.level),
         coupon: redemption.as_ref().map(|found| found.coupon()),
     };

@@ -56,7 +56,7 @@ pub(crate) fn start_order(
 }
 
 /// Rejects starting a scheduled order so early that the food would be cold.
-pub(super) fn check_start_time(order: &Order, now: Timestamp) -> Result<(), Rejection> {
+pub(crate) fn check_start_time(order: &Order, now: Timestamp) -> Result<(), Rejection> {
     let from = order.kitchen_at.plus_ms(-START_EARLY_MS);
     match order.when {
         OrderTiming::Slot { .. } if now < from => Err(Rejection::TooEarly { from }),

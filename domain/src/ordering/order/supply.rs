@@ -6,6 +6,7 @@ use crate::Rule;
 use crate::city::{CityTerms, Seller, Taxes};
 use crate::level::Level;
 use crate::money::Money;
+use crate::refund::PaidItem;
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 
@@ -13,6 +14,11 @@ impl Order {
     /// Party that sells the dishes of this order.
     pub fn seller(&self) -> Seller {
         if self.commission_tax.is_some() { Seller::Restaurant } else { Seller::Platform }
+    }
+
+    /// True if the restaurant earns this part of the payment.
+    pub(crate) fn is_restaurants(&self, item: PaidItem) -> bool {
+        item.is_dish() || (item == PaidItem::DeliveryFee && self.kind.own.is_some())
     }
 
     /// Computes the tax on a commission for this order.

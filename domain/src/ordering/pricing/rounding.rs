@@ -7,7 +7,7 @@ use crate::money::Money;
 pub(super) const ONE: i64 = 1_000_000;
 
 /// Tax on an amount, either included in it or added. Neither the amount nor the rate is negative.
-pub(super) fn tax(amount: Money, millionths: i64, on_top: bool) -> Money {
+pub(crate) fn tax(amount: Money, millionths: i64, on_top: bool) -> Money {
     let whole = if on_top { ONE } else { ONE.saturating_add(millionths) };
     share(amount, millionths, whole)
 }

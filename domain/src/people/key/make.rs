@@ -36,6 +36,9 @@ pub struct MakeKey {
 impl MakeKey {
     /// Feature level that the command needs. The first release lacks the scope `fleet`.
     pub(crate) fn since(&self) -> Level {
+        if self.scopes.contains(&Scope::Deliveries) {
+            return Level::FOUR;
+        }
         if self.scopes.contains(&Scope::Fleet) { Level::TWO } else { Level::ONE }
     }
 }

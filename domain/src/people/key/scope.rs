@@ -21,6 +21,8 @@ pub enum Scope {
     /// Report the positions of the city's couriers. No command needs this scope. Exists from
     /// feature level 2 on.
     Fleet,
+    /// Quote, request, change and cancel couriers.
+    Deliveries,
 }
 
 impl Scope {
@@ -33,6 +35,7 @@ impl Scope {
             Self::Webhooks => "webhooks",
             Self::Events => "events",
             Self::Fleet => "fleet",
+            Self::Deliveries => "deliveries",
         }
     }
 }

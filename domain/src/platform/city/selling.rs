@@ -57,6 +57,12 @@ pub struct CommissionTax {
 impl CityTerms {
     /// Returns the tax on the commission of a new order. `None` if the platform sells.
     pub fn commission_tax(&self, stamp: &Stamp) -> Option<CommissionTax> {
+        (self.selling.at(stamp.at).seller == Some(Seller::Restaurant))
+            .then(|| self.service_tax(stamp))
+    }
+
+    /// Tax on the platform's services to restaurants.
+    pub(crate) fn service_tax(&self, stamp: &Stamp) -> CommissionTax {
         let (selling, taxes) = (self.selling.at(stamp.at), self.taxes.at(stamp.at));
         let named =
             selling.commission_class.as_deref().filter(|it| taxes.classes.contains_key(*it));
@@ -64,10 +70,7 @@ impl CityTerms {
         let highest = taxes.classes.iter().max_by_key(|(class, rate)| (**rate, *class == STANDARD));
         let highest = highest.filter(|_| stamp.level.has(Rule::GeneralRateOnCommission));
         let class = named.or(highest.map(|(class, _)| class.as_str()));
-        (selling.seller == Some(Seller::Restaurant)).then(|| CommissionTax {
-            class: class.unwrap_or(STANDARD).to_owned(),
-            millionths: taxes.rate(class),
-        })
+        CommissionTax { class: class.unwrap_or(STANDARD).to_owned(), millionths: taxes.rate(class) }
     }
 }
 

@@ -83,6 +83,8 @@ struct Scheme {
     allowed: i64,
     paid: i64,
     overpaid: i64,
+    /// Credit that the operator has given the shop.
+    credit: i64,
 }
 
 impl Scheme {
@@ -125,7 +127,7 @@ impl Scheme {
         let balances = self.script.city.balances.values();
         let cash = balances.filter(|it| matches!(it.holder, Holder::CourierCash(_)));
         let trusted: i64 = cash.map(|it| it.amount.0.min(10 * ALLOWANCE)).sum();
-        let limit = self.collected.values().sum::<i64>() + trusted + self.allowed;
+        let limit = self.collected.values().sum::<i64>() + trusted + self.allowed + self.credit;
         self.overpaid = self.overpaid.max(self.paid - limit);
     }
 
@@ -274,4 +276,84 @@ fn support_cannot_record_the_debt_or_cash_for_which_their_own_pay_waits() {
     });
     let outcome = scheme.script.propose(at, lines.remove(0).0, Command::Books(Box::new(wish)));
     assert_eq!(outcome.verdict, Verdict::No(Rejection::OwnMatter));
+}
+
+const CREDIT: i64 = 1_500;
+/// Orders that the shop enters or carries itself.
+const SHOP_ORDERS: [&str; 9] = [
+    "hire # at r1 tip 900",
+    "hire # at r1 collect 50000",
+    "hire # at r1; rehire # tip 5000; rehire # collect 400 tip 700",
+    "shop r1 city; phone_order # at r1 cash: 2 gold",
+    "shop r1 both; phone_order # at r1 cash: 2 gold; pass_on #",
+    "shop r1 both; place # at r1 by @ cash tip 500: 2 gold",
+    "shop r1 both; place # at r1 by @ cash coupon OURS: 1 gold",
+    "shop r1 both; place # at r1 by @ tip 500: 1 gold",
+    "shop r1 both; place # at r1 by @ cash: 1 gold; accept # by r1; pass_on #",
+];
+const SHOP_ENDS: [&str; 5] = [
+    "FETCH; unhire #",
+    "FETCH; WAIT; unhire #",
+    "bring # delivered",
+    "bring # out; WAIT; bring # absent",
+    "bring # out; WAIT; due -; WAIT; due -",
+];
+
+fn shop_plots() -> impl Strategy<Value = Vec<(&'static str, &'static str, Vec<&'static str>)>> {
+    let afterwards = Vec::from_iter(AFTERWARDS.into_iter().filter(|it| !it.contains("GOODWILL")));
+    vec(
+        (
+            select(&SHOP_ORDERS[..]),
+            select([&ENDS[..], &SHOP_ENDS].concat()),
+            vec(select(afterwards), 0..3),
+        ),
+        1..7,
+    )
+}
+
+/// Plays a plot in a city that enforces `limit`, and returns the loss beyond [`CREDIT`].
+fn overpaid_to_shop(
+    plot: &[(&str, &str, Vec<&str>)],
+    limit: i64,
+    forgets: Option<UncollectedCause>,
+) -> i64 {
+    let mut scheme = Scheme { credit: CREDIT, forgets, ..Scheme::default() };
+    scheme.play(&format!("{START}; credit r1 limit {limit}"));
+    for (number, (order, end, afterwards)) in plot.iter().enumerate() {
+        for lines in [*order, "pay #; accept # by r1; start # by r1", end].iter().chain(afterwards)
+        {
+            let id = scheme.script.order_id(&format!("o{number}"));
+            if lines == order || scheme.script.city.orders.contains_key(&id) {
+                scheme.play(
+                    &lines
+                        .replace("FETCH", FETCH)
+                        .replace('@', "new-#")
+                        .replace('#', &format!("o{number}")),
+                );
+            }
+        }
+    }
+    scheme.run();
+    scheme.overpaid
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(300))]
+
+    #[test]
+    fn colluding_shop_gains_at_most_its_credit_from_orders_of_its_own(plot in shop_plots()) {
+        prop_assert_eq!(overpaid_to_shop(&plot, CREDIT, None), 0);
+    }
+}
+
+#[test]
+fn colluding_shop_finds_a_missing_credit_limit_and_each_planted_defect() {
+    use UncollectedCause::*;
+    for (limit, cause) in
+        [(1_000_000, None), (CREDIT, Some(CashWithCourier)), (CREDIT, Some(Coupon))]
+    {
+        let mut runner = TestRunner::deterministic();
+        let mut all = (0..300).map(|_| shop_plots().new_tree(&mut runner).unwrap().current());
+        assert!(all.any(|plot| overpaid_to_shop(&plot, limit, cause) > 0), "{cause:?}");
+    }
 }

@@ -144,6 +144,8 @@ impl OrderCase {
         let (kitchen, courier) = doings(situation);
         let restaurant = QualitySubject::Restaurant(self.order().restaurant_id);
         match kitchen {
+            // A kitchen could raise its score with orders of its own.
+            _ if self.order().is_courier_request() || self.order().kind.by_kitchen => {}
             EndRole::Nothing => {}
             EndRole::Done => {
                 self.count_work(city, restaurant, QualityCounter::Orders)?;

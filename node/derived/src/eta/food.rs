@@ -60,7 +60,8 @@ impl FoodTimes<'_> {
     pub(super) fn of_order(&self, order: &Order) -> Estimate {
         let Self { model, now, .. } = *self;
         let found = self.facts_of(order);
-        let is_learnt = model.has_learnt() && order.when == OrderTiming::Asap;
+        let is_learnt =
+            model.has_learnt() && order.when == OrderTiming::Asap && !order.is_courier_request();
         if let Some((facts, steps)) = found.as_ref().filter(|_| is_learnt && !was_repeated(order)) {
             let backlog_ms = model.backlog_ms(order.restaurant_id, now);
             let now = now.ms_since(order.placed_at) as f64;

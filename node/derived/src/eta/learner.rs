@@ -279,6 +279,10 @@ impl Learner {
     /// Extracts the data for the statistics from an order. `None` unless it was completed in the
     /// usual way, and if the restaurant is not in memory.
     fn read(&self, view: &CityView, order: &Order) -> Option<FinishedOrder> {
+        // Their times were chosen or reported by the shop alone.
+        if order.is_courier_request() || order.kind.own.is_some() {
+            return None;
+        }
         if order.status.state() != OrderState::Completed || was_repeated(order) {
             return None;
         }

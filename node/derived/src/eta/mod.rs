@@ -19,6 +19,14 @@ mod shortage;
 mod statistics;
 mod steady;
 mod survey;
+
+/// Estimates the arrival of a restaurant's own delivery from the times that it has stated.
+fn own_arrival(order: &Order, ride_ms: i64, now: Timestamp) -> Arrival {
+    let left = order.timeline.iter().rfind(|it| it.what == StepKind::Order(OrderState::HandedOff));
+    let leaves_at = left.map(|it| it.at).or(order.ready_at.map(|at| at.max(now)));
+    let from = leaves_at.map_or(order.promised.from, |at| at.plus_ms(ride_ms)).max(now).0;
+    arrival([from, from + ASAP_WINDOW_MS, from, from, from + ASAP_WINDOW_MS], None)
+}
 #[cfg(test)]
 mod tests;
 
@@ -32,7 +40,7 @@ use api::orders::{Arrival, WaitsFor};
 use api::wire::Time;
 use arc_swap::ArcSwap;
 use domain::delivery::Delivery;
-use domain::order::{ASAP_WINDOW_MS, Order, travel_ms};
+use domain::order::{ASAP_WINDOW_MS, Order, OrderState, StepKind, travel_ms};
 use domain::time::Timestamp;
 use food::is_awaited;
 use geo_index::Couriers;
@@ -155,6 +163,9 @@ impl Eta {
     pub fn arrival(&self, order: &Order, delivery: Option<&Delivery>) -> Option<Arrival> {
         if order.status.state().is_terminal() {
             return None;
+        }
+        if let Some(ride) = order.kind.own.filter(|_| delivery.is_none()) {
+            return Some(own_arrival(order, ride.ride_ms, self.clock.now()));
         }
         if delivery.is_some_and(|it| it.status.holder().is_none()) {
             self.project_town();

@@ -81,6 +81,9 @@ impl Eta {
             return None;
         }
         let (restaurant, survey) = (self.kitchens.get(wanted.restaurant_id)?, self.survey());
+        if wanted.destination.as_ref().and(restaurant.own_ride_ms()).is_some() {
+            return None;
+        }
         let (facts, food, load) = survey.requested(&restaurant, wanted);
         let window = if wanted.destination.is_some() {
             self.project_town();
@@ -162,7 +165,7 @@ impl Survey<'_> {
     }
 
     /// Finds the window for a new delivery. One with an id also joins the queue.
-    fn promised(&self, load: Load, order_id: Option<OrderId>) -> [f64; 2] {
+    pub(super) fn promised(&self, load: Load, order_id: Option<OrderId>) -> [f64; 2] {
         let load = Arc::new(Load { order_id: order_id.or(Some(QUOTED)), ..load });
         let (supply, now) = (&self.eta.projector.supply, self.moment());
         let found = match order_id {

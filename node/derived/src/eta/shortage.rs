@@ -11,8 +11,9 @@ use crate::supply::{Availability, Load, MINUTE, Presence, straight_ms};
 use api::restaurants::{CourierShortage, ShortageCause};
 use domain::city::DispatchTerms;
 use domain::delivery::{Delivery, DeliveryState};
-use domain::limits::SLOT_MS;
-use domain::order::{Fulfilment, Order, OrderRequest, OrderTiming, travel_ms};
+use domain::limits::{FORECAST_MS, SLOT_MS};
+use domain::order::{Fulfilment, Order, OrderRequest, OrderTiming, RelativeWindow, travel_ms};
+use domain::position::Position;
 use domain::restaurant::Restaurant;
 use domain::time::{MINUTE_MS, Timestamp};
 use std::sync::Arc;
@@ -45,10 +46,45 @@ impl Pace {
 }
 
 impl Eta {
+    /// Estimates a courier request: its arrival from `ready_at` on, and a shortage.
+    pub fn of_request(
+        &self,
+        shop: &Restaurant,
+        door: Position,
+        ready_at: Timestamp,
+        portions: u32,
+    ) -> (RelativeWindow, Option<ShortageCause>) {
+        self.project_town();
+        let survey = self.survey();
+        let load = Load {
+            drop: survey.point(door),
+            portions,
+            ready: ready_at.0 as f64,
+            ready_error_ms: 0.0,
+            ..survey.small_load(shop, 0)
+        };
+        let is_later = load.ready > survey.moment() + 3.0 * CHECKOUT_MS;
+        let way_ms = travel_ms(load.pickup.metres_to(load.drop) as u32);
+        let [from_ms, to_ms] = if is_later {
+            [way_ms, way_ms + SLOT_MS]
+        } else {
+            survey
+                .promised(load.clone(), None)
+                .map(|at| (at as i64 - ready_at.0).clamp(0, FORECAST_MS))
+        };
+        (
+            RelativeWindow { from_ms, to_ms },
+            survey.fits_no_vehicle(&load).or_else(|| survey.shortage(load, is_later)),
+        )
+    }
+
     /// Shortage for a restaurant in a list. `None` if there is none, or it delivers nothing then.
     pub fn listed_shortage(&self, door: &Door<'_>, seen: &Listing<'_>) -> Option<CourierShortage> {
         let (question, distance_m) = (door.question(), seen.to.distance_m);
-        if question.fulfilment == Fulfilment::Pickup || !seen.state.open {
+        if question.fulfilment == Fulfilment::Pickup
+            || !seen.state.open
+            || seen.kitchen.restaurant.own_ride_ms().is_some()
+        {
             return None;
         }
         let mut why = seen.kitchen.pace.as_ref()?.shortage(distance_m);
@@ -76,7 +112,7 @@ impl Eta {
         restaurant: &Restaurant,
         wanted: &OrderRequest,
     ) -> Option<ShortageCause> {
-        if wanted.fulfilment == Fulfilment::Pickup {
+        if wanted.fulfilment == Fulfilment::Pickup || restaurant.own_ride_ms().is_some() {
             return None;
         }
         self.project_town();
@@ -97,6 +133,9 @@ impl Eta {
         distance_m: u32,
         wanted: Option<&OrderRequest>,
     ) {
+        if restaurant.own_ride_ms().is_some() {
+            return;
+        }
         self.project_town();
         let survey = self.survey();
         let load = match wanted {

@@ -17,6 +17,9 @@ impl Kitchens {
     pub fn any_delivers(&self, at: Timestamp) -> bool {
         let table = self.table.load();
         let context = (&*self.time_zone, table.terms.as_deref());
-        table.all().any(|(_, kitchen)| kitchen.state(Fulfilment::Delivery, at, context).open)
+        table.all().any(|(_, kitchen)| {
+            kitchen.restaurant.own_ride_ms().is_none()
+                && kitchen.state(Fulfilment::Delivery, at, context).open
+        })
     }
 }

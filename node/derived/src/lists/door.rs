@@ -366,7 +366,9 @@ impl<'a> Door<'a> {
 
     fn offer(&self, kitchen: &Kitchen) -> Option<&Offer> {
         let Occasion { fulfilment, at, .. } = self.question;
-        self.table.offers.of(kitchen.id, fulfilment, at).map(Arc::as_ref)
+        // The city's offers of free delivery do not apply where the restaurant delivers.
+        let by = kitchen.departure(at).own_ride_ms.map_or(fulfilment, |_| Fulfilment::Pickup);
+        self.table.offers.of(kitchen.id, by, at).map(Arc::as_ref)
     }
 
     fn to(&self, kitchen: &Kitchen) -> Trip {
@@ -384,7 +386,11 @@ impl<'a> Door<'a> {
         }
         let (most_m, has_area) = match self.question.fulfilment {
             Fulfilment::Pickup => (PICKUP_RADIUS_M, false),
-            Fulfilment::Delivery if self.way.is_none() => return None,
+            Fulfilment::Delivery
+                if self.way.is_none() && kitchen.restaurant.own_ride_ms().is_none() =>
+            {
+                return None;
+            }
             Fulfilment::Delivery => (spot.reach_m, spot.has_area()),
         };
         let [east_m, north_m] = [spot.east_m - self.here[0], spot.north_m - self.here[1]];

@@ -480,7 +480,10 @@ fn opens_alike(one: &Restaurant, other: &Restaurant) -> bool {
 /// Whether two versions of a restaurant's record would be sorted to the same place in every list.
 fn stand_alike(one: &Restaurant, other: &Restaurant) -> bool {
     let rating = |it: &Restaurant| (it.rating_sum, it.rating_count);
-    opens_alike(one, other) && rating(one) == rating(other) && one.profile == other.profile
+    opens_alike(one, other)
+        && rating(one) == rating(other)
+        && one.profile == other.profile
+        && one.shop == other.shop
 }
 
 /// Rounds a distance up to whole metres.

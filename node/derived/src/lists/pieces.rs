@@ -62,6 +62,7 @@ pub fn summary(
         rating: rating(restaurant.rating_sum, restaurant.rating_count),
         rating_count: restaurant.rating_count,
         sample: profile.sample,
+        delivers_itself: restaurant.own_ride_ms().is_some(),
         description: profile.description.clone(),
         picture: profile.picture.map(|hash| Picture::in_city(hash, slug)),
         dish_picture: None,

@@ -91,7 +91,7 @@ impl Spot {
         let restaurant = &kitchen.restaurant;
         let profile = &restaurant.profile;
         let [east_m, north_m] = area.metres(profile.position);
-        let may_be_found = restaurant.may_sell() && area.contains(profile.position);
+        let may_be_found = restaurant.is_listed() && area.contains(profile.position);
         let reach_m = if may_be_found { profile.delivery_radius_m as f32 } else { -1.0 };
         let mut flags = if profile.delivery_area.is_some() { HAS_AREA } else { 0 };
         flags |= if kitchen.cards_so_far().is_some_and(|it| it.varies) { DISHES_VARY } else { 0 };

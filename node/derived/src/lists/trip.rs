@@ -39,12 +39,21 @@ pub struct Departure {
     preparation_ms: i64,
     /// Additional time while the kitchen is busy.
     busy_ms: i64,
+    /// Time to any door. `None` if the city delivers.
+    pub(super) own_ride_ms: Option<i64>,
 }
 
 impl Departure {
     pub fn of(restaurant: &Restaurant, at: Timestamp) -> Self {
         let Profile { position, delivery_fee, minimum, preparation_ms, .. } = restaurant.profile;
-        Self { position, delivery_fee, minimum, preparation_ms, busy_ms: restaurant.busy_ms_at(at) }
+        Self {
+            position,
+            delivery_fee,
+            minimum,
+            preparation_ms,
+            busy_ms: restaurant.busy_ms_at(at),
+            own_ride_ms: restaurant.own_ride_ms(),
+        }
     }
 
     /// Adds the extra time of a disruption.
@@ -106,6 +115,12 @@ impl Trip {
         way: Option<&TripFee>,
     ) -> Self {
         let distance_m = distance_m(from.position, place);
+        if let Some(ride_ms) = from.own_ride_ms.filter(|_| fulfilment == Fulfilment::Delivery) {
+            return Self {
+                fee: from.delivery_fee,
+                ..Self::of(&from.later(ride_ms), None, place, Fulfilment::Pickup, None)
+            };
+        }
         let fee = match fulfilment {
             Fulfilment::Pickup => Money::ZERO,
             // If the fee cannot be computed, every quote is rejected. The list shows the
@@ -128,6 +143,7 @@ impl Trip {
 
     /// Replaces the fee of a delivery with that for these metres by road, if they are known.
     pub fn by_road(self, from: &Departure, way: Option<&TripFee>, road_m: Option<u32>) -> Self {
+        let way = way.filter(|_| from.own_ride_ms.is_none());
         let fee = way.and_then(|way| way.fee(from.minimum, road_m?, from.delivery_fee));
         fee.map_or(self, |fee| Self { fee, is_lowest_fee: false, ..self })
     }
@@ -141,6 +157,7 @@ impl Trip {
         fulfilment: Fulfilment,
     ) -> Self {
         let ride_m = (fulfilment == Fulfilment::Delivery).then_some(self.distance_m);
+        let pace = pace.filter(|_| ride_m.and(from.own_ride_ms).is_none());
         let with_busy = |ms: i64| whole_minutes(ms.saturating_add(from.busy_ms));
         let window_minutes = self.minutes.map(|minutes| match pace {
             Some(pace) => pace.window_ms(ride_m).map(with_busy),

@@ -8,7 +8,7 @@ use api::wire::Time;
 use domain::calendar::local_minute;
 use domain::delivery::DeliveryState;
 use domain::ids::CourierId;
-use domain::order::{Fulfilment, OrderState, OrderTiming, StepKind};
+use domain::order::{OrderState, OrderTiming, StepKind};
 use domain::time::{HOUR_MS, MINUTE_MS, Timestamp};
 use storage::{CityView, Error, PAGE};
 
@@ -111,7 +111,7 @@ fn booked_slots(view: &CityView) -> Result<Vec<Timestamp>, Error> {
     let (mut slots, mut before) = (Vec::new(), None);
     for _ in 0..OPEN_ORDERS / PAGE {
         let page = view.orders(&open, before, PAGE)?;
-        for order in page.orders.iter().filter(|it| it.fulfilment == Fulfilment::Delivery) {
+        for order in page.orders.iter().filter(|it| it.delivery_id.is_some()) {
             if let OrderTiming::Slot { start } = order.when {
                 slots.push(start);
             }

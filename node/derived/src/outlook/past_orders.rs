@@ -2,7 +2,7 @@
 //! only a sample of them is decoded.
 
 use super::demand::{DemandMemory, LocalHour, SampledOrder};
-use domain::order::{Fulfilment, OrderTiming};
+use domain::order::OrderTiming;
 use domain::time::{DAY_MS, HOUR_MS, Timestamp};
 use std::collections::BTreeMap;
 use storage::{CityView, Error, Reader};
@@ -71,7 +71,7 @@ pub(super) fn sample_hour(
     let mut sample = Vec::new();
     for group in ids.chunks(ids.len().div_ceil(SAMPLE).max(1)) {
         let order = view.order(group[0].1)?;
-        let order = order.filter(|it| it.fulfilment == Fulfilment::Delivery && it.was_placed());
+        let order = order.filter(|it| it.delivery_id.is_some() && it.was_placed());
         let Some(order) = order else { continue };
         let (due_at, is_scheduled) = match order.when {
             OrderTiming::Asap => (order.placed_at, false),

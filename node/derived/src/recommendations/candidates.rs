@@ -21,7 +21,7 @@ impl Recommender<'_> {
     ) -> Result<Vec<Recommendation>, storage::Error> {
         let restaurant = &kitchen.restaurant;
         let is_blocked = restaurant.profile.sample && self.facts.blocks_samples();
-        let sells = restaurant.may_sell() && !is_blocked;
+        let sells = restaurant.is_listed() && !is_blocked;
         let Some(menu) = self.view.menu_graph(kitchen.id)?.filter(|_| sells) else {
             return Ok(Vec::new());
         };

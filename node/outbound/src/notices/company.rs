@@ -4,6 +4,7 @@ use super::OutgoingMessage;
 use super::labels::Label;
 use super::people::People;
 use super::placeholders::{Language, written};
+use crate::links::OrderLink;
 use api::apps::LEGAL;
 use api::texts::one_line;
 use domain::city::Seller;
@@ -73,6 +74,10 @@ impl People<'_> {
                 let link = format!("{url}/app/order/{id}{page}?city={city}");
                 message.text = format!("{}\n\n{}:\n{link}", message.text, label.text(language));
             }
+        }
+        if let Some(id) = notice.about.order_id.filter(|_| notice.kind.has_guest_link()) {
+            message.text =
+                format!("{} {}", message.text, OrderLink::Tracking.url(self.facts, self.vault, id));
         }
         let confirmed = notice.about.order_id.filter(|_| notice.kind == NoticeKind::OrderConfirmed);
         let Some(order) = confirmed.map(|id| self.view.order(id)).transpose()?.flatten() else {

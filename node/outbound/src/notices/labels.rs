@@ -55,6 +55,16 @@ labels! {
         "Frais de service";
     SmallOrder: "Small order fee" "Mindermengenzuschlag" "Recargo por pedido pequeño"
         "Taxa de encomenda pequena" "Frais de petite commande";
+    OrderNow: "Order now" "Jetzt bestellen" "Pedir ahora" "Encomendar" "Commander";
+    Hours: "Opening hours" "Öffnungszeiten" "Horario" "Horário" "Horaires";
+    Closed: "closed" "geschlossen" "cerrado" "fechado" "fermé";
+    Weekdays: "Mon Tue Wed Thu Fri Sat Sun" "Mo Di Mi Do Fr Sa So" "lun mar mié jue vie sáb dom"
+        "seg ter qua qui sex sáb dom" "lun mar mer jeu ven sam dim";
+    NoPage: "This restaurant takes no orders here. Please check the link, or ask there."
+        "Dieses Restaurant nimmt hier keine Bestellungen an. Bitte den Link prüfen oder nachfragen."
+        "Este restaurante no acepta pedidos aquí. Revise el enlace o pregunte allí."
+        "Este restaurante não aceita encomendas aqui. Verifique a ligação ou pergunte lá."
+        "Ce restaurant ne prend pas de commandes ici. Vérifiez le lien ou contactez-le.";
     Bag: "Bag" "Tüte" "Bolsa" "Saco" "Sac";
     Tax: "Tax" "Steuer" "Impuestos" "Imposto" "Taxes";
     TaxIncluded: "Tax included" "Enthaltene Steuer" "Impuestos incluidos" "Imposto incluído"

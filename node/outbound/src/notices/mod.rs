@@ -30,7 +30,7 @@ pub use health::{Permit, ProviderProblem};
 pub use invitations::invitation_text;
 pub use labels::Label;
 pub use people::{People, house};
-pub use placeholders::Language;
+pub use placeholders::{Language, written};
 pub use providers::{ProviderSecrets, Providers};
 pub use push::{PushDetails, Subscription, SubscriptionError};
 pub use receipt::PushReceipt;

@@ -310,7 +310,7 @@ impl People<'_> {
         kind: NoticeKind,
         about: &NoticeDetails,
     ) -> Result<Option<String>, storage::Error> {
-        let (NoticeKind::CourierCalling, Some(id)) = (kind, about.order_id) else {
+        let Some(id) = about.order_id.filter(|_| kind.uses_order_phone()) else {
             return Ok(None);
         };
         let phone = self.view.order(id)?.and_then(|it| OrderContact::of(self.vault, &it).phone);

@@ -115,7 +115,7 @@ fn hour(at: Timestamp, time_zone: &str) -> String {
 }
 
 /// Formats an amount in a language.
-pub(super) fn written(money: Money, currency: &str, language: Language) -> String {
+pub fn written(money: Money, currency: &str, language: Language) -> String {
     let decimals = decimals(currency);
     let sign = if money.0 < 0 { "-" } else { "" };
     let digits = format!("{:0width$}", money.0.unsigned_abs(), width = decimals + 1);

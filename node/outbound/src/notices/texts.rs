@@ -477,6 +477,41 @@ texts! {
         pt "A encomenda {number} ainda está a caminho. Foi dada como entregue por engano."
         fr "La commande {number} est encore en route. Elle a été dite livrée par erreur."
     }
+    GuestPay {
+        en "Please pay order {number} here:"
+        de "Bitte Bestellung {number} hier bezahlen:"
+        es "Pague el pedido {number} en:"
+        pt "Pague a encomenda {number} aqui:"
+        fr "Payez la commande {number} ici :"
+    }
+    GuestAccepted {
+        en "Order {number} is accepted:"
+        de "Bestellung {number} ist angenommen:"
+        es "Pedido {number} aceptado:"
+        pt "Encomenda {number} aceite:"
+        fr "Commande {number} acceptée :"
+    }
+    GuestUnderWay {
+        en "Delivery {number} is on its way:"
+        de "Lieferung {number} ist unterwegs:"
+        es "La entrega {number} va de camino:"
+        pt "A entrega {number} vai a caminho:"
+        fr "Livraison {number} en route :"
+    }
+    GuestEnded {
+        en "Your order {number} by telephone was cancelled."
+        de "Ihre telefonische Bestellung {number} wurde storniert."
+        es "Su pedido {number} por teléfono se ha cancelado."
+        pt "A sua encomenda {number} por telefone foi cancelada."
+        fr "Votre commande {number} par téléphone est annulée."
+    }
+    KitchenOverdue {
+        en "Has order {number} arrived? Please report it."
+        de "Ist Bestellung {number} angekommen? Bitte melden."
+        es "¿Ha llegado el pedido {number}? Confírmelo."
+        pt "A encomenda {number} já chegou? Confirme, por favor."
+        fr "La commande {number} est-elle arrivée ? Merci de le signaler."
+    }
     VoucherGiven {
         en "You have a voucher for {amount}. You find it at your next checkout."
         de "Sie haben einen Gutschein über {amount}. Sie finden ihn beim nächsten Bezahlen."

@@ -35,6 +35,8 @@ pub struct Vault {
     city: CityKeys,
     people: People,
     doubt: Arc<RwLock<Option<String>>>,
+    /// Key of an account that the request at hand is about to create.
+    newcomer: Option<Arc<(AccountId, peers::NewKey)>>,
 }
 
 impl Deref for Vault {
@@ -48,7 +50,13 @@ impl Deref for Vault {
 impl Vault {
     /// Creates a vault from the city's keys and the encryption keys of people.
     pub fn new(city: CityKeys, people: People) -> Self {
-        Self { city, people, doubt: Arc::default() }
+        Self { city, people, doubt: Arc::default(), newcomer: None }
+    }
+
+    /// Returns a vault that also encrypts for an account that does not exist yet.
+    #[must_use]
+    pub fn with_newcomer(&self, id: AccountId, key: peers::NewKey) -> Self {
+        Self { newcomer: Some(Arc::new((id, key))), ..self.clone() }
     }
 
     /// Reason why this node's configured secrets seem to differ from those of the other nodes.
@@ -84,6 +92,9 @@ impl Vault {
     /// # Errors
     /// As [`Self::seal`].
     pub fn seal_bytes(&self, owner: AccountId, plain: &[u8]) -> Result<Sealed, SealError> {
+        if let Some((_, new)) = self.newcomer.as_deref().filter(|it| it.0 == owner) {
+            return Ok(self.people.close(&new.key, owner, plain)?);
+        }
         match self.people.seal(owner, plain)? {
             Some(sealed) => Ok(sealed),
             // The founder and accounts of the first release have no key of their own.

@@ -141,7 +141,7 @@ pub enum StoreKeyError {
 pub struct NewKey {
     /// Id of the key. The account's record refers to the key by this id.
     pub name: KeyName,
-    key: LessSafeKey,
+    pub(super) key: LessSafeKey,
     people: People,
 }
 

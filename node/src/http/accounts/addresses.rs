@@ -245,7 +245,7 @@ pub(crate) fn destination(
 }
 
 /// Validates an address and returns its position. `at` is the pointer to it in the body.
-fn checked(at: &str, address: &Address) -> ApiResult<Position> {
+pub(crate) fn checked(at: &str, address: &Address) -> ApiResult<Position> {
     let position = params::point(&format!("{at}/point"), address.point)?;
     let lines = &address.lines;
     if lines.trim().is_empty() || lines.chars().count() > TEXT_LETTERS {

@@ -194,6 +194,13 @@ fn assigned(
     let door = render::address(vault, &order);
     let contact = contact::seen_by(view, vault, &order, OrderAudience::Courier)?;
     let (label, door_note) = door.map_or((None, None), |d| (Some(d.lines), d.door_note));
+    // The note of a courier request is for the courier, and released apps show this field.
+    let note = order
+        .parcel()
+        .and_then(|_| vault.open(order.customer_id, &order.note))
+        .filter(|it| !it.is_empty());
+    let door_note =
+        door_note.into_iter().chain(note).reduce(|first, next| format!("{first} · {next}"));
     stops.push(shape::RouteStop {
         kind: shape::StopKind::Drop,
         point: delivery.drop.into(),
@@ -205,6 +212,9 @@ fn assigned(
         from_courier: false,
     });
     Ok(shape::AssignedDelivery {
+        cash: terms.cash,
+        min_age: order.parcel().map(|it| it.min_age).filter(|it| *it > 0),
+        is_request: order.is_courier_request(),
         conversation: conversation(view, vault, &order, MessageParty::Courier)?,
         delivery_id: delivery.id,
         order_id: delivery.order_id,

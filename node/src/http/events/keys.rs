@@ -57,7 +57,8 @@ pub(super) async fn make(
     reads: Reads,
     KeyedJson { body, key, request }: KeyedJson<shape::NewKey>,
 ) -> ApiResult<impl IntoResponse> {
-    let shape::NewKey { label, scopes, fleet, restaurant_id, expires_at, replaces } = body;
+    let shape::NewKey { label, scopes, fleet, deliveries, restaurant_id, expires_at, replaces } =
+        body;
     name("/label", &label)?;
     let owner = owner(restaurant_id);
     let key = Key::or_drawn(key, &vault)?;
@@ -69,7 +70,12 @@ pub(super) async fn make(
         owner,
         label,
         secret: hash,
-        scopes: scopes.into_iter().map(scope).chain(fleet.then_some(Scope::Fleet)).collect(),
+        scopes: scopes
+            .into_iter()
+            .map(scope)
+            .chain(fleet.then_some(Scope::Fleet))
+            .chain(deliveries.then_some(Scope::Deliveries))
+            .collect(),
         expires_at: expires_at.map(|at| at.0),
         replaces,
         request,
@@ -148,6 +154,7 @@ pub(super) fn shown(owner: KeyOwner, key: &ApiKey) -> shape::Key {
         label: key.label.clone(),
         scopes: key.scopes.iter().filter_map(|scope| scope_shown(*scope)).collect(),
         fleet: key.scopes.contains(&Scope::Fleet),
+        deliveries: key.scopes.contains(&Scope::Deliveries),
         restaurant_id: owner.restaurant_id(),
         made_by: key.made_by,
         made_at: Time(key.made_at),
@@ -173,6 +180,6 @@ fn scope_shown(scope: Scope) -> Option<shape::KeyScope> {
         Scope::Stock => shape::KeyScope::Stock,
         Scope::Webhooks => shape::KeyScope::Webhooks,
         Scope::Events => shape::KeyScope::Events,
-        Scope::Fleet => return None,
+        Scope::Deliveries | Scope::Fleet => return None,
     })
 }

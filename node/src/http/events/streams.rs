@@ -266,7 +266,7 @@ pub(super) async fn followed(
         OrderAudience::Courier => Viewer::Person(person.account.id, person.account.courier),
     };
     // A courier does not get the position, since the delivery may pass to another courier.
-    let has_map = order.delivery_id.is_some() && eyes != OrderAudience::Courier;
+    let has_map = order.destination.is_some() && eyes != OrderAudience::Courier;
     let on_map =
         has_map.then(|| CourierTracker::new(tracking, &source.reader, order.id, eyes.into()));
     let which = EventFilter::of_order(viewer, order.id);

@@ -133,7 +133,7 @@ pub(super) async fn confirmations(
 }
 
 /// Derives the id of a payment from the order and the idempotency key.
-fn named(
+pub(super) fn named(
     city: CityNumber,
     customer: AccountId,
     order_id: OrderId,

@@ -12,8 +12,10 @@ use domain::account::OperatorRole;
 use domain::ids::AccountId;
 use domain::order::{Fulfilment, Order, OrderState};
 use domain::sealed::Sealed;
+use node_outbound::links::OrderLink;
 use node_people::contacts::{Contacts, OrderContact, phone_of};
 use node_people::vault::Vault;
+use node_process::facts::CityFacts;
 use storage::CityView;
 
 /// Normalises the field `phone` of a request. `None` if it is blank.
@@ -50,7 +52,7 @@ pub(super) fn sealed(
 
 /// Returns the contact of an order, with the account's name if no other was given. The account's
 /// number never stands in: its owner has not agreed to pass it on.
-fn with_name(view: &CityView, vault: &Vault, order: &Order) -> ApiResult<OrderContact> {
+pub(crate) fn with_name(view: &CityView, vault: &Vault, order: &Order) -> ApiResult<OrderContact> {
     let mut contact = OrderContact::of(vault, order);
     if contact.recipient.is_none() {
         let account = view.account(order.customer_id)?;
@@ -81,21 +83,37 @@ pub(crate) fn seen_by(
     }
 }
 
-/// Adds the contact of a running pickup order, if the reader works at its restaurant.
+/// Adds the links, and the contact that staff need while they hand the order over themselves or
+/// have entered it.
 pub(super) fn add_for_staff(
+    facts: &CityFacts,
     view: &CityView,
     vault: &Vault,
     order: &Order,
     reader: AccountId,
     shown: &mut shape::Order,
 ) -> ApiResult<()> {
-    if order.fulfilment == Fulfilment::Pickup
-        && order.came_to_the_kitchen()
-        && !order.status.state().is_terminal()
-        && view.account(reader)?.is_some_and(|it| it.staff.contains_key(&order.restaurant_id))
+    if order.status.state().is_terminal()
+        || (order.fulfilment != Fulfilment::Pickup && shown.kind.is_none())
     {
+        return Ok(());
+    }
+    let Some(reader) = view.account(reader)? else { return Ok(()) };
+    let (by_kitchen, is_own) = (order.kind.by_kitchen, order.is_own_delivery());
+    let is_staff = reader.staff.contains_key(&order.restaurant_id)
+        && (by_kitchen || order.came_to_the_kitchen());
+    if is_staff && (order.fulfilment == Fulfilment::Pickup || by_kitchen || is_own) {
         let contact = with_name(view, vault, order)?;
         (shown.phone, shown.recipient) = (contact.phone, contact.recipient);
+        shown.address = super::render::address(vault, order);
+    }
+    if let Some(kind) = &mut shown.kind {
+        let speaks_for_guest = (is_staff && by_kitchen)
+            || (order.is_for_guest() && reader.operator >= Some(OperatorRole::Support));
+        kind.tracking_url =
+            speaks_for_guest.then(|| OrderLink::Tracking.url(facts, vault, order.id));
+        kind.carry_url =
+            (is_staff && is_own).then(|| OrderLink::Carrying.url(facts, vault, order.id));
     }
     Ok(())
 }
@@ -148,4 +166,13 @@ pub(crate) fn add_names(
         });
     }
     Ok(())
+}
+
+/// True if this audience sees the address of an ordinary order.
+pub(super) fn sees_door(order: &Order, eyes: OrderAudience) -> bool {
+    match eyes {
+        OrderAudience::Customer | OrderAudience::Operator => true,
+        OrderAudience::Courier => !order.status.state().is_terminal(),
+        OrderAudience::Kitchen => false,
+    }
 }

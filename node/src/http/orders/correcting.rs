@@ -48,7 +48,7 @@ pub(super) struct CorrectionContext {
 }
 
 /// Hashes the idempotency key of a request. Without one, the request counts as a new one.
-pub(super) fn request_key(
+pub(crate) fn request_key(
     vault: &Vault,
     sender: AccountId,
     key: Option<String>,
@@ -74,8 +74,9 @@ impl CorrectionContext {
     pub(super) async fn order(&self) -> ApiResult<Arc<Order>> {
         let (view, account) = (self.reads.newest().await?.view, &self.person.account);
         let (order, eyes) = visible(&view, account, &self.order_id)?;
-        let may =
-            eyes == OrderAudience::Customer || account.operator >= Some(OperatorRole::Support);
+        let may = eyes == OrderAudience::Customer
+            || (eyes == OrderAudience::Kitchen && order.kind.by_kitchen)
+            || account.operator >= Some(OperatorRole::Support);
         if may { Ok(order) } else { Err(Rejection::Forbidden.into()) }
     }
 

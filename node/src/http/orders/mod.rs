@@ -5,14 +5,15 @@ mod basket_input;
 mod cancellations;
 pub(crate) mod claims;
 pub(crate) mod contact;
-mod correcting;
+pub(crate) mod correcting;
 mod corrections;
 mod coupon_guesses;
 pub(crate) mod endings;
+mod kind;
 mod kitchen;
 mod menu_line;
 pub(crate) mod messages;
-mod placing;
+pub(crate) mod placing;
 mod quotes;
 mod ratings;
 pub(crate) mod render;
@@ -20,7 +21,7 @@ mod reorder;
 mod reviews;
 mod rounded_door;
 pub(super) mod routes;
-mod samples;
+pub(crate) mod samples;
 pub(crate) mod shortage;
 mod substitutions;
 pub(crate) mod tickets;
@@ -239,7 +240,7 @@ pub(super) async fn details(
 ) -> ApiResult<shape::Order> {
     let facts = Arc::<CityFacts>::from_ref(parts);
     let mut answer = render::order(&facts, &parts.vault, view, order, eyes)?;
-    contact::add_for_staff(view, &parts.vault, order, reader, &mut answer)?;
+    contact::add_for_staff(&facts, view, &parts.vault, order, reader, &mut answer)?;
     if let Some(account) = view.account(reader)?
         && let Some(party) = order.party_of(&account, answer.courier_id)
     {
@@ -306,7 +307,9 @@ pub(super) fn visible(
         return Ok((order, OrderAudience::Operator));
     }
     // The kitchen sees no pending orders, nor orders that ended while they were pending.
-    if account.staff.contains_key(&order.restaurant_id) && order.came_to_the_kitchen() {
+    if account.staff.contains_key(&order.restaurant_id)
+        && (order.came_to_the_kitchen() || order.kind.by_kitchen)
+    {
         return Ok((order, OrderAudience::Kitchen));
     }
     let holder = match account.courier {

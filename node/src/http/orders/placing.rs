@@ -19,9 +19,10 @@ use api::orders as shape;
 use axum::extract::{FromRequestParts, State};
 use axum::http::request::Parts;
 use domain::account::Belongings;
-use domain::ids::{CityNumber, OrderId, QuoteId};
+use domain::ids::{AccountId, CityNumber, OrderId, QuoteId};
 use domain::money::Money;
 use domain::order::{Order, OrderContent, PlaceOrder};
+use domain::payment::Method;
 use domain::sealed::Digest;
 use domain::{Command, Rejection, Rule};
 use node_derived::eta::Eta;
@@ -157,13 +158,28 @@ impl PlaceContext {
         request: Digest,
         saved: Option<&Belongings>,
     ) -> ApiResult<Box<PlaceOrder>> {
-        let Self { device, reads, vault, city, kitchens, roads, contacts, .. } = self;
+        let Self { device, reads, vault, city, .. } = self;
         let Customer(person) = &self.customer;
         let customer = person.account.id;
         let method = payment_methods::chosen(vault, reads, customer, saved, body.payment.as_ref())?;
         payment_methods::require_taken(&self.facts, &method)?;
-        let buyer = body.invoice_to.as_ref().map(|to| sealed_buyer(vault, to)).transpose()?;
         let marks = marks_of(vault, *city, &person.account, device, &method);
+        let mut order = self.converted((vault, customer), body, (order_id, request), saved).await?;
+        (order.method, order.marks) = (method, marks);
+        Ok(order)
+    }
+
+    /// Converts a request to a cash order of this customer, whose data the vault can encrypt.
+    pub(crate) async fn converted(
+        &self,
+        (vault, customer): (&Vault, AccountId),
+        body: shape::PlaceOrderRequest,
+        (order_id, request): (OrderId, Digest),
+        saved: Option<&Belongings>,
+    ) -> ApiResult<Box<PlaceOrder>> {
+        let Self { reads, kitchens, roads, contacts, .. } = self;
+        let buyer = body.invoice_to.as_ref().map(|to| sealed_buyer(vault, to)).transpose()?;
+        let from_page = body.from_own_page && reads.here().has_rule(Rule::OrderKinds)?;
         let (note, allergies) = allergies::seal_with_note(vault, reads, customer, &body)?;
         let contact = contact::sealed(vault, contacts, reads, customer, &body)?;
         let phone = contact::typed_phone(contacts, body.phone.as_deref().unwrap_or_default())?;
@@ -184,7 +200,8 @@ impl PlaceContext {
             order_id,
             forecast: None,
             goods,
-            method,
+            from_page,
+            method: Method::Cash,
             saved_revision: None,
             tip,
             note,
@@ -196,7 +213,7 @@ impl PlaceContext {
             pin_at_door,
             pins: vault.draw_pins(order_id, customer)?,
             expected_total,
-            marks,
+            marks: Default::default(),
             request,
         }))
     }
@@ -213,7 +230,7 @@ impl PlaceContext {
 }
 
 /// Converts a rejection. A changed price comes with its receipt.
-pub(super) fn refusal(facts: &CityFacts, why: Rejection) -> ApiError {
+pub(crate) fn refusal(facts: &CityFacts, why: Rejection) -> ApiError {
     let Rejection::PriceChanged { receipt } = why else { return why.into() };
     ApiError::new(Code::PriceChanged)
         .with("receipt", serde_json::json!(render::receipt(facts, &receipt)))

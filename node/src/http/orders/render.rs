@@ -19,9 +19,7 @@ use api::{couriers, orders, restaurants};
 use domain::account::Account;
 use domain::area::Polygon;
 use domain::ids::OrderId;
-use domain::order::{
-    CancelReason, Fault, Fulfilment, Order, OrderStatus, PinKind, RejectReason, StepKind,
-};
+use domain::order::{CancelReason, Fault, Fulfilment, Order, OrderStatus, PinKind, RejectReason};
 use domain::payment::Payment;
 use domain::restaurant::{AvailabilityMode, Restaurant};
 use domain::time::{MINUTE_MS, Timestamp};
@@ -283,7 +281,6 @@ fn without_allergies(
     let payment = view.payment(order.payment_id)?.ok_or_else(|| half(order.id))?;
     let delivery = delivery_of(view, order)?;
     let StateDetails { accept_by, reject_reason, cancel_reason, fault } = particulars(order.status);
-    let carries = eyes == OrderAudience::Courier && !order.status.state().is_terminal();
     let sees_alert = matches!(eyes, OrderAudience::Kitchen | OrderAudience::Operator);
     let sees_note = sees_alert || eyes == OrderAudience::Customer;
     let refunds = (sees_note && !order.refunds.is_empty()).then(|| view.refunds_of_order(order.id));
@@ -292,6 +289,7 @@ fn without_allergies(
     let restaurant = view.restaurant(order.restaurant_id)?;
     let contact = contact::seen_by(view, vault, order, eyes)?;
     Ok(orders::Order {
+        kind: super::kind::shown(facts, order, restaurant.as_deref(), eyes),
         order_id: order.id,
         number: order.id.number(),
         account_id: Some(order.customer_id).filter(|_| sees_customer),
@@ -315,7 +313,7 @@ fn without_allergies(
         receipt: with_notes(facts, vault, order, sees_note),
         phone: contact.phone,
         recipient: contact.recipient,
-        address: if carries || sees_customer { address(vault, order) } else { None },
+        address: contact::sees_door(order, eyes).then(|| address(vault, order)).flatten(),
         note: vault.open(order.customer_id, &order.note).filter(|it| sees_note && !it.is_empty()),
         allergies: Vec::new(),
         courier_id: delivery.as_ref().and_then(|delivery| delivery.status.holder()),
@@ -330,7 +328,7 @@ fn without_allergies(
         refunds: refunds.iter().map(|refund| refunds::render_refund(facts, refund)).collect(),
         claim_ids: if sees_note { order.claims.clone() } else { Vec::new() },
         timeline: timeline(order),
-        ticket_id: (eyes == OrderAudience::Kitchen).then(|| ticket(order)),
+        ticket_id: (eyes == OrderAudience::Kitchen).then(|| super::tickets::ticket_id(order)),
         seen_at: order.seen_at.filter(|_| sees_alert).map(Time),
         lacks_courier: false,
         courier_expected_at: None,
@@ -353,7 +351,7 @@ pub(super) fn kitchen_order(
     reader: &Principal,
 ) -> ApiResult<orders::Order> {
     let mut shown = self::order(facts, vault, view, order, OrderAudience::Kitchen)?;
-    contact::add_for_staff(view, vault, order, reader.account_id(), &mut shown)?;
+    contact::add_for_staff(facts, view, vault, order, reader.account_id(), &mut shown)?;
     if !matches!(reader, Principal::Person(_)) {
         allergies::repeat_in_note(&mut shown);
     }
@@ -410,13 +408,6 @@ fn particulars(status: OrderStatus) -> StateDetails {
     }
 }
 
-/// Id of the printed ticket, so that two tablets print it only once. It changes with the dishes,
-/// the note and the time, and when the order is cooked again.
-fn ticket(order: &Order) -> String {
-    let steps = order.count_steps(StepKind::Remake) + order.count_steps(StepKind::TicketChanged);
-    format!("{}.{}", order.id, order.receipt.revision as usize + steps)
-}
-
 /// Converts the receipt. Adds the customer's notes for each line if the audience may see them.
 fn with_notes(facts: &CityFacts, vault: &Vault, order: &Order, sees_note: bool) -> orders::Receipt {
     let mut shown = receipt(facts, &order.receipt);
@@ -431,7 +422,12 @@ fn with_notes(facts: &CityFacts, vault: &Vault, order: &Order, sees_note: bool) 
 
 /// Decrypts a PIN of the order for the party that must tell it: the customer or, for the handover,
 /// the restaurant. `None` for others, and after the order has ended.
-fn number(vault: &Vault, order: &Order, eyes: OrderAudience, kind: PinKind) -> Option<String> {
+pub(crate) fn number(
+    vault: &Vault,
+    order: &Order,
+    eyes: OrderAudience,
+    kind: PinKind,
+) -> Option<String> {
     let (pin, whose) = match kind {
         PinKind::Pickup => (&order.pins.pickup, OrderAudience::Customer),
         PinKind::Door => (&order.pins.door, OrderAudience::Customer),
@@ -443,7 +439,7 @@ fn number(vault: &Vault, order: &Order, eyes: OrderAudience, kind: PinKind) -> O
     vault.open(order.customer_id, &pin.as_ref()?.sealed)
 }
 
-pub(super) fn window(window: domain::order::Window) -> orders::EtaWindow {
+pub(crate) fn window(window: domain::order::Window) -> orders::EtaWindow {
     orders::EtaWindow { from: Time(window.from), to: Time(window.to) }
 }
 

@@ -15,7 +15,7 @@ use storage::CityView;
 ///
 /// # Errors
 /// `sample_menu` if it would sell invented dishes for real money.
-pub(super) async fn refuse_sample(
+pub(crate) async fn refuse_sample(
     facts: &CityFacts,
     reads: &Reads,
     command: &Command,

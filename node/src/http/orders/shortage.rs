@@ -70,7 +70,7 @@ pub(super) async fn refuse_unserved(
 }
 
 /// Fails with `no_courier` if the city refuses this delivery.
-pub(super) fn require_courier(eta: &Eta, view: &CityView, wanted: &OrderRequest) -> ApiResult<()> {
+pub(crate) fn require_courier(eta: &Eta, view: &CityView, wanted: &OrderRequest) -> ApiResult<()> {
     let Some(shortage) = of_request(eta, view, wanted)?.filter(|it| it.refused) else {
         return Ok(());
     };

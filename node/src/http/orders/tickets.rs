@@ -9,7 +9,7 @@ use api::orders as shape;
 use api::wire::PAGE_MOST;
 use axum::extract::FromRef;
 use domain::ids::{OrderId, RestaurantId};
-use domain::order::{Order, OrderState};
+use domain::order::{Order, OrderState, StepKind};
 use node_process::facts::CityFacts;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -40,7 +40,7 @@ impl<'a> TicketReader<'a> {
     }
 
     /// Converts an order, with the time at which its courier is expected.
-    pub(super) fn ticket(&self, order: &Order) -> ApiResult<shape::Order> {
+    pub(crate) fn ticket(&self, order: &Order) -> ApiResult<shape::Order> {
         let Self { parts, facts, view, reader } = self;
         let mut shown = render::kitchen_order(facts, &parts.vault, view, order, reader)?;
         shortage::add_collection(&parts.eta, view, order, &mut shown).map(|()| shown)
@@ -91,4 +91,11 @@ impl<'a> TicketReader<'a> {
         }
         Ok((found, ended.next.is_some() || before.is_some()))
     }
+}
+
+/// Id of the printed ticket, so that two tablets print it only once. It changes with the dishes,
+/// the note and the time, and when the order is cooked again.
+pub(super) fn ticket_id(order: &Order) -> String {
+    let steps = order.count_steps(StepKind::Remake) + order.count_steps(StepKind::TicketChanged);
+    format!("{}.{}", order.id, order.receipt.revision as usize + steps)
 }

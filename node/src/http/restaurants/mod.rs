@@ -175,7 +175,8 @@ pub(super) async fn show(
     let (now, terms) = (clock::now(), read.view.terms()?);
     let holidays = Holidays::of(terms.clone()).for_door(place);
     let to = place.map(|place| {
-        let way = way_to(terms.as_deref(), place, now, now, &facts.time_zone);
+        let is_own = restaurant.own_ride_ms().is_some();
+        let way = way_to(terms.as_deref().filter(|_| !is_own), place, now, now, &facts.time_zone);
         // Where the restaurant does not deliver, its own fee is shown.
         let way = way.as_ref().filter(|_| delivers(&restaurant, place));
         let by_road = way.is_some() && has_road_fees(terms.as_deref(), now);
@@ -190,7 +191,10 @@ pub(super) async fn show(
         (trip.with_window(&departure, pace.as_ref(), by), way.is_some())
     });
     let mut answer = render::restaurant(&facts, &holidays, now, &restaurant, to);
-    if answer.summary.open && to.is_none_or(|(_, delivers)| delivers) {
+    if answer.summary.open
+        && !answer.summary.delivers_itself
+        && to.is_none_or(|(_, delivers)| delivers)
+    {
         let straight_m = place.map_or(0, |it| metres(haversine_m(restaurant.profile.position, it)));
         let why = kitchens.kitchen(id).and_then(|it| it.pace?.shortage(straight_m));
         let refuses = shortage::refuses(&read.view)?;

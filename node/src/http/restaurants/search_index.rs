@@ -55,7 +55,7 @@ pub(super) async fn rebuild(
 fn counted(parts: &AppState) -> ApiResult<shape::SearchStats> {
     let mut expected = 0;
     for restaurant in parts.reader.view().restaurants() {
-        expected += u64::from(restaurant?.may_sell());
+        expected += u64::from(restaurant?.is_listed());
     }
     let stats = parts.menus.stats();
     Ok(shape::SearchStats {

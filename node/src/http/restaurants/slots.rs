@@ -87,7 +87,7 @@ pub(super) async fn free(
     let sought = SlotQuery {
         fulfilment,
         door: asked.lat.zip(asked.lng).and_then(|(lat, lng)| params::place(lat, lng).ok()),
-        way_ms: distance_m.map_or(0, travel_ms),
+        way_ms: distance_m.map_or(0, |it| restaurant.way_ms(it)),
         dishes: 1,
         money: Money::ZERO,
         now,

@@ -12,7 +12,7 @@ use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{Html, IntoResponse, Response};
 use data_encoding::BASE64;
 use domain::calendar::LocalDate;
-use domain::company::{CompanyVersion, LegalPage};
+use domain::company::{CompanyDetails, CompanyVersion, LegalPage};
 use htmlescape::encode_minimal as escape;
 use node_outbound::notices::{Label, Language, company_lines};
 use node_process::facts::CityFacts;
@@ -54,15 +54,7 @@ pub(super) async fn page(
         Some((tag, text)) => (StatusCode::OK, tag.as_str(), text.as_str()),
         None => (StatusCode::NOT_FOUND, reader.tag(), Label::NotPublished.text(reader)),
     };
-    let mut style = include_str!("legal.css").to_owned();
-    if !company.details.colour.is_empty() {
-        style += &format!(":root {{ --brand: {}; }}", company.details.colour);
-    }
-    let policy = format!(
-        "default-src 'none'; style-src 'sha256-{}'; base-uri 'none'; form-action 'none'; \
-         frame-ancestors 'none'",
-        BASE64.encode(&Sha256::digest(&style))
-    );
+    let (style, policy) = style_and_policy(&company.details);
     let headers = [
         (header::CONTENT_SECURITY_POLICY, policy.as_str()),
         (header::CONTENT_LANGUAGE, tag),
@@ -140,4 +132,18 @@ fn paragraphs(text: &str) -> String {
     let lines: Vec<_> = text.lines().collect();
     let blocks = lines.split(|line| line.trim().is_empty()).filter(|block| !block.is_empty());
     blocks.map(|block| format!("<p dir=\"auto\">{}</p>\n", escape(&block.join("\n")))).collect()
+}
+
+/// Returns the style of a page without a script, and the security policy that allows it.
+pub(super) fn style_and_policy(details: &CompanyDetails) -> (String, String) {
+    let mut style = include_str!("legal.css").to_owned();
+    if !details.colour.is_empty() {
+        style += &format!(":root {{ --brand: {}; }}", details.colour);
+    }
+    let policy = format!(
+        "default-src 'none'; style-src 'sha256-{}'; base-uri 'none'; form-action 'none'; \
+         frame-ancestors 'none'",
+        BASE64.encode(&Sha256::digest(&style))
+    );
+    (style, policy)
 }

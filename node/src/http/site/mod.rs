@@ -10,6 +10,8 @@ mod legal;
 mod map;
 pub(crate) mod openapi;
 mod opening;
+pub(super) mod own_page;
+mod own_page_content;
 mod policy;
 pub(super) mod routes;
 pub(crate) mod unsent;

@@ -21,6 +21,7 @@ use domain::city::CityTerms;
 use domain::city::GENERAL;
 use domain::company::{CompanyCommand, ConfirmOpeningStep, LegalPage};
 use domain::limits::NOTICE_PEOPLE;
+use domain::restaurant::Restaurant;
 use domain::setup::SetupPart;
 use domain::{Command, Rule, Stamp};
 use node_process::clock;
@@ -78,8 +79,16 @@ fn checklist(parts: &AppState, view: &CityView) -> ApiResult<OpeningChecklist> {
     steps.extend(login_steps(view)?);
     steps.extend(cash_step(parts, view)?);
     steps.extend([
-        step("restaurant", has_restaurant(view)?, "approve a restaurant with a menu of its own"),
-        step("courier", has_courier(view)?, "approve a courier; they apply at /courier/"),
+        step(
+            "restaurant",
+            has_restaurant(view, |_| true)?,
+            "approve a restaurant with a menu of its own",
+        ),
+        step(
+            "courier",
+            has_courier(view)? || needs_no_courier(view)?,
+            "approve a courier; they apply at /courier/",
+        ),
     ]);
     Ok(OpeningChecklist { steps, public_url: parts.facts.public_url().to_owned(), usual_taxes })
 }
@@ -182,7 +191,7 @@ fn availability_step(view: &CityView) -> ApiResult<OpeningStep> {
     let accepts = view.confirmed_steps()?.is_some_and(|it| it.steps.contains(name));
     let advice = "refuse deliveries without a courier in the desk, or accept them with \
         `fdctl company confirm availability`";
-    Ok(step(name, refuses(view)? || accepts, advice))
+    Ok(step(name, refuses(view)? || accepts || needs_no_courier(view)?, advice))
 }
 
 /// Comes after the step for messages, since confirming a contact needs one.
@@ -255,10 +264,14 @@ fn reopen_missing_services(
     Ok(())
 }
 
-fn has_restaurant(view: &CityView) -> ApiResult<bool> {
+fn has_restaurant(view: &CityView, fits: fn(&Restaurant) -> bool) -> ApiResult<bool> {
     for restaurant in view.restaurants() {
         let restaurant = restaurant?;
-        if restaurant.may_sell() && !restaurant.profile.sample && restaurant.dish_count > 0 {
+        if restaurant.may_sell()
+            && !restaurant.profile.sample
+            && restaurant.dish_count > 0
+            && fits(&restaurant)
+        {
             return Ok(true);
         }
     }
@@ -275,4 +288,10 @@ fn has_courier(view: &CityView) -> ApiResult<bool> {
         let Some(last) = page.last() else { return Ok(false) };
         after = Some(last.id);
     }
+}
+
+/// True if restaurants deliver by themselves, and none relies on the city.
+fn needs_no_courier(view: &CityView) -> ApiResult<bool> {
+    Ok(!has_restaurant(view, |it| it.own_ride_ms().is_none() && it.availability.delivery)?
+        && has_restaurant(view, |it| it.own_ride_ms().is_some())?)
 }

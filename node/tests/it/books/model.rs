@@ -24,6 +24,8 @@ pub(super) struct Sale {
     pub(super) tip: i64,
     /// Higher delivery fee and higher pay, after a move to another door.
     pub(super) moved: (i64, i64),
+    /// True if the restaurant sells the delivery, and then whether a hired courier makes it.
+    pub(super) own: (bool, bool),
 }
 
 /// Expected amounts in cents.
@@ -39,6 +41,8 @@ pub(super) struct Expected {
     pub(super) cash: i64,
     /// Commission with its tax, by restaurant.
     pub(super) invoices: BTreeMap<String, i64>,
+    /// Commission on the platform's own sales, which an invoice with courier fees leaves out.
+    margins: BTreeMap<String, i64>,
 }
 
 fn rounded(numerator: i64, denominator: i64) -> i64 {
@@ -75,7 +79,7 @@ impl Sale {
 }
 
 impl Expected {
-    fn add(&mut self, date: &str, figure: &'static str, amount: i64) {
+    pub(super) fn add(&mut self, date: &str, figure: &'static str, amount: i64) {
         *self.days.entry((date.to_owned(), figure)).or_default() += amount;
     }
 
@@ -110,6 +114,8 @@ impl Expected {
         let commission = sign * commission;
         if sale.restaurant_sells {
             self.taxed(false, "commission", STANDARD, commission, tax);
+        } else {
+            *self.margins.entry(sale.restaurant.clone()).or_default() += commission;
         }
         self.add(date, "commission", commission);
         self.add(date, "commission_tax", tax);
@@ -130,14 +136,18 @@ impl Expected {
         self.earn(date, sale, sale.worth());
         self.add(date, "margin", paid_net - sale.worth());
         self.charge(date, sale, sale.commission(), 1);
-        for fee in sale.fees() {
+        for (place, fee) in sale.fees().into_iter().enumerate() {
             let tax = tax_in(fee, STANDARD);
+            if sale.own.0 && place == 1 {
+                self.own_way(date, sale);
+                continue;
+            }
             self.taxed(false, "fees", STANDARD, fee - tax, tax);
             self.add(date, "tax", tax);
             self.add(date, "margin", fee - tax);
         }
         let cash = if sale.is_cash { sale.total() } else { 0 };
-        if sale.is_pickup {
+        if sale.is_pickup || sale.own == (true, false) {
             self.add(date, "tips", sale.tip);
             self.earn(date, sale, sale.tip);
             *self.payable.entry(sale.restaurant.clone()).or_default() -= cash;
@@ -186,5 +196,32 @@ impl Expected {
     pub(super) fn lose_dispute(&mut self, date: &str, sale: &Sale) {
         self.add(date, "disputes", sale.total());
         self.add(date, "margin", -sale.total());
+    }
+
+    /// Counts the delivery fee of a restaurant that delivers.
+    fn own_way(&mut self, date: &str, sale: &Sale) {
+        let (fee, tax) = (DELIVERY_FEE, tax_in(DELIVERY_FEE, STANDARD));
+        self.taxed(sale.restaurant_sells, "own_delivery", STANDARD, fee - tax, tax);
+        self.add(date, "tax", tax);
+        self.earn(date, sale, if sale.restaurant_sells { fee } else { fee - tax });
+    }
+
+    /// Counts what a shop pays for a courier, and the cash that the courier collects for it.
+    pub(super) fn hire(&mut self, date: &str, shop: &str, [fee, tip, cash]: [i64; 3]) {
+        let tax = tax_in(fee, STANDARD);
+        self.taxed(false, "courier_fees", STANDARD, fee - tax, tax);
+        for (figure, amount) in [
+            ("margin", fee - tax),
+            ("courier_fees", fee),
+            ("collected_cash", cash),
+            ("restaurant_earnings", cash - fee - tip),
+        ] {
+            self.add(date, figure, amount);
+        }
+        *self.payable.entry(shop.to_owned()).or_default() += cash - fee - tip;
+        *self.invoices.entry(shop.to_owned()).or_default() +=
+            fee - self.margins.remove(shop).unwrap_or(0);
+        self.tip_courier(date, tip);
+        self.cash += cash;
     }
 }

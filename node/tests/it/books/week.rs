@@ -2,6 +2,7 @@
 //! ledger with the amounts of `model.rs`.
 
 mod corrections;
+mod kinds;
 
 use super::model::{Expected, Sale};
 use super::{Business, IBANS, Restaurant, cents, rows, text};
@@ -31,6 +32,8 @@ struct Week<'a> {
     restaurant_sells: bool,
     expected: Expected,
     sold: Vec<(String, Sale)>,
+    /// Shops that end the week in debt.
+    debtors: Vec<String>,
 }
 
 /// Returns the Monday before the next last Sunday of March.
@@ -77,6 +80,7 @@ impl Week<'_> {
             is_cash: number % 5 == 1 || number == 8,
             tip: [0, 0, 150, 99][number % 4],
             moved: (0, 0),
+            own: (false, false),
         };
         let mut more = json!({"tip": sale.tip, "expected_total": sale.total()});
         more["fulfilment"] = json!(if sale.is_pickup { "pickup" } else { "delivery" });
@@ -126,6 +130,7 @@ impl Week<'_> {
                 self.at(day, hour, minute).await;
                 self.sell().await;
             }
+            Box::pin(self.other_kinds(day)).await;
             match day {
                 0 => self.business.set_seller("restaurant").await,
                 1 => self.refund(2, "restaurant").await,
@@ -176,9 +181,19 @@ impl Week<'_> {
         let table =
             self.business.desk.get(&format!("/v1/admin/report?{period}&format=csv")).await.text();
         let table: Vec<Vec<&str>> = table.lines().map(|line| line.split(',').collect()).collect();
+        let kinds = self
+            .business
+            .desk
+            .get(&format!("/v1/admin/report?{period}&format=csv&table=kinds"))
+            .await
+            .text();
+        let kinds: Vec<Vec<&str>> = kinds.lines().map(|line| line.split(',').collect()).collect();
         for ((date, name), amount) in &self.expected.days {
             let day = rows(&report["days"]).iter().find(|day| day["date"] == **date).unwrap();
-            let figure = day["figures"].get(name).unwrap_or(&day["figures"]["platform"][name]);
+            let of_kind = day["figures"]["kinds"].get(name);
+            let table = if of_kind.is_some() { &kinds } else { &table };
+            let figure =
+                day["figures"].get(name).or(of_kind).unwrap_or(&day["figures"]["platform"][name]);
             assert_eq!(figure.as_i64().unwrap_or_else(|| cents(figure)), *amount, "{date} {name}");
             let column = table[0].iter().position(|head| head == name).unwrap();
             let cell = table.iter().find(|row| row[0] == date).unwrap()[column];
@@ -276,6 +291,7 @@ async fn open<'a>(town: &'a Town, stripe: &'a FakeStripe, monday: Date) -> Week<
         monday,
         today,
         restaurant_sells: false,
+        debtors: Vec::new(),
         expected,
         sold,
     }
@@ -304,6 +320,7 @@ async fn reports_papers_payouts_and_ledger_of_a_week_agree_to_the_cent() {
     week.check_report().await;
     week.at(16, 9, 0).await;
     week.check_papers().await;
+    week.collect_debts(&due).await;
     week.check_ledger().await;
     drop(week);
     town.city.end().await;

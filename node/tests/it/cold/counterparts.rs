@@ -5,6 +5,7 @@ use super::{Shop, all_rows, folders, move_all, start_run};
 use crate::city::{PATIENCE, until};
 use crate::cluster::backup::{fdnode, make_base, shipped};
 use crate::cluster::restores::keys_backed_up;
+use crate::shops::{call, parcel};
 use serde_json::{Value, json};
 use std::path::Path;
 use test_needs::S3Server;
@@ -100,5 +101,35 @@ async fn duckdb_gets_the_totals_of_the_api_after_a_crash_a_recall_and_a_restore_
     let pruned = shop.fdctl(&["cold", "prune", "--config", &config]).await.unwrap();
     assert!(pruned.starts_with("Deleted: 0 files"), "{pruned}");
     assert_eq!(shop.desk().get(&format!("/v1/order/{id}/proof/photo")).await.status, 200);
+    shop.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn tables_tell_the_kinds_of_orders_apart_and_an_external_id_outlasts_the_move() {
+    let Some(python) = test_needs::python_program("duckdb", "python") else { return };
+    let (dir, setup) = folders();
+    let shop = Shop::open(setup, 1).await;
+    let (desk, at) =
+        (shop.desk(), |rest: &str| format!("/v1/restaurant/{}/{rest}", shop.kitchen.id));
+    let mut body = shop.order_body();
+    for from_page in [false, true] {
+        body["from_own_page"] = json!(from_page);
+        shop.deliver(&shop.ana, &from_page.to_string(), &body).await;
+    }
+    let cook = shop.city.by(1, &shop.kitchen.staff);
+    let request =
+        async || cook.post(&at("deliveries"), parcel(json!({"external_id": "7"}))).await.ok(201);
+    let id = request().await["order_id"].take();
+    cook.post(&at(&format!("deliveries/{}/cancel", id.as_str().unwrap())), json!({})).await.ok(200);
+    desk.patch(&at("shop"), json!({"delivered_by": "restaurant"})).await.ok(200);
+    let own = cook.post(&at("phone-orders"), call(&shop.kitchen.ramen, json!({}))).await.ok(201);
+    let path = at(&format!("order/{}/own-delivery", own["order_id"].as_str().unwrap()));
+    cook.post(&path, json!({"status": "delivered"})).await.ok(200);
+    let place = dir.path().join("to");
+    tables_agree(&shop, (&python, &place)).await;
+    let kinds = "SELECT concat_ws(' ', source, delivered_by, courier_fee) FROM orders ORDER BY 1";
+    let expected = ["app city", "courier_request city 0", "own_page city", "phone restaurant"];
+    assert_eq!(query(&shop, (&python, &place), &[kinds]).await[0], json!(expected.map(|it| [it])));
+    assert_eq!(request().await["state"], "cancelled");
     shop.city.end().await;
 }

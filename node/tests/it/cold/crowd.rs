@@ -120,6 +120,7 @@ impl Crowd {
         let handover = Some(Pin { digest: Digest(random()), sealed: sealed(33) });
         let id = OrderId::derive(CityNumber(shop.city.config(1).city.number), &[&random::<16>()]);
         let order = PlaceOrder {
+            from_page: false,
             order_id: id,
             goods,
             forecast: None,

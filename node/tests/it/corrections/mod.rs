@@ -21,7 +21,7 @@ fn in_minutes(minutes: i64) -> String {
 
 impl Town {
     /// Body of a cash order for a door 1 km to the east.
-    fn cash_order(&self) -> Value {
+    pub(crate) fn cash_order(&self) -> Value {
         let mut body = order_to(&self.kitchen, away(1_000.0, 0.0), 1);
         body["payment"] = json!({"method": "cash"});
         body
@@ -56,18 +56,18 @@ impl Town {
         }
     }
 
-    async fn decides(&self, id: &str, action: &str, body: Value) {
+    pub(crate) async fn decides(&self, id: &str, action: &str, body: Value) {
         self.desk()
             .post(&format!("/v1/admin/delivery/{}/{action}", delivery_of(id)), body)
             .await
             .ok(200);
     }
 
-    fn eater(&self) -> Api {
+    pub(crate) fn eater(&self) -> Api {
         self.by(&self.customer)
     }
 
-    async fn own_order(&self, id: &str) -> Value {
+    pub(crate) async fn own_order(&self, id: &str) -> Value {
         self.eater().get(&format!("/v1/order/{id}")).await.ok(200)
     }
 

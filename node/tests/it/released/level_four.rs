@@ -31,6 +31,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     allergies(scene);
     erasures(scene);
     super::corrections::tell(scene);
+    super::shops::tell(scene);
     super::fallbacks::tell(scene);
     first_codes(scene);
     super::uploaded_map::tell(scene);

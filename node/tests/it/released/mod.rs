@@ -18,6 +18,7 @@ mod logins;
 mod open_applications;
 mod people;
 mod scene;
+mod shops;
 mod story;
 mod unscripted;
 mod uploaded_map;

@@ -172,6 +172,31 @@ mod with_mistakes {
     }
 }
 
+mod of_a_shop {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn people_use_the_apps() {
+        let (Some(web), Some(zbar)) = (web_folder().await, test_needs::program("zbarimg")) else {
+            return;
+        };
+        let city = TestCity::start_three().await;
+        let founder = city.founder().await;
+        let kitchen = city.kitchen(&founder, "Casa Marisol").await;
+        city.kitchen(&founder, "Competitor").await;
+        let owner = json!({"account_id": kitchen.staff.account_id, "role": "owner"});
+        city.by(1, &founder)
+            .post(&format!("/v1/restaurant/{}/staff", kitchen.id), owner)
+            .await
+            .ok(200);
+        let (courier, customer) = (city.somebody().await, city.somebody().await);
+        let mut stories = stories_of(&city, [&kitchen.staff, &courier, &customer]);
+        stories.args(["run", "shops"]).env("FD_ZBARIMG", zbar).current_dir(&web);
+        run_stories(stories).await;
+        city.end().await;
+    }
+}
+
 /// Prepares `npm` with the nodes and with a login for each app.
 fn stories_of(city: &TestCity, [cook, courier, customer]: [&TestPerson; 3]) -> Command {
     let mut stories = Command::new("npm");

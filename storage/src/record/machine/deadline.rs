@@ -43,6 +43,8 @@ const TRACE_ENDS: u8 = 47;
 const TRAIL_ENDS: u8 = 48;
 const SHIFT_ENDS: u8 = 60;
 const ERASED_CONTACT_ENDS: u8 = 61;
+const GUEST_ENDS: u8 = 62;
+const OWN_DELIVERY_DUE: u8 = 63;
 
 /// Returns the key of a deadline in the queue.
 pub(crate) fn row(deadline: &Deadline) -> RowKey {
@@ -75,6 +77,8 @@ pub(crate) fn row(deadline: &Deadline) -> RowKey {
         Due::MeasureEnds(of) => quality::with_of(row.byte(MEASURE_ENDS), of),
         Due::ShiftEnds(id) => row.byte(SHIFT_ENDS).bytes(&id.0),
         Due::ErasedContactEnds(login) => row.byte(ERASED_CONTACT_ENDS).bytes(&login.0),
+        Due::GuestEnds(id) => row.byte(GUEST_ENDS).bytes(&id.0),
+        Due::OwnDeliveryDue(id) => row.byte(OWN_DELIVERY_DUE).bytes(&id.0),
         Due::RoleEnds(id) => row.byte(ROLE_ENDS).bytes(&id.0),
         Due::ErasureGoesOn(id, done) => row.byte(ERASURE_GOES_ON).bytes(&id.0).short(done),
         Due::TraceEnds(key) => trace::with_key(row.byte(TRACE_ENDS), key),
@@ -134,6 +138,8 @@ pub(crate) fn deadline_of(row: &[u8]) -> Option<Deadline> {
         MEASURE_ENDS => Due::MeasureEnds(quality::of(&mut parts)?),
         SHIFT_ENDS => Due::ShiftEnds(CourierId(parts.array()?)),
         ERASED_CONTACT_ENDS => Due::ErasedContactEnds(Digest(parts.array()?)),
+        GUEST_ENDS => Due::GuestEnds(AccountId(parts.array()?)),
+        OWN_DELIVERY_DUE => Due::OwnDeliveryDue(OrderId(parts.array()?)),
         ROLE_ENDS => Due::RoleEnds(AccountId(parts.array()?)),
         ERASURE_GOES_ON => Due::ErasureGoesOn(AccountId(parts.array()?), parts.short()?),
         TRACE_ENDS => Due::TraceEnds(trace::key(&mut parts)?),

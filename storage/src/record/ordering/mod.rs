@@ -5,3 +5,4 @@ mod dish_score;
 pub(crate) mod order;
 mod quote;
 pub(crate) mod rating;
+mod shop;

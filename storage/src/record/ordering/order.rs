@@ -90,10 +90,15 @@ impl Record for Order {
         }
         if let Some(tag) = self.phone_tag {
             let by_phone = (tag != 0).then(|| tagged(&tag.to_be_bytes()));
+
             for list in by_phone.into_iter().chain([tagged(self.id.number().as_bytes())]) {
                 let row = list.time_backwards(self.placed_at).bytes(&self.id.0);
                 into.push(IndexRow::new(Column::Index, row));
             }
+        }
+        if self.is_courier_request() {
+            let row = tagged(&self.restaurant_id.0).time_backwards(self.placed_at);
+            into.push(IndexRow::new(Column::Index, row.bytes(&self.id.0)));
         }
         if self.end_unseen {
             let row = end_unseen(self.restaurant_id).time_backwards(self.placed_at);

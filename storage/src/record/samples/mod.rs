@@ -222,6 +222,7 @@ fn picture() -> ImageHash {
 
 pub(crate) fn restaurant() -> Restaurant {
     Restaurant {
+        shop: Default::default(),
         id: RestaurantId(id(b'r')),
         profile: Profile {
             name: "Ramen".to_owned(),
@@ -483,6 +484,7 @@ fn bill() -> Bill {
 
 pub(crate) fn order() -> Order {
     Order {
+        kind: Default::default(),
         commission_tax: None,
         later_payee_id: None,
         buyer: None,

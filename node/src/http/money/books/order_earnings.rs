@@ -59,8 +59,15 @@ pub(super) async fn order_earnings(
             entries.push(OrderEntry { entry: row, payout });
         }
     }
-    let sold: Money = sold.into_values().sum();
-    let first = steps_to_sale(&order, sold).map(|(name, amount)| (CsvChunk::word(&name), amount));
+    let mut sold: Money = sold.into_values().sum();
+    // The tax on a restaurant's own delivery fee is no part of the menu's prices.
+    if order.seller() == Seller::Restaurant && earned.contains_key(&PostingKind::DeliveryFee) {
+        add_earning(&mut earned, PostingKind::DeliveryFee, order.receipt.delivery_tax.0);
+        sold.0 -= order.receipt.delivery_tax.0;
+    }
+    let menu_price = if order.is_courier_request() { Money::ZERO } else { order.receipt.dishes };
+    let first = steps_to_sale(&order, menu_price, sold)
+        .map(|(name, amount)| (CsvChunk::word(&name), amount));
     let then = earned.iter().map(|(kind, amount)| (CsvChunk::word(kind), amount.0));
     let steps = first.into_iter().chain(then).filter(|(_, amount)| *amount != 0);
     let step = |(step, amount)| OrderStep { step, amount: facts.money(Money(amount)) };
@@ -70,7 +77,7 @@ pub(super) async fn order_earnings(
         order_id: order.id,
         seller: order.seller(),
         receipt: render::receipt(facts, &order.receipt),
-        menu_price: facts.money(order.receipt.dishes),
+        menu_price: facts.money(menu_price),
         steps: steps.map(step).collect(),
         earned: facts.money(earned.values().copied().chain([sold]).sum()),
         entries,
@@ -81,7 +88,7 @@ pub(super) async fn order_earnings(
 
 /// Explains the difference between the menu price and `sold`, the restaurant's share of the
 /// customer's payment.
-fn steps_to_sale(order: &Order, sold: Money) -> [(StepName, i64); 4] {
+fn steps_to_sale(order: &Order, menu_price: Money, sold: Money) -> [(StepName, i64); 4] {
     let receipt = &order.receipt;
     let is_charged = order.bill.is_some_and(|bill| bill.is_owed_for());
     let if_charged = |amount: i64| if is_charged { amount } else { 0 };
@@ -93,7 +100,7 @@ fn steps_to_sale(order: &Order, sold: Money) -> [(StepName, i64); 4] {
         (StepName::Discount, discount),
         (StepName::TaxAdded, added),
         (StepName::TaxOfPlatform, kept),
-        (StepName::NotCharged, sold.0 - (receipt.dishes.0 + discount + added + kept)),
+        (StepName::NotCharged, sold.0 - (menu_price.0 + discount + added + kept)),
     ]
 }
 

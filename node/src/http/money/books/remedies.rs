@@ -5,15 +5,17 @@ use super::cash::book;
 use crate::http::request::auth::{FullAccess, Operator};
 use crate::http::request::body::{Json, KeyedJson};
 use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params;
 use crate::http::request::reading::{FdIndex, ReadSnapshot};
 use api::codes::Code;
 use api::money::remedies::{AdjustmentRequest, OpenDifference, OpenDifferences, RemedyRequest};
 use api::payouts::Booked;
 use api::reconcile::PaymentDifference;
 use api::wire::{Confirmation, Time};
+use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
 use domain::books::BooksCommand;
-use domain::ledger::{AdjustPay, Payee};
+use domain::ledger::{AdjustPay, Holder, Payee, RecordShopPayment};
 use domain::money::Money;
 use domain::payment::{Difference, Remedy, SettleDifference, difference_key};
 
@@ -97,4 +99,36 @@ pub(super) async fn settle_difference(
     let (done, _) =
         context.write(operator.caller.actor(), BooksCommand::SettleDifference(wish)).await?;
     Ok((done, axum::Json(Confirmation { index: done.index })))
+}
+
+/// Record a shop's payment
+///
+/// Books money that a shop has transferred against its debt. For operators who do not work there.
+#[utoipa::path(post, path = "/restaurant/{id}/payments", tag = "admin",
+    params(("id" = String, Path, description = "Restaurant id, res_.."),
+        ("Idempotency-Key" = String, Header,
+            description = "Any unique text; the same key is executed only once")),
+    request_body = api::shops::ShopPayment,
+    responses((status = 201, body = Booked, description = "The balance")))]
+pub(super) async fn record_shop_payment(
+    operator: Operator<FullAccess>,
+    context: BooksContext,
+    Path(id): Path<String>,
+    KeyedJson { body, key, request }: KeyedJson<api::shops::ShopPayment>,
+) -> ApiResult<Response> {
+    let payee_id = context
+        .reads
+        .newest()
+        .await?
+        .view
+        .present_payee(params::id(&id, Code::RestaurantUnknown)?)?;
+    let wish = |booking_id| {
+        BooksCommand::RecordShopPayment(RecordShopPayment {
+            booking_id,
+            payee_id,
+            amount: Money(body.amount),
+            request,
+        })
+    };
+    book(&context, operator.caller, key, Holder::Restaurant(payee_id), wish).await
 }

@@ -4,8 +4,8 @@
 use crate::http::money::earnings::part;
 use crate::http::request::error::ApiResult;
 use api::reports::{
-    DeliveryTimes, PlatformFigures, REPORT_DISHES, Report, ReportDay, ReportDish, ReportFigures,
-    ReportRestaurant, ReportTax,
+    DeliveryTimes, KindFigures, PlatformFigures, REPORT_DISHES, Report, ReportDay, ReportDish,
+    ReportFigures, ReportRestaurant, ReportTax,
 };
 use domain::calendar::LocalDate;
 use domain::city::Seller;
@@ -159,11 +159,14 @@ impl ReportScope<'_> {
         let money = |amount| self.facts.money(Money(amount));
         let figure = |figure| sums.figures.get(figure);
         let of_fees = |name| if self.is_for_operator { figure(name) } else { 0 };
-        let sold = self.visible(sums).filter(|row| row.item != SoldItem::Commission);
+        let sold = self
+            .visible(sums)
+            .filter(|row| !matches!(row.item, SoldItem::Commission | SoldItem::CourierFees));
         let sum = |of: fn(&TaxSum) -> i64| money(sold.clone().map(of).sum());
         let cost = |kind| money(sums.earnings.get(&kind).map_or(0, |earned| -earned.0));
         let timed = i64::try_from(sums.delivery_minutes.values().sum::<u64>()).unwrap_or(i64::MAX);
         ReportFigures {
+            kinds: self.kinds(sums),
             orders: figure(Figure::Orders),
             cancelled: figure(Figure::Cancelled),
             cash_orders: figure(Figure::CashOrders),
@@ -186,5 +189,30 @@ impl ReportScope<'_> {
                 margin: money(figure(Figure::Margin)),
             }),
         }
+    }
+
+    fn kinds(&self, sums: &Sums) -> Option<KindFigures> {
+        let earned = |kind| sums.earnings.get(&kind).map_or(0, |it| it.0);
+        let counts = [
+            Figure::PhoneOrders,
+            Figure::PageOrders,
+            Figure::OwnDeliveries,
+            Figure::CourierRequests,
+        ]
+        .map(|it| sums.figures.get(it));
+        let amounts = [
+            -earned(PostingKind::CourierFee) - earned(PostingKind::CourierFeeTax),
+            earned(PostingKind::CollectedCash),
+        ];
+        let [phone_orders, own_page_orders, own_deliveries, courier_requests] = counts;
+        let [courier_fees, collected_cash] = amounts.map(|it| self.facts.money(Money(it)));
+        (counts != [0; 4] || amounts != [0; 2]).then_some(KindFigures {
+            phone_orders,
+            own_page_orders,
+            own_deliveries,
+            courier_requests,
+            courier_fees,
+            collected_cash,
+        })
     }
 }

@@ -36,6 +36,7 @@ pub(super) enum ReportTable {
     /// One row for each day, seller, kind and rate.
     Taxes,
     Dishes,
+    Kinds,
 }
 
 impl ReportTable {
@@ -45,6 +46,7 @@ impl ReportTable {
             ("restaurants", Self::Restaurants),
             ("taxes", Self::Taxes),
             ("dishes", Self::Dishes),
+            ("kinds", Self::Kinds),
         ];
         let name = name.unwrap_or("days");
         let found = all.iter().find(|(known, _)| *known == name).map(|(_, table)| *table);
@@ -71,6 +73,7 @@ impl ReportTable {
             }
             Self::Taxes => taxes(scope),
             Self::Dishes => dishes(scope),
+            Self::Kinds => kinds(scope),
         }
     }
 }
@@ -113,6 +116,31 @@ fn dishes(scope: &ReportScope<'_>) -> ApiResult<CsvChunk> {
         let (restaurant_id, dish_id) = (row.restaurant_id.to_string(), row.dish_id.to_string());
         let portions = row.portions.to_string();
         table.row(&[restaurant_id, row.restaurant, dish_id, row.title, portions, sales, currency]);
+    }
+    Ok(table)
+}
+
+fn kinds(scope: &ReportScope<'_>) -> ApiResult<CsvChunk> {
+    let mut table = CsvChunk::new(&[
+        "date",
+        "phone_orders",
+        "own_page_orders",
+        "own_deliveries",
+        "courier_requests",
+        "courier_fees",
+        "collected_cash",
+        "currency",
+    ]);
+    for (date, sums) in scope.days()? {
+        let Some(it) = scope.figures(&sums).kinds else { continue };
+        let mut cells = vec![date.to_string()];
+        cells.extend(
+            [it.phone_orders, it.own_page_orders, it.own_deliveries, it.courier_requests]
+                .map(|count| count.to_string()),
+        );
+        cells.push(it.courier_fees.in_units());
+        cells.extend(CsvChunk::money(&it.collected_cash));
+        table.row(&cells);
     }
     Ok(table)
 }

@@ -40,7 +40,7 @@ pub(super) struct ReportQuery {
         ("format" = Option<String>, Query,
             description = "`csv` returns a spreadsheet with decimal amounts; JSON if absent"),
         ("table" = Option<String>, Query,
-            description = "Table of the CSV: days (the default), restaurants, taxes or dishes")),
+            description = "Table of the CSV: days (default), restaurants, taxes, dishes or kinds")),
     responses((status = 200, body = Report,
             description = "The report")))]
 pub(super) async fn report(
@@ -70,7 +70,7 @@ pub(super) async fn report(
         ("format" = Option<String>, Query,
             description = "`csv` returns a spreadsheet with decimal amounts; JSON if absent"),
         ("table" = Option<String>, Query,
-            description = "Table of the CSV: days (the default), restaurants, taxes or dishes")),
+            description = "Table of the CSV: days (default), restaurants, taxes, dishes or kinds")),
     responses((status = 200, body = Report,
             description = "The report")))]
 pub(super) async fn restaurant_report(

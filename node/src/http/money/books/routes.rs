@@ -45,6 +45,7 @@ pub(in crate::http::money) fn of_operators() -> OpenApiRouter<AppState> {
         .routes(routes!(cash::hand_in_cash))
         .routes(routes!(cash::pay_tax))
         .routes(routes!(remedies::adjust_pay))
+        .routes(routes!(remedies::record_shop_payment))
         .routes(routes!(remedies::open_differences, remedies::settle_difference))
         .routes(routes!(cash::owed_refunds))
         .routes(routes!(cash::refund_paid))

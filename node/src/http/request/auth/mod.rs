@@ -13,8 +13,8 @@ pub(crate) mod visitor;
 pub(crate) use audience::Audience;
 pub(crate) use audience::{may_view, viewer_at};
 pub(crate) use program::{
-    Bearer, EventKeys, FleetKeys, KeyPolicy, MenuKeys, NewSecret, OrderKeys, PREFIX, People,
-    Principal, StockKeys, WebhookKeys, good_key,
+    Bearer, DeliveryKeys, EventKeys, FleetKeys, KeyPolicy, MenuKeys, NewSecret, OrderKeys, PREFIX,
+    People, Principal, StockKeys, WebhookKeys, good_key,
 };
 
 use super::error::{ApiError, ApiResult};

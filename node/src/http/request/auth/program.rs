@@ -61,6 +61,8 @@ admits! {
     EventKeys = Some(Scope::Events);
     /// Accepts keys that can report the positions of couriers.
     FleetKeys = Some(Scope::Fleet);
+    /// People, and keys that request couriers.
+    DeliveryKeys = Some(Scope::Deliveries);
 }
 
 /// A program with a valid API key.

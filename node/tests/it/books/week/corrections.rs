@@ -27,6 +27,7 @@ impl Week<'_> {
             is_cash,
             tip: 120,
             moved: (0, 0),
+            own: (false, false),
         };
         let mut more = json!({"tip": sale.tip, "expected_total": sale.total()});
         if !is_cash {
@@ -55,7 +56,7 @@ impl Week<'_> {
         self.expected.deliver_again(&first_date, &self.today);
     }
 
-    fn card(&self, sale: &Sale) -> Value {
+    pub(super) fn card(&self, sale: &Sale) -> Value {
         json!(
             (!sale.is_cash)
                 .then(|| json!({"method": "card", "token": self.stripe.card(Bank::Pays)}))

@@ -1,0 +1,357 @@
+//! Couriers on request: creates, changes and cancels the delivery of goods that were sold
+//! elsewhere.
+
+use super::{CourierHire, Guest, OrderKind, OrderSource};
+use crate::books::founded;
+use crate::city::rules_at;
+use crate::correction::{NewDoor, RequestKey};
+use crate::delivery::Delivery;
+use crate::entry::{Actor, Stamp};
+use crate::event::Event;
+use crate::field;
+use crate::ids::{AccountId, OrderId, PaymentId, RestaurantId};
+use crate::limits::{HIRE_PORTIONS, MINIMUM_AGE, NAME_LETTERS};
+use crate::money::Money;
+use crate::order::cancel::situation;
+use crate::order::case::OrderCase;
+use crate::order::cash::cash_allowed;
+use crate::order::ending::OrderEnding;
+use crate::order::kitchen::order_of_kitchen;
+use crate::order::place::new_delivery;
+use crate::order::sale::check_destination;
+use crate::order::schedule::OrderTiming;
+use crate::order::{
+    ASAP_WINDOW_MS, CancelReason, Fault, Order, OrderState, OrderStatus, Pins, RelativeWindow,
+    Window, late_party, travel_ms,
+};
+use crate::outcome::{Outcome, Stop, repeated};
+use crate::payment::{Method, Payment, Purpose};
+use crate::pricing::Receipt;
+use crate::rejection::Rejection;
+use crate::sealed::{Digest, Sealed};
+use crate::time::{MINUTE_MS, Timestamp};
+use crate::view::{Unreadable, View};
+use serde::{Deserialize, Serialize};
+
+/// Time before the goods are ready at which the search for a courier begins.
+const SEARCH_AHEAD_MS: i64 = 45 * MINUTE_MS;
+
+/// Proof that a shop wants at the door.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum DoorProof {
+    Pin,
+    Photo,
+    Signature,
+}
+
+/// Details of goods that are on no menu.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Parcel {
+    /// The shop's own id of the order.
+    pub external_id: Option<String>,
+    pub tip: Money,
+    pub proof: Option<DoorProof>,
+    /// Age that the courier checks. 0 for none.
+    pub min_age: u8,
+}
+
+/// Requests a courier. Allowed for staff of the shop.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RequestCourier {
+    /// Derived from the shop and the external id, or else the idempotency key.
+    pub order_id: OrderId,
+    pub restaurant_id: RestaurantId,
+    pub guest: Guest,
+    pub door: NewDoor,
+    /// Phone number and name, encrypted, with the number's tag.
+    pub contact: (Sealed, u16),
+    /// Note for the courier, encrypted.
+    pub note: Sealed,
+    /// A past time means now.
+    pub ready_at: Timestamp,
+    /// Expected arrival, from `ready_at` on. `None` for the usual time of the way.
+    pub arrival: Option<RelativeWindow>,
+    /// Size in portions.
+    pub size: u32,
+    pub cash: Money,
+    pub parcel: Parcel,
+    /// Fee of a quote that the node has checked. `None` for the present fee.
+    pub quoted: Option<Money>,
+    pub pins: Pins,
+    pub request: Digest,
+}
+
+/// Changes the given fields of a courier request until the pickup. Allowed for staff of the shop.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChangeRequested {
+    pub order_id: OrderId,
+    pub restaurant_id: RestaurantId,
+    pub key: RequestKey,
+    pub door: Option<NewDoor>,
+    pub contact: Option<(Sealed, u16)>,
+    pub note: Option<Sealed>,
+    pub ready_at: Option<Timestamp>,
+    pub cash: Option<Money>,
+    pub tip: Option<Money>,
+}
+
+/// Cancels a courier request until the pickup. Allowed for staff of the shop.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CancelRequested {
+    pub order_id: OrderId,
+    pub restaurant_id: RestaurantId,
+}
+
+pub(super) fn request_courier(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    wish: RequestCourier,
+) -> Result<Outcome, Stop> {
+    check(&wish)?;
+    let RequestCourier { order_id, restaurant_id, door, cash, parcel, .. } = wish;
+    let kind = OrderKind::entered(city, actor, restaurant_id, OrderSource::CourierRequest)?;
+    if let Some(known) = city.order(order_id)? {
+        return repeated(
+            known.restaurant_id == restaurant_id && known.request == wish.request,
+            known.placed_index,
+        );
+    }
+    let shop = city.restaurant(restaurant_id)?.ok_or(Rejection::RestaurantUnknown)?;
+    let (guest_id, ready_at) = (Guest::id(order_id), wish.ready_at.max(stamp.at));
+    let delivery = new_delivery(stamp, guest_id, order_id, &shop, &door.destination, ready_at);
+    let door_pin = wish.pins.door.filter(|_| parcel.proof == Some(DoorProof::Pin));
+    let order = Order {
+        receipt: cash_receipt(city, stamp, guest_id, cash)?,
+        destination: Some(door.destination),
+        distance_m: door.distance_m,
+        road: door.road,
+        pins: Pins { door: door_pin, handover: wish.pins.handover, ..Pins::default() },
+        note: wish.note,
+        contact: Some(wish.contact.0),
+        phone_tag: Some(wish.contact.1),
+        attempts: vec![PaymentId::of(order_id, 1)],
+        delivery_id: Some(delivery.id),
+        later_payee_id: shop.companies.payee_id,
+        request: wish.request,
+        ready_at: Some(ready_at),
+        seen_at: Some(stamp.at),
+        kind,
+        ..Order::new(order_id, guest_id, restaurant_id, stamp)
+    };
+    let payment = Payment::open(
+        order.payment_id,
+        (order_id, guest_id),
+        Purpose::Order,
+        Method::Cash,
+        cash,
+        stamp,
+    );
+    let rules = rules_at(city, &*founded(city)?, stamp.at)?;
+    let mut case = OrderCase::new(
+        stamp,
+        rules,
+        order,
+        payment,
+        Some(Delivery { size: wish.size, ..delivery }),
+    );
+    let fee = case.price_hire(city, stamp)?;
+    let fee = wish.quoted.map_or(fee, |quoted| fee.with_gross(quoted));
+    case.order_mut().kind.hire = Some(Box::new(CourierHire { fee, parcel: Some(parcel) }));
+    case.take_credit(city)?;
+    case.admit(city, stamp, wish.guest)?;
+    case.fix_pay();
+    // Programs see the steps of an order that is accepted automatically.
+    case.event(Event::OrderPending { order_id, restaurant_id, total: cash });
+    case.move_order(OrderStatus::Placed { accept_by: stamp.at });
+    case.event(Event::OrderPlaced { order_id, restaurant_id, accept_by: stamp.at });
+    case.plan_pickup(ready_at, wish.arrival)?;
+    case.accept(ready_at);
+    Ok(case.yes())
+}
+
+fn check(wish: &RequestCourier) -> Result<(), Rejection> {
+    let RequestCourier { door, parcel, .. } = wish;
+    check_destination(&door.destination)?;
+    field::sealed("/recipient", &wish.contact.0)?;
+    field::sealed("/note", &wish.note)?;
+    field::amount("/tip", parcel.tip)?;
+    field::number("/size", wish.size.into(), 1..=HIRE_PORTIONS)?;
+    field::number("/min_age", parcel.min_age.into(), 0..=MINIMUM_AGE)?;
+    parcel
+        .external_id
+        .iter()
+        .try_for_each(|id| field::letters("/external_id", id, 1..=NAME_LETTERS))
+}
+
+fn cash_receipt(
+    city: &impl View,
+    stamp: &Stamp,
+    guest_id: AccountId,
+    cash: Money,
+) -> Result<Receipt, Stop> {
+    field::amount("/cash_to_collect", cash)?;
+    if !cash.is_zero() {
+        cash_allowed(city, stamp, guest_id, &Method::Cash)?;
+    }
+    Ok(Receipt { dishes: cash, total: cash, ..Receipt::default() })
+}
+
+fn requested(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    restaurant_id: RestaurantId,
+    order_id: OrderId,
+) -> Result<OrderCase, Stop> {
+    let case = order_of_kitchen(city, stamp, actor, restaurant_id, order_id)?;
+    if case.order().is_courier_request() { Ok(case) } else { Err(Rejection::OrderUnknown.into()) }
+}
+
+pub(super) fn change_requested(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    wish: ChangeRequested,
+) -> Result<Outcome, Stop> {
+    let mut case = requested(city, stamp, actor, wish.restaurant_id, wish.order_id)?;
+    case.begin_correction(wish.key, true)?;
+    case.require_in_kitchen()?;
+    let before = case.order().clone();
+    if let Some((contact, tag)) = wish.contact {
+        field::sealed("/recipient", &contact)?;
+        let order = case.order_mut();
+        (order.contact, order.phone_tag) = (Some(contact), Some(tag));
+    }
+    if let Some(note) = wish.note {
+        field::sealed("/note", &note)?;
+        case.order_mut().note = note;
+    }
+    if let Some(cash) = wish.cash.filter(|it| *it != before.receipt.total) {
+        let receipt = cash_receipt(city, stamp, before.customer_id, cash)?;
+        case.put_receipt(city, Receipt { revision: before.receipt.revision + 1, ..receipt })?;
+    }
+    if let Some(tip) = wish.tip {
+        field::amount("/tip", tip)?;
+        if tip < before.shop_tip() && case.courier().is_some() {
+            return Err(field::invalid("/tip", "at least what the courier was offered").into());
+        }
+        let parcel = case.order_mut().kind.hire.as_mut().and_then(|it| it.parcel.as_mut());
+        parcel.into_iter().for_each(|parcel| parcel.tip = tip);
+    }
+    if let Some(at) =
+        wish.ready_at.filter(|at| Some(stamp.at.max(*at)) != before.ready_at.max(Some(stamp.at)))
+    {
+        case.move_pickup(city, stamp, at.max(stamp.at))?;
+    }
+    if wish.door.map(|door| case.move_door(city, door, false)).transpose()? == Some(true) {
+        case.reprice_hire(city, stamp)?;
+    }
+    if case.order().hire_cost() > before.hire_cost() {
+        case.take_credit(city)?;
+    }
+    case.report_change();
+    Ok(case.yes())
+}
+
+/// Returns the party at fault if the shop cancels now: the shop, unless the city is late.
+fn fault_now(
+    city: &impl View,
+    order: &Order,
+    delivery: Option<&Delivery>,
+    now: Timestamp,
+) -> Result<Fault, Unreadable> {
+    Ok(late_party(city, order, delivery, now, None)?.unwrap_or(Fault::Restaurant))
+}
+
+/// Previews the fee for cancelling a courier request. `None` if it is too late.
+///
+/// # Errors
+/// If the state cannot be read.
+pub fn cancel_fee(
+    city: &impl View,
+    order: &Order,
+    delivery: Option<&Delivery>,
+    now: Timestamp,
+) -> Result<Option<Money>, Unreadable> {
+    let rules = rules_at(city, &*founded(city)?, now)?;
+    let bill =
+        crate::order::cancellation(order, delivery, fault_now(city, order, delivery, now)?, &rules);
+    Ok(bill.ok().and_then(|bill| Some(order.hire_charge(&bill)?.gross())))
+}
+
+pub(super) fn cancel_requested(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    wish: CancelRequested,
+) -> Result<Outcome, Stop> {
+    let mut case = requested(city, stamp, actor, wish.restaurant_id, wish.order_id)?;
+    let (order, delivery) = (case.order(), case.delivery());
+    if order.status.state() == OrderState::Cancelled {
+        return Ok(Outcome::unchanged(order.revision));
+    }
+    let fault = fault_now(city, order, delivery, stamp.at)?;
+    let situation = situation(order, delivery, fault)?;
+    case.end(city, OrderEnding::Cancelled(CancelReason::CustomerChangedMind, fault), situation)?;
+    case.ended_by(city, actor)?;
+    Ok(case.yes())
+}
+
+impl OrderCase {
+    /// Rejects an order that is not accepted, or has left the kitchen.
+    pub(super) fn require_in_kitchen(&self) -> Result<(), Stop> {
+        let is_there = matches!(
+            self.order().status,
+            OrderStatus::Accepted | OrderStatus::Preparing | OrderStatus::Ready
+        );
+        if is_there { Ok(()) } else { Err(self.moved_on()) }
+    }
+
+    /// Sets the promise, and the start of the search if the goods are ready much later.
+    fn plan_pickup(
+        &mut self,
+        ready_at: Timestamp,
+        arrival: Option<RelativeWindow>,
+    ) -> Result<(), Rejection> {
+        let (now, from_ms) = (self.at(), travel_ms(self.order().distance_m));
+        let order = self.order_mut();
+        let from = ready_at.plus_ms(from_ms);
+        order.promised = arrival
+            .map_or(Ok(Window { from, to: from.plus_ms(ASAP_WINDOW_MS) }), |it| {
+                it.after(ready_at)
+            })?;
+        order.kitchen_at = ready_at.plus_ms(-SEARCH_AHEAD_MS).max(now);
+        order.when = if order.kitchen_at > now {
+            OrderTiming::Slot { start: order.promised.from }
+        } else {
+            OrderTiming::Asap
+        };
+        self.await_start();
+        Ok(())
+    }
+
+    fn move_pickup(
+        &mut self,
+        city: &impl View,
+        stamp: &Stamp,
+        ready_at: Timestamp,
+    ) -> Result<(), Stop> {
+        let is_far = ready_at.ms_since(stamp.at) > SEARCH_AHEAD_MS;
+        if is_far && self.holder().is_some() {
+            let rule = "within 45 minutes, since a courier has accepted: or cancel the delivery";
+            return Err(field::invalid("/ready_at", rule).into());
+        }
+        self.order_mut().ready_at = Some(ready_at);
+        self.price_hire(city, stamp)?;
+        self.drop_order_deadlines();
+        if is_far {
+            self.restart_delivery();
+        }
+        self.plan_pickup(ready_at, None)?;
+        self.promise(ready_at);
+        self.accept(ready_at);
+        Ok(())
+    }
+}

@@ -1,0 +1,26 @@
+//! Lists the routes of a restaurant's own business.
+
+use super::{links, own_delivery, phone, quotes, requests, settings};
+use crate::http::route_macro::routes;
+use crate::http::subject::SubjectRoutes;
+use utoipa_axum::router::OpenApiRouter;
+
+pub(crate) fn all() -> SubjectRoutes {
+    SubjectRoutes {
+        v1: OpenApiRouter::new()
+            .routes(routes!(settings::show_shop, settings::change_shop))
+            .routes(routes!(quotes::quote_delivery))
+            .routes(routes!(requests::request_delivery, requests::list_deliveries))
+            .routes(routes!(requests::show_delivery, requests::change_delivery))
+            .routes(routes!(requests::cancel_delivery))
+            .routes(routes!(phone::find_caller))
+            .routes(routes!(phone::place_phone_order))
+            .routes(routes!(own_delivery::report_own_delivery))
+            .routes(routes!(own_delivery::pass_to_city))
+            .routes(routes!(links::show_tracking))
+            .routes(routes!(links::pay_by_link))
+            .routes(routes!(links::show_carried, links::report_carried)),
+        admin: OpenApiRouter::new().routes(routes!(settings::set_agreement)),
+        ..SubjectRoutes::default()
+    }
+}

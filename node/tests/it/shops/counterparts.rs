@@ -1,0 +1,129 @@
+//! Reads a restaurant's page with extruct, and requests a courier with a generated client.
+
+use crate::city::{CitySetup, TestCity, until};
+use crate::few_couriers::town::Town;
+use crate::people::profile;
+use crate::receiver::Receiver;
+use api::codes::Code;
+use serde_json::{Value, json};
+use std::path::Path;
+use tokio::process::Command;
+
+const EXTRUCT: &str = "
+import extruct, json, lxml.html, sys
+page = lxml.html.fromstring(sys.argv[1])
+print(json.dumps([extruct.extract(sys.argv[1], syntaxes=['json-ld'])['json-ld'],
+    [it.text for it in page.xpath('//title | //h1 | //h2[1] | //b | //small')],
+    len(page.xpath('//script | //img | //comment() | //@onerror'))]))
+";
+
+/// Generates a client from the node's document, without the routes that the test does not need.
+const GENERATED: &str = "
+import httpx, json, pathlib, re, subprocess, sys
+url, key, shop, hook = sys.argv[1:]
+api = httpx.get(url + '/openapi.json', trust_env=False).json()
+api['paths'] = {k: v for k, v in api['paths'].items() if re.search('}/deliver|/webhooks$', k)}
+pathlib.Path('api.json').write_text(json.dumps(api))
+pathlib.Path('config.json').write_text(json.dumps({'post_hooks': []}))
+subprocess.run([sys.executable, '-m', 'openapi_python_client', 'generate', '--meta=none',
+    '--path=api.json', '--config=config.json', '--output-path=fd'], check=True, stdout=sys.stderr)
+
+from fd import AuthenticatedClient, models as m
+from fd.api.restaurants import (post_restaurant_delivery_quotes as quote,
+    post_restaurant_deliveries as create, patch_restaurant_deliveries_by_id as change,
+    post_restaurant_deliveries_cancel as cancel, get_restaurant_deliveries as every)
+from fd.api.webhooks import post_v1_webhooks as subscribe
+client = AuthenticatedClient(url, key, httpx_args={'trust_env': False})
+assert subscribe.sync(client=client, body=m.NewWebhook(url=hook, restaurant_id=shop)).webhook_id
+door = m.Address(point=m.Point(lat=43.556, lng=-5.912), lines='Calle Mayor 1')
+offer = quote.sync(shop, client=client, body=m.DeliveryQuoteRequest(address=door))
+made = create.sync(shop, client=client, body=m.NewDelivery(address=door, recipient='Ana',
+    phone='+34611222333', quote_id=offer.quote_id, external_id='1042', cash_to_collect=900))
+assert made.fee.amount == offer.fee.amount > 0 and offer.pickup_at < offer.arrival.to
+change.sync(shop, made.order_id, client=client, body=m.DeliveryPatch(cash_to_collect=1200))
+cancel.sync(shop, made.order_id, client=client)
+[only] = every.sync(shop, client=client).data
+print(json.dumps([only.state, only.cash_to_collect.amount, only.fee.amount]))
+";
+
+async fn run(python: &Path, script: &str, arguments: &[&str]) -> Value {
+    let dir = tempfile::tempdir().unwrap();
+    let ended = Command::new(python)
+        .current_dir(&dir)
+        .args(["-c", script])
+        .args(arguments)
+        .output()
+        .await
+        .unwrap();
+    assert!(ended.status.success(), "{}", String::from_utf8_lossy(&ended.stderr));
+    serde_json::from_slice(&ended.stdout).unwrap()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn extruct_reads_the_page_in_which_owners_texts_stay_text() {
+    let Some(python) = test_needs::python_program("extruct", "python") else { return };
+    let text = "\"></title></script><!--<img src=x onerror=1> &amp; \\ Zoë 後門";
+    let city = TestCity::start().await;
+    let (founder, mut about) = (city.founder().await, profile(text));
+    (about["description"], about["address"], about["hours"]) =
+        (json!(text), json!(text), json!({"friday": ["18:00-02:00"]}));
+    let id = city.kitchen_with(&founder, "Odd", about).await.id;
+    let words = json!({"en": text});
+    let menu = json!({"categories": [{"ref": "all", "title": words, "dishes": ["a", "b"]}],
+        "dishes": [{"ref": "a", "title": words, "description": words, "price": 1250},
+            {"ref": "b", "title": words, "price": 100, "hidden": true}]});
+    let item = json!({"op": "put_menu", "restaurant_id": id, "menu": menu});
+    city.by(1, &founder).post("/v1/admin/bulk", json!({"items": [item]})).await.ok(207);
+    let read = run(&python, EXTRUCT, &[&city.at(1).get(&format!("/r/{id}")).await.text()]).await;
+    assert_eq!([&read[1], &read[2]], [&Value::from_iter([text; 5]), &json!(1)]);
+    let (data, dish) = (&read[0][0], "/hasMenu/hasMenuSection/0/hasMenuItem/0");
+    for (place, name, expected) in [
+        ("", "@type", "Restaurant"),
+        ("", "name", text),
+        ("", "description", text),
+        ("/address", "streetAddress", text),
+        (dish, "name", text),
+        (dish, "offers/price", "12.50"),
+        (dish, "offers/priceCurrency", "EUR"),
+        ("/openingHoursSpecification/0", "dayOfWeek", "Friday"),
+        ("/openingHoursSpecification/0", "closes", "02:00"),
+    ] {
+        assert_eq!(data.pointer(&format!("{place}/{name}")), Some(&json!(expected)));
+    }
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn generated_client_quotes_creates_changes_and_cancels_and_gets_webhooks() {
+    let Some(python) = test_needs::python_program("openapi-client", "python") else { return };
+    let setup = CitySetup {
+        tables: "[webhooks]\nplain_on_loopback = true".to_owned(),
+        ..CitySetup::default()
+    };
+    let (town, receiver) = (Town::open(setup, 1).await, Receiver::start().await);
+    let key = async |deliveries: bool| {
+        let body = json!({"label": "till", "restaurant_id": town.kitchen.id,
+            "scopes": ["webhooks"], "deliveries": deliveries});
+        town.desk().post("/v1/keys", body).await.ok(201)["bearer"].as_str().unwrap().to_owned()
+    };
+    let (with, without) = (key(true).await, key(false).await);
+    for (key, route) in [(&with, "orders"), (&without, "deliveries")] {
+        assert_eq!(
+            town.city.at(1).with(key).get(&town.at_shop(route)).await.code(),
+            Code::ScopeMissing
+        );
+    }
+    let arguments = [town.city.url(1), &with, &town.kitchen.id, &receiver.url("/till")];
+    assert_eq!(run(&python, GENERATED, &arguments).await, json!(["cancelled", 1200, 0]));
+    for name in ["order.accepted", "delivery.opened", "order.changed", "order.cancelled"] {
+        until(name, async || {
+            receiver
+                .got()
+                .iter()
+                .any(|it| it.event()["type"].as_str().unwrap().contains(name))
+                .then_some(())
+        })
+        .await;
+    }
+    town.city.end().await;
+}

@@ -1,0 +1,118 @@
+//! Orders by telephone.
+
+use super::{PHONE, call, id_of, route_of, texts_to, town_with_relay};
+use crate::few_couriers::town::Town;
+use crate::http::Api;
+use crate::orders::walks::state_is;
+use crate::people::{DOOR, KITCHEN, PASSWORD, point};
+use api::codes::Code;
+use serde_json::{Value, json};
+
+#[tokio::test(flavor = "multi_thread")]
+async fn caller_pays_by_link_and_a_kitchen_sends_few_messages() {
+    let (town, relay) = town_with_relay().await;
+    let (anybody, by_link) =
+        (town.city.at(1), call(&town.kitchen.ramen, json!({"pay_by_link": true})));
+    let order = town.shop_posts("phone-orders", by_link.clone()).await.ok(201);
+    let (id, url) = (id_of(&order), &order["kind"]["tracking_url"]);
+    relay.told("sms", PHONE, url.as_str().unwrap()).await;
+    let pay = format!("{}/payment", route_of(url));
+    anybody.post(&pay, json!({"payment": {"method": "cash"}})).await.ok(422);
+    let card = json!({"method": "card", "token": "tok_visa"});
+    for _ in 0..2 {
+        anybody.post_keyed(&pay, "a", &json!({"payment": card})).await.ok(201);
+    }
+    state_is(&town.cook(), id, "placed").await;
+    let audit = town.desk().get(&format!("/v1/admin/audit?subject={id}")).await.text();
+    assert!(
+        audit.contains("place_phone_order") && audit.contains(&town.kitchen.staff.account_id),
+        "{audit}"
+    );
+    let (path, mut more) =
+        (format!("/v1/order/{id}/addition"), json!({"basket": by_link["basket"], "payment": card}));
+    more["expected_total"] =
+        town.cook().post(&path, more.clone()).await.ok(409)["receipt"]["total"]["amount"].take();
+    assert_eq!(town.cook().post(&path, more).await.code(), Code::Forbidden, "staff try no cards");
+
+    for _ in 0..2 {
+        let order = town.shop_posts("phone-orders", by_link.clone()).await.ok(201);
+        town.cook()
+            .post(&format!("/v1/order/{}/cancel", id_of(&order)), json!({"reason": "duplicate"}))
+            .await
+            .ok(200);
+        relay
+            .told(
+                "sms",
+                PHONE,
+                &format!("{} by telephone was cancelled", order["number"].as_str().unwrap()),
+            )
+            .await;
+    }
+    assert_eq!(town.shop_posts("phone-orders", by_link).await.code(), Code::FieldInvalid);
+    let sent = texts_to(&relay, PHONE);
+    assert!(sent.iter().all(|it| !it.contains("Casa") && !it.contains("Rosalind")), "{sent:?}");
+    for phone in [PHONE, "+34611000999"] {
+        let order = town
+            .shop_posts("phone-orders", call(&town.kitchen.ramen, json!({"phone": phone})))
+            .await
+            .ok(201);
+        assert_eq!(order["state"], "accepted");
+        let path = format!("/v1/order/{}", id_of(&order));
+        town.cook().patch(&path, json!({"phone": PHONE})).await.ok(200);
+        town.cook().post(&format!("{path}/cancel"), json!({"reason": "duplicate"})).await.ok(200);
+    }
+    town.pass(30).await;
+    assert_eq!(texts_to(&relay, PHONE), sent);
+    town.city.end().await;
+}
+
+#[test]
+fn kitchen_finds_only_the_addresses_that_it_has_entered() {
+    Town::play(async |town| {
+        let regular = town.city.confirmed(&town.city.somebody().await, PASSWORD).await;
+        town.by(&regular)
+            .post("/v1/me/addresses", json!({"point": point(DOOR), "lines": "Saved 1"}))
+            .await
+            .ok(201);
+        let number = json!({"phone": regular.login});
+        let found = async |by: Api| {
+            let known = by.post(&town.at_shop("callers"), number.clone()).await.ok(200);
+            Value::from_iter(
+                known["addresses"].as_array().unwrap().iter().map(|it| it["lines"].clone()),
+            )
+        };
+        let (path, body) =
+            (town.at_shop("phone-orders"), call(&town.kitchen.ramen, number.clone()));
+        town.eater().post(&path, body.clone()).await.ok(403);
+        let order = town.desk().post_keyed(&path, "a", &body).await.ok(201);
+        assert_eq!(id_of(&town.desk().post_keyed(&path, "a", &body).await.ok(201)), id_of(&order));
+        assert_eq!(found(town.desk()).await, json!(["Calle Oculta 7", "Saved 1"]));
+        assert_eq!(found(town.cook()).await, json!([]));
+        let ticket =
+            town.cook().get(&format!("/v1/order/{}", id_of(&order))).await.ok(200).to_string();
+        assert!(!ticket.contains("Oculta") && !ticket.contains("/app/t/"), "{ticket}");
+        town.cook().post(&path, body).await.ok(201);
+        assert_eq!(found(town.cook()).await, json!(["Calle Oculta 7"]));
+    });
+}
+
+#[test]
+fn refused_cash_order_is_the_kitchens_risk_or_bars_the_desks_caller() {
+    Town::play(async |town| {
+        let courier = town.courier("bicycle", KITCHEN).await;
+        let (path, body) = (town.at_shop("phone-orders"), call(&town.kitchen.ramen, json!({})));
+        for (by, is_paid) in [(town.cook(), false), (town.desk(), true)] {
+            let order = by.post(&path, body.clone()).await.ok(201);
+            let id = id_of(&order);
+            town.kitchen_says(&town.kitchen, id, json!({"status": "accepted"})).await.ok(200);
+            town.cooked(&town.kitchen, id).await;
+            town.fetches(&courier, id).await;
+            town.fails(&courier, id, "refused").await;
+            assert_eq!(
+                by.get(&format!("/v1/order/{id}")).await.ok(200)["bill"]["restaurant_paid"],
+                is_paid
+            );
+        }
+        assert_eq!(town.desk().post(&path, body).await.code(), Code::OrderDeclined);
+    });
+}
