@@ -1,7 +1,7 @@
 import { untracked } from "@preact/signals";
-import { avoid } from "../../src/customer/avoid.ts";
 import { AboutSheet } from "../../src/customer/menu/about-sheet.tsx";
 import { DishSheet } from "../../src/customer/menu/dish-sheet.tsx";
+import { avoid } from "../../src/screens/dishes/avoid.ts";
 import { menuOf } from "../../tests/stand-in/customer/menus.ts";
 import { restaurantOf } from "../../tests/stand-in/customer/restaurants.ts";
 import type { States } from "../states.ts";

@@ -3,12 +3,12 @@
 import { nameDevice, small } from "../../src/core/device/device.ts";
 import { startSession } from "../../src/core/login/session.ts";
 import type { BasketLine } from "../../src/core/schema.ts";
-import { recallAvoided } from "../../src/customer/avoid.ts";
 import { recallBaskets } from "../../src/customer/baskets.ts";
 import { Page } from "../../src/customer/page.tsx";
 import { pages } from "../../src/customer/pages.ts";
 import { recallWish, type Wish } from "../../src/customer/wish.ts";
 import { loadCity } from "../../src/screens/city.ts";
+import { recallAvoided } from "../../src/screens/dishes/avoid.ts";
 import { placeAt } from "../../tests/stand-in/streets.ts";
 
 export const HOME: Wish = {

@@ -159,10 +159,13 @@ export type Arrival = {
   waits_for?: WaitsFor | null;
 };
 export type Assigned = {
+  cash?: Money | null;
   conversation?: Conversation | null;
   delivery_id: string;
   distance_m: number;
   fence: number;
+  is_request?: boolean;
+  min_age?: number | null;
   number: string;
   order_id: string;
   pay?: Money | null;
@@ -359,6 +362,9 @@ export type BulkResult = {
   problem?: Problem | null;
   status: number;
 };
+export type CallerQuery = {
+  phone: string;
+};
 export type CancelReason = "customer_changed_mind" | "wrong_address" | "too_slow" | "out_of_stock" | "restaurant_closed" | "no_courier" | "payment_failed" | "fraud" | "undeliverable" | "duplicate" | "operator";
 export type CancelRequest = {
   reason: CancelReason;
@@ -367,6 +373,18 @@ export type Capacity = {
   dishes?: number | null;
   money?: number | null;
   orders?: number | null;
+};
+export type CarriedOrder = {
+  address?: Address | null;
+  cash?: Money | null;
+  contactless: boolean;
+  min_age: number;
+  needs_pin: boolean;
+  number: string;
+  phone?: string | null;
+  recipient?: string | null;
+  restaurant_name: string;
+  state: OrderState;
 };
 export type Case = {
   account_id: string;
@@ -903,6 +921,7 @@ export type DecideRequest = {
 export type DelayRequest = {
   ready_at: Time;
 };
+export type DeliveredBy = "city" | "restaurant" | "both";
 export type DeliveredCorrection = {
   fault?: Fault | null;
   reason: string;
@@ -925,6 +944,28 @@ export type DeliveryLoss = {
   at: Time;
   may_take: boolean;
   reason: LossReason;
+};
+export type DeliveryPatch = {
+  address?: Address | null;
+  cash_to_collect?: number | null;
+  note?: string | null;
+  phone?: string | null;
+  ready_at?: Time | null;
+  recipient?: string | null;
+  tip?: number | null;
+};
+export type DeliveryQuote = {
+  arrival: EtaWindow;
+  courier_shortage?: CourierShortage | null;
+  expires_at: Time;
+  fee: Money;
+  pickup_at: Time;
+  quote_id: string;
+};
+export type DeliveryQuoteRequest = {
+  address: Address;
+  ready_at?: Time | null;
+  size?: number | null;
 };
 export type DeliveryState = "waiting" | "unassigned" | "offering" | "assigned" | "at_store" | "picked_up" | "at_door" | "delivered" | "failed" | "returning" | "returned" | "disposed" | "cancelled" | "lost";
 export type DeliveryTimes = {
@@ -1091,6 +1132,7 @@ export type Disruptions = {
 export type Done = {
   index: number;
 };
+export type DoorProof = "pin" | "photo" | "signature";
 export type DryRun = {
   after: Money;
   before: Money;
@@ -1099,7 +1141,7 @@ export type DryRun = {
   not_deliverable: number;
   orders: number;
 };
-export type EarningStep = "discount" | "tax_added" | "tax_of_platform" | "not_charged" | "dishes" | "coupon" | "commission" | "delivery_fee" | "fees" | "tax" | "tip" | "delivery_base" | "distance" | "call_out" | "loss" | "capture" | "cash" | "refund" | "dispute" | "debt" | "payout" | "commission_tax" | "adjustment";
+export type EarningStep = "discount" | "tax_added" | "tax_of_platform" | "not_charged" | "dishes" | "coupon" | "commission" | "delivery_fee" | "fees" | "tax" | "tip" | "delivery_base" | "distance" | "call_out" | "loss" | "capture" | "cash" | "refund" | "dispute" | "debt" | "payout" | "commission_tax" | "adjustment" | "collected_cash" | "courier_fee" | "courier_fee_tax" | "shop_payment";
 export type EarningStepShown = {
   amount: Money;
   step: EarningStep;
@@ -1130,7 +1172,7 @@ export type Erased = {
   index: number;
   pending?: OtherCity[];
 };
-export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "second_factor_needed" | "second_factor_wrong" | "second_factor_missing" | "contact_unconfirmed" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "map_refused" | "time_in_doubt" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "support_needed" | "payment_too_low" | "not_at_door" | "voucher_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "debt_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "service_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
+export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "second_factor_needed" | "second_factor_wrong" | "second_factor_missing" | "contact_unconfirmed" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "map_refused" | "time_in_doubt" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "credit_limit" | "link_ended" | "support_needed" | "payment_too_low" | "not_at_door" | "voucher_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "debt_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "service_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
 export type EtaWindow = {
   from: Time;
   to: Time;
@@ -1152,6 +1194,9 @@ export type EventData = {
     account_id: string;
   };
   "account.exported"?: {
+    account_id: string;
+  };
+  "account.guest_entered"?: {
     account_id: string;
   };
   "account.login_changed"?: {
@@ -1522,6 +1567,10 @@ export type EventData = {
     order_id: string;
     restaurant_id: string;
   };
+  "order.own_delivery_overdue"?: {
+    order_id: string;
+    restaurant_id: string;
+  };
   "order.pending"?: {
     order_id: string;
     restaurant_id: string;
@@ -1699,6 +1748,11 @@ export type EventData = {
     amount: number;
     run_id: string;
   };
+  "payout.shop_paid"?: {
+    amount: number;
+    booking_id: string;
+    restaurant_id: string;
+  };
   "payout.tax_paid"?: {
     amount: number;
     booking_id: string;
@@ -1871,7 +1925,7 @@ export type EventPage = {
   next: string;
   oldest: string;
 };
-export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied" | "payout.uncollected_decided" | "account.login_changed" | "order.changed" | "order.ticket_changed" | "order.addition_answered" | "order.ready_undone" | "order.corrected" | "order.message_sent" | "order.receipt_reissued" | "city.disruption_changed" | "coupon.given" | "payout.adjusted" | "payment.difference_settled";
+export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied" | "payout.uncollected_decided" | "account.login_changed" | "order.changed" | "order.ticket_changed" | "order.addition_answered" | "order.ready_undone" | "order.corrected" | "order.message_sent" | "order.receipt_reissued" | "city.disruption_changed" | "coupon.given" | "payout.adjusted" | "payment.difference_settled" | "account.guest_entered" | "order.own_delivery_overdue" | "payout.shop_paid";
 export type Evidence = {
   contacts: number;
   delivery_id?: string | null;
@@ -2037,6 +2091,21 @@ export type GatewayView = {
   refunds: GatewayRefund[];
   state: string;
 };
+export type GuestOrder = {
+  arrival?: EtaWindow | null;
+  cash?: Money | null;
+  courier_position?: Point | null;
+  delivered_by?: DeliveredBy | null;
+  delivery_state?: DeliveryState | null;
+  number: string;
+  pay_by?: Time | null;
+  payment?: PaymentShown | null;
+  pin?: string | null;
+  receipt?: Receipt | null;
+  restaurant_name: string;
+  restaurant_phone?: string | null;
+  state: OrderState;
+};
 export type GuestRequest = {
   code: string;
   locale?: string | null;
@@ -2125,6 +2194,7 @@ export type InvoiceTo = {
   vat_id?: string;
 };
 export type Key = {
+  deliveries?: boolean;
   expires_at?: Time | null;
   fleet?: boolean;
   key_id: string;
@@ -2138,7 +2208,19 @@ export type KeyScope = "orders" | "menu" | "stock" | "webhooks" | "events";
 export type Keys = {
   data: Key[];
 };
+export type KindFigures = {
+  collected_cash: Money;
+  courier_fees: Money;
+  courier_requests: number;
+  own_deliveries: number;
+  own_page_orders: number;
+  phone_orders: number;
+};
 export type KitchenReason = "closing_early" | "busy" | "out_of_stock" | "too_far" | "cannot_read_note" | "equipment" | "other" | "customer_changed_mind" | "wrong_address" | "too_slow" | "restaurant_closed" | "no_courier" | "payment_failed" | "fraud" | "undeliverable" | "duplicate" | "operator";
+export type KnownCaller = {
+  addresses: Address[];
+  recipient?: string | null;
+};
 export type LedgerRow = {
   at: Time;
   order_id?: string | null;
@@ -2465,12 +2547,27 @@ export type NewContactRequest = {
   code: string;
   contact: string;
 };
+export type NewDelivery = {
+  address: Address;
+  cash_to_collect?: number | null;
+  external_id?: string | null;
+  min_age?: number | null;
+  note?: string | null;
+  phone: string;
+  proof?: DoorProof | null;
+  quote_id?: string | null;
+  ready_at?: Time | null;
+  recipient: string;
+  size?: number | null;
+  tip?: number | null;
+};
 export type NewFactorRequest = {
   answer: string;
   name?: string;
   setup: string;
 };
 export type NewKey = {
+  deliveries?: boolean;
   expires_at?: Time | null;
   fleet?: boolean;
   label: string;
@@ -2658,6 +2755,7 @@ export type Order = {
   fulfilment: Fulfilment;
   handover_code?: string | null;
   has_photo?: boolean;
+  kind?: OrderKind | null;
   lacks_courier?: boolean;
   note?: string | null;
   number: string;
@@ -2699,6 +2797,17 @@ export type OrderEntry = {
   entry: EarningsRow;
   payout?: PayoutShown | null;
 };
+export type OrderKind = {
+  carry_url?: string | null;
+  courier_fee?: Money | null;
+  delivered_by?: DeliveredBy | null;
+  entered_by?: string | null;
+  external_id?: string | null;
+  may_pass?: boolean;
+  overdue?: boolean;
+  source: OrderSource;
+  tracking_url?: string | null;
+};
 export type OrderLinks = {
   order: string;
   status: string;
@@ -2732,6 +2841,7 @@ export type OrderPlaced = {
   restaurant_id: string;
   state: OrderState;
 };
+export type OrderSource = "app" | "own_page" | "phone" | "courier_request";
 export type OrderState = "pending" | "placed" | "accepted" | "preparing" | "ready" | "handed_off" | "completed" | "rejected" | "expired" | "cancelled" | "no_show";
 export type OrderStatus = {
   arrival?: Arrival | null;
@@ -2786,6 +2896,12 @@ export type OwnCoupons = {
   data: Coupon[];
   running_limit: number;
 };
+export type OwnDeliveryReport = {
+  pin?: string | null;
+  reason?: FailReason | null;
+  status: OwnDeliveryStatus;
+};
+export type OwnDeliveryStatus = "out" | "delivered" | "failed";
 export type OwnIntegrations = {
   keys: Key[];
   webhooks: Webhook[];
@@ -2867,6 +2983,11 @@ export type Page_PayoutShown = {
 };
 export type Page_Quality = {
   data: Quality[];
+  has_more: boolean;
+  next_cursor?: string | null;
+};
+export type Page_RequestedDelivery = {
+  data: RequestedDelivery[];
   has_more: boolean;
   next_cursor?: string | null;
 };
@@ -3004,6 +3125,17 @@ export type PersonFound = {
 export type PersonRequest = {
   reason: string;
 };
+export type PhoneOrderRequest = {
+  address?: Address | null;
+  allergies?: Allergen[];
+  basket: BasketLine[];
+  expected_total?: number | null;
+  note?: string | null;
+  pay_by_link?: boolean;
+  phone: string;
+  recipient: string;
+  when?: When | null;
+};
 export type Phrase = "at_door" | "back_entrance" | "cannot_find" | "running_late" | "coming_down" | "bell_broken" | "please_call" | "understood";
 export type Picture = {
   hash: string;
@@ -3033,6 +3165,7 @@ export type PlaceOrderRequest = {
   contactless?: boolean;
   coupon_code?: string | null;
   expected_total?: number | null;
+  from_own_page?: boolean;
   fulfilment?: Fulfilment | null;
   invoice_to?: InvoiceTo | null;
   note?: string | null;
@@ -3101,7 +3234,7 @@ export type PositionsTaken = {
   stale: number;
   taken: number;
 };
-export type PostingKind = "dishes" | "coupon" | "commission" | "delivery_fee" | "fees" | "tax" | "tip" | "delivery_base" | "distance" | "call_out" | "loss" | "capture" | "cash" | "refund" | "dispute" | "debt" | "payout" | "commission_tax" | "adjustment";
+export type PostingKind = "dishes" | "coupon" | "commission" | "delivery_fee" | "fees" | "tax" | "tip" | "delivery_base" | "distance" | "call_out" | "loss" | "capture" | "cash" | "refund" | "dispute" | "debt" | "payout" | "commission_tax" | "adjustment" | "collected_cash" | "courier_fee" | "courier_fee_tax" | "shop_payment";
 export type PostingShown = {
   amount: Money;
   holder: string;
@@ -3450,6 +3583,7 @@ export type ReportFigures = {
   commission_tax: Money;
   delivered: number;
   discounts: Money;
+  kinds?: KindFigures | null;
   late: number;
   orders: number;
   platform?: PlatformFigures | null;
@@ -3475,6 +3609,25 @@ export type ReportTax = {
   refunded: Money;
   seller: Seller;
   tax: Money;
+};
+export type RequestedDelivery = {
+  address?: Address | null;
+  arrival?: EtaWindow | null;
+  cancel_fee?: Money | null;
+  cash_to_collect: Money;
+  delivery_state?: DeliveryState | null;
+  external_id?: string | null;
+  fee: Money;
+  handover_code?: string | null;
+  note?: string | null;
+  number: string;
+  order_id: string;
+  phone?: string | null;
+  ready_at?: Time | null;
+  recipient?: string | null;
+  state: OrderState;
+  tip: Money;
+  tracking_url: string;
 };
 export type ResetRequest = {
   code: string;
@@ -3552,6 +3705,7 @@ export type RestaurantSummary = {
   address: string;
   courier_shortage?: CourierShortage | null;
   cuisines: string[];
+  delivers_itself?: boolean;
   delivery_fee: Money;
   delivery_fee_is_lowest?: boolean;
   description?: string | null;
@@ -3876,6 +4030,38 @@ export type ShiftPatch = {
   shift?: NextShift | null;
 };
 export type ShiftState = "absent" | "silent" | "working" | "coming" | "off";
+export type Shop = {
+  agreement?: ShopAgreement | null;
+  credit_left: Money;
+  debt?: Money | null;
+  delivered_by: DeliveredBy;
+  hidden: boolean;
+  page_url?: string | null;
+  ride_minutes: number;
+  slug?: string | null;
+  sms: boolean;
+};
+export type ShopAgreement = {
+  credit_limit?: number | null;
+  own_delivery_millionths?: number | null;
+  own_page_millionths?: number | null;
+  tariff?: ShopTariff | null;
+};
+export type ShopPatch = {
+  delivered_by?: DeliveredBy | null;
+  hidden?: boolean | null;
+  ride_minutes?: number | null;
+  slug?: string | null;
+  sms?: boolean | null;
+};
+export type ShopPayment = {
+  amount: number;
+};
+export type ShopTariff = {
+  base: number;
+  included_m: number;
+  per_km: number;
+};
 export type ShortageCause = "busy" | "nobody" | "too_large" | "too_far";
 export type ShowContactRequest = {
   party: OrderParty;
@@ -3906,7 +4092,7 @@ export type Slots = {
   fulfilment: Fulfilment;
   restaurant_id: string;
 };
-export type SoldItem = "dishes" | "fees" | "commission";
+export type SoldItem = "dishes" | "fees" | "commission" | "own_delivery" | "courier_fees";
 export type StaffList = {
   data: StaffMember[];
 };
@@ -5321,6 +5507,13 @@ export type Routes = {
     body: undefined;
     answer: Report;
   };
+  "PUT /v1/admin/restaurant/{id}/agreement": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: ShopAgreement;
+    answer: Shop;
+  };
   "POST /v1/admin/restaurant/{id}/approve": {
     path: { id: string };
     query: None;
@@ -5334,6 +5527,13 @@ export type Routes = {
     headers: None;
     body: CommissionRequest;
     answer: PayoutAccount;
+  };
+  "POST /v1/admin/restaurant/{id}/payments": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: ShopPayment;
+    answer: Booked;
   };
   "POST /v1/admin/restaurant/{id}/reject": {
     path: { id: string };
@@ -5537,6 +5737,20 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: Suggestions;
+  };
+  "GET /v1/carrying/{order_id}/{secret}": {
+    path: { order_id: string; secret: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: CarriedOrder;
+  };
+  "POST /v1/carrying/{order_id}/{secret}": {
+    path: { order_id: string; secret: string };
+    query: None;
+    headers: None;
+    body: OwnDeliveryReport;
+    answer: Done;
   };
   "GET /v1/city": {
     path: None;
@@ -6511,6 +6725,13 @@ export type Routes = {
     body: Availability;
     answer: Done;
   };
+  "POST /v1/restaurant/{id}/callers": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: CallerQuery;
+    answer: KnownCaller;
+  };
   "GET /v1/restaurant/{id}/cancellations": {
     path: { id: string };
     query: { limit?: number; cursor?: string };
@@ -6587,6 +6808,48 @@ export type Routes = {
     headers: { "If-Match"?: string | null };
     body: CouponTerms;
     answer: Coupon;
+  };
+  "GET /v1/restaurant/{id}/deliveries": {
+    path: { id: string };
+    query: { limit?: number; cursor?: string };
+    headers: None;
+    body: undefined;
+    answer: Page_RequestedDelivery;
+  };
+  "POST /v1/restaurant/{id}/deliveries": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: NewDelivery;
+    answer: RequestedDelivery;
+  };
+  "GET /v1/restaurant/{id}/deliveries/{order_id}": {
+    path: { id: string; order_id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: RequestedDelivery;
+  };
+  "PATCH /v1/restaurant/{id}/deliveries/{order_id}": {
+    path: { id: string; order_id: string };
+    query: None;
+    headers: None;
+    body: DeliveryPatch;
+    answer: RequestedDelivery;
+  };
+  "POST /v1/restaurant/{id}/deliveries/{order_id}/cancel": {
+    path: { id: string; order_id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: RequestedDelivery;
+  };
+  "POST /v1/restaurant/{id}/delivery-quotes": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: DeliveryQuoteRequest;
+    answer: DeliveryQuote;
   };
   "GET /v1/restaurant/{id}/earnings": {
     path: { id: string };
@@ -6693,12 +6956,26 @@ export type Routes = {
     body: AdditionAnswer;
     answer: Order;
   };
+  "POST /v1/restaurant/{id}/order/{order_id}/courier": {
+    path: { id: string; order_id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Done;
+  };
   "POST /v1/restaurant/{id}/order/{order_id}/delay": {
     path: { id: string; order_id: string };
     query: None;
     headers: None;
     body: DelayRequest;
     answer: Done;
+  };
+  "POST /v1/restaurant/{id}/order/{order_id}/own-delivery": {
+    path: { id: string; order_id: string };
+    query: None;
+    headers: None;
+    body: OwnDeliveryReport;
+    answer: Order;
   };
   "POST /v1/restaurant/{id}/order/{order_id}/seen": {
     path: { id: string; order_id: string };
@@ -6777,6 +7054,13 @@ export type Routes = {
     body: undefined;
     answer: Page_PayoutShown;
   };
+  "POST /v1/restaurant/{id}/phone-orders": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: PhoneOrderRequest;
+    answer: Order;
+  };
   "GET /v1/restaurant/{id}/quality": {
     path: { id: string };
     query: None;
@@ -6825,6 +7109,20 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: RestaurantSetup;
+  };
+  "GET /v1/restaurant/{id}/shop": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Shop;
+  };
+  "PATCH /v1/restaurant/{id}/shop": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: ShopPatch;
+    answer: Shop;
   };
   "GET /v1/restaurant/{id}/staff": {
     path: { id: string };
@@ -6958,6 +7256,20 @@ export type Routes = {
     headers: None;
     body: Record<string, unknown>;
     answer: string[];
+  };
+  "GET /v1/tracking/{order_id}/{secret}": {
+    path: { order_id: string; secret: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: GuestOrder;
+  };
+  "POST /v1/tracking/{order_id}/{secret}/payment": {
+    path: { order_id: string; secret: string };
+    query: None;
+    headers: None;
+    body: RetryRequest;
+    answer: Done;
   };
   "GET /v1/webhooks": {
     path: None;

@@ -5,10 +5,9 @@ import { contentOf } from "../core/api/store.ts";
 import type { Order } from "../core/schema.ts";
 import { t } from "../core/texts/customer/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
-import { Icon } from "../ui/icon.tsx";
-import { isLiked, like } from "./favourites.ts";
 import { FindHead } from "./find/find.tsx";
-import { pages } from "./pages.ts";
+import { OnceLoaded } from "./from-later.tsx";
+import { home, only, pages } from "./pages.ts";
 import { restaurantOf } from "./restaurant.ts";
 
 export type Head = {
@@ -20,21 +19,6 @@ export type Head = {
   isStep?: boolean;
   /** Whether the page uses the full width. */
   full?: boolean;
-};
-
-const Heart = ({ id }: { id: string }) => {
-  const isOn = isLiked(id);
-  return (
-    <button
-      type="button"
-      class={isOn ? "heart on" : "heart"}
-      aria-pressed={isOn}
-      aria-label={t("like")}
-      onClick={() => like(id, !isOn)}
-    >
-      <Icon name="heart" filled={isOn} />
-    </button>
-  );
 };
 
 const MINE = {
@@ -49,7 +33,7 @@ const ofOrder = (id: string, title: string): Head => {
   const { value } = contentOf<Order>(`order/${id}`);
   return {
     title: value?.restaurant_name ?? title,
-    back: { href: pages.to("orders") },
+    back: { href: only ? home() : pages.to("orders") },
     isStep: true,
   };
 };
@@ -68,7 +52,12 @@ export const headOf = (place: typeof pages.now.value): Head => {
     case "menu": {
       const { id } = place.values;
       const title = restaurantOf(id).value?.name ?? t("menu");
-      return { title, tools: <Heart id={id} />, back: { href: pages.to("find") }, isStep: true };
+      return {
+        title,
+        tools: <OnceLoaded>{(later) => <later.MenuTools id={id} />}</OnceLoaded>,
+        back: only === id ? undefined : { href: home() },
+        isStep: true,
+      };
     }
     case "pay": {
       const { id } = place.values;
@@ -77,6 +66,9 @@ export const headOf = (place: typeof pages.now.value): Head => {
     }
     case "order":
       return { ...ofOrder(place.values.id, t("order")), full: true };
+    case "tracking":
+    case "carrying":
+      return { title: t("order"), isStep: true };
     case "help":
     case "rate": {
       const { id } = place.values;

@@ -13,6 +13,7 @@ export { Liked } from "./find/liked.tsx";
 export { NobodyOpen } from "./find/nobody-open.tsx";
 export { Where } from "./find/where.tsx";
 export { WithoutMap } from "./find/without-map.tsx";
+export { MenuTools } from "./menu/tools.tsx";
 export { OtherPage } from "./other-page.tsx";
 export { resumeOrder } from "./pay/resume.ts";
 export { HomeShelf } from "./recommended/recommended.tsx";

@@ -2,8 +2,8 @@
 
 import { small } from "../core/device/device.ts";
 import { guest } from "../core/login/session.ts";
+import { recallAvoided } from "../screens/dishes/avoid.ts";
 import { startApp } from "../screens/start.tsx";
-import { recallAvoided } from "./avoid.ts";
 import { recallBaskets } from "./baskets.ts";
 import { loadLater } from "./from-later.tsx";
 import { Page } from "./page.tsx";

@@ -13,6 +13,7 @@ import { MessagesPage } from "./me/messages.tsx";
 import { OrdersPage } from "./me/orders.tsx";
 import { MenuPage } from "./menu/menu.tsx";
 import { HelpPage } from "./order/help.tsx";
+import { CarryingPage, TrackingPage } from "./order/links.tsx";
 import { OrderPage } from "./order/order.tsx";
 import { RatePage } from "./order/rate.tsx";
 import { pages } from "./pages.ts";
@@ -49,6 +50,10 @@ const Selected = () => {
       return <HelpPage key={id} id={id} />;
     case "rate":
       return <RatePage key={id} id={id} />;
+    case "tracking":
+      return <TrackingPage order_id={id} secret={place.values.secret} />;
+    case "carrying":
+      return <CarryingPage order_id={id} secret={place.values.secret} />;
     case "orders":
       return <OrdersPage />;
     case "me":

@@ -10,7 +10,7 @@ import { loadFavourites } from "./favourites.ts";
 import { FromLater } from "./from-later.tsx";
 import { headOf } from "./heads.tsx";
 import { loadOrders, openOrders } from "./order/orders.ts";
-import { pages } from "./pages.ts";
+import { home, only, pages } from "./pages.ts";
 import { Screen } from "./screen.tsx";
 import "./customer.css";
 
@@ -24,7 +24,7 @@ export const Page = () => {
   const { isStep, ...head } = headOf(place);
   const open = openOrders().length;
   const ways: Way[] = [
-    { text: t("find"), href: pages.to("find"), icon: "search", open: name === "find" },
+    { text: t(only ? "menu" : "find"), href: home(), icon: "search", open: name === "find" },
     {
       text: t("orders"),
       href: pages.to("orders"),

@@ -9,6 +9,8 @@ export const pages = router("/app/", {
   order: "order/:id",
   help: "order/:id/help",
   rate: "order/:id/rate",
+  tracking: "t/:id/:secret",
+  carrying: "c/:id/:secret",
   orders: "orders",
   me: "me",
   addresses: "me/addresses",
@@ -17,3 +19,20 @@ export const pages = router("/app/", {
   logins: "me/logins",
   data: "me/data",
 });
+
+const recallOnly = () => {
+  const { name, values, query } = pages.now.value;
+  const id = name === "menu" && query.has("only") ? values.id : "";
+  try {
+    if (id || name === "find") sessionStorage.only = id;
+    return String(sessionStorage.only ?? "");
+  } catch {
+    return id;
+  }
+};
+
+/** The restaurant from whose own page this tab came, and the only one that it shows. Else empty. */
+export const only = recallOnly();
+
+/** Address of the first page. */
+export const home = () => (only ? pages.to("menu", { id: only }) : pages.to("find"));

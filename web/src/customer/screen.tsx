@@ -6,11 +6,11 @@
 import { Lost } from "../screens/lost.tsx";
 import { Find } from "./find/find.tsx";
 import { FromLater } from "./from-later.tsx";
-import { pages } from "./pages.ts";
+import { home, pages } from "./pages.ts";
 
 export const Screen = () => {
   const { name } = pages.now.value;
   if (name === "find") return <Find />;
-  if (name === "lost") return <Lost start={pages.to("find")} />;
+  if (name === "lost") return <Lost start={home()} />;
   return <FromLater>{({ OtherPage }) => <OtherPage />}</FromLater>;
 };

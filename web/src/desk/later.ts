@@ -14,6 +14,7 @@ export { TimeNotice } from "./now/city-time.tsx";
 export { DisruptionCard, SteerDeed } from "./now/steering.tsx";
 export { FactorNeeded } from "./opening/logins.tsx";
 export { OrderCorrections, OrderTalk } from "./order/corrections.tsx";
+export { EnterButtons, OrderKindCard } from "./order/entering.tsx";
 export { RefundDeed } from "./order/refund.tsx";
 export { PeoplePage } from "./people/page.tsx";
 export { Person } from "./people/person.tsx";

@@ -8,11 +8,14 @@ import { useContent } from "../core/api/store.ts";
 import { day, time } from "../core/format.ts";
 import { t } from "../core/texts/kitchen/index.ts";
 import { m } from "../core/texts/kitchen-manage/index.ts";
+import { t as shop } from "../core/texts/shops/index.ts";
 import { now } from "../core/time/clock.ts";
 import { CitySwitch } from "../screens/city-list.tsx";
 import { Brand, LegalLinks, SupportContact } from "../screens/company.tsx";
 import { Frame } from "../screens/frame.tsx";
 import { LoginSheet } from "../screens/login/sheet.tsx";
+import { PhoneSheet } from "../screens/shops/phone-sheet.tsx";
+import { RequestSheet } from "../screens/shops/request-sheet.tsx";
 import { Badge, Count } from "../ui/badge.tsx";
 import { Button, ButtonLink } from "../ui/forms/button.tsx";
 import type { Way } from "../ui/layout/shell.tsx";
@@ -51,11 +54,11 @@ export const Quiet = ({ title, children }: { title: string; children: ComponentC
 
 /** Frame of the page with current orders. It uses the full width. */
 export const OnBoard = ({ children }: { children: ComponentChildren }) => {
-  const sheet = useSignal<"busy" | "pause" | undefined>();
+  const sheet = useSignal<"busy" | "pause" | "courier" | "phone" | undefined>();
   const close = () => {
     sheet.value = undefined;
   };
-  const open = (name: "busy" | "pause") => () => {
+  const open = (name: typeof sheet.value) => () => {
     sheet.value = name;
   };
   const out = (stock.content().value ?? []).filter(isOut).length;
@@ -88,8 +91,18 @@ export const OnBoard = ({ children }: { children: ComponentChildren }) => {
         <div>
           <Bars board />
           <Pauses />
+          <div class="tools entering">
+            <Button icon="phone" onPress={open("phone")}>
+              {shop("phone_order")}
+            </Button>
+            <Button icon="bike" onPress={open("courier")}>
+              {shop("call_courier")}
+            </Button>
+          </div>
         </div>
         {children}
+        {sheet.value === "courier" && <RequestSheet id={here().id} onClose={close} />}
+        {sheet.value === "phone" && <PhoneSheet id={here().id} onClose={close} />}
         {sheet.value === "busy" && <BusySheet onClose={close} />}
         {sheet.value === "pause" && <PauseSheet onClose={close} />}
       </div>

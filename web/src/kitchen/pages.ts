@@ -6,6 +6,8 @@ export const pages = router("/kitchen/", {
   board: "",
   stock: "stock",
   past: "past",
+  couriers: "couriers",
+  shop: "shop",
   coupons: "coupons",
   manage: "manage",
   register: "register",

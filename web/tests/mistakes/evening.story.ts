@@ -3,49 +3,16 @@
 import assert from "node:assert/strict";
 import { after, before, describe } from "node:test";
 import type { Page } from "playwright-core";
-import { Devices, type Login, MARKUP, PHONE, skip, toldCity } from "../city/devices.ts";
+import { MARKUP, skip, toldCity } from "../city/devices.ts";
 import { inTurn } from "../city/in-turn.ts";
-import { DOOR, KITCHEN, seesCourier, shows } from "../city/people.ts";
+import { DOOR, seesCourier, shows } from "../city/people.ts";
 import { button, choose, de, fill, follow, press, says } from "./german.ts";
+import { closed, devices, logIn, look, open, sheet } from "./phones.ts";
 
-const devices = new Devices();
 let customer: Page;
 let kitchen: Page;
 let courier: Page;
 let desk: Page;
-let pictures = 0;
-
-const sheet = (page: Page) => page.getByRole("dialog").last();
-const closed = (page: Page) => sheet(page).waitFor({ state: "detached" });
-
-/** Checks that a page fits the phone, and saves it in the folder `FD_PICTURES`. */
-const look = async (page: Page) => {
-  const folder = process.env.FD_PICTURES;
-  if (folder) await page.screenshot({ path: `${folder}/step-${++pictures + 100}.png` });
-  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, page.url());
-  const cut = await page
-    .locator(".button")
-    .evaluateAll((all) =>
-      all.filter((it) => it.scrollWidth > it.clientWidth).map((it) => it.textContent),
-    );
-  assert.deepEqual(cut, []);
-};
-
-const open = async (address: string) => {
-  const page = await devices.open(address, { ...PHONE, locale: "de-DE", geolocation: KITCHEN });
-  page.on("response", (answer) => {
-    if (answer.status() === 404) devices.complaints.push(`404 for ${answer.url()}`);
-  });
-  return page;
-};
-
-const logIn = async (page: Page, { login, password }: Login) => {
-  if (page !== desk) await press(page, "Use a password");
-  await fill(sheet(page), "Mobile number or e-mail", login);
-  await fill(sheet(page), "Password", password);
-  await press(sheet(page), "Log in");
-  await closed(page);
-};
 
 const fillBasket = async () => {
   await customer

@@ -234,6 +234,13 @@ export const deskPart = (): Part => {
         dish_count: 42,
       };
     },
+    "GET /v1/restaurant/{id}/shop": () => ({
+      delivered_by: "city",
+      ride_minutes: 20,
+      hidden: false,
+      sms: true,
+      credit_left: { amount: 5_000, currency: "EUR" },
+    }),
     "GET /v1/restaurant/{id}/staff": () => ({
       data: [{ account_id: idOf("acc", 3), name: "Lola", role: "owner" }],
     }),

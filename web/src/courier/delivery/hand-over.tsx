@@ -146,7 +146,10 @@ const Age = (step: Step) => {
         </>
       }
     >
-      <h2>{t("check_age")}</h2>
+      <h2>
+        {t("check_age")}
+        {step.task.delivery.min_age && `: ${step.task.delivery.min_age}+`}
+      </h2>
       <p>{t("check_age_detail")}</p>
       {isRefused.value && <ProblemSheet {...step} first="refused" onClose={open(false)} />}
     </AtDoor>

@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import { explainProblem } from "../../core/api/problems.ts";
-import { count, time } from "../../core/format.ts";
+import { count, money, time } from "../../core/format.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/courier/index.ts";
 import { meeting } from "../../core/texts/courier-meeting/index.ts";
@@ -11,6 +11,7 @@ import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { PinPad } from "../../ui/forms/pin-pad.tsx";
 import { OrderSize } from "../offers/load.tsx";
+import { cashOf } from "./task.ts";
 import "./kitchen-stop.css";
 import { LaterStops, metresTo, NextTurn, RouteMap } from "../route/route-view.tsx";
 import { NextStep } from "./next-step.tsx";
@@ -100,8 +101,9 @@ export const AtKitchen = ({ task, says }: KitchenStop) => {
     };
     return <TakeEarly says={says} onBack={back} />;
   }
+  const cash = cashOf(task);
   const take = () => {
-    if (!isCooking(task)) return says.step("picked_up");
+    if (!isCooking(task) || task.delivery.is_request) return says.step("picked_up");
     isAsking.value = true;
     return undefined;
   };
@@ -128,7 +130,8 @@ export const AtKitchen = ({ task, says }: KitchenStop) => {
         </p>
         {stop?.door_note && <bdi>{stop.door_note}</bdi>}
       </div>
-      {task.order && <Bag order={task.order} />}
+      {cash && <p class="strong">{t("take_cash", { amount: money(cash) })}</p>}
+      {task.order && !task.delivery.is_request && <Bag order={task.order} />}
       <LaterStops task={task} />
       {isGivingBack.value && (
         <GiveBack onClose={open(false)} onGiveBack={() => says.step("dropped")} />

@@ -57,7 +57,7 @@ export const farFromDoor = ({
 };
 
 export const needsOf = (task: Task): Need[] => {
-  const { delivery, order, memory } = task;
+  const { delivery, memory } = task;
   const asked = new Set<string>([...(delivery.proof ?? []), ...memory.needed]);
 
   const isShown = ["pin", "signature", "photo"].some((proof) => asked.has(proof));
@@ -65,7 +65,7 @@ export const needsOf = (task: Task): Need[] => {
   if (!isShown && farFromDoor(task)) asked.add("photo");
   // After five wrong PINs none is accepted any more. The support checks a photo instead.
   if (memory.tries_left === 0 && asked.delete("pin")) asked.add("photo");
-  if (order?.payment_state === "cash_due") asked.add("cash");
+  if (cashOf(task)) asked.add("cash");
   return PROOFS.filter((proof) => asked.has(proof));
 };
 
@@ -90,8 +90,8 @@ export const signOf = (stop: Stop | undefined, order?: Order): [name: string, ad
 };
 
 /** Amount that the customer must pay in cash at the door. */
-export const cashOf = ({ order }: Task): Amount | undefined =>
-  order?.payment_state === "cash_due" ? order.receipt.total : undefined;
+export const cashOf = ({ order, delivery }: Task): Amount | undefined =>
+  delivery.cash ?? (order?.payment_state === "cash_due" ? order.receipt.total : undefined);
 
 /** Time at which the courier came to the door, from this phone or else from the order. */
 export const arrivedAt = ({ order, memory }: Task): number | undefined => {

@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { Point } from "../../core/schema.ts";
-import { avoided } from "../avoid.ts";
+import { avoided } from "../../screens/dishes/avoid.ts";
 import { wish } from "../wish.ts";
 import { onlyOrderable } from "./sample.ts";
 

@@ -10,12 +10,12 @@ import type { DishFound, Point, RestaurantSummary, SearchAnswer } from "../../co
 import { t as first } from "../../core/texts/customer/index.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { t as store } from "../../core/texts/storefront/index.ts";
+import { allergenWords } from "../../screens/dishes/allergens.ts";
+import { avoid, avoided } from "../../screens/dishes/avoid.ts";
 import { Shown } from "../../screens/shown.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
-import { avoid, avoided } from "../avoid.ts";
-import { allergenWords } from "../menu/allergens.ts";
 import { DishPicture } from "../menu/dish-picture.tsx";
 import { lacksCourier } from "../order/arrival.ts";
 import { pages } from "../pages.ts";

@@ -1,9 +1,9 @@
 /** Shown if the filters or the customer's allergens leave no result. */
 
 import { t } from "../../core/texts/customer/index.ts";
+import { avoided } from "../../screens/dishes/avoid.ts";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";
-import { avoided } from "../avoid.ts";
 import { clearFilters, isFiltered } from "./chosen.ts";
 
 export const NoMatch = () => (

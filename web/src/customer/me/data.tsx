@@ -24,7 +24,7 @@ import { Icon } from "../../ui/icon.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { loadOrders, openOrders } from "../order/orders.ts";
-import { pages } from "../pages.ts";
+import { home, pages } from "../pages.ts";
 import { hasOpenOrderElsewhere } from "./city-orders.ts";
 
 /** Cities that have not confirmed the deletion yet. It outlasts the logout, unlike the page. */
@@ -112,7 +112,7 @@ const useLeaving = () => {
       pendingIn.value = cityNames(pending);
       if (pendingIn.value) return;
       toast({ text: t("left") });
-      pages.go(pages.to("find"));
+      pages.go(home());
     });
   return { contact, isByCode, secret, problem, sendIt, forgot, leave };
 };

@@ -7,12 +7,12 @@ import { needLogin } from "../../core/login/session.ts";
 import type { FavouriteDish, Favourites } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
+import { inWords } from "../../screens/dishes/menus.ts";
 import { Shown } from "../../screens/shown.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { favourites, loadFavourites } from "../favourites.ts";
-import { inWords } from "../menu/menus.ts";
 import { pages } from "../pages.ts";
 import { menuName, readMenu, readRestaurant, restaurantName } from "../restaurant.ts";
 

@@ -20,7 +20,7 @@ import { Skeleton } from "../../ui/skeleton.tsx";
 import { DishPicture } from "../menu/dish-picture.tsx";
 import { isOver } from "../order/order-state.ts";
 import { loadOrders, orderAgain, ownOrders, stateOf, summaryOf } from "../order/orders.ts";
-import { pages } from "../pages.ts";
+import { home, pages } from "../pages.ts";
 import { loadOrdersIn, useAllOrders, zoneOf } from "./city-orders.ts";
 
 export const OrdersPage = () => {
@@ -94,7 +94,7 @@ const MissingCity = ({ city: number, error, needsLogin }: MissingCity) => {
 const Orders = ({ all, onOlder }: { all: Order[]; onOlder?: () => unknown }) => {
   if (all.length === 0) {
     const find = (
-      <ButtonLink kind="main" href={pages.to("find")}>
+      <ButtonLink kind="main" href={home()}>
         {t("find_something")}
       </ButtonLink>
     );

@@ -7,6 +7,7 @@ import { day, money, time } from "../../core/format.ts";
 import type { OpenState, Restaurant } from "../../core/schema.ts";
 import { t as first } from "../../core/texts/customer/index.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
+import { t as shop } from "../../core/texts/shops/index.ts";
 import { t as store } from "../../core/texts/storefront/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -93,6 +94,7 @@ const Terms = ({ of }: { of: Restaurant }) => {
   return (
     <p class="side wrap facts">
       <Trip of={of} />
+      {of.delivers_itself && <span class="soft">{shop("delivers_itself")}</span>}
       {freeFrom && <span class="soft">{store("free_from", { amount: money(freeFrom) })}</span>}
       {of.minimum.amount > 0 && (
         <span class="soft">{t("minimum", { amount: money(of.minimum) })}</span>

@@ -4,11 +4,11 @@ import { useSignal } from "@preact/signals";
 import { ALLERGENS } from "../../core/food/contents.ts";
 import { list } from "../../core/format.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
+import { allergenWords, DIETS } from "../../screens/dishes/allergens.ts";
+import { avoid, avoided, countAvoided } from "../../screens/dishes/avoid.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { AnyOf } from "../../ui/forms/choice.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
-import { avoid, avoided, countAvoided } from "../avoid.ts";
-import { allergenWords, DIETS } from "./allergens.ts";
 
 export const Avoid = () => {
   const isOpen = useSignal(false);

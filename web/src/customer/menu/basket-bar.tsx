@@ -5,6 +5,8 @@
 
 import { inCurrency, money } from "../../core/format.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
+import { ContentsNote } from "../../screens/dishes/contents-note.tsx";
+import { shownLines, sumOf } from "../../screens/dishes/menus.ts";
 import { Count } from "../../ui/badge.tsx";
 import { ButtonLink } from "../../ui/forms/button.tsx";
 import { Stepper } from "../../ui/forms/stepper.tsx";
@@ -13,9 +15,7 @@ import { isOrderable } from "../find/sample.ts";
 import { pages } from "../pages.ts";
 import { menuOf, restaurantOf } from "../restaurant.ts";
 import { wantedAt, wish } from "../wish.ts";
-import { ContentsNote } from "./contents-note.tsx";
 import { contentsOfLine } from "./fit.ts";
-import { shownLines, sumOf } from "./menus.ts";
 
 export const BasketBar = ({ id }: { id: string }) => {
   const menu = menuOf(id).value;

@@ -5,19 +5,19 @@ import { groupsOf } from "../../core/food/options.ts";
 import { inCurrency, money } from "../../core/format.ts";
 import type { Dish, Menu } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
+import { avoided } from "../../screens/dishes/avoid.ts";
+import { Caution, ContentsNote, isRisky } from "../../screens/dishes/contents-note.tsx";
+import { inWords, whyNot } from "../../screens/dishes/menus.ts";
+import { priceOf } from "../../screens/dishes/prices.ts";
 import { Badge, Count } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { announce } from "../../ui/layout/toast.tsx";
-import { avoided } from "../avoid.ts";
 import { countOf, linesOf, putLine } from "../baskets.ts";
 import { isOrderable } from "../find/sample.ts";
 import { restaurantOf } from "../restaurant.ts";
 import { wantedAt, wish } from "../wish.ts";
-import { Caution, ContentsNote, isRisky } from "./contents-note.tsx";
 import { DishPicture } from "./dish-picture.tsx";
 import { hasRiskyOptions } from "./fit.ts";
-import { inWords, whyNot } from "./menus.ts";
-import { priceOf } from "./prices.ts";
 
 type Shown = {
   menu: Menu;

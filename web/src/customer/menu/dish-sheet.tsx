@@ -8,6 +8,10 @@ import { inCurrency, money } from "../../core/format.ts";
 import type { BasketLine, Dish, IfUnavailable, Menu, OptionGroup } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { t as store } from "../../core/texts/storefront/index.ts";
+import { ContentsNote, isRisky, RiskWarning } from "../../screens/dishes/contents-note.tsx";
+import { inWords, whyNot } from "../../screens/dishes/menus.ts";
+import { type Chosen, unitOf } from "../../screens/dishes/prices.ts";
+import { defaultsOf, isAnswered, Question } from "../../screens/dishes/question.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
@@ -21,11 +25,7 @@ import { LikeDish } from "../me/liked-dishes.tsx";
 import { photoOf } from "../pictures.ts";
 import { restaurantOf } from "../restaurant.ts";
 import { wantedAt, wish } from "../wish.ts";
-import { ContentsNote, isRisky, RiskWarning } from "./contents-note.tsx";
 import { contentsOfLine, dietsOf } from "./fit.ts";
-import { inWords, whyNot } from "./menus.ts";
-import { type Chosen, unitOf } from "./prices.ts";
-import { defaultsOf, isAnswered, Question } from "./question.tsx";
 
 const NOTE_LETTERS = 200;
 

@@ -3,7 +3,7 @@
 import { type Contents, contentsOf, foundIn, isFreeOf } from "../../core/food/contents.ts";
 import { groupsOf, isThere, partsOf, preselected } from "../../core/food/options.ts";
 import type { BasketLine, Dish, Menu, OptionGroup, ReceiptLine } from "../../core/schema.ts";
-import type { Avoided } from "../avoid.ts";
+import type { Avoided } from "../../screens/dishes/avoid.ts";
 
 /** Whether the required number of options can be chosen without these allergens. */
 const canAvoid = ({ min, options }: OptionGroup, allergens: string[]): boolean => {

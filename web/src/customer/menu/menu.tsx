@@ -5,10 +5,11 @@ import { useEffect } from "preact/hooks";
 import { contentsOf } from "../../core/food/contents.ts";
 import type { Dish, Menu, Restaurant } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
+import { avoided } from "../../screens/dishes/avoid.ts";
+import { inWords } from "../../screens/dishes/menus.ts";
 import { Shown } from "../../screens/shown.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";
-import { avoided } from "../avoid.ts";
 import { DisruptionNotes } from "../disruptions.tsx";
 import { isOrderable } from "../find/sample.ts";
 import { pages } from "../pages.ts";
@@ -20,7 +21,6 @@ import { CategoryBar, sectionId } from "./category-bar.tsx";
 import { DishRow } from "./dish-row.tsx";
 import { DishSheet } from "./dish-sheet.tsx";
 import { isFit } from "./fit.ts";
-import { inWords } from "./menus.ts";
 import "./menu.css";
 
 export const MenuPage = ({ id }: { id: string }) => (

@@ -5,7 +5,7 @@ import { t } from "../../core/texts/storefront/index.ts";
 import { city } from "../../screens/city.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
-import { pages } from "../pages.ts";
+import { only, pages } from "../pages.ts";
 
 const share = async ({ restaurant_id: id, name: title }: Restaurant) => {
   // Several cities may use the same address.

@@ -9,6 +9,9 @@ import { inCurrency, list, money } from "../../core/format.ts";
 import type { Address, BasketLine, Dish, Menu } from "../../core/schema.ts";
 import { t as fix } from "../../core/texts/corrections/index.ts";
 import { now } from "../../core/time/clock.ts";
+import { RiskWarning } from "../../screens/dishes/contents-note.tsx";
+import { inWords } from "../../screens/dishes/menus.ts";
+import { priceOf } from "../../screens/dishes/prices.ts";
 import { ChangeSheet } from "../../screens/orders/change.tsx";
 import {
   type CardSource,
@@ -22,11 +25,8 @@ import { Icon } from "../../ui/icon.tsx";
 import { Opens } from "../../ui/layout/opens.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
-import { RiskWarning } from "../menu/contents-note.tsx";
 import { DishSheet } from "../menu/dish-sheet.tsx";
 import { contentsOfLine } from "../menu/fit.ts";
-import { inWords } from "../menu/menus.ts";
-import { priceOf } from "../menu/prices.ts";
 import { paymentOf } from "../pay/cards.ts";
 import { useWallet, Ways } from "../pay/means.tsx";
 import { menuName, readMenu } from "../restaurant.ts";

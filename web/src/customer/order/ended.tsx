@@ -14,7 +14,7 @@ import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
-import { pages } from "../pages.ts";
+import { only, pages } from "../pages.ts";
 import { wishFor } from "../wish.ts";
 import { endedAt, happeningOf, openUntil } from "./order-state.ts";
 import { orderAgain } from "./orders.ts";
@@ -64,7 +64,7 @@ const Next = ({ order }: { order: Order }) => {
           {isDone ? t("other_stars") : t("how_was_it")}
         </ButtonLink>
       )}
-      {isInVain && (
+      {isInVain && !only && (
         <ButtonLink kind="main" large wide icon="search" href={pages.to("find")}>
           {t("other_restaurants")}
         </ButtonLink>

@@ -6,6 +6,7 @@ import { explain } from "../../core/api/problems.ts";
 import { money } from "../../core/format.ts";
 import type { Order, OrderStatus } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
+import { t as shop } from "../../core/texts/shops/index.ts";
 import { TalkButton, Unanswered } from "../../screens/orders/messages.tsx";
 import { PushInvitation } from "../../screens/push/card.tsx";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
@@ -73,6 +74,7 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
       <OrderMap order={order} courier={status?.courier?.first_name} seen={seen} />
       <div class="panel stack">
         <Now order={order} status={status} seen={seen} />
+        {order.kind?.delivered_by === "restaurant" && <p class="soft">{shop("delivers_itself")}</p>}
         {status && !isPaying && <Delay order={order} status={status} onCancel={cancel} />}
         {isPaying && (
           <PayAgain

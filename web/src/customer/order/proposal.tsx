@@ -11,11 +11,11 @@ import { type Contents, contentsOf } from "../../core/food/contents.ts";
 import { list, money } from "../../core/format.ts";
 import type { Menu, Order, Substitution } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
+import { allergenWords } from "../../screens/dishes/allergens.ts";
+import { ContentsNote, isRisky, RiskWarning } from "../../screens/dishes/contents-note.tsx";
 import { Countdown } from "../../ui/countdown.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { allergenWords } from "../menu/allergens.ts";
-import { ContentsNote, isRisky, RiskWarning } from "../menu/contents-note.tsx";
 import { contentsOfLine } from "../menu/fit.ts";
 import { menuName, readMenu } from "../restaurant.ts";
 

@@ -8,11 +8,11 @@ import type { Allergen } from "../../core/schema.ts";
 import { t } from "../../core/texts/checkout/index.ts";
 import { t as menuText } from "../../core/texts/customer-menu/index.ts";
 import { SupportContact } from "../../screens/company.tsx";
+import { allergenWords } from "../../screens/dishes/allergens.ts";
+import { avoided } from "../../screens/dishes/avoid.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { AnyOf } from "../../ui/forms/choice.tsx";
-import { avoided } from "../avoid.ts";
 import { checkoutOf, putCheckout } from "../baskets.ts";
-import { allergenWords } from "../menu/allergens.ts";
 import { restaurantOf } from "../restaurant.ts";
 import { Part } from "./part.tsx";
 

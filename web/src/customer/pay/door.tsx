@@ -7,6 +7,7 @@ import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
+import { t as shop } from "../../core/texts/shops/index.ts";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { OneOf, Switch } from "../../ui/forms/choice.tsx";
 import { Field } from "../../ui/forms/field.tsx";
@@ -16,7 +17,7 @@ import { putCheckout } from "../baskets.ts";
 import { Doors } from "../find/doors.tsx";
 import { PlaceSearch } from "../find/place-search.tsx";
 import { Where } from "../find/where.tsx";
-import { pages } from "../pages.ts";
+import { only, pages } from "../pages.ts";
 import { restaurantOf } from "../restaurant.ts";
 import { type Door, wish, wishFor } from "../wish.ts";
 import type { Answer } from "./answers.ts";
@@ -66,7 +67,7 @@ export const DoorPart = (props: DoorPart) => {
             {answer?.about === "door" && (
               <>
                 <Button onPress={open(true)}>{t("other_address")}</Button>
-                <ButtonLink href={pages.to("find")}>{t("other_restaurants")}</ButtonLink>
+                {!only && <ButtonLink href={pages.to("find")}>{t("other_restaurants")}</ButtonLink>}
               </>
             )}
           </>
@@ -186,3 +187,8 @@ const DoorFields = ({ id, door, asked }: DoorPart & { door: Door }) => {
     </div>
   );
 };
+
+export const OwnDeliveryNote = ({ id }: { id: string }) =>
+  wish().fulfilment === "delivery" && restaurantOf(id).value?.delivers_itself ? (
+    <p class="soft">{shop("delivers_itself")}</p>
+  ) : null;

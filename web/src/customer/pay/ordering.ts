@@ -4,6 +4,7 @@ import type { OrderPlaced, Payment, PlaceOrderRequest } from "../../core/schema.
 import { loadCity } from "../../screens/city.ts";
 import { linesOf } from "../baskets.ts";
 import { openPlaced } from "../order/orders.ts";
+import { only } from "../pages.ts";
 import { allergiesOf } from "./allergies.tsx";
 import { answerTo } from "./answers.ts";
 import { placeOrder } from "./attempt.ts";
@@ -29,6 +30,7 @@ const bodyOf = (id: string, pricing: Pricing): PlaceOrderRequest => {
     recipient: said.recipient.trim(),
     contactless: isPutDown || undefined,
     pin_at_door: (isDelivery && !isPutDown && said.pin) || undefined,
+    from_own_page: only === id || undefined,
     invoice_to: buyerOf(id),
     expected_total: (quote?.receipt.total.amount ?? 0) + tip,
   };

@@ -39,7 +39,7 @@ import { BuyerPart } from "./buyer.tsx";
 import { conflictsOf } from "./conflicts.ts";
 import { ContactPart, missingContact } from "./contact.tsx";
 import { useShortage } from "./couriers.ts";
-import { DoorPart, InPerson } from "./door.tsx";
+import { DoorPart, InPerson, OwnDeliveryNote } from "./door.tsx";
 import { entryOf } from "./entries.ts";
 import { CouponPart, TipChoice } from "./extras.tsx";
 import { Lines } from "./lines.tsx";
@@ -134,6 +134,7 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
 
         <DoorPart {...part} conflict={conflicts.age} asked={asked} />
         <TimePart {...part} />
+        <OwnDeliveryNote id={id} />
         {account.value ? (
           <>
             <ContactPart {...part} isTried={isTried.value} onCorrect={onCorrect} />

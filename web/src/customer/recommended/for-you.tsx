@@ -5,7 +5,7 @@ import { useEffect } from "preact/hooks";
 import { answer } from "../../core/api/nodes.ts";
 import { useContent } from "../../core/api/store.ts";
 import type { Point, Recommendations } from "../../core/schema.ts";
-import { avoided } from "../avoid.ts";
+import { avoided } from "../../screens/dishes/avoid.ts";
 import { FromLater } from "../from-later.tsx";
 import { wish } from "../wish.ts";
 import "./room.css";

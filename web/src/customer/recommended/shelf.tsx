@@ -4,11 +4,11 @@ import { useRef } from "preact/hooks";
 import { money } from "../../core/format.ts";
 import type { Recommendation } from "../../core/schema.ts";
 import { t } from "../../core/texts/recommended/index.ts";
+import { inWords } from "../../screens/dishes/menus.ts";
 import { Badge, Count } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { countOf, linesOf } from "../baskets.ts";
 import { DishPicture } from "../menu/dish-picture.tsx";
-import { inWords } from "../menu/menus.ts";
 import { menuOf } from "../restaurant.ts";
 import "./shelf.css";
 

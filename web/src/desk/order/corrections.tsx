@@ -30,12 +30,13 @@ export const OrderCorrections = ({ order, onDone }: Done) => (
         {fix("change_order")}
       </Button>
     )}
-    {order.delivery_state === "delivered" && (
+    {(order.delivery_state === "delivered" ||
+      (order.state === "completed" && order.kind?.delivered_by === "restaurant")) && (
       <Button icon="edit" onPress={() => openOver(<DeliveredDeed order={order} onDone={onDone} />)}>
         {steer("wrong_delivered")}
       </Button>
     )}
-    {order.account_id && (
+    {order.account_id && !order.kind?.entered_by && (
       <VoucherButton
         id={order.account_id}
         about={deskText("order_title", { number: order.number })}
@@ -63,7 +64,9 @@ const DeliveredDeed = ({ order, onDone }: Done) => {
   const truth = useSignal<(typeof TRUTHS)[number] | undefined>();
   const fault = useSignal<Fault>("courier");
   const reason = useText();
-  const possible = TRUTHS.slice(0, order.payment_state === "cash_collected" ? 3 : 2);
+  const possible = !order.delivery_id
+    ? TRUTHS.slice(1, 2)
+    : TRUTHS.slice(0, order.payment_state === "cash_collected" ? 3 : 2);
   const correct = async (key: string) => {
     if (!truth.value) return;
     const body = { truth: truth.value, fault: fault.value, reason: reason.value };
@@ -94,7 +97,7 @@ const DeliveredDeed = ({ order, onDone }: Done) => {
           truth.value = value;
         }}
       />
-      {truth.value === "not_delivered" && (
+      {truth.value === "not_delivered" && order.delivery_id && (
         <Bearer value={fault} among={["courier", "platform", "customer"]} />
       )}
       <Reason value={reason} />

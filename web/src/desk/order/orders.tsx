@@ -15,6 +15,7 @@ import { Field, useText } from "../../ui/forms/field.tsx";
 import { Select } from "../../ui/forms/select.tsx";
 import { pageOf, pages } from "../pages.ts";
 import { minutesSince } from "../parts/clock.ts";
+import { Later } from "../parts/later.tsx";
 import { Tabled } from "../parts/listed.tsx";
 import { useTold } from "../parts/live.ts";
 import { PAGE, useRows } from "../parts/rows.ts";
@@ -144,6 +145,7 @@ export const Orders = ({ query }: { query: URLSearchParams }) => {
   }));
   return (
     <div class="stack">
+      <Later quiet page="EnterButtons" />
       <div class="side wrap filters">
         <OneOf
           chips

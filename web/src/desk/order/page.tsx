@@ -74,6 +74,7 @@ export const OrderView = ({ order, onChange }: { order: Order; onChange: () => u
             <Later page="OrderTalk" order={order} onDone={onChange} />
           )}
           <Timeline order={order} />
+          <Later quiet page="OrderKindCard" order={order} onDone={onChange} />
           {order.delivery_id && <Later page="Why" deliveryId={order.delivery_id} />}
         </div>
         <div class="stack apart">

@@ -26,6 +26,7 @@ import { closeOver, openOver } from "../parts/over.ts";
 import { may } from "../rights.ts";
 import { PersonContact } from "./application.tsx";
 import { restaurants } from "./restaurants.ts";
+import { ShopCard } from "./shop.tsx";
 
 export const NewRestaurantSheet = () => {
   const created = async (id: string) => {
@@ -53,6 +54,7 @@ export const RestaurantCards = ({ place, onChange }: Shows & { onChange: () => u
       <ProfileCard place={place} onChange={onChange} />
     </div>
     <div class="stack">
+      {may("support") && <ShopCard id={place.restaurant_id} />}
       <HoursCard place={place} />
       <MenuCard place={place} />
     </div>

@@ -5,6 +5,8 @@ import { useMemo } from "preact/hooks";
 import { usePolling } from "../../core/api/polling.ts";
 import { explain } from "../../core/api/problems.ts";
 import type { Order } from "../../core/schema.ts";
+import { ChangeSheet } from "../../screens/orders/change.tsx";
+import { RequestDetails } from "../../screens/shops/requests.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { minuteNow } from "../shift/clock.ts";
 import { Columns, type Opening } from "./columns.tsx";
@@ -13,7 +15,7 @@ import { DetailSheet } from "./detail-sheet.tsx";
 import { HandOverSheet } from "./hand-over-sheet.tsx";
 import { RejectSheet } from "./reject-sheet.tsx";
 import { ReplaceSheet } from "./replace-sheet.tsx";
-import { placesOf } from "./view.ts";
+import { isRequest, placesOf } from "./view.ts";
 
 export const Board = () => {
   const { value, at, error } = orders.content();
@@ -30,7 +32,7 @@ export const Board = () => {
 };
 
 const Open = ({ orders: known }: { orders: Order[] }) => {
-  const opened = useSignal<{ what: Opening | "replace"; id: string } | undefined>();
+  const opened = useSignal<{ what: Opening | "replace" | "change"; id: string } | undefined>();
   // Kitchens get no events about shifts, or about the other work of couriers.
   usePolling(
     known.some((one) => one.fulfilment === "delivery" && one.state !== "handed_off"),
@@ -38,7 +40,7 @@ const Open = ({ orders: known }: { orders: Order[] }) => {
   );
   const minute = minuteNow();
   const places = useMemo(() => placesOf(known, minute), [known, minute]);
-  const open = (what: Opening | "replace", order: Order) => {
+  const open = (what: Opening | "replace" | "change", order: Order) => {
     opened.value = { what, id: order.order_id };
   };
   const close = () => {
@@ -51,10 +53,19 @@ const Open = ({ orders: known }: { orders: Order[] }) => {
   return (
     <>
       <Columns places={places} onOpen={open} />
-      {what === "details" && (
+      {what === "change" && <ChangeSheet {...sheet} byKitchen onChange={orders.refresh} />}
+      {what === "details" && isRequest(sheet.order) && (
+        <RequestDetails
+          id={sheet.order.restaurant_id}
+          orderId={sheet.order.order_id}
+          onClose={close}
+        />
+      )}
+      {what === "details" && !isRequest(sheet.order) && (
         <DetailSheet
           {...sheet}
           onReject={() => open("reject", sheet.order)}
+          onEdit={() => open("change", sheet.order)}
           onReplace={() => open("replace", sheet.order)}
         />
       )}

@@ -6,6 +6,7 @@ import { day, minutes, money, time } from "../../core/format.ts";
 import type { Order } from "../../core/schema.ts";
 import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
+import { t as shop } from "../../core/texts/shops/index.ts";
 import { Count } from "../../ui/badge.tsx";
 import { Countdown } from "../../ui/countdown.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -13,8 +14,17 @@ import { Icon, type IconName } from "../../ui/icon.tsx";
 import { second } from "../shift/clock.ts";
 import { house } from "../shift/house.ts";
 import { accept, isRinging, say, sayFinally, told, touch, undoReady } from "./orders.ts";
+import { OwnButtons } from "./own-delivery.tsx";
 import { Due, Ticket } from "./ticket.tsx";
-import { minutesTo, numberOf, type Places, READY_IN, usual } from "./view.ts";
+import {
+  isOwnDelivery,
+  isRequest,
+  minutesTo,
+  numberOf,
+  type Places,
+  READY_IN,
+  usual,
+} from "./view.ts";
 import "./columns.css";
 
 /** Dialog that can be opened for an order. */
@@ -150,7 +160,7 @@ const Fresh = ({ order, place, onOpen }: Card) => {
 const Cooking = ({ order, place, onOpen }: Card) => {
   const { ready_at: at, substitution } = order;
   const isLate = useComputed(() => at != null && minutesTo(at, second.value) < 0);
-  const isWaiting = order.state === "accepted";
+  const isWaiting = order.state === "accepted" && !isRequest(order);
   return (
     <Ticket
       order={order}
@@ -204,7 +214,9 @@ const Later = ({ orders, onOpen }: { orders: Order[]; onOpen: Open }) => (
         <li key={order.order_id}>
           <button type="button" onClick={() => onOpen("details", order)}>
             <b class="number">{numberOf(order)}</b>
-            <span class="grow">{order.receipt.lines.map(({ title }) => title).join(", ")}</span>
+            <span class="grow">
+              {order.receipt.lines.map(({ title }) => title).join(", ") || order.recipient}
+            </span>
             {order.ready_at && (
               <span class="number">
                 {day(order.ready_at)} {time(order.ready_at)}
@@ -221,9 +233,9 @@ const Ready = ({ order, place, onOpen }: Card) => (
   <Ticket
     order={order}
     place={place}
-    look="calm"
+    look={order.kind?.overdue ? "late" : "calm"}
     way={<Way order={order} />}
-    end={order.ready_at && <Waits since={order.ready_at} />}
+    end={order.state === "ready" && order.ready_at && <Waits since={order.ready_at} />}
     onOpen={() => onOpen("details", order)}
   >
     {order.fulfilment === "pickup" && (
@@ -231,9 +243,12 @@ const Ready = ({ order, place, onOpen }: Card) => (
         {t("hand_over")}
       </Button>
     )}
-    <Button kind="quiet" wide icon="turn" onPress={() => told(undoReady(order))}>
-      {fix("not_ready")}
-    </Button>
+    <OwnButtons order={order} />
+    {order.state === "ready" && (
+      <Button kind="quiet" wide icon="turn" onPress={() => told(undoReady(order))}>
+        {fix("not_ready")}
+      </Button>
+    )}
   </Ticket>
 );
 
@@ -275,6 +290,8 @@ const Way = ({ order }: { order: Order }) => {
       </>
     );
   }
+  if (isOwnDelivery(order))
+    return <b>{shop(order.state === "handed_off" ? "is_handed_off" : "own_delivery")}</b>;
   if (order.state === "placed") return <>{t("delivery")}</>;
   if (order.delivery_state === "at_store") {
     return (

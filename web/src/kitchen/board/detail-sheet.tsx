@@ -5,14 +5,16 @@ import type { ComponentChildren } from "preact";
 import { day, minutes, money, span, time } from "../../core/format.ts";
 import { spacedPhone } from "../../core/phone.ts";
 import type { Order } from "../../core/schema.ts";
+import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { printTicket } from "../print/print.tsx";
 import { delay } from "./orders.ts";
+import { OwnDetails } from "./own-delivery.tsx";
 import { Problem } from "./problem.tsx";
 import { Allergies, Dishes, Note } from "./ticket.tsx";
-import { numberOf } from "./view.ts";
+import { isOwnDelivery, numberOf } from "./view.ts";
 import "./detail-sheet.css";
 
 const LONGER = [5, 10, 15, 20] as const;
@@ -21,10 +23,11 @@ type Details = {
   order: Order;
   onReject: () => void;
   onReplace: () => void;
+  onEdit?: () => void;
   onClose: () => void;
 };
 
-export const DetailSheet = ({ order, onReject, onReplace, onClose }: Details) => {
+export const DetailSheet = ({ order, onReject, onEdit, onReplace, onClose }: Details) => {
   const isCooking = order.state === "accepted" || order.state === "preparing";
   const { note, promised, substitution, handover_code: code } = order;
   return (
@@ -36,7 +39,9 @@ export const DetailSheet = ({ order, onReject, onReplace, onClose }: Details) =>
         </Fact>
         {order.ready_at && <Fact name={t("ready_at")}>{time(order.ready_at)}</Fact>}
         <Fact name={t("total")}>{money(order.receipt.total)}</Fact>
-        {code && order.fulfilment === "delivery" && <Fact name={t("courier_code")}>{code}</Fact>}
+        {code && order.fulfilment === "delivery" && !isOwnDelivery(order) && (
+          <Fact name={t("courier_code")}>{code}</Fact>
+        )}
       </dl>
       {order.recipient && (
         <p class="side wrap strong">
@@ -51,6 +56,12 @@ export const DetailSheet = ({ order, onReject, onReplace, onClose }: Details) =>
       <Allergies order={order} />
       {note && <Note text={note} />}
       <Dishes lines={order.receipt.lines} allergies={order.allergies} />
+      <OwnDetails order={order} />
+      {onEdit && order.kind?.tracking_url && (
+        <Button large wide icon="edit" onPress={onEdit}>
+          {fix("change_order")}
+        </Button>
+      )}
       {substitution && <p class="asked">{t("asked")}</p>}
       {isCooking && !substitution && (
         <>
@@ -63,9 +74,11 @@ export const DetailSheet = ({ order, onReject, onReplace, onClose }: Details) =>
       <Button large wide icon="print" onPress={() => printTicket(order)}>
         {t("print")}
       </Button>
-      <Button kind="bad" large wide onPress={onReject}>
-        {t(order.state === "placed" ? "cannot" : "cancel_this")}
-      </Button>
+      {order.state !== "handed_off" && (
+        <Button kind="bad" large wide onPress={onReject}>
+          {t(order.state === "placed" ? "cannot" : "cancel_this")}
+        </Button>
+      )}
     </Sheet>
   );
 };

@@ -9,12 +9,22 @@ import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { rescued } from "../../core/texts/rescued/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
+import { t as shop } from "../../core/texts/shops/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { second } from "../shift/clock.ts";
 import { CourierNote } from "./courier-note.tsx";
 import { answerAddition, pending, told } from "./orders.ts";
-import { ageToCheck, hasUnseenChange, isAllergy, minutesTo, numberOf } from "./view.ts";
+import { doorText } from "./own-delivery.tsx";
+import {
+  ageToCheck,
+  hasUnseenChange,
+  isAllergy,
+  isOwnDelivery,
+  isRequest,
+  minutesTo,
+  numberOf,
+} from "./view.ts";
 import "./ticket.css";
 
 type Ticket = {
@@ -75,6 +85,8 @@ export const Ticket = ({ order, way, end, look, place, onTouch, onOpen, children
           <Dishes lines={order.receipt.lines} allergies={order.allergies} />
           {note && !isUrgent && <Note text={note} />}
           {age > 0 && <Note urgent={false} text={t("check_age", { age })} />}
+          {(isOwnDelivery(order) || isRequest(order)) && <bdi>{doorText(order)}</bdi>}
+          {order.kind?.overdue && <Note urgent={false} text={shop("overdue")} />}
           <AskedDishes order={order} />
           <CourierNote order={order} />
         </div>

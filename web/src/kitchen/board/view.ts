@@ -72,7 +72,10 @@ export const placesOf = (orders: Order[], now: number): Places => {
     fresh: inState("placed").sort(by((order) => order.accept_by)),
     cooking: accepted.filter((order) => !isLater(order, now)),
     later: accepted.filter((order) => isLater(order, now)),
-    ready: inState("ready").sort(by((order) => order.ready_at)),
+    ready: [
+      ...inState("ready").sort(by((order) => order.ready_at)),
+      ...inState("handed_off").filter(isOwnDelivery),
+    ],
     returning: inState("handed_off").filter(comesBack),
   };
 };
@@ -110,5 +113,11 @@ export const dishesIn = (order: Order): number =>
   order.receipt.lines.reduce((sum, { quantity }) => sum + quantity, 0);
 
 /** Age that the restaurant checks at a pickup, or 0. For a delivery the courier checks it. */
-export const ageToCheck = ({ fulfilment, receipt }: Order): number =>
-  fulfilment === "pickup" ? contentsOf(...receipt.lines).age : 0;
+export const ageToCheck = (order: Order): number =>
+  order.fulfilment === "pickup" || isOwnDelivery(order)
+    ? contentsOf(...order.receipt.lines).age
+    : 0;
+
+export const isOwnDelivery = ({ kind }: Order) => kind?.delivered_by === "restaurant";
+
+export const isRequest = ({ kind }: Order) => kind?.source === "courier_request";

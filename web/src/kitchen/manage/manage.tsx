@@ -7,6 +7,8 @@ import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { Integrations } from "../../screens/integrations/page.tsx";
 import { Lost } from "../../screens/lost.tsx";
+import { Requests } from "../../screens/shops/requests.tsx";
+import { ShopSettings } from "../../screens/shops/settings.tsx";
 import type { IconName } from "../../ui/icon.tsx";
 import type { Way } from "../../ui/layout/shell.tsx";
 import { CouponsPage } from "../coupons/coupons-page.tsx";
@@ -31,13 +33,15 @@ import { ReviewsPage } from "./reviews-page.tsx";
 import { TabletPage } from "./tablet-page.tsx";
 
 /** Pages that all staff can open. */
-const FOR_ALL = ["past", "stock", "reviews", "tablet", "account"];
+const FOR_ALL = ["past", "couriers", "stock", "reviews", "tablet", "account"];
 const ICONS = {
   past: "receipt",
+  couriers: "bike",
   stock: "pot",
   menu: "list",
   hours: "clock",
   profile: "home",
+  shop: "share",
   coupons: "card",
   claims: "alert",
   reviews: "star",
@@ -56,6 +60,8 @@ const SCREENS: Record<
 > = {
   manage: () => <Overview parts={parts()} />,
   past: PastPage,
+  couriers: () => <Requests id={here().id} />,
+  shop: () => <ShopSettings id={here().id} />,
   coupons: CouponsPage,
   stock: StockPage,
   menu: MenuPage,

@@ -5,8 +5,9 @@ import { day, money, time } from "../../core/format.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { rescued } from "../../core/texts/rescued/index.ts";
+import { doorText } from "../board/own-delivery.tsx";
 import { allergyWords } from "../board/ticket.tsx";
-import { ageToCheck, isAllergy, numberOf } from "../board/view.ts";
+import { ageToCheck, isAllergy, isOwnDelivery, isRequest, numberOf } from "../board/view.ts";
 import "./paper.css";
 
 export const Paper = ({ order }: { order: Order }) => {
@@ -41,6 +42,11 @@ export const Paper = ({ order }: { order: Order }) => {
       {isCash && (
         <p class="cash">
           {t("to_pay")} <b>{money(receipt.total)}</b>
+        </p>
+      )}
+      {(isOwnDelivery(order) || isRequest(order)) && (
+        <p class="framed">
+          {doorText(order)} {order.phone}
         </p>
       )}
       <footer>{order.restaurant_name}</footer>

@@ -12,10 +12,13 @@ import { Field, useText } from "../../ui/forms/field.tsx";
 import { Shown } from "../shown.tsx";
 import { Action, type Owned } from "./action.tsx";
 
-type Right = KeyScope | "fleet";
+type Right = KeyScope | "fleet" | "deliveries";
 const SCOPES: KeyScope[] = ["orders", "menu", "stock", "events", "webhooks"];
 
-const rightsOf = ({ scopes, fleet }: Key): Right[] => (fleet ? [...scopes, "fleet"] : scopes);
+const rightsOf = (key: Key): Right[] => [
+  ...key.scopes,
+  ...(["deliveries", "fleet"] as const).filter((it) => key[it]),
+];
 
 export const Keys = ({ restaurant_id, show }: Owned) => {
   const name = `keys/${restaurant_id ?? "city"}`;
@@ -83,11 +86,14 @@ const NewKey = ({
       label: label.value.trim(),
       scopes: SCOPES.filter((scope) => rights.value.includes(scope)),
       fleet: rights.value.includes("fleet"),
+      deliveries: rights.value.includes("deliveries") || undefined,
       replaces: old?.key_id,
     };
     return (await call("POST /v1/keys", { body, key })).bearer ?? null;
   };
-  const offered: Right[] = restaurant_id ? SCOPES : [...SCOPES, "fleet"];
+  const offered: Right[] = restaurant_id
+    ? [...SCOPES, "deliveries"]
+    : [...SCOPES, "deliveries", "fleet"];
   return (
     <Action
       {...dialog}

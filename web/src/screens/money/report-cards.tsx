@@ -5,6 +5,7 @@ import type { ComponentChildren } from "preact";
 import { count, inCurrency, minutes, money, taxRate } from "../../core/format.ts";
 import type { DeliveryTimes, Report, ReportFigures, ReportTax } from "../../core/schema.ts";
 import { t } from "../../core/texts/reports/index.ts";
+import { t as shop } from "../../core/texts/shops/index.ts";
 import { calendar } from "../../core/time/periods.ts";
 import { type Bar, BarChart } from "../../ui/chart.tsx";
 import { FigureTable } from "../../ui/figures.tsx";
@@ -205,6 +206,7 @@ export const Profit = ({ of: { total } }: Shows) => {
   const known = [
     { text: t("commission_net"), amount: total.commission },
     { text: t("fees"), amount: fees },
+    { text: shop("courier_fees"), amount: total.kinds?.courier_fees ?? inCurrency(0) },
     { text: t("courier_pay"), amount: negative(courier_pay) },
     { text: t("disputes"), amount: negative(disputes) },
   ];
@@ -260,3 +262,25 @@ export const Times = ({ of: { total, delivery_times: all } }: Shows) => {
     </Card>
   );
 };
+
+export const Kinds = ({
+  of: {
+    total: { kinds },
+  },
+  tools,
+}: Shows) =>
+  kinds ? (
+    <Card title={shop("kinds")} tools={tools}>
+      <FigureTable
+        label={shop("kinds")}
+        heads={[shop("kinds"), t("sum")]}
+        rows={[
+          [shop("phone_order"), count(kinds.phone_orders)],
+          [shop("own_page"), count(kinds.own_page_orders)],
+          [shop("own_delivery"), count(kinds.own_deliveries)],
+          [shop("requests"), count(kinds.courier_requests)],
+          [shop("courier_fees"), money(kinds.courier_fees)],
+        ]}
+      />
+    </Card>
+  ) : null;

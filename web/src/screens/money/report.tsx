@@ -6,6 +6,7 @@ import { count, money, percent } from "../../core/format.ts";
 import type { Report, ReportFigures } from "../../core/schema.ts";
 import { t as periodText } from "../../core/texts/periods/index.ts";
 import { t } from "../../core/texts/reports/index.ts";
+import { t as shop } from "../../core/texts/shops/index.ts";
 import { calendar, type Days, daysBefore, lengthOf } from "../../core/time/periods.ts";
 import { Empty } from "../../ui/empty.tsx";
 import { type KeyFigure, KeyFigures } from "../../ui/figures.tsx";
@@ -13,10 +14,20 @@ import { Shown } from "../shown.tsx";
 import { Download } from "./download.tsx";
 import { negative } from "./parts.ts";
 import { fileDays } from "./period.tsx";
-import { ByDay, Dishes, Earned, Profit, Restaurants, Taxes, Times, Ways } from "./report-cards.tsx";
+import {
+  ByDay,
+  Dishes,
+  Earned,
+  Kinds,
+  Profit,
+  Restaurants,
+  Taxes,
+  Times,
+  Ways,
+} from "./report-cards.tsx";
 import "./money.css";
 
-type Table = "days" | "restaurants" | "taxes" | "dishes";
+type Table = "days" | "restaurants" | "taxes" | "dishes" | "kinds";
 type Read = (query: Days & { format?: "csv"; table?: Table }) => Promise<Done<unknown>>;
 
 type SalesReport = {
@@ -70,6 +81,7 @@ export const SalesReport = (props: SalesReport) => {
                   <Profit of={report} />
                   <Earned of={report} />
                   <Ways of={report} />
+                  <Kinds of={report} tools={csv("kinds", shop("kinds"))} />
                 </div>
                 <div class="money-page">
                   <Taxes of={report} tools={csv("taxes", t("taxes"))} />

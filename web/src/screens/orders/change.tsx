@@ -18,7 +18,7 @@ import "./orders.css";
 
 const BEFORE_COOKING = ["pending", "placed", "accepted"];
 
-export const ChangeSheet = (props: Correcting) => {
+export const ChangeSheet = (props: Correcting & { byKitchen?: boolean }) => {
   const { order, card } = props;
   const patch = useSignal<OrderPatch>({});
   const set = (more: OrderPatch) => {
@@ -54,7 +54,7 @@ export const ChangeSheet = (props: Correcting) => {
       {isEarly && !(card && order.state === "accepted" && order.when === "asap") && (
         <TimeChoice order={order} when={when ?? "asap"} onChange={(when) => set({ when })} />
       )}
-      {!card && (
+      {!(card || props.byKitchen) && (
         <Switch
           label={fix("keep_price")}
           on={keep_price ?? false}
@@ -108,12 +108,12 @@ const DoorFields = ({
   );
 };
 
-const TimeChoice = ({
+export const TimeChoice = ({
   order,
   when,
   onChange,
 }: {
-  order: Order;
+  order: Pick<Order, "order_id" | "restaurant_id" | "fulfilment" | "address" | "when">;
   when: When;
   onChange: (to: When) => void;
 }) => {

@@ -22,6 +22,8 @@ type Place = { address?: string; position?: Point };
 type PlaceField = Place & {
   /** Marks missing values, after the first attempt to save. */
   isChecked: boolean;
+  /** True for somebody else's door, where this device is not. */
+  isRemote?: boolean;
   problem?: string;
   onChange: (change: Place) => void;
 };
@@ -58,7 +60,14 @@ const positionOfDevice = () =>
     });
   });
 
-export const PlaceField = ({ address, position, isChecked, problem, onChange }: PlaceField) => {
+export const PlaceField = ({
+  address,
+  position,
+  isRemote,
+  isChecked,
+  problem,
+  onChange,
+}: PlaceField) => {
   const { map, centre = { lat: 0, lng: 0 } } = city().value ?? {};
   const street = useText(address);
   const searched = useText();
@@ -83,7 +92,12 @@ export const PlaceField = ({ address, position, isChecked, problem, onChange }: 
   const lacksPin = map && !position ? r("pin_missing") : undefined;
   const lacking = address ? lacksPin : r("required");
   const example = r("coordinates_hint", { example: pointText(centre) });
-  const pin = { name: "entrance", label: r("entrance"), icon: "pot", onMove: move } as const;
+  const pin = {
+    name: "entrance",
+    label: r("entrance"),
+    icon: isRemote ? "home" : "pot",
+    onMove: move,
+  } as const;
   return (
     <>
       <Field
@@ -96,6 +110,9 @@ export const PlaceField = ({ address, position, isChecked, problem, onChange }: 
         problem={problem}
         onInput={(text) => {
           searched.value = text.trim();
+          // Another street or number needs another pin. A floor after the number does not.
+          if (isRemote && map && houseOf(address) && houseOf(address) !== houseOf(text))
+            move(undefined);
           onChange({ address: text.trim() });
         }}
       />
@@ -131,9 +148,13 @@ export const PlaceField = ({ address, position, isChecked, problem, onChange }: 
           onInput={(text) => move(pointOf(text))}
         />
       )}
-      <Button icon="map" onPress={locate}>
-        {r("use_position")}
-      </Button>
+      {!isRemote && (
+        <Button icon="map" onPress={locate}>
+          {r("use_position")}
+        </Button>
+      )}
     </>
   );
 };
+
+const houseOf = (lines = "") => /^\D+\d+|^\d+\s+\p{L}+/u.exec(lines.trim())?.[0];

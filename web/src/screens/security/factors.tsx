@@ -2,8 +2,6 @@
 
 import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
-import { useMemo } from "preact/hooks";
-import { encode } from "uqr";
 import { call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
 import { saveFile } from "../../core/device/save.ts";
@@ -16,6 +14,7 @@ import { Button } from "../../ui/forms/button.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
+import { QrCode } from "../../ui/qr-code.tsx";
 import { AccountForm } from "../login/form.tsx";
 import { RemoveSheet, readWays, WayRow } from "./ways.tsx";
 
@@ -165,25 +164,5 @@ const SetupForm = ({ setup: { setup, secret, uri, passkey }, onAdded }: SetupFor
         </>
       )}
     </AccountForm>
-  );
-};
-
-/** Black on white in every theme, since some apps read no other colours. */
-const QrCode = ({ text }: { text: string }) => {
-  const { size, data } = useMemo(() => encode(text, { border: 4 }), [text]);
-  const dots = data.flatMap((row, y) =>
-    row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : "")),
-  );
-  return (
-    <svg
-      viewBox={`0 0 ${size} ${size}`}
-      width="220"
-      height="220"
-      shape-rendering="crispEdges"
-      aria-hidden="true"
-    >
-      <rect width={size} height={size} fill="white" />
-      <path d={dots.join("")} fill="black" />
-    </svg>
   );
 };

@@ -3,8 +3,8 @@
 import { contentsOf } from "../../../src/core/food/contents.ts";
 import { groupsOf, partsOf } from "../../../src/core/food/options.ts";
 import type { QuoteRequest, Receipt, ReceiptLine } from "../../../src/core/schema.ts";
-import { inWords } from "../../../src/customer/menu/menus.ts";
-import { unitOf } from "../../../src/customer/menu/prices.ts";
+import { inWords } from "../../../src/screens/dishes/menus.ts";
+import { unitOf } from "../../../src/screens/dishes/prices.ts";
 import { refuse } from "../server.ts";
 import { menuOf } from "./menus.ts";
 import { eur, inMinutes, restaurantOf } from "./restaurants.ts";

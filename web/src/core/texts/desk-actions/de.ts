@@ -222,4 +222,13 @@ export const de: Translation<typeof en> = {
   give_voucher: "Gutschein: schenken",
   adjust_pay: "Vergütung: korrigieren",
   settle_difference: "Abweichung: klären",
+  set_shop_settings: "Restaurant: Lieferung oder Seite ändern",
+  set_agreement: "Restaurant: Tarif und Kredit festlegen",
+  record_shop_payment: "Restaurant: Zahlung buchen",
+  request_courier: "Lieferung: anfordern",
+  change_requested: "Lieferung: Anforderung ändern",
+  cancel_requested: "Lieferung: Anforderung stornieren",
+  place_phone_order: "Bestellung: am Telefon aufnehmen",
+  advance_own_delivery: "Bestellung: eigene Lieferung melden",
+  pass_to_city: "Bestellung: an Kurier abgeben",
 };

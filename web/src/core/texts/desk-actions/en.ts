@@ -219,4 +219,13 @@ export const en = {
   give_voucher: "Voucher: give",
   adjust_pay: "Pay: adjust",
   settle_difference: "Difference: settle",
+  set_shop_settings: "Restaurant: change delivery or page",
+  set_agreement: "Restaurant: set tariff and credit",
+  record_shop_payment: "Restaurant: record a payment",
+  request_courier: "Delivery: request",
+  change_requested: "Delivery: change a request",
+  cancel_requested: "Delivery: cancel a request",
+  place_phone_order: "Order: enter for a caller",
+  advance_own_delivery: "Order: report an own delivery",
+  pass_to_city: "Order: pass to a courier",
 } as const;

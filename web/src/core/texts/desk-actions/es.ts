@@ -222,4 +222,13 @@ export const es: Translation<typeof en> = {
   give_voucher: "Vale: regalar",
   adjust_pay: "Remuneración: ajustar",
   settle_difference: "Diferencia: resolver",
+  set_shop_settings: "Restaurante: cambiar reparto o página",
+  set_agreement: "Restaurante: fijar tarifa y crédito",
+  record_shop_payment: "Restaurante: registrar un pago",
+  request_courier: "Entrega: solicitar",
+  change_requested: "Entrega: cambiar la solicitud",
+  cancel_requested: "Entrega: cancelar la solicitud",
+  place_phone_order: "Pedido: tomar por teléfono",
+  advance_own_delivery: "Pedido: informar del reparto propio",
+  pass_to_city: "Pedido: pasar a un repartidor",
 };

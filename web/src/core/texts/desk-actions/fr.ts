@@ -222,4 +222,13 @@ export const fr: Translation<typeof en> = {
   give_voucher: "Bon : offrir",
   adjust_pay: "Rémunération : ajuster",
   settle_difference: "Écart : régler",
+  set_shop_settings: "Restaurant : modifier livraison ou page",
+  set_agreement: "Restaurant : fixer tarif et crédit",
+  record_shop_payment: "Restaurant : saisir un paiement",
+  request_courier: "Livraison : demander",
+  change_requested: "Livraison : modifier la demande",
+  cancel_requested: "Livraison : annuler la demande",
+  place_phone_order: "Commande : saisir par téléphone",
+  advance_own_delivery: "Commande : signaler sa livraison",
+  pass_to_city: "Commande : confier à un coursier",
 };

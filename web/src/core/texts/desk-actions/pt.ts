@@ -222,4 +222,13 @@ export const pt: Translation<typeof en> = {
   give_voucher: "Vale: oferecer",
   adjust_pay: "Remuneração: acertar",
   settle_difference: "Diferença: resolver",
+  set_shop_settings: "Restaurante: alterar entrega ou página",
+  set_agreement: "Restaurante: definir tarifa e crédito",
+  record_shop_payment: "Restaurante: registar pagamento",
+  request_courier: "Entrega: pedir",
+  change_requested: "Entrega: alterar o pedido",
+  cancel_requested: "Entrega: cancelar o pedido",
+  place_phone_order: "Encomenda: registar por telefone",
+  advance_own_delivery: "Encomenda: comunicar entrega própria",
+  pass_to_city: "Encomenda: passar a estafeta",
 };

@@ -224,4 +224,8 @@ export const de: Translation<typeof en> = {
   ledger_cash_reversed: "Bargeld nicht kassiert",
   ledger_adjusted: "Bonus oder Abzug",
   ledger_difference_booked: "Abweichung gebucht",
+  posting_collected_cash: "Für den Betrieb kassiert",
+  posting_courier_fee: "Kuriere auf Abruf",
+  posting_courier_fee_tax: "Steuer auf Kuriere",
+  posting_shop_payment: "Zahlung des Betriebs",
 };

@@ -224,4 +224,8 @@ export const en = {
   ledger_cash_reversed: "Cash not collected",
   ledger_adjusted: "Bonus or deduction",
   ledger_difference_booked: "Difference booked",
+  posting_collected_cash: "Cash collected for the shop",
+  posting_courier_fee: "Couriers on request",
+  posting_courier_fee_tax: "Tax on couriers",
+  posting_shop_payment: "Payment of the shop",
 } as const;

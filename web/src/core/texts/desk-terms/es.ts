@@ -224,4 +224,8 @@ export const es: Translation<typeof en> = {
   ledger_cash_reversed: "Efectivo no cobrado",
   ledger_adjusted: "Bonificación o descuento",
   ledger_difference_booked: "Diferencia registrada",
+  posting_collected_cash: "Cobrado para el comercio",
+  posting_courier_fee: "Repartidores a petición",
+  posting_courier_fee_tax: "Impuesto de repartos",
+  posting_shop_payment: "Pago del comercio",
 };

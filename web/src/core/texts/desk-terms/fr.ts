@@ -224,4 +224,8 @@ export const fr: Translation<typeof en> = {
   ledger_cash_reversed: "Espèces non encaissées",
   ledger_adjusted: "Prime ou retenue",
   ledger_difference_booked: "Écart comptabilisé",
+  posting_collected_cash: "Encaissé pour le commerce",
+  posting_courier_fee: "Coursiers à la demande",
+  posting_courier_fee_tax: "Taxe sur les courses",
+  posting_shop_payment: "Paiement du commerce",
 };

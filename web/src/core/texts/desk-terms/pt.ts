@@ -224,4 +224,8 @@ export const pt: Translation<typeof en> = {
   ledger_cash_reversed: "Dinheiro não cobrado",
   ledger_adjusted: "Bónus ou desconto",
   ledger_difference_booked: "Diferença registada",
+  posting_collected_cash: "Cobrado para a loja",
+  posting_courier_fee: "Estafetas a pedido",
+  posting_courier_fee_tax: "Imposto de estafetas",
+  posting_shop_payment: "Pagamento da loja",
 };

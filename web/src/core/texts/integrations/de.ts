@@ -60,4 +60,5 @@ export const de: Translation<typeof en> = {
   no_answer: "Keine Antwort. Prüfen Sie die Adresse.",
   replay: "Erneut senden",
   queued: "Das Ereignis wird erneut gesendet.",
+  may_deliveries: "Kuriere rufen",
 };

@@ -55,4 +55,5 @@ export const en = {
   no_answer: "No answer. Check the address.",
   replay: "Send again",
   queued: "The event is sent again.",
+  may_deliveries: "Calling couriers",
 } as const;

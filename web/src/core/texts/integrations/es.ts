@@ -58,4 +58,5 @@ export const es: Translation<typeof en> = {
   no_answer: "Sin respuesta. Revise la dirección.",
   replay: "Reenviar",
   queued: "El evento se reenvía.",
+  may_deliveries: "Pedir repartidores",
 };

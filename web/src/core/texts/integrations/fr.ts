@@ -60,4 +60,5 @@ export const fr: Translation<typeof en> = {
   no_answer: "Pas de réponse. Vérifiez l’adresse.",
   replay: "Renvoyer",
   queued: "L’événement est renvoyé.",
+  may_deliveries: "Appeler des coursiers",
 };

@@ -58,4 +58,5 @@ export const pt: Translation<typeof en> = {
   no_answer: "Sem resposta. Verifique o endereço.",
   replay: "Reenviar",
   queued: "O evento vai ser reenviado.",
+  may_deliveries: "Chamar estafetas",
 };

@@ -329,4 +329,6 @@ export const de: Translation<typeof en> = {
   entry_adjusted: "Bonus oder Abzug",
   entry_end_reversed: "Bestellung korrigiert",
   entry_pay_refused: "Vergütung abgelehnt",
+  way_couriers: "Kuriere auf Abruf",
+  way_shop: "Eigene Lieferung und Seite",
 };

@@ -322,4 +322,6 @@ export const en = {
   entry_adjusted: "Bonus or deduction",
   entry_end_reversed: "Order corrected",
   entry_pay_refused: "Pay refused",
+  way_couriers: "Couriers on request",
+  way_shop: "Own delivery and page",
 } as const;

@@ -319,4 +319,6 @@ export const es: Translation<typeof en> = {
   entry_adjusted: "Bonificación o descuento",
   entry_end_reversed: "Pedido corregido",
   entry_pay_refused: "Pago denegado",
+  way_couriers: "Repartidores a petición",
+  way_shop: "Reparto y página propios",
 };

@@ -323,4 +323,6 @@ export const fr: Translation<typeof en> = {
   entry_adjusted: "Prime ou retenue",
   entry_end_reversed: "Commande corrigée",
   entry_pay_refused: "Paiement refusé",
+  way_couriers: "Coursiers à la demande",
+  way_shop: "Livraison et page",
 };

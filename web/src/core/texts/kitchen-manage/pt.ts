@@ -318,4 +318,6 @@ export const pt: Translation<typeof en> = {
   entry_adjusted: "Bónus ou desconto",
   entry_end_reversed: "Encomenda corrigida",
   entry_pay_refused: "Pagamento recusado",
+  way_couriers: "Estafetas a pedido",
+  way_shop: "Entrega e página próprias",
 };

@@ -78,4 +78,8 @@ export const de: Translation<typeof en> = {
   uncollected:
     "Für {amount} des Guthabens ist kein Geld eingegangen. Dieser Teil wartet eventuell auf eine Prüfung.",
   part_adjustment: "Boni und Abzüge",
+  part_collected_cash: "Für den Betrieb kassiert",
+  part_courier_fee: "Kuriere auf Abruf",
+  part_courier_fee_tax: "Steuer auf Kuriere",
+  part_shop_payment: "Zahlung des Betriebs",
 };

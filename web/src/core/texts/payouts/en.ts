@@ -71,4 +71,8 @@ export const en = {
   gateway_silent: "Stripe has not done this. Try again later, and tell our support if it stays so.",
   uncollected: "No money came in for {amount} of the balance. That part may wait for a check.",
   part_adjustment: "Bonuses and deductions",
+  part_collected_cash: "Cash collected for the shop",
+  part_courier_fee: "Couriers on request",
+  part_courier_fee_tax: "Tax on couriers",
+  part_shop_payment: "Payment of the shop",
 } as const;

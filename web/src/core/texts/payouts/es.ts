@@ -74,4 +74,8 @@ export const es: Translation<typeof en> = {
   uncollected:
     "No se han cobrado {amount} del saldo. Esa parte puede quedar pendiente de revisión.",
   part_adjustment: "Bonificaciones y descuentos",
+  part_collected_cash: "Cobrado para el comercio",
+  part_courier_fee: "Repartidores a petición",
+  part_courier_fee_tax: "Impuesto de repartos",
+  part_shop_payment: "Pago del comercio",
 };

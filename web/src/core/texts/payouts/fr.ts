@@ -78,4 +78,8 @@ export const fr: Translation<typeof en> = {
   uncollected:
     "{amount} du solde n’ont pas été encaissés. Cette partie peut attendre une vérification.",
   part_adjustment: "Primes et retenues",
+  part_collected_cash: "Encaissé pour le commerce",
+  part_courier_fee: "Coursiers à la demande",
+  part_courier_fee_tax: "Taxe sur les courses",
+  part_shop_payment: "Paiement du commerce",
 };

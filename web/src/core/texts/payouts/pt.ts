@@ -74,4 +74,8 @@ export const pt: Translation<typeof en> = {
   gateway_silent: "A Stripe não o fez. Tente mais tarde e avise o nosso apoio se continuar assim.",
   uncollected: "Não foram cobrados {amount} do saldo. Essa parte pode aguardar uma verificação.",
   part_adjustment: "Bónus e descontos",
+  part_collected_cash: "Cobrado para a loja",
+  part_courier_fee: "Estafetas a pedido",
+  part_courier_fee_tax: "Imposto de estafetas",
+  part_shop_payment: "Pagamento da loja",
 };

@@ -65,4 +65,6 @@ export const de: Translation<typeof en> = {
   show_all: "Alle {count} anzeigen",
   change: "{change} gegenüber {period}",
   rest: "MwSt. auf Gebühren, Gutscheine, Erstattungen und Sonstiges",
+  item_own_delivery: "Eigene Lieferungen",
+  item_courier_fees: "Kuriere auf Abruf",
 };

@@ -60,4 +60,6 @@ export const en = {
   show_all: "Show all {count}",
   change: "{change} against {period}",
   rest: "VAT on fees, coupons, refunds and the rest",
+  item_own_delivery: "Own deliveries",
+  item_courier_fees: "Couriers on request",
 } as const;

@@ -64,4 +64,6 @@ export const es: Translation<typeof en> = {
   show_all: "Mostrar los {count}",
   change: "{change} frente a {period}",
   rest: "IVA de los gastos, cupones, reembolsos y otros",
+  item_own_delivery: "Repartos propios",
+  item_courier_fees: "Repartidores a petición",
 };

@@ -66,4 +66,6 @@ export const fr: Translation<typeof en> = {
   show_all: "Afficher les {count}",
   change: "{change} par rapport à {period}",
   rest: "TVA sur les frais, codes promo, remboursements et divers",
+  item_own_delivery: "Livraisons du restaurant",
+  item_courier_fees: "Coursiers à la demande",
 };

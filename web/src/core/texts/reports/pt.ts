@@ -63,4 +63,6 @@ export const pt: Translation<typeof en> = {
   show_all: "Mostrar os {count}",
   change: "{change} face a {period}",
   rest: "IVA das taxas, cupões, reembolsos e outros",
+  item_own_delivery: "Entregas próprias",
+  item_courier_fees: "Estafetas a pedido",
 };

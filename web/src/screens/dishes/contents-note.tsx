@@ -4,8 +4,8 @@ import { type Contents, foundIn, isFreeOf } from "../../core/food/contents.ts";
 import { list } from "../../core/format.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { Icon } from "../../ui/icon.tsx";
-import { avoided } from "../avoid.ts";
 import { allergenWords } from "./allergens.ts";
+import { avoided } from "./avoid.ts";
 
 /** Whether the food may contain an allergen that the customer avoids, or has named for an order. */
 export const isRisky = (contents: Contents, allergies: string[] = []): boolean =>

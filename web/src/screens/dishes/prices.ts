@@ -4,9 +4,8 @@
  */
 
 import { groupsOf } from "../../core/food/options.ts";
-import type { Dish, Menu, OptionGroup } from "../../core/schema.ts";
-import { isWithin } from "../hours.ts";
-import type { Fulfilment } from "../wish.ts";
+import type { Dish, Fulfilment, Menu, OptionGroup } from "../../core/schema.ts";
+import { isWithin } from "./hours.ts";
 
 /** Option that was chosen for a dish, with its quantity. */
 export type Chosen = { option_id: string; quantity?: number };

@@ -4,7 +4,7 @@
  */
 
 import { signal } from "@preact/signals";
-import { small } from "../core/device/device.ts";
+import { small } from "../../core/device/device.ts";
 
 export type Avoided = {
   /** Allergens that a dish must not contain. */

@@ -1,8 +1,8 @@
 /** Checks whether a time is within weekly opening hours, in the time zone of the city. */
 
-import { timeZone } from "../core/format.ts";
-import type { Hours } from "../core/schema.ts";
-import { DAYS } from "../core/time/week.ts";
+import { timeZone } from "../../core/format.ts";
+import type { Hours } from "../../core/schema.ts";
+import { DAYS } from "../../core/time/week.ts";
 
 const DAY_MINUTES = 1_440;
 

@@ -2,9 +2,8 @@
 
 import { groupsOf, isThere } from "../../core/food/options.ts";
 import { language } from "../../core/language.ts";
-import type { BasketLine, Dish, Menu } from "../../core/schema.ts";
-import { isWithin } from "../hours.ts";
-import type { Fulfilment } from "../wish.ts";
+import type { BasketLine, Dish, Fulfilment, Menu } from "../../core/schema.ts";
+import { isWithin } from "./hours.ts";
 import { type Chosen, unitOf } from "./prices.ts";
 
 type Words = Record<string, string>;

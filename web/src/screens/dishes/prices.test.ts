@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setRegion } from "../../core/format.ts";
 import type { Dish, Menu, OptionGroup } from "../../core/schema.ts";
-import { isWithin } from "../hours.ts";
+import { isWithin } from "./hours.ts";
 import { addedBy, priceOf, unitOf } from "./prices.ts";
 
 const eur = (amount: number) => ({ amount, currency: "EUR" });

@@ -1,0 +1,232 @@
+/** The form for an order by telephone. */
+
+import { answer, call } from "../../core/api/nodes.ts";
+import { ALLERGENS, contentsOf } from "../../core/food/contents.ts";
+import { money, span } from "../../core/format.ts";
+import type { Allergen, BasketLine, Order, Quote, When } from "../../core/schema.ts";
+import { t as fix } from "../../core/texts/corrections/index.ts";
+import { t as shop } from "../../core/texts/shops/index.ts";
+import { now } from "../../core/time/clock.ts";
+import { Button } from "../../ui/forms/button.tsx";
+import { AnyOf, OneOf } from "../../ui/forms/choice.tsx";
+import { Field } from "../../ui/forms/field.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
+import { city } from "../city.ts";
+import { allergenWords } from "../dishes/allergens.ts";
+import { RiskWarning } from "../dishes/contents-note.tsx";
+import { TimeChoice } from "../orders/change.tsx";
+import { Shown } from "../shown.tsx";
+import type { CallerDraft } from "./caller.tsx";
+import { CallerFields, draftAddress, isNamed } from "./caller.tsx";
+import { DishPicker } from "./dish-picker.tsx";
+import { LinkLine, RefusalNote, refusalText, useAnswer, useFields, useSending } from "./parts.tsx";
+
+type PhoneDraft = CallerDraft & {
+  fulfilment: "delivery" | "pickup";
+  basket: BasketLine[];
+  when: When;
+  note: string;
+  allergies: Allergen[];
+  pays?: "in_cash" | "by_link";
+  isChecked?: boolean;
+  placed?: Order;
+};
+
+const EMPTY: PhoneDraft = {
+  phone: "",
+  recipient: "",
+  fulfilment: "delivery",
+  basket: [],
+  when: "asap",
+  note: "",
+  allergies: [],
+};
+
+const waysToPay = () => {
+  const { no_cash, gateway } = city().value?.payment ?? {};
+  return (["in_cash", "by_link"] as const).filter((it) =>
+    it === "in_cash" ? !no_cash : gateway !== "none",
+  );
+};
+
+export const PhoneSheet = ({
+  id,
+  name,
+  onClose,
+}: {
+  id: string;
+  name?: string;
+  onClose: () => void;
+}) => {
+  const [of, set] = useFields(EMPTY);
+  const { problem, send } = useSending();
+  const {
+    phone,
+    recipient,
+    fulfilment,
+    basket,
+    when,
+    note,
+    allergies,
+    point,
+    placed,
+    pays = waysToPay()[0],
+  } = of;
+  const hasDoor = fulfilment === "delivery";
+  // The quote belongs to the member of staff, so it does not get the caller's street.
+  const wanted = {
+    restaurant_id: id,
+    fulfilment,
+    when,
+    address: hasDoor && point ? { point, lines: "-" } : undefined,
+  };
+  const quote = useAnswer(
+    basket.length > 0 && (point || !hasDoor) && !placed ? { ...wanted, basket } : undefined,
+    (body) => call("POST /v1/quotes", { body }),
+  );
+  if (placed) return <Entered order={placed} onClose={onClose} />;
+  const total = quote.value?.receipt.total;
+  const submit = async (key: string) => {
+    const address = hasDoor ? draftAddress(of) : undefined;
+    set({ isChecked: true });
+    if (!isNamed(of) || (hasDoor && !address)) return;
+    if (!total) return quote.again();
+    const body = {
+      phone,
+      recipient,
+      basket,
+      address,
+      when,
+      note,
+      allergies,
+      pay_by_link: pays === "by_link",
+      expected_total: total.amount,
+    };
+    set({
+      placed: await call("POST /v1/restaurant/{id}/phone-orders", {
+        path: { id },
+        body,
+        key,
+      }).finally(quote.again),
+    });
+  };
+  const foot = (
+    <div class="stack grow">
+      <RefusalNote
+        text={of.isChecked && basket.length === 0 ? shop("no_dishes") : (quote.problem ?? problem)}
+      />
+      {quote.value && <Promised of={quote.value} allergies={allergies} />}
+      <Button kind="main" wide onPress={() => send(submit)}>
+        {total ? shop("order_for", { total: money(total) }) : shop("order")}
+      </Button>
+    </div>
+  );
+  return (
+    <Sheet title={shop("phone_order")} onClose={onClose} foot={foot} changed={of !== EMPTY}>
+      {name && <bdi class="strong">{name}</bdi>}
+      <OneOf
+        chips
+        bare
+        label={shop("way")}
+        value={fulfilment}
+        options={(["delivery", "pickup"] as const).map((value) => ({ value, text: shop(value) }))}
+        onChange={(fulfilment) => set({ fulfilment })}
+      />
+      <CallerFields
+        id={id}
+        of={of}
+        hasDoor={hasDoor}
+        isChecked={of.isChecked ?? false}
+        onChange={set}
+      />
+      <Shown
+        name={`caller-menu/${id}`}
+        read={() => answer("GET /v1/restaurants/{id}/menu", { path: { id } })}
+      >
+        {(menu) => (
+          <DishPicker
+            menu={menu}
+            fulfilment={fulfilment}
+            at={when === "asap" ? now() : Date.parse(when.slot)}
+            basket={basket}
+            onChange={(basket) => set({ basket })}
+          />
+        )}
+      </Shown>
+      <TimeChoice
+        order={{ ...wanted, order_id: `${id}/${fulfilment}` }}
+        when={when}
+        onChange={(when) => set({ when })}
+      />
+      <Wishes of={{ ...of, pays }} set={set} />
+    </Sheet>
+  );
+};
+
+const Wishes = ({ of, set }: { of: PhoneDraft; set: (change: Partial<PhoneDraft>) => void }) => (
+  <>
+    <Field
+      label={fix("kitchen_note")}
+      maxLength={300}
+      value={{ value: of.note }}
+      onInput={(note) => set({ note })}
+    />
+    <details class="shop-more">
+      <summary>{shop("allergies")}</summary>
+      <AnyOf
+        chips
+        bare
+        label={shop("allergies")}
+        values={of.allergies}
+        options={ALLERGENS.map((value) => ({ value, text: allergenWords([value]).join() }))}
+        onChange={(allergies) => set({ allergies })}
+      />
+    </details>
+    <OneOf
+      label={shop("payment")}
+      value={of.pays}
+      options={waysToPay().map((value) => ({ value, text: shop(value) }))}
+      onChange={(pays) => set({ pays })}
+    />
+  </>
+);
+
+const Promised = ({ of, allergies }: { of: Quote; allergies: string[] }) => (
+  <>
+    <RiskWarning of={of.receipt.lines.map((it) => contentsOf(it))} allergies={allergies} />
+    <p role="status">
+      {shop("expected", { time: span(of.promised.from, of.promised.to) })}{" "}
+      {of.courier_shortage && <b>{shop("few_couriers")}</b>}
+    </p>
+  </>
+);
+
+const Entered = ({ order, onClose }: { order: Order; onClose: () => void }) => (
+  <Sheet title={shop("phone_order")} onClose={onClose}>
+    <p class="strong" role="status">
+      {shop("entered", { number: order.number })}{" "}
+      {order.state === "pending" && shop("waits_for_link")}
+    </p>
+    <p>
+      {money(order.receipt.total)} ·{" "}
+      {shop("expected", { time: span(order.promised.from, order.promised.to) })}
+    </p>
+    {order.kind?.tracking_url && (
+      <LinkLine label={shop("tracking_link")} text={order.kind.tracking_url} />
+    )}
+    {order.state === "pending" && (
+      <Button
+        kind="bad"
+        onPress={() =>
+          call("POST /v1/order/{order_id}/cancel", {
+            path: { order_id: order.order_id },
+            body: { reason: "customer_changed_mind" },
+          }).then(onClose, (error) => toast({ text: refusalText(error), kind: "bad" }))
+        }
+      >
+        {shop("cancel_free")}
+      </Button>
+    )}
+  </Sheet>
+);

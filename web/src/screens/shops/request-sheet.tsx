@@ -1,0 +1,208 @@
+/** The form that calls a courier for goods sold elsewhere, or changes such a delivery. */
+
+import { useRef } from "preact/hooks";
+import { call } from "../../core/api/nodes.ts";
+import { minutes, money, span, time, timeZone } from "../../core/format.ts";
+import type { DeliveryQuote, NewDelivery, RequestedDelivery } from "../../core/schema.ts";
+import { t as shop } from "../../core/texts/shops/index.ts";
+import { now } from "../../core/time/clock.ts";
+import { localOf, momentOf } from "../../core/time/local.ts";
+import { Button } from "../../ui/forms/button.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
+import { Field } from "../../ui/forms/field.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
+import { NumberField } from "../number-field.tsx";
+import type { CallerDraft } from "./caller.tsx";
+import { CallerFields, draftAddress, isNamed } from "./caller.tsx";
+import { RefusalNote, useAnswer, useFields, useSending } from "./parts.tsx";
+
+const MINUTE_MS = 60_000;
+
+type RequestDraft = CallerDraft &
+  Pick<NewDelivery, "cash_to_collect" | "tip" | "size" | "proof" | "min_age"> & {
+    /** Minutes from now, or `later` for the day and time. */
+    ready: string;
+    on: string;
+    at: string;
+    isChecked?: boolean;
+  };
+type Editing = { of: RequestDraft; set: (change: Partial<RequestDraft>) => void };
+
+const firstDraft = (old?: RequestedDelivery): RequestDraft => {
+  const [on, at] = localOf(
+    old?.ready_at ?? new Date(now() + 60 * MINUTE_MS).toISOString(),
+    timeZone(),
+  );
+  return {
+    ...old?.address,
+    phone: old?.phone ?? "",
+    recipient: old?.recipient ?? "",
+    cash_to_collect: old?.cash_to_collect.amount || undefined,
+    ready: old ? "later" : "10",
+    on,
+    at,
+  };
+};
+
+const readyAt = ({ ready, on, at }: RequestDraft) =>
+  ready === "later"
+    ? momentOf(on, at, timeZone())
+    : new Date(now() + Number(ready) * MINUTE_MS).toISOString();
+
+const isPast = (of: RequestDraft) =>
+  of.ready === "later" && !(of.on && of.at && Date.parse(readyAt(of)) > now() - 60 * MINUTE_MS);
+
+export const QuoteTimes = ({ of }: { of: DeliveryQuote }) => (
+  <p role="status">
+    {shop("times", { pickup: time(of.pickup_at), arrival: span(of.arrival.from, of.arrival.to) })}{" "}
+    {of.courier_shortage && <b>{shop("few_couriers")}</b>}
+  </p>
+);
+
+type RequestSheet = { id: string; name?: string; old?: RequestedDelivery; onClose: () => void };
+
+export const RequestSheet = ({ id, old, name, onClose }: RequestSheet) => {
+  const first = useRef(firstDraft(old)).current;
+  const [of, set] = useFields(first);
+  const { problem, send } = useSending();
+  const { point, phone, recipient, size, tip, proof, min_age } = of;
+  const timing = (it: RequestDraft) => [it.ready, it.on, it.at].join();
+  const quote = useAnswer(
+    point && !old && !isPast(of) ? { point, size, timing: timing(of) } : undefined,
+    (it) =>
+      call("POST /v1/restaurant/{id}/delivery-quotes", {
+        path: { id },
+        body: { address: { point: it.point, lines: "-" }, size, ready_at: readyAt(of) },
+      }),
+  );
+  const submit = async (key: string) => {
+    const address = draftAddress(of);
+    set({ isChecked: true });
+    if (!(address && isNamed(of)) || isPast(of)) return;
+    const given = { address, phone, recipient, cash_to_collect: of.cash_to_collect ?? 0 };
+    if (old) {
+      const body = { ...given, ready_at: timing(of) === timing(first) ? undefined : readyAt(of) };
+      await call("PATCH /v1/restaurant/{id}/deliveries/{order_id}", {
+        path: { id, order_id: old.order_id },
+        body,
+      });
+      return onClose();
+    }
+    if (!quote.value) return quote.again();
+    const body = { ...given, quote_id: quote.value.quote_id, tip, proof, min_age };
+    const { number } = await call("POST /v1/restaurant/{id}/deliveries", {
+      path: { id },
+      body,
+      key,
+    }).finally(quote.again);
+    toast({ text: shop("called", { number }), kind: "good" });
+    onClose();
+  };
+  const act = quote.value
+    ? shop("call_for", { fee: money(quote.value.fee) })
+    : shop(old ? "save" : "call_courier");
+  const foot = (
+    <div class="stack grow">
+      <RefusalNote text={quote.problem ?? problem} />
+      {quote.value && <QuoteTimes of={quote.value} />}
+      {old && point !== first.point && <p>{shop("fee_may_change")}</p>}
+      <Button kind="main" wide onPress={() => send(submit)}>
+        {act}
+      </Button>
+    </div>
+  );
+  return (
+    <Sheet
+      title={old ? `${shop("delivery")} ${old.number}` : shop("call_courier")}
+      onClose={onClose}
+      foot={foot}
+      changed={of !== first}
+    >
+      {name && <bdi class="strong">{name}</bdi>}
+      <CallerFields id={id} of={of} hasDoor isChecked={of.isChecked ?? false} onChange={set} />
+      <ReadyFields of={of} set={set} />
+      <NumberField
+        label={shop("cash")}
+        unit="money"
+        empty={shop("no_cash")}
+        value={of.cash_to_collect}
+        onChange={(cash_to_collect) => set({ cash_to_collect })}
+      />
+      {!old && <MoreFields of={of} set={set} />}
+    </Sheet>
+  );
+};
+
+const ReadyFields = ({ of, set }: Editing) => (
+  <>
+    <OneOf
+      chips
+      label={shop("ready")}
+      value={of.ready}
+      options={[
+        { value: "0", text: shop("now") },
+        ...[10, 20, 30].map((it) => ({ value: String(it), text: minutes(it) })),
+        { value: "later", text: shop("later") },
+      ]}
+      onChange={(ready) => set({ ready })}
+    />
+    {of.ready === "later" && (
+      <div class="side wrap">
+        <Field
+          type="date"
+          label={shop("day")}
+          value={{ value: of.on }}
+          onInput={(on) => set({ on })}
+        />
+        <Field
+          type="time"
+          label={shop("time")}
+          value={{ value: of.at }}
+          problem={isPast(of) ? shop("time_past") : undefined}
+          onInput={(at) => set({ at })}
+        />
+      </div>
+    )}
+  </>
+);
+
+const MoreFields = ({ of, set }: Editing) => (
+  <details class="shop-more">
+    <summary>{shop("more")}</summary>
+    <div class="stack">
+      <NumberField
+        label={shop("size")}
+        unit="count"
+        least={1}
+        value={of.size ?? 1}
+        onChange={(size) => set({ size })}
+      />
+      <NumberField
+        label={shop("tip")}
+        unit="money"
+        empty={shop("none")}
+        value={of.tip}
+        onChange={(tip) => set({ tip })}
+      />
+      <OneOf
+        chips
+        label={shop("proof")}
+        value={of.proof ?? "none"}
+        options={(["none", "pin", "photo", "signature"] as const).map((value) => ({
+          value,
+          text: shop(value),
+        }))}
+        onChange={(it) => set({ proof: it === "none" ? undefined : it })}
+      />
+      <NumberField
+        label={shop("min_age")}
+        unit="count"
+        most={99}
+        empty={shop("none")}
+        value={of.min_age}
+        onChange={(min_age) => set({ min_age })}
+      />
+    </div>
+  </details>
+);
