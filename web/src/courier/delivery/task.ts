@@ -65,7 +65,7 @@ export const needsOf = (task: Task): Need[] => {
   if (!isShown && farFromDoor(task)) asked.add("photo");
   // After five wrong PINs none is accepted any more. The support checks a photo instead.
   if (memory.tries_left === 0 && asked.delete("pin")) asked.add("photo");
-  if (cashOf(task)) asked.add("cash");
+  if (delivery.cash || task.order?.payment_state === "cash_due") asked.add("cash");
   return PROOFS.filter((proof) => asked.has(proof));
 };
 

@@ -10,7 +10,9 @@ import { only, pages } from "../pages.ts";
 const share = async ({ restaurant_id: id, name: title }: Restaurant) => {
   // Several cities may use the same address.
   const slug = city().value?.slug;
-  const url = location.origin + pages.to("menu", { id }, slug ? { city: slug } : {});
+  const url =
+    location.origin +
+    pages.to("menu", { id }, { ...(slug && { city: slug }), ...(only && { only: "1" }) });
   try {
     if (navigator.share) return await navigator.share({ title, url });
     await navigator.clipboard.writeText(url);
