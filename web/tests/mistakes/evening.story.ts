@@ -133,7 +133,10 @@ describe("people correct their mistakes", { skip }, () => {
   });
 
   story("courier is not at the door yet, and the desk finds and corrects the caller", async () => {
-    await press(courier, "I am at the restaurant", "I have the food", "I am at the door");
+    await press(courier, "I am at the restaurant");
+    // Until the phone has heard that the food is ready, it asks for the code of the kitchen.
+    await courier.locator(".ask-for .badge.good").waitFor();
+    await press(courier, "I have the food", "I am at the door");
     await look(courier);
     await press(courier, "Yes, I am there");
     await says(customer, "… is at your door.");

@@ -50,6 +50,7 @@ mod tests {
 
             \01\01\82\a3key\c4 A\92a:{$ \11\96\ab\b7\15\1b\d1\87\ae\e5\ca;\e6\f9\ae6\82M\a7\a3
             \ed\cfH\93\a5\adrestaurant_id\c4\10rrrrrrrrrrrrrrrr
-        "#]].assert_eq(&(round_trip(&agreement) + &round_trip(&slug)));
+        "#]]
+        .assert_eq(&(round_trip(&agreement) + &round_trip(&slug)));
     }
 }
