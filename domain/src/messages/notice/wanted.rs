@@ -3,7 +3,7 @@
 use super::NoticeKind;
 use crate::order::{Order, OrderState};
 
-/// Whether a notification still fits the order's state. False for a call about an order that was
+/// True if a notification still fits the order's state. False for a call about an order that was
 /// answered meanwhile.
 pub fn is_wanted(kind: NoticeKind, order: &Order) -> bool {
     is_wanted_in(
