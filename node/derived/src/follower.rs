@@ -216,6 +216,8 @@ impl Follower {
     /// Builds all derived data from a state that includes the log entry `from`.
     fn build(&mut self, from: u64) -> Result<Cursor, storage::Error> {
         let view = self.reader.view();
+        // First, so that missing keys are fetched while the rest is built.
+        self.vault.people().settle(&view)?;
         self.kitchens.put_terms(view.terms()?);
         self.weigh();
         for restaurant in view.restaurants() {
@@ -230,8 +232,7 @@ impl Follower {
         self.histories.clear();
         self.tracking.missed_events();
         self.outlook.rebuild(&view)?;
-        // Must be complete before this node reports that it is ready.
-        self.vault.people().settle(&view)?;
+
         self.reached(from);
         tracing::info!(
             restaurants = self.kitchens.len(),

@@ -396,10 +396,14 @@ pub async fn fetch(people: People, city: CityHandle) {
         let (mut after, mut left) = (None, 0);
         while let lacking @ [.., (last, _)] = &*people.lacking(after, BATCH) {
             after = Some(*last);
-            left += ask_for(&people, &city, lacking.iter().map(|it| it.1).collect()).await;
+            let names: Vec<_> = lacking.iter().map(|it| it.1).collect();
+            left += ask_for(&people, &city, names.clone()).await;
+            people.were_asked(&names);
             let ids: Vec<_> = lacking.iter().map(|it| it.0).collect();
             on_disk(&people, |people| ids.into_iter().for_each(|id| people.check_again(id))).await;
         }
+        // A key may also have come without being asked for.
+        people.were_asked(&[]);
         people.not_found(left);
         if people.lacking_count() == 0 {
             people.key_missing().await;

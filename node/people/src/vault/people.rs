@@ -12,6 +12,7 @@ use parking_lot::{Mutex, MutexGuard, RwLock, RwLockReadGuard};
 use quick_cache::sync::Cache;
 use ring::aead::{AES_256_GCM, LessSafeKey, UnboundKey};
 use ring::rand::SystemRandom;
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 use std::path::Path;
@@ -19,7 +20,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::{fmt, io};
 use storage::{CityView, Reader};
-use tokio::sync::Notify;
+use tokio::sync::{Notify, watch};
 
 /// First byte of each value that is encrypted with a person's own key. It tells such values from
 /// those that are encrypted with the city's key.
@@ -31,6 +32,11 @@ const REWRAPPED: usize = 1_024;
 const LOOKED_AT: usize = 1_000;
 /// Maximum number of people's keys that are cached in decrypted form.
 const REMEMBERED: usize = 16_384;
+
+tokio::task_local! {
+    /// Keys that the work of [`People::watching`] needed, and this node lacked.
+    static MISSED: RefCell<BTreeSet<KeyName>>;
+}
 
 /// Reason why a person's data could not be encrypted.
 #[derive(Debug, thiserror::Error)]
@@ -69,6 +75,8 @@ struct Inner {
     /// Number of them that were still missing after the other nodes were last asked.
     unfound: AtomicUsize,
     wanted: Notify,
+    /// Missing keys for which the other nodes were asked in vain. Each round of asking notifies.
+    asked: watch::Sender<BTreeSet<KeyName>>,
     /// Keys that were added or deleted since the last backup. `None` if there is no backup.
     changed: Mutex<Option<BTreeSet<KeyName>>>,
     random: SystemRandom,
@@ -126,6 +134,7 @@ impl People {
             missing: Mutex::default(),
             unfound: AtomicUsize::new(0),
             wanted: Notify::new(),
+            asked: watch::Sender::default(),
             changed: Mutex::default(),
             random: SystemRandom::new(),
         };
@@ -184,6 +193,7 @@ impl People {
             Ok(None) => {
                 if slots.state(name).is_none() {
                     self.lacks(owner, name);
+                    let _ = MISSED.try_with(|missed| missed.borrow_mut().insert(name));
                 }
                 return None;
             }
@@ -382,6 +392,40 @@ impl People {
         {
             tracing::warn!("{warning}");
         }
+    }
+
+    /// Records that the other nodes were asked for these keys.
+    pub(super) fn were_asked(&self, names: &[KeyName]) {
+        self.inner.asked.send_modify(|asked| {
+            for name in names {
+                if self.state(*name) == KeyState::Missing {
+                    asked.insert(*name);
+                } else {
+                    asked.remove(name);
+                }
+            }
+        });
+    }
+
+    /// Runs work that decrypts, and returns the keys that it lacked although they may still come.
+    pub async fn watching<T>(&self, work: impl Future<Output = T>) -> (T, Vec<KeyName>) {
+        let (done, missed) = MISSED
+            .scope(RefCell::default(), async { (work.await, MISSED.with(RefCell::take)) })
+            .await;
+        (
+            done,
+            missed.into_iter().filter(|name| !self.inner.asked.borrow().contains(name)).collect(),
+        )
+    }
+
+    /// Waits until each of these keys has come, or no other node has given it.
+    pub async fn fetched(&self, names: &[KeyName]) {
+        let mut asked = self.inner.asked.subscribe();
+        let _ = asked
+            .wait_for(|asked| {
+                names.iter().all(|it| asked.contains(it) || self.state(*it) != KeyState::Missing)
+            })
+            .await;
     }
 
     /// Waits until this node lacks another encryption key.

@@ -125,7 +125,8 @@ impl Frame {
             Ok(ignored) => {
                 // Routes with larger bodies replace this limit.
                 DefaultBodyLimit::max(BODY_BYTES).apply(&mut request);
-                let handling = long_reads::run(&parts.long_reads, route, request, next);
+                let handling =
+                    long_reads::run(&parts.long_reads, parts.vault.people(), route, request, next);
                 let handled = AssertUnwindSafe(handling).catch_unwind().await;
                 let mut response = handled.unwrap_or_else(|panic| panicked(&*panic));
                 names::report(&ignored, response.headers_mut());

@@ -4,6 +4,7 @@
 //! except the few that clients repeat while they wait for food or for work. The handlers of the
 //! search and of the list of restaurants choose their threads: see [`super::brief_reads`].
 
+use super::late_keys;
 use crate::http::request::error::{ApiError, ApiResult};
 use api::apps;
 use api::codes::Code;
@@ -13,6 +14,7 @@ use axum::http::Method;
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use futures_util::StreamExt;
+use node_people::vault::People;
 use node_process::threads::LongReads;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
@@ -44,14 +46,21 @@ const FOLLOWED: [&str; 3] = ["/stream", "/live", "/events"];
 /// Runs the handler of a request, on the threads for long reads if it may take long.
 pub(super) async fn run(
     reads: &LongReads,
+    people: &People,
     route: Option<&str>,
     request: Request,
     next: Next,
 ) -> Response {
+    let may_decrypt = |route: &str| {
+        !MOSTLY_BRIEF.contains(&route.strip_prefix("/v1").unwrap_or(route))
+            && !FOLLOWED.iter().any(|end| route.ends_with(end))
+    };
+    let people =
+        (request.method() == Method::GET && route.is_some_and(may_decrypt)).then(|| people.clone());
     if !route.is_some_and(|route| is_long(request.method(), route, request.uri().query())) {
-        return next.run(request).await;
+        return late_keys::run(people, request, next).await;
     }
-    match aside(reads, next.run(request)).await {
+    match aside(reads, late_keys::run(people, request, next)).await {
         Ok(response) => made_aside(reads, response),
         Err(fail) => fail.into_response(),
     }

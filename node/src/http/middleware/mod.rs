@@ -4,6 +4,7 @@ pub(crate) mod brief_reads;
 mod compress;
 mod drain_body;
 pub(crate) mod frame;
+mod late_keys;
 pub(crate) mod limits;
 mod long_reads;
 pub(crate) mod origins;

@@ -311,11 +311,13 @@ async fn lost_encryption_keys_are_restored_from_other_nodes() {
     city.stop_node(2).await;
     fs::remove_file(vault(&city, 2)).unwrap();
     city.start_node(2).await;
-    until("node 2 has the keys again", async || {
-        let me = city.by(2, &ana).get("/v1/me").await.ok(200);
-        (me["name"] == "Ana").then_some(())
+    // The node may refuse while the key is on its way, but never answers without the name.
+    let me = until("node 2 answers", async || {
+        Some(city.by(2, &ana).get("/v1/me").await).filter(|it| it.status != 503)
     })
     .await;
+    assert_eq!(me.ok(200)["name"], "Ana");
+
     for node in 1..=3 {
         city.stop_node(node).await;
         city.set_secrets(node, |secrets| secrets.vault_keys.reverse());
