@@ -12,7 +12,9 @@ use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::paper::IssueInvoices;
 use crate::paper::invoice::issue_invoices;
 use crate::payment::remedy::{SettleDifference, settle_difference};
+use crate::payout::tax_details::set_tax_details;
 use crate::payout::*;
+use crate::payout::{NoteRestriction, SetTaxDetails};
 use crate::refund::HandOverRefund;
 use crate::refund::hand_over::hand_over_refund;
 use crate::sales::past::count_past;
@@ -82,7 +84,7 @@ commands! {
             because &*c.reason => run::make_run(city, stamp, actor, c);
         ReleaseRun(c: ReleaseRun) = "release_payout_run", since Level::THREE, about text(c.run_id)
             => file::release_run(city, stamp, actor, c);
-        DownloadFile(c: DownloadFile) = "download_payout_file", since Level::THREE,
+        DownloadFile(c: DownloadFile) = "download_payout_file", since c.since(),
             about text(c.run_id) => file::download_file(city, stamp, actor, c);
         SettleRun(c: SettleRun) = "settle_payout_run", since Level::THREE, about text(c.run_id),
             because c.failure.as_deref() => settle::settle_run(city, stamp, actor, c);
@@ -115,6 +117,12 @@ commands! {
             because &*c.reason => settle_difference(city, stamp, actor, c);
         RecordShopPayment(c: RecordShopPayment) = "record_shop_payment", since Level::FOUR,
             about text(c.payee_id) => record_shop_payment(city, stamp, actor, c);
+        NoteRestriction(c: NoteRestriction) = "note_account_restriction",
+            since Level::FOUR, about text(c.restaurant_id)
+            => account::note_restriction(city, stamp, actor, c);
+        SetTaxDetails(c: SetTaxDetails) = "set_tax_details",
+            since Level::FOUR, about text(c.payee.holder())
+            => set_tax_details(city, stamp, actor, c);
     }
 
     /// Id of the thing that the command changes, for the audit chain.

@@ -466,6 +466,10 @@ events! {
         to [] { payout_id: PayoutId, run_id: RunId, amount: Money, attempt: u32 }
     RestaurantAccountSet = "payout.restaurant_account_set" of restaurant_id at restaurant_id
         to [restaurant] { restaurant_id: RestaurantId }
+    /// The gateway has stopped a restaurant's payouts, or allows them again.
+    AccountRestricted = "payout.account_restricted" of restaurant_id at restaurant_id
+        to [restaurant] { restaurant_id: RestaurantId, is_restricted: bool }
+    TaxDetailsSet = "payout.tax_details_set" of version to [] { version: u64 }
     CourierAccountSet = "payout.courier_account_set" of courier_id with courier_id
         to [courier] { courier_id: CourierId }
     CompanyAccountSet = "payout.company_account_set" of version to [] { version: u64 }

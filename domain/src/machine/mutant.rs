@@ -46,10 +46,12 @@ pub enum Mutant {
     RunUnchecked,
     /// An order moves to cold storage although it has changed since it was written there.
     RevisionIgnored,
+    /// Money that a bank sends after its attempt has ended is not refunded.
+    LatePaymentKept,
 }
 
 impl Mutant {
-    pub const ALL: [Self; 17] = [
+    pub const ALL: [Self; 18] = [
         Self::AckBeforeFsync,
         Self::VoteNotSynced,
         Self::StaleRead,
@@ -67,6 +69,7 @@ impl Mutant {
         Self::TransferTwice,
         Self::RunUnchecked,
         Self::RevisionIgnored,
+        Self::LatePaymentKept,
     ];
 
     /// Name on the command line.
@@ -89,6 +92,7 @@ impl Mutant {
             Self::TransferTwice => "transfer_twice",
             Self::RunUnchecked => "run_unchecked",
             Self::RevisionIgnored => "revision_ignored",
+            Self::LatePaymentKept => "late_payment_kept",
         }
     }
 }

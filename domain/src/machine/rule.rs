@@ -184,6 +184,9 @@ rules! {
     Corrections since FOUR;
     /// Orders record that they came from a restaurant's own page, and invoices mention a debt.
     OrderKinds since FOUR;
+    /// Operators get the gateway's own texts, SEPA files have a chosen day, statements list their
+    /// orders, and restricted connected accounts are noted.
+    LocalPayments since FOUR;
 }
 
 impl Level {

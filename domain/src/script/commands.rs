@@ -9,7 +9,6 @@ use crate::ids::*;
 use crate::menu::{Category, Dish, DishOption, EditMenu, OptionGroup, PutMenu};
 use crate::money::Money;
 use crate::order::*;
-use crate::payment::Method;
 use crate::position::Position;
 use crate::pricing::{BasketLine, BasketOption};
 use crate::quote::MakeQuote;
@@ -473,7 +472,6 @@ impl Script {
             Some(quote) => OrderContent::Quote(self.quote_id(quote)),
             None => OrderContent::Basket(self.wanted(words)),
         };
-        let cash = words.has("cash");
         let pin = |number: &str| Some(Pin { digest: digest(number), sealed: sealed(number) });
         let (pickup, door, handover) = (pin("123456"), pin("1234"), pin("4321"));
         Command::PlaceOrder(Box::new(PlaceOrder {
@@ -484,7 +482,7 @@ impl Script {
             order_id: self.order_id(words.subject),
             forecast: None,
             goods,
-            method: if cash { Method::Cash } else { Method::Card { token: "tok".to_owned() } },
+            method: super::money::method(words, "tok"),
             tip: Money(words.number("tip").unwrap_or(0)),
             note: sealed(""),
             contactless: words.has("contactless"),

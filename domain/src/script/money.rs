@@ -12,8 +12,8 @@ use crate::ids::{OrderId, PaymentId};
 use crate::ledger::{Holder, MakePayout, Payee};
 use crate::money::Money;
 use crate::payment::{
-    GatewayAnswer, GatewayFact, Method, RecordGatewayAnswer, RecordGatewayEvent, RetryPayment,
-    TipOrder, TipRecipient, WorkId,
+    GatewayAnswer, GatewayFact, LocalMethod, Method, RecordGatewayAnswer, RecordGatewayEvent,
+    RetryPayment, TipOrder, TipRecipient, WorkId,
 };
 
 impl Script {
@@ -24,7 +24,8 @@ impl Script {
             "calls" => ("system", self.gateway_calls(words, order_id)),
             "retry" => {
                 let payment_id = self.payment_id(words.need("as"));
-                let (method, request) = (method(words), digest(&format!("{:?}", method(words))));
+                let method = method(words, "tok_other");
+                let request = digest(&format!("{method:?}"));
                 let marks = self.marks(words);
                 let wish = RetryPayment { order_id, payment_id, method, marks, request };
                 ("alice", Command::RetryPayment(wish))
@@ -36,7 +37,7 @@ impl Script {
                     .unwrap_or(TipRecipient::Courier);
                 let amount = Money(words.number("amount").unwrap_or(100));
                 let request = digest(&format!("{to:?} {amount}"));
-                let method = method(words);
+                let method = method(words, "tok_other");
                 let wish = TipOrder { payment_id, order_id, amount, to, method, request };
                 ("alice", Command::TipOrder(wish))
             }
@@ -156,9 +157,18 @@ impl Script {
     }
 }
 
-fn method(words: &ScriptLine<'_>) -> Method {
+pub(super) fn method(words: &ScriptLine<'_>, usual_token: &str) -> Method {
     if words.has("cash") {
         return Method::Cash;
     }
-    Method::Card { token: words.get("token").unwrap_or("tok_other").to_owned() }
+    if words.has("ideal") {
+        let (kind, name) = ("ideal".to_owned(), "iDEAL".to_owned());
+        return Method::Local(Box::new(LocalMethod {
+            kind,
+            name,
+            at_once: true,
+            payer: Default::default(),
+        }));
+    }
+    Method::Card { token: words.get("token").unwrap_or(usual_token).to_owned() }
 }

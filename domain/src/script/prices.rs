@@ -12,6 +12,7 @@ use crate::city::{
 use crate::coupon::{CouponDiscount, CouponTerms, Payer, PutCoupon};
 use crate::ids::{CouponId, ZoneId};
 use crate::money::Money;
+use crate::payment::{MethodFlow, OfferedMethod};
 use crate::position::Position;
 use crate::time::Timestamp;
 use crate::{Command, script};
@@ -127,6 +128,13 @@ impl Script {
                 let accept_ms = words.number("accept").unwrap_or(300_000);
                 TermsSection::Rules(Rules { accept_ms, ..Rules::default() })
             }
+            "methods" => TermsSection::Methods(vec![OfferedMethod {
+                kind: "ideal".to_owned(),
+                name: "iDEAL".to_owned(),
+                flow: MethodFlow::AtOnce,
+                needs: Default::default(),
+                is_on: !words.has("off"),
+            }]),
             "selling" => TermsSection::Selling(Selling {
                 seller: words
                     .choose(&[("restaurant", Seller::Restaurant), ("platform", Seller::Platform)]),

@@ -242,7 +242,11 @@ pub(super) fn check_books(city: &MemoryCity) {
         if payment.status == PaymentStatus::Capturing && payment.purpose == Purpose::Order {
             *customer += payment.to_capture.0;
         }
-        if let Some(refund) = city.refunds.get(&RefundId::of_unowed(payment.id)) {
+        if payment.method.is_at_once() && payment.status == PaymentStatus::Authorized {
+            *customer -= payment.amount.0;
+        }
+        for refund in RefundId::all_unowed(payment.id).iter().filter_map(|id| city.refunds.get(id))
+        {
             let back = refund.status == RefundStatus::Done;
             *customer -= if back { 0 } else { refund.amount.0 };
         }

@@ -313,6 +313,12 @@ impl RefundId {
     pub fn of_unowed(payment_id: PaymentId) -> Self {
         Self::derive(payment_id.city(), &[&payment_id.0])
     }
+
+    /// Ids of all such refunds. A payment at once has a second one if its order's end is corrected.
+    pub(crate) fn all_unowed(payment_id: PaymentId) -> [Self; 2] {
+        let first = Self::of_unowed(payment_id);
+        [first, Self::derive(payment_id.city(), &[b"again", &first.0])]
+    }
 }
 
 impl CaseId {

@@ -88,7 +88,7 @@ impl OrderCase {
             self.book(city, draft)?;
             return self.issue_credit_notes(city, refund, split, way);
         }
-        let (bearer, tax) = if refund.id == RefundId::of_unowed(self.payment().id) {
+        let (bearer, tax) = if RefundId::all_unowed(self.payment().id).contains(&refund.id) {
             (Holder::Customer(self.payment().customer_id), Money::ZERO)
         } else {
             // Money captured without being owed contained no tax, and split refunds have their own.

@@ -9,7 +9,7 @@ use crate::books::founded;
 use crate::calendar::LocalDate;
 use crate::city::{City, Seller, terms_of};
 use crate::ids::{PaperId, RestaurantId, derive_bytes};
-use crate::ledger::Payee;
+use crate::ledger::{Holder, Payee};
 use crate::money::Money;
 use crate::order::case::inconsistent;
 use crate::outcome::{Changes, Write};
@@ -75,11 +75,21 @@ impl Business {
         let restaurant = restaurant.ok_or_else(|| inconsistent("a paper has no restaurant"))?;
         let ((name, address), town) = (restaurant.company(id), &founded(city)?.name);
         let mut address = address.to_owned();
-        if !address.is_empty() && !address.contains(town.as_str()) {
+        let terms = city.payee(Holder::Restaurant(id))?;
+        let postcode = terms.as_ref().and_then(|it| it.tax.as_ref()).map_or("", |it| &it.postcode);
+        if !address.is_empty() && !address.contains(postcode) {
+            let street = address.strip_suffix(&format!(", {town}")).unwrap_or(&address);
+            address = format!("{street}\n{postcode} {town}");
+        } else if !address.is_empty() && !address.contains(town.as_str()) {
             address = format!("{address}\n{town}");
         }
         Ok(Self::new(&restaurant.profile.name, &name.legal_name, address, &name.vat_id))
     }
+}
+
+/// Returns the name by which people know the platform.
+pub(crate) fn brand(city: &impl View) -> Result<String, Unreadable> {
+    Ok(Business::of_company(city)?.brand)
 }
 
 impl Paper {
@@ -120,6 +130,8 @@ impl Paper {
             transliterates: false,
             may_be_owed: false,
             supplied: None,
+            paid_with: None,
+            lists_orders: false,
         })
     }
 

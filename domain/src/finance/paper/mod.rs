@@ -12,7 +12,7 @@ mod titles;
 
 pub use invoice::IssueInvoices;
 pub use issue::PaperSeries;
-pub(crate) use issue::SeriesChanges;
+pub(crate) use issue::{SeriesChanges, brand};
 pub use of_order::unnumbered_receipt;
 pub use reissue::ReissueReceipt;
 
@@ -104,6 +104,12 @@ pub struct Paper {
     /// True on a monthly invoice if the restaurant was in debt when it was issued.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub may_be_owed: bool,
+    /// Name of the local method that paid the order.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub paid_with: Option<String>,
+    /// True on a statement whose document lists the orders, which it takes from the ledger.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub lists_orders: bool,
 }
 
 /// Name, address and VAT id on a paper. Each may be empty.

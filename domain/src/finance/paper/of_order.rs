@@ -112,6 +112,8 @@ fn begin(
     let subject = PaperSubject::Order { order_id: order.id, restaurant_id, is_cash };
     let mut paper = Paper { seller, lines, tip, ..Paper::begin(city, name, at, subject)? };
     let restaurant = Business::of_restaurant(city, order.payee_id())?;
+    paper.paid_with =
+        city.payment(order.payment_id)?.and_then(|it| Some(it.method.local()?.name.clone()));
     match seller {
         Seller::Platform => paper.partner = restaurant.brand,
         Seller::Restaurant => {

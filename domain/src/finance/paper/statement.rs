@@ -1,9 +1,10 @@
-//! Issues the statement of a payout, once it is paid, and its reversal if the bank returns it.
+//! Issues the statement of a payout, once it is paid or in a SEPA file, and its reversal.
 
 use super::issue::Business;
 use super::{
     LineItem, Paper, PaperKind, PaperLine, PaperParty, PaperReference, PaperSubject, Recipient,
 };
+use crate::Rule;
 use crate::ids::{PaperId, PayoutId};
 use crate::ledger::{Payee, Payout, PostingKind};
 use crate::money::Money;
@@ -87,6 +88,9 @@ impl Changes {
         payout: &Payout,
     ) -> Result<(), Unreadable> {
         let Some(details) = &payout.details else { return Ok(()) };
+        if city.paper(PaperId::of_statement(payout.id))?.is_some() {
+            return Ok(());
+        }
         let subject = PaperSubject::Payout {
             payout_id: payout.id,
             since: details.since,
@@ -106,6 +110,7 @@ impl Changes {
         let paper = Paper {
             recipient: Some(recipient),
             payee: Some(payout.payee),
+            lists_orders: self.stamp().level.has(Rule::LocalPayments),
             lines: self.with_reasons(city, payout, details.upto)?,
             no_invoice: None,
             ..Paper::begin(city, name, self.stamp().at, subject)?

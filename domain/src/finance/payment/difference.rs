@@ -5,10 +5,9 @@ use super::Payment;
 use crate::authority::require_system;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
-use crate::field;
 use crate::ids::PaymentId;
 use crate::level::Level;
-use crate::limits::{NAME_LETTERS, TOKEN_LETTERS};
+use crate::limits::{NAME_LETTERS, TEXT_LETTERS, TOKEN_LETTERS};
 use crate::money::Money;
 use crate::order::case::OrderCase;
 use crate::outcome::{Changes, Outcome, Stop, Write};
@@ -16,6 +15,7 @@ use crate::rejection::Rejection;
 use crate::sealed::Digest;
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
+use crate::{Rule, field};
 use serde::{Deserialize, Serialize};
 use sha2::Digest as _;
 use std::sync::Arc;
@@ -55,6 +55,11 @@ pub enum DifferenceKind {
 }
 
 impl RecordDifference {
+    /// Longest description of the gateway's record.
+    pub fn text_letters(level: Level) -> usize {
+        if level.has(Rule::LocalPayments) { TEXT_LETTERS } else { NAME_LETTERS }
+    }
+
     /// Lowest feature level at which a command may contain this kind of difference. Two kinds were
     /// added with level 2.
     pub(crate) fn since(&self) -> Level {
@@ -106,7 +111,7 @@ pub(crate) fn record_difference(
     command: RecordDifference,
 ) -> Result<Outcome, Stop> {
     require_system(actor)?;
-    check(&command)?;
+    check(&command, stamp.level)?;
     let key = difference_key(&command.gateway_ref, command.kind);
     let before = city.difference(key)?;
     let found_at = before.as_ref().map_or(stamp.at, |before| before.found_at);
@@ -123,10 +128,10 @@ pub(crate) fn record_difference(
     Ok(changes.yes())
 }
 
-fn check(wish: &RecordDifference) -> Result<(), Rejection> {
+fn check(wish: &RecordDifference, level: Level) -> Result<(), Rejection> {
     field::letters("/gateway_ref", &wish.gateway_ref, 1..=TOKEN_LETTERS)?;
     field::letters("/ours", &wish.ours, 0..=NAME_LETTERS)?;
-    field::letters("/theirs", &wish.theirs, 0..=NAME_LETTERS)
+    field::letters("/theirs", &wish.theirs, 0..=RecordDifference::text_letters(level))
 }
 
 fn difference(wish: RecordDifference, found_at: Timestamp, revision: u64) -> Difference {
@@ -160,16 +165,28 @@ impl OrderCase {
         city: &impl View,
         taken: Money,
     ) -> Result<(), Unreadable> {
-        let Payment { id, gateway_ref, to_capture, .. } = self.payment();
-        if *to_capture == taken {
+        let asked = self.payment().to_capture;
+        if asked == taken {
             return Ok(());
         }
+        self.differ(city, DifferenceKind::Captured, asked.to_string(), taken.to_string())
+    }
+
+    /// Gives operators a task about this payment.
+    pub(crate) fn differ(
+        &mut self,
+        city: &impl View,
+        kind: DifferenceKind,
+        ours: String,
+        theirs: String,
+    ) -> Result<(), Unreadable> {
+        let Payment { id, gateway_ref, .. } = self.payment();
         let wish = RecordDifference {
             gateway_ref: gateway_ref.clone().unwrap_or_else(|| id.to_string()),
             payment_id: Some(*id),
-            kind: DifferenceKind::Captured,
-            ours: to_capture.to_string(),
-            theirs: taken.to_string(),
+            kind,
+            ours,
+            theirs,
         };
         let before = city.difference(difference_key(&wish.gateway_ref, wish.kind))?;
         let found_at = before.map_or(self.at(), |before| before.found_at);

@@ -6,7 +6,7 @@
 //! is voided and a capture refunded.
 
 use super::decline::is_by_the_bank;
-use super::{PaymentStatus, Purpose, TipRecipient, Work};
+use super::{PaymentStatus, Purpose, Work};
 use crate::Rule;
 use crate::event::Event;
 use crate::field;
@@ -14,13 +14,10 @@ use crate::fraud::CounterKind;
 use crate::ids::RefundId;
 use crate::limits::{AMOUNT, TOKEN_LETTERS, URL_LETTERS, WAITING_FACTS};
 use crate::money::Money;
+use crate::order::OrderStatus;
 use crate::order::case::OrderCase;
-use crate::order::{Fault, OrderStatus};
 use crate::refund::RefundStatus;
-use crate::refund::make::NewRefund;
-use crate::refund::parts::RefundTarget;
 use crate::rejection::Rejection;
-use crate::sealed::Digest;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 
@@ -139,6 +136,9 @@ impl OrderCase {
         ) {
             return Ok(FactEffect::Known);
         }
+        if let Some(effect) = self.hear_prepaid(city, fact)? {
+            return Ok(effect);
+        }
         match fact {
             GatewayFact::Authorized { gateway_ref, amount } => {
                 self.hear_authorized(city, gateway_ref, *amount)
@@ -198,6 +198,11 @@ impl OrderCase {
             self.release_authorization();
             return Ok(FactEffect::Moved);
         }
+        self.authorized(city).map(|()| FactEffect::Moved)
+    }
+
+    /// Lets the order or the tip that has waited for this payment go on.
+    pub(super) fn authorized(&mut self, city: &impl View) -> Result<(), Unreadable> {
         self.drop_task();
         let (payment_id, order_id) = (self.payment().id, self.order().id);
         self.move_payment(PaymentStatus::Authorized);
@@ -209,11 +214,11 @@ impl OrderCase {
             }
             Purpose::Order => self.paid(city)?,
         }
-        Ok(FactEffect::Moved)
+        Ok(())
     }
 
     /// Whether an order or a tip still waits for the payment to be authorized.
-    fn is_awaited(&self) -> bool {
+    pub(super) fn is_awaited(&self) -> bool {
         let payment = self.payment();
         let asked =
             matches!(payment.status, PaymentStatus::Authorizing | PaymentStatus::ActionRequired);
@@ -270,7 +275,9 @@ impl OrderCase {
         Ok(match self.payment().status {
             PaymentStatus::Authorizing | PaymentStatus::ActionRequired => {
                 self.fail(reason);
-                if !self.level().has(Rule::OnlyBankDeclinesCount) || is_by_the_bank(reason) {
+                let is_about_a_card =
+                    is_by_the_bank(reason) && self.payment().method.local().is_none();
+                if !self.level().has(Rule::OnlyBankDeclinesCount) || is_about_a_card {
                     self.count(city, CounterKind::Declines)?;
                 }
                 FactEffect::Moved
@@ -406,79 +413,6 @@ impl OrderCase {
             return Ok(());
         }
         self.show(city)
-    }
-
-    /// Captures some or all of the authorized amount.
-    pub(crate) fn capture(&mut self, amount: Money) {
-        let (payment_id, order_id) = (self.payment().id, self.order().id);
-        self.payment_mut().to_capture = amount;
-        self.move_payment(PaymentStatus::Capturing);
-        self.ask(Work::Capture { payment_id });
-        self.event(Event::PaymentCapturing { payment_id, order_id, amount });
-    }
-
-    fn captured(&mut self, city: &impl View, amount: Money, owed: bool) -> Result<(), Unreadable> {
-        let (payment_id, order_id) = (self.payment().id, self.order().id);
-        self.drop_task();
-        if owed {
-            self.compare_captured(city, amount)?;
-        }
-        self.book_capture(city, amount, owed)?;
-        self.payment_mut().to_capture = amount;
-        self.move_payment(PaymentStatus::Captured);
-        self.event(Event::PaymentCaptured { payment_id, order_id, amount });
-        match self.payment().purpose {
-            _ if !owed => {}
-            Purpose::Order => {}
-            Purpose::Tip { to: TipRecipient::Kitchen } => {
-                self.event(Event::KitchenTipped { payment_id, order_id, amount });
-            }
-            Purpose::Tip { to: TipRecipient::Courier } => {
-                let courier_id = self.carrier();
-                self.event(Event::CourierTipped { payment_id, order_id, amount, courier_id });
-            }
-        }
-        self.ask_for_refunds(city)
-    }
-
-    /// Handles a capture whose amount differs from the requested one: refunds the excess, or
-    /// records the shortfall as a debt.
-    fn correct_captured_amount(
-        &mut self,
-        city: &impl View,
-        owed: Money,
-        taken: Money,
-    ) -> Result<(), Unreadable> {
-        if self.payment().purpose != Purpose::Order {
-            return Ok(());
-        }
-        if taken > owed {
-            self.refund_unowed(city, Money(taken.0 - owed.0))?;
-        }
-        if taken < owed {
-            self.owe(city, Money(owed.0 - taken.0))?;
-        }
-        Ok(())
-    }
-
-    /// Refunds money that nobody owes. The platform bears the cost.
-    pub(crate) fn refund_unowed(
-        &mut self,
-        city: &impl View,
-        amount: Money,
-    ) -> Result<(), Unreadable> {
-        let gift = NewRefund {
-            refund_id: RefundId::of_unowed(self.payment().id),
-            amount,
-            lines: Vec::new(),
-            target: RefundTarget::Unowed,
-            fault: Fault::Platform,
-            reason: "taken without being owed".to_owned(),
-            request: Digest([0; 32]),
-        };
-        // The refund is rejected if the order has too many already. The customer's balance then
-        // shows what they are owed.
-        self.give(city, gift).or_else(|stop| stop.rejection().map(drop))
     }
 
     fn fail(&mut self, reason: &str) {

@@ -4,11 +4,14 @@
 //! Both become a [`GatewayFact`], and `fact.rs` applies them in any order.
 
 pub(crate) mod answer;
+mod capture;
 pub mod decline;
 pub(crate) mod difference;
 mod dispute;
 pub(crate) mod fact;
 pub(crate) mod inbox;
+mod local;
+mod prepaid;
 pub(crate) mod remedy;
 pub(crate) mod retry;
 pub(crate) mod stuck;
@@ -18,10 +21,12 @@ pub use answer::{GatewayAnswer, RecordGatewayAnswer};
 pub use difference::{Difference, DifferenceKind, RecordDifference, difference_key};
 pub use fact::GatewayFact;
 pub use inbox::{GatewayEvent, RecordGatewayEvent, gateway_event_key};
+pub use local::{LocalMethod, MethodFlow, OfferedMethod, PayerField};
 pub use remedy::{Remedy, SettleDifference};
 pub use retry::RetryPayment;
 pub use tip::TipOrder;
 
+use crate::correction::is_default;
 use crate::entry::Stamp;
 use crate::ids::{AccountId, OrderId, PaymentId, RefundId};
 use crate::level::Level;
@@ -82,6 +87,12 @@ pub struct Payment {
     pub created_index: u64,
     /// Log index of the last change.
     pub revision: u64,
+    /// Part of a payment at once that nobody owes, and for which refunds were begun.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub unowed: Money,
+    /// Part of that whose refund has failed, so that operators return it by transfer.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub unreturned: Money,
 }
 
 /// Purpose of a payment.
@@ -136,9 +147,10 @@ impl Payment {
         let status = match method {
             _ if amount == Money::ZERO => PaymentStatus::None,
             Method::Cash => PaymentStatus::CashDue,
-            Method::Card { .. } | Method::Wallet { .. } | Method::SingleUse { .. } => {
-                PaymentStatus::Authorizing
-            }
+            Method::Card { .. }
+            | Method::Wallet { .. }
+            | Method::SingleUse { .. }
+            | Method::Local(_) => PaymentStatus::Authorizing,
         };
         Self {
             id,
@@ -150,6 +162,8 @@ impl Payment {
             to_capture: amount,
             refunded: Money::ZERO,
             refunding: Money::ZERO,
+            unowed: Money::ZERO,
+            unreturned: Money::ZERO,
             status,
             gateway_ref: None,
             work: None,
@@ -180,16 +194,18 @@ pub enum Method {
     SingleUse {
         token: String,
     },
+    /// A method that the customer confirms at their bank or provider.
+    Local(Box<LocalMethod>),
 }
 
 impl Method {
-    /// The gateway's token for the card or wallet. `None` for cash.
+    /// The gateway's token for the card or wallet. `None` for cash and local methods.
     pub fn token(&self) -> Option<&str> {
         match self {
             Self::Card { token } | Self::Wallet { token } | Self::SingleUse { token } => {
                 Some(token)
             }
-            Self::Cash => None,
+            Self::Cash | Self::Local(_) => None,
         }
     }
 
@@ -198,6 +214,7 @@ impl Method {
         match self {
             Self::Card { .. } | Self::Wallet { .. } | Self::Cash => Level::ONE,
             Self::SingleUse { .. } => Level::THREE,
+            Self::Local(_) => Level::FOUR,
         }
     }
 }

@@ -6,7 +6,7 @@ use crate::authority::{require_operator, require_other_judge};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
-use crate::ids::RefundId;
+use crate::ids::{PaymentId, RefundId};
 use crate::ledger::{Holder, LedgerDraft, LedgerKind, PostingKind};
 use crate::limits::{AMOUNT, TEXT_LETTERS};
 use crate::money::Money;
@@ -15,6 +15,7 @@ use crate::order::case::OrderCase;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::refund::make::NewRefund;
 use crate::refund::parts::RefundTarget;
+use crate::refund::{Refund, RefundStatus};
 use crate::rejection::Rejection;
 use crate::sealed::Digest;
 use crate::view::View;
@@ -78,6 +79,9 @@ pub(crate) fn settle_difference(
                 (Changes::new(stamp), LedgerDraft::new(LedgerKind::DifferenceBooked));
             draft.owe(Holder::Gateway, Holder::Platform, PostingKind::Adjustment, amount);
             changes.book(city, draft)?;
+            if let Some(id) = found.payment_id.filter(|_| found.kind == DifferenceKind::Refused) {
+                book_returned(city, &mut changes, id)?;
+            }
             close(&mut changes);
             Ok(changes.yes())
         }
@@ -113,4 +117,31 @@ pub(crate) fn settle_difference(
             Ok(case.yes())
         }
     }
+}
+
+/// Books the transfer by which an operator has replaced the failed refunds of unowed money.
+fn book_returned(city: &impl View, changes: &mut Changes, id: PaymentId) -> Result<(), Stop> {
+    let payment = city.payment(id)?.ok_or(Rejection::PaymentUnknown)?;
+    for refund_id in RefundId::all_unowed(id) {
+        let Some(refund) = city.refund(refund_id)?.filter(|it| it.status == RefundStatus::Failed)
+        else {
+            continue;
+        };
+        let mut draft =
+            LedgerDraft::about(LedgerKind::RefundHandedOver, payment.order_id, Some(id));
+        draft.owe(
+            Holder::Customer(payment.customer_id),
+            Holder::Bank,
+            PostingKind::Refund,
+            refund.amount,
+        );
+        changes.book(city, draft)?;
+        let (status, revision) = (RefundStatus::ByHand, changes.stamp().index);
+        changes.write(Write::Refund(Arc::new(Refund {
+            status,
+            revision,
+            ..Arc::unwrap_or_clone(refund)
+        })));
+    }
+    Ok(())
 }

@@ -58,6 +58,7 @@ pub(crate) fn tip_order(
         return Err(Rejection::OrderMovedOn { state }.into());
     }
     check(&order, amount, to, &method)?;
+    method.require_offered(city, stamp)?;
     let whose = (order_id, order.customer_id);
     let mut tip = Payment::open(payment_id, whose, Purpose::Tip { to }, method, amount, stamp);
     tip.request = Some(request);

@@ -9,6 +9,7 @@ use crate::authority::{
     AffectedParty, is_courier, is_operator, person, require_operator, require_other_judge,
     require_staff, require_system,
 };
+use crate::correction::is_default;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -46,6 +47,11 @@ pub struct PayeeTerms {
     /// Restaurant of a company whose payee id is not that restaurant's id.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub restaurant_id: Option<RestaurantId>,
+    /// Details for the yearly report on sellers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tax: Option<super::SealedTaxDetails>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub employment: super::Employment,
 }
 
 /// A bank account.
@@ -68,6 +74,9 @@ pub struct ConnectAccount {
     pub is_ready: bool,
     /// False if a bank account was entered later, which then gets the payouts.
     pub is_chosen: bool,
+    /// True while the gateway refuses transfers or payouts to an account that was ready.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_restricted: bool,
 }
 
 /// Sets a restaurant's own commission. Allowed for operators only.
@@ -99,6 +108,14 @@ pub struct ConfirmConnectAccount {
     pub id: String,
 }
 
+/// Records that the gateway restricts a connected account, or no longer does. Proposed by nodes.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NoteRestriction {
+    pub restaurant_id: RestaurantId,
+    pub id: String,
+    pub is_restricted: bool,
+}
+
 impl PayeeTerms {
     pub(super) fn of(city: &impl View, owner: Holder) -> Result<Self, Unreadable> {
         let none = Self {
@@ -111,6 +128,8 @@ impl PayeeTerms {
             changed_at: None,
             set_through: None,
             restaurant_id: None,
+            tax: None,
+            employment: Default::default(),
         };
         Ok(city.payee(owner)?.map_or(none, Arc::unwrap_or_clone))
     }
@@ -118,6 +137,11 @@ impl PayeeTerms {
     /// Id of the connected account that gets the payouts. `None` if they go elsewhere.
     pub fn connected(&self) -> Option<&str> {
         self.connect.as_ref().filter(|it| it.is_ready && it.is_chosen).map(|it| it.id.as_str())
+    }
+
+    /// True if payouts go to a connected account that the gateway restricts.
+    pub fn is_restricted(&self) -> bool {
+        self.connect.as_ref().is_some_and(|it| it.is_chosen && it.is_restricted)
     }
 
     /// Identifies where payouts go. Both parts are `None` if there is no such place.
@@ -164,7 +188,7 @@ pub fn may_change_account(
 
 /// Returns the restaurant or courier whose people manage an account. `None` for the platform and
 /// for a restaurant's former company, whose accounts only operators manage.
-fn active_party(city: &impl View, owner: Holder) -> Result<Option<Payee>, Unreadable> {
+pub(super) fn active_party(city: &impl View, owner: Holder) -> Result<Option<Payee>, Unreadable> {
     let Holder::Restaurant(id) = owner else { return Ok(Payee::of(owner)) };
     Ok(run_by(city, id)?.map(Payee::Restaurant))
 }
@@ -231,7 +255,8 @@ pub(crate) fn set_connect(
     field::letters("/id", &id, 1..=TOKEN_LETTERS)?;
     let before = PayeeTerms::of(city, owner)?;
     let is_ready = before.connect.as_ref().is_some_and(|it| it.id == id && it.is_ready);
-    let connect = Some(ConnectAccount { id, is_ready, is_chosen: true });
+    let is_restricted = before.connect.as_ref().is_some_and(|it| it.id == id && it.is_restricted);
+    let connect = Some(ConnectAccount { id, is_ready, is_restricted, is_chosen: true });
     store(city, stamp, actor, &before, PayeeTerms { connect, ..before.clone() })
 }
 
@@ -246,6 +271,27 @@ pub(crate) fn confirm(
     let mut terms = before.clone();
     terms.connect.as_mut().filter(|it| it.id == id).ok_or(Rejection::NotDue)?.is_ready = true;
     store(city, stamp, actor, &before, terms)
+}
+
+pub(crate) fn note_restriction(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    NoteRestriction { restaurant_id, id, is_restricted }: NoteRestriction,
+) -> Result<Outcome, Stop> {
+    require_system(actor)?;
+    let mut terms = PayeeTerms::of(city, Holder::Restaurant(restaurant_id))?;
+    let connect =
+        terms.connect.as_mut().filter(|it| it.id == id && it.is_ready).ok_or(Rejection::NotDue)?;
+    if std::mem::replace(&mut connect.is_restricted, is_restricted) == is_restricted {
+        return Ok(Outcome::unchanged(terms.revision));
+    }
+    let mut changes = Changes::new(stamp);
+    if let Some(restaurant_id) = run_by(city, restaurant_id)? {
+        changes.event(Event::AccountRestricted { restaurant_id, is_restricted });
+    }
+    changes.write(Write::PayeeTerms(Arc::new(PayeeTerms { revision: stamp.index, ..terms })));
+    Ok(changes.yes())
 }
 
 /// Stores changed accounts. The owner is told of a new destination, and payouts wait if it replaces
@@ -351,9 +397,10 @@ pub(crate) fn drop_accounts_of(
 }
 
 fn drop_accounts(changes: &mut Changes, terms: PayeeTerms) {
-    if terms.bank.is_some() || terms.connect.is_some() {
+    if terms.bank.is_some() || terms.connect.is_some() || terms.tax.is_some() {
         let (changed_at, revision) = (Some(changes.stamp().at), changes.stamp().index);
-        let terms = PayeeTerms { bank: None, connect: None, changed_at, revision, ..terms };
+        let terms =
+            PayeeTerms { tax: None, bank: None, connect: None, changed_at, revision, ..terms };
         changes.write(Write::PayeeTerms(Arc::new(terms)));
     }
 }

@@ -16,18 +16,20 @@ mod company_name;
 pub(crate) mod file;
 pub(crate) mod run;
 pub(crate) mod settle;
+pub(crate) mod tax_details;
 pub(crate) mod transfer;
 pub(crate) mod uncollected;
 
 pub use account::{
-    BankAccount, ConfirmConnectAccount, ConnectAccount, PayeeTerms, SetBankAccount, SetCommission,
-    SetConnectAccount, may_change_account,
+    BankAccount, ConfirmConnectAccount, ConnectAccount, NoteRestriction, PayeeTerms,
+    SetBankAccount, SetCommission, SetConnectAccount, may_change_account,
 };
 pub use company::{Companies, FormerCompany, SetRestaurantCompany};
 pub use company_name::CompanyName;
-pub use file::{DownloadFile, FileDownload, ReleaseRun};
+pub use file::{DownloadFile, FileDownload, FileTerms, ReleaseRun};
 pub use run::{MakeRun, Obstacle, PayoutRun, RunLine, route_of};
 pub use settle::{SettlePayout, SettleRun};
+pub use tax_details::{Employment, SealedTaxDetails, SetTaxDetails, may_see_tax_details};
 pub use transfer::{RESTORED, RecordTransfer, RetryTransfer, TransferAnswer, UNKNOWN_TRANSFER};
 pub use uncollected::{DecideUncollected, PaidSpan, UncollectedCause, UncollectedPay};
 

@@ -78,6 +78,9 @@ pub struct PayoutRun {
     pub request: Digest,
     /// Log index of the last change.
     pub revision: u64,
+    /// `None` until a download has named a day.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub file: Option<super::FileTerms>,
 }
 
 /// Reason why a run leaves somebody out.
@@ -100,6 +103,8 @@ pub enum Obstacle {
     RunFull,
     /// No money came in for the whole balance, so it waits for an operator's decision.
     Uncollected,
+    /// The gateway restricts the connected account.
+    Restricted,
 }
 
 /// Finds the way of a payout, or the reason why it has none.
@@ -123,6 +128,9 @@ pub fn route_of(
     let terms = terms.as_deref();
     if terms.and_then(|it| it.held_until).is_some_and(|until| stamp.at < until) {
         return Ok(Err(Obstacle::OnHold));
+    }
+    if terms.is_some_and(|it| it.is_restricted()) {
+        return Ok(Err(Obstacle::Restricted));
     }
     if let Some(id) = terms.and_then(|it| it.connected()) {
         return Ok(Ok(PayoutRoute::Connect(id.to_owned())));
@@ -172,6 +180,7 @@ pub(crate) fn make_run(
         debtor: None,
         is_released: false,
         download: None,
+        file: None,
         made_by,
         made_at: stamp.at,
         made_index: stamp.index,

@@ -83,9 +83,7 @@ impl RunPayout {
         let source = if is_open { Holder::InTransit } else { Holder::Bank };
         draft.owe(source, payee.holder(), PostingKind::Payout, amount);
         changes.book(city, draft)?;
-        if !is_open {
-            changes.reverse_statement(city, payout_id, &reason)?;
-        }
+        changes.reverse_statement(city, payout_id, &reason)?;
         // The next statement shows these amounts.
         let unpaid = &mut changes.balance_mut(city, payee.holder())?.unpaid;
         self.details.earnings.iter().for_each(|(kind, it)| add_earning(unpaid, *kind, it.0));

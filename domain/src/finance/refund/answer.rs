@@ -6,7 +6,7 @@ use crate::ids::RefundId;
 use crate::ledger::refund::RefundDirection;
 use crate::order::case::OrderCase;
 use crate::outcome::Write;
-use crate::payment::Work;
+use crate::payment::{DifferenceKind, Work};
 use crate::view::{Unreadable, View};
 use std::sync::Arc;
 
@@ -50,6 +50,20 @@ impl OrderCase {
             self.event(Event::RefundDone { refund_id, order_id, amount });
         } else {
             self.event(Event::RefundFailed { refund_id, order_id });
+            // No operator has asked for this refund, so none would look at its result.
+            if self.payment().method.is_at_once()
+                && RefundId::all_unowed(self.payment().id).contains(&refund_id)
+            {
+                self.payment_mut().unreturned.0 += amount.0;
+                let currency = crate::books::founded(city)?.currency;
+                let theirs = format!(
+                    "the refund of {} {} has failed. Transfer it to the customer from your bank, \
+                     then close this task: that books the transfer",
+                    amount.in_units(currency.as_str()),
+                    currency.as_str()
+                );
+                self.differ(city, DifferenceKind::Refused, "refund".to_owned(), theirs)?;
+            }
         }
         Ok(())
     }

@@ -189,7 +189,13 @@ impl OrderCase {
         let payment = self.payment();
         match payment.status {
             PaymentStatus::Capturing | PaymentStatus::Captured | PaymentStatus::CashCollected => {
-                Money(payment.to_capture.0.saturating_sub(self.gone().0).max(0))
+                Money(
+                    payment
+                        .to_capture
+                        .0
+                        .saturating_sub(self.gone().0 + payment.unreturned.0)
+                        .max(0),
+                )
             }
             // Nothing was charged, or the bank decides about the money.
             PaymentStatus::None
@@ -282,7 +288,10 @@ impl OrderCase {
         self.order().require_sale()?;
         field::reason(self.level(), &gift.reason, 1)?;
         field::number("/amount", gift.amount.0, 1..=AMOUNT)?;
-        if self.order().corrections.reopened && self.order().ended_at.is_none() {
+        if self.order().corrections.reopened
+            && self.order().ended_at.is_none()
+            && gift.target != RefundTarget::Unowed
+        {
             return Err(Rejection::OrderMovedOn { state: self.order().status.state() });
         }
         let status = match self.payment().status {

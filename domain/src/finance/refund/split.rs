@@ -141,7 +141,7 @@ impl OrderCase {
     fn refunds_of_payment(&self, city: &impl View) -> Result<Vec<Arc<Refund>>, Unreadable> {
         let id = self.payment().id;
         let mut refunds = standing_refunds(city, self.order())?;
-        refunds.retain(|it| it.payment_id == id && it.id != RefundId::of_unowed(id));
+        refunds.retain(|it| it.payment_id == id && !RefundId::all_unowed(id).contains(&it.id));
         Ok(refunds)
     }
 }

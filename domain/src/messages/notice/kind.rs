@@ -170,6 +170,9 @@ kinds! {
     GuestEnded = "guest_ended": Orders Customer, Sms true 120;
     /// Reminds a kitchen to report the end of its own delivery.
     KitchenOverdue = "kitchen_overdue": Work Kitchen, Apps true 45;
+    KitchenRestricted = "kitchen_restricted": Work Kitchen, Person false 2880;
+    /// Tells a customer that a payment came after its attempt had ended, and went back.
+    PaymentReturned = "payment_returned": Orders Customer, Person false 10080;
 }
 
 impl NoticeKind {

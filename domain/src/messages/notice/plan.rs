@@ -9,7 +9,7 @@ use crate::correction::MessageParty;
 use crate::delivery::pass::is_quiet_offer;
 use crate::event::Event;
 use crate::fraud::{CaseAbout, CaseStatus};
-use crate::ids::{AccountId, CourierId, OrderId, RestaurantId};
+use crate::ids::{AccountId, CourierId, OrderId, RefundId, RestaurantId};
 use crate::level::Level;
 use crate::money::Money;
 use crate::order::{AlertStep, CancelReason, Fulfilment, Order, SubstitutionAnswer};
@@ -69,6 +69,7 @@ pub fn planned(city: &impl View, event: &Event) -> Result<Vec<PlannedNotice>, Un
         plan.customer(NoticeKind::OrderConfirmed);
     }
     plan.of_other_events(event);
+    plan.of_payments(city, event)?;
     plan.of_fraud_cases(city, event)?;
     plan.of_measures(event);
     plan.of_corrections(event);
@@ -204,7 +205,7 @@ impl NoticePlanner {
                 self.kitchen(restaurant_id, NoticeKind::KitchenOverdue)
             }
             Event::PaymentFailed { .. } => self.customer(NoticeKind::PaymentDeclined),
-            Event::PaymentActionRequired { .. } => self.customer(NoticeKind::PaymentAction),
+
             Event::PaymentStuck { .. } => self.operators(NoticeKind::OperatorsMoney),
             Event::PaymentDisputed { amount, .. } => {
                 self.say(RecipientGroup::Operators, NoticeKind::OperatorsDispute, with(amount));
@@ -219,9 +220,7 @@ impl NoticePlanner {
             Event::WebhookTurnedOff { account_id, .. } => {
                 self.say(RecipientGroup::Person(account_id), NoticeKind::WebhookOff, self.about());
             }
-            Event::RefundDone { amount, .. } => {
-                self.customer_with(NoticeKind::RefundDone, with(amount));
-            }
+
             Event::DebtAdded { amount, .. } => {
                 self.customer_with(NoticeKind::DebtAdded, with(amount));
             }
@@ -255,6 +254,10 @@ impl NoticePlanner {
                 about.restaurant_id = Some(restaurant_id);
                 (RecipientGroup::Deciders(restaurant_id), NoticeKind::KitchenAccountSet)
             }
+            Event::AccountRestricted { restaurant_id, is_restricted: true } => {
+                about.restaurant_id = Some(restaurant_id);
+                (RecipientGroup::Deciders(restaurant_id), NoticeKind::KitchenRestricted)
+            }
             Event::CourierAccountSet { courier_id } => {
                 (RecipientGroup::Courier(courier_id), NoticeKind::CourierAccountSet)
             }
@@ -278,6 +281,29 @@ impl NoticePlanner {
             _ => return Ok(()),
         };
         self.say(whom, kind, about);
+        Ok(())
+    }
+
+    fn of_payments(&mut self, city: &impl View, event: &Event) -> Result<(), Unreadable> {
+        // Every local payment needs a confirmation, and its customer is on the way there.
+        if let Event::PaymentActionRequired { payment_id, .. } = *event
+            && city.payment(payment_id)?.is_none_or(|it| it.method.local().is_none())
+        {
+            self.customer(NoticeKind::PaymentAction);
+        }
+        let Event::RefundDone { refund_id, amount, .. } = *event else { return Ok(()) };
+        let Some(order) = &self.order else { return Ok(()) };
+        let unused = order.attempts.iter().find(|id| {
+            RefundId::of_unowed(**id) == refund_id
+                && (**id != order.payment_id || !order.was_placed())
+        });
+        let unused = unused.map(|id| city.payment(*id)).transpose()?.flatten();
+        let kind = if unused.is_some_and(|it| it.method.is_at_once()) {
+            NoticeKind::PaymentReturned
+        } else {
+            NoticeKind::RefundDone
+        };
+        self.customer_with(kind, NoticeDetails { amount: Some(amount), ..self.about() });
         Ok(())
     }
 

@@ -69,6 +69,8 @@ fn is_wanted_in(kind: NoticeKind, order: &Order, state: OrderState, waits: bool)
         | NoticeKind::CourierRejected
         | NoticeKind::RefundOwed
         | NoticeKind::KitchenAccountSet
+        | NoticeKind::KitchenRestricted
+        | NoticeKind::PaymentReturned
         | NoticeKind::CourierAccountSet
         | NoticeKind::OperatorsAccountSet
         | NoticeKind::OperatorsPayout

@@ -92,7 +92,8 @@ pub(crate) fn decide_unanswered_claim(
     let claim = claim.ok_or(Rejection::NotDue)?;
     let mut case = OrderCase::load(city, stamp, claim.order_id)?.ok_or(Rejection::NotDue)?;
     // Counts all refunds of the order, so that many small claims do not avoid the limit.
-    let small = case.gone().0.saturating_add(claim.asked.0) <= case.rules().claim_limit.0;
+    let given = case.gone().0 + case.payment().unreturned.0 - case.payment().unowed.0;
+    let small = given.saturating_add(claim.asked.0) <= case.rules().claim_limit.0;
     let claim = Arc::unwrap_or_clone(claim);
     let taken = refunded_lines(city, &case)?;
     if !small {

@@ -229,6 +229,9 @@ impl OrderCase {
     pub(super) fn charged(&self) -> Money {
         let payment = self.payment();
         match payment.status {
+            _ if payment.method.is_at_once() => {
+                self.order().bill.map_or(Money::ZERO, |bill| bill.customer_pays)
+            }
             PaymentStatus::Capturing
             | PaymentStatus::Captured
             | PaymentStatus::CashCollected

@@ -9,7 +9,7 @@ use crate::delivery::{FailReason, StoredProof};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
-use crate::ids::{DeliveryId, OrderId};
+use crate::ids::{DeliveryId, OrderId, RefundId};
 use crate::ledger::{Holder, LedgerKind, PostingKind, balance_of};
 use crate::limits::{CORRECT_DELIVERED_MS, REOPEN_MS};
 use crate::money::Money;
@@ -136,7 +136,13 @@ impl OrderCase {
             return Err(Rejection::PaymentMovedOn { status }.into());
         }
         let held = balance_of(city, taker)?.amount;
-        let rule = if !order.refunds.is_empty() || !order.tips.is_empty() {
+        let is_unowed = |id: &RefundId| {
+            order.attempts.iter().any(|it| {
+                (*it != order.payment_id || self.payment().method.is_at_once())
+                    && RefundId::of_unowed(*it) == *id
+            })
+        };
+        let rule = if !order.refunds.iter().all(is_unowed) || !order.tips.is_empty() {
             "an order without refunds and later tips: refund the rest, and adjust the pay"
         } else if order.corrections.pay_refused
             && (truth != DeliveryTruth::CashNotCollected || order.is_courier_request())

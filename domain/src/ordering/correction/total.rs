@@ -62,13 +62,14 @@ pub(super) fn raise_payment(
         }
         (Some((method, marks)), _) => {
             check_method(&method)?;
+            method.require_offered(city, stamp)?;
             check_bans(city, stamp, &marks)?;
             if !case.passes_rules(city, stamp, amount, marks.or(case.order().marks))? {
                 return Err(Rejection::SupportNeeded.into());
             }
             method
         }
-        (None, Method::SingleUse { .. }) => {
+        (None, Method::SingleUse { .. } | Method::Local(_)) => {
             return Err(Rejection::PaymentTooLow { total: amount.0 }.into());
         }
         (None, method @ (Method::Card { .. } | Method::Wallet { .. })) => method.clone(),

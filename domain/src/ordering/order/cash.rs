@@ -11,6 +11,7 @@ use crate::rejection::Rejection;
 use crate::view::{OrderOwner, View};
 
 /// Rejects cash in a city without it, and from customers who owe money for an earlier cash order.
+/// Also rejects a local method that is off.
 pub(crate) fn cash_allowed(
     city: &impl View,
     stamp: &Stamp,
@@ -19,6 +20,7 @@ pub(crate) fn cash_allowed(
 ) -> Result<(), Stop> {
     match method {
         Method::Cash => {}
+        Method::Local(_) => return method.require_offered(city, stamp),
         Method::Card { .. } | Method::Wallet { .. } | Method::SingleUse { .. } => return Ok(()),
     }
     if city.terms()?.is_some_and(|terms| terms.selling.at(stamp.at).refuses_cash) {

@@ -190,6 +190,9 @@ impl OrderCase {
                     self.refund_unowed(city, excess)?;
                 }
             }
+            PaymentStatus::Authorized if self.payment().method.is_at_once() => {
+                self.keep_prepaid(city, owed)?
+            }
             PaymentStatus::Authorized if owed > Money::ZERO => {
                 self.capture(owed);
             }

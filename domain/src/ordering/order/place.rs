@@ -306,6 +306,7 @@ pub(crate) fn check_method(method: &Method) -> Result<(), Rejection> {
         Method::Card { token } | Method::Wallet { token } | Method::SingleUse { token } => {
             field::letters("/payment/token", token, 1..=TOKEN_LETTERS)
         }
+        Method::Local(local) => field::sealed("/payment", &local.payer),
         Method::Cash => Ok(()),
     }
 }

@@ -36,7 +36,7 @@ pub(crate) fn check_tip_limit(
 pub(crate) fn tipped(city: &impl View, order: &Order) -> Result<Money, Unreadable> {
     let mut sum = order.receipt.tip.0;
     for id in &order.tips {
-        sum += city.payment(*id)?.map_or(0, |tip| tip.to_capture.0);
+        sum += city.payment(*id)?.map_or(0, |tip| tip.to_capture.0 - tip.unowed.0);
     }
     for refund in standing_refunds(city, order)? {
         sum -= refund.split.as_ref().map_or(0, |split| split.tip().0);

@@ -12,7 +12,7 @@ use crate::ids::{DishId, OrderId, RatingId};
 use crate::limits::{RATE_WITHIN_MS, RATED_DISHES, RATING_EDIT_MS};
 use crate::order::{Order, OrderState, StepKind};
 use crate::outcome::{Changes, Outcome, Stop, Write};
-use crate::payment::PaymentStatus;
+use crate::payment::{Payment, PaymentStatus};
 use crate::rejection::Rejection;
 use crate::sealed::Sealed;
 use crate::time::Timestamp;
@@ -56,7 +56,7 @@ pub(crate) fn rate_order(
     else {
         return Err(Rejection::NotRateable.into());
     };
-    if !is_paid(&order, payment.status) || !in_time(&order, before.as_deref(), stamp.at) {
+    if !is_paid(&order, &payment) || !in_time(&order, before.as_deref(), stamp.at) {
         return Err(Rejection::NotRateable.into());
     }
     let courier = carrier(city, &order)?;
@@ -148,9 +148,10 @@ fn check(wish: &RateOrder, order: &Order, carried: bool) -> Result<(), Rejection
 }
 
 /// Whether the order was completed, or has ended and was charged. Other orders cannot be rated.
-fn is_paid(order: &Order, payment: PaymentStatus) -> bool {
+fn is_paid(order: &Order, payment: &Payment) -> bool {
     let state = order.status.state();
-    let charged = match payment {
+    let charged = match payment.status {
+        _ if payment.method.is_at_once() => order.bill.is_some_and(|bill| bill.is_owed_for()),
         PaymentStatus::CashCollected
         | PaymentStatus::Capturing
         | PaymentStatus::Captured

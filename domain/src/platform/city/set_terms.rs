@@ -15,6 +15,7 @@ use crate::limits::{
     TERMS_AHEAD_MS, ZONES,
 };
 use crate::outcome::{Changes, Outcome, Stop, Write};
+use crate::payment::OfferedMethod;
 use crate::rejection::Rejection;
 use crate::time::Timestamp;
 use crate::view::View;
@@ -51,6 +52,7 @@ pub enum TermsSection {
     Dispatch(DispatchTerms),
     Selling(Selling),
     Day(DayStart),
+    Methods(Vec<OfferedMethod>),
 }
 
 impl SetTerms {
@@ -62,7 +64,7 @@ impl SetTerms {
             | TermsSection::Holidays(_)
             | TermsSection::Rules(_) => Level::ONE,
             TermsSection::Search(_) => Level::TWO,
-            TermsSection::Day(_) => Level::FOUR,
+            TermsSection::Day(_) | TermsSection::Methods(_) => Level::FOUR,
             TermsSection::Selling(ref it) if it.unconfirmed_cash_limit.is_some() => Level::FOUR,
             TermsSection::Selling(ref it) if it.uncollected_allowance.is_some() => Level::FOUR,
             TermsSection::Policy(_) | TermsSection::Dispatch(_) | TermsSection::Selling(_) => {
@@ -97,6 +99,7 @@ pub(crate) fn set_terms(
         TermsSection::Rules(rules) => plan(&mut terms.rules, from, rules),
         TermsSection::Search(weights) => plan(&mut terms.search, from, weights),
         TermsSection::Policy(policy) => plan(&mut terms.policy, from, policy),
+        TermsSection::Methods(all) => plan(&mut terms.methods, from, all),
         TermsSection::Day(day) => plan(&mut terms.day, from, day),
         TermsSection::Dispatch(dispatch) => plan(&mut terms.dispatch, from, dispatch),
         TermsSection::Selling(selling) => {
@@ -142,6 +145,7 @@ fn rolled(terms: CityTerms, at: Timestamp) -> CityTerms {
         dispatch: terms.dispatch.rolled(at),
         selling: terms.selling.rolled(at),
         day: terms.day.rolled(at),
+        methods: terms.methods.rolled(at),
         revision: terms.revision,
         disruptions: terms.disruptions,
     }
@@ -156,6 +160,7 @@ fn check(section: &TermsSection) -> Result<(), Rejection> {
         TermsSection::Rules(rules) => check_rules("", rules),
         TermsSection::Search(weights) => weights.check(),
         TermsSection::Policy(policy) => policy.check(),
+        TermsSection::Methods(all) => OfferedMethod::check_all(all),
         TermsSection::Day(day) => {
             field::number("/begins_hour", i64::from(day.begins_hour), 0..=i64::from(DAY_START_HOUR))
         }

@@ -8,6 +8,7 @@ use crate::area::Polygon;
 use crate::calendar::{LocalDate, WeeklyHours};
 use crate::ids::ZoneId;
 use crate::money::Money;
+use crate::payment::OfferedMethod;
 use crate::position::Position;
 use crate::time::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -33,6 +34,8 @@ pub struct CityTerms {
     pub selling: ScheduledValue<Selling>,
     #[serde(default, skip_serializing_if = "ScheduledValue::is_default")]
     pub day: ScheduledValue<DayStart>,
+    #[serde(default, skip_serializing_if = "ScheduledValue::is_default")]
+    pub methods: ScheduledValue<Vec<OfferedMethod>>,
     /// Log index of the last change.
     pub revision: u64,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -168,6 +171,7 @@ impl CityTerms {
             fees_class: STANDARD.to_owned(),
         };
         Self {
+            methods: Default::default(),
             version: 0,
             zones: ScheduledValue::just(Vec::new()),
             fees: ScheduledValue::just(fees),

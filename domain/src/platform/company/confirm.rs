@@ -10,8 +10,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Steps that have defaults. Another one needs the open feature level.
-pub const CONFIRMABLE_STEPS: [&str; 5] =
-    ["taxes", "fees", "availability", "cash_limit", "payments"];
+pub const CONFIRMABLE_STEPS: [&str; 6] =
+    ["taxes", "fees", "availability", "cash_limit", "payments", "invoices"];
 
 /// Steps of the opening checklist whose defaults operators have confirmed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,7 +32,8 @@ pub(super) fn confirm_step(
     stamp: &Stamp,
     command: ConfirmOpeningStep,
 ) -> Result<Outcome, Stop> {
-    let count = if stamp.level.has(Rule::UnconfirmedCashLimit) { 5 } else { 3 };
+    let count =
+        if stamp.level.has(Rule::UnconfirmedCashLimit) { CONFIRMABLE_STEPS.len() } else { 3 };
     let steps = &CONFIRMABLE_STEPS[..count];
     if !steps.contains(&command.step.as_str()) {
         return Err(field::invalid("/step", steps.join(" or ")).into());

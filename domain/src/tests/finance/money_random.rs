@@ -14,10 +14,11 @@ use std::collections::BTreeMap;
 const START: &str = "
     08:00 open    r1
     08:00 courier carl
+    08:00 terms   methods
     08:00 coupon  OURS fixed 300
     08:00 coupon  THEIRS percent 10 by_restaurant
 ";
-const LINES: [&str; 42] = [
+const LINES: [&str; 45] = [
     "place {o} at r1 by alice coupon OURS tip 50: 1 ramen",
     "place {o} at r1 by alice pickup coupon THEIRS: 2 ramen",
     "place {o} at r1 by alice cash: 1 ramen, 1 tea",
@@ -29,6 +30,9 @@ const LINES: [&str; 42] = [
     "retry {o} as {n}",
     "retry {o} as {n}",
     "retry {o} as {n} cash",
+    "retry {o} as {n} ideal",
+    "tip {o} as {n} ideal amount 80",
+    "place {o} at r1 by alice ideal pickup: 2 ramen",
     "tip {o} as {n} amount 120",
     "tip {o} as {n} kitchen amount 70",
     "calls {o} {p} event {e} authorized",
@@ -87,7 +91,7 @@ fn life() -> impl Strategy<Value = Vec<MoneyStep>> {
 fn push(script: &mut Script, name: &str, pick: u32) -> String {
     let order_id = script.order_id(name);
     let Some(order) = script.city.orders.get(&order_id) else {
-        let cash = if pick.is_multiple_of(4) { " cash" } else { "" };
+        let cash = [" cash", "", "", " ideal"][pick as usize % 4];
         return format!("place {name} at r1 by alice{cash}: 1 ramen");
     };
     let carried = order.delivery_id.map(|id| script.city.deliveries[&id].status);
@@ -181,6 +185,16 @@ fn check_payment(city: &MemoryCity, payment: &Payment) {
     if payment.status == PaymentStatus::Authorized {
         assert!(current && !order.status.state().is_terminal(), "{payment:?}");
         assert_eq!(payment.purpose, Purpose::Order);
+    }
+    if payment.method.is_at_once()
+        && payment.status == PaymentStatus::Captured
+        && payment.purpose == Purpose::Order
+    {
+        let owed = order.bill.filter(|_| current).map_or(0, |bill| bill.customer_pays.0);
+        assert_eq!(payment.to_capture.0 - payment.unowed.0, owed, "{payment:?}");
+        assert!(
+            payment.refunded.0 + payment.refunding.0 + payment.unreturned.0 >= payment.unowed.0
+        );
     }
     assert!(payment.refunded >= Money::ZERO && payment.refunding >= Money::ZERO);
 }

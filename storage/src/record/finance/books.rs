@@ -91,6 +91,7 @@ mod tests {
             revision: 4,
         }));
         let run = PayoutRun {
+            file: None,
             id: RunId([b'r'; 16]),
             through: DATE,
             reason: "week".to_owned(),
@@ -105,10 +106,17 @@ mod tests {
             revision: 5,
         };
         let terms = PayeeTerms {
+            employment: domain::payout::Employment::default(),
+            tax: None,
             owner: Holder::InTransit,
             commission_millionths: Some(1),
             bank: Some(BankAccount { sealed, digest, number: digest }),
-            connect: Some(ConnectAccount { id: "a".to_owned(), is_ready: true, is_chosen: false }),
+            connect: Some(ConnectAccount {
+                is_restricted: false,
+                id: "a".to_owned(),
+                is_ready: true,
+                is_chosen: false,
+            }),
             held_until: Some(Timestamp(2)),
             revision: 3,
             changed_at: None,

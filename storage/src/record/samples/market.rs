@@ -62,6 +62,7 @@ pub(crate) fn terms() -> CityTerms {
         fees_class: "standard".to_owned(),
     };
     CityTerms {
+        methods: Default::default(),
         disruptions: Vec::new(),
         selling: ScheduledValue::default(),
         day: ScheduledValue::default(),

@@ -568,6 +568,8 @@ pub(crate) fn order() -> Order {
 
 pub(crate) fn payment() -> Payment {
     Payment {
+        unowed: Default::default(),
+        unreturned: Default::default(),
         id: PaymentId(id(b'p')),
         order_id: OrderId(id(b'o')),
         customer_id: AccountId(id(b'a')),

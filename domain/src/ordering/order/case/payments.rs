@@ -3,6 +3,7 @@
 use super::OrderCase;
 use crate::deadline::Due;
 use crate::ids::PaymentId;
+use crate::money::Money;
 use crate::outcome::Write;
 use crate::payment::{Payment, PaymentStatus};
 use crate::view::{Unreadable, View};
@@ -29,7 +30,11 @@ impl OrderCase {
         let Some(other) = city.payment(id)?.filter(holds) else { return Ok(()) };
         let own = std::mem::replace(&mut self.payment, Arc::unwrap_or_clone(other));
         let before = (own, self.money_was.take(), self.touched.payment);
-        self.release_authorization();
+        if self.payment.method.is_at_once() && self.payment.status == PaymentStatus::Authorized {
+            self.keep_prepaid(city, Money::ZERO)?;
+        } else {
+            self.release_authorization();
+        }
         self.write_payment();
         (self.payment, self.money_was, self.touched.payment) = before;
         Ok(())
