@@ -27,12 +27,15 @@ pub struct BankDetails {
     pub iban: String,
     /// BIC in capitals. `None` if none was given: SEPA does not need it.
     pub bic: Option<String>,
+    /// Id by which the bank knows the sender of SEPA files.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub initiator_id: Option<String>,
 }
 
 /// A mistake in bank details. It never contains the IBAN.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BankProblem {
-    /// `holder`, `iban` or `bic`.
+    /// `holder`, `iban`, `bic` or `initiator_id`.
     pub field: &'static str,
     /// The mistake and the way to correct it, in lower case and without a full stop.
     pub cause: String,
@@ -50,7 +53,28 @@ impl BankDetails {
             holder: parse_holder(holder).map_err(problem("holder"))?,
             iban: iban::parse(&compact(iban)).map_err(problem("iban"))?,
             bic: parse_bic(bic.unwrap_or_default()).map_err(problem("bic"))?,
+            initiator_id: None,
         })
+    }
+
+    /// Adds the sender's id. A Spanish tax number gets the usual suffix `000` if it has none.
+    ///
+    /// # Errors
+    /// If the id has another form than banks take.
+    pub fn sent_by(self, typed: &str) -> Result<Self, BankProblem> {
+        let (mut id, is_spanish) = (compact(typed), self.iban.starts_with("ES"));
+        if is_spanish {
+            id = id.trim_start_matches("ES").to_owned();
+            id += if id.len() == 9 { "000" } else { "" };
+        }
+        let cause = if is_spanish && ![0, 12].contains(&id.len()) {
+            "enter the NIF of 9 characters, and the 3 digits after it if the bank has given some"
+        } else if id.len() > 35 || !id.bytes().all(|it| it.is_ascii_alphanumeric()) {
+            "enter up to 35 letters and digits, as the bank has given them"
+        } else {
+            return Ok(Self { initiator_id: Some(id).filter(|it| !it.is_empty()), ..self });
+        };
+        Err(BankProblem { field: "initiator_id", cause: cause.to_owned() })
     }
 
     /// Returns the country and the last four characters of the IBAN, such as `ES…1332`.

@@ -1,16 +1,20 @@
-//! Draws papers as PDF, checks bank details, and writes SEPA files.
+//! Draws papers as PDF and XML, checks bank details, and writes SEPA files.
 //!
 //! The crate reads no file and no clock: the same input gives the same bytes on every machine.
 
+pub mod accountant;
 mod bank;
 mod bank_text;
 mod iban;
 mod pdf;
 mod sepa;
+mod ubl;
+mod xml;
 
 pub use bank::{BankDetails, BankProblem};
-pub use pdf::{Sheet, pdf};
-pub use sepa::{SepaFile, SepaTransfer, sepa};
+pub use pdf::{ListedOrder, Sheet, pdf};
+pub use sepa::{SepaFile, SepaTransfer, next_bank_day, sepa};
+pub use ubl::{lack_of_ubl, ubl};
 
 use domain::money::Money;
 

@@ -1,12 +1,11 @@
 //! Writes SEPA credit transfers as `pain.001.001.09`: in euros, and without addresses.
 
 use crate::bank_text::{self, NAME_LETTERS, TEXT_LETTERS};
+use crate::xml::Xml;
 use crate::{BankDetails, Error};
 use domain::calendar::LocalDate;
 use domain::money::Money;
 use domain::time::Timestamp;
-use quick_xml::Writer;
-use quick_xml::events::{BytesDecl, BytesEnd, BytesStart, BytesText, Event};
 use std::ops::RangeInclusive;
 
 const NAMESPACE: &str = "urn:iso:std:iso:20022:tech:xsd:pain.001.001.09";
@@ -56,14 +55,21 @@ pub fn sepa(file: &SepaFile<'_>) -> Result<Vec<u8>, Error> {
     let count = file.transfers.len().to_string();
     let sum = file.transfers.iter().map(|it| it.amount).sum::<Money>().in_units(EURO);
 
-    let mut xml = Xml::new();
+    let mut xml = Xml::new("Document", &[("xmlns", NAMESPACE)]);
     xml.open("CstmrCdtTrfInitn").open("GrpHdr");
     xml.text("MsgId", &id).text("CreDtTm", &file.created_at.to_string());
-    xml.text("NbOfTxs", &count).text("CtrlSum", &sum).text("InitgPty/Nm", &holder).close();
+    xml.text("NbOfTxs", &count).text("CtrlSum", &sum);
+    let initiator = file.debtor.initiator_id.as_deref().unwrap_or_default();
+    xml.open("InitgPty")
+        .text("Nm", &holder)
+        .optional("Id/OrgId/Othr/Id", initiator)
+        .close()
+        .close();
     xml.open("PmtInf").text("PmtInfId", &id).text("PmtMtd", "TRF");
     xml.text("NbOfTxs", &count).text("CtrlSum", &sum).text("PmtTpInf/SvcLvl/Cd", "SEPA");
     xml.text("ReqdExctnDt/Dt", &file.execution_date.to_string());
-    xml.text("Dbtr/Nm", &holder).text("DbtrAcct/Id/IBAN", &file.debtor.iban);
+    xml.open("Dbtr").text("Nm", &holder).optional("Id/OrgId/Othr/Id", initiator).close();
+    xml.text("DbtrAcct/Id/IBAN", &file.debtor.iban);
     match &file.debtor.bic {
         Some(bic) => xml.text("DbtrAgt/FinInstnId/BICFI", bic),
         None => xml.text("DbtrAgt/FinInstnId/Othr/Id", "NOTPROVIDED"),
@@ -78,8 +84,9 @@ pub fn sepa(file: &SepaFile<'_>) -> Result<Vec<u8>, Error> {
 fn write_transfer(xml: &mut Xml, transfer: &SepaTransfer) -> Result<(), Error> {
     let (id, holder) = id_and_holder(&transfer.id, &transfer.creditor)?;
     xml.open("CdtTrfTxInf").text("PmtId/EndToEndId", &id);
-    xml.open("Amt").open_with("InstdAmt", &[("Ccy", EURO)]);
-    xml.write(Event::Text(BytesText::new(&transfer.amount.in_units(EURO)))).close().close();
+    xml.open("Amt")
+        .text_with("InstdAmt", &[("Ccy", EURO)], &transfer.amount.in_units(EURO))
+        .close();
     if let Some(bic) = &transfer.creditor.bic {
         xml.text("CdtrAgt/FinInstnId/BICFI", bic);
     }
@@ -100,53 +107,23 @@ fn id_and_holder(id: &str, account: &BankDetails) -> Result<(String, String), Er
     Ok((filled("id", bank_text::id(id))?, filled("holder", holder)?))
 }
 
-/// A document, with the names of the elements that are not closed yet.
-struct Xml {
-    writer: Writer<Vec<u8>>,
-    open: Vec<&'static str>,
+/// Returns the first day after this one on which banks settle SEPA transfers.
+pub fn next_bank_day(after: LocalDate) -> LocalDate {
+    let is_open = |day: &LocalDate| {
+        day.weekday() < 5
+            && !["01-01", "05-01", "12-25", "12-26"].iter().any(|it| day.to_string().ends_with(it))
+            && easter(day.year()).is_none_or(|sunday| ![-2, 1].contains(&day.days_since(sunday)))
+    };
+    (1..7).filter_map(|days| after.plus_days(days)).find(is_open).unwrap_or(after)
 }
 
-impl Xml {
-    fn new() -> Self {
-        let mut xml = Self { writer: Writer::new_with_indent(Vec::new(), b' ', 2), open: vec![] };
-        xml.write(Event::Decl(BytesDecl::new("1.0", Some("UTF-8"), None)));
-        xml.open_with("Document", &[("xmlns", NAMESPACE)]);
-        xml
-    }
-
-    fn write(&mut self, event: Event<'_>) -> &mut Self {
-        self.writer.write_event(event).expect("writing to memory cannot fail");
-        self
-    }
-
-    fn open(&mut self, name: &'static str) -> &mut Self {
-        self.open_with(name, &[])
-    }
-
-    fn open_with(&mut self, name: &'static str, attributes: &[(&str, &str)]) -> &mut Self {
-        self.open.push(name);
-        self.write(Event::Start(BytesStart::new(name).with_attributes(attributes.iter().copied())))
-    }
-
-    fn close(&mut self) -> &mut Self {
-        let name = self.open.pop().expect("only open elements are closed");
-        self.write(Event::End(BytesEnd::new(name)))
-    }
-
-    /// Writes a text inside nested elements, whose names are separated by `/`.
-    fn text(&mut self, path: &'static str, text: &str) -> &mut Self {
-        match path.split_once('/') {
-            Some((outer, inner)) => self.open(outer).text(inner, text).close(),
-            None => self.open(path).write(Event::Text(BytesText::new(text))).close(),
-        }
-    }
-
-    fn finish(mut self) -> Vec<u8> {
-        while !self.open.is_empty() {
-            self.close();
-        }
-        let mut bytes = self.writer.into_inner();
-        bytes.push(b'\n');
-        bytes
-    }
+/// Computes Easter Sunday: the first one after the church's full moon of spring.
+fn easter(year: i16) -> Option<LocalDate> {
+    let (cycle, century) = (i64::from(year % 19), i64::from(year / 100));
+    let age = (19 * cycle + 15 + (3 * century + 3) / 4 - (8 * century + 13) / 25) % 30;
+    let moon = format!("{year}-03-21")
+        .parse::<LocalDate>()
+        .ok()?
+        .plus_days(age - (age + cycle / 11) / 29)?;
+    (1..=7).filter_map(|days| moon.plus_days(days)).find(|day| day.weekday() == 6)
 }

@@ -32,7 +32,7 @@ fn has_courier_fees(paper: &Paper) -> bool {
 }
 
 /// Chooses the title. Only a tax invoice is called an invoice.
-fn title(paper: &Paper) -> Phrase {
+pub(crate) fn title(paper: &Paper) -> Phrase {
     match (paper.kind, paper.no_invoice.is_none()) {
         (PaperKind::Receipt, true) => words::RECEIPT_AND_INVOICE,
         (PaperKind::Receipt, false) => words::RECEIPT,
@@ -115,7 +115,10 @@ fn facts(paper: &Paper, locale: Locale) -> Vec<(Phrase, String)> {
             let way = if *is_cash { words::CASH } else { words::CARD };
             facts.push((words::ORDER, format!("#{}", order_id.number())));
             facts.push((words::ORDER_ID, order_id.to_string()));
-            facts.push((words::PAYMENT, locale.word(way).to_owned()));
+            facts.push((
+                words::PAYMENT,
+                paper.paid_with.as_deref().unwrap_or(locale.word(way)).to_owned(),
+            ));
         }
         PaperSubject::Month(month) => {
             facts.push((words::MONTH, locale.month(*month)));

@@ -23,24 +23,24 @@ enum DateForm {
 
 /// Language, formats and currency of a paper.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Locale {
+pub(crate) struct Locale {
     /// Place of the language in a [`Phrase`].
     language: usize,
     /// Separator of thousands.
     group: char,
     /// Separator of decimals.
-    point: char,
+    pub(crate) point: char,
     date: DateForm,
     currency: Currency,
 }
 
 impl Locale {
-    pub(super) fn of(paper: &Paper) -> Self {
+    pub(crate) fn of(paper: &Paper) -> Self {
         Self::new(&paper.language, paper.currency)
     }
 
     /// Reads a BCP 47 tag. An unknown language becomes English.
-    fn new(tag: &str, currency: Currency) -> Self {
+    pub(crate) fn new(tag: &str, currency: Currency) -> Self {
         let tag = tag.to_ascii_lowercase();
         let mut parts = tag.split(['-', '_']);
         let name = parts.next().unwrap_or_default();
@@ -60,33 +60,33 @@ impl Locale {
         Self { language, group, point, date, currency }
     }
 
-    pub(super) fn word(self, phrase: Phrase) -> &'static str {
+    pub(crate) fn word(self, phrase: Phrase) -> &'static str {
         phrase[self.language]
     }
 
     /// Puts values in the places of a phrase's `{}`. Braces in the values stay as they are.
-    pub(super) fn fill(self, phrase: Phrase, values: &[&str]) -> String {
+    pub(crate) fn fill(self, phrase: Phrase, values: &[&str]) -> String {
         let mut parts = self.word(phrase).split("{}");
         let first = parts.next().unwrap_or_default().to_owned();
         parts.zip(values).fold(first, |text, (part, value)| text + value + part)
     }
 
-    pub(super) fn currency(&self) -> &str {
+    pub(crate) fn currency(&self) -> &str {
         self.currency.as_str()
     }
 
     /// Formats an amount without its currency.
-    pub(super) fn amount(self, amount: Money) -> String {
+    pub(crate) fn amount(self, amount: Money) -> String {
         self.number(&amount.in_units(self.currency()))
     }
 
     /// Formats an amount with the code of its currency.
-    pub(super) fn money(self, amount: Money) -> String {
+    pub(crate) fn money(self, amount: Money) -> String {
         format!("{}{NO_BREAK_SPACE}{}", self.amount(amount), self.currency())
     }
 
     /// Formats a tax rate in percent, with as many decimals as it has.
-    pub(super) fn rate(self, millionths: i64) -> String {
+    pub(crate) fn rate(self, millionths: i64) -> String {
         let (sign, size) = (if millionths < 0 { "-" } else { "" }, millionths.unsigned_abs());
         let plain = format!("{sign}{}.{:04}", size / 10_000, size % 10_000);
         let number = self.number(plain.trim_end_matches('0').trim_end_matches('.'));
@@ -107,7 +107,7 @@ impl Locale {
         if decimals.is_empty() { text } else { format!("{text}{}{decimals}", self.point) }
     }
 
-    pub(super) fn date(self, date: LocalDate) -> String {
+    pub(crate) fn date(self, date: LocalDate) -> String {
         let (year, month) = (date.year(), month_number(date));
         let day = date.days_since(date.month_start()) + 1;
         let name = || self.word(words::MONTHS[month - 1]).chars().take(3).collect::<String>();
@@ -119,7 +119,7 @@ impl Locale {
     }
 
     /// Names the month of a day, with its year.
-    pub(super) fn month(self, date: LocalDate) -> String {
+    pub(crate) fn month(self, date: LocalDate) -> String {
         let name = self.word(words::MONTHS[month_number(date) - 1]);
         self.fill(words::MONTH_OF_YEAR, &[name, &date.year().to_string()])
     }

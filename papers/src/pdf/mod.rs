@@ -2,15 +2,18 @@
 
 mod arabic;
 mod font;
-mod heading;
+pub(crate) mod heading;
 mod latin;
-mod locale;
+pub(crate) mod locale;
 mod pages;
-mod tables;
+pub(crate) mod tables;
 mod text;
-mod words;
+pub(crate) mod words;
 
 use crate::Error;
+use domain::calendar::LocalDate;
+use domain::ids::OrderId;
+use domain::money::Money;
 use domain::paper::{Paper, PaperParty};
 use font::Fonts;
 use locale::Locale;
@@ -26,6 +29,16 @@ pub struct Sheet<'a> {
     pub paper: &'a Paper,
     /// Recipient to print. The paper's own field is ignored, since it may be encrypted.
     pub recipient: Option<PaperParty>,
+    /// Orders to list at the end of a statement.
+    pub orders: Vec<ListedOrder>,
+}
+
+/// Earnings from one order within a statement's period.
+#[derive(Clone, Copy, Debug)]
+pub struct ListedOrder {
+    pub order_id: OrderId,
+    pub date: LocalDate,
+    pub amount: Money,
 }
 
 /// Draws papers into one file. Each begins a new page, and counts its own pages.
@@ -67,6 +80,7 @@ fn draw(sheet: &Sheet<'_>, fonts: &mut Fonts) -> Vec<Vec<u8>> {
     heading::draw(&mut pages, sheet, locale);
     tables::draw(&mut pages, paper, locale);
     heading::draw_remarks(&mut pages, paper, locale);
+    tables::draw_orders(&mut pages, sheet, locale);
     pages.finish(&heading::name(paper, locale), |page, count| {
         locale.fill(words::PAGE, &[&page.to_string(), &count.to_string()])
     })

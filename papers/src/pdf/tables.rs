@@ -53,6 +53,32 @@ pub(super) fn draw(pages: &mut Pages<'_>, paper: &Paper, locale: Locale) {
     pages.add(&sums);
 }
 
+/// Draws the orders of a statement. The last row has the rest, so that the rows add up to it.
+pub(super) fn draw_orders(pages: &mut Pages<'_>, sheet: &super::Sheet<'_>, locale: Locale) {
+    if sheet.orders.is_empty() {
+        return;
+    }
+    let entry = |label, date, amount| Entry {
+        label,
+        note: String::new(),
+        figures: vec![date, locale.amount(amount)],
+    };
+    let mut entries: Vec<_> = sheet
+        .orders
+        .iter()
+        .map(|it| entry(format!("#{}", it.order_id.number()), locale.date(it.date), it.amount))
+        .collect();
+    let rest = sheet.paper.total().0 - sheet.orders.iter().map(|it| it.amount.0).sum::<i64>();
+    entries.extend(
+        (rest != 0).then(|| {
+            entry(locale.word(words::WITHOUT_ORDER).to_owned(), String::new(), Money(rest))
+        }),
+    );
+    let rows =
+        table(pages, LEFT, head(words::ORDER, &[words::DATE, words::AMOUNT], locale), entries);
+    pages.add_table(&rows);
+}
+
 fn head(label: Phrase, figures: &[Phrase], locale: Locale) -> Entry {
     let figures = figures.iter().map(|it| locale.fill(it, &[locale.currency()])).collect();
     Entry { label: locale.word(label).to_owned(), note: String::new(), figures }
@@ -79,7 +105,7 @@ fn entry(paper: &Paper, line: &PaperLine, has_tax: bool, locale: Locale) -> Entr
     Entry { label: label(paper, line, locale).to_owned(), note, figures }
 }
 
-fn label<'a>(paper: &Paper, line: &'a PaperLine, locale: Locale) -> &'a str {
+pub(crate) fn label<'a>(paper: &Paper, line: &'a PaperLine, locale: Locale) -> &'a str {
     let is_courier = matches!(paper.payee, Some(Payee::Courier(_)));
     locale.word(match &line.item {
         LineItem::Dish(title) | LineItem::Adjustment(title) => return title,
@@ -95,7 +121,7 @@ fn label<'a>(paper: &Paper, line: &'a PaperLine, locale: Locale) -> &'a str {
 }
 
 /// Names a kind of posting from the payee's view.
-fn earning(kind: PostingKind, is_cost: bool, is_courier: bool) -> Phrase {
+pub(crate) fn earning(kind: PostingKind, is_cost: bool, is_courier: bool) -> Phrase {
     match kind {
         PostingKind::Dishes => words::DISHES,
         PostingKind::Coupon if is_cost => words::COUPONS_BORNE,

@@ -1,45 +1,45 @@
 //! Texts of papers in all languages.
 
 /// A text in the languages of [`LANGUAGE`]. Each `{}` is the place of a value.
-pub(super) type Phrase = &'static [&'static str; 5];
+pub(crate) type Phrase = &'static [&'static str; 5];
 
-pub(super) const LANGUAGE: Phrase = &["en", "de", "es", "fr", "pt"];
+pub(crate) const LANGUAGE: Phrase = &["en", "de", "es", "fr", "pt"];
 
 // Titles.
-pub(super) const RECEIPT: Phrase = &["Receipt", "Beleg", "Recibo", "Reçu", "Recibo"];
-pub(super) const RECEIPT_AND_INVOICE: Phrase =
+pub(crate) const RECEIPT: Phrase = &["Receipt", "Beleg", "Recibo", "Reçu", "Recibo"];
+pub(crate) const RECEIPT_AND_INVOICE: Phrase =
     &["Receipt and invoice", "Rechnung", "Factura", "Facture", "Fatura"];
-pub(super) const CREDIT_NOTE: Phrase =
+pub(crate) const CREDIT_NOTE: Phrase =
     &["Credit note", "Erstattungsbeleg", "Nota de abono", "Avoir", "Nota de crédito"];
-pub(super) const CORRECTING_INVOICE: Phrase = &[
+pub(crate) const CORRECTING_INVOICE: Phrase = &[
     "Credit note",
     "Rechnungskorrektur",
     "Factura rectificativa",
     "Facture d’avoir",
     "Nota de crédito",
 ];
-pub(super) const CANCELLATION: Phrase = &[
+pub(crate) const CANCELLATION: Phrase = &[
     "Credit note cancellation",
     "Storno einer Erstattung",
     "Anulación de abono",
     "Annulation d’avoir",
     "Anulação de crédito",
 ];
-pub(super) const COMMISSION_INVOICE: Phrase = &[
+pub(crate) const COMMISSION_INVOICE: Phrase = &[
     "Commission invoice",
     "Provisionsrechnung",
     "Factura de comisiones",
     "Facture de commission",
     "Fatura de comissões",
 ];
-pub(super) const COMMISSION_SUMMARY: Phrase = &[
+pub(crate) const COMMISSION_SUMMARY: Phrase = &[
     "Commission summary",
     "Provisionsübersicht",
     "Resumen de comisiones",
     "Relevé de commission",
     "Resumo de comissões",
 ];
-pub(super) const STATEMENT: Phrase = &[
+pub(crate) const STATEMENT: Phrase = &[
     "Payout statement",
     "Auszahlungsübersicht",
     "Liquidación",
@@ -48,70 +48,70 @@ pub(super) const STATEMENT: Phrase = &[
 ];
 
 // Parties and facts.
-pub(super) const RECIPIENT: Phrase =
+pub(crate) const RECIPIENT: Phrase =
     &["Issued to", "Empfänger", "Destinatario", "Destinataire", "Destinatário"];
-pub(super) const VAT_ID: Phrase =
+pub(crate) const VAT_ID: Phrase =
     &["VAT ID: {}", "USt-IdNr.: {}", "NIF: {}", "N° de TVA\u{A0}: {}", "NIF: {}"];
-pub(super) const NUMBER: Phrase = &["Number", "Nummer", "Número", "Numéro", "Número"];
-pub(super) const DATE: Phrase = &["Date", "Datum", "Fecha", "Date", "Data"];
-pub(super) const CORRECTS: Phrase =
+pub(crate) const NUMBER: Phrase = &["Number", "Nummer", "Número", "Numéro", "Número"];
+pub(crate) const DATE: Phrase = &["Date", "Datum", "Fecha", "Date", "Data"];
+pub(crate) const CORRECTS: Phrase =
     &["Corrects", "Korrigiert", "Rectifica", "Rectifie", "Retifica"];
-pub(super) const CANCELS: Phrase = &["Cancels", "Storniert", "Anula", "Annule", "Anula"];
-pub(super) const DATED: Phrase = &["of {}", "vom {}", "del {}", "du {}", "de {}"];
-pub(super) const ORDER: Phrase = &["Order", "Bestellung", "Pedido", "Commande", "Pedido"];
-pub(super) const ORDER_ID: Phrase =
+pub(crate) const CANCELS: Phrase = &["Cancels", "Storniert", "Anula", "Annule", "Anula"];
+pub(crate) const DATED: Phrase = &["of {}", "vom {}", "del {}", "du {}", "de {}"];
+pub(crate) const ORDER: Phrase = &["Order", "Bestellung", "Pedido", "Commande", "Pedido"];
+pub(crate) const ORDER_ID: Phrase =
     &["Order ID", "Bestell-ID", "ID del pedido", "ID commande", "ID do pedido"];
-pub(super) const PAYMENT: Phrase =
+pub(crate) const PAYMENT: Phrase =
     &["Payment", "Zahlungsart", "Forma de pago", "Paiement", "Pagamento"];
-pub(super) const CASH: Phrase = &["Cash", "Bar", "Efectivo", "Espèces", "Dinheiro"];
-pub(super) const CARD: Phrase = &["Card", "Karte", "Tarjeta", "Carte", "Cartão"];
-pub(super) const MONTH: Phrase = &["Month", "Monat", "Mes", "Mois", "Mês"];
-pub(super) const PERIOD: Phrase = &["Period", "Zeitraum", "Periodo", "Période", "Período"];
-pub(super) const FROM_TO: Phrase =
+pub(crate) const CASH: Phrase = &["Cash", "Bar", "Efectivo", "Espèces", "Dinheiro"];
+pub(crate) const CARD: Phrase = &["Card", "Karte", "Tarjeta", "Carte", "Cartão"];
+pub(crate) const MONTH: Phrase = &["Month", "Monat", "Mes", "Mois", "Mês"];
+pub(crate) const PERIOD: Phrase = &["Period", "Zeitraum", "Periodo", "Période", "Período"];
+pub(crate) const FROM_TO: Phrase =
     &["{} to {}", "{} bis {}", "del {} al {}", "du {} au {}", "de {} a {}"];
-pub(super) const UP_TO: Phrase = &["up to {}", "bis {}", "hasta el {}", "jusqu’au {}", "até {}"];
-pub(super) const PAYOUT_ID: Phrase = &["Payout", "Auszahlung", "Pago", "Versement", "Pagamento"];
-pub(super) const REASON: Phrase = &["Reason", "Grund", "Motivo", "Motif", "Motivo"];
-pub(super) const PAGE: Phrase =
+pub(crate) const UP_TO: Phrase = &["up to {}", "bis {}", "hasta el {}", "jusqu’au {}", "até {}"];
+pub(crate) const PAYOUT_ID: Phrase = &["Payout", "Auszahlung", "Pago", "Versement", "Pagamento"];
+pub(crate) const REASON: Phrase = &["Reason", "Grund", "Motivo", "Motif", "Motivo"];
+pub(crate) const PAGE: Phrase =
     &["Page {} of {}", "Seite {} von {}", "Página {} de {}", "Page {} sur {}", "Página {} de {}"];
 
 // Notices.
-pub(super) const NO_INVOICE: Phrase = &[
+pub(crate) const NO_INVOICE: Phrase = &[
     "This document is not a tax invoice.",
     "Dieses Dokument ist keine Rechnung im steuerlichen Sinn.",
     "Este documento no es una factura.",
     "Ce document n’est pas une facture.",
     "Este documento não serve de fatura.",
 ];
-pub(super) const ONLY_A_STATEMENT: Phrase = &[
+pub(crate) const ONLY_A_STATEMENT: Phrase = &[
     "It shows how your payout was calculated.",
     "Es zeigt, wie Ihre Auszahlung berechnet wurde.",
     "Muestra cómo se ha calculado su pago.",
     "Il détaille le calcul de votre versement.",
     "Mostra como foi calculado o seu pagamento.",
 ];
-pub(super) const DETAILS_MISSING: Phrase = &[
+pub(crate) const DETAILS_MISSING: Phrase = &[
     "The legal name, address or VAT ID of a business was missing.",
     "Firmenname, Anschrift oder USt-IdNr. eines Unternehmens fehlte.",
     "Faltaba la razón social, la dirección o el NIF de una empresa.",
     "Il manquait la raison sociale, l’adresse ou le numéro de TVA d’une entreprise.",
     "Faltava a denominação social, o endereço ou o NIF de uma empresa.",
 ];
-pub(super) const OTHER_SYSTEM: Phrase = &[
+pub(crate) const OTHER_SYSTEM: Phrase = &[
     "Tax invoices are issued separately, by another system.",
     "Rechnungen werden gesondert mit einem anderen System ausgestellt.",
     "Las facturas se emiten por separado, con otro sistema.",
     "Les factures sont émises séparément, par un autre système.",
     "As faturas são emitidas em separado, por outro sistema.",
 ];
-pub(super) const BEFORE_NUMBERING: Phrase = &[
+pub(crate) const BEFORE_NUMBERING: Phrase = &[
     "The order ended before receipts were numbered.",
     "Die Bestellung endete, bevor Belege nummeriert wurden.",
     "El pedido terminó antes de que se numeraran los recibos.",
     "La commande s’est terminée avant la numérotation des reçus.",
     "O pedido terminou antes de os recibos serem numerados.",
 ];
-pub(super) const PLATFORM_SELLS: Phrase = &[
+pub(crate) const PLATFORM_SELLS: Phrase = &[
     "The commission is for food that the platform sold in its own name.",
     "Die Provision betrifft Speisen, die die Plattform im eigenen Namen verkauft hat.",
     "La comisión corresponde a comida que la plataforma vendió en nombre propio.",
@@ -120,42 +120,42 @@ pub(super) const PLATFORM_SELLS: Phrase = &[
 ];
 
 // Remarks.
-pub(super) const ISSUED_BY: Phrase = &[
+pub(crate) const ISSUED_BY: Phrase = &[
     "Issued by {} in the name of the seller.",
     "Ausgestellt von {} im Namen des Verkäufers.",
     "Emitido por {} en nombre del vendedor.",
     "Émis par {} au nom du vendeur.",
     "Emitido por {} em nome do vendedor.",
 ];
-pub(super) const PREPARED_BY: Phrase = &[
+pub(crate) const PREPARED_BY: Phrase = &[
     "Order prepared by the restaurant {}.",
     "Bestellung zubereitet vom Restaurant {}.",
     "Pedido preparado por el restaurante {}.",
     "Commande préparée par le restaurant {}.",
     "Pedido preparado pelo restaurante {}.",
 ];
-pub(super) const SUPPLIED: Phrase = &[
+pub(crate) const SUPPLIED: Phrase = &[
     "Date of supply",
     "Leistungsdatum",
     "Fecha de operación",
     "Date de la vente",
     "Data da operação",
 ];
-pub(super) const DATE_OF_SUPPLY: Phrase = &[
+pub(crate) const DATE_OF_SUPPLY: Phrase = &[
     "The date of supply is the date of this invoice.",
     "Das Leistungsdatum entspricht dem Rechnungsdatum.",
     "La fecha de la operación es la de esta factura.",
     "La date de la vente est celle de cette facture.",
     "A data da operação é a desta fatura.",
 ];
-pub(super) const REFUND_RETURNED: Phrase = &[
+pub(crate) const REFUND_RETURNED: Phrase = &[
     "The bank returned the refund, so this document cancels the earlier credit note.",
     "Die Bank hat die Erstattung zurückgegeben. Dieses Dokument storniert den Beleg dafür.",
     "El banco devolvió el reembolso, por lo que este documento anula el abono anterior.",
     "La banque a retourné le remboursement. Ce document annule donc l’avoir précédent.",
     "O banco devolveu o reembolso, pelo que este documento anula a nota de crédito anterior.",
 ];
-pub(super) const ALREADY_DEDUCTED: Phrase = &[
+pub(crate) const ALREADY_DEDUCTED: Phrase = &[
     "This amount was already deducted from your payouts. Please do not pay it again.",
     "Dieser Betrag wurde bereits mit Ihren Auszahlungen verrechnet. Bitte nicht überweisen.",
     "Este importe ya se ha descontado de sus liquidaciones. No lo pague de nuevo.",
@@ -164,208 +164,208 @@ pub(super) const ALREADY_DEDUCTED: Phrase = &[
 ];
 
 // Tables. The place in a column's title is for the currency.
-pub(super) const DESCRIPTION: Phrase =
+pub(crate) const DESCRIPTION: Phrase =
     &["Description", "Bezeichnung", "Descripción", "Désignation", "Descrição"];
-pub(super) const QUANTITY: Phrase = &["Qty", "Menge", "Cant.", "Qté", "Qtd."];
-pub(super) const UNIT_NET: Phrase =
+pub(crate) const QUANTITY: Phrase = &["Qty", "Menge", "Cant.", "Qté", "Qtd."];
+pub(crate) const UNIT_NET: Phrase =
     &["Unit net", "Stück netto", "Precio neto", "P.U. HT", "Unit. líq."];
-pub(super) const NET: Phrase = &["Net", "Netto", "Base", "HT", "Líquido"];
-pub(super) const RATE: Phrase = &["Rate", "Satz", "Tipo", "Taux", "Taxa"];
-pub(super) const TAX: Phrase = &["Tax", "USt.", "IVA", "TVA", "IVA"];
-pub(super) const GROSS: Phrase = &["Gross {}", "Brutto {}", "Total {}", "TTC {}", "Total {}"];
-pub(super) const AMOUNT: Phrase =
+pub(crate) const NET: Phrase = &["Net", "Netto", "Base", "HT", "Líquido"];
+pub(crate) const RATE: Phrase = &["Rate", "Satz", "Tipo", "Taux", "Taxa"];
+pub(crate) const TAX: Phrase = &["Tax", "USt.", "IVA", "TVA", "IVA"];
+pub(crate) const GROSS: Phrase = &["Gross {}", "Brutto {}", "Total {}", "TTC {}", "Total {}"];
+pub(crate) const AMOUNT: Phrase =
     &["Amount {}", "Betrag {}", "Importe {}", "Montant {}", "Valor {}"];
-pub(super) const TAX_RATE: Phrase =
+pub(crate) const TAX_RATE: Phrase =
     &["Tax rate", "Steuersatz", "Tipo de IVA", "Taux de TVA", "Taxa de IVA"];
-pub(super) const NO_TAX: Phrase = &["No tax", "Ohne USt.", "Sin IVA", "Sans TVA", "Sem IVA"];
-pub(super) const AFTER_DISCOUNT: Phrase = &[
+pub(crate) const NO_TAX: Phrase = &["No tax", "Ohne USt.", "Sin IVA", "Sans TVA", "Sem IVA"];
+pub(crate) const AFTER_DISCOUNT: Phrase = &[
     "after a coupon discount of {}",
     "nach Gutscheinrabatt von {}",
     "tras un descuento por cupón de {}",
     "après une remise par coupon de {}",
     "após um desconto promocional de {}",
 ];
-pub(super) const TOTAL: Phrase = &["Total", "Gesamtbetrag", "Total", "Total", "Total"];
-pub(super) const TIP: Phrase = &[
+pub(crate) const TOTAL: Phrase = &["Total", "Gesamtbetrag", "Total", "Total", "Total"];
+pub(crate) const TIP: Phrase = &[
     "Tip (not part of the sale)",
     "Trinkgeld (kein Entgelt)",
     "Propina (fuera de la venta)",
     "Pourboire (hors vente)",
     "Gorjeta (fora da venda)",
 ];
-pub(super) const SUM_PAID: Phrase =
+pub(crate) const SUM_PAID: Phrase =
     &["Amount paid", "Bezahlt", "Importe pagado", "Montant payé", "Valor pago"];
-pub(super) const SUM_REFUNDED: Phrase = &[
+pub(crate) const SUM_REFUNDED: Phrase = &[
     "Amount refunded",
     "Erstattet",
     "Importe reembolsado",
     "Montant remboursé",
     "Valor reembolsado",
 ];
-pub(super) const SUM_CANCELLED: Phrase = &[
+pub(crate) const SUM_CANCELLED: Phrase = &[
     "Refund cancelled",
     "Erstattung storniert",
     "Reembolso anulado",
     "Montant annulé",
     "Reembolso anulado",
 ];
-pub(super) const PAID_OUT: Phrase =
+pub(crate) const PAID_OUT: Phrase =
     &["Paid out", "Ausgezahlt", "Importe pagado", "Montant versé", "Valor pago"];
 
 // Lines.
-pub(super) const DELIVERY_FEE: Phrase =
+pub(crate) const DELIVERY_FEE: Phrase =
     &["Delivery fee", "Liefergebühr", "Gastos de envío", "Frais de livraison", "Taxa de entrega"];
-pub(super) const OTHER_FEES: Phrase = &[
+pub(crate) const OTHER_FEES: Phrase = &[
     "Service and other fees",
     "Service- und sonstige Gebühren",
     "Servicio y otros gastos",
     "Frais de service et autres frais",
     "Taxa de serviço e outras taxas",
 ];
-pub(super) const COMMISSION: Phrase = &[
+pub(crate) const COMMISSION: Phrase = &[
     "Commission on orders",
     "Provision auf Bestellungen",
     "Comisión por pedidos",
     "Commission sur les commandes",
     "Comissão sobre pedidos",
 ];
-pub(super) const COMMISSION_BACK: Phrase = &[
+pub(crate) const COMMISSION_BACK: Phrase = &[
     "Commission returned for refunds",
     "Provision zurück für Erstattungen",
     "Comisión devuelta por reembolsos",
     "Commission restituée sur remboursements",
     "Comissão devolvida por reembolsos",
 ];
-pub(super) const BROUGHT_FORWARD: Phrase = &[
+pub(crate) const BROUGHT_FORWARD: Phrase = &[
     "Balance brought forward",
     "Saldovortrag",
     "Saldo anterior",
     "Solde antérieur",
     "Saldo anterior",
 ];
-pub(super) const CARRIED_FORWARD: Phrase = &[
+pub(crate) const CARRIED_FORWARD: Phrase = &[
     "Carried forward to the next payout",
     "Übertrag auf die nächste Auszahlung",
     "Saldo que pasa al próximo pago",
     "Reporté au prochain versement",
     "Saldo que passa para o próximo pagamento",
 ];
-pub(super) const CASH_KEPT: Phrase = &[
+pub(crate) const CASH_KEPT: Phrase = &[
     "Collected cash that you keep as pay",
     "Kassiertes Bargeld, das Sie als Vergütung behalten",
     "Efectivo cobrado que conserva como pago",
     "Espèces encaissées que vous gardez comme rémunération",
     "Dinheiro cobrado que fica consigo como pagamento",
 ];
-pub(super) const DISHES: Phrase = &[
+pub(crate) const DISHES: Phrase = &[
     "Dishes sold, without tax",
     "Verkaufte Speisen, ohne Steuer",
     "Platos vendidos, sin impuestos",
     "Plats vendus, hors taxes",
     "Pratos vendidos, sem imposto",
 ];
-pub(super) const COUPONS_BORNE: Phrase = &[
+pub(crate) const COUPONS_BORNE: Phrase = &[
     "Coupon discounts at your cost",
     "Gutscheinrabatte zu Ihren Lasten",
     "Descuentos por cupón a su cargo",
     "Remises par coupon à votre charge",
     "Descontos promocionais a seu cargo",
 ];
-pub(super) const COUPONS_REPAID: Phrase = &[
+pub(crate) const COUPONS_REPAID: Phrase = &[
     "Coupon discounts paid by the platform",
     "Von der Plattform getragene Gutscheinrabatte",
     "Descuentos por cupón a cargo de la plataforma",
     "Remises par coupon payées par la plateforme",
     "Descontos promocionais pagos pela plataforma",
 ];
-pub(super) const COMMISSION_TAX: Phrase = &[
+pub(crate) const COMMISSION_TAX: Phrase = &[
     "Tax on the commission",
     "Steuer auf die Provision",
     "Impuesto sobre la comisión",
     "Taxe sur la commission",
     "Imposto sobre a comissão",
 ];
-pub(super) const DISH_TAX: Phrase = &[
+pub(crate) const DISH_TAX: Phrase = &[
     "Tax on your dishes, which you owe to the tax office",
     "Steuer auf Ihre Speisen, die Sie selbst abführen",
     "Impuesto de sus platos, que usted debe ingresar a Hacienda",
     "Taxe sur vos plats, à reverser par vous au fisc",
     "Imposto sobre os seus pratos, a entregar por si ao fisco",
 ];
-pub(super) const TIPS: Phrase = &["Tips", "Trinkgelder", "Propinas", "Pourboires", "Gorjetas"];
-pub(super) const DELIVERY_BASE: Phrase = &[
+pub(crate) const TIPS: Phrase = &["Tips", "Trinkgelder", "Propinas", "Pourboires", "Gorjetas"];
+pub(crate) const DELIVERY_BASE: Phrase = &[
     "Base pay for deliveries",
     "Grundvergütung für Lieferungen",
     "Pago base por entregas",
     "Rémunération de base des livraisons",
     "Pagamento base por entregas",
 ];
-pub(super) const DISTANCE: Phrase = &[
+pub(crate) const DISTANCE: Phrase = &[
     "Pay for distance",
     "Vergütung für die Strecke",
     "Pago por distancia",
     "Rémunération de la distance",
     "Pagamento por distância",
 ];
-pub(super) const ADJUSTMENTS: Phrase =
+pub(crate) const ADJUSTMENTS: Phrase =
     &["Adjustments", "Korrekturen", "Ajustes", "Ajustements", "Acertos"];
-pub(super) const CALL_OUTS: Phrase = &[
+pub(crate) const CALL_OUTS: Phrase = &[
     "Pay for trips of cancelled orders",
     "Vergütung für Fahrten bei stornierten Bestellungen",
     "Pago por trayectos de pedidos cancelados",
     "Rémunération des trajets de commandes annulées",
     "Pagamento por viagens de pedidos cancelados",
 ];
-pub(super) const CALL_OUTS_BORNE: Phrase = &[
+pub(crate) const CALL_OUTS_BORNE: Phrase = &[
     "Couriers’ pay for cancelled orders, at your cost",
     "Kurierkosten stornierter Bestellungen zu Ihren Lasten",
     "Pago a repartidores por pedidos cancelados, a su cargo",
     "Coursiers des commandes annulées, à votre charge",
     "Pagamento a estafetas por pedidos cancelados, a seu cargo",
 ];
-pub(super) const COMPENSATION: Phrase = &[
+pub(crate) const COMPENSATION: Phrase = &[
     "Compensation for cancelled or lost orders",
     "Entschädigung für stornierte oder verlorene Bestellungen",
     "Compensación por pedidos cancelados o perdidos",
     "Indemnité pour commandes annulées ou perdues",
     "Compensação por pedidos cancelados ou perdidos",
 ];
-pub(super) const CAPTURES: Phrase = &[
+pub(crate) const CAPTURES: Phrase = &[
     "Card payments",
     "Kartenzahlungen",
     "Pagos con tarjeta",
     "Paiements par carte",
     "Pagamentos com cartão",
 ];
-pub(super) const CASH_TAKEN: Phrase = &[
+pub(crate) const CASH_TAKEN: Phrase = &[
     "Cash that you took or kept",
     "Bargeld, das Sie kassiert oder behalten haben",
     "Efectivo que cobró o conservó",
     "Espèces que vous avez encaissées ou gardées",
     "Dinheiro que cobrou ou guardou",
 ];
-pub(super) const REFUNDS: Phrase = &[
+pub(crate) const REFUNDS: Phrase = &[
     "Refunds to customers",
     "Erstattungen an Kunden",
     "Reembolsos a clientes",
     "Remboursements aux clients",
     "Reembolsos a clientes",
 ];
-pub(super) const DISPUTES: Phrase = &[
+pub(crate) const DISPUTES: Phrase = &[
     "Disputed card payments",
     "Angefochtene Kartenzahlungen",
     "Pagos con tarjeta disputados",
     "Paiements par carte contestés",
     "Pagamentos com cartão contestados",
 ];
-pub(super) const DEBTS: Phrase = &[
+pub(crate) const DEBTS: Phrase = &[
     "Debts that customers paid later",
     "Nachzahlungen von Kunden",
     "Deudas que los clientes pagaron después",
     "Dettes réglées plus tard par des clients",
     "Dívidas que os clientes pagaram mais tarde",
 ];
-pub(super) const OTHER_PAYOUTS: Phrase = &[
+pub(crate) const OTHER_PAYOUTS: Phrase = &[
     "Other payouts",
     "Andere Auszahlungen",
     "Otros pagos",
@@ -374,9 +374,9 @@ pub(super) const OTHER_PAYOUTS: Phrase = &[
 ];
 
 // Numbers and dates.
-pub(super) const PERCENT: Phrase = &["{}%", "{}\u{A0}%", "{}\u{A0}%", "{}\u{A0}%", "{}%"];
-pub(super) const MONTH_OF_YEAR: Phrase = &["{} {}", "{} {}", "{} de {}", "{} {}", "{} de {}"];
-pub(super) const MONTHS: [Phrase; 12] = [
+pub(crate) const PERCENT: Phrase = &["{}%", "{}\u{A0}%", "{}\u{A0}%", "{}\u{A0}%", "{}%"];
+pub(crate) const MONTH_OF_YEAR: Phrase = &["{} {}", "{} {}", "{} de {}", "{} {}", "{} de {}"];
+pub(crate) const MONTHS: [Phrase; 12] = [
     &["January", "Januar", "enero", "janvier", "janeiro"],
     &["February", "Februar", "febrero", "février", "fevereiro"],
     &["March", "März", "marzo", "mars", "março"],
@@ -390,34 +390,37 @@ pub(super) const MONTHS: [Phrase; 12] = [
     &["November", "November", "noviembre", "novembre", "novembro"],
     &["December", "Dezember", "diciembre", "décembre", "dezembro"],
 ];
-pub(super) const INVOICE: Phrase = &["Invoice", "Rechnung", "Factura", "Facture", "Fatura"];
-pub(super) const COURIER_FEES: Phrase = &[
+pub(crate) const INVOICE: Phrase = &["Invoice", "Rechnung", "Factura", "Facture", "Fatura"];
+pub(crate) const COURIER_FEES: Phrase = &[
     "Couriers on request",
     "Kuriere auf Abruf",
     "Repartidores a petición",
     "Coursiers à la demande",
     "Estafetas a pedido",
 ];
-pub(super) const COURIER_FEE_TAX: Phrase = &[
+pub(crate) const COURIER_FEE_TAX: Phrase = &[
     "Tax on couriers",
     "Steuer auf Kuriere",
     "Impuesto de repartos",
     "Taxe sur les courses",
     "Imposto de estafetas",
 ];
-pub(super) const COLLECTED_CASH: Phrase = &[
+pub(crate) const COLLECTED_CASH: Phrase = &[
     "Cash collected for you",
     "Für Sie kassiert",
     "Cobrado para usted",
     "Encaissé pour vous",
     "Cobrado para si",
 ];
-pub(super) const SHOP_PAYMENTS: Phrase =
+pub(crate) const SHOP_PAYMENTS: Phrase =
     &["Your payments", "Ihre Zahlungen", "Sus pagos", "Vos paiements", "Os seus pagamentos"];
-pub(super) const BOOKED_TO_BALANCE: Phrase = &[
+pub(crate) const BOOKED_TO_BALANCE: Phrase = &[
     "This amount is booked to your balance. If the app shows a debt, please transfer it.",
     "Der Betrag ist in Ihrem Saldo gebucht. Zeigt die App eine Schuld, bitte überweisen.",
     "Este importe está en su saldo. Si la app muestra una deuda, transfiérala.",
     "Ce montant figure dans votre solde. Si l'appli indique une dette, merci de la régler.",
     "Este valor está no seu saldo. Se a app mostrar uma dívida, transfira-a.",
 ];
+
+pub(crate) const WITHOUT_ORDER: Phrase =
+    &["Other amounts", "Übrige Beträge", "Otros importes", "Autres montants", "Outros valores"];

@@ -4,7 +4,7 @@
 
 use crate::samples::{self, ODD_TEXTS, dish, draw, kinds, receipt, sepa_file, transfers};
 use domain::money::Money;
-use domain::paper::Paper;
+use domain::paper::{Paper, PaperLine, Recipient};
 use papers::SepaTransfer;
 use std::path::PathBuf;
 use std::process::Command;
@@ -144,5 +144,87 @@ fn checker_refuses_a_wrong_sum_check_digit_element_or_character() {
     {
         let Some(read) = check_sepa(&xml.replace(right, wrong)) else { return };
         assert!(read.is_err(), "{wrong}");
+    }
+}
+
+/// Papers at the edges of EN 16931, and the usual ones.
+fn invoices() -> Vec<(&'static str, Paper)> {
+    let with = |lines| Paper { lines, ..receipt() };
+    let mut all = kinds("en").to_vec();
+    let commission = all[4].1.clone();
+    all.extend([
+        (
+            "odd",
+            Paper { issuer: samples::party("<A&B>", "", "12/345/67890"), ..samples::odd_receipt() },
+        ),
+        (
+            "italian",
+            Paper {
+                issuer: samples::party("Mario", "Via Roma 1", "FRRMRA80A01H501U"),
+                ..receipt()
+            },
+        ),
+        ("yen", Paper { currency: "JPY".to_owned().try_into().unwrap(), ..receipt() }),
+        (
+            "free",
+            with(vec![
+                dish("Gift", 1, 0),
+                PaperLine { millionths: Some(0), tax: Money::ZERO, ..dish("Bread", 3, 100) },
+            ]),
+        ),
+        (
+            "rounded",
+            with(vec![PaperLine { tax: Money(10_400), ..dish("Many orders", 0, 100_000) }]),
+        ),
+        ("owed", Paper { may_be_owed: true, ..commission.clone() }),
+        ("negative", Paper { lines: commission.lines[1..2].to_vec(), ..commission }),
+    ]);
+    all
+}
+
+#[test]
+fn invoices_pass_the_rules_of_en_16931_with_the_sums_of_their_pdf() {
+    let Some(python) = test_needs::python_program("en16931", "python") else { return };
+    let (folder, all) = (tempfile::tempdir().unwrap(), invoices());
+    let buyer = samples::party("Żaneta", "Damrak 1\n1012 LG Amsterdam", "nl 8200.01.234 b01");
+    for (name, paper) in &all {
+        let paper = &Paper { recipient: Some(Recipient::Business(buyer.clone())), ..paper.clone() };
+        let sheet = papers::Sheet { paper, recipient: Some(buyer.clone()), orders: Vec::new() };
+        let Ok(xml) = papers::ubl(&sheet, Some("IT")) else { continue };
+        let xml = String::from_utf8(xml).unwrap();
+        assert_contains(&xml, &[">1012 LG<", ">NL820001234B01<"]);
+        assert!(!xml.contains(">FR<"), "{name}");
+        std::fs::write(folder.path().join(format!("{name}.xml")), &xml).unwrap();
+        if *name == "receipt" {
+            std::fs::write(folder.path().join("wrong.xml"), xml.replace(">4.21<", ">4.22<"))
+                .unwrap();
+        }
+    }
+    let script = include_str!("../check_invoices.py");
+    let lines = output(Command::new(python).args(["-c", script]).arg(folder.path())).unwrap();
+    expect_test::expect![[r#"
+        cancellation.xml Invoice 4.55 0.46 5.01
+        commission.xml Invoice 1855.30 380.38 2235.68
+        credit.xml CreditNote 4.55 0.46 5.01
+        free.xml Invoice 1.00 0.00 1.00
+        italian.xml Invoice 38.66 4.21 42.87
+        negative.xml CreditNote 31.20 6.55 37.75
+        odd.xml Invoice 1000000059.99 100000006.00 1100000065.99
+        owed.xml Invoice 1855.30 380.38 2235.68
+        receipt.xml Invoice 38.66 4.21 42.87
+        rounded.xml Invoice 1000.00 100.00 1104.00
+        wrong.xml Invoice 38.66 4.22 42.87 BR-CO-15 BR-CO-14
+        yen.xml Invoice 3866 422 4287
+    "#]]
+    .assert_eq(&lines);
+    for (name, paper) in all {
+        let Some(line) = lines.lines().find(|it| it.starts_with(&format!("{name}.xml"))) else {
+            continue;
+        };
+        let (words, Some(pdf)) = (Vec::from_iter(line.split(' ')), read(name, &[paper])) else {
+            return;
+        };
+        let sign = if words[1] == "CreditNote" { "-" } else { "" };
+        assert_contains(&pdf.replace(',', ""), &[&format!("Total {sign}{} ", words[4])]);
     }
 }

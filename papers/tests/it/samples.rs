@@ -47,6 +47,8 @@ pub(crate) fn receipt() -> Paper {
     let (order_id, restaurant_id) = (OrderId::derive(CITY, &[]), RestaurantId::derive(CITY, &[]));
     let pizza = "Pizza Margherita (large, 2 × buffalo mozzarella, fresh basil)";
     Paper {
+        lists_orders: false,
+        paid_with: None,
         id: PaperId::derive(CITY, &[]),
         kind: PaperKind::Receipt,
         series: "R1-2026".into(),
@@ -175,8 +177,10 @@ pub(crate) fn long_receipt() -> Paper {
 pub(crate) fn draw(papers: &[Paper]) -> Vec<u8> {
     let recipient =
         Some(party("Żaneta Wiśniewska", "ul. Piotrkowska 104\n90-926 Łódź", "PL725001"));
-    let sheets: Vec<_> =
-        papers.iter().map(|paper| Sheet { paper, recipient: recipient.clone() }).collect();
+    let sheets: Vec<_> = papers
+        .iter()
+        .map(|paper| Sheet { orders: Vec::new(), paper, recipient: recipient.clone() })
+        .collect();
     papers::pdf(&sheets).unwrap()
 }
 

@@ -116,3 +116,20 @@ fn file_without_transfers_or_without_a_holder_is_refused() {
     let error = Error::Unwritable { id: "pot_1".into(), field: "holder" };
     assert_eq!(sepa_file(&transfers, None), Err(error));
 }
+
+#[test]
+fn next_bank_day_passes_weekends_and_holidays() {
+    for pair in [
+        "2026-03-05 2026-03-06",
+        "2026-03-06 2026-03-09",
+        "2026-04-02 2026-04-07",
+        "2027-03-25 2027-03-30",
+        "2038-04-22 2038-04-27",
+        "2026-04-30 2026-05-04",
+        "2025-12-24 2025-12-29",
+        "2026-12-31 2027-01-04",
+    ] {
+        let (day, next) = pair.split_once(' ').unwrap();
+        assert_eq!(papers::next_bank_day(day.parse().unwrap()).to_string(), next);
+    }
+}
