@@ -48,6 +48,7 @@ mod webhooks;
 pub use certificates::{CERTIFICATE_KEYS, CertificateSettings};
 pub use levels::begin_at_newest;
 pub use notifier::settled_by;
+pub use payments::{RETURN_PROOF, payer_of};
 pub use revocations::Revocations;
 pub use services::{CurrentClients, ServiceClients};
 

@@ -5,12 +5,11 @@
 //! answer delays no other. Only the number of running calls is limited, not that of waiting tasks.
 
 use super::LeaderContext;
-use domain::Command;
-use domain::limits::{NAME_LETTERS, TOKEN_LETTERS};
-use domain::payment::{
-    DifferenceKind, GatewayAnswer, RecordDifference, RecordGatewayAnswer, Work, WorkId,
-};
-use node_payments::gateways::{GatewayJob, NoAnswer, work_name};
+use domain::payment::{GatewayAnswer, Payment, RecordGatewayAnswer, Work, WorkId};
+use domain::{Command, Level};
+use node_outbound::links::signature;
+use node_payments::gateways::{GatewayJob, METHOD_REFUSED, NoAnswer, Payer, work_name};
+use node_people::vault::Vault;
 use node_process::ticks::Ticks;
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
@@ -39,6 +38,9 @@ const CONFIRM_FIRST: Duration = Duration::from_secs(2);
 const CONFIRM_LONGEST: Duration = Duration::from_secs(30);
 /// Interval for updating the metrics about requests that have no answer yet.
 const COUNT_EVERY: Duration = Duration::from_secs(1);
+
+/// Purpose of the signature in the address to which a bank returns.
+pub const RETURN_PROOF: &str = "return";
 
 /// Errors of the gateway that this leader has already reported to operators.
 type ReportedErrors = Arc<Mutex<BTreeSet<String>>>;
@@ -146,6 +148,12 @@ impl GatewayTurn {
             }
         };
         self.desk.metrics.gateway_called(work_name(work), label(&answer));
+        if let GatewayAnswer::Declined { reason } = &answer
+            && let Some(text) = reason.strip_prefix(METHOD_REFUSED)
+        {
+            let (code, text) = ("a local method".to_owned(), text.to_owned());
+            self.tell_operators(work, &NoAnswer::Refused { status: 400, code, text }).await;
+        }
         let record = RecordGatewayAnswer { work_id: id, answer };
         self.desk.propose("payments", Command::RecordGatewayAnswer(record)).await.is_some()
     }
@@ -163,23 +171,15 @@ impl GatewayTurn {
     /// in the list of differences between the gateway and the city. Each kind of error is reported
     /// once a day, however many payments are waiting.
     async fn tell_operators(&self, work: &Work, silence: &NoAnswer) {
-        let now = self.desk.clock.now().to_string();
-        let (day, _) = now.split_once('T').unwrap_or((&now, ""));
-        let (name, theirs) = (self.desk.gateway.name(), silence.to_string());
-        let gateway_ref = format!("{name} {day} {}: {theirs}", work_name(work));
+        let level = Level::of(&self.desk.reader.view()).unwrap_or(Level::ONE);
+        let difference =
+            self.desk.gateway.task_for(work_name(work), silence, self.desk.clock.now(), level);
+        let gateway_ref = difference.gateway_ref.clone();
         if !self.told.lock().insert(gateway_ref.clone()) {
             return;
         }
         tracing::error!(work = work_name(work), %silence,
             "payments are waiting because the gateway fails");
-        let letters = |text: &str, most| text.chars().take(most).collect::<String>();
-        let difference = RecordDifference {
-            gateway_ref: letters(&gateway_ref, TOKEN_LETTERS),
-            payment_id: None,
-            kind: DifferenceKind::Refused,
-            ours: work_name(work).to_owned(),
-            theirs: letters(&theirs, NAME_LETTERS),
-        };
         let told = self.desk.propose("payments", Command::RecordDifference(difference)).await;
         if told.is_none() {
             self.told.lock().remove(&gateway_ref);
@@ -217,8 +217,22 @@ async fn ask(
             return Err(NoAnswer::Undecided);
         }
     };
-    let job = GatewayJob { payment: &payment, work, refund: refund.as_deref() };
+    let payer = payer_of(&desk.vault, &payment);
+    let job =
+        GatewayJob { payer: payer.as_ref(), payment: &payment, work, refund: refund.as_deref() };
     desk.gateway.ask(&job).await.map(Some)
+}
+
+/// Decrypts the payer of a local payment. Their way back gets the payment's id and a signature,
+/// with which a browser without a session can read the result.
+pub fn payer_of(vault: &Vault, payment: &Payment) -> Option<Payer> {
+    let payer: Payer =
+        serde_json::from_str(&vault.open(payment.customer_id, &payment.method.local()?.payer)?)
+            .ok()?;
+    let (page, id) = (&payer.return_url, payment.id.to_string());
+    let (joiner, proof) =
+        (if page.contains('?') { '&' } else { '?' }, signature(vault, RETURN_PROOF, &id));
+    Some(Payer { return_url: format!("{page}{joiner}payment_id={id}&proof={proof}"), ..payer })
 }
 
 fn label(answer: &GatewayAnswer) -> &'static str {

@@ -1,17 +1,16 @@
 //! Lets the money of payout runs leave once the backup has them: releases runs, makes their
-//! transfers at the gateway, and notices connected accounts that have become ready.
+//! transfers at the gateway, and notices connected accounts that have changed.
 
 use super::LeaderContext;
-use domain::Command;
 use domain::books::BooksCommand;
 use domain::ids::PayoutId;
-use domain::ledger::{Holder, Payout};
+use domain::ledger::Payout;
 use domain::payout::{
-    ConfirmConnectAccount, PayoutState, RESTORED, RecordTransfer, ReleaseRun, RetryTransfer,
+    PayeeTerms, PayoutState, RESTORED, RecordTransfer, ReleaseRun, RetryTransfer, TransferAnswer,
 };
 use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
+use domain::{Command, Level};
 use futures_util::{StreamExt, stream};
-use node_payments::gateways::AccountState;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,8 +18,8 @@ use tokio_util::sync::CancellationToken;
 
 /// Interval for looking for runs and transfers.
 const LOOK_EVERY: Duration = Duration::from_millis(500);
-/// Interval for asking the gateway about accounts whose owners have not finished their details.
-const ACCOUNTS_EVERY: Duration = Duration::from_secs(600);
+/// Interval for asking the gateway about all connected accounts. Stripe allots few reads.
+const ACCOUNTS_EVERY: Duration = Duration::from_secs(30 * 60);
 /// Maximum number of transfers that are requested at once.
 const AT_ONCE: usize = 8;
 /// Longest delay between two requests for a transfer, and the delay after a refusal.
@@ -50,10 +49,10 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     let accounts = async {
         loop {
             tokio::time::sleep(ACCOUNTS_EVERY).await;
-            report(confirm_accounts(&desk).await);
+            read_accounts(&desk).await;
         }
     };
-    stop.run_until_cancelled(async { tokio::join!(releases, transfers, accounts) }).await;
+    stop.run_until_cancelled(Box::pin(async { tokio::join!(releases, transfers, accounts) })).await;
     desk.metrics.payouts_wait(Duration::ZERO);
 }
 
@@ -136,12 +135,14 @@ async fn step(desk: &LeaderContext, payout_id: PayoutId) -> Result<bool, storage
     let Some(payout) = desk.reader.view().payout(payout_id)? else { return Ok(true) };
     let Some(details) = &payout.details else { return Ok(true) };
     let attempt = details.attempt;
+    let terms = desk.reader.view().payee(payout.payee.holder())?;
     let run = details.run_id.map(|id| desk.reader.view().payout_run(id)).transpose()?.flatten();
     let is_released = run.is_some_and(|run| run.is_released);
     let restored = desk.reader.view().city()?.and_then(|city| city.restored);
     // A restore may have lost an operator's decision about an older refusal.
     let is_retry_due = desk.clock.now().ms_since(details.changed_at) >= RETRY_MS
-        && restored.is_none_or(|it| it.from < details.revision);
+        && restored.is_none_or(|it| it.from < details.revision)
+        && !terms.as_ref().is_some_and(|it| it.is_restricted());
     let command = match &details.state {
         PayoutState::Refused(code) if is_retry_due && code != RESTORED => {
             BooksCommand::RetryTransfer(RetryTransfer { payout_id, refused: attempt })
@@ -149,6 +150,10 @@ async fn step(desk: &LeaderContext, payout_id: PayoutId) -> Result<bool, storage
         PayoutState::InTransit if is_released && is_backed_up(desk, details.revision) => {
             match desk.gateway.transfer(&desk.reader, &payout).await {
                 Ok(answer) => {
+                    if let Some(terms) = terms.filter(|_| answer != TransferAnswer::Made) {
+                        read_account(desk, &terms).await;
+                    }
+
                     BooksCommand::RecordTransfer(RecordTransfer { payout_id, attempt, answer })
                 }
                 Err(silence) => {
@@ -166,17 +171,21 @@ async fn step(desk: &LeaderContext, payout_id: PayoutId) -> Result<bool, storage
     Ok(true)
 }
 
-async fn confirm_accounts(desk: &LeaderContext) -> Result<(), storage::Error> {
-    let all: Vec<_> = desk.reader.view().payees().collect::<Result<_, _>>()?;
-    for terms in all {
-        let pending = terms.connect.as_ref().filter(|it| it.is_chosen && !it.is_ready);
-        let (Some(connect), Holder::Restaurant(restaurant_id)) = (pending, terms.owner) else {
-            continue;
-        };
-        if desk.gateway.account_state(&connect.id).await == Ok(AccountState::Ready) {
-            let ready = ConfirmConnectAccount { restaurant_id, id: connect.id.clone() };
-            propose(desk, BooksCommand::ConfirmConnectAccount(ready)).await;
+async fn read_accounts(desk: &LeaderContext) {
+    match desk.gateway.account_news(&desk.reader).await {
+        Ok(news) => {
+            for command in news {
+                propose(desk, command).await;
+            }
         }
+        Err(silence) => tracing::info!(%silence, "connected accounts could not be read"),
     }
-    Ok(())
+}
+
+/// Reads the account of a transfer that was not made, so that its owner hears of a restriction.
+async fn read_account(desk: &LeaderContext, terms: &PayeeTerms) -> Option<()> {
+    let state = desk.gateway.account_state(terms.connected()?).await.ok()?;
+    let news = state.news(terms, Level::of(&desk.reader.view()).ok()?)?;
+    propose(desk, news).await;
+    Some(())
 }

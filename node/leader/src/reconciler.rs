@@ -16,6 +16,8 @@ const LOOK_EVERY: Duration = Duration::from_millis(500);
 /// belongs to no payment is released only when it is 15 minutes old, so a later comparison must
 /// find it again.
 const BACK_MS: i64 = 20 * 60_000;
+/// Time between two comparisons while the gateway is quiet, in milliseconds.
+const QUIET_MS: i64 = 3_600_000;
 /// Longest time for which a bank keeps an authorized amount reserved, in milliseconds.
 const WEEK_MS: i64 = 7 * 24 * 3_600_000;
 /// Time between two comparisons of all payments of a week, in milliseconds.
@@ -118,6 +120,13 @@ impl RegularComparison {
             *self.completed.lock() = now();
             before = began;
             wait(reconciler, began, self.every_ms).await;
+            // Unfinished payments cost no read while there are none.
+            while self.part != ReconcilePart::Unfinished
+                && reconciler.gateway.is_quiet()
+                && (0..QUIET_MS).contains(&now().ms_since(began))
+            {
+                wait(reconciler, now(), retry_ms).await;
+            }
         }
     }
 }

@@ -5,12 +5,17 @@
 
 use super::city_tag::unreadable;
 use super::{Gateway, NoAnswer};
+use domain::books::BooksCommand;
 use domain::calendar::LocalDate;
 use domain::ids::{PayoutId, RestaurantId};
-use domain::ledger::Payout;
+use domain::ledger::{Holder, Payout};
 use domain::money::Money;
-use domain::payout::{PayoutRoute, PayoutState, RESTORED, TransferAnswer, UNKNOWN_TRANSFER};
+use domain::payout::{
+    ConfirmConnectAccount, NoteRestriction, PayeeTerms, PayoutRoute, PayoutState, RESTORED,
+    TransferAnswer, UNKNOWN_TRANSFER,
+};
 use domain::time::Timestamp;
+use domain::{Level, Rule};
 use storage::{CityView, Reader};
 
 /// Start of the ids of connected accounts at the test gateways.
@@ -18,14 +23,35 @@ const TEST_ACCOUNT: &str = "test_";
 /// Number of a payee's newest payouts that are searched for a transfer since the last restore.
 const PAYOUTS_SEARCHED: usize = 20;
 
+/// Code of a transfer that waits until the gateway allows payouts to its account again.
+const RESTRICTED: &str = "account_restricted";
+
 /// State of a connected account at the gateway.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AccountState {
     /// The gateway does not know the account.
     Missing,
-    /// The gateway needs more details before it allows transfers.
+    /// The gateway needs more details before it allows transfers and payouts.
     Pending,
     Ready,
+}
+
+impl AccountState {
+    /// Returns the command that records this state. `None` if the city knows it.
+    pub fn news(self, terms: &PayeeTerms, level: Level) -> Option<BooksCommand> {
+        let (Some(known), Holder::Restaurant(restaurant_id)) = (&terms.connect, terms.owner) else {
+            return None;
+        };
+        let (id, is_restricted) = (known.id.clone(), self != Self::Ready);
+        if !known.is_ready {
+            return (!is_restricted).then_some(BooksCommand::ConfirmConnectAccount(
+                ConfirmConnectAccount { restaurant_id, id },
+            ));
+        }
+        (known.is_restricted != is_restricted && level.has(Rule::LocalPayments)).then_some(
+            BooksCommand::NoteRestriction(NoteRestriction { restaurant_id, id, is_restricted }),
+        )
+    }
 }
 
 /// One attempt of a transfer.
@@ -54,7 +80,7 @@ pub(super) enum TransferFilter<'a> {
 }
 
 fn no_gateway() -> NoAnswer {
-    NoAnswer::Refused { status: 404, code: "no_gateway".to_owned() }
+    NoAnswer::refused(404, "no_gateway")
 }
 
 /// Counts the paid transfers to a payout's payee that were begun after a log index.
@@ -93,6 +119,35 @@ impl Gateway {
             Self::Embedded(_) | Self::Sandbox(_) => Ok(AccountState::Ready),
             Self::Stripe(stripe) => stripe.account_state(account).await,
         }
+    }
+
+    /// Reads the connected accounts that get payouts, and returns the commands for their changes.
+    pub async fn account_news(&self, reader: &Reader) -> Result<Vec<BooksCommand>, NoAnswer> {
+        let Self::Stripe(stripe) = self else { return Ok(Vec::new()) };
+        let mut payees: Vec<_> =
+            reader.view().payees().collect::<Result<_, _>>().map_err(unreadable)?;
+        payees.retain(|it| it.connect.as_ref().is_some_and(|it| it.is_chosen));
+        if payees.is_empty() {
+            return Ok(Vec::new());
+        }
+        let (states, level) =
+            (stripe.account_states().await?, Level::of(&reader.view()).unwrap_or(Level::ONE));
+        Ok(payees
+            .iter()
+            .filter_map(|it| states.get(&it.connect.as_ref()?.id)?.news(it, level))
+            .collect())
+    }
+
+    /// Returns a link for one use to an account's dashboard. `None` if the gateway has none.
+    pub async fn dashboard_link(&self, account: &str) -> Result<Option<String>, NoAnswer> {
+        let Self::Stripe(stripe) = self else { return Ok(None) };
+        stripe.dashboard_link(account).await.map(Some)
+    }
+
+    /// Reads the available and the pending balance. `None` if the gateway keeps none.
+    pub async fn balance(&self) -> Result<Option<[Money; 2]>, NoAnswer> {
+        let Self::Stripe(stripe) = self else { return Ok(None) };
+        stripe.balance().await.map(Some)
     }
 
     /// Returns a link for one use, at which the owner of an account enters its details. They come
@@ -142,6 +197,10 @@ impl Gateway {
                     }
                 }
             }
+        }
+        // With its payouts off, an account would take money that never reaches the restaurant.
+        if self.account_state(destination).await? == AccountState::Pending {
+            return Ok(TransferAnswer::Refused(RESTRICTED.to_owned()));
         }
         let (payout_id, amount) = (payout.id, payout.amount);
         let transfer = TransferAttempt { payout_id, attempt: details.attempt, destination, amount };

@@ -5,7 +5,7 @@
 const DECLINED: &str = "card_declined";
 
 /// Reasons that customers may see, each with other names that gateways use for it.
-const PUBLIC: [(&str, &[&str]); 9] = [
+const PUBLIC: [(&str, &[&str]); 10] = [
     ("insufficient_funds", &["no_funds"]),
     ("expired_card", &["card_expired", "invalid_expiry_month", "invalid_expiry_year"]),
     ("incorrect_number", &["invalid_number"]),
@@ -32,6 +32,10 @@ const PUBLIC: [(&str, &[&str]); 9] = [
             "reenter_transaction",
             "try_again_later",
         ],
+    ),
+    (
+        "not_completed",
+        &["payment_intent_payment_attempt_expired", "payment_method_customer_decline"],
     ),
     ("amount_too_small", &[]),
     ("card_unusable", &[]),

@@ -25,7 +25,8 @@ impl EmbeddedGateway {
         if !self.latency.is_zero() {
             tokio::time::sleep(self.latency).await;
         }
-        let Some(token) = payment.method.token() else {
+        // It has no page of a bank, so local methods pay without one.
+        let Some(token) = payment.method.token().or(payment.method.local().map(|_| "")) else {
             return Err(NoAnswer::Undecided);
         };
         let refused = |tokens: &str, reason| token.starts_with(tokens).then_some(reason);

@@ -11,7 +11,9 @@ mod connect;
 mod declines;
 mod deletion;
 mod embedded;
+mod payer;
 mod rate_limit;
+mod refusals;
 mod remote;
 mod sandbox;
 mod stripe;
@@ -20,12 +22,13 @@ pub use connect::AccountState;
 pub use declines::public_word;
 pub use deletion::GatewayDeletion;
 pub use embedded::EmbeddedGateway;
+pub use payer::Payer;
 #[cfg(test)]
 pub(crate) use remote::RemoteRefund;
 pub(crate) use remote::{DisputeStage, DisputesPage, PaymentPage, RemoteDispute, RemoteState};
 pub use remote::{Disputed, InboundEvent, RemotePayment};
 pub use sandbox::SandboxClient;
-pub use stripe::{Account, Stripe};
+pub use stripe::{Account, Stripe, TrialOutcome, TrialStep};
 
 use crate::signature::SignatureError;
 use anyhow::Context;
@@ -42,6 +45,8 @@ use std::time::Duration;
 
 /// Timeout of a request to the gateway, including the connection. Afterwards its result is unknown.
 const CALL_WITHIN: Duration = Duration::from_secs(10);
+/// Start of the reason of a decline that only operators can prevent. The gateway's text follows.
+pub const METHOD_REFUSED: &str = "method_refused: ";
 /// Timeout for connecting to the gateway.
 const CONNECT_WITHIN: Duration = Duration::from_secs(3);
 /// Maximum size of a gateway's response in bytes.
@@ -62,13 +67,13 @@ pub enum NoAnswer {
     Status(u16),
     /// The gateway rejects the configured API key. Somebody must check the configuration.
     #[error("the gateway rejected the key of the desk or of payments.key_file ({0})")]
-    KeyRefused(u16),
+    KeyRefused(u16, String),
     /// The gateway rejects the request without asking a bank. Either the request is wrong, or the
     /// city's account at the gateway is not set up for it.
     #[error(
         "the gateway rejected the request ({status}, {code}): check your account at the gateway"
     )]
-    Refused { status: u16, code: String },
+    Refused { status: u16, code: String, text: String },
     /// The response has an unknown format.
     #[error("the gateway's answer cannot be read by this release")]
     Unreadable,
@@ -85,7 +90,7 @@ impl NoAnswer {
             Self::TimedOut => "timed_out",
             Self::Status(429) => "busy",
             Self::Status(_) => "broken",
-            Self::KeyRefused(_) => "key_refused",
+            Self::KeyRefused(..) => "key_refused",
             Self::Refused { .. } => "refused",
             Self::Unreadable => "unreadable",
             Self::Undecided => "undecided",
@@ -96,7 +101,7 @@ impl NoAnswer {
     /// gateway.
     pub fn needs_a_person(&self) -> bool {
         match self {
-            Self::KeyRefused(_) | Self::Refused { .. } => true,
+            Self::KeyRefused(..) | Self::Refused { .. } => true,
             Self::Unreachable
             | Self::TimedOut
             | Self::Status(_)
@@ -152,7 +157,7 @@ impl Gateway {
             Self::Sandbox(sandbox) => sandbox.ask(job).await,
             Self::Stripe(stripe) => stripe.ask(job).await,
             // Payments of an earlier gateway wait until it is configured again.
-            Self::None => Err(NoAnswer::Refused { status: 404, code: "no_gateway".to_owned() }),
+            Self::None => Err(NoAnswer::refused(404, "no_gateway")),
         }?;
         match (job.work, &answer) {
             // Already known. Returning it would end the retries.
@@ -277,6 +282,11 @@ impl Gateway {
         }
     }
 
+    /// True if the gateway allots few reads, and no payment has changed lately.
+    pub fn is_quiet(&self) -> bool {
+        matches!(self, Self::Stripe(stripe) if stripe.is_quiet())
+    }
+
     /// Whether the gateway stores payments that can be compared with those of this city.
     pub fn can_be_compared(&self) -> bool {
         match self {
@@ -305,6 +315,8 @@ pub struct GatewayJob<'a> {
     pub work: &'a Work,
     /// The refund to make. `None` for requests of other kinds.
     pub refund: Option<&'a Refund>,
+    /// Decrypted details of a local method. `None` for cards, and while the node lacks their key.
+    pub payer: Option<&'a Payer>,
 }
 
 /// Builds the answer for a payment or refund that the gateway or bank has declined for good.
@@ -370,7 +382,7 @@ async fn read_response(mut response: reqwest::Response) -> Result<GatewayRespons
 async fn call(request: reqwest::RequestBuilder) -> Result<(u16, Value), NoAnswer> {
     let GatewayResponse { status, body, .. } = fetch(request).await?;
     match status {
-        401 | 403 => Err(NoAnswer::KeyRefused(status)),
+        401 | 403 => Err(NoAnswer::KeyRefused(status, String::new())),
         429 | 300..=399 | 500.. => Err(NoAnswer::Status(status)),
         _ => Ok((status, body.ok_or(NoAnswer::Unreadable)?)),
     }

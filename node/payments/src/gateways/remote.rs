@@ -26,6 +26,8 @@ pub struct RemotePayment {
     pub dispute: Option<RemoteDispute>,
     /// Time of creation at the gateway.
     pub created_at: Timestamp,
+    /// True if the money is taken before the order is made.
+    pub at_once: bool,
 }
 
 /// State of a payment at the gateway.

@@ -7,12 +7,14 @@ use super::remote::{
     RemoteState,
 };
 use super::{CALL_WITHIN, GatewayJob, InboundError, NoAnswer, call, declined, http_client};
+use crate::sandbox::wire::Redirect;
 use crate::sandbox::wire::*;
 use crate::signature;
 use axum::http::HeaderMap;
 use domain::ids::{PaymentId, PayoutId};
 use domain::money::Money;
 use domain::mutant::{Mutant, is_planted};
+use domain::payment::decline::ALREADY_CAPTURED;
 use domain::payment::{GatewayAnswer, GatewayFact, Work};
 use domain::payout::TransferAnswer;
 use domain::time::Timestamp;
@@ -151,7 +153,9 @@ impl SandboxClient {
     }
 
     async fn authorize(&self, job: &GatewayJob<'_>) -> Result<GatewayAnswer, NoAnswer> {
-        let Some(token) = job.payment.method.token() else {
+        let local = job.payment.method.local().zip(job.payer);
+        let Some(token) = job.payment.method.token().or(local.map(|(it, _)| it.kind.as_str()))
+        else {
             return Err(NoAnswer::Undecided);
         };
         let wish = Authorize {
@@ -160,6 +164,10 @@ impl SandboxClient {
             amount: job.payment.amount.0,
             currency: self.currency.clone(),
             mark: None,
+            redirect: local.map(|(it, payer)| Redirect {
+                at_once: it.at_once,
+                return_url: payer.return_url.clone(),
+            }),
         };
         let request = self.post("/v1/charges", &self.tag.key(job)?).json(&wish);
         let (status, body) = call(request.header(MARK_HEADER, self.tag.text()?)).await?;
@@ -215,7 +223,7 @@ impl SandboxClient {
         let mut gateway_ref = String::new();
         for charge in self.referred(payment_id).await? {
             match charge.state {
-                ChargeState::Captured => return Ok(declined("captured")),
+                ChargeState::Captured => return Ok(declined(ALREADY_CAPTURED)),
                 ChargeState::Pending | ChargeState::ActionRequired | ChargeState::Authorized => {
                     self.let_go(&charge.id).await?;
                     // A capture may have come first.
@@ -389,6 +397,7 @@ fn sight(charge: Charge) -> RemotePayment {
         payment_id: charge.reference.parse().ok(),
         amount: Money(charge.amount),
         state,
+        at_once: charge.redirect.is_some_and(|it| it.at_once),
         captured: Money(charge.captured),
         refunded: Money(done.map(|refund| refund.amount.0).sum()),
         refunds,

@@ -15,10 +15,11 @@ use domain::Level;
 use domain::Rule;
 use domain::ids::AccountId;
 use domain::money::Money;
-use domain::payment::decline::{AMOUNT_TOO_SMALL, CANCELED, CARD_UNUSABLE};
-use domain::payment::{GatewayAnswer, Method, Payment, Work};
+use domain::payment::decline::{ALREADY_CAPTURED, AMOUNT_TOO_SMALL, CANCELED, CARD_UNUSABLE};
+use domain::payment::{GatewayAnswer, Payment, Work};
 use domain::refund::Refund;
 use domain::time::Timestamp;
+use methods::Means;
 use node_process::clock;
 use quick_cache::sync::Cache;
 use serde_json::Value;
@@ -31,9 +32,13 @@ mod convert;
 mod customers;
 mod events;
 mod fetch;
+mod keys;
+mod methods;
 mod ownership;
 mod requests;
 mod trial;
+
+pub use trial::{TrialOutcome, TrialStep};
 
 use convert::{StripeConverter, furthest, named_intent, secret_url, text};
 use customers::is_name;
@@ -66,6 +71,7 @@ pub struct Stripe {
     webhook_secret: Vec<u8>,
     /// Currency code in lower case, as Stripe writes it.
     currency: String,
+    country: Option<String>,
     charging: ChargeRules,
     return_url: Option<String>,
     /// Reads the city's records from the database.
@@ -88,6 +94,8 @@ pub struct Account {
     pub webhook_secret: Vec<u8>,
     /// ISO 4217 code of the currency.
     pub currency: String,
+    /// ISO 3166 code of the city's country, for connected accounts.
+    pub country: Option<String>,
     /// Stripe's rules for amounts in that currency.
     pub charging: ChargeRules,
     /// Address to which customers return from their bank's page. `None` if their apps confirm
@@ -123,6 +131,7 @@ impl Stripe {
             api: Api::new(&url, key, account.requests_per_s, account.endpoint_requests_per_s)?,
             webhook_secret,
             currency: currency.to_ascii_lowercase(),
+            country: account.country,
             charging,
             return_url,
             tag: CityTag::new(reader.clone()),
@@ -150,13 +159,13 @@ impl Stripe {
         let refusal = match self.api.change(&path, &format!("{gateway_ref}-cancel"), &[]).await? {
             StripeReply::Yes(_) => return Ok(()),
             StripeReply::Refused(refusal) => refusal,
-            StripeReply::Declined(code) => return Err(NoAnswer::Refused { status: 402, code }),
+            StripeReply::Declined(code) => return Err(NoAnswer::refused(402, &code)),
         };
         let intent = self.intent(gateway_ref).await?.unwrap_or_default();
         match text(&intent, "/status") {
             None | Some("canceled") => Ok(()),
-            // Captured in the meantime. The next attempt sees that.
-            Some("succeeded") => Err(NoAnswer::Undecided),
+            // Captured in the meantime, or the bank still decides. A later attempt sees the result.
+            Some("succeeded" | "processing") => Err(NoAnswer::Undecided),
             Some(_) => Err(refusal.into()),
         }
     }
@@ -204,6 +213,10 @@ impl Stripe {
         Some(url)
     }
 
+    pub(super) fn is_quiet(&self) -> bool {
+        self.api.is_quiet()
+    }
+
     pub(super) fn smallest(&self) -> Money {
         self.charging.smallest()
     }
@@ -219,13 +232,11 @@ impl Stripe {
 
     async fn authorize(&self, job: &GatewayJob<'_>) -> Result<GatewayAnswer, NoAnswer> {
         let payment = job.payment;
-        let Some(token) = payment.method.token() else {
-            return Err(NoAnswer::Undecided);
-        };
+        let Some(means) = Means::of(job) else { return Err(NoAnswer::Undecided) };
         if payment.amount < self.smallest() {
             return Ok(declined(AMOUNT_TOO_SMALL));
         }
-        if !is_name(token) {
+        if payment.method.token().is_some_and(|token| !is_name(token)) {
             return Ok(declined(CARD_UNUSABLE));
         }
         let (work, tag) = (self.tag.key(job)?, self.tag.at(payment.created_index)?);
@@ -243,23 +254,13 @@ impl Stripe {
         }
         let amounts = self.amounts(payment.amount);
         let (payment_id, order_id) = (payment.id.to_string(), payment.order_id.to_string());
-        let mut form = vec![
-            ("amount", amounts.there.as_str()),
-            ("currency", self.currency.as_str()),
-            ("customer", customer.as_str()),
-            ("payment_method", token),
-            ("payment_method_types[0]", "card"),
-            ("capture_method", "manual"),
-            ("confirm", "true"),
+        let mut form = self.intent_form(&amounts.there, &customer, &means);
+        form.extend([
             ("metadata[payment_id]", payment_id.as_str()),
             ("metadata[order_id]", order_id.as_str()),
-        ];
-        if !matches!(payment.method, Method::SingleUse { .. }) {
-            // Attaches the card to the customer, for tips and later orders.
-            form.push(("setup_future_usage", "on_session"));
-        }
+        ]);
         form.extend(tag.map(|tag| (TAG_PARAMETER, tag)));
-        form.extend(self.return_url.as_deref().map(|url| ("return_url", url)));
+
         form.extend(amounts.exact.as_deref().map(|exact| ("metadata[amount]", exact)));
         match self.api.change("/v1/payment_intents", &work, &form).await? {
             StripeReply::Yes(intent) => match intent["status"].as_str() {
@@ -273,18 +274,13 @@ impl Stripe {
                 _ => self.reading().authorization(&intent),
             },
             StripeReply::Declined(word) => Ok(declined(&word)),
-            StripeReply::Refused(refusal) => self.unpaid(payment, token, refusal).await,
+            StripeReply::Refused(refusal) => self.unpaid(payment, refusal).await,
         }
     }
 
     /// Converts Stripe's rejection of a payment. Only an unusable card or an impossible amount
     /// declines the payment. Other errors can be corrected, so the payment is tried again.
-    async fn unpaid(
-        &self,
-        payment: &Payment,
-        token: &str,
-        refusal: Refusal,
-    ) -> Result<GatewayAnswer, NoAnswer> {
+    async fn unpaid(&self, payment: &Payment, refusal: Refusal) -> Result<GatewayAnswer, NoAnswer> {
         let customer_id = payment.customer_id;
         if [AMOUNT_TOO_SMALL, AMOUNT_TOO_LARGE].contains(&&*refusal.code) {
             return Ok(declined(&refusal.code));
@@ -294,6 +290,14 @@ impl Stripe {
             // The next attempt creates a new customer, so operators have nothing to fix.
             return Err(NoAnswer::Undecided);
         }
+        let Some(token) = payment.method.token() else {
+            if refusal.code == requests::OTHER_REQUEST {
+                return Err(refusal.into());
+            }
+            // A customer must not wait for an operator while other ways to pay may work.
+            let start = if refusal.is_about_the_payer() { "" } else { super::METHOD_REFUSED };
+            return Ok(declined(&format!("{start}{}", refusal.explanation())));
+        };
         if !refusal.is_about_the_card() {
             return Err(refusal.into());
         }
@@ -352,7 +356,7 @@ impl Stripe {
         for intent in intents {
             let id = text(&intent, "/id").ok_or(NoAnswer::Unreadable)?.to_owned();
             match intent["status"].as_str() {
-                Some("succeeded") => return Ok(declined("captured")),
+                Some("succeeded") => return Ok(declined(ALREADY_CAPTURED)),
                 Some("canceled") => {}
                 _ => self.let_go(&id).await?,
             }
@@ -428,7 +432,7 @@ struct Amounts {
 /// such an id there is nothing to capture or refund.
 fn unknown(job: &GatewayJob<'_>) -> Result<GatewayAnswer, NoAnswer> {
     match &job.payment.gateway_ref {
-        Some(_) => Err(NoAnswer::Refused { status: 404, code: "unknown_intent".to_owned() }),
+        Some(_) => Err(NoAnswer::refused(404, "unknown_intent")),
         None => Ok(declined("unknown_intent")),
     }
 }

@@ -117,6 +117,11 @@ fn state(payment: &Payment, theirs: &RemotePayment) -> Vec<ReconcileAction> {
             let captured = GatewayFact::Captured { amount: theirs.captured };
             vec![ReconcileAction::Fact(authorized()), ReconcileAction::Fact(captured)]
         }
+        (RemoteState::Captured, Phase::Held)
+            if payment.method.is_at_once() && theirs.refunded.is_zero() =>
+        {
+            Vec::new()
+        }
         (RemoteState::Captured, Phase::Held | Phase::Elsewhere) => differ(),
         (RemoteState::Captured, Phase::Taken) => Vec::new(),
         (RemoteState::Voided, Phase::Asking | Phase::Held | Phase::LettingGo) => {
@@ -214,7 +219,12 @@ fn difference(kind: DifferenceKind, ours: String, theirs: String) -> ReconcileAc
 }
 
 fn taken(theirs: &RemotePayment) -> String {
-    format!("captured {}, refunded {}", theirs.captured, theirs.refunded)
+    let advice = if theirs.at_once {
+        ", before delivery: refund it at the gateway unless the food came"
+    } else {
+        ""
+    };
+    format!("captured {}, refunded {}{advice}", theirs.captured, theirs.refunded)
 }
 
 #[cfg(test)]

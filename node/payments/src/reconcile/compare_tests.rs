@@ -18,6 +18,8 @@ fn payment_id() -> PaymentId {
 
 fn ours(status: PaymentStatus) -> LocalPayment {
     let payment = Payment {
+        unowed: Default::default(),
+        unreturned: Default::default(),
         id: payment_id(),
         order_id: OrderId::derive(CITY, &[b"one"]),
         customer_id: AccountId::derive(CITY, &[b"one"]),
@@ -46,6 +48,7 @@ fn ours(status: PaymentStatus) -> LocalPayment {
 fn theirs(state: RemoteState) -> RemotePayment {
     let captured = if state == RemoteState::Captured { Money(1_000) } else { Money::ZERO };
     RemotePayment {
+        at_once: Default::default(),
         gateway_ref: "ch_1".to_owned(),
         payment_id: Some(payment_id()),
         amount: Money(1_000),

@@ -58,6 +58,7 @@ pub(super) fn router(parts: SandboxState) -> Router {
         .route("/confirm/{id}", get(confirm_page).post(confirm))
         .route("/v1/charges/{id}/dispute", post(dispute))
         .route("/v1/charges/{id}/dispute/close", post(close_dispute))
+        .route("/confirm/{id}/charge", get(show))
         .route("/journal", get(list))
         .route("/transfers", get(transfers))
         .route("/messages", get(messages))
@@ -258,19 +259,8 @@ async fn confirm(
 }
 
 /// Shows the page on which the card's owner confirms a payment, like that of a real bank.
-async fn confirm_page(Path(id): Path<String>) -> Response {
-    let id: String = id.chars().filter(|c| c.is_ascii_alphanumeric() || *c == '_').collect();
-    let page = format!(
-        "<!doctype html><meta charset=utf-8><title>Confirm</title><h1>Your bank asks</h1>\
-         <p>Charge {id}: is it you?</p><button data-yes=true>Yes</button> \
-         <button data-yes=false>No</button><p id=said></p><script>\
-         for (const b of document.querySelectorAll('button')) b.onclick = async () => {{\
-         const a = await fetch('/confirm/{id}', {{method: 'POST',\
-         headers: {{'content-type': 'application/json'}},\
-         body: JSON.stringify({{yes: b.dataset.yes === 'true'}})}});\
-         said.textContent = a.ok ? 'Thank you.' : 'It was decided already.'; }};</script>"
-    );
-    Html(page).into_response()
+async fn confirm_page() -> Html<&'static str> {
+    Html(include_str!("bank.html"))
 }
 
 async fn dispute(State(parts): State<SandboxState>, Path(id): Path<String>) -> Response {

@@ -62,6 +62,18 @@ pub struct Charge {
     /// Number of the journal line with the last change. Readers of lists continue after this
     /// number.
     pub changed: u64,
+    /// Set for a local method, whose type is the token.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub redirect: Option<Redirect>,
+}
+
+/// A payment that its customer confirms on the bank's page.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Redirect {
+    /// True if the money is taken with the confirmation, even after a failure or a cancellation.
+    pub at_once: bool,
+    /// Page to which the bank's page leads back.
+    pub return_url: String,
 }
 
 /// State of a charge.
@@ -115,6 +127,9 @@ pub struct Authorize {
     /// Value of [`MARK_HEADER`].
     #[serde(skip)]
     pub mark: Option<String>,
+    /// Set for a local method, whose type is the token.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub redirect: Option<Redirect>,
 }
 
 /// A transfer to a connected account, and the body of `POST /v1/transfers`.

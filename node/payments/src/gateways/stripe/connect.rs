@@ -10,10 +10,12 @@ use super::requests::{OTHER_REQUEST, StripeReply, escaped};
 use super::{MISSING, Stripe};
 use domain::ids::{PayoutId, RestaurantId};
 use domain::limits::TOKEN_LETTERS;
+use domain::money::Money;
 use domain::payout::TransferAnswer;
 use domain::time::Timestamp;
 use node_process::clock;
 use serde_json::Value;
+use std::collections::BTreeMap;
 
 /// Stripe's error codes for transfers that no later attempt can make.
 const IMPOSSIBLE: [&str; 7] = [
@@ -32,18 +34,77 @@ impl Stripe {
         restaurant_id: RestaurantId,
         changed_at: Option<Timestamp>,
     ) -> Result<String, NoAnswer> {
-        let (tag, restaurant) = (self.tag.text()?, restaurant_id.to_string());
-        let form = [
+        let after = changed_at.map(|at| format!("-{}", at.0)).unwrap_or_default();
+        self.new_account(&restaurant_id.to_string(), &after).await
+    }
+
+    /// Creates an account. Requests of one hour with the same `owner` and `after` give the same
+    /// one.
+    pub(super) async fn new_account(&self, owner: &str, after: &str) -> Result<String, NoAnswer> {
+        let tag = self.tag.text()?;
+        let mut form = vec![
             ("controller[stripe_dashboard][type]", "express"),
             ("controller[fees][payer]", "application"),
             ("controller[losses][payments]", "application"),
             ("capabilities[transfers][requested]", "true"),
-            ("metadata[restaurant_id]", restaurant.as_str()),
+            ("metadata[restaurant_id]", owner),
             (TAG_PARAMETER, tag),
         ];
-        let after = changed_at.map(|at| format!("-{}", at.0)).unwrap_or_default();
-        let key = tagged(Some(tag), format!("{restaurant}-account{after}"));
-        field_of(self.api.change("/v1/accounts", &key, &form).await?, "/id")
+        form.extend(self.country.as_deref().map(|country| ("country", country)));
+        let key =
+            tagged(Some(tag), format!("{owner}-account{after}-{}", clock::now().0 / 3_600_000));
+        let mut made = self.try_account(&key, &form).await;
+        if matches!(&made, Err(NoAnswer::Refused { text, .. }) if text.contains("card_payments")) {
+            form.push(("capabilities[card_payments][requested]", "true"));
+            made = self.try_account(&format!("{key}-cards"), &form).await;
+        }
+        if let Err(NoAnswer::Refused { text, .. }) = &mut made
+            && text.contains("Accounts v1")
+        {
+            text.push_str(" (For fd, switch on \"Accounts v1 support\" in Stripe's settings.)");
+        }
+        made
+    }
+
+    async fn try_account(&self, key: &str, form: &[(&str, &str)]) -> Result<String, NoAnswer> {
+        let reply = self.api.change("/v1/accounts", key, form).await?;
+        // Stripe repeats a refusal for a day, also when its cause is gone.
+        field_of(&reply.object().inspect_err(|_| self.api.next_try(key))?, "/id")
+    }
+
+    /// Reads all connected accounts, a hundred with each request.
+    pub(super) async fn accounts(&self) -> Result<Vec<Value>, NoAnswer> {
+        let (mut all, mut cursor) = (Vec::new(), None);
+        loop {
+            let (page, next) = self.page("/v1/accounts?", cursor.as_deref(), Timestamp(0)).await?;
+            all.extend(page);
+            if next.is_none() || next == cursor {
+                return Ok(all);
+            }
+            cursor = next;
+        }
+    }
+
+    pub(in super::super) async fn account_states(
+        &self,
+    ) -> Result<BTreeMap<String, AccountState>, NoAnswer> {
+        self.accounts().await?.iter().map(|it| Ok((field_of(it, "/id")?, state_of(it)))).collect()
+    }
+
+    pub(in super::super) async fn dashboard_link(&self, account: &str) -> Result<String, NoAnswer> {
+        field_of(&self.api.once(&format!("/v1/accounts/{account}/login_links"), &[]).await?, "/url")
+    }
+
+    pub(in super::super) async fn balance(&self) -> Result<[Money; 2], NoAnswer> {
+        let balance = self.api.get("/v1/balance").await?.ok_or(NoAnswer::Unreadable)?;
+        Ok(["available", "pending"].map(|part| {
+            let rows = balance[part]
+                .as_array()
+                .into_iter()
+                .flatten()
+                .filter(|it| it["currency"] == self.currency.as_str());
+            self.charging.here(rows.filter_map(|it| it["amount"].as_i64()).sum())
+        }))
     }
 
     pub(in super::super) async fn account_state(&self, id: &str) -> Result<AccountState, NoAnswer> {
@@ -51,12 +112,9 @@ impl Stripe {
             return Ok(AccountState::Missing);
         }
         match self.api.get(&format!("/v1/accounts/{id}")).await {
-            Ok(Some(account)) if text(&account, "/capabilities/transfers") == Some("active") => {
-                Ok(AccountState::Ready)
-            }
-            Ok(Some(_)) => Ok(AccountState::Pending),
+            Ok(Some(account)) => Ok(state_of(&account)),
             // Stripe refuses access to the accounts of other platforms, and to those of test mode.
-            Ok(None) | Err(NoAnswer::KeyRefused(403) | NoAnswer::Refused { .. }) => {
+            Ok(None) | Err(NoAnswer::KeyRefused(403, _) | NoAnswer::Refused { .. }) => {
                 Ok(AccountState::Missing)
             }
             Err(silence) => Err(silence),
@@ -75,9 +133,7 @@ impl Stripe {
             ("return_url", done),
             ("refresh_url", again),
         ];
-        // A link works once, so each request has a key of its own.
-        let key = format!("{account}-link-{}", clock::now().0);
-        field_of(self.api.change_with_key("/v1/account_links", &key, &form).await?, "/url")
+        field_of(&self.api.once("/v1/account_links", &form).await?, "/url")
     }
 
     pub(in super::super) async fn transfers(
@@ -120,20 +176,24 @@ impl Stripe {
             Ok(StripeReply::Refused(it)) if IMPOSSIBLE.contains(&&*it.code) => {
                 Ok(TransferAnswer::Impossible(it.code))
             }
+            // Without a code, only the message says what to do.
+            Ok(StripeReply::Refused(it)) if it.code == "invalid_request_error" => {
+                Ok(TransferAnswer::Refused(short(&format!("{}: {}", it.code, it.explanation()))))
+            }
             Ok(StripeReply::Refused(it)) => Ok(TransferAnswer::Refused(short(&it.code))),
             // The key may read transfers, but not make them.
-            Err(NoAnswer::KeyRefused(_)) => Ok(TransferAnswer::Refused("key_refused".to_owned())),
+            Err(NoAnswer::KeyRefused(..)) => Ok(TransferAnswer::Refused("key_refused".to_owned())),
             Err(silence) => Err(silence),
         }
     }
 }
 
-fn field_of(reply: StripeReply, pointer: &str) -> Result<String, NoAnswer> {
-    match reply {
-        StripeReply::Yes(made) => {
-            text(&made, pointer).map(str::to_owned).ok_or(NoAnswer::Unreadable)
-        }
-        StripeReply::Declined(code) => Err(NoAnswer::Refused { status: 402, code }),
-        StripeReply::Refused(refusal) => Err(refusal.into()),
-    }
+pub(super) fn state_of(account: &Value) -> AccountState {
+    let is_ready =
+        account["capabilities"]["transfers"] == "active" && account["payouts_enabled"] != false;
+    if is_ready { AccountState::Ready } else { AccountState::Pending }
+}
+
+pub(super) fn field_of(object: &Value, pointer: &str) -> Result<String, NoAnswer> {
+    text(object, pointer).map(str::to_owned).ok_or(NoAnswer::Unreadable)
 }

@@ -13,6 +13,8 @@ use serde_json::Value;
 
 /// Prefix of the address for confirming a payment in apps that use Stripe's own library.
 const APP: &str = "stripe:";
+/// Stands for the address if the customer confirms in the app of their bank.
+const BANK_APP: &str = "bank-app:";
 
 /// Settings for converting Stripe's objects.
 #[derive(Clone, Copy, Debug)]
@@ -49,7 +51,12 @@ pub(super) fn furthest(intents: Vec<Value>) -> Option<Value> {
 /// Address at which the customer confirms a payment: a page of their bank, or a text with the
 /// client secret for an app with Stripe's own library. Only the customer may see it.
 pub(super) fn secret_url(intent: &Value) -> Option<String> {
-    let page = text(intent, "/next_action/redirect_to_url/url").map(str::to_owned);
+    let kind = text(intent, "/next_action/type").unwrap_or("redirect_to_url");
+    if kind == "blik_authorize" || kind.ends_with("await_authorization") {
+        return Some(BANK_APP.to_owned());
+    }
+    let action = &intent["next_action"][kind];
+    let page = text(action, "/url").or(text(action, "/hosted_instructions_url")).map(str::to_owned);
     page.or_else(|| Some(format!("{APP}{}", text(intent, "/client_secret")?)))
 }
 
@@ -144,6 +151,7 @@ impl StripeConverter {
             refunded: refunded.map_or(Money::ZERO, |amount| self.charging.here(amount)),
             refunds: Vec::new(),
             dispute: None,
+            at_once: intent["capture_method"] == "automatic",
             created_at: Timestamp(intent["created"].as_i64()? * 1_000),
         })
     }

@@ -141,7 +141,7 @@ impl Stripe {
             StripeReply::Yes(customer) => {
                 text(&customer, "/id").map(str::to_owned).ok_or(NoAnswer::Unreadable)
             }
-            StripeReply::Declined(code) => Err(NoAnswer::Refused { status: 402, code }),
+            StripeReply::Declined(code) => Err(NoAnswer::refused(402, &code)),
             StripeReply::Refused(refusal) => Err(refusal.into()),
         }
     }

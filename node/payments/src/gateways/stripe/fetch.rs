@@ -128,7 +128,7 @@ impl Stripe {
 
     /// Reads one page of objects that were created since a moment, and the cursor of the next page.
     /// Stripe sorts from newest to oldest, so the list ends at the first page that is too old.
-    async fn page(
+    pub(super) async fn page(
         &self,
         list: &str,
         cursor: Option<&str>,

@@ -3,7 +3,7 @@
 use super::super::{GatewayResponse, NoAnswer, read_response};
 use super::Stripe;
 use super::convert::text;
-use super::requests::escaped;
+use super::requests::{escaped, quoted};
 use reqwest::{Method, RequestBuilder};
 use std::error::Error;
 
@@ -15,8 +15,7 @@ const PERMISSIONS: [(Method, &str); 5] = [
     (Method::POST, "/v1/payment_methods/pm_0"),
     (Method::GET, "/v1/disputes?limit=1"),
 ];
-/// Maximum length of Stripe's reason.
-const REASON_LETTERS: usize = 400;
+
 /// Length after its mode from which a key begins with the id of its account.
 const LONG_KEY: usize = 90;
 /// Length of an account's id without `acct_`.
@@ -34,13 +33,13 @@ impl Stripe {
                  the same page of Stripe"
                 .to_owned());
         }
-        let listed = send(api.request(Method::GET, "/v1/payment_intents?limit=1").await).await?;
+        let listed = api.send(Method::GET, "/v1/payment_intents?limit=1", &[], send).await?;
         if !listed.body.as_ref().is_some_and(|list| list["data"].is_array()) {
             return Err(reason(&listed));
         }
         if api.key.starts_with("rk_") {
             for (method, path) in PERMISSIONS {
-                let answer = send(api.request(method, path).await.body("")).await?;
+                let answer = api.send(method, path, &[], |it| send(it.body(""))).await?;
                 if answer.status == 403 {
                     return Err(reason(&answer));
                 }
@@ -99,10 +98,7 @@ fn reason(GatewayResponse { status, body, .. }: &GatewayResponse) -> String {
     let Some(message) = body.as_ref().and_then(|body| text(body, "/error/message")) else {
         return format!("the answer ({status}) is not one of Stripe's API: check the address");
     };
-    let words = message.split_whitespace();
-    let words = words.map(|it| if it.contains("sk_") || it.contains("rk_") { "…" } else { it });
-    let said: String = Vec::from_iter(words).join(" ").chars().take(REASON_LETTERS).collect();
-    format!("Stripe answers {status}: {said}")
+    format!("Stripe answers {status}: {}", quoted(message))
 }
 
 #[cfg(test)]

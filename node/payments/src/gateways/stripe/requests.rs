@@ -18,17 +18,32 @@ use quick_cache::sync::Cache;
 use reqwest::{Method, RequestBuilder};
 use serde_json::Value;
 use std::collections::BTreeMap;
+use std::hash::{BuildHasher, RandomState};
 use std::sync::Arc;
+use std::time::Duration;
+use tokio::sync::Semaphore;
+use tokio::time::Instant;
 
 /// Version of Stripe's API that this client is written for, independent of the Stripe account's
 /// setting. The oldest version with events for prevented disputes.
 const VERSION: &str = "2025-08-27.basil";
+/// Version for local methods, of which the older one lacks some, and for reading payment intents.
+/// Cards keep the older one, because an older node may repeat their request.
+const METHODS_VERSION: &str = "2026-12-16.endive";
+/// Parameter that only that version has.
+pub(super) const METHOD_TYPE: &str = "allowed_payment_method_types[0]";
+/// Most open requests at the standard rate. Stripe publishes no figure; users report about 50.
+const OPEN_REQUESTS: u32 = 40;
+/// Time after the last change from which the account counts as quiet.
+const QUIET_AFTER: Duration = Duration::from_secs(30 * 60);
+/// Maximum length of Stripe's explanation.
+const REASON_LETTERS: usize = 1_000;
 /// Stripe's standard limit for all requests of a live account, per second.
 const ACCOUNT_PER_S: u32 = 100;
 /// Stripe's standard limit for the requests to one endpoint, per second.
 const ENDPOINT_PER_S: u32 = 25;
-/// Stripe's limit for searches, per second.
-const SEARCH_PER_S: u32 = 20;
+/// Searches per second. Stripe allows 20, and other nodes search now and then.
+const SEARCH_PER_S: u32 = 18;
 /// Stripe's error type for an idempotency key that was already used with a different request.
 pub(super) const OTHER_REQUEST: &str = "idempotency_error";
 /// Maximum number of requests for which the number of the next attempt is stored.
@@ -42,6 +57,9 @@ pub(super) struct Api {
     /// Limit of all requests together.
     pace: RateLimiter,
     endpoint_per_s: u32,
+    open: Semaphore,
+    /// Time of the last request that changes something, or else of the start.
+    changed_at: Mutex<Instant>,
     /// Limits of the endpoints, by the names from [`endpoint`].
     endpoints: Mutex<BTreeMap<String, Arc<RateLimiter>>>,
     /// Number of the next attempt for each request, by its idempotency key. Missing if no attempt
@@ -72,6 +90,16 @@ pub(super) struct Refusal {
     message: String,
 }
 
+impl StripeReply {
+    pub(super) fn object(self) -> Result<Value, NoAnswer> {
+        match self {
+            Self::Yes(made) => Ok(made),
+            Self::Declined(code) => Err(NoAnswer::refused(402, &code)),
+            Self::Refused(refusal) => Err(refusal.into()),
+        }
+    }
+}
+
 impl Refusal {
     fn read(status: u16, body: Option<&Value>) -> Self {
         let said = |name: &str| {
@@ -81,6 +109,19 @@ impl Refusal {
         let code = [said("code"), said("type")].into_iter().find(|word| !word.is_empty());
         let code = code.unwrap_or_else(|| "unknown".to_owned());
         Self { status, code, param: said("param"), message: said("message") }
+    }
+
+    pub(super) fn is_about_the_payer(&self) -> bool {
+        self.param.contains("billing_details") || self.param.ends_with("[code]")
+    }
+
+    /// Stripe's message for operators. One about a payer's details may quote them, and is left out.
+    pub(super) fn explanation(&self) -> String {
+        if self.is_about_the_payer() {
+            format!("check {}", self.param)
+        } else {
+            quoted(&self.message)
+        }
     }
 
     /// Whether Stripe rejected the request because of this parameter.
@@ -101,7 +142,11 @@ impl From<Refusal> for NoAnswer {
         match refusal.code == OTHER_REQUEST {
             // The next attempt has a new key.
             true => Self::Undecided,
-            false => Self::Refused { status: refusal.status, code: refusal.code },
+            false => Self::Refused {
+                status: refusal.status,
+                text: refusal.explanation(),
+                code: refusal.code,
+            },
         }
     }
 }
@@ -121,14 +166,17 @@ impl Api {
             pace: RateLimiter::new(per_s.unwrap_or(ACCOUNT_PER_S)),
             endpoint_per_s: endpoint_per_s.unwrap_or(ENDPOINT_PER_S),
             endpoints: Mutex::default(),
+            open: Semaphore::new(
+                (per_s.unwrap_or(0).max(ACCOUNT_PER_S) * OPEN_REQUESTS / ACCOUNT_PER_S) as usize,
+            ),
+            changed_at: Mutex::new(Instant::now()),
             tries: Cache::new(USED_UP),
         })
     }
 
     /// Reads an object. `None` if it does not exist.
     pub(super) async fn get(&self, path: &str) -> Result<Option<Value>, NoAnswer> {
-        let GatewayResponse { status, body, .. } =
-            fetch(self.request(Method::GET, path).await).await?;
+        let GatewayResponse { status, body, .. } = self.send(Method::GET, path, &[], fetch).await?;
         match status {
             200 => Ok(Some(body.ok_or(NoAnswer::Unreadable)?)),
             404 => Ok(None),
@@ -139,7 +187,7 @@ impl Api {
     /// Deletes an object. Succeeds if it does not exist.
     pub(super) async fn delete(&self, path: &str) -> Result<(), NoAnswer> {
         let GatewayResponse { status, body, .. } =
-            fetch(self.request(Method::DELETE, path).await).await?;
+            self.send(Method::DELETE, path, &[], fetch).await?;
         match status {
             200 | 404 => Ok(()),
             _ => Err(no_answer(status, body.as_ref())),
@@ -183,9 +231,22 @@ impl Api {
         key: &str,
         form: &[(&str, &str)],
     ) -> Result<GatewayResponse, NoAnswer> {
-        let request = self.request(Method::POST, path).await.header("idempotency-key", key);
-        let request = request.header("content-type", "application/x-www-form-urlencoded");
-        fetch(request.body(form_text(form))).await
+        *self.changed_at.lock() = Instant::now();
+        self.send(Method::POST, path, form, |request| {
+            let request = request.header("content-type", "application/x-www-form-urlencoded");
+            fetch(request.header("idempotency-key", key).body(form_text(form)))
+        })
+        .await
+    }
+
+    /// Sends a change that is never repeated, and returns the object.
+    pub(super) async fn once(&self, path: &str, form: &[(&str, &str)]) -> Result<Value, NoAnswer> {
+        let key = format!("once-{:x}", RandomState::new().hash_one(path));
+        self.change_with_key(path, &key, form).await?.object()
+    }
+
+    pub(super) fn is_quiet(&self) -> bool {
+        self.changed_at.lock().elapsed() > QUIET_AFTER
     }
 
     /// Whether an earlier attempt ended with an error. The caller must then find out whether it
@@ -209,15 +270,25 @@ impl Api {
         }
     }
 
-    /// Waits until the rate limits allow a request, and begins to build it.
-    pub(super) async fn request(&self, method: Method, path: &str) -> RequestBuilder {
+    /// Waits until the rate limits allow a request, and lets `finish` send it.
+    pub(super) async fn send<F: Future>(
+        &self,
+        method: Method,
+        path: &str,
+        form: &[(&str, &str)],
+        finish: impl FnOnce(RequestBuilder) -> F,
+    ) -> F::Output {
         let name = endpoint(&method, path);
         let most = if name.ends_with("/search") { SEARCH_PER_S } else { u32::MAX };
         let new = || Arc::new(RateLimiter::new(self.endpoint_per_s.min(most)));
         let own = Arc::clone(self.endpoints.lock().entry(name).or_insert_with(new));
-        own.turn(self.pace.turn(async {})).await;
+        let mut _open = None;
+        own.turn(self.pace.turn(async { _open = self.open.acquire().await.ok() })).await;
+        let is_new = form.iter().any(|(name, _)| *name == METHOD_TYPE)
+            || (method == Method::GET && path.starts_with("/v1/payment_intents"));
+        let version = if is_new { METHODS_VERSION } else { VERSION };
         let request = self.http.request(method, format!("{}{path}", self.url));
-        request.bearer_auth(&self.key).header("stripe-version", VERSION)
+        finish(request.bearer_auth(&self.key).header("stripe-version", version)).await
     }
 }
 
@@ -259,7 +330,7 @@ fn reply(GatewayResponse { status, body, .. }: GatewayResponse) -> Result<Stripe
 
 fn no_answer(status: u16, body: Option<&Value>) -> NoAnswer {
     match status {
-        401 | 403 => NoAnswer::KeyRefused(status),
+        401 | 403 => NoAnswer::KeyRefused(status, Refusal::read(status, body).explanation()),
         400..=408 => Refusal::read(status, body).into(),
         _ => NoAnswer::Status(status),
     }
@@ -271,6 +342,13 @@ fn decline(body: Option<&Value>) -> String {
     let error = body.map_or(&Value::Null, |body| &body["error"]);
     let word = ["decline_code", "code"].into_iter().find_map(|name| error[name].as_str());
     word.unwrap_or("declined").to_owned()
+}
+
+/// Returns a message of Stripe without the parts of secrets that it may contain.
+pub(super) fn quoted(message: &str) -> String {
+    let is_secret = |word: &str| ["sk_", "rk_", "_secret_"].iter().any(|it| word.contains(it));
+    let words = message.split_whitespace().map(|it| if is_secret(it) { "…" } else { it });
+    Vec::from_iter(words).join(" ").chars().take(REASON_LETTERS).collect()
 }
 
 /// Encodes names and values as `application/x-www-form-urlencoded`.
@@ -349,7 +427,8 @@ mod tests {
         let ours = read(json!({"type": "invalid_request_error", "code": "parameter_unknown",
             "param": "payment_method_type", "message": "Received unknown parameter"}));
         assert!(!ours.is_about_the_card());
-        let expected = NoAnswer::Refused { status: 400, code: "parameter_unknown".to_owned() };
+        let (code, text) = ("parameter_unknown".into(), "Received unknown parameter".into());
+        let expected = NoAnswer::Refused { status: 400, code, text };
         assert_eq!(NoAnswer::from(ours), expected);
         assert_eq!(Refusal::read(404, None).code, "unknown");
     }
@@ -365,6 +444,35 @@ mod tests {
         ] {
             assert_eq!(endpoint(&method, path), name);
         }
+    }
+
+    #[tokio::test]
+    async fn account_is_quiet_until_the_next_change() {
+        let api = Api::new("http://127.0.0.1:1", String::new(), None, None).unwrap();
+        assert!(!api.is_quiet());
+        *api.changed_at.lock() -= QUIET_AFTER;
+        api.get("/v1/balance").await.unwrap_err();
+        assert!(api.is_quiet());
+        api.once("/v1/refunds", &[]).await.unwrap_err();
+        assert!(!api.is_quiet());
+    }
+
+    #[tokio::test]
+    async fn at_most_forty_requests_are_open() {
+        let api = Api::new("http://127.0.0.1:1", String::new(), None, Some(100)).unwrap();
+        let (sent, mut count) = tokio::sync::watch::channel(0);
+        let hang = |_| {
+            sent.send_modify(|it| *it += 1);
+            std::future::pending::<()>()
+        };
+        let rush = (0..60).map(|_| api.send(Method::GET, "/v1/balance", &[], hang));
+        let mut rush = Box::pin(futures_util::future::join_all(rush));
+        tokio::select! {
+                    _ = &mut rush => {}
+                    _ = count.wait_for(|&it| it >= 40) => {}
+        }
+        tokio::time::timeout(Duration::from_millis(300), rush).await.unwrap_err();
+        assert_eq!(*sent.borrow(), 40);
     }
 
     #[test]
