@@ -1,4 +1,5 @@
-//! Simulated customers who pay by card. Each takes one order from placement to its end: picked up,
+//! Simulated customers who pay by card, or at once on their bank's page.
+//! Each takes one order from placement to its end: picked up,
 //! cancelled early or late, rejected by the kitchen, paid with a second card, confirmed with the
 //! bank or not, refunded, tipped. Each request is sent one to five times, to different nodes, and
 //! retried until it gets a definite answer.
@@ -50,6 +51,10 @@ pub enum OrderCourse {
     CalledOffLate,
     /// Rejected by the kitchen.
     TurnedAway,
+    /// Paid by card, after which the page of an abandoned payment at once pays too.
+    PaidTwice,
+    /// Cancelled, after which the page of its payment at once still pays.
+    PaidTooLate,
 }
 
 /// Courses that an order can take. The common ones are repeated, so that they are chosen more
@@ -100,6 +105,8 @@ struct Buyer<'m> {
     random: Random,
     customer: String,
     key: String,
+    /// True if the order is paid by a method that charges at once.
+    at_once: bool,
 }
 
 impl Market {
@@ -110,6 +117,8 @@ impl Market {
     pub async fn buy(&self, name: &str, mut random: Random) -> Result<()> {
         let plan = match random.below(20) {
             0 => OrderCourse::Abandoned,
+            1 => OrderCourse::PaidTwice,
+            2 => OrderCourse::PaidTooLate,
             _ => PLANS[random.below(PLANS.len())],
         };
         let bought = self.order(&format!("b{name}"), plan, random).await;
@@ -123,7 +132,8 @@ impl Market {
     pub async fn order(&self, key: &str, plan: OrderCourse, mut random: Random) -> Result<String> {
         let people = &self.shop.customers;
         let customer = people[random.below(people.len())].clone();
-        let mut buyer = Buyer { market: self, random, customer, key: key.to_owned() };
+        let at_once = self.scene.is_some() && random.below(3) == 0;
+        let mut buyer = Buyer { at_once, market: self, random, customer, key: key.to_owned() };
         buyer.live(plan).await
     }
 }
@@ -163,8 +173,9 @@ impl Market {
 }
 
 impl Buyer<'_> {
-    async fn live(&mut self, plan: OrderCourse) -> Result<String> {
+    async fn place(&mut self, plan: OrderCourse) -> Result<String> {
         let token = match plan {
+            OrderCourse::PaidTwice | OrderCourse::PaidTooLate => "",
             OrderCourse::SecondCard | OrderCourse::Declined => "tok_declined",
             OrderCourse::Confirmed | OrderCourse::NotConfirmed => "tok_3ds",
             OrderCourse::FetchedLate => "tok_late",
@@ -178,11 +189,56 @@ impl Buyer<'_> {
         };
         let mut meal = self.market.shop.meal(&self.key, false, &mut self.random);
         meal["payment"] = json!({"method": "card", "token": token});
+        self.at_once = token.is_empty() || (self.at_once && token == "tok_visa");
+        if self.at_once {
+            let on = Request::put(
+                "/v1/admin/payment-methods/ideal",
+                &self.market.shop.operator,
+                json!({"is_on": true}),
+            );
+            self.until_done(&on).await?;
+            meal["payment"] = json!({"method": "wallet", "type": "ideal"});
+        }
         meal["fulfilment"] = json!("pickup");
         meal.as_object_mut().context("a meal is an object")?.remove("address");
         let placed = self.post("place", None, "/v1/order", "place", meal).await?;
         let id = placed["order_id"].as_str().context("an order has an id")?.to_owned();
+        if self.at_once && !token.is_empty() && !matches!(plan, OrderCourse::Abandoned) {
+            self.confirm(&id, true).await?;
+        }
+        Ok(id)
+    }
+
+    async fn until_done(&mut self, request: &Request) -> Result<()> {
+        let mut looks = Poller::begin();
+        loop {
+            looks.next("switching a method on").await?;
+            let (_, url) = self.market.door(&mut self.random);
+            if let HttpOutcome::Done { .. } = self.market.asker.send(&url, request).await {
+                return Ok(());
+            }
+        }
+    }
+
+    async fn live(&mut self, plan: OrderCourse) -> Result<String> {
+        let id = self.place(plan).await?;
         match plan {
+            OrderCourse::PaidTwice | OrderCourse::PaidTooLate => {
+                let page = self.bank_page(&id).await?;
+                if matches!(plan, OrderCourse::PaidTwice) {
+                    self.pay_again(&id).await?;
+                } else {
+                    self.call_off(&id).await?;
+                }
+                self.answer_bank(&page, true).await?;
+                if matches!(plan, OrderCourse::PaidTwice) {
+                    self.fetch(&id).await?;
+                }
+                self.order_shows(&id, "the late payment", |order| {
+                    order["payments"][0]["state"] == "captured"
+                })
+                .await?;
+            }
             OrderCourse::Fetched | OrderCourse::FetchedLate => self.fetch(&id).await?,
             OrderCourse::Refunded => {
                 self.fetch(&id).await?;
@@ -278,14 +334,22 @@ impl Buyer<'_> {
 
     /// Confirms or declines the payment on the bank's page that the customer is sent to.
     async fn confirm(&mut self, id: &str, yes: bool) -> Result<()> {
+        let page = self.bank_page(id).await?;
+        self.answer_bank(&page, yes).await
+    }
+
+    async fn bank_page(&mut self, id: &str) -> Result<String> {
         let order = self.order_is(id, "payment_state", "action_required").await?;
         let page = order.pointer("/payments/0/action_url").and_then(Value::as_str);
-        let url = page.context("there is a page to confirm at")?.to_owned();
+        Ok(page.context("there is a page to confirm at")?.to_owned())
+    }
+
+    async fn answer_bank(&self, url: &str, yes: bool) -> Result<()> {
         let mut looks = Poller::begin();
         loop {
             looks.next("the bank's page").await?;
             let answer = Request::say("", "", json!({"yes": yes}));
-            match self.market.asker.send(&url, &answer).await {
+            match self.market.asker.send(url, &answer).await {
                 HttpOutcome::Done { .. } => return Ok(()),
                 // An earlier attempt succeeded, but its answer was lost.
                 HttpOutcome::Unknown(why) if why == "status 409" => return Ok(()),

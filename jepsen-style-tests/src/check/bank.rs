@@ -96,6 +96,10 @@ fn ended_so(id: &str, order: &Value) -> EndedOrder {
     let taken = tips.into_iter().filter(|tip| tip["state"] == "captured");
     EndedOrder {
         order_id: id.to_owned(),
+        unowed: own
+            .iter()
+            .filter_map(|it| Some((name(it)?, amount(it, "/unowed/amount")?)))
+            .collect(),
         attempts: own.into_iter().filter_map(name).collect(),
         owed: if by_cash(order) { 0 } else { owed },
         refunded,

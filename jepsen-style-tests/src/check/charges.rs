@@ -18,6 +18,9 @@ pub struct EndedOrder {
     pub refunded: i64,
     /// Captured tips: payment id and amount.
     pub tips: Vec<(String, i64)>,
+    /// Part of `refunded` that went back because it was charged at once and not owed, by payment
+    /// id.
+    pub unowed: BTreeMap<String, i64>,
 }
 
 /// A violated invariant.
@@ -103,7 +106,11 @@ pub fn check(orders: &[EndedOrder], journal: &[Charge]) -> Vec<Violation> {
         let attempts = order.attempts.iter();
         let charges: Vec<_> =
             attempts.filter_map(|id| by_payment.remove(id.as_str())).flatten().collect();
-        let taken: Vec<_> = charges.iter().map(|c| c.captured).filter(|taken| *taken > 0).collect();
+        // Only money that the gateway has really returned may have been taken beyond the debt.
+        let returned =
+            |c: &Charge| order.unowed.get(&c.reference).map_or(0, |it| c.refunded().min(*it));
+        let taken: Vec<_> =
+            charges.iter().map(|c| c.captured - returned(c)).filter(|taken| *taken > 0).collect();
         let once = match order.owed {
             0 => taken.is_empty(),
             owed => taken == [owed],
@@ -152,7 +159,14 @@ mod tests {
 
     fn order(id: &str, owed: i64, refunded: i64) -> EndedOrder {
         let attempts = vec![format!("{id}-1"), format!("{id}-2")];
-        EndedOrder { order_id: id.to_owned(), attempts, owed, refunded, tips: Vec::new() }
+        EndedOrder {
+            unowed: Default::default(),
+            order_id: id.to_owned(),
+            attempts,
+            owed,
+            refunded,
+            tips: Vec::new(),
+        }
     }
 
     fn charge(reference: &str, state: &str, captured: i64, back: &[(i64, bool)]) -> Charge {

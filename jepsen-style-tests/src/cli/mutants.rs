@@ -87,7 +87,7 @@ fn hunting_ground(mutant: Mutant) -> Option<MutantTrigger> {
         Mutant::ForgetfulSnapshot => (Workload::Orders, FaultKind::Membership, Some("Wipe")),
         Mutant::RefundTwice => (Workload::Money, FaultKind::Gateway, Some("AnswersLost")),
         Mutant::TransferTwice => (Workload::Money, FaultKind::Gateway, Some("AnswersLost")),
-        Mutant::RunUnchecked => (Workload::Money, FaultKind::Kill, None),
+        Mutant::RunUnchecked | Mutant::LatePaymentKept => (Workload::Money, FaultKind::Kill, None),
         Mutant::FeedSkips => (Workload::Feed, FaultKind::Kill, None),
         Mutant::LocalClock => (Workload::Register, FaultKind::Kill, None),
         Mutant::DoubleAssignment | Mutant::StockUnchecked | Mutant::KeyIgnored => {
