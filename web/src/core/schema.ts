@@ -114,6 +114,7 @@ export type Archive = {
   sessions?: Session[];
   shift_until?: Time | null;
   signed_up_at: Time;
+  tax_details?: TaxDetails | null;
   vouchers?: Voucher[];
 };
 export type ArchivePart = {
@@ -279,10 +280,12 @@ export type BankAccountRequest = {
   bic?: string | null;
   holder: string;
   iban: string;
+  initiator_id?: string | null;
 };
 export type BankAccountView = {
   holder: string;
   iban: string;
+  initiator_id?: string | null;
 };
 export type BasketLine = {
   dish_id: string;
@@ -475,6 +478,7 @@ export type CityMap = {
 };
 export type CityPayment = {
   gateway: GatewayName;
+  methods?: WayToPay[];
   no_cash?: boolean;
   public_key?: string | null;
 };
@@ -678,6 +682,7 @@ export type ConfirmStepRequest = {
 };
 export type ConnectLink = {
   account: PayoutAccount;
+  dashboard_url?: string | null;
   url?: string | null;
 };
 export type ContactCard = {
@@ -1701,6 +1706,10 @@ export type EventData = {
     order_id: string;
     payment_id: string;
   };
+  "payout.account_restricted"?: {
+    is_restricted: boolean;
+    restaurant_id: string;
+  };
   "payout.adjusted"?: {
     amount: number;
     booking_id: string;
@@ -1752,6 +1761,9 @@ export type EventData = {
     amount: number;
     booking_id: string;
     restaurant_id: string;
+  };
+  "payout.tax_details_set"?: {
+    version: number;
   };
   "payout.tax_paid"?: {
     amount: number;
@@ -1925,7 +1937,7 @@ export type EventPage = {
   next: string;
   oldest: string;
 };
-export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied" | "payout.uncollected_decided" | "account.login_changed" | "order.changed" | "order.ticket_changed" | "order.addition_answered" | "order.ready_undone" | "order.corrected" | "order.message_sent" | "order.receipt_reissued" | "city.disruption_changed" | "coupon.given" | "payout.adjusted" | "payment.difference_settled" | "account.guest_entered" | "order.own_delivery_overdue" | "payout.shop_paid";
+export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.account_restricted" | "payout.tax_details_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied" | "payout.uncollected_decided" | "account.login_changed" | "order.changed" | "order.ticket_changed" | "order.addition_answered" | "order.ready_undone" | "order.corrected" | "order.message_sent" | "order.receipt_reissued" | "city.disruption_changed" | "coupon.given" | "payout.adjusted" | "payment.difference_settled" | "account.guest_entered" | "order.own_delivery_overdue" | "payout.shop_paid";
 export type Evidence = {
   contacts: number;
   delivery_id?: string | null;
@@ -2039,6 +2051,7 @@ export type FileRemark = {
 };
 export type FileRequest = {
   again?: boolean;
+  execution_date?: string | null;
 };
 export type FileSize = {
   allergens?: Allergen[];
@@ -2075,6 +2088,12 @@ export type FraudRulesMode = "shadow" | "enforce";
 export type FraudSignal = "account_orders_hour" | "account_orders_day" | "account_orders_week" | "device_orders_hour" | "device_orders_day" | "card_orders_hour" | "card_orders_day" | "address_orders_hour" | "address_orders_day" | "device_accounts" | "card_accounts" | "address_accounts" | "new_account_total" | "coupon_by_others" | "declines_hour" | "declines_day" | "refund_permille" | "claim_permille" | "total_percent_of_median" | "refused_on_the_way" | "same_courier_week" | "shares_device_with_courier" | "like_banned" | "throwaway_mail" | "no_device" | "impossible_ride_permille";
 export type FraudUnreviewed = "cancel" | "release";
 export type Fulfilment = "delivery" | "pickup";
+export type GatewayFunds = {
+  available: Money;
+  covered_through?: string | null;
+  needed: Money;
+  pending: Money;
+};
 export type GatewayName = "embedded" | "sandbox" | "stripe" | "none";
 export type GatewayRefund = {
   amount: Money;
@@ -2421,6 +2440,7 @@ export type MessageRequest = {
   text?: string | null;
   to: MessageParty;
 };
+export type MethodFlow = "card" | "hold" | "at_once";
 export type Misfit = "too_large" | "too_far" | "no_room";
 export type Mode = "open" | "busy" | "paused";
 export type ModerateReviewRequest = {
@@ -3005,6 +3025,7 @@ export type PaperKind = "receipt" | "credit_note" | "commission_invoice" | "stat
 export type PaperRow = {
   corrects?: string | null;
   date: string;
+  has_xml?: boolean;
   issued_at: Time;
   issuer: string;
   issuer_address?: string | null;
@@ -3040,10 +3061,20 @@ export type PasswordRequest = {
 };
 export type PayeeFlag = "new_account" | "new_owner" | "unconfirmed_contact";
 export type Payer = "platform" | "restaurant";
+export type PayerDetails = {
+  code?: string | null;
+  email?: string | null;
+  name?: string | null;
+  phone?: string | null;
+};
+export type PayerField = "name" | "email" | "phone" | "code";
 export type Payment = {
   method: PaymentMethod;
+  payer?: PayerDetails | null;
+  return_url?: string | null;
   save_card?: boolean | null;
   token?: string | null;
+  type?: string | null;
 };
 export type PaymentCase = {
   ours: Attempt;
@@ -3059,16 +3090,36 @@ export type PaymentMethodRequest = {
   method: PaymentMethod;
   token: string;
 };
+export type PaymentOutcome = "waiting" | "paid" | "failed" | "returned";
+export type PaymentResult = {
+  amount: Money;
+  number: string;
+  order_id: string;
+  order_state: OrderState;
+  restaurant_name: string;
+  result: PaymentOutcome;
+};
 export type PaymentShown = {
   action_url?: string | null;
   amount: Money;
+  at_once?: boolean;
   created_at: Time;
   decline?: string | null;
+  method_name?: string | null;
   payment_id: string;
   state: PaymentState;
   tip_for?: TipFor | null;
+  unowed?: Money | null;
 };
 export type PaymentState = "none" | "cash_due" | "cash_collected" | "authorizing" | "action_required" | "failed" | "authorized" | "capturing" | "captured" | "voiding" | "voided" | "disputed" | "lost";
+export type PaymentTrial = {
+  steps: PaymentTrialStep[];
+};
+export type PaymentTrialStep = {
+  detail: string;
+  result: TrialOutcome;
+  step: TrialStep;
+};
 export type PayoutAccount = {
   bank?: BankAccountView | null;
   can_connect: boolean;
@@ -3077,11 +3128,12 @@ export type PayoutAccount = {
   connect_ready?: boolean | null;
   has_own_commission: boolean;
   held_until?: Time | null;
+  is_restricted?: boolean;
   owner: string;
   uncollected?: Money | null;
   way?: PayoutWay | null;
 };
-export type PayoutObstacle = "no_account" | "on_hold" | "no_company_account" | "not_euro" | "own_matter" | "negative" | "run_full" | "uncollected";
+export type PayoutObstacle = "no_account" | "on_hold" | "no_company_account" | "not_euro" | "own_matter" | "negative" | "run_full" | "uncollected" | "restricted";
 export type PayoutRequest = {
   amount: number;
   payee: string;
@@ -3813,6 +3865,8 @@ export type RulesTried = {
 };
 export type RunPreview = {
   follows_restore: boolean;
+  gateway?: GatewayFunds | null;
+  gateway_problem?: string | null;
   lines: PreviewLine[];
   through: string;
   total: Money;
@@ -3830,6 +3884,7 @@ export type RunView = {
   count: number;
   downloaded_at?: Time | null;
   downloads: number;
+  execution_date?: string | null;
   failed: number;
   follows_restore?: boolean;
   has_file: boolean;
@@ -3839,6 +3894,7 @@ export type RunView = {
   made_by: string;
   open: number;
   payouts: PayoutShown[];
+  proposed_date?: string | null;
   reason: string;
   run_id: string;
   through: string;
@@ -3905,6 +3961,12 @@ export type SearchWeights = {
   two_typos_millionths: number;
 };
 export type Seller = "platform" | "restaurant";
+export type SellerDetails = {
+  details?: TaxDetails | null;
+  employed_from?: string | null;
+  employed_until?: string | null;
+  is_employed?: boolean | null;
+};
 export type Selling = {
   cash: boolean;
   commission_class?: string | null;
@@ -4221,6 +4283,15 @@ export type Tab = {
   charged_orders: number;
   debt: Money;
 };
+export type TaxDetails = {
+  address: string;
+  birth_date?: string | null;
+  country: string;
+  name: string;
+  postcode?: string | null;
+  register_number?: string | null;
+  tax_number: string;
+};
 export type TaxLine = {
   base: Money;
   class: string;
@@ -4332,6 +4403,8 @@ export type TravelTable = NavFacts & {
   durations: (number[])[];
   sources: NavWaypoint[];
 };
+export type TrialOutcome = "passed" | "failed" | "skipped" | "waits";
+export type TrialStep = "hold" | "capture" | "refund" | "webhook" | "account" | "transfer";
 export type TwilioUse = {
   countries: string[];
   daily_limit: number;
@@ -4453,6 +4526,22 @@ export type WaitingPlace = {
   until: Time;
 };
 export type WaitsFor = "courier" | "signal";
+export type WayToPay = {
+  flow: MethodFlow;
+  is_on: boolean;
+  name: string;
+  needs: PayerField[];
+  type: string;
+};
+export type WayToPayRequest = {
+  flow?: MethodFlow | null;
+  is_on: boolean;
+  name?: string | null;
+  needs?: PayerField[] | null;
+};
+export type WaysToPay = {
+  methods: WayToPay[];
+};
 export type Webhook = {
   cursor: string;
   delivered: number;
@@ -4582,6 +4671,13 @@ export type Routes = {
     headers: None;
     body: VoucherRequest;
     answer: Vouchers;
+  };
+  "GET /v1/admin/accountant": {
+    path: None;
+    query: { from?: string; to?: string };
+    headers: None;
+    body: undefined;
+    answer: Blob;
   };
   "GET /v1/admin/accounts": {
     path: None;
@@ -5269,12 +5365,33 @@ export type Routes = {
     body: undefined;
     answer: Page_PaperRow;
   };
+  "GET /v1/admin/payment-methods": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: WaysToPay;
+  };
+  "PUT /v1/admin/payment-methods/{type}": {
+    path: { type: string };
+    query: None;
+    headers: None;
+    body: WayToPayRequest;
+    answer: WaysToPay;
+  };
   "POST /v1/admin/payments/reconcile": {
     path: None;
     query: None;
     headers: None;
     body: ReconcileRequest;
     answer: ReconcileReport;
+  };
+  "POST /v1/admin/payments/trial": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: PaymentTrial;
   };
   "GET /v1/admin/payments/unsettled": {
     path: None;
@@ -5632,6 +5749,13 @@ export type Routes = {
     headers: None;
     body: FactorRequirement;
     answer: FactorRequirement;
+  };
+  "GET /v1/admin/seller-report": {
+    path: None;
+    query: { year?: number };
+    headers: None;
+    body: undefined;
+    answer: string;
   };
   "GET /v1/admin/selling": {
     path: None;
@@ -6620,12 +6744,26 @@ export type Routes = {
     body: undefined;
     answer: Blob;
   };
+  "GET /v1/papers/{id}/xml": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Blob;
+  };
   "POST /v1/password/reset": {
     path: None;
     query: None;
     headers: None;
     body: ResetRequest;
     answer: LoginAnswer;
+  };
+  "GET /v1/payment-results/{payment_id}/{proof}": {
+    path: { payment_id: string; proof: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: PaymentResult;
   };
   "GET /v1/places": {
     path: None;
@@ -7214,6 +7352,20 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: SearchAnswer;
+  };
+  "GET /v1/sellers/{id}/tax-details": {
+    path: { id: string };
+    query: { former?: boolean };
+    headers: None;
+    body: undefined;
+    answer: SellerDetails;
+  };
+  "PUT /v1/sellers/{id}/tax-details": {
+    path: { id: string };
+    query: { former?: boolean };
+    headers: None;
+    body: SellerDetails;
+    answer: SellerDetails;
   };
   "POST /v1/signup": {
     path: None;

@@ -68,6 +68,7 @@ export const headOf = (place: typeof pages.now.value): Head => {
       return { ...ofOrder(place.values.id, t("order")), full: true };
     case "tracking":
     case "carrying":
+    case "paid":
       return { title: t("order"), isStep: true };
     case "help":
     case "rate": {

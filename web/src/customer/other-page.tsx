@@ -15,6 +15,7 @@ import { MenuPage } from "./menu/menu.tsx";
 import { HelpPage } from "./order/help.tsx";
 import { CarryingPage, TrackingPage } from "./order/links.tsx";
 import { OrderPage } from "./order/order.tsx";
+import { PaidPage } from "./order/paid.tsx";
 import { RatePage } from "./order/rate.tsx";
 import { pages } from "./pages.ts";
 import { PayPage } from "./pay/pay.tsx";
@@ -54,6 +55,8 @@ const Selected = () => {
       return <TrackingPage order_id={id} secret={place.values.secret} />;
     case "carrying":
       return <CarryingPage order_id={id} secret={place.values.secret} />;
+    case "paid":
+      return <PaidPage />;
     case "orders":
       return <OrdersPage />;
     case "me":

@@ -11,6 +11,7 @@ export const pages = router("/app/", {
   rate: "order/:id/rate",
   tracking: "t/:id/:secret",
   carrying: "c/:id/:secret",
+  paid: "paid",
   orders: "orders",
   me: "me",
   addresses: "me/addresses",

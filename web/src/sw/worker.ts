@@ -118,6 +118,7 @@ const PAGES: Record<string, Record<string, string>> = {
     kitchen_freed: "quality",
     kitchen_rejected: "setup",
     kitchen_account_set: "payouts",
+    kitchen_restricted: "payouts",
     webhook_off: "integrations",
     webhook_ended: "integrations",
   },

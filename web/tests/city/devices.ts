@@ -95,7 +95,7 @@ export class Devices {
     look: BrowserContextOptions,
     prepare?: (device: BrowserContext) => Promise<unknown>,
   ): Promise<Page> {
-    this.#browser ??= openBrowser();
+    this.#browser ??= openBrowser(["chromium-headless-shell"]);
     const device = await (await this.#browser).newContext({
       locale: "en-GB",
       reducedMotion: "reduce",

@@ -19,7 +19,7 @@ const PRICES = [
   ["KWD", "2.75", /KWD\s2\.750$/],
 ] as const;
 
-type Card = "declined" | "asks" | "saved" | "once";
+type Card = "declined" | "asks" | "saved" | "once" | "wallet";
 type Cities = Record<(typeof PRICES)[number][0], { node: string; kitchen: Login }> &
   Record<"customer" | "courier" | "operator", Login> &
   Record<"bank" | "order" | "restaurant", string> & { cards: Record<Card, string> };
@@ -127,6 +127,19 @@ describe("money in running cities", { skip }, () => {
     await typeTip(customer, "2600");
     await press(customer, /^Order and pay · HUF\s5,103\.49/);
     await press(customer, "Give this tip");
+    await shows(customer, "Waiting for the restaurant to accept your order.");
+  });
+
+  test("wallet of the device shows the total and pays it, in place of the saved card", async () => {
+    await customer.goto(`${told.HUF.node}/app/order/${told.order}`);
+    await press(customer, /again$/);
+    await typeTip(customer, "200");
+    card = "wallet";
+    const name = customer.locator("[autocomplete=name]");
+    await name.fill("");
+    await press(customer, "Wallet 270349");
+    await name.fill("Ana");
+    await press(customer, "Wallet 270349 stayed closed");
     await shows(customer, "Waiting for the restaurant to accept your order.");
   });
 

@@ -6,8 +6,19 @@ const STRIPE = "https://js.stripe.com/";
 /** Replacement for Stripe's script. The test chooses the card and plays the bank. */
 const SCRIPT = `
   window.Stripe = () => ({
-    elements: () => ({
-      create: () => ({ mount: (host) => host.append("Card form"), destroy() {}, on() {} }),
+        elements: ({ amount }) => ({
+      submit: async () => ({}),
+      create: (type) => {
+        const shown = document.createElement(type === "card" ? "span" : "button");
+        shown.type = "button";
+        shown.append(type === "card" ? "Card form" : "Wallet " + amount);
+        const acts = {};
+        const on = (name, act) => (acts[name] = act);
+        const reject = () => shown.append(" stayed closed");
+        shown.onclick = () => acts.click?.({ resolve: acts.confirm, reject });
+        return { mount: (host) => host.append(shown), destroy: () => shown.remove(), on };
+      },
+
     }),
     createPaymentMethod: async () => ({
       paymentMethod: { id: await typedCard(), card: { brand: "visa", last4: "4242" } },

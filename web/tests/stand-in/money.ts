@@ -26,6 +26,13 @@ const papersOf = (query: { kind?: string; format?: string }) =>
 const papersPart: Part = {
   "GET /v1/admin/report": ({ query }) => orTable(query, madeReport(query)),
   "GET /v1/restaurant/{id}/report": ({ query }) => orTable(query, madeReport(query, true)),
+  "GET /v1/sellers/{id}/tax-details": () => ({ is_employed: false }),
+  "GET /v1/admin/payment-methods": () => ({
+    methods: [
+      { type: "apple_pay", name: "Apple Pay", flow: "card", needs: [], is_on: true },
+      { type: "ideal", name: "iDEAL", flow: "at_once", needs: [], is_on: false },
+    ],
+  }),
   "GET /v1/admin/papers": ({ query }) => papersOf(query),
   "GET /v1/restaurant/{id}/papers": ({ query }) => papersOf(query),
   "GET /v1/order/{order_id}/papers": () => pageOf(madePapers().slice(0, 2)),

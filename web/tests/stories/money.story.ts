@@ -214,3 +214,28 @@ test("money: operator refuses the pay for one order that nobody paid", { skip },
   await confirm(page, "Do not pay");
   await shows(page, "€115.20, of which €65.20 is held back");
 });
+
+test("money: operator enters tax details, and is asked before a job is forgotten", {
+  skip,
+}, async (t) => {
+  const sent: unknown[] = [];
+  const seller: Part = {
+    "GET /v1/sellers/{id}/tax-details": () => ({ is_employed: true }),
+    "PUT /v1/sellers/{id}/tax-details": ({ body }) => {
+      sent.push(body);
+      return { is_employed: true, ...body };
+    },
+  };
+  const page = await openDesk(t, [seller, moneyPart()]);
+  await page.goto(new URL("/desk/people/work/cou_1", page.url()).href);
+  await press(page, "Enter tax details");
+  await page.getByLabel("Full or legal name").fill("Carl Berg");
+  await confirm(page, "Save");
+  await shows(page, "Change tax details");
+  await page.getByRole("switch", { name: /^Employed/ }).click();
+  await shows(page, "enter its last day instead");
+  assert.equal(sent.length, 1);
+  await confirm(page, "Was never employed");
+  await page.getByRole("dialog").waitFor({ state: "hidden" });
+  assert.deepEqual(sent[1], { is_employed: false });
+});

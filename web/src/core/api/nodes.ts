@@ -17,7 +17,7 @@ import { CallError, type Refusal } from "./call-error.ts";
 import { isOnline, missed, reached } from "./connection.ts";
 import {
   AT_ONCE_MS,
-  FILE_PATIENCE,
+  filePatience,
   LEAST_MS,
   PATIENCE,
   PAUSE_FIRST_MS,
@@ -178,7 +178,7 @@ type Tried =
  * Sends a request to the nodes one after the other. It pauses only after all of them have failed.
  */
 const atAnyNode = async (sent: Sent, who: string | undefined): Promise<Done<unknown>> => {
-  const patience = sent.slow ? FILE_PATIENCE : PATIENCE;
+  const patience = sent.slow ? filePatience(sent.within_ms) : PATIENCE;
   const until = Date.now() + (sent.within_ms ?? patience.call_ms);
   const ask = (node: string, rest: AbortSignal) => {
     const signal = sent.signal ? AbortSignal.any([sent.signal, rest]) : rest;

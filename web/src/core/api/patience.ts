@@ -10,7 +10,11 @@ type Patience = {
 };
 export const PATIENCE: Patience = { call_ms: 20_000, node_ms: 12_000, silent_ms: 4_000 };
 /** Timeouts for pictures and other slow requests. Only one node gets them at a time. */
-export const FILE_PATIENCE: Patience = { call_ms: 120_000, node_ms: 60_000, silent_ms: 60_000 };
+export const filePatience = (call_ms = 120_000): Patience => ({
+  call_ms,
+  node_ms: call_ms / 2,
+  silent_ms: call_ms / 2,
+});
 /**
  * Minimum remaining time for another attempt. A shorter one would probably time out, and its result
  * would be unknown.

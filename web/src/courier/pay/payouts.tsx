@@ -5,6 +5,7 @@ import { contentOf } from "../../core/api/store.ts";
 import type { BankAccountRequest, PayoutAccount } from "../../core/schema.ts";
 import { BankCard } from "../../screens/money/bank-account.tsx";
 import { Payouts } from "../../screens/money/payouts.tsx";
+import { TaxCard } from "../../screens/money/tax-details.tsx";
 import { Shown } from "../../screens/shown.tsx";
 
 const path = { id: "me" };
@@ -18,7 +19,12 @@ const save = async (body: BankAccountRequest) =>
 export const PayoutsPage = () => (
   <div class="money-page">
     <Shown<PayoutAccount> name={ACCOUNT} read={readAccount}>
-      {(account) => <BankCard of={account} save={save} />}
+      {(account) => (
+        <>
+          <BankCard of={account} save={save} />
+          <TaxCard id={account.owner} />
+        </>
+      )}
     </Shown>
     <Payouts
       payee="me"

@@ -6,8 +6,9 @@ import { explain } from "../../core/api/problems.ts";
 import { useContent } from "../../core/api/store.ts";
 import { withRefusals } from "../../core/food/options.ts";
 import { inCurrency, list, money } from "../../core/format.ts";
-import type { Address, BasketLine, Dish, Menu } from "../../core/schema.ts";
+import type { Address, BasketLine, Dish, Menu, Order } from "../../core/schema.ts";
 import { t as fix } from "../../core/texts/corrections/index.ts";
+import { t as paying } from "../../core/texts/paying/index.ts";
 import { now } from "../../core/time/clock.ts";
 import { RiskWarning } from "../../screens/dishes/contents-note.tsx";
 import { inWords } from "../../screens/dishes/menus.ts";
@@ -98,18 +99,28 @@ const SaveAddress = ({ address }: { address: Address }) => {
   );
 };
 
-const useCard = (): CardSource => {
+const useCard = ({ payments }: Order): CardSource => {
   const wallet = useWallet({ named: true });
   return {
     read: () => wallet.ready().then((means) => means && paymentOf(means)),
-    show: (attempt, again) => {
+    show: (attempt, again, giveUp) => {
       if (attempt?.action_url)
-        return <Confirm url={attempt.action_url} hint={fix("bank_waits")} onChange={again} />;
+        return (
+          <>
+            <Confirm of={attempt} stays hint={fix("bank_waits")} onChange={again} />
+            <Button wide onPress={giveUp}>
+              {paying("other_way")}
+            </Button>
+          </>
+        );
       if (attempt && attempt.state !== "failed") return <p role="status">{fix("bank_waits")}</p>;
       return (
         <>
           <p role="status">
-            {attempt && declineOf(attempt)} {fix("card_again")}
+            {attempt && declineOf(attempt)}{" "}
+            {payments?.some((it) => it.at_once && it.state === "authorized")
+              ? paying("new_total")
+              : fix("card_again")}
           </p>
           <Ways wallet={wallet} once />
         </>
@@ -118,7 +129,7 @@ const useCard = (): CardSource => {
   };
 };
 
-const Change = (props: Correcting) => <ChangeSheet {...props} card={useCard()} />;
+const Change = (props: Correcting) => <ChangeSheet {...props} card={useCard(props.order)} />;
 
 const Add = (props: Correcting) => {
   const { order_id, restaurant_id: id, restaurant_name: name, allergies } = props.order;
@@ -136,7 +147,7 @@ const Add = (props: Correcting) => {
   return (
     <CorrectionSheet
       {...props}
-      card={useCard()}
+      card={useCard(props.order)}
       title={fix("add_dishes")}
       act={fix("show_price")}
       body={basket.value.length > 0 ? { basket: basket.value } : undefined}

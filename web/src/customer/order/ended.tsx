@@ -15,6 +15,7 @@ import { Icon, type IconName } from "../../ui/icon.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { only, pages } from "../pages.ts";
+import { Returned } from "../pay/local.tsx";
 import { wishFor } from "../wish.ts";
 import { endedAt, happeningOf, openUntil } from "./order-state.ts";
 import { orderAgain } from "./orders.ts";
@@ -110,6 +111,7 @@ export const Ended = ({ order }: { order: Order }) => {
         {why && <p>{why}</p>}
         {cost && <p class="strong">{cost}</p>}
       </section>
+      <Returned order={order} />
       <Tips order={order} />
       <Next order={order} />
       <section class="card" aria-label={t("receipt")}>

@@ -9,6 +9,7 @@ import { day, money, span, time } from "../../core/format.ts";
 import { spacedPhone } from "../../core/phone.ts";
 import type { GuestOrder } from "../../core/schema.ts";
 import { t as orderText } from "../../core/texts/customer-order/index.ts";
+import { t as paying } from "../../core/texts/paying/index.ts";
 import { t as shop } from "../../core/texts/shops/index.ts";
 import { LegalLinks } from "../../screens/company.tsx";
 import { OwnSteps } from "../../screens/shops/own-steps.tsx";
@@ -21,9 +22,10 @@ import { MapView } from "../../ui/map-view.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { paymentOf } from "../pay/cards.ts";
+import { DeviceWallets } from "../pay/device-wallets.tsx";
 import { useWallet, Ways } from "../pay/means.tsx";
 import { isOver } from "./order-state.ts";
-import { Confirm, declineOf } from "./pay-again.tsx";
+import { declineOf, Unpaid } from "./pay-again.tsx";
 import { belowDishes } from "./receipt.ts";
 
 const POLL_MS = 5_000;
@@ -31,7 +33,7 @@ const POLL_MS = 5_000;
 type LinkPath = { order_id: string; secret: string };
 
 /** Follows a link until it ends. The device keeps nothing of it. */
-const useLink = <T,>(read: () => Promise<T>) => {
+export const useLink = <T,>(read: () => Promise<T>) => {
   const seen = useSignal<{ value?: T; end?: { title: string; text?: string } }>({});
   const reload = async () => {
     try {
@@ -40,8 +42,9 @@ const useLink = <T,>(read: () => Promise<T>) => {
       const refusal =
         isRefused(error) && error.failure.kind === "refused" ? error.failure.problem : undefined;
       const state = refusal?.state as GuestOrder["state"];
-      const text = shop("link_ended");
-      if (refusal?.code === "order_unknown") seen.value = { end: { title: shop("link_wrong") } };
+      const isLost = ["rejected", "expired", "cancelled"].includes(state);
+      const text = shop("link_ended") + (isLost ? ` ${paying("comes_back")}` : "");
+      if (refusal?.code.endsWith("_unknown")) seen.value = { end: { title: shop("link_wrong") } };
       if (refusal?.code === "link_ended")
         seen.value = {
           end: isOver({ state }) ? { title: stateText({ state }), text } : { title: text },
@@ -123,7 +126,11 @@ export const TrackingPage = (path: LinkPath) => {
           />
         </section>
       )}
-      {of.pay_by && <PayByLink path={path} of={of} onChange={reload} />}
+      {of.pay_by && (
+        <Unpaid key={of.payment?.payment_id} payment={of.payment ?? undefined} onChange={reload}>
+          <PayByLink path={path} of={of} onChange={reload} />
+        </Unpaid>
+      )}
       <CallLink phone={of.restaurant_phone} />
       <p class="soft small">{shop("guest_data")}</p>
       <LegalLinks />
@@ -142,11 +149,7 @@ const PayByLink = ({
 }) => {
   const wallet = useWallet({ named: true });
   const { problem, send } = useSending();
-  if (payment?.action_url)
-    return (
-      <Confirm url={payment.action_url} hint={orderText("confirm_hint")} onChange={onChange} />
-    );
-  if (!(receipt && pay_by) || (payment && payment.state !== "failed")) return null;
+  if (!(receipt && pay_by)) return null;
   const pay = async (key: string) => {
     const means = await wallet.ready();
     const card = means && paymentOf(means);
@@ -161,8 +164,12 @@ const PayByLink = ({
   return (
     <section class="card stack">
       <p>{shop("pay_by", { time: time(pay_by) })}</p>
+      {payment?.state === "captured" && <p role="status">{paying("result_returned")}</p>}
+      <DeviceWallets wallet={wallet} amount={receipt.total} onPay={() => send(pay)} />
       <Ways wallet={wallet} once />
-      <RefusalNote text={problem ?? (payment ? declineOf(payment) : undefined)} />
+      <RefusalNote
+        text={problem ?? (payment?.state === "failed" ? declineOf(payment) : undefined)}
+      />
       <Button kind="main" large wide onPress={() => send(pay)}>
         {orderText("pay_amount", { amount: money(receipt.total) })}
       </Button>

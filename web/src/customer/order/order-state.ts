@@ -73,7 +73,7 @@ export const happeningOf = (order: States): Happening => {
   if (ended) return ended;
   if (state === "pending") {
     if (payment === "action_required") return "confirm";
-    return payment === "failed" ? "declined" : "paying";
+    return isUsedUp(payment) ? "declined" : "paying";
   }
   if (state === "placed") return "asked";
   if (state === "ready" && isPickup) return "to_pick_up";
@@ -132,3 +132,7 @@ export const openUntil = (order: Pick<Order, "timeline" | "state">) => {
 /** True after a failed attempt, when no time of arrival holds any more. */
 export const hasFailed = (happening: Happening): boolean =>
   happening === "stuck" || happening === "coming_back";
+
+/** True if a pending order needs another attempt. A captured one came too late, and goes back. */
+export const isUsedUp = (payment: string): boolean =>
+  payment === "failed" || payment === "captured";

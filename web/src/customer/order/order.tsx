@@ -14,6 +14,7 @@ import { Loaded } from "../../ui/loaded.tsx";
 import { DisruptionNotes } from "../disruptions.tsx";
 import { pages } from "../pages.ts";
 import { savePaidCard } from "../pay/cards.ts";
+import { Returned } from "../pay/local.tsx";
 import { Cancel } from "./cancel.tsx";
 import { PickupPlace } from "./contact.tsx";
 import { Corrections } from "./corrections.tsx";
@@ -76,6 +77,7 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
         <Now order={order} status={status} seen={seen} />
         {order.kind?.delivered_by === "restaurant" && <p class="soft">{shop("delivers_itself")}</p>}
         {status && !isPaying && <Delay order={order} status={status} onCancel={cancel} />}
+        <Returned order={order} />
         {isPaying && (
           <PayAgain
             key={status?.payment?.payment_id}

@@ -4,6 +4,7 @@
  */
 
 import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { isRefused } from "../../core/api/call-error.ts";
 import { call } from "../../core/api/nodes.ts";
@@ -13,13 +14,17 @@ import { money } from "../../core/format.ts";
 import type { Order, PaymentShown } from "../../core/schema.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
+import { t as paying } from "../../core/texts/paying/index.ts";
 import { ConfirmContact } from "../../screens/applicant.tsx";
 import { city, loadCity } from "../../screens/city.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { paymentOf, saveWhenPaid } from "../pay/cards.ts";
+import { DeviceWallets } from "../pay/device-wallets.tsx";
+import { ToBank } from "../pay/local.tsx";
 import { hasNoWay, useWallet, Ways } from "../pay/means.tsx";
 import { confirmPayment, isConfirmedHere } from "../pay/stripe.ts";
+import { isUsedUp } from "./order-state.ts";
 
 type PayAgain = {
   order: Order;
@@ -28,15 +33,45 @@ type PayAgain = {
 };
 
 export const PayAgain = ({ order, payment, onChange }: PayAgain) => {
-  if (payment?.state === "action_required" && payment.action_url) {
-    return <Confirm url={payment.action_url} hint={t("confirm_hint")} onChange={onChange} />;
-  }
-  if (payment?.state !== "failed") return null;
-  return <AnotherCard order={order} payment={payment} onChange={onChange} />;
+  if (!payment) return null;
+  return (
+    <Unpaid payment={payment} onChange={onChange}>
+      <AnotherCard order={order} payment={payment} onChange={onChange} />
+    </Unpaid>
+  );
+};
+
+type Unpaid = Omit<PayAgain, "order"> & { children: ComponentChildren };
+
+/** Shows the next step of a pending order: the confirmation, or the form for another attempt. */
+export const Unpaid = ({ payment, onChange, children }: Unpaid) => {
+  const changes = useSignal(false);
+  if (!payment || isUsedUp(payment.state)) return children;
+  if (payment.state !== "action_required") return null;
+  return (
+    <>
+      {payment.action_url && <Confirm of={payment} hint={t("confirm_hint")} onChange={onChange} />}
+      {changes.value && payment.at_once && <p class="strong">{paying("twice")}</p>}
+      {changes.value ? (
+        children
+      ) : (
+        <Button
+          wide
+          onPress={() => {
+            changes.value = true;
+          }}
+        >
+          {paying("other_way")}
+        </Button>
+      )}
+    </>
+  );
 };
 
 type Confirm = {
-  url: string;
+  of: PaymentShown;
+  /** True if this page must stay open while the customer is at the bank. */
+  stays?: boolean;
   hint: string;
   /** Whether Stripe's form waits for the button, because another one may be open. */
   waits?: boolean;
@@ -44,11 +79,14 @@ type Confirm = {
 };
 
 /** Explains why the bank has declined a payment. */
-export const declineOf = ({ decline }: PaymentShown): string =>
-  t.find(`decline_${decline}`) ?? t("decline_card_declined");
+export const declineOf = ({ decline, method_name: name }: PaymentShown): string =>
+  name
+    ? paying("not_completed", { name })
+    : (t.find(`decline_${decline}`) ?? t("decline_card_declined"));
 
 /** Confirmation of the payment, on the bank's page or in a form of Stripe that opens by itself. */
-export const Confirm = ({ url, hint, waits = false, onChange }: Confirm) => {
+export const Confirm = ({ of, stays, hint, waits = false, onChange }: Confirm) => {
+  const url = of.action_url ?? "";
   const problem = useSignal<string | undefined>();
   const isBegun = useRef(waits);
   const isHere = isConfirmedHere(url);
@@ -77,6 +115,8 @@ export const Confirm = ({ url, hint, waits = false, onChange }: Confirm) => {
         <Button kind="main" wide onPress={confirm}>
           {t("confirm")}
         </Button>
+      ) : of.method_name ? (
+        <ToBank of={of} stays={stays} />
       ) : (
         // The bank's page opens in a new tab. This page continues when the bank has answered.
         <a class="button main wide" href={url} target="_blank" rel="noopener">
@@ -119,10 +159,14 @@ const AnotherCard = ({ order, payment, onChange }: PayAgain & { payment: Payment
       await onChange();
     }
   };
+  const isFailed = payment.state === "failed";
+  const title = t(isFailed && !payment.method_name ? "declined_title" : "pay_with");
   return (
-    <section class="card stack attention" aria-label={t("declined_title")}>
-      <h2>{t("declined_title")}</h2>
-      <p>{declineOf(payment)}</p>
+    <section class="card stack attention" aria-label={title}>
+      {" "}
+      <h2>{title}</h2>
+      {isFailed && <p>{declineOf(payment)}</p>}
+      <DeviceWallets wallet={wallet} amount={payment.amount} onPay={pay} />
       <Ways wallet={wallet} />
       {problem.value && (
         <p class="problem" role="alert">

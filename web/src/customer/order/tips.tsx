@@ -38,7 +38,7 @@ const STAGES: Record<string, keyof typeof KINDS> = {
   disputed: "disputed",
   lost: "disputed",
 };
-const stageOf = ({ state }: PaymentShown) => STAGES[state] ?? "paying";
+const stageOf = ({ state, unowed }: PaymentShown) => STAGES[unowed ? "voided" : state] ?? "paying";
 
 const reload = ({ order_id }: Order) =>
   orderOf(order_id).refresh(() => answer("GET /v1/order/{order_id}", { path: { order_id } }));
@@ -118,7 +118,7 @@ const Tip = ({ order, tip, isLast }: Given & { isLast: boolean }) => {
       </p>
       {stage === "confirm" && tip.action_url && (
         <Confirm
-          url={tip.action_url}
+          of={tip}
           hint={t("tip_confirm_hint")}
           waits={!isLast}
           onChange={() => reload(order)}

@@ -12,11 +12,13 @@ import type { Payment, PaymentMethodRequest, SavedPaymentMethod } from "../../co
 /** Way to pay an order: cash, a saved card or a new one. */
 export type Means =
   | { kind: "cash" }
+  | { kind: "local"; payment: Payment }
   | { kind: "saved"; card: SavedPaymentMethod }
   | { kind: "new"; card: PaymentMethodRequest; keep: boolean };
 
 /** Option in the list of ways to pay. */
-export type MeansChoice = "cash" | "card" | `test:${TestCard}` | `saved:${string}`;
+export type MeansChoice =
+  "cash" | "card" | `test:${TestCard}` | `saved:${string}` | `local:${string}`;
 
 type Names = { account: string; of: Record<string, string> };
 const NAME = "cards";
@@ -69,6 +71,7 @@ export const preferCard = async ({
 /** Payment for a request. `undefined` if this device does not know the id of the card. */
 export const paymentOf = (means: Means): Payment | undefined => {
   if (means.kind === "cash") return { method: "cash" };
+  if (means.kind === "local") return means.payment;
   if (means.kind === "new") {
     const { method, token } = means.card;
     return means.keep ? { method, token } : { method, token, save_card: false };

@@ -14,7 +14,8 @@ export const conflictsOf = (id: string, wallet: Wallet, contents: Contents[]) =>
   const cash =
     isLeft && isCash ? t(takesCards() ? "cash_at_door" : "cash_only_at_door") : undefined;
   const age = isLeft && contents.some((line) => line.age > 0) ? t("age_at_door") : undefined;
-  const gone = isCash || !takesCards() ? "method_off" : "card_gone";
+  const gone =
+    isCash || choiceOf(wallet).startsWith("local:") || !takesCards() ? "method_off" : "card_gone";
   const card = isChoiceGone(wallet) ? t(hasNoWay(wallet) ? "no_way_to_pay" : gone) : undefined;
   return { cash, age, card, hasAny: Boolean(cash ?? age ?? card ?? missedTime()) };
 };

@@ -6,8 +6,14 @@ import { answer } from "../../core/api/nodes.ts";
 import { contentOf } from "../../core/api/store.ts";
 import { language } from "../../core/language.ts";
 import { account } from "../../core/login/session.ts";
-import type { SavedPaymentMethod, SavedPaymentMethods } from "../../core/schema.ts";
+import type {
+  PayerDetails,
+  PaymentMethodRequest,
+  SavedPaymentMethod,
+  SavedPaymentMethods,
+} from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
+import { t as paying } from "../../core/texts/paying/index.ts";
 import { city, loadCity } from "../../screens/city.ts";
 import { OneOf, type Option, Switch } from "../../ui/forms/choice.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -20,6 +26,7 @@ import {
   testCardsOf,
 } from "./cards.ts";
 import type { Entry } from "./entries.ts";
+import { localMethods, localPayment, PayerFields } from "./local.tsx";
 import { type CardElement, readCard, showCardForm } from "./stripe.ts";
 
 /** Current selection of the way to pay. */
@@ -28,6 +35,10 @@ export type Wallet = {
   keep: Entry<boolean>;
   form: { current: CardElement | null };
   problem: Signal<string | undefined>;
+  /** Details that were typed for a local method. */
+  payer: Signal<PayerDetails>;
+  /** Card that the device's wallet has just given. It goes before the choice. */
+  device: { current: PaymentMethodRequest | undefined };
   /** Whether the customer can pay in cash. */
   cash: boolean;
   /**
@@ -75,7 +86,15 @@ export const choiceOf = (wallet: Wallet): MeansChoice => {
 const readMeans = async (wallet: Wallet): Promise<Means | undefined> => {
   const choice = choiceOf(wallet);
   wallet.problem.value = undefined;
+  if (wallet.device.current) return { kind: "new", card: wallet.device.current, keep: false };
   if (choice === "cash") return { kind: "cash" };
+  const local = chosenLocal(wallet);
+  if (local) {
+    const payment = localPayment(local, wallet.payer.value);
+    if (typeof payment !== "string") return { kind: "local", payment };
+    wallet.problem.value = payment;
+    return undefined;
+  }
   const keep = wallet.keep.value;
   if (choice === "card") {
     const form = wallet.form.current;
@@ -105,7 +124,9 @@ export const useWallet = (
   }, [account.value]);
   // An operator may have entered another gateway since the app was opened.
   useEffect(() => void loadCity(), []);
-  const wallet = { choice, keep, problem, form, cash: false, named: false, ...how };
+  const payer = useSignal<PayerDetails>({});
+  const device = useRef<PaymentMethodRequest | undefined>(undefined);
+  const wallet = { choice, payer, device, keep, problem, form, cash: false, named: false, ...how };
   const whole: Wallet = { ...wallet, ready: () => readMeans(whole) };
   return whole;
 };
@@ -116,6 +137,7 @@ const optionsOf = (wallet: Wallet): Option<MeansChoice>[] => {
     value: `saved:${card.payment_method_id}`,
     text: cardName(card),
   }));
+  for (const { type, name } of localMethods()) options.push({ value: `local:${type}`, text: name });
   if (gateway === "stripe")
     options.push({ value: "card", text: t(options.length > 0 ? "new_card" : "card") });
   else if (takesCards()) {
@@ -146,6 +168,7 @@ export const isChoiceGone = (wallet: Wallet): boolean =>
 export const Ways = ({ wallet, once }: { wallet: Wallet; once?: boolean }) => {
   const gateway = city().value?.payment.gateway;
   const choice = choiceOf(wallet);
+  const local = chosenLocal(wallet);
   const isNew = takesCards() && (choice === "card" || choice.startsWith("test:"));
   return (
     <div class="stack">
@@ -162,6 +185,8 @@ export const Ways = ({ wallet, once }: { wallet: Wallet; once?: boolean }) => {
           wallet.problem.value = undefined;
         }}
       />
+      {local && <PayerFields of={local} typed={wallet.payer} />}
+      {local?.flow === "at_once" && wallet.cash && <p class="soft small">{paying("at_once")}</p>}
       {isNew && choice === "card" && <CardForm wallet={wallet} />}
       {isNew && !once && (
         <Switch
@@ -211,3 +236,6 @@ const CardForm = ({ wallet }: { wallet: Wallet }) => {
   }, [key]);
   return <div ref={host} class="box card-form" />;
 };
+
+const chosenLocal = (wallet: Wallet) =>
+  localMethods().find(({ type }) => choiceOf(wallet) === `local:${type}`);

@@ -67,7 +67,7 @@ const follow = async (
       openPlaced(id, answer.order_id);
       return false;
     }
-    if (problem.code === "method_off") await loadCity();
+    if (answer.about === "means") await loadCity();
     const isOld = answer.about === "price";
     if (!isOld) pricing.refused.value = problem;
     await pricing.refresh();

@@ -7,6 +7,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { explain, explainProblem } from "../../core/api/problems.ts";
 import { withRefusals } from "../../core/food/options.ts";
+import { inCurrency } from "../../core/format.ts";
 import { account, me, needLogin } from "../../core/login/session.ts";
 import type { CourierShortage, Menu, Quote, QuoteRequest, Restaurant } from "../../core/schema.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
@@ -39,6 +40,7 @@ import { BuyerPart } from "./buyer.tsx";
 import { conflictsOf } from "./conflicts.ts";
 import { ContactPart, missingContact } from "./contact.tsx";
 import { useShortage } from "./couriers.ts";
+import { DeviceWallets } from "./device-wallets.tsx";
 import { DoorPart, InPerson, OwnDeliveryNote } from "./door.tsx";
 import { entryOf } from "./entries.ts";
 import { CouponPart, TipChoice } from "./extras.tsx";
@@ -110,9 +112,12 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
   const part = { id, answer, problem: words, quote };
   const conflicts = conflictsOf(id, wallet, contents);
   const about = (section: Answer["about"]) => (answer?.about === section ? words : undefined);
-  const order = async () => {
+  const isComplete = () => {
     isTried.value = true;
-    if (Object.values(missingContact(id)).some(Boolean) || takeTypedCoupon(id)) return;
+    return !(Object.values(missingContact(id)).some(Boolean) || takeTypedCoupon(id));
+  };
+  const order = async () => {
+    if (!isComplete()) return;
     const total = fulfilment === "delivery" ? quote?.receipt.total.amount : undefined;
     if (total !== undefined && !(await largeTip.isMeant(tip, total))) return;
     await sendOrder(id, pricing, wallet);
@@ -143,6 +148,16 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
               problem={conflicts.cash ?? conflicts.card ?? about("means")}
               answers={conflicts.cash ? <InPerson id={id} /> : needsCode && <ConfirmContact />}
             >
+              {quote && pricing.isCurrent && !conflicts.hasAny && (
+                <DeviceWallets
+                  wallet={wallet}
+                  amount={inCurrency(
+                    quote.receipt.total.amount + (fulfilment === "delivery" ? tip : 0),
+                  )}
+                  onPay={order}
+                  isComplete={isComplete}
+                />
+              )}
               <Ways wallet={wallet} />
             </Part>
             <TipPart {...part} problem={about("tip")} />

@@ -4,7 +4,13 @@
  * Card numbers are sent only to Stripe.
  */
 
-import type { PaymentMethodRequest } from "../../core/schema.ts";
+import type {
+  PaymentMethodResult,
+  Stripe,
+  StripeCardElement,
+  StripeElementLocale,
+} from "@stripe/stripe-js";
+import type { Money, PaymentMethodRequest } from "../../core/schema.ts";
 
 const ORIGIN = "https://js.stripe.com";
 const SCRIPT = `${ORIGIN}/endive/stripe.js`;
@@ -12,23 +18,8 @@ const SCRIPT = `${ORIGIN}/endive/stripe.js`;
 const SECRET = "stripe:";
 
 /** Element of Stripe's card form. */
-export type CardElement = {
-  mount: (host: HTMLElement) => void;
-  destroy: () => void;
-  on: (event: "change", listener: (state: { error?: { message: string } }) => void) => void;
-};
-type Card = { brand: string; last4: string };
-type Failed = { error?: { message?: string } };
-type Stripe = {
-  elements: (look: { locale: string }) => {
-    create: (type: "card", look: object) => CardElement;
-  };
-  createPaymentMethod: (data: {
-    type: "card";
-    card: CardElement;
-  }) => Promise<Failed & { paymentMethod?: { id: string; card?: Card } }>;
-  handleNextAction: (data: { clientSecret: string }) => Promise<Failed>;
-};
+export type CardElement = StripeCardElement;
+
 type Policies = {
   createPolicy: (name: string, rules: { createScriptURL: (url: string) => string }) => unknown;
 };
@@ -87,7 +78,9 @@ export const showCardForm = async (
   const { color, fontSize } = getComputedStyle(host);
   const base = { color, fontSize, iconColor: color };
   const look = { hidePostalCode: true, disableLink: true, style: { base } };
-  const element = (await stripe(key)).elements({ locale }).create("card", look);
+  const element = (await stripe(key))
+    .elements({ locale: locale as StripeElementLocale })
+    .create("card", look);
   element.mount(host);
   return element;
 };
@@ -99,11 +92,10 @@ export const showCardForm = async (
 export const readCard = async (
   key: string,
   card: CardElement,
-): Promise<PaymentMethodRequest | string> => {
-  const { paymentMethod, error } = await (await stripe(key)).createPaymentMethod({
-    type: "card",
-    card,
-  });
+): Promise<PaymentMethodRequest | string> =>
+  cardOf(await (await stripe(key)).createPaymentMethod({ type: "card", card }));
+
+const cardOf = ({ paymentMethod, error }: PaymentMethodResult): PaymentMethodRequest | string => {
   if (!paymentMethod) return error?.message ?? "";
   const { id, card: shown } = paymentMethod;
   return { method: "card", token: id, brand: shown?.brand, last_four: shown?.last4 };
@@ -120,4 +112,41 @@ export const confirmPayment = async (key: string, url: string): Promise<string |
   const clientSecret = url.slice(SECRET.length);
   const { error } = await (await stripe(key)).handleNextAction({ clientSecret });
   return error && (error.message ?? "");
+};
+
+/** Currencies that Stripe counts in another unit than ISO 4217, with the factor. */
+const UNITS: Record<string, number> = { ISK: 100, UGX: 100, MGA: 0.01 };
+
+/** Shows the buttons of those wallets that the device has. Returns a function that removes them. */
+export const showWallets = async (
+  key: string,
+  host: HTMLElement,
+  types: string[],
+  { amount, currency }: Money,
+  onCard: (card: PaymentMethodRequest | string) => unknown,
+  mayOpen: () => boolean,
+): Promise<() => void> => {
+  const loaded = await stripe(key);
+  const elements = loaded.elements({
+    mode: "payment",
+    amount: Math.round(amount * (UNITS[currency] ?? 1)),
+    currency: currency.toLowerCase(),
+    captureMethod: "manual",
+    paymentMethodCreation: "manual",
+    allowedPaymentMethodTypes: ["card"],
+  });
+  const shown = (type: string) => (types.includes(type) ? "auto" : "never");
+  const buttons = elements.create("expressCheckout", {
+    paymentMethods: { applePay: shown("apple_pay"), googlePay: shown("google_pay"), link: "never" },
+    buttonType: { applePay: "buy", googlePay: "buy" },
+  });
+  buttons.on("click", (press) => (mayOpen() ? press.resolve() : press.reject()));
+  buttons.on("confirm", async (sheet) => {
+    const { error } = await elements.submit();
+    const card = cardOf(error ? { error } : await loaded.createPaymentMethod({ elements }));
+    if (typeof card === "string") sheet.paymentFailed({ reason: "fail" });
+    onCard(typeof card === "string" ? card : { ...card, method: "wallet" });
+  });
+  buttons.mount(host);
+  return () => buttons.destroy();
 };

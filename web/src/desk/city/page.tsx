@@ -14,6 +14,7 @@ import { DispatchPage } from "./dispatch.tsx";
 import { FeesPage } from "./fees.tsx";
 import { HolidaysPage } from "./holidays.tsx";
 import { Nodes } from "./nodes.tsx";
+import { PayingPage } from "./paying.tsx";
 import { PolicyPage } from "./policy.tsx";
 import { RankingPage } from "./ranking.tsx";
 import { Rules } from "./rules.tsx";
@@ -31,6 +32,7 @@ const PARTS = {
   policy: PolicyPage,
   taxes: TaxesPage,
   selling: SellingPage,
+  paying: PayingPage,
   holidays: HolidaysPage,
   day_start: DayStartPage,
   coupons: Coupons,
@@ -45,7 +47,7 @@ type Name = keyof typeof PARTS;
 const GROUPS = {
   opening: ["opening"],
   group_delivery: ["zones", "dispatch", "settings", "policy", "holidays"],
-  group_prices: ["fees", "taxes", "selling", "coupons", "ranking", "day_start"],
+  group_prices: ["fees", "taxes", "selling", "paying", "coupons", "ranking", "day_start"],
   group_system: ["nodes", "integrations", "rules", "audit"],
 } satisfies Record<string, Name[]>;
 

@@ -12,6 +12,7 @@ import { Download } from "../../screens/money/download.tsx";
 import { PaperList } from "../../screens/money/papers.tsx";
 import { negative } from "../../screens/money/parts.ts";
 import { Payouts } from "../../screens/money/payouts.tsx";
+import { TaxCard } from "../../screens/money/tax-details.tsx";
 import { NumberField } from "../../screens/number-field.tsx";
 import { InvoiceToButton } from "../../screens/orders/invoice-to.tsx";
 import { Shown } from "../../screens/shown.tsx";
@@ -51,6 +52,7 @@ export const PayeeMoney = ({ id }: { id: string }) => {
             </>
           )}
         </Shown>
+        {may("operator") && <TaxCard key={`tax/${present}`} id={id} isOperator />}
         <PayoutsOf key={present} id={present} />
       </div>
       {companies.map((company) => (
@@ -79,6 +81,7 @@ const FormerCompany = ({ payee, legal_name, until }: RestaurantCompany) => {
         <Shown<PayoutAccount> name={name} read={read}>
           {(account) => <BankCard of={account} save={may("operator") ? save : undefined} />}
         </Shown>
+        {may("operator") && <TaxCard id={payee} former isOperator />}
         <PayoutsOf id={payee} />
       </div>
     </section>

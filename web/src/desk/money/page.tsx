@@ -4,6 +4,7 @@ import { answer } from "../../core/api/nodes.ts";
 import type { PaperRow } from "../../core/schema.ts";
 import { t as cityText } from "../../core/texts/desk-city/index.ts";
 import { t } from "../../core/texts/desk-money/index.ts";
+import { t as ways } from "../../core/texts/desk-paying/index.ts";
 import { t as paperText } from "../../core/texts/papers/index.ts";
 import { t as payoutText } from "../../core/texts/payouts/index.ts";
 import { t as reportText } from "../../core/texts/reports/index.ts";
@@ -19,6 +20,7 @@ import { useCompanies } from "./accounts.ts";
 import { Balances } from "./balances.tsx";
 import { Books } from "./books.tsx";
 import { CashPage } from "./cash.tsx";
+import { Exports } from "./exports.tsx";
 import { owedCount } from "./owed.ts";
 import { PayoutsPage } from "./payouts.tsx";
 
@@ -108,6 +110,7 @@ const PARTS = {
   papers: { page: Papers, text: () => paperText("papers") },
   balances: { page: Balances, text: () => t("balances") },
   books: { page: Books, text: () => cityText("books") },
+  exports: { page: Exports, text: () => ways("exports") },
 };
 const NAMES = Object.keys(PARTS) as (keyof typeof PARTS)[];
 

@@ -7,6 +7,7 @@ import { call } from "../../core/api/nodes.ts";
 import { date, inCurrency, money, time } from "../../core/format.ts";
 import type { PreviewLine, RunPreview } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-money/index.ts";
+import { t as ways } from "../../core/texts/desk-paying/index.ts";
 import { t as payoutText } from "../../core/texts/payouts/index.ts";
 import { t as periodText } from "../../core/texts/periods/index.ts";
 import { calendar, daysOf, isDay, plusDays, today } from "../../core/time/periods.ts";
@@ -101,7 +102,12 @@ export const NextRun = () => {
           revision={revision.value}
           read={() => call("GET /v1/admin/payout-preview", { query, slow: true })}
         >
-          {(preview) => <Preview of={preview} choices={choices} onOld={onOld} onMended={again} />}
+          {(preview) => (
+            <>
+              <Funds of={preview} onDay={choose} />
+              <Preview of={preview} choices={choices} onOld={onOld} onMended={again} />
+            </>
+          )}
         </Fresh>
       )}
     </section>
@@ -233,7 +239,7 @@ export const RunDeed = ({ of, choices, onOld }: Confirmed) => {
       onOld();
     }
   };
-  const ways = WAYS.flatMap((way) => {
+  const sums = WAYS.flatMap((way) => {
     const lines = paidOf(of).filter((line) => line.way === way);
     const amount = inCurrency(lines.reduce((sum, line) => sum + line.amount.amount, 0));
     const text = `${wayOf(way)} · ${t("recipients", { count: lines.length })}`;
@@ -247,7 +253,7 @@ export const RunDeed = ({ of, choices, onOld }: Confirmed) => {
       act={t("pay_out", { amount: money(total) })}
       onDo={make}
     >
-      <Receipt lines={ways} />
+      <Receipt lines={sums} />
       <Field
         optional
         label={t("reference")}
@@ -256,5 +262,38 @@ export const RunDeed = ({ of, choices, onOld }: Confirmed) => {
         maxLength={REFERENCE_LETTERS}
       />
     </Deed>
+  );
+};
+
+/** Compares the transfers with the balance at Stripe, and offers a last day that it covers. */
+const Funds = ({
+  of: { gateway, gateway_problem },
+  onDay,
+}: {
+  of: RunPreview;
+  onDay: (day: string) => void;
+}) => {
+  if (!gateway)
+    return gateway_problem ? (
+      <p class="money-note" lang="en">
+        {gateway_problem}
+      </p>
+    ) : null;
+  const { available, pending, needed, covered_through: day } = gateway;
+  return (
+    <div class={needed.amount > available.amount ? "money-note side wrap" : "soft"}>
+      <p class="grow">
+        {ways("funds", {
+          available: money(available),
+          pending: money(pending),
+          needed: money(needed),
+        })}
+      </p>
+      {day && (
+        <Button onPress={() => onDay(day)}>
+          {ways("covered", { date: calendar(day, "weekday") })}
+        </Button>
+      )}
+    </div>
   );
 };

@@ -9,6 +9,7 @@ import { saveFile } from "../../core/device/save.ts";
 import { date, inCurrency, money, time } from "../../core/format.ts";
 import type { PayoutShown, RunView } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-money/index.ts";
+import { t as ways } from "../../core/texts/desk-paying/index.ts";
 import { t as payoutText } from "../../core/texts/payouts/index.ts";
 import { t as periodText } from "../../core/texts/periods/index.ts";
 import { calendar } from "../../core/time/periods.ts";
@@ -16,6 +17,7 @@ import { Download } from "../../screens/money/download.tsx";
 import { Shown } from "../../screens/shown.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
+import { Field, useText } from "../../ui/forms/field.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { Deed } from "../parts/deed.tsx";
 import { useTold } from "../parts/live.ts";
@@ -100,6 +102,9 @@ export const Run = ({ of, onChange }: Shows) => {
       {of.open > 0 && of.follows_restore && !of.is_city_closed && (
         <p class="money-note">{t("follows_restore")}</p>
       )}
+      {of.proposed_date && of.execution_date && (
+        <p class="money-note">{ways("date_passed", { date: calendar(of.execution_date) })}</p>
+      )}
       {of.payouts.some(isWaiting) && <Steps of={of} onChange={onChange} />}
       {of.payouts.some((it) => it.way === "connect" && isOpen(it)) && <p>{t("transfers_open")}</p>}
       <Table
@@ -154,6 +159,7 @@ const Steps = ({ of, onChange }: Shows) => {
         <li>
           <p>
             {t(isOutdated(of) ? "file_outdated" : "step_file")}
+            <span class="soft small money-below">{ways("names")}</span>
             {at && (
               <span class="soft small money-below">
                 {t("downloaded", { date: date(at), time: time(at) })}
@@ -188,8 +194,14 @@ const Steps = ({ of, onChange }: Shows) => {
 const FileButton = ({ of, onChange }: Shows) => {
   // The key stays until the file is there, so that a lost answer is not a second download.
   const first = useRef(drawKey());
+  const chosen = useText(of.proposed_date ?? of.execution_date ?? undefined);
   const download = async (key: string, again: boolean) => {
-    const asked = { path: { id: of.run_id }, body: { again }, key, slow: true };
+    const asked = {
+      path: { id: of.run_id },
+      body: { again, execution_date: chosen.value || undefined },
+      key,
+      slow: true,
+    };
     saveFile(`${fileOf(of)}.xml`, await call("POST /v1/admin/payout-runs/{id}/file", asked));
     first.current = drawKey();
     await onChange();
@@ -208,13 +220,18 @@ const FileButton = ({ of, onChange }: Shows) => {
       );
     });
   return (
-    <Button
-      kind={of.downloads === 0 && of.open > 0 ? "main" : "plain"}
-      icon="download"
-      disabled={!of.is_released}
-      onPress={press}
-    >
-      {t("get_file")}
-    </Button>
+    <div class="side wrap end">
+      {of.open > 0 && of.execution_date && (
+        <Field type="date" label={ways("execution")} value={chosen} />
+      )}
+      <Button
+        kind={of.downloads === 0 && of.open > 0 ? "main" : "plain"}
+        icon="download"
+        disabled={!of.is_released}
+        onPress={press}
+      >
+        {t("get_file")}
+      </Button>
+    </div>
   );
 };

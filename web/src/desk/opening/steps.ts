@@ -10,6 +10,7 @@ import { AvailabilityStep } from "./availability.tsx";
 import { CashLimitStep } from "./cash-limit.tsx";
 import { CompanyStep, LegalStep, SupportStep } from "./company.tsx";
 import { ConfigurationStep } from "./configuration.tsx";
+import { InvoicesStep } from "./invoices.tsx";
 import { JoiningStep } from "./joining.tsx";
 import { ContactStep, FactorStep } from "./logins.tsx";
 import { FeesStep, TaxesStep } from "./prices.tsx";
@@ -24,6 +25,7 @@ export const STEPS: Record<string, ComponentType<StepProps>> = {
   seller: SellerStep,
   cash: SellingPage,
   cash_limit: CashLimitStep,
+  invoices: InvoicesStep,
   fees: FeesStep,
   availability: AvailabilityStep,
   payments: ServicesStep,

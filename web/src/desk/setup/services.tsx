@@ -5,6 +5,7 @@ import { call } from "../../core/api/nodes.ts";
 import { date, time } from "../../core/format.ts";
 import type { ServiceException, ServiceList, ServiceState } from "../../core/schema.ts";
 import { t as opening } from "../../core/texts/desk-opening/index.ts";
+import { t as ways } from "../../core/texts/desk-paying/index.ts";
 import { t } from "../../core/texts/desk-services/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
@@ -90,9 +91,9 @@ export const ServiceSections = ({ step, ...props }: Services & { step: string })
   </>
 );
 
-const takeOnlyCash = async () => {
+export const confirmStep = async (step: string) => {
   try {
-    checklist().set(await call("POST /v1/admin/opening/confirm", { body: { step: "payments" } }));
+    checklist().set(await call("POST /v1/admin/opening/confirm", { body: { step } }));
     pages.go(openingPage());
   } catch (error) {
     toast({ text: said(error), kind: "bad" });
@@ -110,12 +111,17 @@ export const ServicesStep = ({
   };
   return (
     <>
+      {step === "payments" && (
+        <a href={pages.to("part", { part: "paying" })}>
+          {ways("methods")} · {ways("trial")}
+        </a>
+      )}
       {step === "messages" && <CodesLink />}
       {step === "messages" && <ChannelsLink />}
       {lacks.length > 0 && <Reason text={advice} />}
       {step === "payments" && !done && !required && may("operator") && (
         <div>
-          <Button onPress={takeOnlyCash}>{t("only_cash")}</Button>
+          <Button onPress={() => confirmStep("payments")}>{t("only_cash")}</Button>
         </div>
       )}
       {may("operator") ? (

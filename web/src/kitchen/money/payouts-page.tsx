@@ -13,6 +13,7 @@ import { BankCard, explainAccount } from "../../screens/money/bank-account.tsx";
 import { negative } from "../../screens/money/parts.ts";
 import { Payouts } from "../../screens/money/payouts.tsx";
 import { filtersOf } from "../../screens/money/period.tsx";
+import { TaxCard } from "../../screens/money/tax-details.tsx";
 import { Shown } from "../../screens/shown.tsx";
 import { KeyFigures } from "../../ui/figures.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -60,6 +61,7 @@ export const PayoutsPage = () => {
             </BankCard>
           )}
         </Shown>
+        {isOwner && <TaxCard key={here().id} id={here().id} />}
       </div>
       <Payouts
         payee={here().id}
@@ -85,11 +87,16 @@ const Connect = ({ of }: { of: PayoutAccount }) => {
     await call("POST /v1/restaurant/{id}/payout-account/connect/check", asked);
     await kept().refresh(readAccount);
   });
-  const connect = attempt(async () => {
-    const { url, account } = await call("POST /v1/restaurant/{id}/payout-account/connect", asked);
-    kept().set(account);
-    if (url) location.assign(url);
-  });
+  const open = (link: "url" | "dashboard_url") =>
+    attempt(async () => {
+      const { account, [link]: url } = await call(
+        "POST /v1/restaurant/{id}/payout-account/connect",
+        asked,
+      );
+      kept().set(account);
+      if (url) location.assign(url);
+      else if (link !== "url") problem.value = t("gateway_silent");
+    });
   const filters = filtersOf(pages);
   const back = filters.get("connect");
   useEffect(() => {
@@ -99,25 +106,32 @@ const Connect = ({ of }: { of: PayoutAccount }) => {
     else problem.value = t("connect_expired");
     filters.set({ connect: "" });
   }, [back]);
-  if (of.way === "connect") return null;
-  const isBegun = of.connect_ready === false;
+  const isConnected = of.way === "connect";
+  const isBegun = of.connect_ready === false || of.is_restricted;
   return (
     <>
-      {isBegun && <p class="money-note">{t("connect_open")}</p>}
+      {isBegun && !isConnected && <p class="money-note">{t("connect_open")}</p>}
       {problem.value && (
         <p class="problem" role="alert">
           {problem.value}
         </p>
       )}
-      <Button wide kind={of.way ? "plain" : "main"} icon="lock" onPress={connect}>
-        {t(isBegun ? "connect_on" : "connect")}
-      </Button>
+      {(isBegun || !isConnected) && (
+        <Button wide kind={of.way === "sepa" ? "plain" : "main"} icon="lock" onPress={open("url")}>
+          {t(isBegun ? "connect_on" : "connect")}
+        </Button>
+      )}
+      {isConnected && (
+        <Button wide onPress={open("dashboard_url")}>
+          {t("dashboard")}
+        </Button>
+      )}
       {isBegun && (
         <Button kind="quiet" onPress={check}>
           {t("connect_check")}
         </Button>
       )}
-      {of.way && <p class="soft small">{t("will_hold")}</p>}
+      {of.way === "sepa" && <p class="soft small">{t("will_hold")}</p>}
     </>
   );
 };

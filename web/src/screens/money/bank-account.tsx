@@ -33,6 +33,7 @@ const REFUSED = {
   "/holder": "holder_refused",
   "/iban": "iban_refused",
   "/bic": "bic_wrong",
+  "/initiator_id": "initiator_hint",
 } as const;
 
 type Save = (body: BankAccountRequest) => Promise<unknown>;
@@ -40,11 +41,14 @@ type BankSheet = { of: PayoutAccount; title?: string; save: Save; onClose: () =>
 
 export const BankSheet = ({ of, title = t("account"), save, onClose }: BankSheet) => {
   const [holder, iban, bic] = [useText(of.bank?.holder), useText(), useText()];
+  const initiator = useText(of.bank?.initiator_id ?? undefined);
+  const isSpanish = of.owner === "company" && compact(iban.value).startsWith("ES");
   const send = async (): Promise<Problems | undefined> => {
     const body = {
       holder: holder.value.trim(),
       iban: compact(iban.value),
       bic: compact(bic.value) || undefined,
+      initiator_id: (isSpanish && initiator.value) || undefined,
     };
     const typed = {
       "/holder": body.holder ? undefined : t("holder_missing"),
@@ -83,6 +87,15 @@ export const BankSheet = ({ of, title = t("account"), save, onClose }: BankSheet
               hint={t("bic_hint")}
               problem={problems["/bic"]}
             />
+            {isSpanish && (
+              <Field
+                optional
+                label={t("initiator")}
+                value={initiator}
+                hint={t("initiator_hint")}
+                problem={problems["/initiator_id"]}
+              />
+            )}
             {of.way && of.owner !== "company" && <p class="money-note">{t("will_hold")}</p>}
           </>
         )}
@@ -118,6 +131,7 @@ export const BankCard = ({ of, title = t("account"), save, children }: BankCard)
       ) : (
         <p class="soft">{t("no_account")}</p>
       )}
+      {of.is_restricted && <p class="money-note">{t("restricted")}</p>}
       {held && <p class="money-note">{t("held", { date: date(held), time: time(held) })}</p>}
       {of.uncollected && (
         <p class="money-note">{t("uncollected", { amount: money(of.uncollected) })}</p>

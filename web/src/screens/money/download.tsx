@@ -19,7 +19,8 @@ export const Download = ({ name, read, ...look }: Download) => {
       const content = await read();
       saveFile(name, content instanceof Blob ? content : String(content));
     } catch (error) {
-      toast({ text: explain(error).text, kind: "bad" });
+      const { text, fields } = explain(error);
+      toast({ text: [...new Set([text, ...Object.values(fields)])].join(" "), kind: "bad" });
     }
   };
   return <Button icon="download" {...look} onPress={save} />;

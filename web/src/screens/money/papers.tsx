@@ -46,6 +46,15 @@ export const PaperList = ({ of, partyOf = ({ issuer }) => issuer }: PaperList) =
             {detailsOf(paper).join(" · ")}
           </span>
         </span>
+        {paper.has_xml && (
+          <Download
+            kind="quiet"
+            name={`${paper.number}.xml`}
+            read={() => call("GET /v1/papers/{id}/xml", { path: { id: paper.paper_id } })}
+          >
+            XML
+          </Download>
+        )}
         <Download
           label={t("download", { name: titleOf(paper) })}
           name={`${paper.number}.pdf`}

@@ -68,7 +68,7 @@ export const PayoutSheet = ({ of, onClose, title, children }: PayoutSheet) => {
       )}
       <Receipt lines={[...lines, { text: t("payout"), amount, total: true }]} />
       <Statement of={of} />
-      {(state === "in_transit" || state === "refused") && (
+      {!of.statement_id && (state === "in_transit" || state === "refused") && (
         <p class="soft small">{t("statement_later")}</p>
       )}
       {children}

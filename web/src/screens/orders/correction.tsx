@@ -2,6 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
+import { useEffect } from "preact/hooks";
 import { isRefused } from "../../core/api/call-error.ts";
 import { explain } from "../../core/api/problems.ts";
 import { drawKey } from "../../core/api/requests.ts";
@@ -14,7 +15,11 @@ import { Sheet } from "../../ui/layout/sheet.tsx";
 /** Way to get a card for a higher total. Only customers have one. */
 export type CardSource = {
   /** Shows the choice of a card, or the bank's confirmation. `retry` repeats the correction. */
-  show: (attempt: PaymentShown | undefined, retry: () => Promise<void>) => ComponentChildren;
+  show: (
+    attempt: PaymentShown | undefined,
+    retry: () => Promise<void>,
+    giveUp: () => void,
+  ) => ComponentChildren;
   read: () => Promise<Payment | undefined>;
 };
 
@@ -81,6 +86,18 @@ export const CorrectionSheet = <Body,>(props: CorrectionSheet<Body>) => {
       last.value = { ...next, ...learnt(error, card !== undefined) };
     }
   };
+  const waiting = order.payments?.find(
+    (it) => it.payment_id === state?.tooLow?.attempt?.payment_id,
+  );
+  const isAnswered = waiting?.state === "authorized" || waiting?.state === "failed";
+  // A customer who has paid at their bank takes the change for done.
+  useEffect(() => {
+    if (isAnswered && state?.tooLow?.attempt?.state === "action_required" && waiting.method_name)
+      void submit();
+  }, [isAnswered]);
+  const giveUp = () => {
+    last.value = state && { ...state, tooLow: {} };
+  };
   const total = state?.total && money(state.total);
   const foot = (
     <div class="stack grow">
@@ -103,7 +120,7 @@ export const CorrectionSheet = <Body,>(props: CorrectionSheet<Body>) => {
   );
   return (
     <Sheet title={title} onClose={onClose} foot={foot} changed={body !== undefined}>
-      {state?.tooLow ? card?.show(state.tooLow.attempt, submit) : children}
+      {state?.tooLow ? card?.show(state.tooLow.attempt, submit, giveUp) : children}
     </Sheet>
   );
 };

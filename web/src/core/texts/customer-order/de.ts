@@ -99,8 +99,7 @@ export const de: Translation<typeof en> = {
   in_about: "in etwa {minutes}",
   now_paying: "Ihre Zahlung wird verarbeitet.",
   now_confirm: "Bitte bestätigen Sie die Zahlung bei Ihrer Bank.",
-  now_declined:
-    "Ihre Bank hat die Zahlung abgelehnt. Wählen Sie eine andere Karte, um fortzufahren.",
+  now_declined: "Die Bestellung ist noch nicht bezahlt. Wählen Sie eine Zahlungsart.",
   now_asked: "Das Restaurant muss Ihre Bestellung noch annehmen.",
   now_accepted: "Das Restaurant hat Ihre Bestellung angenommen.",
   now_cooking: "Ihr Essen wird zubereitet.",

@@ -104,7 +104,7 @@ export const en = {
   in_about: "in about {minutes}",
   now_paying: "Your payment is being processed.",
   now_confirm: "Please confirm the payment with your bank.",
-  now_declined: "Your bank declined the payment. Choose another card to continue.",
+  now_declined: "The order is not paid yet. Choose a way to pay to continue.",
   now_asked: "Waiting for the restaurant to accept your order.",
   now_accepted: "The restaurant has accepted your order.",
   now_cooking: "Your food is being prepared.",

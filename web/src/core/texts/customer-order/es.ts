@@ -99,7 +99,7 @@ export const es: Translation<typeof en> = {
   in_about: "en unos {minutes}",
   now_paying: "Estamos procesando su pago.",
   now_confirm: "Confirme el pago con su banco.",
-  now_declined: "Su banco ha rechazado el pago. Elija otra tarjeta para continuar.",
+  now_declined: "El pedido aún no está pagado. Elija una forma de pago para seguir.",
   now_asked: "Esperando a que el restaurante acepte su pedido.",
   now_accepted: "El restaurante ha aceptado su pedido.",
   now_cooking: "Están preparando su comida.",

@@ -99,7 +99,7 @@ export const fr: Translation<typeof en> = {
   in_about: "dans environ {minutes}",
   now_paying: "Votre paiement est en cours.",
   now_confirm: "Confirmez le paiement auprès de votre banque.",
-  now_declined: "Votre banque a refusé le paiement. Choisissez une autre carte pour continuer.",
+  now_declined: "La commande n’est pas encore payée. Choisissez un moyen de paiement.",
   now_asked: "Le restaurant doit encore accepter votre commande.",
   now_accepted: "Le restaurant a accepté votre commande.",
   now_cooking: "Votre repas est en préparation.",

@@ -99,7 +99,7 @@ export const pt: Translation<typeof en> = {
   in_about: "daqui a cerca de {minutes}",
   now_paying: "O seu pagamento está a ser processado.",
   now_confirm: "Confirme o pagamento no seu banco.",
-  now_declined: "O seu banco recusou o pagamento. Escolha outro cartão para continuar.",
+  now_declined: "A encomenda ainda não está paga. Escolha uma forma de pagamento.",
   now_asked: "À espera que o restaurante aceite a encomenda.",
   now_accepted: "O restaurante aceitou a encomenda.",
   now_cooking: "A comida está a ser preparada.",

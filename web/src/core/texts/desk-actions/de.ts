@@ -231,4 +231,6 @@ export const de: Translation<typeof en> = {
   place_phone_order: "Bestellung: am Telefon aufnehmen",
   advance_own_delivery: "Bestellung: eigene Lieferung melden",
   pass_to_city: "Bestellung: an Kurier abgeben",
+  note_account_restriction: "Auszahlungen: Sperre bei Stripe vermerken",
+  set_tax_details: "Anbieter: Steuerdaten setzen",
 };

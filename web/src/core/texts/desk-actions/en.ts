@@ -228,4 +228,6 @@ export const en = {
   place_phone_order: "Order: enter for a caller",
   advance_own_delivery: "Order: report an own delivery",
   pass_to_city: "Order: pass to a courier",
+  note_account_restriction: "Payouts: note a restriction at Stripe",
+  set_tax_details: "Seller: set tax details",
 } as const;

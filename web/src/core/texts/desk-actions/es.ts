@@ -231,4 +231,6 @@ export const es: Translation<typeof en> = {
   place_phone_order: "Pedido: tomar por teléfono",
   advance_own_delivery: "Pedido: informar del reparto propio",
   pass_to_city: "Pedido: pasar a un repartidor",
+  note_account_restriction: "Pagos: anotar una restricción de Stripe",
+  set_tax_details: "Vendedor: fijar datos fiscales",
 };

@@ -231,4 +231,6 @@ export const fr: Translation<typeof en> = {
   place_phone_order: "Commande : saisir par téléphone",
   advance_own_delivery: "Commande : signaler sa livraison",
   pass_to_city: "Commande : confier à un coursier",
+  note_account_restriction: "Versements : noter une restriction de Stripe",
+  set_tax_details: "Vendeur : saisir les données fiscales",
 };

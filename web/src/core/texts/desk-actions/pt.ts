@@ -231,4 +231,6 @@ export const pt: Translation<typeof en> = {
   place_phone_order: "Encomenda: registar por telefone",
   advance_own_delivery: "Encomenda: comunicar entrega própria",
   pass_to_city: "Encomenda: passar a estafeta",
+  note_account_restriction: "Pagamentos: registar uma restrição da Stripe",
+  set_tax_details: "Vendedor: definir dados fiscais",
 };

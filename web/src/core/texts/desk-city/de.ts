@@ -162,4 +162,5 @@ export const de: Translation<typeof en> = {
   group_delivery: "Betrieb",
   group_prices: "Preise und Verkauf",
   group_system: "System",
+  paying: "Zahlungsarten",
 };

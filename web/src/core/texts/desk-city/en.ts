@@ -166,4 +166,5 @@ export const en = {
   group_delivery: "Operations",
   group_prices: "Prices and sales",
   group_system: "System",
+  paying: "Ways to pay",
 } as const;

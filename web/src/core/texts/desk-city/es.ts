@@ -162,4 +162,5 @@ export const es: Translation<typeof en> = {
   group_delivery: "Operaciones",
   group_prices: "Precios y ventas",
   group_system: "Sistema",
+  paying: "Formas de pago",
 };

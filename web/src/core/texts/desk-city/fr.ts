@@ -164,4 +164,5 @@ export const fr: Translation<typeof en> = {
   group_delivery: "Exploitation",
   group_prices: "Prix et ventes",
   group_system: "Système",
+  paying: "Moyens de paiement",
 };

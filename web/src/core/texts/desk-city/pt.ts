@@ -161,4 +161,5 @@ export const pt: Translation<typeof en> = {
   group_delivery: "Operação",
   group_prices: "Preços e vendas",
   group_system: "Sistema",
+  paying: "Formas de pagamento",
 };

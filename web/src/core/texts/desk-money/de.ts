@@ -181,4 +181,7 @@ export const de: Translation<typeof en> = {
   flag_new_account: "Neues Konto",
   flag_new_owner: "Neuer Inhaber",
   flag_unconfirmed_contact: "Kontakt nicht bestätigt",
+  restricted: "Stripe hat die Auszahlungen dieses Kontos gestoppt. Der Inhaber wurde informiert.",
+  account_restricted:
+    "Stripe hat die Auszahlungen dieses Kontos gestoppt. Der Inhaber wurde informiert.",
 };

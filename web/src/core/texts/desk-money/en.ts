@@ -177,4 +177,6 @@ export const en = {
   flag_new_account: "New account",
   flag_new_owner: "New owner",
   flag_unconfirmed_contact: "Contact not confirmed",
+  restricted: "Stripe has stopped the payouts of this account, and its owner was told.",
+  account_restricted: "Stripe has stopped the payouts of this account, and its owner was told.",
 } as const;

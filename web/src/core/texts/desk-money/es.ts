@@ -175,4 +175,6 @@ export const es: Translation<typeof en> = {
   flag_new_account: "Cuenta nueva",
   flag_new_owner: "Nuevo propietario",
   flag_unconfirmed_contact: "Contacto sin confirmar",
+  restricted: "Stripe ha detenido los pagos de esta cuenta. Se ha avisado al propietario.",
+  account_restricted: "Stripe ha detenido los pagos de esta cuenta. Se ha avisado al propietario.",
 };

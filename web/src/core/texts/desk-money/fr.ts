@@ -182,4 +182,6 @@ export const fr: Translation<typeof en> = {
   flag_new_account: "Nouveau compte",
   flag_new_owner: "Nouveau propriétaire",
   flag_unconfirmed_contact: "Contact non confirmé",
+  restricted: "Stripe a suspendu les versements de ce compte. Le propriétaire est prévenu.",
+  account_restricted: "Stripe a suspendu les versements de ce compte. Le propriétaire est prévenu.",
 };

@@ -179,4 +179,6 @@ export const pt: Translation<typeof en> = {
   flag_new_account: "Conta nova",
   flag_new_owner: "Novo proprietário",
   flag_unconfirmed_contact: "Contacto não confirmado",
+  restricted: "A Stripe suspendeu os pagamentos desta conta. O proprietário foi avisado.",
+  account_restricted: "A Stripe suspendeu os pagamentos desta conta. O proprietário foi avisado.",
 };

@@ -126,4 +126,12 @@ export const de: Translation<typeof en> = {
     "Ohne ihn können sie weder Bankkonto noch Personal ändern. Bestellungen laufen weiter.",
   factor_first:
     "Diese Stadt verlangt für Ihre Rolle einen zweiten Faktor. Richten Sie einen ein, um fortzufahren.",
+  invoices: "E-Rechnungen",
+  invoices_about:
+    "fd schreibt jede Rechnung auch als XML nach EN 16931, versendet sie aber nicht. Klären Sie den Rest mit Ihrer Steuerberatung. Dies ist keine Rechtsberatung.",
+  invoices_be: "Versand über Peppol, Pflicht seit 2026",
+  invoices_de: "XML an Unternehmen, Pflicht ab 2027 oder 2028",
+  invoices_fr: "eine zugelassene Plattform, ab September 2026 oder 2027",
+  invoices_pl: "KSeF mit eigenem Format, ab 2026 oder 2027",
+  invoices_done: "Das ist geklärt",
 };

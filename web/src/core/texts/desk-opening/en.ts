@@ -117,4 +117,12 @@ export const en = {
   factor_owners: "Owners of restaurants",
   factor_owners_about: "Without one they can change neither bank account nor staff. Orders go on.",
   factor_first: "This city requires a second factor for your role. Add one to go on.",
+  invoices: "Electronic invoices",
+  invoices_about:
+    "fd writes each invoice as EN 16931 XML too, and sends it nowhere. Settle the rest with your accountant. This is no legal advice.",
+  invoices_be: "sending over Peppol, due since 2026",
+  invoices_de: "giving businesses the XML, due from 2027 or 2028",
+  invoices_fr: "an approved platform, due from September 2026 or 2027",
+  invoices_pl: "KSeF with its own format, due from 2026 or 2027",
+  invoices_done: "That is settled",
 } as const;

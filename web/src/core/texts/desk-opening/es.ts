@@ -119,4 +119,12 @@ export const es: Translation<typeof en> = {
   factor_owners_about:
     "Sin él no pueden cambiar la cuenta bancaria ni el personal. Los pedidos siguen.",
   factor_first: "Esta ciudad exige un segundo factor para tu rol. Añade uno para seguir.",
+  invoices: "Facturas electrónicas",
+  invoices_about:
+    "fd genera cada factura también en XML EN 16931, pero no la envía. Aclare el resto con su gestoría. Esto no es asesoramiento legal.",
+  invoices_be: "envío por Peppol, obligatorio desde 2026",
+  invoices_de: "entregar el XML a las empresas, desde 2027 o 2028",
+  invoices_fr: "una plataforma autorizada, desde septiembre de 2026 o 2027",
+  invoices_pl: "KSeF con su propio formato, desde 2026 o 2027",
+  invoices_done: "Está resuelto",
 };

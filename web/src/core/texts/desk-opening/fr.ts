@@ -123,4 +123,12 @@ export const fr: Translation<typeof en> = {
     "Sans lui, ils ne peuvent changer ni compte bancaire ni personnel. Les commandes continuent.",
   factor_first:
     "Cette ville exige un second facteur pour votre rôle. Ajoutez-en un pour continuer.",
+  invoices: "Factures électroniques",
+  invoices_about:
+    "fd produit aussi chaque facture en XML EN 16931, sans l’envoyer. Réglez le reste avec votre comptable. Ceci n’est pas un conseil juridique.",
+  invoices_be: "l’envoi par Peppol, obligatoire depuis 2026",
+  invoices_de: "la remise du XML aux entreprises, dès 2027 ou 2028",
+  invoices_fr: "une plateforme agréée, dès septembre 2026 ou 2027",
+  invoices_pl: "KSeF et son propre format, dès 2026 ou 2027",
+  invoices_done: "C’est réglé",
 };

@@ -120,4 +120,12 @@ export const pt: Translation<typeof en> = {
   factor_owners_about:
     "Sem ele não podem mudar a conta bancária nem a equipa. Os pedidos continuam.",
   factor_first: "Esta cidade exige um segundo fator para a sua função. Adicione um para continuar.",
+  invoices: "Faturas eletrónicas",
+  invoices_about:
+    "O fd gera cada fatura também em XML EN 16931, mas não a envia. Combine o resto com o seu contabilista. Isto não é aconselhamento jurídico.",
+  invoices_be: "envio por Peppol, obrigatório desde 2026",
+  invoices_de: "entregar o XML às empresas, desde 2027 ou 2028",
+  invoices_fr: "uma plataforma autorizada, desde setembro de 2026 ou 2027",
+  invoices_pl: "KSeF com formato próprio, desde 2026 ou 2027",
+  invoices_done: "Está resolvido",
 };

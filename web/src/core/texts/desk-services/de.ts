@@ -8,7 +8,7 @@ export const de: Translation<typeof en> = {
   backup: "Ort der Sicherung",
   cold: "Archivspeicher",
   payments_how:
-    "Legen Sie bei Stripe unter Entwickler → Webhooks einen Webhook mit dieser Adresse, API-Version und diesen Ereignissen an:",
+    "Legen Sie in Stripe unter Entwickler → Webhooks einen Webhook mit dieser Adresse und diesen Ereignissen an. Wählen Sie diese oder eine neuere API-Version:",
   needs_https:
     "Stripe ruft nur öffentliche https-Adressen auf. Geben Sie der Stadt eine Domain, bevor Sie echte Karten annehmen.",
   mail_how: "Ihr Mail-Anbieter nennt diese Werte unter „SMTP“ oder „Postausgang“.",

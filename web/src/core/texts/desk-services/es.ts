@@ -8,7 +8,7 @@ export const es: Translation<typeof en> = {
   backup: "Lugar de la copia de seguridad",
   cold: "Almacenamiento en frío",
   payments_how:
-    "En Stripe, añade un webhook en Desarrolladores → Webhooks, con esta dirección, versión de la API y eventos:",
+    "En Stripe, añada un webhook en Desarrolladores → Webhooks, con esta dirección y estos eventos. Elija esta versión de la API u otra más reciente:",
   needs_https:
     "Stripe solo llama a direcciones https públicas. Da un dominio a la ciudad antes de aceptar tarjetas reales.",
   mail_how: "Tu proveedor de correo indica estos valores en «SMTP» o «correo saliente».",

@@ -8,7 +8,7 @@ export const pt: Translation<typeof en> = {
   backup: "Local da cópia de segurança",
   cold: "Armazenamento frio",
   payments_how:
-    "No Stripe, adicione um webhook em Programadores → Webhooks, com este endereço, versão da API e eventos:",
+    "Na Stripe, adicione um webhook em Programadores → Webhooks, com este endereço e estes eventos. Escolha esta versão da API ou uma mais recente:",
   needs_https:
     "O Stripe só chama endereços https públicos. Dê um domínio à cidade antes de aceitar cartões reais.",
   mail_how: "O seu fornecedor indica estes valores em «SMTP» ou «correio de saída».",

@@ -82,4 +82,10 @@ export const de: Translation<typeof en> = {
   part_courier_fee: "Kuriere auf Abruf",
   part_courier_fee_tax: "Steuer auf Kuriere",
   part_shop_payment: "Zahlung des Betriebs",
+  initiator: "NIF und Suffix für SEPA-Dateien",
+  initiator_hint:
+    "Spanische Banken verlangen das, etwa B12345674000. Ohne Suffix wird 000 ergänzt.",
+  restricted:
+    "Stripe hat die Auszahlungen gestoppt und braucht weitere Angaben vom Inhaber. Das Guthaben bleibt so lange hier.",
+  dashboard: "Mein Konto bei Stripe öffnen",
 };

@@ -75,4 +75,9 @@ export const en = {
   part_courier_fee: "Couriers on request",
   part_courier_fee_tax: "Tax on couriers",
   part_shop_payment: "Payment of the shop",
+  initiator: "NIF and suffix for SEPA files",
+  initiator_hint: "Spanish banks need it, such as B12345674000. Without a suffix, 000 is added.",
+  restricted:
+    "Stripe has stopped the payouts and needs more from the owner. The balance stays here until then.",
+  dashboard: "Open my account at Stripe",
 } as const;

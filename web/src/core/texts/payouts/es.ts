@@ -78,4 +78,9 @@ export const es: Translation<typeof en> = {
   part_courier_fee: "Repartidores a petición",
   part_courier_fee_tax: "Impuesto de repartos",
   part_shop_payment: "Pago del comercio",
+  initiator: "NIF y sufijo para ficheros SEPA",
+  initiator_hint: "Los bancos españoles lo exigen, como B12345674000. Sin sufijo se añade 000.",
+  restricted:
+    "Stripe ha detenido los pagos y necesita más datos del propietario. El saldo queda aquí mientras tanto.",
+  dashboard: "Abrir mi cuenta de Stripe",
 };

@@ -82,4 +82,10 @@ export const fr: Translation<typeof en> = {
   part_courier_fee: "Coursiers à la demande",
   part_courier_fee_tax: "Taxe sur les courses",
   part_shop_payment: "Paiement du commerce",
+  initiator: "NIF et suffixe pour les fichiers SEPA",
+  initiator_hint:
+    "Les banques espagnoles l’exigent, comme B12345674000. Sans suffixe, 000 est ajouté.",
+  restricted:
+    "Stripe a suspendu les versements et attend des informations du propriétaire. Le solde reste ici en attendant.",
+  dashboard: "Ouvrir mon compte Stripe",
 };

@@ -78,4 +78,9 @@ export const pt: Translation<typeof en> = {
   part_courier_fee: "Estafetas a pedido",
   part_courier_fee_tax: "Imposto de estafetas",
   part_shop_payment: "Pagamento da loja",
+  initiator: "NIF e sufixo para ficheiros SEPA",
+  initiator_hint: "Os bancos espanhóis exigem-no, como B12345674000. Sem sufixo, junta-se 000.",
+  restricted:
+    "A Stripe suspendeu os pagamentos e precisa de mais dados do proprietário. O saldo fica aqui até lá.",
+  dashboard: "Abrir a minha conta na Stripe",
 };

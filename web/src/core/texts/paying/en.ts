@@ -1,0 +1,26 @@
+export const en = {
+  payer_name: "Name of the account holder",
+  payer_email: "E-mail address",
+  payer_phone: "Phone number that your bank knows",
+  payer_code: "Six-digit code from your bank's app",
+  check: "Please check: {field}",
+  at_once: "You pay right away. If the restaurant declines, the money comes back by itself.",
+  go_on: "Continue to {name}",
+  in_bank_app: "Open your bank's app and confirm the payment there.",
+  paid_already: "Paid already? This page moves on as soon as your bank tells us.",
+  other_way: "Pay another way",
+  not_completed: "The payment with {name} was not completed.",
+  unowed:
+    "You get {amount} back through {name}, because this order did not use it. That can take a few days.",
+  new_total:
+    "Pay the whole new total. Your first payment then comes back, which can take a few days.",
+  result_waiting: "Your bank has not confirmed the payment yet",
+  result_paid: "Your payment has arrived",
+  result_failed: "The payment did not go through",
+  result_returned: "This payment was not used, and goes back to you",
+  go_back: "To follow the order, go back to the app or browser in which you ordered.",
+  show_here: "Log in and see it here",
+  twice: "If you have paid, please wait. A second payment takes days to come back.",
+  finish_change: "If you were changing the order, finish that there.",
+  comes_back: "Money that you have paid and do not owe comes back by itself.",
+} as const;

@@ -1,0 +1,24 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const de: Translation<typeof en> = {
+  title: "Steuerdaten",
+  about:
+    "Plattformen in der EU melden dem Finanzamt jedes Jahr die Einnahmen ihrer Anbieter, mit diesen Angaben.",
+  enter: "Steuerdaten eingeben",
+  change: "Steuerdaten ändern",
+  name: "Vollständiger Name oder Firma",
+  address: "Anschrift mit Postleitzahl und Ort",
+  tax_number: "Steuer-Identifikationsnummer",
+  country: "Land der Steuernummer, etwa DE",
+  birth_date: "Geburtsdatum, bei einer Person",
+  register_number: "Registernummer, bei einer Gesellschaft",
+  postcode: "Postleitzahl des Restaurants, für Rechnungen",
+  wrong: "Bitte ausfüllen oder berichtigen.",
+  employed: "Angestellt, daher nicht in der Jahresmeldung",
+  employed_from: "Erster Tag, falls vorher selbstständig",
+  employed_until: "Letzter Tag, falls beendet",
+  never_employed:
+    "Der gesamte bisherige Lohn zählt dann im Jahresbericht. Ist die Anstellung beendet, tragen Sie stattdessen den letzten Tag ein.",
+  was_never: "War nie angestellt",
+};

@@ -1,0 +1,24 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const es: Translation<typeof en> = {
+  title: "Datos fiscales",
+  about:
+    "Las plataformas de la UE comunican cada año a Hacienda los ingresos de sus vendedores, con estos datos.",
+  enter: "Introducir datos fiscales",
+  change: "Cambiar datos fiscales",
+  name: "Nombre completo o razón social",
+  address: "Dirección, con código postal y localidad",
+  tax_number: "Número de identificación fiscal",
+  country: "País del número fiscal, como ES",
+  birth_date: "Fecha de nacimiento, si es una persona",
+  register_number: "Número de registro, si es una sociedad",
+  postcode: "Código postal del restaurante, para facturas",
+  wrong: "Rellénelo o corríjalo.",
+  employed: "Con contrato laboral: fuera del informe anual",
+  employed_from: "Primer día, si antes era autónomo",
+  employed_until: "Último día, si ha terminado",
+  never_employed:
+    "Todo lo cobrado contará en el informe anual. Si el empleo ha terminado, indique su último día.",
+  was_never: "Nunca fue empleado",
+};

@@ -1,0 +1,24 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const fr: Translation<typeof en> = {
+  title: "Données fiscales",
+  about:
+    "Dans l’UE, les plateformes déclarent chaque année au fisc les revenus de leurs vendeurs, avec ces données.",
+  enter: "Saisir les données fiscales",
+  change: "Modifier les données fiscales",
+  name: "Nom complet ou raison sociale",
+  address: "Adresse, avec code postal et ville",
+  tax_number: "Numéro fiscal",
+  country: "Pays du numéro fiscal, comme FR",
+  birth_date: "Date de naissance, pour une personne",
+  register_number: "Numéro d’immatriculation, pour une société",
+  postcode: "Code postal du restaurant, pour les factures",
+  wrong: "À remplir ou à corriger.",
+  employed: "Salarié, donc hors de la déclaration annuelle",
+  employed_from: "Premier jour, si indépendant avant",
+  employed_until: "Dernier jour, si terminé",
+  never_employed:
+    "Toute sa paie passée comptera dans le rapport annuel. Si l’emploi a pris fin, saisissez plutôt son dernier jour.",
+  was_never: "N’a jamais été salarié",
+};

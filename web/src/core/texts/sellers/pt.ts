@@ -1,0 +1,24 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const pt: Translation<typeof en> = {
+  title: "Dados fiscais",
+  about:
+    "Na UE, as plataformas comunicam todos os anos ao fisco os rendimentos dos vendedores, com estes dados.",
+  enter: "Introduzir dados fiscais",
+  change: "Alterar dados fiscais",
+  name: "Nome completo ou firma",
+  address: "Morada, com código postal e localidade",
+  tax_number: "Número de identificação fiscal",
+  country: "País do número fiscal, como PT",
+  birth_date: "Data de nascimento, se for uma pessoa",
+  register_number: "Número de registo, se for uma sociedade",
+  postcode: "Código postal do restaurante, para faturas",
+  wrong: "Preencha ou corrija.",
+  employed: "Com contrato de trabalho: fora do relatório anual",
+  employed_from: "Primeiro dia, se antes era independente",
+  employed_until: "Último dia, se terminou",
+  never_employed:
+    "Tudo o que recebeu contará no relatório anual. Se o emprego terminou, indique antes o último dia.",
+  was_never: "Nunca foi empregado",
+};
