@@ -36,7 +36,7 @@ mod known {
         CancelReason, Fault, Fulfilment, RejectReason, SubstitutionAnswer,
     };
     pub(super) use domain::paper::NoInvoice;
-    pub(super) use domain::payment::{DifferenceKind, TipRecipient};
+    pub(super) use domain::payment::{DifferenceKind, MethodFlow, PayerField, TipRecipient};
     pub(super) use domain::payout::{Obstacle, UncollectedCause};
     pub(super) use domain::pricing::IfUnavailable;
     pub(super) use domain::quality::{MeasureLevel, ScoreCategory};
@@ -192,6 +192,17 @@ choices! {
     FraudUnreviewed = all!(ReviewTimeoutAction: Cancel Release), as "cancel";
     /// Recipient of a tip.
     TipFor = all!(TipRecipient: Courier Kitchen), as "courier";
+    /// `card`: the device's wallet gives a card's token. `hold` and `at_once`: the customer
+    /// confirms at the provider, which holds the amount or takes it at once.
+    MethodFlow = all!(MethodFlow: Card Hold AtOnce), as "at_once";
+    /// A detail that a provider needs from the customer.
+    PayerField = all!(PayerField: Name Email Phone Code), as "name";
+    /// Result of a payment. `returned`: all of it goes back to the customer.
+    PaymentOutcome = ["waiting", "paid", "failed", "returned"], as "paid";
+    /// Step of a trial of Stripe.
+    TrialStep = ["hold", "capture", "refund", "webhook", "account", "transfer"], as "hold";
+    /// Result of such a step. `skipped`: a step that it needs has failed.
+    TrialOutcome = ["passed", "failed", "skipped", "waits"], as "passed";
     /// Payment gateway.
     GatewayName = ["embedded", "sandbox", "stripe", "none"], as "stripe";
     /// Purpose of an amount in the ledger.
@@ -219,7 +230,7 @@ choices! {
     PayoutState = all!(PayoutStatus: InTransit Refused Paid Failed), as "paid";
     /// Reason why a payout run leaves somebody out.
     PayoutObstacle = all!(Obstacle: NoAccount OnHold NoCompanyAccount NotEuro OwnMatter Negative
-        RunFull Uncollected), as "no_account";
+        RunFull Uncollected Restricted), as "no_account";
     /// Reason why no money came in for the pay of an order.
     UncollectedCause = all!(UncollectedCause: Unpaid NotCharged Coupon CashWithCourier Refunded
         Disputed), as "unpaid";

@@ -7,11 +7,13 @@ use crate::order;
 use crate::output::{amount, facts, name, or_dash, table};
 use api::client::ApiCall;
 use api::money::Evidence;
+use api::money::methods::{PaymentTrial, WayToPayRequest, WaysToPay};
 use api::reconcile::{
     Attempt, PaymentCase, PaymentRetryAnswer, ReconcileReport, ReconcileRequest, UnsettledPayments,
 };
 use api::wire::Money;
 use domain::ids::PaymentId;
+use domain::payment::{MethodFlow, PayerField};
 
 const PAYMENTS: &str = "/v1/admin/payments";
 
@@ -20,6 +22,10 @@ const PAYMENTS: &str = "/v1/admin/payments";
 pub(crate) enum Command {
     /// List payments that still wait for the payment gateway
     Unsettled,
+    /// List wallets and local methods, or switch one on or off
+    Methods(MethodArgs),
+    /// Play a payment and a payout at Stripe with the city's test key; exit code 1 unless all pass
+    Trial,
     /// Compare a payment with the payment gateway's record
     Show {
         /// Payment id, starting with pay_
@@ -46,6 +52,50 @@ pub(crate) enum Command {
     },
 }
 
+/// The arguments of `payments methods`.
+#[derive(Debug, clap::Args)]
+pub(crate) struct MethodArgs {
+    /// Switch on the method with this type, such as ideal
+    #[arg(long, value_name = "TYPE")]
+    on: Option<String>,
+    /// Switch off the method with this type
+    #[arg(long, value_name = "TYPE", conflicts_with = "on")]
+    off: Option<String>,
+    /// Name that customers see
+    #[arg(long, requires = "on")]
+    name: Option<String>,
+    /// For a type that is not listed: hold or at_once
+    #[arg(long, requires = "on", value_parser = crate::word::word::<MethodFlow>)]
+    flow: Option<MethodFlow>,
+    /// Details that customers must give: name, email, phone or code
+    #[arg(long, requires = "on", value_delimiter = ',')]
+    #[arg(value_parser = crate::word::word::<PayerField>)]
+    needs: Option<Vec<PayerField>>,
+}
+
+async fn methods(
+    city: &CityClient,
+    MethodArgs { on, off, name, flow, needs }: MethodArgs,
+) -> anyhow::Result<WaysToPay> {
+    let (path, body) =
+        ("/v1/admin/payment-methods", WayToPayRequest { is_on: on.is_some(), name, flow, needs });
+    let Some(kind) = on.or(off) else { return Ok(city.get(path, &[]).await?) };
+    let kind = kind.trim().to_lowercase().replace(|it: char| !it.is_ascii_alphanumeric(), "_");
+    Ok(city.send(ApiCall::put(&format!("{path}/{kind}"), &body).slow()).await?)
+}
+
+async fn trial(city: &CityClient, global: &GlobalOptions) -> anyhow::Result<Exit> {
+    let trial: PaymentTrial =
+        city.send(ApiCall::post(&format!("{PAYMENTS}/trial"), &()).slow()).await?;
+    let lines =
+        trial.steps.iter().map(|it| (it.step.as_str(), format!("{} {}", it.result, it.detail)));
+    global.output().value(&trial, || facts(lines.collect()))?;
+    if trial.steps.iter().any(|it| it.result == "waits") {
+        eprintln!("open the link, fill in Stripe's test data, and run the trial again");
+    }
+    Ok(if trial.steps.iter().all(|it| it.result == "passed") { Exit::Yes } else { Exit::No })
+}
+
 /// Runs a command of `fdctl payments`.
 ///
 /// # Errors
@@ -59,6 +109,19 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             if open.has_more {
                 eprintln!("there are more: these are the oldest {}", open.data.len());
             }
+        }
+        Command::Trial => return trial(&city.allowing(global, 60), global).await,
+        Command::Methods(args) => {
+            let all = methods(&city.allowing(global, 60), args).await?;
+            let rows = all.methods.iter().map(|it| {
+                [
+                    it.kind.clone(),
+                    it.name.clone(),
+                    name(&it.flow),
+                    if it.is_on { "on" } else { "off" }.to_owned(),
+                ]
+            });
+            global.output().value(&all, || table(["type", "name", "flow", "state"], rows))?;
         }
         Command::Show { id } => {
             let case: PaymentCase = city.get(&format!("{PAYMENTS}/{id}"), &[]).await?;

@@ -151,6 +151,7 @@ pub(crate) fn gateway(config: &Config, reader: Reader) -> anyhow::Result<Gateway
                 currency: currency.to_owned(),
                 charging: of.gateway.charging(currency).with_context(unknown)?,
                 return_url: of.return_url.clone(),
+                country: config.city.country().map(str::to_owned),
                 requests_per_s: of.requests_per_s,
                 endpoint_requests_per_s: of.endpoint_requests_per_s,
             };

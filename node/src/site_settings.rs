@@ -55,6 +55,7 @@ pub(crate) fn describe_city(
         },
         map: None,
         payment: CityPayment {
+            methods: Default::default(),
             gateway: gateway.to_owned(),
             public_key: payments.public_key.clone(),
             no_cash: false,

@@ -1,7 +1,8 @@
 //! External programs that tests and benchmarks use: a fake of Stripe, the reference for webhook
 //! signatures, an API fuzzer, a mail server, a message broker, a packet filter, a file system tool,
 //! a browser, an S3 server, DuckDB, a push service, Twilio's library, a certificate authority,
-//! readers of PDF, the schema of SEPA files, two search engines, etcd and Redis. They are not part
+//! readers of PDF, the schemas of SEPA files and invoices, Stripe's types,
+//! two search engines, etcd and Redis. They are not part
 //! of fd, and the quick tests run without them.
 //!
 //! Most lie in `peers` in the user's cache. Each Python program has an environment there, with
@@ -25,13 +26,17 @@ const PYTHON: &[(&str, &[&str])] = &[
     ("aiosmtpd", &["aiosmtpd==1.4.6", "atpublic==9.0.0", "attrs==26.1.0"]),
     ("duckdb", &["duckdb==2.0.1"]),
     ("twilio", &["twilio==9.14.1"]),
+    ("en16931", &["factur-x==7.10", "saxonche==13.1.1", "lxml==6.2.1"]),
     ("extruct", &["extruct==0.18.0"]),
     ("openapi-client", &["openapi-python-client==0.29.1"]),
     ("sepaxml", &["sepaxml==2.7.0", "xmlschema==4.3.2", "elementpath==5.1.4"]),
 ];
 
 /// Name of each folder with npm packages, and the packages that are installed in it.
-const NPM: &[(&str, &[&str])] = &[("web-push-testing", &["web-push-testing@1.2.2"])];
+const NPM: &[(&str, &[&str])] = &[
+    ("web-push-testing", &["web-push-testing@1.2.2"]),
+    ("stripe-types", &["stripe@23.4.0", "stripe-basil@npm:stripe@18.5.0"]),
+];
 
 /// Python environments for checks that are run by hand.
 const PYTHON_BY_HAND: &[(&str, &[&str])] = &[("schemathesis", &["schemathesis==4.32.5"])];

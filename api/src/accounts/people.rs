@@ -225,6 +225,10 @@ pub struct Archive {
     /// A courier's bank account for payouts; absent if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bank_account: Option<crate::payouts::BankAccountRequest>,
+    /// A courier's details for the yearly report; absent if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tax_details: Option<crate::money::sellers::TaxDetails>,
+
     /// Buyers that the person has had named on receipts; absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub invoice_to: Vec<crate::papers::InvoiceTo>,

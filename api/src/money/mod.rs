@@ -1,11 +1,14 @@
 //! Money: payment retries, tips, earnings, the ledger and payouts.
 
+pub mod methods;
 pub mod papers;
 pub mod payouts;
 pub mod reconcile;
 pub mod refunds;
 pub mod remedies;
 pub mod reports;
+pub mod sellers;
+mod uncollected;
 
 use crate::choices;
 use crate::orders::{Payment, TimelineStep};
@@ -70,6 +73,16 @@ pub struct PaymentView {
     #[schema(example = "card_declined")]
     pub decline: Option<String>,
     pub created_at: Time,
+    /// Name of the local method; absent for cards and cash.
+    #[schema(example = "iDEAL")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub method_name: Option<String>,
+    /// True if the money is already taken in the state `authorized`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub at_once: bool,
+    /// Part that was taken without being owed, and goes back by itself.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unowed: Option<Money>,
 }
 
 /// A part of an amount, by purpose.

@@ -73,6 +73,9 @@ pub struct PaperRow {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<choices::NoInvoice>)]
     pub no_invoice: Option<NoInvoice>,
+    /// True if `GET /v1/papers/{id}/xml` has it as a structured invoice.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_xml: bool,
 }
 
 /// Amounts of a paper at one rate.

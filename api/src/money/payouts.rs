@@ -1,5 +1,6 @@
 //! Payout runs, the accounts that they pay to, and cash.
 
+pub use super::uncollected::{Uncollected, UncollectedDecision, UncollectedOrder};
 use crate::choices;
 use crate::money::{EarningsRow, PayoutView};
 use crate::papers::PaperRow;
@@ -8,7 +9,7 @@ use crate::wire::{Money, Time};
 use domain::calendar::LocalDate;
 use domain::city::Seller;
 use domain::ids::{AccountId, BookingId, OrderId, RefundId, RestaurantId, RunId};
-use domain::payout::{Obstacle, UncollectedCause};
+use domain::payout::Obstacle;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -45,6 +46,11 @@ pub struct BankAccountRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "CAIXESBBXXX")]
     pub bic: Option<String>,
+    /// Id by which the bank knows the sender of SEPA files, for the company only. Spanish banks
+    /// want the NIF and a suffix.
+    #[schema(example = "B12345674000")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub initiator_id: Option<String>,
 }
 
 /// A stored bank account.
@@ -55,6 +61,11 @@ pub struct BankAccountView {
     /// Country and last four characters of the IBAN.
     #[schema(example = "ES…1332")]
     pub iban: String,
+    /// Id by which the bank knows the sender of SEPA files, for the company only. Spanish banks
+    /// want the NIF and a suffix.
+    #[schema(example = "B12345674000")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub initiator_id: Option<String>,
 }
 
 /// Destination of a restaurant's or courier's payouts, or the company's account that they come
@@ -92,6 +103,9 @@ pub struct PayoutAccount {
     /// Companies that have run the restaurant, the present one last; absent if it was never sold.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub companies: Vec<RestaurantCompany>,
+    /// True while the gateway has stopped the payouts of the connected account.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_restricted: bool,
 }
 
 /// A company that runs or has run a restaurant.
@@ -132,6 +146,10 @@ pub struct ConnectLink {
     #[schema(example = "https://connect.stripe.com/setup/e/acct_1/a")]
     pub url: Option<String>,
     pub account: PayoutAccount,
+    /// Link for one use to the account's dashboard; absent until it has been ready.
+    #[schema(example = "https://connect.stripe.com/express/acct_1/a")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub dashboard_url: Option<String>,
 }
 
 /// Request body of `PUT /v1/admin/restaurant/{id}/commission`.
@@ -160,6 +178,13 @@ pub struct RunPreview {
     /// True if the city was restored since its last run. Compare with your bank first, since the
     /// restore may have lost a run.
     pub follows_restore: bool,
+    /// Absent without transfers, and if the gateway has not told its balance.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub gateway: Option<GatewayFunds>,
+    /// Reason why the gateway's balance or accounts could not be read.
+    #[schema(example = "the gateway did not answer in time")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub gateway_problem: Option<String>,
 }
 
 /// A restaurant or courier in the preview of a run.
@@ -209,53 +234,6 @@ pub enum PayeeFlag {
     NewAccount,
     NewOwner,
     UnconfirmedContact,
-}
-
-/// Part of a payee's balance for which no money came in.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-pub struct Uncollected {
-    /// Sum of `orders`.
-    pub amount: Money,
-    /// Oldest first. An order can have a row for each cause.
-    pub orders: Vec<UncollectedOrder>,
-}
-
-/// Pay for one order for which no money came in.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-pub struct UncollectedOrder {
-    /// Absent in a sum of the orders after the first 100.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>, example = "ord_0004hnq5w1k60vy4q8d3j2m7zc")]
-    pub order_id: Option<OrderId>,
-    /// Short number of the order, as people say it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(example = "K7M2")]
-    pub number: Option<String>,
-    pub amount: Money,
-    #[schema(value_type = choices::UncollectedCause)]
-    pub cause: UncollectedCause,
-}
-
-/// Request body of `POST /v1/admin/uncollected-pay`.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct UncollectedDecision {
-    /// Id of the restaurant or courier.
-    #[schema(example = "res_0004hnq5w1k60vy4q8d3j2m7zc")]
-    pub payee: String,
-    /// Order to decide about; all of the payee's if absent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>, example = "ord_0004hnq5w1k60vy4q8d3j2m7zc")]
-    pub order_id: Option<OrderId>,
-    /// Their sum in the preview, in minor units (cents). If it has changed, the answer is
-    /// `version_changed`.
-    #[schema(example = 11520)]
-    pub amount: i64,
-    /// True lets the next run pay it. False takes it out of the balance for good.
-    pub pay: bool,
-    /// Reason for the audit chain.
-    #[schema(example = "the kitchen has cooked it")]
-    pub reason: String,
 }
 
 /// Request body of `POST /v1/admin/payout-runs`: the confirmation of a preview.
@@ -326,6 +304,16 @@ pub struct RunView {
     pub downloaded_at: Option<Time>,
     /// The payouts. Empty in lists of runs.
     pub payouts: Vec<PayoutView>,
+    /// Day on which the file asks the bank to pay: that of its last download, or else the next
+    /// bank day.
+    #[schema(value_type = Option<String>, format = Date, example = "2026-03-30")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub execution_date: Option<LocalDate>,
+    /// The next bank day, if `execution_date` has passed and payouts are open. Some banks refuse
+    /// such a file.
+    #[schema(value_type = Option<String>, format = Date, example = "2026-03-30")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub proposed_date: Option<LocalDate>,
 }
 
 /// Request body of `POST /v1/admin/payout-runs/{id}/file`.
@@ -335,6 +323,10 @@ pub struct FileRequest {
     /// Download the file although the bank may have it already.
     #[serde(default)]
     pub again: bool,
+    /// Day on which the bank is to pay, within 30 days; the run's `execution_date` if absent.
+    #[schema(value_type = Option<String>, format = Date, example = "2026-03-30")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub execution_date: Option<LocalDate>,
 }
 
 /// Reason why payouts were not made.
@@ -451,4 +443,19 @@ pub struct OrderEntry {
     /// Absent until a payout includes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub payout: Option<PayoutView>,
+}
+
+/// The balance at the gateway, from which transfers are paid.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct GatewayFunds {
+    pub available: Money,
+    /// Payments that become available within some days.
+    pub pending: Money,
+    /// Sum of the run's transfers.
+    pub needed: Money,
+    /// Latest earlier day whose transfers `available` covers; absent if it covers this run, or
+    /// none of the ten days before.
+    #[schema(value_type = Option<String>, format = Date, example = "2026-03-30")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub covered_through: Option<LocalDate>,
 }

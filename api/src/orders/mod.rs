@@ -4,6 +4,7 @@ mod arrival;
 pub mod claims;
 pub mod corrections;
 mod courier_status;
+mod payment;
 pub mod quotes;
 pub mod ratings;
 pub mod receipts;
@@ -12,6 +13,7 @@ pub mod timeline;
 
 pub use arrival::{Arrival, WaitsFor};
 pub use courier_status::{CourierStatus, CourierStatusPatch};
+pub use payment::{Payment, PaymentMethod};
 
 use crate::choices;
 pub use crate::deliveries::CourierOnMap;
@@ -155,30 +157,6 @@ impl From<domain::order::OrderTiming> for OrderTiming {
             domain::order::OrderTiming::Slot { start } => Self::Slot(Time(start)),
         }
     }
-}
-
-/// A payment method. `token` comes from the gateway's payment form; never send card numbers.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct Payment {
-    pub method: PaymentMethod,
-    /// The gateway's token for the card or wallet; not needed for cash.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(example = "tok_visa")]
-    pub token: Option<String>,
-    /// `false` if the gateway must not keep a new card: its token then pays only once, and cannot
-    /// be saved. Default: `true`. Has no effect while the city is below feature level 3.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub save_card: Option<bool>,
-}
-
-/// Type of a payment method.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum PaymentMethod {
-    Card,
-    Wallet,
-    Cash,
 }
 
 /// The order as it was placed. Read its status for later changes.

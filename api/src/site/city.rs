@@ -112,4 +112,7 @@ pub struct CityPayment {
     /// True if the city takes no cash.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub no_cash: bool,
+    /// Wallets and local methods that are switched on.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub methods: Vec<crate::money::methods::WayToPay>,
 }

@@ -156,7 +156,7 @@ pub struct OpeningStep {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ConfirmStepRequest {
-    /// `taxes`, `fees`, `availability`, `cash_limit`, or `payments` to take only cash.
+    /// `taxes`, `fees`, `availability`, `cash_limit`, `invoices`, or `payments` to take only cash.
     #[schema(example = "taxes")]
     pub step: String,
 }

@@ -149,8 +149,18 @@ pub fn address(point: Point, number: u64) -> Address {
 /// Payment in cash or by card.
 pub fn payment(cash: bool) -> Payment {
     match cash {
-        true => Payment { method: PaymentMethod::Cash, token: None, save_card: None },
+        true => Payment {
+            kind: None,
+            payer: None,
+            return_url: None,
+            method: PaymentMethod::Cash,
+            token: None,
+            save_card: None,
+        },
         false => Payment {
+            kind: None,
+            payer: None,
+            return_url: None,
             method: PaymentMethod::Card,
             token: Some("tok_visa".to_owned()),
             save_card: None,

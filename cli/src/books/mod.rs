@@ -52,6 +52,15 @@ async fn print_csv(
     mut query: Query,
 ) -> anyhow::Result<Exit> {
     query.push(("format", "csv".to_owned()));
+    print_table(city, global, path, query).await
+}
+
+async fn print_table(
+    city: &CityClient,
+    global: &GlobalOptions,
+    path: &str,
+    query: Query,
+) -> anyhow::Result<Exit> {
     let table = city.download(ApiCall::get(path).query(&query).slow()).await?;
     let table = String::from_utf8_lossy(&table).replace("\r\n", "\n");
     global.output().write(&shown_lines(&table))?;

@@ -7,6 +7,7 @@ use crate::listing::Listing;
 use crate::output::{Columns, amount, name, or_dash};
 use api::client::ApiCall;
 use api::papers::PaperRow;
+use domain::calendar::LocalDate;
 use domain::ids::{OrderId, PaperId};
 use domain::paper::PaperKind;
 use std::path::PathBuf;
@@ -21,9 +22,30 @@ pub(crate) enum Command {
     Save {
         /// Id of the paper, doc_..
         paper: PaperId,
+        /// Save the structured invoice (EN 16931) instead
+        #[arg(long)]
+        xml: bool,
         /// New file to write
         #[arg(long)]
         out: PathBuf,
+    },
+    /// Save the journal, the payouts and all papers of a period as one ZIP file
+    Accountant {
+        /// First day, such as 2026-03-01; that of the last month if omitted
+        #[arg(long)]
+        from: Option<LocalDate>,
+        /// Last day; the end of the first day's month if omitted
+        #[arg(long, requires = "from")]
+        to: Option<LocalDate>,
+        /// New file to write
+        #[arg(long)]
+        out: PathBuf,
+    },
+    /// Print the yearly report on sellers (DAC7) as CSV
+    Sellers {
+        /// Calendar year; the last one if omitted
+        #[arg(long)]
+        year: Option<u16>,
     },
     /// Save all receipts of an order as one PDF
     Receipt {
@@ -57,7 +79,25 @@ pub(crate) struct ListArgs {
 pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Result<Exit> {
     let city = CityClient::open(global).await?;
     let (path, out) = match command {
-        Command::Save { paper, out } => (format!("/v1/papers/{paper}/pdf"), out),
+        Command::Save { paper, xml, out } => {
+            (format!("/v1/papers/{paper}/{}", if xml { "xml" } else { "pdf" }), out)
+        }
+        Command::Accountant { from, to, out } => {
+            let city = city.allowing(global, 3_600);
+            let query = Scope { from, to, restaurant: None, payee: None }.query();
+            return save(
+                &city,
+                global,
+                ApiCall::get("/v1/admin/accountant").query(&query).slow(),
+                &out,
+            )
+            .await;
+        }
+        Command::Sellers { year } => {
+            let city = city.allowing(global, 3_600);
+            let query = Vec::from_iter(year.map(|it| ("year", it.to_string())));
+            return super::print_table(&city, global, "/v1/admin/seller-report", query).await;
+        }
         Command::Receipt { order, out } => (format!("/v1/order/{order}/receipt.pdf"), out),
         Command::List(ListArgs { kind, scope, csv, listing }) => {
             let mut query = scope.query();

@@ -68,6 +68,9 @@ pub(crate) enum Command {
         /// Save it although your bank may have it already
         #[arg(long)]
         again: bool,
+        /// Day on which the bank is to pay; at first the next bank day
+        #[arg(long)]
+        date: Option<LocalDate>,
     },
     /// Mark the open payouts of a run, or one payout, as paid
     Paid {
@@ -106,6 +109,9 @@ pub(crate) struct AccountArgs {
     /// BIC, needed only outside of the European Economic Area
     #[arg(long, requires = "iban")]
     bic: Option<String>,
+    /// Id by which the company's bank knows the sender of SEPA files; in Spain the NIF
+    #[arg(long, requires = "iban")]
+    initiator_id: Option<String>,
     /// The id is that of a company that has sold its restaurant, and not of the restaurant
     #[arg(long)]
     former: bool,
@@ -209,10 +215,9 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             let run: RunView = city.get(&format!("{RUNS}/{run}"), &[]).await?;
             output.value(&run, || run_text(&run))?;
         }
-        Command::File { run, out, again } => {
-            await_release(&city, global, run).await?;
-            let (path, body) = (format!("{RUNS}/{run}/file"), FileRequest { again });
-            return save(&city, global, ApiCall::post(&path, &body).drawn_key(), &out).await;
+        Command::File { run, out, again, date } => {
+            let body = FileRequest { again, execution_date: date };
+            return save_file(&city, global, run, body, &out).await;
         }
         Command::Paid { id } => {
             if let Target::Run(run) = id {
@@ -236,6 +241,21 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         }
     }
     Ok(Exit::Yes)
+}
+
+async fn save_file(
+    city: &CityClient,
+    global: &GlobalOptions,
+    run: RunId,
+    body: FileRequest,
+    out: &std::path::Path,
+) -> anyhow::Result<Exit> {
+    await_release(city, global, run).await?;
+    let before: RunView = city.get(&format!("{RUNS}/{run}"), &[]).await?;
+    if let Some(day) = before.proposed_date.filter(|_| body.execution_date.is_none()) {
+        eprintln!("the file's day has passed, and your bank may refuse it: use --date {day}");
+    }
+    save(city, global, ApiCall::post(&format!("{RUNS}/{run}/file"), &body).drawn_key(), out).await
 }
 
 /// Waits until the backup has a run, for at most `--timeout`.
@@ -279,8 +299,16 @@ async fn account(city: &CityClient, args: AccountArgs) -> anyhow::Result<PayoutA
     let Some((holder, iban)) = args.holder.zip(args.iban) else {
         return Ok(city.get(&path, &query).await?);
     };
-    let body = BankAccountRequest { holder, iban, bic: args.bic };
+    let body = BankAccountRequest { holder, iban, bic: args.bic, initiator_id: args.initiator_id };
     let account: PayoutAccount = city.send(ApiCall::put(&path, &body).query(&query)).await?;
+    if args.owner == "company"
+        && account
+            .bank
+            .as_ref()
+            .is_some_and(|it| it.iban.starts_with("ES") && it.initiator_id.is_none())
+    {
+        eprintln!("Spanish banks refuse SEPA files without your NIF: add --initiator-id");
+    }
     if !args.former && !account.companies.is_empty() {
         eprintln!("this is the account of the present company; --former sets that of a seller");
     }
@@ -329,7 +357,17 @@ fn preview_text(preview: &RunPreview) -> String {
         ]
     });
     let lines = table(["payee", "name", "earned", "cash kept", "amount", "way", "unusual"], rows);
-    let sums = vec![("through", preview.through.to_string()), ("total", amount(&preview.total))];
+    let mut sums =
+        vec![("through", preview.through.to_string()), ("total", amount(&preview.total))];
+    if let Some(it) = &preview.gateway {
+        let [available, pending, needed] = [&it.available, &it.pending, &it.needed].map(amount);
+        sums.push((
+            "at Stripe",
+            format!("{available} available, {pending} pending, {needed} needed"),
+        ));
+        sums.extend(it.covered_through.map(|day| ("covered", format!("with --through {day}"))));
+    }
+    sums.extend(preview.gateway_problem.clone().map(|why| ("at Stripe", why)));
     let uncollected: String = preview.lines.iter().filter_map(uncollected_text).collect();
     format!("{lines}\n\n{uncollected}{}", facts(sums))
 }
@@ -371,6 +409,7 @@ fn way(line: &PreviewLine) -> String {
         Obstacle::NoCompanyAccount => "use `payout account company` or --by-hand",
         Obstacle::NotEuro => "SEPA needs euros; use --by-hand",
         Obstacle::OwnMatter => "your own matter; another operator pays it",
+        Obstacle::Restricted => "Stripe has stopped its payouts; the owner was told",
         Obstacle::Negative => "owes the city",
         Obstacle::RunFull => "the run is full; make another one",
         Obstacle::Uncollected => "no money came in; use `payout decide`",
@@ -398,6 +437,9 @@ fn run_text(run: &RunView) -> String {
         ("through", run.through.to_string()),
         ("total", amount(&run.total)),
     ];
+    known.extend(run.execution_date.map(|day| {
+        ("bank pays on", format!("{day}{}", run.proposed_date.map_or("", |_| ", which has passed")))
+    }));
     known.extend(run.downloaded_at.map(|at| ("file saved", local(at))));
     let is_yours = |it: &PayoutView| {
         it.state == Some(api::payouts::PayoutStatus::InTransit)

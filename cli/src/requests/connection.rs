@@ -228,6 +228,14 @@ impl CityClient {
         self.addresses
     }
 
+    /// Allows at least so many seconds, for a request that takes long at any node.
+    pub(crate) fn allowing(self, global: &GlobalOptions, seconds: u64) -> Self {
+        Self {
+            client: self.client.with_deadline(global.timeout().max(Duration::from_secs(seconds))),
+            ..self
+        }
+    }
+
     /// The currency of the city, read from its newest order. Refunds and payouts need it, and exist
     /// only after an order.
     ///

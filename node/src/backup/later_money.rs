@@ -116,6 +116,7 @@ impl LaterMoney {
         }
         let payment = view.payment(order.payment_id)?.map(|it| match it.method {
             Method::Cash => "cash".to_owned(),
+            Method::Local(ref local) => format!("{} {} {}", local.kind, word(it.status), it.id),
             Method::Card { .. } | Method::SingleUse { .. } | Method::Wallet { .. } => {
                 format!("card {} {}", word(it.status), it.id)
             }

@@ -250,6 +250,7 @@ impl TableContext {
             let method = match payment.method {
                 Method::Card { .. } | Method::SingleUse { .. } => "card",
                 Method::Wallet { .. } => "wallet",
+                Method::Local(ref local) => &local.kind,
                 Method::Cash => "cash",
             };
             let cells = vec![

@@ -3,6 +3,7 @@
 //! without a customer can be used only once.
 
 mod objects;
+mod platform;
 
 use crate::http::{Api, send};
 use crate::money::gateways::payment_of;
@@ -13,7 +14,7 @@ use node::signature::sign;
 use objects::{StripeObjects, StripeRequest, StripeResponse, error, refused};
 use reqwest::Url;
 use serde_json::{Value, json};
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Instant;
 
@@ -62,6 +63,8 @@ struct FakeState {
     requests: Vec<(Instant, String)>,
     /// Requests whose method and URL contain this text get status 503.
     outage: Option<String>,
+    /// Version, method, path and parameters of each different request, as JSON.
+    shapes: BTreeSet<String>,
     /// The only valid secret key. `None` for [`KEY`].
     key: Option<&'static str>,
 }
@@ -198,7 +201,8 @@ impl FakeStripe {
 
     /// Sends a webhook about an object to a node.
     pub(crate) async fn call(&self, node: &Api, kind: &str, object: &Value) {
-        let event = json!({"id": format!("evt_{kind}"), "type": kind, "data": {"object": object}});
+        let event = json!({"id": format!("evt_{kind}"), "type": kind, "data": {"object": object},
+            "api_version": "2026-12-16.endive"});
         let (event, now_s) = (event.to_string(), self.desk().books.clock.now_ms() / 1_000);
         let signed = sign(SECRET.as_bytes(), now_s, event.as_bytes());
         let request = node.request(Method::POST, "/v1/gateway/stripe");
@@ -261,6 +265,10 @@ async fn answer(
             refused("", "", "This account is of 2012: name the version that you were written for")
         } else {
             desk.requests.push((Instant::now(), line));
+            desk.shapes.insert(
+                json!([said("stripe-version"), asked.method.as_str(), asked.path, asked.fields])
+                    .to_string(),
+            );
             desk.answer(asked, said("idempotency-key"))
         };
     let yes = HeaderValue::from_static("true");
@@ -299,7 +307,9 @@ impl FakeState {
             }
         };
         // Invalid requests are not stored, but a transfer is refused only after it has begun.
-        if ![400, 404].contains(&reply.status) || asked.path == "/v1/transfers" {
+        if ![400, 404].contains(&reply.status)
+            || ["/v1/transfers", "/v1/accounts"].contains(&&*asked.path)
+        {
             self.kept.insert(key.to_owned(), (asked, reply.clone()));
         }
         reply

@@ -25,7 +25,7 @@ const OWNERS: &[(&str, &[&str])] = &[
     ("htmlescape", &["menu-files", "node"]),
     // For reading workbooks, and for writing the files for banks.
     ("quick-xml", &["menu-files", "papers"]),
-    ("zip", &["menu-files", "fuzz"]),
+    ("zip", &["menu-files", "node", "fuzz"]),
     ("dejavu", &["papers"]),
     ("deunicode", &["papers"]),
     ("iban_validate", &["papers"]),

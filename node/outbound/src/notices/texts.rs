@@ -148,6 +148,20 @@ texts! {
         pt "Foram-lhe devolvidos {amount} da encomenda {number}."
         fr "{amount} de la commande {number} vous ont été remboursés."
     }
+    PaymentReturned {
+        en "A late or replaced payment of order {number} was not used. You get {amount} back."
+        de "Eine späte oder ersetzte Zahlung für Bestellung {number} geht zurück: {amount}."
+        es "Un pago tardío o sustituido del pedido {number} no se usó. Le devolvemos {amount}."
+        pt "Um pagamento tardio ou substituído da encomenda {number} foi devolvido: {amount}."
+        fr "Un paiement tardif ou remplacé de la commande {number} vous est rendu : {amount}."
+    }
+    KitchenRestricted {
+        en "Stripe has stopped the payouts of {restaurant}. Open Payouts to resolve it."
+        de "Stripe hat die Auszahlungen an {restaurant} gestoppt. Bitte Auszahlungen öffnen."
+        es "Stripe ha detenido los pagos a {restaurant}. Abra Pagos para resolverlo."
+        pt "A Stripe suspendeu os pagamentos a {restaurant}. Abra Pagamentos para resolver."
+        fr "Stripe a suspendu les versements à {restaurant}. Ouvrez Versements pour agir."
+    }
     DebtAdded {
         en "{amount} of order {number} is still to be paid. Until then cash is not possible."
         de "{amount} von Bestellung {number} sind noch offen. Bis dahin ist Bargeld nicht möglich."

@@ -273,6 +273,11 @@ impl ExportContext {
             claims: self.claims_of(view, id)?,
             sessions: sessions::all_shown(vault, view, &account, None)?,
             reviews: reviews_of(facts, view, id)?,
+            tax_details: account
+                .courier
+                .map(|id| sealing::tax_details(vault, view, domain::ledger::Payee::Courier(id)))
+                .transpose()?
+                .flatten(),
             bank_account: sealing::exported_bank(vault, view, account.courier)?,
             invoice_to: sealing::exported_buyers(vault, view, &orders)?,
             home_account_id: account.home.as_ref().map(|home| home.account_id),

@@ -40,7 +40,8 @@ const POLL_DEADLINE: Duration = Duration::from_secs(35);
 /// Route whose requests may wait for new events, which has the longer time limit.
 const POLL_ROUTE: &str = "/v1/events";
 /// Start of the routes that wait for an outside service, which have the longer time limit too.
-const TRIAL_ROUTES: &str = "/v1/admin/services/";
+const TRIAL_ROUTES: [&str; 3] =
+    ["/v1/admin/services/", "/v1/admin/payments/trial", "/v1/admin/payment-methods/"];
 
 /// Data that the middleware needs.
 pub(crate) struct Frame {
@@ -68,7 +69,9 @@ pub(crate) async fn frame(
     let (method, uri) = (request.method().clone(), request.uri().clone());
 
     let (request, rest) = drain_body::lend(request);
-    let waits = route.is_some_and(|it| it == POLL_ROUTE || it.starts_with(TRIAL_ROUTES));
+    let waits = route.is_some_and(|it| {
+        it == POLL_ROUTE || TRIAL_ROUTES.iter().any(|start| it.starts_with(start))
+    });
     let deadline = if waits { POLL_DEADLINE } else { DEADLINE };
     let answering = frame.answer(route, request, next);
     let mut response = match tokio::time::timeout(deadline, answering).await {
@@ -125,8 +128,13 @@ impl Frame {
             Ok(ignored) => {
                 // Routes with larger bodies replace this limit.
                 DefaultBodyLimit::max(BODY_BYTES).apply(&mut request);
-                let handling =
-                    long_reads::run(&parts.long_reads, parts.vault.people(), route, request, next);
+                let handling = long_reads::run(
+                    &parts.long_reads,
+                    Some(parts.vault.people()),
+                    route,
+                    request,
+                    next,
+                );
                 let handled = AssertUnwindSafe(handling).catch_unwind().await;
                 let mut response = handled.unwrap_or_else(|panic| panicked(&*panic));
                 names::report(&ignored, response.headers_mut());

@@ -46,7 +46,7 @@ const FOLLOWED: [&str; 3] = ["/stream", "/live", "/events"];
 /// Runs the handler of a request, on the threads for long reads if it may take long.
 pub(super) async fn run(
     reads: &LongReads,
-    people: &People,
+    people: Option<&People>,
     route: Option<&str>,
     request: Request,
     next: Next,
@@ -55,8 +55,9 @@ pub(super) async fn run(
         !MOSTLY_BRIEF.contains(&route.strip_prefix("/v1").unwrap_or(route))
             && !FOLLOWED.iter().any(|end| route.ends_with(end))
     };
-    let people =
-        (request.method() == Method::GET && route.is_some_and(may_decrypt)).then(|| people.clone());
+    let people = (request.method() == Method::GET && route.is_some_and(may_decrypt))
+        .then(|| people.cloned())
+        .flatten();
     if !route.is_some_and(|route| is_long(request.method(), route, request.uri().query())) {
         return late_keys::run(people, request, next).await;
     }
@@ -161,7 +162,7 @@ mod tests {
         let reads = LongReads::on(&own);
         let choose = move |request: Request, next: Next| {
             let (reads, path) = (reads.clone(), request.uri().path().to_owned());
-            async move { run(&reads, Some(&path), request, next).await }
+            async move { run(&reads, None, Some(&path), request, next).await }
         };
         let router = Router::new()
             .route("/v1/orders", get(|| async { threads() }))

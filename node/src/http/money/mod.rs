@@ -6,9 +6,11 @@ mod debts;
 pub(crate) mod earnings;
 mod inbox;
 mod ledger;
+pub(crate) mod offered_methods;
 mod own_coupons;
 pub(crate) mod payment_methods;
 mod reconcile;
+pub(crate) mod redirects;
 pub(crate) mod refunds;
 pub(super) mod routes;
 pub(crate) mod vouchers;
@@ -22,6 +24,7 @@ use super::request::marks::{Device, marks_of};
 use super::request::params;
 use super::request::reading::Reads;
 use super::request::writing::Log;
+use crate::http::AppState;
 use api::codes::Code;
 use api::money as shape;
 use api::wire::Time;
@@ -50,7 +53,7 @@ use storage::CityView;
     request_body = shape::RetryRequest,
     responses((status = 201, body = shape::PaymentView, description = "The payment was started")))]
 pub(super) async fn retry(
-    State(city): State<CityNumber>,
+    State(parts): State<AppState>,
     State(facts): State<Arc<CityFacts>>,
     State(vault): State<Vault>,
     person: Person,
@@ -62,10 +65,10 @@ pub(super) async fn retry(
 ) -> ApiResult<impl IntoResponse> {
     let order_id: OrderId = params::id(&order_id, Code::OrderUnknown)?;
     let key = Key::or_drawn(key, &vault)?;
-    let method = method(&body.payment, &reads)?;
+    let method = method(&parts, person.account.id, &body.payment)?;
     payment_methods::require_taken(&facts, &method)?;
-    let payment_id = named(city, person.caller.account_id(), order_id, "attempt", &key);
-    let marks = marks_of(&vault, city, &person.account, &device, &method);
+    let payment_id = named(parts.number, person.caller.account_id(), order_id, "attempt", &key);
+    let marks = marks_of(&vault, parts.number, &person.account, &device, &method);
     let wish = RetryPayment { order_id, payment_id, method, marks, request };
     let done = log.propose(person.caller.actor(), Command::RetryPayment(wish)).await?;
     let view = reads.after_write(done.index).await?.view;
@@ -85,7 +88,7 @@ pub(super) async fn retry(
     request_body = shape::TipRequest,
     responses((status = 201, body = shape::PaymentView, description = "The payment was started")))]
 pub(super) async fn tip(
-    State(city): State<CityNumber>,
+    State(parts): State<AppState>,
     State(facts): State<Arc<CityFacts>>,
     State(gateway): State<Gateway>,
     person: Person,
@@ -96,9 +99,9 @@ pub(super) async fn tip(
 ) -> ApiResult<impl IntoResponse> {
     let order_id: OrderId = params::id(&order_id, Code::OrderUnknown)?;
     let key = Key::required(key)?;
-    let method = method(&body.payment, &reads)?;
+    let method = method(&parts, person.account.id, &body.payment)?;
     payment_methods::require_taken(&facts, &method)?;
-    let payment_id = named(city, person.caller.account_id(), order_id, "tip", &key);
+    let payment_id = named(parts.number, person.caller.account_id(), order_id, "tip", &key);
     let (amount, to) = (Money(body.amount), body.to);
     let smallest = gateway.smallest();
     if amount > Money::ZERO && amount < smallest {
@@ -155,6 +158,9 @@ pub(super) fn render_payment(facts: &CityFacts, payment: &Payment) -> shape::Pay
             Purpose::Tip { to } => Some(to),
         },
         action_url: None,
+        method_name: payment.method.local().map(|it| it.name.clone()),
+        at_once: payment.method.is_at_once(),
+        unowed: Some(payment.unowed).filter(|it| !it.is_zero()).map(|it| facts.money(it)),
         decline: payment.decline.as_deref().map(|reason| public_word(reason).to_owned()),
         created_at: Time(payment.created_at),
     }

@@ -225,14 +225,13 @@ fn shown(
 
 /// Returns the payment method in the body, or the customer's default one.
 pub(crate) fn chosen(
-    vault: &Vault,
-    reads: &Reads,
+    parts: &AppState,
     customer: AccountId,
     saved: Option<&Belongings>,
     named: Option<&Payment>,
 ) -> ApiResult<Method> {
     if let Some(payment) = named {
-        return method(payment, reads);
+        return method(parts, customer, payment);
     }
     let default = saved.and_then(|all| all.payment_method(all.default_payment_method?));
     let Some(default) = default else {
@@ -240,7 +239,7 @@ pub(crate) fn chosen(
             with POST /v1/me/payment-methods";
         return Err(ApiError::field(Code::FieldInvalid, "/payment", rule));
     };
-    let MethodContents { method, token, .. } = opened(vault, customer, default)?;
+    let MethodContents { method, token, .. } = opened(&parts.vault, customer, default)?;
     Ok(match method {
         PaymentMethod::Card => Method::Card { token },
         PaymentMethod::Wallet => Method::Wallet { token },
@@ -249,11 +248,18 @@ pub(crate) fn chosen(
 }
 
 /// Converts the payment method in the body to the types of the domain.
-pub(crate) fn method(payment: &Payment, reads: &Reads) -> ApiResult<Method> {
+pub(crate) fn method(
+    parts: &AppState,
+    customer: AccountId,
+    payment: &Payment,
+) -> ApiResult<Method> {
+    if let Some(kind) = &payment.kind {
+        return super::redirects::local_method(parts, customer, kind, payment);
+    }
     let token = || checked("/payment/token", payment.token.clone().unwrap_or_default());
     // Nodes of the release before keep every card, and any of them may send this payment.
     let is_single_use =
-        payment.save_card == Some(false) && reads.here().has_rule(Rule::SingleUseCards)?;
+        payment.save_card == Some(false) && parts.reader.view().has_rule(Rule::SingleUseCards)?;
     match payment.method {
         PaymentMethod::Card | PaymentMethod::Wallet if is_single_use => {
             Ok(Method::SingleUse { token: token()? })

@@ -24,6 +24,7 @@ use domain::payment::{
 use domain::{Actor, Command, Proposal};
 use node_payments::gateways::{Gateway, GatewayJob, NoAnswer, RemotePayment, work_name};
 use node_payments::reconcile::{self, LookError, ReconcileOptions, Reconciler, Report};
+use node_people::vault::Vault;
 use node_process::clock::Clock;
 use node_process::facts::CityFacts;
 use node_process::metrics::Metrics;
@@ -97,7 +98,7 @@ pub(super) async fn show(
     let name = payment.gateway_ref.as_deref();
     let (theirs, silence) = match gateway.look_up(&payment, name).await {
         Ok(sights) => (sights.iter().map(|sight| seen(&facts, sight)).collect(), None),
-        Err(silence) => (Vec::new(), Some(silence.to_string())),
+        Err(silence) => (Vec::new(), Some(silence.explained())),
     };
     let answer = shape::PaymentCase {
         ours: attempt(&facts, &payment),
@@ -157,6 +158,7 @@ pub(super) async fn compare(
     params(("id" = String, Path, description = "Payment id, pay_..")),
     responses((status = 200, body = shape::PaymentRetryAnswer, description = "The result")))]
 pub(super) async fn retry(
+    State(vault): State<Vault>,
     operator: Operator<Writes>,
     reconciler: Reconciler,
     log: Log,
@@ -173,7 +175,7 @@ pub(super) async fn retry(
     let open = payment.work.into_iter().chain(own.filter_map(|refund| refund.work));
     for work_id in open {
         let Some(work) = view.work(work_id)? else { continue };
-        let came = ask(&reconciler, &view, &payment, work_id, &work).await?;
+        let came = ask(&reconciler, &vault, &view, &payment, work_id, &work).await?;
         asked.push(format!("{}: {came}", work_name(&work)));
     }
     Ok(axum::Json(shape::PaymentRetryAnswer { asked }))
@@ -181,6 +183,7 @@ pub(super) async fn retry(
 
 async fn ask(
     reconciler: &Reconciler,
+    vault: &Vault,
     view: &CityView,
     payment: &Payment,
     work_id: WorkId,
@@ -193,10 +196,11 @@ async fn ask(
         | Work::Capture { .. }
         | Work::Void { .. } => None,
     };
-    let job = GatewayJob { payment, work, refund: refund.as_deref() };
+    let payer = node_leader::payer_of(vault, payment);
+    let job = GatewayJob { payer: payer.as_ref(), payment, work, refund: refund.as_deref() };
     let answer = match reconciler.gateway.ask(&job).await {
         Ok(answer) => answer,
-        Err(silence) => return Ok(silence.to_string()),
+        Err(silence) => return Ok(silence.explained()),
     };
     let came = match &answer {
         GatewayAnswer::Done { .. } => "done".to_owned(),
@@ -217,7 +221,7 @@ fn known(view: &CityView, id: &str) -> Result<Arc<Payment>, ApiError> {
 }
 
 fn silent(silence: &NoAnswer) -> ApiError {
-    ApiError::because(Code::Behind, silence.to_string()).retry_after_ms(5_000)
+    ApiError::because(Code::Behind, silence.explained()).retry_after_ms(5_000)
 }
 
 pub(super) fn attempt(facts: &CityFacts, payment: &Payment) -> shape::Attempt {

@@ -1,8 +1,8 @@
 //! Lists the routes for payments, refunds, coupons and the ledger.
 
 use super::{
-    books, coupons, debts, earnings, inbox, ledger, own_coupons, payment_methods, reconcile,
-    refunds, vouchers,
+    books, coupons, debts, earnings, inbox, ledger, offered_methods, own_coupons, payment_methods,
+    reconcile, redirects, refunds, vouchers,
 };
 use crate::http::money;
 use crate::http::route_macro::routes;
@@ -20,6 +20,7 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(own_coupons::change_own))
             .routes(routes!(money::retry))
             .routes(routes!(money::tip))
+            .routes(routes!(redirects::payment_result))
             .routes(routes!(vouchers::own_vouchers))
             .routes(routes!(inbox::take)),
         admin: books::routes::of_operators()
@@ -34,6 +35,9 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(debts::show))
             .routes(routes!(reconcile::unsettled))
             .routes(routes!(reconcile::compare))
+            .routes(routes!(offered_methods::list_ways_to_pay))
+            .routes(routes!(offered_methods::put_way_to_pay))
+            .routes(routes!(offered_methods::try_payments))
             .routes(routes!(reconcile::show))
             .routes(routes!(reconcile::retry))
             .routes(routes!(debts::clear)),

@@ -120,10 +120,14 @@ impl CorrectionContext {
     ) -> ApiResult<()> {
         let Self { person, log, reads, device, parts, .. } = self;
         let (order_id, facts) = (self.order_id()?, Arc::<CityFacts>::from_ref(parts));
-        let card = card.map(|it| payment_methods::method(it, reads)).transpose()?.map(|method| {
-            let marks = marks_of(&parts.vault, order_id.city(), &person.account, device, &method);
-            (method, marks)
-        });
+        let card = card
+            .map(|it| payment_methods::method(parts, person.account.id, it))
+            .transpose()?
+            .map(|method| {
+                let marks =
+                    marks_of(&parts.vault, order_id.city(), &person.account, device, &method);
+                (method, marks)
+            });
         let payment_id =
             PaymentId::derive(order_id.city(), &[&order_id.0, &key.id.0, &key.content.0]);
         let wish = RaisePayment { order_id, payment_id, amount: Money(total), card };

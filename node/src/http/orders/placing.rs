@@ -84,7 +84,7 @@ pub(crate) struct PlaceContext {
     #[from_request(via(State))]
     reader: Reader,
     #[from_request(via(State))]
-    node: raft::CityHandle,
+    parts: AppState,
 }
 
 impl PlaceContext {
@@ -96,7 +96,7 @@ impl PlaceContext {
         request: Digest,
     ) -> ApiResult<(WriteResult, Arc<Order>)> {
         let order_id = OrderId::derive(self.city, &[&self.customer.0.account.id.0, key.as_bytes()]);
-        if self.node.refuses_order(order_id) {
+        if self.parts.city.refuses_order(order_id) {
             let why = "the city is too busy for new orders: try again in a moment";
             return Err(ApiError::because(Code::Shedding, why).retry_after_ms(BUSY_AGAIN_MS));
         }
@@ -158,10 +158,10 @@ impl PlaceContext {
         request: Digest,
         saved: Option<&Belongings>,
     ) -> ApiResult<Box<PlaceOrder>> {
-        let Self { device, reads, vault, city, .. } = self;
+        let Self { device, vault, city, .. } = self;
         let Customer(person) = &self.customer;
         let customer = person.account.id;
-        let method = payment_methods::chosen(vault, reads, customer, saved, body.payment.as_ref())?;
+        let method = payment_methods::chosen(&self.parts, customer, saved, body.payment.as_ref())?;
         payment_methods::require_taken(&self.facts, &method)?;
         let marks = marks_of(vault, *city, &person.account, device, &method);
         let mut order = self.converted((vault, customer), body, (order_id, request), saved).await?;

@@ -104,6 +104,18 @@ impl IntoResponse for CsvChunk {
     }
 }
 
+/// Writes a row with the separator of a country. With `;`, numbers have a decimal comma.
+pub(crate) fn local_row(cells: &[String], separator: &str) -> String {
+    let cell = |text: &String| {
+        if separator == ";" && text.replacen(',', ".", 1).parse::<f64>().is_ok() {
+            text.clone()
+        } else {
+            plain_cell(text)
+        }
+    };
+    Vec::from_iter(cells.iter().map(cell)).join(separator) + "\r\n"
+}
+
 /// Escapes a text so that a spreadsheet program neither runs it as a formula nor splits it. Numbers
 /// stay numbers, including negative ones.
 fn plain_cell(text: &str) -> String {
@@ -163,6 +175,12 @@ impl Entries {
 mod tests {
     use super::*;
     use http_body_util::BodyExt;
+
+    #[test]
+    fn amount_with_a_decimal_comma_stays_a_number_and_a_formula_stays_text() {
+        let cells = ["-12,50", "-1+2", "a;b"].map(str::to_owned);
+        assert_eq!(local_row(&cells, ";"), "-12,50;'-1+2;\"a;b\"\r\n");
+    }
 
     /// Streams a test CSV table of `pages` pages and returns its text. Reading the page `broken`
     /// fails.

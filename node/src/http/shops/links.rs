@@ -124,11 +124,18 @@ pub(super) async fn pay_by_link(
         .account(order.customer_id)?
         .filter(|_| order.is_for_guest())
         .ok_or(Rejection::OrderUnknown)?;
-    let token = payment_methods::method(&body.payment, &context.reads)?.token().map(str::to_owned);
-    let method = Method::SingleUse {
-        token: token.ok_or_else(|| {
-            ApiError::field(Code::FieldInvalid, "/payment/method", "must be a card")
-        })?,
+    let method = match payment_methods::method(parts, guest.id, &body.payment)? {
+        Method::Card { token } | Method::Wallet { token } | Method::SingleUse { token } => {
+            Method::SingleUse { token }
+        }
+        local @ Method::Local(_) => local,
+        Method::Cash => {
+            return Err(ApiError::field(
+                Code::FieldInvalid,
+                "/payment/method",
+                "must be a card or wallet",
+            ));
+        }
     };
     payment_methods::require_taken(&Arc::<CityFacts>::from_ref(parts), &method)?;
     let payment_id = money::named(

@@ -72,6 +72,7 @@ pub(super) async fn show(
     let now = node_process::clock::now();
     (city.payment.gateway, city.payment.public_key) = (gateway.name().into(), public_key.clone());
     city.payment.no_cash = reader.view().terms()?.is_some_and(|it| it.selling.at(now).refuses_cash);
+    city.payment.methods = crate::http::money::offered_methods::offered(&reader.view(), facts)?;
     let hour = reader.view().terms()?.map(|it| it.day.at(now).begins_hour);
     city.day_begins_hour = hour.filter(|hour| *hour > 0);
     let body = serde_json::to_vec(&city)

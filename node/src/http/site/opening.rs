@@ -71,6 +71,7 @@ fn checklist(parts: &AppState, view: &CityView) -> ApiResult<OpeningChecklist> {
     }
     steps.extend([taxes, seller_step(view, usual_taxes.as_ref())?]);
     steps.extend(cash_limit_step(view)?);
+    steps.extend(invoices_step(view, country)?);
     steps.push(fees);
     steps.push(availability_step(view)?);
     steps.extend(node_steps(parts));
@@ -162,6 +163,33 @@ fn cash_limit_step(view: &CityView) -> ApiResult<Option<OpeningStep>> {
         unconfirmed contacts with `fdctl company confirm cash_limit`";
     let is_possible = view.has_rule(Rule::UnconfirmedCashLimit)?;
     Ok(is_possible.then(|| step(name, is_limited || declines, advice)))
+}
+
+/// The step appears in countries where a PDF is, or soon will be, no invoice between businesses.
+fn invoices_step(view: &CityView, country: Option<&str>) -> ApiResult<Option<OpeningStep>> {
+    let duty = match country {
+        Some("BE") => "since 2026, invoices to businesses must travel over Peppol",
+        Some("DE") => "from 2027 or 2028, by turnover, businesses must get the XML of invoices",
+        Some("FR") => "from September 2026 or 2027, by size, invoices need an approved platform",
+        Some("PL") => "from 2026 or 2027, by turnover, invoices go through KSeF in its own format",
+        Some(_) | None => return Ok(None),
+    };
+    let (name, has_other_system) = (
+        "invoices",
+        view.terms()?.is_some_and(|it| it.selling.at(clock::now()).tax_invoices == Some(false)),
+    );
+    let is_done =
+        has_other_system || view.confirmed_steps()?.is_some_and(|it| it.steps.contains(name));
+    let advice = format!(
+        "{duty}. fd writes EN 16931 XML, and sends it nowhere. Settle that with your accountant, \
+         then run `fdctl company confirm invoices`"
+    );
+    let lacks = Vec::from_iter(
+        country.filter(|_| !is_done).map(|it| format!("invoices_{}", it.to_lowercase())),
+    );
+    Ok(view
+        .has_rule(Rule::LocalPayments)?
+        .then(|| OpeningStep { lacks, ..step(name, is_done, &advice) }))
 }
 
 /// The step appears only while customers have no way to pay.

@@ -151,6 +151,7 @@ async fn restored_city_warns_of_its_file_and_numbers_papers_in_a_new_series() {
     let released = business.desk.get(&run).await.index();
     let file = business.file(&run, "first", false).await;
     let receipt = business.desk.get(&format!("/v1/order/{id}/receipt.pdf")).await.body;
+    let lost = business.get("/v1/admin/papers?kind=statement").await["data"][0].take();
     shipped(&city, &founder, file.index()).await;
     city.stop_all().await;
     city.lose_everything();
@@ -161,7 +162,10 @@ async fn restored_city_warns_of_its_file_and_numbers_papers_in_a_new_series() {
     business.desk = city.by(1, &city.founder().await);
     business.desk.post("/v1/admin/cluster/open", json!({})).await.ok(200);
     assert_eq!(business.file(&run, "second", false).await.code(), Code::FileDownloaded);
-    assert_eq!(business.file(&run, "second", true).await.body, file.body);
+    // The statement was lost with the download. All ids by which a bank finds a repetition remain.
+    let again = business.file(&run, "second", true).await.text();
+    let statement = business.get("/v1/admin/papers?kind=statement").await["data"][0].take();
+    assert_eq!(again.replace(text(&statement["number"]), text(&lost["number"])), file.text());
     assert_eq!(business.balance(&casa.kitchen.id).await, 0);
     assert_eq!(business.desk.get(&format!("/v1/order/{id}/receipt.pdf")).await.body, receipt);
     business.sell(&casa, &[("meal", 1)], json!({})).await;

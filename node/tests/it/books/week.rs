@@ -322,6 +322,7 @@ async fn reports_papers_payouts_and_ledger_of_a_week_agree_to_the_cent() {
     week.check_papers().await;
     week.collect_debts(&due).await;
     week.check_ledger().await;
+    week.business.check_sellers(monday.year()).await;
     drop(week);
     town.city.end().await;
 }

@@ -26,6 +26,7 @@ pub(super) struct StripeObjects {
     pub(super) transfers: Vec<Value>,
     /// Error code for all transfers. `None` if they are made.
     pub(super) transfer_refusal: Option<&'static str>,
+    pub(super) platform: super::platform::Platform,
 }
 
 pub(super) struct Card {
@@ -51,10 +52,10 @@ pub(super) struct StripeResponse {
     pub(super) headers: Vec<&'static str>,
 }
 
-type StripeResult = Result<Value, StripeResponse>;
+pub(super) type StripeResult = Result<Value, StripeResponse>;
 
 impl StripeRequest {
-    fn field(&self, name: &str) -> &str {
+    pub(super) fn field(&self, name: &str) -> &str {
         self.fields.get(name).map_or("", String::as_str)
     }
 
@@ -63,7 +64,7 @@ impl StripeRequest {
         self.field(name).parse().map_err(wrong)
     }
 
-    fn metadata(&self) -> BTreeMap<&str, &str> {
+    pub(super) fn metadata(&self) -> BTreeMap<&str, &str> {
         let pairs = self.fields.iter().filter_map(|(name, value)| {
             let name = name.strip_prefix("metadata[")?.strip_suffix(']')?;
             Some((name, value.as_str()))
@@ -73,7 +74,7 @@ impl StripeRequest {
 }
 
 impl StripeObjects {
-    fn now_s(&self) -> i64 {
+    pub(super) fn now_s(&self) -> i64 {
         self.clock.now_ms() / 1_000
     }
 
@@ -117,6 +118,9 @@ impl StripeObjects {
     fn done(&mut self, asked: &StripeRequest) -> StripeResult {
         let path = asked.path.strip_prefix("/v1/").unwrap_or_default();
         let path: Vec<_> = path.split('/').collect();
+        if let Some(answer) = self.of_platform(asked, &path) {
+            return answer;
+        }
         match (asked.method.as_str(), &path[..]) {
             ("POST", ["customers"]) => {
                 let customer = json!({"id": self.name("cus"), "object": "customer",
@@ -142,6 +146,7 @@ impl StripeObjects {
             ("POST", ["accounts"]) => {
                 assert_eq!(asked.field("capabilities[transfers][requested]"), "true");
                 let account = json!({"id": self.name("acct"), "object": "account",
+                    "country": asked.field("country"), "payouts_enabled": true,
                     "capabilities": {"transfers": "inactive"}, "metadata": asked.metadata()});
                 self.accounts.push(account.clone());
                 Ok(account)
@@ -178,7 +183,7 @@ impl StripeObjects {
         Ok(transfer)
     }
 
-    fn name(&mut self, kind: &str) -> String {
+    pub(super) fn name(&mut self, kind: &str) -> String {
         self.made += 1;
         format!("{kind}_{}", self.made)
     }
@@ -268,6 +273,10 @@ impl StripeObjects {
         if !self.customers.iter().any(|known| known["id"] == customer) {
             return Err(refused("resource_missing", "customer", "No such customer"));
         }
+        if let id @ "pm_card_bypassPending" = asked.field("payment_method") {
+            self.cards
+                .insert(0, Card { id: id.to_owned(), bank: Bank::Pays, owner: None, used: false });
+        }
         let unknown = || refused("resource_missing", "payment_method", "No such PaymentMethod");
         let card = self.card(asked.field("payment_method")).ok_or_else(unknown)?;
         match &card.owner {
@@ -316,7 +325,14 @@ impl StripeObjects {
         intent["latest_charge"] = json!({"id": charge, "object": "charge", "disputed": false,
             "amount": intent["amount"], "amount_captured": 0, "amount_refunded": 0});
         let card = self.cards.iter_mut().find(|card| intent["payment_method"] == card.id.as_str());
-        let card = card.unwrap();
+        let Some(card) = card else {
+            if intent["capture_method"] == "automatic" {
+                intent["status"] = json!("succeeded");
+                intent["amount_received"] = intent["amount"].clone();
+                intent["latest_charge"]["amount_captured"] = intent["amount"].clone();
+            }
+            return;
+        };
         card.used = true;
         if intent["setup_future_usage"] != "" {
             card.owner = intent["customer"].as_str().map(str::to_owned);

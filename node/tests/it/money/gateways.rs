@@ -122,7 +122,10 @@ pub(crate) fn payment_of(order_id: &str) -> String {
     PaymentId::of(order_id.parse::<OrderId>().unwrap(), 1).to_string()
 }
 
-async fn sandboxed(setup: CitySetup, reconcile_s: u32) -> (Sandbox, PaymentCity, TempDir) {
+pub(super) async fn sandboxed(
+    setup: CitySetup,
+    reconcile_s: u32,
+) -> (Sandbox, PaymentCity, TempDir) {
     let dir = tempfile::tempdir().unwrap();
     let sandbox = Sandbox::start(dir.path());
     let tables = format!(

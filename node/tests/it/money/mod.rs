@@ -5,6 +5,7 @@ mod amounts;
 mod cards;
 pub(crate) mod gateways;
 mod local_times;
+mod redirects;
 pub(crate) mod sandbox;
 mod stripe;
 mod stripe_account;

@@ -18,7 +18,11 @@ const CURRENCIES: [&str; 5] = ["HUF", "COP", "IDR", "JPY", "KWD"];
 async fn people_use_the_apps() {
     let Some(web) = web_folder().await else { return };
     let stripe = FakeStripe::start().await;
-    let setup = setup(&stripe, "public_key = \"pk_test_1\"\n");
+    let setup = setup(
+        &stripe,
+        "public_key = \"pk_test_1\"\nallow_test_cards = true\n\
+        [http]\ncors_origins = [\"https://food.example\"]\n",
+    );
     let cities = join_all(CURRENCIES.map(|currency| open(currency, &setup))).await;
     for (paying, price) in cities.iter().zip([250_000, 1_250, 1_250, 1_250, 1_250]) {
         put_menu(paying, price).await;
@@ -26,10 +30,14 @@ async fn people_use_the_apps() {
     let courier = cities[0].city.courier(&cities[0].founder).await;
     let banks = [Bank::Declines("insufficient_funds"), Bank::Asks, Bank::Pays, Bank::Pays];
     let [declined, asks, saved, once] = banks.map(|bank| stripe.card(bank));
+    let (wallet, desk) =
+        (stripe.card(Bank::Pays), cities[0].city.at(1).with(&cities[0].founder.token));
+    desk.put("/v1/admin/payment-methods/google_pay", json!({"is_on": true})).await.ok(200);
     let login = |login: &str| json!({"login": login, "password": PASSWORD});
     let mut told = json!({
         "bank": format!("{}/bank/confirm", stripe.url),
-        "cards": {"declined": declined, "asks": asks, "saved": saved, "once": once},
+        "cards": {"declined": declined, "asks": asks, "saved": saved, "once": once,
+            "wallet": wallet},
         "order": deliver(&stripe, &cities[0], &courier).await,
         "restaurant": cities[0].kitchen.id,
         "customer": login(&cities[0].ana.login),
@@ -51,6 +59,8 @@ async fn people_use_the_apps() {
     let taken: Vec<Value> =
         stripe.intents().iter().map(|it| it["amount_received"].clone()).collect();
     assert_eq!(taken[1..4], [0, 50_000, 300_000], "the tips");
+    let last = stripe.intents().pop().unwrap();
+    assert_eq!([&last["payment_method"], &last["amount"]], [&json!(wallet), &json!(270_349)]);
     cities[0].settled().await;
     assert_eq!(stripe.refunds(), [120_000]);
     // Two bowls, the service fee, and the price that the kitchen has typed.

@@ -13,6 +13,7 @@ mod folder;
 mod level_four;
 mod level_three;
 mod level_two;
+mod local_payments;
 mod login_security;
 mod logins;
 mod open_applications;

@@ -92,3 +92,16 @@ async fn invented_menu_cannot_be_ordered_once_payments_are_real() {
     ana.post("/order", body).await.ok(201);
     city.end().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn belgian_city_is_asked_how_its_invoices_travel() {
+    let mut city = TestCity::prepare(&CitySetup::default()).only_first();
+    city.configure(|config| config.city.country = Some("BE".to_owned()));
+    city.start_node(1).await;
+    let operator = city.by(1, &city.founder().await);
+    assert!(operator.get("/v1/opening").await.text().contains("Peppol"));
+    assert!(steps_left(&city).await.contains("invoices"));
+    operator.post("/v1/admin/opening/confirm", json!({"step": "invoices"})).await.ok(200);
+    assert!(!steps_left(&city).await.contains("invoices"));
+    city.end().await;
+}

@@ -17,13 +17,11 @@ use api::payouts::{
 use api::wire::Time;
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
-use domain::Actor;
+use domain::account::StaffRole;
 use domain::books::BooksCommand;
-use domain::ids::RestaurantId;
 use domain::ledger::{Holder, Payee};
-use domain::payout::{
-    ConfirmConnectAccount, SetBankAccount, SetCommission, SetConnectAccount, may_change_account,
-};
+use domain::payout::{SetBankAccount, SetCommission, SetConnectAccount, may_change_account};
+use domain::{Actor, Command, Level};
 use node_payments::gateways::{AccountState, Gateway, NoAnswer};
 use papers::BankDetails;
 use serde::Deserialize;
@@ -195,13 +193,17 @@ pub(super) async fn connect(
     let changed_at = view.payee(owner)?.and_then(|it| it.changed_at);
     drop(view);
     if let Some(known) = &id
-        && gateway.account_state(known).await.map_err(unanswered)? == AccountState::Missing
+        && answered(&context, &gateway, gateway.account_state(known).await).await?
+            == AccountState::Missing
     {
         id = None;
     }
     let id = match id {
         Some(id) => id,
-        None => gateway.open_account_after(payee_id, changed_at).await.map_err(unanswered)?,
+        None => {
+            answered(&context, &gateway, gateway.open_account_after(payee_id, changed_at).await)
+                .await?
+        }
     };
     let wish = SetConnectAccount { restaurant_id: payee_id, id: id.clone() };
     context.write(actor, BooksCommand::SetConnectAccount(wish)).await?;
@@ -210,21 +212,35 @@ pub(super) async fn connect(
         let joiner = if page.contains('?') { '&' } else { '?' };
         format!("{page}{joiner}restaurant={restaurant_id}&connect={how}")
     };
-    let url = match confirm(&context, &gateway, payee_id, &id).await? {
+    let url = match confirm(&context, &gateway, owner, &id).await? {
         AccountState::Ready => None,
         AccountState::Pending | AccountState::Missing => {
             let (done, again) = (back("done"), back("again"));
-            Some(gateway.onboarding_link(&id, &done, &again).await.map_err(unanswered)?)
+            Some(
+                answered(&context, &gateway, gateway.onboarding_link(&id, &done, &again).await)
+                    .await?,
+            )
         }
     };
     let read = context.reads.newest().await?;
     let account = shown(&context, &read.view, owner)?;
-    Ok((FdIndex(read.index), axum::Json(ConnectLink { url, account })).into_response())
+    // The dashboard can change the bank account without a wait, so operators get no link to it.
+    let is_owner = read
+        .view
+        .account(staff.caller.account_id())?
+        .is_some_and(|it| it.staff.get(&restaurant_id) == Some(&StaffRole::Owner));
+    let dashboard_url = if is_owner && account.connect_ready == Some(true) {
+        answered(&context, &gateway, gateway.dashboard_link(&id).await).await.ok().flatten()
+    } else {
+        None
+    };
+    Ok((FdIndex(read.index), axum::Json(ConnectLink { url, dashboard_url, account }))
+        .into_response())
 }
 
 /// Ask the payment gateway whether a restaurant's connected account is ready
 ///
-/// For its managers and owners. The city also asks every ten minutes.
+/// For its managers and owners. The city also asks every half hour.
 #[utoipa::path(post, path = "/restaurant/{id}/payout-account/connect/check", tag = "restaurants",
     params(
         ("id" = String, Path, description = "Restaurant id, res_..")),
@@ -239,37 +255,59 @@ pub(super) async fn check_connect(
     let payee_id = view.present_payee(staff.restaurant_id)?;
     let owner = Holder::Restaurant(payee_id);
     require_manager(&view, &staff)?;
-    let pending = view.payee(owner)?.and_then(|it| it.connect.clone()).filter(|it| !it.is_ready);
+    let pending = view.payee(owner)?.and_then(|it| it.connect.clone());
     drop(view);
     if let Some(pending) = pending {
-        confirm(&context, &gateway, payee_id, &pending.id).await?;
+        confirm(&context, &gateway, owner, &pending.id).await?;
     }
     show(&context, owner).await
 }
 
-/// Reads an account at the gateway, and records it if it is ready.
+/// Reads an account at the gateway, and records a change of its state.
 async fn confirm(
     context: &BooksContext,
     gateway: &Gateway,
-    restaurant_id: RestaurantId,
+    owner: Holder,
     id: &str,
 ) -> ApiResult<AccountState> {
-    let state = gateway.account_state(id).await.map_err(unanswered)?;
-    if state == AccountState::Ready {
-        let ready = ConfirmConnectAccount { restaurant_id, id: id.to_owned() };
-        context.write(Actor::System, BooksCommand::ConfirmConnectAccount(ready)).await?;
+    let state = answered(context, gateway, gateway.account_state(id).await).await?;
+    let terms = context
+        .reads
+        .here()
+        .payee(owner)?
+        .filter(|it| it.connect.as_ref().is_some_and(|it| it.id == id));
+    if let Some(news) = terms.and_then(|it| state.news(&it, level(context))) {
+        context.write(Actor::System, news).await?;
     }
     Ok(state)
 }
 
-fn unanswered(silence: NoAnswer) -> ApiError {
-    let next = if silence.needs_a_person() { "tell our support" } else { "try again" };
-    ApiError::because(Code::GatewaySilent, format!("{silence}; {next}"))
+fn level(context: &BooksContext) -> Level {
+    Level::of(&context.reads.here()).unwrap_or(Level::ONE)
+}
+
+/// Converts an error of the gateway. One that only operators can correct becomes their task.
+async fn answered<T>(
+    context: &BooksContext,
+    gateway: &Gateway,
+    result: Result<T, NoAnswer>,
+) -> ApiResult<T> {
+    let silence = match result {
+        Ok(answer) => return Ok(answer),
+        Err(silence) => silence,
+    };
+    let mut next = "try again";
+    if silence.needs_a_person() {
+        let task = gateway.task_for("connect", &silence, context.clock.now(), level(context));
+        context.log.propose(Actor::System, Command::RecordDifference(task)).await?;
+        next = "our support has been told";
+    }
+    Err(ApiError::because(Code::GatewaySilent, format!("{silence}; {next}")))
 }
 
 /// Finds the holder of an account. A restaurant's id stands for its present company, unless the
 /// query asks for a former one.
-fn find_owner(view: &CityView, text: &str, asked: &OwnerQuery) -> ApiResult<Holder> {
+pub(super) fn find_owner(view: &CityView, text: &str, asked: &OwnerQuery) -> ApiResult<Holder> {
     let owner = parse_owner(text)?;
     let Holder::Restaurant(id) = owner else { return Ok(owner) };
     if !asked.former {
@@ -294,6 +332,11 @@ async fn set_bank(
     body: &BankAccountRequest,
 ) -> ApiResult<Response> {
     let details = BankDetails::parse(&body.holder, &body.iban, body.bic.as_deref())
+        .and_then(|it| {
+            it.sent_by(
+                body.initiator_id.as_deref().filter(|_| owner == Holder::Bank).unwrap_or_default(),
+            )
+        })
         .map_err(|it| ApiError::field(Code::FieldInvalid, format!("/{}", it.field), it.cause))?;
     if context.facts.currency == "EUR" && !details.is_sepa() {
         let rule = "belongs to a country outside of SEPA: enter an account within it";
@@ -352,7 +395,12 @@ pub(super) fn shown(
         owner: if owner == Holder::Bank { COMPANY.to_owned() } else { named.to_string() },
         companies: all,
         way: connected.or(bank.as_ref().map(|_| PayoutWay::Sepa)),
-        bank: bank.map(|it| BankAccountView { iban: it.masked_iban(), holder: it.holder }),
+        bank: bank.map(|it| BankAccountView {
+            iban: it.masked_iban(),
+            holder: it.holder,
+            initiator_id: it.initiator_id,
+        }),
+        is_restricted: terms.is_some_and(|it| it.is_restricted()),
         connect_ready: terms.and_then(|it| it.connect.as_ref()).map(|it| it.is_ready),
         can_connect: commission_millionths.is_some() && context.facts.takes_cards,
         held_until: terms.and_then(|it| it.held_until).filter(|until| now < *until).map(Time),

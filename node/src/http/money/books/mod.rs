@@ -1,5 +1,6 @@
 //! Closing the books: reports, papers, payout runs and cash.
 
+mod accountant;
 mod accounts;
 mod cash;
 mod companies;
@@ -14,12 +15,16 @@ mod reports;
 pub(super) mod routes;
 mod runs;
 pub(crate) mod sealing;
+mod seller_report;
+mod statement_orders;
+mod tax_details;
 mod uncollected;
 
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::{self, Paging};
 use crate::http::request::reading::{ReadSnapshot, Reads};
 use crate::http::request::writing::{Log, WriteResult};
+use ::papers::accountant::percent;
 use api::codes::Code;
 use api::wire::Page;
 use axum::extract::{FromRequestParts, State};
@@ -30,6 +35,7 @@ use domain::calendar::LocalDate;
 use domain::city::DayStart;
 use domain::ledger::Payee;
 use domain::{Actor, Command};
+use node_people::contacts::Contacts;
 use node_people::vault::Vault;
 use node_process::clock::Clock;
 use node_process::facts::CityFacts;
@@ -37,7 +43,7 @@ use node_process::threads::LongReads;
 use node_process::time_check::TimeCheck;
 use raft::CityHandle;
 use std::sync::Arc;
-use storage::{CityView, ListPosition, NewestPage};
+use storage::{CityView, ListPosition, NewestPage, Reader};
 
 /// Services that the handlers of this folder need.
 #[derive(Clone, FromRequestParts)]
@@ -55,6 +61,10 @@ pub(super) struct BooksContext {
     city: CityHandle,
     #[from_request(via(State))]
     long_reads: LongReads,
+    #[from_request(via(State))]
+    contacts: Contacts,
+    #[from_request(via(State))]
+    reader: Reader,
 }
 
 impl BooksContext {
@@ -131,16 +141,10 @@ fn day(name: &str, text: Option<&str>) -> ApiResult<Option<LocalDate>> {
 }
 
 /// Answers with a file. Its name must consist of plain letters, digits and dashes.
-fn file(content_type: &str, name: &str, bytes: Vec<u8>) -> Response {
+fn file(content_type: &str, name: &str, bytes: impl IntoResponse) -> Response {
     let headers = [
         (header::CONTENT_TYPE, content_type.to_owned()),
         (header::CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\"")),
     ];
     (headers, bytes).into_response()
-}
-
-/// Writes a rate in millionths as a percentage for spreadsheets: `5.5`.
-fn percent(millionths: i64) -> String {
-    let text = format!("{}.{:04}", millionths / 10_000, millionths % 10_000);
-    text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }

@@ -55,7 +55,8 @@ pub(super) async fn order_earnings(
         }
         if !row.parts.is_empty() {
             let payout = including(&view, payee, &entry)?;
-            let payout = payout.map(|it| payouts::shown(&context, &view, &it)).transpose()?;
+            let payout =
+                payout.map(|it| payouts::shown_to_payee(&context, &view, &it)).transpose()?;
             entries.push(OrderEntry { entry: row, payout });
         }
     }

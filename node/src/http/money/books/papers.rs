@@ -81,11 +81,44 @@ pub(super) async fn paper_pdf(
     Path(id): Path<String>,
 ) -> ApiResult<Response> {
     let read = context.reads.current().await?;
+    let paper = own_paper(&read.view, &account, &id)?;
+    let name = format!("{}.pdf", paper.number().unwrap_or_default());
+    draw(&context, read, vec![paper], name).await
+}
+
+/// Get an invoice or credit note as XML
+///
+/// The format is EN 16931 in UBL 2.1. For the same people as the PDF, and for papers with
+/// `has_xml`.
+#[utoipa::path(get, path = "/papers/{id}/xml", tag = "orders",
+    params(("id" = String, Path,
+            description = "Id of the paper, doc_..")),
+    responses((status = 200, content_type = "application/xml",
+        body = String, description = "The paper")))]
+pub(super) async fn paper_xml(
+    Person { account, .. }: Person,
+    context: BooksContext,
+    Path(id): Path<String>,
+) -> ApiResult<Response> {
+    let read = context.reads.current().await?;
+    let paper = own_paper(&read.view, &account, &id)?;
+    let sheet = papers::Sheet {
+        paper: &paper,
+        recipient: recipient(&context.vault, &paper)?,
+        orders: Vec::new(),
+    };
+    let bytes = papers::ubl(&sheet, context.contacts.country())
+        .map_err(|why| ApiError::because(Code::PaperUnknown, why))?;
+    let name = format!("{}.xml", paper.number().unwrap_or_default());
+    Ok((FdIndex(read.index), file("application/xml", &name, bytes)).into_response())
+}
+
+fn own_paper(view: &CityView, account: &Account, id: &str) -> ApiResult<Arc<Paper>> {
     let unknown = || ApiError::new(Code::PaperUnknown);
-    let paper = read.view.paper(params::id(&id, Code::PaperUnknown)?)?.ok_or_else(unknown)?;
+    let paper = view.paper(params::id(id, Code::PaperUnknown)?)?.ok_or_else(unknown)?;
     let is_payee = match paper.payee {
         Some(Payee::Restaurant(id)) => {
-            let restaurant = companies::restaurant_of(&read.view, id)?;
+            let restaurant = companies::restaurant_of(view, id)?;
             restaurant.payee_id() == id
                 && account.staff.get(&restaurant.id) >= Some(&StaffRole::Manager)
         }
@@ -94,15 +127,14 @@ pub(super) async fn paper_pdf(
     };
     let is_customer = match paper.subject {
         PaperSubject::Order { order_id, .. } => {
-            read.view.order(order_id)?.is_some_and(|order| order.customer_id == account.id)
+            view.order(order_id)?.is_some_and(|order| order.customer_id == account.id)
         }
         PaperSubject::Month(_) | PaperSubject::Payout { .. } => false,
     };
     if !(is_payee || is_customer || account.operator.is_some()) {
         return Err(unknown());
     }
-    let name = format!("{}.pdf", paper.number().unwrap_or_default());
-    draw(&context, read, vec![paper], name).await
+    Ok(paper)
 }
 
 /// List the receipts and credit notes of an order
@@ -336,12 +368,21 @@ async fn draw(
     let work = move |context: &BooksContext, read: ReadSnapshot| {
         let mut sheets = Vec::new();
         for paper in &all {
-            sheets.push(papers::Sheet { paper, recipient: recipient(&context.vault, paper)? });
+            sheets.push(sheet(context, &read.view, paper)?);
         }
         let bytes = papers::pdf(&sheets).map_err(|it| ApiError::internal("drawing a PDF", &it))?;
         Ok((FdIndex(read.index), file("application/pdf", &name, bytes)).into_response())
     };
     context.long(read, work).await
+}
+
+pub(super) fn sheet<'a>(
+    context: &BooksContext,
+    view: &CityView,
+    paper: &'a Paper,
+) -> ApiResult<papers::Sheet<'a>> {
+    let orders = super::statement_orders::of(view, &context.facts.time_zone, paper)?;
+    Ok(papers::Sheet { paper, recipient: recipient(&context.vault, paper)?, orders })
 }
 
 fn recipient(vault: &Vault, paper: &Paper) -> ApiResult<Option<PaperParty>> {
@@ -390,6 +431,7 @@ pub(super) fn row(
         tip: facts.money(paper.tip),
         taxes: paper.taxes().into_iter().map(tax).collect(),
         no_invoice: paper.no_invoice,
+        has_xml: papers::lack_of_ubl(paper).is_none(),
     };
     if let Some(Payee::Restaurant(id)) = paper.payee {
         row.restaurant_id = Some(view.restaurant_of_payee(id)?);

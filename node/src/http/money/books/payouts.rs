@@ -149,7 +149,7 @@ fn own_list(
     paging: &Paging,
 ) -> ApiResult<Response> {
     let found = view.newest_payouts(Some(payee), position(paging)?, paging.limit()?)?;
-    let found = page(&found, |payout| shown(context, view, payout))?;
+    let found = page(&found, |payout| shown_to_payee(context, view, payout))?;
     Ok((FdIndex(*index), axum::Json(found)).into_response())
 }
 
@@ -240,6 +240,19 @@ pub(super) fn way_of(route: &PayoutRoute) -> PayoutWay {
         PayoutRoute::ByHand(_) => PayoutWay::ByHand,
         PayoutRoute::SetOff => PayoutWay::SetOff,
     }
+}
+
+/// Converts a payout without the gateway's explanation, which is about the platform's account.
+pub(super) fn shown_to_payee(
+    context: &BooksContext,
+    view: &CityView,
+    payout: &Payout,
+) -> ApiResult<PayoutView> {
+    let mut shown = shown(context, view, payout)?;
+    if let (Some(PayoutStatus::Refused), Some(problem)) = (shown.state, &mut shown.problem) {
+        problem.truncate(problem.find(':').unwrap_or(problem.len()));
+    }
+    Ok(shown)
 }
 
 pub(super) fn shown(

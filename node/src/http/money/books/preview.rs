@@ -10,8 +10,9 @@ use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::Params;
 use crate::http::request::reading::{FdIndex, ReadSnapshot};
 use api::codes::Code;
-use api::payouts::{PayeeFlag, PreviewLine, RunPreview};
+use api::payouts::{GatewayFunds, PayeeFlag, PreviewLine, RunPreview};
 use api::wire::Time;
+use axum::extract::State;
 use axum::response::IntoResponse;
 use domain::account::StaffRole;
 use domain::calendar::LocalDate;
@@ -21,12 +22,19 @@ use domain::money::Money;
 use domain::payout::{Obstacle, PayoutRoute, PayoutState, RunLine, route_of};
 use domain::time::Timestamp;
 use domain::{Actor, Stamp};
+use node_payments::gateways::{Gateway, NoAnswer};
 use serde::Deserialize;
 use std::sync::Arc;
+use std::time::Duration;
 use storage::{CityView, HolderGroup, PAGE};
 
 /// Largest age in days of a run's last day. It limits the ledger entries that are read.
 const OLDEST_DAYS: i64 = 92;
+/// Longest wait for the gateway. Each transfer checks its account again.
+const GATEWAY_WITHIN: Duration = Duration::from_secs(3);
+/// Number of earlier days that are tried if the gateway's balance is too low, and the time for
+/// that.
+const EARLIER: (i64, Duration) = (10, Duration::from_secs(2));
 
 #[derive(Debug, Default, Deserialize)]
 pub(super) struct PreviewQuery {
@@ -61,11 +69,14 @@ pub(super) type PlannedLine = (RunLine, Result<PayoutRoute, Obstacle>);
     responses((status = 200, body = RunPreview,
             description = "The preview")))]
 pub(super) async fn preview_run(
+    State(gateway): State<Gateway>,
     operator: Operator,
     context: BooksContext,
     Params(asked): Params<PreviewQuery>,
 ) -> ApiResult<impl IntoResponse> {
     let through = day("through", asked.through.as_deref())?.unwrap_or_else(|| context.today());
+    let asking = tokio::time::timeout(GATEWAY_WITHIN, Box::pin(ask_gateway(&context, &gateway)));
+    let balance = asking.await.unwrap_or(Err(NoAnswer::TimedOut));
     let work = move |context: &BooksContext, read: ReadSnapshot| {
         let upto = last_index(context, &read, through, Code::ParamInvalid)?;
         let (keep_cash, by_hand) = (asked.keep_cash, asked.by_hand);
@@ -74,7 +85,17 @@ pub(super) async fn preview_run(
         let last_run = read.view.books()?.map_or(0, |books| books.run_index);
         let restored = read.view.city()?.and_then(|city| city.restored);
         let lines = planned.iter().map(|line| shown(context, &read.view, line));
+        let (mut gateway, mut gateway_problem, needed) = (None, None, transfers(&planned));
+        match balance {
+            Ok(Some(balance)) if !needed.is_zero() => {
+                gateway = Some(funds(context, &read, (through, choices), needed, balance)?)
+            }
+            Err(silence) if !needed.is_zero() => gateway_problem = Some(silence.explained()),
+            Ok(_) | Err(_) => {}
+        }
         let preview = RunPreview {
+            gateway,
+            gateway_problem,
             through,
             upto,
             total: context.facts.money(total(&planned)),
@@ -84,6 +105,55 @@ pub(super) async fn preview_run(
         Ok((FdIndex(read.index), axum::Json(preview)))
     };
     context.long(context.reads.newest().await?, work).await
+}
+
+/// Records changes of the connected accounts, and reads the balance.
+async fn ask_gateway(
+    context: &BooksContext,
+    gateway: &Gateway,
+) -> Result<Option<[Money; 2]>, NoAnswer> {
+    if !context.reads.here().city().is_ok_and(|city| city.is_some_and(|it| !it.is_closed())) {
+        return Ok(None);
+    }
+    for news in gateway.account_news(&context.reader).await? {
+        context.write(Actor::System, news).await.map_err(|_| NoAnswer::Undecided)?;
+    }
+    gateway.balance().await
+}
+
+fn transfers(planned: &[PlannedLine]) -> Money {
+    planned
+        .iter()
+        .filter(|(_, route)| matches!(route, Ok(PayoutRoute::Connect(_))))
+        .map(|(line, _)| line.amount)
+        .sum()
+}
+
+/// Compares a run's transfers with the gateway's balance, and looks for a day that it covers.
+fn funds(
+    context: &BooksContext,
+    read: &ReadSnapshot,
+    (through, mut choices): (LocalDate, RunChoices),
+    needed: Money,
+    [available, pending]: [Money; 2],
+) -> ApiResult<GatewayFunds> {
+    let (mut covered_through, began) = (None, std::time::Instant::now());
+    let days = (1..=EARLIER.0).filter_map(|back| through.plus_days(-back));
+    for day in days.take_while(|day| {
+        needed > available
+            && began.elapsed() < EARLIER.1
+            && context.today().days_since(*day) <= OLDEST_DAYS
+    }) {
+        choices.upto = last_index(context, read, day, Code::ParamInvalid)?;
+        let then = transfers(&plan(context, read, &choices)?);
+        if then <= available {
+            covered_through = (!then.is_zero()).then_some(day);
+            break;
+        }
+    }
+    let [available, pending, needed] =
+        [available, pending, needed].map(|it| context.facts.money(it));
+    Ok(GatewayFunds { available, pending, needed, covered_through })
 }
 
 /// Returns the last log index whose ledger entries belong to a day or an earlier one.

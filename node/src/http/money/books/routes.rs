@@ -1,8 +1,8 @@
 //! Lists the routes for reports, papers, payouts and cash.
 
 use super::{
-    accounts, cash, companies, order_earnings, papers, payouts, preview, remedies, reports, runs,
-    uncollected,
+    accountant, accounts, cash, companies, order_earnings, papers, payouts, preview, remedies,
+    reports, runs, seller_report, tax_details, uncollected,
 };
 use crate::http::AppState;
 use crate::http::route_macro::routes;
@@ -14,6 +14,8 @@ pub(in crate::http::money) fn of_people() -> OpenApiRouter<AppState> {
         .routes(routes!(order_earnings::order_earnings))
         .routes(routes!(papers::receipt_pdf))
         .routes(routes!(papers::paper_pdf))
+        .routes(routes!(papers::paper_xml))
+        .routes(routes!(tax_details::seller_details, tax_details::put_seller_details))
         .routes(routes!(papers::order_papers))
         .routes(routes!(papers::restaurant_papers))
         .routes(routes!(payouts::restaurant_payouts))
@@ -28,6 +30,8 @@ pub(in crate::http::money) fn of_people() -> OpenApiRouter<AppState> {
 pub(in crate::http::money) fn of_operators() -> OpenApiRouter<AppState> {
     OpenApiRouter::new()
         .routes(routes!(reports::report))
+        .routes(routes!(accountant::accountant_files))
+        .routes(routes!(seller_report::seller_report))
         .routes(routes!(papers::papers))
         .routes(routes!(accounts::payout_account, accounts::put_payout_account))
         .routes(routes!(accounts::put_commission))

@@ -21,7 +21,7 @@ use axum::response::{IntoResponse, Response};
 use domain::account::OperatorRole;
 use domain::books::BooksCommand;
 use domain::calendar::LocalDate;
-use domain::ids::RunId;
+use domain::ids::{PaperId, RunId};
 use domain::ledger::{Payee, Payout};
 use domain::paper::PaperParty;
 use domain::payout::{DownloadFile, MakeRun, PayoutRoute, PayoutRun, RunLine, SettleRun};
@@ -179,7 +179,8 @@ pub(super) async fn run(
 
 /// Download the SEPA file of a run
 ///
-/// The format is pain.001.001.09. Every download has the same bytes. A second one is refused with
+/// The format is pain.001.001.09. Downloads for the same day of execution have the same bytes. The
+/// first one issues the statements, whose numbers the file names. A second one is refused with
 /// `file_downloaded` unless it has `again`, and so is the first one after a restore.
 #[utoipa::path(post, path = "/payout-runs/{id}/file", tag = "admin",
     params(
@@ -209,8 +210,13 @@ pub(super) async fn run_file(
         return Err(ApiError::because(Code::FileDownloaded, why));
     }
     let marked = format!("{} {}", operator.caller.account_id(), key.text);
-    let wish =
-        DownloadFile { run_id, key: context.vault.mark("download", &marked), again: body.again };
+    let execute_on = asked_day(&context, &view, &run, body.execution_date)?;
+    let wish = DownloadFile {
+        execute_on,
+        run_id,
+        key: context.vault.mark("download", &marked),
+        again: body.again,
+    };
     let (done, view) =
         context.write(operator.caller.actor(), BooksCommand::DownloadFile(wish)).await?;
     let run = load(&view, run_id)?;
@@ -218,7 +224,13 @@ pub(super) async fn run_file(
     for payout in payouts_of(&view, &run)? {
         if let Some(PayoutRoute::Sepa(sealed)) = route(&payout) {
             let (id, amount) = (payout.id.to_string(), payout.amount);
-            let text = format!("{} {id}", run.reason).trim_start().to_owned();
+            let text = match (
+                &run.file,
+                view.paper(PaperId::of_statement(payout.id))?.and_then(|it| it.number()),
+            ) {
+                (Some(file), Some(number)) => format!("{:.40} {number} {}", file.brand, run.reason),
+                (None, _) | (_, None) => format!("{} {id}", run.reason),
+            };
             transfers.push(SepaTransfer {
                 id,
                 amount,
@@ -228,7 +240,7 @@ pub(super) async fn run_file(
         }
     }
     let debtor = run.debtor.as_ref().ok_or_else(|| ApiError::new(Code::Internal))?;
-    let execution_date = LocalDate::of_entry(run.made_at, &context.facts.time_zone);
+    let execution_date = execution_day(&context, &view, &run)?;
     let sepa = SepaFile {
         id: run_id.to_string(),
         created_at: run.made_at,
@@ -239,6 +251,38 @@ pub(super) async fn run_file(
     let bytes = papers::sepa(&sepa).map_err(|it| ApiError::internal("writing a SEPA file", &it))?;
     let name = format!("payouts-{execution_date}-{run_id}.xml");
     Ok(([(KEY, key.text)], done, file("application/xml", &name, bytes)))
+}
+
+/// Day of execution in a run's file, unless its next download names another one.
+fn execution_day(context: &BooksContext, view: &CityView, run: &PayoutRun) -> ApiResult<LocalDate> {
+    Ok(match &run.file {
+        Some(file) => file.execute_on,
+        None if run.download.is_none() && view.has_rule(Rule::LocalPayments)? => {
+            papers::next_bank_day(context.today())
+        }
+        None => LocalDate::of_entry(run.made_at, &context.facts.time_zone),
+    })
+}
+
+/// Checks the day that a download names. `None` if the file stays as it is.
+fn asked_day(
+    context: &BooksContext,
+    view: &CityView,
+    run: &PayoutRun,
+    asked: Option<LocalDate>,
+) -> ApiResult<Option<LocalDate>> {
+    let usual = execution_day(context, view, run)?;
+    let Some(day) = asked.filter(|day| *day != usual) else {
+        return Ok((run.download.is_none() && view.has_rule(Rule::LocalPayments)?).then_some(usual));
+    };
+    if (0..=30).contains(&day.days_since(context.today())) {
+        return Ok(Some(day));
+    }
+    Err(ApiError::field(
+        Code::FieldInvalid,
+        "/execution_date",
+        "must be today or one of the next 30 days",
+    ))
 }
 
 /// Mark the open payouts of a run as paid
@@ -359,7 +403,15 @@ fn shown(
     let details = all.iter().filter_map(|payout| Some((payout.amount, payout.details.as_ref()?)));
     let standing = details.clone().filter(|(_, details)| !details.has_failed());
     let listed = all.iter().filter(|_| with_payouts);
+    let execution_date =
+        run.debtor.as_ref().map(|_| execution_day(context, view, run)).transpose()?;
+    let is_open =
+        details.clone().any(|(_, it)| it.is_open() && way_of(&it.route) == PayoutWay::Sepa);
+    let has_passed =
+        is_open && execution_date < Some(context.today()) && view.has_rule(Rule::LocalPayments)?;
     Ok(RunView {
+        execution_date,
+        proposed_date: has_passed.then(|| papers::next_bank_day(context.today())),
         run_id: run.id,
         through: run.through,
         reason: run.reason.clone(),

@@ -3,13 +3,14 @@
 
 use crate::http::request::error::{ApiError, ApiResult};
 use api::codes::Code;
+use api::money::sellers::TaxDetails;
 use api::papers::InvoiceTo;
 use api::payouts::BankAccountRequest;
 use domain::ids::{AccountId, CourierId};
-use domain::ledger::Holder;
+use domain::ledger::{Holder, Payee};
 use domain::order::Order;
 use domain::paper::{PaperParty, Recipient};
-use domain::payout::BankAccount;
+use domain::payout::{BankAccount, SealedTaxDetails};
 use domain::sealed::Sealed;
 use node_people::vault::Vault;
 use papers::BankDetails;
@@ -21,6 +22,7 @@ use storage::CityView;
 
 /// Labels that tie a ciphertext to its purpose.
 const BANK: AccountId = AccountId(*b"bank accounts\0\0\0");
+const SELLER: AccountId = AccountId(*b"tax details\0\0\0\0\0");
 const PARTY: AccountId = AccountId(*b"names on papers\0");
 
 /// Checks and encrypts the buyer of an order.
@@ -57,6 +59,26 @@ pub(super) fn seal_bank(vault: &Vault, details: &BankDetails) -> ApiResult<BankA
     })
 }
 
+pub(super) fn seal_tax_details(vault: &Vault, details: &TaxDetails) -> ApiResult<SealedTaxDetails> {
+    let text = json(details)?;
+    Ok(SealedTaxDetails {
+        sealed: vault.seal_for_city(SELLER, &text)?,
+        digest: vault.mark("tax details", &text),
+        postcode: details.postcode.clone().unwrap_or_default(),
+    })
+}
+
+/// Decrypts a seller's details. `None` if they have entered none.
+pub(crate) fn tax_details(
+    vault: &Vault,
+    view: &CityView,
+    payee: Payee,
+) -> ApiResult<Option<TaxDetails>> {
+    view.payee(payee.holder())?
+        .and_then(|it| Some(open(vault, SELLER, &it.tax.as_ref()?.sealed)))
+        .transpose()
+}
+
 pub(super) fn open_bank(vault: &Vault, sealed: &Sealed) -> ApiResult<BankDetails> {
     open(vault, BANK, sealed)
 }
@@ -69,8 +91,8 @@ pub(crate) fn exported_bank(
 ) -> ApiResult<Option<BankAccountRequest>> {
     let terms = courier.map(|id| view.payee(Holder::Courier(id))).transpose()?.flatten();
     let Some(bank) = terms.as_ref().and_then(|it| it.bank.as_ref()) else { return Ok(None) };
-    let BankDetails { holder, iban, bic } = open_bank(vault, &bank.sealed)?;
-    Ok(Some(BankAccountRequest { holder, iban, bic }))
+    let BankDetails { holder, iban, bic, initiator_id } = open_bank(vault, &bank.sealed)?;
+    Ok(Some(BankAccountRequest { holder, iban, bic, initiator_id }))
 }
 
 /// Decrypts the buyers of a customer's orders for their export, each once.

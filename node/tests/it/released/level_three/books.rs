@@ -166,7 +166,9 @@ fn by_file(scene: &mut Scene<'_>) {
     scene.wait(PAYOUT_HOLD_MS - 2);
     send(scene, "op", wish.clone(), "VersionChanged");
     scene.wait(1);
-    let file = |key, again| DownloadFile(payout::DownloadFile { run_id, key: digest(key), again });
+    let file = |key, again| {
+        DownloadFile(payout::DownloadFile { execute_on: None, run_id, key: digest(key), again })
+    };
     let paid = SettleRun(payout::SettleRun { run_id, failure: None });
     let single = |failure: Option<&str>| {
         SettlePayout(payout::SettlePayout { payout_id, failure: failure.map(str::to_owned) })

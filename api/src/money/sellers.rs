@@ -1,0 +1,54 @@
+//! Details of restaurants and couriers for the yearly report on sellers.
+
+use domain::calendar::LocalDate;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// A seller as the tax office knows them. A person has a date of birth, a company a register
+/// number.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct TaxDetails {
+    /// Full name of the person, or legal name of the company.
+    #[schema(example = "Casa Lola S.L.")]
+    pub name: String,
+    /// Main address, with postcode and town.
+    #[schema(example = "Calle Mayor 3, 33201 Marisol")]
+    pub address: String,
+    /// ISO 3166 code of the country that has issued the tax number.
+    #[schema(example = "ES")]
+    pub country: String,
+    #[schema(example = "B12345674")]
+    pub tax_number: String,
+    #[schema(value_type = Option<String>, format = Date, example = "2026-03-30")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub birth_date: Option<LocalDate>,
+    #[schema(example = "AS-12345")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub register_number: Option<String>,
+    /// Postcode of the restaurant itself, for its address on invoices.
+    #[schema(example = "33201")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<String>,
+}
+
+/// A seller's entry for the yearly report. In a request, absent fields stay as they are.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SellerDetails {
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub details: Option<TaxDetails>,
+    /// True for a courier whom the company employs. The report leaves them out. Only operators
+    /// change this.
+    #[schema(example = false)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub is_employed: Option<bool>,
+    /// First day of the employment; from the start if absent. Sent with `is_employed`.
+    #[schema(value_type = Option<String>, format = Date, example = "2026-03-01")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub employed_from: Option<LocalDate>,
+    /// Last day of the employment; absent while it lasts. Sent with `is_employed`.
+    #[schema(value_type = Option<String>, format = Date, example = "2026-03-01")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub employed_until: Option<LocalDate>,
+}

@@ -1,0 +1,142 @@
+//! Details of restaurants and couriers for the yearly report on sellers.
+
+use super::accounts::{OwnerQuery, find_owner};
+use super::{BooksContext, sealing};
+use crate::http::request::auth::Person;
+use crate::http::request::body::Json;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params::Params;
+use crate::http::request::reading::FdIndex;
+use api::codes::Code;
+use api::money::sellers::{SellerDetails, TaxDetails};
+use axum::extract::Path;
+use axum::response::IntoResponse;
+use domain::books::BooksCommand;
+use domain::calendar::LocalDate;
+use domain::ledger::Payee;
+use domain::payout::{Employment, SetTaxDetails, may_see_tax_details};
+use storage::CityView;
+
+/// Get a seller's details for the yearly report
+///
+/// For the courier, the restaurant's owners, and full operators.
+#[utoipa::path(get, path = "/sellers/{id}/tax-details", tag = "accounts",
+    params(("id" = String, Path,
+            description = "Id of the restaurant (res_..) or courier (cou_..)"),
+        ("former" = Option<bool>, Query,
+            description = "`id` is the `payee` of a company that has sold its restaurant")),
+    responses((status = 200, body = SellerDetails, description = "The details")))]
+pub(super) async fn seller_details(
+    person: Person,
+    context: BooksContext,
+    Path(id): Path<String>,
+    Params(asked): Params<OwnerQuery>,
+) -> ApiResult<impl IntoResponse> {
+    let read = context.reads.current().await?;
+    Ok((
+        FdIndex(read.index),
+        shown(&context, &read.view, own_seller(&read.view, &person, &id, &asked)?)?,
+    ))
+}
+
+/// Set a seller's details for the yearly report
+///
+/// For the courier, the restaurant's owners, and full operators. The details are stored encrypted,
+/// and a courier's are erased with their account.
+#[utoipa::path(put, path = "/sellers/{id}/tax-details", tag = "accounts",
+    params(("id" = String, Path,
+            description = "Id of the restaurant (res_..) or courier (cou_..)"),
+        ("former" = Option<bool>, Query,
+            description = "`id` is the `payee` of a company that has sold its restaurant")),
+    request_body = SellerDetails,
+    responses((status = 200, body = SellerDetails, description = "The details")))]
+pub(super) async fn put_seller_details(
+    person: Person,
+    context: BooksContext,
+    Path(id): Path<String>,
+    Params(asked): Params<OwnerQuery>,
+    Json(body): Json<SellerDetails>,
+) -> ApiResult<impl IntoResponse> {
+    let payee = own_seller(&context.reads.newest().await?.view, &person, &id, &asked)?;
+    let details = body
+        .details
+        .map(|it| sealing::seal_tax_details(&context.vault, &checked(&it, payee, context.today())?))
+        .transpose()?;
+    let employment = body.is_employed.map(|is_employed| Employment {
+        is_employed,
+        from: body.employed_from,
+        until: body.employed_until,
+    });
+    let wish = SetTaxDetails { payee, details, employment };
+    let (done, view) =
+        context.write(person.caller.actor(), BooksCommand::SetTaxDetails(wish)).await?;
+    Ok((done, shown(&context, &view, payee)?))
+}
+
+fn own_seller(view: &CityView, person: &Person, id: &str, asked: &OwnerQuery) -> ApiResult<Payee> {
+    let payee = Payee::of(find_owner(view, id, asked)?)
+        .ok_or_else(|| ApiError::field(Code::ParamInvalid, "id", "must be res_.. or cou_.."))?;
+    let refusal = may_see_tax_details(view, &person.caller.actor(), payee)
+        .map_err(|it| ApiError::internal("reading a role", &it))?;
+    refusal.map_or(Ok(payee), |why| Err(why.into()))
+}
+
+fn shown(
+    context: &BooksContext,
+    view: &CityView,
+    payee: Payee,
+) -> ApiResult<axum::Json<SellerDetails>> {
+    let Employment { is_employed, from, until } =
+        view.payee(payee.holder())?.map(|it| it.employment).unwrap_or_default();
+    Ok(axum::Json(SellerDetails {
+        details: sealing::tax_details(&context.vault, view, payee)?,
+        is_employed: Some(is_employed),
+        employed_from: from,
+        employed_until: until,
+    }))
+}
+
+fn checked(typed: &TaxDetails, payee: Payee, today: LocalDate) -> ApiResult<TaxDetails> {
+    let wrong = |field: &str, rule: &str| {
+        ApiError::field(Code::FieldInvalid, format!("/details/{field}"), rule.to_owned())
+    };
+    let text = |field, text: &str, most: usize| {
+        let text = Vec::from_iter(text.split_whitespace()).join(" ");
+        if (1..=most).contains(&text.chars().count()) {
+            Ok(text)
+        } else {
+            Err(wrong(field, &format!("must have 1 to {most} characters")))
+        }
+    };
+    let optional = |field, typed: &Option<String>, most| {
+        typed
+            .as_deref()
+            .filter(|it| !it.trim().is_empty())
+            .map(|it| text(field, it, most))
+            .transpose()
+    };
+    let details = TaxDetails {
+        name: text("name", &typed.name, 200)?,
+        address: text("address", &typed.address, 300)?,
+        country: typed.country.trim().to_ascii_uppercase(),
+        tax_number: text("tax_number", &typed.tax_number, 40)?,
+        birth_date: typed.birth_date,
+        register_number: optional("register_number", &typed.register_number, 60)?,
+        // It is stored unencrypted, which suits only a restaurant's.
+        postcode: optional("postcode", &typed.postcode, 12)?
+            .filter(|_| matches!(payee, Payee::Restaurant(_))),
+    };
+    if details.country.len() != 2 || !details.country.bytes().all(|it| it.is_ascii_uppercase()) {
+        return Err(wrong("country", "must be two letters, such as DE"));
+    }
+    match details.birth_date {
+        None if details.register_number.is_none() => Err(wrong(
+            "birth_date",
+            "is required for a person; a company gives its register number",
+        )),
+        Some(day) if !(14..=120).contains(&(today.year() - day.year())) => {
+            Err(wrong("birth_date", "must be 14 to 120 years ago"))
+        }
+        Some(_) | None => Ok(details),
+    }
+}

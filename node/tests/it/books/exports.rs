@@ -1,0 +1,235 @@
+//! Tests the sellers' details, the yearly report and the accountant's download.
+
+use super::{Business, Restaurant, cents, rows, text};
+use crate::city::{CitySetup, TestCity};
+use crate::fdctl::fdctl;
+use api::codes::Code;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+
+/// A year that has not begun, as the clock only moves forward.
+fn later_year() -> i16 {
+    node_process::clock::now().to_string()[..4].parse::<i16>().unwrap() + 2
+}
+
+fn details() -> Value {
+    json!({"name": "=Müller", "address": "Calle Quetzal 3", "country": "es",
+        "tax_number": "X7654321Q", "birth_date": "1980-02-29", "postcode": "33201"})
+}
+
+/// A city with a company, whose restaurant has entered its details.
+async fn open(setup: &CitySetup) -> (TestCity, Business, Restaurant) {
+    let (city, business, casa) = Business::start(setup).await;
+    let company = json!({"brand": "Reparto", "legal_name": "Reparto S.L.", "vat_id": "ESB00000000",
+        "address": "Calle del Puerto 4\n33201 Marisol"});
+    crate::site::company::change(&business.desk, 0, company).await.ok(200);
+    business
+        .by(&casa.kitchen.staff)
+        .put(&format!("/v1/sellers/{}/tax-details", casa.kitchen.id), json!({"details": details()}))
+        .await
+        .ok(200);
+    (city, business, casa)
+}
+
+impl Business {
+    /// Reads the figures of the yearly report by seller: amount, count, fees and taxes of each quarter.
+    async fn sellers(&self, year: i16) -> BTreeMap<String, Vec<i64>> {
+        let table = self.desk.get(&format!("/v1/admin/seller-report?year={year}")).await.text();
+        let row = |line: &str| {
+            let cells: Vec<_> = line.split(',').collect();
+            (
+                cells[0].to_owned(),
+                cells[14..].iter().map(|it| it.replace('.', "").parse().unwrap()).collect(),
+            )
+        };
+        table.lines().skip(1).map(row).collect()
+    }
+
+    /// Checks the report of a city's only year: with the money that only moved, it gives the balances.
+    pub(super) async fn check_sellers(&self, year: i16) {
+        let (sellers, ledger) =
+            (self.sellers(year).await, self.desk.get("/v1/admin/ledger?format=csv").await.text());
+        assert!(sellers.len() >= 3, "{sellers:?}");
+        for (seller, figures) in sellers {
+            let own =
+                ledger.lines().map(|it| Vec::from_iter(it.split(','))).filter(|it| it[5] == seller);
+            let booked = |kinds: &str| {
+                own.clone()
+                    .filter(|it| kinds.split(' ').any(|kind| kind == it[6]))
+                    .map(|it| it[7].replace('.', "").parse::<i64>().unwrap())
+                    .sum::<i64>()
+            };
+            let moved =
+                booked("cash payout shop_payment collected_cash courier_fee courier_fee_tax");
+            assert_eq!(
+                [0, 2, 3].map(|column| figures[column..].iter().step_by(4).sum::<i64>()),
+                [
+                    moved - self.balance(&seller).await,
+                    booked("commission"),
+                    booked("commission_tax")
+                ]
+            );
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn yearly_report_follows_local_quarters_and_leaves_out_days_of_employment() {
+    let (setup, year) = (CitySetup::default(), later_year());
+    let go = |time: &str| {
+        setup
+            .clock
+            .forward_to(format!("{year}-{time}:00Z").parse::<domain::time::Timestamp>().unwrap().0)
+    };
+    go("03-31T21:50");
+    let (city, business, casa) = open(&setup).await;
+    let id = business.sell(&casa, &[("meal", 2)], json!({})).await;
+    go("03-31T22:01");
+    business.refund(&id, json!({"amount": 1_100, "fault": "restaurant"})).await;
+    business.sell(&casa, &[("meal", 2)], json!({})).await;
+    let (courier, all) = (&business.courier.courier_id, business.sellers(year).await);
+    assert_eq!(all[&casa.kitchen.id][..9], [1_716, 1, 400, 84, 858, 1, 200, 42, 0]);
+    assert_eq!(
+        (all[courier][0] + all[courier][4], all[courier][5]),
+        (-business.balance(courier).await, 1)
+    );
+    assert_eq!(business.sellers(year - 1).await.len(), 0);
+    let early = business.desk.get(&format!("/v1/admin/accountant?from={year}-12-01")).await;
+    assert_eq!(early.code(), Code::ParamInvalid);
+    let (path, own) =
+        (format!("/v1/sellers/{courier}/tax-details"), business.by(&business.courier.person));
+    let hired = json!({"is_employed": true, "employed_from": format!("{year}-04-01")});
+    assert_eq!(own.put(&path, hired.clone()).await.code(), Code::Forbidden);
+    business.desk.put(&path, hired).await.ok(200);
+    assert_eq!(business.sellers(year).await[courier][..6], [all[courier][0], 1, 0, 0, 0, 0]);
+    business.desk.put(&path, json!({"is_employed": true})).await.ok(200);
+    let table =
+        fdctl(&city, &city.founder().await, &format!("paper sellers --year {year}")).await.unwrap();
+    assert!(
+        table.contains(",'=Müller,Calle Quetzal 3,ES,X7654321Q,ESB12345674,1980-02-29,")
+            && !table.contains(courier),
+        "{table}"
+    );
+    for (field, value) in
+        [("birth_date", Value::Null), ("country", json!("Spain")), ("tax_number", json!(" "))]
+    {
+        let mut wrong = details();
+        wrong[field] = value;
+        assert_eq!(
+            own.put(&path, json!({"details": wrong})).await.json()["errors"][0]["pointer"],
+            format!("/details/{field}")
+        );
+    }
+    own.put(&path, json!({"details": details()})).await.ok(200);
+    assert_eq!(own.get("/v1/me/export").await.ok(200)["tax_details"]["tax_number"], "X7654321Q");
+    assert_eq!(business.by(&casa.kitchen.staff).get(&path).await.code(), Code::Forbidden);
+    assert_eq!(own.get(&path.replace(courier, &casa.kitchen.id)).await.code(), Code::Forbidden);
+    assert_eq!(crate::accounts::vault::holding(city.dir(), b"X7654321Q").len(), 0);
+    city.end().await;
+}
+
+mod counterparts {
+    use super::super::counterparts::output;
+    use super::*;
+    use std::io::Read;
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn accountants_month_has_valid_invoices_all_papers_and_a_balanced_journal() {
+        let (Some(python), Some(pdftotext)) =
+            (test_needs::python_program("en16931", "python"), test_needs::program("pdftotext"))
+        else {
+            return;
+        };
+        let (setup, year) = (CitySetup::default(), later_year());
+        setup.clock.forward_to(
+            format!("{year}-03-31T10:00:00Z").parse::<domain::time::Timestamp>().unwrap().0,
+        );
+        let (city, business, casa) = open(&setup).await;
+        let (buyer, mut orders) =
+            (json!({"invoice_to": {"name": "=1+1 <Zoë>", "vat_id": "B1"}}), Vec::new());
+        business.set_bank(&casa.kitchen.id, "Müller", super::super::IBANS[0]).await.ok(200);
+        for _ in 0..2 {
+            let id = business
+                .sell(&casa, &[("meal", 3), ("wine", 1), ("bread", 1)], buyer.clone())
+                .await;
+            business.refund(&id, json!({"amount": 777, "fault": "restaurant"})).await;
+            business
+                .desk
+                .post(&format!("{}/paid", business.run("by_hand=true").await), json!({}))
+                .await
+                .ok(200);
+            orders.push(format!("#{}", id[id.len() - 4..].to_uppercase()));
+        }
+        setup.clock.forward(std::time::Duration::from_secs(24 * 3_600));
+        let papers = crate::city::until("the invoice", async || {
+            Some(business.get("/v1/admin/papers").await["data"].take())
+                .filter(|it| it[0]["kind"] == "commission_invoice")
+        })
+        .await;
+        business.sell(&casa, &[("meal", 1)], json!({})).await;
+        fdctl(&city, &city.founder().await, "paper accountant --out books.zip").await.unwrap();
+        let bytes = std::fs::read(city.dir().join("books.zip")).unwrap();
+        let valid = output(
+            &python,
+            &["-c", include_str!("../../../../papers/tests/check_invoices.py")],
+            &bytes,
+            &[],
+        );
+        let mut zip = zip::ZipArchive::new(std::io::Cursor::new(bytes)).unwrap();
+        assert_eq!((valid.lines().count(), zip.len()), (7, 3 + 7 + rows(&papers).len()));
+        let mut read = |name: &str| {
+            let mut bytes = Vec::new();
+            zip.by_name(name).unwrap().read_to_end(&mut bytes).unwrap();
+            bytes
+        };
+        let [journal, listed, payouts] = ["journal", "papers", "payouts"]
+            .map(|it| String::from_utf8(read(&format!("{it}.csv"))).unwrap());
+        for paper in rows(&papers) {
+            let (number, path) =
+                (text(&paper["number"]), format!("/v1/papers/{}/xml", text(&paper["paper_id"])));
+            let name = format!("{}/{number}", text(&paper["series"]));
+            let pdf = output(&pdftotext, &["-raw"], &read(&format!("{name}.pdf")), &["-"]);
+            if paper["kind"] == "statement" {
+                assert_eq!(orders.iter().filter(|it| pdf.contains(*it)).count(), 1, "{pdf}");
+                assert!(
+                    payouts
+                        .lines()
+                        .any(|it| it.contains(number) && it.ends_with(&year.to_string())),
+                    "{payouts}"
+                );
+                assert_eq!(business.desk.get(&path).await.code(), Code::PaperUnknown);
+                continue;
+            }
+            let sum = |part| rows(&paper["taxes"]).iter().map(|it| cents(&it[part])).sum::<i64>();
+            let [net, tax, total] = [sum("net"), sum("tax"), cents(&paper["total"])]
+                .map(|it| domain::money::Money(it.abs()).in_units("EUR"));
+            assert!(
+                valid
+                    .lines()
+                    .any(|it| it.starts_with(&name)
+                        && it.ends_with(&format!(" {net} {tax} {total}"))),
+                "{valid}"
+            );
+            assert!(
+                pdf.contains(&total) && pdf.contains("33201") && listed.contains(number),
+                "{pdf}"
+            );
+            assert_eq!(journal.contains(number), paper["order_id"].is_string());
+            assert_eq!(business.desk.get(&path).await.body, read(&format!("{name}.xml")));
+            assert_eq!(business.by(&business.courier.person).get(&path).await.status, 404);
+        }
+        let side = |back| {
+            journal
+                .lines()
+                .skip(1)
+                .map(|it| it.rsplit(',').nth(back).unwrap().replace('.', "").parse().unwrap_or(0))
+                .sum::<i64>()
+        };
+        assert!(side(1) == side(2) && side(1) > 0 && !journal.contains(" Apr "), "{journal}");
+        assert!(
+            listed.contains(",'=1+1 <Zoë>,") && payouts.contains(super::super::IBANS[0]),
+            "{listed}"
+        );
+        city.end().await;
+    }
+}
