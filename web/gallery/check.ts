@@ -33,7 +33,9 @@ const LOOKS = [
   { name: "dark", scheme: "dark", dir: "ltr", rules: SEEN_RULES },
   { name: "rtl", scheme: "light", dir: "rtl", rules: SEEN_RULES },
 ] as const;
-type Look = (typeof LOOKS)[number];
+/** Dark changes only colours, and the direction only positions, so one look can check both. */
+const BOTH = { name: "dark rtl", scheme: "dark", dir: "rtl", rules: SEEN_RULES } as const;
+type Look = (typeof LOOKS)[number] | typeof BOTH;
 const PHONE = { width: 390, height: 844 };
 const SMALLEST = { width: 320, height: 640 };
 const PATIENCE_MS = 120_000;
@@ -50,7 +52,8 @@ type Globals = {
 const asked = process.argv.slice(2);
 const wanted = asked.filter((word) => !word.startsWith("--"));
 const hasPictures = asked.includes("--pictures");
-const looks = asked.includes("--words") ? [] : LOOKS;
+const needed = hasPictures ? LOOKS : [LOOKS[0], BOTH];
+const looks = asked.includes("--words") ? [] : needed;
 await build({ mode: "gallery", logLevel: "warn", plugins: [markStyles] });
 const TYPES: Record<string, string> = { js: "text/javascript", css: "text/css" };
 const HTML = readFileSync("gallery/index.html", "utf8")
