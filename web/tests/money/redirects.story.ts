@@ -194,6 +194,8 @@ describe("paying at a bank", { skip }, () => {
   test("success after the order's expiry is refunded, and the customer is told", async () => {
     await order();
     await fetch(told.later, { method: "POST" });
+    const login = await ask<{ access_token: string }>("/v1/login", "POST", told.operator);
+    told.token = login.access_token;
     await becomes(id, "cancelled: voided");
     await press(ana, "Yes");
     await shows(ana, "It was not paid in time.", RETURNED);

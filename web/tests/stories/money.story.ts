@@ -8,6 +8,7 @@ import { shared } from "../../src/core/texts/shared/index.ts";
 import { press, shows, toPay } from "../city/people.ts";
 import { cityPart } from "../stand-in/city.ts";
 import { customerPart } from "../stand-in/customer.ts";
+import { couriers } from "../stand-in/desk/made.ts";
 import { deskPart } from "../stand-in/desk.ts";
 import { madeKitchen } from "../stand-in/kitchen.ts";
 import { moneyPart } from "../stand-in/money.ts";
@@ -227,7 +228,7 @@ test("money: operator enters tax details, and is asked before a job is forgotten
     },
   };
   const page = await openDesk(t, [seller, moneyPart()]);
-  await page.goto(new URL("/desk/people/work/cou_1", page.url()).href);
+  await page.goto(new URL(`/desk/people/work/${couriers[3]?.courier_id}`, page.url()).href);
   await press(page, "Enter tax details");
   await page.getByLabel("Full or legal name").fill("Carl Berg");
   await confirm(page, "Save");

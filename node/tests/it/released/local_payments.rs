@@ -10,7 +10,7 @@ use domain::sealed::Sealed;
 
 pub(super) fn tell(scene: &mut Scene<'_>) {
     scene.line("open r1-local", YES);
-    scene.line("place o1-local at r1-local by ann-local ideal: 1 ramen", "Invalid");
+    scene.line("place o1-local at r1-local by ann-local ideal: 1 ramen", "FieldInvalid");
     for line in [
         "terms methods",
         "place o1-local at r1-local by ann-local ideal: 1 ramen",

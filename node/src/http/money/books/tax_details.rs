@@ -22,7 +22,7 @@ use storage::CityView;
 /// For the courier, the restaurant's owners, and full operators.
 #[utoipa::path(get, path = "/sellers/{id}/tax-details", tag = "accounts",
     params(("id" = String, Path,
-            description = "Id of the restaurant (res_..) or courier (cou_..)"),
+            description = "Id of the restaurant or courier, as res_.. or cou_.."),
         ("former" = Option<bool>, Query,
             description = "`id` is the `payee` of a company that has sold its restaurant")),
     responses((status = 200, body = SellerDetails, description = "The details")))]
@@ -45,7 +45,7 @@ pub(super) async fn seller_details(
 /// and a courier's are erased with their account.
 #[utoipa::path(put, path = "/sellers/{id}/tax-details", tag = "accounts",
     params(("id" = String, Path,
-            description = "Id of the restaurant (res_..) or courier (cou_..)"),
+            description = "Id of the restaurant or courier, as res_.. or cou_.."),
         ("former" = Option<bool>, Query,
             description = "`id` is the `payee` of a company that has sold its restaurant")),
     request_body = SellerDetails,
