@@ -5,13 +5,13 @@ import { useEffect, useRef } from "preact/hooks";
 const POLL_MS = 15_000;
 
 /** Calls `load` regularly while the page is visible, and when it becomes visible again. */
-export const usePolling = (isWanted: boolean, load: () => unknown) => {
+export const usePolling = (isWanted: boolean, load: () => unknown, every_ms = POLL_MS) => {
   const newest = useRef(load);
   newest.current = load;
   useEffect(() => {
     if (!isWanted) return;
     const poll = () => document.hidden || newest.current();
-    const timer = setInterval(poll, POLL_MS);
+    const timer = setInterval(poll, every_ms);
     document.addEventListener("visibilitychange", poll);
     return () => {
       clearInterval(timer);

@@ -33,6 +33,7 @@ export type LiveOrder = {
 
 /** Time between two requests for the expected arrival, while no stream sends it. */
 const ARRIVAL_MS = 30_000;
+const LATE_PAYMENT_MS = 5_000;
 
 export const orderOf = (id: string): Content<Order> => contentOf<Order>(`order/${id}`);
 const seenOf = ({ position, age_ms: age }: CourierOnMap): Seen | undefined =>
@@ -62,9 +63,13 @@ export const useLiveOrder = (id: string): LiveOrder => {
   };
   const isEnded = order.value !== undefined && isOver(order.value);
   // The desk may correct a wrong "delivered", and the stream has ended by then.
-  const mayReopen = ({ delivery_state, timeline }: Order) =>
-    delivery_state === "delivered" && now() - Date.parse(timeline.at(-1)?.at ?? "") < HOUR_MS;
-  usePolling(isEnded, () => order.value && mayReopen(order.value) && order.refresh(readOrder));
+  const readIfRecent = () =>
+    now() - Date.parse(order.value?.timeline.at(-1)?.at ?? "") < HOUR_MS &&
+    order.refresh(readOrder);
+  usePolling(isEnded && order.value?.delivery_state === "delivered", readIfRecent);
+  // A customer may be back from their bank before it has reported a late payment.
+  const mayBePaid = order.value?.payments?.some((it) => it.at_once && it.state !== "captured");
+  usePolling(isEnded && mayBePaid === true, readIfRecent, LATE_PAYMENT_MS);
   useEffect(() => {
     void load();
     if (isEnded) {
