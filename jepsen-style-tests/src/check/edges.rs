@@ -119,9 +119,23 @@ fn may(table: TransitionTable, from: &str, to: &str) -> bool {
     table.iter().any(|(state, next)| *state == from && next.contains(&to))
 }
 
+/// Ids of the payments that were charged at once. Only they are captured without `capturing`.
+fn charged_at_once<'a>(case: &'a ParsedHistory<'_>) -> BTreeSet<&'a str> {
+    let payments = case.evidence.iter().filter_map(|shown| {
+        let Evidence::Order(seen) = &shown.evidence else { return None };
+        seen.current.as_ref()?["payments"].as_array()
+    });
+    payments
+        .flatten()
+        .filter(|it| it["at_once"] == true)
+        .filter_map(|it| it["payment_id"].as_str())
+        .collect()
+}
+
 pub(super) fn verdict(case: &ParsedHistory<'_>) -> Verdict {
     let (mut wrong, mut checked) = (Vec::new(), 0);
     if let Some(feed) = whole(&case.evidence) {
+        let at_once = charged_at_once(case);
         let mut at: BTreeMap<(&str, &str), &str> = BTreeMap::new();
         for (place, told) in feed.events.iter().enumerate() {
             if feed.events.get(place + 1).is_some_and(|next| next.event["type"] == HAND_OVER) {
@@ -139,7 +153,9 @@ pub(super) fn verdict(case: &ParsedHistory<'_>) -> Verdict {
             checked += 1;
             // In a feed that does not begin at the start, the previous state is unknown.
             let unknown = begins && feed.from > domain::Cursor::START;
-            if !unknown && !back.map_or_else(|| may(table, from, to), |it| it.0 == from) {
+            let is_kept = (from, to) == ("authorized", "captured") && at_once.contains(subject);
+            if !unknown && !is_kept && !back.map_or_else(|| may(table, from, to), |it| it.0 == from)
+            {
                 let from = if from.is_empty() { "nothing" } else { from };
                 wrong.push(Example::new(format!(
                     "{machine} {subject} went from {from} to {to} at {}",
