@@ -1,6 +1,7 @@
 import { untracked } from "@preact/signals";
 import type { ComponentChild } from "preact";
 import { DayStartPage } from "../../src/desk/city/day-start.tsx";
+import { PayingPage } from "../../src/desk/city/paying.tsx";
 import { SellingPage } from "../../src/desk/city/selling.tsx";
 import { PayeeMoney } from "../../src/desk/money/cards.tsx";
 import { MoneyPage } from "../../src/desk/money/page.tsx";
@@ -51,6 +52,8 @@ export const MONEY = {
   balances: part("balances"),
   "day-start": inDesk(() => <DayStartPage />),
   selling: inDesk(() => <SellingPage />),
+  paying: inDesk(() => <PayingPage />),
+  exports: part("exports"),
   "of a restaurant": inDesk(() => <PayeeMoney id={restaurants[0]?.restaurant_id ?? ""} />),
   confirmation: inDesk(
     () => null,
