@@ -218,9 +218,18 @@ const openPage = async ({ address = PATH, city }: Partial<Shown>) => {
   if (!(await open?.focus().catch(() => undefined))) await worker.clients.openWindow(address);
 };
 
-worker.addEventListener("install", (event) =>
-  event.waitUntil(IS_MAIN ? keepFiles() : worker.skipWaiting()),
-);
+type InstallEvent = ExtendableEvent & { addRoutes?: (rules: object[]) => Promise<void> };
+
+worker.addEventListener("install", (event: InstallEvent) => {
+  // Chromium drops a request that waits for this worker when its page closes, also with `keepalive`.
+  const writes = ["POST", "PUT", "PATCH", "DELETE"];
+  const rules = writes.map((requestMethod) => ({
+    condition: { requestMethod },
+    source: "network",
+  }));
+  event.addRoutes?.(rules).catch(() => undefined);
+  event.waitUntil(IS_MAIN ? keepFiles() : worker.skipWaiting());
+});
 worker.addEventListener("activate", (event) => {
   if (IS_MAIN) event.waitUntil(forgetOthers());
 });

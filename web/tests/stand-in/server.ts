@@ -150,7 +150,9 @@ const respond = async (
 
 /** Serves these parts on a loopback address until it is closed. */
 export const serve = async (parts: Part[], files: Files[] = [], port = 0) => {
+  let isCut = false;
   const server = createServer((request, answer) => {
+    if (isCut) return void answer.destroy();
     respond(request, answer, parts, files).catch((error: unknown) => {
       const refused =
         error instanceof Refused ? error : refuse(500, "internal", { detail: `${error}` });
@@ -163,6 +165,10 @@ export const serve = async (parts: Part[], files: Files[] = [], port = 0) => {
   await new Promise<void>((resolve) => server.listen(port, "127.0.0.1", resolve));
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    /** Drops all requests. The offline mode of a browser lets some pass while a page reloads. */
+    cut: (isOn: boolean) => {
+      isCut = isOn;
+    },
     close: () => {
       server.closeAllConnections();
       return new Promise((resolve) => server.close(resolve));

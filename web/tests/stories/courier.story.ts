@@ -180,7 +180,7 @@ test("courier learns of a waiting place, a withdrawal and an exchange", { skip }
 });
 
 test("all steps of a delivery without a network arrive once", { skip }, async (t) => {
-  const { city, page, context } = await onShift(t);
+  const { city, node, page, context } = await onShift(t);
   city.callReady(bodega);
   city.offer(bodega);
   await press(page, "Accept");
@@ -188,6 +188,7 @@ test("all steps of a delivery without a network arrive once", { skip }, async (t
   await page.getByText("Is everything in the bag?").waitFor();
   await page.evaluate(() => navigator.serviceWorker.ready);
   await context.setOffline(true);
+  node.cut(true);
   await press(page, "I have the food");
   await page.getByText("One update is waiting to be sent").waitFor();
 
@@ -204,11 +205,26 @@ test("all steps of a delivery without a network arrive once", { skip }, async (t
   await page.getByText("4 updates are waiting to be sent").waitFor();
   assert.deepEqual(city.said, ["accepted", "at_store"]);
 
+  node.cut(false);
   await context.setOffline(false);
   await city.until(() => city.said.includes("delivered"));
   await page.getByText("waiting to be sent").waitFor({ state: "hidden" });
   const steps = ["accepted", "at_store", "picked_up", "at_door"];
   assert.deepEqual(city.said, [...steps, "signature image/png", "delivered"]);
+});
+
+test("write of a closing page does not wait for a busy service worker", { skip }, async (t) => {
+  const { city, page, context } = await onShift(t);
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  city.offer(bodega, 600);
+  const [worker] = context.serviceWorkers();
+  assert.ok(worker);
+  await worker.evaluate(`self.methods = new Set();
+    addEventListener("fetch", ({ request }) => methods.add(request.method));`);
+  await press(page, "Accept");
+  await city.until(() => city.said.includes("accepted"));
+  await page.evaluate(() => fetch("/v1/city").then(() => undefined));
+  assert.deepEqual(await worker.evaluate("[...methods]"), ["GET"]);
 });
 
 test("positions of a ride without a network arrive in one request", { skip }, async (t) => {
