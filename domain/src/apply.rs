@@ -38,6 +38,7 @@ fn check_and_decide(city: &impl View, stamp: &Stamp, proposal: Proposal) -> Resu
     standing(city, stamp, &actor, &command)?;
     let shows_pictures = may_show_pictures(&command);
     let mut outcome = command.decide(city, stamp, &actor)?;
+    crate::decision::complete(city, stamp, &actor, &mut outcome)?;
     if shows_pictures {
         note_shown(city, stamp, &mut outcome)?;
     }

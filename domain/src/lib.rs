@@ -105,7 +105,7 @@ pub use ordering::{claim, correction, order, pricing, quote, rating, shop};
 use people::access;
 pub use people::{account, joining, key, role};
 pub use platform::{city, cold, company, setup};
-pub use trust::{fraud, moderation, quality};
+pub use trust::{decision, fraud, moderation, quality};
 pub use values::{area, calendar, currency, ids, limits, money, position, sealed, time};
 use values::{cursor, pieces};
 

@@ -150,6 +150,7 @@ hot! {
     erased_contacts: ErasedContact, 0;
     agreements: Agreement, 0;
     page_slugs: PageSlug, 0;
+    decisions: DecisionRecord, 0;
     setups: SetupEntry, 0;
     trails: Trail, 0;
     level: CityLevel, 1;

@@ -155,6 +155,7 @@ pub(crate) enum KeyKind {
     ErasedContact = 148,
     Agreement = 154,
     PageSlug = 155,
+    Decision = 156,
     // menus
     Restaurant = 32,
     Menu = 33,
@@ -173,6 +174,8 @@ pub(crate) enum KeyKind {
     OrderOfCustomer = 65,
     OrderOfCity = 66,
     RatingOfRestaurant = 67,
+    DecisionOfCity = 157,
+    DecisionOfSubject = 158,
     ClaimOfRestaurant = 68,
     ClaimOfCustomer = 69,
     ClaimOfCity = 70,

@@ -64,8 +64,8 @@ pub use fingerprint::{Fingerprinting, KindPrint};
 pub use folder::private_folder;
 pub use leader_reads::TASKS;
 pub use lists::{
-    BanCursor, BanPage, CaseCursor, CasePage, ClaimCursor, ClaimPage, QualityCursor, QualityPage,
-    RatingCursor, RatingPage,
+    BanCursor, BanPage, CaseCursor, CasePage, ClaimCursor, ClaimPage, DecisionList, DecisionPage,
+    QualityCursor, QualityPage, RatingCursor, RatingPage,
 };
 pub use log::{LogDb, SyncCallback};
 pub use money::{LedgerPlace, UnsettledWork};

@@ -6,11 +6,15 @@ use crate::error::Error;
 use crate::query::{CityView, ListPosition, PAGE};
 use crate::record::coupon::COUPONS;
 use crate::record::webhook::WEBHOOKS;
-use crate::record::{RESTAURANTS, Record, ban, claim, fraud_case, quality, rating, stock};
+use crate::record::{
+    RESTAURANTS, Record, ban, claim, decision, fraud_case, quality, rating, stock,
+};
 use crate::row::RowKey;
 use domain::claim::{Claim, ClaimState};
 use domain::coupon::Coupon;
+use domain::decision::{DecisionRecord, DecisionSubject};
 use domain::fraud::{CaseState, FraudCase, TraceKey};
+use domain::ids::DecisionId;
 use domain::ids::*;
 use domain::moderation::{Ban, BanKind, BanSubject};
 use domain::quality::{Quality, QualityKind, QualitySubject};
@@ -113,7 +117,49 @@ pub struct RatingPage {
     pub next: Option<RatingCursor>,
 }
 
+/// Choice of decisions to list.
+#[derive(Clone, Copy, Debug)]
+pub enum DecisionList<'a> {
+    /// Those that wait for an operator, the earliest deadline first.
+    Queue,
+    /// All, newest first.
+    All,
+    /// Those that these parties can read, newest first.
+    Of(&'a [DecisionSubject]),
+}
+
+/// A page of decisions.
+#[derive(Debug)]
+pub struct DecisionPage {
+    /// Decisions on this page.
+    pub decisions: Vec<Arc<DecisionRecord>>,
+    /// Cursor for the next page. `None` at the end.
+    pub next: Option<(Timestamp, [u8; 16])>,
+}
+
 impl CityView {
+    /// Returns up to `limit` decisions (at most [`PAGE`]) after the cursor `before`.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn decisions(
+        &self,
+        list: DecisionList<'_>,
+        before: Option<(Timestamp, [u8; 16])>,
+        limit: usize,
+    ) -> Result<DecisionPage, Error> {
+        let lists = match list {
+            DecisionList::Queue => vec![decision::of_city(true)],
+            DecisionList::All => vec![decision::of_city(false)],
+            DecisionList::Of(all) => all.iter().copied().map(decision::of_subject).collect(),
+        };
+        let before = before.map(|(at, id)| ListPosition { at, id });
+        let (places, next) = self.newest_first(lists.into_iter(), before, limit)?;
+        let decisions =
+            self.all_of("a decision of a list", places.into_iter().map(|it| DecisionId(it.id)))?;
+        Ok(DecisionPage { decisions, next: next.map(|it| (it.at, it.id)) })
+    }
+
     /// Returns bans of these kinds (all if empty) after the cursor `before`. A page always has
     /// fewer than [`PAGE`].
     ///

@@ -71,7 +71,8 @@ commands! {
     /// A command about payouts, papers, cash or sums.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum BooksCommand {
-        SetCommission(c: SetCommission) = "set_commission", since Level::THREE,
+        SetCommission(c: SetCommission) = "set_commission",
+            since if c.from.is_some() { Level::FOUR } else { Level::THREE },
             about text(c.restaurant_id) => account::set_commission(city, stamp, actor, c);
         SetBankAccount(c: SetBankAccount) = "set_bank_account", since Level::THREE,
             about text(c.owner) => account::set_bank(city, stamp, actor, c);

@@ -33,6 +33,7 @@ use crate::cold::ColdCommand;
 use crate::command_table::{self, commands, text};
 use crate::company::CompanyCommand;
 use crate::correction::CorrectionCommand;
+use crate::decision::{DecisionCommand, Explained};
 use crate::delivery::DispatchCommand;
 use crate::fraud::FraudCommand;
 use crate::moderation::ModerationCommand;
@@ -232,6 +233,10 @@ commands! {
             about text(c.account_id), because &*c.reason
             => coupon::voucher::give_voucher(city, stamp, actor, c);
         Shop(c: Box<ShopCommand>) in ShopCommand => c.decide(city, stamp, actor);
+        Decision(c: Box<DecisionCommand>) in DecisionCommand => c.decide(city, stamp, actor);
+        Explained(c: Box<Explained>) in Explained, since c.command.since().max(Level::FOUR),
+            about c.command.subject(), because c.command.reason(), while_closed false
+            => c.decide(city, stamp, actor);
     }
 
     /// Id of the thing that the command changes, for the audit chain.

@@ -94,6 +94,8 @@ pub enum Due {
     GuestEnds(AccountId),
     /// Reminds a restaurant of its own delivery, or completes it.
     OwnDeliveryDue(OrderId),
+    /// Dismisses a proposal that no operator has confirmed.
+    ProposalLapses(crate::ids::DecisionId),
 }
 
 impl Due {
@@ -132,6 +134,7 @@ impl Due {
             Self::ShiftEnds { .. } => Level::THREE,
             Self::ErasedContactEnds { .. }
             | Self::GuestEnds { .. }
+            | Self::ProposalLapses { .. }
             | Self::OwnDeliveryDue { .. } => Level::FOUR,
         }
     }
@@ -158,6 +161,7 @@ impl Due {
             Self::OfferExpires(delivery_id, _) | Self::NoProgress(delivery_id, _) => {
                 delivery_id.to_string()
             }
+            Self::ProposalLapses(id) => id.to_string(),
             Self::QuoteGone(quote_id) => quote_id.to_string(),
             Self::MoneyStuck(payment_id) => payment_id.to_string(),
             Self::InboxGone(key) | Self::AttemptsGone(key) => format!("{key:?}"),

@@ -8,6 +8,7 @@ use crate::account::OperatorRole;
 use crate::audience::{EventField, EventKind, Party, SubjectKind};
 use crate::correction::MessageParty;
 use crate::cursor::Cursor;
+use crate::decision::DecisionState;
 use crate::delivery::FailReason;
 use crate::ids::*;
 use crate::image::ImageHash;
@@ -561,4 +562,8 @@ events! {
     /// A shop has paid a part of its debt.
     ShopPaid = "payout.shop_paid" of booking_id at restaurant_id to [restaurant] {
         booking_id: BookingId, restaurant_id: RestaurantId, amount: Money }
+    /// A decision about a person, a proposal or a report was stored or has a new state.
+    DecisionChanged = "decision.changed" of decision_id to [] {
+        decision_id: DecisionId, state: DecisionState
+    }
 }

@@ -8,6 +8,7 @@ use crate::authority::require_system;
 use crate::claim::answer::decide_unanswered_claim;
 use crate::courier::shift::end_announced_shift;
 use crate::deadline::{Deadline, Due};
+use crate::decision::lapse;
 use crate::delivery::answer::expire_offer;
 use crate::delivery::release::replace_silent_courier;
 use crate::delivery::search::report_missing_courier;
@@ -88,6 +89,7 @@ pub(crate) fn fire_deadline(
             continue_erasure(city, stamp, deadline, account_id, done)
         }
         Due::ErasedContactEnds(login) => forget_contact(city, stamp, deadline, login),
+        Due::ProposalLapses(id) => lapse(city, stamp, deadline, id),
         Due::GuestEnds(id) => erase_guest(city, stamp, deadline, id),
         Due::OwnDeliveryDue(id) => own_delivery_due(city, stamp, deadline, id),
         Due::TraceEnds(key) => forget_trace(city, stamp, deadline, key),

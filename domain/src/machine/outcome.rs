@@ -169,6 +169,7 @@ pub enum Write {
     DropErasedContact(Digest),
     Agreement(Arc<crate::shop::Agreement>),
     PageSlug(Arc<crate::shop::PageSlug>),
+    Decision(Arc<crate::decision::DecisionRecord>),
 }
 
 /// Reason to stop deciding a command. Functions return it with `?`, and `apply` turns it into an
@@ -252,13 +253,24 @@ pub(crate) struct Changes {
     pub(crate) books: LedgerChanges,
     pub(crate) sales: SalesChanges,
     pub(crate) series: SeriesChanges,
+    /// True if an operator has named the party at fault for the end of an order.
+    pub(crate) is_blamed_by_operator: bool,
 }
 
 impl Changes {
     pub(crate) fn new(stamp: &Stamp) -> Self {
         let (books, sales, series) = Default::default();
         let (writes, events) = (Vec::new(), Vec::new());
-        Self { stamp: *stamp, writes, events, works: 0, books, sales, series }
+        Self {
+            stamp: *stamp,
+            writes,
+            events,
+            works: 0,
+            books,
+            sales,
+            series,
+            is_blamed_by_operator: false,
+        }
     }
 
     pub(crate) fn stamp(&self) -> Stamp {

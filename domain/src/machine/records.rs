@@ -10,6 +10,7 @@ pub use crate::cold::{ColdBatch, ColdId, ColdProgress, ColdStub, ColdWaiting};
 pub use crate::company::{Company, CompanyVersion, ConfirmedSteps};
 pub use crate::coupon::{Coupon, CouponUse, CouponsOf};
 pub use crate::courier::Courier;
+pub use crate::decision::DecisionRecord;
 pub use crate::delivery::Delivery;
 pub use crate::fraud::{FraudCase, FraudRules, Trace, TraceKey};
 pub use crate::ids::*;
@@ -226,6 +227,8 @@ macro_rules! records {
                 [Agreement(it) = it.restaurant_id];
             /// The restaurant of a slug.
             page_slugs: page_slug(key: Digest) -> PageSlug = key, [PageSlug(it) = it.key];
+            /// A decision about a person, a proposal or a report.
+            decisions: decision(id: DecisionId) -> DecisionRecord = id, [Decision(it) = it.id];
         }
     };
 }

@@ -187,6 +187,9 @@ rules! {
     /// Operators get the gateway's own texts, SEPA files have a chosen day, statements list their
     /// orders, and restricted connected accounts are noted.
     LocalPayments since FOUR;
+    /// Restrictions and lost pay are stored as decisions. A courier's quarantine and lost pay need
+    /// an operator, and hidden reviews do not count.
+    Decisions since FOUR;
 }
 
 impl Level {

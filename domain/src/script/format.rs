@@ -34,6 +34,10 @@ impl Script {
     }
 
     fn tell_event(&self, event: &Event) -> String {
+        // The id of a decision depends on the number of earlier entries.
+        if let Event::DecisionChanged { state, .. } = event {
+            return format!("DecisionChanged {state:?}");
+        }
         if let Event::StockChanged { targets, .. } = event {
             let names: Vec<&str> =
                 targets.iter().map(|target| self.name_of_target(*target)).collect();

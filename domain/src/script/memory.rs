@@ -71,6 +71,7 @@ pub struct MemoryCity {
     pub erased_contacts: BTreeMap<Digest, Arc<ErasedContact>>,
     pub agreements: BTreeMap<RestaurantId, Arc<Agreement>>,
     pub page_slugs: BTreeMap<Digest, Arc<PageSlug>>,
+    pub decisions: BTreeMap<DecisionId, Arc<DecisionRecord>>,
     pub setups: BTreeMap<SetupPart, Arc<SetupEntry>>,
     pub certificates: Option<Arc<Certificates>>,
     pub uploaded_maps: Option<Arc<UploadedMaps>>,

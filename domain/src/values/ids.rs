@@ -246,6 +246,8 @@ ids! {
     AddressMark "amk_";
     /// Id of a fraud case.
     CaseId "fcs_";
+    /// Id of a decision about a person, or of a report.
+    DecisionId "dec_";
 }
 
 impl CouponId {

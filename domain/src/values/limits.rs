@@ -490,3 +490,10 @@ pub const DAILY_CALLS: usize = 100;
 pub const DAILY_CALLS_OF_NUMBER: usize = 3;
 /// Slugs that one restaurant's page can ever have.
 pub const PAGE_SLUGS: usize = 10;
+
+/// Time in which operators answer a request for a review, a report, or a proposal to withhold pay.
+pub const DECISION_ANSWER_MS: i64 = 14 * DAY_MS;
+/// Reports of content on one day, from one confirmed account or from one network.
+pub const REPORTS_A_DAY: usize = 10;
+/// Reports on one day from all people without a confirmed account.
+pub const UNNAMED_REPORTS_A_DAY: usize = 200;

@@ -29,6 +29,15 @@ fn row<'a, D: Deserializer<'a>>(from: D) -> Result<[u32; KINDS], D::Error> {
 pub(crate) struct PeriodCounts(Vec<Period>);
 
 impl PeriodCounts {
+    /// Takes an event back, if its period is still kept.
+    pub(crate) fn remove(&mut self, kind: usize, piece: i64) {
+        if let Some(count) =
+            self.0.iter_mut().find(|it| it.0 == piece).and_then(|it| it.1.get_mut(kind))
+        {
+            *count = count.saturating_sub(1);
+        }
+    }
+
     /// Counts an event in the period with the number `piece`, and drops all but the last `keep`
     /// periods.
     pub(crate) fn add(&mut self, kind: usize, piece: i64, keep: i64) {

@@ -27,7 +27,7 @@ pub(crate) use ordering::{claim, order, rating};
 pub(crate) use people::{account, session};
 pub(crate) use platform::cold;
 use trust::trace;
-pub(crate) use trust::{ban, fraud_case, quality};
+pub(crate) use trust::{ban, decision, fraud_case, quality};
 
 use crate::cache::HasCache;
 use crate::codec;

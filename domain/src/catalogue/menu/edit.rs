@@ -5,6 +5,7 @@ use super::{Category, Dish, LocalizedText, Menu, OptionGroup, check};
 use crate::account::StaffRole;
 use crate::authority::require_staff;
 use crate::city::Taxes;
+use crate::decision::{Content, is_blocked};
 use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::{CategoryId, RestaurantId};
@@ -53,6 +54,12 @@ pub(crate) fn edit_menu(
     let taxes = check::taxes(city, stamp)?;
     check(&command, &menu, &taxes)?;
     check::images(city, &command.dishes)?;
+    for (place, dish) in command.dishes.iter().enumerate() {
+        if !dish.hidden && is_blocked(city, Content::Dish(restaurant_id, dish.id))? {
+            let rule = "true, since operators have hidden the dish: ask them for a review";
+            return Err(field::invalid(format!("/dishes/{place}/hidden"), rule).into());
+        }
+    }
     set_category_windows(&mut command.dishes, &menu.categories);
     command.dishes.iter_mut().for_each(|dish| dish.archived = false);
     command.option_groups.iter_mut().for_each(|group| group.archived = false);

@@ -5,6 +5,7 @@ use crate::Rule;
 use crate::account::StaffRole;
 use crate::authority::require_staff;
 use crate::city::Taxes;
+use crate::decision::{Content, is_blocked};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -165,6 +166,8 @@ pub(super) fn write_new(
         // Programs that know no sizes send none, and must not remove them.
         let size = dish.size.or(stored.as_ref().and_then(|stored| stored.size));
         dish.size = size.filter(|size| *size != DishSize::Auto);
+        dish.hidden |= stored.as_ref().is_some_and(|it| it.hidden)
+            && is_blocked(city, Content::Dish(dish.restaurant_id, dish.id))?;
         if stored.as_deref() != Some(&dish) {
             changes.write(Write::Dish(Arc::new(dish)));
             changed = true;
@@ -225,7 +228,7 @@ fn archive_old(
 }
 
 /// Writes the menu, and stores its version in the restaurant's record.
-pub(super) fn write_menu(changes: &mut Changes, restaurant: Arc<Restaurant>, menu: Menu) {
+pub(crate) fn write_menu(changes: &mut Changes, restaurant: Arc<Restaurant>, menu: Menu) {
     let mut restaurant = Arc::unwrap_or_clone(restaurant);
     restaurant.menu_version = menu.version;
     restaurant.dish_count = u32::try_from(menu.dish_ids.len()).unwrap_or(u32::MAX);

@@ -11,12 +11,13 @@ use crate::account::OperatorRole;
 use crate::authority::{require_operator, require_other_judge};
 use crate::city::DispatchTerms;
 use crate::courier::online::end_shift;
+use crate::decision::{DecisionRecord, PayCause};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{CourierId, DeliveryId};
 use crate::ledger::order_end::{charge_commission, worth};
-use crate::ledger::{Holder, LedgerKind, PostingKind};
+use crate::ledger::{Holder, LedgerKind, Payee, PostingKind};
 use crate::limits::TEXT_LETTERS;
 use crate::money::Money;
 use crate::order::case::OrderCase;
@@ -144,6 +145,20 @@ pub(super) fn rescue_delivery(
                 case.ask_to_meet(city, to)?;
             }
         }
+    }
+    if let Some(id) =
+        delivery.status.holder().filter(|id| !pay_courier && !delivery.called_out.contains_key(id))
+    {
+        let unpaid = DecisionRecord::of_pay(
+            city,
+            stamp,
+            Payee::Courier(id),
+            case.rules().callout_fee,
+            PayCause::Replaced,
+        )?;
+        case.changes_and_order()
+            .0
+            .add_decision(DecisionRecord { order_id: Some(delivery.order_id), ..unpaid });
     }
     case.book_rescue(city, delivery.status.holder().filter(|_| pay_courier), is_remake)?;
     Ok(case.yes())

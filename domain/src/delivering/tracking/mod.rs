@@ -11,6 +11,7 @@ mod trail;
 
 pub use arrival::{ArrivalPlace, RecordArrival};
 pub use quarantine::SetQuarantine;
+pub(crate) use quarantine::put_quarantine;
 pub use tracker::{SetTrackerKey, TrackerKey};
 pub use trail::{ReadTrail, StoreTrail, Trail};
 pub(crate) use trail::{delete_trail, end_trail};

@@ -3,6 +3,7 @@
 use super::{Holder, LedgerDraft, LedgerKind, PostingKind, balance_of};
 use crate::account::OperatorRole;
 use crate::authority::{AffectedParty, require_operator, require_other_judge};
+use crate::decision::{DecisionRecord, PayCause};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -146,6 +147,8 @@ pub(crate) fn adjust_pay(
     let open = &mut changes.balance_mut(city, holder)?.adjustments;
     field::length("/adjustments", open.len() + 1, 1..=OPEN_ADJUSTMENTS)?;
     open.push(Adjustment { index, amount, reason: reason.trim().to_owned() });
+    let taken = DecisionRecord::of_pay(city, stamp, payee, Money(-amount.0), PayCause::Deduction)?;
+    changes.add_decision(DecisionRecord { explanation: reason, ..taken });
     changes.event(Event::PayAdjusted { booking_id, restaurant_id, courier_id, amount });
     Ok(changes.yes())
 }

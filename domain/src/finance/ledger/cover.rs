@@ -28,7 +28,7 @@ pub struct Cover {
 
 impl LedgerDraft {
     /// Amount that a holder earns by this entry. Negative if it costs them.
-    fn earned(&self, holder: Option<Holder>) -> i64 {
+    pub(super) fn earned(&self, holder: Option<Holder>) -> i64 {
         self.postings.iter().filter(|((it, _), _)| Some(*it) == holder).map(|(_, it)| -it).sum()
     }
 }

@@ -8,6 +8,7 @@
 
 pub(crate) mod booking;
 mod cover;
+mod lost_pay;
 pub(crate) mod order_end;
 pub(crate) mod payout;
 pub(crate) mod refund;

@@ -125,7 +125,7 @@ impl OrderCase {
         self.book(city, draft)
     }
 
-    fn end_draft(
+    pub(super) fn end_draft(
         &self,
         bill: &Bill,
         settlement: Settlement,
@@ -159,7 +159,8 @@ impl OrderCase {
             None => None,
         };
         let own = city.payee(Holder::Restaurant(order.restaurant_id))?;
-        let rate = order.kind.commission_millionths.or(own.and_then(|it| it.commission_millionths));
+        let rate =
+            order.kind.commission_millionths.or(own.and_then(|it| it.commission_at(self.at())));
         let commission =
             worth(&order.receipt, payer, level).part(rate.unwrap_or(rules.commission_millionths));
         let pay = order.agreed_pay(rules).total();

@@ -4,7 +4,9 @@ use super::order_end::{dish_tax_holder, tax_of};
 use super::{Holder, LedgerDraft, LedgerKind, PostingKind};
 use crate::authority::AffectedParty;
 use crate::city::Seller;
+use crate::decision::{DecisionRecord, DecisionSubject, Matter, PayCause};
 use crate::ids::RefundId;
+use crate::ledger::Payee;
 use crate::money::Money;
 use crate::order::Fault;
 use crate::order::case::OrderCase;
@@ -112,6 +114,39 @@ impl OrderCase {
             }
         }
         self.book(city, draft)
+    }
+
+    /// Makes a decision for each restaurant or courier who bears a part of a new refund.
+    pub(crate) fn decide_refund(
+        &mut self,
+        city: &impl View,
+        refund: &Refund,
+    ) -> Result<(), Unreadable> {
+        let Some(split) = &refund.split else { return Ok(()) };
+        let mut draft = self.draft(LedgerKind::Refunded);
+        self.post_split(&mut draft, refund, split, RefundDirection::Back, Holder::Gateway);
+        // Tax that a selling restaurant gives back was never its pay.
+        draft
+            .postings
+            .retain(|(_, kind), _| !matches!(kind, PostingKind::Tax | PostingKind::CommissionTax));
+        for payee in self
+            .carrier()
+            .map(Payee::Courier)
+            .into_iter()
+            .chain([Payee::Restaurant(self.order().payee_id())])
+        {
+            let amount = Money(-draft.earned(Some(payee.holder())));
+            let matter =
+                Matter::Pay { payee, amount, cause: PayCause::Refund, refund_id: Some(refund.id) };
+            let changes = self.changes_and_order().0;
+            let made = DecisionRecord::draft(
+                &changes.stamp(),
+                DecisionSubject::of_payee(city, payee)?,
+                matter,
+            );
+            changes.add_decision(DecisionRecord { order_id: Some(refund.order_id), ..made });
+        }
+        Ok(())
     }
 
     fn post_split(

@@ -9,13 +9,15 @@ use crate::authority::{
     AffectedParty, is_courier, is_operator, person, require_operator, require_other_judge,
     require_staff, require_system,
 };
+use crate::city::terms_of;
 use crate::correction::is_default;
+use crate::decision::{DecisionSubject, Matter};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{AccountId, RestaurantId};
 use crate::ledger::{Holder, Payee};
-use crate::limits::{PAYOUT_HOLD_MS, TEAM_MEMBERS, TOKEN_LETTERS};
+use crate::limits::{PAYOUT_HOLD_MS, TEAM_MEMBERS, TERMS_AHEAD_MS, TOKEN_LETTERS};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::sealed::{Digest, Sealed};
@@ -52,6 +54,9 @@ pub struct PayeeTerms {
     pub tax: Option<super::SealedTaxDetails>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub employment: super::Employment,
+    /// Own commission that applies from a later time on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next_commission: Option<(Timestamp, Option<i64>)>,
 }
 
 /// A bank account.
@@ -85,6 +90,9 @@ pub struct SetCommission {
     pub restaurant_id: RestaurantId,
     /// `None` for the commission of the city.
     pub millionths: Option<i64>,
+    /// `None` for at once. Either replaces a planned change.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub from: Option<Timestamp>,
 }
 
 /// Sets a bank account. Allowed for its courier, the owners of its restaurant, and operators.
@@ -117,6 +125,13 @@ pub struct NoteRestriction {
 }
 
 impl PayeeTerms {
+    /// Own commission at a moment. `None` for that of the city.
+    pub fn commission_at(&self, at: Timestamp) -> Option<i64> {
+        self.next_commission
+            .filter(|(from, _)| *from <= at)
+            .map_or(self.commission_millionths, |(_, rate)| rate)
+    }
+
     pub(super) fn of(city: &impl View, owner: Holder) -> Result<Self, Unreadable> {
         let none = Self {
             owner,
@@ -130,6 +145,7 @@ impl PayeeTerms {
             restaurant_id: None,
             tax: None,
             employment: Default::default(),
+            next_commission: None,
         };
         Ok(city.payee(owner)?.map_or(none, Arc::unwrap_or_clone))
     }
@@ -155,18 +171,31 @@ pub(crate) fn set_commission(
     city: &impl View,
     stamp: &Stamp,
     actor: &Actor,
-    SetCommission { restaurant_id, millionths }: SetCommission,
+    SetCommission { restaurant_id, millionths, from }: SetCommission,
 ) -> Result<Outcome, Stop> {
     require_operator(city, actor, OperatorRole::Operator)?;
     city.restaurant(restaurant_id)?.ok_or(Rejection::RestaurantUnknown)?;
     require_other_judge(city, stamp, actor, &[AffectedParty::Restaurant(restaurant_id)])?;
     field::number("/commission_millionths", millionths.unwrap_or(0), 0..=1_000_000)?;
     let mut terms = PayeeTerms::of(city, Holder::Restaurant(restaurant_id))?;
-    if terms.commission_millionths == millionths {
+    if from.is_some_and(|from| from.ms_since(stamp.at) > TERMS_AHEAD_MS) {
+        return Err(field::invalid("/effective_from", "within a year").into());
+    }
+    let (now, from) = (terms.commission_at(stamp.at), from.filter(|from| *from > stamp.at));
+    let next = from.filter(|_| now != millionths).map(|from| (from, millionths));
+    let wanted = (if next.is_some() { now } else { millionths }, next);
+    if (now, terms.next_commission.filter(|it| it.0 > stamp.at)) == wanted {
         return Ok(Outcome::unchanged(terms.revision));
     }
-    (terms.commission_millionths, terms.revision) = (millionths, stamp.index);
+    ((terms.commission_millionths, terms.next_commission), terms.revision) = (wanted, stamp.index);
     let mut changes = Changes::new(stamp);
+    let (from, founded) = (from.unwrap_or(stamp.at), city.city()?.ok_or(Rejection::CityUnknown)?);
+    let millionths =
+        millionths.or(Some(terms_of(city, &founded)?.rules.at(from).commission_millionths));
+    changes.decide(
+        DecisionSubject::Restaurant(restaurant_id),
+        Matter::Commission { millionths, from },
+    );
     changes.write(Write::PayeeTerms(Arc::new(terms)));
     changes.event(Event::CommissionChanged { restaurant_id });
     Ok(changes.yes())

@@ -4,6 +4,7 @@
 use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{person, require_operator, require_other_judge};
+use crate::decision::{DecisionRecord, PayCause};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -259,7 +260,17 @@ pub(crate) fn decide_uncollected(
         changes.book(city, draft)?;
         for id in BTreeSet::from_iter(decided.iter().filter_map(|it| it.order_id)) {
             changes.note_refused_pay(city, id)?;
+            changes.lower_proposal(
+                city,
+                id,
+                payee,
+                Money(sum(&decided, |it| it.order_id == Some(id))),
+            )?;
         }
+        changes.add_decision(DecisionRecord {
+            order_id,
+            ..DecisionRecord::of_pay(city, stamp, payee, amount, PayCause::Uncollected)?
+        });
     }
     changes.note_payout(city)?;
     let booking = Booking { id: booking_id, holder, made_index: stamp.index, request };

@@ -38,6 +38,9 @@ impl OrderCase {
         } else if was == RefundStatus::Done {
             self.book_refund(city, &refund, RefundDirection::Returned, false, before)?;
         }
+        if !done {
+            self.undo_reversals(city, &refund)?;
+        }
         self.write(Write::Refund(Arc::new(refund)));
         let payment = self.payment_mut();
         if was == RefundStatus::Done {

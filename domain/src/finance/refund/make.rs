@@ -255,6 +255,7 @@ impl OrderCase {
             is_owed: status == RefundStatus::ByHand && self.level().has(Rule::OwedCashRefunds),
         };
         self.order_mut().refunds.push(refund_id);
+        self.decide_refund(city, &refund)?;
         if fault != Fault::Platform && target != RefundTarget::Tip {
             // Tips and the platform's mistakes must not count in the customer's fraud traces.
             self.count(city, CounterKind::Refunds)?;

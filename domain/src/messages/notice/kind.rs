@@ -173,6 +173,12 @@ kinds! {
     KitchenRestricted = "kitchen_restricted": Work Kitchen, Person false 2880;
     /// Tells a customer that a payment came after its attempt had ended, and went back.
     PaymentReturned = "payment_returned": Orders Customer, Person false 10080;
+    /// Messages with the link to a decision or report.
+    DecisionMade = "decision_made": Work Customer | Kitchen | Courier, Person false 20160;
+    DecisionAnswered = "decision_answered": Work Customer | Kitchen | Courier, Person false 20160;
+    KitchenCommission = "kitchen_commission": Work Kitchen, Person false 20160;
+    /// A request for a review or a proposed quarantine waits.
+    OperatorsDecision = "operators_decision": Work Desk, Person false 1440;
 }
 
 impl NoticeKind {

@@ -6,6 +6,7 @@
 mod begin;
 mod channels;
 pub(crate) mod command;
+mod decision;
 mod device;
 mod guest;
 mod kind;
@@ -19,6 +20,7 @@ mod wanted;
 pub use begin::{BeginSending, NoticeAttempt, SendingState, SentToday};
 pub use channels::{Reachability, choose_after_push, choose_channel, not_before};
 pub use command::NoticeCommand;
+pub use decision::planned_in_entry;
 pub use device::{DropDevice, PutDevice};
 pub use kind::{NoticeKind, NoticeReach};
 pub use phone::{AlertPhone, SetAlertPhone};

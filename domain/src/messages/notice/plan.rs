@@ -29,6 +29,9 @@ pub struct NoticeDetails {
     pub amount: Option<Money>,
     /// Time named in the text, such as a delivery time or a deadline.
     pub moment: Option<Timestamp>,
+    /// Decision whose link the message contains.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub decision_id: Option<crate::ids::DecisionId>,
 }
 
 /// Group of recipients.

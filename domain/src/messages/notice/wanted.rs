@@ -87,6 +87,10 @@ fn is_wanted_in(kind: NoticeKind, order: &Order, state: OrderState, waits: bool)
         | NoticeKind::OperatorsDifference
         | NoticeKind::VoucherGiven
         | NoticeKind::GuestEnded
+        | NoticeKind::DecisionMade
+        | NoticeKind::DecisionAnswered
+        | NoticeKind::KitchenCommission
+        | NoticeKind::OperatorsDecision
         | NoticeKind::WebhookOff
         | NoticeKind::WebhookEnded => true,
     }

@@ -109,6 +109,7 @@ pub(super) fn correct_delivered(
             case.cancel_end(city, fault)?;
             case.change_delivery(|delivery| delivery.fail_reason = reason);
             case.dispose();
+            case.changes_and_order().0.is_blamed_by_operator = true;
             case.end_undelivered(city)?;
         }
     }

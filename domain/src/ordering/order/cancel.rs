@@ -138,6 +138,7 @@ pub(crate) fn cancel_order(
         | OrderStatus::Cancelled { .. }
         | OrderStatus::NoShow => {}
     }
+    case.changes_and_order().0.is_blamed_by_operator = fault.is_some();
     let (order, delivery) = (case.order(), case.delivery());
     let is_wish = match side {
         // A kitchen need not keep overdue food that nobody fetches.

@@ -1,7 +1,7 @@
 //! Ends orders, whatever the reason: settles the payment, releases stock, slot, coupon and courier,
 //! and deletes the deadlines.
 
-use super::bill::{Bill, Situation};
+use super::bill::Situation;
 use super::case::OrderCase;
 use super::{CancelReason, Fault, OrderStatus, RejectReason};
 use crate::Rule;
@@ -39,7 +39,7 @@ impl OrderCase {
         let order_id = self.order().id;
         let restaurant_id = self.order().restaurant_id;
         self.tax_supply(city)?;
-        let bill = Bill::of(self.order(), situation, self.rules().callout_fee);
+        let bill = self.bill_with_decision(city, situation)?;
         let carrier = self.carrier();
         // The scores have counted a reopened order as completed already.
         if !(self.order().corrections.reopened && matches!(ending, OrderEnding::Completed)) {

@@ -1,18 +1,22 @@
-//! Restaurants report reviews, and operators hide or keep them. The stars count either way.
+//! Restaurants report reviews, and operators hide or keep them. From feature level 4 on, the
+//! stars of a hidden review do not count.
 
 use super::Rating;
 use crate::account::{OperatorRole, StaffRole};
 use crate::authority::{AffectedParty, require_operator, require_other_judge, require_staff};
+use crate::decision::{Content, DecisionSubject, Matter};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
-use crate::field;
 use crate::ids::{RatingId, RestaurantId};
+use crate::level::Level;
 use crate::limits::TEXT_LETTERS;
 use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
+use crate::rating::withdraw::{needs_recount, recount};
 use crate::rejection::Rejection;
 use crate::sealed::Sealed;
 use crate::time::Timestamp;
 use crate::view::View;
+use crate::{Rule, field};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -84,7 +88,7 @@ pub(crate) fn report_review(
     }
     moderation.report = Some(ReviewReport { reason, at: stamp.at, decided: false });
     let event = Event::RatingReported { order_id: rating.order_id, restaurant_id };
-    Ok(store(stamp, rating, moderation, event))
+    Ok(store(stamp, rating, moderation, event).yes())
 }
 
 pub(crate) fn moderate_review(
@@ -104,6 +108,8 @@ pub(crate) fn moderate_review(
     let concerned =
         [AffectedParty::Account(rating.customer_id), AffectedParty::Restaurant(restaurant_id)];
     require_other_judge(city, stamp, actor, &concerned)?;
+    let carrier = rating.courier_id.filter(|_| stamp.level.has(Rule::Decisions));
+    require_other_judge(city, stamp, actor, carrier.map(AffectedParty::Courier).as_slice())?;
     if reply_hidden == Some(true) && rating.reply.is_none() {
         return Err(field::invalid("/reply_hidden", "only for a review with a reply").into());
     }
@@ -114,10 +120,39 @@ pub(crate) fn moderate_review(
         text_hidden: text_hidden.unwrap_or(before.text_hidden),
         reply_hidden: reply_hidden.unwrap_or(before.reply_hidden),
     };
-    if moderation == before {
+    let is_banned = city.account(rating.customer_id)?.is_some_and(|it| it.is_banned_at(stamp.at));
+    let out = moderation.text_hidden || is_banned;
+    let recounts = stamp.level.has(Rule::Decisions) && needs_recount(&rating, out);
+    if moderation == before && !recounts {
         return Ok(Outcome::unchanged(rating.revision));
     }
-    Ok(store(stamp, rating, moderation, Event::RatingModerated { order_id, restaurant_id }))
+    let mut changes = store(
+        stamp,
+        Arc::clone(&rating),
+        moderation,
+        Event::RatingModerated { order_id, restaurant_id },
+    );
+    if moderation.text_hidden && !before.text_hidden {
+        changes.decide(
+            DecisionSubject::Account(rating.customer_id),
+            Matter::Hidden(Content::Review(rating_id)),
+        );
+    }
+    if moderation.reply_hidden && !before.reply_hidden {
+        changes.decide(
+            DecisionSubject::Restaurant(restaurant_id),
+            Matter::Hidden(Content::Reply(rating_id)),
+        );
+    }
+    if recounts {
+        recount(
+            city,
+            &mut changes,
+            Rating { moderation: Some(moderation), ..Arc::unwrap_or_clone(rating) },
+            out,
+        )?;
+    }
+    Ok(changes.yes())
 }
 
 /// Returns the moderation of a rating that its author changes. A hidden text stays hidden. One that
@@ -135,12 +170,19 @@ fn store(
     rating: Arc<Rating>,
     moderation: ReviewModeration,
     event: Event,
-) -> Outcome {
+) -> Changes {
     let mut rating = Arc::unwrap_or_clone(rating);
     rating.moderation = Some(moderation);
     rating.revision = stamp.index;
     let mut changes = Changes::new(stamp);
     changes.write(Write::Rating(Arc::new(rating)));
     changes.event(event);
-    changes.yes()
+    changes
+}
+
+impl Rating {
+    /// True if operators have hidden the review, and its stars therefore do not count.
+    pub(crate) fn is_struck(&self, level: Level) -> bool {
+        level.has(Rule::Decisions) && self.moderation.is_some_and(|it| it.text_hidden)
+    }
 }

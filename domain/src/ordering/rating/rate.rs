@@ -66,15 +66,17 @@ pub(crate) fn rate_order(
     // A withdrawn rating is not part of the averages.
     let counted = before.as_deref().filter(|rating| !rating.withdrawn);
     let old = counted.map(|rating| rating.stars).unwrap_or_default();
-    if let Some(it) = rated_restaurant(restaurant, old, stars, stamp.index) {
+    let withdrawn = before.as_ref().is_some_and(|it| it.is_struck(stamp.level));
+    let (new, new_dishes) = if withdrawn { Default::default() } else { (stars, dishes.clone()) };
+    if let Some(it) = rated_restaurant(restaurant, old, new, stamp.index) {
         changes.write(Write::Restaurant(Arc::new(it)));
     }
     let courier_id = courier.as_ref().map(|courier| courier.id);
-    if let Some(it) = courier.and_then(|it| rated_courier(it, old, stars, stamp.index)) {
+    if let Some(it) = courier.and_then(|it| rated_courier(it, old, new, stamp.index)) {
         changes.write(Write::Courier(Arc::new(it)));
     }
     let restaurant_id = order.restaurant_id;
-    for score in rated_dishes(city, restaurant_id, counted, &dishes, stamp.index)? {
+    for score in rated_dishes(city, restaurant_id, counted, &new_dishes, stamp.index)? {
         changes.write(Write::DishScore(Arc::new(score)));
     }
     let moderation = before.as_deref().and_then(|rating| after_edit(rating, &words));
@@ -87,7 +89,7 @@ pub(crate) fn rate_order(
         stars,
         dishes,
         words,
-        withdrawn: false,
+        withdrawn,
         moderation,
         reply: before.as_ref().and_then(|rating| rating.reply.clone()),
         rated_at: before.map_or(stamp.at, |rating| rating.rated_at),

@@ -4,6 +4,7 @@ use super::OrderSource;
 use crate::account::OperatorRole;
 use crate::authority::{AffectedParty, require_operator, require_other_judge};
 use crate::cold::hot_order;
+use crate::decision::{DecisionSubject, Matter};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -160,6 +161,13 @@ pub(super) fn set_agreement(
         return Ok(Outcome::unchanged(before.revision));
     }
     let mut changes = Changes::new(stamp);
+    let rates = |it: &AgreedTerms| (it.own_delivery_millionths, it.own_page_millionths);
+    if rates(&before.terms) != rates(&terms) {
+        changes.decide(
+            DecisionSubject::Restaurant(restaurant_id),
+            Matter::Commission { millionths: None, from: stamp.at },
+        );
+    }
     changes.write(Write::Agreement(Arc::new(Agreement { terms, revision: stamp.index, ..before })));
     changes.event(Event::CommissionChanged { restaurant_id });
     Ok(changes.yes())

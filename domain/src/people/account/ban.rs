@@ -3,6 +3,7 @@
 use super::{Account, OperatorRole};
 use crate::authority::{person, require_operator};
 use crate::courier::online::take_all_deliveries;
+use crate::decision::{DecisionSubject, Matter};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -62,7 +63,12 @@ pub(crate) fn ban_account(
         both.local = Some(ban);
         ban = both.in_force();
     }
-    Ok(set_ban(city, Changes::new(stamp), account, Some(ban))?.yes())
+    let mut changes = Changes::new(stamp);
+    changes.decide(
+        DecisionSubject::Account(account_id),
+        Matter::Ban { of: BanSubject::Account(account_id), until },
+    );
+    Ok(set_ban(city, changes, account, Some(ban))?.yes())
 }
 
 /// Writes the account with another ban or without one, and everything that follows from it.

@@ -5,6 +5,7 @@ use crate::Rule;
 use crate::account::{OperatorRole, StaffRole};
 use crate::authority::{is_operator, person, require_courier, require_operator, require_staff};
 use crate::courier::{Courier, Vehicle};
+use crate::decision::{DecisionSubject, Matter};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -111,7 +112,10 @@ pub(super) fn reject_restaurant(
     }
     let decision = Some(ApplicationDecision::Rejected { reason });
     let restaurant = Restaurant { decision, ..Arc::unwrap_or_clone(restaurant) };
-    Ok(save_restaurant(stamp, restaurant, Event::RestaurantRejected { restaurant_id }).yes())
+    let mut changes =
+        save_restaurant(stamp, restaurant, Event::RestaurantRejected { restaurant_id });
+    changes.decide(DecisionSubject::Restaurant(restaurant_id), Matter::Application);
+    Ok(changes.yes())
 }
 
 pub(super) fn reapply_restaurant(
@@ -148,7 +152,9 @@ pub(super) fn reject_courier(
     }
     let decision = Some(ApplicationDecision::Rejected { reason });
     let courier = Courier { decision, ..Arc::unwrap_or_clone(courier) };
-    Ok(save_courier(stamp, courier, Event::CourierRejected { courier_id }))
+    let mut changes = save_courier(stamp, courier, Event::CourierRejected { courier_id });
+    changes.decide(DecisionSubject::Courier(courier_id), Matter::Application);
+    Ok(changes.yes())
 }
 
 pub(super) fn reapply_courier(
@@ -164,12 +170,12 @@ pub(super) fn reapply_courier(
         return Ok(Outcome::unchanged(courier.revision));
     }
     let courier = Courier { decision: None, vehicle, ..Arc::unwrap_or_clone(courier) };
-    Ok(save_courier(stamp, courier, Event::CourierSignedUp { courier_id }))
+    Ok(save_courier(stamp, courier, Event::CourierSignedUp { courier_id }).yes())
 }
 
-fn save_courier(stamp: &Stamp, courier: Courier, event: Event) -> Outcome {
+fn save_courier(stamp: &Stamp, courier: Courier, event: Event) -> Changes {
     let mut changes = Changes::new(stamp);
     changes.write(Write::Courier(Arc::new(Courier { revision: stamp.index, ..courier })));
     changes.event(event);
-    changes.yes()
+    changes
 }

@@ -156,6 +156,7 @@ fn courier_off_shift_or_banned_loses_offers_and_deliveries() {
                                                              DeliveryStranded o1 carl
                                                              DeliveryUnassigned o2 carl
                                                              CourierWentOffline carl
+                                                             DecisionChanged Made
         12:00:10  show    o1                              => HandedOff; CashDue 1598 of 1598; PickedUp by carl, fence 2
         12:00:10  show    o2                              => Accepted; CashDue 2798 of 2798; Unassigned by nobody, fence 2
         12:00:11  deliver o1 by carl                      => no  Banned

@@ -277,6 +277,7 @@ fn operator_decides_about_undelivered_food() {
         12:40:00  direct  o2 lost by op                      => yes DeliveryLost o2 carl
                                                                 OrderCancelled o2 reason=Undeliverable fault=Courier
                                                                 PaymentVoiding o2
+                                                                DecisionChanged Proposed
         12:40:00  again   -                                  => yes (unchanged)
         12:40:00  show    o2                                 => Cancelled; Voiding 0 of 1698; Lost by carl, fence 1
         12:41:00  offline carl by carl                       => yes CourierWentOffline carl

@@ -196,8 +196,8 @@ fn costs_of_cancelled_and_undelivered_orders_are_booked_to_the_paying_party() {
         12:30:00 books    -    platform +873, r1 -873
         damaged
         12:30:00 pay      o1   yes PaymentVoided o1
-        12:30:00 ledger   o1   OrderEnded: platform Commission -218, platform Loss +1091, r1 Commission +218, r1 Loss -1091
-        12:30:00 books    -    platform +873, r1 -873
+        12:30:00 ledger   o1   OrderEnded: platform Commission -218, platform DeliveryBase +300, platform Distance +72, platform Loss +1091, r1 Commission +218, r1 Loss -1091, carl DeliveryBase -300, carl Distance -72
+        12:30:00 books    -    platform +1245, r1 -873, carl -372
         refused
         12:30:00 pay      o1   yes PaymentCaptured o1 amount=1598
         12:30:00 ledger   o1   OrderEnded: platform Commission -218, platform DeliveryFee -272, platform Fees -90, platform DeliveryBase +300, platform Distance +72, tax Tax -145, alice Dishes +1091, alice DeliveryFee +272, alice Fees +90, alice Tax +145, r1 Dishes -1091, r1 Commission +218, carl DeliveryBase -300, carl Distance -72
@@ -205,8 +205,8 @@ fn costs_of_cancelled_and_undelivered_orders_are_booked_to_the_paying_party() {
         12:30:00 books    -    gateway +1598, platform -208, tax -145, r1 -873, carl -372
         lost
         12:30:00 pay      o1   yes PaymentVoided o1
-        12:30:00 ledger   o1   OrderEnded: platform Commission -218, platform Loss +1091, r1 Commission +218, r1 Loss -1091
-        12:30:00 books    -    platform +873, r1 -873
+        12:30:00 ledger   o1   OrderEnded: platform Commission -218, platform DeliveryBase +300, platform Distance +72, platform Loss +1091, r1 Commission +218, r1 Loss -1091, carl DeliveryBase -300, carl Distance -72
+        12:30:00 books    -    platform +1245, r1 -873, carl -372
     "#]].assert_eq(&all);
 }
 

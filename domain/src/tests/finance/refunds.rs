@@ -37,6 +37,7 @@ fn repeated_refund_request_refunds_once() {
         12:31:00  refund  o1 as ref2 amount 0               => no  FieldInvalid /amount: a number from 1 to 100000000
         12:31:00  refund  o1 as ref2 amount 2599            => no  OverCaptured left=2598
         12:31:00  refund  o1 as ref2 restaurant: 1 of 0     => yes RefundPending ref2 o1 amount=1200 fault=Restaurant
+                                                               DecisionChanged Made
         12:31:00  refund  o1 as ref3: 3 of 0                => no  FieldInvalid /lines: lines of the receipt, in quantities that were not claimed before
         12:31:00  refund  o1 as ref3: 1 of 7                => no  FieldInvalid /lines: lines of the receipt, in quantities that were not claimed before
         12:31:00  refund  o1 as ref3 amount 1399            => no  OverCaptured left=1398
@@ -122,6 +123,7 @@ fn refund_of_a_cash_order_is_paid_by_hand() {
                                                              OrderCompleted o1
                                                              CashCollected o1 carl
         12:01:00  refund  o1 as ref1 courier amount 1000  => yes RefundByHand ref1 o1 amount=1000 fault=Courier
+                                                             DecisionChanged Made
         12:01:00  again   -                               => yes (unchanged)
         12:01:00  refund  o1 as ref2 amount 599           => no  OverCaptured left=598
         12:01:00  bill    o1                              => 1 ramen 1200; total 1598 (revision 0); CashCollected 1598, back 0 + 1000

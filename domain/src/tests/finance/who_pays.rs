@@ -174,7 +174,7 @@ fn each_ending_of_an_order_charges_the_right_parties() {
         operator, not started                     0 -    0    Platform   | Voiding 0      | None 0 debt 0
         operator, preparing                       0 paid 0    Platform   | Voiding 0      | None 0 debt 0
           and knows it was the customer        2400 paid 0    Customer   | Capturing 2400 | None 0 debt 2400
-        the courier damaged it                    0 paid 0    Courier    | Voiding 0      | None 0 debt 0
+        the courier damaged it                    0 paid paid Courier    | Voiding 0      | None 0 debt 0
         refused at the door                    2798 paid paid Customer   | Capturing 2798 | None 0 debt 2798
         nobody could go there safely              0 paid 300  Platform   | Voiding 0      | None 0 debt 0
         delivered                              2998 paid paid -          | Capturing 2998 | CashCollected 2998 debt 0
@@ -228,6 +228,7 @@ fn claims_charge_whoever_caused_the_problem() {
         13:11:00 concede  c1   no  ClaimClosed
         13:12:00 settle   c1   yes RefundPending ref1 o1 amount=299 fault=Courier
                                    ClaimSettled c1 o1 amount=299 fault=Courier
+                                   DecisionChanged Made
         13:13:00 bill     o1   2 ramen 2400; total 2998 (revision 0); Captured 2998, back 299 + 0
                                    pays 2998; kitchen paid; courier paid, call-out 0; fault None
         13:10:00 claim    o1   yes ClaimMade c1 o1

@@ -75,6 +75,7 @@ fn operator_decides_a_contested_claim() {
         12:32:00  settle  c1 as ref1 courier amount 9999 => no  OverCaptured left=3098
         12:32:00  settle  c1 as ref1 courier amount 200  => yes RefundPending ref1 o1 amount=200 fault=Courier
                                                             ClaimSettled c1 o1 amount=200 fault=Courier
+                                                            DecisionChanged Made
         12:32:00  again   -                              => yes (unchanged)
         12:32:00  settle  c1 as ref1 courier amount 100  => no  ClaimClosed
         12:32:00  contest c1 by boss text no             => no  ClaimClosed
@@ -88,6 +89,7 @@ fn operator_decides_a_contested_claim() {
         99:00:00  due     -                              => yes PaymentStuck o1 status=Captured
                                                             yes RefundPending of_c3 o1 amount=1200 fault=Restaurant
                                                             ClaimSettled c3 o1 amount=1200 fault=Restaurant
+                                                            DecisionChanged Made
     "#]]);
 }
 
@@ -99,6 +101,7 @@ fn unanswered_small_claim_is_refunded() {
         36:29:59  due     -
         36:30:00  due     -                                => yes RefundPending of_c1 o1 amount=1200 fault=Restaurant
                                                               ClaimSettled c1 o1 amount=1200 fault=Restaurant
+                                                              DecisionChanged Made
         36:30:00  concede c1 by boss                       => yes (unchanged)
         36:30:00  bill    o1                               => 2 ramen 2400, 1 tea 300; total 3098 (revision 0); Captured 3098, back 1200 + 0
                                                               pays 3098; kitchen paid; courier paid, call-out 0; fault None
@@ -119,6 +122,7 @@ fn unanswered_large_claim_waits_for_an_operator() {
         36:30:00  concede c1 by boss                        => no  ClaimClosed
         36:30:00  settle  c1 restaurant as ref1 amount 2400 => yes RefundPending ref1 o1 amount=2400 fault=Restaurant
                                                                ClaimSettled c1 o1 amount=2400 fault=Restaurant
+                                                               DecisionChanged Made
     "#]]);
 }
 

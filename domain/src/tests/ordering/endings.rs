@@ -274,6 +274,7 @@ fn undelivered_order_ends_when_its_food_is_returned() {
         12:50:00  returned o2 by carl code 4321              => yes DeliveryReturned o2 carl
                                                                 OrderCancelled o2 reason=Undeliverable fault=Courier
                                                                 PaymentVoiding o2
+                                                                DecisionChanged Proposed
         12:50:00  show    o2                                 => Cancelled; Voiding 0 of 1698; Returned by carl, fence 1
         12:50:00  rate    o2 by alice stars 1                => no  NotRateable
         12:50:00  rate    o1 by alice stars 1                => yes OrderRated o1 stars=1

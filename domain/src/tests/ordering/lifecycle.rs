@@ -109,6 +109,7 @@ fn repeating_each_command_of_an_order_has_no_second_effect() {
         13:00:00  offline conny by conny                => yes CourierWentOffline conny
         13:00:00  again   -                             => yes (unchanged)
         13:00:00  ban     conny by op for cheating      => yes AccountBanned conny until=None
+                                                           DecisionChanged Made
         13:00:00  again   -                             => yes (unchanged)
         13:00:00  unban   conny by op                   => yes AccountUnbanned conny
         13:00:00  again   -                             => yes (unchanged)

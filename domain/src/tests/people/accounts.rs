@@ -35,6 +35,7 @@ fn replaced_refresh_token_works_for_another_30_seconds() {
         11:30:00  logout  s2 by alice                              => no  SessionUnknown
         11:40:00  login   alice session s3 token t1                => yes SessionOpened alice s3
         11:41:00  ban     alice                                    => yes AccountBanned alice until=None
+                                                                      DecisionChanged Made
         11:41:00  rotate  s3 from t1 to t2                         => no  Banned
         11:42:00  unban   alice                                    => yes AccountUnbanned alice
         11:42:00  rotate  s3 from t1 to t2                         => no  SessionEnded
@@ -83,6 +84,7 @@ fn ban_blocks_orders_at_once_and_until_it_ends() {
         11:00:00  ban     alice by bob                  => no  Forbidden
         11:00:00  ban     zed until 10:00:00            => no  FieldInvalid /until: a time in the future
         11:00:00  ban     alice for spam until 12:00:00 => yes AccountBanned alice until=12:00:00
+                                                           DecisionChanged Made
         11:00:00  place   o1 at r1 by alice: 1 ramen    => no  Banned
         11:59:59  place   o1 at r1 by alice: 1 ramen    => no  Banned
         12:00:00  place   o1 at r1 by alice: 1 ramen    => yes OrderPending o1 total=1598

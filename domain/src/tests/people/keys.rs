@@ -65,6 +65,7 @@ fn api_key_stops_working_when_expired_or_when_its_creator_loses_the_role() {
         10:03  grant   tom none at r1                       => yes StaffGranted r1 tom
         10:04  accept  o3 by k4 at r1 ready 10:20           => no  Forbidden
         10:04  ban     mia for spam                         => yes AccountBanned mia until=None
+                                                               DecisionChanged Made
         10:04  ready   o2 by k3 at r1                       => no  Banned
     "#]]);
 }

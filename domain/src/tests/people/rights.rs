@@ -28,6 +28,7 @@ fn webhook_is_disabled_when_the_responsible_person_loses_the_permission() {
         10:02  grant   mia kitchen at r1         => yes StaffGranted r1 mia
         10:02  unkey   k1 for r1                 => yes KeyRevoked k1 r1
         10:02  ban     tom for spam              => yes AccountBanned tom until=None
+                                                    DecisionChanged Made
         10:03  endhook w1                        => yes WebhookTurnedOff w1 r1 mia why=RightEnded
         10:03  again   -                         => yes (unchanged)
         10:03  endhook w2                        => yes WebhookTurnedOff w2 r1 op why=RightEnded

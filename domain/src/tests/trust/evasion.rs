@@ -43,6 +43,7 @@ fn second_payment_attempt_with_a_suspicious_card_is_denied() {
         11:00:04  case   o2                                   => Denied, 80 points: card_accounts=2 for 80
         11:00:05  retry  o2 as p3 by bob card visa            => no  OrderDeclined
         11:00:06  ban    own card for theft                   => yes MarkBanned subject=Card(cmk_000792t1jdycgw1e8x62wtjxhr) until=None
+                                                                 DecisionChanged Made
         11:00:07  retry  o2 as p4 by bob cash                 => no  OrderDeclined
         11:10:01  due                                         => yes OrderCancelled o1 reason=PaymentFailed fault=Customer
                                                                  DeliveryCancelled o1
@@ -58,6 +59,7 @@ fn order_denied_as_fraud_links_its_device_to_the_account_but_adds_to_no_order_co
         11:00:02  place  o2 at r1 by alice device tablet card visa: 1 ramen => yes OrderPending o2 total=1598
         11:00:03  judged o2                                          => Allow, 0 points: account_orders_hour=1 account_orders_day=1 account_orders_week=1 device_orders_hour=1 device_orders_day=1 card_orders_hour=1 card_orders_day=1 address_orders_hour=1 address_orders_day=1 device_accounts=1 card_accounts=1 address_accounts=1 new_account_total=1598
         11:00:04  ban    alice for fraud                             => yes AccountBanned alice until=None
+                                                                        DecisionChanged Made
         11:00:05  place  o3 at r1 by bob device phone card own door 9: 1 ramen => yes OrderPending o3 total=1598
         11:00:06  judged o3                                          => Allow, 0 points: account_orders_hour=1 account_orders_day=1 account_orders_week=1 device_orders_hour=1 device_orders_day=1 card_orders_hour=1 card_orders_day=1 address_orders_hour=1 address_orders_day=1 device_accounts=2 card_accounts=1 address_accounts=1 new_account_total=1598 like_banned=1
     "#]]);
@@ -87,6 +89,7 @@ fn similarity_to_a_banned_person_leads_at_most_to_a_review() {
         11:00:00  rules  enforce if 0: like_banned 1 20, like_banned 2 60, account_orders_hour 2 40 => yes FraudRulesChanged version=1
         11:00:01  place  o1 at r1 by alice device tablet card visa: 1 ramen => yes OrderPending o1 total=1598
         11:00:02  ban    alice for fraud                             => yes AccountBanned alice until=None
+                                                                        DecisionChanged Made
         11:00:03  place  o2 at r1 by neighbour device own card own: 1 ramen => yes OrderPending o2 total=1598
         11:00:04  judged o2                                          => Allow, 0 points: account_orders_hour=1 account_orders_day=1 account_orders_week=1 device_orders_hour=1 device_orders_day=1 card_orders_hour=1 card_orders_day=1 address_orders_hour=2 address_orders_day=2 device_accounts=1 card_accounts=1 address_accounts=2 new_account_total=1598
         11:00:05  place  o3 at r1 by brother device tablet card visa: 1 ramen => yes OrderPending o3 total=1598

@@ -41,6 +41,7 @@ fn suspicious_order_waits_for_a_review() {
                                                                         OrderCancelled o3 reason=Fraud fault=Customer
                                                                         DeliveryCancelled o3
                                                                         PaymentVoiding o3
+                                                                        DecisionChanged Made
         11:02:00  show   o3                                          => Cancelled; Voiding 0 of 1598; Cancelled by nobody, fence 0
         11:03:00  decide o1 allow                                    => no  CaseUnknown
     "#]]);
@@ -116,6 +117,7 @@ fn switching_to_cash_does_not_skip_the_fraud_review() {
         11:10:01  due                                           => yes FraudCaseDecided fcs_0004e4gt913xtb4fjh32f5g910
                                                                    OrderCancelled o2 reason=Fraud fault=Customer
                                                                    DeliveryCancelled o2
+                                                                   DecisionChanged Made
         11:10:01  show   o2                                     => Cancelled; None 0 of 1598; Cancelled by nobody, fence 0
     "#]]);
 }
@@ -127,6 +129,7 @@ fn switching_to_cash_sends_no_order_to_a_banned_restaurant() {
         11:00:01  place  o1 at r1 by alice: 1 ramen => yes OrderPending o1 total=1598
         11:00:02  pay    o1 declined                => yes PaymentFailed o1
         11:00:03  ban    r1 restaurant for dirt     => yes RestaurantBanned r1 until=None
+                                                       DecisionChanged Made
         11:00:04  retry  o1 as p2 by alice cash     => yes PaymentOpened o1
                                                        OrderCancelled o1 reason=RestaurantClosed fault=Restaurant
                                                        DeliveryCancelled o1
@@ -174,6 +177,7 @@ fn fraud_rules_in_test_mode_accept_and_record_every_order() {
         11:00:02  pay    o1 declined                                 => yes PaymentFailed o1
         11:00:03  place  o2 at r1 by bob device phone card visa: 1 ramen => yes OrderPending o2 total=1598
         11:00:04  ban    alice for fraud                             => yes AccountBanned alice until=None
+                                                                        DecisionChanged Made
         11:00:05  place  o3 at r1 by carol device tablet card visa door 9: 1 ramen => yes OrderPending o3 total=1598
         11:00:06  unban  alice                                       => yes AccountUnbanned alice
         11:00:07  place  o4 at r1 by carol device tablet card visa door 9: 1 ramen => yes OrderPending o4 total=1598

@@ -15,6 +15,7 @@ fn ban_requires_a_reason_and_a_repeated_ban_keeps_the_appeal() {
         11:00:03  appeal phone device note sorry               => yes (unchanged)
         11:00:04  unban  phone device for none                 => no  FieldInvalid /reason: from 1 to 2000 letters
         11:00:04  ban    alice for fraud                       => yes AccountBanned alice until=None
+                                                                  DecisionChanged Made
         11:00:04  unban  alice for none                        => no  FieldInvalid /reason: from 1 to 2000 letters
     "#]]);
 }
@@ -26,6 +27,7 @@ fn operators_cannot_be_banned() {
         11:00:00  open  r1             => yes
         11:00:00  ban   op for mistake => no  OperatorNotBanned
         11:00:00  ban   alice for spam => yes AccountBanned alice until=None
+                                          DecisionChanged Made
     "#]]);
 }
 
@@ -45,6 +47,7 @@ fn banned_restaurant_sells_nothing_and_its_open_orders_are_rejected() {
         11:01:00  ban     r1 restaurant by alice                => no  Forbidden
         11:01:00  ban     r9 restaurant                         => no  RestaurantUnknown
         11:01:00  ban     r1 restaurant for dirt until 12:00:00 => yes RestaurantBanned r1 until=12:00:00
+                                                                   DecisionChanged Made
         11:01:00  again                                         => yes (unchanged)
         11:01:00  accept  o1 by r1 ready 11:20:00               => no  Banned
         11:01:00  due                                           => yes OrderAlerted o1 step=Push
@@ -70,6 +73,7 @@ fn banned_restaurant_sells_nothing_and_its_open_orders_are_rejected() {
                                                                    OrderPlaced o5 accept_by=12:05:01
         12:00:01  unban   r1 restaurant                         => yes (unchanged)
         12:00:01  ban     r1 restaurant for dirt                => yes RestaurantBanned r1 until=None
+                                                                   DecisionChanged Made
         12:00:02  unban   r1 restaurant                         => yes RestaurantUnbanned r1
     "#]]);
 }
@@ -98,6 +102,7 @@ fn banned_courier_cannot_deliver_but_can_order() {
                                                              DeliveryStranded o1 carl
                                                              OfferWithdrawn o2 carl
                                                              CourierWentOffline carl
+                                                             DecisionChanged Made
         11:06:02  again                                   => yes (unchanged)
         11:06:03  at_door o1 by carl                      => no  Forbidden
         11:06:03  take    o2 by carl                      => no  Forbidden
@@ -144,7 +149,9 @@ fn ban_cancels_open_orders_only_if_requested() {
                                                              DeliveryOpened o2
         11:00:00  place   o3 at r1 by bob: 1 ramen        => yes OrderPending o3 total=1598
         11:01:00  ban     alice for spam                  => yes AccountBanned alice until=None
+                                                             DecisionChanged Made
         11:01:00  ban     bob for spam cancel_open        => yes AccountBanned bob until=None
+                                                             DecisionChanged Made
         11:01:00  due                                     => yes OrderCancelled o2 reason=Operator fault=Customer
                                                              DeliveryCancelled o2
                                                              yes OrderCancelled o3 reason=Operator fault=Customer

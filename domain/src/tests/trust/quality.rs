@@ -109,6 +109,7 @@ fn quality_score_ignores_problems_that_another_party_caused() {
         11:30:00  fail    o3 damaged by carl              => yes DeliveryFailed o3 carl reason=Damaged
         11:31:00  direct  o3 disposed                     => yes DeliveryDisposed o3 carl
                                                              OrderCancelled o3 reason=Undeliverable fault=Courier
+                                                             DecisionChanged Proposed
         11:31:00  quality r1                              => nothing counted; nothing done
         11:31:00  quality carl courier                    => no score of 1 orders: Failed 1 -400; nothing done
     "#]]);
@@ -210,6 +211,7 @@ fn measure_by_an_operator_stays_until_the_score_requires_a_stricter_one() {
     script.line("08:00 open r1");
     expect![[r#"
         08:00:00 measure  r1   yes RestaurantMeasured r1 step=Limit until=None by_hand=true
+                                   DecisionChanged Made
     "#]]
     .assert_eq(&script.line("08:00 measure r1 limit for dirt"));
     expect![[r#"
@@ -230,14 +232,17 @@ fn operators_can_impose_and_lift_measures() {
         11:00:00  measure carl courier hide for dirt       => no  FieldInvalid /action: warn, limit, pause or clear: couriers are not shown
         11:00:00  measure r1 pause for dirt until 10:00:00 => no  FieldInvalid /until: a time in the future
         11:00:00  measure r1 hide for dirt until 12:00:00  => yes RestaurantMeasured r1 step=Hide until=12:00:00 by_hand=true
+                                                              DecisionChanged Made
         11:00:00  again                                    => yes (unchanged)
         11:00:00  place   o1 at r1 by alice cash: 1 ramen  => no  NotDeliverable
         12:00:00  due                                      => yes RestaurantMeasured r1 step=None until=None by_hand=false
         12:00:00  measure r1 pause for dirt                => yes RestaurantMeasured r1 step=Pause until=180:00:00 by_hand=true
+                                                              DecisionChanged Made
         12:00:00  again                                    => yes (unchanged)
         12:00:01  again                                    => yes (unchanged)
         12:00:00  place   o1 at r1 by alice cash: 1 ramen  => no  RestaurantPaused until=180:00:00
         12:00:00  measure r1 limit for dirt                => yes RestaurantMeasured r1 step=Limit until=None by_hand=true
+                                                              DecisionChanged Made
         12:00:00  place   o1 at r1 by alice cash: 1 ramen  => yes OrderPending o1 total=1598
                                                               OrderPlaced o1 accept_by=12:05:01
         12:00:00  place   o2 at r1 by alice cash: 1 ramen  => yes OrderPending o2 total=1598
@@ -248,11 +253,13 @@ fn operators_can_impose_and_lift_measures() {
         12:00:00  accept  o2 by r1 ready 12:30:00          => yes OrderAccepted o2 ready_at=12:30:00
                                                               DeliveryOpened o2
         12:01:00  measure carl courier limit for rudeness  => yes CourierMeasured carl step=Limit until=None by_hand=true
+                                                              DecisionChanged Made
         12:01:00  offer   o1 to carl                       => yes DeliveryOffered o1 carl expires_at=12:01:30 fence=1
         12:01:00  take    o1 by carl                       => yes DeliveryAssigned o1 carl fence=1
         12:01:00  offer   o2 to carl                       => no  NotOfferable
         12:02:00  measure carl courier pause for rudeness  => yes CourierMeasured carl step=Pause until=180:02:00 by_hand=true
                                                               CourierWentOffline carl
+                                                              DecisionChanged Made
         12:02:00  online  carl                             => no  CourierPaused until=180:02:00
         12:02:00  at_store o1 by carl                      => yes CourierAtStore o1 carl
         12:03:00  measure carl courier clear for sorry     => yes CourierMeasured carl step=None until=None by_hand=false

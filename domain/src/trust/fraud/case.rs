@@ -7,6 +7,7 @@ use crate::account::OperatorRole;
 use crate::authority::{AffectedParty, person, require_operator, require_other_judge};
 use crate::city::terms_of;
 use crate::deadline::{Deadline, Due};
+use crate::decision::{DecisionSubject, Matter};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -189,6 +190,13 @@ fn end_review(
     if state == CaseState::Allowed {
         case.send_if_paid(city)?;
     } else {
+        let mut refusal = crate::decision::DecisionRecord::draft(
+            stamp,
+            DecisionSubject::Account(customer_id),
+            Matter::Fraud(found.id),
+        );
+        refusal.order_id = Some(order_id);
+        case.changes_and_order().0.add_decision(refusal);
         let ending = OrderEnding::Cancelled(CancelReason::Fraud, Fault::Customer);
         case.end(city, ending, Situation::BeforeAccept(Fault::Customer))?;
     }

@@ -7,6 +7,7 @@ use super::signal::{Signal, Values};
 use super::{Marks, Trace, TraceKey};
 use crate::account::Account;
 use crate::city::City;
+use crate::decision::{DecisionSubject, Matter};
 use crate::entry::Stamp;
 use crate::ids::{AccountId, CaseId, OrderId};
 use crate::limits::DENIED_CASE_MS;
@@ -335,6 +336,8 @@ impl AssessedOrder {
         let case = self.case(stamp, CaseStatus::denied_by_rules(stamp.at));
         // An existing order may have a case already. Its decision stays.
         if city.fraud_case(case.id)?.is_none() {
+            changes
+                .decide(DecisionSubject::Account(self.links.customer_id), Matter::Fraud(case.id));
             changes.event(crate::Event::FraudCaseOpened { case_id: case.id });
             changes.write(Write::FraudCase(Arc::new(case)));
         }

@@ -63,7 +63,7 @@ pub(crate) fn apply_ban_to_order(
     changes.write(Write::DropDeadline(deadline));
     if let Some(rating) = city.rating(RatingId::of(order_id))? {
         let customer = city.account(rating.customer_id)?.ok_or(Rejection::NotDue)?;
-        let out = customer.is_banned_at(stamp.at);
+        let out = customer.is_banned_at(stamp.at) || rating.is_struck(stamp.level);
         if needs_recount(&rating, out) {
             recount(city, &mut changes, Arc::unwrap_or_clone(rating), out)?;
         }

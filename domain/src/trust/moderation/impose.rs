@@ -6,6 +6,7 @@ use crate::account::OperatorRole;
 use crate::account::ban::ban_account;
 use crate::authority::{person, require_operator};
 use crate::courier::online::take_all_deliveries;
+use crate::decision::{DecisionSubject, Matter};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -85,6 +86,7 @@ fn ban_restaurant(
     restaurant.ban = Some(ban.in_place_of(restaurant.ban.take()));
     restaurant.revision = stamp.index;
     changes.write(Write::Restaurant(Arc::new(restaurant)));
+    changes.decide(DecisionSubject::Restaurant(restaurant_id), Matter::Ban { of: subject, until });
     changes.event(Event::RestaurantBanned { restaurant_id, until });
     follow_orders(city, &mut changes, OrderOwner::Restaurant(restaurant_id), cancel_open)?;
     Ok(changes.yes())
@@ -108,6 +110,7 @@ fn ban_courier(
     move_end(&mut changes, subject, courier.ban.as_ref(), Some(&ban));
     courier.ban = Some(ban.in_place_of(courier.ban.take()));
     courier.tracker = None;
+    changes.decide(DecisionSubject::Courier(courier_id), Matter::Ban { of: subject, until });
     changes.event(Event::CourierBanned { courier_id, until });
     Ok(take_all_deliveries(city, changes, courier)?.yes())
 }
@@ -129,6 +132,10 @@ fn ban_mark(
     let mut changes = Changes::new(stamp);
     move_end(&mut changes, subject, trace.ban.as_ref(), Some(&ban));
     trace.ban = Some(ban.in_place_of(trace.ban.take()));
+    for link in trace.links_at(stamp.at) {
+        changes
+            .decide(DecisionSubject::Account(link.account_id), Matter::Ban { of: subject, until });
+    }
     trace.save(&mut changes);
     changes.event(Event::MarkBanned { subject, until });
     Ok(changes.yes())

@@ -64,6 +64,23 @@ struct ChangedQuality {
 }
 
 impl Qualities {
+    /// Takes back the counts that were added to a record at the time `at`.
+    pub(crate) fn without(
+        city: &impl View,
+        of: QualitySubject,
+        marks: &[QualityCounter],
+        at: Timestamp,
+    ) -> Result<Self, Unreadable> {
+        let Some(found) = city.quality(of)?.filter(|_| !marks.is_empty()) else {
+            return Ok(Self::default());
+        };
+        let mut quality = Arc::unwrap_or_clone(found);
+        marks.iter().for_each(|mark| quality.days.remove(*mark as usize, super::day(at)));
+        Ok(Self(
+            [(of, ChangedQuality { quality, stars: stars_of(city, of)?, flawed: false })].into(),
+        ))
+    }
+
     fn count(
         &mut self,
         city: &impl View,

@@ -7,6 +7,7 @@ use crate::authority::{AffectedParty, person, require_operator, require_other_ju
 use crate::courier::Courier;
 use crate::courier::online::end_shift;
 use crate::deadline::{Deadline, Due};
+use crate::decision::{DecisionRecord, DecisionSubject, Matter};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -262,6 +263,22 @@ impl MeasuredParty {
         let until = measure.as_ref().and_then(|measure| measure.until);
         let by_hand = measure.as_ref().is_some_and(|measure| measure.by.is_some());
         let revision = changes.stamp().index;
+        if let Some(now) = &measure
+            && (by_hand || step > self.measure().map(|it| it.step))
+        {
+            let (stamp, stars) = (changes.stamp(), stars_of(city, self.of())?);
+            let points = city.quality(self.of())?.and_then(|it| it.score(stamp.at, stars).points);
+            let subject = match self.of() {
+                QualitySubject::Restaurant(id) => DecisionSubject::Restaurant(id),
+                QualitySubject::Courier(id) => DecisionSubject::Courier(id),
+            };
+            let draft = DecisionRecord::draft(
+                &stamp,
+                subject,
+                Matter::Measure { step: now.step, until, points },
+            );
+            changes.add_decision(DecisionRecord { explanation: now.reason.clone(), ..draft });
+        }
         match self {
             Self::Restaurant(found) => {
                 let restaurant_id = found.id;

@@ -77,7 +77,7 @@ impl FromStr for QualitySubject {
 
 /// Kind of event that a quality record counts for each day. The order of the variants is part of
 /// the stored form: add new variants at the end.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum QualityCounter {
     /// Orders that the restaurant or courier was responsible for, successful or not.
     Orders,
@@ -89,6 +89,11 @@ pub enum QualityCounter {
     Poor,
     /// Couriers: lost, damaged or undelivered orders.
     Failed,
+}
+
+impl QualityCounter {
+    pub(crate) const ALL: [Self; 6] =
+        [Self::Orders, Self::Unfulfilled, Self::Late, Self::Inaccurate, Self::Poor, Self::Failed];
 }
 
 /// Quality record of a restaurant or courier.

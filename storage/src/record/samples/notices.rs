@@ -35,6 +35,7 @@ pub(crate) fn notice() -> Notice {
         at: Timestamp(51),
         kind: NoticeKind::RefundDone,
         about: NoticeDetails {
+            decision_id: None,
             order_id: Some(OrderId(id(b'o'))),
             restaurant_id: Some(RestaurantId(id(b'r'))),
             amount: Some(Money(1_350)),
