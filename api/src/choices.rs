@@ -28,6 +28,7 @@ mod known {
     pub(super) use domain::claim::ClaimKind;
     pub(super) use domain::correction::{AdditionState, DeliveryTruth, MessageParty};
     pub(super) use domain::courier::Vehicle;
+    pub(super) use domain::decision::{DecisionState, PayCause};
     pub(super) use domain::delivery::{ChoiceVerdict, Direction, FailReason, ProofNeeded};
     pub(super) use domain::fraud::{Decision, ReviewTimeoutAction, RulesMode};
     pub(super) use domain::ledger::{LedgerKind, PostingKind};
@@ -91,6 +92,11 @@ choices! {
     ReportReason = all!(ReportReason: PersonalData Abuse Spam OffTopic Untrue), as "personal_data";
     /// Reason why no courier can come when the food is ready. With `busy` one comes later.
     ShortageCause = crate::restaurants::ShortageCause::ALL, as "nobody";
+    /// State of a decision. A proposal or report is `proposed`, and then `made` or `dismissed`.
+    DecisionState = all!(DecisionState: Proposed Dismissed Made InReview Upheld Reversed),
+        as "reversed";
+    /// Reason for which pay is taken.
+    PayCause = all!(PayCause: Late Lost Cancelled Refund Replaced Uncollected Deduction), as "late";
     /// State of an order.
     OrderState = domain::order::OrderState::ALL, as "accepted";
     /// Name of a legal text.

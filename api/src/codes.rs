@@ -166,6 +166,12 @@ codes! {
     NoticeUnknown "notice_unknown" 404 false
         "Message not found"
         "Only waiting and failed messages are kept. If it was sent, there is nothing to do.";
+    DecisionUnknown "decision_unknown" 404 false
+        "Decision not found"
+        "Check the id, or open the whole link from the message.";
+    DecisionClosed "decision_closed" 409 false
+        "The decision has another state"
+        "Load it again. A review can be requested once, and a reversal is final.";
     CaseUnknown "case_unknown" 404 false
         "Fraud case not found"
         "Check the id.";

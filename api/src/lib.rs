@@ -36,7 +36,7 @@ pub mod version;
 pub mod wire;
 
 pub use accounts::{belongings, code_login, keys, notices, people, visits};
-pub use admin::{audit, bans, commands, fraud, overview, quality, roles, terms};
+pub use admin::{audit, bans, commands, decisions, fraud, overview, quality, roles, terms};
 pub use cluster::{backups, city_time, cold};
 pub use couriers::{deliveries, nav, pings, plans, rescue, shifts, trails, vehicles, waiting};
 pub use events::webhooks;

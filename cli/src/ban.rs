@@ -41,6 +41,9 @@ pub(crate) enum Command {
         /// possible
         #[arg(long)]
         cancel_open: bool,
+        /// Reason that the banned person reads; --reason stays internal
+        #[arg(long)]
+        explanation: Option<String>,
         /// Ban a visitor's account in their home city, so that the ban holds in all cities. You
         /// must be an operator there, too
         #[arg(long)]
@@ -82,13 +85,20 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             let query = kind.map(|kind| ("kind", kind));
             return listing.print(&city, global.output(), BANS, query.as_slice(), &COLUMNS).await;
         }
-        Command::Add { subject, reason, until, cancel_open, everywhere } => {
+        Command::Add { subject, reason, until, cancel_open, explanation, everywhere } => {
             let request = async |city: &CityClient, subject: BanSubject| {
                 let (reason, expires_at) = (reason.clone(), until.map(Time));
                 let about = BanRequest::about(subject);
                 city.post_for(
                     BANS,
-                    &BanRequest { reason, expires_at, cancel_open, everywhere, ..about },
+                    &BanRequest {
+                        reason,
+                        expires_at,
+                        cancel_open,
+                        explanation: explanation.clone(),
+                        everywhere,
+                        ..about
+                    },
                 )
                 .await
             };

@@ -42,6 +42,9 @@ pub(crate) struct ReviewDecision {
     /// Reason, kept in the audit chain
     #[arg(long)]
     reason: String,
+    /// Reason that the author of a hidden text reads; --reason stays internal
+    #[arg(long)]
+    explanation: Option<String>,
 }
 
 /// Runs a command of `fdctl review`.
@@ -50,7 +53,7 @@ pub(crate) struct ReviewDecision {
 /// If the request is rejected, or no node answers.
 pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Result<Exit> {
     let city = CityClient::open(global).await?;
-    let (ReviewDecision { id, reply, reason }, hides) = match command {
+    let (ReviewDecision { id, reply, reason, explanation }, hides) = match command {
         Command::List { hidden, restaurant, listing } => {
             let mut query = vec![("hidden", hidden.to_string())];
             query.extend(restaurant.map(|id| ("restaurant_id", id.to_string())));
@@ -60,7 +63,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         Command::Keep(decision) => (decision, false),
     };
     let (text_hidden, reply_hidden) = ((!reply).then_some(hides), reply.then_some(hides));
-    let body = ModerateReviewRequest { text_hidden, reply_hidden, reason };
+    let body = ModerateReviewRequest { text_hidden, reply_hidden, reason, explanation };
     let path = format!("{REVIEWS}/{id}/moderate");
     let review: ModeratedReview = city.send(ApiCall::post(&path, &body)).await?;
     global.output().value(&review, || COLUMNS.table(std::slice::from_ref(&review)))?;

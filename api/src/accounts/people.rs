@@ -216,6 +216,9 @@ pub struct Archive {
     pub ratings: Vec<ArchivedRating>,
     /// The person's claims with their decisions, newest first.
     pub claims: Vec<Claim>,
+    /// Decisions about the person, and their reports, newest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub decisions: Vec<crate::decisions::DecisionView>,
     /// Active logins.
     #[serde(default)]
     pub sessions: Vec<Session>,

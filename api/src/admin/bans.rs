@@ -41,6 +41,10 @@ pub struct BanRequest {
     /// the role operator there, too. Without it, only this city bans a visitor.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub everywhere: bool,
+    /// Reason that the person concerned reads, from feature level 4 on. `reason` stays internal.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Three orders did not arrive")]
+    pub explanation: Option<String>,
 }
 
 /// `DELETE /v1/admin/bans`: name exactly one account, restaurant, courier, device or card.

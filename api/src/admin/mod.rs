@@ -3,6 +3,7 @@
 pub mod audit;
 pub mod bans;
 pub mod commands;
+pub mod decisions;
 pub mod disruptions;
 pub mod fraud;
 pub mod overview;

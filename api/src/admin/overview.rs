@@ -62,6 +62,10 @@ pub struct OverviewCounts {
     /// Messages that could not be sent; counted up to 200.
     #[schema(example = 0)]
     pub failed_notices: usize,
+    /// Reviews of decisions, proposals and reports that wait for an answer.
+    #[serde(default)]
+    #[schema(example = 1)]
+    pub decisions: usize,
 }
 
 /// Something that needs an operator. An order is listed once, with its most urgent problem.

@@ -108,6 +108,8 @@ decided! {
     Rejection::ClaimUnknown => ClaimUnknown,
     Rejection::NoticeUnknown => NoticeUnknown,
     Rejection::CourierPaused { .. } => CourierPaused,
+    Rejection::DecisionUnknown => DecisionUnknown,
+    Rejection::DecisionClosed => DecisionClosed,
     Rejection::CaseUnknown => CaseUnknown,
     Rejection::CaseClosed => CaseClosed,
     Rejection::OperatorNotBanned => OperatorNotBanned,

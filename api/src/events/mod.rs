@@ -96,7 +96,8 @@ fn shape(kind: &str) -> Value {
         "MeasureLevel" => "QualityStep",
         "OffReason" => "WebhookOffReason",
         "RejectReason" | "CancelReason" | "FailReason" | "Fault" | "DifferenceKind"
-        | "SubstitutionAnswer" | "MessageParty" | "AlertStep" | "OperatorRole" => kind.as_str(),
+        | "SubstitutionAnswer" | "MessageParty" | "DecisionState" | "AlertStep"
+        | "OperatorRole" => kind.as_str(),
         text => {
             let is_text = text.ends_with("Id") || TEXTS.contains(&text);
             assert!(is_text, "the type {text} of an event's field has no JSON schema");

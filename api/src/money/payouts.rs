@@ -96,6 +96,9 @@ pub struct PayoutAccount {
     pub commission_millionths: Option<i64>,
     /// True if that is not the commission of the city.
     pub has_own_commission: bool,
+    /// Planned change of the own commission.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next_commission: Option<CommissionRequest>,
     /// Part of the balance for which no money came in; absent if there is none. Above a small
     /// allowance it waits for an operator.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -160,6 +163,9 @@ pub struct CommissionRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = 150000)]
     pub commission_millionths: Option<i64>,
+    /// Start of the change, within a year; at once if absent. The restaurant is told now.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub effective_from: Option<Time>,
 }
 
 /// Payouts that a run would make. To confirm it, send `through`, `upto` and `total`.

@@ -44,6 +44,10 @@ pub struct RefundRequest {
     /// Reason for operators, also recorded in the audit chain.
     #[schema(example = "cold food")]
     pub reason: String,
+    /// Reason that the person concerned reads, from feature level 4 on. `reason` stays internal.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Three orders did not arrive")]
+    pub explanation: Option<String>,
 }
 
 /// A refund of an order.

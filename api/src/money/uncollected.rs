@@ -52,4 +52,8 @@ pub struct UncollectedDecision {
     /// Reason for the audit chain.
     #[schema(example = "the kitchen has cooked it")]
     pub reason: String,
+    /// Reason that the person concerned reads, from feature level 4 on. `reason` stays internal.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Three orders did not arrive")]
+    pub explanation: Option<String>,
 }

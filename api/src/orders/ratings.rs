@@ -231,4 +231,8 @@ pub struct ModerateReviewRequest {
     /// Reason, kept in the audit chain.
     #[schema(example = "names a private address")]
     pub reason: String,
+    /// Reason that the person concerned reads, from feature level 4 on. `reason` stays internal.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Three orders did not arrive")]
+    pub explanation: Option<String>,
 }

@@ -200,8 +200,9 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             output.value(&run, || run_text(&run))?;
         }
         Command::Decide(DecideArgs { payee, order, amount: sum, pay, reason, .. }) => {
-            let sum = sum.minor(&city.currency().await?)?;
-            let body = UncollectedDecision { payee, order_id: order, amount: sum, pay, reason };
+            let (sum, order_id, explanation) = (sum.minor(&city.currency().await?)?, order, None);
+            let body =
+                UncollectedDecision { payee, order_id, amount: sum, pay, reason, explanation };
             let call = ApiCall::post("/v1/admin/uncollected-pay", &body).drawn_key();
             let booked: Booked = city.send(call).await.map_err(explain_sum)?;
             output.value(&booked, || facts(vec![("balance", amount(&booked.left))]))?;

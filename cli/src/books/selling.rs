@@ -31,6 +31,9 @@ pub(crate) enum Command {
         /// Go back to the commission of the city
         #[arg(long, conflicts_with = "percent")]
         usual: bool,
+        /// Start of the change, such as 2027-03-01T00:00:00Z; the restaurant is told now
+        #[arg(long)]
+        from: Option<domain::time::Timestamp>,
     },
     /// Hand a restaurant to another company, or correct the details of its company
     Company(CompanyArgs),
@@ -129,9 +132,12 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             global.output().value(&account, || account_facts(&account))?;
             return Ok(Exit::Yes);
         }
-        Command::Commission { restaurant, percent, .. } => {
+        Command::Commission { restaurant, percent, from, .. } => {
             let path = format!("/v1/admin/restaurant/{restaurant}/commission");
-            let body = CommissionRequest { commission_millionths: percent };
+            let body = CommissionRequest {
+                commission_millionths: percent,
+                effective_from: from.map(api::wire::Time),
+            };
             let account: PayoutAccount = city.send(ApiCall::put(&path, &body)).await?;
             global.output().value(&account, || account_facts(&account))?;
             return Ok(Exit::Yes);

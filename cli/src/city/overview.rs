@@ -63,6 +63,7 @@ fn counted(counts: &OverviewCounts) -> Vec<(&'static str, String)> {
         claims,
         fraud_cases,
         reported_reviews,
+        decisions,
         failed_notices,
     } = counts;
     let couriers_free = couriers_free - couriers_free_unreachable;
@@ -83,6 +84,7 @@ fn counted(counts: &OverviewCounts) -> Vec<(&'static str, String)> {
         ("claims", format!("{claims} to decide")),
         ("fraud", format!("{fraud_cases} to review")),
         ("reviews", format!("{reported_reviews} reported")),
+        ("appeals", format!("{decisions} to answer in the desk")),
         ("messages", format!("{failed_notices} not sent")),
     ]
 }

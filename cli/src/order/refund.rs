@@ -71,7 +71,7 @@ impl Refund {
             Some(amount) => Some(amount.minor(&city.currency().await?)?),
             None => None,
         };
-        let body = RefundRequest { amount, lines, fees, tip, fault, reason };
+        let body = RefundRequest { explanation: None, amount, lines, fees, tip, fault, reason };
         let key = key.map_or_else(|| request_key::derived("order refund", id, &body), Ok)?;
         let path = format!("/v1/admin/order/{id}/refund");
         let refund: api::refunds::Refund = city.send(ApiCall::post(&path, &body).key(key)).await?;

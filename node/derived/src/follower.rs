@@ -252,6 +252,9 @@ impl Follower {
                 self.take(&event.event)?;
                 self.eta.note(&event.event);
                 self.histories.note(&event.event)?;
+                if let Event::CourierWentOnline { courier_id } = event.event {
+                    self.tracking.shift_began(courier_id, event.at);
+                }
                 self.tracking.note(&event.event);
                 self.outlook.note(&event.event, event.at)?;
             }

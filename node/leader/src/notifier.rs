@@ -18,7 +18,8 @@ use api::notices::NoticeProvider;
 use domain::ids::{AccountId, DeviceId, NoticeId};
 use domain::limits::{NOTICE_BATCH, NOTICE_KEPT_MS};
 use domain::notice::{
-    Channel, Notice, NoticeCommand, Recipient, RecordNotices, TriedNotice, TryResult, planned,
+    Channel, Notice, NoticeCommand, Recipient, RecordNotices, TriedNotice, TryResult,
+    planned_in_entry,
 };
 use domain::{Command, Cursor, Unreadable, Verdict};
 use futures_util::future::join_all;
@@ -201,7 +202,7 @@ impl Notifier {
         let mut batch = Batch { to: Cursor::START, messages: Vec::new(), facts: 0 };
         for FeedEvent { cursor, at, event } in events {
             let mut own = Vec::new();
-            for planned in planned(&view, event)? {
+            for planned in planned_in_entry(&view, cursor.index, event)? {
                 let all = people.addressed(*cursor, *at, &planned, &offered)?;
                 let useful = |it: &Notice| it.next_at.is_some_and(|at| at < it.useless_from());
                 own.extend(all.into_iter().filter(useful));

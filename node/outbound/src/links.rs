@@ -1,8 +1,8 @@
-//! Secret links to one order. Their secret is a keyed hash of the order's id, so none is stored.
+//! Secret links to an order or decision. Their secret is a keyed hash of its id, so none is stored.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use domain::ids::OrderId;
+use domain::ids::{DecisionId, OrderId};
 use node_people::vault::CityKeys;
 use node_process::facts::CityFacts;
 
@@ -44,4 +44,18 @@ impl OrderLink {
     pub fn opens(self, keys: &CityKeys, id: OrderId, secret: &str) -> bool {
         is_signed(keys, self.page(), &id.to_string(), secret)
     }
+}
+
+/// Address of the page that shows a decision or report without a login.
+pub fn decision_url(facts: &CityFacts, keys: &CityKeys, id: DecisionId) -> String {
+    facts.link(&format!(
+        "{}/app/d/{id}/{}",
+        facts.public_url(),
+        signature(keys, "d", &id.to_string())
+    ))
+}
+
+/// True if the secret belongs to the link of this decision.
+pub fn opens_decision(keys: &CityKeys, id: DecisionId, secret: &str) -> bool {
+    is_signed(keys, "d", &id.to_string(), secret)
 }

@@ -8,6 +8,7 @@ mod admin;
 mod cities;
 mod cluster;
 mod couriers;
+mod decisions;
 mod events;
 mod joining;
 mod menus;
@@ -55,6 +56,7 @@ fn documented_routes() -> OpenApiRouter<AppState> {
         menus::routes::all(),
         orders::routes::all(),
         shops::routes::all(),
+        decisions::routes::all(),
         couriers::routes::all(),
         joining::routes::all(),
         money::routes::all(),

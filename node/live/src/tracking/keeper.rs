@@ -8,6 +8,7 @@ use super::leg::{self, Leg, Stage};
 use super::spoofing::Device;
 use super::{Chore, Duty, PROPOSE_AGAIN_MS, STALE_POSITION_MS, TrackedCourier, Tracking, trail};
 use domain::courier::Courier;
+use domain::decision::next_quarantine;
 use domain::delivery::{Delivery, DeliveryState};
 use domain::ids::{CourierId, DeliveryId, OrderId};
 use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
@@ -32,8 +33,8 @@ use tokio_util::sync::CancellationToken;
 const TICK: Duration = Duration::from_secs(1);
 /// Number of couriers that are read before other tasks get their turn.
 const COURIERS_AT_ONCE: usize = 128;
-/// Time for which the position of a courier who does not work stays in memory, unseen. Apps may
-/// send a position just before the shift begins.
+/// Time for which the position of a courier who does not work stays in memory, unseen. This node
+/// may hear of a new shift after its first position.
 const OFF_SHIFT_KEPT: Duration = Duration::from_secs(30);
 /// Maximum number of positions that are deleted in one tick.
 const FORGOTTEN_AT_ONCE: usize = 4_096;
@@ -74,6 +75,8 @@ pub struct TrackingKeeper {
     trails: BTreeSet<(Timestamp, CourierId, OrderId)>,
     /// Working couriers whose positions seem faked.
     suspected: HashSet<CourierId>,
+    /// Start of the last shift of each courier, by the clock of positions.
+    shifts: HashMap<CourierId, Timestamp>,
     commands: VecDeque<TrackingCommand>,
 }
 
@@ -108,6 +111,7 @@ impl TrackingKeeper {
             carriers: HashMap::new(),
             trails: BTreeSet::new(),
             suspected: HashSet::new(),
+            shifts: HashMap::new(),
             commands: VecDeque::new(),
         }
     }
@@ -147,6 +151,11 @@ impl TrackingKeeper {
                 Chore::Courier(id) => self.changed.extend([id]),
                 Chore::Order(id) => self.changed.extend(self.carriers.get(&id)),
                 Chore::Everybody => self.changed.extend(self.tracking.shared.numbers.read().keys()),
+                Chore::ShiftBegan(id, at) => {
+                    let ago_ms = self.clock.now().ms_since(at).max(0);
+                    self.shifts.insert(id, at.min(clock::now().plus_ms(-ago_ms)));
+                    self.changed.insert(id);
+                }
                 Chore::OffShift(id) => self.forget_later(id),
                 Chore::Arrival(wish) => self.ask(TrackingCommand::Arrive(wish)),
             }
@@ -207,6 +216,15 @@ impl TrackingKeeper {
         record: Option<&Courier>,
         deliveries: &[DeliveryFacts],
     ) {
+        courier.shift_began = self.shifts.get(&id).copied();
+        if self
+            .tracking
+            .newest_fix(id, clock::now())
+            .is_some_and(|it| courier.is_before_shift(it.at))
+        {
+            self.tracking.shared.couriers.forget(id);
+            courier.suspicion.forget_position();
+        }
         for leg in &courier.legs {
             self.trails.remove(&(leg.began_at, id, leg.order_id));
             if self.carriers.get(&leg.order_id) == Some(&id) {
@@ -296,7 +314,10 @@ impl TrackingKeeper {
         if quarantined == record.quarantined || !record.is_working() {
             return None;
         }
-        if self.leads() {
+        let waits = || {
+            quarantined && matches!(next_quarantine(&self.reader.view(), courier_id, now), Ok(None))
+        };
+        if self.leads() && !waits() {
             self.ask(TrackingCommand::Quarantine(SetQuarantine { courier_id, quarantined, score }));
         }
         Some(now.plus_ms(QUARANTINE_EVERY_MS))

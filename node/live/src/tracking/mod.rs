@@ -80,6 +80,15 @@ struct TrackedCourier {
     /// True if the courier's record said `quarantined` when it was last read.
     is_quarantined: bool,
     legs: Vec<Leg>,
+    /// Start of the shift, if this node has seen it.
+    shift_began: Option<Timestamp>,
+}
+
+impl TrackedCourier {
+    /// A courier with a delivery may have worked through the end of the last shift.
+    fn is_before_shift(&self, at: Timestamp) -> bool {
+        self.legs.is_empty() && self.shift_began.is_some_and(|began| at < began)
+    }
 }
 
 /// Shift state of a courier, as far as this node knows.
@@ -108,6 +117,8 @@ enum Chore {
     Everybody,
     /// Delete the position of a courier who does not work.
     OffShift(CourierId),
+    /// Keep no position from before this time of the city.
+    ShiftBegan(CourierId, Timestamp),
     Arrival(RecordArrival),
 }
 
@@ -158,6 +169,9 @@ impl Tracking {
             }
             Duty::Unknown | Duty::Working | Duty::OffWithPosition => {}
         }
+        if courier.is_before_shift(ping.at) {
+            return self.add_chore(Chore::Courier(ping.courier));
+        }
         let was_suspected = courier.suspicion.is_suspected();
         courier.suspicion.observe(&fix, courier.device, self.shared.speed_factor);
         if courier.suspicion.is_suspected() != was_suspected {
@@ -196,6 +210,16 @@ impl Tracking {
         if let Some(courier_id) = event.courier_id() {
             self.add_chore(Chore::Courier(courier_id));
         }
+    }
+
+    /// Settings that this node tracks by.
+    pub fn settings(&self) -> &cluster_config::Tracking {
+        &self.shared.settings
+    }
+
+    /// Takes the start of a shift. Older positions are deleted.
+    pub fn shift_began(&self, id: CourierId, at: Timestamp) {
+        self.add_chore(Chore::ShiftBegan(id, at));
     }
 
     /// Reads all couriers again, because events were skipped.

@@ -4,7 +4,7 @@ use super::OutgoingMessage;
 use super::labels::Label;
 use super::people::People;
 use super::placeholders::{Language, written};
-use crate::links::OrderLink;
+use crate::links::{OrderLink, decision_url};
 use api::apps::LEGAL;
 use api::texts::one_line;
 use domain::city::Seller;
@@ -78,6 +78,9 @@ impl People<'_> {
         if let Some(id) = notice.about.order_id.filter(|_| notice.kind.has_guest_link()) {
             message.text =
                 format!("{} {}", message.text, OrderLink::Tracking.url(self.facts, self.vault, id));
+        }
+        if let Some(id) = notice.about.decision_id.filter(|_| message.web_push.is_none()) {
+            message.text = format!("{} {}", message.text, decision_url(self.facts, self.vault, id));
         }
         let confirmed = notice.about.order_id.filter(|_| notice.kind == NoticeKind::OrderConfirmed);
         let Some(order) = confirmed.map(|id| self.view.order(id)).transpose()?.flatten() else {

@@ -1,12 +1,14 @@
 //! Determines who receives a message, with their phone number, mail address or device, and their
 //! language.
 
+mod decisions;
 mod fallback;
 
 use super::placeholders::{Language, Placeholders, day_and_time, filled, time_of_day};
 use super::{OutgoingMessage, Providers, PushDetails, PushReceipt, test_text};
 use api::texts::one_line;
 use domain::account::{Account, OperatorRole, StaffRole, recently_removed};
+use domain::decision::Matter;
 use domain::ids::{AccountId, DeliveryId, DeviceId, NoticeId, RestaurantId};
 use domain::limits::{CONTACTS_BEFORE_ABSENT, NOTICE_PEOPLE, TEAM_MEMBERS};
 use domain::notice::{
@@ -94,14 +96,15 @@ impl People<'_> {
             add(Recipient::Restaurant(restaurant_id), channel, self.now);
             return Ok(all);
         }
-        for person in self.people(kind, whom)? {
+        for person in self.people(planned)? {
             // An owner can add anybody by their id, and then cause messages with orders.
             let is_unasked = matches!(whom,
                 RecipientGroup::Kitchen(id) | RecipientGroup::Deciders(id)
                 if person.account.unasked.contains(&id));
             let reaches_contact =
                 (kind.is_warning() || !is_unasked) && self.may_write_to(&person.account, &about)?;
-            for (to, channel, at) in self.ways_to(&person, kind, by_order, offered)? {
+            let ways = self.sure_ways(person, planned, by_order, offered)?;
+            for (to, channel, at) in ways {
                 if reaches_contact || channel == Channel::Push {
                     add(to, channel, at);
                 }
@@ -117,7 +120,11 @@ impl People<'_> {
         account: &Account,
         about: &NoticeDetails,
     ) -> Result<bool, storage::Error> {
-        if about.order_id.is_some() {
+        // A stranger can cause reports and rejections at will, but no other decisions.
+        let decision = self.decision(about)?;
+        let is_decided = decision
+            .is_some_and(|it| !matches!(it.matter, Matter::Report { .. } | Matter::Application));
+        if about.order_id.is_some() || is_decided {
             return Ok(true);
         }
         let is_known = account.verified_at.is_some() || account.operator.is_some();
@@ -366,8 +373,7 @@ impl People<'_> {
 
     fn people(
         &self,
-        kind: NoticeKind,
-        whom: RecipientGroup,
+        &PlannedNotice { kind, whom, about }: &PlannedNotice,
     ) -> Result<Vec<Addressee>, storage::Error> {
         let ids = match whom {
             RecipientGroup::Customer(id) | RecipientGroup::Person(id) => vec![id],
@@ -414,7 +420,9 @@ impl People<'_> {
             return Ok(people);
         }
         people.retain(|it| {
-            !it.account.is_banned_at(self.now) || matches!(whom, RecipientGroup::Customer(_))
+            !it.account.is_banned_at(self.now)
+                || matches!(whom, RecipientGroup::Customer(_))
+                || about.decision_id.is_some()
         });
         Ok(people)
     }

@@ -533,4 +533,32 @@ texts! {
         pt "Tem um vale de {amount}. Vai encontrá-lo ao pagar a próxima encomenda."
         fr "Vous avez un bon de {amount}. Vous le trouverez au prochain paiement."
     }
+    DecisionMade {
+        en "A decision concerns you. You can read why and ask for a review."
+        de "Eine Entscheidung betrifft Sie. Lesen Sie den Grund; eine Prüfung ist möglich."
+        es "Una decisión le afecta. Puede leer el motivo y pedir una revisión."
+        pt "Há uma decisão sobre si. Pode ler o motivo e pedir uma revisão."
+        fr "Une décision vous concerne. Lisez son motif ; un réexamen est possible."
+    }
+    DecisionAnswered {
+        en "We have reviewed your case. Please read the outcome."
+        de "Wir haben Ihren Fall geprüft. Bitte lesen Sie das Ergebnis."
+        es "Hemos revisado su caso. Lea el resultado."
+        pt "Analisámos o seu caso. Leia o resultado."
+        fr "Nous avons examiné votre dossier. Lisez le résultat."
+    }
+    KitchenCommission {
+        en "The commission of {restaurant} changes. Start: {time}."
+        de "Die Provision für {restaurant} ändert sich. Beginn: {time}."
+        es "La comisión de {restaurant} cambia. Inicio: {time}."
+        pt "A comissão de {restaurant} muda. Início: {time}."
+        fr "La commission de {restaurant} change. Début : {time}."
+    }
+    OperatorsDecision {
+        en "A decision about a person waits for you in the desk."
+        de "Eine Entscheidung über eine Person wartet auf Sie."
+        es "Una decisión sobre una persona espera su respuesta."
+        pt "Uma decisão sobre uma pessoa aguarda a sua resposta."
+        fr "Une décision sur une personne attend votre réponse."
+    }
 }

@@ -3,6 +3,7 @@
 use super::NewAccount;
 use super::security::recover;
 use crate::http::AppState;
+use crate::http::decisions::of_ban;
 use crate::http::middleware::limits::{Limits, Origin};
 use crate::http::request::auth::second_factor::FactorAnswer;
 use crate::http::request::error::{ApiError, ApiResult};
@@ -23,9 +24,11 @@ use domain::account::{
 };
 use domain::city::{RecoverContact, RestoreCommand};
 use domain::ids::{AccountId, CityNumber, SessionId};
+use domain::moderation::BanSubject;
 use domain::sealed::{Digest, Sealed};
 use domain::time::Timestamp;
 use domain::{Actor, Command, Level, Rejection, Rule};
+use node_outbound::links::decision_url;
 use node_people::contacts::{Contact, Contacts};
 use node_people::factors::recovery;
 use node_people::tokens::ACCESS_TOKEN_S;
@@ -340,7 +343,7 @@ impl LoginContext {
             device: self.device(account.id),
             from: self.network_at(account.login)?,
         });
-        let done = self.propose_login(session_id, command).await?;
+        let done = self.propose_login(account.login, session_id, command).await?;
         // The client uses the token at once, so this node waits until it knows the session.
         self.reads.after_write(done.index).await?;
         Ok((self.tokens_of(account.id, session_id, account.epoch, &secret), done))
@@ -365,7 +368,7 @@ impl LoginContext {
         let from = self.network_at(login)?;
         let wish = UseCode { login, code, wish, session_id, refresh, device, from };
         let command = Command::Attempt(Box::new(AttemptCommand::UseCode(wish)));
-        let done = self.propose_login(session_id, command).await?;
+        let done = self.propose_login(login, session_id, command).await?;
         let view = self.reads.after_write(done.index).await?.view;
         // A wrong code is written to the log, but creates no session.
         let session = view.session(session_id)?.ok_or_else(|| ApiError::new(Code::CodeWrong))?;
@@ -373,8 +376,25 @@ impl LoginContext {
         Ok((session.account_id, tokens, done))
     }
 
-    async fn propose_login(&self, id: SessionId, command: Command) -> ApiResult<WriteResult> {
-        self.factor.propose((&self.parts, &self.log), id, Actor::Anyone, command).await
+    async fn propose_login(
+        &self,
+        login: Digest,
+        id: SessionId,
+        command: Command,
+    ) -> ApiResult<WriteResult> {
+        let error =
+            match self.factor.propose((&self.parts, &self.log), id, Actor::Anyone, command).await {
+                Err(error) if error.is(Code::Banned) => error,
+                other => return other,
+            };
+        // Only the right password or code leads here, so the person may read why.
+        let view = self.reads.newest().await?.view;
+        let ban = view.account_by_login(login)?.map(|it| of_ban(&view, BanSubject::Account(it.id)));
+        Err(match ban.transpose()?.flatten() {
+            Some(it) => error
+                .with("decision_url", decision_url(&self.parts.facts, &self.vault, it.id).into()),
+            None => error,
+        })
     }
 
     /// Signs the tokens of a session.

@@ -271,6 +271,7 @@ impl ExportContext {
             ratings: ratings_of(vault, view, &orders)?,
             orders: orders.iter().map(shown).collect::<ApiResult<_>>()?,
             claims: self.claims_of(view, id)?,
+            decisions: crate::http::decisions::exported(facts, vault, view, &account)?,
             sessions: sessions::all_shown(vault, view, &account, None)?,
             reviews: reviews_of(facts, view, id)?,
             tax_details: account

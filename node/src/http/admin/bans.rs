@@ -2,6 +2,7 @@
 
 use crate::http::cities::revocations::CityLinks;
 use crate::http::cities::revocations::bans::{self, BanChange};
+use crate::http::decisions;
 use crate::http::request::auth::{Operator, Writes};
 use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
@@ -40,17 +41,19 @@ const NOBODY: AccountId = AccountId([0; 16]);
     responses((status = 200, body = Confirmation, description = "Banned")))]
 pub(super) async fn ban(
     operator: Operator<Writes>,
-    log: Log,
-    links: CityLinks,
+    mut log: Log,
+    mut links: CityLinks,
     reads: Reads,
     Json(body): Json<shape::BanRequest>,
 ) -> ApiResult<impl IntoResponse> {
     let subject = local_subject(&reads, body.subject()).await?;
-    let shape::BanRequest { reason, expires_at, cancel_open, .. } = body;
+    let shape::BanRequest { reason, expires_at, cancel_open, explanation, .. } = body;
+    log.explain(explanation.clone());
+    links.log.explain(explanation.clone());
     let until = expires_at.map(|time| time.0);
-    let wish = ImposeBan { subject, reason, until, cancel_open };
-    change_ban(&operator, &log, body.everywhere.then_some(&links), subject, BanChange::Impose(wish))
-        .await
+    let wish =
+        BanChange::Impose { wish: ImposeBan { subject, reason, until, cancel_open }, explanation };
+    change_ban(&operator, &log, body.everywhere.then_some(&links), subject, wish).await
 }
 
 /// Lift a ban before it ends
@@ -101,7 +104,15 @@ pub(super) async fn appeal(
     };
     let wish = NoteAppeal { subject, words };
     let command = Command::Moderation(Box::new(ModerationCommand::Appeal(wish)));
-    let done = log.propose(operator.caller.actor(), command).await?;
+    let mut done = log.propose(operator.caller.actor(), command).await?;
+    if let Some(decision) = decisions::of_ban(&view, subject)?.filter(|it| it.is_reviewable()) {
+        done = log
+            .propose(
+                operator.caller.actor(),
+                decisions::review_of(&vault, &view, &decision, &note)?,
+            )
+            .await?;
+    }
     Ok((done, axum::Json(Confirmation { index: done.index })))
 }
 

@@ -217,6 +217,8 @@ impl OverviewSource<'_> {
             let need = self.about(NeedKind::Claim, claim.made_at, &order);
             needs.push(AttentionItem { claim_id: Some(claim.id), ..need });
         }
+        counts.decisions =
+            self.view.decisions(storage::DecisionList::Queue, None, PAGE)?.decisions.len();
         counts.reported_reviews = self.view.reported_reviews(None, PAGE)?.ratings.len();
         let notices = self.view.notices(&[NoticeState::Failed], None, PAGE)?.notices;
         counts.failed_notices = notices.len();

@@ -1,5 +1,6 @@
 //! Lists the routes for running the business: approvals, roles, bans, quality, audit and terms.
 
+use super::terms::public;
 use super::{
     audit, bans, contacts, disruptions, fraud, lookup, overview, quality, rescue, roles, table,
     terms,
@@ -14,6 +15,7 @@ pub(crate) fn all() -> SubjectRoutes {
     SubjectRoutes {
         v1: OpenApiRouter::new()
             .routes(routes!(quality::of_restaurant))
+            .routes(routes!(public::city_rules))
             .routes(routes!(disruptions::disruptions))
             .routes(routes!(quality::of_courier)),
         admin: OpenApiRouter::new()

@@ -4,6 +4,7 @@
 //! run calls `apply` and calculates the newest orders again, without writing to the log.
 
 mod convert;
+pub(super) mod public;
 
 use crate::http::request::auth::{Operator, Writes};
 use crate::http::request::body::Json;
@@ -24,11 +25,12 @@ use convert::{
     render_settings, render_taxes, render_weights, render_zones,
 };
 use domain::city::{CityTerms, ScheduledValue, SetTerms, TermsSection, ZoneFound};
+use domain::decision::{ANNOUNCED_AT_ONCE, DecisionCommand};
 use domain::money::Money;
 use domain::order::{Order, OrderTiming};
 use domain::pricing::{Terms, reprice};
 use domain::time::Timestamp;
-use domain::{Actor, Command, Proposal, Stamp, Verdict, Write};
+use domain::{Actor, Command, Proposal, Rule, Stamp, Verdict, Write};
 use geo_index::Area;
 use node_derived::lists::kitchens::Kitchens;
 use node_process::clock;
@@ -197,8 +199,22 @@ async fn put(
             tried.map_err(|error| ApiError::internal("trying new terms out", &error))??;
         return Ok((FdIndex(index), axum::Json(answer)).into_response());
     }
-    let done = log.propose(actor, Command::SetTerms(Box::new(wish))).await?;
-    let version = terms(&reads.after_write(done.index).await?.view)?.version;
+    let (before, is_rules) =
+        (terms(&reads.here())?, matches!(wish.section, TermsSection::Rules(_)));
+    let done = log.propose(actor.clone(), Command::SetTerms(Box::new(wish))).await?;
+    let view = reads.after_write(done.index).await?.view;
+    let after = terms(&view)?;
+    let plan = |terms: &CityTerms| {
+        let (now, next) = parts(&terms.rules, clock::now());
+        let next = next.map(|(from, it)| (from, it.commission_millionths));
+        (now.commission_millionths, next.filter(|it| it.1 != now.commission_millionths))
+    };
+    // A planned change is announced by a repeat too, which completes an interrupted request.
+    let is_news = plan(&before) != plan(&after) || (!done.changed && plan(&after).1.is_some());
+    if is_rules && is_news && view.has_rule(Rule::Decisions)? {
+        announce_commission(&log, &view, actor).await?;
+    }
+    let version = after.version;
     let tag = [(header::ETAG, params::etag(version))];
     let answer = axum::Json(shape::TermsPut { version, dry_run: None });
     Ok((tag, done, answer).into_response())
@@ -336,4 +352,19 @@ fn terms(view: &CityView) -> ApiResult<Arc<CityTerms>> {
 fn parts<T>(section: &ScheduledValue<T>, now: Timestamp) -> (&T, Option<(Timestamp, &T)>) {
     let planned = section.next.as_ref().filter(|(from, _)| *from > now);
     (section.at(now), planned.map(|(from, next)| (*from, next)))
+}
+
+/// Tells all restaurants of the city's new commission.
+async fn announce_commission(log: &Log, view: &CityView, actor: Actor) -> ApiResult<()> {
+    let mut after = None;
+    loop {
+        let ids = Vec::from_iter(
+            view.restaurants_behind(after, ANNOUNCED_AT_ONCE)?.iter().map(|it| it.id),
+        );
+        after = ids.last().copied();
+        if after.is_none() {
+            return Ok(());
+        }
+        log.propose(actor.clone(), DecisionCommand::AnnounceCommission(ids).into()).await?;
+    }
 }

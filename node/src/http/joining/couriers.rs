@@ -34,7 +34,7 @@ pub(crate) fn awaits_approval(view: &CityView, courier: &Courier) -> Result<bool
 pub(super) async fn reject_courier(
     State(vault): State<Vault>,
     operator: Operator<FullAccess>,
-    log: Log,
+    mut log: Log,
     reads: Reads,
     Path(id): Path<String>,
     Json(body): Json<shape::RejectApplicationRequest>,
@@ -45,6 +45,7 @@ pub(super) async fn reject_courier(
     let account_id = view.courier(courier_id)?.ok_or_else(unknown)?.account_id;
     view.account(account_id)?.filter(|it| it.is_anybody()).ok_or_else(unknown)?;
     let reason = vault.seal(account_id, checked_reason(&body)?)?;
+    log.explain(Some(body.reason));
     let command = JoinCommand::RejectCourier(RejectCourier { courier_id, reason });
     propose(&log, operator.caller.actor(), command).await
 }

@@ -103,12 +103,13 @@ pub(super) async fn applications(
 pub(super) async fn reject_restaurant(
     State(vault): State<Vault>,
     operator: Operator<FullAccess>,
-    log: Log,
+    mut log: Log,
     Path(id): Path<String>,
     Json(body): Json<shape::RejectApplicationRequest>,
 ) -> ApiResult<impl IntoResponse> {
     let restaurant_id = params::id(&id, Code::RestaurantUnknown)?;
     let reason = vault.seal_for_city(house(restaurant_id), checked_reason(&body)?)?;
+    log.explain(Some(body.reason));
     let command = JoinCommand::RejectRestaurant(RejectRestaurant { restaurant_id, reason });
     propose(&log, operator.caller.actor(), command).await
 }

@@ -39,7 +39,7 @@ pub(super) async fn make(
     State(city): State<CityNumber>,
     State(facts): State<Arc<CityFacts>>,
     operator: Operator<Writes>,
-    log: Log,
+    mut log: Log,
     reads: Reads,
     Path(id): Path<String>,
     KeyedJson { body, key, request }: KeyedJson<shape::RefundRequest>,
@@ -60,6 +60,7 @@ pub(super) async fn make(
         }
     };
     let (fault, reason) = (body.fault, body.reason);
+    log.explain(body.explanation);
     let wish = RefundOrder { refund_id, order_id, what, fault, reason, request };
     let command = Command::RefundOrder(Box::new(wish));
     let done = log.propose(operator.caller.actor(), command).await?;

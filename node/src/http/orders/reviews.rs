@@ -37,7 +37,8 @@ pub(super) async fn own_reviews(
     let (cursor, limit) = (cursor_of(&paging)?, paging.limit()?);
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     let mut found = view.ratings_of_restaurant(staff.restaurant_id, cursor, limit)?;
-    found.ratings.retain(|rating| rating.stars.restaurant > 0 && !rating.withdrawn);
+    let is_hidden = |it: &Rating| it.moderation.is_some_and(|it| it.text_hidden);
+    found.ratings.retain(|it| it.stars.restaurant > 0 && (!it.withdrawn || is_hidden(it)));
     let page = page_of(&found, |rating| for_staff(&vault, &view, rating))?;
     Ok((FdIndex(index), axum::Json(page)))
 }
@@ -110,7 +111,8 @@ pub(super) async fn review_queue(
 
 /// Hide, keep or show again a review's text or the restaurant's reply
 ///
-/// A hidden text stays hidden if its author changes it. The stars still count.
+/// A hidden text stays hidden if its author changes it. From feature level 4 on, its stars do not
+/// count, and its author is told.
 #[utoipa::path(post, path = "/reviews/{rating_id}/moderate", tag = "admin",
     params(("rating_id" = String, Path, description = "Rating id, rat_..")),
     request_body = shape::ModerateReviewRequest,
@@ -118,13 +120,18 @@ pub(super) async fn review_queue(
 pub(super) async fn moderate_review(
     State(vault): State<Vault>,
     operator: Operator<Writes>,
-    log: Log,
+    mut log: Log,
     reads: Reads,
     Path(rating_id): Path<String>,
     Json(body): Json<shape::ModerateReviewRequest>,
 ) -> ApiResult<impl IntoResponse> {
     let rating_id: RatingId = params::id(&rating_id, Code::RatingUnknown)?;
-    let shape::ModerateReviewRequest { text_hidden, reply_hidden, reason } = body;
+    let shape::ModerateReviewRequest { text_hidden, reply_hidden, reason, explanation } = body;
+    if explanation.is_some() && text_hidden == Some(true) && reply_hidden == Some(true) {
+        let rule = "is for one author: hide the text and the reply in two requests";
+        return Err(ApiError::field(Code::FieldInvalid, "/explanation", rule));
+    }
+    log.explain(explanation);
     let wish = ModerateReview { rating_id, text_hidden, reply_hidden, reason };
     let command = Command::Moderation(Box::new(ModerationCommand::ModerateReview(wish)));
     let done = log.propose(operator.caller.actor(), command).await?;

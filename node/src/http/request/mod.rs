@@ -18,7 +18,7 @@ pub(crate) mod next_level;
 pub(crate) mod params;
 pub(crate) mod places;
 pub(crate) mod reading;
-mod reasons;
+pub(crate) mod reasons;
 pub(crate) mod titles;
 pub(crate) mod upload_quota;
 pub(crate) mod writing;

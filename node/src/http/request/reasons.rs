@@ -3,9 +3,12 @@
 
 use super::error::ApiResult;
 use domain::correction::CorrectionCommand;
-use domain::ids::{AccountId, ClaimId, CourierId, OrderId};
+use domain::decision::{Content, DecisionCommand, DecisionSubject, Explained, Matter};
+use domain::fraud::TraceKey;
+use domain::ids::{AccountId, ClaimId, CourierId, DeliveryId, OrderId};
 use domain::limits::TEXT_LETTERS;
 use domain::moderation::{BanSubject, ImposeBan, LiftBan, ModerationCommand};
+use domain::order::Fault;
 use domain::{Command, Rejection, Rule};
 use node_people::vault::Vault;
 use storage::CityView;
@@ -74,4 +77,85 @@ pub(super) fn seal(
     };
     *reason = vault.seal_reason(person, reason)?;
     Ok(())
+}
+
+/// Encrypts words from or for a party, with the person's key if it is one.
+///
+/// # Errors
+/// `field_invalid` at `pointer` if they are blank or too long.
+pub(crate) fn seal_words(
+    vault: &Vault,
+    view: &CityView,
+    party: Option<DecisionSubject>,
+    pointer: &str,
+    text: &str,
+) -> ApiResult<String> {
+    if !(1..=TEXT_LETTERS).contains(&text.trim().chars().count()) {
+        let rule = format!("from 1 to {TEXT_LETTERS} letters");
+        return Err(Rejection::FieldInvalid { field: pointer.to_owned(), rule }.into());
+    }
+    Ok(vault.seal_reason(person_of(view, party)?, text.trim())?)
+}
+
+/// Finds the account of a party. `None` for a restaurant.
+pub(crate) fn person_of(
+    view: &CityView,
+    party: Option<DecisionSubject>,
+) -> ApiResult<Option<AccountId>> {
+    Ok(match party {
+        Some(DecisionSubject::Account(id)) => Some(id),
+        Some(DecisionSubject::Courier(id)) => view.courier(id)?.map(|it| it.account_id),
+        Some(DecisionSubject::Restaurant(_)) | None => None,
+    })
+}
+
+/// Adds an explanation to a command. Below feature level 4 there is no decision to explain.
+pub(super) fn explained(
+    vault: &Vault,
+    view: &CityView,
+    command: Command,
+    text: &str,
+) -> ApiResult<Command> {
+    let explanation = seal_words(vault, view, addressee(view, &command)?, "/explanation", text)?;
+    Ok(if view.has_rule(Rule::Decisions)? {
+        Command::Explained(Box::new(Explained { command, explanation }))
+    } else {
+        command
+    })
+}
+
+/// Finds the person who will read the explanation of a command, so that it is erased with them.
+#[expect(clippy::wildcard_enum_match_arm, reason = "few commands are explained")]
+fn addressee(view: &CityView, command: &Command) -> ApiResult<Option<DecisionSubject>> {
+    use DecisionSubject::{Account, Courier};
+    let author = |id| view.rating(id).map(|it| it.map(|it| Account(it.customer_id)));
+    Ok(match command {
+        Command::RefundOrder(it) if it.fault == Fault::Courier => view
+            .delivery(DeliveryId::of(it.order_id))?
+            .and_then(|it| it.status.holder())
+            .map(Courier),
+        Command::Moderation(it)
+            if let ModerationCommand::ModerateReview(it) = &**it
+                && it.text_hidden == Some(true) =>
+        {
+            author(it.rating_id)?
+        }
+        Command::Moderation(it)
+            if let ModerationCommand::Impose(it) = &**it
+                && let Some(key) = TraceKey::of_banned(it.subject) =>
+        {
+            view.trace(key)?.and_then(|it| {
+                it.links.iter().max_by_key(|it| it.at).map(|it| Account(it.account_id))
+            })
+        }
+        Command::Decision(it) if let DecisionCommand::Settle(it) = &**it => {
+            match view.decision(it.decision_id)?.map(|it| it.matter) {
+                Some(Matter::Report { content: Content::Review(id), .. }) => author(id)?,
+                _ => None,
+            }
+        }
+        _ => command
+            .subject()
+            .and_then(|id| id.parse().map(Account).or_else(|_| id.parse().map(Courier)).ok()),
+    })
 }

@@ -33,6 +33,7 @@ pub(crate) struct Log {
     vault: Vault,
     uncounted: UploadQuota,
     request_id: RequestId,
+    explanation: Option<String>,
 }
 
 /// Result of a successful write. Also sets the response headers about it.
@@ -71,11 +72,16 @@ where
         let Ok(request_id) = RequestId::from_request_parts(parts, state).await;
         let (city, reader) = (CityHandle::from_ref(state), Reader::from_ref(state));
         let (vault, uncounted) = (Vault::from_ref(state), UploadQuota::from_ref(state));
-        Ok(Self { city, reader, vault, uncounted, request_id })
+        Ok(Self { city, reader, vault, uncounted, request_id, explanation: None })
     }
 }
 
 impl Log {
+    /// Gives the decisions that the next commands make a reason for their subject.
+    pub(crate) fn explain(&mut self, text: Option<String>) {
+        self.explanation = text.filter(|it| !it.trim().is_empty());
+    }
+
     /// Proposes a command and waits for the result.
     ///
     /// # Errors
@@ -133,6 +139,10 @@ impl Log {
             // A replica that is behind may not know the person or the feature level.
             self.city.read_barrier(VERDICT_WITHIN).await?;
             reasons::seal(&self.vault, &self.reader.view(), subject, reason)?;
+        }
+        if let (Some(text), false) = (&self.explanation, actor == Actor::System) {
+            self.city.read_barrier(VERDICT_WITHIN).await?;
+            command = reasons::explained(&self.vault, &self.reader.view(), command, text)?;
         }
         let by = match &actor {
             Actor::Account { account_id, .. } | Actor::Key { account_id, .. } => Some(*account_id),

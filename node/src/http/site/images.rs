@@ -17,6 +17,7 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use domain::Command;
 use domain::account::OperatorRole;
+use domain::ids::{CityNumber, DecisionId};
 use domain::image::{Image, ImageHash};
 use node_people::pictures::{self, PictureAudience, PictureError};
 use node_people::vault::Vault;
@@ -133,6 +134,7 @@ pub(super) async fn upload(
         (status = 404, body = Problem, description = "Not found, or private")))]
 pub(super) async fn show(
     State(vault): State<Vault>,
+    State(city): State<CityNumber>,
     reads: Reads,
     headers: HeaderMap,
     Path(name): Path<String>,
@@ -141,6 +143,13 @@ pub(super) async fn show(
     let (hash, width) = parse(&name).ok_or_else(unknown)?;
     let tag = format!("\"{hash}-{width}\"");
     let image = found(&reads, hash).await?.filter(|image| !image.private).ok_or_else(unknown)?;
+    if reads
+        .here()
+        .decision(DecisionId::of_picture(city, hash))?
+        .is_some_and(|it| it.is_reversible())
+    {
+        return Err(unknown());
+    }
     let mut response = StatusCode::NOT_MODIFIED.into_response();
     if !is_known(&headers, &tag) {
         let file = pictures::file(&vault, &image, width).ok_or_else(unknown)?;

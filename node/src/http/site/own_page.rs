@@ -100,7 +100,15 @@ async fn sitemap(State(parts): State<AppState>) -> impl IntoResponse {
 }
 
 async fn robots(State(facts): State<Arc<CityFacts>>) -> String {
-    let private = ["/app/t/", "/app/c/", "/app/order/", "/v1/tracking/", "/v1/carrying/"];
+    let private = [
+        "/app/t/",
+        "/app/c/",
+        "/app/order/",
+        "/v1/tracking/",
+        "/v1/carrying/",
+        "/app/d/",
+        "/v1/decisions/",
+    ];
     let sitemap = facts.link(&format!("{}/sitemap.xml", facts.public_url()));
     format!("User-agent: *\nDisallow: {}\n\nSitemap: {sitemap}\n", private.join("\nDisallow: "))
 }

@@ -28,7 +28,7 @@ impl Town {
     }
 
     /// Places an order, which is cooked and which a courier accepts. Returns its id.
-    async fn assigned(&self, courier: &TestCourier, body: Value) -> String {
+    pub(crate) async fn assigned(&self, courier: &TestCourier, body: Value) -> String {
         let (id, _) = self.places(body).await;
         self.assign(courier, &id).await;
         id
@@ -41,7 +41,7 @@ impl Town {
         self.reports(courier, id, "accepted").await;
     }
 
-    async fn reports(&self, courier: &TestCourier, id: &str, steps: &str) {
+    pub(crate) async fn reports(&self, courier: &TestCourier, id: &str, steps: &str) {
         for step in steps.split(' ') {
             if step == "delivered" {
                 let door = self.own_order(id).await["address"]["point"].take();

@@ -8,7 +8,6 @@ use crate::live::{Frame, Socket, Stream, feed_of};
 use crate::people::{DOOR, KITCHEN, PASSWORD, TestCourier, TestKitchen, TestPerson, order, point};
 use api::codes::Code;
 use domain::ids::{DeliveryId, OrderId};
-use domain::time::{HOUR_MS, Timestamp};
 use serde_json::{Value, json};
 use std::time::Duration;
 
@@ -277,24 +276,30 @@ async fn trail_is_stored_after_the_delivery_audited_when_read_and_erased_with_th
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn courier_who_jumps_gets_no_offer_until_a_minute_of_positions_was_plausible() {
+async fn confirmed_quarantine_stops_offers_until_a_minute_of_positions_was_plausible() {
     let tables = "[tracking]\nquarantine = true".to_owned();
     let city = TestCity::start_as(&CitySetup { tables, ..CitySetup::default() }).await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
     let (ana, courier) = (city.somebody().await, city.courier(&founder).await);
-    // The positions have times of some hours ago, so that the test need not wait for a minute.
-    let mut at = Timestamp(TestClock::default().now_ms() - 11 * HOUR_MS);
-    let mut is_quarantined_after = async |later_ms: i64, place: (f64, f64)| {
-        at = at.plus_ms(later_ms);
-        send(&city, &courier, json!({"point": point(place), "occurred_at": at.to_string()})).await;
+
+    let is_quarantined_after = async |later_ms: i64, place: (f64, f64)| {
+        let clock = TestClock::default();
+        clock.forward_to(clock.now_ms() + later_ms);
+        send(&city, &courier, json!({"point": point(place)})).await;
         city.by(2, &courier.person).get("/v1/delivery/me").await.ok(200)["quarantined"] == true
     };
     let mut places = (0..40).map(|step| (43.45 + f64::from(step) * 0.005, KITCHEN.1)).cycle();
-    until("the courier is in quarantine", async || {
-        is_quarantined_after(1_000, places.next()?).await.then_some(())
+    let desk = city.by(1, &founder);
+    let proposal = until("the quarantine is proposed", async || {
+        assert!(!is_quarantined_after(1_000, places.next()?).await);
+        let queue = desk.get("/v1/admin/decisions").await.ok(200);
+        queue["data"][0]["decision"]["decision_id"].as_str().map(str::to_owned)
     })
     .await;
+    desk.post(&format!("/v1/admin/decisions/{proposal}/settle"), json!({"state": "made"}))
+        .await
+        .ok(200);
 
     let order_id = ready(&city, &kitchen, &ana, order(&kitchen, 1)).await;
     let offer = format!("/v1/admin/delivery/{}/offer", delivery_of(&order_id));

@@ -38,7 +38,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     scene.line("terms selling restaurant allowance 100", YES);
 }
 
-fn key(name: &str) -> RequestKey {
+pub(super) fn key(name: &str) -> RequestKey {
     RequestKey { id: digest(name), content: digest(name) }
 }
 

@@ -33,6 +33,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     super::corrections::tell(scene);
     super::shops::tell(scene);
     super::local_payments::tell(scene);
+    super::decisions::tell(scene);
     super::fallbacks::tell(scene);
     first_codes(scene);
     super::uploaded_map::tell(scene);

@@ -29,6 +29,11 @@ impl<'a> Scene<'a> {
     /// otherwise. `#` begins a section.
     pub(super) fn play(&mut self, lines: &str) {
         for line in lines.lines().filter(|line| !line.starts_with('#')) {
+            if line == "confirm" {
+                self.at = self.script.city.at;
+                super::decisions::confirm(self);
+                continue;
+            }
             let (line, expected) = line.split_once(" => ").unwrap_or((line, YES));
             self.script.line(line);
             self.check(line, expected);

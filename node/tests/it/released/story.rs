@@ -27,6 +27,8 @@ pub(super) struct CommandHistory {
     pub(super) middle: usize,
     /// Time of the last command.
     pub(super) end: Timestamp,
+    /// The state before the first entry.
+    pub(super) founded: MemoryCity,
 }
 
 impl CommandHistory {
@@ -62,7 +64,7 @@ impl CommandHistory {
         let mut script = Script::new();
         script.entries.clear();
         script.outcomes.clear();
-        script.city = founded;
+        script.city = founded.clone();
 
         let mut scene = Scene::new(&mut script);
         // The operator who sends the commands of the script.
@@ -87,6 +89,6 @@ impl CommandHistory {
         level_two::tracked_order(&mut scene);
         level_two::uploaded_bytes(&mut scene);
         let verdicts = script.outcomes.into_iter().map(|outcome| outcome.verdict).collect();
-        Self { entries: script.entries, verdicts, middle, end: script.city.at }
+        Self { entries: script.entries, verdicts, middle, end: script.city.at, founded }
     }
 }

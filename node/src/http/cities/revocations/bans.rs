@@ -18,7 +18,13 @@ pub(super) const BAN: &str = "ban";
 /// Start or end of a ban.
 #[derive(Serialize, Deserialize)]
 pub(crate) enum BanChange {
-    Impose(ImposeBan),
+    /// A home of an earlier release ignores the explanation.
+    Impose {
+        #[serde(flatten)]
+        wish: ImposeBan,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        explanation: Option<String>,
+    },
     Lift(LiftBan),
 }
 
@@ -26,7 +32,7 @@ impl BanChange {
     /// Builds the command, with another subject.
     pub(crate) fn command(self, subject: BanSubject) -> Command {
         Command::Moderation(Box::new(match self {
-            Self::Impose(wish) => ModerationCommand::Impose(ImposeBan { subject, ..wish }),
+            Self::Impose { wish, .. } => ModerationCommand::Impose(ImposeBan { subject, ..wish }),
             Self::Lift(wish) => ModerationCommand::Lift(LiftBan { subject, ..wish }),
         }))
     }
@@ -86,10 +92,13 @@ pub(crate) async fn everywhere(
 
 /// Answers whether the ban has changed.
 pub(super) async fn at_home(
-    links: CityLinks,
+    mut links: CityLinks,
     FromCity { city, body }: FromCity<HomeRequest<BanChange>>,
 ) -> ApiResult<Json<bool>> {
     let (account, actor) = links.received(city, &body).await?;
+    if let BanChange::Impose { explanation, .. } = &body.wish {
+        links.log.explain(explanation.clone());
+    }
     let command = body.wish.command(BanSubject::Account(account.id));
     Ok(Json(links.log.propose(actor, command).await?.changed))
 }

@@ -55,7 +55,7 @@ pub(super) struct VisitorQuestion {
 pub(crate) struct CityLinks {
     #[from_request(via(State))]
     pub(super) parts: AppState,
-    pub(super) log: Log,
+    pub(crate) log: Log,
     pub(super) reads: Reads,
     headers: HeaderMap,
 }

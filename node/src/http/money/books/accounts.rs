@@ -153,7 +153,11 @@ pub(super) async fn put_commission(
     Json(body): Json<CommissionRequest>,
 ) -> ApiResult<Response> {
     let restaurant_id = params::id(&id, Code::RestaurantUnknown)?;
-    let wish = SetCommission { restaurant_id, millionths: body.commission_millionths };
+    let wish = SetCommission {
+        restaurant_id,
+        millionths: body.commission_millionths,
+        from: body.effective_from.map(|it| it.0),
+    };
     let (done, view) =
         context.write(operator.caller.actor(), BooksCommand::SetCommission(wish)).await?;
     let account = shown(&context, &view, Holder::Restaurant(view.present_payee(restaurant_id)?))?;
@@ -365,11 +369,14 @@ pub(super) fn shown(
     let (now, terms) = (context.clock.now(), view.payee(owner)?);
     let terms = terms.as_deref();
     let (mut named, mut own_commission, mut all) = (owner, None, Vec::new());
+    let mut planned = None;
     let commission_millionths = match Payee::of(owner) {
         Some(Payee::Restaurant(id)) => {
             let restaurant = companies::restaurant_of(view, id)?;
             let place = Holder::Restaurant(restaurant.id);
-            own_commission = view.payee(place)?.and_then(|it| it.commission_millionths);
+            let own = view.payee(place)?;
+            own_commission = own.as_ref().and_then(|it| it.commission_at(now));
+            planned = own.and_then(|it| it.next_commission).filter(|(from, _)| now < *from);
             if restaurant.payee_id() == id {
                 named = place;
             }
@@ -406,5 +413,9 @@ pub(super) fn shown(
         held_until: terms.and_then(|it| it.held_until).filter(|until| now < *until).map(Time),
         commission_millionths,
         has_own_commission: own_commission.is_some(),
+        next_commission: planned.map(|(from, commission_millionths)| CommissionRequest {
+            commission_millionths,
+            effective_from: Some(Time(from)),
+        }),
     })
 }

@@ -27,10 +27,11 @@ use storage::CityView;
             description = "The decision, with the balance that the payee has now")))]
 pub(super) async fn decide_uncollected(
     operator: Operator<FullAccess>,
-    context: BooksContext,
+    mut context: BooksContext,
     KeyedJson { body, key, request }: KeyedJson<UncollectedDecision>,
 ) -> ApiResult<Response> {
-    let UncollectedDecision { payee, order_id, amount, pay, reason } = body;
+    let UncollectedDecision { payee, order_id, amount, pay, reason, explanation } = body;
+    context.log.explain(explanation);
     let wrong = || ApiError::field(Code::FieldInvalid, "/payee", "must be res_.. or cou_..");
     let (payee, amount) =
         (payee.parse().ok().and_then(Payee::of).ok_or_else(wrong)?, Money(amount));

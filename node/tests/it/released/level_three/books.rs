@@ -67,7 +67,9 @@ fn sell(scene: &mut Scene<'_>) {
     scene.line("place o0-sum at r1-sum by ann-sum cash: 1 ramen", "CashOff");
     scene.line("terms selling restaurant class standard invoices", YES);
     let restaurant_id = scene.script.restaurant_id("r1-sum");
-    let own = |rate| SetCommission(payout::SetCommission { restaurant_id, millionths: Some(rate) });
+    let own = |rate| {
+        SetCommission(payout::SetCommission { from: None, restaurant_id, millionths: Some(rate) })
+    };
     for (rate, expected) in
         [(1_000_001, INVALID), (1_000_000, YES), (150_000, YES), (150_000, SAME)]
     {
