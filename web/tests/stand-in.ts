@@ -3,6 +3,7 @@
 import { cityPart, mapFiles } from "./stand-in/city.ts";
 import { courierPart } from "./stand-in/courier.ts";
 import { customerPart } from "./stand-in/customer.ts";
+import { decisionsPart } from "./stand-in/decisions.ts";
 import { deskPart } from "./stand-in/desk.ts";
 import { joiningPart } from "./stand-in/joining.ts";
 import { kitchenPart } from "./stand-in/kitchen.ts";
@@ -22,6 +23,7 @@ export const standIn = (more: Part[] = [], files: Files[] = [], port = 0) => {
     courierPart(),
     deskPart(),
     moneyPart(),
+    decisionsPart(),
     joiningPart(),
     cityPart(),
   ];

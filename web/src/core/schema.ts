@@ -95,6 +95,7 @@ export type Archive = {
   courier_rejection?: string | null;
   courier_work?: CourierWork | null;
   debt: Money;
+  decisions?: DecisionView[];
   devices: ArchivedDevice[];
   favourites?: Favourites;
   format: number;
@@ -273,6 +274,7 @@ export type BanRequest = {
   device?: string | null;
   everywhere?: boolean;
   expires_at?: Time | null;
+  explanation?: string | null;
   reason: string;
   restaurant_id?: string | null;
 };
@@ -482,6 +484,29 @@ export type CityPayment = {
   no_cash?: boolean;
   public_key?: string | null;
 };
+export type CityRules = {
+  answer_days: number;
+  callout_fee: Money;
+  courier_base: Money;
+  courier_loss_millionths: number;
+  courier_per_km: Money;
+  cuisine_millionths: number;
+  description_millionths: number;
+  detects_arrivals: boolean;
+  half_score_m: number;
+  is_planned: boolean;
+  limit_points: number;
+  name_millionths: number;
+  offer_ms: number;
+  pause_points: number;
+  proposes_quarantine: boolean;
+  rate_within_days: number;
+  rating_millionths: number;
+  score_days: number;
+  trail_days: number;
+  vehicles: DispatchTerms;
+  warning_points: number;
+};
 export type CityTime = {
   ahead: boolean;
   clock: Time;
@@ -642,6 +667,7 @@ export type ComingHours = {
 };
 export type CommissionRequest = {
   commission_millionths?: number | null;
+  effective_from?: Time | null;
 };
 export type Company = {
   address: string;
@@ -699,6 +725,18 @@ export type ContactRequest = {
   event_id: string;
   fence?: number | null;
 };
+export type ContentKind = "review" | "reply" | "dish" | "picture";
+export type ContentReportRequest = {
+  content: ContentKind;
+  id?: string | null;
+  reason: ReportReason;
+  restaurant_id: string;
+  text?: string | null;
+};
+export type ContentReported = {
+  decision_id: string;
+  url: string;
+};
 export type Conversation = {
   may_write_to: MessageParty[];
   messages: OrderMessage[];
@@ -710,6 +748,7 @@ export type Counts = {
   couriers_online: number;
   couriers_unapproved: number;
   couriers_unreachable?: number;
+  decisions?: number;
   failed_notices: number;
   fraud_cases: number;
   late_orders: number;
@@ -922,6 +961,45 @@ export type DebtCleared = "paid" | "forgiven";
 export type DecideRequest = {
   decision: FraudDecision;
   reason: string;
+};
+export type DecisionKind = "account_ban" | "restaurant_ban" | "courier_ban" | "device_ban" | "card_ban" | "measure" | "quarantine" | "pay" | "hidden" | "application" | "fraud" | "commission" | "report";
+export type DecisionReviewRequest = {
+  text: string;
+};
+export type DecisionState = "proposed" | "dismissed" | "made" | "in_review" | "upheld" | "reversed";
+export type DecisionTask = {
+  can_reverse: boolean;
+  decision: DecisionView;
+  order_id?: string | null;
+  picture?: string | null;
+  subject?: string | null;
+  subject_name?: string | null;
+};
+export type DecisionView = {
+  amount?: Money | null;
+  answer?: string | null;
+  answer_by?: Time | null;
+  applies: boolean;
+  at: Time;
+  automatic: boolean;
+  can_ask_review: boolean;
+  cause?: PayCause | null;
+  commission_millionths?: number | null;
+  content?: ContentKind | null;
+  content_text?: string | null;
+  decision_id: string;
+  effective_from?: Time | null;
+  explanation?: string | null;
+  kind: DecisionKind;
+  lowers_score: boolean;
+  measure?: QualityStep | null;
+  order_number?: string | null;
+  points?: number | null;
+  report_reason?: ReportReason | null;
+  request?: string | null;
+  restaurant_name?: string | null;
+  state: DecisionState;
+  until?: Time | null;
 };
 export type DelayRequest = {
   ready_at: Time;
@@ -1177,7 +1255,7 @@ export type Erased = {
   index: number;
   pending?: OtherCity[];
 };
-export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "second_factor_needed" | "second_factor_wrong" | "second_factor_missing" | "contact_unconfirmed" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "map_refused" | "time_in_doubt" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "credit_limit" | "link_ended" | "support_needed" | "payment_too_low" | "not_at_door" | "voucher_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "debt_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "service_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
+export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "second_factor_needed" | "second_factor_wrong" | "second_factor_missing" | "contact_unconfirmed" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "decision_unknown" | "decision_closed" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "map_refused" | "time_in_doubt" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "credit_limit" | "link_ended" | "support_needed" | "payment_too_low" | "not_at_door" | "voucher_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "debt_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "service_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
 export type EtaWindow = {
   from: Time;
   to: Time;
@@ -1318,6 +1396,10 @@ export type EventData = {
   "debt.cleared"?: {
     account_id: string;
     amount: number;
+  };
+  "decision.changed"?: {
+    decision_id: string;
+    state: DecisionState;
   };
   "delivery.arrival_detected"?: {
     accuracy_m: number | null;
@@ -1937,7 +2019,7 @@ export type EventPage = {
   next: string;
   oldest: string;
 };
-export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.account_restricted" | "payout.tax_details_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied" | "payout.uncollected_decided" | "account.login_changed" | "order.changed" | "order.ticket_changed" | "order.addition_answered" | "order.ready_undone" | "order.corrected" | "order.message_sent" | "order.receipt_reissued" | "city.disruption_changed" | "coupon.given" | "payout.adjusted" | "payment.difference_settled" | "account.guest_entered" | "order.own_delivery_overdue" | "payout.shop_paid";
+export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.account_restricted" | "payout.tax_details_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied" | "payout.uncollected_decided" | "account.login_changed" | "order.changed" | "order.ticket_changed" | "order.addition_answered" | "order.ready_undone" | "order.corrected" | "order.message_sent" | "order.receipt_reissued" | "city.disruption_changed" | "coupon.given" | "payout.adjusted" | "payment.difference_settled" | "account.guest_entered" | "order.own_delivery_overdue" | "payout.shop_paid" | "decision.changed";
 export type Evidence = {
   contacts: number;
   delivery_id?: string | null;
@@ -2444,6 +2526,7 @@ export type MethodFlow = "card" | "hold" | "at_once";
 export type Misfit = "too_large" | "too_far" | "no_room";
 export type Mode = "open" | "busy" | "paused";
 export type ModerateReviewRequest = {
+  explanation?: string | null;
   reason: string;
   reply_hidden?: boolean | null;
   text_hidden?: boolean | null;
@@ -2909,6 +2992,13 @@ export type OwedRefund = {
   refund_id: string;
   restaurant_id: string;
 };
+export type OwnChoice = {
+  at: Time;
+  dearer_by_s: number;
+  restaurant_name: string;
+  to_door_s: number;
+  verdict: ChoiceVerdict;
+};
 export type OwnContactRequest = {
   contact: string;
 };
@@ -2966,6 +3056,16 @@ export type Page_Courier = {
   has_more: boolean;
   next_cursor?: string | null;
 };
+export type Page_DecisionTask = {
+  data: DecisionTask[];
+  has_more: boolean;
+  next_cursor?: string | null;
+};
+export type Page_DecisionView = {
+  data: DecisionView[];
+  has_more: boolean;
+  next_cursor?: string | null;
+};
 export type Page_LedgerRow = {
   data: LedgerRow[];
   has_more: boolean;
@@ -2988,6 +3088,11 @@ export type Page_Order = {
 };
 export type Page_OwedRefund = {
   data: OwedRefund[];
+  has_more: boolean;
+  next_cursor?: string | null;
+};
+export type Page_OwnChoice = {
+  data: OwnChoice[];
   has_more: boolean;
   next_cursor?: string | null;
 };
@@ -3059,6 +3164,7 @@ export type PasswordRequest = {
   new: string;
   old: string;
 };
+export type PayCause = "late" | "lost" | "cancelled" | "refund" | "replaced" | "uncollected" | "deduction";
 export type PayeeFlag = "new_account" | "new_owner" | "unconfirmed_contact";
 export type Payer = "platform" | "restaurant";
 export type PayerDetails = {
@@ -3129,6 +3235,7 @@ export type PayoutAccount = {
   has_own_commission: boolean;
   held_until?: Time | null;
   is_restricted?: boolean;
+  next_commission?: CommissionRequest | null;
   owner: string;
   uncollected?: Money | null;
   way?: PayoutWay | null;
@@ -3553,6 +3660,7 @@ export type RefundPaidRequest = {
 };
 export type RefundRequest = {
   amount?: number | null;
+  explanation?: string | null;
   fault: Fault;
   fees?: boolean;
   lines?: LineCount[] | null;
@@ -4084,6 +4192,11 @@ export type SettleClaimRequest = {
   fault: Fault;
   reason: string;
 };
+export type SettleDecisionRequest = {
+  answer?: string | null;
+  explanation?: string | null;
+  state: DecisionState;
+};
 export type ShiftEndRequest = {
   until: Time;
 };
@@ -4429,6 +4542,7 @@ export type Uncollected = {
 export type UncollectedCause = "unpaid" | "not_charged" | "coupon" | "cash_with_courier" | "refunded" | "disputed";
 export type UncollectedDecision = {
   amount: number;
+  explanation?: string | null;
   order_id?: string | null;
   pay: boolean;
   payee: string;
@@ -5036,6 +5150,13 @@ export type Routes = {
     body: undefined;
     answer: Page_Courier;
   };
+  "DELETE /v1/admin/couriers/{id}/quarantine": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Done;
+  };
   "GET /v1/admin/day-start": {
     path: None;
     query: None;
@@ -5049,6 +5170,20 @@ export type Routes = {
     headers: { "If-Match": string };
     body: DayStart;
     answer: TermsPut;
+  };
+  "GET /v1/admin/decisions": {
+    path: None;
+    query: { all?: boolean; subject?: string; limit?: number; cursor?: string };
+    headers: None;
+    body: undefined;
+    answer: Page_DecisionTask;
+  };
+  "POST /v1/admin/decisions/{id}/settle": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: SettleDecisionRequest;
+    answer: DecisionTask;
   };
   "GET /v1/admin/delivery/{id}/couriers": {
     path: { id: string };
@@ -5883,6 +6018,13 @@ export type Routes = {
     body: undefined;
     answer: City;
   };
+  "GET /v1/city/rules": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: CityRules;
+  };
   "GET /v1/claims": {
     path: None;
     query: { limit?: number; cursor?: string };
@@ -5903,6 +6045,20 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: Cuisines;
+  };
+  "GET /v1/decisions/{id}/{secret}": {
+    path: { id: string; secret: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: DecisionView;
+  };
+  "POST /v1/decisions/{id}/{secret}/review": {
+    path: { id: string; secret: string };
+    query: None;
+    headers: None;
+    body: DecisionReviewRequest;
+    answer: DecisionView;
   };
   "GET /v1/delivery/assignments": {
     path: None;
@@ -5938,6 +6094,13 @@ export type Routes = {
     headers: None;
     body: BatchRequest;
     answer: BatchAnswer;
+  };
+  "GET /v1/delivery/{id}/choices": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Page_OwnChoice;
   };
   "GET /v1/delivery/{id}/earnings": {
     path: { id: string };
@@ -6330,6 +6493,20 @@ export type Routes = {
     headers: None;
     body: OwnContactRequest;
     answer: LoginCodeAnswer;
+  };
+  "GET /v1/me/decisions": {
+    path: None;
+    query: { limit?: number; cursor?: string };
+    headers: None;
+    body: undefined;
+    answer: Page_DecisionView;
+  };
+  "POST /v1/me/decisions/{id}/review": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: DecisionReviewRequest;
+    answer: DecisionView;
   };
   "GET /v1/me/devices": {
     path: None;
@@ -6820,6 +6997,13 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: Recommendations;
+  };
+  "POST /v1/reports": {
+    path: None;
+    query: None;
+    headers: None;
+    body: ContentReportRequest;
+    answer: ContentReported;
   };
   "POST /v1/restaurant": {
     path: None;

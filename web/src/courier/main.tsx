@@ -1,13 +1,16 @@
 /** Starts the courier app, selects the page, and runs everything that all pages need. */
 
 import { account, me, needLogin, owner } from "../core/login/session.ts";
+import { t as companyText } from "../core/texts/company/index.ts";
 import { t } from "../core/texts/courier/index.ts";
 import { t as payoutText } from "../core/texts/payouts/index.ts";
+import { t as rulesText } from "../core/texts/rules/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { t as trackerText } from "../core/texts/tracker/index.ts";
 import { now } from "../core/time/clock.ts";
 import { city } from "../screens/city.ts";
 import { CitySwitch } from "../screens/city-list.tsx";
+import { OwnDecisions } from "../screens/decisions/own.tsx";
 import { Lost } from "../screens/lost.tsx";
 import { startPush } from "../screens/push/device.ts";
 import { startApp } from "../screens/start.tsx";
@@ -17,6 +20,7 @@ import { AtWork, OfferPage } from "./at-work.tsx";
 import { Apply } from "./join/apply.tsx";
 import { Welcome } from "./join/welcome.tsx";
 import { startLook } from "./me/look.ts";
+import { DispatchRules } from "./me/rules.tsx";
 import { newsText } from "./news/messages.tsx";
 import type { Item } from "./news/news.ts";
 import { prepareSound, ringOnce } from "./offers/alarm.ts";
@@ -91,6 +95,18 @@ const Page = () => {
       return (
         <Screen title={t("me")}>
           <MePage />
+        </Screen>
+      );
+    case "decisions":
+      return (
+        <Screen title={companyText("decisions")} back={{ href: pages.to("me") }}>
+          <OwnDecisions />
+        </Screen>
+      );
+    case "rules":
+      return (
+        <Screen title={rulesText("dispatch")} back={{ href: pages.to("me") }}>
+          <DispatchRules withChoices />
         </Screen>
       );
     case "tracker":

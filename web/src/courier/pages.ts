@@ -10,4 +10,6 @@ export const pages = router("/courier/", {
   me: "me",
   tracker: "me/tracker",
   apply: "apply",
+  decisions: "decisions",
+  rules: "rules",
 });

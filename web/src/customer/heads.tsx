@@ -3,6 +3,7 @@
 import type { ComponentChildren } from "preact";
 import { contentOf } from "../core/api/store.ts";
 import type { Order } from "../core/schema.ts";
+import { t as companyText } from "../core/texts/company/index.ts";
 import { t } from "../core/texts/customer/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { FindHead } from "./find/find.tsx";
@@ -47,6 +48,11 @@ export const headOf = (place: typeof pages.now.value): Head => {
       return { title: t("orders") };
     case "me":
       return { title: t("me") };
+    case "decision":
+    case "decisions":
+      return { title: companyText("decisions") };
+    case "ranking":
+      return { title: companyText(name) };
     case "lost":
       return { title: shared("page_unknown") };
     case "menu": {

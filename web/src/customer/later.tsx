@@ -8,6 +8,7 @@ export { LoginSheet } from "../screens/login/sheet.tsx";
 export { startPush } from "../screens/push/device.ts";
 export { DisruptionNotes } from "./disruptions.tsx";
 export { FilterSheet } from "./find/filter-sheet.tsx";
+export { FooterLinks } from "./find/footer-links.tsx";
 export { Found } from "./find/found.tsx";
 export { Liked } from "./find/liked.tsx";
 export { NobodyOpen } from "./find/nobody-open.tsx";

@@ -3,6 +3,9 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { guest, needLogin } from "../core/login/session.ts";
+import { SupportContact } from "../screens/company.tsx";
+import { LinkedDecision, OwnDecisions } from "../screens/decisions/own.tsx";
+import { RankingRules } from "../screens/decisions/rules.tsx";
 import { Skeleton } from "../ui/skeleton.tsx";
 import { AddressesPage } from "./me/addresses.tsx";
 import { CardsPage } from "./me/cards.tsx";
@@ -55,6 +58,25 @@ const Selected = () => {
       return <TrackingPage order_id={id} secret={place.values.secret} />;
     case "carrying":
       return <CarryingPage order_id={id} secret={place.values.secret} />;
+    case "decision":
+      return (
+        <div class="column stack">
+          <LinkedDecision {...place.values} />
+          <SupportContact />
+        </div>
+      );
+    case "decisions":
+      return (
+        <div class="column">
+          <OwnDecisions />
+        </div>
+      );
+    case "ranking":
+      return (
+        <div class="column">
+          <RankingRules />
+        </div>
+      );
     case "paid":
       return <PaidPage />;
     case "orders":

@@ -24,6 +24,7 @@ export const pages = router("/kitchen/", {
   payouts: "payouts",
   papers: "papers",
   quality: "quality",
+  decisions: "decisions",
   people: "people",
   integrations: "integrations",
   tablet: "tablet",

@@ -4,7 +4,7 @@ import { answer } from "../core/api/nodes.ts";
 import type { Company } from "../core/schema.ts";
 import { t } from "../core/texts/company/index.ts";
 import { city } from "./city.ts";
-import { LegalLink } from "./company.tsx";
+import { LegalLink } from "./legal.tsx";
 import { Shown } from "./shown.tsx";
 
 const details = (

@@ -107,10 +107,13 @@ type Shown = Pick<Push, "id" | "kind" | "city" | "order_id"> & { address: string
 const RECEIPT_PAUSES_MS = [0, 1_000, 4_000];
 const RECEIPT_MS = 6_000;
 
+const DECISIONS = { decision_made: "decisions", decision_answered: "decisions" };
 /** Pages for kinds of messages, below the app's path. */
 const PAGES: Record<string, Record<string, string>> = {
-  customer: { test: "me" },
+  customer: { test: "me", ...DECISIONS },
   kitchen: {
+    ...DECISIONS,
+    kitchen_commission: "decisions",
     kitchen_claim: "claims",
     kitchen_warned: "quality",
     kitchen_limited: "quality",
@@ -122,8 +125,9 @@ const PAGES: Record<string, Record<string, string>> = {
     webhook_off: "integrations",
     webhook_ended: "integrations",
   },
-  courier: { courier_measured: "me", courier_account_set: "pay/payouts" },
+  courier: { ...DECISIONS, courier_measured: "me", courier_account_set: "pay/payouts" },
   desk: {
+    operators_decision: "queues/appeals",
     operators_review: "queues/fraud",
     operators_difference: "queues/unsettled",
     operators_account_set: "money/payouts",

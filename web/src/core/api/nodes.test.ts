@@ -104,6 +104,8 @@ test("file from the browser cache does not count as a connection to the server",
   assert.equal(connection.value, "off");
   await call("GET /v1/me");
   assert.equal(connection.value, "on");
+  await assert.rejects(call("DELETE /v1/admin/couriers/{id}/quarantine", { path: { id: "c" } }));
+  assert.equal(connection.value, "off", "a write without a network shows that again");
 });
 
 test("cancelled request returns no answer", async (t) => {

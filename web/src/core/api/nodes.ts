@@ -214,7 +214,11 @@ const atNode = async (
 ): Promise<Tried> => {
   // Without a network the request is not sent, so it cannot have been executed. The user learns
   // this at once.
-  if (sent.method !== "GET" && !isOnline()) return { happened: false, why: "no network" };
+  if (sent.method !== "GET" && !isOnline()) {
+    // An answer that came just after the network had gone has hidden the offline state.
+    missed();
+    return { happened: false, why: "no network" };
+  }
   const limit = AbortSignal.timeout(Math.max(left, 1));
   const signal = sent.signal ? AbortSignal.any([sent.signal, limit]) : limit;
   const asked = Date.now();

@@ -26,6 +26,7 @@ const SAME: Record<string, string> = {
   out_of_order: "order_moved_on",
   proposal_closed: "order_moved_on",
   claim_closed: "case_closed",
+  decision_closed: "case_closed",
   webhooks_too_many: "limit_reached",
   no_leader: "no_node",
   behind: "no_node",

@@ -72,3 +72,6 @@ const CALENDAR = {
 /** Formats a date without a time, such as `2026-03-02`, or the range from it to another one. */
 export const calendar = (from: string, style: keyof typeof CALENDAR = "long", to = from): string =>
   times(`calendar ${style}`, CALENDAR[style], "UTC").formatRange(new Date(from), new Date(to));
+
+/** First day on which a new commission has been known for 15 whole days. */
+export const afterNotice = (): string => plusDays(today(0), 16);

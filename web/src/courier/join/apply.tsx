@@ -10,6 +10,7 @@ import { account, learnMe, me, needLogin, readMe } from "../../core/login/sessio
 import type { Courier } from "../../core/schema.ts";
 import { a } from "../../core/texts/applying/index.ts";
 import { t } from "../../core/texts/courier/index.ts";
+import { t as decisionText } from "../../core/texts/decisions/index.ts";
 import { AccountSettings } from "../../screens/account.tsx";
 import { ConfirmContact, Rejection, useUnconfirmed } from "../../screens/applicant.tsx";
 import { SupportContact } from "../../screens/company.tsx";
@@ -17,6 +18,7 @@ import { Button } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { Stage } from "../delivery/stage.tsx";
+import { DispatchRules } from "../me/rules.tsx";
 import { pages } from "../pages.ts";
 import { VEHICLES, type Vehicle } from "../shift/shift.tsx";
 import { readCourier } from "../work/work.ts";
@@ -45,6 +47,7 @@ export const Apply = () => {
   return (
     <div class="stack apply">
       <p class="soft">{t("apply_detail")}</p>
+      <DispatchRules />
       <Form action={t("send_application")} onSend={apply} />
       {account.value ? <AccountSettings /> : <p class="soft">{a("code_next")}</p>}
     </div>
@@ -60,6 +63,7 @@ export const Applied = ({ courier }: { courier: Courier }) =>
       <div class="stack apply">
         <Rejection reason={courier.rejection} />
         <Form first={courier.vehicle} action={a("again")} onSend={reapply} />
+        <a href={pages.to("decisions")}>{decisionText("ask")}</a>
         <SupportContact />
       </div>
     </Stage>

@@ -3,11 +3,14 @@
 import { useSignal } from "@preact/signals";
 import { count, day, time } from "../../core/format.ts";
 import type { Measure, Notifications, Quality } from "../../core/schema.ts";
+import { t as companyText } from "../../core/texts/company/index.ts";
 import { t } from "../../core/texts/courier/index.ts";
+import { t as rulesText } from "../../core/texts/rules/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { t as trackerText } from "../../core/texts/tracker/index.ts";
 import { AccountSettings } from "../../screens/account.tsx";
-import { LegalLinks, SupportContact } from "../../screens/company.tsx";
+import { SupportContact } from "../../screens/company.tsx";
+import { LegalLinks } from "../../screens/legal.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { AnyOf, OneOf, Switch } from "../../ui/forms/choice.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -38,6 +41,16 @@ export const Me = (props: Me) => {
         {quality && <Score of={quality} />}
         <Riding {...props} />
         <Rows>
+          <Row
+            picture={<Icon name="note" />}
+            title={companyText("decisions")}
+            href={pages.to("decisions")}
+          />
+          <Row
+            picture={<Icon name="map" />}
+            title={rulesText("dispatch")}
+            href={pages.to("rules")}
+          />
           <Row
             picture={<Icon name="place" />}
             title={trackerText("title")}

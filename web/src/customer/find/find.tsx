@@ -6,10 +6,11 @@ import { hasCities, openCity } from "../../core/cities.ts";
 import { money, span, time } from "../../core/format.ts";
 import { account } from "../../core/login/session.ts";
 import type { Order, Point } from "../../core/schema.ts";
+
 import { t } from "../../core/texts/customer/index.ts";
 import { city } from "../../screens/city.ts";
 import { CitySwitch } from "../../screens/city-list.tsx";
-import { Brand, LegalLinks, SupportContact } from "../../screens/company.tsx";
+import { Brand, SupportContact } from "../../screens/company.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Picture } from "../../ui/pictures/picture.tsx";
@@ -104,7 +105,7 @@ export const Find = () => {
       )}
       <footer>
         <SupportContact />
-        <LegalLinks />
+        <OnceLoaded>{(later) => <later.FooterLinks />}</OnceLoaded>
       </footer>
     </div>
   );

@@ -6,9 +6,11 @@
 import { useSignal } from "@preact/signals";
 import { needLogin } from "../../core/login/session.ts";
 import { isLoggedIn } from "../../core/login/visits.ts";
+import { t as companyText } from "../../core/texts/company/index.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
 import { AccountSettings } from "../../screens/account.tsx";
-import { LegalLinks, SupportContact } from "../../screens/company.tsx";
+import { SupportContact } from "../../screens/company.tsx";
+import { LegalLinks } from "../../screens/legal.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
@@ -20,6 +22,13 @@ import "./me.css";
 export const MePage = () => (
   <div class="column stack">
     <AccountSettings hasDataPage>{isLoggedIn() ? <Links /> : <LoggedOut />}</AccountSettings>
+    <Rows>
+      <Row
+        picture={<Icon name="note" />}
+        title={companyText("decisions")}
+        href={pages.to("decisions")}
+      />
+    </Rows>
     <SupportContact />
     <LegalLinks />
   </div>

@@ -4,6 +4,7 @@ import { answer } from "../../core/api/nodes.ts";
 import { date, weekday } from "../../core/format.ts";
 import { spacedPhone } from "../../core/phone.ts";
 import type { Hours, Restaurant, Review, Reviews } from "../../core/schema.ts";
+import { t as companyText } from "../../core/texts/company/index.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { t as store } from "../../core/texts/storefront/index.ts";
 import { DAYS } from "../../core/time/week.ts";
@@ -11,6 +12,8 @@ import { Paged } from "../../screens/paged.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
+import { pages } from "../pages.ts";
+import { ReportButton } from "./report.tsx";
 
 /** Some Monday. The names of the weekdays are formatted from the days after it. */
 const MONDAY = Date.UTC(2024, 0, 1, 12);
@@ -61,6 +64,7 @@ export const AboutSheet = ({ of, onClose }: { of: Restaurant; onClose: () => voi
         {of.vat_id && <p>{store("vat_id", { id: of.vat_id })}</p>}
       </section>
     )}
+    {of.picture && <ReportButton restaurant_id={of.restaurant_id} kinds={["picture"]} />}
     <ReviewList id={of.restaurant_id} />
   </Sheet>
 );
@@ -68,6 +72,9 @@ export const AboutSheet = ({ of, onClose }: { of: Restaurant; onClose: () => voi
 const ReviewList = ({ id }: { id: string }) => (
   <section class="stack">
     <h3>{t("reviews")}</h3>
+    <a class="small" href={pages.to("ranking")}>
+      {companyText("ranking")}
+    </a>
     <Paged<Review, Reviews>
       name={`reviews/${id}`}
       read={(cursor) =>
@@ -78,7 +85,7 @@ const ReviewList = ({ id }: { id: string }) => (
         <ul class="stack">
           {data.length === 0 && <li class="soft">{t("no_reviews")}</li>}
           {data.map((review) => (
-            <Said key={review.rating_id} review={review} />
+            <Said key={review.rating_id} review={review} at={id} />
           ))}
         </ul>
       )}
@@ -86,13 +93,19 @@ const ReviewList = ({ id }: { id: string }) => (
   </section>
 );
 
-const Said = ({ review: { stars, rated_at: at, text, reply } }: { review: Review }) => (
+const Said = ({
+  review: { rating_id, stars, rated_at, text, reply },
+  at,
+}: {
+  review: Review;
+  at: string;
+}) => (
   <li class="review">
     <p class="side">
       <span class="rating number">
         <Icon name="star" filled /> <b>{stars}</b>
       </span>
-      <span class="soft small">{date(at)}</span>
+      <span class="soft small">{date(rated_at)}</span>
     </p>
     {text && (
       <p>
@@ -104,5 +117,10 @@ const Said = ({ review: { stars, rated_at: at, text, reply } }: { review: Review
         <b>{t("answer")}</b> <bdi>{reply}</bdi>
       </p>
     )}
+    <ReportButton
+      restaurant_id={at}
+      id={rating_id}
+      kinds={reply ? ["review", "reply"] : ["review"]}
+    />
   </li>
 );

@@ -26,6 +26,7 @@ import { photoOf } from "../pictures.ts";
 import { restaurantOf } from "../restaurant.ts";
 import { wantedAt, wish } from "../wish.ts";
 import { contentsOfLine, dietsOf } from "./fit.ts";
+import { ReportButton } from "./report.tsx";
 
 const NOTE_LETTERS = 200;
 
@@ -175,6 +176,11 @@ export const DishSheet = ({ menu, dish, name, onClose, line, place, onAdd }: Sho
           ))}
         {!refusal && <Wishes note={note} instead={instead} />}
         <LikeDish restaurant_id={menu.restaurant_id} dish_id={dish.dish_id} />
+        <ReportButton
+          restaurant_id={menu.restaurant_id}
+          id={dish.dish_id}
+          kinds={dish.image ? ["dish", "picture"] : ["dish"]}
+        />
       </div>
     </Sheet>
   );

@@ -11,7 +11,7 @@ import type { GuestOrder } from "../../core/schema.ts";
 import { t as orderText } from "../../core/texts/customer-order/index.ts";
 import { t as paying } from "../../core/texts/paying/index.ts";
 import { t as shop } from "../../core/texts/shops/index.ts";
-import { LegalLinks } from "../../screens/company.tsx";
+import { LegalLinks } from "../../screens/legal.tsx";
 import { OwnSteps } from "../../screens/shops/own-steps.tsx";
 import { RefusalNote, stateText, useSending } from "../../screens/shops/parts.tsx";
 import { Empty } from "../../ui/empty.tsx";

@@ -10,7 +10,9 @@ import { isRefused } from "../../core/api/call-error.ts";
 import { count, date, money, time } from "../../core/format.ts";
 import type { DryRun, TermsPut } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
+import { t as decideText } from "../../core/texts/desk-decisions/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
+import { afterNotice } from "../../core/time/periods.ts";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { useText } from "../../ui/forms/field.tsx";
@@ -28,7 +30,7 @@ import { may } from "../rights.ts";
 import { Others } from "./others.tsx";
 import "./terms.css";
 
-type Planned = { effective_from?: string | null };
+type Planned = { effective_from?: string | null; commission_millionths?: number | null };
 type Section<T> = { version: number; now: T; next?: T };
 type Put<T> = (asked: {
   body: T;
@@ -76,6 +78,9 @@ export const Terms = <T extends Planned>({ read, put, about, children }: Terms<T
   }
   const isFixed = !may("operator");
   const from = section.value.next?.effective_from;
+  const raises =
+    (draft.value.value.value.commission_millionths ?? 0) >
+    (section.value.now.commission_millionths ?? 0);
   return (
     <div class="terms" key={draft.value.resets.value}>
       {about && <p class="soft">{about}</p>}
@@ -83,7 +88,9 @@ export const Terms = <T extends Planned>({ read, put, about, children }: Terms<T
       {isFixed && <p class="note">{t("only_operators")}</p>}
       <Others of={draft.value.others.value} />
       {children(draft.value, isFixed)}
-      {!isFixed && <Foot draft={draft.value} put={put} onOld={load} planned={from} />}
+      {!isFixed && (
+        <Foot draft={draft.value} put={put} onOld={load} planned={from} raises={raises} />
+      )}
     </div>
   );
 };
@@ -93,6 +100,8 @@ type Foot<T> = {
   put: Put<T>;
   onOld: () => Promise<void>;
   planned?: string | null;
+  /** True if the commission rises, which needs notice. */
+  raises: boolean;
 };
 
 /**
@@ -164,7 +173,7 @@ const Effect = ({ of }: { of: DryRun }) =>
   );
 
 const PutDeed = <T,>(props: Foot<T>) => {
-  const from = useText(dayOf(props.planned));
+  const from = useText(dayOf(props.planned) || (props.raises ? afterNotice() : ""));
   const effect = useSignal<DryRun | undefined>(undefined);
   useEffect(() => {
     ask(props, undefined, true).then(
@@ -189,7 +198,11 @@ const PutDeed = <T,>(props: Foot<T>) => {
       words={SETTING_WORDS}
       onDo={save}
     >
-      <Until value={from} label={t("from_day")} hint={t("at_once")} />
+      <Until
+        value={from}
+        label={t("from_day")}
+        hint={props.raises ? decideText("notice") : t("at_once")}
+      />
     </Deed>
   );
 };

@@ -5,8 +5,11 @@ import { answer, call } from "../../core/api/nodes.ts";
 import { useContent } from "../../core/api/store.ts";
 import { date, inCurrency, taxRate } from "../../core/format.ts";
 import type { Order, PayoutAccount, RestaurantCompany } from "../../core/schema.ts";
+import { t as decisionText } from "../../core/texts/decisions/index.ts";
+import { t as decideText } from "../../core/texts/desk-decisions/index.ts";
 import { t } from "../../core/texts/desk-money/index.ts";
 import { t as paperText } from "../../core/texts/papers/index.ts";
+import { afterNotice } from "../../core/time/periods.ts";
 import { BankCard } from "../../screens/money/bank-account.tsx";
 import { Download } from "../../screens/money/download.tsx";
 import { PaperList } from "../../screens/money/papers.tsx";
@@ -17,12 +20,15 @@ import { NumberField } from "../../screens/number-field.tsx";
 import { InvoiceToButton } from "../../screens/orders/invoice-to.tsx";
 import { Shown } from "../../screens/shown.tsx";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
+import { useText } from "../../ui/forms/field.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { pages } from "../pages.ts";
 import { Deed } from "../parts/deed.tsx";
 import { Fresh } from "../parts/fresh.tsx";
 import { useTold } from "../parts/live.ts";
+import { beginningOf } from "../parts/local.ts";
 import { openOver } from "../parts/over.ts";
+import { Until } from "../parts/until.tsx";
 import { nameOf } from "../people/restaurants.ts";
 import { may, mayJudge } from "../rights.ts";
 import { accountOf, useCompanies } from "./accounts.ts";
@@ -121,10 +127,19 @@ const CourierCash = ({ id }: { id: string }) => {
 
 const Commission = ({ of }: { of: PayoutAccount }) => {
   const { owner: restaurant, has_own_commission: isOwn, commission_millionths: rate } = of;
+  const { effective_from: from, commission_millionths: next } = of.next_commission ?? {};
   return (
     <section class="card stack">
       <h2>{t("commission")}</h2>
       <p>{t(isOwn ? "commission_own" : "commission_city", { rate: taxRate(rate ?? 0) })}</p>
+      {from && (
+        <p class="note">
+          {decisionText("new_rate", {
+            date: date(from),
+            rate: next == null ? decideText("city_rate") : taxRate(next),
+          })}
+        </p>
+      )}
       {mayJudge("operator", { restaurant_id: restaurant }) && (
         <Button icon="edit" onPress={() => openOver(<CommissionDeed of={of} />)}>
           {t("change_commission")}
@@ -148,8 +163,12 @@ const Commission = ({ of }: { of: PayoutAccount }) => {
 
 const CommissionDeed = ({ of }: { of: PayoutAccount }) => {
   const rate = useSignal(of.has_own_commission ? of.commission_millionths : null);
+  const from = useText(afterNotice());
   const change = async () => {
-    const asked = { path: { id: of.owner }, body: { commission_millionths: rate.value } };
+    const asked = {
+      path: { id: of.owner },
+      body: { commission_millionths: rate.value, effective_from: beginningOf(from.value) },
+    };
     accountOf(of.owner).kept.set(await call("PUT /v1/admin/restaurant/{id}/commission", asked));
   };
   return (
@@ -170,6 +189,7 @@ const CommissionDeed = ({ of }: { of: PayoutAccount }) => {
           rate.value = value;
         }}
       />
+      <Until value={from} label={decideText("first_day")} hint={decideText("notice")} />
     </Deed>
   );
 };

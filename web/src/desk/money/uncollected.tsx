@@ -9,7 +9,7 @@ import { OneOf } from "../../ui/forms/choice.tsx";
 import { useText } from "../../ui/forms/field.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { pageOf } from "../pages.ts";
-import { Deed, Reason } from "../parts/deed.tsx";
+import { Deed, Explanation, Reason } from "../parts/deed.tsx";
 import { openOver } from "../parts/over.ts";
 import { mayJudge } from "../rights.ts";
 
@@ -47,6 +47,7 @@ export const UncollectedPay = (props: Decided) => {
 
 const DecisionDeed = ({ of, pay, onDone }: Decided & { pay: boolean }) => {
   const reason = useText();
+  const explanation = useText();
   const chosen = useText();
   const rows = of.uncollected?.orders ?? [];
   const sumOf = (id: string) =>
@@ -58,7 +59,12 @@ const DecisionDeed = ({ of, pay, onDone }: Decided & { pay: boolean }) => {
   const sum = sumOf(chosen.value);
   const decide = (key: string) => {
     const about = { payee: of.payee, order_id: chosen.value || undefined, amount: sum.amount };
-    const body = { ...about, pay, reason: reason.value.trim() };
+    const body = {
+      ...about,
+      pay,
+      reason: reason.value.trim(),
+      explanation: explanation.value || undefined,
+    };
     return call("POST /v1/admin/uncollected-pay", { body, key }).finally(onDone);
   };
   return (
@@ -82,6 +88,7 @@ const DecisionDeed = ({ of, pay, onDone }: Decided & { pay: boolean }) => {
         />
       )}
       <Reason value={reason} />
+      {!pay && <Explanation value={explanation} />}
     </Deed>
   );
 };

@@ -5,7 +5,7 @@ import { LANGUAGES, language } from "../../core/language.ts";
 import { t as companyText } from "../../core/texts/company/index.ts";
 import { t } from "../../core/texts/desk-opening/index.ts";
 import { city } from "../../screens/city.ts";
-import { LegalLinks } from "../../screens/company.tsx";
+import { LegalLinks } from "../../screens/legal.tsx";
 import { Choose } from "../parts/choose.tsx";
 import type { CompanyDraft } from "./draft.ts";
 import { CompanyForm, DraftField } from "./form.tsx";

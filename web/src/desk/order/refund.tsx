@@ -9,7 +9,7 @@ import { typedOf } from "../../screens/number.ts";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { Stepper } from "../../ui/forms/stepper.tsx";
-import { Deed, Reason } from "../parts/deed.tsx";
+import { Deed, Explanation, Reason } from "../parts/deed.tsx";
 import { FaultChoice, useFault } from "./fault.tsx";
 import { feesLeft, refundable, tipsLeft, worthOf } from "./worth.ts";
 
@@ -32,6 +32,7 @@ export const RefundDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
   const typed = useText();
   const fault = useFault();
   const reason = useText();
+  const explanation = useText();
 
   const extras = extrasOf(order);
   const extra = extras.find(({ value }) => value === by.value);
@@ -51,7 +52,12 @@ export const RefundDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
 
   const give = async (key: string) => {
     const what = isByLines ? { lines } : { ...extra?.what, amount: amount.amount };
-    const body = { ...what, fault: who ?? "platform", reason: reason.value };
+    const body = {
+      ...what,
+      fault: who ?? "platform",
+      reason: reason.value,
+      explanation: explanation.value || undefined,
+    };
     await call("POST /v1/admin/order/{id}/refund", { path: { id }, body, key });
     await onDone();
   };
@@ -88,6 +94,7 @@ export const RefundDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
       {isTooMuch && <p class="problem">{t("at_most", { amount: money(most) })}</p>}
       {isTip ? <p>{t("tip_back")}</p> : <FaultChoice value={fault} />}
       <Reason value={reason} />
+      {(who === "courier" || who === "restaurant") && <Explanation value={explanation} />}
     </Deed>
   );
 };

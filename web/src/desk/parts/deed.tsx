@@ -102,3 +102,14 @@ export const Reason = ({ value, hint }: { value: Signal<string>; hint?: string }
     hint={hint ?? t("reason_for")}
   />
 );
+
+/** Field for the reason that the person concerned reads. */
+export const Explanation = ({ value }: { value: Signal<string> }) => (
+  <Field
+    label={t("explanation")}
+    hint={t("explanation_hint")}
+    value={value}
+    lines={2}
+    maxLength={2000}
+  />
+);

@@ -19,6 +19,7 @@ const TYPES = [
   "claim.*",
   "rating.*",
   "fraud.*",
+  "decision.*",
   "courier.*",
   "restaurant.*",
   "account.*",

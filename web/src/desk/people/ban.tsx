@@ -14,7 +14,7 @@ import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Switch } from "../../ui/forms/choice.tsx";
 import { useText } from "../../ui/forms/field.tsx";
-import { Deed, Reason } from "../parts/deed.tsx";
+import { Deed, Explanation, Reason } from "../parts/deed.tsx";
 import { useTold } from "../parts/live.ts";
 import { endOf } from "../parts/local.ts";
 import { openOver } from "../parts/over.ts";
@@ -43,6 +43,7 @@ type Banned = { subject: string; onDone: () => unknown };
 export const BanDeed = ({ subject, onDone }: Banned) => {
   const kind = kindOf(subject);
   const reason = useText();
+  const explanation = useText();
   const until = useText();
   const cancel_open = useSignal(false);
   const everywhere = useSignal(false);
@@ -51,6 +52,7 @@ export const BanDeed = ({ subject, onDone }: Banned) => {
     const body = {
       ...about(subject),
       reason: reason.value,
+      explanation: explanation.value,
       expires_at: endOf(until.value),
       cancel_open: cancel_open.value,
       everywhere: everywhere.value || undefined,
@@ -69,10 +71,11 @@ export const BanDeed = ({ subject, onDone }: Banned) => {
       what={person?.home_city && !everywhere.value ? cityText("ban_here") : say("banned", kind)}
       act={t("ban")}
       done={t("banned")}
-      waits={!reason.value.trim()}
+      waits={!reason.value.trim() || !explanation.value.trim()}
       onDo={ban}
     >
       <Reason value={reason} />
+      <Explanation value={explanation} />
       <Until value={until} hint={t("for_good")} />
       {(kind === "account" || kind === "restaurant") && (
         <Switch

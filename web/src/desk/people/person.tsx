@@ -28,6 +28,7 @@ import { closeOver, openOver } from "../parts/over.ts";
 import { useRows } from "../parts/rows.ts";
 import { shortOf } from "../parts/short.ts";
 import { courierName } from "../plans/courier-name.ts";
+import { DecisionsAbout } from "../queues/decisions.tsx";
 import { may, mayJudge } from "../rights.ts";
 import { BanState } from "./ban.tsx";
 import { ShowContact } from "./contact.tsx";
@@ -113,6 +114,7 @@ const PersonView = ({ id, of }: { id: string; of: PersonFound }) => {
           <BanState subject={id} />
         </div>
       </section>
+      <DecisionsAbout subject={id} />
       <h2>{t("orders")}</h2>
       <OrdersOf account_id={id} />
     </div>

@@ -15,6 +15,8 @@ import { Facts } from "../parts/facts.tsx";
 import { Later } from "../parts/later.tsx";
 import { useTold } from "../parts/live.ts";
 import { courierName } from "../plans/courier-name.ts";
+import { DecisionsAbout, EndQuarantine } from "../queues/decisions.tsx";
+import { mayJudge } from "../rights.ts";
 import { Decide, PersonContact, readApplications } from "./application.tsx";
 import { BanState } from "./ban.tsx";
 import { QualityCard } from "./quality.tsx";
@@ -68,6 +70,7 @@ const RestaurantPage = (asked: { id: string }) => {
           <Later page="RestaurantCards" place={place} onChange={again} />
           {place.approved && <PayeeMoney id={id} />}
           {place.approved && <Marks id={id} />}
+          <DecisionsAbout subject={id} />
           <h2>{t("orders")}</h2>
           <OrdersOf restaurant_id={id} />
         </div>
@@ -88,6 +91,9 @@ const CourierPage = ({ id }: { id: string }) => {
         return (
           <div class="stack apart">
             <header class="side wrap ends">
+              {courier.quarantined && mayJudge("operator", courier) && (
+                <EndQuarantine id={id} onDone={again} />
+              )}
               {(courier.awaits_approval || courier.rejection != null) && (
                 <Decide
                   id={id}
@@ -121,6 +127,7 @@ const CourierPage = ({ id }: { id: string }) => {
               <Marks id={id} />
             </div>
             <PayeeMoney id={id} />
+            <DecisionsAbout subject={id} />
           </div>
         );
       }}

@@ -12,13 +12,17 @@ import { useTold } from "../parts/live.ts";
 import { Parts } from "../parts/parts.tsx";
 import { Approvals } from "./approvals.tsx";
 import { Complaints } from "./complaints.tsx";
-import { Reviews } from "./reviews.tsx";
+
 import { Unsettled } from "./unsettled.tsx";
 
 const QUEUES = {
   complaints: { page: Complaints, count: ({ claims }: Counts) => claims },
   fraud: { page: () => <Later page="Fraud" />, count: ({ fraud_cases }: Counts) => fraud_cases },
-  reviews: { page: Reviews, count: (of: Counts) => of.reported_reviews ?? 0 },
+  appeals: { page: () => <Later page="DecisionQueue" />, count: (of: Counts) => of.decisions ?? 0 },
+  reviews: {
+    page: () => <Later page="Reviews" />,
+    count: (of: Counts) => of.reported_reviews ?? 0,
+  },
   messages: {
     page: () => <Later page="Messages" />,
     count: ({ failed_notices }: Counts) => failed_notices,
@@ -42,7 +46,7 @@ export const firstWaiting = (counts: Counts | undefined): string => {
   return part ? pages.to("queue", { part }) : pages.to("queues");
 };
 
-const EVENTS = ["claim.", "rating.", "fraud.", "courier.", "restaurant."];
+const EVENTS = ["claim.", "decision.", "rating.", "fraud.", "courier.", "restaurant."];
 
 /** Keeps the numbers of open decisions in the menu current, on pages that do not load them. */
 export const useCounts = (isWanted: boolean) => {

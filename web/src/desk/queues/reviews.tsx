@@ -15,7 +15,7 @@ import { load } from "../now/overview.ts";
 import { pageOf } from "../pages.ts";
 import { Cards } from "../parts/cards.tsx";
 import { Choose } from "../parts/choose.tsx";
-import { Deed, Reason } from "../parts/deed.tsx";
+import { Deed, Explanation, Reason } from "../parts/deed.tsx";
 import { useTold } from "../parts/live.ts";
 import { openOver } from "../parts/over.ts";
 import { PAGE, useRows } from "../parts/rows.ts";
@@ -130,8 +130,13 @@ export const ReviewCard = (props: ReviewProps) => {
 
 const Decide = ({ review, decision, onDone }: ReviewProps & { decision: Decision }) => {
   const reason = useText();
+  const explanation = useText();
   const decide = async () => {
-    const body = { ...DECISIONS[decision], reason: reason.value.trim() };
+    const body = {
+      ...DECISIONS[decision],
+      reason: reason.value.trim(),
+      explanation: explanation.value || undefined,
+    };
     const path = { rating_id: review.rating_id };
     await call("POST /v1/admin/reviews/{rating_id}/moderate", { path, body });
     await onDone();
@@ -142,10 +147,11 @@ const Decide = ({ review, decision, onDone }: ReviewProps & { decision: Decision
       what={r("decision_hint")}
       act={r(decision)}
       done={r("decided")}
-      waits={!reason.value.trim()}
+      waits={!reason.value.trim() || (decision.startsWith("hide") && !explanation.value.trim())}
       onDo={decide}
     >
       <Reason value={reason} hint={r("reason_hint")} />
+      {decision.startsWith("hide") && <Explanation value={explanation} />}
     </Deed>
   );
 };

@@ -2,7 +2,8 @@
 
 import { logOut } from "../../core/login/logins.ts";
 import { AccountSettings } from "../../screens/account.tsx";
-import { LegalLinks, SupportContact } from "../../screens/company.tsx";
+import { SupportContact } from "../../screens/company.tsx";
+import { LegalLinks } from "../../screens/legal.tsx";
 import { pages } from "../pages.ts";
 import { endShift } from "../shift/shift.ts";
 import "./cards.css";

@@ -5,6 +5,8 @@ import type { ComponentType } from "preact";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
+import { OwnDecisions } from "../../screens/decisions/own.tsx";
+import { RankingRules } from "../../screens/decisions/rules.tsx";
 import { Integrations } from "../../screens/integrations/page.tsx";
 import { Lost } from "../../screens/lost.tsx";
 import { Requests } from "../../screens/shops/requests.tsx";
@@ -47,6 +49,7 @@ const ICONS = {
   reviews: "star",
   sales: "chart",
   quality: "shield",
+  decisions: "note",
   people: "people",
   integrations: "print",
   tablet: "settings",
@@ -75,6 +78,12 @@ const SCREENS: Record<
   reviews: ReviewsPage,
   sales: Finances,
   quality: QualityPage,
+  decisions: () => (
+    <div class="stack">
+      <OwnDecisions />
+      <RankingRules />
+    </div>
+  ),
   people: PeoplePage,
   integrations: () => <Integrations restaurantId={here().id} />,
   tablet: TabletPage,

@@ -11,7 +11,7 @@ import { shared } from "../../core/texts/shared/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
-import { LegalConsent } from "../company.tsx";
+import { LegalConsent } from "./consent.tsx";
 import { AccountForm } from "./form.tsx";
 
 const useCodeSteps = ({ contact, purpose }: AwaitedCode) => {

@@ -3,7 +3,9 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { CallError } from "../../core/api/call-error.ts";
 import { explain } from "../../core/api/problems.ts";
+import { t } from "../../core/texts/consent/index.ts";
 import { Submit } from "../../ui/forms/button.tsx";
 
 /** Errors by JSON pointer. The pointer "" stands for the whole form. */
@@ -35,7 +37,14 @@ export const AccountForm = ({ action, onSend, children }: AccountForm) => {
       problems.value = (await onSend()) ?? {};
     } catch (error) {
       const { text, fields } = explain(error);
-      problems.value = Object.keys(fields).length > 0 ? fields : { "": text };
+      const link =
+        error instanceof CallError && error.failure.kind === "refused"
+          ? error.failure.problem.decision_url
+          : undefined;
+      problems.value =
+        Object.keys(fields).length > 0
+          ? fields
+          : { "": text, link: typeof link === "string" ? link : undefined };
     } finally {
       isBusy.value = false;
     }
@@ -47,6 +56,11 @@ export const AccountForm = ({ action, onSend, children }: AccountForm) => {
         <p class="problem" role="alert">
           {problems.value[""]}
         </p>
+      )}
+      {problems.value.link && (
+        <a href={problems.value.link} target="_blank" rel="noopener">
+          {t("read_why")}
+        </a>
       )}
       <Submit wide large busy={isBusy.value}>
         {action}

@@ -5,9 +5,9 @@ export const de: Translation<typeof en> = {
   terms: "AGB",
   privacy: "Datenschutzerklärung",
   imprint: "Impressum",
-  consent_terms: "Wenn Sie fortfahren, akzeptieren Sie unsere {link}.",
-  consent_privacy: "Bitte lesen Sie unsere {link}.",
   support: "Unser Support",
   seller: "Bestellt über",
   vat_id: "USt-IdNr.",
+  decisions: "Entscheidungen und Meldungen",
+  ranking: "Reihenfolge und Bewertungen",
 };

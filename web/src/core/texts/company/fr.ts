@@ -5,9 +5,9 @@ export const fr: Translation<typeof en> = {
   terms: "Conditions générales",
   privacy: "Politique de confidentialité",
   imprint: "Mentions légales",
-  consent_terms: "En continuant, vous acceptez nos {link}.",
-  consent_privacy: "Lisez notre {link}.",
   support: "Notre assistance",
   seller: "Commandé via",
   vat_id: "N° de TVA",
+  decisions: "Décisions et signalements",
+  ranking: "Classement et avis",
 };

@@ -233,4 +233,8 @@ export const de: Translation<typeof en> = {
   pass_to_city: "Bestellung: an Kurier abgeben",
   note_account_restriction: "Auszahlungen: Sperre bei Stripe vermerken",
   set_tax_details: "Anbieter: Steuerdaten setzen",
+  ask_for_review: "Entscheidung: Prüfung verlangen",
+  settle_decision: "Entscheidung: beantworten",
+  report_content: "Inhalt: melden",
+  announce_commission: "Provision: ankündigen",
 };

@@ -230,4 +230,8 @@ export const en = {
   pass_to_city: "Order: pass to a courier",
   note_account_restriction: "Payouts: note a restriction at Stripe",
   set_tax_details: "Seller: set tax details",
+  ask_for_review: "Decision: ask for a review",
+  settle_decision: "Decision: answer",
+  report_content: "Content: report",
+  announce_commission: "Commission: announce",
 } as const;

@@ -233,4 +233,8 @@ export const es: Translation<typeof en> = {
   pass_to_city: "Pedido: pasar a un repartidor",
   note_account_restriction: "Pagos: anotar una restricción de Stripe",
   set_tax_details: "Vendedor: fijar datos fiscales",
+  ask_for_review: "Decisión: pedir revisión",
+  settle_decision: "Decisión: responder",
+  report_content: "Contenido: denunciar",
+  announce_commission: "Comisión: anunciar",
 };

@@ -233,4 +233,8 @@ export const fr: Translation<typeof en> = {
   pass_to_city: "Commande : confier à un coursier",
   note_account_restriction: "Versements : noter une restriction de Stripe",
   set_tax_details: "Vendeur : saisir les données fiscales",
+  ask_for_review: "Décision : demander un réexamen",
+  settle_decision: "Décision : répondre",
+  report_content: "Contenu : signaler",
+  announce_commission: "Commission : annoncer",
 };

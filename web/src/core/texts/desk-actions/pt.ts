@@ -233,4 +233,8 @@ export const pt: Translation<typeof en> = {
   pass_to_city: "Encomenda: passar a estafeta",
   note_account_restriction: "Pagamentos: registar uma restrição da Stripe",
   set_tax_details: "Vendedor: definir dados fiscais",
+  ask_for_review: "Decisão: pedir revisão",
+  settle_decision: "Decisão: responder",
+  report_content: "Conteúdo: denunciar",
+  announce_commission: "Comissão: anunciar",
 };

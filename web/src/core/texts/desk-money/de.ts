@@ -30,7 +30,7 @@ export const de: Translation<typeof en> = {
   commission_own: "{rate}, mit diesem Restaurant vereinbart",
   commission_city: "{rate}, wie in der ganzen Stadt",
   change_commission: "Provision ändern",
-  commission_what: "Sie gilt für Bestellungen, die ab jetzt enden.",
+  commission_what: "Sie gilt für Bestellungen, die ab ihrem ersten Tag enden.",
   commission_empty: "Leer bedeutet die Provision der Stadt.",
   next_run: "Nächster Auszahlungslauf",
   through: "Einnahmen auszahlen bis einschließlich",

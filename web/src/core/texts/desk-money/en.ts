@@ -28,7 +28,7 @@ export const en = {
   commission_own: "{rate}, agreed with this restaurant",
   commission_city: "{rate}, as in the whole city",
   change_commission: "Change the commission",
-  commission_what: "It applies to orders that end from now on.",
+  commission_what: "It applies to orders that end from its first day on.",
   commission_empty: "Empty means the commission of the city.",
   // The preview of a run.
   next_run: "Next payout run",

@@ -30,7 +30,7 @@ export const es: Translation<typeof en> = {
   commission_own: "{rate}, acordada con este restaurante",
   commission_city: "{rate}, como en toda la ciudad",
   change_commission: "Cambiar la comisión",
-  commission_what: "Se aplica a los pedidos que terminen a partir de ahora.",
+  commission_what: "Se aplica a los pedidos que terminen desde su primer día.",
   commission_empty: "Vacío significa la comisión de la ciudad.",
   next_run: "Próxima remesa",
   through: "Pagar ingresos hasta el día",

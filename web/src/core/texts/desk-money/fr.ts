@@ -31,7 +31,7 @@ export const fr: Translation<typeof en> = {
   commission_own: "{rate}, convenue avec ce restaurant",
   commission_city: "{rate}, comme dans toute la ville",
   change_commission: "Modifier la commission",
-  commission_what: "Elle s’applique aux commandes qui se terminent désormais.",
+  commission_what: "Elle vaut pour les commandes terminées à partir de son premier jour.",
   commission_empty: "Vide signifie la commission de la ville.",
   next_run: "Prochain lot de versements",
   through: "Verser les revenus jusqu’au",

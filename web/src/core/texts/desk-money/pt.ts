@@ -30,7 +30,7 @@ export const pt: Translation<typeof en> = {
   commission_own: "{rate}, acordada com este restaurante",
   commission_city: "{rate}, como em toda a cidade",
   change_commission: "Alterar a comissão",
-  commission_what: "Aplica-se às encomendas que terminem a partir de agora.",
+  commission_what: "Aplica-se às encomendas que terminem a partir do primeiro dia.",
   commission_empty: "Vazio significa a comissão da cidade.",
   next_run: "Próximo lote de pagamentos",
   through: "Pagar ganhos até ao dia",

@@ -316,4 +316,7 @@ export const de: Translation<typeof en> = {
   tell_courier: "Nachricht an den Kurier",
   sort_by: "Sortieren nach",
   steer: "Bremsen oder pausieren",
+  appeals: "Einsprüche und Meldungen",
+  explanation: "Erklärung für die Person",
+  explanation_hint: "Sie liest diesen Text. Nennen Sie niemanden sonst.",
 };

@@ -315,4 +315,7 @@ export const en = {
   tell_courier: "Message for the courier",
   sort_by: "Sort by",
   steer: "Slow down or pause",
+  appeals: "Appeals and reports",
+  explanation: "Explanation for the person",
+  explanation_hint: "They read this. Name no other person.",
 } as const;

@@ -311,4 +311,7 @@ export const es: Translation<typeof en> = {
   tell_courier: "Mensaje para el repartidor",
   sort_by: "Ordenar por",
   steer: "Frenar o pausar",
+  appeals: "Recursos y denuncias",
+  explanation: "Explicación para la persona",
+  explanation_hint: "La persona lo leerá. No nombre a nadie más.",
 };

@@ -316,4 +316,7 @@ export const fr: Translation<typeof en> = {
   tell_courier: "Message au livreur",
   sort_by: "Trier par",
   steer: "Ralentir ou suspendre",
+  appeals: "Recours et signalements",
+  explanation: "Explication pour la personne",
+  explanation_hint: "Elle lira ce texte. Ne nommez personne d'autre.",
 };

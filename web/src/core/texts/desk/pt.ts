@@ -313,4 +313,7 @@ export const pt: Translation<typeof en> = {
   tell_courier: "Mensagem para o estafeta",
   sort_by: "Ordenar por",
   steer: "Abrandar ou pausar",
+  appeals: "Recursos e denúncias",
+  explanation: "Explicação para a pessoa",
+  explanation_hint: "A pessoa vai ler este texto. Não nomeie mais ninguém.",
 };

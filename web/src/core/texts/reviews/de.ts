@@ -4,8 +4,7 @@ import type { en } from "./en.ts";
 export const de: Translation<typeof en> = {
   report: "Melden",
   report_why: "Was stimmt mit dieser Bewertung nicht?",
-  report_hint:
-    "Unser Support entscheidet, ob der Text ausgeblendet wird. Die Sterne zählen weiter.",
+  report_hint: "Unser Support entscheidet, ob sie ausgeblendet wird. Dann zählt sie nicht mehr.",
   personal_data: "Private Angaben",
   abuse: "Beleidigung oder Drohung",
   spam: "Werbung oder Spam",
@@ -28,7 +27,7 @@ export const de: Translation<typeof en> = {
   hide_reply: "Antwort ausblenden",
   show_reply: "Antwort wieder zeigen",
   decision_hint:
-    "Das Restaurant sieht Ihre Entscheidung; Sie können sie später ändern. Die Sterne zählen weiter.",
+    "Sie können das später ändern. Eine ausgeblendete Bewertung zählt nicht, und ihr Verfasser erfährt es.",
   reason_hint: "Bleibt im Protokoll. Wiederholen Sie daher keine privaten Angaben.",
   own_matter: "Sie arbeiten in diesem Restaurant. Daher muss jemand anderes entscheiden.",
   decided: "Die Entscheidung ist gespeichert",

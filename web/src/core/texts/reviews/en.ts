@@ -3,7 +3,7 @@
 export const en = {
   report: "Report",
   report_why: "What is wrong with this review?",
-  report_hint: "Our support decides whether to hide the text. The stars still count.",
+  report_hint: "Our support decides whether to hide it. A hidden review does not count.",
   personal_data: "Private information",
   abuse: "Insults or threats",
   spam: "Advertising or spam",
@@ -26,7 +26,7 @@ export const en = {
   hide_reply: "Hide the reply",
   show_reply: "Show the reply again",
   decision_hint:
-    "The restaurant sees your decision, and you can change it later. The stars still count.",
+    "You can change this later. A hidden review does not count, and its author is told.",
   reason_hint: "It stays in the audit log, so do not repeat private information.",
   own_matter: "You work at this restaurant, so a colleague must decide.",
   decided: "The decision is saved",

@@ -4,7 +4,7 @@ import type { en } from "./en.ts";
 export const es: Translation<typeof en> = {
   report: "Denunciar",
   report_why: "¿Qué ocurre con esta reseña?",
-  report_hint: "Nuestro soporte decide si oculta el texto. Las estrellas siguen contando.",
+  report_hint: "Nuestro soporte decide si la oculta. Una reseña oculta no cuenta.",
   personal_data: "Datos privados",
   abuse: "Insultos o amenazas",
   spam: "Publicidad o spam",
@@ -26,8 +26,7 @@ export const es: Translation<typeof en> = {
   show_text: "Volver a mostrar el texto",
   hide_reply: "Ocultar la respuesta",
   show_reply: "Volver a mostrar la respuesta",
-  decision_hint:
-    "El restaurante ve su decisión, y usted puede cambiarla después. Las estrellas siguen contando.",
+  decision_hint: "Puede cambiarlo después. Una reseña oculta no cuenta, y se avisa a su autor.",
   reason_hint: "Queda en el registro, así que no repita datos privados.",
   own_matter: "Usted trabaja en este restaurante, así que debe decidir otra persona.",
   decided: "Decisión guardada",

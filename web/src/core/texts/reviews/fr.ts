@@ -4,7 +4,7 @@ import type { en } from "./en.ts";
 export const fr: Translation<typeof en> = {
   report: "Signaler",
   report_why: "Quel est le problème avec cet avis ?",
-  report_hint: "Notre assistance décide de masquer ou non le texte. Les étoiles comptent toujours.",
+  report_hint: "Notre assistance décide de le masquer ou non. Un avis masqué ne compte pas.",
   personal_data: "Informations privées",
   abuse: "Insultes ou menaces",
   spam: "Publicité ou spam",
@@ -27,7 +27,7 @@ export const fr: Translation<typeof en> = {
   hide_reply: "Masquer la réponse",
   show_reply: "Réafficher la réponse",
   decision_hint:
-    "Le restaurant voit votre décision, que vous pourrez modifier. Les étoiles comptent toujours.",
+    "Vous pourrez changer cela. Un avis masqué ne compte pas, et son auteur est prévenu.",
   reason_hint: "Il reste au registre : n’y répétez pas d’informations privées.",
   own_matter: "Vous travaillez dans ce restaurant : un collègue doit décider.",
   decided: "La décision est enregistrée",

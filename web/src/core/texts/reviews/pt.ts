@@ -4,7 +4,7 @@ import type { en } from "./en.ts";
 export const pt: Translation<typeof en> = {
   report: "Denunciar",
   report_why: "Qual é o problema desta avaliação?",
-  report_hint: "O nosso apoio decide se oculta o texto. As estrelas continuam a contar.",
+  report_hint: "O nosso apoio decide se a oculta. Uma avaliação oculta não conta.",
   personal_data: "Dados privados",
   abuse: "Insultos ou ameaças",
   spam: "Publicidade ou spam",
@@ -26,8 +26,7 @@ export const pt: Translation<typeof en> = {
   show_text: "Voltar a mostrar o texto",
   hide_reply: "Ocultar a resposta",
   show_reply: "Voltar a mostrar a resposta",
-  decision_hint:
-    "O restaurante vê a sua decisão, que pode alterar mais tarde. As estrelas continuam a contar.",
+  decision_hint: "Pode alterar isto depois. Uma avaliação oculta não conta, e o autor é avisado.",
   reason_hint: "Fica no registo, por isso não repita dados privados.",
   own_matter: "Trabalha neste restaurante, por isso a decisão cabe a um colega.",
   decided: "A decisão foi guardada",

@@ -1,0 +1,25 @@
+export const en = {
+  waiting: "Waiting for an answer",
+  all: "All decisions",
+  none: "Nothing here",
+  overdue: "Overdue",
+  proposal: "This is only a proposal. Without your confirmation it ends by itself.",
+  made: "Confirm",
+  dismissed: "Dismiss",
+  upheld: "Uphold",
+  reversed: "Reverse",
+  hide: "Hide the content",
+  made_what: "It takes effect now. The person is told, and can ask for a review.",
+  dismissed_what: "Nothing is taken or hidden, and nothing counts in the score.",
+  upheld_what: "The decision stays. You can still reverse it later.",
+  reversed_what:
+    "The restriction ends, or the application is approved. Pay and score go back at the platform's cost. This is final.",
+  to_reporter: "Answer to the reporter (optional)",
+  also: "Reverse these too",
+  end_quarantine: "End the quarantine",
+  end_what: "The courier gets offers again.",
+  notice:
+    "Restaurants are told now. Give them at least 15 days before a higher commission, unless they have agreed. Empty means at once.",
+  first_day: "First day",
+  city_rate: "that of the city",
+} as const;
