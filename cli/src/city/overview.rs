@@ -136,6 +136,7 @@ mod tests {
             claims      1 to decide
             fraud       0 to review
             reviews     0 reported
+            appeals     0 to answer in the desk
             messages    0 not sent
         "#]]
         .assert_eq(&format!("{counts}\n"));

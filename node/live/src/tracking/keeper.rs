@@ -153,7 +153,9 @@ impl TrackingKeeper {
                 Chore::Everybody => self.changed.extend(self.tracking.shared.numbers.read().keys()),
                 Chore::ShiftBegan(id, at) => {
                     let ago_ms = self.clock.now().ms_since(at).max(0);
-                    self.shifts.insert(id, at.min(clock::now().plus_ms(-ago_ms)));
+                    let began = at.min(clock::now().plus_ms(-ago_ms));
+                    // Tracker apps report whole seconds.
+                    self.shifts.insert(id, began.plus_ms(-(began.0 % SECOND_MS)));
                     self.changed.insert(id);
                 }
                 Chore::OffShift(id) => self.forget_later(id),

@@ -104,15 +104,16 @@ pub(super) async fn appeal(
     };
     let wish = NoteAppeal { subject, words };
     let command = Command::Moderation(Box::new(ModerationCommand::Appeal(wish)));
-    let mut done = log.propose(operator.caller.actor(), command).await?;
-    if let Some(decision) = decisions::of_ban(&view, subject)?.filter(|it| it.is_reviewable()) {
-        done = log
-            .propose(
-                operator.caller.actor(),
-                decisions::review_of(&vault, &view, &decision, &note)?,
-            )
-            .await?;
+    if let Some(decision) = decisions::of_ban(&view, subject)?
+        .filter(|it| it.is_reviewable() && !note.trim().is_empty())
+    {
+        log.propose(
+            operator.caller.actor(),
+            decisions::review_of(&vault, &view, &decision, &note)?,
+        )
+        .await?;
     }
+    let done = log.propose(operator.caller.actor(), command).await?;
     Ok((done, axum::Json(Confirmation { index: done.index })))
 }
 

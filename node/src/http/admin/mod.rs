@@ -29,6 +29,7 @@ use super::request::writing::Log;
 use super::restaurants::hours::{Holidays, open_state};
 use super::restaurants::imported_closings;
 use super::restaurants::restaurant_wish;
+use crate::http::decisions::announce_planned;
 use api::admin as shape;
 use api::choices;
 use api::codes::Code;
@@ -64,11 +65,14 @@ use terms::DryRun;
 pub(super) async fn approve_restaurant(
     operator: Operator<Writes>,
     log: Log,
+    reads: Reads,
     Path(id): Path<String>,
 ) -> ApiResult<impl IntoResponse> {
     let restaurant_id = params::id(&id, Code::RestaurantUnknown)?;
     let wish = ApproveRestaurant { restaurant_id };
-    act(&operator, &log, Command::ApproveRestaurant(wish)).await
+    let done = act(&operator, &log, Command::ApproveRestaurant(wish)).await?;
+    announce_planned(&log, &reads, operator.caller.actor(), restaurant_id).await?;
+    Ok(done)
 }
 
 /// Approve a courier who has signed up

@@ -9,15 +9,20 @@ pub(super) mod routes;
 use crate::http::request::error::ApiResult;
 use crate::http::request::params;
 use crate::http::request::params::Paging;
+use crate::http::request::reading::Reads;
 use crate::http::request::reasons::seal_words;
+use crate::http::request::writing::Log;
 use api::codes::Code;
 use api::decisions::DecisionView;
 use api::wire::Page;
 use domain::account::Account;
 use domain::decision::{AskReview, DecisionCommand, DecisionRecord, DecisionSubject, Matter};
+use domain::ids::RestaurantId;
 use domain::moderation::BanSubject;
-use domain::{Command, Rejection};
+use domain::time::Timestamp;
+use domain::{Actor, Command, Rejection, Rule};
 use node_people::vault::Vault;
+use node_process::clock;
 use node_process::facts::CityFacts;
 use std::sync::Arc;
 use storage::{CityView, DecisionList, PAGE};
@@ -100,4 +105,22 @@ pub(super) fn exported(
         }
     }
     all.iter().map(|it| render::for_subject(facts, vault, view, it)).collect()
+}
+
+/// Tells a restaurant that was just approved of a commission that the city has planned before.
+pub(super) async fn announce_planned(
+    log: &Log,
+    reads: &Reads,
+    actor: Actor,
+    id: RestaurantId,
+) -> ApiResult<()> {
+    let view = reads.here();
+    let is_planned = view.terms()?.is_some_and(|terms| {
+        let rate = |at| terms.rules.at(at).commission_millionths;
+        rate(clock::now()) != rate(Timestamp(i64::MAX))
+    });
+    if is_planned && view.has_rule(Rule::Decisions)? {
+        log.propose(actor, DecisionCommand::AnnounceCommission(vec![id]).into()).await?;
+    }
+    Ok(())
 }

@@ -17,7 +17,7 @@ use api::wire::{Confirmation, Page};
 use axum::extract::{Path, State};
 use axum::response::IntoResponse;
 use domain::Command;
-use domain::decision::{DecisionCommand, DecisionState, DecisionSubject, SettleDecision};
+use domain::decision::{DecisionCommand, DecisionState, DecisionSubject, Matter, SettleDecision};
 use domain::tracking::{SetQuarantine, TrackingCommand};
 use serde::Deserialize;
 use storage::DecisionList;
@@ -93,6 +93,12 @@ pub(super) async fn settle_decision(
     log.explain(explanation);
     let command = DecisionCommand::Settle(SettleDecision { decision_id: found.id, state, answer });
     let done = log.propose(operator.caller.actor(), command.into()).await?;
+    if let (Matter::Application, Some(DecisionSubject::Restaurant(id))) =
+        (found.matter, found.subject)
+    {
+        log.explain(None);
+        super::announce_planned(&log, &reads, operator.caller.actor(), id).await?;
+    }
     let view = reads.after_write(done.index).await?.view;
     Ok((done, axum::Json(for_operators(&parts, &view, &*find(&view, &id)?)?)))
 }

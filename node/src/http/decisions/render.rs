@@ -10,9 +10,15 @@ use domain::moderation::BanSubject;
 use domain::quality::QualityCounter;
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
-use storage::CityView;
+use storage::{CityView, DecisionList, PAGE};
 
 pub(super) fn applies(view: &CityView, it: &DecisionRecord) -> ApiResult<bool> {
+    let is_rate =
+        |it: &DecisionRecord| matches!(it.matter, Matter::Commission { millionths: Some(_), .. });
+    if is_rate(it) {
+        let own = view.decisions(DecisionList::Of(it.subject.as_slice()), None, PAGE)?.decisions;
+        return Ok(!own.iter().any(|other| is_rate(other) && other.revision > it.revision));
+    }
     it.applies(&view.recent()).map_err(|error| ApiError::internal("reading a decision", &error))
 }
 

@@ -15,7 +15,6 @@ use api::refunds::Bill;
 use api::wire::Confirmation;
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
-use domain::Command;
 use domain::delivery::Delivery;
 use domain::ids::OrderId;
 use domain::order::{
@@ -23,6 +22,7 @@ use domain::order::{
     late_party,
 };
 use domain::time::Timestamp;
+use domain::{Command, Rule};
 use node_derived::eta::Eta;
 use node_process::clock;
 use node_process::facts::CityFacts;
@@ -129,6 +129,11 @@ impl CancelContext {
         let delivery = delivery.as_deref();
         let shown = self.eta.arrival(order, delivery);
         let bill = match late(view, order, delivery, now, shown)?.filter(|_| is_wish) {
+            // The courier is paid as if the platform were late, until an operator decides.
+            Some(Fault::Courier) if view.has_rule(Rule::Decisions)? => domain::order::Bill {
+                fault: Some(Fault::Courier),
+                ..late_cancellation(order, delivery, Fault::Platform, &rules)?
+            },
             Some(late) => late_cancellation(order, delivery, late, &rules)?,
             None => cancellation(order, delivery, fault, &rules)?,
         };

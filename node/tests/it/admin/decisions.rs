@@ -246,6 +246,16 @@ async fn planned_settings_are_announced_now_and_explained_once_they_apply() {
         (&own[0]["commission_millionths"], &own[0]["effective_from"], own.get(1)),
         (&json!(250_000), &settings["effective_from"], None)
     );
+    let later = town.city.kitchen(&town.founder, "Casa Nueva").await;
+    let path = format!("/v1/admin/restaurant/{}", later.id);
+    town.desk().post(&format!("{path}/approve"), json!({})).await.ok(200);
+    town.step(1).await;
+    town.desk()
+        .put(&format!("{path}/commission"), json!({"commission_millionths": 1}))
+        .await
+        .ok(200);
+    let own = town.by(&later.staff).get("/v1/me/decisions").await.ok(200)["data"].take();
+    assert_eq!([&own[0]["applies"], &own[1]["applies"]], [true, false], "the newer notice counts");
     for applies in [false, true] {
         let rules = town.city.at(1).get("/v1/city/rules").await.ok(200);
         assert_eq!(rules["courier_base"]["amount"] == 777, applies);

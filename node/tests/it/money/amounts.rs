@@ -185,7 +185,12 @@ async fn late_order_is_cancelled_for_free_at_the_cost_of_the_late_party() {
         (pickup, "duplicate", "restaurant", 0),
     ] {
         market.cancel_late(&id, reason, fault).await;
-        assert_eq!(market.owed(&id).await, [0, earned, 0], "{fault}");
+        // The courier has the pay whose loss is proposed.
+        let queue = market.desk.get("/v1/admin/decisions").await.ok(200);
+        let proposed = rows(&queue["data"]).iter().find(|it| it["order_id"] == id);
+        let pay = proposed.map_or(0, |it| cents(&it["decision"]["amount"]));
+        assert_eq!(pay > 0, fault == "courier");
+        assert_eq!(market.owed(&id).await, [0, earned, pay], "{fault}");
     }
 
     let id = market.cooking("2 meal", &cash).await;

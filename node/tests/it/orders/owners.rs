@@ -156,8 +156,7 @@ async fn reported_review_stays_hidden_after_an_edit_until_an_operator_shows_it()
     desk.post(&moderate, hide).await.ok(200);
     ana.post(&rate, review("")).await.ok(200);
     ana.post(&rate, review("Still a fool")).await.ok(200);
-    let shown = &rows(ana, &public).await[0];
-    assert!(shown["text"].is_null() && shown["reply"].is_null() && shown["stars"] == 1, "{shown}");
+    assert!(rows(ana, &public).await.is_empty());
     let outcome = &rows(owner, &own).await[0];
     assert!(outcome["text"].is_null() && outcome["text_hidden"] == true, "{outcome}");
     assert!(rows(desk, "/v1/admin/reviews").await.is_empty());

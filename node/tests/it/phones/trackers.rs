@@ -163,6 +163,8 @@ async fn valid_key_always_gets_200_and_ends_with_a_new_key_or_a_ban() {
     own.put("/v1/delivery/me/online", json!({"online": false})).await.ok(200);
     report(&node, tracker, DOOR, now_s() - 60, 0.0).await.ok(200);
     own.put("/v1/delivery/me/online", json!({"online": true})).await.ok(200);
+    // The positions below are up to a minute old, and must lie within the shift.
+    CitySetup::default().clock.forward(std::time::Duration::from_secs(61));
     let useless =
         [(KITCHEN, now_s() - 3_600), (KITCHEN, now_s() + 3_600), ((0.0, 0.0), now_s() - 50)];
     for (place, at_s) in useless.into_iter().cycle().take(150) {

@@ -18,6 +18,7 @@ use domain::payout::{DecideUncollected, SetCommission};
 use domain::quality::QualitySubject;
 use domain::rating::{ReportReason, Tally};
 use domain::sealed::Digest;
+use domain::shop::{AgreedTerms, SetAgreement, ShopCommand};
 use domain::{Command, Event};
 
 pub(super) fn tell(scene: &mut Scene<'_>) {
@@ -327,6 +328,8 @@ fn reports(scene: &mut Scene<'_>) {
 fn commission(scene: &mut Scene<'_>) {
     let (restaurant_id, from) =
         (scene.script.restaurant_id("r1-why"), scene.script.city.at.plus_ms(1_000));
+    let terms = AgreedTerms { own_page_millionths: Some(1), ..AgreedTerms::default() };
+    let agreed = ShopCommand::SetAgreement(SetAgreement { restaurant_id, terms });
     let own = BooksCommand::SetCommission(SetCommission {
         restaurant_id,
         millionths: Some(300_000),
@@ -335,6 +338,7 @@ fn commission(scene: &mut Scene<'_>) {
     for command in [
         DecisionCommand::AnnounceCommission(vec![restaurant_id]).into(),
         Command::Books(Box::new(own)),
+        Command::Shop(Box::new(agreed)),
     ] {
         for (by, expected) in [("r1-why", "Forbidden"), ("op", YES), ("op", SAME)] {
             scene.send(by, command.clone(), expected);

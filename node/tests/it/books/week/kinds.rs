@@ -125,7 +125,7 @@ impl Week<'_> {
             ("delivered", [FEE, 60, cash], COURIER_PAY),
             ("cash_not_collected", [FEE, 60, 0], COURIER_PAY),
             ("refused", [FEE, 0, 0], COURIER_PAY),
-            ("lost", [0; 3], 0),
+            ("lost", [0; 3], COURIER_PAY),
             ("cancelled", [CALL_OUT, 0, 0], CALL_OUT),
         ] {
             let made =
