@@ -5,6 +5,7 @@ import { account, needLogin, owner } from "../core/login/session.ts";
 import { t } from "../core/texts/courier/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { city } from "../screens/city.ts";
+import { DecisionBanner } from "../screens/decisions/banner.tsx";
 import { Frame } from "../screens/frame.tsx";
 import { LoginSheet } from "../screens/login/sheet.tsx";
 import { Button } from "../ui/forms/button.tsx";
@@ -90,6 +91,13 @@ export const Screen = ({ children, ...screen }: Screen) => {
       {...screen}
     >
       <Pending />
+      {(name === "shift" || name === "pay") && (
+        <DecisionBanner
+          kinds={name === "pay" ? ["pay"] : ["courier_ban", "quarantine"]}
+          href={pages.to("decisions")}
+          trigger={`${name}/${unread()}`}
+        />
+      )}
       {!offered.value && <EndWarning />}
       {children}
     </Frame>

@@ -12,6 +12,7 @@ import { t as shop } from "../core/texts/shops/index.ts";
 import { now } from "../core/time/clock.ts";
 import { CitySwitch } from "../screens/city-list.tsx";
 import { Brand, SupportContact } from "../screens/company.tsx";
+import { DecisionBanner } from "../screens/decisions/banner.tsx";
 import { Frame } from "../screens/frame.tsx";
 import { LegalLinks } from "../screens/legal.tsx";
 import { LoginSheet } from "../screens/login/sheet.tsx";
@@ -44,6 +45,7 @@ export const Quiet = ({ title, children }: { title: string; children: ComponentC
       </>
     }
   >
+    {workplace() && <Restricted />}
     {children}
     <div class="operated-by">
       <Brand />
@@ -91,6 +93,7 @@ export const OnBoard = ({ children }: { children: ComponentChildren }) => {
       <div class="kitchen">
         <div>
           <Bars board />
+          <Restricted />
           <Pauses />
           <div class="tools entering">
             <Button icon="phone" onPress={open("phone")}>
@@ -147,6 +150,7 @@ export const Managed = ({ title, ways, up, children }: Managed) => (
   >
     <div class="managed">
       <Bars />
+      {pages.now.value.name !== "decisions" && <Restricted />}
       {children}
     </div>
   </Frame>
@@ -175,4 +179,17 @@ const hours = (isOpen: boolean, change: string | undefined): string => {
   const at = { day: day(change), time: time(change) };
   if (at.day === day(now())) return t(isOpen ? "open_until" : "closed_until", at);
   return t(isOpen ? "open_until_day" : "closed_until_day", at);
+};
+
+/** Names a ban or rejection of this restaurant, and beside its menu also hidden content. */
+const Restricted = () => {
+  const isMenu = pages.now.value.name === "menu";
+  return (
+    <DecisionBanner
+      kinds={isMenu ? ["restaurant_ban", "hidden"] : ["restaurant_ban", "application"]}
+      href={pages.to("decisions")}
+      restaurant={workplace()?.name ?? ""}
+      trigger={`${isMenu}/${workplace() && house.content().value?.delivery.open}`}
+    />
+  );
 };

@@ -9,7 +9,7 @@ import { setTimeout } from "node:timers/promises";
 import type { Page } from "playwright-core";
 import { PATIENCE_MS } from "../browser.ts";
 import { Devices, type Login, PHONE, skip } from "../city/devices.ts";
-import { openDesk, press, shows } from "../city/people.ts";
+import { logIn, openDesk, press, shows } from "../city/people.ts";
 
 type City = Record<"node" | "restaurant" | "token" | "account", string> &
   Record<"courier" | "operator", Login> & { earlier: object };
@@ -110,5 +110,31 @@ describe("decisions about people", { skip }, () => {
     await devices.draw();
     await phone.goto(`${told.node}/courier/apply`);
     await shows(phone, "A wasted trip pays €3.00.");
+  });
+
+  test("courier app names a ban beside the shift", async () => {
+    const { data } = JSON.parse(await read("/v1/admin/couriers"));
+    await desk.goto(`${told.node}/desk/people/work/${data[0].courier_id}`);
+    await decide("Ban", "Your licence has ended", () =>
+      desk.getByLabel("Reason", { exact: true }).fill(REMARK),
+    );
+    await phone.goto(`${told.node}/courier/`);
+    await press(phone, "Log in");
+    await logIn(phone, told.courier);
+    await shows(phone, "Banned from delivering");
+    await devices.draw();
+    await phone.getByRole("link", { name: "Read why" }).click();
+    await shows(phone, "Your licence has ended", "Pay and score are restored.");
+  });
+
+  test("higher commission without notice needs a confirmation", async () => {
+    await desk.goto(`${told.node}/desk/city/settings`);
+    await desk.getByLabel("Commission").fill("30");
+    await desk.locator("footer.foot button").last().click();
+    const submit = desk.getByRole("dialog").locator("[type=submit]");
+    assert.ok(await submit.isEnabled());
+    await desk.getByRole("dialog").locator("[type=date]").fill("");
+    await shows(desk, "This raises the commission without notice.");
+    assert.ok(await submit.isDisabled());
   });
 });

@@ -15,6 +15,7 @@ import { shared } from "../../core/texts/shared/index.ts";
 import { afterNotice } from "../../core/time/periods.ts";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";
+import { Switch } from "../../ui/forms/choice.tsx";
 import { useText } from "../../ui/forms/field.tsx";
 import { useUnsaved } from "../../ui/forms/unsaved.ts";
 import { Skeleton } from "../../ui/skeleton.tsx";
@@ -183,6 +184,8 @@ const PutDeed = <T,>(props: Foot<T>) => {
       () => undefined,
     );
   }, []);
+  const hasAgreed = useSignal(false);
+  const isSudden = props.raises && from.value < (dayOf(props.planned) || afterNotice());
   const save = async () => {
     await ask(props, beginningOf(from.value));
     await props.onOld();
@@ -197,12 +200,22 @@ const PutDeed = <T,>(props: Foot<T>) => {
       done={t("in_force")}
       words={SETTING_WORDS}
       onDo={save}
+      waits={isSudden && !hasAgreed.value}
     >
       <Until
         value={from}
         label={t("from_day")}
         hint={props.raises ? decideText("notice") : t("at_once")}
       />
+      {isSudden && (
+        <Switch
+          label={decideText("agreed")}
+          on={hasAgreed.value}
+          onChange={(on) => {
+            hasAgreed.value = on;
+          }}
+        />
+      )}
     </Deed>
   );
 };

@@ -26,7 +26,7 @@ import { pages } from "../pages.ts";
 import { Deed } from "../parts/deed.tsx";
 import { Fresh } from "../parts/fresh.tsx";
 import { useTold } from "../parts/live.ts";
-import { beginningOf } from "../parts/local.ts";
+import { beginningOf, dayOf } from "../parts/local.ts";
 import { openOver } from "../parts/over.ts";
 import { Until } from "../parts/until.tsx";
 import { nameOf } from "../people/restaurants.ts";
@@ -162,8 +162,9 @@ const Commission = ({ of }: { of: PayoutAccount }) => {
 };
 
 const CommissionDeed = ({ of }: { of: PayoutAccount }) => {
-  const rate = useSignal(of.has_own_commission ? of.commission_millionths : null);
-  const from = useText(afterNotice());
+  const { next_commission: next } = of;
+  const rate = useSignal(next || of.has_own_commission ? (next ?? of).commission_millionths : null);
+  const from = useText(dayOf(next?.effective_from) || afterNotice());
   const change = async () => {
     const asked = {
       path: { id: of.owner },

@@ -65,7 +65,7 @@ export const DecisionCard = ({
     <article class="card stack" aria-label={decisionTitle(of)}>
       <header class="side wrap">
         <h2>{decisionTitle(of)}</h2>
-        {of.kind !== "commission" && (
+        {(of.kind !== "commission" || !of.applies) && (
           <Badge kind={of.state === "reversed" ? "good" : of.answer_by ? "warm" : undefined}>
             {stateOf(of)}
           </Badge>
