@@ -28,6 +28,7 @@ async fn order_reaches_kitchen_courier_and_customer_without_any_page() {
     let phone = service.subscribe(&city.by(3, &cast.ana), "customer").await;
     let key = new_key(&city.by(1, &courier.person)).await;
     let tracker = (TrackerForm::Form, &*key);
+    setup.clock.forward(std::time::Duration::from_secs(300));
     report(&city.at(2), tracker, KITCHEN, now_s() - 300, 0.0).await.ok(200);
 
     let id = cast.places(&city).await;
