@@ -149,6 +149,8 @@ describe("several people use a running city", { skip }, () => {
     await shows(status(customer), "is at the restaurant.");
     await isStored(courier);
     await courier.context().setOffline(true);
+    // The offline mode can let a request pass while the page reloads.
+    await courier.context().route("**/batch", (route) => route.abort());
     await press(courier, "I have the food");
     // The earlier step waits too if the network went before its answer came.
     await courier.getByText(/(One update is|2 updates are) waiting to be sent/).waitFor();
@@ -159,6 +161,7 @@ describe("several people use a running city", { skip }, () => {
     await courier.getByText(/[34] updates are waiting to be sent/).waitFor();
     await shows(status(customer), "is at the restaurant.");
 
+    await courier.context().unroute("**/batch");
     await courier.context().setOffline(false);
     await customer.getByRole("heading", { name: "Enjoy your meal!" }).waitFor();
     await courier.getByText("waiting to be sent").waitFor({ state: "hidden" });

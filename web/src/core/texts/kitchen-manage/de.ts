@@ -331,5 +331,5 @@ export const de: Translation<typeof en> = {
   entry_pay_refused: "Vergütung abgelehnt",
   way_couriers: "Kuriere auf Abruf",
   way_shop: "Eigene Lieferung und Seite",
-  way_decisions: "Entscheidungen und Regeln",
+  way_decisions: "Bescheide",
 };

@@ -324,5 +324,5 @@ export const en = {
   entry_pay_refused: "Pay refused",
   way_couriers: "Couriers on request",
   way_shop: "Own delivery and page",
-  way_decisions: "Decisions and rules",
+  way_decisions: "Decisions",
 } as const;

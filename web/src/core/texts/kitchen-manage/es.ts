@@ -321,5 +321,5 @@ export const es: Translation<typeof en> = {
   entry_pay_refused: "Pago denegado",
   way_couriers: "Repartidores a petición",
   way_shop: "Reparto y página propios",
-  way_decisions: "Decisiones y reglas",
+  way_decisions: "Decisiones",
 };

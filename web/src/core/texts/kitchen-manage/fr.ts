@@ -325,5 +325,5 @@ export const fr: Translation<typeof en> = {
   entry_pay_refused: "Paiement refusé",
   way_couriers: "Coursiers à la demande",
   way_shop: "Livraison et page",
-  way_decisions: "Décisions et règles",
+  way_decisions: "Décisions",
 };

@@ -320,5 +320,5 @@ export const pt: Translation<typeof en> = {
   entry_pay_refused: "Pagamento recusado",
   way_couriers: "Estafetas a pedido",
   way_shop: "Entrega e página próprias",
-  way_decisions: "Decisões e regras",
+  way_decisions: "Decisões",
 };
