@@ -85,9 +85,11 @@ struct TrackedCourier {
 }
 
 impl TrackedCourier {
-    /// A courier with a delivery may have worked through the end of the last shift.
+    /// A courier with a delivery may have worked through the end of the last shift. A start in the
+    /// future comes from a clock that was wrong, and does not count.
     fn is_before_shift(&self, at: Timestamp) -> bool {
-        self.legs.is_empty() && self.shift_began.is_some_and(|began| at < began)
+        self.legs.is_empty()
+            && self.shift_began.is_some_and(|began| at < began && began <= clock::now())
     }
 }
 
@@ -338,5 +340,19 @@ impl Tracking {
     fn add_chore(&self, chore: Chore) {
         self.shared.chores.lock().push(chore);
         self.shared.has_chores.notify_one();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn shift_that_began_by_a_fast_clock_deletes_no_position() {
+        for (ahead_ms, is_deleted) in [(-1_000, true), (3_600_000, false)] {
+            let shift_began = Some(clock::now().plus_ms(ahead_ms));
+            let courier = TrackedCourier { shift_began, ..TrackedCourier::default() };
+            assert_eq!(courier.is_before_shift(clock::now().plus_ms(-60_000)), is_deleted);
+        }
     }
 }
