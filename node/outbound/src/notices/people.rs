@@ -120,10 +120,11 @@ impl People<'_> {
         account: &Account,
         about: &NoticeDetails,
     ) -> Result<bool, storage::Error> {
-        // A stranger can cause reports and rejections at will, but no other decisions.
+        // A stranger can cause reports, rejections and refusals for fraud at will.
         let decision = self.decision(about)?;
-        let is_decided = decision
-            .is_some_and(|it| !matches!(it.matter, Matter::Report { .. } | Matter::Application));
+        let is_decided = decision.is_some_and(|it| {
+            !matches!(it.matter, Matter::Report { .. } | Matter::Application | Matter::Fraud(_))
+        });
         if about.order_id.is_some() || is_decided {
             return Ok(true);
         }

@@ -322,3 +322,24 @@ async fn people_use_the_apps() {
     assert_eq!(town.pay_and_score(&courier).await, (pay, score));
     town.city.end().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn refusal_for_fraud_sends_nothing_to_an_unconfirmed_contact() {
+    let relay = Relay::start().await;
+    let town = Town::open(setup_for(&relay), 1).await;
+    let (desk, rules) = (town.desk(), "/v1/admin/fraud/rules");
+    let mut set = desk.get(rules).await.ok(200)["set"].take();
+    set["mode"] = json!("enforce");
+    set["rules"] = json!([{"signal": "account_orders_hour", "at_least": 1, "points": 80}]);
+    send(desk.request(Method::PUT, rules).header("If-Match", "\"1\"").json(&set)).await.ok(200);
+    let known = town.founder.clone();
+    for person in [&town.customer, &known] {
+        assert_eq!(
+            town.by(person).post("/order", town.cash_order()).await.code(),
+            Code::OrderDeclined
+        );
+    }
+    until("the operator is told", async || links_to(&relay, &known).pop()).await;
+    assert!(links_to(&relay, &town.customer).is_empty());
+    town.city.end().await;
+}
