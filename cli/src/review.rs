@@ -25,7 +25,7 @@ pub(crate) enum Command {
         #[command(flatten)]
         listing: Listing,
     },
-    /// Hide the text of a review from the public; its stars still count
+    /// Hide a review from the public; from feature level 4 on, its stars do not count
     Hide(ReviewDecision),
     /// Keep a reported review public, or show a hidden one again
     Keep(ReviewDecision),

@@ -24,8 +24,8 @@ use crate::view::View;
 use serde::{Deserialize, Serialize};
 
 commands! {
-    /// Commands about the positions of couriers. Only nodes may send them, except `ReadTrail` and
-    /// `SetTrackerKey`.
+    /// Commands about the positions of couriers. Only nodes may send them, except `ReadTrail`,
+    /// `SetTrackerKey` and the end of a quarantine.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum TrackingCommand {
         Arrive(c: RecordArrival) = "record_arrival", since Level::TWO, about text(c.order_id)

@@ -34,7 +34,7 @@ pub struct Rating {
     /// The review, encrypted with the customer's key. Empty if there is none.
     #[serde(default)]
     pub words: Sealed,
-    /// Whether the rating is hidden and not counted, because its author is banned or
+    /// True if the rating is hidden and not counted, because its author is banned or
     /// operators have hidden its review.
     #[serde(default)]
     pub withdrawn: bool,
