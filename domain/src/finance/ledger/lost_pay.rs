@@ -3,7 +3,8 @@
 use crate::Rule;
 use crate::decision::{DecisionRecord, DecisionState, PayCause};
 use crate::ids::DecisionId;
-use crate::ledger::Payee;
+use crate::ledger::{Payee, balance_of};
+use crate::limits::UNCOLLECTED_ROWS;
 use crate::money::Money;
 use crate::order::case::OrderCase;
 use crate::order::{Bill, Fault, Situation};
@@ -57,11 +58,15 @@ impl OrderCase {
             changes.add_decision(draft);
             return Ok(bill);
         }
-        changes.add_decision(DecisionRecord {
-            id: DecisionId::of_order(order.id),
-            state: DecisionState::Proposed,
-            ..draft
-        });
+        // Pay that a full list only sums up waits for an operator anyway. A refusal of that sum
+        // could not lower the proposal, so the pay could be taken twice.
+        if balance_of(city, payee.holder())?.still_uncollected(city)?.len() < UNCOLLECTED_ROWS {
+            changes.add_decision(DecisionRecord {
+                id: DecisionId::of_order(order.id),
+                state: DecisionState::Proposed,
+                ..draft
+            });
+        }
         Ok(Bill { courier_paid: paid.courier_paid, callout: paid.callout, ..bill })
     }
 }

@@ -1,12 +1,12 @@
 //! Carries out a confirmed proposal, and undoes a reversed decision.
 
-use super::{DecisionRecord, DecisionState, DecisionSubject, Matter, content};
+use super::{DecisionRecord, DecisionState, DecisionSubject, Matter, PayCause, content};
 use crate::Command;
 use crate::courier::ApproveCourier;
 use crate::entry::{Actor, Stamp};
 use crate::fraud::{self, CaseState, DecideCase, FraudCommand, TraceKey};
-use crate::ids::DecisionId;
-use crate::ledger::{Adjustment, Holder, LedgerDraft, LedgerKind, PostingKind};
+use crate::ids::{CourierId, DecisionId, DeliveryId};
+use crate::ledger::{Adjustment, Holder, LedgerDraft, LedgerKind, Payee, PostingKind};
 use crate::limits::OPEN_ADJUSTMENTS;
 use crate::moderation::{Ban, BanSubject, LiftBan, ModerationCommand};
 use crate::money::Money;
@@ -66,8 +66,21 @@ impl DecisionRecord {
             Matter::Pay { refund_id: Some(id), .. } => {
                 city.refund(id)?.is_none_or(|it| it.status != RefundStatus::Failed)
             }
+            Matter::Pay { payee: Payee::Courier(id), cause: PayCause::Replaced, .. } => {
+                !self.is_order_paid(city, id)?
+            }
             Matter::Pay { .. } | Matter::Commission { .. } | Matter::Report { .. } => true,
         })
+    }
+
+    /// Returns whether another trip has paid this courier for the order, which pays them once.
+    fn is_order_paid(&self, city: &impl View, courier: CourierId) -> Result<bool, Unreadable> {
+        let Some(id) = self.order_id else { return Ok(false) };
+        let has_ended = city.order(id)?.is_some_and(|it| it.ended_at.is_some());
+        Ok(city.delivery(DeliveryId::of(id))?.is_some_and(|it| {
+            it.called_out.contains_key(&courier)
+                || (has_ended && it.status.holder() == Some(courier))
+        }))
     }
 
     /// Confirms or dismisses a proposal. Either way, its pay no longer waits as uncollected.
@@ -145,9 +158,22 @@ impl DecisionRecord {
         stamp: &Stamp,
         amount: Money,
     ) -> Result<Outcome, Unreadable> {
+        let pay_back = |changes: &mut Changes| {
+            self.book(city, changes, amount)?;
+            self.unmark(city, changes)
+        };
+        if let Matter::Pay { payee: Payee::Courier(id), cause: PayCause::Replaced, .. } =
+            self.matter
+            && let Some(order_id) = self.order_id.filter(|_| !amount.is_zero())
+            && let Some(mut case) = OrderCase::load(city, stamp, order_id)?
+        {
+            // The trip now counts as paid, also if the courier takes the order again.
+            case.change_delivery(|delivery| delivery.called_out.extend([(id, amount)]));
+            pay_back(case.changes_and_order().0)?;
+            return Ok(case.yes());
+        }
         let mut changes = Changes::new(stamp);
-        self.book(city, &mut changes, amount)?;
-        self.unmark(city, &mut changes)?;
+        pay_back(&mut changes)?;
         Ok(changes.yes())
     }
 
