@@ -190,6 +190,8 @@ rules! {
     /// Restrictions and lost pay are stored as decisions. A courier's quarantine and lost pay need
     /// an operator, and hidden reviews do not count.
     Decisions since FOUR;
+    /// An order that never reached its kitchen does not count for it after a refund either.
+    RefundedOrderStaysUnseen since FOUR;
 }
 
 impl Level {

@@ -1,10 +1,13 @@
 //! Orders that move to cold storage: which may, and what still works without their records.
 
+use crate::audience::Viewer;
 use crate::calendar::LocalDate;
 use crate::cold::{self, BlockStep, ColdBatch, ColdBlock, ColdCase, ColdCommand, ColdFile, ColdId};
+use crate::level::Level;
 use crate::script::{Script, digest};
 use crate::time::DAY_MS;
 use crate::{Actor, Command, Verdict};
+use std::sync::Arc;
 
 fn says(script: &mut Script, line: &str) -> String {
     script.line(&format!("12:00 {line}"))
@@ -85,6 +88,27 @@ fn cancelled_order_waits_for_its_kitchen_for_thirty_days() {
         let id = script.order_id("o1");
         let case = ColdCase::load(&script.city, id).unwrap().unwrap();
         assert_eq!(case.may_move(&[], script.city.at.plus_ms(days * DAY_MS)), is_moved);
+    }
+}
+
+#[test]
+fn refund_of_a_late_payment_shows_no_order_to_its_kitchen() {
+    for (level, is_stub_withheld) in [(Level::THREE, false), (Level::NEWEST, true)] {
+        let mut script = Script::of_level(level);
+        run(&mut script, "open r1; place o1 at r1 by alice: 2 ramen; pay o1 action");
+        run(&mut script, "cancel o1 by alice; pay o1; calls o1 event e1 captured; pay o1");
+        let (id, kitchen) = (script.order_id("o1"), script.restaurant_id("r1"));
+        let order = Arc::clone(&script.city.orders[&id]);
+        assert_eq!((order.refunds.len(), order.came_to_the_kitchen()), (1, false));
+        let events = script.city.feed.iter().map(|(_, event)| event);
+        for event in events.filter(|it| it.order_id() == Some(id)) {
+            assert!(!event.audience(Some(&order)).has(Viewer::Restaurant(kitchen)), "{event:?}");
+        }
+        // A closed level stores what it always has.
+        assert!(moved(&mut script, "show o1").is_some(), "{:?}", script.city.payments);
+        let listed = &script.city.cold_stubs[&ColdId::Order(id)].listed;
+        let Some(cold::ListedStub::Order { is_withheld, .. }) = listed else { panic!("no order") };
+        assert_eq!(*is_withheld, is_stub_withheld);
     }
 }
 

@@ -236,9 +236,12 @@ impl OrderCase {
     /// Adds the order to the daily sums at its end.
     pub(crate) fn count_sale(&mut self, city: &impl View) -> Result<(), Unreadable> {
         self.order_mut().counted = true;
-        let is_cash = self.payment().method == Method::Cash;
+        let (is_cash, level) = (self.payment().method == Method::Cash, self.level());
         let (changes, order) = self.changes_and_order();
-        let tally = DayTally::of_order(order, is_cash, &founded(city)?.time_zone);
+        let mut tally = DayTally::of_order(order, is_cash, &founded(city)?.time_zone);
+        if order.counts_for_the_kitchen(level) && !order.came_to_the_kitchen() {
+            tally.sums.figures.add(Figure::Cancelled, 1);
+        }
         let date = DayStart::booking_date(city, order.ended_at.unwrap_or(order.placed_at))?;
         changes.add_tally(city, &DayTally { date, ..tally })
     }

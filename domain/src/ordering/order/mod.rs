@@ -392,9 +392,10 @@ impl Order {
     /// Whether the kitchen ever saw the order. False if the order ended before it was paid.
     pub fn came_to_the_kitchen(&self) -> bool {
         self.timeline.iter().any(|step| match step.what {
-            StepKind::Order(OrderState::Pending | OrderState::Cancelled) | StepKind::Changed => {
-                false
-            }
+            // A payment that arrives too late is refunded without the kitchen.
+            StepKind::Order(OrderState::Pending | OrderState::Cancelled)
+            | StepKind::Changed
+            | StepKind::Refunded => false,
             StepKind::Order(_)
             | StepKind::Delivery(_)
             | StepKind::Delayed
@@ -405,9 +406,15 @@ impl Order {
             | StepKind::ReadyUndone
             | StepKind::Corrected
             | StepKind::SubstitutionProposed
-            | StepKind::SubstitutionAnswered
-            | StepKind::Refunded => true,
+            | StepKind::SubstitutionAnswered => true,
         })
+    }
+
+    /// Whether the rules of this level count the order as one that the kitchen saw.
+    pub(crate) fn counts_for_the_kitchen(&self, level: crate::level::Level) -> bool {
+        self.came_to_the_kitchen()
+            || (!level.has(crate::Rule::RefundedOrderStaysUnseen)
+                && self.count_steps(StepKind::Refunded) > 0)
     }
 }
 

@@ -6,6 +6,7 @@ use crate::claim::{Claim, ClaimState};
 use crate::delivery::{Delivery, DeliveryState};
 use crate::ids::OrderId;
 use crate::image::ImageHash;
+use crate::level::Level;
 use crate::money::Money;
 use crate::order::Order;
 use crate::order::case::inconsistent;
@@ -136,10 +137,10 @@ impl ColdCase {
     }
 
     /// Creates the stubs of all records.
-    pub(super) fn stubs(&self, place: BlockPlace) -> impl Iterator<Item = ColdStub> {
+    pub(super) fn stubs(&self, place: BlockPlace, level: Level) -> impl Iterator<Item = ColdStub> {
         let Order { customer_id, restaurant_id, placed_at, status, .. } = self.order;
         let (state, proofs) = (status.state(), self.proofs());
-        let is_withheld = !self.order.came_to_the_kitchen();
+        let is_withheld = !self.order.counts_for_the_kitchen(level);
         let mut listed = Some(ListedStub::Order {
             customer_id,
             restaurant_id,

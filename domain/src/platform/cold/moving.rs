@@ -136,7 +136,7 @@ fn move_order(
     let claims = case.claims(city)?;
     let is_as_written = case.revision(&claims) <= place.0 || is_planted(Mutant::RevisionIgnored);
     if is_as_written && case.may_move(&claims, stamp.at) {
-        case.stubs(place).try_for_each(|stub| replace(city, changes, stub))?;
+        case.stubs(place, stamp.level).try_for_each(|stub| replace(city, changes, stub))?;
     }
     Ok(())
 }

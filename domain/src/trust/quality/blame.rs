@@ -171,7 +171,7 @@ impl OrderCase {
                 }
             }
             // An order that the kitchen never saw does not count as refused.
-            EndRole::Undone if self.order().came_to_the_kitchen() => {
+            EndRole::Undone if self.order().counts_for_the_kitchen(self.level()) => {
                 self.count_work(city, restaurant, QualityCounter::Orders)?;
                 self.blame(city, Flaw::Unfulfilled)?;
             }
