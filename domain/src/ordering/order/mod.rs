@@ -410,7 +410,7 @@ impl Order {
         })
     }
 
-    /// Whether the rules of this level count the order as one that the kitchen saw.
+    /// Returns true if the rules of this level count the order as one that the kitchen saw.
     pub(crate) fn counts_for_the_kitchen(&self, level: crate::level::Level) -> bool {
         self.came_to_the_kitchen()
             || (!level.has(crate::Rule::RefundedOrderStaysUnseen)
