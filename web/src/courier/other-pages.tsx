@@ -34,7 +34,7 @@ export const PayPage = () => {
   const name = `earned/${query.from}/${unit.value}`;
   const read = () => answer("GET /v1/delivery/{id}/earnings", { path, query });
   // The assignments are loaded again after each event that may change the pay.
-  useEffect(() => void contentOf<Earnings>(name).load(read), [assigned.value]);
+  useEffect(() => void contentOf<Earnings>(name).refresh(read), [assigned.value]);
   const account = useContent(ACCOUNT, readAccount).value;
   const table = {
     name: `earnings-${localOf(query.from, zone)[0]}.csv`,

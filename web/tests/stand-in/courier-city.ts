@@ -248,6 +248,11 @@ export const courierCity = () => {
       ready.add(order_id);
       tell("order.ready", { order_id });
     },
+    /** Ends the open streams. The next ones do not repeat the events in between. */
+    endStreams: () => {
+      for (const stream of streams) stream.close();
+      streams.clear();
+    },
     /** Assigns the delivery to another courier, as an operator could. */
     takeAway: (order_id: string) => {
       deliveries = deliveries.filter((one) => one.order_id !== order_id);

@@ -5,7 +5,7 @@
 
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { Page } from "playwright-core";
+import type { Page, Route } from "playwright-core";
 import type { City, Courier, Point } from "../../src/core/schema.ts";
 import { cityPart } from "../stand-in/city.ts";
 import { courierCity } from "../stand-in/courier-city.ts";
@@ -120,6 +120,32 @@ test("courier delivers an order step by step", { skip }, async (t) => {
   await page.getByText("Waiting for offers").waitFor();
   const steps = ["accepted", "at_store", "picked_up", "at_door"];
   assert.deepEqual(city.said, [...steps, "delivered pin_wrong", "delivered"]);
+});
+
+test("food is shown as ready although an older answer was on its way", { skip }, async (t) => {
+  const { city, context, page } = await onShift(t);
+  const holdBack = async (route: Route) => {
+    const response = await route.fetch();
+    city.callReady(ramen);
+    // Events arrive in order, so the page has heard "ready" when it shows this offer.
+    city.offer(bodega);
+    await page.getByRole("button", { name: "Accept", exact: true }).waitFor();
+    city.withdraw(bodega);
+    await route.fulfill({ response });
+  };
+  await context.route(`**/v1/order/${ramen}`, holdBack, { times: 1 });
+  city.assign(ramen);
+  await page.locator(".badge.good").waitFor();
+});
+
+test("food is shown as ready although the event was missed", { skip }, async (t) => {
+  const { city, page } = await onShift(t);
+  city.assign(ramen);
+  await press(page, "I am at the restaurant");
+  await page.getByText("Is everything in the bag?").waitFor();
+  city.endStreams();
+  city.callReady(ramen);
+  await page.locator(".ask-for .badge.good").waitFor();
 });
 
 test("courier hears the next turn and gets a new route after a detour", { skip }, async (t) => {

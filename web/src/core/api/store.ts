@@ -78,8 +78,8 @@ export class Content<T> {
   }
 
   /**
-   * Loads the content from the server. Calls at the same time share one request. Errors are in
-   * `error`.
+   * Loads the content from the server. Calls at the same time share one request, so use `refresh`
+   * after an event or a change. Errors are in `error`.
    */
   load(read: Read<T>): Promise<void> {
     this.#loading ??= this.#load(read).finally(() => {

@@ -77,7 +77,7 @@ export const isAtWork: ReadonlySignal<boolean> = computed(() => isOnShift() || i
 export const orderOf = (order_id: string): Content<Order> => contentOf(`order/${order_id}`);
 const readOrder = async (order_id: string): Promise<void> => {
   const content = orderOf(order_id);
-  await content.load(async () => {
+  await content.refresh(async () => {
     const done = await answer("GET /v1/order/{order_id}", { path: { order_id } });
     // Orders stay on the phone for days. Only the assignments, which end with the delivery, may
     // contain the customer's data.
@@ -94,6 +94,9 @@ const readOrder = async (order_id: string): Promise<void> => {
   });
 };
 const readQuietly = (order_id: string) => void readOrder(order_id).catch(() => undefined);
+const readCarried = () => {
+  for (const { order_id } of work.peek()?.deliveries ?? []) readQuietly(order_id);
+};
 
 /** Loads the courier's own data: the vehicle, and whether the courier may work. */
 export const readCourier = () => answer("GET /v1/delivery/{id}", { path: { id: "me" } });
@@ -194,7 +197,7 @@ const listen = async (whileHidden: boolean, onNews: (item: Item) => void, signal
     const item = hear(event, city().value?.currency ?? "EUR");
     const { order_id } = event.data as { order_id?: string };
     if (order_id && event.type.startsWith("order.")) readQuietly(order_id);
-    if (event.type.startsWith("courier.")) void contentOf<Courier>("courier").load(readCourier);
+    if (event.type.startsWith("courier.")) void contentOf<Courier>("courier").refresh(readCourier);
     if (item) onNews(item);
     if (
       event.type === "order.message_sent" &&
@@ -210,7 +213,8 @@ const listen = async (whileHidden: boolean, onNews: (item: Item) => void, signal
     await readMissedNews(city().value?.currency ?? "EUR", signal);
   };
   const onOpen = () => {
-    // An application may have been decided while the stream was closed.
+    // Food may have become ready, or an application been decided, while the stream was closed.
+    readCarried();
     const courier = contentOf<Courier>("courier");
     if (!courier.value?.approved) void courier.refresh(readCourier);
     void refresh()
@@ -284,12 +288,7 @@ export const startWork = async (onNews: (item: Item) => void) => {
       .map(({ order_id, state }) => [order_id, state === "at_door" && isCash(order_id)])
       .join(),
   );
-  during(
-    () => carried.value,
-    () => {
-      for (const { order_id } of work.peek()?.deliveries ?? []) readQuietly(order_id);
-    },
-  );
+  during(() => carried.value, readCarried);
   const isIdle = computed(() => isOnShift() && !isCarrying.value);
   during(
     () => isIdle.value,

@@ -25,7 +25,7 @@ const TYPES = ["order.", "delivery.", "offer.", "claim.", "fraud.", "courier.", 
 
 export const Now = () => {
   const seen = useContent("overview", readOverview);
-  const load = () => seen.load(readOverview);
+  const load = () => seen.refresh(readOverview);
   useTold({ types: TYPES }, load);
   const at = useNow();
   const problem = seen.error === undefined ? undefined : explain(seen.error).text;

@@ -27,4 +27,4 @@ export const couriers = (): Content<{ data: Courier[] }> => contentOf("couriers"
 export const readCouriers = () => answer("GET /v1/admin/couriers", { query: { all: true } });
 
 /** Loads the overview again, for example after a problem was solved. */
-export const load = (): Promise<void> => overview().load(readOverview);
+export const load = (): Promise<void> => overview().refresh(readOverview);

@@ -10,7 +10,7 @@ import { ClaimCard } from "../queues/claim.tsx";
 export const Claims = ({ order: { order_id } }: { order: Order }) => {
   const name = `claims/${order_id}`;
   const read = () => answer("GET /v1/order/{order_id}/claims", { path: { order_id } });
-  const again = () => contentOf<Claim[]>(name).load(read);
+  const again = () => contentOf<Claim[]>(name).refresh(read);
   useTold({ types: ["claim."], id: order_id }, again);
   return (
     <section class="stack">

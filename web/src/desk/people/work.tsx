@@ -27,7 +27,7 @@ export const Work = ({ id }: { id: string }) =>
 const Marks = ({ id }: { id: string }) => {
   const name = `quality/${id}`;
   const read = () => answer("GET /v1/admin/quality/{id}", { path: { id } });
-  const again = () => contentOf<Quality>(name).load(read);
+  const again = () => contentOf<Quality>(name).refresh(read);
   useTold({ id }, again);
   return (
     <Shown<Quality> name={name} read={read}>

@@ -107,7 +107,7 @@ const Offer = (props: Props) => {
 };
 
 export const KeysView = ({ of, onChange }: Props) => {
-  useEffect(() => void checklist().load(readChecklist), [of.state]);
+  useEffect(() => void checklist().refresh(readChecklist), [of.state]);
   return (
     <div class="stack">
       {of.one_server && (

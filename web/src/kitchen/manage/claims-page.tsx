@@ -28,7 +28,7 @@ export const claimsName = (): string => `claims/${here().id}`;
 
 /** Loads the list again, after an answer or an event. */
 export const refreshClaims = (): Promise<void> =>
-  contentOf<Page_Claim>(claimsName()).load(() => read());
+  contentOf<Page_Claim>(claimsName()).refresh(() => read());
 
 export const ClaimsPage = () => (
   <Paged<Claim, Page_Claim> name={claimsName()} read={read}>

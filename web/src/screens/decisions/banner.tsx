@@ -28,7 +28,7 @@ const read = () => answer("GET /v1/me/decisions");
 export const DecisionBanner = ({ kinds, href, restaurant, trigger }: DecisionBanner) => {
   const content = contentOf<{ data: DecisionView[] }>("decisions");
   useEffect(() => {
-    if (account.value) void content.load(read);
+    if (account.value) void content.refresh(read);
   }, [account.value, trigger]);
   const found = content.value?.data.find(
     (it) =>

@@ -28,7 +28,7 @@ export const Requests = ({ id }: { id: string }) => {
   const read = readRequests(id);
   const all = useContent(`requests/${id}`, read);
   const settings = useShop(id);
-  const reload = () => Promise.all([all.load(read), settings.reload()]);
+  const reload = () => Promise.all([all.refresh(read), settings.reload()]);
   usePolling(true, reload);
   const close = () => {
     set({ sheet: "" });
@@ -122,7 +122,7 @@ const cancelRequest = async (
     keepalive: true,
   });
   toast({ text: `${number}: ${stateText(ended)} · ${shop("fee", { fee: money(ended.fee) })}` });
-  await contentOf(`requests/${id}`).load(readRequests(id));
+  await contentOf(`requests/${id}`).refresh(readRequests(id));
 };
 
 const RequestFacts = ({ of }: { of: RequestedDelivery }) => (

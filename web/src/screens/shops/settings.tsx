@@ -22,7 +22,7 @@ const BUTTON_STYLE =
 export const useShop = (id: string) => {
   const read = () => answer("GET /v1/restaurant/{id}/shop", { path: { id } });
   const content = useContent<Shop>(`shop/${id}`, read);
-  return { value: content.value, error: content.error, reload: () => content.load(read) };
+  return { value: content.value, error: content.error, reload: () => content.refresh(read) };
 };
 
 export const ShopCredit = ({ of }: { of: Shop }) => (

@@ -138,7 +138,7 @@ export const MapStep = () => {
   }, [isWorking]);
   const loaded = current?.loaded && current.id;
   useEffect(() => {
-    if (loaded) void Promise.all([loadCity(), checklist().load(readChecklist)]);
+    if (loaded) void Promise.all([loadCity(), checklist().refresh(readChecklist)]);
   }, [loaded]);
   return (
     <Shown name="map" read={readStatus}>
