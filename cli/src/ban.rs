@@ -24,8 +24,8 @@ pub(crate) enum Command {
         #[command(flatten)]
         listing: Listing,
     },
-    /// Ban an account, restaurant, courier, device or card. A banned person is logged out and can
-    /// change nothing
+    /// Ban an account, restaurant, courier, device or card. A banned account is logged out and can
+    /// change nothing. A banned courier cannot work, but can still log in and order
     #[command(alias = "impose")]
     Add {
         /// Id of an account (acc_..), restaurant (res_..) or courier (cou_..); or of a device

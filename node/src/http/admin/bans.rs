@@ -31,9 +31,9 @@ const NOBODY: AccountId = AccountId([0; 16]);
 
 /// Ban an account, a restaurant, a courier, a device or a card
 ///
-/// Takes effect on every node at once. A banned person is logged out, a banned restaurant is
-/// hidden, and deliveries that a banned courier has not picked up yet go to others. The ban of an
-/// account in its home city holds in all cities.
+/// Takes effect on every node at once. A banned account is logged out, and a banned restaurant is
+/// hidden. A banned courier can still log in and order, and deliveries that they have not picked up
+/// yet go to others. The ban of an account in its home city holds in all cities.
 #[utoipa::path(post, path = "/bans", tag = "admin",
     request_body(content = shape::BanRequest, example = json!({
         "account_id": "acc_0004hnq5w1k60vy4q8d3j2m7zc", "reason": "asked by the restaurant",

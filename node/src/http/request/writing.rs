@@ -6,6 +6,7 @@ use super::headers::{FD_INDEX, REPLAYED, RequestId};
 use super::next_level::explained;
 use super::reasons;
 use super::upload_quota::{UploadPermit, UploadQuota, UploadSize};
+use api::codes::Code;
 use axum::extract::{FromRef, FromRequestParts};
 use axum::http::request::Parts;
 use axum::response::{IntoResponseParts, ResponseParts};
@@ -92,7 +93,23 @@ impl Log {
         actor: Actor,
         command: Command,
     ) -> Result<WriteResult, ApiError> {
-        self.decide(actor, command).await?.map_err(ApiError::from)
+        let by = account_of(&actor);
+        match self.decide(actor, command).await? {
+            Err(Rejection::Forbidden) if self.is_banned_courier(by)? => Err(ApiError::because(
+                Code::Forbidden,
+                "your role does not allow this, and you are banned as a courier: read why at \
+                 GET /v1/me/decisions, and ask for a review if you disagree",
+            )),
+            verdict => verdict.map_err(ApiError::from),
+        }
+    }
+
+    /// Checks if the account is banned as a courier. It can then still log in and order.
+    fn is_banned_courier(&self, by: Option<AccountId>) -> Result<bool, ApiError> {
+        let view = self.reader.view();
+        let account = by.map(|id| view.account(id)).transpose()?.flatten();
+        let courier = account.and_then(|it| it.courier).map(|id| view.courier(id)).transpose()?;
+        Ok(courier.flatten().is_some_and(|it| it.ban.is_some()))
     }
 
     /// Counts an upload against the account's daily quota before it is processed.
@@ -144,12 +161,8 @@ impl Log {
             self.city.read_barrier(VERDICT_WITHIN).await?;
             command = reasons::explained(&self.vault, &self.reader.view(), command, text)?;
         }
-        let by = match &actor {
-            Actor::Account { account_id, .. } | Actor::Key { account_id, .. } => Some(*account_id),
-            Actor::Anyone | Actor::System => None,
-        };
         let brings = UploadSize { bytes: command.bytes(), ..UploadSize::default() };
-        let by = by.filter(|_| brings.bytes >= LARGE_BYTES);
+        let by = account_of(&actor).filter(|_| brings.bytes >= LARGE_BYTES);
         let bringing = by.map(|account_id| self.bring(account_id, brings)).transpose()?;
         let request_id = self.request_id.0.to_string();
         let proposal = Proposal { actor, request_id, command };
@@ -162,5 +175,12 @@ impl Log {
             }
             Verdict::No(why) => Err(why),
         })
+    }
+}
+
+fn account_of(actor: &Actor) -> Option<AccountId> {
+    match actor {
+        Actor::Account { account_id, .. } | Actor::Key { account_id, .. } => Some(*account_id),
+        Actor::Anyone | Actor::System => None,
     }
 }

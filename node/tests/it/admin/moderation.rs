@@ -54,7 +54,9 @@ async fn banned_person_cannot_write_at_any_node() {
         let online = json!({"online": true});
         let own = city.by(node, &courier.person);
         let refused = own.put("/v1/delivery/me/online", online).await;
-        assert!(matches!(refused.code(), Code::Forbidden | Code::Banned), "node {node}");
+        assert_eq!(refused.code(), Code::Forbidden, "node {node}");
+        let detail = refused.json()["detail"].to_string();
+        assert!(detail.contains("banned as a courier: read why"), "node {node}: {detail}");
         own.post("/order", order(&kitchen, 1)).await.ok(201);
     }
     city.end().await;
