@@ -80,6 +80,13 @@ impl OrderCase {
         self.event(event);
         self.end_delivery();
         self.book_end(city, &bill, carrier)?;
+        // A cancelled delivery forgets its courier, whose earlier unpaid trip may be reviewed.
+        if let Some(id) = carrier.filter(|_| self.carrier().is_none() && !bill.callout.is_zero())
+            && self.level().has(Rule::OnePayPerCourier)
+            && self.order().was_rescued()
+        {
+            self.change_delivery(|it| _ = it.called_out.entry(id).or_insert(bill.callout));
+        }
         if self.level().has(Rule::Books) {
             self.count_sale(city)?;
             self.issue_receipts(city)?;

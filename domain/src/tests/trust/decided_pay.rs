@@ -61,6 +61,8 @@ fn reversed_unpaid_trip_earns_as_much_as_a_paid_one() {
         "remake # unpaid; AGAIN; remake #; REVERSE",
         "remake # unpaid; AGAIN; remake # unpaid; REVERSE; REVERSE",
         "meet # unpaid; REVERSE; remake #; AGAIN; deliver # by carl",
+        "remake # unpaid; ready # by r1; online carl; offer # to carl; take # by carl; \
+            cancel # by op operator; REVERSE",
         &format!("remake # unpaid; {by_cora}; REVERSE"),
     ] {
         let paid = earned(&plot.replace(" unpaid", "").replace("; REVERSE", ""));
