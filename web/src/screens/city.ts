@@ -20,7 +20,7 @@ export const city = (): Content<City> => known;
 
 const read = () => answer("GET /v1/city");
 /** Loads the data of the city again, for example after an interruption. */
-export const loadCity = (): Promise<void> => city().load(read);
+export const loadCity = (): Promise<void> => city().refresh(read);
 
 /**
  * Applies the data of the city to formats, map and requests, also after changes. Must be called

@@ -148,6 +148,17 @@ test("food is shown as ready although the event was missed", { skip }, async (t)
   await page.locator(".ask-for .badge.good").waitFor();
 });
 
+test("food is shown as ready although the first read after that failed", { skip }, async (t) => {
+  const { city, context, page } = await onShift(t);
+  city.assign(ramen);
+  await press(page, "I am at the restaurant");
+  await page.getByText("Is everything in the bag?").waitFor();
+  const cutShort = (route: Route) => route.fulfill({ body: "{", contentType: "application/json" });
+  await context.route(`**/v1/order/${ramen}`, cutShort, { times: 1 });
+  city.callReady(ramen);
+  await page.locator(".ask-for .badge.good").waitFor();
+});
+
 test("courier hears the next turn and gets a new route after a detour", { skip }, async (t) => {
   const { city, page } = await onShift(t);
   city.offer(ramen);

@@ -77,12 +77,15 @@ export const isAtWork: ReadonlySignal<boolean> = computed(() => isOnShift() || i
 export const orderOf = (order_id: string): Content<Order> => contentOf(`order/${order_id}`);
 const readOrder = async (order_id: string): Promise<void> => {
   const content = orderOf(order_id);
-  await content.refresh(async () => {
+  const read = async () => {
     const done = await answer("GET /v1/order/{order_id}", { path: { order_id } });
     // Orders stay on the phone for days. Only the assignments, which end with the delivery, may
     // contain the customer's data.
     return { ...done, value: { ...done.value, phone: null, recipient: null, address: null } };
-  });
+  };
+  await content.refresh(read);
+  // No other event may follow.
+  if (content.error !== undefined) await content.loadUntilAnswered(read);
   if (!content.value || memoryOf(order_id).kitchen_phone !== undefined) return;
   const path = { id: content.value.restaurant_id };
   const { name, address, position, phone } = await call("GET /v1/restaurants/{id}", { path });

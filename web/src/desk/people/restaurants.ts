@@ -33,7 +33,8 @@ export const restaurants = async (fresh?: "fresh"): Promise<RestaurantSummary[]>
   const content = kept();
   const isOld = content.at === undefined || now() - content.at > FRESH_MS;
   if (fresh || isOld) {
-    await content.load(async () => ({ value: await readAll(), status: 200, replayed: false }));
+    const read = async () => ({ value: await readAll(), status: 200, replayed: false });
+    await (fresh ? content.refresh(read) : content.load(read));
   }
   if (content.value === undefined) throw content.error;
   return content.value;
