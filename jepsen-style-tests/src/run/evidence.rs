@@ -17,7 +17,7 @@ use anyhow::{Context, Result};
 use domain::Cursor;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 /// Time within which a read must succeed.
 const ANSWERED_WITHIN: Duration = Duration::from_secs(30);
@@ -27,9 +27,9 @@ const DERIVED_WITHIN: Duration = Duration::from_secs(5);
 const TYPING_ERRORS: usize = 2;
 /// Error code for an expired token.
 const EXPIRED: &str = "token_expired";
-/// Maximum number of times that all nodes are read again if their states differ, since delivery
-/// offers may still change between reads.
-const LOOKS: usize = 3;
+/// Time for which all nodes are read again while their answers differ. Offers and orders may still
+/// expire between two reads, for about as long as the load has lasted.
+const AGREED_WITHIN: Duration = Duration::from_secs(60);
 /// Maximum number of a renamed dish's earlier names that are searched for, to check that they no
 /// longer find it.
 const GONE: usize = 2;
@@ -90,15 +90,10 @@ impl Run {
     }
 
     async fn sights(&self) -> Result<()> {
-        let mut sights = self.look().await?;
-        // Offers are made and withdrawn as long as no courier accepts a delivery. Replicas are
-        // therefore compared when all of them have applied the same entry.
-        for _ in 0..LOOKS {
-            if sights.windows(2).all(|pair| pair[0].1.applied == pair[1].1.applied) {
-                break;
-            }
-            sights = self.look().await?;
-        }
+        let at_one_entry = |sights: &Vec<(u64, NodeProgress)>| {
+            sights.windows(2).all(|pair| pair[0].1.applied == pair[1].1.applied)
+        };
+        let sights = read_until_agreed(AGREED_WITHIN, || self.look(), at_one_entry).await?;
         for (node, sight) in sights {
             self.recorder.evidence(Some(node), &Evidence::Sight(sight));
         }
@@ -129,15 +124,8 @@ impl Run {
     async fn orders(&self, lines: &[HistoryLine]) -> Result<()> {
         let operator = &self.scene.shop.operator;
         let known = |readings: &BTreeMap<String, Value>, id: &String| readings.get(id).cloned();
-        let mut readings = read_all(&self.world.cluster, operator, lines).await?;
-        // Offers are made and withdrawn as long as no courier accepts a delivery, also between two
-        // reads.
-        for _ in 0..LOOKS {
-            if same(&readings) {
-                break;
-            }
-            readings = read_all(&self.world.cluster, operator, lines).await?;
-        }
+        let read = || read_all(&self.world.cluster, operator, lines);
+        let readings = read_until_agreed(AGREED_WITHIN, read, |it| same(it)).await?;
         for reading in readings {
             let node = Some(reading.node);
             let acknowledged = lines.iter().filter(|line| line.kind == LineKind::Ok);
@@ -166,6 +154,22 @@ impl Run {
         let (charges, transfers) = (gateway.journal().await?, gateway.transfers().await?);
         self.recorder.evidence(None, &Evidence::Journal(Journal { charges, transfers }));
         Ok(())
+    }
+}
+
+/// Repeats a read of all nodes until they agree or the time is over. Returns the last result, so
+/// that the checks report a difference that stays.
+async fn read_until_agreed<T, Read: Future<Output = Result<T>>>(
+    within: Duration,
+    mut read: impl FnMut() -> Read,
+    agree: impl Fn(&T) -> bool,
+) -> Result<T> {
+    let give_up = Instant::now() + within;
+    loop {
+        let seen = read().await?;
+        if agree(&seen) || Instant::now() >= give_up {
+            return Ok(seen);
+        }
     }
 }
 
@@ -334,5 +338,22 @@ impl EvidenceReader<'_> {
 
     async fn balances(&self) -> Result<Balances> {
         crate::books::read(&async |path| self.get(path, self.operator()).await, self.after).await
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn nodes_are_read_until_they_agree_and_a_lasting_difference_is_kept() {
+        for (within, expected) in [(AGREED_WITHIN, 10), (Duration::ZERO, 1)] {
+            let mut reads = 0;
+            let read = || {
+                reads += 1;
+                std::future::ready(Ok(reads))
+            };
+            assert_eq!(read_until_agreed(within, read, |it| *it == 10).await.unwrap(), expected);
+        }
     }
 }
