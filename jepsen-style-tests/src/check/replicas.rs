@@ -6,6 +6,9 @@ use crate::evidence::{Evidence, NodeProgress};
 use std::collections::BTreeMap;
 use std::fmt;
 
+/// Part of the last words of a node that has stopped because its state is not that of the others.
+const DIVERGED: &str = "it differs from the nodes";
+
 /// A violated invariant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Violation {
@@ -38,7 +41,7 @@ impl fmt::Display for Violation {
 pub(super) fn verdict(case: &ParsedHistory<'_>) -> Verdict {
     let mut at: BTreeMap<u64, (u64, &NodeProgress)> = BTreeMap::new();
     let mut last: BTreeMap<u64, &NodeProgress> = BTreeMap::new();
-    let (mut wrong, mut checked) = (Vec::new(), 0);
+    let (mut wrong, mut checked) = (diverged_by_damaged_log(case), 0);
     for shown in &case.evidence {
         let (Some(node), Evidence::Sight(sight)) = (shown.node, &shown.evidence) else { continue };
         checked += 1;
@@ -76,6 +79,18 @@ pub(super) fn verdict(case: &ParsedHistory<'_>) -> Verdict {
         Some(hashless) if wrong.is_empty() => Verdict::not_checked(&hashless),
         Some(_) | None => Verdict::of(checked, wrong, "no node showed how far it is"),
     }
+}
+
+/// Lists the nodes that applied a damaged log, although they must refuse to start with it. They are
+/// replaced before the end, so no comparison would show them.
+fn diverged_by_damaged_log(case: &ParsedHistory<'_>) -> Vec<Example> {
+    let damaged = case.spans.iter().filter(|span| case.lines[span.began].value["store"] == "Wal");
+    let nodes = damaged.filter_map(|span| span.observed["nodes"].as_object()).flatten();
+    let diverged = nodes.filter_map(|(node, seen)| {
+        let words = seen["last_words"].as_str().filter(|it| it.contains(DIVERGED))?;
+        Some(Example::new(format!("node {node} has applied a damaged log: {words}")))
+    });
+    diverged.collect()
 }
 
 fn hash(hash: &Option<String>) -> &str {
@@ -127,6 +142,21 @@ mod tests {
         ];
         assert_eq!(check(&unequal), expected);
         assert_eq!(check(&equal[..1]), [Violation::Alone]);
+    }
+
+    #[test]
+    fn node_that_applies_a_damaged_log_is_reported_although_it_was_replaced() {
+        let is_reported = |words: &str| {
+            let seen =
+                format!(r#"{{"observed": {{"nodes": {{"2": {{"last_words": "{words}"}}}}}}}}"#);
+            let begin = r#"0ms begin corrupt {"fault": 1, "nodes": [2], "store": "Wal"}"#;
+            let text = format!("{begin}\n4000ms end corrupt {{\"fault\": 1}} {seen}");
+            let findings = judge(&history(&text));
+            let found = findings.iter().find(|one| one.invariant == Invariant::I12).unwrap();
+            matches!(found.verdict, Verdict::Invalid { .. })
+        };
+        assert!(is_reported("this node has stopped: it differs from the nodes [1, 3] in entry 9"));
+        assert!(!is_reported("the Raft log has lost data that this node had confirmed"));
     }
 
     #[test]
