@@ -13,14 +13,19 @@ pub(super) struct Disk {
     memory: MemoryDisk,
     /// Whether an error was injected. A node that stops because of it is correct.
     told_to_fail: Arc<AtomicBool>,
+    /// True if an error has struck the running node before the next one was injected.
+    failed_before: Arc<AtomicBool>,
 }
 
 impl Disk {
     pub(super) fn new(seed: u64) -> Self {
-        Self { memory: MemoryDisk::new(seed), told_to_fail: Arc::default() }
+        let memory = MemoryDisk::new(seed);
+        Self { memory, told_to_fail: Arc::default(), failed_before: Arc::default() }
     }
 
     pub(super) fn open(&self, dir: &Path) -> Result<(Writer, Reader), Error> {
+        // An error that struck the previous process is no reason for this one to stop.
+        self.take_injected_error();
         let settings = Settings { cached_records: 500, ..Settings::default() };
         storage::open_in_memory(&self.memory, dir, &settings)
     }
@@ -37,13 +42,17 @@ impl Disk {
     }
 
     pub(super) fn fail_next_sync(&self, fault: SyncFault) {
+        // After a failed flush of its state, a node stops only at its next write.
+        self.failed_before.store(self.take_injected_error(), Ordering::Relaxed);
         self.told_to_fail.store(true, Ordering::Relaxed);
         self.memory.fail_next_sync(fault);
     }
 
     /// Whether an injected error has occurred. Resets the flag.
     pub(super) fn take_injected_error(&self) -> bool {
-        !self.memory.fault_is_waiting() && self.told_to_fail.swap(false, Ordering::Relaxed)
+        let is_latest =
+            !self.memory.fault_is_waiting() && self.told_to_fail.swap(false, Ordering::Relaxed);
+        self.failed_before.swap(false, Ordering::Relaxed) || is_latest
     }
 
     pub(super) fn slow_down(&self, longest: Duration) {
