@@ -20,8 +20,12 @@ async fn backup_written_to_an_s3_bucket_is_complete() {
     };
     let archive = Archive::open(&at, Arc::new(Keys::new(&[[1; 32]])), "0.2.0").unwrap();
     let owner = Owner { city: "marisol".into(), number: 1 };
-    archive.claim(&owner).await.unwrap();
-    archive.claim(&owner).await.unwrap();
+    for _ in 0..2 {
+        // Another read tells a wrong answer of the server from a wrong object.
+        if let Err(error) = archive.claim(&owner).await {
+            panic!("{error}; another read gives {:?}", archive.owner().await);
+        }
+    }
 
     let segment = |first, previous| Segment {
         first,
