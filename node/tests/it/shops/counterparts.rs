@@ -19,9 +19,9 @@ print(json.dumps([extruct.extract(sys.argv[1], syntaxes=['json-ld'])['json-ld'],
 
 /// Generates a client from the node's document, without the routes that the test does not need.
 const GENERATED: &str = "
-import httpx, json, pathlib, re, subprocess, sys
-url, key, shop, hook = sys.argv[1:]
-api = httpx.get(url + '/openapi.json', trust_env=False).json()
+import json, pathlib, re, subprocess, sys
+document, url, key, shop, hook = sys.argv[1:]
+api = json.loads(pathlib.Path(document).read_bytes())
 api['paths'] = {k: v for k, v in api['paths'].items() if re.search('}/deliver|/webhooks$', k)}
 pathlib.Path('api.json').write_text(json.dumps(api))
 pathlib.Path('config.json').write_text(json.dumps({'post_hooks': []}))
@@ -113,7 +113,13 @@ async fn generated_client_quotes_creates_changes_and_cancels_and_gets_webhooks()
             Code::ScopeMissing
         );
     }
-    let arguments = [town.city.url(1), &with, &town.kitchen.id, &receiver.url("/till")];
+    // The node makes the document at low priority. On a busy machine that can take longer than the
+    // deadline of a request, so it is read by a client that repeats requests.
+    let document = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&document, town.city.at(1).get("/openapi.json").await.ok(200).to_string())
+        .unwrap();
+    let path = document.path().to_str().unwrap();
+    let arguments = [path, town.city.url(1), &with, &town.kitchen.id, &receiver.url("/till")];
     assert_eq!(run(&python, GENERATED, &arguments).await, json!(["cancelled", 1200, 0]));
     for name in ["order.accepted", "delivery.opened", "order.changed", "order.cancelled"] {
         until(name, async || {
