@@ -148,7 +148,7 @@ impl Config {
             }
             SetupPart::Backup => (backup.place, backup.vault) = Default::default(),
             SetupPart::Cold => (cold.place, cold.copy) = Default::default(),
-            SetupPart::KeysProof | SetupPart::Invitations => {}
+            SetupPart::KeysProof | SetupPart::Invitations | SetupPart::Heartbeat => {}
         }
         config
     }

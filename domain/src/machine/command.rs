@@ -221,7 +221,7 @@ commands! {
         Books(c: Box<BooksCommand>) in BooksCommand => c.decide(city, stamp, actor);
         Cold(c: Box<ColdCommand>) in ColdCommand => cold::apply_cold(city, stamp, actor, *c);
         Time(c: TimeCommand) in TimeCommand => c.decide(city, stamp, actor);
-        SetSetup(c: setup::SetSetup) = "set_setup", since Level::FOUR, about text(c.part.name()),
+        SetSetup(c: setup::SetSetup) = "set_setup", since c.since(), about text(c.part.name()),
             while_closed true => setup::set_setup(city, stamp, actor, c);
         Map(c: Box<MapCommand>) in MapCommand, while_closed true => c.decide(city, stamp, actor);
         Correction(c: Box<CorrectionCommand>) in CorrectionCommand => c.decide(city, stamp, actor);

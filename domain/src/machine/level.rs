@@ -40,7 +40,7 @@ impl Level {
     pub const FIVE: Self = Self(5);
     /// The newest level that this program supports. The first use of the open level raises it.
     /// Until then, a city can go back to the last release.
-    pub const NEWEST: Self = Self::FOUR;
+    pub const NEWEST: Self = Self::FIVE;
 
     /// Current feature level of the city.
     ///

@@ -6,6 +6,7 @@ use crate::authority::{is_system, person, require_operator};
 use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::AccountId;
+use crate::level::Level;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::sealed::Sealed;
@@ -28,12 +29,13 @@ pub enum SetupPart {
     Cold = 4,
     KeysProof = 5,
     Invitations = 6,
+    Heartbeat = 7,
 }
 
 impl SetupPart {
     /// Parts that hold the credentials of an outside service.
-    pub const SERVICES: [Self; 5] =
-        [Self::Payments, Self::Mail, Self::Twilio, Self::Backup, Self::Cold];
+    pub const SERVICES: [Self; 6] =
+        [Self::Payments, Self::Mail, Self::Twilio, Self::Backup, Self::Cold, Self::Heartbeat];
 
     /// Name in the API and in the audit chain.
     pub fn name(self) -> &'static str {
@@ -45,7 +47,13 @@ impl SetupPart {
             Self::Cold => "cold",
             Self::KeysProof => "keys_proof",
             Self::Invitations => "invitations",
+            Self::Heartbeat => "heartbeat",
         }
+    }
+
+    /// Lowest feature level at which the part can be stored.
+    pub fn since(self) -> Level {
+        if self == Self::Heartbeat { Level::FIVE } else { Level::FOUR }
     }
 }
 
@@ -73,6 +81,12 @@ pub struct SetSetup {
     /// `VersionChanged` if there is another.
     pub expected_version: u64,
     pub sealed: Option<Sealed>,
+}
+
+impl SetSetup {
+    pub(crate) fn since(&self) -> Level {
+        self.part.since()
+    }
 }
 
 pub(crate) fn set_setup(

@@ -36,7 +36,8 @@ async fn new_papers_use_another_language_or_latin_letters_and_old_ones_stay() {
     city.start_all().await;
     crate::city::until("level 4", async || {
         business.desk.post("/v1/admin/cluster/level/raise", json!({"to": 4})).await;
-        (business.get("/v1/admin/cluster/level").await["level"] == 4).then_some(())
+        (business.get("/v1/admin/cluster/level").await["level"].as_u64() >= Some(4))
+            .then_some(())
     })
     .await;
     let words = read(&pdf(&business.sell(&at, &[], basket).await).await);

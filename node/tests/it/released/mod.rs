@@ -12,6 +12,7 @@ mod corrections;
 mod decisions;
 mod fallbacks;
 mod folder;
+mod level_five;
 mod level_four;
 mod level_three;
 mod level_two;
