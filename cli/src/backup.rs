@@ -174,6 +174,9 @@ async fn status(global: &GlobalOptions) -> anyhow::Result<Exit> {
     if status.configured && status.base.is_none() {
         status.problem.get_or_insert_with(|| NO_BASE.to_owned());
     }
+    let failed_test = status.test_problem.as_ref();
+    let failed_test = failed_test.map(|why| format!("the test restore has failed: {why}"));
+    status.problem = status.problem.or(failed_test);
     global.output().value(&status, || shown(&status))?;
     Ok(if status.configured && status.problem.is_none() { Exit::Yes } else { Exit::No })
 }
@@ -185,6 +188,7 @@ fn shown(status: &BackupStatus) -> String {
     let time = |at: Option<Time>| or_dash(at.map(local));
     let log = match status.shipped_at {
         Some(at) => format!("up to {}, entry {}", local(at), or_dash(status.shipped)),
+        None if status.problem.is_some() => "no upload is known to this node".to_owned(),
         None => "uploaded by the leader; `fdctl doctor` checks all nodes".to_owned(),
     };
     let mut rows = vec![
@@ -192,6 +196,7 @@ fn shown(status: &BackupStatus) -> String {
         ("log", log),
         ("state", format!("of {}, entry {}", time(status.base_at), or_dash(status.base))),
         ("people's keys", format!("of {}", time(status.keys_at))),
+        ("test restore", time(status.tested_at)),
         ("problem", or_dash(status.problem.as_ref())),
     ];
     rows.extend(status.needs_older_keys.map(|is_needed| match is_needed {

@@ -1,4 +1,4 @@
-//! `fdctl service`: settings of Stripe, mail, Twilio, backup and cold storage.
+//! `fdctl service`: settings of Stripe, mail, Twilio, backup, cold storage and the heartbeat.
 
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::{Exit, WrongLine};
@@ -21,11 +21,12 @@ Fields, with * for secrets:
   backup    place.to place.endpoint place.region place.access_key_id place.secret_access_key*,
             the same with vault. for the keys of people, and old_versions_expire
   cold      the same with place., and with copy. for a second place
+  heartbeat ping_url*
 
 Example:
   fdctl service set mail host=smtp.example.net user=fd password=@- from=fd@example.net";
 
-/// Enter Stripe, mail, Twilio, backup and cold storage for all nodes, without a restart
+/// Enter Stripe, mail, Twilio, backup, cold storage and a heartbeat service, without a restart
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Command {
     /// List the entered services without their secrets, and the nodes that do not use them

@@ -28,6 +28,9 @@ pub struct Backup {
     /// Whether the buckets have a rule that deletes old versions of objects.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub old_versions_expire: bool,
+    /// Whether a node tests a restore each week.
+    #[serde(skip_serializing_if = "Clone::clone")]
+    pub weekly_proof: bool,
     /// Destination for backups of the encryption keys that protect each person's data.
     #[serde(skip_serializing_if = "BackupLocation::is_nowhere")]
     pub vault: BackupLocation,
@@ -120,6 +123,7 @@ impl Backup {
         let keep_days =
             s.checked("keep_days", |days| (1..=3_650).contains(days), "must be 1 to 3650 days");
         let old_versions_expire = s.optional("old_versions_expire").unwrap_or(false);
+        let weekly_proof = s.optional("weekly_proof").unwrap_or(true);
         let vault = s.section("vault", |s| Some(BackupLocation::read(s)));
         if vault.as_ref().is_some_and(|vault| vault.to.is_some()) {
             if place.to.is_none() {
@@ -136,6 +140,7 @@ impl Backup {
             base_every_entries: base_every_entries?,
             keep_days: keep_days?,
             old_versions_expire,
+            weekly_proof,
             vault: vault?,
         })
     }

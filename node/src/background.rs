@@ -5,7 +5,7 @@ use crate::certificates::PlainPort;
 use crate::cold::ColdTask;
 use crate::http::{AppState, NodeParts};
 use crate::map_upload::MapLoader;
-use crate::{admitting, backup, founding, growing, peers, settings};
+use crate::{admitting, backup, founding, growing, peers, settings, watching};
 use api::server::Https;
 use cluster_config::Config;
 use domain::city::FoundCity;
@@ -80,6 +80,7 @@ pub(crate) fn follow(
         fetch_suggestions(plans, city.clone(), reader.clone(), vault.clone(), stop.clone()),
     );
     spawn(tasks, admitting::run(parts.clone(), stop.clone()));
+    spawn(tasks, watching::run(parts.clone(), stop.clone()));
     spawn(tasks, peers::run(parts, stop.clone()));
 }
 
@@ -169,6 +170,7 @@ fn desk(parts: &AppState, config: &Config) -> LeaderContext {
         reconcile_s: config.payments.reconcile_s,
         keep_days: config.feed.keep_days,
         backup: parts.backup.clone(),
+        failing_payments: parts.troubles.payments.clone(),
         clock: parts.clock.clone(),
         metrics: parts.metrics.clone(),
     }

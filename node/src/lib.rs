@@ -60,6 +60,8 @@ mod settings;
 mod settings_check;
 mod setup;
 mod site_settings;
+mod troubles;
+mod watching;
 
 pub use node_payments::{sandbox, signature};
 pub use node_process::logs;

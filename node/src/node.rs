@@ -12,6 +12,7 @@ use crate::settings_check::SettingsCheck;
 use crate::setup::Setup;
 use crate::setup::clients::Clients;
 use crate::site_settings::{describe_city, hosting};
+use crate::troubles::Troubles;
 use crate::{backup, catch_up, founding, http, settings};
 use anyhow::Context;
 use api::server::{ClosedPort, listen, serve};
@@ -185,6 +186,7 @@ impl Node {
             brief_reads: BriefReads::new(),
             hosting: Arc::new(hosting(&config)),
             backup: BackupState::default(),
+            troubles: Troubles::open(&config, https.clone()),
             cold,
             setup,
         });

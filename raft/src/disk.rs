@@ -31,6 +31,17 @@ impl DiskStatus {
             )
         })
     }
+
+    /// Describes a disk that has less than twice the required space. `None` also if it is full.
+    pub fn warning(&self) -> Option<String> {
+        let [free, needed] = [self.free_bytes, self.needed_bytes].map(in_words);
+        (!self.is_full() && self.free_bytes / 2 < self.needed_bytes).then(|| {
+            format!(
+                "the disk of this node is filling up: {free} are free, and below {needed} the node \
+                 accepts no writes. Delete other files, or enlarge the disk"
+            )
+        })
+    }
 }
 
 /// Reads the state of the disk that contains `path`. `percent` of its size must be free, but never
@@ -68,6 +79,8 @@ mod tests {
             assert_eq!(disk(free).is_full(), is_full, "{free}");
             assert_eq!(disk(free).problem().is_some(), is_full, "{free}");
         }
+        let warns = [(4 << 30) - 1, 4 << 30, (8 << 30) - 1, 8 << 30].map(|it| disk(it).warning());
+        assert_eq!(warns.map(|it| it.is_some()), [false, true, true, false]);
         let why = disk(1_288_490_188).problem().expect("it is full");
         assert!(why.contains("1.1 GiB of 40.0 GiB are free"), "{why}");
         assert!(why.contains("enlarge the disk"), "{why}");

@@ -163,7 +163,8 @@ impl Status {
     /// requests.
     pub fn warnings(&self) -> Vec<String> {
         let certificate = self.certificate.and_then(|certificate| certificate.problem());
-        let of_machine = [certificate, self.clock.doubt()].into_iter().flatten();
+        let disk = self.disk.and_then(|disk| disk.warning());
+        let of_machine = [certificate, disk, self.clock.doubt()].into_iter().flatten();
         let superseded = self.superseded_by.map(|id| {
             format!(
                 "node {id} has taken this city over, and orders at this node do not reach it: stop \

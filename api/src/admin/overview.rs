@@ -110,10 +110,15 @@ pub struct AttentionItem {
     /// More detail, such as the reason. For `courier_missing`: `nobody_on_shift`,
     /// `nobody_reachable`, `too_large`, `too_far`, `nobody_accepts`, `food_waits` or `all_busy`.
     /// For `courier_silent`: `with_food` or `before_pickup`. For `courier_left`: `shift_ended` or
-    /// `banned`. For `kitchen_silent`: `not_started` if the order is accepted.
+    /// `banned`. For `kitchen_silent`: `not_started` if the order is accepted. For a task with
+    /// `advice`: the findings of the nodes, in English.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "customer_absent")]
     pub detail: Option<String>,
+    /// Remedy for a trouble of the whole city, in the language of `Accept-Language`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Delete other files or enlarge the disk.")]
+    pub advice: Option<String>,
 }
 
 /// Why something needs an operator, most urgent first.
@@ -140,6 +145,28 @@ pub enum NeedKind {
     Message,
     /// The last shift ends soon, while restaurants are open.
     LastShiftEnds,
+    /// A node does not answer, or takes no requests.
+    ServerMissing,
+    /// The payment gateway keeps failing a request.
+    PaymentsStuck,
+    /// The disk of a node is nearly full.
+    DiskFilling,
+    /// A part of the backup cannot be written.
+    BackupFails,
+    /// Another copy of the city has written to the backup.
+    BackupHistory,
+    /// The last test restore has failed.
+    BackupProof,
+    /// A clock is off, or the city's time has jumped.
+    TimeInDoubt,
+    /// The provider of e-mail fails.
+    MailFails,
+    /// The provider of text messages or calls fails.
+    SmsFails,
+    /// A certificate expires soon, or cannot be ordered.
+    CertificateEnds,
+    /// A node has another problem that `fdctl doctor` shows.
+    ServerWarning,
     /// The gateway's record of a payment differs.
     PaymentDifference,
     /// An order looks like fraud.
@@ -152,7 +179,7 @@ pub enum NeedKind {
 
 impl NeedKind {
     /// All reasons.
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 25] = [
         Self::DeliveryFailed,
         Self::PinLocked,
         Self::CourierLeft,
@@ -163,6 +190,17 @@ impl NeedKind {
         Self::OrderLate,
         Self::Message,
         Self::LastShiftEnds,
+        Self::ServerMissing,
+        Self::PaymentsStuck,
+        Self::DiskFilling,
+        Self::BackupFails,
+        Self::BackupHistory,
+        Self::BackupProof,
+        Self::TimeInDoubt,
+        Self::MailFails,
+        Self::SmsFails,
+        Self::CertificateEnds,
+        Self::ServerWarning,
         Self::PaymentDifference,
         Self::FraudCase,
         Self::Claim,
@@ -182,6 +220,17 @@ impl NeedKind {
             Self::OrderLate => "Late",
             Self::Message => "Message to answer",
             Self::LastShiftEnds => "The last shift ends soon",
+            Self::ServerMissing => "A server is missing",
+            Self::PaymentsStuck => "Payments are stuck",
+            Self::DiskFilling => "A disk is filling up",
+            Self::BackupFails => "The backup fails",
+            Self::BackupHistory => "A copy of the city writes to the backup",
+            Self::BackupProof => "The test restore has failed",
+            Self::TimeInDoubt => "The time is in doubt",
+            Self::MailFails => "E-mails fail",
+            Self::SmsFails => "Text messages or calls fail",
+            Self::CertificateEnds => "A certificate expires or is missing",
+            Self::ServerWarning => "A server reports a problem",
             Self::PaymentDifference => "Difference with the gateway",
             Self::FraudCase => "Possible fraud",
             Self::Claim => "Claim to decide",

@@ -30,6 +30,13 @@ pub struct BackupStatus {
     /// leads and that list has several keys.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub needs_older_keys: Option<bool>,
+    /// Time of the last test restore: the weekly one, or the proof of a recovery file.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tested_at: Option<Time>,
+    /// Reason why the weekly test restore has failed. Absent unless it has.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "the disk is too full for a test restore")]
+    pub test_problem: Option<String>,
     /// Whether this node is uploading a copy of the state that an operator requested.
     pub making: bool,
     /// Problem of the backup, in words. Absent if it works.

@@ -161,6 +161,11 @@ impl Https {
         Ok(())
     }
 
+    /// Returns the certificates in use, in PEM form. `None` unless they come from files.
+    pub fn chain_of_files(&self) -> Option<String> {
+        Some(String::from_utf8_lossy(&self.files.as_ref()?.1.lock().certificate).into_owned())
+    }
+
     fn use_only(&self, pem: &Pem) -> Result<(), CertificateError> {
         let certified = Arc::new(pem.certified(&ring::default_provider())?);
         *self.certificate.0.write() = vec![(String::new(), certified)];

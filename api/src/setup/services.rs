@@ -1,4 +1,5 @@
-//! Outside services that operators enter: Stripe, mail, Twilio, backup and cold storage.
+//! Outside services that operators enter: Stripe, mail, Twilio, backup, cold storage and a
+//! heartbeat service.
 
 use crate::wire::Time;
 use serde::{Deserialize, Serialize};
@@ -59,6 +60,8 @@ pub struct ServiceSettings {
     pub old_versions_expire: Option<bool>,
     /// Cold storage: a second place, which gets the same files.
     pub copy: Option<ServicePlace>,
+    /// Heartbeat: address that the city calls while it has no trouble. Never shown again.
+    pub ping_url: Option<String>,
 }
 
 /// A bucket with its credentials, or a folder.
@@ -106,7 +109,7 @@ pub struct ServiceList {
 /// One outside service.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct ServiceState {
-    /// `payments`, `mail`, `twilio`, `backup` or `cold`.
+    /// `payments`, `mail`, `twilio`, `backup`, `cold` or `heartbeat`.
     #[schema(example = "backup")]
     pub service: String,
     /// Number of changes so far, for `If-Match`.

@@ -11,7 +11,7 @@ mod tests;
 
 pub use addresses::{host_of_url, is_metadata_address};
 pub use places::{EnteredBackup, EnteredCold, EnteredPlace};
-pub use providers::{EnteredMail, EnteredPayments, EnteredTwilio, MailSecurity};
+pub use providers::{EnteredHeartbeat, EnteredMail, EnteredPayments, EnteredTwilio, MailSecurity};
 
 use crate::{Config, NoticeAdapter, Problem, Problems};
 use domain::setup::SetupPart;
@@ -84,6 +84,7 @@ pub struct EnteredServices {
     pub twilio: Option<EnteredTwilio>,
     pub backup: Option<EnteredBackup>,
     pub cold: Option<EnteredCold>,
+    pub heartbeat: Option<EnteredHeartbeat>,
 }
 
 impl EnteredServices {
@@ -178,12 +179,13 @@ impl Config {
                 }
             }
         };
-        let EnteredServices { payments, mail, twilio, backup, cold } = entered;
+        let EnteredServices { payments, mail, twilio, backup, cold, heartbeat } = entered;
         payments.iter().for_each(|it| add(SetupPart::Payments, &|to| it.put(to)));
         mail.iter().for_each(|it| add(SetupPart::Mail, &|to| it.put(to)));
         twilio.iter().for_each(|it| add(SetupPart::Twilio, &|to| it.put(to)));
         backup.iter().for_each(|it| add(SetupPart::Backup, &|to| it.put(to)));
         cold.iter().for_each(|it| add(SetupPart::Cold, &|to| it.put(to)));
+        heartbeat.iter().for_each(|it| add(SetupPart::Heartbeat, &|_| it.check()));
         (config, unusable)
     }
 

@@ -1,8 +1,8 @@
-//! Entered accounts at Stripe, a mail server and Twilio.
+//! Entered accounts at Stripe, a mail server, Twilio and a heartbeat service.
 
-use super::addresses::{check_host, check_url};
+use super::addresses::{check_host, check_url, host_of_url};
 use super::{Secret, require, require_word};
-use crate::checks::is_loopback;
+use crate::checks::{is_address, is_loopback};
 use crate::{Config, Gateway, NoticeAdapter, Problem, REFERENCE, Twilio};
 use serde::{Deserialize, Serialize};
 use std::path::PathBuf;
@@ -43,6 +43,26 @@ impl EnteredPayments {
         let free = "with a test key anybody can order without paying: use a live key, or allow \
                     test cards";
         require(config.wrong_gateway_key(key).is_none(), "secret_key", free)
+    }
+}
+
+/// A service that raises an alarm when the city no longer calls it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct EnteredHeartbeat {
+    /// Address that the city calls. It is a secret, since its callers can silence the alarm.
+    pub ping_url: Secret,
+}
+
+impl EnteredHeartbeat {
+    pub(super) fn check(&self) -> Result<(), Problem> {
+        let (url, field) = (self.ping_url.expose(), "ping_url");
+        require_word(url, field)?;
+        // Such a service often runs in the same network, without a certificate.
+        let rest = url.strip_prefix("https://").or(url.strip_prefix("http://")).unwrap_or("");
+        let is_valid = is_address(&format!("https://{rest}")) && !url.contains(['#', '\\']);
+        require(is_valid, field, "must be an address such as https://hc-ping.com/..")?;
+        check_host(host_of_url(url), field)
     }
 }
 

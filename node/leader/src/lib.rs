@@ -64,6 +64,7 @@ use node_people::vault::Vault;
 use node_process::backup_state::BackupState;
 use node_process::clock::Clock;
 use node_process::facts::CityFacts;
+use node_process::failing_payments::FailingPayments;
 use node_process::metrics::Metrics;
 use raft::CityHandle;
 use services::following;
@@ -107,6 +108,8 @@ pub struct LeaderContext {
     pub reconcile_s: u32,
     /// Progress of the backup, for which payouts wait.
     pub backup: BackupState,
+    /// Requests that the gateway has failed, of which operators are told.
+    pub failing_payments: FailingPayments,
     /// Clock for the tasks.
     pub clock: Clock,
     /// Number of days for which events are kept in the event feed.

@@ -10,6 +10,7 @@ use domain::{Command, Level};
 use node_outbound::links::signature;
 use node_payments::gateways::{GatewayJob, METHOD_REFUSED, NoAnswer, Payer, work_name};
 use node_people::vault::Vault;
+use node_process::clock;
 use node_process::ticks::Ticks;
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
@@ -77,6 +78,7 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
                             () = turn.see_to(id, &work) => {}
                         }
                         open.lock().remove(&id);
+                        turn.desk.failing_payments.remove(id);
                     });
                 }
             }
@@ -136,11 +138,18 @@ impl GatewayTurn {
     /// Sends the request once. Returns whether it is done, so that no further attempt is needed.
     async fn attempt(&self, id: WorkId, work: &Work) -> bool {
         let Ok(_calling) = self.calling.acquire().await else { return true };
+        let began = clock::now();
         let answer = match ask(&self.desk, id, work).await {
             Ok(Some(answer)) => answer,
             Ok(None) => return true,
             Err(silence) => {
                 self.desk.metrics.gateway_called(work_name(work), silence.label());
+                // A customer or a bank may take long, and a refused request has a task of its own.
+                if matches!(silence, NoAnswer::Undecided | NoAnswer::Refused { .. }) {
+                    self.desk.failing_payments.remove(id);
+                } else {
+                    self.desk.failing_payments.add(id, began, silence.to_string());
+                }
                 if silence.needs_a_person() {
                     self.tell_operators(work, &silence).await;
                 }

@@ -10,6 +10,7 @@
 
 pub mod acme;
 pub mod cities;
+pub mod heartbeat;
 pub mod links;
 pub mod notices;
 pub mod revocations;

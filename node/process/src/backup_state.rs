@@ -63,6 +63,10 @@ pub struct BackupProgress {
     pub keys_configured: bool,
     /// Time up to which the backup has all log entries. Known to the leader.
     pub shipped_ms: Option<i64>,
+    /// Time of the leader's first failed upload, which stands in for `shipped_ms` in alerts.
+    pub failed_ms: Option<i64>,
+    /// True if an operator has chosen this city's history, and the leader has yet to mark that.
+    pub keeps_history: bool,
     /// The last log entry in the backup.
     pub shipped: Option<u64>,
     /// Log index and time of the newest full backup.
@@ -160,14 +164,10 @@ impl BackupState {
         }
     }
 
-    /// Describes each failing part. The cause is left out, because it names places and anybody may
-    /// read these warnings.
-    pub fn warnings(&self) -> Vec<String> {
-        let warning = |part: &BackupPart| {
-            format!("{}: `fdctl backup status` at this node names the cause", part.failure())
-        };
-        let known = self.known();
-        known.problems.keys().map(warning).chain(known.warnings()).collect()
+    /// Asks the leader to make its history the only current one, if it knows of another.
+    pub fn want_own_history(&self) {
+        self.note(|known| known.keeps_history = known.problems.contains_key(&BackupPart::History));
+        self.want_log();
     }
 
     /// Asks this node to make a full backup now.
@@ -203,11 +203,15 @@ impl BackupState {
 }
 
 impl BackupProgress {
-    /// Describes the findings that do not stop the backup.
-    pub fn warnings(&self) -> Vec<String> {
-        let lost = self.lost_at.filter(|at| at.elapsed() < LOSS_SHOWN).map(|_| LOSS.to_owned());
+    /// Describes objects that have vanished in the last day. `None` if none has.
+    pub fn loss(&self) -> Option<String> {
+        self.lost_at.filter(|at| at.elapsed() < LOSS_SHOWN).map(|_| LOSS.to_owned())
+    }
+
+    /// Describes the settings that an operator should improve.
+    pub fn advice(&self) -> Vec<String> {
         let versioned = self.versioned.iter().copied().map(versions_warning);
-        lost.into_iter().chain(versioned).chain(self.notices.values().cloned()).collect()
+        versioned.chain(self.notices.values().cloned()).collect()
     }
 
     /// Number of full backups requested so far. `None` if all requests are finished.
@@ -224,17 +228,6 @@ impl BackupProgress {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn failing_backup_task_gives_a_warning_that_omits_the_cause_and_ends_on_success() {
-        let state = BackupState::default();
-        state.fails(BackupPart::Keys, "cannot write /srv/vault");
-        let warning = "the keys of people are not backed up: `fdctl backup status` at this node \
-                       names the cause";
-        assert_eq!(state.warnings(), [warning]);
-        state.works(BackupPart::Keys);
-        assert!(state.warnings().is_empty());
-    }
 
     #[test]
     fn backup_state_reports_which_data_has_no_backup_location_configured() {

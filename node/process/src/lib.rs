@@ -4,6 +4,7 @@
 pub mod backup_state;
 pub mod clock;
 pub mod facts;
+pub mod failing_payments;
 mod given_clock;
 pub mod logs;
 pub mod memory;

@@ -60,7 +60,9 @@ pub(super) async fn run(backup: &Backup) {
             uploads = Uploads::default();
             backup.history.set_written(None);
             backup.of.state.works(BackupPart::History);
-            backup.of.state.note(|known| known.shipped_ms = None);
+            backup.of.state.note(|known| {
+                (known.shipped_ms, known.failed_ms, known.keeps_history) = (None, None, false);
+            });
             if looked.is_some_and(|looked| looked.elapsed() < LOOK) {
                 continue;
             }
@@ -84,7 +86,7 @@ pub(super) async fn run(backup: &Backup) {
                 // Without any time, an alert on the age of the backup would never fire.
                 let now = clock::now().0;
                 backup.of.state.note(|known| {
-                    known.shipped_ms = known.shipped_ms.or(leads.then_some(now));
+                    known.failed_ms = known.failed_ms.or(leads.then_some(now));
                 });
             }
         }
@@ -142,7 +144,8 @@ impl Uploads {
         let is_unsettled = self.changed_at.is_some_and(|at| at.elapsed() < UNSETTLED_FOR);
         let every = if is_unsettled { backup.check_every() } else { READ_ALL_EVERY };
         let is_old = self.read_at.is_none_or(|at| at.elapsed() >= every);
-        if self.reads_due > 0 || is_old || self.own.is_none() {
+        let keeps_own = backup.of.state.known().keeps_history;
+        if self.reads_due > 0 || is_old || self.own.is_none() || keeps_own {
             let mut found = archive.histories().await?;
             if let Some(own) = &self.own
                 && let Some(what) = archive.renew_marks(&own.history, &found).await?
@@ -157,6 +160,11 @@ impl Uploads {
                 found = archive.histories().await?;
             }
             if let Some(own) = &self.own {
+                if keeps_own {
+                    archive.keep(&own.history, &found).await?;
+                    backup.of.state.note(|known| known.keeps_history = false);
+                    found = archive.histories().await?;
+                }
                 rivals::settle(backup, archive, &own.history, &found).await?;
                 own.announce(backup);
             }

@@ -1,18 +1,22 @@
-//! Proves a recovery file: restores a copy from it and the backup, beside the running node.
+//! Proves the backup: restores a copy beside the running node, with a recovery file or with the
+//! node's own keys.
 
 use super::choosing::only_one;
 use super::recovery_file::RecoveryFile;
 use super::{drill, replay, restore};
+use crate::troubles::{ProofResult, Troubles};
 use anyhow::{bail, ensure};
 use archive::{Archive, Position};
 use cluster_config::Config;
 use cluster_config::entered::{EnteredCold, EnteredServices};
 use domain::time::Timestamp;
 use node_process::backup_state::BackupState;
+use node_process::clock;
 use raft::CityHandle;
 use serde::{Deserialize, Serialize};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::Duration;
 use std::{fs, io};
 use tokio::runtime::Handle;
@@ -27,6 +31,8 @@ const CURRENT_WITHIN: Duration = Duration::from_secs(120);
 const LOOK: Duration = Duration::from_millis(500);
 /// Free space that a proof needs, in sizes of the state: its download, its copy, and a reserve.
 const SPACE_FACTOR: u64 = 3;
+/// Longest stored reason of a failure, in characters.
+const REASON_LETTERS: usize = 600;
 
 /// Content of the setup's part `KeysProof`.
 #[derive(Debug, Default, Serialize, Deserialize)]
@@ -51,8 +57,9 @@ pub(crate) struct ProofAttempt {
 pub(crate) struct ProofContext {
     pub(crate) city: CityHandle,
     pub(crate) backup: BackupState,
-    /// Configuration in the node's own file.
-    pub(crate) file: Config,
+    pub(crate) troubles: Troubles,
+    /// Configuration of the node, with the entered services.
+    pub(crate) config: Arc<Config>,
     pub(crate) cold: Option<EnteredCold>,
 }
 
@@ -80,14 +87,37 @@ impl Drop for ProofFolder {
     }
 }
 
-/// Writes the file's folder as a restore does, and runs a drill with it up to the entry `index` at
-/// least. The caller has compared the file's places with the city's.
+/// Runs a drill up to the entry `index` at least, with the keys and places of a recovery file or
+/// else with the node's. The caller has compared the file's places with the city's.
 ///
 /// # Errors
 /// The reason why a restore would fail or lose something.
 pub(crate) async fn run(
     parts: ProofContext,
-    file: (RecoveryFile, Config),
+    file: Option<(RecoveryFile, Config)>,
+    index: u64,
+    scratch: &ProofFolder,
+) -> Result<(), String> {
+    let (troubles, config) = (parts.troubles.clone(), Arc::clone(&parts.config));
+    let (backup, is_weekly) = (parts.backup.clone(), file.is_none());
+    let ended = on_own_thread(parts, file, index, scratch).await;
+    let ended =
+        ended.map_err(|why| String::from_iter(format!("{why:#}").chars().take(REASON_LETTERS)));
+    // A failure with a file is shown at its step, and a failing backup is a trouble already.
+    if ended.is_ok() || (is_weekly && backup.known().problems.is_empty()) {
+        let at = clock::now();
+        troubles.backup(&config, at, |memory| {
+            let before = memory.proof.take().and_then(|it| it.failure).map_or(0, |it| it.1);
+            let failure = ended.clone().err().map(|why| (why, before + 1));
+            memory.proof = Some(ProofResult { at, failure });
+        });
+    }
+    ended
+}
+
+async fn on_own_thread(
+    parts: ProofContext,
+    file: Option<(RecoveryFile, Config)>,
     index: u64,
     ProofFolder(scratch): &ProofFolder,
 ) -> anyhow::Result<()> {
@@ -113,18 +143,30 @@ pub(crate) async fn run(
     })
 }
 
-async fn restore_copy(
+/// Writes the folder of a recovery file as a restore does, and returns its configuration.
+fn config_of(
     parts: &ProofContext,
     (file, settings): (RecoveryFile, Config),
+    scratch: &Path,
+) -> anyhow::Result<Config> {
+    let written = file.folder.with_authority()?.write_config(&scratch.join("folder"), settings)?;
+    let mut config = Config::load(&written)?;
+    config.setup.folders.clone_from(&parts.config.setup.folders);
+    // A restored city finds its cold storage in its own state.
+    let (backup, cold) = (file.backup, parts.cold.clone());
+    Ok(config.with_entered(&EnteredServices { backup, cold, ..Default::default() })?)
+}
+
+async fn restore_copy(
+    parts: &ProofContext,
+    file: Option<(RecoveryFile, Config)>,
     index: u64,
     scratch: &Path,
 ) -> anyhow::Result<()> {
-    let written = file.folder.with_authority()?.write_config(&scratch.join("folder"), settings)?;
-    let mut config = Config::load(&written)?;
-    config.setup.folders.clone_from(&parts.file.setup.folders);
-    // A restored city finds its cold storage in its own state.
-    let (backup, cold) = (file.backup, parts.cold.clone());
-    let config = config.with_entered(&EnteredServices { backup, cold, ..Default::default() })?;
+    let config = match file {
+        Some(file) => config_of(parts, file, scratch)?,
+        None => (*parts.config).clone(),
+    };
     let (archive, base) = current(parts, &config, index).await?;
     let needed = archive.base(base).await?.size() * SPACE_FACTOR;
     let disk = parts.city.status().disk;
@@ -142,16 +184,17 @@ async fn current(
     config: &Config,
     index: u64,
 ) -> anyhow::Result<(Archive, Position)> {
-    let within = CURRENT_WITHIN + Duration::from_secs(parts.file.backup.every_s.into());
+    let within = CURRENT_WITHIN + Duration::from_secs(parts.config.backup.every_s.into());
     let (of, mut since) = (parts.city.incarnation(), Instant::now());
     loop {
         parts.backup.want_log();
         tokio::time::sleep(LOOK).await;
         let known = parts.backup.known();
         let problem = known.problems.values().next();
+        let has_keys = known.keys_ms.is_some() || !known.keys_configured;
         if known.is_making() && problem.is_none() {
             since = Instant::now();
-        } else if known.keys_ms.is_some() && known.base.is_some() || problem.is_some() {
+        } else if has_keys && known.base.is_some() || problem.is_some() {
             let (archive, found) = restore::open(config, None).await?;
             let history = only_one(&archive, found.current()).await?;
             if let Some(own) = history.filter(|it| it.incarnation() == of) {

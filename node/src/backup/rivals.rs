@@ -39,8 +39,8 @@ pub(super) async fn settle(
     }
     let why = format!(
         "another copy of this city has written to the backup ({}), so a restore must ask which \
-         history is meant. Stop that copy. If this city is the real one, run `fdctl backup keep {} \
-         --config FILE`",
+         history is meant. Stop that copy. If this city is the real one, confirm that in the \
+         desk's overview, or run `fdctl backup keep {} --config FILE`",
         rivals.join("; "),
         own.writer()
     );

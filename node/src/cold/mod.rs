@@ -136,6 +136,11 @@ impl ColdStorage {
         self.current().warnings(&self.reader.view())
     }
 
+    /// Returns the one of [`Self::warnings`] that is about the choice of folders.
+    pub(crate) fn exposure_warning(&self) -> Option<String> {
+        self.current().exposure.lock().clone()
+    }
+
     /// Judges the folders that were chosen in the desk.
     fn exposure(&self, city: &CityHandle) -> Option<String> {
         self.is_entered().then(|| Exposure::of_cold(&self.setup.current(), is_spread(city)))?

@@ -122,6 +122,7 @@ node_parts! {
     pub backup: BackupState,
     pub cold: crate::cold::ColdStorage,
     pub certificates: OrderedCertificates,
+    pub troubles: crate::troubles::Troubles,
 }
 
 impl NodeParts {

@@ -83,19 +83,24 @@ impl Setup {
         loaded.unusable.get(&part).or(loaded.reported.get(&part)).cloned()
     }
 
-    /// Warnings for `/health`. Anybody can read them, so they have no entered value.
-    pub(crate) fn warnings(&self) -> Vec<String> {
+    /// Returns the warnings about services that fail, and those that are only advice. Anybody can
+    /// read them, so they have no entered value.
+    pub(crate) fn warnings(&self) -> (Vec<String>, Vec<String>) {
         let entries = self.loaded.lock().entries.clone();
-        let warning = |part: SetupPart| {
-            let why = match self.file.keys_that_set(part).join(", ") {
-                keys if keys.is_empty() => {
-                    self.problem(part).map(|_| "`fdctl service list` says why".to_owned())?
-                }
-                keys => format!("delete {keys} from its file and restart it"),
-            };
-            Some(format!("this node does not use the entered settings of {}: {why}", part.name()))
-        };
-        entries.iter().filter(|it| it.sealed.is_some()).filter_map(|it| warning(it.part)).collect()
+        let (mut failing, mut advice) = (Vec::new(), Vec::new());
+        for part in entries.iter().filter(|it| it.sealed.is_some()).map(|it| it.part) {
+            let unused = format!("this node does not use the entered settings of {}", part.name());
+            let keys = self.file.keys_that_set(part).join(", ");
+            if !keys.is_empty() {
+                advice.push(format!("{unused}: delete {keys} from its file and restart it"));
+            } else if self.problem(part).is_some() && part == SetupPart::Heartbeat {
+                // As a trouble, it would stop the calls that can end it.
+                advice.push("the heartbeat fails: `fdctl service list` says why".to_owned());
+            } else if self.problem(part).is_some() {
+                failing.push(format!("{unused}: `fdctl service list` says why"));
+            }
+        }
+        (failing, advice)
     }
 
     /// Makes the configuration again if a stored service has changed.
@@ -146,6 +151,7 @@ impl LoadedSetup {
             twilio: self.open(keys, SetupPart::Twilio),
             backup: self.open(keys, SetupPart::Backup),
             cold: self.open(keys, SetupPart::Cold),
+            heartbeat: self.open(keys, SetupPart::Heartbeat),
         };
         let (mut config, unusable) = file.with_usable(&self.entered);
         self.unusable.extend(unusable.into_iter().map(|(part, why)| (part, why.to_string())));

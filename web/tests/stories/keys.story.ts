@@ -3,10 +3,38 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import type { Need } from "../../src/core/schema.ts";
 import { checklistOf } from "../stand-in/desk/company.ts";
 import { deskPart } from "../stand-in/desk.ts";
 import { type Part, refuse } from "../stand-in/server.ts";
 import { openApps, skip } from "./opened.ts";
+
+test("operator reads a trouble, and confirms that this is the real city", { skip }, async (t) => {
+  const [desk, since] = [deskPart(), new Date().toISOString()];
+  const [advice, detail] = ["Stop the copy.", "another copy has written from <b>laptop</b>"];
+  let needs: Need[] = [{ kind: "backup_history", since, title: "", advice, detail }];
+  const part: Part = {
+    ...desk,
+    "GET /v1/admin/overview": (ask) => {
+      const usual = desk["GET /v1/admin/overview"]?.(ask);
+      assert.ok(usual);
+      return { ...usual, needs };
+    },
+    "POST /v1/admin/cluster/backup/keep": () => {
+      needs = [];
+    },
+  };
+  const page = await (await openApps(t, [part])).open("/desk/");
+  await page.getByLabel("Mobile number or e-mail").fill("operator@marisol.example");
+  await page.getByLabel("Password", { exact: true }).fill("correct horse");
+  await page.keyboard.press("Enter");
+  for (const text of ["A copy of the city writes to the backup", advice, detail]) {
+    await page.getByText(text).waitFor();
+  }
+  await page.getByRole("button", { name: "This is the real city" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "This is the real city" }).click();
+  await page.getByText("No open problems").waitFor();
+});
 
 test("operator reopens a restored city, and saves and proves its keys", { skip }, async (t) => {
   const [desk, at] = [deskPart(), new Date().toISOString()];

@@ -57,6 +57,8 @@ commands! {
         HoldLevel = "hold_level", since Level::TWO => OperatorRole::Operator;
         /// Lets the city's feature level rise automatically again.
         ReleaseLevel = "release_level", since Level::TWO => OperatorRole::Operator;
+        /// Makes the city's own history the only current one in the backup.
+        KeepHistory = "keep_history", since Level::FIVE => OperatorRole::Operator;
         /// Compares the payment records with the gateway's now.
         ComparePayments = "compare_payments", since Level::TWO => OperatorRole::Support;
         /// Asks the gateway about a payment again.

@@ -19,6 +19,8 @@ const AT_ONCE_BY_HOST: (usize, usize) = (128, 512);
 const FAILING_AFTER: u32 = 3;
 /// Time after the last failure for which a provider counts as failing.
 const REMEMBERED: Duration = Duration::from_secs(3_600);
+/// Time for which a success shows that a provider works.
+pub const PROVES_FOR: Duration = Duration::from_secs(10 * 60);
 /// Time without an answer to any open request after which a provider counts as failing. Mail
 /// servers may take much longer before a request is given up.
 const HANGS_AFTER: Duration = Duration::from_secs(30);
@@ -60,6 +62,8 @@ struct RouteState {
     /// Consecutive failures that were not about the single message.
     outages: u32,
     last_failure: Option<(Instant, String)>,
+    /// Time of the last attempt, if it has succeeded.
+    last_success: Option<Instant>,
     /// Recipients whose refusals are among the `failures`.
     refused: BTreeSet<u64>,
 }
@@ -112,6 +116,13 @@ impl ProviderHealth {
         }
         state.open += 1;
         Some(Permit { health: self.clone(), route, is_stored: can_wait, recipient: None })
+    }
+
+    /// Returns true if the last attempt on a channel has succeeded lately.
+    pub(super) fn has_delivered(&self, channel: Channel) -> bool {
+        let is_recent =
+            |it: &RouteState| it.last_success.is_some_and(|at| at.elapsed() < PROVES_FOR);
+        self.routes.lock().iter().any(|(route, state)| route.channel == channel && is_recent(state))
     }
 
     /// Lists the providers that fail.
@@ -176,6 +187,7 @@ impl Permit {
             state.refused.clear();
         }
         state.last_failure = result.as_ref().err().map(|error| (Instant::now(), error.to_string()));
+        state.last_success = result.is_ok().then(Instant::now);
         if let Some(reason) = state.problem().filter(|_| !was_failing && result.is_err()) {
             let (channel, provider) = (self.route.channel.name(), self.route.provider.title());
             tracing::warn!(channel, provider, reason, "a provider of messages fails");

@@ -21,19 +21,22 @@ pub(crate) mod reasons;
 mod receipt;
 mod relay;
 mod texts;
+mod trouble_texts;
 mod twilio;
 
 pub use codes::{LoginChange, code_text, login_change_text, test_text};
 pub use company::company_lines;
 pub use embedded::StoredMessage;
-pub use health::{Permit, ProviderProblem};
+pub use health::{PROVES_FOR, Permit, ProviderProblem};
 pub use invitations::invitation_text;
 pub use labels::Label;
-pub use people::{People, house};
+pub use people::{People, TroubleNews, house};
 pub use placeholders::{Language, written};
 pub use providers::{ProviderSecrets, Providers};
 pub use push::{PushDetails, Subscription, SubscriptionError};
 pub use receipt::PushReceipt;
+pub(crate) use relay::provider_client;
+pub use trouble_texts::trouble_advice;
 pub use twilio::{DeliveryReport, Twilio, TwilioId};
 
 use domain::ids::NoticeId;

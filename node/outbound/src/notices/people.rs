@@ -3,6 +3,9 @@
 
 mod decisions;
 mod fallback;
+mod troubles;
+
+pub use troubles::TroubleNews;
 
 use super::placeholders::{Language, Placeholders, day_and_time, filled, time_of_day};
 use super::{OutgoingMessage, Providers, PushDetails, PushReceipt, test_text};

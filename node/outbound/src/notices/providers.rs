@@ -288,6 +288,13 @@ impl Providers {
         too_early.chain(self.all.health.problems()).chain(undelivered).collect()
     }
 
+    /// Returns true if one of these channels has worked lately, or if none has a provider.
+    pub fn has_delivered(&self, channels: &[Channel]) -> bool {
+        self.only_stores()
+            || channels.iter().all(|it| self.of_channel(*it).is_empty())
+            || channels.iter().any(|it| self.all.health.has_delivered(*it))
+    }
+
     /// Waits until no mail is being sent. The next leader would have to send an interrupted one
     /// again.
     pub async fn idle(&self) {

@@ -31,7 +31,7 @@ pub(crate) fn root_cause(error: &(dyn Error + 'static)) -> String {
 }
 
 /// Describes a request that got no answer, without its URL.
-pub(super) fn unanswered(error: reqwest::Error) -> String {
+pub(crate) fn unanswered(error: reqwest::Error) -> String {
     if error.is_timeout() {
         return "time-out".to_owned();
     }
@@ -58,7 +58,7 @@ pub(super) async fn body_start(mut response: reqwest::Response, bytes: usize) ->
 }
 
 /// Describes an answer by its status and the reason in its body, which is JSON or plain text.
-pub(super) async fn status_and_reason(response: reqwest::Response) -> String {
+pub(crate) async fn status_and_reason(response: reqwest::Response) -> String {
     let status = response.status().as_u16();
     let body = body_start(response, ERROR_BYTES).await;
     let reason = match serde_json::from_slice::<serde_json::Value>(&body) {

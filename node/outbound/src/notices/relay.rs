@@ -21,7 +21,7 @@ pub(super) struct Relays {
 }
 
 /// Creates an HTTP client for a provider that the configuration names.
-pub(super) fn provider_client(timeout: Duration) -> anyhow::Result<Client> {
+pub(crate) fn provider_client(timeout: Duration) -> anyhow::Result<Client> {
     // Fails if another node of this process has installed a provider. Any provider works.
     let _ = rustls::crypto::ring::default_provider().install_default();
     let builder = Client::builder().timeout(timeout).redirect(Policy::none()).no_proxy();

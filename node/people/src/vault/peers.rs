@@ -75,6 +75,10 @@ pub enum PeerTopic {
     Settings,
     /// Entered services that the other node does not use.
     Services,
+    /// Troubles that the other node finds, and the messages that it knows of.
+    Troubles,
+    /// Asks the leader to make its history the only current one in the backup.
+    KeepHistory,
     /// Tells the other node that batches of cold storage have passed a full check.
     ColdIntact {
         /// Id of the batch before the first checked one.

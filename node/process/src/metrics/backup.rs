@@ -44,7 +44,7 @@ impl Backup {
         let base = "Unix time of the newest copy of the whole state in the backup";
         let keys = "Unix time of this node's last backup of the keys of people";
         for (name, help, at_ms) in [
-            ("fd_backup_shipped_time_seconds", shipped, known.shipped_ms),
+            ("fd_backup_shipped_time_seconds", shipped, known.shipped_ms.or(known.failed_ms)),
             ("fd_backup_base_time_seconds", base, known.base.map(|(_, made_ms)| made_ms)),
             ("fd_backup_keys_time_seconds", keys, known.keys_ms),
         ] {

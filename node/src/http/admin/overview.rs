@@ -1,16 +1,20 @@
 //! Overview for operators: orders in progress, and problems that need somebody.
 
 use super::stranded::ShiftRoster;
+use crate::http::AppState;
+use crate::http::cluster::warnings::{open_troubles, own_report};
 use crate::http::joining::couriers::awaits_approval;
 use crate::http::orders::render;
 use crate::http::request::auth::Operator;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::{Paging, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
+use crate::troubles::Trouble;
 use api::couriers::Courier;
 use api::overview::{AttentionItem, NeedKind, Overview, OverviewCounts};
 use api::wire::{Page, Time};
 use axum::extract::State;
+use axum::http::{HeaderMap, header};
 use axum::response::IntoResponse;
 use domain::Level;
 use domain::Rule;
@@ -24,8 +28,9 @@ use domain::order::{Fulfilment, Order, OrderState};
 use domain::time::Timestamp;
 use geo_index::Couriers;
 use node_derived::lists::kitchens::Kitchens;
+use node_outbound::notices::{Language, trouble_advice};
 use node_people::vault::Vault;
-use node_process::clock::{self, Clock};
+use node_process::clock;
 use serde::Deserialize;
 use std::sync::Arc;
 use storage::{CityView, Error, PAGE};
@@ -37,24 +42,35 @@ const LAST_SHIFT_MS: i64 = 45 * domain::time::MINUTE_MS;
 
 /// Count open orders and deliveries, and list problems that need an operator
 ///
-/// The most urgent problem comes first, and each order is listed once.
+/// The most urgent problem comes first, and each order is listed once. So is each trouble of the
+/// whole city, such as a failing backup.
 #[utoipa::path(get, path = "/overview", tag = "admin",
     responses((status = 200, body = Overview, description = "The overview")))]
 pub(super) async fn overview(
-    State(kitchens): State<Arc<Kitchens>>,
-    State(clock): State<Clock>,
-    State(positions): State<Arc<Couriers>>,
+    State(parts): State<AppState>,
     _: Operator,
     reads: Reads,
+    headers: HeaderMap,
 ) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
-    let now = clock.now();
+    let now = parts.clock.now();
     let terms = DispatchTerms::at(&view, now)
         .map_err(|error| ApiError::internal("reading the limits of vehicles", &error))?;
-    let roster = ShiftRoster::new(&positions, terms, &clock);
+    let roster = ShiftRoster::new(&parts.couriers, terms, &parts.clock);
     let level = view.level()?.map_or(Level::ONE, |raised| raised.level);
-    let desk = OverviewSource { view: &view, kitchens: &kitchens, roster, level, now };
-    Ok((FdIndex(index), axum::Json(desk.look()?)))
+    let desk = OverviewSource { view: &view, kitchens: &parts.kitchens, roster, level, now };
+    Ok((FdIndex(index), axum::Json(desk.look(troubles(&parts, &headers))?)))
+}
+
+fn troubles(parts: &AppState, headers: &HeaderMap) -> Vec<AttentionItem> {
+    let wanted = headers.get(header::ACCEPT_LANGUAGE).and_then(|it| it.to_str().ok());
+    let language = Language::first_of(wanted.unwrap_or_default().split([',', ';', ' ']));
+    let task = |(kind, trouble): (NeedKind, Trouble)| AttentionItem {
+        detail: Some(trouble.detail),
+        advice: trouble_advice(kind, language).map(str::to_owned),
+        ..bare(kind, trouble.since)
+    };
+    open_troubles(parts, &own_report(parts)).into_iter().map(task).collect()
 }
 
 /// Data for one overview of the city.
@@ -68,7 +84,7 @@ struct OverviewSource<'a> {
 }
 
 impl OverviewSource<'_> {
-    fn look(mut self) -> Result<Overview, Error> {
+    fn look(mut self, troubles: Vec<AttentionItem>) -> Result<Overview, Error> {
         let (mut counts, mut needs) = (OverviewCounts::default(), Vec::new());
         (counts.restaurants_open, counts.restaurants_unapproved) =
             self.kitchens.open_and_unapproved(self.now);
@@ -81,7 +97,10 @@ impl OverviewSource<'_> {
         self.orders(&mut counts, &mut needs)?;
         self.queues(&mut counts, &mut needs)?;
         needs.sort_by_key(|need| (need.kind, need.since.0));
-        needs.truncate(NEEDS);
+        // Late orders must not hide their cause.
+        needs.truncate(NEEDS - troubles.len());
+        needs.extend(troubles);
+        needs.sort_by_key(|need| need.kind);
         Ok(Overview { counts, needs })
     }
 
@@ -257,6 +276,7 @@ fn bare(kind: NeedKind, since: Timestamp) -> AttentionItem {
         notice_id: None,
         title: kind.title().to_owned(),
         detail: None,
+        advice: None,
     }
 }
 

@@ -1,6 +1,7 @@
 //! Liveness and readiness of this node, and the state of the cluster.
 
 use super::members::{self, NodeQuery};
+use super::warnings::warnings;
 use crate::http::request::auth::{AsKnown, FullAccess, Operator};
 use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
@@ -15,8 +16,6 @@ use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use data_encoding::HEXLOWER;
 use domain::city::Operate;
-use domain::notice::Channel;
-use node_outbound::notices::ProviderProblem;
 use node_people::vault::PeerTopic;
 use node_process::time_check::TimeCheck;
 use raft::{CityHandle, Member, Role};
@@ -43,17 +42,8 @@ pub(super) async fn ready(State(parts): State<AppState>) -> impl IntoResponse {
 }
 
 fn health(parts: &NodeParts) -> shape::Health {
-    let NodeParts { city, reached, vault, backup, certificates, .. } = parts;
-    let node_leader::ServiceClients { facts, providers, .. } = &*parts.clients.now();
-    let failing = |it: ProviderProblem| match it.channel {
-        // Anybody can read this, and people choose their push services.
-        Channel::Push => "push messages fail: `fdctl notice channels` has the reason".to_owned(),
-        Channel::Sms | Channel::Email | Channel::Voice => {
-            format!("{} messages fail at {}", it.channel.name(), it.text)
-        }
-    };
-    let mut failing: Vec<String> = providers.problems().into_iter().map(failing).collect();
-    failing.dedup();
+    let NodeParts { city, reached, vault, backup, .. } = parts;
+    let facts = &parts.clients.now().facts;
     let status = city.status();
     let mut missing = status.problems();
     missing.extend(vault.doubt());
@@ -75,19 +65,7 @@ fn health(parts: &NodeParts) -> shape::Health {
         search: if warm { "ready" } else { "warming" }.to_owned(),
         missing,
         test_only: facts.test_only.iter().map(|it| it.describe().to_owned()).collect(),
-        warnings: [
-            status.warnings(),
-            Vec::from_iter(TimeCheck::of(city).warning()),
-            backup.warnings(),
-            parts.cold.warnings(),
-            Vec::from_iter(vault.people().warning()),
-            failing,
-            certificates.warnings(),
-            parts.limits.proxies().warnings(),
-            parts.settings.warnings(),
-            parts.setup.warnings(),
-        ]
-        .concat(),
+        warnings: warnings(parts, &status).into_iter().map(|it| it.text).collect(),
         without_backup: backup.uncovered().map(str::to_owned),
         cold_places: parts.cold.current().writable().map(|places| places.all.len()),
         members: status.members.iter().map(address).collect(),

@@ -97,6 +97,8 @@ pub(crate) async fn answer_peer(parts: &AppState, about: PeerTopic) -> Option<Ve
         PeerTopic::Tracker { courier } => {
             written(Ok(Vec::from_iter(parts.pings.tracker_heard_at(courier))))
         }
+        PeerTopic::Troubles => written(Ok(super::warnings::own_report(parts))),
+        PeerTopic::KeepHistory => written(Ok(super::backups::keep_here(parts).await)),
         PeerTopic::Services => written(Ok(own_exceptions(parts))),
         PeerTopic::Settings => written(Ok(&parts.settings.shared)),
         PeerTopic::ColdIntact { after, last } => {

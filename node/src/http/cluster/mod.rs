@@ -10,3 +10,4 @@ mod lost_keys;
 pub(crate) mod members;
 pub(super) mod routes;
 mod time;
+pub(crate) mod warnings;

@@ -15,6 +15,7 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(health::transfer))
             .routes(routes!(health::snapshot))
             .routes(routes!(backups::show, backups::make))
+            .routes(routes!(backups::keep_history))
             .routes(routes!(backups::open))
             .routes(routes!(cold::show))
             .routes(routes!(cold::run))

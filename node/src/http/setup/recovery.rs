@@ -28,8 +28,6 @@ use std::io::ErrorKind;
 use std::path::Path;
 
 const PART: SetupPart = SetupPart::KeysProof;
-/// Longest stored reason of a failure, in characters.
-const REASON_LETTERS: usize = 600;
 const NOT_ALLOWED: &str = "this node hands out no keys: copy its `secrets` folder yourself, or \
     set `setup.download_keys = true` in its file";
 const NO_BACKUP: &str = "set up the backup first, with a place for the keys of people";
@@ -128,12 +126,11 @@ pub(super) async fn prove_keys(
         let context = ProofContext {
             city: parts.city.clone(),
             backup: parts.backup.clone(),
-            file: parts.setup.file().clone(),
+            troubles: parts.troubles.clone(),
+            config: parts.setup.current(),
             cold: parts.setup.entered().cold,
         };
-        let ended = proof::run(context, file, index, &scratch).await;
-        let result = ended.map_err(|why| format!("{why:#}").chars().take(REASON_LETTERS).collect());
-        let ended = record(Some(result));
+        let ended = record(Some(proof::run(context, Some(file), index, &scratch).await));
         let written = store::write(&parts.city, &parts.vault, PART, version + 1, Some(&ended));
         if let Err(error) = written.await {
             tracing::warn!(%error, "the result of the recovery file's proof is not recorded");

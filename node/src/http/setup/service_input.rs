@@ -137,7 +137,7 @@ pub(super) async fn check_hosts(settings: &Value) -> Result<(), String> {
     for (name, text) in texts(settings) {
         let host = match name {
             "host" => text,
-            "url" | "endpoint" => host_of_url(text),
+            "url" | "endpoint" | "ping_url" => host_of_url(text),
             _ => continue,
         };
         let lookup = tokio::net::lookup_host((host.to_owned(), 0));

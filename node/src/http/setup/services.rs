@@ -99,7 +99,7 @@ pub(crate) fn own_exceptions(parts: &AppState) -> Exceptions {
 ///
 /// All nodes use them at once, except those whose file sets the service. Needs a fresh login.
 #[utoipa::path(put, path = "/services/{service}", tag = "admin", request_body = ServiceSettings,
-    params(("service" = String, Path, description = "payments, mail, twilio, backup or cold"),
+    params(("service" = String, Path, description = "Name of the service, as in the list"),
         ("If-Match" = Option<String>, Header, description = "The version that was edited")),
     responses((status = 200, body = ServiceResult, description = "The settings are stored")))]
 pub(super) async fn set_service(
@@ -123,7 +123,7 @@ pub(super) async fn set_service(
 /// Without any setting, this tries the stored ones. Needs a fresh login.
 #[utoipa::path(post, path = "/services/{service}/try", tag = "admin",
     request_body = ServiceSettings,
-    params(("service" = String, Path, description = "payments, mail, twilio, backup or cold")),
+    params(("service" = String, Path, description = "Name of the service, as in the list")),
     responses((status = 200, body = ServiceResult, description = "The settings work")))]
 pub(super) async fn try_service(
     State(parts): State<AppState>,
@@ -141,7 +141,7 @@ pub(super) async fn try_service(
 ///
 /// Nothing is deleted at the provider. Needs a fresh login.
 #[utoipa::path(delete, path = "/services/{service}", tag = "admin",
-    params(("service" = String, Path, description = "payments, mail, twilio, backup or cold"),
+    params(("service" = String, Path, description = "Name of the service, as in the list"),
         ("If-Match" = Option<String>, Header, description = "The version that was seen")),
     responses((status = 200, body = ServiceResult, description = "The settings are removed")))]
 pub(super) async fn remove_service(
@@ -175,7 +175,7 @@ struct ServiceEdit {
 
 impl ServiceEdit {
     async fn of(parts: AppState, reads: Reads, name: &str, body: Value) -> ApiResult<Self> {
-        let names = "payments, mail, twilio, backup or cold";
+        let names = "payments, mail, twilio, backup, cold or heartbeat";
         let part = SetupPart::SERVICES.into_iter().find(|it| it.name() == name);
         let part = part.ok_or_else(|| ApiError::field(Code::ParamInvalid, "service", names))?;
         // The version is read first, so that a change in between is a conflict.
@@ -236,6 +236,7 @@ impl ServiceEdit {
             SetupPart::Twilio => try_providers::twilio(parts, config, to).await,
             SetupPart::Backup => try_places::backup(parts, config).await,
             SetupPart::Cold => try_places::cold(parts, config).await,
+            SetupPart::Heartbeat => try_providers::heartbeat(parts, &self.after).await,
             SetupPart::KeysProof | SetupPart::Invitations => Err("this is no service".to_owned()),
         };
         let warnings = tried.map_err(|why| self.refusal(&why))?;

@@ -1,17 +1,18 @@
-//! Tries Stripe, a mail server and Twilio before they are stored. No trial moves money, and a
-//! message is sent only on request. Each error is a reason for the operator.
+//! Tries Stripe, a mail server, Twilio and a heartbeat service before they are stored. No trial
+//! moves money, and a message is sent only on request. Each error is a reason for the operator.
 
 use crate::http::NodeParts;
 use crate::settings;
 use crate::setup::clients::providers;
 use cluster_config::Config;
-use cluster_config::entered::Secret;
+use cluster_config::entered::{EnteredServices, Secret};
 use domain::ids::NoticeId;
 use domain::limits::CODE_MS;
 use domain::notice::Channel;
 use domain::order::OrderState;
 use domain::payment::{Payment, PaymentStatus};
 use futures_util::future::{join, join_all};
+use node_outbound::heartbeat::Heartbeat;
 use node_outbound::notices::{Language, OutgoingMessage, SendError, test_text};
 use node_payments::gateways::Gateway;
 use node_payments::reconcile::unsettled;
@@ -86,6 +87,15 @@ pub(crate) async fn twilio(parts: &NodeParts, candidate: &Config, to: Option<&st
     };
     let tried = timeout(TRIED_WITHIN, Box::pin(trial)).await.map_err(|_| silent("Twilio"))?;
     tried.map(|()| warnings).map_err(|it| reason("Twilio", &it))
+}
+
+/// Calls the heartbeat service once, unless the city is closed.
+pub(crate) async fn heartbeat(parts: &NodeParts, entered: &EnteredServices) -> TrialResult {
+    let url = entered.heartbeat.as_ref().ok_or("enter the address to call")?.ping_url.expose();
+    if parts.reader.view().city().map_err(|it| it.to_string())?.is_some_and(|it| it.is_closed()) {
+        return Ok(vec!["it was not called, since the city is not opened yet".to_owned()]);
+    }
+    Heartbeat::default().call(url).await.map(|()| Vec::new())
 }
 
 /// Writes the test for a recipient. A closed city gets a warning in its place.

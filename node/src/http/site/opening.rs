@@ -4,6 +4,7 @@
 //! `web/src/desk/opening/steps.ts` has a row for it.
 
 use crate::http::AppState;
+use crate::http::cluster::warnings::{of_backup, proof_failure};
 use crate::http::orders::shortage::refuses;
 use crate::http::request::auth::{FullAccess, Operator};
 use crate::http::request::body::Json;
@@ -246,8 +247,8 @@ fn node_steps(parts: &AppState) -> Vec<OpeningStep> {
         let test_only = parts.clients.now().facts.test_only.contains(&setting);
         reported(OpeningStep { test_only, ..step(name, !test_only, setting.describe()) })
     };
-    let (failures, is_failing) =
-        (parts.backup.warnings(), !parts.backup.known().problems.is_empty());
+    let failures = Vec::from_iter(of_backup(parts).into_iter().map(|it| it.text));
+    let is_failing = !parts.backup.known().problems.is_empty() || proof_failure(parts).is_some();
     let backup = match parts.backup.uncovered() {
         Some(_) => step("backup", false, "use the desk, or `fdctl service set backup`"),
         None => OpeningStep {

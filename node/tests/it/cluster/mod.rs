@@ -17,4 +17,5 @@ pub(crate) mod restores;
 mod secrets;
 mod settings;
 mod standby;
+mod troubles;
 mod undone;

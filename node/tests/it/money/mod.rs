@@ -22,7 +22,7 @@ fn pays_with(token: &str) -> Value {
 }
 
 /// Places an order with a card and waits until the payment has this state.
-async fn placed(
+pub(crate) async fn placed(
     city: &TestCity,
     kitchen: &TestKitchen,
     ana: &TestPerson,

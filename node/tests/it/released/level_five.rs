@@ -1,6 +1,7 @@
 //! Commands, fields and rules that began with level 5. Each new one is sent here.
 
 use super::scene::{SAME, Scene, YES};
+use domain::city::Operate;
 use domain::level::RaiseLevel;
 use domain::sealed::Sealed;
 use domain::setup::{SetSetup, SetupPart};
@@ -9,6 +10,8 @@ use domain::{Command, Level};
 pub(super) fn tell(scene: &mut Scene<'_>) {
     scene.send("system", Command::RaiseLevel(RaiseLevel { to: Level::FIVE }), SAME);
     heartbeat(scene);
+    scene.send("r1-own", Command::Operate(Operate::KeepHistory), "Forbidden");
+    scene.send("op", Command::Operate(Operate::KeepHistory), YES);
 }
 
 fn heartbeat(scene: &mut Scene<'_>) {

@@ -11,13 +11,16 @@ import { Badge } from "../../ui/badge.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
+import { openingPage } from "../opening/checklist.ts";
 import { AnswerDeed, nextOf } from "../order/answer.tsx";
 import { DirectDeed } from "../order/carrying.tsx";
 import { pageOf, pages } from "../pages.ts";
 import { minutesSince } from "../parts/clock.ts";
+import { Deed } from "../parts/deed.tsx";
 import { Later } from "../parts/later.tsx";
 import { openOver } from "../parts/over.ts";
 import { said } from "../parts/said.ts";
+import { ServerText } from "../parts/server-text.tsx";
 import { step } from "../parts/table.tsx";
 import { may } from "../rights.ts";
 import { Steering } from "./disruptions.tsx";
@@ -25,10 +28,13 @@ import { isUrgent, load, STUCK } from "./overview.ts";
 import { Reopen } from "./reopen.tsx";
 
 /** Address of the page that shows the record with the problem. */
-export const placeOf = ({ kind, order_id, case_id, claim_id }: Need): string => {
+export const placeOf = ({ kind, order_id, case_id, claim_id, advice }: Need): string => {
   if (kind === "failed_notice") return pages.to("queue", { part: "messages" });
-  if (kind === "payment_difference") return pages.to("queue", { part: "unsettled" });
+  if (kind.startsWith("payment")) return pages.to("queue", { part: "unsettled" });
   if (kind === "last_shift_ends") return pages.to("hours");
+  if (kind.startsWith("backup_")) return openingPage("backup");
+  if (kind === "mail_fails" || kind === "sms_fails") return openingPage("channels");
+  if (advice) return pages.to("part", { part: "nodes" });
   if (case_id) return pages.to("queue", { part: "fraud" });
   if (claim_id) return pages.to("queue", { part: "complaints" });
   return pageOf(order_id ?? "") ?? pages.to("orders");
@@ -55,7 +61,7 @@ export const Needs = ({ needs, at }: { needs: Need[]; at: number }) => (
 );
 
 const One = ({ need, at }: { need: Need; at: number }) => {
-  const { kind, number, restaurant_name: kitchen, detail, since, title } = need;
+  const { kind, number, restaurant_name: kitchen, detail, since, title, advice } = need;
   const passed = minutesSince(since, at);
   const more =
     kind === "last_shift_ends"
@@ -69,7 +75,7 @@ const One = ({ need, at }: { need: Need; at: number }) => {
         </a>
         <span class="soft small detail">
           {number && <b class="number">{number}</b>} {kitchen && <bdi>{kitchen}</bdi>}{" "}
-          {more && <span>({more})</span>}
+          {advice ?? (more && <span>({more})</span>)}
         </span>
       </span>
       <Badge kind={isUrgent(need) ? "bad" : "warm"}>
@@ -78,6 +84,11 @@ const One = ({ need, at }: { need: Need; at: number }) => {
         </time>
       </Badge>
       <Act need={need} />
+      {advice && (
+        <div class="findings soft small">
+          <ServerText of={detail?.split("\n") ?? []} />
+        </div>
+      )}
     </li>
   );
 };
@@ -89,7 +100,7 @@ const MISHAPS = ["damaged", "lost", "accident", "vehicle"];
 const Act = ({ need }: { need: Need }) => {
   const { kind, order_id, delivery_id, restaurant_id, notice_id } = need;
   const look = (
-    <ButtonLink href={placeOf(need)} label={`${t("look")}: ${need.number ?? ""}`}>
+    <ButtonLink href={placeOf(need)} label={`${t("look")}: ${need.number ?? say.find("need", kind) ?? ""}`}>
       {t("look")}
     </ButtonLink>
   );
@@ -122,6 +133,12 @@ const Act = ({ need }: { need: Need }) => {
     const next = nextOf(need.detail === "not_started" ? "accepted" : "placed", "");
     const sheet = <AnswerDeed orderId={order_id} restaurantId={restaurant_id} next={next} />;
     return button(t("answer_short"), sheet);
+  }
+  if (kind === "backup_history" && may("operator")) {
+    const act = t("real_city");
+    const keep = () => call("POST /v1/admin/cluster/backup/keep").then(load);
+    const deed = <Deed title={act} what={t("real_city_what")} act={act} bad onDo={keep} />;
+    return <Button onPress={() => openOver(deed)}>{act}</Button>;
   }
   if (kind === "failed_notice" && notice_id) {
     return <Button onPress={() => sendAgain(notice_id)}>{t("send_again")}</Button>;

@@ -23,7 +23,7 @@ import { ServiceForm } from "./service-form.tsx";
 /** Services by step. Those after the first are optional. */
 const SERVICES: Record<string, ServiceName[]> = {
   payments: ["payments"],
-  messages: ["mail", "twilio"],
+  messages: ["mail", "twilio", "heartbeat"],
   backup: ["backup", "cold"],
 };
 

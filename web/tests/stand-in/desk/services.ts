@@ -12,6 +12,7 @@ export const SERVICES: ServiceList = {
     { service: "payments", version: 0, exceptions: [{ node: 2, file_keys: ["payments.gateway"] }] },
     { service: "mail", version: 0, exceptions: [] },
     { service: "twilio", version: 0, exceptions: [] },
+    { service: "heartbeat", version: 0, exceptions: [] },
     {
       service: "backup",
       ...changed,

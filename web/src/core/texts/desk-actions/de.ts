@@ -94,6 +94,7 @@ export const de: Translation<typeof en> = {
   grant_role: "Rolle: hinzufügen",
   take_role: "Rolle: entfernen",
   grant_staff: "Personal: ändern",
+  keep_history: "Sicherung: echte Stadt bestätigen",
   hold_level: "Stufe: halten",
   raise_level: "Stufe: erhöhen",
   release_level: "Stufe: freigeben",

@@ -91,6 +91,7 @@ export const en = {
   grant_role: "Role: add",
   take_role: "Role: remove",
   grant_staff: "Staff: change",
+  keep_history: "Backup: confirm the real city",
   hold_level: "Level: hold",
   raise_level: "Level: raise",
   release_level: "Level: approve",

@@ -94,6 +94,7 @@ export const es: Translation<typeof en> = {
   grant_role: "Rol: añadir",
   take_role: "Rol: quitar",
   grant_staff: "Personal: cambiar",
+  keep_history: "Copia: confirmar la ciudad real",
   hold_level: "Nivel: mantener",
   raise_level: "Nivel: subir",
   release_level: "Nivel: aprobar",

@@ -94,6 +94,7 @@ export const fr: Translation<typeof en> = {
   grant_role: "Rôle : ajouter",
   take_role: "Rôle : retirer",
   grant_staff: "Personnel : modifier",
+  keep_history: "Sauvegarde : confirmer la vraie ville",
   hold_level: "Niveau : maintenir",
   raise_level: "Niveau : relever",
   release_level: "Niveau : approuver",

@@ -94,6 +94,7 @@ export const pt: Translation<typeof en> = {
   grant_role: "Função: adicionar",
   take_role: "Função: remover",
   grant_staff: "Pessoal: alterar",
+  keep_history: "Cópia: confirmar a cidade real",
   hold_level: "Nível: manter",
   raise_level: "Nível: subir",
   release_level: "Nível: aprovar",

@@ -14,6 +14,10 @@ export const en = {
   twilio_how: "Optional. The first page of Twilio's console has these values under Account Info.",
   backup_how:
     "Create a private S3 bucket at a storage provider, and an access key that may read, write, list and delete in it.",
+  heartbeat: "Alarm if the server stops",
+  heartbeat_how: "Recommended. A dead server cannot write to you. Create a check at a heartbeat service such as Healthchecks or Uptime Kuma, and let it alert you after five minutes of silence. fd calls it only while all is well.",
+  ping_url: "Address to call",
+  ping_url_hint: "The service calls it “Ping URL” or “Push URL”.",
   cold_how:
     "Optional. Old orders move there and free the server's disk. They are then kept nowhere else.",
   public_key: "Publishable key",

@@ -16,6 +16,10 @@ export const es: Translation<typeof en> = {
     "Opcional. La primera página de la consola de Twilio muestra estos valores en Account Info.",
   backup_how:
     "Crea un bucket S3 privado en un proveedor, y una clave de acceso que pueda leer, escribir, listar y borrar en él.",
+  heartbeat: "Alarma si el servidor se detiene",
+  heartbeat_how: "Recomendado. Un servidor caído no puede escribirle. Cree un control en un servicio como Healthchecks o Uptime Kuma que le avise tras cinco minutos de silencio. fd solo lo llama mientras todo va bien.",
+  ping_url: "Dirección a la que llamar",
+  ping_url_hint: "El servicio la llama «Ping URL» o «Push URL».",
   cold_how:
     "Opcional. Los pedidos antiguos se mueven allí y liberan el disco del servidor. Después solo se guardan allí.",
   public_key: "Clave publicable",
