@@ -1,17 +1,26 @@
-//! Tests a backup in a bucket. `cargo xtask test --slow -p archive` installs the server and runs
-//! the test.
+//! Tests a backup in a bucket. `cargo xtask test --slow -p archive` installs the servers and runs
+//! the tests.
 #![allow(clippy::unwrap_used)] // tests may panic
 
 use archive::{Archive, BaseBackup, Depth, Destination, Keys, Owner, Segment};
 use std::io::{Read, Write};
 use std::net::TcpListener;
 use std::sync::Arc;
-use test_needs::S3Server;
+use test_needs::{S3Program, S3Server};
 
 #[tokio::test]
-async fn backup_written_to_an_s3_bucket_is_complete() {
+async fn backup_written_to_minio_is_complete() {
+    write_and_verify(S3Program::Minio).await;
+}
+
+#[tokio::test]
+async fn backup_written_to_seaweedfs_is_complete() {
+    write_and_verify(S3Program::SeaweedFs).await;
+}
+
+async fn write_and_verify(program: S3Program) {
     let files = tempfile::tempdir().unwrap();
-    let Some(server) = S3Server::start(files.path(), &["fd-backup"]) else { return };
+    let Some(server) = S3Server::start_as(program, files.path(), &["fd-backup"]) else { return };
     let at = Destination {
         to: "s3://fd-backup/cities/marisol".into(),
         endpoint: Some(server.endpoint()),

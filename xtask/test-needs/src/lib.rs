@@ -3,7 +3,7 @@
 
 mod s3;
 
-pub use s3::S3Server;
+pub use s3::{S3Program, S3Server};
 
 use std::fmt::Display;
 use std::io::Write;

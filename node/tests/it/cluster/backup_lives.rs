@@ -319,12 +319,21 @@ async fn good_backup_in_a_store_without_conditions_restores_exactly_the_orders_o
 
 mod counterparts {
     use super::*;
-    use test_needs::S3Server;
+    use test_needs::{S3Program, S3Server};
 
     #[tokio::test(flavor = "multi_thread")]
     async fn good_backup_in_minio_restores_exactly_the_orders_of_the_city() {
+        Box::pin(play_with(S3Program::Minio)).await;
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn good_backup_in_seaweedfs_restores_exactly_the_orders_of_the_city() {
+        Box::pin(play_with(S3Program::SeaweedFs)).await;
+    }
+
+    async fn play_with(program: S3Program) {
         let files = tempfile::tempdir().unwrap();
-        let Some(server) = S3Server::start(files.path(), &["fd-backup"]) else { return };
+        let Some(server) = S3Server::start_as(program, files.path(), &["fd-backup"]) else { return };
         let bucket = Bucket::at(&server.endpoint(), S3Server::CREDENTIALS).await;
         Box::pin(play(3, 2, Some(bucket))).await;
     }

@@ -1,4 +1,4 @@
-//! Tests backup and cold storage with MinIO, a real S3 server, and reads the tables with DuckDB.
+//! Tests backup and cold storage with real S3 servers, and reads the tables with DuckDB.
 
 use super::crowd::Crowd;
 use super::{Shop, all_rows, folders, move_all, start_run};
@@ -8,7 +8,7 @@ use crate::cluster::restores::keys_backed_up;
 use crate::shops::{call, parcel};
 use serde_json::{Value, json};
 use std::path::Path;
-use test_needs::S3Server;
+use test_needs::{S3Program, S3Server};
 
 /// Runs the views in the first argument, then prints the rows of each further one as JSON.
 const DUCKDB: &str = "
@@ -48,10 +48,20 @@ async fn tables_agree(shop: &Shop, duckdb: (&Path, &Path)) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn duckdb_gets_the_totals_of_the_api_after_a_crash_a_recall_and_a_restore_with_s3() {
+async fn duckdb_gets_the_totals_of_the_api_after_a_crash_a_recall_and_a_restore_with_minio() {
+    Box::pin(crash_recall_and_restore(S3Program::Minio)).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn duckdb_gets_the_totals_of_the_api_after_a_crash_a_recall_and_a_restore_with_seaweedfs() {
+    Box::pin(crash_recall_and_restore(S3Program::SeaweedFs)).await;
+}
+
+async fn crash_recall_and_restore(program: S3Program) {
     let (dir, mut setup) = folders();
     let python = test_needs::python_program("duckdb", "python");
-    let server = S3Server::start(&dir.path().join("s3"), &["history", "backup", "vault"]);
+    let server =
+        S3Server::start_as(program, &dir.path().join("s3"), &["history", "backup", "vault"]);
     let (Some(python), Some(server)) = (python, server) else { return };
     let reach = format!("endpoint = \"{}\", credentials_file = \"s3\"", server.endpoint());
     let (lines, copy) = (reach.replace(", ", "\n"), dir.path().join("copy"));
