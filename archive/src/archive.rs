@@ -101,6 +101,26 @@ impl Archive {
         }
     }
 
+    /// Returns the format of the backup. Programs that know only older formats refuse it.
+    ///
+    /// # Errors
+    /// As [`Self::owner`].
+    pub async fn format(&self) -> Result<u32, Error> {
+        head::format_of(CITY, &self.read(CITY).await?)
+    }
+
+    /// Makes releases up to 0.4 refuse the backup that `city` has claimed. They do not see the
+    /// folders of writers, so they would restore an older state and prune needed files.
+    ///
+    /// # Errors
+    /// As [`Self::owner`].
+    pub async fn raise_format(&self, city: &Owner) -> Result<(), Error> {
+        if self.format().await? < head::FORMAT {
+            self.replace(CITY, head::write_as(head::FORMAT, &self.release, city, &[])).await?;
+        }
+        Ok(())
+    }
+
     /// Whether an answer so far has shown that this is a bucket which keeps deleted objects.
     pub fn keeps_versions(&self) -> bool {
         self.place.keeps_versions()

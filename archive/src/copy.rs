@@ -1,7 +1,7 @@
 //! Copies the newest base backup and the log after it to another backup location, for transport or
 //! for a trial restore.
 
-use crate::archive::Archive;
+use crate::archive::{Archive, CITY};
 use crate::base::{self, part_name};
 use crate::error::Error;
 use crate::history::History;
@@ -27,7 +27,12 @@ impl Archive {
     /// There is no base backup, something is missing, or one of the backup locations does not
     /// answer.
     pub async fn copy_newest(&self, history: &History, to: &Self) -> Result<CopyReport, Error> {
-        to.claim(&self.owner().await?).await?;
+        let owner = self.owner().await?;
+        // Keeps the format, by which older releases refuse the copy too.
+        if matches!(to.owner().await, Err(Error::Missing { .. })) {
+            self.copy_one(to, CITY).await?;
+        }
+        to.claim(&owner).await?;
         let newest = self.bases(history).await?.pop();
         let newest = newest.ok_or_else(|| Error::Missing { what: "base".to_owned() })?;
         let (base, next) = (self.base(newest).await?, newest.index + 1);
@@ -81,7 +86,9 @@ mod tests {
     #[tokio::test]
     async fn backup_copied_to_a_tar_file_is_complete() {
         let (dir, archive) = new();
-        archive.claim(&Owner { city: "marisol".into(), number: 1 }).await.unwrap();
+        let owner = Owner { city: "marisol".into(), number: 1 };
+        archive.claim(&owner).await.unwrap();
+        archive.raise_format(&owner).await.unwrap();
         with_log(&archive, &first(), &[(1, 4), (5, 4)]).await;
         put(&archive, 6, &[("CURRENT", b"1")]).await;
         let after = first().until(first().writer(), 8);
@@ -97,5 +104,6 @@ mod tests {
         assert_eq!((found.problems.len(), found.spans.len()), (0, 1), "{found:?}");
         assert_eq!((found.spans[0].first_index, found.spans[0].last_index), (6, 12));
         assert_eq!(copy.opened().await.unwrap(), [0]);
+        assert_eq!((copy.owner().await.unwrap(), copy.format().await.unwrap()), (owner, 2));
     }
 }

@@ -5,9 +5,12 @@ use crate::error::Error;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-/// Format version of the names of backup objects, and of all objects with a JSON header line.
-/// Increased only with a new feature level of the city.
-pub(crate) const FORMAT: u32 = 1;
+/// Newest format version of the names of backup objects, and of all objects with a JSON header
+/// line. Increased only with a new feature level of the city. Format 2 stands for the folders of
+/// writers, and only the object `city` has it.
+pub(crate) const FORMAT: u32 = 2;
+/// Format of all other objects, which releases up to 0.4 read too.
+const FIRST_FORMAT: u32 = 1;
 
 /// JSON header of a backup object: the fields that all objects have, and those of its type.
 #[derive(Debug, Serialize, Deserialize)]
@@ -24,7 +27,11 @@ struct Head<T> {
 struct EmptyHeadBody {}
 
 pub(crate) fn write(release: &str, of: &impl Serialize, body: &[u8]) -> Vec<u8> {
-    let head = Head { format: FORMAT, release: release.to_owned(), of };
+    write_as(FIRST_FORMAT, release, of, body)
+}
+
+pub(crate) fn write_as(format: u32, release: &str, of: &impl Serialize, body: &[u8]) -> Vec<u8> {
+    let head = Head { format, release: release.to_owned(), of };
     let mut bytes = serde_json::to_vec(&head).expect("the keys of a head are texts");
     bytes.push(b'\n');
     bytes.extend_from_slice(body);
@@ -36,6 +43,18 @@ pub(crate) fn read<'b, T: DeserializeOwned>(
     what: &str,
     bytes: &'b [u8],
 ) -> Result<(T, &'b [u8]), Error> {
+    parse(what, bytes).map(|(head, body)| (head.of, body))
+}
+
+/// Returns the format of the backup object named `what`.
+pub(crate) fn format_of(what: &str, bytes: &[u8]) -> Result<u32, Error> {
+    Ok(parse::<EmptyHeadBody>(what, bytes)?.0.format)
+}
+
+fn parse<'b, T: DeserializeOwned>(
+    what: &str,
+    bytes: &'b [u8],
+) -> Result<(Head<T>, &'b [u8]), Error> {
     let end = bytes.iter().position(|byte| *byte == b'\n');
     let end = end.ok_or_else(|| Error::damaged(what, "it has no head"))?;
     let (line, body) = (&bytes[..end], &bytes[end + 1..]);
@@ -49,8 +68,7 @@ pub(crate) fn read<'b, T: DeserializeOwned>(
             release: format!("release {} or a later one", known.release),
         });
     }
-    let head: Head<T> = serde_json::from_slice(line).map_err(unread)?;
-    Ok((head.of, body))
+    Ok((serde_json::from_slice(line).map_err(unread)?, body))
 }
 
 #[cfg(test)]
@@ -67,7 +85,7 @@ mod tests {
         let bytes = write("0.2.0", &IndexBody { index: 7 }, b"body");
         assert_eq!(bytes, b"{\"format\":1,\"release\":\"0.2.0\",\"index\":7}\nbody");
         assert_eq!(read::<IndexBody>("x", &bytes).unwrap(), (IndexBody { index: 7 }, &b"body"[..]));
-        let newer = b"{\"format\":2,\"release\":\"0.9.1\",\"place\":\"7\"}\nbody";
+        let newer = b"{\"format\":3,\"release\":\"0.9.1\",\"place\":\"7\"}\nbody";
         let refused = read::<IndexBody>("0/log/7", newer).unwrap_err().to_string();
         assert!(refused.contains("use release 0.9.1 or a later one"), "{refused}");
         assert!(matches!(read::<IndexBody>("x", b"{}").unwrap_err(), Error::Damaged { .. }));

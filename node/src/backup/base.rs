@@ -6,6 +6,7 @@ use super::replay::BESIDE_NODE;
 use super::{Backup, BackupPart, TO, keys, ticks};
 use anyhow::{Context, bail, ensure};
 use archive::{Archive, BaseBackup, History};
+use domain::Level;
 use node_process::clock;
 use node_process::time_check::TimeCheck;
 use raft::Replay;
@@ -56,6 +57,7 @@ pub(super) async fn run(backup: &Backup) {
             };
             let archive = &*claimed.insert(archive);
             backup.look(BackupPart::Base, backup.check_place(archive, TO)).await?;
+            backup.look(BackupPart::Base, raise_format(backup, archive)).await?;
             let history = Box::pin(backup.history.reaching(backup, archive, 0)).await?;
             let is_same = writer.replace(history.writer()) == Some(history.writer());
             let newest = newest(backup, archive, &history, is_same);
@@ -89,6 +91,17 @@ pub(super) async fn run(backup: &Backup) {
             backup.of.state.answer(asked);
         }
     }
+}
+
+/// Makes release 0.4 refuse the backup once the city can no longer run it. A closed city may be
+/// only a copy of one that still does.
+async fn raise_format(backup: &Backup, archive: &Archive) -> anyhow::Result<()> {
+    let is_open = backup.of.reader.view().city()?.is_some_and(|city| !city.is_closed());
+    let level = backup.of.city.levels()?.city;
+    if is_open && level >= Level::FIVE {
+        archive.raise_format(&backup.owner).await?;
+    }
+    Ok(())
 }
 
 /// Returns the newest full backup. `None` if there is none, or if it has lost something. The

@@ -2,6 +2,7 @@
 
 mod alerts;
 pub(crate) mod backup;
+mod backup_histories;
 mod backup_lives;
 mod backup_losses;
 pub(crate) mod buckets;
