@@ -212,9 +212,10 @@ mod tests {
     use crate::base::tests::{base, put_into};
     use crate::history::tests::first;
     use crate::segment::tests::with_log;
-    use crate::{BaseBackup, Depth, KeyCopyKind, KeyCopyOwner};
+    use crate::{BaseBackup, Depth, KeyCopyKind, KeyCopyOwner, Keys};
     use std::fs::{self, File, FileTimes};
     use std::path::Path;
+    use std::sync::Arc;
     use std::time::{Duration, SystemTime};
 
     /// Sets the time of all files in a folder back by some days.
@@ -280,6 +281,21 @@ mod tests {
         age(&dir.path().join("backup"), 50);
         assert_eq!(archive.prune(30).await.unwrap().segments, 2);
         assert_eq!(log(&archive, &history(7)).await, [1]);
+        assert_eq!(archive.opened().await.unwrap(), [7]);
+    }
+
+    #[tokio::test]
+    async fn expired_history_is_pruned_although_a_new_key_has_written_it_again() {
+        let (dir, old) = new();
+        for of in [0, 7] {
+            with_log(&old, &History::of(Writer::shared(of)), &[(1, 4)]).await;
+            old.mark_open(of).await.unwrap();
+        }
+        age(&dir.path().join("backup"), 50);
+        let archive = Archive { keys: Arc::new(Keys::new(&[[2; 32], [1; 32]])), ..old };
+        archive.encrypt_again(&mut 0).await.unwrap();
+        assert!(archive.written_ms(&first()).await.unwrap() > now_ms() - DAY_MS);
+        assert_eq!(archive.prune(30).await.unwrap().segments, 1);
         assert_eq!(archive.opened().await.unwrap(), [7]);
     }
 

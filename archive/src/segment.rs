@@ -242,4 +242,14 @@ pub(crate) mod tests {
         assert_eq!(plain, [0, 0, 0, 0, 0, 0, 0, 3, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 3, 1, 1, 1]);
         assert!(Segment::of_bytes("x", &bytes[..bytes.len() - 9]).is_err());
     }
+
+    #[tokio::test]
+    async fn recent_segments_leave_out_the_old_log_although_few_follow_the_base() {
+        let (_dir, archive) = new();
+        let firsts = [1, 20_001, 20_003, 20_005, 20_007];
+        with_log(&archive, &first(), &firsts.map(|index| (index, 2))).await;
+        crate::base::tests::put(&archive, 20_006, &[]).await;
+        let recent = archive.recent_segments(&first()).await.unwrap();
+        assert_eq!(Vec::from_iter(recent.iter().map(|it| it.index)), firsts[1..]);
+    }
 }

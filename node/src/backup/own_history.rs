@@ -39,6 +39,18 @@ struct FollowedHistory {
     alive_at: Instant,
 }
 
+impl FollowedHistory {
+    /// Returns true if no new search is needed in a backup that has these marks.
+    fn is_valid(&self, marks: &[String]) -> bool {
+        self.marks == marks && self.alive_at.elapsed() < STALE_AFTER
+    }
+
+    /// Returns true if the history, which now ends before `next`, lacks entries and has not grown.
+    fn has_stalled(&self, next: u64, applied: u64) -> bool {
+        self.next == next && next <= applied
+    }
+}
+
 impl OwnHistory {
     /// Notes the history that this node writes, and its next entry. `None` if it writes none.
     pub(super) fn set_written(&self, written: Option<(History, u64)>) {
@@ -71,7 +83,7 @@ impl OwnHistory {
     ) -> anyhow::Result<Option<(History, u64)>> {
         let marks = archive.marks().await?;
         let known = self.followed.lock().clone();
-        let known = known.filter(|it| it.marks == marks && it.alive_at.elapsed() < STALE_AFTER);
+        let known = known.filter(|it| it.is_valid(&marks));
         let common = match &known {
             Some(known) => common_part(backup, archive, &known.history).await?,
             None => longest(backup, archive, &archive.histories().await?).await?,
@@ -79,7 +91,7 @@ impl OwnHistory {
         let own = common.filter(|it| it.whole != LogMatch::Differs);
         let own = own.map(|it| (it.history.open_ended(), it.end.next));
         *self.followed.lock() = own.clone().map(|(history, next)| {
-            let stalled = known.filter(|it| it.next == next && next <= backup.of.city.applied());
+            let stalled = known.filter(|it| it.has_stalled(next, backup.of.city.applied()));
             let alive_at = stalled.map_or_else(Instant::now, |it| it.alive_at);
             FollowedHistory { history, marks, next, alive_at }
         });
@@ -116,5 +128,29 @@ impl OwnHistory {
             }
             sleep(if backup.leads() { LEADER_LOOKS } else { FOLLOWER_LOOKS }).await;
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use archive::{Destination, Keys};
+
+    #[tokio::test]
+    async fn follower_searches_anew_if_marks_change_or_its_history_stalls() {
+        let dir = tempfile::tempdir().unwrap();
+        let at = Destination { to: dir.path().display().to_string(), ..Destination::default() };
+        let archive = Archive::open(&at, Arc::new(Keys::new(&[[1; 32]])), "0.5.0").unwrap();
+        let history = archive.begin((0, 1), None, "").await.unwrap();
+        let marks = archive.marks().await.unwrap();
+        tokio::time::pause();
+        let alive_at = Instant::now();
+        let known = FollowedHistory { history, marks: marks.clone(), next: 8, alive_at };
+        assert!(known.is_valid(&marks) && !known.is_valid(&[]));
+        assert!(known.has_stalled(8, 8));
+        assert!(!known.has_stalled(8, 7), "the history of an idle city is complete");
+        assert!(!known.has_stalled(9, 20), "it has grown");
+        tokio::time::advance(STALE_AFTER).await;
+        assert!(!known.is_valid(&marks));
     }
 }

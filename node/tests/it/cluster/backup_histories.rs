@@ -1,9 +1,13 @@
 //! Tests nodes and programs with a backup that the test reads or changes through `archive`.
 
-use super::backup::{fdnode, make_base, place};
-use crate::city::{TestCity, until};
-use archive::{Archive, Destination, Keys};
-use serde_json::json;
+use super::backup::{BACKUP, fdnode, make_base, place};
+use super::backup_losses::{backed_up, one_node, warnings};
+use crate::city::{CitySetup, TestCity, until};
+use archive::{Archive, BaseBackup, Destination, History, Keys, Owner, Segment};
+use node_process::clock;
+use serde_json::{Value, json};
+use std::fs;
+use std::os::unix::fs::PermissionsExt;
 use std::sync::Arc;
 
 /// Opens the backup of a city whose configuration names a folder.
@@ -11,6 +15,22 @@ fn backup_of(city: &TestCity) -> Archive {
     let to = city.config(1).backup.place.to.clone().unwrap();
     let keys = Arc::new(Keys::new(&[Keys::of_city(&[0; 32])]));
     Archive::open(&Destination { to, ..Destination::default() }, keys, "0.5.0").unwrap()
+}
+
+/// Returns a city that has never run, and its empty backup.
+async fn claimed(setup: &CitySetup) -> (TestCity, Archive) {
+    let mut city = TestCity::prepare(setup).only_first();
+    city.set_backup(|backup| backup.vault.to = None);
+    let (archive, own) = (backup_of(&city), &city.config(1).city);
+    archive.claim(&Owner { city: own.slug.clone(), number: own.number }).await.unwrap();
+    (city, archive)
+}
+
+/// Adds a state without files to a history.
+async fn put_base(archive: &Archive, history: &History, index: u64) {
+    let (made_ms, state_hash, files) = (clock::now().0, String::new(), Vec::new());
+    let base = BaseBackup { index, at_ms: made_ms, made_ms, level: 4, node: 1, state_hash, files };
+    archive.put_base(history, &base).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -36,4 +56,91 @@ async fn backup_gets_a_format_that_release_0_4_refuses_once_the_city_has_level_5
     assert_eq!(archive.format().await.unwrap(), 2);
     fdnode(city.config(1), &["backup", "verify"]).unwrap();
     city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn late_upload_of_the_leader_before_is_passed_over_without_an_operator() {
+    let (_place, setup) = place();
+    let (mut city, founder) = one_node(&setup).await;
+    make_base(&city, 1, &founder).await;
+    city.stop_all().await;
+    let archive = backup_of(&city);
+    let old = archive.histories().await.unwrap().all.remove(0);
+    let end = archive.newest_segment(&old).await.unwrap().unwrap();
+    city.start_all().await;
+    // The new leader reads all histories at each of its first uploads.
+    for _ in 0..4 {
+        city.somebody().await;
+        backed_up(&city, &founder).await;
+    }
+
+    let logged = city.log(1).logged(end.segment.end(), usize::MAX).await.unwrap().unwrap();
+    let raft::CommittedEntries { first, times_ms, entries } = logged;
+    let late = Segment { first, times_ms, previous: Some(end.hash), entries };
+    archive.put_segment(&old, late).await.unwrap();
+    let found = until("one history is current", async || {
+        Some(archive.histories().await.unwrap()).filter(|it| it.current().len() == 1)
+    })
+    .await;
+    assert!(found.all.len() == 2 && found.current()[0].writer() != old.writer(), "{found:?}");
+    assert_eq!(city.by(1, &founder).get(BACKUP).await.ok(200)["problem"], Value::Null);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn state_that_the_next_writer_does_not_continue_is_not_reported_as_lost() {
+    let (_place, setup) = place();
+    let (city, founder) = one_node(&setup).await;
+    let (ahead, archive) = (make_base(&city, 1, &founder).await + 1_000, backup_of(&city));
+    let old = archive.histories().await.unwrap().all.remove(0);
+    put_base(&archive, &old, ahead).await;
+    let desk = city.by(1, &founder);
+    let knows_it = async || desk.get(BACKUP).await.ok(200)["base"] == ahead;
+    until("the node knows that state", async || knows_it().await.then_some(())).await;
+
+    // The leader answers this with a new writer, which begins before that state.
+    archive.replace_history(&old, 0).await.unwrap();
+    city.somebody().await;
+    backed_up(&city, &founder).await;
+    assert!(make_base(&city, 1, &founder).await < ahead);
+    let warned = warnings(&city, 1).await;
+    assert!(!warned.contains("vanished"), "{warned}");
+    city.end().await;
+}
+
+#[tokio::test]
+async fn verify_fails_if_only_a_replaced_history_of_an_earlier_writer_has_a_state() {
+    let (_place, setup) = place();
+    let (city, archive) = claimed(&setup).await;
+    let segment =
+        |first, previous| Segment { first, times_ms: None, previous, entries: vec![vec![1]; 2] };
+    let old = archive.begin((0, 1), None, "").await.unwrap();
+    let hash = archive.put_segment(&old, segment(1, None)).await.unwrap();
+    let own = archive.begin((0, 2), Some(old.until(old.writer(), 2)), "").await.unwrap();
+    for history in [&old, &own] {
+        archive.put_segment(history, segment(3, Some(hash.clone()))).await.unwrap();
+    }
+    put_base(&archive, &old, 4).await;
+    archive.mark_open(0).await.unwrap();
+    archive.replace_history(&old, 0).await.unwrap();
+    let told = fdnode(city.config(1), &["backup", "verify"]).unwrap_err();
+    assert!(told.contains(&format!("{}/base has no intact copy", own.writer())), "{told}");
+    put_base(&archive, &own, 4).await;
+    fdnode(city.config(1), &["backup", "verify"]).unwrap();
+}
+
+#[tokio::test]
+async fn root_prunes_with_secrets_that_the_owner_of_the_data_cannot_read() {
+    if !rustix::process::geteuid().is_root() {
+        test_needs::skip("only root can work as another user");
+        return;
+    }
+    let (_place, setup) = place();
+    let (city, _) = claimed(&setup).await;
+    let data = &city.config(1).node.data_dir;
+    fs::create_dir(data).unwrap();
+    std::os::unix::fs::chown(data, Some(65_534), Some(65_534)).unwrap();
+    fs::set_permissions(city.dir().join("key"), fs::Permissions::from_mode(0o600)).unwrap();
+    let told = fdnode(city.config(1), &["backup", "prune"]).unwrap();
+    assert!(told.starts_with("Deleted: 0 copies"), "{told}");
 }
