@@ -1,5 +1,6 @@
 //! Plays random lives of a city, with the slips of its operator. After each step, a backup that fd
-//! calls good must restore exactly the city's orders. `FD_SEED` chooses other lives.
+//! calls good must restore exactly the city's orders, and any other must give the operator a task.
+//! `FD_SEED` chooses other lives.
 
 use super::backup::{BACKUP, fdnode, make_base};
 use super::backup_losses::{backed_up, warnings};
@@ -16,26 +17,35 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::Arc;
+use std::time::Duration;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
+
+/// Kinds of the tasks about the backup in the overview.
+const FAILS: &str = "backup_fails";
+const HISTORY: &str = "backup_history";
+const PROOF: &str = "backup_proof";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Step {
     Stop,
     Kill,
-    /// Starts a copy of the folder once, and then the original again.
+    /// Starts a copy of the folder once, and then the original while the store is away.
     Copy,
     /// The folder from the last stop, or from the founding, is put back.
     PutBack,
     /// A restore beside the living city is opened, and then deleted.
     Rehearsal,
+    /// The disk is lost while the store is away, and with it the last order.
     Restore,
     NewKey,
     NewPlace,
     StoreAway,
+    /// A copy of the folder runs at the same time as the original.
+    Twin,
 }
 
-const STEPS: [Step; 9] = [
+const STEPS: [Step; 10] = [
     Step::Stop,
     Step::Kill,
     Step::Copy,
@@ -45,6 +55,7 @@ const STEPS: [Step; 9] = [
     Step::NewKey,
     Step::NewPlace,
     Step::StoreAway,
+    Step::Twin,
 ];
 
 /// A bucket `fd-backup` behind a relay that can be switched off.
@@ -86,6 +97,8 @@ struct Life {
     all_orders: BTreeSet<String>,
     /// Orders in the saved folder.
     saved: BTreeSet<String>,
+    /// An order that only the other history has. `None` while the operator need not choose.
+    rival_order: Option<String>,
     /// Number for the next place or key.
     next: u8,
 }
@@ -137,11 +150,12 @@ impl Life {
     }
 
     fn set_store(&self, is_up: bool) {
-        let (here, away) = (self.path("store"), self.path("away"));
+        // A link, since a running write would create a moved folder again.
+        let (link, disk) = (self.path("store"), self.path("disk"));
         match &self.bucket {
             Some(bucket) => drop(bucket.is_up.send_replace(is_up)),
-            None if is_up => fs::rename(away, here).unwrap(),
-            None => fs::rename(here, away).unwrap(),
+            None if is_up => std::os::unix::fs::symlink(disk, link).unwrap(),
+            None => fs::remove_file(link).unwrap(),
         }
     }
 
@@ -149,6 +163,27 @@ impl Life {
         let id = place_order(&self.city, kitchen).await;
         self.orders.insert(id.clone());
         self.all_orders.insert(id);
+    }
+
+    fn note_rival(&mut self, order: String) {
+        self.all_orders.insert(order.clone());
+        self.rival_order = Some(order);
+    }
+
+    /// Waits until this is the operator's only task about the backup. `None` waits for no task.
+    async fn task(&self, kind: Option<&str>) {
+        let desk = self.city.by(1, &self.city.founder().await);
+        // An overview costs more than a status.
+        let mut ticks = tokio::time::interval(Duration::from_millis(200));
+        until(&format!("the task about the backup is {kind:?}"), async || {
+            ticks.tick().await;
+            let overview = desk.get("/v1/admin/overview").await.ok(200);
+            let all = overview["needs"].as_array().unwrap().iter();
+            let kinds = all.filter_map(|it| it["kind"].as_str());
+            let kinds = kinds.filter(|it| [FAILS, HISTORY, PROOF].contains(it));
+            (BTreeSet::from_iter(kinds) == BTreeSet::from_iter(kind)).then_some(())
+        })
+        .await;
     }
 
     /// Waits for a state of the backup.
@@ -167,18 +202,25 @@ impl Life {
             Step::StoreAway => {
                 self.set_store(false);
                 self.order(kitchen).await;
-                self.status("the store is missed", |it| it["problem"].is_string()).await;
+                let status = self.status("the store is missed", |it| it["problem"].is_string());
+                assert!(status.await["shipped"].as_u64() < Some(self.city.applied()));
                 assert!(warnings(&self.city, 1).await.contains("not backed up"));
+                self.task(Some(FAILS)).await;
                 return self.set_store(true);
             }
-            Step::Stop
-            | Step::Copy
-            | Step::PutBack
-            | Step::Restore
-            | Step::NewKey
-            | Step::NewPlace => {
+            Step::Copy => return self.run_copy_before(kitchen).await,
+            Step::Twin => return self.run_copy_beside(kitchen).await,
+            Step::Restore => {
+                self.set_store(false);
+                self.all_orders.insert(place_order(&self.city, kitchen).await);
+                self.city.kill_node(1).await;
+                self.set_store(true);
+                fs::remove_dir_all(self.data()).unwrap();
+                fdnode(self.city.config(1), &["restore"]).unwrap();
+            }
+            Step::Stop | Step::PutBack | Step::NewKey | Step::NewPlace => {
                 self.city.stop_all().await;
-                self.while_stopped(step, kitchen).await;
+                self.while_stopped(step).await;
             }
         }
         self.city.start_all().await;
@@ -187,27 +229,17 @@ impl Life {
         }
     }
 
-    async fn while_stopped(&mut self, step: Step, kitchen: &TestKitchen) {
+    async fn while_stopped(&mut self, step: Step) {
         match step {
             Step::Stop => {
                 copy_folder(&self.data(), &self.path("saved"));
                 self.saved = self.orders.clone();
             }
-            Step::Copy => {
-                copy_folder(&self.data(), &self.path("original"));
-                self.city.start_all().await;
-                self.all_orders.insert(place_order(&self.city, kitchen).await);
-                make_base(&self.city, 1, &self.city.founder().await).await;
-                self.city.stop_all().await;
-                copy_folder(&self.path("original"), &self.data());
-            }
             Step::PutBack => {
                 copy_folder(&self.path("saved"), &self.data());
+                // The folder has always missed an order.
+                self.note_rival(self.orders.difference(&self.saved).next().unwrap().clone());
                 self.orders = self.saved.clone();
-            }
-            Step::Restore => {
-                fs::remove_dir_all(self.data()).unwrap();
-                fdnode(self.city.config(1), &["restore"]).unwrap();
             }
             Step::NewKey => {
                 self.next += 1;
@@ -218,12 +250,55 @@ impl Life {
                 self.status("the old key can go", |it| it["needs_older_keys"] == false).await;
                 self.city.stop_all().await;
                 self.city.set_secrets(1, |it| it.backup_keys.truncate(1));
+                assert_eq!(self.restored(&[]).expect("the old key is not needed").0, self.orders);
             }
             Step::NewPlace => self.use_new_place(),
-            Step::Kill | Step::Rehearsal | Step::StoreAway => {
-                unreachable!("the node is not stopped")
-            }
+            Step::Kill
+            | Step::Copy
+            | Step::Rehearsal
+            | Step::Restore
+            | Step::StoreAway
+            | Step::Twin => unreachable!("the node is not stopped"),
         }
+    }
+
+    async fn run_copy_before(&mut self, kitchen: &TestKitchen) {
+        self.city.stop_all().await;
+        copy_folder(&self.data(), &self.path("original"));
+        self.city.start_all().await;
+        let order = place_order(&self.city, kitchen).await;
+        self.note_rival(order);
+        let end = make_base(&self.city, 1, &self.city.founder().await).await;
+        self.city.stop_all().await;
+        copy_folder(&self.path("original"), &self.data());
+        // The original overtakes the copy before it reads the backup. It then has entries with the
+        // same terms and indexes, and only their commands differ.
+        self.set_store(false);
+        self.city.start_all().await;
+        while self.city.applied() <= end {
+            self.order(kitchen).await;
+        }
+        self.set_store(true);
+    }
+
+    async fn run_copy_beside(&mut self, kitchen: &TestKitchen) {
+        self.city.stop_all().await;
+        let mut twin = TestCity::prepare(&CitySetup::default()).only_first();
+        twin.configure(|config| {
+            let own = std::mem::replace(config, self.city.config(1).clone()).node;
+            (config.node.http_listen, config.node.raft_listen) = (own.http_listen, own.raft_listen);
+            config.node.data_dir = own.data_dir;
+        });
+        copy_folder(&self.data(), &twin.config(1).node.data_dir);
+        // A copy starts only while the original does not answer.
+        twin.start_all().await;
+        self.city.start_all().await;
+        self.order(kitchen).await;
+        self.note_rival(place_order(&twin, kitchen).await);
+        backed_up(&twin, &twin.founder().await).await;
+        let is_warned = async || warnings(&twin, 1).await.contains("another copy of this city");
+        until("the copy sees the original", async || is_warned().await.then_some(())).await;
+        twin.stop_all().await;
     }
 
     async fn rehearse(&mut self, kitchen: &TestKitchen) {
@@ -234,47 +309,59 @@ impl Life {
         fdnode(laptop.config(1), &["restore"]).unwrap();
         laptop.start_all().await;
         open(&laptop).await;
-        self.all_orders.insert(place_order(&laptop, kitchen).await);
+        self.note_rival(place_order(&laptop, kitchen).await);
         make_base(&laptop, 1, &laptop.founder().await).await;
         laptop.stop_all().await;
     }
 
-    /// Restores into a new folder, and returns the orders there.
-    fn restored(&self, options: &[&str]) -> Result<BTreeSet<String>, String> {
+    /// Restores into a new folder. Returns the orders there, and the output.
+    fn restored(&self, options: &[&str]) -> Result<(BTreeSet<String>, String), String> {
         let to = self.path("restored");
         drop(fs::remove_dir_all(&to));
         let words = [&["restore", "--to", to.to_str().unwrap()], options].concat();
-        fdnode(self.city.config(1), &words)?;
+        let told = fdnode(self.city.config(1), &words)?;
         let (_writer, reader) = storage::open(&to, &storage::Settings::default()).unwrap();
         let exists = |id: &&String| reader.view().order(id.parse().unwrap()).unwrap().is_some();
-        Ok(self.all_orders.iter().filter(exists).cloned().collect())
+        Ok((self.all_orders.iter().filter(exists).cloned().collect(), told))
     }
 
-    /// Checks the promise after one more order. Returns true if the operator had to choose.
-    async fn check(&mut self, kitchen: &TestKitchen) -> bool {
+    /// Checks the promise after one more order.
+    async fn check(&mut self, kitchen: &TestKitchen) {
         self.order(kitchen).await;
         let index = backed_up(&self.city, &self.city.founder().await).await;
         let is_good = |it: &Value| {
             it["problem"].is_null() && it["base"].is_u64() && it["shipped"].as_u64() >= Some(index)
         };
-        let task = |it: &Value| {
+        let to_keep = |it: &Value| {
             let (_, rest) = it["problem"].as_str()?.split_once("fdctl backup keep ")?;
             rest.split(' ').next().map(str::to_owned)
         };
-        let status = self.status("fd has a verdict", |it| is_good(it) || task(it).is_some()).await;
-        let own = task(&status);
+        let has_verdict = |it: &Value| is_good(it) || to_keep(it).is_some();
+        let status = self.status("fd has a verdict", has_verdict).await;
+        let (own, rival_order) = (to_keep(&status), self.rival_order.take());
         if let Some(own) = &own {
             assert!(warnings(&self.city, 1).await.contains("another copy of this city"));
             let asked = self.restored(&[]).unwrap_err();
             assert!(asked.contains(own) && asked.contains("--history"), "{asked}");
             assert!(fdnode(self.city.config(1), &["backup", "verify"]).is_err());
-            self.status("there is a state", |it| it["base"].is_u64()).await;
-            assert_eq!(self.restored(&["--history", own]).as_ref(), Ok(&self.orders));
+            // Problems of uploads would come first in this text.
+            let is_complete = |it: &Value| {
+                let problem = it["problem"].as_str().unwrap_or_default();
+                it["base"].is_u64() && problem.starts_with("another copy")
+            };
+            self.status("all is uploaded", is_complete).await;
+            let (orders, told) = self.restored(&["--history", own]).unwrap();
+            assert_eq!(orders, self.orders);
+            let (_, undone) = told.split_once(" was not chosen.").expect(&told);
+            assert!(rival_order.as_ref().is_some_and(|id| undone.contains(id)), "{told}");
+            self.task(Some(HISTORY)).await;
             fdnode(self.city.config(1), &["backup", "keep", own]).unwrap();
             self.status("the backup is good again", is_good).await;
         }
-        assert_eq!(self.restored(&[]).as_ref(), Ok(&self.orders), "{status}");
-        own.is_some()
+        // The overview follows the status a little later, so the restore does not wait for it.
+        assert_eq!(self.restored(&[]).unwrap().0, self.orders, "{status}");
+        self.task(None).await;
+        assert_eq!(own.is_some(), rival_order.is_some(), "the operator had to choose: {status}");
     }
 }
 
@@ -285,17 +372,17 @@ async fn play(seed: u64, rounds: usize, bucket: Option<Bucket>) {
     steps.sort_by_cached_key(|_| dice.next_u64());
     let setup = CitySetup { tables: "[backup]\nevery_s = 1".to_owned(), ..CitySetup::default() };
     let (city, none) = (TestCity::prepare(&setup).only_first(), BTreeSet::new);
-    let mut life =
-        Life { city, bucket, orders: none(), all_orders: none(), saved: none(), next: 0 };
+    let (orders, all_orders, saved) = (none(), none(), none());
+    let mut life = Life { city, bucket, orders, all_orders, saved, rival_order: None, next: 0 };
+    fs::create_dir(life.path("disk")).unwrap();
+    life.set_store(true);
     life.use_new_place();
     life.city.start_all().await;
     let kitchen = life.city.kitchen(&life.city.founder().await, "Ramen Bar").await;
     for step in [Step::Stop].into_iter().chain(steps) {
         eprintln!("seed {seed}: {step:?}");
         Box::pin(life.take(step, &kitchen)).await;
-        let has_chosen = Box::pin(life.check(&kitchen)).await;
-        // A folder that is put back has always missed an order.
-        assert_eq!(has_chosen, [Step::Copy, Step::PutBack, Step::Rehearsal].contains(&step));
+        Box::pin(life.check(&kitchen)).await;
     }
     fdnode(life.city.config(1), &["backup", "prune"]).unwrap();
     life.city.stop_all().await;
@@ -333,7 +420,9 @@ mod counterparts {
 
     async fn play_with(program: S3Program) {
         let files = tempfile::tempdir().unwrap();
-        let Some(server) = S3Server::start_as(program, files.path(), &["fd-backup"]) else { return };
+        let Some(server) = S3Server::start_as(program, files.path(), &["fd-backup"]) else {
+            return;
+        };
         let bucket = Bucket::at(&server.endpoint(), S3Server::CREDENTIALS).await;
         Box::pin(play(3, 2, Some(bucket))).await;
     }
