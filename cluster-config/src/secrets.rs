@@ -22,6 +22,9 @@ pub struct Secrets {
     /// Keys for cold storage. The first one encrypts. All of them can decrypt.
     #[serde(skip_serializing_if = "is_city_alone")]
     pub cold_keys: Vec<KeySource>,
+    /// Key that signs secret links and the passwords of `fdnode recover`.
+    #[serde(skip_serializing_if = "is_city")]
+    pub link_key: KeySource,
     /// Login of the first operator.
     pub founder_login: String,
     /// File with the first operator's password, on one line.
@@ -48,6 +51,7 @@ impl Secrets {
         let token_keys = s.checked("token_keys", some, "at least one key is required");
         let backup_keys = s.checked("backup_keys", some, "at least one key is required");
         let cold_keys = s.checked("cold_keys", some, "at least one key is required");
+        let link_key = s.required("link_key");
         let founder_login = s.text("founder_login", checks::is_name, "must be 1 to 200 letters");
         let founder_password_file = s.required("founder_password_file");
         Some(Self {
@@ -56,6 +60,7 @@ impl Secrets {
             token_keys: token_keys?,
             backup_keys: backup_keys?,
             cold_keys: cold_keys?,
+            link_key: link_key?,
             founder_login: founder_login?,
             founder_password_file: founder_password_file?,
         })
@@ -67,8 +72,8 @@ impl Secrets {
         let token = self.token_keys.iter().map(|key| ("secrets.token_keys", key));
         let backup = self.backup_keys.iter().map(|key| ("secrets.backup_keys", key));
         let cold = self.cold_keys.iter().map(|key| ("secrets.cold_keys", key));
-        let city = std::iter::once(("secrets.city_key", &self.city_key));
-        city.chain(vault).chain(token).chain(backup).chain(cold)
+        let single = [("secrets.city_key", &self.city_key), ("secrets.link_key", &self.link_key)];
+        single.into_iter().chain(vault).chain(token).chain(backup).chain(cold)
     }
 
     /// Makes the paths of files absolute, starting from `base_dir`.
@@ -79,6 +84,7 @@ impl Secrets {
             .chain(&mut self.cold_keys)
             .for_each(|key| key.root(base_dir));
         self.city_key.root(base_dir);
+        self.link_key.root(base_dir);
         self.founder_password_file = base_dir.join(&self.founder_password_file);
     }
 }
@@ -87,4 +93,8 @@ impl Secrets {
 /// since older releases do not know the setting.
 fn is_city_alone(keys: &[KeySource]) -> bool {
     keys == [KeySource::City]
+}
+
+fn is_city(key: &KeySource) -> bool {
+    *key == KeySource::City
 }

@@ -328,7 +328,7 @@ async fn read_secrets(
     hashing: StartHashing,
 ) -> anyhow::Result<([u8; 32], CityKeys, Passwords, Vec<FoundCity>)> {
     let (city_key, password) = secrets::of_city(config)?;
-    let keys = CityKeys::new(&city_key);
+    let keys = settings::city_keys(config, &city_key)?;
     let passwords = hashing(keys.clone())?;
     let found = founding::wishes(config, password, &keys, &passwords).await?;
     Ok((city_key, keys, passwords, found))

@@ -1,15 +1,15 @@
 //! `fdnode recover`: the way back in for an operator who has lost their password or second factor.
 //!
-//! The command only derives a password from the city's key, so it needs no connection. The node at
-//! which that password is entered recognises it, and changes the account.
+//! The command only derives a password from `secrets.link_key`, so it needs no connection. The node
+//! at which that password is entered recognises it, and changes the account.
 
+use crate::settings;
 use anyhow::Context;
 use cluster_config::{Config, Secrets};
 use domain::limits::RECOVERY_PASSWORD_MS;
 use domain::time::MINUTE_MS;
 use node_people::contacts::Contacts;
 use node_people::factors::recovery;
-use node_people::vault::CityKeys;
 use node_process::{clock, secrets};
 use std::io::Write;
 use std::path::PathBuf;
@@ -35,7 +35,7 @@ impl Recover {
     pub fn run(self) -> anyhow::Result<()> {
         let config =
             Config::load(&self.config).with_context(|| self.config.display().to_string())?;
-        let (key, _) = secrets::of_city(&config)?;
+        let keys = settings::city_keys(&config, &secrets::of_city(&config)?.0)?;
         let typed = self.login.as_ref().unwrap_or(&config.secrets.founder_login);
         let contact = Contacts::of(config.city.country()).login(typed);
         let contact = contact.map_err(|why| anyhow::anyhow!("{typed}: {why}"))?.text;
@@ -48,7 +48,7 @@ impl Recover {
              For another contact, run this command again and name it.",
             RECOVERY_PASSWORD_MS / MINUTE_MS
         );
-        let password = recovery::password(&CityKeys::new(&key), &contact, clock::now());
+        let password = recovery::password(&keys, &contact, clock::now());
         Ok(writeln!(std::io::stdout(), "{password}")?)
     }
 }

@@ -33,6 +33,12 @@ const OTHER_FILES: u64 = 256;
 /// URL of Stripe's API.
 const STRIPE: &str = "https://api.stripe.com";
 
+/// Derives the city's keys from `secrets.city_key` and `secrets.link_key`.
+pub(crate) fn city_keys(config: &Config, city_key: &[u8; 32]) -> anyhow::Result<CityKeys> {
+    let link_key = secrets::key(&config.secrets.link_key, city_key).context("secrets.link_key")?;
+    Ok(CityKeys::with_link_key(city_key, &link_key))
+}
+
 /// Keys that encrypt people's own encryption keys.
 pub(crate) fn vault_keys(config: &Config, keys: &CityKeys) -> anyhow::Result<Vec<[u8; 32]>> {
     config.secrets.vault_keys.iter().map(|source| secrets::key(source, keys.wrapping())).collect()

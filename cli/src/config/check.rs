@@ -93,6 +93,7 @@ fn wrong_contents(config: &Config) -> Vec<Problem> {
         token_keys,
         backup_keys,
         cold_keys,
+        link_key,
         founder_password_file,
         ..
     } = &config.secrets;
@@ -103,7 +104,7 @@ fn wrong_contents(config: &Config) -> Vec<Problem> {
         ("cold_keys", cold_keys),
     ];
     let keys = lists.into_iter().flat_map(|(name, keys)| keys.iter().map(move |key| (name, key)));
-    for (name, key) in std::iter::once(("city_key", city_key)).chain(keys) {
+    for (name, key) in [("city_key", city_key), ("link_key", link_key)].into_iter().chain(keys) {
         if let Some(path) = key.file().filter(|path| !is_key(path)) {
             let what = format!("{} does not contain 32 bytes in base64", path.display());
             problems.push(problem(&format!("secrets.{name}"), what));

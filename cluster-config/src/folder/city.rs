@@ -41,6 +41,7 @@ pub fn new_config(city: CityConfig, founder_login: String) -> Config {
         token_keys,
         backup_keys,
         cold_keys,
+        link_key: KeySource::City,
         founder_password_file: PASSWORD.into(),
         founder_login,
     };
@@ -204,10 +205,12 @@ fn named_files(config: &mut Config) -> Vec<(String, &mut PathBuf)> {
     ];
     let single = single.into_iter().filter_map(|(name, path)| Some((name.to_owned(), path?)));
     let mut all: Vec<_> = single.collect();
-    let Secrets { city_key, vault_keys, token_keys, backup_keys, cold_keys, .. } = secrets;
+    let Secrets { city_key, vault_keys, token_keys, backup_keys, cold_keys, link_key, .. } =
+        secrets;
     let lists = [vault_keys, token_keys, backup_keys, cold_keys].map(Vec::as_mut_slice);
     let city_key = (CITY_KEY, std::slice::from_mut(city_key));
-    for (name, keys) in OTHER_KEYS.into_iter().zip(lists).chain([city_key]) {
+    let link_key = ("secrets/link-key", std::slice::from_mut(link_key));
+    for (name, keys) in OTHER_KEYS.into_iter().zip(lists).chain([city_key, link_key]) {
         for (place, key) in (1..).zip(keys) {
             let KeySource::File(path) = key else { continue };
             all.push((if place == 1 { name.to_owned() } else { format!("{name}-{place}") }, path));

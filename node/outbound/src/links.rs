@@ -17,7 +17,7 @@ pub enum OrderLink {
 
 /// Computes 128 bits that prove that the city has written this text for this purpose.
 pub fn signature(keys: &CityKeys, purpose: &str, text: &str) -> String {
-    URL_SAFE_NO_PAD.encode(&keys.mark(&format!("signed {purpose}"), text).0[..16])
+    URL_SAFE_NO_PAD.encode(&keys.sign(&format!("signed {purpose}"), text).0[..16])
 }
 
 /// Checks a [`signature`].

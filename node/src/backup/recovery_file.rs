@@ -124,10 +124,14 @@ fn checksum(content: &[u8]) -> String {
     HEXLOWER.encode(&Sha256::digest(content))
 }
 
-fn key_lists(config: &Config) -> [&[KeySource]; 5] {
+fn key_lists(config: &Config) -> Vec<&[KeySource]> {
     let of = &config.secrets;
     let city = std::slice::from_ref(&of.city_key);
-    [city, &of.vault_keys, &of.token_keys, &of.backup_keys, &of.cold_keys]
+    let mut all: Vec<&[KeySource]> =
+        vec![city, &of.vault_keys, &of.token_keys, &of.backup_keys, &of.cold_keys];
+    // Stored fingerprints from before this key must stay valid.
+    all.extend((of.link_key != KeySource::City).then_some(std::slice::from_ref(&of.link_key)));
+    all
 }
 
 fn places(config: &Config) -> [&BackupLocation; 4] {
@@ -161,7 +165,8 @@ pub(crate) fn fingerprint(
 ) -> String {
     let content =
         |path: Option<&Path>| path.map(|it| [read(it).map(|text| text.trim().to_owned())]);
-    let keys = key_lists(file).map(|list| Vec::from_iter(list.iter().map(|it| content(it.file()))));
+    let contents = |list: &[KeySource]| Vec::from_iter(list.iter().map(|it| content(it.file())));
+    let keys = Vec::from_iter(key_lists(file).into_iter().map(contents));
     let places = places(file)
         .map(|it| (&it.to, &it.endpoint, &it.region, content(it.credentials_file.as_deref())));
     let domain = file.http.acme.as_ref().and(file.http.hosts().into_iter().next());

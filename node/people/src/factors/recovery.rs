@@ -1,4 +1,4 @@
-//! Makes recovery codes, and the passwords of `fdnode recover`, with the city's key.
+//! Makes recovery codes with the city key, and passwords of `fdnode recover` with the link key.
 
 use super::plain_code;
 use crate::vault::CityKeys;
@@ -24,9 +24,9 @@ pub fn digest(keys: &CityKeys, id: AccountId, typed: &str) -> Digest {
     keys.mark("recovery code", &format!("{id} {}", plain_code(typed)))
 }
 
-/// Makes a password that proves access to the city's key, for one normalised contact.
+/// Makes a password that proves access to the link key, for one normalised contact.
 pub fn password(keys: &CityKeys, contact: &str, now: Timestamp) -> String {
-    let proof = keys.mark("recovery password", &format!("{} {contact}", now.0));
+    let proof = keys.sign("recovery password", &format!("{} {contact}", now.0));
     format!("{PASSWORD_PREFIX}{:x}-{}", now.0, HEXLOWER.encode(&proof.0[..16]))
 }
 

@@ -24,6 +24,7 @@ pub struct CityKeys {
 struct Keys {
     seal: LessSafeKey,
     lookup: hmac::Key,
+    links: hmac::Key,
     digest: hmac::Key,
     pepper: hmac::Key,
     pins: hmac::Key,
@@ -59,16 +60,22 @@ pub struct NoRandomness;
 impl CityKeys {
     /// Derives all keys from the city's secret.
     pub fn new(city_key: &[u8; 32]) -> Self {
-        let part = |label: &str| {
-            let key = hmac::Key::new(hmac::HMAC_SHA256, city_key);
-            let tag = hmac::sign(&key, label.as_bytes());
-            <[u8; 32]>::try_from(tag.as_ref()).expect("SHA-256 has 32 bytes")
+        Self::with_link_key(city_key, city_key)
+    }
+
+    /// Derives the key of [`Self::sign`] from `secrets.link_key`, and all others as [`Self::new`].
+    pub fn with_link_key(city_key: &[u8; 32], link_key: &[u8; 32]) -> Self {
+        let part_of = |secret: &[u8; 32], label: &str| {
+            digest_with(&hmac::Key::new(hmac::HMAC_SHA256, secret), label.as_bytes()).0
         };
+        let part = |label: &str| part_of(city_key, label);
         let seal =
             UnboundKey::new(&AES_256_GCM, &part("fd seal 1")).expect("AES-256 takes 32 bytes");
         let keys = Keys {
             seal: LessSafeKey::new(seal),
             lookup: hmac::Key::new(hmac::HMAC_SHA256, &part("fd lookup 1")),
+            // Has the label of `lookup`, with which releases up to 0.4 signed their links.
+            links: hmac::Key::new(hmac::HMAC_SHA256, &part_of(link_key, "fd lookup 1")),
             digest: hmac::Key::new(hmac::HMAC_SHA256, &part("fd digest 1")),
             pepper: hmac::Key::new(hmac::HMAC_SHA256, &part("fd pepper 1")),
             pins: hmac::Key::new(hmac::HMAC_SHA256, &part("fd pins 1")),
@@ -128,6 +135,12 @@ impl CityKeys {
     pub fn mark(&self, kind: &str, name: &str) -> Digest {
         // No kind contains a zero byte, so kind and name cannot be confused.
         digest_with(&self.keys.lookup, format!("mark {kind}\0{name}").as_bytes())
+    }
+
+    /// Computes a keyed hash that gives its holder access, such as the secret of a link. Never
+    /// store one: unlike the key of [`Self::mark`], its key can be replaced.
+    pub fn sign(&self, kind: &str, text: &str) -> Digest {
+        digest_with(&self.keys.links, format!("mark {kind}\0{text}").as_bytes())
     }
 
     /// Computes a keyed hash of a request, by which repeated requests are detected. The hash is
@@ -271,6 +284,14 @@ mod tests {
         assert_ne!(keys.lookup("+351910"), keys.lookup("+351911"));
         assert_ne!(keys.lookup("x"), keys.digest(b"x"));
         assert_ne!(keys.lookup("x"), CityKeys::new(&[8; 32]).lookup("x"));
+    }
+
+    #[test]
+    fn link_key_changes_only_signatures_and_its_default_keeps_earlier_ones() {
+        let (old, new) = (CityKeys::new(&[7; 32]), CityKeys::with_link_key(&[7; 32], &[8; 32]));
+        assert_eq!(old.sign("link", "x"), old.mark("link", "x"));
+        assert_ne!(new.sign("link", "x"), old.sign("link", "x"));
+        assert_eq!(new.mark("card", "x"), old.mark("card", "x"));
     }
 
     #[test]

@@ -33,7 +33,7 @@ pub(crate) fn first_link(
     // A restore to a time before the link was used must not revive it.
     let restored_at = view.city()?.and_then(|it| it.restored.as_ref()?.at);
     let since = restored_at.unwrap_or(founder.created_at);
-    let secret = vault.mark("first operator", &since.0.to_string());
+    let secret = vault.sign("first operator", &since.0.to_string());
     Ok(Some((founder.id, HEXLOWER.encode(&secret.0[..16]))))
 }
 
