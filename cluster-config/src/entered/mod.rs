@@ -148,7 +148,10 @@ impl Config {
             }
             SetupPart::Backup => (backup.place, backup.vault) = Default::default(),
             SetupPart::Cold => (cold.place, cold.copy) = Default::default(),
-            SetupPart::KeysProof | SetupPart::Invitations | SetupPart::Heartbeat => {}
+            SetupPart::KeysProof
+            | SetupPart::Invitations
+            | SetupPart::Heartbeat
+            | SetupPart::Keys => {}
         }
         config
     }

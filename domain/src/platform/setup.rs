@@ -1,6 +1,7 @@
 //! Settings that are entered in the desk instead of a file. Their content is sealed for the city,
 //! and no rule reads it.
 
+use crate::account::session::end_all_in;
 use crate::account::{OperatorRole, is_fresh};
 use crate::authority::{is_system, person, require_operator};
 use crate::entry::{Actor, Stamp};
@@ -9,6 +10,7 @@ use crate::ids::AccountId;
 use crate::level::Level;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
+use crate::role::Roster;
 use crate::sealed::Sealed;
 use crate::time::Timestamp;
 use crate::view::View;
@@ -30,6 +32,8 @@ pub enum SetupPart {
     KeysProof = 5,
     Invitations = 6,
     Heartbeat = 7,
+    /// Names the keys to which the nodes shall change. Storing it logs out all operators.
+    Keys = 8,
 }
 
 impl SetupPart {
@@ -48,12 +52,13 @@ impl SetupPart {
             Self::KeysProof => "keys_proof",
             Self::Invitations => "invitations",
             Self::Heartbeat => "heartbeat",
+            Self::Keys => "keys",
         }
     }
 
     /// Lowest feature level at which the part can be stored.
     pub fn since(self) -> Level {
-        if self == Self::Heartbeat { Level::FIVE } else { Level::FOUR }
+        if [Self::Heartbeat, Self::Keys].contains(&self) { Level::FIVE } else { Level::FOUR }
     }
 }
 
@@ -73,7 +78,7 @@ pub struct SetupEntry {
 }
 
 /// Replaces or removes the content of one part. Allowed for nodes and operators, who need a fresh
-/// login for [`SetupPart::SERVICES`].
+/// login for [`SetupPart::SERVICES`] and [`SetupPart::Keys`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SetSetup {
     pub part: SetupPart,
@@ -105,7 +110,8 @@ pub(crate) fn set_setup(
         return Ok(Outcome::unchanged(revision));
     }
     let by = person(actor);
-    if by.is_some() && SetupPart::SERVICES.contains(&part) && !is_fresh(city, stamp.at, actor)? {
+    let is_guarded = SetupPart::SERVICES.contains(&part) || part == SetupPart::Keys;
+    if by.is_some() && is_guarded && !is_fresh(city, stamp.at, actor)? {
         return Err(Rejection::LoginNotFresh.into());
     }
     if expected_version != version {
@@ -115,5 +121,13 @@ pub(crate) fn set_setup(
     let (version, at, revision) = (version + 1, stamp.at, stamp.index);
     let mut changes = Changes::new(stamp);
     changes.write(Write::Setup(Arc::new(SetupEntry { part, version, at, by, sealed, revision })));
+    if part == SetupPart::Keys {
+        // The holder of the old keys may have logged in with them.
+        for account_id in Roster::of(city)?.grants.into_keys() {
+            if let Some(account) = city.account(account_id)? {
+                end_all_in(city, &mut changes, Arc::unwrap_or_clone(account))?;
+            }
+        }
+    }
     Ok(changes.yes())
 }

@@ -306,16 +306,26 @@ pub(crate) fn close_all_sessions(
 pub(super) fn end_all(
     city: &impl View,
     stamp: &Stamp,
-    mut account: Account,
+    account: Account,
 ) -> Result<Outcome, Unreadable> {
+    let mut changes = Changes::new(stamp);
+    end_all_in(city, &mut changes, account)?;
+    Ok(changes.yes())
+}
+
+/// Adds the changes of [`end_all`] to those of another command.
+pub(crate) fn end_all_in(
+    city: &impl View,
+    changes: &mut Changes,
+    mut account: Account,
+) -> Result<(), Unreadable> {
     let account_id = account.id;
     account.epoch += 1;
-    account.revision = stamp.index;
-    let mut changes = Changes::new(stamp);
-    pass_on_logout_of_all(city, &mut changes, &mut account)?;
+    account.revision = changes.stamp().index;
+    pass_on_logout_of_all(city, changes, &mut account)?;
     changes.write(Write::Account(Arc::new(account)));
     changes.event(Event::SessionsClosed { account_id });
-    Ok(changes.yes())
+    Ok(())
 }
 
 /// Closes a session that has reached its maximum duration.

@@ -236,7 +236,10 @@ impl ServiceEdit {
             SetupPart::Twilio => try_providers::twilio(parts, config, to).await,
             SetupPart::Backup => try_places::backup(parts, config).await,
             SetupPart::Cold => try_places::cold(parts, config).await,
-            SetupPart::KeysProof | SetupPart::Invitations => Err("this is no service".to_owned()),
+            SetupPart::KeysProof
+            | SetupPart::Invitations
+            | SetupPart::Heartbeat
+            | SetupPart::Keys => Err("this is no service".to_owned()),
         };
         let warnings = tried.map_err(|why| self.refusal(&why))?;
         Ok(warnings.iter().map(|it| redacted(it, &self.settings)).collect())
