@@ -1,7 +1,7 @@
 //! `fdctl backup`: backups of the city.
 //!
-//! `status`, `create`, `download-keys` and `prove` ask a running city. All other commands run
-//! `fdnode`, which can read a backup without a city.
+//! `status`, `create`, `download-keys`, `prove` and `replace-keys` ask a running city. All other
+//! commands run `fdnode`, which can read a backup without a city.
 
 use crate::city_time::{in_message, local};
 use crate::connection::{CityClient, GlobalOptions};
@@ -50,6 +50,15 @@ pub(crate) enum Command {
     Prove {
         /// The saved recovery file
         file: PathBuf,
+    },
+    /// Give the city new keys, after a recovery file or a server's disk was in other hands
+    ///
+    /// All nodes must run, and restart within seconds. All operators are logged out, and links that
+    /// were sent stop working. docs/operate/keys.md says what the old keys still open.
+    ReplaceKeys {
+        /// Confirm that older recovery files will no longer restore the backup
+        #[arg(long)]
+        yes: bool,
     },
     /// List the copies of the state in the backup, and the end of the log
     List(Offline),
@@ -125,6 +134,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         Command::Create { to, config } => create(global, to.zip(config)).await,
         Command::DownloadKeys { file } => crate::recovery::download(&file, global).await,
         Command::Prove { file } => crate::recovery::prove(&file, global).await,
+        Command::ReplaceKeys { yes } => crate::recovery::replace_keys(yes, global).await,
         Command::List(of) => fdnode("backup", &["list".into()], &of, global).await,
         Command::Verify { of, full, scratch } => {
             let mut words = [vec!["verify".into()], option("--scratch", scratch)].concat();

@@ -1,10 +1,11 @@
-//! `fdctl backup download-keys` and `fdctl backup prove`: the recovery file of a city.
+//! `fdctl backup download-keys`, `prove` and `replace-keys`: the recovery file of a city.
 
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use anyhow::{Context, ensure};
 use api::client::ApiCall;
 use api::setup::recovery::{RecoveryDownload, RecoveryStatus};
+use api::wire::Confirmation;
 use std::fs::{self, OpenOptions};
 use std::io::Write;
 use std::path::Path;
@@ -30,6 +31,19 @@ pub(crate) async fn download(path: &Path, global: &GlobalOptions) -> anyhow::Res
     eprintln!(
         "{shown} has all keys of the city. Keep it secret, away from the server and its backup. \
          Then run `fdctl backup prove` with that copy."
+    );
+    Ok(Exit::Yes)
+}
+
+/// Lets all nodes change to new keys.
+pub(crate) async fn replace_keys(yes: bool, global: &GlobalOptions) -> anyhow::Result<Exit> {
+    ensure!(yes, "no key was replaced: this ends all older recovery files. Add --yes to confirm");
+    let city = CityClient::open(global).await?;
+    let _: Confirmation = city.post_for("/v1/admin/recovery/replace-keys", &()).await?;
+    eprintln!(
+        "The nodes restart with new keys within seconds. Then log in again, and run `fdctl backup \
+         download-keys FILE` at once: no older file can restore the backup. docs/operate/keys.md \
+         lists what you must change yourself."
     );
     Ok(Exit::Yes)
 }

@@ -15,6 +15,7 @@ use raft::{StartError, WallClock};
 use sd_notify::NotifyState;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use std::time::{Duration, Instant};
 use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 
@@ -25,6 +26,9 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// Exit code of a node that must be replaced. `ops/fdnode@.service` does not restart it.
 const DO_NOT_RESTART: u8 = 78;
+/// Longest wait until the last requests to a stopped node have released its database, and the
+/// pause between two attempts to open it.
+const RELEASED: (Duration, Duration) = (Duration::from_secs(60), Duration::from_millis(200));
 
 /// Runs one node of a food-delivery city. Begin with `fdnode serve DIR --name TOWN`.
 #[derive(Debug, Parser)]
@@ -146,7 +150,8 @@ async fn run(args: Args) -> anyhow::Result<()> {
             if no_start {
                 return Ok(());
             }
-            return Box::pin(run_node(&folder.file, &folder.config, Some(&folder))).await;
+            let (file, config) = (folder.file.clone(), folder.config.clone());
+            return Box::pin(run_node(&file, config, Some(folder))).await;
         }
         Some(Command::Restore(restore)) => return restore.run().await,
         Some(Command::Backup(backup)) => return backup.run().await,
@@ -158,35 +163,62 @@ async fn run(args: Args) -> anyhow::Result<()> {
     #[cfg(feature = "mutants")]
     node::mutant::plant()?;
     let config = Config::load(&file).with_context(|| file.display().to_string())?;
-    Box::pin(run_node(&file, &config, None)).await
+    Box::pin(run_node(&file, config, None)).await
 }
 
 /// Runs a node until a signal or a failure.
 async fn run_node(
     file: &Path,
-    config: &Config,
-    folder: Option<&ServedFolder>,
+    mut config: Config,
+    mut folder: Option<ServedFolder>,
 ) -> anyhow::Result<()> {
     node::logs::begin(&config.log)?;
     let ended = stop_signal()?;
     // SIGHUP reloads the HTTPS certificate. Without this handler it would end a node that has none.
     let _reload = signal(SignalKind::hangup())?;
+    let mut patience = Duration::ZERO;
     loop {
-        let node = Node::start_until(config.clone(), WallClock::default(), &ended).await?;
+        let (node, served) = (Box::pin(start(&config, &ended, patience)).await?, folder.as_ref());
         // Tells systemd that the node accepts requests, if systemd started it.
         let _ = sd_notify::notify(&[NotifyState::Ready]);
         let failed = tokio::select! {
             failed = ended.run_until_cancelled(node.failed()) => failed,
-            Some(never) = async { folder?.welcome(&node).await } => never,
-            never = node::growing::keep_file_current(file, config, node.city()) => never,
+            Some(never) = async { served?.welcome(&node).await } => never,
+            Some(never) = async { served?.follow_keys(&node).await } => never,
+            never = node::growing::keep_file_current(file, &config, node.city()) => never,
         };
         let starts_again = node.must_start_again();
         node.stop().await;
         match failed {
             None => return Ok(()),
-            Some(_) if starts_again => tracing::warn!("starting again with the city's own values"),
+            Some(_) if starts_again => tracing::warn!("starting again with new values or keys"),
             Some(why) => anyhow::bail!("this node has stopped: {why}"),
         }
+        if let Some(folder) = &mut folder {
+            folder.reload()?;
+            config = folder.config.clone();
+        }
+        patience = RELEASED.0;
+    }
+}
+
+/// Starts a node. While its database is in use, tries again for the time of `patience`.
+async fn start(
+    config: &Config,
+    ended: &CancellationToken,
+    patience: Duration,
+) -> anyhow::Result<Node> {
+    let began = Instant::now();
+    let is_busy = |error: &anyhow::Error| {
+        let mut causes = error.chain().filter_map(|it| it.downcast_ref::<std::io::Error>());
+        causes.any(|it| it.kind() == std::io::ErrorKind::ResourceBusy)
+    };
+    loop {
+        match Node::start_until(config.clone(), WallClock::default(), ended).await {
+            Err(error) if is_busy(&error) && began.elapsed() < patience => {}
+            started => return started,
+        }
+        tokio::time::sleep(RELEASED.1).await;
     }
 }
 

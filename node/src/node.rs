@@ -268,8 +268,8 @@ impl Node {
         }
     }
 
-    /// Returns true if the node began without data, and has then received a city whose values
-    /// differ from `[city]`. It serves no more. After a stop and a start it uses the stored values.
+    /// Returns true if the node has new keys in its file, or began without data and has then
+    /// received a city whose values differ from `[city]`. It uses them after a stop and a start.
     pub fn must_start_again(&self) -> bool {
         self.outdated.is_cancelled()
     }

@@ -1,7 +1,7 @@
 //! Answers the requests of other nodes, fetches missing encryption keys from them, and compares
 //! this node's secrets with theirs.
 
-use crate::http::{AppState, NodeParts, answer_peer};
+use crate::http::{AppState, NodeParts, answer_peer, replacing};
 use node_people::{key_check, vault};
 use raft::PeerQuestion;
 use tokio_util::sync::CancellationToken;
@@ -32,6 +32,9 @@ async fn answer(parts: AppState, question: PeerQuestion) {
     if crate::map_upload::is_map_question(&question) {
         parts.map_uploads.answer(question).await;
         return;
+    }
+    if replacing::is_keys_question(&question) {
+        return replacing::answer(&parts, question);
     }
     let people = parts.vault.people().clone();
     vault::answer(people, &parts.city, question, |about| answer_peer(&parts, about)).await;

@@ -10,9 +10,11 @@ use node_people::vault::{PeerTopic, Vault};
 use parking_lot::Mutex;
 use raft::CityHandle;
 use std::ops::RangeInclusive;
-use std::sync::Arc;
+use std::path::PathBuf;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use storage::Reader;
+use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
 /// Timeout for the settings of another node.
@@ -33,8 +35,12 @@ pub(crate) struct SettingsCheck {
     differing: Mutex<Vec<String>>,
     /// Signal that the city is founded, and that this node uses its values.
     pub(crate) confirmed: CancellationToken,
-    /// Signal that the city has arrived with other values than this node uses.
+    /// Signal that the city has other values or keys than this node uses.
     pub(crate) outdated: CancellationToken,
+    /// File of a node of `fdnode serve`, which it changes itself. Unset for any other node.
+    pub(crate) served_file: OnceLock<PathBuf>,
+    /// Signal that new keys wait in that file's folder.
+    pub(crate) has_new_keys: Notify,
 }
 
 impl SettingsCheck {
@@ -58,6 +64,8 @@ impl SettingsCheck {
             differing: Mutex::default(),
             confirmed,
             outdated: CancellationToken::new(),
+            served_file: OnceLock::new(),
+            has_new_keys: Notify::new(),
         }))
     }
 

@@ -269,10 +269,15 @@ pub fn node_text(config: &Config) -> String {
 /// Creates all keys of a city, each with the name of its file.
 pub(super) fn new_keys() -> Result<Vec<(&'static str, String)>, FolderError> {
     let names = [CITY_KEY].into_iter().chain(OTHER_KEYS);
-    names.map(|name| Ok((name, STANDARD.encode(random::<CITY_KEY_BYTES>()?) + "\n"))).collect()
+    names.map(|name| Ok((name, new_key()?))).collect()
 }
 
-fn random<const N: usize>() -> Result<[u8; N], FolderError> {
+/// Creates the content of a key's file.
+pub(super) fn new_key() -> Result<String, FolderError> {
+    Ok(STANDARD.encode(random::<CITY_KEY_BYTES>()?) + "\n")
+}
+
+pub(super) fn random<const N: usize>() -> Result<[u8; N], FolderError> {
     let mut bytes = [0; N];
     let filled = SystemRandom::new().fill(&mut bytes);
     filled.map_err(|_| invalid("the system provides no random numbers"))?;

@@ -14,12 +14,14 @@ mod addresses;
 mod authority;
 mod city;
 mod files;
+mod new_keys;
 mod place;
 
 pub use addresses::{HTTPS_PORT, NodeAddresses, RAFT_PORT, RAFT_PORTS, addresses, domain};
 pub use authority::{Authority, PemPair};
 pub use city::{CityFolder, end_imitations, new_config};
 pub use files::{Folder, change_node_file, header, node_files, node_text, replace_file};
+pub use new_keys::{NewKeys, WaitingKeys};
 pub use place::{CityOptions, Founding};
 
 use crate::Problems;

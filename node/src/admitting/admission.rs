@@ -50,7 +50,10 @@ pub(super) async fn run(parts: &AppState) {
 
 async fn take_call(parts: &AppState, turn: &Mutex<()>, stream: TcpStream) {
     let Ok(call) = parts.city.hear_newcomer(stream).await else { return };
-    let Ok(question) = serde_json::from_slice(&call.question) else { return };
+    let Ok(question) = serde_json::from_slice(&call.question) else {
+        // A member that has missed a replacement of the keys only asks for this node's authority.
+        return drop(call.answer(&[]).await);
+    };
     let answer = Box::pin(decide(parts, turn, call.from, question)).await;
     let answer = answer.unwrap_or_else(|error| match error.downcast() {
         Ok(JoinRefusal(why)) => JoinAnswer::Refused(why),

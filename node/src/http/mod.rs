@@ -33,6 +33,7 @@ pub(crate) use middleware::brief_reads::BriefReads;
 pub(crate) use middleware::limits::Limits;
 pub(crate) use middleware::origins::{NodeUrls, cors};
 pub(crate) use request::upload_quota::UploadQuota;
+pub(crate) use setup::replacing;
 pub(crate) use site::apps::Hosting;
 pub(crate) use site::city::CityDescription;
 pub(crate) use state::{AppState, NodeParts};

@@ -1,5 +1,7 @@
 //! Decides what the folder of `fdnode serve` contains, and keeps other processes out of it.
 
+use crate::http::replacing;
+use crate::node::Node;
 use anyhow::{Context, bail, ensure};
 use cluster_config::folder::{Folder, node_files, replace_file};
 use cluster_config::{Config, read_text};
@@ -23,6 +25,23 @@ pub struct ServedFolder {
 }
 
 impl ServedFolder {
+    /// Writes new keys into the file once the city has decided on them, and lets the node
+    /// [start again](Node::must_start_again). Never ends, so that it can run as long as the node.
+    pub async fn follow_keys<T>(&self, node: &Node) -> T {
+        Box::pin(replacing::follow(&node.parts.0, &self.file)).await;
+        std::future::pending().await
+    }
+
+    /// Reads the configuration again, which the running node may have changed.
+    ///
+    /// # Errors
+    /// If the file is no longer valid.
+    pub fn reload(&mut self) -> anyhow::Result<()> {
+        self.config = super::load(&self.file)?;
+        self.moves_to = None;
+        Ok(())
+    }
+
     /// Stores changed addresses of a single node in the log, from which apps and new nodes learn
     /// them.
     pub(super) async fn announce(&self, city: &CityHandle) -> anyhow::Result<()> {

@@ -7,7 +7,7 @@ use crate::growing::messages::{Admission, CheckedJoin, JoinAnswer, JoinQuestion}
 use crate::growing::token::{JoinToken, authority_of, hash};
 use anyhow::{Context, bail, ensure};
 use api::version::VERSION;
-use cluster_config::folder::new_config;
+use cluster_config::folder::{CA, new_config};
 use cluster_config::{Acme, CityConfig, Config};
 use ring::rand::SystemRandom;
 use std::net::SocketAddr;
@@ -56,8 +56,11 @@ impl Serve {
 /// Checks that a folder with a node belongs to the city of the token.
 fn check_joined(file: &Path, token: &JoinToken) -> anyhow::Result<()> {
     let config = load(file)?;
+    // A service keeps its line, also after the city's authority was replaced.
+    let mut at_joining = config.clone();
+    at_joining.tls.ca = Some(file.with_file_name(CA));
     ensure!(
-        authority_of(&config) == Some(token.authority),
+        [&config, &at_joining].map(authority_of).contains(&Some(token.authority)),
         "{} belongs to another city, {}: name an empty or a new folder",
         file.display(),
         config.city.name

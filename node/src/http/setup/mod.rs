@@ -3,6 +3,7 @@
 mod invitations;
 mod map;
 pub(super) mod recovery;
+pub(crate) mod replacing;
 pub(super) mod routes;
 mod service_input;
 pub(super) mod services;

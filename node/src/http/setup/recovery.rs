@@ -1,5 +1,6 @@
-//! Hands out the recovery file, and proves that the city can be restored from a saved one.
+//! Hands out the recovery file, proves that a saved one restores the city, and replaces its keys.
 
+use super::replacing;
 use crate::backup::proof::{
     self, PROOF_WITHIN_S, ProofAttempt, ProofContext, ProofFolder, RecoveryRecord,
 };
@@ -10,13 +11,14 @@ use crate::http::AppState;
 use crate::http::request::auth::{FullAccess, Operator};
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::fresh::FreshOperator;
+use crate::http::request::next_level::waiting_for_level;
 use crate::http::request::reading::Reads;
-use crate::http::request::writing::Log;
+use crate::http::request::writing::{Log, WriteResult};
 use crate::setup::store;
 use api::codes::Code;
 use api::problem::Problem;
 use api::setup::recovery::{RecoveryDownload, RecoveryStatus};
-use api::wire::Time;
+use api::wire::{Confirmation, Time};
 use axum::extract::State;
 use bytes::Bytes;
 use cluster_config::entered::EnteredBackup;
@@ -73,6 +75,34 @@ pub(super) async fn download_keys(
     let day: String = now.to_string().chars().take_while(|it| *it != 'T').collect();
     let name = format!("{}-recovery-{day}.txt", config.city.slug);
     Ok(axum::Json(RecoveryDownload { name, text }))
+}
+
+/// Replace the city's keys
+///
+/// Older recovery files and the folders of removed servers then give no access. All operators are
+/// logged out, links that were sent stop working, and the nodes restart within seconds. Download a
+/// new recovery file at once: only that can restore the backup. This needs a fresh login, and all
+/// nodes must run with `fdnode serve`.
+#[utoipa::path(post, path = "/recovery/replace-keys", tag = "admin",
+    responses((status = 200, body = Confirmation, description = "The nodes change to new keys"),
+        (status = 422, body = Problem, description = "A node is away, or cannot change its keys")))]
+pub(super) async fn replace_keys(
+    State(parts): State<AppState>,
+    operator: FreshOperator,
+    log: Log,
+    reads: Reads,
+) -> ApiResult<(WriteResult, axum::Json<Confirmation>)> {
+    if parts.city.levels()?.city < SetupPart::Keys.since() {
+        return Err(waiting_for_level(&parts.city));
+    }
+    let version = reads.newest().await?.view.setup(SetupPart::Keys)?.map_or(0, |it| it.version);
+    let id = Box::pin(replacing::prepare(&parts)).await.map_err(|why| {
+        ApiError::because(Code::ServiceRefused, format!("no key was replaced: {why:#}"))
+    })?;
+    let command = store::command(&parts.vault, SetupPart::Keys, version, Some(&id));
+    let command = command.map_err(|it| ApiError::internal("naming new keys", it.as_ref()))?;
+    let done = log.propose(operator.caller.actor(), command).await?;
+    Ok((done, axum::Json(Confirmation { index: done.index })))
 }
 
 /// Prove a saved recovery file

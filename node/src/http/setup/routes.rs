@@ -16,6 +16,7 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(invitations::revoke_server_invitation))
             .routes(routes!(recovery::show_recovery))
             .routes(routes!(recovery::download_keys))
+            .routes(routes!(recovery::replace_keys))
             .merge(RouteList::new().routes(routes!(recovery::prove_keys)).layer(large_body())),
         ..SubjectRoutes::default()
     }

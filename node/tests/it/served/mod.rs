@@ -4,6 +4,7 @@ mod browser;
 mod founding;
 pub(crate) mod invitations;
 mod network;
+mod new_keys;
 pub(crate) mod process;
 mod recovery;
 mod small;

@@ -14,22 +14,22 @@ use std::time::Duration;
 
 const STATUS: &str = "/v1/admin/recovery";
 const FILE: &str = "/v1/admin/recovery/file";
-const BACKUP: &str = "/v1/admin/services/backup";
+pub(super) const BACKUP: &str = "/v1/admin/services/backup";
 
-async fn download(desk: &Api) -> String {
+pub(super) async fn download(desk: &Api) -> String {
     let answer = desk.post(FILE, json!({})).await;
     assert_eq!(answer.header("cache-control"), Some("no-store"));
     answer.ok(200)["text"].as_str().unwrap().to_owned()
 }
 
-async fn upload(desk: &Api, text: &str) -> HttpResponse {
+pub(super) async fn upload(desk: &Api, text: &str) -> HttpResponse {
     let request = || desk.request(Method::POST, "/v1/admin/recovery/proof").body(text.to_owned());
     let ask = async || Some(send(request()).await).filter(|it| it.status != 503);
     until("the last proof has deleted its copy", ask).await
 }
 
 /// Proves a file, after which the backup has all earlier changes.
-async fn prove(desk: &Api, text: &str) {
+pub(super) async fn prove(desk: &Api, text: &str) {
     upload(desk, text).await.ok(200);
     let ended = result(desk).await;
     assert_eq!(ended["state"], "proved", "{ended}");
@@ -45,25 +45,25 @@ async fn result(desk: &Api) -> Value {
 }
 
 /// Returns whether the checklist's step is done. `None` if there is no such step.
-async fn step(desk: &Api) -> Option<bool> {
+pub(super) async fn step(desk: &Api) -> Option<bool> {
     let list = desk.get("/v1/opening").await.ok(200);
     list["steps"].as_array()?.iter().find(|it| it["step"] == "keys")?["done"].as_bool()
 }
 
 /// Prepares an empty machine that has the file `keys.txt`.
-fn machine_with(text: &str) -> ServedNode {
+pub(super) fn machine_with(text: &str) -> ServedNode {
     let node = ServedNode::new();
     fs::write(node.home.path().join("keys.txt"), text).unwrap();
     node
 }
 
-async fn refused(node: &mut ServedNode, options: &[&str], cause: &str) {
+pub(super) async fn refused(node: &mut ServedNode, options: &[&str], cause: &str) {
     let said = node.refusal(options).await;
     assert!(said.contains(cause), "{said}");
 }
 
 /// Places an order for cash, and returns its path and the token of its customer.
-async fn order(node: &ServedNode, desk: &Api) -> (String, String) {
+pub(super) async fn order(node: &ServedNode, desk: &Api) -> (String, String) {
     let id = RestaurantId::derive(CityNumber(1), &[b"casa"]).to_string();
     let items = json!({"items": [
         {"op": "put_restaurant", "restaurant_id": id, "profile": profile("Casa")},
