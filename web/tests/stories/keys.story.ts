@@ -38,6 +38,10 @@ test("operator reopens a restored city, and saves and proves its keys", { skip }
     }),
     "GET /v1/admin/recovery": () => status,
     "POST /v1/admin/recovery/file": () => ({ name: "recovery.txt", text: "the keys" }),
+    "POST /v1/admin/recovery/replace-keys": () => {
+      status.state = "outdated";
+      return { index: 2 };
+    },
     "POST /v1/admin/recovery/proof": () => {
       if (uploads++ === 0) throw refuse(422, "field_invalid", { cause: "file_foreign" });
       status.state = "proved";
@@ -67,4 +71,7 @@ test("operator reopens a restored city, and saves and proves its keys", { skip }
     await page.locator("input[type=file]").setInputFiles(await saved.path());
     await page.getByText(answer).waitFor();
   }
+  await button("Replace the keys").click();
+  await page.getByRole("dialog").getByRole("button", { name: "Replace the keys" }).click();
+  await page.getByText("Your file is out of date").waitFor();
 });

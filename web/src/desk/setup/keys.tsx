@@ -13,7 +13,9 @@ import { Button } from "../../ui/forms/button.tsx";
 import { moment } from "../now/city-time.tsx";
 import { checklist, openingPage, readChecklist } from "../opening/checklist.ts";
 import { Copyable } from "../opening/copyable.tsx";
+import { Deed } from "../parts/deed.tsx";
 import { Fresh } from "../parts/fresh.tsx";
+import { openOver } from "../parts/over.ts";
 import { ServerText } from "../parts/server-text.tsx";
 import { may } from "../rights.ts";
 import "./keys.css";
@@ -106,6 +108,25 @@ const Offer = (props: Props) => {
   );
 };
 
+const Replacement = () => {
+  const act = t("replace");
+  const replace = async () => {
+    await call("POST /v1/admin/recovery/replace-keys");
+  };
+  const deed = (
+    <Deed title={act} what={t("replace_what")} act={act} bad done={t("replaced")} onDo={replace} />
+  );
+  return (
+    <>
+      <h3>{t("leaked")}</h3>
+      <p>{t("replace_about")}</p>
+      <div>
+        <Button onPress={() => openOver(deed)}>{act}</Button>
+      </div>
+    </>
+  );
+};
+
 export const KeysView = ({ of, onChange }: Props) => {
   useEffect(() => void checklist().refresh(readChecklist), [of.state]);
   return (
@@ -125,6 +146,7 @@ export const KeysView = ({ of, onChange }: Props) => {
       <h3>{t("back")}</h3>
       <p>{t("back_about")}</p>
       <Copyable text="fdnode serve city --restore FILE" />
+      {may("operator") && of.state !== "not_allowed" && <Replacement />}
     </div>
   );
 };

@@ -32,6 +32,14 @@ export const de: Translation<typeof en> = {
   back: "Wenn der Server verloren ist",
   back_about:
     "Lassen Sie den alten Server aus. Richten Sie Ihre Domain auf einen neuen, kopieren Sie fd und die Datei dorthin und führen Sie diese Zeile mit dem Dateinamen aus. Melden Sie sich dann an und öffnen Sie die Stadt.",
+  leaked: "Wenn eine Datei oder ein Server in fremden Händen war",
+  replace: "Schlüssel ersetzen",
+  replace_about:
+    "Mit neuen Schlüsseln taugen ältere Notfalldateien und die Festplatten entfernter Server nicht mehr zum Anmelden oder Beitreten. Was ihr Besitzer schon lesen konnte, kennt er weiter: Ändern Sie auch die Zugangsdaten für Bucket, Zahlungen und Nachrichten sowie Passwörter und zweite Faktoren der Betreiber.",
+  replace_what:
+    "Jeder aufgeführte Server erhält die neuen Schlüssel. Entfernen Sie daher zuerst alle, denen Sie nicht trauen. Die Server starten in wenigen Sekunden neu. Alle Betreiber werden abgemeldet, und verschickte Links funktionieren nicht mehr. Laden Sie danach sofort eine neue Notfalldatei herunter: Keine ältere kann die Sicherung wiederherstellen.",
+  replaced:
+    "Die Schlüssel werden ersetzt. Melden Sie sich neu an und laden Sie eine neue Notfalldatei herunter.",
   restored_to: "Ihre letzte Änderung ist vom {at}. Alles Spätere fehlt.",
   check: "Sie versendet nichts und bewegt kein Geld. Vor dem Öffnen:",
   check_old: "Sorgen Sie dafür, dass die alten Server aus bleiben.",

@@ -27,6 +27,13 @@ export const en = {
   back: "If the server is lost",
   back_about:
     "Keep the old server off. Point your domain at a new one, copy fd and the file there, and run this line with the file's name. Then log in and reopen the city.",
+  leaked: "If a file or a server was in other hands",
+  replace: "Replace the keys",
+  replace_about:
+    "New keys make older recovery files and the disks of removed servers useless for logging in or joining. What their holder could already read stays known to them: also change the credentials of the bucket, payments and messages, and the operators' passwords and second factors.",
+  replace_what:
+    "Every listed server gets the new keys, so first remove those that you do not trust. They restart within seconds. All operators are logged out, and links that were sent stop working. Then download a new recovery file at once: no older one can restore the backup.",
+  replaced: "The keys are being replaced. Log in again, and download a new recovery file.",
   restored_to: "Its last change is from {at}. Anything later is missing.",
   check: "It sends no messages and moves no money. Before you reopen it:",
   check_old: "Make sure that the old servers stay off.",

@@ -32,6 +32,14 @@ export const es: Translation<typeof en> = {
   back: "Si se pierde el servidor",
   back_about:
     "Deje apagado el servidor antiguo. Apunte su dominio a uno nuevo, copie allí fd y el archivo y ejecute esta línea con el nombre del archivo. Luego entre y reabra la ciudad.",
+  leaked: "Si un archivo o un servidor estuvo en otras manos",
+  replace: "Sustituir las claves",
+  replace_about:
+    "Con claves nuevas, los archivos de recuperación anteriores y los discos de servidores retirados ya no sirven para iniciar sesión ni para unirse. Quien los tenga sigue sabiendo lo que ya pudo leer: cambie también las credenciales del bucket, de los pagos y de los mensajes, y las contraseñas y segundos factores de los operadores.",
+  replace_what:
+    "Cada servidor de la lista recibe las claves nuevas, así que retire antes los que no sean de confianza. Se reinician en unos segundos. Se cierra la sesión de todos los operadores y los enlaces enviados dejan de funcionar. Después descargue enseguida un archivo de recuperación nuevo: ninguno anterior puede restaurar la copia.",
+  replaced:
+    "Se están sustituyendo las claves. Inicie sesión de nuevo y descargue un archivo de recuperación nuevo.",
   restored_to: "Su último cambio es del {at}. Falta todo lo posterior.",
   check: "No envía mensajes ni mueve dinero. Antes de reabrirla:",
   check_old: "Asegúrese de que los servidores antiguos sigan apagados.",

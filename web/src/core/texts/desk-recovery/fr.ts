@@ -32,6 +32,14 @@ export const fr: Translation<typeof en> = {
   back: "Si le serveur est perdu",
   back_about:
     "Laissez l’ancien serveur éteint. Dirigez votre domaine vers un nouveau, copiez-y fd et le fichier, puis lancez cette ligne avec le nom du fichier. Connectez-vous ensuite et rouvrez la ville.",
+  leaked: "Si un fichier ou un serveur a été en d’autres mains",
+  replace: "Remplacer les clés",
+  replace_about:
+    "Avec de nouvelles clés, les anciens fichiers de secours et les disques des serveurs retirés ne permettent plus de se connecter ni de rejoindre la ville. Leur détenteur garde ce qu’il a déjà pu lire. Changez aussi les identifiants du bucket, des paiements et des messages, ainsi que les mots de passe et seconds facteurs des opérateurs.",
+  replace_what:
+    "Chaque serveur de la liste reçoit les nouvelles clés. Retirez donc d’abord ceux qui ne sont pas sûrs. Ils redémarrent en quelques secondes. Tous les opérateurs sont déconnectés et les liens envoyés cessent de fonctionner. Téléchargez ensuite aussitôt un nouveau fichier de secours, car aucun ancien ne peut restaurer la sauvegarde.",
+  replaced:
+    "Les clés sont en cours de remplacement. Reconnectez-vous et téléchargez un nouveau fichier de secours.",
   restored_to: "Sa dernière modification date du {at}. Tout ce qui suit manque.",
   check: "Elle n’envoie aucun message et ne déplace pas d’argent. Avant de la rouvrir :",
   check_old: "Assurez-vous que les anciens serveurs restent éteints.",

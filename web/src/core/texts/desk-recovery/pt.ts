@@ -31,6 +31,14 @@ export const pt: Translation<typeof en> = {
   back: "Se o servidor se perder",
   back_about:
     "Deixe o servidor antigo desligado. Aponte o domínio para um novo, copie para lá o fd e o ficheiro e execute esta linha com o nome do ficheiro. Depois entre e reabra a cidade.",
+  leaked: "Se um ficheiro ou um servidor esteve noutras mãos",
+  replace: "Substituir as chaves",
+  replace_about:
+    "Com chaves novas, os ficheiros de recuperação anteriores e os discos de servidores removidos deixam de servir para iniciar sessão ou aderir. Quem os tiver continua a saber o que já pôde ler: mude também as credenciais do bucket, dos pagamentos e das mensagens, e as palavras-passe e segundos fatores dos operadores.",
+  replace_what:
+    "Cada servidor da lista recebe as chaves novas, por isso remova primeiro os que não são de confiança. Reiniciam em poucos segundos. A sessão de todos os operadores termina e as ligações enviadas deixam de funcionar. Depois transfira logo um novo ficheiro de recuperação: nenhum anterior consegue restaurar a cópia.",
+  replaced:
+    "As chaves estão a ser substituídas. Inicie sessão de novo e transfira um novo ficheiro de recuperação.",
   restored_to: "A última alteração é de {at}. Falta tudo o que veio depois.",
   check: "Não envia mensagens nem movimenta dinheiro. Antes de a reabrir:",
   check_old: "Garanta que os servidores antigos ficam desligados.",
