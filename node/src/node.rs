@@ -270,8 +270,8 @@ impl Node {
         }
     }
 
-    /// Returns true if the node began without data, and has then received a city whose values
-    /// differ from `[city]`. It serves no more. After a stop and a start it uses the stored values.
+    /// Returns true if the node has new keys in its file, or began without data and has then
+    /// received a city whose values differ from `[city]`. It uses them after a stop and a start.
     pub fn must_start_again(&self) -> bool {
         self.outdated.is_cancelled()
     }
@@ -330,7 +330,7 @@ async fn read_secrets(
     hashing: StartHashing,
 ) -> anyhow::Result<([u8; 32], CityKeys, Passwords, Vec<FoundCity>)> {
     let (city_key, password) = secrets::of_city(config)?;
-    let keys = CityKeys::new(&city_key);
+    let keys = settings::city_keys(config, &city_key)?;
     let passwords = hashing(keys.clone())?;
     let found = founding::wishes(config, password, &keys, &passwords).await?;
     Ok((city_key, keys, passwords, found))

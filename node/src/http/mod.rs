@@ -36,6 +36,7 @@ pub(crate) use middleware::origins::{NodeUrls, cors};
 pub(crate) use request::messages::send_now;
 pub(crate) use request::upload_quota::UploadQuota;
 pub(crate) use request::writing::Log;
+pub(crate) use setup::replacing;
 pub(crate) use site::apps::Hosting;
 pub(crate) use site::city::CityDescription;
 pub(crate) use state::{AppState, NodeParts};

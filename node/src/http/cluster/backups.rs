@@ -75,10 +75,17 @@ pub(super) async fn keep_history(
 ) -> ApiResult<StatusCode> {
     log.note(&operator.caller, Operate::KeepHistory).await?;
     let status = parts.city.status();
-    let is_kept = match status.leader.map(|it| it.id).filter(|id| *id != status.node_id) {
+    let leader = status.leader.map(|it| it.id).filter(|id| *id != status.node_id);
+    let is_kept = match leader {
         Some(leader) => members::ask(&parts, leader, PeerTopic::KeepHistory).await?,
         None => keep_here(&parts).await,
     };
+    // The overview of this node would otherwise have the task until its next look.
+    if let Some(leader) = leader
+        && let Ok(report) = members::ask(&parts, leader, PeerTopic::Troubles).await
+    {
+        parts.troubles.note_member(leader, Ok(report));
+    }
     let why = "the backup has not confirmed this yet: check that its store answers, and that the \
         copy is stopped";
     if is_kept { Ok(StatusCode::OK) } else { Err(ApiError::because(Code::ServiceRefused, why)) }

@@ -237,7 +237,9 @@ impl ServiceEdit {
             SetupPart::Backup => try_places::backup(parts, config).await,
             SetupPart::Cold => try_places::cold(parts, config).await,
             SetupPart::Heartbeat => try_providers::heartbeat(parts, &self.after).await,
-            SetupPart::KeysProof | SetupPart::Invitations => Err("this is no service".to_owned()),
+            SetupPart::KeysProof | SetupPart::Invitations | SetupPart::Keys => {
+                Err("this is no service".to_owned())
+            }
         };
         let warnings = tried.map_err(|why| self.refusal(&why))?;
         Ok(warnings.iter().map(|it| redacted(it, &self.settings)).collect())

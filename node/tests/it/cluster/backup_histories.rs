@@ -144,3 +144,31 @@ async fn root_prunes_with_secrets_that_the_owner_of_the_data_cannot_read() {
     let told = fdnode(city.config(1), &["backup", "prune"]).unwrap();
     assert!(told.starts_with("Deleted: 0 copies"), "{told}");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn operator_at_a_follower_sees_a_second_history_and_confirms_the_real_city() {
+    let (_place, setup) = place();
+    let city = TestCity::start_as(&setup.on_three_nodes()).await;
+    let (archive, founder) = (backup_of(&city), city.founder().await);
+    city.make_leader(1, &founder).await;
+    make_base(&city, 1, &founder).await;
+    let raft::CommittedEntries { first, times_ms, entries } =
+        city.log(1).logged(0, usize::MAX).await.unwrap().unwrap();
+    let copy = archive.begin((0, 1), None, "laptop").await.unwrap();
+    archive.put_segment(&copy, Segment { first, times_ms, previous: None, entries }).await.unwrap();
+    let desk = city.by(2, &founder);
+    let task = async || {
+        city.run_rounds().await;
+        let needs = desk.get("/v1/admin/overview").await.ok(200)["needs"].take();
+        needs.as_array()?.iter().find(|it| it["kind"] == "backup_history").cloned()
+    };
+    let shown = until("the follower has the leader's task", &task).await;
+    assert!(shown["detail"].as_str().unwrap().contains("written from laptop"), "{shown}");
+
+    desk.post("/v1/admin/cluster/backup/keep", json!({})).await.ok(200);
+    assert_eq!(task().await, None);
+    let found = archive.histories().await.unwrap();
+    assert!(matches!(found.current()[..], [own] if own.writer() != copy.writer()), "{found:?}");
+    assert!(desk.get("/v1/admin/audit?command=keep_history").await.text().contains("keep_history"));
+    city.end().await;
+}
