@@ -33,15 +33,16 @@ const FOUNDING_PAUSE_MOST: Duration = Duration::from_millis(400);
 
 /// Starts the tasks that process new events: they update the data in memory, send events to open
 /// streams, and exchange keys, positions and waiting places with other nodes. Others follow the
-/// roads and the directory.
+/// certificates, the roads, the directory and the city's troubles.
 pub(crate) fn follow(
     parts: AppState,
     config: &Config,
-    indexer: MenuIndexer,
-    reached: watch::Sender<u64>,
+    (indexer, reached): (MenuIndexer, watch::Sender<u64>),
+    https: (Option<Https>, Option<TcpListener>),
     tasks: &TaskTracker,
     stop: &CancellationToken,
 ) {
+    keep_https(&parts, https, tasks, stop);
     keep_map(&parts, config, tasks, stop);
     spawn_if_some(tasks, parts.cities.clone().map(|cities| cities.run(stop.clone())));
     let NodeParts { city, reader, vault, tracking, clock, metrics, long_reads, .. } = &*parts;
@@ -86,7 +87,7 @@ pub(crate) fn follow(
 
 /// Starts the tasks that keep the certificates for HTTPS current. `plain` is the port for their
 /// orders, and `None` if they come from files.
-pub(crate) fn keep_https(
+fn keep_https(
     parts: &AppState,
     (https, plain): (Option<Https>, Option<TcpListener>),
     tasks: &TaskTracker,

@@ -3,7 +3,7 @@
 
 pub use crate::progress::DerivedProgress;
 
-use crate::background::{follow, found_and_lead, keep_https};
+use crate::background::{follow, found_and_lead};
 use crate::certificates::OrderedCertificates;
 use crate::cold::ColdStorage;
 use crate::http::{AppState, BriefReads, Limits, NodeParts, SavedStateHash, UploadQuota};
@@ -192,8 +192,7 @@ impl Node {
         });
         let (router, node) = (router(&parts)?, Self::of(&parts, port.address()?, threads, stop));
         found_and_lead(&parts, &config, (found, &city_key), &node.tasks, &node.stop)?;
-        keep_https(&parts, (https.clone(), plain), &node.tasks, &node.stop);
-        follow(parts, &config, indexer, reached, &node.tasks, &node.stop);
+        follow(parts, &config, (indexer, reached), (https.clone(), plain), &node.tasks, &node.stop);
         node.open(port, move |socket, stop| serve(socket, https, router, room, stop), ended).await
     }
 

@@ -6,7 +6,7 @@ use super::headers::{FD_INDEX, REPLAYED, RequestId};
 use super::next_level::explained;
 use super::reasons;
 use super::upload_quota::{UploadPermit, UploadQuota, UploadSize};
-use crate::http::{AppState, NodeParts};
+use crate::http::AppState;
 use api::codes::Code;
 use axum::extract::{FromRef, FromRequestParts};
 use axum::http::request::Parts;
@@ -81,9 +81,8 @@ where
 impl Log {
     /// Creates the writer of a background task, whose name stands for the request.
     pub(crate) fn of_task(parts: &AppState, name: &str) -> Self {
-        let NodeParts { city, reader, vault, uncounted, .. } = &**parts;
-        let (city, reader, vault) = (city.clone(), reader.clone(), vault.clone());
-        let (uncounted, request_id) = (uncounted.clone(), RequestId(name.into()));
+        let (city, reader, vault) = (parts.city.clone(), parts.reader.clone(), parts.vault.clone());
+        let (uncounted, request_id) = (parts.uncounted.clone(), RequestId(name.into()));
         Self { city, reader, vault, uncounted, request_id, explanation: None }
     }
 
