@@ -164,6 +164,7 @@ impl Tokens {
     }
 
     /// Returns the public keys as a JSON Web Key Set, so that other programs can verify tokens.
+    /// Other cities rely on the key of the audit chain being the last one.
     pub fn jwks(&self) -> serde_json::Value {
         let key = |key: &SigningKey| {
             let x = URL_SAFE_NO_PAD.encode(key.pair.public_key().as_ref());

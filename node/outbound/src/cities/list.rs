@@ -79,8 +79,10 @@ impl ListedCity {
         Arc::new(Self { about, keys, traffic, fetches: Mutex::default() })
     }
 
+    /// Finds a key that signs tokens and calls. The last one of a set is left out: it signs only
+    /// heads of the audit chain, and stays the same when its city replaces the keys.
     pub(super) fn key(&self, kid: &str) -> Option<PublicKey> {
-        self.keys.read().iter().find(|key| key.kid == kid).cloned()
+        self.keys.read().iter().rev().skip(1).find(|key| key.kid == kid).cloned()
     }
 }
 

@@ -64,7 +64,7 @@ async fn call(network: &Network, jwt: &str) -> u16 {
 #[tokio::test(flavor = "multi_thread")]
 async fn call_with_wrong_audience_type_content_age_or_key_is_refused() {
     let network = Network::start(2).await;
-    let ribera = signer(2, 2);
+    let (ribera, heads) = (signer(2, 2), *CityKeys::new(&[1; 32]).heads_seed());
     let signed = |shift_s: i64, to, path, body: &str| {
         let at = clock::now().plus_ms(shift_s * 1_000);
         ribera.sign_call(at, CityNumber(to), path, body.as_bytes())
@@ -78,6 +78,7 @@ async fn call_with_wrong_audience_type_content_age_or_key_is_refused() {
         ("too new", signed(300, 1, FIND, QUESTION)),
         ("type", access_token(&ribera, 2)),
         ("key", call_by(&signer(3, 2))),
+        ("key of the audit chain", call_by(&Tokens::new(&[heads], &heads, CityNumber(2)))),
         ("unlisted city", call_by(&signer(3, 3))),
         ("the city itself", call_by(&signer(1, 1))),
         ("form", "a.b.c".to_owned()),
