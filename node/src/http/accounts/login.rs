@@ -2,7 +2,6 @@
 
 use super::NewAccount;
 use super::security::recover;
-use crate::http::AppState;
 use crate::http::decisions::of_ban;
 use crate::http::middleware::limits::{Limits, Origin};
 use crate::http::request::auth::second_factor::FactorAnswer;
@@ -10,6 +9,7 @@ use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::headers::device_name;
 use crate::http::request::reading::Reads;
 use crate::http::request::writing::{Log, WriteResult};
+use crate::http::{AppState, replacing};
 use api::accounts as shape;
 use api::codes::Code;
 use axum::extract::FromRequestParts;
@@ -161,7 +161,8 @@ impl LoginContext {
         let names = [Some(&*contact.text), is_founder.then_some(Secrets::UNCLAIMED_LOGIN)];
         let made_at = |name| recovery::made_at(&self.vault, name, &body.password);
         let made_at = names.into_iter().flatten().find_map(made_at);
-        if let Some(made_at) = made_at {
+        // The old link key must open no new login after operators were logged out for new keys.
+        if let Some(made_at) = made_at.filter(|_| !replacing::is_changing(&self.parts)) {
             account = Box::pin(recover(self, account, &body.password, made_at)).await?;
             view = self.reads.here();
         }

@@ -74,11 +74,7 @@ pub(crate) fn answer(parts: &AppState, question: PeerQuestion) {
 fn keep(parts: &AppState, keys: &NewKeys) -> anyhow::Result<()> {
     let (file, config) =
         (parts.settings.served_file.get().context(NOT_SERVED)?, parts.setup.file());
-    let decided = decided(parts)?;
-    ensure!(
-        WaitingKeys::list(file, config).iter().all(|it| Some(it.id) != decided),
-        "it is changing to new keys right now: wait a few seconds"
-    );
+    ensure!(!is_changing(parts), "it is changing to new keys right now: wait a few seconds");
     // Without a recovery file, the only copy of the backup's new key would be on the servers.
     ensure!(config.setup.download_keys, "set setup.download_keys = true in its file");
     if let Some(why) = outside_secret(config) {
@@ -87,6 +83,13 @@ fn keep(parts: &AppState, keys: &NewKeys) -> anyhow::Result<()> {
     keys.write(file, config)?;
     parts.settings.has_new_keys.notify_one();
     Ok(())
+}
+
+/// Returns true if the city has decided on new keys, and this node still runs with the old ones.
+pub(crate) fn is_changing(parts: &AppState) -> bool {
+    let Some(file) = parts.settings.served_file.get() else { return false };
+    let is_decided = |keys: &WaitingKeys| decided(parts).ok().is_none_or(|id| id == Some(keys.id));
+    WaitingKeys::list(file, parts.setup.file()).iter().any(is_decided)
 }
 
 /// Returns the id of the keys on which the city has last decided, as far as this replica knows.

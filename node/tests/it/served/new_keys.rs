@@ -8,6 +8,7 @@ use crate::http::HttpResponse;
 use crate::people::PASSWORD;
 use api::codes::Code;
 use cluster_config::folder::{change_node_file, node_files};
+use reqwest::Method;
 use serde_json::{Value, json};
 use std::process::Command;
 use std::time::Duration;
@@ -22,14 +23,18 @@ async fn has_changed(node: &ServedNode, old: &Value) {
     until("the node has new keys", async || look().await.filter(|it| it.json() != *old)).await;
 }
 
-/// Logs in at `city` with the password that `fdnode recover` makes in the folder of `holder`.
-async fn recover(holder: &ServedNode, city: &ServedNode) -> HttpResponse {
+/// Makes a login request with the password that `fdnode recover` prints in the folder of `holder`.
+fn recovery_login(holder: &ServedNode) -> Value {
     let (_, file) = node_files(&holder.dir).unwrap().pop_first().unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_fdnode"));
     let output = command.args(["recover", "--config"]).arg(file).output().unwrap();
     let password = String::from_utf8(output.stdout).unwrap();
     assert!(password.starts_with("recover-"), "{password}");
-    city.api().post("/login", json!({"login": FOUNDER, "password": password.trim()})).await
+    json!({"login": FOUNDER, "password": password.trim()})
+}
+
+async fn recover(holder: &ServedNode, city: &ServedNode) -> HttpResponse {
+    city.api().post("/login", recovery_login(holder)).await
 }
 
 /// Checks that Ana can log in and read the address of her order.
@@ -103,7 +108,7 @@ async fn removed_server_gets_no_login_and_no_place_and_a_killed_member_gets_the_
     third.start(&[]).await;
     // Node 3 has stored the keys when node 4 gets them, and usually misses the decision.
     let secrets = || fourth.dir.join("secrets").read_dir().unwrap().count();
-    let before = secrets();
+    let (before, login) = (secrets(), recovery_login(&removed));
     let kill = async {
         while secrets() == before {
             tokio::task::yield_now().await;
@@ -111,6 +116,9 @@ async fn removed_server_gets_no_login_and_no_place_and_a_killed_member_gets_the_
         third.kill();
     };
     tokio::join!(async { desk.post(REPLACE, json!({})).await.ok(200) }, kill);
+    // The node has not restarted yet, unless this machine is slow.
+    let early = first.api().request(Method::POST, "/login").json(&login).send().await;
+    assert!(!early.is_ok_and(|it| it.status().is_success()));
     has_changed(&first, &old_keys).await;
     has_changed(&fourth, &old_keys).await;
     third.spawn(&["--join", &joined]);
