@@ -24,8 +24,9 @@ use tokio::time::{sleep, timeout};
 const QUESTION: &[u8] = b"new keys\n";
 /// Timeout for an answer of another node.
 const WITHIN: Duration = Duration::from_secs(5);
-/// Interval for looking for the decision while new keys wait.
-const LOOK_EVERY: Duration = Duration::from_millis(250);
+/// First and longest interval for looking for the decision. Keys that another node has refused
+/// wait for good.
+const LOOK_EVERY: (Duration, Duration) = (Duration::from_millis(250), Duration::from_secs(10));
 /// Timeout for the newest state, after which the node asks for the authority of the others.
 const CURRENT_WITHIN: Duration = Duration::from_millis(500);
 /// Pause before the restart, in which the other nodes and the operator hear of the decision.
@@ -108,6 +109,7 @@ pub(crate) async fn follow(parts: &AppState, file: &Path) {
 }
 
 async fn change_keys(parts: &AppState, file: &Path) -> anyhow::Result<()> {
+    let mut pause = LOOK_EVERY.0;
     loop {
         let waiting = WaitingKeys::list(file, parts.setup.file());
         if waiting.is_empty() {
@@ -123,7 +125,8 @@ async fn change_keys(parts: &AppState, file: &Path) -> anyhow::Result<()> {
                 return Ok(());
             }
         }
-        sleep(LOOK_EVERY).await;
+        let has_others = timeout(pause, parts.settings.has_new_keys.notified()).await.is_ok();
+        pause = if has_others { LOOK_EVERY.0 } else { LOOK_EVERY.1.min(pause.mul_f64(1.05)) };
     }
 }
 
