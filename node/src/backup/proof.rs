@@ -100,7 +100,7 @@ pub(crate) async fn run(
 ) -> Result<(), String> {
     let (troubles, config) = (parts.troubles.clone(), Arc::clone(&parts.config));
     let (backup, is_weekly) = (parts.backup.clone(), file.is_none());
-    let ended = on_own_thread(parts, file, index, scratch).await;
+    let ended = Box::pin(on_own_thread(parts, file, index, scratch)).await;
     let ended =
         ended.map_err(|why| String::from_iter(format!("{why:#}").chars().take(REASON_LETTERS)));
     // A failure with a file is shown at its step, and a failing backup is a trouble already.

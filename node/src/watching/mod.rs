@@ -25,15 +25,17 @@ const REPORT_WITHIN: Duration = Duration::from_secs(5);
 
 /// Watches the city until `stop`.
 pub(crate) async fn run(parts: AppState, stop: CancellationToken) {
-    let looks = async {
-        let (mut pacer, mut watch) = (Pacer::default(), Watch::default());
-        loop {
-            pacer.pause(LOOK_EVERY).await;
-            Box::pin(watch.look(&parts)).await;
-        }
-    };
-    let proofs = Box::pin(weekly_proof::run(&parts));
+    let (looks, proofs) = (keep_looking(&parts), Box::pin(weekly_proof::run(&parts)));
     stop.run_until_cancelled(async { tokio::join!(looks, proofs) }).await;
+}
+
+/// Looks for troubles again and again. Never returns.
+async fn keep_looking(parts: &AppState) {
+    let (mut pacer, mut watch) = (Pacer::default(), Watch::default());
+    loop {
+        pacer.pause(LOOK_EVERY).await;
+        Box::pin(watch.look(parts)).await;
+    }
 }
 
 #[derive(Default)]
