@@ -206,6 +206,8 @@ async fn weekly_proof_finds_a_damaged_backup_and_replaces_it() {
     assert!(refused.contains("the test restore has failed"), "{refused}");
     // The second new copy of the state leaves the damaged log behind.
     for minutes in [10, 20] {
+        // Copies of the state at the same entry would count as one.
+        it.city.somebody().await;
         it.messages_after(minutes * MINUTE, title).await;
     }
     it.tasks(&[]).await;
