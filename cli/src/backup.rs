@@ -169,7 +169,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
 
 async fn status(global: &GlobalOptions) -> anyhow::Result<Exit> {
     let city = CityClient::open(global).await?;
-    let mut status: BackupStatus = city.get(PATH, &[]).await?;
+    let mut status = with_failed_test(city.get(PATH, &[]).await?);
     if status.configured && status.problem.is_none() {
         // Each node knows only its own problems, and only the leader those of the log.
         let others = global.node_clients()?.into_iter().map(|node| {
@@ -177,18 +177,23 @@ async fn status(global: &GlobalOptions) -> anyhow::Result<Exit> {
             let node = node.with_deadline(OTHERS_WITHIN);
             async move { node.send::<(), BackupStatus>(ApiCall::get(PATH)).await }
         });
-        let others = join_all(others).await.into_iter().flatten().map(|it| it.value);
+        let others = join_all(others).await.into_iter().flatten();
+        let others = others.map(|it| with_failed_test(it.value));
         let telling = others.filter(|it| it.problem.is_some() || it.shipped_at.is_some());
         status = telling.max_by_key(|it| it.problem.is_some()).unwrap_or(status);
     }
     if status.configured && status.base.is_none() {
         status.problem.get_or_insert_with(|| NO_BASE.to_owned());
     }
-    let failed_test = status.test_problem.as_ref();
-    let failed_test = failed_test.map(|why| format!("the test restore has failed: {why}"));
-    status.problem = status.problem.or(failed_test);
     global.output().value(&status, || shown(&status))?;
     Ok(if status.configured && status.problem.is_none() { Exit::Yes } else { Exit::No })
+}
+
+/// Counts a failed test restore as a problem of the backup.
+fn with_failed_test(status: BackupStatus) -> BackupStatus {
+    let failed =
+        status.test_problem.as_ref().map(|why| format!("the test restore has failed: {why}"));
+    BackupStatus { problem: status.problem.or(failed), ..status }
 }
 
 fn shown(status: &BackupStatus) -> String {

@@ -96,13 +96,17 @@ fn row(need: &AttentionItem) -> [String; 6] {
         need.notice_id.map(|id| id.to_string()),
         need.order_id.map(|id| id.to_string()),
     ];
+    let detail = match (&need.advice, &need.detail) {
+        (Some(advice), Some(found)) => Some(format!("{advice} ({})", found.replace('\n', "; "))),
+        (_, detail) => detail.clone(),
+    };
     [
         local(need.since),
         name(&need.kind),
         or_dash(need.number.as_ref()),
         or_dash(need.restaurant_name.as_ref()),
         or_dash(about.into_iter().flatten().next()),
-        or_dash(need.detail.as_ref()),
+        or_dash(detail),
     ]
 }
 
@@ -124,6 +128,9 @@ mod tests {
                 "order_id": domain::ids::OrderId([2; 16]), "number": "40G2",
                 "restaurant_name": "Ramen Bar", "title": "Food could not be handed over",
                 "detail": "refused",
+            }, {
+                "kind": "disk_filling", "since": "2026-03-01T18:00:00.000Z", "title": "A disk",
+                "detail": "one\ntwo", "advice": "Enlarge it.",
             }],
         }))
         .unwrap();
@@ -140,6 +147,7 @@ mod tests {
             messages    0 not sent
         "#]]
         .assert_eq(&format!("{counts}\n"));
+        assert!(needs.contains("Enlarge it. (one; two)"), "{needs}");
         for part in ["delivery_failed", "40G2", "Ramen Bar", "ord_02081040g2", "refused"] {
             assert!(needs.contains(part), "{part}: {needs}");
         }

@@ -105,6 +105,8 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
         }
         while tasks.try_join_next().is_some() {}
     }
+    tasks.shutdown().await;
+    desk.failing_payments.clear();
     desk.metrics.outbox(0, Duration::ZERO);
 }
 

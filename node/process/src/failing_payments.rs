@@ -20,6 +20,10 @@ impl FailingPayments {
         self.0.lock().remove(&id);
     }
 
+    pub fn clear(&self) {
+        self.0.lock().clear();
+    }
+
     /// Returns the failure of the oldest request. `None` if none fails.
     pub fn oldest(&self) -> Option<(Timestamp, String)> {
         self.0.lock().values().next().cloned()

@@ -4,7 +4,7 @@
 use super::choosing::only_one;
 use super::recovery_file::RecoveryFile;
 use super::{drill, replay, restore};
-use crate::troubles::{ProofResult, Troubles};
+use crate::troubles::Troubles;
 use anyhow::{bail, ensure};
 use archive::{Archive, Position};
 use cluster_config::Config;
@@ -106,11 +106,7 @@ pub(crate) async fn run(
     // A failure with a file is shown at its step, and a failing backup is a trouble already.
     if ended.is_ok() || (is_weekly && backup.known().problems.is_empty()) {
         let at = clock::now();
-        troubles.backup(&config, at, |memory| {
-            let before = memory.proof.take().and_then(|it| it.failure).map_or(0, |it| it.1);
-            let failure = ended.clone().err().map(|why| (why, before + 1));
-            memory.proof = Some(ProofResult { at, failure });
-        });
+        troubles.backup(&config, at, |memory| memory.note_proof(at, ended.clone()));
     }
     ended
 }
@@ -171,8 +167,9 @@ async fn restore_copy(
     let needed = archive.base(base).await?.size() * SPACE_FACTOR;
     let disk = parts.city.status().disk;
     ensure!(
-        disk.is_none_or(|it| it.problem().is_none() && it.free_bytes > needed),
-        "the disk is too full for a test restore, which needs {} MiB: free some space",
+        disk.is_none_or(|it| it.free_bytes > needed + it.needed_bytes),
+        "the disk is too full for a test restore, which needs {} MiB beside the node's reserve: \
+         free some space",
         needed.div_ceil(1 << 20)
     );
     drill::run(&archive, &config, &scratch.join("state"), &replay::BESIDE_NODE).await.map(drop)

@@ -7,6 +7,8 @@ use std::collections::BTreeMap;
 
 /// Time for which a trouble must last before the first message, and be gone before the last one.
 const SETTLED_MS: i64 = 2 * MINUTE_MS;
+/// Time for which a trouble must be gone if it has come back within that time.
+const RELAPSE_MS: i64 = 60 * MINUTE_MS;
 /// Time for which a server may be missing unseen, as during a restart or an election.
 const RESTART_MS: i64 = 30 * SECOND_MS;
 
@@ -26,6 +28,7 @@ pub(crate) struct Trouble {
     pub(crate) detail: String,
     /// Time of the last message about it.
     pub(crate) told_at: Option<Timestamp>,
+    is_relapse: bool,
     /// Number of messages about this kind so far. Of two nodes, the one with more is right.
     pub(crate) messages: u32,
 }
@@ -59,6 +62,7 @@ impl Trouble {
     fn is_over(&self, now: Timestamp) -> bool {
         match self.phase {
             Phase::Open => false,
+            Phase::Ended if self.is_relapse => now.ms_since(self.until) >= RELAPSE_MS,
             Phase::Ended => now.ms_since(self.until) >= SETTLED_MS,
             Phase::Closed => true,
         }
@@ -101,8 +105,15 @@ impl TroubleList {
             let messages = last.map_or(0, |it| it.messages);
             let lasting = last.filter(|it| !it.is_over(now));
             let (since, told_at) = lasting.map_or((now, None), |it| (it.since, it.told_at));
+            let is_recent =
+                |it: &Trouble| it.told_at.is_some() && now.ms_since(it.until) < RELAPSE_MS;
+            let is_relapse =
+                lasting.map_or_else(|| last.is_some_and(is_recent), |it| it.is_relapse);
             let phase = Phase::Open;
-            self.0.insert(kind, Trouble { phase, since, until: now, detail, told_at, messages });
+            self.0.insert(
+                kind,
+                Trouble { phase, since, until: now, detail, told_at, is_relapse, messages },
+            );
         }
     }
 
@@ -169,6 +180,13 @@ mod tests {
         let is_found = |minute| matches!(minute, 1..=2 | 5..=9 | 11..=1_500 | 1_510..);
         let sent = messages(&mut TroubleList::default(), 0..1_520, is_found);
         assert_eq!(sent, ["7 Open 5", "1447 Open 5", "1503 Ended 5", "1512 Open 1510"]);
+    }
+
+    #[test]
+    fn trouble_that_comes_and_goes_gives_four_messages() {
+        let is_found = |minute| minute < 300 && minute % 10 < 5;
+        let sent = messages(&mut TroubleList::default(), 0..400, is_found);
+        assert_eq!(sent, ["2 Open 0", "7 Ended 0", "12 Open 10", "355 Ended 10"]);
     }
 
     #[test]

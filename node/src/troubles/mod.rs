@@ -13,6 +13,7 @@ use api::server::Https;
 use cluster_config::Config;
 use domain::time::Timestamp;
 use list::TroubleList;
+use node_process::clock;
 use node_process::failing_payments::FailingPayments;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -27,13 +28,23 @@ const FILE: &str = "troubles";
 const DETAIL_LETTERS: usize = 1_500;
 /// Troubles that end only when some node has seen their subject work. A node that has just started
 /// has not seen it fail either.
-pub(crate) const ENDED_BY_SUCCESS: [NeedKind; 4] =
+const ENDED_BY_SUCCESS: [NeedKind; 4] =
     [NeedKind::BackupFails, NeedKind::BackupHistory, NeedKind::MailFails, NeedKind::SmsFails];
+/// Troubles that a node still has while it does not answer.
+const OF_A_MACHINE: [NeedKind; 4] = [
+    NeedKind::DiskFilling,
+    NeedKind::CertificateEnds,
+    NeedKind::TimeInDoubt,
+    NeedKind::ServerWarning,
+];
+const INTERRUPTED: &str = "the node stopped meanwhile. If it ran out of memory, give it more";
 
 /// Troubles and their sources. Cheap to clone.
 #[derive(Clone, Debug)]
 pub(crate) struct Troubles {
     file: PathBuf,
+    /// Content of the file.
+    saved: Arc<Mutex<TroubleMemory>>,
     known: Arc<Mutex<KnownTroubles>>,
     /// `None` unless the node serves HTTPS.
     pub(crate) https: Option<Https>,
@@ -64,6 +75,15 @@ pub(crate) struct BackupMemory {
     /// Time up to which the backup had all changes, and the last entry in it.
     pub(crate) uploaded: Option<(Timestamp, u64)>,
     pub(crate) proof: Option<ProofResult>,
+    /// True while this node runs the weekly proof.
+    pub(crate) is_proving: bool,
+}
+
+impl BackupMemory {
+    pub(crate) fn note_proof(&mut self, at: Timestamp, result: Result<(), String>) {
+        let before = self.proof.take().and_then(|it| it.failure).map_or(0, |it| it.1);
+        self.proof = Some(ProofResult { at, failure: result.err().map(|why| (why, before + 1)) });
+    }
 }
 
 /// Result of a test restore.
@@ -91,28 +111,44 @@ impl Troubles {
         let saved = fs::read(&file).ok().and_then(|it| serde_json::from_slice(&it).ok());
         let mut memory: TroubleMemory = saved.unwrap_or_default();
         memory.troubles.forget_brief();
+        // Otherwise a proof that kills the node would run again a minute after each start.
+        if let Some(backup) = memory.backup.as_mut().filter(|it| it.is_proving) {
+            backup.is_proving = false;
+            backup.note_proof(clock::now(), Err(INTERRUPTED.to_owned()));
+        }
         let known = Arc::new(Mutex::new(KnownTroubles { memory, others: BTreeMap::new() }));
-        Self { file, known, https, payments: FailingPayments::default() }
+        Self { file, saved: Arc::default(), known, https, payments: FailingPayments::default() }
     }
 
     pub(crate) fn memory(&self) -> TroubleMemory {
         self.known.lock().memory.clone()
     }
 
-    /// Replaces the file.
-    pub(crate) fn save(&self, memory: &TroubleMemory) -> io::Result<()> {
-        let new = self.file.with_extension("new");
-        fs::write(&new, serde_json::to_vec(memory)?)?;
-        fs::rename(new, &self.file)
+    /// Replaces the file if its content has changed.
+    pub(crate) async fn save(&self) {
+        let own = self.clone();
+        let write = move || -> io::Result<()> {
+            let mut saved = own.saved.lock();
+            let (memory, new) = (own.memory(), own.file.with_extension("new"));
+            if memory != *saved {
+                fs::write(&new, serde_json::to_vec(&memory)?)?;
+                fs::rename(new, &own.file)?;
+                *saved = memory;
+            }
+            Ok(())
+        };
+        if let Ok(Err(error)) = tokio::task::spawn_blocking(write).await {
+            // A full disk is reported anyway.
+            tracing::debug!(%error, "the troubles are not saved");
+        }
     }
 
     /// Notes the report of another member, or the text that says that it does not answer.
     pub(crate) fn note_member(&self, id: u64, answer: Result<NodeReport, String>) {
         let KnownTroubles { memory, others } = &mut *self.known.lock();
         let report = answer.unwrap_or_else(|silence| {
-            // Its machine has not become any better.
             let mut found = others.remove(&id).unwrap_or_default().found;
-            found.retain(|it| matches!(it.0, NeedKind::DiskFilling | NeedKind::CertificateEnds));
+            found.retain(|it| OF_A_MACHINE.contains(&it.0));
             found.push((NeedKind::ServerMissing, silence));
             NodeReport { found, ..NodeReport::default() }
         });
@@ -167,8 +203,13 @@ impl Troubles {
         let (kept, at) = (&mut self.known.lock().memory.backup, &config.backup.place);
         let place = format!("{} {}", at.to.as_ref()?, at.endpoint.as_deref().unwrap_or_default());
         kept.take_if(|it| it.place != place);
-        let it =
-            kept.get_or_insert(BackupMemory { place, since: now, uploaded: None, proof: None });
+        let it = kept.get_or_insert(BackupMemory {
+            place,
+            since: now,
+            uploaded: None,
+            proof: None,
+            is_proving: false,
+        });
         // The clock may have been set back.
         it.since = it.since.min(now);
         it.uploaded = it.uploaded.filter(|(at, _)| *at <= now);

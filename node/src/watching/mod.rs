@@ -5,7 +5,7 @@ mod messages;
 mod weekly_proof;
 
 use crate::http::{AppState, open_troubles, own_report};
-use crate::troubles::{ENDED_BY_SUCCESS, NodeReport, TroubleMemory};
+use crate::troubles::NodeReport;
 use api::overview::NeedKind;
 use domain::Level;
 use domain::setup::SetupPart;
@@ -22,6 +22,7 @@ use tokio_util::sync::CancellationToken;
 const LOOK_EVERY: Duration = Duration::from_secs(20);
 /// Timeout for the report of another node.
 const REPORT_WITHIN: Duration = Duration::from_secs(5);
+const UNREADABLE: &str = "has troubles that this release does not know: upgrade all nodes";
 
 /// Watches the city until `stop`.
 pub(crate) async fn run(parts: AppState, stop: CancellationToken) {
@@ -42,8 +43,6 @@ async fn keep_looking(parts: &AppState) {
 struct Watch {
     messenger: Messenger,
     heartbeat: Heartbeat,
-    /// Content of the file of troubles.
-    saved: TroubleMemory,
 }
 
 impl Watch {
@@ -65,7 +64,7 @@ impl Watch {
             self.messenger.send_due(parts).await;
         }
         self.beat(parts, speaks && is_well).await;
-        self.save(parts).await;
+        parts.troubles.save().await;
     }
 
     async fn beat(&mut self, parts: &AppState, is_well: bool) {
@@ -75,18 +74,6 @@ impl Watch {
         };
         parts.setup.report(SetupPart::Heartbeat, failure);
     }
-
-    async fn save(&mut self, parts: &AppState) {
-        let (troubles, memory) = (parts.troubles.clone(), parts.troubles.memory());
-        if memory != self.saved {
-            let save = move || troubles.save(&memory).map(|()| memory);
-            match tokio::task::spawn_blocking(save).await {
-                Ok(Ok(saved)) => self.saved = saved,
-                // A full disk is reported anyway.
-                failed => tracing::debug!(?failed, "the troubles are not saved"),
-            }
-        }
-    }
 }
 
 /// Notes the report of another member. Returns its id if it answers.
@@ -95,9 +82,17 @@ async fn ask(parts: &AppState, member: &Member) -> Option<u64> {
     let has_report = parts.city.levels().is_ok_and(|it| it.city >= Level::FIVE);
     let topic = if has_report { PeerTopic::Troubles } else { PeerTopic::Cluster };
     let answer = parts.vault.ask_about(&parts.city, member.id, topic, REPORT_WITHIN).await;
-    let report = answer.map(|json| {
-        let unknown = || NodeReport { working: ENDED_BY_SUCCESS.into(), ..NodeReport::default() };
-        serde_json::from_slice(&json).ok().filter(|_| has_report).unwrap_or_else(unknown)
+    let report = answer.map(|json| match has_report {
+        true => serde_json::from_slice(&json).unwrap_or_else(|_| NodeReport {
+            found: vec![(NeedKind::ServerWarning, UNREADABLE.to_owned())],
+            ..NodeReport::default()
+        }),
+        // Otherwise a follower's trouble with the backup could never end.
+        false => {
+            let leads = parts.city.status().leader.is_some_and(|it| it.id == member.id);
+            let working = Vec::from_iter(leads.then_some(NeedKind::BackupFails));
+            NodeReport { working, ..NodeReport::default() }
+        }
     });
     let id = report.is_some().then_some(member.id);
     let silence = || format!("does not answer at {}: see its log, and start it", member.raft_addr);

@@ -8,6 +8,7 @@ use domain::time::{DAY_MS, HOUR_MS, MINUTE_MS, Timestamp};
 use node_process::clock;
 use node_process::pacer::Pacer;
 use node_process::time_check::TimeCheck;
+use std::sync::Arc;
 use std::time::Duration;
 
 /// Interval for checking whether a proof is due.
@@ -36,11 +37,13 @@ pub(super) async fn run(parts: &AppState) {
         if memory.proof.is_some_and(|it| it.failure.is_some()) {
             parts.backup.want_base();
         }
+        parts.troubles.backup(&config, now, |it| it.is_proving = true);
+        parts.troubles.save().await;
         let context = ProofContext {
             city: parts.city.clone(),
             backup: parts.backup.clone(),
             troubles: parts.troubles.clone(),
-            config,
+            config: Arc::clone(&config),
             cold: None,
         };
         let index = parts.city.applied();
@@ -50,6 +53,8 @@ pub(super) async fn run(parts: &AppState) {
             Some(Err(why)) => tracing::error!("the weekly test restore has failed: {why}"),
             None => {}
         }
+        parts.troubles.backup(&parts.setup.current(), clock::now(), |it| it.is_proving = false);
+        parts.troubles.save().await;
     }
 }
 

@@ -99,7 +99,10 @@ pub(super) async fn keep_here(parts: &AppState) -> bool {
             sleep(KEPT_LOOK).await;
         }
     };
-    timeout(KEPT_WITHIN, kept).await.is_ok() && parts.backup.known().shipped_ms.is_some()
+    let is_kept = timeout(KEPT_WITHIN, kept).await.is_ok();
+    // The operator has not seen the histories that come later.
+    parts.backup.note(|known| known.keeps_history = false);
+    is_kept && parts.backup.known().shipped_ms.is_some()
 }
 
 fn shown(parts: &AppState) -> BackupStatus {

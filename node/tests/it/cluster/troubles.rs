@@ -216,6 +216,27 @@ async fn weekly_proof_finds_a_damaged_backup_and_replaces_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn proof_that_the_node_does_not_survive_is_reported_and_not_repeated_at_once() {
+    let (_places, setup) = place();
+    let mut it = Watched::start(setup).await;
+    it.clock.forward(7 * DAY);
+    let file = it.city.config(1).node.data_dir.join("troubles");
+    let has_begun =
+        async || fs::read_to_string(&file).ok().filter(|it| it.contains("proving\":true"));
+    tokio::select! {
+        () = it.city.run_rounds() => panic!("no proof has begun"),
+        _ = until("the proof begins", has_begun) => {}
+    }
+    it.city.kill_node(1).await;
+    it.city.start_all().await;
+    let task = it.tasks(&["backup_proof"]).await.remove(0);
+    assert!(task["detail"].as_str().unwrap().contains("the node stopped meanwhile"), "{task}");
+    it.clock.forward(10 * MINUTE);
+    it.tasks(&[]).await;
+    it.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn missing_server_is_reported_once_although_the_leader_changes() {
     let mut it = Watched::start(CitySetup::default().on_three_nodes()).await;
     it.city.make_leader(1, &it.city.founder().await).await;
