@@ -1,9 +1,8 @@
 //! External programs that tests and benchmarks use: a fake of Stripe, the reference for webhook
 //! signatures, an API fuzzer, a mail server, a message broker, a packet filter, a file system tool,
-//! a browser, an S3 server, DuckDB, a push service, Twilio's library, a certificate authority,
-//! readers of PDF, the schemas of SEPA files and invoices, Stripe's types,
-//! two search engines, etcd and Redis. They are not part
-//! of fd, and the quick tests run without them.
+//! a browser, two S3 servers, DuckDB, a push service, Twilio's library, a certificate authority,
+//! readers of PDF, the schemas of SEPA files and invoices, Stripe's types, two proxies, two search
+//! engines, etcd and Redis. They are not part of fd, and the quick tests run without them.
 //!
 //! Most lie in `peers` in the user's cache. Each Python program has an environment there, with
 //! pinned versions (`peers/NAME/bin`). Servers are unpacked there and run through `peers/bin`. A
@@ -49,6 +48,8 @@ const UNPACKED: &[(&str, &str)] = &[
     ("pebble-challtestsrv", "pebble"),
     ("qpdf", "qpdf"),
     ("pdftotext", "poppler-utils"),
+    ("nginx", "nginx"),
+    ("caddy", "caddy"),
 ];
 
 /// Programs that are installed on the machine, each with its Debian package.
@@ -69,7 +70,8 @@ const INSTALLED: &[(&str, &str)] = &[
 const MEILISEARCH: (&str, &str) = ("meilisearch", "meilisearch=1.5.1");
 
 /// Name of each conda-forge environment of the slow tests, and its packages.
-const CONDA_FORGE: &[(&str, &[&str])] = &[("minio", &["minio-server=2025.01.20.14.49.07"])];
+const CONDA_FORGE: &[(&str, &[&str])] =
+    &[("minio", &["minio-server=2025.01.20.14.49.07"]), ("seaweedfs", &["seaweedfs=4.18"])];
 
 /// Programs that can install conda-forge packages. All accept the same options.
 const CONDA: &[&str] = &["micromamba", "mamba", "conda"];
@@ -149,8 +151,9 @@ fn is_installed(program: &str) -> bool {
 fn unpack(program: &str, package: &str) -> Result<()> {
     let (peers, _lock) = locked()?;
     let (folder, launcher) = (peers.join(package), peers.join("bin").join(program));
-    // Pebble knows no `--version`.
-    let works = |it: &&str| ["--version", "--help"].iter().any(|flag| run::works(it, &[flag]));
+    // Pebble knows no `--version`, and nginx no `--help` either.
+    let works =
+        |it: &&str| ["--version", "--help", "-h"].iter().any(|flag| run::works(it, &[flag]));
     if [program, &launcher.to_string_lossy()].iter().any(works) {
         return Ok(());
     }
