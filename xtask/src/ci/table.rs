@@ -96,6 +96,13 @@ const OUTSIDE: &[&str] = &[
     "node/src/certificates.rs",
     "xtask/src/peers.rs",
 ];
+const PROXIED: &[&str] = &[
+    "docs/operate/proxy.md",
+    "api/src/caller.rs",
+    "node/src/http/events/",
+    "node/src/http/middleware/",
+    "xtask/src/peers.rs",
+];
 const LOAD: &[&str] = &["benches/", "dispatch/", "directory/", "node/live/"];
 const MAPS: &[&str] = &["city-map/", "roads/", "cli/"];
 const MANIFESTS: &[&str] = &["Cargo.toml", "Cargo.lock"];
@@ -113,6 +120,7 @@ pub(super) const TABLE: &[Row] = &[
     tests(groups::IN_A_BROWSER, Changed(APPS), 90),
     command(Lane::Busy, &["web", "--check", "stories"], Changed(&["web/"]), 480),
     command(Lane::Alone, &["web", "--check", "timed"], Changed(&["web/"]), 60),
+    tests(&[Named("node", "behind_proxy")], Changed(PROXIED), 10),
     tests(groups::WITH_PEERS, Changed(OUTSIDE), 10),
     tests(groups::SOAK, Changed(REQUESTS), 60),
     tests(groups::DEMOS_AND_BENCHMARKS, Changed(LOAD), 40),

@@ -53,6 +53,7 @@ pub(crate) const WITH_PEERS: &[Pattern] = &[
     Program("archive", "s3"),
     Named("papers", "counterparts"),
     Named("node", "counterparts"),
+    Named("node", "behind_proxy"),
     Named("node", "alert_rules_pass_their_own_tests"),
     Named("node", "events_deleted_before_publishing_are_reported_to_the_broker"),
     Named("node", "nats_stream_contains_the_same_events_as_the_feed_after_failures"),

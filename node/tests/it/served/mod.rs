@@ -1,5 +1,6 @@
 //! Tests of real processes of `fdnode serve`.
 
+mod behind_proxy;
 mod browser;
 mod founding;
 pub(crate) mod invitations;

@@ -2,7 +2,9 @@
 //! machine, and end with their processes. Tunnels connect their loopback with that of the test.
 
 use super::process::ServedNode;
+use rustix::thread::{LinkNameSpaceType, move_into_link_name_space};
 use std::io::{BufRead, BufReader};
+use std::os::fd::AsFd;
 use std::process::{Child, Command, Stdio};
 
 /// Ports of every node in its namespace.
@@ -42,6 +44,17 @@ impl TestNetwork {
         ip(own, "link set eth0 up");
         node.prefix = vec!["nsenter".to_owned(), namespace(own)];
         node
+    }
+
+    /// Moves this thread, and all that it starts from now on, into the switch's namespace. The
+    /// loopback there also gets these addresses.
+    pub(super) fn enter(&self, addresses: &[&str]) {
+        let switch = self.holders[0].id();
+        for address in addresses {
+            ip(switch, &format!("addr add {address}/32 dev lo"));
+        }
+        let link = std::fs::File::open(format!("/proc/{switch}/ns/net")).unwrap();
+        move_into_link_name_space(link.as_fd(), Some(LinkNameSpaceType::Network)).unwrap();
     }
 
     /// Starts tunnels, in a new namespace if they are `apart`. Returns the id of their process.
