@@ -100,7 +100,10 @@ const MISHAPS = ["damaged", "lost", "accident", "vehicle"];
 const Act = ({ need }: { need: Need }) => {
   const { kind, order_id, delivery_id, restaurant_id, notice_id } = need;
   const look = (
-    <ButtonLink href={placeOf(need)} label={`${t("look")}: ${need.number ?? say.find("need", kind) ?? ""}`}>
+    <ButtonLink
+      href={placeOf(need)}
+      label={`${t("look")}: ${need.number ?? say.find("need", kind) ?? ""}`}
+    >
       {t("look")}
     </ButtonLink>
   );

@@ -3,7 +3,14 @@
 import { type Signal, signal } from "@preact/signals";
 import type { ServicePlace, ServiceSettings } from "../../core/schema.ts";
 
-export const SECRETS = ["secret_key", "webhook_secret", "password", "token", "secret_access_key", "ping_url"];
+export const SECRETS = [
+  "secret_key",
+  "webhook_secret",
+  "password",
+  "token",
+  "secret_access_key",
+  "ping_url",
+];
 export const NUMBERS = ["port", "daily_limit"];
 export const BUCKET_FIELDS = ["endpoint", "region", "access_key_id", "secret_access_key"] as const;
 const PLACES = ["place", "vault", "copy"] as const;

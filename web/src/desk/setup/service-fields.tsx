@@ -190,7 +190,9 @@ export const SERVICE_FIELDS = {
   twilio: TwilioFields,
   backup: placesWith("vault"),
   cold: placesWith("copy"),
-  heartbeat: ({ draft, saved }: FieldsProps) => <Input draft={draft} at="ping_url" kept={!!saved} />,
+  heartbeat: ({ draft, saved }: FieldsProps) => (
+    <Input draft={draft} at="ping_url" kept={!!saved} />
+  ),
 } satisfies Record<string, ComponentType<FieldsProps>>;
 
 export type ServiceName = keyof typeof SERVICE_FIELDS;

@@ -16,7 +16,8 @@ export const de: Translation<typeof en> = {
   backup_how:
     "Legen Sie bei einem Speicheranbieter einen privaten S3-Bucket an, und einen Zugangsschlüssel, der dort lesen, schreiben, auflisten und löschen darf.",
   heartbeat: "Alarm, wenn der Server ausfällt",
-  heartbeat_how: "Empfohlen. Ein ausgefallener Server kann Ihnen nicht schreiben. Legen Sie bei einem Dienst wie Healthchecks oder Uptime Kuma eine Prüfung an, die Sie nach fünf Minuten Stille alarmiert. fd ruft sie nur auf, solange alles in Ordnung ist.",
+  heartbeat_how:
+    "Empfohlen. Ein ausgefallener Server kann Ihnen nicht schreiben. Legen Sie bei einem Dienst wie Healthchecks oder Uptime Kuma eine Prüfung an, die Sie nach fünf Minuten Stille alarmiert. fd ruft sie nur auf, solange alles in Ordnung ist.",
   ping_url: "Aufzurufende Adresse",
   ping_url_hint: "Der Dienst nennt sie „Ping URL“ oder „Push URL“.",
   cold_how:

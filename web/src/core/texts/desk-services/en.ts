@@ -15,7 +15,8 @@ export const en = {
   backup_how:
     "Create a private S3 bucket at a storage provider, and an access key that may read, write, list and delete in it.",
   heartbeat: "Alarm if the server stops",
-  heartbeat_how: "Recommended. A dead server cannot write to you. Create a check at a heartbeat service such as Healthchecks or Uptime Kuma, and let it alert you after five minutes of silence. fd calls it only while all is well.",
+  heartbeat_how:
+    "Recommended. A dead server cannot write to you. Create a check at a heartbeat service such as Healthchecks or Uptime Kuma, and let it alert you after five minutes of silence. fd calls it only while all is well.",
   ping_url: "Address to call",
   ping_url_hint: "The service calls it “Ping URL” or “Push URL”.",
   cold_how:

@@ -17,7 +17,8 @@ export const es: Translation<typeof en> = {
   backup_how:
     "Crea un bucket S3 privado en un proveedor, y una clave de acceso que pueda leer, escribir, listar y borrar en él.",
   heartbeat: "Alarma si el servidor se detiene",
-  heartbeat_how: "Recomendado. Un servidor caído no puede escribirle. Cree un control en un servicio como Healthchecks o Uptime Kuma que le avise tras cinco minutos de silencio. fd solo lo llama mientras todo va bien.",
+  heartbeat_how:
+    "Recomendado. Un servidor caído no puede escribirle. Cree un control en un servicio como Healthchecks o Uptime Kuma que le avise tras cinco minutos de silencio. fd solo lo llama mientras todo va bien.",
   ping_url: "Dirección a la que llamar",
   ping_url_hint: "El servicio la llama «Ping URL» o «Push URL».",
   cold_how:

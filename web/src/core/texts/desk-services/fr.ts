@@ -17,7 +17,8 @@ export const fr: Translation<typeof en> = {
   backup_how:
     "Créez un bucket S3 privé chez un fournisseur, et une clé d’accès qui peut y lire, écrire, lister et supprimer.",
   heartbeat: "Alerte si le serveur s’arrête",
-  heartbeat_how: "Recommandé. Un serveur en panne ne peut pas vous écrire. Créez un contrôle chez un service comme Healthchecks ou Uptime Kuma, qui vous alerte après cinq minutes de silence. fd ne l’appelle que si tout va bien.",
+  heartbeat_how:
+    "Recommandé. Un serveur en panne ne peut pas vous écrire. Créez un contrôle chez un service comme Healthchecks ou Uptime Kuma, qui vous alerte après cinq minutes de silence. fd ne l’appelle que si tout va bien.",
   ping_url: "Adresse à appeler",
   ping_url_hint: "Le service la nomme « Ping URL » ou « Push URL ».",
   cold_how:

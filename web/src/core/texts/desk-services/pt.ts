@@ -17,7 +17,8 @@ export const pt: Translation<typeof en> = {
   backup_how:
     "Crie um bucket S3 privado num fornecedor, e uma chave de acesso que possa ler, escrever, listar e apagar nele.",
   heartbeat: "Alarme se o servidor parar",
-  heartbeat_how: "Recomendado. Um servidor parado não lhe pode escrever. Crie uma verificação num serviço como o Healthchecks ou o Uptime Kuma que o avise após cinco minutos de silêncio. O fd só a chama enquanto tudo está bem.",
+  heartbeat_how:
+    "Recomendado. Um servidor parado não lhe pode escrever. Crie uma verificação num serviço como o Healthchecks ou o Uptime Kuma que o avise após cinco minutos de silêncio. O fd só a chama enquanto tudo está bem.",
   ping_url: "Endereço a chamar",
   ping_url_hint: "O serviço chama-lhe «Ping URL» ou «Push URL».",
   cold_how:

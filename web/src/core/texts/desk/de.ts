@@ -288,7 +288,8 @@ export const de: Translation<typeof en> = {
   compare_id: "Prüfen Sie, ob die Person die ID {id} sieht.",
   joins_team: "Neu im Team",
   real_city: "Dies ist die echte Stadt",
-  real_city_what: "Bestätigen Sie nur, wenn die Kopie gestoppt ist und Ihre Kunden hier bestellen. Eine Wiederherstellung bringt dann diese Stadt zurück, nicht die Kopie.",
+  real_city_what:
+    "Bestätigen Sie nur, wenn die Kopie gestoppt ist und Ihre Kunden hier bestellen. Eine Wiederherstellung bringt dann diese Stadt zurück, nicht die Kopie.",
   server_text: "Technische Details (Englisch)",
   no_complaints_more: "Sind sich Kunde und Restaurant uneinig, entscheiden Sie hier.",
   no_fraud_more: "Von den Betrugsregeln gestoppte Bestellungen warten hier auf Sie.",

@@ -291,7 +291,8 @@ export const en = {
   compare_id: "Check that their screen shows the ID {id}.",
   joins_team: "Joins the team",
   real_city: "This is the real city",
-  real_city_what: "Confirm only if the copy is stopped and your customers order here. A restore then brings back this city, and not the copy.",
+  real_city_what:
+    "Confirm only if the copy is stopped and your customers order here. A restore then brings back this city, and not the copy.",
   server_text: "Technical details",
   no_complaints_more: "If a customer and a restaurant disagree about an order, you decide here.",
   no_fraud_more: "Orders that the fraud rules stop wait here for your decision.",

@@ -282,7 +282,8 @@ export const es: Translation<typeof en> = {
   compare_id: "Compruebe que la pantalla de su compañero muestra el ID {id}.",
   joins_team: "Se une al equipo",
   real_city: "Esta es la ciudad real",
-  real_city_what: "Confirme solo si la otra instancia está detenida y sus clientes piden aquí. Una restauración recuperará entonces esta ciudad, y no la otra.",
+  real_city_what:
+    "Confirme solo si la otra instancia está detenida y sus clientes piden aquí. Una restauración recuperará entonces esta ciudad, y no la otra.",
   server_text: "Detalles técnicos (en inglés)",
   no_complaints_more: "Si un cliente y un restaurante no se ponen de acuerdo, usted decide aquí.",
   no_fraud_more: "Los pedidos que detienen las reglas de fraude esperan aquí su decisión.",

@@ -287,7 +287,8 @@ export const fr: Translation<typeof en> = {
   compare_id: "Vérifiez que son écran affiche l’ID {id}.",
   joins_team: "Rejoint l’équipe",
   real_city: "C’est la vraie ville",
-  real_city_what: "Ne confirmez que si l’autre instance est arrêtée et que vos clients commandent ici. Une restauration ramènera alors cette ville, et non l’autre.",
+  real_city_what:
+    "Ne confirmez que si l’autre instance est arrêtée et que vos clients commandent ici. Une restauration ramènera alors cette ville, et non l’autre.",
   server_text: "Détails techniques (en anglais)",
   no_complaints_more: "Si un client et un restaurant sont en désaccord, vous tranchez ici.",
   no_fraud_more: "Les commandes retenues par les règles antifraude attendent ici votre décision.",

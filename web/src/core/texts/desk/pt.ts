@@ -285,7 +285,8 @@ export const pt: Translation<typeof en> = {
   compare_id: "Confirme que o ecrã do colega mostra o ID {id}.",
   joins_team: "Entra para a equipa",
   real_city: "Esta é a cidade real",
-  real_city_what: "Confirme apenas se a outra instância está parada e os seus clientes encomendam aqui. Um restauro recupera então esta cidade, e não a outra.",
+  real_city_what:
+    "Confirme apenas se a outra instância está parada e os seus clientes encomendam aqui. Um restauro recupera então esta cidade, e não a outra.",
   server_text: "Detalhes técnicos (em inglês)",
   no_complaints_more: "Se um cliente e um restaurante não chegarem a acordo, decida aqui.",
   no_fraud_more: "As encomendas retidas pelas regras de fraude aguardam aqui a sua decisão.",
