@@ -2,7 +2,7 @@
 //! message, and stops the heartbeat meanwhile.
 
 use super::backup::{BACKUP, make_base, place};
-use super::backup_losses::{backed_up, files};
+use super::backup_losses::{backed_up, files, metric};
 use crate::city::{CitySetup, FOUNDER, FOUNDER_PASSWORD, TestCity, until};
 use crate::clock::TestClock;
 use crate::fake_stripe::{Bank, FakeStripe};
@@ -316,8 +316,8 @@ async fn payment_that_the_gateway_keeps_failing_is_reported() {
     stripe.set_outage(Some("/cancel"));
     let reason = json!({"reason": "customer_changed_mind"});
     it.city.by(1, &ana).post(&format!("/v1/order/{id}/cancel"), reason).await.ok(200);
-    let is_repeated = async || (stripe.requests("/cancel").len() > 1).then_some(());
-    until("the request has failed", is_repeated).await;
+    let retries = async || metric(&it.city, 1, "fd_gateway_retries_total").await;
+    until("the request has failed", async || (retries().await > 0).then_some(())).await;
     it.tasks(&[]).await;
     it.clock.forward(MINUTE);
     let task = it.lasts("payments_stuck", "status 503").await;
