@@ -6,6 +6,7 @@
 import { computed, signal } from "@preact/signals";
 import { language } from "./language.ts";
 import { now } from "./time/clock.ts";
+import { ahead } from "./time/local.ts";
 
 /** Amount in the smallest unit of its currency, for example in cents. */
 export type Amount = { amount: number; currency: string };
@@ -70,21 +71,30 @@ const once = <T>(make: (language: string) => T, ...names: string[]): T => {
   return format;
 };
 
-/** Formats an amount: "€5.40". Whole amounts have no decimals where people use none: "2500 Ft" */
-export const money = ({ amount, currency }: Amount): string => {
-  const units = amount / 10 ** decimalsOf(currency);
-  const digits =
-    Number.isInteger(units) && usualDecimals(currency) === 0 ? 0 : decimalsOf(currency);
+const moneyFormat = (currency: string, digits: number): Intl.NumberFormat => {
   const options = {
     style: "currency",
     currency,
     minimumFractionDigits: digits,
     maximumFractionDigits: digits,
   } as const;
-  return once((tag) => new Intl.NumberFormat(tag, options), "money", currency, `${digits}`).format(
-    units,
-  );
+  return once((tag) => new Intl.NumberFormat(tag, options), "money", currency, `${digits}`);
 };
+
+/** Formats an amount: "€5.40". Whole amounts have no decimals where people use none: "2500 Ft" */
+export const money = ({ amount, currency }: Amount): string => {
+  const units = amount / 10 ** decimalsOf(currency);
+  const digits =
+    Number.isInteger(units) && usualDecimals(currency) === 0 ? 0 : decimalsOf(currency);
+  return moneyFormat(currency, digits).format(units);
+};
+
+const signOf = (format: Intl.NumberFormat, wanted: "decimal" | "currency"): string =>
+  format.formatToParts(1.5).find(({ type }) => type === wanted)?.value ?? "";
+
+/** Sign before the decimals, by default in the language of the page. */
+export const decimalSign = (format = once((tag) => new Intl.NumberFormat(tag), "plain")): string =>
+  signOf(format, "decimal");
 
 /** Decimals that people write. Amounts may have more: those in forints are hundredths. */
 const usualDecimals = (currency: string): number => {
@@ -106,7 +116,7 @@ export const decimalsOf = (code: string): number =>
 export const decimalOf = (text: string, digits: number): number | undefined => {
   const typed = text.trim().replace(/[\s'’]/g, " ");
   const [, group, point] = /^[1-9]\d{0,2}([., ])\d{3}(?:\1\d{3})*(?:([.,])\d+)?$/.exec(typed) ?? [];
-  const mayBeDecimal = /^\d+[.,]\d+$/.test(typed) && (digits >= 3 || group === count(1.5, 1)[1]);
+  const mayBeDecimal = /^\d+[.,]\d+$/.test(typed) && (digits >= 3 || group === decimalSign());
   const plain = group && group !== point && !mayBeDecimal ? typed.replaceAll(group, "") : typed;
   const [, whole, rest = ""] = /^(\d{1,9})(?:[.,](\d+))?$/.exec(plain) ?? [];
   if (whole === undefined || rest.length > digits) return undefined;
@@ -119,9 +129,7 @@ export const decimalOf = (text: string, digits: number): number | undefined => {
  */
 export const amountOf = (text: string, currency: string): Amount | undefined => {
   const digits = decimalsOf(currency);
-  const sign = money({ amount: 0, currency })
-    .replace(/0([.,]0+)?/, "")
-    .trim();
+  const sign = signOf(moneyFormat(currency, digits), "currency");
   const typed = text.replace(currency, " ").replace(sign, " ").trim();
   // Where people write no decimals, either sign groups thousands.
   const isGrouped = digits < 3 && usualDecimals(currency) === 0 && /^\d+[.,]\d{3}$/.test(typed);
@@ -184,12 +192,8 @@ export const weekday = (at: Instant): string =>
   times("weekday", { weekday: "long" }).format(new Date(at));
 
 const dayNumber = (at: Instant): number => {
-  const plain = once(
-    () => new Intl.DateTimeFormat("en-CA", { timeZone: zone.value }),
-    "plain",
-    zone.value,
-  );
-  return Date.parse(plain.format(new Date(at))) / 86_400_000;
+  const moment = new Date(at).getTime();
+  return Math.floor((moment + ahead(moment, zone.value)) / 86_400_000);
 };
 
 const UNITS = [

@@ -48,6 +48,9 @@ export type Router<Pages> = {
   back: (otherwise: string) => void;
 };
 
+/** Counts the changes of the page, for code that does not know the pages of the app. */
+export const pageChanges = signal(0);
+
 /**
  * Creates a router for the pages of an app below its path. Links between them do not load the app
  * again.
@@ -59,6 +62,7 @@ export const router = <const Pages extends Record<string, string>>(
   const now = signal(placeAt(base, pages, location.href));
   const look = () => {
     now.value = placeAt(base, pages, location.href);
+    pageChanges.value++;
   };
   const go = (address: string, how?: "replace") => {
     if (leavesCity(address)) return location[how ?? "assign"](address);

@@ -10,6 +10,7 @@ import { t as trackerText } from "../core/texts/tracker/index.ts";
 import { now } from "../core/time/clock.ts";
 import { city } from "../screens/city.ts";
 import { CitySwitch } from "../screens/city-list.tsx";
+import { Guarded } from "../screens/crashed.tsx";
 import { OwnDecisions } from "../screens/decisions/own.tsx";
 import { Lost } from "../screens/lost.tsx";
 import { startPush } from "../screens/push/device.ts";
@@ -57,7 +58,13 @@ const Stranger = () => {
   );
 };
 
-const Page = () => {
+const Page = () => (
+  <Guarded around={(notice) => <Screen title={t("app")}>{notice}</Screen>}>
+    <OpenPage />
+  </Guarded>
+);
+
+const OpenPage = () => {
   if (!isOpen.value) return <Skeleton />;
   const isCourier = me.value?.courier_id || work.value;
   // The user who has just logged in may already be a courier, so the form for applications is not
@@ -142,7 +149,9 @@ const onStart = () => {
   ringForOffers();
   startVoice();
   startPush("courier", "/courier/", pages.go);
-  void startWork(tell).then(watchLosses).then(watchShift).then(startRoute);
+  const opened = startWork(tell);
+  void opened.then(watchLosses).then(watchShift).then(startRoute);
+  return opened;
 };
 
 void startApp({ name: "courier", path: "/courier/", touch: "large", page: Page, onStart });

@@ -3,12 +3,8 @@
 import { signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import { t } from "../core/texts/customer/index.ts";
 import { loadTexts } from "../core/texts/files.ts";
-import { shared } from "../core/texts/shared/index.ts";
-import { Empty } from "../ui/empty.tsx";
-import { Button } from "../ui/forms/button.tsx";
-import { Skeleton } from "../ui/skeleton.tsx";
+import { AwaitedScript } from "../screens/crashed.tsx";
 import { pages } from "./pages.ts";
 
 export type Later = typeof import("./later.tsx");
@@ -38,9 +34,5 @@ export const FromLater = ({ children }: { children: (later: Later) => ComponentC
     void loadLater();
   }, []);
   if (later.value) return <>{children(later.value)}</>;
-  if (!isMissing.value) return <Skeleton />;
-  // There is no network, or the node has another version of the app. Reloading the page solves the
-  // second problem.
-  const again = <Button onPress={() => location.reload()}>{shared("try_again")}</Button>;
-  return <Empty icon="wifi_off" title={t("page_missing")} action={again} />;
+  return <AwaitedScript hasFailed={isMissing.value} />;
 };

@@ -1,13 +1,15 @@
 /** Starts the kitchen app, with its pages and the tasks that run during a shift. */
 
+import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import { account } from "../core/login/session.ts";
 import { t } from "../core/texts/kitchen/index.ts";
+import { Guarded } from "../screens/crashed.tsx";
 import { startPush } from "../screens/push/device.ts";
 import { startApp } from "../screens/start.tsx";
 import { Board } from "./board/board.tsx";
 import { useAccess } from "./join/access.ts";
-import { OnBoard, Quiet } from "./kitchen.tsx";
+import { Managed, OnBoard, Quiet } from "./kitchen.tsx";
 import { Manage } from "./manage/manage.tsx";
 import { pages } from "./pages.ts";
 import { followLinkedRestaurant } from "./shift/notified.ts";
@@ -19,7 +21,6 @@ import { here, isOnShift, recallTablet, workplace } from "./shift/tablet.ts";
 const Page = () => {
   useAccess();
   useEffect(followLinkedRestaurant, []);
-  const { name } = pages.now.value;
   // If the login expires, the shift continues. The tablet shows that it gets no orders, and rings.
   const isOn = isOnShift();
   const restaurant = isOn || workplace() ? here().id : undefined;
@@ -27,6 +28,22 @@ const Page = () => {
     if (!restaurant) return undefined;
     return isOn ? runShift(restaurant) : runOffShift();
   }, [restaurant, isOn, account.value]);
+  // The shift goes on ringing behind a page that has failed.
+  return (
+    <Guarded around={inFrame}>
+      <OpenPage restaurant={restaurant} isOn={isOn} />
+    </Guarded>
+  );
+};
+
+const inFrame = (notice: ComponentChildren) => (
+  <Managed title={t("app")} up={pages.to(pages.now.value.name === "board" ? "manage" : "board")}>
+    {notice}
+  </Managed>
+);
+
+const OpenPage = ({ restaurant, isOn }: { restaurant?: string; isOn: boolean }) => {
+  const { name } = pages.now.value;
   if (restaurant ? !isOn && name === "board" : name !== "account") {
     return (
       <Quiet title={t("app")}>

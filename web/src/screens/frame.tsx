@@ -13,6 +13,7 @@ import { SheetEnd } from "../ui/layout/sheet-end.ts";
 import { Shell } from "../ui/layout/shell.tsx";
 import { city } from "./city.ts";
 import { SupportAfterError } from "./company.tsx";
+import { Guarded } from "./crashed.tsx";
 
 type Frame = Omit<ComponentProps<typeof Shell>, "connection"> & {
   /** Login dialog. Each app names it, so that it can be in a later script. */
@@ -46,7 +47,7 @@ export const Frame = ({ login: Login, over, children, ...shell }: Frame) => {
       >
         {/* After a change of the account the key changes, so that all pages are created again. */}
         <div key={contentRevision.value} class="page">
-          {children}
+          <Guarded>{children}</Guarded>
         </div>
         <SupportAfterError />
       </Shell>

@@ -1,9 +1,9 @@
 /** Starts an app: reads the login, the stored data and the city, and shows the first page. */
 
-import { type ComponentType, render } from "preact";
+import { type ComponentChildren, type ComponentType, render } from "preact";
 import { connection } from "../core/api/connection.ts";
 import { forgetOldContent } from "../core/api/store.ts";
-import { hasCities } from "../core/cities.ts";
+import { hasCities, inCity } from "../core/cities.ts";
 import { nameDevice } from "../core/device/device.ts";
 import { findLanguage } from "../core/language.ts";
 import { account, guest, learnMe, me, needLogin, startSession } from "../core/login/session.ts";
@@ -11,6 +11,7 @@ import { loadTexts } from "../core/texts/files.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { followCity, loadCity } from "./city.ts";
 import { CityList } from "./city-list.tsx";
+import { Crashed, Guarded } from "./crashed.tsx";
 import { enterCity } from "./find-city.ts";
 import { keepApp } from "./version.ts";
 
@@ -22,7 +23,7 @@ type App = {
   touch?: "large";
   page: ComponentType;
   /** Called before the first page, as soon as the stored data of its city can be read. */
-  onStart: () => void;
+  onStart: () => unknown;
 };
 
 /** Time between two attempts to reach a node while none answers. */
@@ -32,27 +33,51 @@ const LOOK_MS = 5_000;
 const isRecent = () =>
   "any" in AbortSignal && "popover" in document.body && CSS.supports("color:light-dark(red,red)");
 
-export const startApp = async ({ name, path, touch, page: Page, onStart }: App) => {
+/** Replaces the page, at first the notice in `index.html` that the app has not started. */
+const show = async ({ name, path }: App, page: () => ComponentChildren) => {
+  await loadTexts(name);
+  const root = document.getElementById("app");
+  if (!root) throw new Error('index.html has no <div id="app">');
+  root.querySelector(".unstarted")?.remove();
+  const around = (notice: ComponentChildren) => (
+    <main>
+      {notice}
+      <a class="button quiet wide" href={inCity(path)} target="_self">
+        {shared("to_start")}
+      </a>
+    </main>
+  );
+  render(<Guarded around={around}>{page()}</Guarded>, root);
+};
+
+export const startApp = (app: App): Promise<void> =>
+  start(app).catch((error: unknown) => {
+    reportError(error);
+    // The stored version would otherwise stay, even after a release that mends the error.
+    if (import.meta.env.PROD) keepApp(app.path).catch(() => undefined);
+    return show(app, () => <Crashed />);
+  });
+
+const start = async (app: App) => {
+  const { name, path, touch, page: Page, onStart } = app;
   nameDevice(name);
   if (touch) document.documentElement.dataset.touch = touch;
   findLanguage();
-  const root = document.getElementById("app");
-  if (!root) throw new Error('index.html has no <div id="app">');
-  const texts = loadTexts(name);
-  if (!isRecent()) return texts.then(() => render(<p class="card">{shared("too_old")}</p>, root));
-  if (!(await enterCity())) return texts.then(() => render(<CityList />, root));
+  void loadTexts(name);
+  if (!isRecent()) return show(app, () => <p class="card">{shared("too_old")}</p>);
+  if (!(await enterCity())) return show(app, () => <CityList />);
   startSession();
   if (account.peek() && !me.peek()) void learnMe();
   // Roles belong to a city, so people at work need their account there at once.
   if (name !== "customer" && guest.peek()) void needLogin();
   void followCity();
-  onStart();
+  const started = onStart();
   // Back can restore a page from memory, which has missed a logout in another city.
   window.addEventListener(
     "pageshow",
     ({ persisted }) => persisted && hasCities() && location.reload(),
   );
-  void texts.then(() => render(<Page />, root));
+  void show(app, () => <Page />);
   setInterval(() => {
     if (connection.value !== "on" && !document.hidden) void loadCity();
   }, LOOK_MS);
@@ -65,4 +90,5 @@ export const startApp = async ({ name, path, touch, page: Page, onStart }: App) 
   };
   if (document.readyState === "complete") later();
   else window.addEventListener("load", later, { once: true });
+  await started;
 };

@@ -62,7 +62,7 @@ export const openApps = async (
   const payByStripe = (isOn: boolean) => {
     files = distFiles("", isOn);
   };
-  return { node, context, open, upgrade, payByStripe };
+  return { node, context, open, upgrade, payByStripe, complaints };
 };
 
 /** Logs in with a password, in the dialog that the button "Log in" or the desk has opened. */

@@ -8,6 +8,7 @@
 
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { build, minify, transformWithOxc } from "vite";
+import type { Language } from "../../src/core/language.ts";
 import { APPS, type App } from "./apps.ts";
 import { DRAWINGS } from "./drawings.ts";
 import { textFiles } from "./texts.ts";
@@ -28,11 +29,33 @@ const workerScript = async (source: string): Promise<string> => {
   return code;
 };
 
+/** Texts of a page whose script or texts do not load, or are too new for the browser. */
+const UNSTARTED: Record<Language, [string, string]> = {
+  en: ["The app has not started. Check your connection, or update your browser.", "Reload"],
+  de: ["Die App startet nicht. Verbindung prüfen oder Browser aktualisieren.", "Neu laden"],
+  es: ["La app no se inicia. Compruebe la conexión o actualice el navegador.", "Recargar"],
+  pt: ["A app não inicia. Verifique a ligação ou atualize o navegador.", "Recarregar"],
+  fr: ["L’app ne démarre pas. Vérifiez la connexion ou mettez le navigateur à jour.", "Recharger"],
+};
+
+/** Adds the notice that stays if the app does not start. `target` keeps the router off its links. */
+const withNotice = (html: string): string => {
+  const lines = Object.entries(UNSTARTED).map(
+    ([tag, [text, reload]]) =>
+      `<p lang="${tag}">${text} <a href="" target="_self">${reload}</a></p>`,
+  );
+  return html.replace(
+    'id="app">',
+    `$&<div class="crashed unstarted empty">${lines.join("")}</div>`,
+  );
+};
+
 const writeApp = async ({ name, path }: App) => {
   await build({ mode: name, logLevel: "warn", plugins: [textFiles()] });
   const [from, to] = [`src/${name}`, `dist/${name}`];
   mkdirSync(to, { recursive: true });
-  for (const file of ["index.html", "app.webmanifest"]) cpSync(`${from}/${file}`, `${to}/${file}`);
+  writeFileSync(`${to}/index.html`, withNotice(readFileSync(`${from}/index.html`, "utf8")));
+  cpSync(`${from}/app.webmanifest`, `${to}/app.webmanifest`);
   for (const type of ["svg", "png"]) cpSync(`${from}/icon.${type}`, `dist/assets/${name}.${type}`);
   const later = filesOf(name).filter((file) => !/^\w+\.\w+$/.test(file));
   const worker = readFileSync("src/sw/worker.ts", "utf8");

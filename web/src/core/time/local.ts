@@ -1,15 +1,24 @@
 /** Converts between timestamps and the dates and times of a time zone. */
 
-/** Difference between the local time of the city and UTC at this moment, in milliseconds. */
-const ahead = (at: number, timeZone: string): number => {
-  const clock = new Intl.DateTimeFormat("en-CA", {
-    timeZone,
-    hourCycle: "h23",
-    dateStyle: "short",
-    timeStyle: "medium",
-  });
-  const shown = clock.format(at).replace(", ", "T");
-  return Date.parse(`${shown}Z`) - Math.floor(at / 1_000) * 1_000;
+/** Formats by time zone. Creating one is slow. */
+const clocks = new Map<string, Intl.DateTimeFormat>();
+const FIELDS = ["year", "month", "day", "hour", "minute", "second"];
+
+/**
+ * Difference between the local time of a zone and UTC at this moment, in milliseconds. It reads
+ * single fields, because their order and the signs between them differ from browser to browser.
+ */
+export const ahead = (at: number, timeZone: string): number => {
+  const numeric = Object.fromEntries(FIELDS.map((field) => [field, "numeric"]));
+  const clock =
+    clocks.get(timeZone) ??
+    new Intl.DateTimeFormat("en", { ...numeric, timeZone, hourCycle: "h23" });
+  clocks.set(timeZone, clock);
+  const parts = clock.formatToParts(at);
+  const [year = 0, month = 1, ...rest] = FIELDS.map((field) =>
+    Number(parts.find(({ type }) => type === field)?.value),
+  );
+  return Date.UTC(year, month - 1, ...rest) - Math.floor(at / 1_000) * 1_000;
 };
 
 /** Converts a local date and time, such as `2026-03-01` and `18:30`, to a timestamp. */

@@ -1,23 +1,13 @@
 /** Start of days and weeks in the time zone of the city, whatever the time zone of the phone is. */
 
 import { dayBeginsHour } from "../../core/format.ts";
+import { ahead } from "../../core/time/local.ts";
 
 const DAY_MS = 86_400_000;
 
 /** Milliseconds by which the city's day is ahead of a day in UTC, at this moment. */
-const aheadOf = (at: number, zone: string): number => {
-  const format = new Intl.DateTimeFormat("en-GB", {
-    timeZone: zone,
-    dateStyle: "short",
-    timeStyle: "medium",
-  });
-  const part = Object.fromEntries(
-    format.formatToParts(at).map(({ type, value }) => [type, +value]),
-  );
-  const { year = 0, month = 1, day, hour, minute, second } = part;
-  const local = Date.UTC(year, month - 1, day, hour, minute, second);
-  return local - Math.floor(at / 1_000) * 1_000 - dayBeginsHour.value * 3_600_000;
-};
+const aheadOf = (at: number, zone: string): number =>
+  ahead(at, zone) - dayBeginsHour.value * 3_600_000;
 
 /**
  * Returns the start of the city's day at this moment, or of a day that many days later or earlier.

@@ -4,11 +4,7 @@ import { signal } from "@preact/signals";
 import { type ComponentType, h } from "preact";
 import { useEffect } from "preact/hooks";
 import { loadTexts } from "../../core/texts/files.ts";
-import { problem } from "../../core/texts/problems/index.ts";
-import { shared } from "../../core/texts/shared/index.ts";
-import { Empty } from "../../ui/empty.tsx";
-import { Button } from "../../ui/forms/button.tsx";
-import { Skeleton } from "../../ui/skeleton.tsx";
+import { AwaitedScript } from "../../screens/crashed.tsx";
 
 type Script = typeof import("../later.ts");
 type Needs<Page> = Page extends (props: infer Props) => unknown
@@ -39,8 +35,5 @@ export const Later = <Name extends keyof Script>({
     if (!script.peek()) void loadLater();
   }, []);
   if (script.value) return h(script.value[page] as ComponentType, props);
-  if (quiet) return null;
-  if (!isLost.value) return <Skeleton rows={6} />;
-  const retry = <Button onPress={loadLater}>{shared("try_again")}</Button>;
-  return <Empty icon="alert" title={problem("no_node")} action={retry} />;
+  return quiet ? null : <AwaitedScript hasFailed={isLost.value} rows={6} />;
 };

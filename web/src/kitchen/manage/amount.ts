@@ -1,6 +1,6 @@
 /** Converts amounts that users enter, such as "12,50" in languages with a decimal comma. */
 
-import { type Amount, amountOf, count, decimalsOf } from "../../core/format.ts";
+import { type Amount, amountOf, decimalSign, decimalsOf } from "../../core/format.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { city } from "../../screens/city.ts";
 
@@ -11,8 +11,7 @@ export const currency = (): string => city().value?.currency ?? "EUR";
 
 export const typed = (amount: number): string => {
   const decimals = decimalsOf(currency());
-  const point = count(1.5, 1).replace(/\d/g, "");
-  return (amount / 10 ** decimals).toFixed(decimals).replace(".", point);
+  return (amount / 10 ** decimals).toFixed(decimals).replace(".", decimalSign());
 };
 
 /** Parses an amount in the smallest unit of the currency. `undefined` if it is invalid. */

@@ -1,36 +1,19 @@
 /** Local dates in the time zone of the city, with summer time. */
 
-/** Difference between the local time of the city and UTC at a moment, in milliseconds. */
-const aheadAt = (at: number, zone: string): number => {
-  const format = new Intl.DateTimeFormat("en-US", {
-    timeZone: zone,
-    hourCycle: "h23",
-    year: "numeric",
-    month: "numeric",
-    day: "numeric",
-    hour: "numeric",
-    minute: "numeric",
-    second: "numeric",
-  });
-  const part = Object.fromEntries(
-    format.formatToParts(at).map(({ type, value }) => [type, Number(value)]),
-  );
-  const { year = 0, month = 1, day = 1, hour = 0, minute = 0, second = 0 } = part;
-  return Date.UTC(year, month - 1, day, hour, minute, second) - Math.floor(at / 1_000) * 1_000;
-};
+import { ahead } from "../../core/time/local.ts";
 
 /** Midnight of a local date. Day 0 is the last day of the previous month. */
 const midnight = (year: number, month: number, day: number, zone: string): number => {
   const plain = Date.UTC(year, month, day);
-  const first = plain - aheadAt(plain, zone);
+  const first = plain - ahead(plain, zone);
   // On a day with a change of the clocks, the difference at local midnight can be another one than
   // at midnight UTC.
-  return plain - aheadAt(first, zone);
+  return plain - ahead(first, zone);
 };
 
 /** Local date of a moment, in the format of date fields. */
 export const dateAt = (at: number, zone: string): string =>
-  new Date(at + aheadAt(at, zone)).toISOString().slice(0, 10);
+  new Date(at + ahead(at, zone)).toISOString().slice(0, 10);
 
 /** Start and end of a local date such as `2026-03-01`. */
 export const boundsOfDate = (date: string, zone: string) => {

@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { addressOf, call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
-import { money } from "../../core/format.ts";
+import { decimalSign, money } from "../../core/format.ts";
 import type { Category, Dish, Menu } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Download } from "../../screens/money/download.tsx";
@@ -217,7 +217,7 @@ const Moves = ({ name, move }: { name: string; move: (by: number) => Edit }) => 
 
 /** Saves the menu as CSV. Where the device writes 1,5, its spreadsheets expect semicolons. */
 const Export = () => {
-  const query = { semicolons: (1.5).toLocaleString().includes(",") };
+  const query = { semicolons: decimalSign(new Intl.NumberFormat()) === "," };
   const read = () => call("GET /v1/restaurant/{id}/menu/file", { path: here(), query });
   return (
     <Download name="menu.csv" read={read}>

@@ -2,26 +2,16 @@
 
 import { timeZone } from "../../core/format.ts";
 import type { Hours } from "../../core/schema.ts";
+import { ahead } from "../../core/time/local.ts";
 import { DAYS } from "../../core/time/week.ts";
 
 const DAY_MINUTES = 1_440;
 
-const formats = new Map<string, Intl.DateTimeFormat>();
-const formatOf = (zone: string): Intl.DateTimeFormat => {
-  const options = { weekday: "long", hour: "2-digit", minute: "2-digit" } as const;
-  const known =
-    formats.get(zone) ??
-    new Intl.DateTimeFormat("en", { ...options, hourCycle: "h23", timeZone: zone });
-  formats.set(zone, known);
-  return known;
-};
-
 /** Weekday, from 0 for Monday, and minute of the day in the time zone of the city. */
 export const localMinute = (at: number): { day: number; minute: number } => {
-  const parts = formatOf(timeZone()).formatToParts(at);
-  const part = (type: string) => parts.find((one) => one.type === type)?.value ?? "";
-  const day = DAYS.indexOf(part("weekday").toLowerCase() as (typeof DAYS)[number]);
-  return { day, minute: Number(part("hour")) * 60 + Number(part("minute")) };
+  const local = new Date(at + ahead(at, timeZone()));
+  const minute = local.getUTCHours() * 60 + local.getUTCMinutes();
+  return { day: (local.getUTCDay() + 6) % 7, minute };
 };
 
 const minuteOf = (clock = "") => {

@@ -17,8 +17,6 @@ export const de: Translation<typeof en> = {
   logins: "Angemeldete Geräte",
   my_data: "Meine Daten",
   like: "Favorit",
-  page_missing:
-    "Diese Seite konnte nicht geladen werden. Prüfen Sie Ihre Verbindung und versuchen Sie es noch einmal.",
   welcome: "Essen bestellen in {city}",
   where_and_when: "Adresse und Zeit",
   choose_address: "Adresse wählen",

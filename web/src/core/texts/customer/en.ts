@@ -17,7 +17,6 @@ export const en = {
   logins: "Logged-in devices",
   my_data: "My data",
   like: "Favourite",
-  page_missing: "This page could not be loaded. Check your connection and try again.",
   // Address and time of the delivery.
   welcome: "Food delivery in {city}",
   where_and_when: "Address and time",

@@ -17,7 +17,6 @@ export const es: Translation<typeof en> = {
   logins: "Dispositivos con sesión",
   my_data: "Mis datos",
   like: "Favorito",
-  page_missing: "No se ha podido cargar esta página. Compruebe su conexión e inténtelo de nuevo.",
   welcome: "Comida a domicilio en {city}",
   where_and_when: "Dirección y hora",
   choose_address: "Elija una dirección",

@@ -17,7 +17,6 @@ export const fr: Translation<typeof en> = {
   logins: "Appareils connectés",
   my_data: "Mes données",
   like: "Favori",
-  page_missing: "Cette page n’a pas pu être chargée. Vérifiez votre connexion et réessayez.",
   welcome: "Livraison de repas à {city}",
   where_and_when: "Adresse et heure",
   choose_address: "Choisir une adresse",

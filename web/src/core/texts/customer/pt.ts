@@ -17,7 +17,6 @@ export const pt: Translation<typeof en> = {
   logins: "Dispositivos com sessão",
   my_data: "Os meus dados",
   like: "Favorito",
-  page_missing: "Não foi possível carregar esta página. Verifique a ligação e tente de novo.",
   welcome: "{city}: comida à sua porta",
   where_and_when: "Morada e hora",
   choose_address: "Escolher morada",

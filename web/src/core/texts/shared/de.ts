@@ -17,6 +17,12 @@ export const de: Translation<typeof en> = {
   load_version: "Aktualisieren",
   page_unknown: "Seite nicht gefunden",
   to_start: "Zur Startseite",
+  page_missing:
+    "Diese Seite konnte nicht geladen werden. Prüfen Sie Ihre Verbindung und versuchen Sie es noch einmal.",
+  crashed: "Diese Seite kann nicht angezeigt werden",
+  crashed_hint:
+    "Laden Sie sie neu. Hilft das nicht, aktualisieren Sie den Browser und sagen Sie unserem Support Bescheid.",
+  reload: "Neu laden",
   language: "Sprache",
   log_out: "Abmelden",
   log_in: "Anmelden",

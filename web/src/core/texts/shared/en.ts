@@ -17,6 +17,10 @@ export const en = {
   load_version: "Update",
   page_unknown: "Page not found",
   to_start: "Go to the start page",
+  page_missing: "This page could not be loaded. Check your connection and try again.",
+  crashed: "This page cannot be shown",
+  crashed_hint: "Reload it. If that does not help, update your browser and tell our support.",
+  reload: "Reload",
   language: "Language",
   log_out: "Log out",
   // Logging in.

@@ -17,6 +17,11 @@ export const fr: Translation<typeof en> = {
   load_version: "Mettre à jour",
   page_unknown: "Page introuvable",
   to_start: "Aller à l’accueil",
+  page_missing: "Cette page n’a pas pu être chargée. Vérifiez votre connexion et réessayez.",
+  crashed: "Cette page ne peut pas être affichée",
+  crashed_hint:
+    "Rechargez-la. Si cela ne suffit pas, mettez le navigateur à jour et prévenez notre assistance.",
+  reload: "Recharger",
   language: "Langue",
   log_out: "Se déconnecter",
   log_in: "Se connecter",
