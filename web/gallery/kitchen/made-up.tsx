@@ -2,6 +2,7 @@
 
 import { untracked } from "@preact/signals";
 import type { ComponentChildren } from "preact";
+import { unlockSound } from "../../src/core/device/alarm.ts";
 import { small } from "../../src/core/device/device.ts";
 import { startSession } from "../../src/core/login/session.ts";
 import type { Order, Restaurant, Workplace } from "../../src/core/schema.ts";
@@ -11,7 +12,6 @@ import { cancellations } from "../../src/kitchen/board/ended.ts";
 import { OnBoard } from "../../src/kitchen/kitchen.tsx";
 import { house } from "../../src/kitchen/shift/house.ts";
 import { ALARM_MS, heard, look } from "../../src/kitchen/shift/life.ts";
-import { unlockSound } from "../../src/kitchen/shift/sound.ts";
 import { changeTablet } from "../../src/kitchen/shift/tablet.ts";
 import { stock } from "../../src/kitchen/stock/stock.ts";
 import { madeSetup } from "../../tests/stand-in/joining.ts";

@@ -7,6 +7,7 @@ import { useEffect } from "preact/hooks";
 import { answer, call } from "../core/api/nodes.ts";
 import { explain, explainProblem } from "../core/api/problems.ts";
 import { contentOf, useContent } from "../core/api/store.ts";
+import { canRing } from "../core/device/alarm.ts";
 import { canStayAwake, isLockRefused } from "../core/device/awake.ts";
 import { me } from "../core/login/session.ts";
 import type { Assigned, City, Courier, CourierStatus, Earnings } from "../core/schema.ts";
@@ -19,7 +20,6 @@ import { Skeleton } from "../ui/skeleton.tsx";
 import { Delivery } from "./delivery/delivery.tsx";
 import type { Says } from "./delivery/task.ts";
 import { Applied } from "./join/apply.tsx";
-import { isSilent } from "./offers/alarm.ts";
 import { Offer } from "./offers/offer.tsx";
 import { close, offered, reply } from "./offers/offers.ts";
 import { LiveWaiting } from "./offers/waiting.tsx";
@@ -169,7 +169,7 @@ const LiveShift = ({
       tracker={
         tracker && { app: tracker.active ? trackerApp() : undefined, href: pages.to("tracker") }
       }
-      isSilent={isSilent.value}
+      isSilent={!canRing.value}
       phone={me.value && { number: me.value.phone, href: pages.to("me") }}
       payHref={pages.to("pay")}
       onTurn={turn}

@@ -1,5 +1,6 @@
 /** Starts the courier app, selects the page, and runs everything that all pages need. */
 
+import { keepSound } from "../core/device/alarm.ts";
 import { account, me, needLogin, owner } from "../core/login/session.ts";
 import { t as companyText } from "../core/texts/company/index.ts";
 import { t } from "../core/texts/courier/index.ts";
@@ -24,7 +25,7 @@ import { startLook } from "./me/look.ts";
 import { DispatchRules } from "./me/rules.tsx";
 import { newsText } from "./news/messages.tsx";
 import type { Item } from "./news/news.ts";
-import { prepareSound, ringOnce } from "./offers/alarm.ts";
+import { ringOnce } from "./offers/alarm.ts";
 import { offered, ringForOffers } from "./offers/offers.ts";
 import { MePage, MessagesPage, PayPage } from "./other-pages.tsx";
 import { pages } from "./pages.ts";
@@ -145,7 +146,7 @@ const tell = (item: Item) => {
 
 const onStart = () => {
   startLook();
-  prepareSound();
+  keepSound({ rests: true });
   ringForOffers();
   startVoice();
   startPush("courier", "/courier/", pages.go);

@@ -3,12 +3,12 @@
 import { useSignal } from "@preact/signals";
 import { call } from "../core/api/nodes.ts";
 import { explain } from "../core/api/problems.ts";
-import { saveFile } from "../core/device/save.ts";
 import { guest } from "../core/login/session.ts";
 import { t } from "../core/texts/account/index.ts";
 import { t as visitText } from "../core/texts/visits/index.ts";
 import { Button } from "../ui/forms/button.tsx";
 import { cityNames } from "./city-names.ts";
+import { saveFile } from "./save.tsx";
 
 export const ExportCard = () => {
   const problem = useSignal<string | undefined>();

@@ -210,8 +210,16 @@ const showPush = async (push: Push) => {
   await Promise.all([showing, shown.then(() => reportReceipt(push))]);
 };
 
+/**
+ * Stores a tap for `screens/push/taps.ts`. A page that is starting or frozen misses messages, and iOS
+ * may open the app at its first page instead of the given address.
+ */
+const keepTap = async (address: string) =>
+  (await caches.open("fd-taps")).put(PATH, Response.json({ address, at: Date.now() }));
+
 /** Shows a page in an open window of the app and its city, or else in a new window. */
 const openPage = async ({ address = PATH, city }: Partial<Shown>) => {
+  await keepTap(address).catch(() => undefined);
   const all = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
   const open = all.find(({ url }) => {
     const { pathname, searchParams } = new URL(url);

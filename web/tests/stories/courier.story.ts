@@ -50,14 +50,13 @@ const say = async (page: Page, digits: string) => {
 const LOUDSPEAKER = `
   globalThis.notes = 0;
   const node = () => ({
-    connect: (to) => to, disconnect() {}, start() { globalThis.notes++ }, stop() {}, frequency: {},
-    gain: { setValueAtTime() {}, linearRampToValueAtTime() {}, exponentialRampToValueAtTime() {} },
+    connect() {}, disconnect() {}, start() { globalThis.notes++ }, stop() {}, copyToChannel() {},
   });
   globalThis.AudioContext = class {
     state = "suspended"; currentTime = 0; destination = {};
     async resume() { this.state = "running" }
     async suspend() { this.state = "suspended" }
-    createGain = node; createOscillator = node;
+    sampleRate = 8000; createBuffer = node; createBufferSource = node;
   };`;
 const notes = (page: Page) =>
   page.evaluate(() => (globalThis as unknown as { notes: number }).notes);

@@ -81,6 +81,24 @@ test("push to a closed app shows one notification, and a tap opens it", { skip }
   await push.until((all) => all[0]?.title === "Courier");
 });
 
+test("tap that comes before the page listens still opens its page, once", { skip }, async (t) => {
+  const { open, worker } = await openWithPush(t);
+  const before = await open("/courier/");
+  await logIn(before, "courier@marisol.example");
+  await turnOn(before);
+  await before.close();
+  const push = await worker("/courier/");
+  await push.deliver({ ...OFFER, kind: "courier_measured" });
+  await push.tap("ntc_1");
+  // An iPhone starts the app at its first page.
+  const page = await open("/courier/");
+  await page.waitForURL(/\/courier\/me\?city=marisol$/);
+  assert.equal(
+    await page.evaluate(async () => (await (await caches.open("fd-taps")).keys()).length),
+    0,
+  );
+});
+
 test("push is switched on by a tap, renewed, tested, and ended by a logout", {
   skip,
 }, async (t) => {

@@ -1,6 +1,7 @@
 /** Keeps the screen on, for kitchens and couriers. */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
+import { isAppleApp } from "./kind.ts";
 
 /** Safari gives the lock only during a tap. Other browsers end it while the page is hidden. */
 const OCCASIONS = ["visibilitychange", "pointerup", "click", "keyup"];
@@ -14,9 +15,13 @@ export const isLockRefused: ReadonlySignal<boolean> = refused;
  * a lock that does nothing.
  */
 export const canStayAwake = (): boolean => {
-  const { wakeLock, standalone, userAgent } = navigator as Navigator & { standalone?: boolean };
-  const [, major, minor] = /OS (\d+)_(\d+)[_\d]* like Mac/.exec(userAgent) ?? [];
-  return wakeLock !== undefined && !(standalone && Number(major) * 100 + Number(minor) < 1_804);
+  const { wakeLock, userAgent } = navigator;
+  const [, major, minor] = /(?:CPU (?:iPhone )?OS |Version\/)(\d+)[._](\d+)/.exec(userAgent) ?? [];
+  // An iPad may name no version. Safari has had `cookieStore` since 18.4.
+  const isMended = major
+    ? Number(major) * 100 + Number(minor) >= 1_804
+    : "cookieStore" in globalThis;
+  return wakeLock !== undefined && (isMended || !isAppleApp());
 };
 
 /** Keeps the screen on until `signal` ends it. */

@@ -1,6 +1,7 @@
 /** Announces new urgent tasks on every page, also in a tab in the background. */
 
 import { useEffect, useRef } from "preact/hooks";
+import { keepSound, ringOnce } from "../../core/device/alarm.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { toast } from "../../ui/layout/toast.tsx";
 import { pages } from "../pages.ts";
@@ -8,28 +9,24 @@ import { isUrgent, load, overview } from "./overview.ts";
 
 /** Time between two loads. Silence and delays cause no event. */
 const LOOK_MS = 10_000;
-const BEEP_S = 0.5;
 
 const beep = () => {
   // Browsers allow sound and vibration only after the user has touched the page.
   if (!navigator.userActivation?.hasBeenActive) return;
   navigator.vibrate?.(300);
-  const audio = new AudioContext();
-  const [note, volume] = [audio.createOscillator(), audio.createGain()];
-  note.frequency.value = 880;
-  volume.gain.setValueAtTime(0.4, 0);
-  volume.gain.exponentialRampToValueAtTime(0.001, BEEP_S);
-  note.connect(volume).connect(audio.destination);
-  note.onended = () => void audio.close();
-  note.start();
-  note.stop(BEEP_S);
+  void ringOnce("hurry");
 };
 
 export const useAttention = (isAtWork: boolean) => {
   useEffect(() => {
     if (!isAtWork) return;
     const timer = setInterval(load, LOOK_MS);
-    return () => clearInterval(timer);
+    const end = new AbortController();
+    keepSound({ rests: true, signal: end.signal });
+    return () => {
+      clearInterval(timer);
+      end.abort();
+    };
   }, [isAtWork]);
   const needs = isAtWork ? overview().value?.needs : undefined;
   // A late order that is on its way needs nobody at once.

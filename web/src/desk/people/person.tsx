@@ -3,7 +3,6 @@
 import { useSignal } from "@preact/signals";
 import { answer, call } from "../../core/api/nodes.ts";
 import { cityName, hasCities } from "../../core/cities.ts";
-import { saveFile } from "../../core/device/save.ts";
 import { count, date, money } from "../../core/format.ts";
 import type { PeopleFound, PersonFound, Role, Tab } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
@@ -11,6 +10,7 @@ import { t as cityText } from "../../core/texts/desk-cities/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { t as visitText } from "../../core/texts/visits/index.ts";
 import { cityNames } from "../../screens/city-names.ts";
+import { saveFile } from "../../screens/save.tsx";
 import { Shown } from "../../screens/shown.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";

@@ -1,5 +1,6 @@
 /** Settings of this tablet: printing and sound. The shift can be ended here. */
 
+import { ringOnce } from "../../core/device/alarm.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { AlertPhoneCard } from "../../screens/restaurant/alert-phone.tsx";
@@ -7,7 +8,6 @@ import { Button } from "../../ui/forms/button.tsx";
 import { Switch } from "../../ui/forms/choice.tsx";
 import { pages } from "../pages.ts";
 import { endShift } from "../shift/shift.ts";
-import { ringOnce } from "../shift/sound.ts";
 import { changeTablet, here, isOnShift, manages, tablet } from "../shift/tablet.ts";
 import "./cards.css";
 

@@ -2,6 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { explain } from "../../core/api/problems.ts";
+import { canRing, hasNoSound, unlockSound } from "../../core/device/alarm.ts";
 import { isLockRefused } from "../../core/device/awake.ts";
 import { minutes, time } from "../../core/format.ts";
 import { needLogin } from "../../core/login/session.ts";
@@ -17,7 +18,6 @@ import { pages } from "../pages.ts";
 import { house, sayHowItIs } from "./house.ts";
 import { silentSince } from "./life.ts";
 import { isAlarming, noteSilence } from "./shift.ts";
-import { canRing, hasNoSound, unlockSound } from "./sound.ts";
 import { isOnShift } from "./tablet.ts";
 import { refused } from "./watch.ts";
 import "./bars.css";

@@ -3,7 +3,9 @@
  */
 
 import { computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
+import { canRing, keepSound, ring, ringOnce, unlockSound } from "../../core/device/alarm.ts";
 import { stayAwake } from "../../core/device/awake.ts";
+import type { Bell } from "../../core/device/bells.ts";
 import { small } from "../../core/device/device.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { changeOverWhen } from "../../screens/version.ts";
@@ -13,12 +15,10 @@ import { isCancellationRinging } from "../board/ended.ts";
 import { isRinging } from "../board/orders.ts";
 import { placesOf } from "../board/view.ts";
 import { printNew } from "../print/print.tsx";
-import type { Bell } from "./bells.ts";
 import { minuteNow, second, startClock } from "./clock.ts";
 import { followHours } from "./house.ts";
 import { silentSince } from "./life.ts";
 import { closeAnswered } from "./notified.ts";
-import { canRing, ring, ringOnce, unlockSound } from "./sound.ts";
 import { changeTablet, tablet } from "./tablet.ts";
 import { watch } from "./watch.ts";
 
@@ -52,8 +52,7 @@ const bell: ReadonlySignal<Bell | undefined> = computed(() => {
  * rings once as a test.
  */
 export const startShift = async (restaurant_id: string, prints: boolean): Promise<void> => {
-  await unlockSound();
-  ringOnce("order");
+  await ringOnce("order");
   changeTablet({ restaurant_id, prints, isOn: true });
 };
 
@@ -62,11 +61,9 @@ export const endShift = () => changeTablet({ isOn: false });
 /** Runs the tasks of a shift. Returns a function that ends them. */
 export const runShift = (restaurant: string): (() => void) => {
   const stop = new AbortController();
-  const unlock = () => void unlockSound();
+  keepSound({ rests: false, signal: stop.signal });
   // Installed apps can play sounds at once. In a browser they are possible after the next tap.
-  unlock();
-  document.addEventListener("pointerup", unlock, { signal: stop.signal });
-  document.addEventListener("keydown", unlock, { signal: stop.signal });
+  void unlockSound();
   stayAwake(stop.signal);
   void watch(restaurant, stop.signal);
   const ends = [
@@ -119,6 +116,6 @@ const hurry = () => {
     const isSoon = state === "placed" && left > 0 && left < HURRY_MS;
     if (!isSoon || isRinging(order) || hurried.has(id)) continue;
     hurried.add(id);
-    ringOnce("hurry");
+    void ringOnce("hurry");
   }
 };

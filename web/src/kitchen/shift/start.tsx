@@ -6,6 +6,7 @@
 import { useSignal } from "@preact/signals";
 import { answer } from "../../core/api/nodes.ts";
 import { useContent } from "../../core/api/store.ts";
+import { canRing, ringOnce } from "../../core/device/alarm.ts";
 import { canStayAwake } from "../../core/device/awake.ts";
 import { account, me, needLogin } from "../../core/login/session.ts";
 import type { AlertPhone, Workplace } from "../../core/schema.ts";
@@ -21,7 +22,6 @@ import { Skeleton } from "../../ui/skeleton.tsx";
 import { NoRestaurant, RegisterButton } from "../join/register.tsx";
 import { lacksApproval, Setup } from "../join/setup.tsx";
 import { startShift } from "./shift.ts";
-import { canRing, ringOnce } from "./sound.ts";
 import { changeTablet, here, tablet } from "./tablet.ts";
 import "./start.css";
 import { into } from "../into.ts";

@@ -2,9 +2,9 @@
 
 import type { ComponentProps } from "preact";
 import { explain } from "../../core/api/problems.ts";
-import { saveFile } from "../../core/device/save.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
+import { saveFile } from "../save.tsx";
 
 type Download = Omit<ComponentProps<typeof Button>, "onPress"> & {
   /** Name of the file. */

@@ -5,13 +5,15 @@ import { isRefused } from "../../core/api/call-error.ts";
 import { call } from "../../core/api/nodes.ts";
 import { atMost } from "../../core/api/patience.ts";
 import { untilAnswered } from "../../core/api/until-answered.ts";
+import { bytesOf } from "../../core/base64url.ts";
 import { small } from "../../core/device/device.ts";
 import { account, needLogin, onForget } from "../../core/login/session.ts";
 import { alone } from "../../core/login/tokens.ts";
 import { newLogins } from "../../core/login/visits.ts";
 import { city } from "../city.ts";
-import { bytesOf, registrationFor, registrationsOf } from "./registration.ts";
+import { registrationFor, registrationsOf } from "./registration.ts";
 import { type Obstacle, obstacleOf, thisBrowser } from "./support.ts";
+import { followTaps } from "./taps.ts";
 
 export type PushingApp = "customer" | "kitchen" | "courier" | "desk";
 /** `unavailable` means that the city has no key for push yet. */
@@ -185,9 +187,7 @@ export const startPush = (name: PushingApp, path: string, open: (address: string
   app = { name, path };
   recall();
   onForget(leave, DEVICE);
-  navigator.serviceWorker.addEventListener("message", ({ data }) => {
-    if (typeof data?.open === "string" && data.open.startsWith(path)) open(data.open);
-  });
+  followTaps(path, open);
   // The user may have changed the permission in the browser's settings, or the switch in a tab.
   const look = () => {
     const before = permission.peek();

@@ -4,13 +4,9 @@
  * the same address gets one with a narrower scope.
  */
 
+import { bytesOf } from "../../core/base64url.ts";
 import { hasCities } from "../../core/cities.ts";
 import { registerWorker } from "../version.ts";
-
-export const bytesOf = (base64url: string): Uint8Array<ArrayBuffer> =>
-  Uint8Array.from(atob(base64url.replaceAll("-", "+").replaceAll("_", "/")), (letter) =>
-    letter.charCodeAt(0),
-  );
 
 /** All registrations of the app at `path`. */
 export const registrationsOf = async (path: string): Promise<ServiceWorkerRegistration[]> =>

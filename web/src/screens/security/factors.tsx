@@ -4,7 +4,6 @@ import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
 import { call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
-import { saveFile } from "../../core/device/save.ts";
 import { date } from "../../core/format.ts";
 import { hasPasskeys, makePasskey } from "../../core/login/passkeys.ts";
 import type { FactorSetup, ListedFactor, LoginWays, RecoveryCodes } from "../../core/schema.ts";
@@ -16,6 +15,7 @@ import { Sheet } from "../../ui/layout/sheet.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { AccountForm } from "../login/form.tsx";
+import { saveFile } from "../save.tsx";
 import { RemoveSheet, readWays, WayRow } from "./ways.tsx";
 
 const nameOf = ({ name, kind }: ListedFactor) => name || (t.find(kind) ?? kind);

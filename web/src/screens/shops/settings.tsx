@@ -3,7 +3,6 @@
 import { renderSVG } from "uqr";
 import { answer, call } from "../../core/api/nodes.ts";
 import { useContent } from "../../core/api/store.ts";
-import { saveFile } from "../../core/device/save.ts";
 import { money } from "../../core/format.ts";
 import type { Shop, ShopPatch } from "../../core/schema.ts";
 import { t as shop } from "../../core/texts/shops/index.ts";
@@ -14,6 +13,7 @@ import { toast } from "../../ui/layout/toast.tsx";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { NumberField } from "../number-field.tsx";
+import { saveFile } from "../save.tsx";
 import { LinkLine, RefusalNote, refusalText, useFields, useSending } from "./parts.tsx";
 
 const BUTTON_STYLE =

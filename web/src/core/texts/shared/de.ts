@@ -23,6 +23,10 @@ export const de: Translation<typeof en> = {
   crashed_hint:
     "Laden Sie sie neu. Hilft das nicht, aktualisieren Sie den Browser und sagen Sie unserem Support Bescheid.",
   reload: "Neu laden",
+  file_ready: "Ihre Datei ist fertig",
+  save_file: "Sichern oder teilen",
+  file_failed:
+    "Die Datei wurde nicht gesichert. Versuchen Sie es erneut oder öffnen Sie diese Seite in Safari.",
   language: "Sprache",
   log_out: "Abmelden",
   log_in: "Anmelden",

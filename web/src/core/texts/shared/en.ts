@@ -21,6 +21,9 @@ export const en = {
   crashed: "This page cannot be shown",
   crashed_hint: "Reload it. If that does not help, update your browser and tell our support.",
   reload: "Reload",
+  file_ready: "Your file is ready",
+  save_file: "Save or share",
+  file_failed: "The file was not saved. Try again, or open this page in Safari.",
   language: "Language",
   log_out: "Log out",
   // Logging in.

@@ -22,6 +22,9 @@ export const fr: Translation<typeof en> = {
   crashed_hint:
     "Rechargez-la. Si cela ne suffit pas, mettez le navigateur à jour et prévenez notre assistance.",
   reload: "Recharger",
+  file_ready: "Votre fichier est prêt",
+  save_file: "Enregistrer ou partager",
+  file_failed: "Le fichier n’a pas été enregistré. Réessayez ou ouvrez cette page dans Safari.",
   language: "Langue",
   log_out: "Se déconnecter",
   log_in: "Se connecter",

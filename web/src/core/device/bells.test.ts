@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { type Bell, samplesOf } from "./bells.ts";
 
 const RATE = 8_000;
-const BELLS: Bell[] = ["order", "alarm", "hurry", "cancelled"];
+const BELLS: Bell[] = ["order", "alarm", "hurry", "cancelled", "offer"];
 
 for (const bell of BELLS) {
   test(`sound "${bell}" is loud, within the limit, and repeats without a click`, () => {

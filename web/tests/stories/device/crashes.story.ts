@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import { APPS } from "../../tools/build/apps.ts";
-import { hearBells, rings } from "../bells.ts";
-import { openApps, skip } from "./opened.ts";
-import { begin, LANDSCAPE } from "./tablet.ts";
+import { APPS } from "../../../tools/build/apps.ts";
+import { hearBells, rings } from "../../bells.ts";
+import { openApps, skip } from "../opened.ts";
+import { begin, LANDSCAPE } from "../tablet.ts";
 
 const notice = (page: Page) => page.getByRole("heading", { name: "This page cannot be shown" });
 

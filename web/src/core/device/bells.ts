@@ -1,5 +1,5 @@
 /**
- * Sounds of the tablet, calculated as samples, because no sound files are loaded.
+ * Sounds of the apps, calculated as samples, because no sound files are loaded.
  *
  * Kitchens are loud below 1 kHz because of hoods and fans. So most of each sound is above this
  * frequency.
@@ -14,8 +14,8 @@ type Sound = {
   fades: number;
 };
 
-/** Sounds for a new order, a lost connection, an order that is nearly due, and a cancellation. */
-export type Bell = "order" | "alarm" | "hurry" | "cancelled";
+/** Sounds for a new order, a lost connection, an order nearly due, a cancellation and an offer. */
+export type Bell = "order" | "alarm" | "hurry" | "cancelled" | "offer";
 
 const SOUNDS: Record<Bell, Sound> = {
   order: {
@@ -37,6 +37,11 @@ const SOUNDS: Record<Bell, Sound> = {
     length: 2.4,
     fades: 0.35,
     notes: [1_760, 1_396.9, 1_046.5].map((hertz, place) => ({ at: place * 0.3, hertz })),
+  },
+  offer: {
+    length: 1.8,
+    fades: 0.15,
+    notes: [1_319, 1_760, 2_217].map((hertz, place) => ({ at: place * 0.16, hertz })),
   },
   hurry: {
     length: 1.2,
