@@ -27,6 +27,7 @@ const shift = (more: Partial<Shift>) => (
       vehicle="bicycle"
       isAwake
       isSilent={false}
+      checkHref="#check"
       payHref="#pay"
       onTurn={nothing}
       onVehicle={nothing}

@@ -172,6 +172,7 @@ const LiveShift = ({
       isSilent={!canRing.value}
       phone={me.value && { number: me.value.phone, href: pages.to("me") }}
       payHref={pages.to("pay")}
+      checkHref={pages.to("check")}
       onTurn={turn}
       onVehicle={ride}
     />

@@ -4,6 +4,7 @@ import { keepSound } from "../core/device/alarm.ts";
 import { account, me, needLogin, owner } from "../core/login/session.ts";
 import { t as companyText } from "../core/texts/company/index.ts";
 import { t } from "../core/texts/courier/index.ts";
+import { t as checkText } from "../core/texts/device-check/index.ts";
 import { t as payoutText } from "../core/texts/payouts/index.ts";
 import { t as rulesText } from "../core/texts/rules/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
@@ -21,6 +22,7 @@ import { Skeleton } from "../ui/skeleton.tsx";
 import { AtWork, OfferPage } from "./at-work.tsx";
 import { Apply } from "./join/apply.tsx";
 import { Welcome } from "./join/welcome.tsx";
+import { CheckPage } from "./me/check.tsx";
 import { startLook } from "./me/look.ts";
 import { DispatchRules } from "./me/rules.tsx";
 import { newsText } from "./news/messages.tsx";
@@ -121,6 +123,12 @@ const OpenPage = () => {
       return (
         <Screen title={trackerText("title")} back={{ href: pages.to("me") }}>
           <TrackerPage />
+        </Screen>
+      );
+    case "check":
+      return (
+        <Screen title={checkText("title")} back={{ href: pages.to("me") }}>
+          <CheckPage />
         </Screen>
       );
     case "lost":

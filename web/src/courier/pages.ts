@@ -9,6 +9,7 @@ export const pages = router("/courier/", {
   messages: "messages",
   me: "me",
   tracker: "me/tracker",
+  check: "me/check",
   apply: "apply",
   decisions: "decisions",
   rules: "rules",

@@ -78,7 +78,7 @@ export const Screen = ({ children, ...screen }: Screen) => {
       text: t("me"),
       href: pages.to("me"),
       icon: "person",
-      open: name === "me" || name === "tracker",
+      open: name === "me" || name === "tracker" || name === "check",
     },
   ];
   const waiting = outbox.waiting.value.filter((entry) => entry.owner === owner.value).length;

@@ -28,5 +28,6 @@ export const pages = router("/kitchen/", {
   people: "people",
   integrations: "integrations",
   tablet: "tablet",
+  check: "check",
   account: "account",
 });

@@ -8,7 +8,7 @@ import { eventually } from "../push.ts";
 import { directory } from "../stand-in/cities.ts";
 import { cityPart } from "../stand-in/city.ts";
 import { courierCity } from "../stand-in/courier-city.ts";
-import { START } from "../stand-in/deliveries.ts";
+import { ramen, START } from "../stand-in/deliveries.ts";
 import { distFiles } from "../stand-in/dist.ts";
 import { reach, TRACKER_KEY } from "../stand-in/reach.ts";
 import type { Files, Part } from "../stand-in/server.ts";
@@ -35,14 +35,16 @@ const IPHONE = `
     return Object.assign(new EventTarget(), { release: async () => { locks-- } });
   };
   const node = () => ({
-    connect: (to) => to, disconnect() {}, stop() {}, frequency: {}, copyToChannel() {},
+    connect() {}, disconnect() {}, stop() {}, copyToChannel() {},
     start() { globalThis.playedAs = navigator.audioSession.type },
-    gain: { setValueAtTime() {}, linearRampToValueAtTime() {}, exponentialRampToValueAtTime() {} },
   });
   globalThis.AudioContext = class {
     state = "running"; currentTime = 0; sampleRate = 8000; destination = {};
-    async resume() {} async suspend() {}
-    createGain = node; createOscillator = node; createBuffer = node; createBufferSource = node;
+    constructor() { globalThis.audio = this }
+    become(state) { this.state = state; this.onstatechange?.() }
+    async resume() { if (!globalThis.isInCall) this.become("running") }
+    async suspend() { this.become("suspended") }
+    createBuffer = node; createBufferSource = node;
   };`;
 
 const cityWith = (more: Partial<City>): Part => ({
@@ -146,13 +148,30 @@ test("phone: hidden page does not repeat the courier's last position", { skip },
   await eventually(() => page.clock.runFor(1_000).then(() => page.evaluate(`sent > ${before}`)));
 });
 
-test("phone: courier on an iPhone hears a test, and a tap keeps the screen on", {
+test("phone: courier's sound leaves music alone, and comes back after a call", {
   skip,
 }, async (t) => {
-  const { page } = await openCourier(t);
-  await page.getByRole("button", { name: "Test the sound for offers" }).click();
-  assert.equal(await page.evaluate("playedAs"), "playback");
+  const { page, city } = await openCourier(t);
   await startShift(page);
+  const session = "[audio.state, navigator.audioSession.type]";
+  assert.deepEqual(await page.evaluate(session), ["suspended", "ambient"]);
+  const warning = page.getByText("turn on the sound for offers");
+  assert.equal(await warning.count(), 0);
+  await page.evaluate("isInCall = true; audio.become('interrupted')");
+  await warning.waitFor();
+  await page.evaluate("isInCall = false");
+  await warning.waitFor({ state: "detached" });
+  city.offer(ramen);
+  await page.getByRole("button", { name: "Decline" }).waitFor();
+  assert.deepEqual(await page.evaluate(session), ["running", "playback"]);
+  await page.getByRole("button", { name: "Decline" }).click();
+  await page.waitForFunction(`${session}.join() === "suspended,ambient"`);
+});
+
+test("phone: a tap keeps the courier's screen on", { skip }, async (t) => {
+  const { page } = await openCourier(t);
+  await startShift(page);
+  await link(page, "Check this device").waitFor();
   await page.getByText("Tap the screen once to keep it on.").waitFor();
   await page.evaluate("allowTaps()");
   await page.getByText("Waiting for offers").click();

@@ -5,6 +5,7 @@ import { count, day, time } from "../../core/format.ts";
 import type { Measure, Notifications, Quality } from "../../core/schema.ts";
 import { t as companyText } from "../../core/texts/company/index.ts";
 import { t } from "../../core/texts/courier/index.ts";
+import { t as checkText } from "../../core/texts/device-check/index.ts";
 import { t as rulesText } from "../../core/texts/rules/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { t as trackerText } from "../../core/texts/tracker/index.ts";
@@ -15,7 +16,6 @@ import { Button } from "../../ui/forms/button.tsx";
 import { AnyOf, OneOf, Switch } from "../../ui/forms/choice.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
-import { trySound } from "../offers/sound-test.ts";
 import { pages } from "../pages.ts";
 import { chooseLook, LOOKS, look } from "./look.ts";
 import { OwnPhone } from "./own-phone.tsx";
@@ -57,7 +57,11 @@ export const Me = (props: Me) => {
             detail={trackerText("invite")}
             href={pages.to("tracker")}
           />
-          <Row picture={<Icon name="sound" />} title={t("test_sound")} onPress={trySound} />
+          <Row
+            picture={<Icon name="shield" />}
+            title={checkText("title")}
+            href={pages.to("check")}
+          />
         </Rows>
         {notifications && <Reach notifications={notifications} onChange={onNotifications} />}
         <section class="card">

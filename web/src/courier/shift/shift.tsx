@@ -10,8 +10,9 @@ import type { WaitingPlace } from "../../core/schema.ts";
 import { t } from "../../core/texts/courier/index.ts";
 import { t as trackerText } from "../../core/texts/tracker/index.ts";
 import { metresBetween, type Place } from "../../map/projection.ts";
+import { DeviceCheckLink } from "../../screens/device/check.tsx";
 import { PushInvitation } from "../../screens/push/card.tsx";
-import { Button, ButtonLink } from "../../ui/forms/button.tsx";
+import { ButtonLink } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { MapView, type Pin } from "../../ui/map-view.tsx";
@@ -21,7 +22,6 @@ import "./shift.css";
 import type { Times } from "../../screens/shift-times.tsx";
 import { Stage } from "../delivery/stage.tsx";
 import { navigationTo, Ways } from "../delivery/stop-head.tsx";
-import { trySound } from "../offers/sound-test.ts";
 import { TRACCAR_START, TRACCAR_STOP, type TrackerApp } from "../tracker/links.ts";
 import { ShiftTimes } from "./shift-times.tsx";
 
@@ -49,6 +49,7 @@ export type Shift = {
   /** The tracker app, if the courier has a key for one, and the page that sets it up. */
   tracker?: { app?: TrackerApp; href: string };
   payHref: string;
+  checkHref: string;
   /** The courier's number for calls, and the page that changes it. */
   phone?: { number?: string | null; href: string };
   onTurn: (isOn: boolean) => Promise<unknown>;
@@ -112,10 +113,8 @@ export const Shift = (shift: Shift) => {
         />
       )}
       {!isOn && vehicle && <VehicleFacts vehicle={vehicle} />}
-      {!isOn && (
-        <Button kind="quiet" icon="sound" onPress={trySound}>
-          {t("test_sound")}
-        </Button>
+      {(!isOn || trouble || shift.isSilent || !shift.isAwake) && (
+        <DeviceCheckLink href={shift.checkHref} />
       )}
     </Stage>
   );

@@ -25,6 +25,7 @@ import { pages } from "../pages.ts";
 import { here, isOnShift, manages, workplace } from "../shift/tablet.ts";
 import { StockPage } from "../stock/stock-page.tsx";
 import { AccountPage } from "./account-page.tsx";
+import { CheckPage } from "./check-page.tsx";
 import { ClaimsPage } from "./claims-page.tsx";
 import { HoursPage } from "./hours-page.tsx";
 import { Overview } from "./overview.tsx";
@@ -35,7 +36,7 @@ import { ReviewsPage } from "./reviews-page.tsx";
 import { TabletPage } from "./tablet-page.tsx";
 
 /** Pages that all staff can open. */
-const FOR_ALL = ["past", "couriers", "stock", "reviews", "tablet", "account"];
+const FOR_ALL = ["past", "couriers", "stock", "reviews", "tablet", "check", "account"];
 const ICONS = {
   past: "receipt",
   couriers: "bike",
@@ -53,6 +54,7 @@ const ICONS = {
   people: "people",
   integrations: "print",
   tablet: "settings",
+  check: "check",
   account: "person",
 } as const satisfies Record<string, IconName>;
 export type Part = keyof typeof ICONS;
@@ -87,6 +89,7 @@ const SCREENS: Record<
   people: PeoplePage,
   integrations: () => <Integrations restaurantId={here().id} />,
   tablet: TabletPage,
+  check: CheckPage,
   account: AccountPage,
 };
 /** Pages that belong to another menu entry. */

@@ -1,8 +1,8 @@
 /** Settings of this tablet: printing and sound. The shift can be ended here. */
 
-import { ringOnce } from "../../core/device/alarm.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
+import { DeviceCheckLink } from "../../screens/device/check.tsx";
 import { AlertPhoneCard } from "../../screens/restaurant/alert-phone.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Switch } from "../../ui/forms/choice.tsx";
@@ -25,9 +25,7 @@ export const TabletPage = () => {
           on={tablet.value?.prints ?? false}
           onChange={(prints) => changeTablet({ prints })}
         />
-        <Button icon="bell" onPress={() => ringOnce("order")}>
-          {m("ring_test")}
-        </Button>
+        <DeviceCheckLink href={pages.to("check")} />
       </section>
       <AlertPhoneCard id={here().id} canChange={manages()} />
       {isOnShift() && (

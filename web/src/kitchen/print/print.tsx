@@ -70,3 +70,4 @@ const printOne = async (order: Order): Promise<void> => {
   render(null, host);
   host.remove();
 };
+export const printTestTicket = async () => window.print();

@@ -8,6 +8,7 @@ import { minutes, time } from "../../core/format.ts";
 import { needLogin } from "../../core/login/session.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
+import { DeviceCheckLink } from "../../screens/device/check.tsx";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
@@ -55,6 +56,9 @@ const Faults = () => (
   <>
     {!canRing.value && <Muted />}
     {isLockRefused.value && <GoesDark />}
+    {(hasNoSound.value || isLockRefused.value) && pages.now.value.name !== "check" && (
+      <DeviceCheckLink href={pages.to("check")} />
+    )}
     {silentSince.value !== undefined && <Silent since={silentSince.value} />}
     {refused.value && (
       <Bar

@@ -12,6 +12,7 @@ import { account, me, needLogin } from "../../core/login/session.ts";
 import type { AlertPhone, Workplace } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
+import { DeviceCheckLink } from "../../screens/device/check.tsx";
 import { PushInvitation } from "../../screens/push/card.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
@@ -88,6 +89,7 @@ const Choose = ({ places }: { places: Workplace[] }) => {
           </Button>
           <p class="soft">{t("start_hint")}</p>
           {!canStayAwake() && <p class="soft">{t("screen_hint")}</p>}
+          <DeviceCheckLink href={pages.to("check")} />
           <PushInvitation app="kitchen" />
           <Phone key={id} id={id} />
         </>

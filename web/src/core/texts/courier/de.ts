@@ -261,8 +261,6 @@ export const de: Translation<typeof en> = {
   own_phone_wrong: "Prüfen Sie die Nummer. Eine ausländische braucht die Ländervorwahl.",
   save_phone: "Nummer speichern",
   tap_for_screen: "Tippen Sie einmal auf den Bildschirm, damit er anbleibt.",
-  test_sound: "Ton für Angebote testen",
-  test_sound_hint: "Kein Ton? Stellen Sie lauter und schalten Sie den Stummmodus aus.",
   row_payout_failed: "Auszahlung zurückgekommen",
   news_settled: "Ihr Verdienst wurde mit Ihrem Bargeld verrechnet.",
   part_adjustment: "Boni und Abzüge",

@@ -264,8 +264,6 @@ export const en = {
   own_phone_wrong: "Check the number. A foreign one needs its country code.",
   save_phone: "Save number",
   tap_for_screen: "Tap the screen once to keep it on.",
-  test_sound: "Test the sound for offers",
-  test_sound_hint: "No sound? Turn the volume up, and turn off silent mode.",
   row_payout_failed: "Payout returned",
   news_settled: "Your earnings were set off against your cash.",
   part_adjustment: "Bonuses and deductions",

@@ -253,8 +253,6 @@ export const es: Translation<typeof en> = {
   own_phone_wrong: "Revise el número. Si es extranjero, añada el prefijo del país.",
   save_phone: "Guardar número",
   tap_for_screen: "Toque la pantalla una vez para mantenerla encendida.",
-  test_sound: "Probar el sonido de las ofertas",
-  test_sound_hint: "¿No suena? Suba el volumen y desactive el modo silencio.",
   row_payout_failed: "Pago devuelto",
   news_settled: "Sus ingresos se han compensado con su efectivo.",
   part_adjustment: "Bonificaciones y descuentos",

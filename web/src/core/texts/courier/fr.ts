@@ -259,8 +259,6 @@ export const fr: Translation<typeof en> = {
   own_phone_wrong: "Vérifiez le numéro. S’il est étranger, ajoutez l’indicatif du pays.",
   save_phone: "Enregistrer le numéro",
   tap_for_screen: "Touchez l’écran une fois pour le garder allumé.",
-  test_sound: "Tester le son des offres",
-  test_sound_hint: "Pas de son ? Montez le volume et désactivez le mode silencieux.",
   row_payout_failed: "Versement retourné",
   news_settled: "Vos gains ont été compensés par vos espèces.",
   part_adjustment: "Primes et retenues",

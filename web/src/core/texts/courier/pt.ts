@@ -252,8 +252,6 @@ export const pt: Translation<typeof en> = {
   own_phone_wrong: "Verifique o número. Se for estrangeiro, inclua o indicativo do país.",
   save_phone: "Guardar número",
   tap_for_screen: "Toque uma vez no ecrã para o manter ligado.",
-  test_sound: "Testar o som das ofertas",
-  test_sound_hint: "Sem som? Aumente o volume e desative o modo silencioso.",
   row_payout_failed: "Pagamento devolvido",
   news_settled: "Os seus ganhos foram compensados com o seu dinheiro.",
   part_adjustment: "Bónus e descontos",

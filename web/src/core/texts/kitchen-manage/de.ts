@@ -17,6 +17,7 @@ export const de: Translation<typeof en> = {
   way_people: "Team",
   way_integrations: "Anbindungen",
   way_tablet: "Dieses Tablet",
+  way_check: "Dieses Gerät prüfen",
   save: "Speichern",
   saved: "Gespeichert",
   send: "Senden",
@@ -294,7 +295,6 @@ export const de: Translation<typeof en> = {
   owners_decide: "Nur Inhaber können Personen hinzufügen oder entfernen.",
   prints_hint:
     "Nur auf einem Tablet. Starten Sie Chrome mit --kiosk-printing, damit es ohne Nachfrage druckt.",
-  ring_test: "Ton testen",
   end_shift: "Schicht beenden",
   end_shift_hint: "Danach klingelt dieses Tablet nicht mehr bei neuen Bestellungen.",
   way_past: "Frühere Bestellungen",

@@ -16,6 +16,7 @@ export const en = {
   way_people: "Staff",
   way_integrations: "Integrations",
   way_tablet: "This tablet",
+  way_check: "Check this device",
   save: "Save",
   saved: "Saved",
   send: "Send",
@@ -289,7 +290,6 @@ export const en = {
   // This tablet.
   prints_hint:
     "Turn this on for one tablet only. Start Chrome with --kiosk-printing to print without a dialog.",
-  ring_test: "Test the sound",
   end_shift: "End the shift",
   end_shift_hint: "After that this tablet does not ring for new orders.",
   way_past: "Past orders",

@@ -17,6 +17,7 @@ export const es: Translation<typeof en> = {
   way_people: "Equipo",
   way_integrations: "Integraciones",
   way_tablet: "Esta tableta",
+  way_check: "Comprobar este dispositivo",
   save: "Guardar",
   saved: "Guardado",
   send: "Enviar",
@@ -287,7 +288,6 @@ export const es: Translation<typeof en> = {
   owners_decide: "Solo los propietarios pueden añadir o quitar personas.",
   prints_hint:
     "En una sola tableta. Inicie Chrome con --kiosk-printing para que imprima sin preguntar.",
-  ring_test: "Probar el sonido",
   end_shift: "Terminar el turno",
   end_shift_hint: "Después, esta tableta ya no suena con los pedidos nuevos.",
   way_past: "Pedidos anteriores",

@@ -17,6 +17,7 @@ export const fr: Translation<typeof en> = {
   way_people: "Équipe",
   way_integrations: "Intégrations",
   way_tablet: "Cette tablette",
+  way_check: "Vérifier cet appareil",
   save: "Enregistrer",
   saved: "Enregistré",
   send: "Envoyer",
@@ -289,7 +290,6 @@ export const fr: Translation<typeof en> = {
   owners_decide: "Seuls les propriétaires peuvent ajouter ou retirer des personnes.",
   prints_hint:
     "Sur une seule tablette. Démarrez Chrome avec --kiosk-printing pour qu’il imprime sans demander.",
-  ring_test: "Tester le son",
   end_shift: "Terminer le service",
   end_shift_hint: "Ensuite, cette tablette ne sonne plus pour les nouvelles commandes.",
   way_past: "Commandes passées",
