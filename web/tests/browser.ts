@@ -15,13 +15,15 @@ const isProgram = (file: string) => {
   }
 };
 
-/** Path of the browser, with a `preferred` name if possible. `undefined` if there is none. */
-export const findBrowser = (preferred: string[] = []): string | undefined => {
+/** Path of the first of these programs that is in `PATH`. `undefined` if there is none. */
+export const findProgram = (names: string[]): string | undefined => {
   const folders = (process.env.PATH ?? "").split(delimiter);
-  const names = [...preferred, ...NAMES];
-  const files = names.flatMap((name) => folders.map((folder) => join(folder, name)));
-  return process.env.CHROMIUM ?? files.find(isProgram);
+  return names.flatMap((name) => folders.map((folder) => join(folder, name))).find(isProgram);
 };
+
+/** Path of the browser, with a `preferred` name if possible. `undefined` if there is none. */
+export const findBrowser = (preferred: string[] = []): string | undefined =>
+  process.env.CHROMIUM ?? findProgram([...preferred, ...NAMES]);
 
 /**
  * Test machines have no graphics card and no sound card. Chromium would emulate the first at great

@@ -1,6 +1,6 @@
 //! External programs that tests and benchmarks use: a fake of Stripe, the reference for webhook
 //! signatures, an API fuzzer, a mail server, a message broker, a packet filter, a file system tool,
-//! a browser, two S3 servers, DuckDB, a push service, Twilio's library, a certificate authority,
+//! browsers, two S3 servers, DuckDB, a push service, Twilio's library, a certificate authority,
 //! readers of PDF, the schemas of SEPA files and invoices, Stripe's types, two proxies, two search
 //! engines, etcd and Redis. They are not part of fd, and the quick tests run without them.
 //!
@@ -63,7 +63,14 @@ const INSTALLED: &[(&str, &str)] = &[
     ("chromium", "chromium"),
     // Checks the gallery of the web apps faster. Without it, Chromium does that.
     ("chromium-headless-shell", "chromium-headless-shell"),
+    ("firefox-esr", "firefox-esr"),
+    // A screen for WebKit, with its mouse and keyboard.
+    ("Xvfb", "xvfb"),
+    ("xdotool", "xdotool"),
 ];
+
+/// Debian packages without a program that are installed on the machine: WebKitGTK for Python.
+const LIBRARIES: &[&str] = &["gir1.2-webkit2-4.1", "python3-gi", "python3-gi-cairo", "libegl1"];
 
 /// Name of the environment with the search engine that `bench search` compares fd with, and its
 /// package in the conda-forge channel.
@@ -111,6 +118,7 @@ fn install_with(environments: &[(&str, &[&str])]) -> Result<()> {
     eprintln!("  conda-forge packages there: {}", names(CONDA_FORGE));
     eprintln!("  Debian's programs, unpacked there: {}", names(UNPACKED));
     eprintln!("  Debian's programs, installed if you are root: {}", names(INSTALLED));
+    eprintln!("  Debian's libraries, installed if you are root: {}", LIBRARIES.join(", "));
     eprintln!("  packages of the web apps, in web/node_modules");
     for (name, packages) in environments {
         report(name, python(name, packages));
@@ -125,7 +133,8 @@ fn install_with(environments: &[(&str, &[&str])]) -> Result<()> {
         report(program, unpack(program, package));
     }
     let missing = INSTALLED.iter().filter(|(program, _)| !is_installed(program));
-    let packages: Vec<_> = missing.map(|(_, package)| *package).collect();
+    let libraries = LIBRARIES.iter().filter(|package| !run::works("dpkg", &["--status", package]));
+    let packages: Vec<_> = missing.map(|(_, package)| package).chain(libraries).copied().collect();
     if !packages.is_empty() {
         report(&packages.join(", "), debian::install(&packages));
     }
