@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { hearBells, rings } from "../bells.ts";
+import { logIn, press, shows } from "../city/people.ts";
 import { madeKitchen } from "../stand-in/kitchen.ts";
 import { openApps, skip } from "./opened.ts";
 import { begin, column, LANDSCAPE, ticket } from "./tablet.ts";
@@ -72,36 +73,51 @@ test("tablet without sound works and shows a warning", { skip }, async (t) => {
   await column(page, "Preparing").getByText("K7P2").waitFor();
 });
 
-test("one tablet prints each ticket once on paper of 72 mm", { skip }, async (t) => {
+test("ticket counts as printed only when the browser has reported it", { skip }, async (t) => {
   const kitchen = madeKitchen();
   const { open, context } = await openApps(t, [kitchen.part], LANDSCAPE);
-  await context.addInitScript(() => {
-    // Nobody can close the print dialog here, so the test ends the printing itself.
-    const prints = { count: 0 };
-    Object.assign(window, { prints, print: () => prints.count++ });
-  });
+  // This browser holds back printing, as WebKit does while a request is open.
+  await context.addInitScript("window.prints = 0; window.print = () => prints++");
   const page = await open("/kitchen/");
-  await page.getByRole("button", { name: "Log in" }).click();
-  await page.getByRole("button", { name: "Use a password" }).click();
-  await page.getByLabel("Mobile number or e-mail").fill("kitchen@marisol.example");
-  await page.getByLabel("Password").fill("ramen ramen");
-  await page.getByLabel("Password").press("Enter");
+  await page.clock.install();
+  await press(page, "Log in");
+  await logIn(page, { login: "kitchen@marisol.example", password: "ramen ramen" });
   await page.getByRole("switch", { name: /Print tickets/ }).click();
-  await page.getByRole("button", { name: "Start the shift" }).click();
-  kitchen.place("K7P2", { note: "Soy alérgica a los cacahuetes" });
-  await ticket(page, "K7P2").getByRole("button", { name: "10 min" }).click();
-  const printed = (count: number) =>
-    page.waitForFunction(
-      (wanted) => (window as unknown as { prints: { count: number } }).prints.count === wanted,
-      count,
-    );
-  await printed(1);
-  const pdf = (await page.pdf({ preferCSSPageSize: true })).toString("latin1");
-  const [, width = "0"] = /\/MediaBox \[0 0 ([\d.]+)/.exec(pdf) ?? [];
-  assert.equal(Math.round((Number(width) * 25.4) / 72), 72);
-  await page.evaluate(() => window.dispatchEvent(new Event("afterprint")));
-  await page.locator(".paper").waitFor({ state: "detached" });
+  await press(page, "Start the shift");
+  const accept = async (number: string) => {
+    kitchen.place(number, {});
+    await ticket(page, number).getByRole("button", { name: "10 min" }).click();
+  };
+  const onPaper = async () => {
+    await page.emulateMedia({ media: "print" });
+    const texts = await page.locator("body > :visible").allInnerTexts();
+    await page.emulateMedia({ media: "screen" });
+    return texts.map((text) => text.slice(0, 4));
+  };
+  const printLate = () => page.evaluate("dispatchEvent(new Event('afterprint'))");
+  await accept("K7P2");
+  await shows(page, "Not printed: K7P2");
+  await page.clock.fastForward(120_000);
+  assert.deepEqual(await onPaper(), ["K7P2"]);
+  // New orders still arrive, and a reload forgets no ticket.
+  await accept("P4VE");
   await page.reload();
-  await column(page, "Preparing").getByText("K7P2").waitFor();
-  await printed(0);
+  await shows(page, "Not printed: K7P2 and P4VE");
+  await press(page, "Print");
+  await page.waitForFunction("prints === 2");
+  await printLate();
+  await page.waitForFunction("prints === 3");
+  await printLate();
+  await page.getByText("Not printed").waitFor({ state: "detached" });
+  // Phones draw the page again after they have reported the end.
+  assert.deepEqual(await onPaper(), ["P4VE"]);
+  await column(page, "New").click();
+  assert.equal(await page.locator(".printout").count(), 0);
+
+  await page.reload();
+  await accept("S4TY");
+  await shows(page, "Not printed: S4TY");
+  await press(page, "Close");
+  await page.getByText("Not printed").waitFor({ state: "detached" });
+  assert.deepEqual([await page.evaluate("prints"), await onPaper()], [1, ["S4TY"]]);
 });

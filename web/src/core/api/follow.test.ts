@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { type Act, madeUpNode, refusal } from "../../../tests/made-up-node.ts";
 import { isRefused } from "./call-error.ts";
 import { frameReader } from "./event-frames.ts";
-import { follow } from "./follow.ts";
+import { follow, pauseStreams } from "./follow.ts";
 import { knowNodes } from "./nodes.ts";
 
 /** Creates a response that sends these events, and then ends or stays open. */
@@ -104,4 +104,23 @@ test("events are parsed from pieces of any size", () => {
   ]);
   const read = frameReader();
   assert.deepEqual([...text].flatMap(read), whole);
+});
+
+test("paused stream closes, and continues after its last event without a loss", async (t) => {
+  let resume: () => void;
+  const node = await madeUpNode(
+    t,
+    events(1, 1, (answer) => answer.on("close", () => resume())),
+    events(2, 2, open),
+  );
+  knowNodes([node.url]);
+  const stop = new AbortController();
+  await follow("GET /v1/order/{order_id}/stream", asked(stop.signal), {
+    onLost: () => assert.fail("a pause is no loss"),
+    onEvent: ({ id }) => {
+      if (id === "1") resume = pauseStreams();
+      else stop.abort();
+    },
+  });
+  assert.match(`${node.asked[1]?.headers["last-event-id"]}`, /^(1|alive-9)$/);
 });

@@ -48,6 +48,25 @@ export type Listener<State = unknown> = {
   whileHidden?: boolean;
 };
 
+/** Ends the open connections at the beginning of a pause. */
+let pausing = new AbortController();
+const pauses = new Set<Promise<void>>();
+
+/** Closes all streams. The returned function lets them continue after their last event. */
+export const pauseStreams = (): (() => void) => {
+  let resolve: () => void;
+  const promise = new Promise<void>((end) => {
+    resolve = end;
+  });
+  pauses.add(promise);
+  pausing.abort();
+  pausing = new AbortController();
+  return () => {
+    pauses.delete(promise);
+    resolve();
+  };
+};
+
 /** Follows a stream until `signal` ends it. Throws a `CallError` if the server rejects it. */
 export const follow = async <R extends StreamRoute, State>(
   route: R,
@@ -58,12 +77,14 @@ export const follow = async <R extends StreamRoute, State>(
   const address = pathOf(route, path as Record<string, string>, query as Record<string, string>);
   let after: string | undefined;
   for (let misses = 0; !signal.aborted; ) {
-    const isOver = await readOnce(address, after, signal, listener, (id) => {
+    while (pauses.size > 0) await Promise.all(pauses);
+    const open = AbortSignal.any([signal, pausing.signal]);
+    const isOver = await readOnce(address, after, open, listener, (id) => {
       after = id;
       misses = 0;
     });
     if (signal.aborted) return;
-    if (isOver === "again") continue;
+    if (isOver === "again" || open.aborted) continue;
     listener.onLost?.();
     missed();
     leaveNode();
@@ -81,6 +102,7 @@ const readOnce = async <State>(
   onId: (id: string) => void,
 ): Promise<"lost" | "again"> => {
   if (!listener.whileHidden) await visible(signal);
+  if (signal.aborted) return "again";
   const watch = new AbortController();
   const stop = () => watch.abort();
   const hide = () => document.hidden && stop();

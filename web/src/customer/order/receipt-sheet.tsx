@@ -6,9 +6,11 @@ import { refundsOfReceipt } from "../../core/food/refunds.ts";
 import { date, time } from "../../core/format.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
+import { printPaper } from "../../screens/print.ts";
 import { Seller } from "../../screens/seller.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { useRestaurantOf } from "./live.ts";
 import { happeningOf } from "./order-state.ts";
@@ -51,7 +53,7 @@ const Sellers = ({ order }: { order: Order }) => {
   );
 };
 
-export const ReceiptSheet = ({ order, onClose }: { order: Order; onClose: () => void }) => {
+const Content = ({ order }: { order: Order }) => {
   const { receipt, placed_at: at, address } = order;
   const cost = costOf(order);
   const lines = receipt.lines.map(({ title, quantity, options, total }) => ({
@@ -68,15 +70,7 @@ export const ReceiptSheet = ({ order, onClose }: { order: Order; onClose: () => 
     amount: { ...amount, amount: -amount.amount },
   }));
   return (
-    <Sheet
-      title={t("receipt")}
-      onClose={onClose}
-      foot={
-        <Button wide icon="print" onPress={() => print()}>
-          {t("print")}
-        </Button>
-      }
-    >
+    <>
       <p class="soft small">
         <bdi>{order.restaurant_name}</bdi> · {date(at)}, {time(at)}
         {order.number && ` · ${t("order_number", { number: order.number })}`}
@@ -98,6 +92,31 @@ export const ReceiptSheet = ({ order, onClose }: { order: Order; onClose: () => 
       {back.length > 0 && <Receipt lines={back} />}
       <div class="small soft">{!cost && <Receipt lines={taxesOf(receipt)} />}</div>
       <Sellers order={order} />
+    </>
+  );
+};
+
+export const ReceiptSheet = ({ order, onClose }: { order: Order; onClose: () => void }) => {
+  const print = async () => {
+    const paper = (
+      <div class="stack">
+        <h2>{t("receipt")}</h2>
+        <Content order={order} />
+      </div>
+    );
+    if (!(await printPaper(paper))) toast({ text: t("not_printed"), kind: "bad" });
+  };
+  return (
+    <Sheet
+      title={t("receipt")}
+      onClose={onClose}
+      foot={
+        <Button wide icon="print" onPress={() => void print()}>
+          {t("print")}
+        </Button>
+      }
+    >
+      <Content order={order} />
     </Sheet>
   );
 };

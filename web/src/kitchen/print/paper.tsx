@@ -16,7 +16,7 @@ export const Paper = ({ order }: { order: Order }) => {
   const allergies = allergyWords(order);
   const isCash = order.payment_state === "cash_due" && order.fulfilment === "pickup";
   return (
-    <>
+    <div class="paper">
       <header>
         <b class="name">{numberOf(order)}</b>
         {ready && (
@@ -50,7 +50,7 @@ export const Paper = ({ order }: { order: Order }) => {
         </p>
       )}
       <footer>{order.restaurant_name}</footer>
-    </>
+    </div>
   );
 };
 

@@ -3,7 +3,7 @@
 import type { ComponentChildren } from "preact";
 import { explain } from "../../core/api/problems.ts";
 import { isLockRefused } from "../../core/device/awake.ts";
-import { minutes, time } from "../../core/format.ts";
+import { list, minutes, time } from "../../core/format.ts";
 import { needLogin } from "../../core/login/session.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
@@ -12,8 +12,10 @@ import { Icon, type IconName } from "../../ui/icon.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { Cancellations } from "../board/cancellations.tsx";
 import { orders } from "../board/current.ts";
+import { numberOf } from "../board/view.ts";
 import { SetupBar } from "../join/setup.tsx";
 import { pages } from "../pages.ts";
+import { dropUnprinted, printWaiting, unprinted } from "../print/print.tsx";
 import { house, sayHowItIs } from "./house.ts";
 import { silentSince } from "./life.ts";
 import { isAlarming, noteSilence } from "./shift.ts";
@@ -44,6 +46,7 @@ export const Bars = ({ board }: { board?: boolean }) => (
   <div class="bars" role="status">
     {isOnShift() && <Faults />}
     {isOnShift() && <Cancellations />}
+    {unprinted.value.length > 0 && <Unprinted numbers={unprinted.value.map(numberOf)} />}
     <HowItIs />
     <SetupBar />
     {isOnShift() && !board && <Waiting />}
@@ -92,6 +95,20 @@ const Silent = ({ since }: { since: number }) => (
     icon="wifi_off"
     text={t("silent", { time: time(since) })}
     action={isAlarming() && <Button onPress={noteSilence}>{t("quiet")}</Button>}
+  />
+);
+
+export const Unprinted = ({ numbers }: { numbers: string[] }) => (
+  <Bar
+    look="bad"
+    icon="print"
+    text={t("unprinted", { numbers: list(numbers) })}
+    action={
+      <>
+        <Button onPress={() => void printWaiting()}>{t("print_again")}</Button>
+        <Button onPress={dropUnprinted}>{shared("close")}</Button>
+      </>
+    }
   />
 );
 

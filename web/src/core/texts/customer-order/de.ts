@@ -183,6 +183,7 @@ export const de: Translation<typeof en> = {
   receipt: "Beleg",
   whole_receipt: "Beleg mit Steuern",
   print: "Drucken oder speichern",
+  not_printed: "Der Browser hat nicht gedruckt. Bitte noch einmal versuchen.",
   refunded: "Erstattet",
   refund: "{amount} Erstattung",
   refund_pending: "In Bearbeitung",

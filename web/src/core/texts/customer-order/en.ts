@@ -187,6 +187,7 @@ export const en = {
   receipt: "Receipt",
   whole_receipt: "Receipt with taxes",
   print: "Print or save",
+  not_printed: "The browser has not printed. Please try again.",
   refunded: "Refunded",
   refund: "{amount} refund",
   refund_pending: "In progress",

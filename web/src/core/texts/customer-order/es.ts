@@ -179,6 +179,7 @@ export const es: Translation<typeof en> = {
   receipt: "Recibo",
   whole_receipt: "Recibo con impuestos",
   print: "Imprimir o guardar",
+  not_printed: "El navegador no ha impreso. Inténtalo de nuevo.",
   refunded: "Reembolsado",
   refund: "Reembolso de {amount}",
   refund_pending: "En curso",

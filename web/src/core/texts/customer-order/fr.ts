@@ -181,6 +181,7 @@ export const fr: Translation<typeof en> = {
   receipt: "Reçu",
   whole_receipt: "Reçu avec taxes",
   print: "Imprimer ou enregistrer",
+  not_printed: "Le navigateur n’a pas imprimé. Veuillez réessayer.",
   refunded: "Remboursé",
   refund: "Remboursement de {amount}",
   refund_pending: "En cours",

@@ -179,6 +179,7 @@ export const pt: Translation<typeof en> = {
   receipt: "Recibo",
   whole_receipt: "Recibo com impostos",
   print: "Imprimir ou guardar",
+  not_printed: "O navegador não imprimiu. Tente novamente.",
   refunded: "Reembolsado",
   refund: "Reembolso de {amount}",
   refund_pending: "Em curso",

@@ -84,6 +84,8 @@ export const de: Translation<typeof en> = {
   needs_longer: "Dauert länger",
   something_missing: "Etwas fehlt",
   print: "Bon drucken",
+  unprinted: "Nicht gedruckt: {numbers}",
+  print_again: "Drucken",
   cancel_this: "Bestellung stornieren",
   reject: "Bestellung {number} ablehnen",
   reject_hint: "Wählen Sie einen Grund. Der Kunde zahlt nichts und wird sofort informiert.",

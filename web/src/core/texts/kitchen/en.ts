@@ -85,6 +85,8 @@ export const en = {
   needs_longer: "Needs more time",
   something_missing: "Something is missing",
   print: "Print the ticket",
+  unprinted: "Not printed: {numbers}",
+  print_again: "Print",
   cancel_this: "Cancel the order",
   reject: "Decline order {number}",
   reject_hint: "Choose a reason. The customer pays nothing and is informed at once.",

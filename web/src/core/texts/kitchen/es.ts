@@ -81,6 +81,8 @@ export const es: Translation<typeof en> = {
   needs_longer: "Necesita más tiempo",
   something_missing: "Falta algo",
   print: "Imprimir el tique",
+  unprinted: "Sin imprimir: {numbers}",
+  print_again: "Imprimir",
   cancel_this: "Cancelar el pedido",
   reject: "Rechazar el pedido {number}",
   reject_hint: "Elija un motivo. El cliente no paga nada y se le avisa al momento.",

@@ -86,6 +86,8 @@ export const fr: Translation<typeof en> = {
   needs_longer: "Il faut plus de temps",
   something_missing: "Il manque quelque chose",
   print: "Imprimer le ticket",
+  unprinted: "Non imprimé : {numbers}",
+  print_again: "Imprimer",
   cancel_this: "Annuler la commande",
   reject: "Refuser la commande {number}",
   reject_hint: "Choisissez une raison. Le client ne paie rien et il est prévenu tout de suite.",

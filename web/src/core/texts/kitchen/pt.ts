@@ -81,6 +81,8 @@ export const pt: Translation<typeof en> = {
   needs_longer: "Precisa de mais tempo",
   something_missing: "Falta alguma coisa",
   print: "Imprimir o talão",
+  unprinted: "Por imprimir: {numbers}",
+  print_again: "Imprimir",
   cancel_this: "Cancelar o pedido",
   reject: "Recusar o pedido {number}",
   reject_hint: "Escolha um motivo. O cliente não paga nada e é avisado de imediato.",
