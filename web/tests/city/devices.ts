@@ -5,7 +5,8 @@
 
 import assert from "node:assert/strict";
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
-import { findBrowser, openBrowser, watch } from "../browser.ts";
+import { findBrowser, watch } from "../browser.ts";
+import { type Engine, openEngine } from "../engines/engines.ts";
 import { distFiles } from "../stand-in/dist.ts";
 
 /** Reads a variable that describes the city. */
@@ -88,6 +89,11 @@ export class Devices {
   readonly #pages: Page[] = [];
   #pictures = 0;
   #browser: Promise<Browser> | undefined;
+  readonly #openBrowser: () => Promise<Browser>;
+
+  constructor({ engine = "chromium", prints }: { engine?: Engine; prints?: string } = {}) {
+    this.#openBrowser = () => openEngine(engine, { prints });
+  }
 
   /** Opens an app on a new device. `prepare` can change the device before a page is opened. */
   async open(
@@ -95,7 +101,7 @@ export class Devices {
     look: BrowserContextOptions,
     prepare?: (device: BrowserContext) => Promise<unknown>,
   ): Promise<Page> {
-    this.#browser ??= openBrowser(["chromium-headless-shell"]);
+    this.#browser ??= this.#openBrowser();
     const device = await (await this.#browser).newContext({
       locale: "en-GB",
       reducedMotion: "reduce",
@@ -128,12 +134,13 @@ export class Devices {
     this.#pictures++;
     for (const [place, page] of this.#pages.entries()) {
       const app = new URL(page.url()).pathname.split("/")[1];
-      await page.screenshot({ path: `${folder}/${this.#pictures}-${place}-${app}.png` });
+      const path = `${folder}/${this.#pictures}-${place}-${app}.png`;
+      // Hiding the caret needs an inline style, which the pages forbid.
+      await page.screenshot({ path, caret: "initial" });
     }
   }
 
   async close(): Promise<void> {
-    await this.draw();
-    await (await this.#browser)?.close();
+    await this.draw().finally(async () => (await this.#browser)?.close());
   }
 }

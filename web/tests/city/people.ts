@@ -77,10 +77,16 @@ export const isStored = (page: Page) =>
   page.waitForFunction(() => navigator.serviceWorker.controller !== null);
 
 /** Opens the kitchen app on a tablet and starts a shift. */
-export const openKitchen = async (devices: Devices, node: string, who: Login): Promise<Page> => {
-  const page = await devices.open(`${node}/kitchen/`, TABLET, hearBells);
+export const openKitchen = async (
+  devices: Devices,
+  node: string,
+  who: Login,
+  { look = TABLET, prints = false } = {},
+): Promise<Page> => {
+  const page = await devices.open(`${node}/kitchen/`, look, hearBells);
   await press(page, "Log in");
   await logIn(page, who);
+  if (prints) await page.getByRole("switch", { name: /Print tickets/ }).check();
   await press(page, "Start the shift");
   await column(page, "New").waitFor();
   return page;
@@ -95,8 +101,13 @@ export const openCourier = async (devices: Devices, node: string, who: Login): P
   return page;
 };
 
-export const openDesk = async (devices: Devices, node: string, who: Login): Promise<Page> => {
-  const page = await devices.open(`${node}/desk/`, TABLET);
+export const openDesk = async (
+  devices: Devices,
+  node: string,
+  who: Login,
+  look = TABLET,
+): Promise<Page> => {
+  const page = await devices.open(`${node}/desk/`, look);
   await logIn(page, who);
   await page.getByRole("heading", { name: "Needs attention" }).waitFor();
   return page;

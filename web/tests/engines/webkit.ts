@@ -16,6 +16,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import type { BrowserContextOptions, Geolocation, ViewportSize } from "playwright-core";
 import { PATIENCE_MS } from "../browser.ts";
+import { Locator } from "./locator.ts";
 import { openScreen } from "./screen.ts";
 
 const WINDOW = fileURLToPath(new URL("webkit-window.py", import.meta.url));
@@ -66,9 +67,15 @@ export class WebKitPage extends EventEmitter {
       const message = JSON.parse(line);
       this.emit(message.event ?? `answer ${message.id}`, message);
     });
+    this.on(
+      "fetch",
+      ({ value }) => /^http/.test(value) && this.emit("request", { url: () => value }),
+    );
     createInterface(stderr).on("line", (line) => {
       log += `\n${line}`;
       const [, source, text] = /CONSOLE (\w+ )?ERROR:? (.*)/.exec(line) ?? [];
+      // Unlike Safari, WebKitGTK is built without manifests.
+      if (text === "Unrecognized Content-Security-Policy directive 'manifest-src'.") return;
       if (source === "JS ") this.emit("pageerror", new Error(text));
       else if (text) this.emit("console", { type: () => "error", text: () => text });
     });
@@ -128,6 +135,12 @@ export class WebKitPage extends EventEmitter {
       for (const letter of text) await this.input("type", "--", letter);
     },
   };
+
+  readonly #root: Locator = new Locator(this);
+  getByRole = this.#root.getByRole;
+  getByText = this.#root.getByText;
+  getByLabel = this.#root.getByLabel;
+  locator = this.#root.locator;
 
   context = () => this;
   url = () => this.#url;

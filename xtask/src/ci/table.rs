@@ -56,13 +56,14 @@ const fn tests(patterns: &'static [Pattern], when: When, seconds: u64) -> Row {
     Row(Work::Tests(patterns), when, seconds)
 }
 
-/// One power loss, one partition, the upgrade, the demo, and the launch of a city in a browser.
+/// One power loss, one partition, the upgrade, the demo, a city's launch, an evening in WebKit.
 const ESSENTIAL: &[Pattern] = &[
     Named("jepsen-style-tests", "acknowledged_orders_survive_power_losses"),
     Named("jepsen-style-tests", "registers_stay_linearizable_during_partitions"),
     Named("jepsen-style-tests", "cluster_is_upgraded_under_load"),
     Named("benches", "no_order_is_missing_after_leaders_are_killed"),
     Named("node", "site::launch::people_use_the_apps"),
+    Named("node", "site::apps::in_webkit::people_use_the_apps"),
 ];
 
 const REPLICATION: &[&str] = &[

@@ -197,6 +197,48 @@ mod of_a_shop {
     }
 }
 
+/// Runs `npm run evening` in `web/`: orders, a busy kitchen and real printouts in one engine.
+async fn evening_in(engine: &str, programs: &[&str]) {
+    let (Some(web), Some(pdftotext)) = (web_folder().await, test_needs::program("pdftotext"))
+    else {
+        return;
+    };
+    if programs.iter().any(|program| test_needs::program(program).is_none()) {
+        return;
+    }
+    let city = TestCity::start().await;
+    let founder = city.founder().await;
+    let kitchen = city.kitchen(&founder, &format!("Casa Marisol {MARKUP}")).await;
+    let (courier, customer) = (city.courier(&founder).await, city.somebody().await);
+    add_markup(&city, &founder, &kitchen, [&courier.person, &customer]).await;
+    let mut stories = stories_of(&city, [&kitchen.staff, &courier.person, &customer]);
+    stories.args(["run", "evening"]).current_dir(&web);
+    stories.env("FD_ENGINE", engine).env("FD_PDFTOTEXT", pdftotext);
+    run_stories(stories).await;
+    city.end().await;
+}
+
+mod in_webkit {
+    #[tokio::test(flavor = "multi_thread")]
+    async fn people_use_the_apps() {
+        super::evening_in("webkit", &["Xvfb", "xdotool"]).await;
+    }
+}
+
+mod in_firefox {
+    #[tokio::test(flavor = "multi_thread")]
+    async fn people_use_the_apps() {
+        super::evening_in("firefox", &["firefox-esr"]).await;
+    }
+}
+
+mod in_chromium {
+    #[tokio::test(flavor = "multi_thread")]
+    async fn people_use_the_apps() {
+        super::evening_in("chromium", &["Xvfb"]).await;
+    }
+}
+
 /// Prepares `npm` with the nodes and with a login for each app.
 fn stories_of(city: &TestCity, [cook, courier, customer]: [&TestPerson; 3]) -> Command {
     let mut stories = Command::new("npm");

@@ -9,7 +9,7 @@ import { ENGINES, openEngine } from "./engines.ts";
 const PAGE = `<!doctype html><html lang="en"><button id="a">One</button><a id="b" href="/">Two</a>
   <script>console.error("logged"); Promise.reject(new Error("rejected")); throw new Error("thrown")</script>`;
 
-for (const engine of ENGINES) {
+for (const engine of ENGINES.filter((name) => name === (process.env.FD_ENGINE ?? name))) {
   test(`${engine} has the size and font that were asked for, gets keys, and reports errors`, async (t) => {
     const server = await standIn(
       [],
