@@ -2,6 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { explain } from "../../core/api/problems.ts";
+import { canRing, hasNoSound, unlockSound } from "../../core/device/alarm.ts";
 import { isLockRefused } from "../../core/device/awake.ts";
 import { list, minutes, time } from "../../core/format.ts";
 import { needLogin } from "../../core/login/session.ts";
@@ -19,7 +20,6 @@ import { dropUnprinted, printWaiting, unprinted } from "../print/print.tsx";
 import { house, sayHowItIs } from "./house.ts";
 import { silentSince } from "./life.ts";
 import { isAlarming, noteSilence } from "./shift.ts";
-import { canRing, hasNoSound, unlockSound } from "./sound.ts";
 import { isOnShift } from "./tablet.ts";
 import { refused } from "./watch.ts";
 import "./bars.css";
