@@ -12,7 +12,9 @@ use crate::choices;
 use crate::wire::Time;
 use domain::account::{CodePurpose, StaffRole};
 use domain::ids::{AccountId, CityNumber, CourierId, RestaurantId, SessionId};
+use domain::menu::{Allergen, Diet};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use utoipa::ToSchema;
 
 /// Request body of `POST /signup`.
@@ -318,6 +320,22 @@ pub struct Me {
     /// True if the role in `operator` is of no use until the person adds a second factor.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub needs_second_factor: bool,
+    /// Absent if the person has chosen no allergen or diet in this city.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub food_filter: Option<FoodFilter>,
+}
+
+/// Allergens and diets that a person has chosen, for apps to filter by. They are stored encrypted.
+/// Searches and orders do not apply them: send `without`, `diet` and `allergies` there.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct FoodFilter {
+    /// Allergens that a dish must not contain.
+    #[schema(value_type = Vec<choices::Allergen>, example = json!(["peanuts"]))]
+    pub allergens: BTreeSet<Allergen>,
+    /// Diets that a dish must be suitable for.
+    #[schema(value_type = Vec<choices::Diet>, example = json!(["vegan"]))]
+    pub diets: BTreeSet<Diet>,
 }
 
 /// `PATCH /v1/me`: fields that are not sent stay as they are.
@@ -337,6 +355,9 @@ pub struct MeChange {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "pt")]
     pub locale: Option<String>,
+    /// Replaces the allergens and diets. Two empty lists remove them. Needs level 5.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub food_filter: Option<FoodFilter>,
 }
 
 /// Request body of `POST /v1/restaurant/{id}/staff`.

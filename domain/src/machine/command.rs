@@ -61,7 +61,7 @@ commands! {
         OpenSession(c: account::OpenSession) = "open_session", since c.since(),
             about text(c.account_id), while_closed true
             => account::session::open_session(city, stamp, c);
-        RotateSession(c: account::RotateSession) = "rotate_session", since Level::ONE,
+        RotateSession(c: account::RotateSession) = "rotate_session", since c.since(),
             about text(c.session_id), while_closed true
             => account::session::rotate_session(city, stamp, c);
         CloseSession(c: account::CloseSession) = "close_session", since Level::ONE,

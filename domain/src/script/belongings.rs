@@ -31,6 +31,7 @@ impl Script {
                 account_id: self.account_id(words.subject),
                 name: words.get("name").map(sealed),
                 phone: words.get("phone").map(sealed),
+                food_filter: None,
                 locale: words.get("locale").map(|tag| tag.trim_matches('-').to_owned()),
                 if_revision: words.number("if").and_then(|seen| seen.try_into().ok()),
             };

@@ -78,7 +78,8 @@ impl Script {
                 let presented = digest(words.need("from"));
                 let next = digest(words.need("to"));
                 let ancestor_of = words.get("over").map(digest);
-                let wish = RotateSession { session_id, presented, next, ancestor_of };
+                let late_next = words.get("late").map(digest);
+                let wish = RotateSession { session_id, presented, next, ancestor_of, late_next };
                 ("anyone", Command::RotateSession(wish))
             }
             "logout" => {

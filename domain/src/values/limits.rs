@@ -135,7 +135,7 @@ pub const ADMITTED_SESSIONS: usize = 2 * SESSIONS;
 pub const VISITED_CITIES: u16 = 1_000;
 /// The longest duration of a session.
 pub const SESSION_MS: i64 = 180 * DAY_MS;
-/// Time in which a replaced refresh token is still accepted.
+/// Time in which a replaced refresh token gets the same successor again.
 pub const REFRESH_GRACE_MS: i64 = 30 * SECOND_MS;
 /// Range of the waiting times that a city can set.
 pub const RULE_MS: std::ops::RangeInclusive<i64> = 10 * SECOND_MS..=DAY_MS;

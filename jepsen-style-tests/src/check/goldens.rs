@@ -30,6 +30,7 @@ const PLANTED: [(&str, &[Invariant]); 22] = [
     ("refund-twice", &[Invariant::I6]),
     ("replica-differs", &[Invariant::I12]),
     ("revoked-token-used", &[Invariant::I9]),
+    ("rival-token-used", &[Invariant::I9]),
     ("slow-to-heal", &[Invariant::I14]),
     ("stale-read", &[Invariant::I2]),
     ("unknown-recorded-as-rejected", &[Invariant::I2]),

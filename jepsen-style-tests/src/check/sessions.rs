@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 /// Time in nanoseconds for which private reads may still succeed after the revocation.
 const READS_END_NS: u64 = 1_000_000_000;
-/// Time in nanoseconds for which a replaced refresh token stays valid, in case the answer was lost.
+/// Time in nanoseconds for which a replaced refresh token gets the same successor again.
 const GRACE_NS: u64 = 30_000_000_000;
 /// Error code for a refresh token that was reused too late.
 const REUSED: &str = "refresh_reused";
@@ -27,6 +27,7 @@ pub(super) fn verdict(case: &ParsedHistory<'_>) -> Verdict {
     for (family, operations) in &families {
         checked += operations.len();
         reused(family, operations, &mut wrong);
+        outdated(family, operations, &mut wrong);
         if let Some(end) =
             operations.iter().filter_map(|one| Revocation::of(one)).min_by_key(|end| end.t)
         {
@@ -101,7 +102,7 @@ impl Revocation {
 }
 
 /// Checks reuse of a refresh token: within the grace period it returns the same pair of tokens,
-/// afterwards no tokens.
+/// afterwards never that pair, since a thief could then follow the owner unnoticed.
 fn reused(family: &str, operations: &[&Operation<'_>], wrong: &mut Vec<Example>) {
     let mut first: BTreeMap<String, &Operation<'_>> = BTreeMap::new();
     for one in operations.iter().filter(|one| one.f() == "refresh" && one.is_ok()) {
@@ -112,15 +113,40 @@ fn reused(family: &str, operations: &[&Operation<'_>], wrong: &mut Vec<Example>)
         };
         let (Some(answered), asked) = (before.heard, one.asked) else { continue };
         let lines = || before.lines().chain(one.lines());
-        if asked.t > answered.t + GRACE_NS {
+        let pair = |one: &Operation<'_>| one.answer().map_or(Value::Null, |v| v["token"].clone());
+        let is_same = pair(before) == pair(one);
+        if is_same && asked.t > answered.t + GRACE_NS {
             let ms = (asked.t - answered.t) / 1_000_000;
             let what = format!("{family}: the refresh token {shown} was good again after {ms} ms");
             wrong.push(Example::at(what, lines()));
         }
-        let pair = |one: &Operation<'_>| one.answer().map_or(Value::Null, |v| v["token"].clone());
-        if pair(before) != pair(one) && one.call > before.done && newer(operations, before, one) {
+        // An attempt without an answer may have begun the grace period.
+        let attempts = operations.iter().filter(|it| it.f() == "refresh");
+        let began = attempts.filter(|it| it.asked.value == asked.value).map(|it| it.asked.t).min();
+        let is_soon = one.heard.zip(began).is_some_and(|(heard, t)| heard.t < t + GRACE_NS);
+        if !is_same && is_soon && one.call > before.done && newer(operations, before, one) {
             let what = format!("{family}: the refresh token {shown} gave two pairs");
             wrong.push(Example::at(what, lines()));
+        }
+    }
+}
+
+/// Checks that a refresh token and its other successors are refused once one successor was used.
+fn outdated(family: &str, operations: &[&Operation<'_>], wrong: &mut Vec<Example>) {
+    let done = Vec::from_iter(operations.iter().filter(|it| it.f() == "refresh" && it.is_ok()));
+    let shown = |one: &Operation<'_>| one.asked.value["token"].clone();
+    let source = |token: &Value| {
+        done.iter().find(|it| it.answer().is_some_and(|v| v["token"] == *token)).map(|it| shown(it))
+    };
+    for used in &done {
+        let Some(parent) = source(&shown(used)) else { continue };
+        for one in done.iter().filter(|it| it.call > used.done && shown(it) != shown(used)) {
+            if shown(one) == parent || source(&shown(one)).as_ref() == Some(&parent) {
+                let (old, new) = (shown(one), shown(used));
+                let what =
+                    format!("{family}: the refresh token {old} was good after {new} was used");
+                wrong.push(Example::at(what, used.lines().chain(one.lines())));
+            }
         }
     }
 }

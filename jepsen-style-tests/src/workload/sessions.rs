@@ -21,8 +21,8 @@ const PACE: Duration = Duration::from_millis(120);
 const STEPS: usize = 40;
 /// Password of all test accounts.
 const PASSWORD: &str = "a town of paper people";
-/// Time after which reusing a replaced refresh token revokes all tokens of its login: the cluster's
-/// grace period plus a small margin.
+/// Time after which a replaced refresh token gets another successor: the cluster's grace period
+/// plus a small margin.
 const GRACE: Duration = Duration::from_millis(domain::limits::REFRESH_GRACE_MS as u64 + 1_000);
 /// Time after which no node accepts reads of a revoked session.
 const READS_END: Duration = Duration::from_millis(1_200);
@@ -131,9 +131,12 @@ impl SessionClient {
         while self.worker.goes_on().await {
             let replaced = family.newest() > 1;
             if self.patient && replaced && family.since.elapsed() > GRACE {
-                // Reuse a refresh token that was replaced long ago.
-                let old = family.newest() - 1;
-                self.refresh(&mut family, old).await;
+                // Repeat a refresh of long ago, use its answer, and then the earlier answer.
+                let earlier = family.newest();
+                self.refresh(&mut family, earlier - 1).await;
+                for pair in [family.newest(), earlier] {
+                    self.refresh(&mut family, pair).await;
+                }
                 break;
             }
             let fresh = self.patient && replaced;

@@ -41,6 +41,9 @@ pub struct Attempts {
     /// limit.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub asked_for: Vec<(CodePurpose, Timestamp)>,
+    /// Requests for codes that a repeat must not carry out again. See [`SendCode::request`].
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub requests: Vec<(Digest, Timestamp)>,
     /// The one-time code that was requested last. `None` if it is no longer valid.
     pub code: Option<OneTimeCode>,
     /// Valid one-time codes for purposes other than that of `code`, one for each purpose.
@@ -230,6 +233,7 @@ pub(crate) fn load_attempts(
         wrong: Vec::new(),
         asked: Vec::new(),
         asked_for: Vec::new(),
+        requests: Vec::new(),
         code: None,
         others: Vec::new(),
         look_at: stamp.at.plus_ms(ATTEMPTS_KEPT_MS),

@@ -71,11 +71,19 @@ pub struct SendCode {
     /// Limit for codes to unverified contacts. `None` if there is no limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub to_strangers: Option<UnverifiedLimit>,
+    /// Keyed hash of the client's idempotency key and the purpose. A repeat changes nothing for
+    /// five minutes, or until a code is used.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub request: Option<Digest>,
 }
 
 impl SendCode {
     pub(crate) fn since(&self) -> Level {
-        if self.to_strangers.is_some() { Level::TWO } else { since_from(self.from) }
+        match (self.request, self.to_strangers.is_some()) {
+            (Some(_), _) => Level::FIVE,
+            (None, true) => Level::TWO,
+            (None, false) => since_from(self.from),
+        }
     }
 }
 
@@ -155,7 +163,13 @@ pub(crate) fn send_code(
 /// Stores a one-time code by the rules of feature level 2: each purpose and each IP network has its
 /// own limit.
 fn send_code_to(city: &impl View, stamp: &Stamp, command: SendCode) -> Result<Outcome, Stop> {
-    let SendCode { login, purpose, code, from, to_strangers } = command;
+    let SendCode { login, purpose, code, from, to_strangers, request } = command;
+    let is_recent = |at: Timestamp| stamp.at.ms_since(at) < CODE_MS;
+    if let Some(known) = city.attempts(login)?
+        && known.requests.iter().any(|(it, at)| Some(*it) == request && is_recent(*at))
+    {
+        return Ok(Outcome::unchanged(known.revision));
+    }
     let of_all = if from.is_some() { CODES_AN_HOUR_OF_ALL } else { CODES_AN_HOUR };
     let expires_at = stamp.at.plus_ms(CODE_MS);
     let code = OneTimeCode { purpose, digest: code, expires_at, tries: 0, from };
@@ -176,6 +190,8 @@ fn send_code_to(city: &impl View, stamp: &Stamp, command: SendCode) -> Result<Ou
             return Err(Rejection::TooOften { until }.into());
         }
         attempts.asked_for.push((purpose, stamp.at));
+        attempts.requests.retain(|(_, at)| is_recent(*at));
+        attempts.requests.extend(request.filter(|_| asked == login).map(|it| (it, stamp.at)));
         // A rejection would reveal that the account exists. So the answer is the same as if the
         // code was sent.
         if too_many_until.is_none() {
@@ -244,6 +260,7 @@ impl CodesOfLogin {
             all.into_iter().flatten().for_each(|known| known.forget_code(purpose));
             let tried = [&mut self.here, &mut self.anywhere];
             tried.into_iter().flatten().for_each(|known| known.wrong.clear());
+            self.anywhere.iter_mut().for_each(|known| known.requests.clear());
             return CodeCheck::Right;
         }
         let is_own = here.is_some();

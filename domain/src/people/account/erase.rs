@@ -318,6 +318,7 @@ fn without_personal_data(stamp: &Stamp, account: Account) -> Account {
         contact: Sealed::default(),
         name: Sealed::default(),
         phone: None,
+        food_filter: None,
         second_factor: None,
         second_contact: None,
         password: String::new(),

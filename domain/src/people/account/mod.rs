@@ -37,7 +37,9 @@ pub use find::FindPeople;
 pub use own_account::OwnCommand;
 pub use password::SetPassword;
 pub use profile::ChangeProfile;
-pub use session::{CloseAllSessions, CloseSession, OpenSession, RotateSession, is_fresh};
+pub use session::{
+    CloseAllSessions, CloseSession, LATE_SUCCESSORS, OpenSession, RotateSession, is_fresh,
+};
 pub use show_contact::ShowContact;
 pub use sign_up::SignUp;
 pub use staff::GrantStaff;
@@ -103,6 +105,9 @@ pub struct Account {
     /// Phone number for calls, encrypted. `None` if the person has given none besides `contact`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub phone: Option<Sealed>,
+    /// Allergens and diets by which the person filters menus, encrypted. `None` if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub food_filter: Option<Sealed>,
     /// `None` if this city is the person's home.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub home: Option<Home>,
@@ -193,8 +198,8 @@ pub struct Session {
     pub account_id: AccountId,
     /// SHA-256 of the valid refresh token.
     pub refresh: Digest,
-    /// The previous refresh token. It is accepted for 30 seconds, in case the answer with the new
-    /// one was lost.
+    /// The previous refresh token. It is still accepted, in case the answer with the new one was
+    /// lost. See [`RotateSession`].
     pub previous: Option<PreviousRefresh>,
     pub opened_at: Timestamp,
     pub ends_at: Timestamp,
@@ -228,6 +233,11 @@ pub struct Session {
 }
 
 impl Session {
+    /// Returns whether this refresh token was given out and has not been replaced.
+    pub fn has_unused(&self, token: Digest) -> bool {
+        token == self.refresh || self.previous.iter().any(|it| it.late_successors.contains(&token))
+    }
+
     /// Time at which the person gave a password or code. `None` if a token opened the session, and
     /// that time is unknown.
     pub fn logged_in_at(&self) -> Option<Timestamp> {
@@ -241,4 +251,7 @@ pub struct PreviousRefresh {
     /// SHA-256 of the token.
     pub refresh: Digest,
     pub replaced_at: Timestamp,
+    /// SHA-256 of the further successors that late repeats have got, the oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub late_successors: Vec<Digest>,
 }

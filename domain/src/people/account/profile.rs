@@ -1,4 +1,4 @@
-//! Changes the name, the language and the phone number of a person.
+//! Changes the name, the language, the phone number and the food filter of a person.
 
 use crate::Rule;
 use crate::authority::person;
@@ -31,11 +31,30 @@ pub struct ChangeProfile {
     /// New phone number for calls, encrypted. An empty value removes the number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub phone: Option<Sealed>,
+    /// New allergens and diets, encrypted. An empty value removes them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub food_filter: Option<Sealed>,
 }
 
 impl ChangeProfile {
+    /// Returns the command that leaves the whole profile as it is.
+    pub fn none(account_id: AccountId) -> Self {
+        Self {
+            account_id,
+            name: None,
+            locale: None,
+            if_revision: None,
+            phone: None,
+            food_filter: None,
+        }
+    }
+
     pub(crate) fn since(&self) -> Level {
-        if self.phone.is_some() { Level::THREE } else { Level::ONE }
+        match (&self.food_filter, &self.phone) {
+            (Some(_), _) => Level::FIVE,
+            (None, Some(_)) => Level::THREE,
+            (None, None) => Level::ONE,
+        }
     }
 }
 
@@ -45,7 +64,7 @@ pub(crate) fn change_profile(
     actor: &Actor,
     command: ChangeProfile,
 ) -> Result<Outcome, Stop> {
-    let ChangeProfile { account_id, name, locale, if_revision, phone } = command;
+    let ChangeProfile { account_id, name, locale, if_revision, phone, food_filter } = command;
     let own = person(actor) == Some(account_id);
     let before = city
         .account(account_id)?
@@ -63,6 +82,10 @@ pub(crate) fn change_profile(
     if let Some(phone) = phone {
         field::sealed("/phone", &phone)?;
         account.phone = Some(phone).filter(|phone| !phone.0.is_empty());
+    }
+    if let Some(filter) = food_filter {
+        field::sealed("/food_filter", &filter)?;
+        account.food_filter = Some(filter).filter(|filter| !filter.0.is_empty());
     }
     // Checked before the revision: a repeat must succeed even though its first run raised it.
     if account == *before {

@@ -23,6 +23,9 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use std::sync::Arc;
 
+/// Most successors of one refresh token that stay valid besides the first.
+pub const LATE_SUCCESSORS: usize = 16;
+
 /// Opens a session. Needs no login, because the proposing node has checked the password against the
 /// hash that the field `password` identifies. Rejected if the account has another hash by now, or
 /// if too many wrong passwords were counted.
@@ -48,18 +51,27 @@ impl OpenSession {
     }
 }
 
-/// Replaces the refresh token. The old one is accepted for another 30 seconds. If it is used later,
-/// somebody may have stolen it, and the session ends. Even older tokens end the session at once.
+/// Replaces the refresh token. For 30 seconds the old one gets the same successor again. After that
+/// it gets a further one, until any successor is used. Then all other tokens end the session, so
+/// a thief and the owner cannot both go on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RotateSession {
     pub session_id: SessionId,
     pub presented: Digest,
     pub next: Digest,
-    /// Set if `presented` was replaced two or more times ago. Holds the refresh token that was
-    /// valid when the node detected this reuse. Each token is derived from the one before with the
-    /// city's key, so nobody can forge an old one.
+    /// Set if `presented` is an outdated token of this session. Holds the refresh token that was
+    /// valid when the node detected this reuse. Nobody can forge an old one without the city's key.
     #[serde(default)]
     pub ancestor_of: Option<Digest>,
+    /// Successor for a repeat after more than 30 seconds. With `None`, that ends the session.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub late_next: Option<Digest>,
+}
+
+impl RotateSession {
+    pub(crate) fn since(&self) -> Level {
+        if self.late_next.is_some() { Level::FIVE } else { Level::ONE }
+    }
 }
 
 /// Logs out one session.
@@ -210,7 +222,7 @@ pub(crate) fn rotate_session(
     stamp: &Stamp,
     command: RotateSession,
 ) -> Result<Outcome, Stop> {
-    let RotateSession { session_id, presented, next, ancestor_of } = command;
+    let RotateSession { session_id, presented, next, ancestor_of, late_next } = command;
     let session = city.session(session_id)?.ok_or(Rejection::SessionUnknown)?;
     let account = city.account(session.account_id)?.ok_or(Rejection::SessionUnknown)?;
     if account.is_banned_at(stamp.at) {
@@ -220,8 +232,11 @@ pub(crate) fn rotate_session(
         return Err(Rejection::SessionEnded.into());
     }
     let mut session = Arc::unwrap_or_clone(session);
-    if presented == session.refresh {
-        session.previous = Some(PreviousRefresh { refresh: presented, replaced_at: stamp.at });
+    if session.has_unused(presented) {
+        let (replaced_at, late_successors) = (stamp.at, Vec::new());
+        session.previous =
+            Some(PreviousRefresh { refresh: presented, replaced_at, late_successors });
+        session.refresh = next;
     } else {
         let before = session.previous.as_ref();
         // The session may have been refreshed once more since the node read it.
@@ -229,17 +244,23 @@ pub(crate) fn rotate_session(
         if ancestor_of.is_some_and(now) {
             return Ok(logged_out(city, stamp, &session)?);
         }
-        let previous =
-            before.filter(|p| p.refresh == presented).ok_or(Rejection::CredentialsWrong)?;
+        let previous = session.previous.as_mut().filter(|p| p.refresh == presented);
+        let previous = previous.ok_or(Rejection::CredentialsWrong)?;
         if stamp.at.ms_since(previous.replaced_at) > REFRESH_GRACE_MS {
-            return Ok(logged_out(city, stamp, &session)?);
-        }
-        // The first answer was lost. The same `next` gives the same answer.
-        if session.refresh == next {
+            let Some(late) = late_next else { return Ok(logged_out(city, stamp, &session)?) };
+            let all = &mut previous.late_successors;
+            if all.contains(&late) {
+                return Ok(Outcome::unchanged(session.revision));
+            }
+            all.push(late);
+            all.drain(..all.len().saturating_sub(LATE_SUCCESSORS));
+        } else if session.refresh == next {
+            // The first answer was lost. The same `next` gives the same answer.
             return Ok(Outcome::unchanged(session.revision));
+        } else {
+            session.refresh = next;
         }
     }
-    session.refresh = next;
     // The role or the factor may be newer than the session.
     session.short |= has_short_sessions(&account);
     session.seen_at = Some(stamp.at);

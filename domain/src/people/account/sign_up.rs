@@ -111,6 +111,7 @@ pub(crate) fn new_account(stamp: &Stamp, wish: SignUp) -> Account {
         visited: Default::default(),
         admitted: Vec::new(),
         phone: None,
+        food_filter: None,
         revision: stamp.index,
         unasked: Default::default(),
         taken_over: false,

@@ -73,7 +73,7 @@ pub(super) fn replace_lost_key(
     account.key = Some(command.key);
     account.name = Sealed::default();
     account.contact = Sealed::default();
-    account.phone = None;
+    (account.phone, account.food_filter) = (None, None);
     account.second_contact = None;
     account.revision = stamp.index;
     changes.write(Write::Account(Arc::new(account)));

@@ -44,6 +44,22 @@ fn replaced_refresh_token_works_for_another_30_seconds() {
 }
 
 #[test]
+fn replaced_refresh_token_works_until_one_of_its_successors_is_used() {
+    check(expect![[r#"
+        11:00:00  login   alice session s1 token t1        => yes SessionOpened alice s1
+        11:10:00  rotate  s1 from t1 to t2 late a2         => yes
+        11:10:30  rotate  s1 from t1 to t2 late b2         => yes (unchanged)
+        11:10:31  rotate  s1 from t1 to t2 late c2         => yes
+        11:10:31  rotate  s1 from t1 to t2 late c2         => yes (unchanged)
+        15:00:00  rotate  s1 from t1 to t2 late d2         => yes
+        15:10:00  rotate  s1 from b2 to b3 late e3         => no  CredentialsWrong
+        15:10:00  rotate  s1 from c2 to c3 late f3         => yes
+        15:10:01  rotate  s1 from c2 to c3 late g3         => yes (unchanged)
+        15:10:02  rotate  s1 from t2 to t3 late h3 over c3 => yes SessionClosed alice s1
+    "#]]);
+}
+
+#[test]
 fn reusing_an_old_refresh_token_ends_the_session() {
     check(expect![[r#"
         11:00:00  login   alice session s1 token t1 => yes SessionOpened alice s1

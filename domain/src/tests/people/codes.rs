@@ -44,7 +44,8 @@ impl CodeLogin {
 
     fn send(&mut self, after_ms: i64, purpose: CodePurpose, code: &str) -> Verdict {
         let Self { login, from, to_strangers, .. } = *self;
-        let wish = SendCode { login, purpose, code: digest(code), from, to_strangers };
+        let wish =
+            SendCode { login, purpose, code: digest(code), from, to_strangers, request: None };
         self.tries(after_ms, AttemptCommand::SendCode(wish))
     }
 

@@ -20,7 +20,7 @@ fn log_in(script: &mut Script, name: &str) -> Actor {
     let (login, code) = (script.sign_up_of(name).login, digest(name));
     let session_id = SessionId::derive(NUMBER, &[name.as_bytes()]);
     let (purpose, wish, device) = (CodePurpose::LogIn, CodeAction::LogIn, Sealed::default());
-    let send = SendCode { login, purpose, code, from: None, to_strangers: None };
+    let send = SendCode { login, purpose, code, from: None, to_strangers: None, request: None };
     let enter = UseCode { login, code, wish, session_id, refresh: code, device, from: None };
     for step in [AttemptCommand::SendCode(send), AttemptCommand::UseCode(enter)] {
         accept(script, Actor::Anyone, Command::Attempt(Box::new(step)));

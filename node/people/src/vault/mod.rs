@@ -189,6 +189,7 @@ pub fn signed_up(writer: &storage::Writer, number: u64, id: AccountId, name: Sea
         visited: Default::default(),
         admitted: Vec::new(),
         phone: None,
+        food_filter: None,
         revision: number,
         unasked: Default::default(),
         taken_over: false,

@@ -2,7 +2,8 @@
 
 use super::anywhere::{self, LoginAttempt, LoginOutcome, LoginReply};
 use super::codes::{self, Newcomer};
-use super::login::{LoginContext, hashed, split_refresh};
+use super::login::{LoginContext, hashed};
+use super::refresh_tokens::RefreshToken;
 use crate::http::cities::visits::release_contact;
 use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
@@ -79,6 +80,7 @@ pub(super) async fn send_here(
 ///
 /// If the answer has `needs_name` or `needs_password`, nothing has changed and the code stays
 /// valid: repeat the request with that field. A wrong code gets `code_wrong` for every contact.
+/// Send a random `Idempotency-Key`: a repeat with it gets the same login for ten minutes.
 #[utoipa::path(post, path = "/login/otp/verify", tag = "accounts", security(()),
     request_body = shape::CodeLoginRequest,
     responses((status = 200, body = shape::CodeLoginAnswer, description = "The code is correct")))]
@@ -101,9 +103,15 @@ pub(super) async fn verify_here(
         super::password("/password", password)?;
     }
     let digits: String = body.code.chars().filter(|c| !c.is_whitespace() && *c != '-').collect();
+    let mut answer = shape::CodeLoginAnswer::default();
+    if let Some((id, tokens, done)) =
+        desk.repeated_code(login, &digits, body.password.as_deref())?
+    {
+        answer.session = Some(desk.login_answer(id, tokens)?);
+        return Ok(LoginReply::ByLoginCode(answer).after(done));
+    }
     let account = desk.reads.here().account_by_login(login)?;
     check_code(desk, login, account.is_none(), &digits).await?;
-    let mut answer = shape::CodeLoginAnswer::default();
     let (account_id, tokens, done) = match account {
         None => {
             let Some(called) = body.name else {
@@ -182,12 +190,11 @@ async fn confirm_with_password(
         let (_, tokens, done) = desk.use_code(account.login, digits, wish, device).await?;
         return Ok((tokens, done));
     }
-    let hash = passwords.hash(password).await?;
     let (account_id, tokens, _) =
         desk.use_code(account.login, digits, CodeAction::LogIn, device).await?;
     let ended = || ApiError::new(Code::SessionUnknown);
-    let (session_id, _) = split_refresh(&tokens.refresh_token).ok_or_else(ended)?;
+    let session_id = RefreshToken::parse(&tokens.refresh_token).ok_or_else(ended)?.session_id;
     let epoch = desk.reads.here().session(session_id)?.ok_or_else(ended)?.epoch;
     let actor = Actor::Account { account_id, session_id: Some(session_id), epoch };
-    desk.change_password(account, (actor, session_id), hashed(b""), hash).await
+    desk.change_password(account, (actor, session_id), hashed(b""), password).await
 }

@@ -21,7 +21,7 @@ use domain::ids::NoticeId;
 use domain::limits::CODE_MS;
 use domain::notice::Channel;
 use domain::sealed::{Digest, Sealed};
-use domain::{Actor, Command};
+use domain::{Actor, Command, Level};
 use node_outbound::notices::{Language, OutgoingMessage, code_text};
 use node_people::contacts::NoContact;
 use node_process::clock;
@@ -80,12 +80,15 @@ pub(super) async fn store(
     // Cities below level 2 do not tell networks apart, and have no limit for unverified contacts.
     let most = from.and(desk.limits.codes_to_strangers(desk.origin)).filter(|_| is_counted);
     let to_strangers = most.map(|most| UnverifiedLimit { most, network: desk.network() });
-    let wish = SendCode { login, purpose, code, from, to_strangers };
+    let level = Level::of(&desk.reads.here()).unwrap_or(Level::ONE);
+    let request = desk.keyed("code request", &[&[purpose as u8]]).filter(|_| level >= Level::FIVE);
+    let wish = SendCode { login, purpose, code, from, to_strangers, request };
     let command = Command::Attempt(Box::new(AttemptCommand::SendCode(wish)));
     desk.log.propose(Actor::Anyone, command).await
 }
 
-/// Returns whether the write has kept the code. Above the limit for unverified contacts it has not.
+/// Returns whether the write has kept the code. A repeat has not, nor one above the limit for
+/// unverified contacts.
 pub(super) async fn is_stored(
     desk: &LoginContext,
     done: WriteResult,
@@ -95,7 +98,7 @@ pub(super) async fn is_stored(
     let view = desk.reads.after_write(done.index).await?.view;
     let is_stored = account::is_to_be_sent(&view, (login, desk.network_at(login)?), code)
         .map_err(|error| ApiError::internal("reading a code", &error))?;
-    if !is_stored {
+    if !is_stored && done.changed {
         tracing::warn!(
             "a one-time code was not sent: the limit in limits.codes_to_strangers is reached"
         );
@@ -187,6 +190,9 @@ pub(super) async fn verify_here(
     body: shape::VerifyRequest,
 ) -> ApiResult<LoginOutcome> {
     let (to, login) = contact(desk, &body.login).await?;
+    if let Some((account_id, tokens, done)) = desk.repeated_code(login, &body.code, None)? {
+        return Ok(LoginReply::Customer(desk.login_answer(account_id, tokens)?).after(done));
+    }
     let (wish, device) = match body.purpose {
         CodePurpose::LogIn => {
             release_contact(desk, login, CodePurpose::LogIn, &body.code, "").await?;
@@ -225,8 +231,13 @@ pub(super) async fn guest(
         phone.map_err(|why| ApiError::field(Code::FieldInvalid, "/phone", why.to_string()))?;
     let login = desk.login_of(&phone).await?;
     let wanted = Newcomer { to: phone.text, login, called: body.name, locale: body.locale };
-    let (wish, device) = newcomer(&desk, wanted, &body.code).await?;
-    let (account_id, tokens, done) = desk.use_code(login, &body.code, wish, device).await?;
+    let (account_id, tokens, done) =
+        if let Some(found) = desk.repeated_code(login, &body.code, None)? {
+            found
+        } else {
+            let (wish, device) = newcomer(&desk, wanted, &body.code).await?;
+            desk.use_code(login, &body.code, wish, device).await?
+        };
     Ok((StatusCode::CREATED, done, axum::Json(shape::SignupAnswer { account_id, tokens })))
 }
 

@@ -1,10 +1,12 @@
 //! Logs people in with a password or a one-time code, and creates their session and tokens.
 
 use super::NewAccount;
+use super::refresh_tokens::RefreshToken;
 use super::security::recover;
 use crate::http::decisions::of_ban;
 use crate::http::middleware::limits::{Limits, Origin};
 use crate::http::request::auth::second_factor::FactorAnswer;
+use crate::http::request::body::idempotency_key;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::headers::device_name;
 use crate::http::request::reading::Reads;
@@ -15,8 +17,6 @@ use api::codes::Code;
 use axum::extract::FromRequestParts;
 use axum::http::header;
 use axum::http::request::Parts;
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use cluster_config::Secrets;
 use domain::account::{
     Account, AttemptCommand, CodeAction, CountWrongPassword, OpenSession, OwnCommand, SetPassword,
@@ -62,6 +62,8 @@ pub(crate) struct LoginContext {
     /// Whether requests for codes are only counted, because another city sends the code.
     pub(super) is_muted: bool,
     pub(crate) factor: FactorAnswer,
+    /// Value of `Idempotency-Key`. `None` if it is missing or not valid.
+    pub(super) key: Option<String>,
 }
 
 /// The sender of a request, as one city describes them to another.
@@ -72,6 +74,8 @@ pub(crate) struct LoginClient {
     languages: String,
     #[serde(default)]
     factor: FactorAnswer,
+    #[serde(default)]
+    key: Option<String>,
 }
 
 impl FromRequestParts<AppState> for LoginContext {
@@ -97,6 +101,7 @@ impl FromRequestParts<AppState> for LoginContext {
             is_forwarded: headers.contains_key(api::caller::FORWARDED_FOR),
             is_muted: false,
             factor: FactorAnswer::of(headers),
+            key: idempotency_key(headers).ok().flatten(),
         })
     }
 }
@@ -105,13 +110,14 @@ impl LoginContext {
     /// Describes the sender of the request for another city.
     pub(crate) fn client(&self) -> LoginClient {
         let (device, languages) = (self.device.clone(), self.languages.clone());
-        LoginClient { origin: self.origin, device, languages, factor: self.factor.clone() }
+        let (factor, key) = (self.factor.clone(), self.key.clone());
+        LoginClient { origin: self.origin, device, languages, factor, key }
     }
 
     /// Acts for the sender whom another city describes, so that attempts count for their network.
     pub(crate) fn for_client(self, client: LoginClient) -> Self {
-        let LoginClient { origin, device, languages, factor } = client;
-        Self { origin, device, languages, factor, ..self }
+        let LoginClient { origin, device, languages, factor, key } = client;
+        Self { origin, device, languages, factor, key, ..self }
     }
 
     /// Finds the account of a typed contact on this replica. `None` also if it is no valid contact.
@@ -334,8 +340,7 @@ impl LoginContext {
         &self,
         account: &Account,
     ) -> Result<(shape::Tokens, WriteResult), ApiError> {
-        let secret: [u8; 32] = self.vault.random()?;
-        let session_id = SessionId::derive(self.parts.number, &[&secret]);
+        let (session_id, secret) = self.secret_for_password(account)?;
         let command = Command::OpenSession(OpenSession {
             session_id,
             account_id: account.id,
@@ -362,9 +367,8 @@ impl LoginContext {
         wish: CodeAction,
         device: Sealed,
     ) -> Result<(AccountId, shape::Tokens, WriteResult), ApiError> {
-        let secret: [u8; 32] = self.vault.random()?;
-        let session_id = SessionId::derive(self.parts.number, &[&secret]);
         let code = self.vault.code_digest(login, digits);
+        let (session_id, secret) = self.secret_for_code(code)?;
         let refresh = hashed(&secret);
         let from = self.network_at(login)?;
         let wish = UseCode { login, code, wish, session_id, refresh, device, from };
@@ -409,7 +413,7 @@ impl LoginContext {
         let level = Level::of(&self.reads.here()).unwrap_or(Level::ONE);
         let access_token =
             self.parts.tokens.sign(clock::now(), level, account_id, session_id, epoch);
-        let refresh_token = join_refresh(session_id, secret);
+        let refresh_token = RefreshToken::text(&self.vault, level, (session_id, epoch), secret);
         shape::Tokens { access_token, refresh_token, expires_in: ACCESS_TOKEN_S }
     }
 
@@ -433,9 +437,10 @@ impl LoginContext {
         account: &Account,
         (actor, session_id): (Actor, SessionId),
         before: Digest,
-        password: String,
+        typed: String,
     ) -> Result<(shape::Tokens, WriteResult), ApiError> {
-        let secret: [u8; 32] = self.vault.random()?;
+        let secret = self.secret_for_new_password(session_id, &typed)?;
+        let password = self.parts.passwords.hash(typed).await?;
         let account_id = account.id;
         let wish = OwnCommand::SetPassword(SetPassword {
             account_id,
@@ -478,31 +483,4 @@ fn named(
         id = AccountId::derive(city, &[&lookup.0, &id.0]);
     }
     Ok((id, None))
-}
-
-/// Builds a refresh token. It contains the session id, so that no second index is needed to find
-/// the session.
-pub(super) fn join_refresh(session: SessionId, secret: &[u8; 32]) -> String {
-    format!("{session}.{}", URL_SAFE_NO_PAD.encode(secret))
-}
-
-pub(super) fn split_refresh(token: &str) -> Option<(SessionId, Vec<u8>)> {
-    let (session, secret) = token.split_once('.')?;
-    let secret = URL_SAFE_NO_PAD.decode(secret).ok().filter(|secret| secret.len() == 32)?;
-    Some((session.parse().ok()?, secret))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn refresh_token_contains_its_session_id() {
-        let session = SessionId([5; 16]);
-        let token = join_refresh(session, &[9; 32]);
-        assert_eq!(split_refresh(&token), Some((session, vec![9; 32])));
-        for wrong in ["", ".", "ses_x.y", &token[..token.len() - 3]] {
-            assert_eq!(split_refresh(wrong), None);
-        }
-    }
 }

@@ -14,6 +14,7 @@ mod notices;
 pub(super) mod people;
 mod profile;
 mod refresh_tokens;
+mod repeated_logins;
 pub(super) mod routes;
 pub(crate) mod security;
 pub(crate) mod sessions;
@@ -34,13 +35,13 @@ use axum::response::IntoResponse;
 use domain::account::{CloseSession, RotateSession};
 use domain::sealed::Digest;
 use domain::{Actor, Command, Level};
-use login::{LoginContext, hashed, join_refresh, split_refresh};
+use login::{LoginContext, hashed};
 use node_people::contacts::{Contact, Contacts};
 use node_people::passwords::{Passwords, weakness};
 use node_people::tokens::{ACCESS_TOKEN_S, Tokens};
 use node_people::vault::Vault;
 use node_process::clock;
-use refresh_tokens::{Descent, descent};
+use refresh_tokens::{Descent, RefreshToken, descent};
 
 /// Sign up as a customer
 ///
@@ -142,8 +143,9 @@ async fn log_in_here(
 
 /// Renew the tokens of a login with its refresh token
 ///
-/// A refresh token works once. If the answer was lost, the same request gets it again for 30
-/// seconds.
+/// If the answer was lost, repeat the request: a refresh token is valid until one that it gave is
+/// used. After that, all others end the login with `refresh_reused`, since one may be stolen. Below
+/// level 5, a repeat must come within 30 seconds.
 #[utoipa::path(post, path = "/token/refresh", tag = "accounts", security(()),
     request_body = shape::RefreshRequest,
     responses((status = 200, body = shape::Tokens, description = "New access and refresh tokens")))]
@@ -156,20 +158,24 @@ pub(super) async fn refresh(
     Json(body): Json<shape::RefreshRequest>,
 ) -> ApiResult<impl IntoResponse> {
     let wrong = || ApiError::new(Code::CredentialsWrong);
-    let (session_id, secret) = split_refresh(&body.refresh_token).ok_or_else(wrong)?;
+    let token = RefreshToken::parse(&body.refresh_token).ok_or_else(wrong)?;
+    let (session_id, secret) = (token.session_id, token.secret);
     // Checks the token on this replica first, so that invented tokens cost no log entry.
     let look = async || {
-        let found = descent(&vault, &passwords, &reads, session_id, &secret).await?;
+        let found = descent(&vault, &passwords, &reads, &token).await?;
         found.ok_or_else(wrong)
     };
     // The next secret is derived from this one, so a repeated request gets the same answer.
     let next_secret = vault.digest(&secret).0;
+    let late_secret: [u8; 32] = vault.random()?;
+    let level = Level::of(&reads.here()).unwrap_or(Level::ONE);
     let rotate = async |found: Descent| {
         let command = Command::RotateSession(RotateSession {
             session_id,
             presented: hashed(&secret),
             next: hashed(&next_secret),
             ancestor_of: found.ancestor_of,
+            late_next: (level >= Level::FIVE).then(|| hashed(&late_secret)),
         });
         let done = log.propose(Actor::Anyone, command).await;
         done.map_err(|fail| if fail.is(Code::SessionUnknown) { wrong() } else { fail })
@@ -191,7 +197,8 @@ pub(super) async fn refresh(
     let account_id = session.account_id;
     let level = Level::of(&view).unwrap_or(Level::ONE);
     let access_token = tokens.sign(clock::now(), level, account_id, session_id, session.epoch);
-    let refresh_token = join_refresh(session_id, &next_secret);
+    let given = if session.has_unused(hashed(&late_secret)) { late_secret } else { next_secret };
+    let refresh_token = RefreshToken::text(&vault, level, (session_id, session.epoch), &given);
     let answer = shape::Tokens { access_token, refresh_token, expires_in: ACCESS_TOKEN_S };
     Ok((done, axum::Json(answer)))
 }

@@ -86,7 +86,18 @@ pub(super) async fn change(
             });
         }
     }
-    let wish = ChangeProfile { account_id, name: closed, locale: body.locale, if_revision, phone };
+    let mut food_filter = None;
+    if let Some(wanted) = body.food_filter {
+        let present = account_of(&reads.newest().await?.view, account_id)?;
+        if wanted == shape::FoodFilter::default() {
+            food_filter = Some(Sealed::default());
+        } else if Some(&wanted) != food_filter_of(&vault, &present).as_ref() {
+            let text = serde_json::to_string(&wanted).expect("a filter is plain data");
+            food_filter = Some(vault.seal(account_id, &text)?);
+        }
+    }
+    let (name, locale) = (closed, body.locale);
+    let wish = ChangeProfile { account_id, name, locale, if_revision, phone, food_filter };
     let wish = Box::pin(pass_on(&links, &person.account, wish)).await?;
     let command = Command::Own(Box::new(OwnCommand::Profile(wish)));
     let done = log.propose(person.caller.actor(), command).await?;
@@ -98,6 +109,10 @@ pub(super) async fn change(
 
 fn account_of(view: &CityView, id: AccountId) -> ApiResult<Arc<Account>> {
     view.account(id)?.ok_or_else(|| ApiError::new(Code::AccountUnknown))
+}
+
+fn food_filter_of(vault: &Vault, account: &Account) -> Option<shape::FoodFilter> {
+    serde_json::from_str(&vault.open(account.id, account.food_filter.as_ref()?)?).ok()
 }
 
 /// Converts a person's profile to its form in the API, for showing it to that person.
@@ -124,6 +139,7 @@ pub(super) fn render_profile(
         needs_second_factor: needs_second_factor(view, account)?,
         has_password: !account.password.is_empty(),
         home_city: account.home_city(),
+        food_filter: food_filter_of(vault, account),
         visited_cities: account.visited.iter().copied().collect(),
     })
 }

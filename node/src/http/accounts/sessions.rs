@@ -3,7 +3,7 @@
 use super::anywhere;
 use super::login::{LoginContext, hashed};
 use crate::http::cities::revocations::CityLinks;
-use crate::http::request::auth::Person;
+use crate::http::request::auth::{Person, bearer};
 use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params;
@@ -13,15 +13,16 @@ use api::accounts as shape;
 use api::codes::Code;
 use api::wire::Time;
 use axum::extract::{Path, State};
-use axum::http::{StatusCode, header};
+use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::IntoResponse;
 use domain::Command;
 use domain::account::security::SecurityCommand;
 use domain::account::{Account, CloseAllSessions, CloseSession, OwnCommand};
 use domain::ids::SessionId;
-use node_people::passwords::{Passwords, weakness};
+use node_people::passwords::weakness;
 use node_people::tokens::Tokens;
 use node_people::vault::Vault;
+use node_process::clock;
 use storage::CityView;
 
 /// List my active logins on all devices
@@ -110,16 +111,27 @@ pub(super) async fn end_all(
 
 /// Change my password
 ///
-/// Ends all other logins. This one continues with the tokens in the answer.
+/// Ends all other logins. This one continues with the tokens in the answer. A repeat with the same
+/// `Idempotency-Key` gets them again.
 #[utoipa::path(put, path = "/me/password", tag = "accounts", request_body = shape::PasswordRequest,
     responses((status = 200, body = shape::Tokens,
         description = "Changed; new access and refresh tokens")))]
 pub(super) async fn put_password(
-    State(passwords): State<Passwords>,
-    person: Person,
+    person: ApiResult<Person>,
     desk: LoginContext,
-    Json(body): Json<shape::PasswordRequest>,
+    headers: HeaderMap,
+    body: ApiResult<Json<shape::PasswordRequest>>,
 ) -> ApiResult<impl IntoResponse> {
+    // The first request has ended the access token that its repeat carries.
+    if let (Ok(token), Ok(Json(body)), Some(_)) = (bearer(&headers), &body, &desk.key)
+        && let Ok(claims) = desk.parts.tokens.check(clock::now(), token)
+    {
+        desk.reads.newest().await?;
+        if let Some((_, tokens, done)) = desk.repeated_password(claims.session_id, &body.new)? {
+            return Ok((done, axum::Json(tokens)));
+        }
+    }
+    let (person, Json(body)) = (person?, body?);
     if let Some(rule) = weakness(&body.new) {
         return Err(ApiError::field(Code::FieldInvalid, "/new", rule));
     }
@@ -130,9 +142,8 @@ pub(super) async fn put_password(
     let shape::PasswordRequest { old, new } = body;
     let before = hashed(person.account.password.as_bytes());
     desk.confirm(&person.account, old).await?;
-    let password = passwords.hash(new).await?;
     let caller = (person.caller.actor(), person.caller.session_id());
-    let (tokens, done) = desk.change_password(&person.account, caller, before, password).await?;
+    let (tokens, done) = desk.change_password(&person.account, caller, before, new).await?;
     Ok((done, axum::Json(tokens)))
 }
 

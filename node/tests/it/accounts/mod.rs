@@ -3,6 +3,7 @@
 pub(crate) mod code_login;
 pub(crate) mod codes;
 mod contacts;
+mod lost_answers;
 pub(crate) mod notices;
 mod own_data;
 pub(crate) mod second_factor;

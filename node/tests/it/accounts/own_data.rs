@@ -327,3 +327,19 @@ async fn archive_contains_all_saved_data_until_the_account_is_deleted() {
     assert_eq!(back.get("/v1/me/payment-methods").await.ok(200)["payment_methods"], json!([]));
     city.end().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn food_filter_stays_with_the_account_until_it_is_emptied() {
+    let city = TestCity::start().await;
+    let ana = city.somebody().await;
+    let (own, filter) = (city.by(1, &ana), json!({"allergens": ["peanuts"], "diets": ["vegan"]}));
+    let set = async |filter| own.patch("/v1/me", json!({"food_filter": filter})).await;
+    assert_eq!(set(filter.clone()).await.index(), set(filter.clone()).await.index());
+    assert_eq!(set(json!({"allergens": ["gravel"], "diets": []})).await.code(), Code::FieldInvalid);
+    own.patch("/v1/me", json!({"name": "Anna"})).await.ok(200);
+    let elsewhere = city.at(2).with(&city.log_in_again(&ana).await);
+    assert_eq!(elsewhere.get("/v1/me").await.ok(200)["food_filter"], filter);
+    assert_eq!(own.get("/v1/me/export").await.ok(200)["account"]["food_filter"], filter);
+    assert_eq!(set(json!({"allergens": [], "diets": []})).await.ok(200).get("food_filter"), None);
+    city.end().await;
+}

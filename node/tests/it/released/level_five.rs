@@ -1,8 +1,13 @@
 //! Commands, fields and rules that began with level 5. Each new one is sent here.
 
 use super::scene::{SAME, Scene, YES};
+use domain::account::{
+    AttemptCommand, ChangeProfile, CodePurpose, LATE_SUCCESSORS, OwnCommand, SendCode,
+};
 use domain::city::Operate;
 use domain::level::RaiseLevel;
+use domain::limits::{CODE_MS, REFRESH_GRACE_MS, SEALED_BYTES};
+use domain::script::digest;
 use domain::sealed::Sealed;
 use domain::setup::{SetSetup, SetupPart};
 use domain::{Actor, Command, Level};
@@ -12,7 +17,48 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     heartbeat(scene);
     scene.send("r1-own", Command::Operate(Operate::KeepHistory), "Forbidden");
     scene.send("op", Command::Operate(Operate::KeepHistory), YES);
+    late_refreshes(scene);
+    repeated_code_requests(scene);
+    food_filter(scene);
     new_keys(scene);
+}
+
+fn late_refreshes(scene: &mut Scene<'_>) {
+    scene.lines(&["signup cellar", "login cellar session cellar token a"]);
+    scene.line("rotate cellar from a to b late never", YES);
+    scene.wait(REFRESH_GRACE_MS);
+    scene.line("rotate cellar from a to b late never", SAME);
+    scene.wait(1);
+    for late in 0..=LATE_SUCCESSORS {
+        for expected in [YES, SAME] {
+            scene.line(&format!("rotate cellar from a to b late b{late}"), expected);
+        }
+    }
+    scene.line("rotate cellar from b0 to c late never", "CredentialsWrong");
+    scene.lines(&["rotate cellar from b1 to c late never", "rotate cellar from b to d over c"]);
+    scene.line("rotate cellar from c to e late never", "SessionUnknown");
+}
+
+fn repeated_code_requests(scene: &mut Scene<'_>) {
+    let (login, code, request) = (digest("cellar@example.org"), digest("1"), Some(digest("key")));
+    let purpose = CodePurpose::LogIn;
+    let send = SendCode { login, purpose, code, from: None, to_strangers: None, request };
+    let send = Command::Attempt(Box::new(AttemptCommand::SendCode(send)));
+    for (wait_ms, expected) in [(0, YES), (CODE_MS - 1, SAME), (1, YES)] {
+        scene.wait(wait_ms);
+        scene.send("anyone", send.clone(), expected);
+    }
+}
+
+fn food_filter(scene: &mut Scene<'_>) {
+    let account_id = scene.script.account_id("cellar");
+    for (bytes, expected) in
+        [(SEALED_BYTES + 1, "FieldInvalid"), (9, YES), (0, YES), (0, SAME), (9, YES)]
+    {
+        let food_filter = Some(Sealed(vec![3; bytes]));
+        let wish = ChangeProfile { food_filter, ..ChangeProfile::none(account_id) };
+        scene.send("cellar", Command::Own(Box::new(OwnCommand::Profile(wish))), expected);
+    }
 }
 
 fn new_keys(scene: &mut Scene<'_>) {

@@ -37,7 +37,7 @@ pub(super) fn send_code(
     to_strangers: Option<UnverifiedLimit>,
 ) -> Command {
     let (login, code, from) = (login(name), digest(from.unwrap_or(name)), from.map(digest));
-    let send = SendCode { login, purpose, code, from, to_strangers };
+    let send = SendCode { login, purpose, code, from, to_strangers, request: None };
     Command::Attempt(Box::new(AttemptCommand::SendCode(send)))
 }
 

@@ -90,6 +90,7 @@ fn codes(teller: &mut CommandWriter<'_>) {
             code,
             from: None,
             to_strangers: None,
+            request: None,
         }));
         let use_code = UseCode {
             login,

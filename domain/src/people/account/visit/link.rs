@@ -146,13 +146,13 @@ pub(crate) fn follow_verification(
     if taken_over { clear_account(city, changes, account) } else { Ok(()) }
 }
 
-/// Removes addresses, cards, favourites, devices and the number for calls.
+/// Removes addresses, cards, favourites, the food filter, devices and the number for calls.
 pub(crate) fn drop_saved(
     city: &impl View,
     changes: &mut Changes,
     account: &mut Account,
 ) -> Result<(), Unreadable> {
-    account.phone = None;
+    (account.phone, account.food_filter) = (None, None);
     if city.belongings(account.id)?.is_some() {
         changes.write(Write::DropBelongings(account.id));
     }

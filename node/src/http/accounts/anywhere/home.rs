@@ -2,8 +2,9 @@
 
 use super::attempt::{LoginAttempt, LoginOutcome};
 use crate::http::AppState;
-use crate::http::accounts::login::{LoginClient, LoginContext, hashed, split_refresh};
+use crate::http::accounts::login::{LoginClient, LoginContext, hashed};
 use crate::http::accounts::password;
+use crate::http::accounts::refresh_tokens::RefreshToken;
 use crate::http::cities::FromCity;
 use crate::http::request::error::{ApiError, ApiResult};
 use api::accounts::{PasswordRequest, Tokens};
@@ -111,11 +112,11 @@ async fn change_password(
     let account = account.filter(|it| it.is_anybody() && it.visited.contains(&city));
     let account = account.ok_or(Rejection::SessionEnded)?;
     desk.confirm(&account, passwords.old).await?;
-    let hash = desk.parts.passwords.hash(passwords.new).await?;
     // The visitor may have no session here, after a login by a code of the visited city.
     let (tokens, _) = desk.open(&account).await?;
-    let (session_id, _) = split_refresh(&tokens.refresh_token).ok_or(Rejection::SessionEnded)?;
+    let token = RefreshToken::parse(&tokens.refresh_token).ok_or(Rejection::SessionEnded)?;
+    let session_id = token.session_id;
     let actor = Actor::Account { account_id, session_id: Some(session_id), epoch: account.epoch };
     let before = hashed(account.password.as_bytes());
-    Ok(Json(desk.change_password(&account, (actor, session_id), before, hash).await?.0))
+    Ok(Json(desk.change_password(&account, (actor, session_id), before, passwords.new).await?.0))
 }

@@ -68,8 +68,11 @@ impl LoginEdit<'_> {
         desk.limits.login(desk.origin, &login)?;
         let digits = codes::draw(desk)?;
         // Counts like a sign-up, so that accounts give nobody more messages to strangers.
-        codes::store(desk, login, CodePurpose::SignUp, self.code(login, &digits), true).await?;
-        codes::send(desk, to.clone(), Some(&self.account), Some(&digits))?;
+        let code = self.code(login, &digits);
+        let done = codes::store(desk, login, CodePurpose::SignUp, code, true).await?;
+        if codes::is_stored(desk, done, login, code).await? {
+            codes::send(desk, to.clone(), Some(&self.account), Some(&digits))?;
+        }
         Ok(LoginCodeAnswer { login: to })
     }
 

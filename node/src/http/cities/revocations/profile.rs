@@ -56,7 +56,7 @@ pub(super) async fn at_home(
 ) -> ApiResult<Json<()>> {
     let (account, actor) = links.received(city, &body).await?;
     let (SharedProfile { name, locale }, account_id) = (body.wish, account.id);
-    let mut wish = ChangeProfile { account_id, name: None, locale, if_revision: None, phone: None };
+    let mut wish = ChangeProfile { locale, ..ChangeProfile::none(account_id) };
     if let Some(name) = name {
         titles::name("/name", &name)?;
         wish.name = Some(links.parts.vault.seal(account_id, &name)?);

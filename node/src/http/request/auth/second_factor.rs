@@ -56,6 +56,11 @@ impl FactorAnswer {
         Self { answer: text(SECOND_FACTOR), origin: text("origin") }
     }
 
+    /// The code or the passkey's answer. `None` if the request has none.
+    pub(crate) fn answer(&self) -> Option<&[u8]> {
+        self.answer.as_deref().map(str::as_bytes)
+    }
+
     /// The page that has sent the request. `None` if it cannot use passkeys.
     pub(crate) fn site(&self) -> Option<PasskeySite> {
         PasskeySite::of(self.origin.as_deref()?)

@@ -25,7 +25,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     let account_id = scene.script.account_id("bell");
     let set_phone = |bytes: usize| {
         let phone = Some(Sealed(vec![2; bytes]));
-        let wish = ChangeProfile { account_id, name: None, locale: None, if_revision: None, phone };
+        let wish = ChangeProfile { phone, ..ChangeProfile::none(account_id) };
         Command::Own(Box::new(OwnCommand::Profile(wish)))
     };
     let show = |people: usize| {

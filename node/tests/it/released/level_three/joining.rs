@@ -63,8 +63,14 @@ fn invite(scene: &mut Scene<'_>, by: &str, name: &str, expected: &str) {
 
 fn confirm_contact(scene: &mut Scene<'_>, name: &str) {
     let (login, code) = (digest(&format!("{name}@example.org")), digest("123456"));
-    let send =
-        SendCode { login, purpose: CodePurpose::SignUp, code, from: None, to_strangers: None };
+    let send = SendCode {
+        login,
+        purpose: CodePurpose::SignUp,
+        code,
+        from: None,
+        to_strangers: None,
+        request: None,
+    };
     let redeem = UseCode {
         login,
         code,
