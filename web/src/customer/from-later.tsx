@@ -20,8 +20,10 @@ export const loadLater = async (): Promise<Later | undefined> => {
   if (later.peek()) return later.peek();
   isMissing.value = false;
   try {
-    [later.value] = await Promise.all([import("./later.tsx"), loadTexts("customer-later")]);
-    later.peek()?.startPush("customer", "/app/", pages.go);
+    const [loaded] = await Promise.all([import("./later.tsx"), loadTexts("customer-later")]);
+    if (!later.peek()) loaded.keepFilter();
+    later.value = loaded;
+    loaded.startPush("customer", "/app/", pages.go);
   } catch {
     isMissing.value = true;
   }

@@ -18,4 +18,5 @@ export { MenuTools } from "./menu/tools.tsx";
 export { OtherPage } from "./other-page.tsx";
 export { resumeOrder } from "./pay/resume.ts";
 export { HomeShelf } from "./recommended/recommended.tsx";
+export { keepFilter } from "./saved-filter.ts";
 export { ListShortage } from "./shortage.tsx";

@@ -21,6 +21,7 @@ const ROLES: Record<string, Partial<Me>> = {
 
 export const peoplePart = (): Part => {
   const names = new Map<string, string>();
+  const filters = new Map<string, Me["food_filter"]>();
   const tokens = (account_id: string) => ({
     account_id,
     access_token: `access-${account_id}`,
@@ -74,8 +75,13 @@ export const peoplePart = (): Part => {
         name,
         phone: "+34600000001",
         restaurants: [],
+        food_filter: filters.get(account),
         ...ROLES[role],
       };
+    },
+    "PATCH /v1/me": ({ account = "", body }) => {
+      if (body.food_filter) filters.set(account, body.food_filter);
+      return { account_id: account, restaurants: [] };
     },
   };
 };

@@ -33,6 +33,31 @@ test("checkout sends the filter's allergens with the customer's changes", { skip
   assert.deepEqual((await ordered).postDataJSON().allergies, ["gluten", "peanuts"]);
 });
 
+test("filter comes back at the login after the browser has deleted it", { skip }, async (t) => {
+  const { open } = await openApps(t, [customerPart({ step_ms: 3_600_000 })]);
+  const page = await open("/app/r/res_1");
+  const saved = async (change: () => Promise<unknown>) => {
+    const answered = page.waitForResponse((it) => it.request().method() === "PATCH");
+    await change();
+    return (await answered).request().postDataJSON().food_filter.allergens.sort();
+  };
+  const choose = async (allergens: string[]) => {
+    const filter = JSON.stringify({ allergens, diets: [] });
+    await page.evaluate((text) => localStorage.setItem("fd.customer.avoid", text), filter);
+  };
+  await choose(["peanuts"]);
+  assert.deepEqual(await saved(() => returns(page)), ["peanuts"]);
+
+  await page.evaluate(() => localStorage.clear());
+  await choose(["fish"]);
+  assert.deepEqual(await saved(() => returns(page)), ["fish", "peanuts"]);
+  await page.getByText("Filter from your account").first().waitFor();
+
+  await press(page, /fish and peanuts/);
+  const remove = () => page.getByRole("checkbox", { name: "fish", exact: true }).uncheck();
+  assert.deepEqual(await saved(remove), ["peanuts"]);
+});
+
 test("kitchen sees and prints allergies, and new sizes follow their dish", { skip }, async (t) => {
   const kitchen = madeKitchen();
   const { open, context } = await openApps(t, [kitchen.part], LANDSCAPE);

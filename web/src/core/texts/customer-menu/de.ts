@@ -37,6 +37,8 @@ export const de: Translation<typeof en> = {
   avoid: "Allergene und Ernährung",
   allergens: "Allergene und Ernährung",
   avoid_chosen: "Ohne: {allergens}",
+  filter_from_account: "Filter aus Ihrem Konto: {filter}",
+  filter_gone: "Ihr Konto hat keinen Filter für Allergene oder Ernährung mehr.",
   avoid_hint:
     "Speisekarten blenden aus, was nicht passt. Grundlage sind die Angaben der Restaurants. Fragen Sie bei einer schweren Allergie auch das Restaurant.",
   i_eat: "Ernährung",

@@ -39,6 +39,8 @@ export const en = {
   avoid: "Allergens and diets",
   allergens: "Allergens and diets",
   avoid_chosen: "Without: {allergens}",
+  filter_from_account: "Filter from your account: {filter}",
+  filter_gone: "Your account no longer has a filter for allergens or diets.",
   avoid_hint:
     "Menus hide dishes that do not match, based on what restaurants tell us. If you have a severe allergy, ask the restaurant too.",
   i_eat: "Diet",

@@ -37,6 +37,8 @@ export const es: Translation<typeof en> = {
   avoid: "Alérgenos y dietas",
   allergens: "Alérgenos y dietas",
   avoid_chosen: "Sin: {allergens}",
+  filter_from_account: "Filtro de su cuenta: {filter}",
+  filter_gone: "Su cuenta ya no tiene ningún filtro de alérgenos o dietas.",
   avoid_hint:
     "Las cartas ocultan los platos que no coinciden, según lo que indican los restaurantes. Si su alergia es grave, pregunte también al restaurante.",
   i_eat: "Dieta",

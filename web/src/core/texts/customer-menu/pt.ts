@@ -37,6 +37,8 @@ export const pt: Translation<typeof en> = {
   avoid: "Alergénios e dietas",
   allergens: "Alergénios e dietas",
   avoid_chosen: "Sem: {allergens}",
+  filter_from_account: "Filtro da sua conta: {filter}",
+  filter_gone: "A sua conta já não tem filtro de alergénios ou dietas.",
   avoid_hint:
     "As ementas ocultam os pratos que não correspondem, segundo o que os restaurantes indicam. Se a alergia for grave, pergunte também ao restaurante.",
   i_eat: "Dieta",
