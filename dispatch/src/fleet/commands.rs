@@ -121,7 +121,8 @@ impl Fleet {
         }
         let fence = delivery.fence;
         if !level.has(Rule::PlannedDispatch) {
-            return Some(Command::OfferDelivery(OfferDelivery { delivery_id, courier_id, fence }));
+            let wish = OfferDelivery { delivery_id, courier_id, fence, key: None };
+            return Some(Command::OfferDelivery(wish));
         }
         let unasked = is_addition && work.record.auto_accept;
         let pairing = pairing(courier_id, work.record.revision, (delivery_id, fence));

@@ -128,7 +128,7 @@ commands! {
         MakePayout(c: ledger::MakePayout) = "make_payout", since Level::ONE,
             about text(c.payee.holder()), because &*c.reason
             => ledger::payout::make_payout(city, stamp, actor, c);
-        OfferDelivery(c: delivery::OfferDelivery) = "offer_delivery", since Level::ONE,
+        OfferDelivery(c: delivery::OfferDelivery) = "offer_delivery", since c.since(),
             about text(c.delivery_id) => delivery::offer::offer_delivery(city, stamp, actor, c);
         TakeOffer(c: delivery::TakeOffer) = "take_offer", since Level::ONE, about text(c.order_id)
             => delivery::answer::take_offer(city, stamp, actor, c);
@@ -136,7 +136,7 @@ commands! {
             about text(c.order_id) => delivery::answer::decline_offer(city, stamp, actor, c);
         DropDelivery(c: delivery::DropDelivery) = "drop_delivery", since Level::ONE,
             about text(c.order_id) => delivery::release::drop_delivery(city, stamp, actor, c);
-        UnassignDelivery(c: delivery::UnassignDelivery) = "unassign_delivery", since Level::ONE,
+        UnassignDelivery(c: delivery::UnassignDelivery) = "unassign_delivery", since c.since(),
             about text(c.delivery_id), because &*c.reason
             => delivery::release::unassign_delivery(city, stamp, actor, c);
         AdvanceDelivery(c: delivery::AdvanceDelivery) = "advance_delivery", since Level::ONE,

@@ -35,6 +35,7 @@ impl Script {
                     line: line.unwrap_or(0),
                     instead: self.instead(words),
                     named_allergens: words.get("names").and_then(allergen).into_iter().collect(),
+                    key: None,
                 };
                 ("r1", Command::ProposeSubstitution(Box::new(wish)))
             }

@@ -33,7 +33,7 @@ impl Script {
         Some(match words.verb {
             "offer" => {
                 let fence = fence.unwrap_or(seen);
-                let wish = OfferDelivery { delivery_id, courier_id, fence };
+                let wish = OfferDelivery { delivery_id, courier_id, fence, key: None };
                 ("system", Command::OfferDelivery(wish))
             }
             "take" => ("carl", Command::TakeOffer(TakeOffer { courier_id, order_id, fence })),
@@ -43,7 +43,10 @@ impl Script {
             "drop" => ("carl", Command::DropDelivery(DropDelivery { courier_id, order_id, fence })),
             "unassign" => {
                 let reason = String::new();
-                ("op", Command::UnassignDelivery(UnassignDelivery { delivery_id, reason }))
+                (
+                    "op",
+                    Command::UnassignDelivery(UnassignDelivery { delivery_id, reason, key: None }),
+                )
             }
             "at_store" => advance(Progress::AtStore),
             "pick_up" => advance(Progress::PickedUp),

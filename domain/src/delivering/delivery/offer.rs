@@ -5,11 +5,13 @@ use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{is_operator, is_system};
 use crate::city::DispatchTerms;
+use crate::correction::RequestKey;
 use crate::courier::Courier;
 use crate::deadline::Due;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::ids::{CourierId, DeliveryId, OfferId};
+use crate::level::Level;
 use crate::limits::OFFER_MS;
 use crate::order::case::OrderCase;
 use crate::outcome::{Outcome, Stop};
@@ -29,6 +31,15 @@ pub struct OfferDelivery {
     pub courier_id: CourierId,
     /// The delivery's fencing token at the time when the courier was chosen.
     pub fence: u32,
+    /// Identifies the request, so that its late repeat changes nothing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub key: Option<RequestKey>,
+}
+
+impl OfferDelivery {
+    pub(crate) fn since(&self) -> Level {
+        if self.key.is_some() { Level::FIVE } else { Level::ONE }
+    }
 }
 
 pub(crate) fn offer_delivery(
@@ -37,7 +48,7 @@ pub(crate) fn offer_delivery(
     actor: &Actor,
     command: OfferDelivery,
 ) -> Result<Outcome, Stop> {
-    let OfferDelivery { delivery_id, courier_id, fence } = command;
+    let OfferDelivery { delivery_id, courier_id, fence, key } = command;
     let by_operator = !is_system(actor);
     if by_operator && !is_operator(city, actor, OperatorRole::Support)? {
         return Err(Rejection::Forbidden.into());
@@ -45,6 +56,9 @@ pub(crate) fn offer_delivery(
     let insists = by_operator && stamp.level.has(Rule::OperatorsInsist);
     let delivery = city.delivery(delivery_id)?.ok_or(Rejection::DeliveryUnknown)?;
     let courier = city.courier(courier_id)?.ok_or(Rejection::CourierUnknown)?;
+    if key.is_some() {
+        city.order(delivery.order_id)?.ok_or(Rejection::DeliveryUnknown)?.stop_repeat(key)?;
+    }
     let is_with_them = insists && delivery.status.busy_with() == Some(courier_id);
     if is_with_them || is_offered_so(&delivery, courier_id, fence) {
         return Ok(Outcome::unchanged(delivery.revision));
@@ -76,6 +90,7 @@ pub(crate) fn offer_delivery(
     }
     let mut case =
         OrderCase::load(city, stamp, delivery.order_id)?.ok_or(Rejection::DeliveryUnknown)?;
+    case.keep_request(key);
     case.withdraw_offer();
     case.offer_to(Arc::unwrap_or_clone(courier));
     Ok(case.yes())

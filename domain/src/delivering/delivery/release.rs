@@ -5,11 +5,13 @@ use super::{DeliveryPairing, DeliveryState, DeliveryStatus, PassReason};
 use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{is_operator, is_system, require_courier};
+use crate::correction::RequestKey;
 use crate::courier::Courier;
 use crate::deadline::Deadline;
 use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::{CourierId, DeliveryId, OrderId};
+use crate::level::Level;
 use crate::limits::{NO_PROGRESS_MS, TEXT_LETTERS};
 use crate::order::case::OrderCase;
 use crate::outcome::{Changes, Outcome, Stop};
@@ -30,6 +32,15 @@ pub struct DropDelivery {
 pub struct UnassignDelivery {
     pub delivery_id: DeliveryId,
     pub reason: String,
+    /// Identifies the request, so that its late repeat changes nothing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub key: Option<RequestKey>,
+}
+
+impl UnassignDelivery {
+    pub(crate) fn since(&self) -> Level {
+        if self.key.is_some() { Level::FIVE } else { Level::ONE }
+    }
 }
 
 /// Takes the delivery from its courier, for a reason that the leader has observed.
@@ -89,7 +100,7 @@ pub(crate) fn unassign_delivery(
     actor: &Actor,
     command: UnassignDelivery,
 ) -> Result<Outcome, Stop> {
-    let UnassignDelivery { delivery_id, reason } = command;
+    let UnassignDelivery { delivery_id, reason, key } = command;
     if !is_system(actor) && !is_operator(city, actor, OperatorRole::Support)? {
         return Err(Rejection::Forbidden.into());
     }
@@ -97,8 +108,10 @@ pub(crate) fn unassign_delivery(
     field::letters("/reason", &reason, 0..=TEXT_LETTERS)?;
     let mut case =
         OrderCase::load(city, stamp, delivery.order_id)?.ok_or(Rejection::DeliveryUnknown)?;
+    case.order().stop_repeat(key)?;
     Ok(match delivery.status {
         DeliveryStatus::Assigned { .. } | DeliveryStatus::AtStore { .. } => {
+            case.keep_request(key);
             case.give_back();
             case.yes()
         }

@@ -143,6 +143,14 @@ impl RequestKey {
     }
 }
 
+impl crate::order::Order {
+    /// Stops a command whose key [`OrderCase::keep_request`] has stored.
+    pub(crate) fn stop_repeat(&self, key: Option<RequestKey>) -> Result<(), Stop> {
+        let known = self.corrections.requests.iter().copied();
+        key.map_or(Ok(()), |key| key.require_new(known, self.revision))
+    }
+}
+
 /// Loads an order for its customer or for the desk. The flag is true for the desk.
 pub(crate) fn own_or_desk(
     city: &impl View,
@@ -175,6 +183,14 @@ impl OrderCase {
         }
         self.order_mut().corrections.requests.push(key);
         Ok(())
+    }
+
+    /// Stores the key of a command that must also work when the list is full.
+    pub(crate) fn keep_request(&mut self, key: Option<RequestKey>) {
+        let has_room = self.order().corrections.requests.len() < ORDER_CORRECTIONS;
+        if let Some(key) = key.filter(|_| has_room) {
+            self.order_mut().corrections.requests.push(key);
+        }
     }
 
     pub(crate) fn moved_on(&self) -> Stop {

@@ -57,6 +57,7 @@ async fn propose(desk: &LeaderContext, offer: dispatch::Offer) -> bool {
         delivery_id: offer.delivery,
         courier_id: offer.courier,
         fence: offer.fence,
+        key: None,
     };
     let verdict = desk.propose("dispatcher", Command::OfferDelivery(wish)).await;
     matches!(verdict, Some(Verdict::Yes { .. }))

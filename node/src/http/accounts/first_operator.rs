@@ -5,12 +5,13 @@
 
 use super::anywhere::{LoginOutcome, LoginReply};
 use super::login::LoginContext;
-use crate::http::request::body::Json;
+use crate::http::request::body::{Json, idempotency_key};
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::reading::Reads;
 use crate::http::request::titles::name;
 use api::accounts as shape;
 use api::codes::Code;
+use axum::http::HeaderMap;
 use data_encoding::HEXLOWER;
 use domain::account::Account;
 use domain::account::security::{OwnContact, SecurityCommand, SetFirstOperator};
@@ -30,11 +31,15 @@ pub(crate) fn first_link(
     vault: &Vault,
 ) -> Result<Option<(AccountId, String)>, Unreadable> {
     let Some(founder) = unclaimed_founder(view)? else { return Ok(None) };
+    Ok(Some((founder.id, link_secret(view, vault, &founder)?)))
+}
+
+fn link_secret(view: &impl View, vault: &Vault, founder: &Account) -> Result<String, Unreadable> {
     // A restore to a time before the link was used must not revive it.
     let restored_at = view.city()?.and_then(|it| it.restored.as_ref()?.at);
     let since = restored_at.unwrap_or(founder.created_at);
     let secret = vault.sign("first operator", &since.0.to_string());
-    Ok(Some((founder.id, HEXLOWER.encode(&secret.0[..16]))))
+    Ok(HEXLOWER.encode(&secret.0[..16]))
 }
 
 fn unreadable(error: Unreadable) -> ApiError {
@@ -54,14 +59,53 @@ pub(super) async fn show_first_operator(
 /// Become the first operator
 ///
 /// Needs the secret of the link that `fdnode serve` prints, which works once. A refused request
-/// does not use it up. If the answer is lost, log in with the chosen password.
+/// does not use it up. If the answer is lost, repeat the request with its Idempotency-Key, or log
+/// in with the chosen password.
 #[utoipa::path(post, path = "/first-operator", tag = "accounts", security(()),
+    params(("Idempotency-Key" = Option<String>, Header,
+        description = "Any unique text; a retry with it logs the same operator in")),
     request_body = shape::FirstOperatorRequest,
     responses((status = 200, body = shape::LoginAnswer, description = "Logged in")))]
 pub(super) async fn set_first_operator(
     desk: LoginContext,
+    headers: HeaderMap,
     Json(body): Json<shape::FirstOperatorRequest>,
 ) -> ApiResult<LoginOutcome> {
+    let may_repeat = idempotency_key(&headers)?.is_some();
+    let account = match Box::pin(claim(&desk, body.clone())).await {
+        Err(used) if may_repeat && used.is(Code::CodeWrong) => {
+            Box::pin(claimed_before(&desk, body)).await?.ok_or(used)?
+        }
+        other => other?,
+    };
+    let (tokens, done) = desk.open(&account).await?;
+    Ok(LoginReply::Customer(desk.login_answer(account.id, tokens)?).after(done))
+}
+
+/// Returns the founder if the request has the used link, and their login and password. The password
+/// is checked and counted as in any login.
+async fn claimed_before(
+    desk: &LoginContext,
+    body: shape::FirstOperatorRequest,
+) -> ApiResult<Option<Arc<Account>>> {
+    let shape::FirstOperatorRequest { secret, login, password, .. } = body;
+    let (view, vault) = (desk.reads.newest().await?.view, &desk.vault);
+    let founder_id = view.city()?.map(|it| it.founder);
+    let Some(founder) = desk.holder(&login)?.filter(|it| Some(it.id) == founder_id) else {
+        return Ok(None);
+    };
+    let link = link_secret(&view, vault, &founder).map_err(unreadable)?;
+    if vault.digest(link.as_bytes()) != vault.digest(secret.trim().as_bytes()) {
+        return Ok(None);
+    }
+    match desk.check(shape::LoginRequest { login, password }).await {
+        Err(wrong) if wrong.is(Code::CredentialsWrong) => Ok(None),
+        other => other.map(Some),
+    }
+}
+
+/// Gives the founder's account the login of the request.
+async fn claim(desk: &LoginContext, body: shape::FirstOperatorRequest) -> ApiResult<Arc<Account>> {
     let vault = &desk.vault;
     let link = first_link(&desk.reads.newest().await?.view, vault).map_err(unreadable)?;
     // Compares keyed hashes, so that the time of the comparison tells nothing.
@@ -84,7 +128,5 @@ pub(super) async fn set_first_operator(
     });
     let done = desk.log.propose(Actor::System, wish.into()).await?;
     let account = desk.reads.after_write(done.index).await?.view.account(account_id)?;
-    let account = account.ok_or_else(|| ApiError::new(Code::AccountUnknown))?;
-    let (tokens, done) = desk.open(&account).await?;
-    Ok(LoginReply::Customer(desk.login_answer(account_id, tokens)?).after(done))
+    account.ok_or_else(|| ApiError::new(Code::AccountUnknown))
 }

@@ -17,9 +17,10 @@ mod terms;
 
 use super::menus::menu_input::convert_menu;
 use super::orders::OrderStateQuery;
+use super::orders::correcting::repeat_key;
 use super::orders::render::{self};
 use super::request::auth::{Operator, Writes};
-use super::request::body::Json;
+use super::request::body::{Json, KeyedJson};
 use super::request::error::{ApiError, ApiResult};
 use super::request::params::{self, Paging, Params, order_page};
 use super::request::places::CityArea;
@@ -48,9 +49,10 @@ use domain::restaurant::{ApproveRestaurant, Restaurant};
 use domain::{Actor, Command, Rejection, Rule, Stamp};
 use node_derived::lists::kitchens::Kitchens;
 use node_people::contacts::Contacts;
+use node_people::vault::Vault;
 use node_process::clock;
 use node_process::facts::CityFacts;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use storage::OrderFilter;
@@ -91,7 +93,7 @@ pub(super) async fn approve_courier(
 }
 
 /// Request body of `POST /v1/admin/delivery/{id}/unassign`.
-#[derive(Debug, Deserialize, utoipa::ToSchema)]
+#[derive(Debug, Serialize, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct UnassignRequest {
     /// Reason, for the audit chain.
@@ -101,17 +103,22 @@ pub(super) struct UnassignRequest {
 
 /// Take a delivery away from its courier, and look for another one
 #[utoipa::path(post, path = "/delivery/{id}/unassign", tag = "admin",
-    params(("id" = String, Path, description = "Delivery id, dlv_..")),
+    params(("id" = String, Path, description = "Delivery id, dlv_.."),
+        ("Idempotency-Key" = Option<String>, Header,
+            description = "Any unique text; a retry with the same key changes nothing")),
     request_body = UnassignRequest,
     responses((status = 200, body = Confirmation, description = "The delivery has no courier")))]
 pub(super) async fn unassign(
+    State(vault): State<Vault>,
     operator: Operator<Writes>,
     log: Log,
+    reads: Reads,
     Path(id): Path<String>,
-    Json(body): Json<UnassignRequest>,
+    KeyedJson { body, key, request }: KeyedJson<UnassignRequest>,
 ) -> ApiResult<impl IntoResponse> {
     let delivery_id = params::id(&id, Code::DeliveryUnknown)?;
-    let wish = UnassignDelivery { delivery_id, reason: body.reason };
+    let key = repeat_key(&vault, &reads, operator.caller.account_id(), key, request);
+    let wish = UnassignDelivery { delivery_id, reason: body.reason, key };
     act(&operator, &log, Command::UnassignDelivery(wish)).await
 }
 
@@ -140,22 +147,26 @@ pub(super) async fn direct(
 /// Withdraws an offer that another courier has, and can ask a courier who declined before. The
 /// courier has the usual time to answer. If they already have the delivery, nothing changes.
 #[utoipa::path(post, path = "/delivery/{id}/offer", tag = "admin",
-    params(("id" = String, Path, description = "Delivery id, dlv_..")),
+    params(("id" = String, Path, description = "Delivery id, dlv_.."),
+        ("Idempotency-Key" = Option<String>, Header,
+            description = "Any unique text; a retry with the same key changes nothing")),
     request_body = OfferRequest,
     responses((status = 200, body = Confirmation, description = "Offered")))]
 pub(super) async fn offer(
+    State(vault): State<Vault>,
     operator: Operator<Writes>,
     log: Log,
     reads: Reads,
     Path(id): Path<String>,
-    Json(body): Json<OfferRequest>,
+    KeyedJson { body, key, request }: KeyedJson<OfferRequest>,
 ) -> ApiResult<impl IntoResponse> {
     let delivery_id = params::id(&id, Code::DeliveryUnknown)?;
     let ReadSnapshot { view, .. } = reads.current().await?;
     let delivery =
         view.delivery(delivery_id)?.ok_or_else(|| ApiError::new(Code::DeliveryUnknown))?;
     let OfferRequest { courier_id } = body;
-    let wish = OfferDelivery { delivery_id, courier_id, fence: delivery.fence };
+    let key = repeat_key(&vault, &reads, operator.caller.account_id(), key, request);
+    let wish = OfferDelivery { delivery_id, courier_id, fence: delivery.fence, key };
     act(&operator, &log, Command::OfferDelivery(wish)).await
 }
 

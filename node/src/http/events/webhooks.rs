@@ -146,8 +146,14 @@ pub(super) async fn change(
 ) -> ApiResult<impl IntoResponse> {
     let shape::WebhookChange { url, types, state } = body;
     let before = found(&reads.newest().await?.view, &person, &id)?;
+    let if_version = if_match(&headers)?;
+    let is_outdated = if_version.is_some_and(|seen| seen != before.version);
     let url = match url {
         None => None,
+        // A repeat must change nothing, and a URL that is encrypted again would differ.
+        Some(url) if is_outdated && url == opened(&vault, &before, &before.url) => {
+            Some(before.url.clone())
+        }
         Some(url) => {
             sender.check(&url).await.map_err(refused)?;
             Some(vault.seal_for_city(before.made_by, &url)?)
@@ -155,7 +161,7 @@ pub(super) async fn change(
     };
     let webhook_id = before.id;
     let on = state.map(|state| state == shape::WebhookState::On);
-    let wish = ChangeWebhook { webhook_id, url, types, on, if_version: if_match(&headers)? };
+    let wish = ChangeWebhook { webhook_id, url, types, on, if_version };
     let done = decide(&log, &person, WebhookCommand::Change(wish)).await?;
     let webhook = written(&reads, done, webhook_id).await?;
     let tag = [(header::ETAG, params::etag(webhook.version))];

@@ -14,7 +14,6 @@ use crate::http::request::writing::{Log, WriteResult};
 use api::codes::Code;
 use axum::extract::{FromRef, FromRequestParts, Path, State};
 use axum::response::{IntoResponse, Response};
-use domain::Rejection;
 use domain::account::OperatorRole;
 use domain::correction::{CorrectionCommand, RaisePayment, RequestKey};
 use domain::ids::{AccountId, OrderId, PaymentId};
@@ -22,6 +21,7 @@ use domain::money::Money;
 use domain::order::Order;
 use domain::payment::PaymentStatus;
 use domain::sealed::Digest;
+use domain::{Level, Rejection};
 use node_payments::gateways::Gateway;
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
@@ -59,6 +59,20 @@ pub(crate) fn request_key(
         id: vault.digest(&[&sender.0, key.as_bytes()].concat()),
         content: vault.digest(&body.0),
     })
+}
+
+/// Hashes the idempotency key of a request together with its body, so that another body is a new
+/// request. `None` without a key, and below feature level 5, whose commands cannot contain it.
+pub(crate) fn repeat_key(
+    vault: &Vault,
+    reads: &Reads,
+    sender: AccountId,
+    key: Option<String>,
+    body: Digest,
+) -> Option<RequestKey> {
+    let key = key.filter(|_| Level::of(&reads.here()).is_ok_and(|it| it >= Level::FIVE))?;
+    let id = vault.digest(&[&sender.0[..], &body.0[..], key.as_bytes()].concat());
+    Some(RequestKey { id, content: id })
 }
 
 impl CorrectionContext {

@@ -3,11 +3,12 @@
 
 use super::allergies;
 use super::basket_input::lines;
+use super::correcting::repeat_key;
 use super::menu_line::MenuLine;
 use super::render;
 use super::visible;
 use crate::http::request::auth::{OrderKeys, Person, Staff};
-use crate::http::request::body::Json;
+use crate::http::request::body::{Json, KeyedJson};
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params;
 use crate::http::request::reading::Reads;
@@ -36,7 +37,9 @@ use std::sync::Arc;
 #[utoipa::path(post, path = "/restaurant/{id}/order/{order_id}/substitution",
     tag = "restaurants",
     params(("id" = String, Path, description = "Restaurant id, res_.."),
-        ("order_id" = String, Path, description = "Order id, ord_..")),
+        ("order_id" = String, Path, description = "Order id, ord_.."),
+        ("Idempotency-Key" = Option<String>, Header,
+            description = "Any unique text; a retry with the same key changes nothing")),
     request_body = shape::ProposeRequest,
     responses((status = 200, body = OrderShape, description = "The order, with the proposal")))]
 pub(super) async fn propose(
@@ -46,7 +49,7 @@ pub(super) async fn propose(
     log: Log,
     reads: Reads,
     Path(path): Path<(String, String)>,
-    Json(body): Json<shape::ProposeRequest>,
+    KeyedJson { body, key, request }: KeyedJson<shape::ProposeRequest>,
 ) -> ApiResult<impl IntoResponse> {
     let order_id: OrderId = params::id(&path.1, Code::OrderUnknown)?;
     let instead = match body.instead {
@@ -76,7 +79,8 @@ pub(super) async fn propose(
         }
     }
     let line = body.line;
-    let wish = ProposeSubstitution { order_id, restaurant_id, line, instead, named_allergens };
+    let key = repeat_key(&vault, &reads, staff.caller.account_id(), key, request);
+    let wish = ProposeSubstitution { order_id, restaurant_id, line, instead, named_allergens, key };
     let command = Command::ProposeSubstitution(Box::new(wish));
     let done = log.propose(staff.caller.actor(), command).await?;
     let view = reads.after_write(done.index).await?.view;

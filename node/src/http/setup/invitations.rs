@@ -4,8 +4,9 @@ use crate::growing::token::{JoinToken, authority_of, hash};
 use crate::growing::{self, addresses};
 use crate::http::AppState;
 use crate::http::invited::{Invitation, Invitations, Inviter};
+use crate::http::middleware::frame::Key;
 use crate::http::request::auth::{Caller, FullAccess, Operator};
-use crate::http::request::body::Json;
+use crate::http::request::body::KeyedJson;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::fresh::FreshOperator;
 use crate::http::request::writing::{Log, WriteResult};
@@ -14,6 +15,7 @@ use api::setup::invitations::{InviteServerRequest, ServerInvitation, ServerInvit
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use cluster_config::Config;
+use data_encoding::HEXLOWER;
 use domain::Rejection;
 use domain::time::{SECOND_MS, Timestamp};
 use raft::Member;
@@ -61,13 +63,15 @@ pub(super) async fn list_server_invitations(
 ///
 /// Needs a fresh login. A city of one node begins to listen for other servers at `address`.
 #[utoipa::path(post, path = "/cluster/invitations", tag = "admin",
+    params(("Idempotency-Key" = Option<String>, Header,
+        description = "Any unique text; a retry with the same key returns the open invitation")),
     request_body = InviteServerRequest,
     responses((status = 201, body = ServerInvitation, description = "With its line")))]
 pub(super) async fn invite_server(
     State(parts): State<AppState>,
     operator: FreshOperator,
     log: Log,
-    Json(body): Json<InviteServerRequest>,
+    KeyedJson { body, key, request }: KeyedJson<InviteServerRequest>,
 ) -> ApiResult<(StatusCode, WriteResult, axum::Json<ServerInvitation>)> {
     let (config, city) = (parts.setup.file(), &parts.city);
     let authority = authority(config).map_err(|why| ApiError::because(Code::Forbidden, why))?;
@@ -79,9 +83,21 @@ pub(super) async fn invite_server(
     let own = addresses::own(config, city).map_err(failed)?;
     let wrong = |why: &str| ApiError::field(Code::FieldInvalid, "/address", why);
     let raft_addr = chosen_address(&parts, &own, body.address).map_err(wrong)?;
-    let (moves, secret) = (raft_addr != own.raft_addr, parts.vault.random::<16>()?);
-    let (mut id, expires_at) = (0, Timestamp(parts.clock.now().0 + i64::from(valid_s) * SECOND_MS));
+    let (moves, key) = (raft_addr != own.raft_addr, Key::or_drawn(key, &parts.vault)?.text);
+    let asked = format!("{} {} {key}", operator.caller.session_id(), HEXLOWER.encode(&request.0));
+    // Each invitation has a new id, so the same key never revives a line that has ended.
+    let secret_of = |id: u64| -> [u8; 16] {
+        let signed = parts.vault.sign("server invitation", &format!("{id} {asked}"));
+        std::array::from_fn(|at| signed.0[at])
+    };
+    let mut expires_at = Timestamp(parts.clock.now().0 + i64::from(valid_s) * SECOND_MS);
+    let mut id = 0;
     let add = |list: &mut Invitations| {
+        let mut open = list.all.iter().filter(|it| it.used_by.is_none());
+        if let Some(earlier) = open.find(|it| it.secret_hash == hash(&secret_of(it.id))) {
+            (id, expires_at) = (earlier.id, earlier.expires_at);
+            return Ok(());
+        }
         list.all.retain(|_| !moves);
         if list.all.len() >= INVITATIONS {
             return Err(ApiError::because(Code::Forbidden, "too many invitations: revoke one"));
@@ -89,7 +105,8 @@ pub(super) async fn invite_server(
         let by = Inviter::of(&parts.reader.view(), operator.caller.account_id())?;
         let by = Some(by.ok_or_else(|| ApiError::new(Code::Forbidden))?);
         id = list.version + 1;
-        list.all.push(Invitation { id, secret_hash: hash(&secret), expires_at, used_by: None, by });
+        let secret_hash = hash(&secret_of(id));
+        list.all.push(Invitation { id, secret_hash, expires_at, used_by: None, by });
         Ok(())
     };
     let written = change(&parts, &log, &operator.caller, add).await?;
@@ -102,7 +119,7 @@ pub(super) async fn invite_server(
     }
     let others = city.members().into_iter().filter(|(it, votes)| *votes && it.id != own.id);
     let addresses = [raft_addr].into_iter().chain(others.map(|(it, _)| it.raft_addr)).collect();
-    let token = JoinToken { authority, secret, addresses }.text();
+    let token = JoinToken { authority, secret: secret_of(id), addresses }.text();
     let line = Some(format!("fdnode serve {} --join {token}", config.city.slug));
     let invitation = ServerInvitation { id, expires_at: expires_at.into(), line };
     Ok((StatusCode::CREATED, written, axum::Json(invitation)))

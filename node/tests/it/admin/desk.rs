@@ -69,3 +69,34 @@ async fn order_is_found_by_its_number_and_offered_to_a_courier() {
     assert_eq!(with_places, [&json!(near.courier_id)]);
     city.end().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn late_repeats_neither_offer_a_delivery_again_nor_take_it_from_its_next_courier() {
+    let city = TestCity::start().await;
+    let founder = city.founder().await;
+    let kitchen = city.kitchen(&founder, "Casa Marisol").await;
+    // The courier's position is unknown, so only operators make offers.
+    let (ana, courier) = (city.somebody().await, city.courier(&founder).await);
+    let placed = city.by(2, &ana).post("/order", order(&kitchen, 1)).await.ok(201);
+    let id = placed["order_id"].as_str().unwrap().to_owned();
+    state_is(&city.by(3, &ana), &id, "placed").await;
+    kitchen_says(&city, 3, &kitchen, &id, json!({"status": "accepted"})).await.ok(200);
+    let (desk, own) = (city.by(1, &founder), city.by(2, &courier.person));
+    let delivery_id = crate::few_couriers::town::delivery_of(&id);
+    let [offer, unassign] =
+        ["offer", "unassign"].map(|verb| format!("/v1/admin/delivery/{delivery_id}/{verb}"));
+    let (whom, why) = (json!({"courier_id": courier.courier_id}), json!({"reason": "no answer"}));
+    let (step, yes) = (format!("/delivery/me/order/{id}/status"), json!({"status": "accepted"}));
+
+    desk.post_keyed(&offer, "first", &whom).await.ok(200);
+    own.patch(&step, yes.clone()).await.ok(200);
+    desk.post_keyed(&unassign, "first", &why).await.ok(200);
+    desk.post_keyed(&offer, "first", &whom).await.ok(200);
+    assert_eq!(offers(&city, &courier).await, json!([]));
+
+    desk.post_keyed(&offer, "second", &whom).await.ok(200);
+    own.patch(&step, yes).await.ok(200);
+    desk.post_keyed(&unassign, "first", &why).await.ok(200);
+    assert_eq!(own.get("/delivery/assignments").await.ok(200)["deliveries"][0]["order_id"], id);
+    city.end().await;
+}

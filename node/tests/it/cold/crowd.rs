@@ -150,7 +150,12 @@ impl Crowd {
         let accept = AcceptOrder { order_id, restaurant_id, ready_at: None };
         propose(shop, staff, Command::AcceptOrder(accept)).await;
         propose(shop, staff, Command::ReadyOrder(ReadyOrder { order_id, restaurant_id })).await;
-        let offer = OfferDelivery { delivery_id: DeliveryId::of(order_id), courier_id, fence: 0 };
+        let offer = OfferDelivery {
+            delivery_id: DeliveryId::of(order_id),
+            courier_id,
+            fence: 0,
+            key: None,
+        };
         propose(shop, &shop.founder, Command::OfferDelivery(offer)).await;
         let take = TakeOffer { courier_id, order_id, fence: None };
         propose(shop, &courier.person, Command::TakeOffer(take)).await;

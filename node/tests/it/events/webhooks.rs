@@ -216,6 +216,15 @@ async fn once_more(manager: &Api, theirs: &Receiver, own: &str, secret: &str) {
     assert!(checks(secret, &test) && checks(&newer, &test));
     the_reference_agrees(&[(&newer, &test), (secret, &test)]);
 
+    let seen = manager.get(&path).await.header("etag").unwrap().to_owned();
+    let move_to = |end: &str| {
+        let request = manager.request(Method::PATCH, &path).header("If-Match", &seen);
+        send(request.json(&json!({"url": theirs.url(end)})))
+    };
+    let moved = move_to("/moved").await.ok(200);
+    assert_eq!(move_to("/moved").await.ok(200)["version"], moved["version"]);
+    assert_eq!(move_to("/other").await.code(), Code::VersionChanged);
+
     let off = manager.patch(&path, json!({"state": "off", "types": ["order.*"]})).await.ok(200);
     assert_eq!((&off["state"], &off["off"]["why"]), (&json!("off"), &json!("by_hand")));
     send(manager.request(Method::DELETE, &path)).await.ok(200);

@@ -227,6 +227,23 @@ async fn customer_accepts_a_change_that_the_restaurant_proposes() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn proposal_that_is_repeated_after_its_answer_takes_no_second_line() {
+    let city = TestCity::start().await;
+    let founder = city.founder().await;
+    let kitchen = city.kitchen(&founder, "Casa Marisol").await;
+    let ana = city.somebody().await;
+    let id = cooking(&city, &kitchen, &ana).await;
+    let path = format!("/v1/restaurant/{}/order/{id}/substitution", kitchen.id);
+    let (staff, remove) = (city.by(1, &kitchen.staff), json!({"line": 0, "instead": "remove"}));
+    staff.post_keyed(&path, "first", &remove).await.ok(200);
+    let (answer, yes) = (format!("/v1/order/{id}/substitution"), json!({"answer": "cancel_line"}));
+    city.by(2, &ana).post(&answer, yes).await.ok(200);
+    assert!(staff.post_keyed(&path, "first", &remove).await.ok(200)["substitution"].is_null());
+    assert_eq!(staff.post_keyed(&path, "second", &remove).await.ok(200)["substitution"]["line"], 0);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn order_is_rated_and_the_restaurant_can_reply_once() {
     let city = TestCity::start().await;
     let founder = city.founder().await;

@@ -12,6 +12,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     heartbeat(scene);
     scene.send("r1-own", Command::Operate(Operate::KeepHistory), "Forbidden");
     scene.send("op", Command::Operate(Operate::KeepHistory), YES);
+    late_repeats(scene);
     new_keys(scene);
 }
 
@@ -38,4 +39,38 @@ fn heartbeat(scene: &mut Scene<'_>) {
         scene.send(by, set(0, Some(Sealed(vec![1; 9]))), expected);
     }
     scene.send("system", set(1, None), YES);
+}
+
+fn late_repeats(scene: &mut Scene<'_>) {
+    let keyed = |scene: &mut Scene<'_>, line: &str, expected: &str| {
+        let key = Some(super::corrections::key(line));
+        scene.edited(line, expected, |command| {
+            if let Command::ProposeSubstitution(it) = command {
+                it.key = key;
+            } else if let Command::OfferDelivery(it) = command {
+                it.key = key;
+            } else if let Command::UnassignDelivery(it) = command {
+                it.key = key;
+            }
+        });
+    };
+    scene.lines(&[
+        "open r1-twice",
+        "courier carl-twice",
+        "place o1-twice at r1-twice by ann-twice: 2 ramen",
+        "pay o1-twice",
+        "accept o1-twice by r1-twice",
+    ]);
+    let propose = "propose o1-twice line 0 fewer 1 by r1-twice";
+    keyed(scene, propose, YES);
+    scene.line("answer o1-twice accept by ann-twice", YES);
+    keyed(scene, propose, SAME);
+    let (offer, take) = ("offer o1-twice to carl-twice by op", "take o1-twice by carl-twice");
+    keyed(scene, offer, YES);
+    scene.line(take, YES);
+    keyed(scene, "unassign o1-twice", YES);
+    keyed(scene, offer, SAME);
+    scene.lines(&[offer, take]);
+    keyed(scene, "unassign o1-twice", SAME);
+    scene.line("cancel o1-twice by op", YES);
 }

@@ -9,7 +9,7 @@
 //! everything and would destroy the city.
 
 use crate::city::{TestCity, until};
-use crate::http::{Api, respond};
+use crate::http::{Api, respond, send};
 use crate::people::{self, PASSWORD, TestPerson};
 use domain::ids::{
     CityNumber, ClaimId, ClosingId, DeviceId, DishId, OfferId, QuoteId, RatingId, SessionId,
@@ -246,5 +246,43 @@ async fn each_route_allows_only_the_roles_that_are_listed_for_it() {
         writeln!(table, "{line} {method} {template}").unwrap();
     }
     expect_file!["./matrix.txt"].assert_eq(&table);
+    city.end().await;
+}
+
+/// Sends each write with its example until a role succeeds, and repeats that at another node.
+#[tokio::test(flavor = "multi_thread")]
+async fn each_write_that_succeeds_can_be_repeated_with_its_key() {
+    let city = TestCity::start_three().await;
+    let cast = cast(&city).await;
+    let document = city.at(1).get("/openapi.json").await.ok(200);
+    let (mut repeated, mut refused) = (0, Vec::new());
+    for Route { path: template, method, example } in routes(&document) {
+        // The repeat of a logout has no login.
+        if method == Method::GET || ends_a_login(&template) {
+            continue;
+        }
+        let path = cast.path(&template);
+        for (role, person) in ROLES.iter().zip(&cast.people).filter(|it| !SPARED.contains(it.0)) {
+            let send_to = |node: usize| {
+                let api = person.as_ref().map_or_else(|| city.at(node), |it| city.by(node, it));
+                let key = format!("{role} {method} {path}");
+                let request = api.request(method.clone(), &path).header("Idempotency-Key", key);
+                send(example.iter().fold(request, |it, body| it.json(body)))
+            };
+            if send_to(1).await.status >= 300 {
+                continue;
+            }
+            let again = send_to(2).await;
+            // Apps take it as a success if the thing that they delete is gone.
+            let is_gone = method == Method::DELETE && again.status == 404;
+            if again.status >= 300 && !is_gone {
+                refused.push(format!("{method} {template} by {role}: {}", again.text()));
+            }
+            repeated += 1;
+            break;
+        }
+    }
+    assert!(refused.is_empty(), "{}", refused.join("\n"));
+    assert!(repeated >= 20, "only {repeated} writes succeeded");
     city.end().await;
 }

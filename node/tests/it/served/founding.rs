@@ -217,3 +217,18 @@ async fn folder_of_config_init_runs_with_its_password_if_it_has_one_node() {
     node.log_in().await;
     assert_eq!(node.api().get(FIRST).await.ok(200)["awaited"], false);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn used_link_logs_in_only_the_operator_who_repeats_the_request() {
+    let mut node = ServedNode::new();
+    node.start(&[]).await;
+    let (api, request) = (node.api(), node.claim_request().await);
+    let first = api.post_keyed(FIRST, "claim", &request).await.ok(200);
+    let again = api.post_keyed(FIRST, "claim", &request).await.ok(200);
+    let me = api.with(again["access_token"].as_str().unwrap()).get("/v1/me").await.ok(200);
+    assert_eq!(me["account_id"], first["account_id"]);
+    for field in ["secret", "login", "password"] {
+        let other = with(&request, field, "second@example.org");
+        assert_eq!(api.post_keyed(FIRST, "claim", &other).await.code(), Code::CodeWrong, "{field}");
+    }
+}

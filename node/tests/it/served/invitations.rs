@@ -174,3 +174,13 @@ async fn city_whose_file_keeps_its_keys_invites_nobody() {
     let refusal = desk.post(INVITATIONS, json!({"address": "127.0.0.1"})).await.ok(403);
     assert_eq!(desk.get(INVITATIONS).await.ok(200)["refusal"], refusal["detail"]);
 }
+
+#[tokio::test]
+async fn repeated_request_gets_the_open_invitation_and_revives_no_revoked_one() {
+    let (node, operator) = ServedNode::found(&[]).await;
+    let (desk, here) = (node.by(&operator), json!({"address": "127.0.0.1"}));
+    let first = desk.post_keyed(INVITATIONS, "one", &here).await.ok(201);
+    assert_eq!(desk.post_keyed(INVITATIONS, "one", &here).await.ok(201), first);
+    desk.delete(&format!("{INVITATIONS}/{}", first["id"]), json!({})).await.ok(200);
+    assert_ne!(desk.post_keyed(INVITATIONS, "one", &here).await.ok(201)["line"], first["line"]);
+}

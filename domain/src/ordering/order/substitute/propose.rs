@@ -2,6 +2,7 @@
 
 use super::{ItemChange, Substitution};
 use crate::city::terms_of;
+use crate::correction::RequestKey;
 use crate::deadline::Due;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
@@ -34,11 +35,15 @@ pub struct ProposeSubstitution {
     /// Allergens that the menu's words name for the substitute, whatever the restaurant declares.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub named_allergens: BTreeSet<Allergen>,
+    /// Identifies the request, so that its late repeat changes nothing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub key: Option<RequestKey>,
 }
 
 impl ProposeSubstitution {
     pub(crate) fn since(&self) -> Level {
         match &self.instead {
+            _ if self.key.is_some() => Level::FIVE,
             _ if !self.named_allergens.is_empty() => Level::THREE,
             ItemChange::Replace(line) => line.since(),
             ItemChange::Remove | ItemChange::Fewer { .. } => Level::ONE,
@@ -52,8 +57,10 @@ pub(crate) fn propose_substitution(
     actor: &Actor,
     command: ProposeSubstitution,
 ) -> Result<Outcome, Stop> {
-    let ProposeSubstitution { order_id, restaurant_id, line, instead, named_allergens } = command;
+    let ProposeSubstitution { order_id, restaurant_id, line, instead, named_allergens, key } =
+        command;
     let mut case = order_of_kitchen(city, stamp, actor, restaurant_id, order_id)?;
+    case.order().stop_repeat(key)?;
     let status = case.order().status;
     match status {
         OrderStatus::Accepted | OrderStatus::Preparing => {}
@@ -86,6 +93,7 @@ pub(crate) fn propose_substitution(
     let proposed_at = case.at();
     let open = Substitution { line, instead, priced, new_allergens, holds, proposed_at, answer_by };
     case.order_mut().substitution = Some(Box::new(open));
+    case.keep_request(key);
     case.step(StepKind::SubstitutionProposed);
     case.set_deadline(answer_by, Due::SubstitutionBy(order_id));
     case.event(Event::SubstitutionProposed { order_id, restaurant_id, line, answer_by });
