@@ -1,4 +1,4 @@
-/** Tests of the drivers themselves: other checks would pass wrongly if these did not hold. */
+/** Tests of `openEngine` itself: other checks would pass wrongly if these did not hold. */
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
