@@ -6,14 +6,14 @@ import { FileSheet } from "../src/screens/save.tsx";
 import type { States } from "./states.ts";
 
 const tried = () => {
-  const works: Outcome = { state: "works" };
+  const works = (): Outcome => ({ state: "works" });
   const first: Record<Part, Outcome> = {
     sound: { state: "open", text: t("sound_question"), answers: { yes: works, no: works } },
     push: { state: "fails", text: t("push_android"), reason: "403: BadJwtToken" },
     location: { state: "works", text: t("location_found", { metres: 12, seconds: 3 }) },
     screen: { state: "fails", text: t("screen_apple") },
     storage: { state: "partly", text: `${t("storage_loose")} ${t("storage_install")}` },
-    print: { state: "open" },
+    print: { state: "partly", text: t("print_unreported") },
   };
   const trials = (Object.keys(first) as Part[]).map((part) => ({ ...screenTrial, part }));
   return <DeviceCheck trials={trials} first={first} />;

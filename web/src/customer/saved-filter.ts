@@ -5,17 +5,20 @@
 
 import { effect, untracked } from "@preact/signals";
 import { call } from "../core/api/nodes.ts";
-import { small } from "../core/device/device.ts";
 import { list } from "../core/format.ts";
-import { account } from "../core/login/session.ts";
+import { account, onForget } from "../core/login/session.ts";
 import type { FoodFilter } from "../core/schema.ts";
 import { t } from "../core/texts/customer-menu/index.ts";
 import { allergenWords } from "../screens/dishes/allergens.ts";
-import { type Avoided, avoid, avoided } from "../screens/dishes/avoid.ts";
+import {
+  type Avoided,
+  agreedFilters,
+  avoid,
+  avoided,
+  keepAgreed,
+} from "../screens/dishes/avoid.ts";
 import { toast } from "../ui/layout/toast.tsx";
 
-/** Name on the device of the filter that the account had when the two were last the same. */
-const AGREED = "avoid-agreed";
 const NONE: Avoided = { allergens: [], diets: [] };
 
 const textOf = (it: Avoided) =>
@@ -42,17 +45,16 @@ const show = (filter: Avoided) => {
 
 const agree = async (who: string) => {
   const me = await call("GET /v1/me");
-  if (me.account_id !== who) return;
+  if (me.account_id !== who || account.peek() !== who) return;
   const saved = me.food_filter ?? NONE;
-  const before = small.read<Avoided & { who: string }>(AGREED);
-  // Without its own filter the device has lost it, and has removed nothing.
-  const agreed = before?.who === who && small.read("avoid") ? before : NONE;
-  const both = merged(avoided(), saved, agreed);
+  const note = (filter: Avoided) =>
+    account.peek() === who && keepAgreed({ ...agreedFilters(), [who]: filter });
+  const both = merged(avoided(), saved, agreedFilters()[who] ?? NONE);
   if (textOf(both) !== textOf(avoided())) show(both);
-  small.write(AGREED, { ...saved, who });
+  note(saved);
   if (textOf(both) === textOf(saved)) return;
   await call("PATCH /v1/me", { body: { food_filter: both as FoodFilter } });
-  small.write(AGREED, { ...both, who });
+  note(both);
 };
 
 let last = Promise.resolve();
@@ -67,4 +69,6 @@ export const keepFilter = () => {
     if (account.value && avoided()) untracked(compare);
   });
   window.addEventListener("online", compare);
+  // What the next user of the device removes must stay in this account.
+  onForget(() => keepAgreed({}));
 };

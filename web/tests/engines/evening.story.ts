@@ -138,6 +138,18 @@ describe(`an evening in ${engine}`, () => {
     await printsTickets(number);
   });
 
+  story("kitchen checks its device, and the test ticket is printed on one page", async () => {
+    await kitchen.goto(`${node}/kitchen/check`);
+    await press(kitchen, "Try: Storage");
+    await shows(kitchen.getByRole("region", { name: "Storage" }), "Works");
+    await press(kitchen, "Try: Printing");
+    const [paper] = await printer.take(1);
+    assert.equal(paper?.pages.length, 1);
+    assert.match(`${paper?.pages}`, /^\s*Test ticket/);
+    await press(kitchen, "Yes");
+    await shows(kitchen.getByRole("region", { name: "Printing" }), "If a dialog opened");
+  });
+
   story("customer prints the receipt of a running order", async () => {
     await press(customer, "Receipt");
     await shows(customer.getByRole("dialog"), "Food from");

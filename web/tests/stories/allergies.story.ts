@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Page } from "playwright-core";
 import { press, shows, toPay } from "../city/people.ts";
 import { customerPart } from "../stand-in/customer.ts";
 import { madeKitchen } from "../stand-in/kitchen.ts";
@@ -34,10 +35,10 @@ test("checkout sends the filter's allergens with the customer's changes", { skip
 });
 
 test("filter comes back at the login after the browser has deleted it", { skip }, async (t) => {
-  const { open } = await openApps(t, [customerPart({ step_ms: 3_600_000 })]);
+  const { open, context } = await openApps(t, [customerPart({ step_ms: 3_600_000 })]);
   const page = await open("/app/r/res_1");
   const saved = async (change: () => Promise<unknown>) => {
-    const answered = page.waitForResponse((it) => it.request().method() === "PATCH");
+    const answered = context.waitForEvent("response", (it) => it.request().method() === "PATCH");
     await change();
     return (await answered).request().postDataJSON().food_filter.allergens.sort();
   };
@@ -53,9 +54,15 @@ test("filter comes back at the login after the browser has deleted it", { skip }
   assert.deepEqual(await saved(() => returns(page)), ["fish", "peanuts"]);
   await page.getByText("Filter from your account").first().waitFor();
 
+  const box = (tab: Page, name: string) => tab.getByRole("checkbox", { name, exact: true });
   await press(page, /fish and peanuts/);
-  const remove = () => page.getByRole("checkbox", { name: "fish", exact: true }).uncheck();
-  assert.deepEqual(await saved(remove), ["peanuts"]);
+  assert.deepEqual(await saved(() => box(page, "fish").uncheck()), ["peanuts"]);
+
+  // A tab that has missed a change must not undo it.
+  const other = await open("/app/r/res_1");
+  await press(other, /peanuts/);
+  assert.deepEqual(await saved(() => box(other, "gluten").check()), ["gluten", "peanuts"]);
+  assert.deepEqual(await saved(() => box(page, "fish").check()), ["fish", "gluten", "peanuts"]);
 });
 
 test("kitchen sees and prints allergies, and new sizes follow their dish", { skip }, async (t) => {

@@ -9,6 +9,6 @@ import {
   storageTrial,
 } from "../../screens/device/trials.ts";
 
-const TRIALS = [soundTrial("offer"), pushTrial, locationTrial, screenTrial, storageTrial];
+const TRIALS = [soundTrial("offer"), pushTrial, locationTrial, storageTrial, screenTrial];
 
 export const CheckPage = () => <DeviceCheck trials={TRIALS} />;

@@ -13,9 +13,9 @@ import { printTestTicket } from "../print/print.tsx";
 const TRIALS = [
   soundTrial("order"),
   pushTrial,
-  screenTrial,
   storageTrial,
   printTrial(printTestTicket),
+  screenTrial,
 ];
 
 export const CheckPage = () => <DeviceCheck trials={TRIALS} />;

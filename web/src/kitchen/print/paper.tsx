@@ -3,6 +3,7 @@
 import { isRemade } from "../../core/food/rescued.ts";
 import { day, money, time } from "../../core/format.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
+import { t as checkText } from "../../core/texts/device-check/index.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { rescued } from "../../core/texts/rescued/index.ts";
 import { doorText } from "../board/own-delivery.tsx";
@@ -53,6 +54,13 @@ export const Paper = ({ order }: { order: Order }) => {
     </div>
   );
 };
+
+/** Its frame shows whether the printer cuts off an edge. */
+export const TestPaper = () => (
+  <div class="paper">
+    <p class="framed">{checkText("test_ticket")}</p>
+  </div>
+);
 
 const Line = ({ line }: { line: ReceiptLine }) => (
   <li>

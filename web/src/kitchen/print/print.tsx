@@ -4,10 +4,11 @@
  */
 
 import { computed, signal } from "@preact/signals";
+import { pauseFor } from "../../core/api/nodes.ts";
 import { small } from "../../core/device/device.ts";
 import type { Order } from "../../core/schema.ts";
 import { printPaper } from "../../screens/print.ts";
-import { Paper } from "./paper.tsx";
+import { Paper, TestPaper } from "./paper.tsx";
 
 /** Maximum number of printed tickets whose names are stored, to avoid printing them twice. */
 const KEPT = 500;
@@ -66,4 +67,12 @@ export const dropUnprinted = () => {
   waiting.value = [];
   isStuck.value = false;
 };
-export const printTestTicket = async () => window.print();
+
+/** Prints a ticket without an order. It takes its turn, or its report would count for a real one. */
+export const printTestTicket = async (onPrinted: () => void) => {
+  while (isPrinting) await pauseFor(100);
+  isPrinting = true;
+  await printPaper(<TestPaper />, { roll_mm: ROLL_MM, onPrinted });
+  isPrinting = false;
+  setTimeout(printWaiting);
+};

@@ -1,7 +1,7 @@
 /** "Check this device": tries each part, says what to change, and gives the result as a text. */
 
 import { useSignal } from "@preact/signals";
-import { useRef } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { deviceKind, isAppleApp } from "../../core/device/kind.ts";
 import { date, time } from "../../core/format.ts";
 import { t } from "../../core/texts/device-check/index.ts";
@@ -35,14 +35,22 @@ const Card = ({ trial, outcome, onOutcome }: Card) => {
   const { state = "untried", text, reason, answers } = outcome ?? {};
   const name = t(trial.part);
   const card = useRef<HTMLElement>(null);
+  const running = useRef<AbortController>(null);
+  const end = () => running.current?.abort();
+  useEffect(() => end, []);
+  const show = (found: Outcome) => {
+    if (!found.answers) end();
+    onOutcome(found);
+  };
   const run = async () => {
-    onOutcome({ state: "open" });
-    onOutcome(await outcomeOf(trial));
+    show({ state: "open" });
+    running.current = new AbortController();
+    show(await outcomeOf(trial, running.current.signal));
   };
   const answer = (given: Outcome) => {
     // The pressed button disappears.
     card.current?.querySelector("button")?.focus();
-    onOutcome(given);
+    show(given);
   };
   return (
     <section ref={card} class="card stack" aria-label={name}>
@@ -63,8 +71,8 @@ const Card = ({ trial, outcome, onOutcome }: Card) => {
       </div>
       {answers && (
         <div class="answers side wrap">
-          <Button onPress={() => answer(answers.yes)}>{t("yes")}</Button>
-          <Button onPress={() => answer(answers.no)}>{t("no")}</Button>
+          <Button onPress={() => answer(answers.yes())}>{t("yes")}</Button>
+          <Button onPress={() => answer(answers.no())}>{t("no")}</Button>
         </div>
       )}
     </section>

@@ -22,9 +22,14 @@ export type Outcome = {
   /** Error of the browser or the push service, in English. */
   reason?: string | null;
   /** Outcomes after the user's answer, where only a person can tell. */
-  answers?: { yes: Outcome; no: Outcome };
+  answers?: Record<"yes" | "no", () => Outcome>;
 };
-export type Trial = { part: Part; within_ms: number; run: () => Promise<Outcome> };
+/** `signal` ends when the trial has a result, is repeated, or its page is left. */
+export type Trial = {
+  part: Part;
+  within_ms: number;
+  run: (signal: AbortSignal) => Promise<Outcome>;
+};
 
 /** Accuracy in metres from which the city discards a tracker's positions. */
 const EXACT_M = 100;
@@ -35,15 +40,15 @@ const NAME = "device-check";
 const adviceOn = (part: Part) =>
   t(part === "storage" ? "storage_broken" : `${part}_${deviceKind()}`);
 const fails = (text: string, reason?: string | null): Outcome => ({ state: "fails", text, reason });
-const asks = (part: Part, text: string, yes: Outcome = { state: "works" }): Outcome => ({
+const asks = (part: Part, text: string, yes = (): Outcome => ({ state: "works" })): Outcome => ({
   state: "open",
   text,
-  answers: { yes, no: fails(adviceOn(part)) },
+  answers: { yes, no: () => fails(adviceOn(part)) },
 });
 
 /** Runs a trial. It ends within its time and never throws, whatever the browser does. */
-export const outcomeOf = async ({ part, within_ms, run }: Trial): Promise<Outcome> => {
-  const tried = run().catch((error: unknown) =>
+export const outcomeOf = async ({ part, within_ms, run }: Trial, signal: AbortSignal) => {
+  const tried = run(signal).catch((error: unknown) =>
     error instanceof CallError ? fails(explain(error).text) : fails(adviceOn(part), String(error)),
   );
   return (await atMost(within_ms, tried)) ?? fails(`${t("late")} ${adviceOn(part)}`);
@@ -59,7 +64,7 @@ export const soundTrial = (bell: Bell): Trial => ({
 const notifyLocally = async (): Promise<Outcome> => {
   if ((await Notification.requestPermission()) !== "granted") return fails(adviceOn("push"));
   await (await navigator.serviceWorker.ready).showNotification(t("title"));
-  return asks("push", t("local_question"), { state: "partly", text: t("local_seen") });
+  return asks("push", t("local_question"), () => ({ state: "partly", text: t("local_seen") }));
 };
 
 export const pushTrial: Trial = {
@@ -78,7 +83,7 @@ export const pushTrial: Trial = {
     if (pushState() !== "on") return fails(adviceOn("push"));
     const { sent, reason } = await sendPushTest();
     if (!sent) return fails(pushText("test_failed"), reason);
-    return asks("push", t("push_question"), { state: "works", text: t("push_seen") });
+    return asks("push", t("push_question"), () => ({ state: "works", text: t("push_seen") }));
   },
 };
 
@@ -92,8 +97,10 @@ const locate = async (): Promise<Outcome> => {
     const found = ({ coords: { accuracy } }: GeolocationPosition) => {
       const seconds = Math.ceil((performance.now() - began) / 1_000);
       const text = t("location_found", { metres: Math.ceil(accuracy), seconds });
-      outcome = accuracy <= EXACT_M ? { state: "works", text } : fails(`${text} ${outdoors}`);
-      if (outcome.state === "works") resolve();
+      outcome = fails(`${text} ${outdoors}`);
+      if (accuracy > EXACT_M) return;
+      outcome = { state: "works", text: `${text} ${t("location_tracker")}` };
+      resolve();
     };
     const missed = ({ code, message, PERMISSION_DENIED }: GeolocationPositionError) => {
       if (code !== PERMISSION_DENIED) return;
@@ -116,14 +123,16 @@ export const locationTrial: Trial = {
 export const screenTrial: Trial = {
   part: "screen",
   within_ms: 4_000,
-  run: async () => {
+  run: async (signal) => {
     if (!canStayAwake()) return fails(isSecureContext ? adviceOn("screen") : t("needs_https"));
     const lock = await navigator.wakeLock.request("screen");
+    if (signal.aborted) await lock.release();
+    signal.addEventListener("abort", () => void lock.release());
     // A device that saves power may take the lock back at once.
     await pauseFor(1_000);
     if (lock.released) return fails(adviceOn("screen"));
-    await lock.release();
-    return { state: "works", text: t("screen_held") };
+    // Some devices give a lock that does nothing.
+    return asks("screen", t("screen_question"), () => ({ state: "works", text: t("screen_held") }));
   },
 };
 
@@ -151,11 +160,15 @@ export const storageTrial: Trial = {
 };
 
 /** No browser reports whether paper came out, and its dialog may stay open for any time. */
-export const printTrial = (print: () => Promise<unknown>): Trial => ({
+export const printTrial = (print: (onPrinted: () => void) => Promise<unknown>): Trial => ({
   part: "print",
   within_ms: 3_000,
   run: async () => {
-    await Promise.race([print(), pauseFor(1_000)]);
-    return asks("print", t("print_question"));
+    let ifSeen: Outcome = { state: "partly", text: t("print_unreported") };
+    const onPrinted = () => {
+      ifSeen = { state: "works", text: t("print_dialog") };
+    };
+    await Promise.race([print(onPrinted), pauseFor(1_000)]);
+    return asks("print", t("print_question"), () => ifSeen);
   },
 });

@@ -15,17 +15,34 @@ export type Avoided = {
 
 const NAME = "avoid";
 const kept = signal<Avoided>({ allergens: [], diets: [] });
+/**
+ * By account, its filter when it was last compared with this one. The two are read and stored
+ * together, because what the page's filter lacks of it counts as removed by the user.
+ */
+let agreed: Record<string, Avoided> = {};
+
+const store = () => small.write(NAME, { ...kept.peek(), agreed });
 
 /** Reads the stored choice. Must be called once, after the app has set its name for the storage. */
 export const recallAvoided = () => {
-  kept.value = small.read<Avoided>(NAME) ?? kept.value;
+  const stored = small.read<Avoided & { agreed?: typeof agreed }>(NAME);
+  if (!stored) return;
+  agreed = stored.agreed ?? {};
+  kept.value = { allergens: stored.allergens, diets: stored.diets };
 };
 
 export const avoided = (): Avoided => kept.value;
 
 export const avoid = (change: Partial<Avoided>) => {
   kept.value = { ...kept.value, ...change };
-  small.write(NAME, kept.value);
+  store();
+};
+
+export const agreedFilters = () => agreed;
+
+export const keepAgreed = (filters: typeof agreed) => {
+  agreed = filters;
+  store();
 };
 
 export const countAvoided = (): number => kept.value.allergens.length + kept.value.diets.length;

@@ -48,7 +48,7 @@ const tries = async (page: Page, name: string, finding: RegExp, answer?: "Yes" |
   await card.getByRole("status").filter({ hasText: finding }).waitFor();
 };
 
-test("courier's phone that works passes each trial, and its result is copied", {
+test("courier tries each part of a phone, and copies the result", {
   skip,
 }, async (t) => {
   const { state, part } = reach();
@@ -56,7 +56,8 @@ test("courier's phone that works passes each trial, and its result is copied", {
   const permissions = ["geolocation", "clipboard-read", "clipboard-write"];
   const look = { geolocation, permissions, userAgent: "Mozilla/5.0 (Linux; Android 14)" };
   const agreeing = `navigator.storage.persist = async () => true;
-    navigator.wakeLock.request = async () => ({ released: false, release: async () => {} });`;
+    self.locks = 0;
+    navigator.wakeLock.request = async () => (locks++, { release: async () => locks-- });`;
   const page = await openAt(t, "courier", [part, withPushKey()], look, agreeing);
   await tries(page, "Sound", /^Works$/, "Yes");
   assert.equal(await rungOnce(page), 1);
@@ -67,7 +68,10 @@ test("courier's phone that works passes each trial, and its result is copied", {
   await page.getByRole("button", { name: "Copy the result" }).click();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   assert.match(copied, /^Sound: Works\.\n.*\nScreen stays on: Not tried\.\n.*Android 14/s);
-  await tries(page, "Screen stays on", /^WorksThe browser has agreed/);
+  await tries(page, "Screen stays on", /^No result yet.*stay on\?/);
+  assert.equal(await page.evaluate("locks"), 1);
+  await tries(page, "Screen stays on", /^Does not work.*screen timeout/, "No");
+  assert.equal(await page.evaluate("locks"), 0);
   await page.context().setGeolocation({ ...geolocation, accuracy: 3_000 });
   await tries(page, "Location", /^Does not workAccurate to 3,000 m.*Settings › Apps/);
 });
@@ -78,7 +82,10 @@ test("installed iPad whose parts fail, hang or lie is told what to change", { sk
     AudioContext.prototype.resume = () => new Promise(() => {});
     Object.defineProperty(AudioContext.prototype, "state", { value: "interrupted" });
     ServiceWorkerRegistration.prototype.showNotification = async (title) => { self.shown = title };
-    self.print = () => { self.printed = document.querySelector(".paper").textContent };
+    self.print = () => {
+      self.printed = document.querySelector(".printout").textContent;
+      dispatchEvent(new Event("beforeprint"));
+    };
     const { put } = IDBObjectStore.prototype;
     IDBObjectStore.prototype.put = function (value, key) {
       if (value instanceof Blob && !self.takesFiles) throw new DOMException("no", "DataCloneError");
@@ -95,10 +102,17 @@ test("installed iPad whose parts fail, hang or lie is told what to change", { sk
   await tries(page, "Storage", /^Does not work.*not private.*DataCloneError/);
   await page.evaluate("takesFiles = true");
   await tries(page, "Storage", /^Works in part.*space free/);
-  await page.evaluate("Blob.prototype.text = () => new Promise(() => {}); 0");
+  await page.evaluate("setItem = Storage.prototype.setItem; Storage.prototype.setItem = null");
+  await tries(page, "Storage", /^Does not work.*not private/);
+  await page.evaluate(
+    "Storage.prototype.setItem = setItem; Blob.prototype.text = () => new Promise(() => {}); 0",
+  );
   await tries(page, "Storage", /^Does not work.*did not answer in time/);
   await tries(page, "Printing", /^Does not work.*AirPrint/, "No");
   assert.match(await page.evaluate<string>("printed"), /Test ticket/);
+  await tries(page, "Printing", /^Works in part.*did not report/, "Yes");
+  await page.evaluate("print = () => dispatchEvent(new Event('afterprint')); 0");
+  await tries(page, "Printing", /^WorksIf a dialog/, "Yes");
 });
 
 test("installed iPad shares a file after a tap, and keeps it until that works", {

@@ -3,7 +3,7 @@ import type { en } from "./en.ts";
 
 export const de: Translation<typeof en> = {
   title: "Dieses Gerät prüfen",
-  about: "Testen Sie jeden Punkt. Das dauert etwa eine Minute.",
+  about: "Testen Sie jeden Punkt. Das dauert wenige Minuten.",
   try: "Testen",
   yes: "Ja",
   no: "Nein",
@@ -39,6 +39,7 @@ export const de: Translation<typeof en> = {
     "Erlauben Sie sie über das Symbol neben der Adresse und für diesen Browser in den Einstellungen des Computers.",
   location: "Standort",
   location_found: "Auf {metres} m genau, nach {seconds} s.",
+  location_tracker: "Bei ausgeschaltetem Bildschirm sendet nur eine Tracker-App Positionen.",
   location_outside: "Testen Sie dann im Freien erneut.",
   location_apple:
     "Erlauben Sie unter Einstellungen › Datenschutz & Sicherheit › Ortungsdienste die Safari-Websites, mit „Genauer Standort“.",
@@ -47,8 +48,9 @@ export const de: Translation<typeof en> = {
   location_desktop:
     "Erlauben Sie den Standort über das Symbol neben der Adresse oder nutzen Sie ein Handy.",
   screen: "Bildschirm bleibt an",
-  screen_held:
-    "Der Browser hat zugesagt, den Bildschirm anzulassen. Der Energiesparmodus kann das beenden.",
+  screen_question:
+    "Lassen Sie das Gerät länger unberührt, als es sonst zum Abdunkeln braucht. Blieb der Bildschirm an?",
+  screen_held: "Der Energiesparmodus kann ihn trotzdem ausschalten. Halten Sie das Gerät geladen.",
   screen_apple:
     "Schalten Sie den Stromsparmodus aus und nutzen Sie mindestens iOS 18.4. Oder stellen Sie Einstellungen › Anzeige & Helligkeit › Automatische Sperre auf „Nie“.",
   screen_android:
@@ -66,6 +68,9 @@ export const de: Translation<typeof en> = {
     "Nutzen Sie kein privates Fenster, erlauben Sie dieser Website das Speichern und schaffen Sie Platz. Öffnen Sie die App dann neu.",
   print: "Drucken",
   print_question: "Kam der Testbon heraus, vollständig und auf einer Seite?",
+  print_dialog: "Falls ein Dialog erschien, muss dort jemand jeden Bon bestätigen.",
+  print_unreported:
+    "Der Browser hat den Druck nicht gemeldet. Echte Bons würden daher mit einer Warnung warten. Aktualisieren Sie den Browser oder nutzen Sie einen anderen.",
   print_apple:
     "Der Drucker braucht AirPrint und dasselbe WLAN wie dieses Gerät. Wählen Sie ihn im Druckdialog.",
   print_android:

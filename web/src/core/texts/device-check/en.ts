@@ -2,7 +2,7 @@
 
 export const en = {
   title: "Check this device",
-  about: "Try each part. It takes about a minute.",
+  about: "Try each part. It takes a few minutes.",
   try: "Try",
   yes: "Yes",
   no: "No",
@@ -36,6 +36,7 @@ export const en = {
     "Allow them under the icon beside the address, and for this browser in the computer’s settings.",
   location: "Location",
   location_found: "Accurate to {metres} m, after {seconds} s.",
+  location_tracker: "With the screen off, only a tracker app sends positions.",
   location_outside: "Then try again outdoors.",
   location_apple:
     "In Settings › Privacy & Security › Location Services, allow Safari Websites and turn on Precise Location.",
@@ -43,7 +44,9 @@ export const en = {
     "Turn on Location. Allow it in the browser’s site settings, and allow the browser your precise location in Settings › Apps.",
   location_desktop: "Allow the location under the icon beside the address, or use a phone.",
   screen: "Screen stays on",
-  screen_held: "The browser has agreed to keep the screen on. Battery saving can end that.",
+  screen_question:
+    "Do not touch the device for longer than it usually takes to go dark. Did the screen stay on?",
+  screen_held: "Battery saving can still turn it off, so keep the device charged.",
   screen_apple:
     "Turn off Low Power Mode, and update to iOS 18.4 or later. Or set Settings › Display & Brightness › Auto-Lock to Never.",
   screen_android:
@@ -58,6 +61,9 @@ export const en = {
     "Use a window that is not private, allow this site to store data, and free some space. Then open the app again.",
   print: "Printing",
   print_question: "Did the test ticket come out, whole and on one page?",
+  print_dialog: "If a dialog opened, somebody must confirm each ticket there.",
+  print_unreported:
+    "The browser did not report the printing, so real tickets would wait behind a warning. Update the browser, or use another one.",
   print_apple:
     "The printer needs AirPrint, and the same Wi-Fi as this device. Choose it in the print dialog.",
   print_android:

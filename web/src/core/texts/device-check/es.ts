@@ -3,7 +3,7 @@ import type { en } from "./en.ts";
 
 export const es: Translation<typeof en> = {
   title: "Comprobar este dispositivo",
-  about: "Pruebe cada punto. Se tarda un minuto.",
+  about: "Pruebe cada punto. Se tarda unos minutos.",
   try: "Probar",
   yes: "Sí",
   no: "No",
@@ -38,6 +38,7 @@ export const es: Translation<typeof en> = {
     "Permítalas en el icono junto a la dirección, y para este navegador en los ajustes del ordenador.",
   location: "Ubicación",
   location_found: "Precisión de {metres} m, tras {seconds} s.",
+  location_tracker: "Con la pantalla apagada, solo una app de rastreo envía posiciones.",
   location_outside: "Luego pruebe de nuevo al aire libre.",
   location_apple:
     "En Ajustes › Privacidad y seguridad › Localización, permita los sitios web de Safari, con ubicación exacta.",
@@ -45,8 +46,9 @@ export const es: Translation<typeof en> = {
     "Active la ubicación. Permítala en los ajustes del sitio, y dé al navegador la ubicación precisa en Ajustes › Aplicaciones.",
   location_desktop: "Permita la ubicación en el icono junto a la dirección, o use un móvil.",
   screen: "Pantalla encendida",
-  screen_held:
-    "El navegador ha aceptado mantener la pantalla encendida. El ahorro de batería puede impedirlo.",
+  screen_question:
+    "No toque el dispositivo durante más tiempo del que suele tardar en apagarse. ¿Ha seguido encendida la pantalla?",
+  screen_held: "El ahorro de batería aún puede apagarla. Mantenga el dispositivo cargado.",
   screen_apple:
     "Quite el modo de bajo consumo y use iOS 18.4 o posterior. O ponga Ajustes › Pantalla y brillo › Bloqueo automático en Nunca.",
   screen_android:
@@ -64,6 +66,9 @@ export const es: Translation<typeof en> = {
     "Use una ventana no privada, permita que este sitio guarde datos y libere espacio. Luego abra la app de nuevo.",
   print: "Impresión",
   print_question: "¿Ha salido el tique de prueba, entero y en una página?",
+  print_dialog: "Si se abrió un diálogo, alguien debe confirmar allí cada tique.",
+  print_unreported:
+    "El navegador no ha informado de la impresión, así que los tiques reales esperarían con un aviso. Actualice el navegador o use otro.",
   print_apple:
     "La impresora necesita AirPrint y la misma wifi que este dispositivo. Elíjala en el diálogo de impresión.",
   print_android:

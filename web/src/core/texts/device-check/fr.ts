@@ -3,7 +3,7 @@ import type { en } from "./en.ts";
 
 export const fr: Translation<typeof en> = {
   title: "Vérifier cet appareil",
-  about: "Testez chaque point. Il faut environ une minute.",
+  about: "Testez chaque point. Il faut quelques minutes.",
   try: "Tester",
   yes: "Oui",
   no: "Non",
@@ -38,6 +38,7 @@ export const fr: Translation<typeof en> = {
     "Autorisez-les via l’icône près de l’adresse, et pour ce navigateur dans les réglages de l’ordinateur.",
   location: "Position",
   location_found: "Précise à {metres} m, après {seconds} s.",
+  location_tracker: "Écran éteint, seule une app de suivi envoie la position.",
   location_outside: "Réessayez ensuite dehors.",
   location_apple:
     "Dans Réglages › Confidentialité et sécurité › Service de localisation, autorisez les sites Safari, avec la position exacte.",
@@ -46,8 +47,9 @@ export const fr: Translation<typeof en> = {
   location_desktop:
     "Autorisez la position via l’icône près de l’adresse, ou utilisez un téléphone.",
   screen: "Écran allumé",
-  screen_held:
-    "Le navigateur a accepté de garder l’écran allumé. L’économie de batterie peut y mettre fin.",
+  screen_question:
+    "Ne touchez pas l’appareil pendant plus longtemps que son délai de veille. L’écran est-il resté allumé ?",
+  screen_held: "L’économie de batterie peut encore l’éteindre. Gardez l’appareil chargé.",
   screen_apple:
     "Coupez le mode économie d’énergie et passez à iOS 18.4 ou plus. Ou mettez Réglages › Luminosité et affichage › Verrouillage automatique sur Jamais.",
   screen_android:
@@ -65,6 +67,9 @@ export const fr: Translation<typeof en> = {
     "Utilisez une fenêtre non privée, laissez ce site stocker des données et libérez de l’espace. Rouvrez ensuite l’app.",
   print: "Impression",
   print_question: "Le ticket de test est-il sorti, entier et sur une page ?",
+  print_dialog: "Si une fenêtre s’est ouverte, quelqu’un doit y confirmer chaque ticket.",
+  print_unreported:
+    "Le navigateur n’a pas signalé l’impression. Les vrais tickets attendraient donc avec un avertissement. Mettez-le à jour ou utilisez-en un autre.",
   print_apple:
     "L’imprimante doit avoir AirPrint et le même Wi-Fi que cet appareil. Choisissez-la dans la fenêtre d’impression.",
   print_android:

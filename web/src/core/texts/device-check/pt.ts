@@ -3,7 +3,7 @@ import type { en } from "./en.ts";
 
 export const pt: Translation<typeof en> = {
   title: "Verificar este dispositivo",
-  about: "Teste cada ponto. Demora cerca de um minuto.",
+  about: "Teste cada ponto. Demora poucos minutos.",
   try: "Testar",
   yes: "Sim",
   no: "Não",
@@ -38,6 +38,7 @@ export const pt: Translation<typeof en> = {
     "Permita-as no ícone junto ao endereço e, para este navegador, nas definições do computador.",
   location: "Localização",
   location_found: "Precisão de {metres} m, após {seconds} s.",
+  location_tracker: "Com o ecrã desligado, só uma app de localização envia posições.",
   location_outside: "Depois teste de novo ao ar livre.",
   location_apple:
     "Em Definições › Privacidade e segurança › Serviços de localização, permita os sites do Safari, com localização exata.",
@@ -45,7 +46,9 @@ export const pt: Translation<typeof en> = {
     "Ligue a localização. Permita-a nas definições do site e dê ao navegador a localização exata em Definições › Aplicações.",
   location_desktop: "Permita a localização no ícone junto ao endereço, ou use um telemóvel.",
   screen: "Ecrã ligado",
-  screen_held: "O navegador aceitou manter o ecrã ligado. A poupança de bateria pode impedi-lo.",
+  screen_question:
+    "Não toque no dispositivo durante mais tempo do que costuma levar a apagar-se. O ecrã ficou ligado?",
+  screen_held: "A poupança de bateria ainda o pode desligar. Mantenha o dispositivo carregado.",
   screen_apple:
     "Desligue o modo de baixo consumo e use o iOS 18.4 ou posterior. Ou ponha Definições › Ecrã e brilho › Bloqueio automático em Nunca.",
   screen_android:
@@ -61,6 +64,9 @@ export const pt: Translation<typeof en> = {
     "Use uma janela não privada, permita que este site guarde dados e liberte espaço. Depois abra a app de novo.",
   print: "Impressão",
   print_question: "O talão de teste saiu, inteiro e numa só página?",
+  print_dialog: "Se abriu uma janela, alguém tem de confirmar aí cada talão.",
+  print_unreported:
+    "O navegador não comunicou a impressão, pelo que os talões reais ficariam à espera com um aviso. Atualize o navegador ou use outro.",
   print_apple:
     "A impressora precisa de AirPrint e da mesma rede Wi-Fi. Escolha-a na janela de impressão.",
   print_android:
