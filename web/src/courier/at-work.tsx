@@ -43,6 +43,7 @@ import {
   sayNumber,
   show,
   tellAttempt,
+  unacceptedOf,
   work,
 } from "./work/work.ts";
 
@@ -55,8 +56,10 @@ const says = (delivery: Assigned): Says => {
   const praise = (status: CourierStatus) => {
     const isOver = !work.peek()?.deliveries.some((one) => one.order_id === order_id);
     const number = delivery.number ?? numberOf(order_id);
-    if (status === "delivered" && isOver)
-      toast({ text: t("was_delivered", { number }), kind: "good" });
+    const open = unacceptedOf(order_id).findLast(({ work: said }) => said.kind === "step");
+    if (status !== "delivered" || !isOver || open?.refused) return;
+    if (open) toast({ text: t("will_be_delivered", { number }) });
+    else toast({ text: t("was_delivered", { number }), kind: "good" });
   };
   return {
     step: (status, more) => say(delivery, status, more),
@@ -101,7 +104,9 @@ export const AtWork = () => {
       </Screen>
     );
   }
+  const photo = unacceptedOf(next.order_id).findLast(({ work: said }) => said.kind === "picture");
   const task = {
+    isPhotoUnsent: photo !== undefined,
     delivery: next,
     order: orderOf(next.order_id).value,
     memory: memoryOf(next.order_id),

@@ -1,6 +1,7 @@
 /** Frame of all pages of the courier app, with the menu and the changes that wait to be sent. */
 
 import type { ComponentProps } from "preact";
+import { connection } from "../core/api/connection.ts";
 import { account, needLogin, owner } from "../core/login/session.ts";
 import { t } from "../core/texts/courier/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
@@ -17,9 +18,13 @@ import { unread } from "./news/news.ts";
 import { offered } from "./offers/offers.ts";
 import { pages } from "./pages.ts";
 import { EndWarning } from "./shift/shift-times.tsx";
+import { turns } from "./shift/turns.ts";
 import { outbox } from "./work/outbox.ts";
 import { losses } from "./work/taking.ts";
 import { sayAgain, work } from "./work/work.ts";
+
+/** Time after which an unsent step is shown in spite of a connection. "Undo" ends before it. */
+const LATE_MS = 6_000;
 
 /** Shows on every page that changes wait for a login, or that the server has rejected some. */
 const Pending = () => {
@@ -32,11 +37,17 @@ const Pending = () => {
   const final = own.filter(
     ({ work: said }) => !losses.value.some((it) => it.may_take && it.order_id === said.order_id),
   );
+  const isUnstored = outbox.unstored.value.length + turns.unstored.value.length > 0;
   return (
     <>
+      {isUnstored && (
+        <section class="refusals" role="alert">
+          <p class="refusal">{t("nothing_kept")}</p>
+        </section>
+      )}
       {owner.value && !account.value && (
         <section class="refusals">
-          <p class="refusal">{t("steps_wait_login")}</p>
+          {!isUnstored && <p class="refusal">{t("steps_wait_login")}</p>}
           <Button kind="main" large wide onPress={needLogin}>
             {shared("log_in")}
           </Button>
@@ -81,13 +92,16 @@ export const Screen = ({ children, ...screen }: Screen) => {
       open: name === "me" || name === "tracker",
     },
   ];
-  const waiting = outbox.waiting.value.filter((entry) => entry.owner === owner.value).length;
+  const waiting = outbox.waiting.value.filter((entry) => entry.owner === owner.value);
+  const isLate = ({ at }: { at: number }) => connection.value !== "on" || Date.now() - at > LATE_MS;
   return (
     <Frame
       login={LoginSheet}
       app={city().value?.name ?? t("app")}
       ways={ways}
-      connectionDetail={waiting > 0 ? t("steps_wait", { count: waiting }) : undefined}
+      connectionDetail={
+        waiting.some(isLate) ? t("steps_wait", { count: waiting.length }) : undefined
+      }
       {...screen}
     >
       <Pending />

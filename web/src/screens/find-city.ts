@@ -61,7 +61,7 @@ const update = (list: ListedCity[] | undefined) => {
   const isSame = ({ slug, number }: ListedCity) => slug === open?.slug && number === open.number;
   if (list.some(isSame)) cities.value = list;
   // A full storage keeps the old list, with which the page would start again and again.
-  else if ((open || list[0]) && JSON.stringify(small.read("cities")) === JSON.stringify(list)) {
+  else if ((open || list[0]) && small.isStored("cities")) {
     location.reload();
   }
 };

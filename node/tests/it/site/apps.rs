@@ -198,7 +198,7 @@ mod of_a_shop {
 }
 
 /// Prepares `npm` with the nodes and with a login for each app.
-fn stories_of(city: &TestCity, [cook, courier, customer]: [&TestPerson; 3]) -> Command {
+pub(super) fn stories_of(city: &TestCity, [cook, courier, customer]: [&TestPerson; 3]) -> Command {
     let mut stories = Command::new("npm");
     stories
         .env("FD_NODES", [1, 2, 3].map(|node| city.url(node)).join(","))
@@ -210,7 +210,7 @@ fn stories_of(city: &TestCity, [cook, courier, customer]: [&TestPerson; 3]) -> C
 }
 
 /// Adds [`MARKUP`] to the names of a dish, its option, and people.
-async fn add_markup(
+pub(super) async fn add_markup(
     city: &TestCity,
     founder: &TestPerson,
     kitchen: &TestKitchen,

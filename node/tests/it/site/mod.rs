@@ -2,6 +2,7 @@
 
 mod apps;
 pub(crate) mod apps_api;
+mod bad_network;
 pub(crate) mod browser;
 pub(crate) mod company;
 pub(crate) mod extract;

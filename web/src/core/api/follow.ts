@@ -7,7 +7,7 @@
  */
 
 import type { CourierOnMap, Event } from "../schema.ts";
-import { CallError, type Refusal } from "./call-error.ts";
+import { CallError, isRefused, type Refusal } from "./call-error.ts";
 import { missed, reached } from "./connection.ts";
 import { frameReader } from "./event-frames.ts";
 import { learnIndex, leaveNode, openStream, pauseFor, renewed } from "./nodes.ts";
@@ -119,7 +119,7 @@ const readOnce = async <State>(
       }
     }
   } catch (error) {
-    if (error instanceof CallError) throw error;
+    if (isRefused(error)) throw error;
     return typeof document !== "undefined" && document.hidden && !listener.whileHidden
       ? "again"
       : "lost";

@@ -10,8 +10,8 @@ const body = { reason: "too_slow" } as const;
 /** Timeout that is long enough for an answer on a busy machine, but short for a test. */
 const SOON_MS = 900;
 const order = { key: "k1", body, path: { order_id: "ord_1" } };
-const cancel = (within_ms?: number) =>
-  call("POST /v1/order/{order_id}/cancel", { ...order, within_ms });
+const cancel = (within_ms?: number, key = order.key) =>
+  call("POST /v1/order/{order_id}/cancel", { ...order, key, within_ms });
 const kindOf = async (promise: Promise<unknown>) => {
   const error = await promise.then(
     () => undefined,
@@ -47,10 +47,11 @@ test("lost answer to a change is reported as unknown, never as not executed", as
 
   const unsure = await madeUpNode(t, refusal(503, "verdict_unknown"), refusal(503, "no_leader"));
   knowNodes([unsure.url]);
-  assert.equal(await kindOf(cancel(SOON_MS)), "unknown", "a later reason does not take it back");
+  assert.equal(await kindOf(cancel(SOON_MS, "k2")), "unknown", "a later reason does not take it back");
 
   const waiting = await madeUpNode(t, refusal(503, "no_leader"));
   knowNodes([waiting.url]);
+  assert.equal(await kindOf(cancel(SOON_MS, "k2")), "unknown", "nor does a second tap");
   assert.equal(await kindOf(cancel(SOON_MS)), "not_done");
 });
 
@@ -123,6 +124,28 @@ test("cancelled request returns no answer", async (t) => {
   const asked = call("GET /v1/me", { signal: stop.signal });
   stop.abort(new Error("the page was left"));
   await assert.rejects(asked, /the page was left/);
+});
+
+test("second tap has the key of the unanswered first, until something else is asked", async (t) => {
+  const node = await madeUpNode(t, undefined);
+  knowNodes([node.url]);
+  const keyOf = async (name: string) => {
+    const error = await call("PATCH /v1/me", { body: { name }, within_ms: 500 }).catch((it) => it);
+    assert.match(error.key, /^[0-9a-f]{32}$/);
+    return node.asked.at(-1)?.headers["idempotency-key"];
+  };
+  const first = await keyOf("Ana");
+  assert.equal(await keyOf("Ana"), first);
+  assert.notEqual(await keyOf("Bea"), first);
+  assert.notEqual(await keyOf("Ana"), first);
+});
+
+test("deletion whose answer was lost succeeds although its repeat finds nothing", async (t) => {
+  const node = await madeUpNode(t, undefined, refusal(404, "address_unknown"));
+  knowNodes([node.url]);
+  const drop = () => call("DELETE /v1/me/addresses/{id}", { path: { id: "adr_1" } });
+  await drop();
+  await assert.rejects(drop(), /address_unknown/);
 });
 
 /** Function that is never called. `tsc` checks that the marked lines do not compile. */

@@ -24,6 +24,7 @@ import {
   PAUSE_LONGEST_MS,
 } from "./patience.ts";
 import { type Loose, type Options, type Route, type Sent, sentOf } from "./requests.ts";
+import { isAlreadyGone, noteUnanswered, takeUnanswered } from "./unanswered.ts";
 
 /**
  * Error codes by which a node states that it has not executed the request. After any other
@@ -108,20 +109,39 @@ export const answer = async <R extends Route>(
 const ask = async (route: string, options: unknown[]): Promise<Done<unknown>> => {
   const asked = options[0] as Loose | undefined;
   const city = otherCity(asked?.city);
-  const sent = { ...sentOf(route, asked, knownIndex(city)), city };
+  const first: Sent = { ...sentOf(route, asked, knownIndex(city)), city };
+  const earlier = takeUnanswered(first);
+  const isRepeat = earlier && (asked?.key ?? earlier.key) === earlier.key;
+  const sent = isRepeat
+    ? { ...sentOf(route, { ...asked, key: earlier.key }), city, doubts: 1 }
+    : first;
+  try {
+    return await withLogin(sent, asked?.loginOf);
+  } catch (error) {
+    if (!(sent.doubts && error instanceof CallError && "last" in error.failure)) throw error;
+    noteUnanswered(sent);
+    if (error.failure.kind !== "not_done") throw error;
+    throw new CallError({ kind: "unknown", key: sent.key, last: error.failure.last });
+  }
+};
+
+const withLogin = async (sent: Sent, loginOf?: number): Promise<Done<unknown>> => {
+  const { city } = sent;
   for (;;) {
-    const who = sent.anonymous ? undefined : await identity.header(asked?.loginOf ?? city);
+    const who = sent.anonymous ? undefined : await identity.header(loginOf ?? city);
     try {
       return await atAnyNode(sent, who);
     } catch (error) {
-      const failure = error instanceof CallError ? error.failure : undefined;
-      const proof = failure?.kind === "refused" && (await identity.prove?.(failure.problem, city));
+      if (!(error instanceof CallError)) throw error;
+      if (isAlreadyGone(sent, error)) return { value: undefined, status: 204, replayed: true };
+      const { failure } = error;
+      const proof = failure.kind === "refused" && (await identity.prove?.(failure.problem, city));
       if (proof) {
         Object.assign(sent.headers, proof);
         continue;
       }
-      const over = error instanceof CallError && LOGIN_OVER.includes(error.code ?? "");
-      if (!(over && who && !asked?.loginOf && (await identity.renew(who, city)))) throw error;
+      const over = LOGIN_OVER.includes(error.code ?? "");
+      if (!(over && who && !loginOf && (await identity.renew(who, city)))) throw error;
     }
   }
 };
@@ -180,27 +200,33 @@ type Tried =
 const atAnyNode = async (sent: Sent, who: string | undefined): Promise<Done<unknown>> => {
   const patience = sent.slow ? filePatience(sent.within_ms) : PATIENCE;
   const until = Date.now() + (sent.within_ms ?? patience.call_ms);
-  const ask = (node: string, rest: AbortSignal) => {
+  const doubt = (more: number) => {
+    if (sent.method !== "GET") sent.doubts = (sent.doubts ?? 0) + more;
+  };
+  const ask = async (node: string, rest: AbortSignal) => {
     const signal = sent.signal ? AbortSignal.any([sent.signal, rest]) : rest;
-    return atNode(node, { ...sent, signal }, who, Math.min(patience.node_ms, until - Date.now()));
+    const left = Math.min(patience.node_ms, until - Date.now());
+    doubt(1);
+    const tried = await atNode(node, { ...sent, signal }, who, left).catch((error: unknown) => {
+      if (error instanceof CallError && error.failure.kind !== "unreadable") doubt(-1);
+      throw error;
+    });
+    if ("happened" in tried && !tried.happened) doubt(-1);
+    return tried;
   };
   const isWanted = (tried: Tried) => "done" in tried;
   const { silent_ms } = patience;
   const onSilent = () => sent.city ?? missed();
   const how = { ask, isWanted, silent_ms, onSilent, until: until - LEAST_MS };
-  let tainted = false;
   for (let pause = PAUSE_FIRST_MS; ; pause = Math.min(pause * 2, PAUSE_LONGEST_MS)) {
     const all = [...nodes.slice(preferred), ...nodes.slice(0, preferred)];
     const tries = await askInTurn(all, how);
     const last = tries.at(-1);
     if (!last) throw new Error("no address of a node is known");
     if ("done" in last) return last.done;
-    tainted ||= sent.method !== "GET" && tries.some((it) => "happened" in it && it.happened);
     const wait = Math.max(last.after_ms ?? 0, pause);
     if (Date.now() + wait + LEAST_MS >= until || !isOnline()) {
-      const { why, problem } = last;
-      if (tainted) throw new CallError({ kind: "unknown", key: sent.key, last: why });
-      throw new CallError({ kind: "not_done", last: why, problem });
+      throw new CallError({ kind: "not_done", last: last.why, problem: last.problem });
     }
     await pauseFor(wait, sent.signal);
   }

@@ -103,7 +103,7 @@ test("error in a field is assigned to the field by its JSON pointer", () => {
 
 test("unknown result is never described as a failure", () => {
   const unknown = new CallError({ kind: "unknown", last: "lost" });
-  assert.match(explain(unknown).text, /will not be sent twice/);
+  assert.match(explain(unknown).text, /will not be done twice/);
   const offline = new CallError({ kind: "not_done", last: "no network" });
   assert.match(explain(offline).text, /Nothing was sent/);
 });

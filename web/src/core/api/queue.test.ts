@@ -1,6 +1,7 @@
 import "fake-indexeddb/auto";
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { type TestContext, test } from "node:test";
+import { large } from "../device/device.ts";
 import { CallError, type Refusal } from "./call-error.ts";
 import { type Entry, Queue, type Results } from "./queue.ts";
 
@@ -102,4 +103,59 @@ test("waiting entries can be read before the queue is started", async () => {
   const reopened = stepsOf("seen", send);
   await reopened.open();
   assert.equal(reopened.waiting.value[0]?.work.status, "at_door");
+});
+
+const lost = () => {
+  throw new DOMException("Connection to Indexed Database server lost", "UnknownError");
+};
+const hangs = () => ({ objectStore: () => new Proxy({}, { get: () => () => ({}) }) });
+const breakStorage = (t: TestContext, how: () => unknown, times?: number) =>
+  t.mock.method(IDBDatabase.prototype, "transaction", how as never, { times }).mock;
+const kept = async (name: string) => {
+  const reopened = stepsOf(name, async () => []);
+  await reopened.open();
+  return reopened.waiting.value.map(({ work }) => work.status);
+};
+
+for (const how of [lost, hangs]) {
+  test(`entry is sent and known as unstored if the storage fails: ${how.name}`, async (t) => {
+    breakStorage(t, how);
+    let sent = 0;
+    const queue = stepsOf(how.name, async () => [void sent++]);
+    await queue.add("acc_1", { status: "at_door" });
+    assert.equal(queue.unstored.value.length, 1);
+    await sentBy(queue, "acc_1", () => queue.waiting.value.length === 0);
+    assert.deepEqual([sent, queue.unstored.value], [1, []]);
+  });
+}
+
+test("lost connection to the storage is opened again", async (t) => {
+  const queue = stepsOf("reopened", async () => []);
+  await queue.open();
+  const opening = t.mock.method(indexedDB, "open").mock;
+  breakStorage(t, lost, 1);
+  await queue.add("acc_1", { status: "at_door" });
+  assert.deepEqual([opening.callCount(), await kept("reopened")], [1, ["at_door"]]);
+});
+
+test("full storage gives up content for work", async (t) => {
+  const queue = stepsOf("full", async () => []);
+  await Promise.all([queue.open(), large.write("content", "menu", "ramen")]);
+  const full = () => assert.fail(new DOMException("", "QuotaExceededError"));
+  breakStorage(t, full, 1);
+  await queue.add("acc_1", { status: "at_door" });
+  assert.deepEqual([await large.read("content", "menu"), queue.unstored.value], [undefined, []]);
+});
+
+test("storage that returns gets the waiting entries, and not the removed ones", async (t) => {
+  const queue = stepsOf("back", () => Promise.reject(new Error("no network")));
+  const { key } = await queue.add("acc_1", { status: "delivered" });
+  const broken = breakStorage(t, lost);
+  await queue.dismiss(key);
+  await queue.add("acc_1", { status: "failed" });
+  broken.restore();
+  const stop = new AbortController();
+  t.after(queue.unstored.subscribe((left) => void (left.length === 0 && stop.abort())));
+  await queue.run("acc_1", stop.signal);
+  assert.deepEqual(await kept("back"), ["failed"]);
 });

@@ -22,8 +22,8 @@ type Part<Name extends string, T> = [T] extends [undefined]
 
 type Manner = {
   /**
-   * Idempotency key. A repeated request with the same key gets the same answer. Each POST without a
-   * key gets a new one.
+   * Idempotency key. A repeated request with the same key gets the same answer. Each write without a
+   * key gets a new one, unless it repeats one whose result is unknown.
    */
   key?: string;
   /** Cancels the request. */
@@ -73,6 +73,8 @@ export type Sent = {
   keepalive?: boolean;
   /** Number of the city that is asked. `undefined` for the city of the page. */
   city?: number;
+  /** Number of attempts that may have changed something, and have no answer. */
+  doubts?: number;
 };
 
 type Values = Record<string, string | number | boolean | null | undefined>;
@@ -98,7 +100,7 @@ export const pathOf = (route: string, path: Values = {}, query: Values = {}): st
 export const sentOf = (route: string, asked: Loose = {}, after = 0): Sent => {
   const { path, query, body, signal, within_ms, slow, anonymous } = asked;
   const method = route.slice(0, route.indexOf(" "));
-  const key = asked.key ?? (method === "POST" ? drawKey() : undefined);
+  const key = asked.key ?? (method === "GET" ? undefined : drawKey());
   const headers: Record<string, string> = { "Accept-Language": language.peek() };
   for (const [name, value] of Object.entries(asked.headers ?? {})) {
     if (value !== undefined && value !== null) headers[name] = String(value);

@@ -5,6 +5,7 @@ import { pauseFor } from "./nodes.ts";
 
 const FIRST_MS = 2_000;
 const LONGEST_MS = 15_000;
+const UNANSWERED = ["not_done", "unknown"];
 
 /**
  * Repeats a request until the server accepts or rejects it. Throws the rejection, or the reason of
@@ -15,7 +16,7 @@ export const untilAnswered = async <T>(ask: () => Promise<T>, signal?: AbortSign
     try {
       return await ask();
     } catch (error) {
-      if (!(error instanceof CallError && error.failure.kind === "not_done")) throw error;
+      if (!(error instanceof CallError && UNANSWERED.includes(error.failure.kind))) throw error;
     }
     await pauseFor(pause, signal);
   }

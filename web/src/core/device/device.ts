@@ -30,38 +30,78 @@ const appIn = (city = openCity) => (city === firstCity ? app : `${app}@${city}`)
 export const keptAs = (name: string, city?: number) =>
   `fd.${COMMON.includes(name) ? app : appIn(city)}.${name}`;
 
-/**
- * Small values, which can be read at once. Without storage, as in some private windows, they are
- * lost when the page is closed.
- */
+/** Last known text of each small value, for the time in which the storage fails. */
+const known = new Map<string, string | null>();
+/** Names whose known text the storage has refused. */
+const unstored = new Set<string>();
+/** Carries refused values to the other tabs, which would go on with an outdated token. */
+const tabs = typeof window === "undefined" ? undefined : new BroadcastChannel("fd.unstored");
+
+const storeKnown = () => {
+  for (const key of unstored) {
+    const text = known.get(key);
+    try {
+      if (text) localStorage.setItem(key, text);
+      else localStorage.removeItem(key);
+      unstored.delete(key);
+    } catch {
+      // The storage is full, lost or not allowed. The next change tries again.
+    }
+  }
+};
+
+const change = (key: string, text: string | null) => {
+  known.set(key, text);
+  unstored.add(key);
+  storeKnown();
+  if (unstored.has(key)) tabs?.postMessage([key, text]);
+};
+
+if (tabs) {
+  tabs.onmessage = ({ data: [key, text] }) => {
+    window.dispatchEvent(new StorageEvent("storage", { key, newValue: text }));
+  };
+  window.addEventListener("storage", ({ key, newValue, isTrusted }) => {
+    if (key === null) return;
+    known.set(key, newValue);
+    if (isTrusted) unstored.delete(key);
+    else unstored.add(key);
+  });
+  window.addEventListener("pagehide", storeKnown);
+  document.addEventListener("visibilitychange", storeKnown);
+}
+
+const textOf = (key: string) => {
+  try {
+    if (!unstored.has(key)) known.set(key, localStorage.getItem(key));
+  } catch {
+    // The last known text stands in.
+  }
+  return known.get(key);
+};
+
+/** Small values, which can be read at once. Those that cannot be stored stay in memory. */
 export const small = {
   read<T>(name: string, city?: number): T | undefined {
+    const text = textOf(keptAs(name, city));
     try {
-      const text = localStorage.getItem(keptAs(name, city));
-      return text === null ? undefined : (JSON.parse(text) as T);
+      return text ? (JSON.parse(text) as T) : undefined;
     } catch {
       return undefined;
     }
   },
-  write(name: string, value: unknown, city?: number) {
-    try {
-      localStorage.setItem(keptAs(name, city), JSON.stringify(value));
-    } catch {
-      // The storage is full or not allowed. The value is kept in memory until the page is closed.
-    }
-  },
-  forget(name: string, city?: number) {
-    try {
-      localStorage.removeItem(keptAs(name, city));
-    } catch {
-      // There is no storage, so nothing has to be deleted.
-    }
-  },
+  write: (name: string, value: unknown, city?: number) =>
+    change(keptAs(name, city), JSON.stringify(value)),
+  forget: (name: string, city?: number) => change(keptAs(name, city), null),
+  /** Whether the last change of a value survives a reload. */
+  isStored: (name: string): boolean => !unstored.has(keptAs(name)),
 };
 
 /** `content` can be deleted, because the server has it too. `work` is not on the server yet. */
 export type Shelf = "content" | "work";
 const SHELVES: Shelf[] = ["content", "work"];
+/** Time after which a storage that does not answer counts as lost. */
+const STORAGE_MS = 5_000;
 const opened = new Map<string, Promise<IDBDatabase>>();
 
 const open = (name: string): Promise<IDBDatabase> =>
@@ -74,43 +114,61 @@ const open = (name: string): Promise<IDBDatabase> =>
     request.onsuccess = () => {
       // A later version of the app may need another layout. This page must not block its upgrade.
       request.result.onversionchange = () => request.result.close();
-      request.result.onclose = () => opened.delete(name);
+      // A slow device may open it after the timeout.
+      opened.set(name, Promise.resolve(request.result));
       resolve(request.result);
     };
   });
 
-const database = (city?: number): Promise<IDBDatabase> => {
-  const name = `fd-${appIn(city)}`;
+type Act<T> = (store: IDBObjectStore) => IDBRequest<T>;
+
+const transact = <T>(name: string, shelf: Shelf, mode: IDBTransactionMode, act: Act<T>) => {
   const database = opened.get(name) ?? open(name);
   opened.set(name, database);
-  database.catch(() => opened.delete(name));
-  return database;
+  let timer: ReturnType<typeof setTimeout>;
+  return new Promise<T>((resolve, reject) => {
+    timer = setTimeout(() => reject(new DOMException(name, "TimeoutError")), STORAGE_MS);
+    const begin = (connection: IDBDatabase) => {
+      const transaction = connection.transaction(shelf, mode);
+      const request = act(transaction.objectStore(shelf));
+      // The promise is fulfilled only when the whole transaction is stored on the device.
+      transaction.oncomplete = () => resolve(request.result);
+      transaction.onabort = () => reject(transaction.error ?? request.error);
+    };
+    database.then(begin).catch(reject);
+  })
+    .catch((error: unknown) => {
+      // A browser that has lost its storage process does not always report the connection closed.
+      if (opened.get(name) === database) opened.delete(name);
+      throw error;
+    })
+    .finally(() => clearTimeout(timer));
 };
 
-const within = async <T>(
-  shelf: Shelf,
-  mode: IDBTransactionMode,
-  act: (store: IDBObjectStore) => IDBRequest<T>,
-  city?: number,
-): Promise<T> => {
-  const transaction = (await database(city)).transaction(shelf, mode);
-  return new Promise((resolve, reject) => {
-    const request = act(transaction.objectStore(shelf));
-    // The promise is fulfilled only when the whole transaction is stored on the device.
-    transaction.oncomplete = () => resolve(request.result);
-    transaction.onabort = () => reject(transaction.error ?? request.error);
+const within = <T>(shelf: Shelf, mode: IDBTransactionMode, act: Act<T>, city?: number) => {
+  const name = `fd-${appIn(city)}`;
+  return transact(name, shelf, mode, act).catch(async (error?: Error) => {
+    if (error?.name === "TimeoutError") throw error;
+    if (error?.name === "QuotaExceededError" && shelf === "work") {
+      await transact(name, "content", "readwrite", (store) => store.clear());
+    }
+    return transact(name, shelf, mode, act);
   });
 };
 
-/** Large values. Each call is a transaction of its own, and fails if there is no IndexedDB. */
+/**
+ * Large values. Each call is a transaction of its own. After a failure it is tried once more with a
+ * new connection. No call waits for ever.
+ */
 export const large = {
   read: <T>(shelf: Shelf, key: string): Promise<T | undefined> =>
     within(shelf, "readonly", (store) => store.get(key) as IDBRequest<T | undefined>),
   /** Returns all values whose key begins with this text, sorted by key. */
-  all: <T>(shelf: Shelf, beginning: string): Promise<T[]> => {
-    const range = IDBKeyRange.bound(beginning, `${beginning}\uffff`);
-    return within(shelf, "readonly", (store) => store.getAll(range) as IDBRequest<T[]>);
-  },
+  all: <T>(shelf: Shelf, beginning: string): Promise<T[]> =>
+    within(shelf, "readonly", (store) => {
+      const range = IDBKeyRange.bound(beginning, `${beginning}\uffff`);
+      return store.getAll(range) as IDBRequest<T[]>;
+    }),
   write: async (shelf: Shelf, key: string, value: unknown): Promise<void> => {
     await within(shelf, "readwrite", (store) => store.put(value, key));
   },

@@ -5,12 +5,14 @@
 
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { call } from "../api/nodes.ts";
+import { drawKey } from "../api/requests.ts";
 import { small } from "../device/device.ts";
 import { now } from "../time/clock.ts";
 
 /** Purpose of a code: `login` is for new and known users, `reset` sets a password. */
 export type Purpose = "login" | "reset";
-export type AwaitedCode = { contact: string; purpose: Purpose; sent_at: number };
+/** `key` goes with each attempt to use the code, so that a repeat gets the login that was lost. */
+export type AwaitedCode = { contact: string; purpose: Purpose; sent_at: number; key?: string };
 
 const NAME = "code";
 /** Longer than a code is valid, so that a user who returns late finds "Send again". */
@@ -39,7 +41,7 @@ export const sendCode = async (typed: string, purpose: Purpose): Promise<void> =
   if (purpose === "reset")
     await call("POST /v1/otp", { body: { login, purpose }, anonymous: true });
   else ({ login } = await call("POST /v1/login/otp", { body: { login }, anonymous: true }));
-  awaited.value = { contact: login, purpose, sent_at: now() };
+  awaited.value = { contact: login, purpose, sent_at: now(), key: drawKey() };
   small.write(NAME, awaited.value);
 };
 

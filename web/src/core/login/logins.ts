@@ -6,11 +6,14 @@ import { cities, otherCity } from "../cities.ts";
 import { small } from "../device/device.ts";
 import { language } from "../language.ts";
 import type { CodeLoginAnswer, CodeLoginRequest, Erased, LoginAnswer, Me } from "../schema.ts";
+import { awaitedCode } from "./codes.ts";
 import { forget, guest, loginAsked, me, personal } from "./session.ts";
 import { elsewhere, login, loginIn, replaceTokens } from "./tokens.ts";
 import { adopt, newLogins } from "./visits.ts";
 
 const LOGOUT_MS = 3_000;
+
+const withCode = <Body>(body: Body) => ({ body, key: awaitedCode.peek()?.key, anonymous: true });
 
 /** Logs in with a password. */
 export const logIn = async (contact: string, password: string): Promise<void> =>
@@ -26,7 +29,7 @@ export const signUp = async (name: string, contact: string, password: string): P
 /** Logs in with a code, or returns the answer that names what the request still needs. */
 export const enterCode = async (said: CodeLoginRequest): Promise<CodeLoginAnswer | undefined> => {
   const body = { ...said, locale: language.peek() };
-  const answer = await call("POST /v1/login/otp/verify", { body, anonymous: true });
+  const answer = await call("POST /v1/login/otp/verify", withCode(body));
   if (!answer.session) return answer;
   await enter(answer.session);
   return undefined;
@@ -35,7 +38,7 @@ export const enterCode = async (said: CodeLoginRequest): Promise<CodeLoginAnswer
 /** Sets a new password with a code for `reset`. All other logins of the account end. */
 export const resetPassword = async (contact: string, code: string, password: string) => {
   const body = { login: contact, code, password };
-  await enter(await call("POST /v1/password/reset", { body, anonymous: true }));
+  await enter(await call("POST /v1/password/reset", withCode(body)));
 };
 
 /** Changes the password. All other logins of the account end. */

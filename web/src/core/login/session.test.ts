@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
-import { beforeEach, test } from "node:test";
-import { giveStorage, json, madeUpNode, refusal } from "../../../tests/made-up-node.ts";
+import { beforeEach, type TestContext, test } from "node:test";
+import { type Act, giveStorage, json, madeUpNode, refusal } from "../../../tests/made-up-node.ts";
 
 const kept = giveStorage();
 const { call, knowNodes } = await import("../api/nodes.ts");
+const { follow } = await import("../api/follow.ts");
+const { recallCode, sendCode } = await import("./codes.ts");
 const session = { ...(await import("./session.ts")), ...(await import("./logins.ts")) };
 
 const tokens = (name: string, expires_in = 600, account_id = "acc_1") => {
@@ -114,4 +116,63 @@ test("logging out deletes the user's data, even without an answer", async (t) =>
   await session.logOut();
   assert.equal(session.account.value, undefined);
   assert.deepEqual([...kept.keys()], ["fd.fd.nodes"]);
+});
+
+/** Logs in with the token "a" at a node that then gives these answers. */
+const loggedIn = async (t: TestContext, ...answers: Act[]) => {
+  const node = await madeUpNode(t, tokens("a"), me(), ...answers);
+  knowNodes([node.url]);
+  await session.logIn("ana@example.org", "correct horse battery");
+  t.after(session.loginAsked.subscribe((asked) => asked?.answer(false)));
+  return node;
+};
+const expired = refusal(401, "token_expired");
+
+test("refresh that fails for another reason ends neither the login nor a stream", async (t) => {
+  const event: Act = (answer) => answer.end('data: {"id":"1"}\n\n');
+  await loggedIn(t, expired, refusal(500, "internal"), expired, tokens("b"), event);
+  const stop = new AbortController();
+  const asked = { path: { order_id: "ord_1" }, signal: stop.signal };
+  await follow("GET /v1/order/{order_id}/stream", asked, { onEvent: () => stop.abort() });
+  assert.equal(session.account.value, "acc_1");
+});
+
+test("newest token is used although the storage is full and has an older one", async (t) => {
+  const node = await loggedIn(t, expired, tokens("b"), expired, tokens("c"), me());
+  t.mock.method(localStorage, "setItem", () => assert.fail("full"));
+  await call("GET /v1/me");
+  assert.deepEqual(
+    node.asked.filter(({ url }) => url.endsWith("/refresh")).map(({ body }) => body),
+    ['{"refresh_token":"r-a"}', '{"refresh_token":"r-b"}'],
+  );
+});
+
+test("logout on all devices succeeds although its answer was lost", async (t) => {
+  await loggedIn(t, undefined, refusal(401, "token_invalid"));
+  await session.logOut("everywhere");
+  assert.equal(session.owner.value, undefined);
+});
+
+test("code is repeated with the same key after a reload", async (t) => {
+  const sent = json(200, { login: "ana@example.org" });
+  const node = await madeUpNode(t, sent, json(200, { needs_name: true }));
+  knowNodes([node.url]);
+  await sendCode("ana@example.org", "login");
+  for (const _ of [1, 2]) {
+    recallCode();
+    await session.enterCode({ login: "ana@example.org", code: "123456" });
+  }
+  const [, first, second] = node.asked.map(({ headers }) => headers["idempotency-key"]);
+  assert.equal(second, first);
+});
+
+test("turn of a suspended tab is taken over", async (t) => {
+  const request = (_: string, { signal, steal }: LockOptions, act: () => unknown) =>
+    steal ? Promise.resolve(act()) : Promise.reject(signal?.reason);
+  const before = Object.getOwnPropertyDescriptor(globalThis, "navigator");
+  t.after(() => Object.defineProperty(globalThis, "navigator", before ?? { value: undefined }));
+  const device = { value: { locks: { request } }, configurable: true };
+  Object.defineProperty(globalThis, "navigator", device);
+  await loggedIn(t, expired, tokens("b"), me());
+  assert.equal((await call("GET /v1/me")).name, "Ana");
 });

@@ -6,10 +6,11 @@
  */
 
 import { signal } from "@preact/signals";
-import { isRefused } from "../api/call-error.ts";
+import { CallError, isRefused } from "../api/call-error.ts";
 import { call } from "../api/nodes.ts";
-import { atMost } from "../api/patience.ts";
+import { atMost, PATIENCE } from "../api/patience.ts";
 import { cities, otherCity } from "../cities.ts";
+import { alone } from "../device/alone.ts";
 import { keptAs, small } from "../device/device.ts";
 import type { Me, Tokens } from "../schema.ts";
 import { now } from "../time/clock.ts";
@@ -18,11 +19,6 @@ type Login = { account_id: string; access: string; refresh: string; ends_at: num
 
 /** A token that expires within this time is replaced before it is used. */
 const SOON_MS = 30_000;
-/**
- * Timeout for replacing a token. If the answer was lost, the request can be repeated for 30 s.
- * Afterwards the old token would end the login.
- */
-const REFRESH_MS = 27_000;
 /** Maximum time that a page waits for another city. */
 export const OTHER_CITY_MS = 4_000;
 
@@ -60,7 +56,8 @@ export const header = async (city?: number): Promise<string | undefined> => {
   const held = loginIn(city);
   // If the token cannot be replaced now, the old one may still be valid.
   if (held && held.ends_at - now() < SOON_MS) {
-    await atMost(city ? OTHER_CITY_MS : REFRESH_MS, refresh(held, city));
+    const own_ms = held.ends_at > now() ? PATIENCE.silent_ms : PATIENCE.call_ms;
+    await atMost(city ? OTHER_CITY_MS : own_ms, refresh(held, city));
   }
   return headerOf(loginIn(city));
 };
@@ -75,41 +72,44 @@ export const replaceTokens = (answer: Promise<Tokens>, city?: number): Promise<u
   return replacing;
 };
 
+/** Whether the city has said that a refresh token will never work again. */
+const hasEnded = (error: unknown) =>
+  isRefused(error, "banned") ||
+  (isRefused(error) && "problem" in error.failure && error.failure.problem?.status === 401);
+
+/** Running replacements by their old token. Requests share them, or they would pile up in a gap. */
+const refreshing = new Map<string, Promise<boolean>>();
+
 /**
  * Replaces the token in one tab at a time. The other tabs use its result. Returns whether the login
- * is still valid.
+ * is still valid, and throws `not_done` if the city has not said so.
  */
-export const refresh = (old: Login, city?: number): Promise<boolean> =>
-  alone(keptAs("refresh", city), async () => {
-    const held = small.read<Login>("login", city) ?? loginIn(city);
-    if (held?.account_id !== old.account_id) return false;
-    if (held.refresh !== old.refresh) {
-      if (!city) login.value = held;
-      return true;
-    }
-    const body = { refresh_token: held.refresh };
-    const asked = { body, city, anonymous: true, within_ms: REFRESH_MS };
+export const refresh = (old: Login, city?: number): Promise<boolean> => {
+  const running =
+    refreshing.get(old.refresh) ??
+    alone(keptAs("refresh", city), () => replace(old, city)).finally(() =>
+      refreshing.delete(old.refresh),
+    );
+  refreshing.set(old.refresh, running);
+  return running;
+};
+
+const replace = async (old: Login, city?: number): Promise<boolean> => {
+  /** Whether the user has logged out meanwhile, or this or another tab has a newer token. */
+  const hasChanged = () => {
+    if (!city && login.value) login.value = small.read<Login>("login") ?? login.value;
+    return loginIn(city)?.refresh !== old.refresh;
+  };
+  if (!hasChanged()) {
+    const asked = { body: { refresh_token: old.refresh }, city, anonymous: true };
     const tokens = await call("POST /v1/token/refresh", asked).catch((error) => {
-      if (isRefused(error)) return undefined;
-      throw error;
+      // No other failure says anything about the login, or about the request that waits for it.
+      if (hasEnded(error)) return undefined;
+      throw new CallError({ kind: "not_done", last: error?.failure?.last ?? String(error) });
     });
     // A new password ends the old tokens before its answer brings the new ones.
-    if (!tokens) await atMost(OTHER_CITY_MS, replacing);
-    // The user may have logged out meanwhile.
-    if (loginIn(city)?.account_id !== held.account_id) return false;
-    if (loginIn(city)?.refresh !== held.refresh) return true;
-    keep(tokens && { ...tokens, account_id: held.account_id }, city);
-    return tokens !== undefined;
-  });
-
-const turns = new Map<string, Promise<unknown>>();
-/** Runs `act` when no other with this name runs. */
-export const alone = <T>(name: string, act: () => Promise<T>): Promise<T> => {
-  // Pages without HTTPS have no locks between tabs. There, only calls in this tab wait for each
-  // other.
-  const locks = typeof navigator === "undefined" ? undefined : navigator.locks;
-  if (locks) return locks.request(name, act) as Promise<T>;
-  const result = Promise.resolve(turns.get(name)).then(act, act);
-  turns.set(name, result);
-  return result;
+    if (!tokens) await atMost(PATIENCE.call_ms, replacing);
+    if (!hasChanged()) keep(tokens && { ...tokens, account_id: old.account_id }, city);
+  }
+  return loginIn(city)?.account_id === old.account_id;
 };

@@ -9,12 +9,12 @@ import { call } from "../api/nodes.ts";
 import { atMost } from "../api/patience.ts";
 import type { Options, Route } from "../api/requests.ts";
 import { findCity, hasCities, openCity, otherCity } from "../cities.ts";
+import { alone } from "../device/alone.ts";
 import { keptAs, small } from "../device/device.ts";
 import type { LinkRequest, LoginAnswer, Me, Routes } from "../schema.ts";
 import { now } from "../time/clock.ts";
 import { forget, guest, learnMe, me, readMe } from "./session.ts";
 import {
-  alone,
   elsewhere,
   header,
   keep,

@@ -234,8 +234,14 @@ const Photo = (step: Step) => {
 
 const WithSupport = (step: Step) => (
   <AtDoor {...step}>
-    <h2>{t("with_support")}</h2>
-    <p>{t("with_support_detail")}</p>
+    {step.task.isPhotoUnsent ? (
+      <h2>{t("photo_unsent")}</h2>
+    ) : (
+      <>
+        <h2>{t("with_support")}</h2>
+        <p>{t("with_support_detail")}</p>
+      </>
+    )}
     <SupportContact />
   </AtDoor>
 );

@@ -22,6 +22,8 @@ export type Task = {
   /** Current position of the courier. */
   here?: Place;
   guide?: Guide;
+  /** Whether the server has not accepted the last photo or signature. */
+  isPhotoUnsent?: boolean;
 };
 
 /** Reports that a courier can send about a delivery. Each is stored on the phone first. */

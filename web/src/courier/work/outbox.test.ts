@@ -1,6 +1,7 @@
 import "fake-indexeddb/auto";
 import assert from "node:assert/strict";
 import { beforeEach, type TestContext, test } from "node:test";
+import { setTimeout as pause } from "node:timers/promises";
 import { type Act, giveStorage, json, madeUpNode, refusal } from "../../../tests/made-up-node.ts";
 import type { Assigned, BatchEvent } from "../../core/schema.ts";
 
@@ -62,6 +63,28 @@ test("steps, photos and attempts arrive in the order in which they were made", a
   await step("delivered");
   await sendAll();
   assert.deepEqual(said(asked), [["picked_up", "at_door"], "contact", "proof", ["delivered"]]);
+});
+
+test("slow photo delays only the later steps of its own order", { timeout: 20_000 }, async (t) => {
+  const arrived: string[] = [];
+  let finishPhoto = () => {};
+  const answer: Act = (response, asked) => {
+    const [event] = asked.url.endsWith("/batch") ? JSON.parse(asked.body).events : [];
+    if (event) results(undefined)?.(response, asked);
+    else finishPhoto = () => json(200, arrived.push(asked.body))?.(response, asked);
+    if (event) arrived.push(event.status);
+  };
+  const asked = await cityOf(t, answer);
+  const image = { type: "image/jpeg", bytes: await new Blob(["photo"]).arrayBuffer() };
+  await outbox.add("acc_1", { ...about, kind: "picture", shows: "photo", image });
+  await step("delivered");
+  const other = { ...about, order_id: "ord_2", occurred_at: momentOfStep() };
+  await outbox.add("acc_1", { ...other, kind: "step", status: "at_door" });
+  const sending = sendAll();
+  while (asked.length < 2) await pause(10, undefined, { signal: t.signal });
+  finishPhoto();
+  await sending;
+  assert.deepEqual(arrived, ["at_door", "photo", "delivered"]);
 });
 
 test("accepted steps are shown before new assignments are loaded", async (t) => {

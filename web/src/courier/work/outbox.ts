@@ -1,9 +1,10 @@
 /**
  * Queue for everything that a courier reports about deliveries. It is stored on the phone first,
- * and then sent in order and only once, however long there is no network.
+ * and then sent only once, however long there is no network. Each order has its own sequence, so
+ * that a photo delays no other order.
  */
 
-import { CallError, type Refusal } from "../../core/api/call-error.ts";
+import { CallError, isRefused, type Refusal } from "../../core/api/call-error.ts";
 import { isLeaving } from "../../core/api/leaving.ts";
 import { call } from "../../core/api/nodes.ts";
 import { type Entry, Queue, type Results } from "../../core/api/queue.ts";
@@ -19,12 +20,14 @@ const LAST_STEP = "last_step";
 
 /** Delivery that a report is about, with the short number of its order. */
 type About = { order_id: string; fence: number; number: string };
+/** Content of a picture. Safari cannot store a `Blob` in a private window. */
+type Bytes = { type: string; bytes: ArrayBuffer };
 export type Told = Pick<BatchEvent, "status" | "occurred_at" | "proof" | "reason">;
 export type Said = About &
   /** `place` is the position at which the food was handed over. */
   (
     | ({ kind: "step"; place?: Point } & Told)
-    | { kind: "picture"; shows: ProofKind; image: Blob }
+    | { kind: "picture"; shows: ProofKind; image: Blob | Bytes }
     /** The courier rang the bell or called. */
     | { kind: "attempt" }
   );
@@ -39,18 +42,11 @@ const together = (waiting: Waiting[]): number => {
 };
 
 const send = async (entries: Waiting[], signal: AbortSignal): Promise<Results> => {
-  try {
-    const [first] = entries;
-    if (first && (await held.get(first.work)) === false) return [];
-    if (!first || first.work.kind === "step") return await sendSteps(entries, signal);
-    await sendOne(first, signal);
-    return [];
-  } catch (error) {
-    // The login has expired, which is not an answer to a step. The steps wait for the next login.
-    const isRefused = error instanceof CallError && error.failure.kind === "refused";
-    if (isRefused && error.failure.problem.status === 401) throw new Error(error.code);
-    throw error;
-  }
+  const [first] = entries;
+  if (first && (await held.get(first.work)) === false) return [];
+  if (!first || first.work.kind === "step") return sendSteps(entries, signal);
+  await sendOne(first, signal);
+  return [];
 };
 
 const sendOne = async ({ key, work }: Waiting, signal: AbortSignal): Promise<void> => {
@@ -58,8 +54,14 @@ const sendOne = async ({ key, work }: Waiting, signal: AbortSignal): Promise<voi
   const path = { id: "me", order_id };
   if (work.kind === "picture") {
     const query = { kind: work.shows, fence };
-    const asked = { path, query, body: work.image, key, signal };
-    await call("POST /v1/delivery/{id}/order/{order_id}/proof", asked);
+    const { image } = work;
+    const body = image instanceof Blob ? image : new Blob([image.bytes], { type: image.type });
+    const asked = { path, query, body, key, signal };
+    await call("POST /v1/delivery/{id}/order/{order_id}/proof", asked).catch((error: unknown) => {
+      // The support has nothing to check, so the page asks for a photo again.
+      if (isRefused(error)) remember(order_id, { is_with_support: false });
+      throw error;
+    });
   } else {
     const asked = { path, body: { event_id: key, fence }, key, signal };
     await call("POST /v1/delivery/{id}/order/{order_id}/contact", asked);
@@ -126,7 +128,12 @@ const learn = ({ order_id }: Said, problem: Refusal | undefined) => {
   }
 };
 
-export const outbox = new Queue<Said>({ name: "said", most: together, send });
+export const outbox = new Queue<Said>({
+  name: "said",
+  lane: ({ order_id }) => order_id,
+  most: together,
+  send,
+});
 
 /**
  * Time of a new step. It is never before the previous one, even if the phone's clock was set back.

@@ -23,7 +23,6 @@ import { t } from "../../core/texts/courier/index.ts";
 import { now } from "../../core/time/clock.ts";
 import { city } from "../../screens/city.ts";
 import { stillMeant } from "../../screens/second-thoughts.ts";
-import { toast } from "../../ui/layout/toast.tsx";
 import { readMissedNews } from "../news/missed-news.ts";
 import { hear, type Item, lastHeard, news, noteUnasked } from "../news/news.ts";
 import { ringOnce } from "../offers/alarm.ts";
@@ -107,32 +106,24 @@ export const readCourier = () => answer("GET /v1/delivery/{id}", { path: { id: "
 type About = Pick<Assigned, "order_id" | "fence" | "number">;
 type Only<Kind> = Omit<Extract<Said, { kind: Kind }>, "order_id" | "fence" | "number">;
 
-/**
- * Stores a report in the queue on the phone. Returns its key, or `undefined` if it could not be
- * stored.
- */
+/** Adds a report to the queue, and returns its key. */
 const put = async (about: About, what: Only<"step"> | Only<"picture"> | Only<"attempt">) => {
   const { order_id, fence, number = numberOf(order_id) } = about;
   const said = { order_id, fence, number, ...what } as Said;
   // A PIN is no slip of the thumb, and its answer is needed at once.
   if (said.kind === "step" && said.status === "delivered" && !said.proof?.pin)
-    held.set(said, stillMeant(t("was_delivered", { number })));
-  try {
-    const { key } = await outbox.add(owner.peek() ?? "", said);
-    void held.get(said)?.then((isMeant) => (isMeant ? undefined : outbox.dismiss(key)));
-    return key;
-  } catch {
-    toast({ text: t("nothing_kept"), kind: "bad" });
-    return undefined;
-  }
+    held.set(said, stillMeant(t("will_be_delivered", { number })));
+  const { key } = await outbox.add(owner.peek() ?? "", said);
+  void held.get(said)?.then((isMeant) => (isMeant ? undefined : outbox.dismiss(key)));
+  return key;
 };
 
-/** Reports a step. The page continues as soon as the step is stored on the phone. */
+/** Reports a step. The page continues as soon as the step is in the queue. */
 export const say = async (
   delivery: About,
   status: CourierStatus,
   more: Pick<Told, "proof" | "reason"> = {},
-): Promise<string | undefined> => {
+): Promise<string> => {
   if (status === "at_door") remember(delivery.order_id, { at_door: now(), attempts: [] });
   if (status === "left_door") remember(delivery.order_id, { at_door: undefined, attempts: [] });
   if (more.reason) remember(delivery.order_id, { is_stuck: STUCK.includes(more.reason) });
@@ -153,10 +144,10 @@ export const sayNumber = async (
   if (connection.peek() === "on") checked.value = { order_id: delivery.order_id, status };
   try {
     const key = await say(delivery, status, more);
-    if (key && checked.peek()) await answered(key);
+    if (checked.peek()) await answered(key);
     const entry = outbox.refused.peek().find((one) => one.key === key);
     // Other errors are shown on a card of their own.
-    if (!key || entry?.refused?.code !== "pin_wrong") return undefined;
+    if (entry?.refused?.code !== "pin_wrong") return undefined;
     await outbox.dismiss(key);
     return entry.refused;
   } finally {
@@ -176,9 +167,14 @@ const answered = (key: string): Promise<void> =>
   });
 
 /** Reports a photo or signature. It is sent before the step that needs it. */
-export const show = async (delivery: About, shows: "photo" | "signature", image: Blob) => {
+export const show = async (delivery: About, shows: "photo" | "signature", file: Blob) => {
+  const image = { type: file.type, bytes: await file.arrayBuffer() };
   await put(delivery, { kind: "picture", shows, image });
 };
+
+/** Reports about an order that the server has not accepted: waiting and rejected ones. */
+export const unacceptedOf = (order_id: string) =>
+  [...outbox.waiting.value, ...outbox.refused.value].filter((it) => it.work.order_id === order_id);
 
 /** Reports that the courier rang the bell or called. */
 export const tellAttempt = async (delivery: About, attempts: number[]) => {

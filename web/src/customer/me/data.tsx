@@ -75,6 +75,8 @@ const useLeaving = () => {
   const way = useSignal<"password" | "code">("password");
   const secret = useText();
   const problem = useSignal<string | undefined>();
+  // Another tap must repeat the same request, whose code may be spent.
+  const password = useRef(drawKey()).current;
   const drawn = useRef<string | undefined>(undefined);
   const contact = user()?.contact ?? "";
   const isByCode = way.value === "code";
@@ -104,7 +106,6 @@ const useLeaving = () => {
   const leave = () =>
     attempt(async () => {
       if (isByCode && !drawn.current) {
-        const password = drawKey();
         await resetPassword(contact, digitsOf(secret.value) ?? secret.value, password);
         drawn.current = password;
       }

@@ -1,4 +1,4 @@
-/** Thin bar at the top of the page while no node answers. The page stays usable. */
+/** Thin bar at the top of the page while no node answers or work is late. The page stays usable. */
 
 import { shared } from "../../core/texts/shared/index.ts";
 import { Icon } from "../icon.tsx";
@@ -12,6 +12,12 @@ type Bar = {
 
 export const ConnectionBar = ({ state, detail }: Bar) => (
   <div class="connection" role="status">
+    {state === "on" && detail && (
+      <p class="searching">
+        <span class="busy" />
+        {detail}
+      </p>
+    )}
     {state !== "on" && (
       <p class={state}>
         {state === "off" ? <Icon name="wifi_off" /> : <span class="busy" />}

@@ -15,7 +15,7 @@ export const de: Translation<typeof en> = {
   steps_wait_login:
     "Ihre Meldungen sind auf diesem Handy gespeichert. Melden Sie sich an, um sie zu senden.",
   nothing_kept:
-    "Dieser Browser kann auf dem Handy nichts speichern. Schließen Sie das private Fenster und öffnen Sie die Seite in einem normalen.",
+    "Dieses Handy kann Ihre Meldungen nicht speichern. Lassen Sie die App offen, bis sie gesendet sind.",
 
   welcome: "Ausliefern in {city}",
   promise_pay: "Sie sehen Lohn und Strecke, bevor Sie annehmen.",
@@ -103,6 +103,7 @@ export const de: Translation<typeof en> = {
 
   hand_over: "Übergeben Sie das Essen",
   delivered: "Übergeben",
+  will_be_delivered: "{number} wird als übergeben gemeldet",
   was_delivered: "{number} ist übergeben",
   take_cash: "{amount} in bar kassieren",
   take_cash_detail: "Der Betrag wird von Ihrer nächsten Auszahlung abgezogen.",
@@ -124,6 +125,7 @@ export const de: Translation<typeof en> = {
   photo_for_support:
     "Die PIN war fünfmal falsch. Machen Sie an der Tür ein Foto vom Essen. Unser Support schließt die Lieferung dann ab.",
   send_photo: "Foto senden",
+  photo_unsent: "Das Foto ist noch nicht beim Support",
   with_support: "Unser Support prüft es",
   with_support_detail: "Danach endet diese Lieferung automatisch. Sie müssen hier nicht warten.",
 

@@ -12,8 +12,7 @@ export const en = {
     other: "{count} updates are waiting to be sent",
   },
   steps_wait_login: "Your updates are saved on this phone. Log in to send them.",
-  nothing_kept:
-    "This browser cannot save data on the phone. Close the private window and open this page in a normal one.",
+  nothing_kept: "This phone cannot save your updates. Keep the app open until they are sent.",
 
   // Before the first shift.
   welcome: "Deliver in {city}",
@@ -105,6 +104,7 @@ export const en = {
   // At the door.
   hand_over: "Hand over the food",
   delivered: "Delivered",
+  will_be_delivered: "{number} will be reported as delivered",
   was_delivered: "{number} is delivered",
   take_cash: "Collect {amount} in cash",
   take_cash_detail: "It is deducted from your next payout.",
@@ -126,6 +126,7 @@ export const en = {
   photo_for_support:
     "The PIN was wrong five times. Take a photo of the food at the door. Our support then completes the delivery.",
   send_photo: "Send the photo",
+  photo_unsent: "The photo has not reached our support yet",
   with_support: "Our support is checking it",
   with_support_detail: "After that, the delivery ends automatically. You do not need to wait here.",
 

@@ -11,7 +11,7 @@ export const es: Translation<typeof en> = {
   steps_wait: { one: "Un aviso por enviar", other: "{count} avisos por enviar" },
   steps_wait_login: "Sus avisos están guardados en este teléfono. Inicie sesión para enviarlos.",
   nothing_kept:
-    "Este navegador no puede guardar datos en el teléfono. Cierre la ventana privada y abra la página en una normal.",
+    "Este teléfono no puede guardar sus avisos. Mantenga la aplicación abierta hasta que se envíen.",
 
   welcome: "Reparta en {city}",
   promise_pay: "Ve el pago y la distancia antes de aceptar.",
@@ -98,6 +98,7 @@ export const es: Translation<typeof en> = {
 
   hand_over: "Entregue la comida",
   delivered: "Entregado",
+  will_be_delivered: "{number} se notificará como entregado",
   was_delivered: "{number} está entregado",
   take_cash: "Cobre {amount} en efectivo",
   take_cash_detail: "Se descuenta de su próximo pago.",
@@ -119,6 +120,7 @@ export const es: Translation<typeof en> = {
   photo_for_support:
     "El PIN ha fallado cinco veces. Haga una foto de la comida en la puerta y nuestro soporte cerrará la entrega.",
   send_photo: "Enviar la foto",
+  photo_unsent: "La foto aún no ha llegado a nuestro soporte",
   with_support: "Nuestro soporte lo está comprobando",
   with_support_detail:
     "Después, esta entrega terminará automáticamente. No hace falta que espere aquí.",

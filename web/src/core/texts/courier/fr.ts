@@ -12,7 +12,7 @@ export const fr: Translation<typeof en> = {
   steps_wait_login:
     "Vos mises à jour sont enregistrées sur ce téléphone. Connectez-vous pour les envoyer.",
   nothing_kept:
-    "Ce navigateur ne peut rien enregistrer sur le téléphone. Fermez la fenêtre privée et ouvrez la page dans une fenêtre normale.",
+    "Ce téléphone ne peut pas enregistrer vos mises à jour. Gardez l’application ouverte jusqu’à leur envoi.",
 
   welcome: "Livrez à {city}",
   promise_pay: "Vous voyez le gain et la distance avant d’accepter.",
@@ -100,6 +100,7 @@ export const fr: Translation<typeof en> = {
 
   hand_over: "Remettez le repas",
   delivered: "Livré",
+  will_be_delivered: "{number} sera signalée comme livrée",
   was_delivered: "{number} est livrée",
   take_cash: "Encaissez {amount} en espèces",
   take_cash_detail: "C’est déduit de votre prochain versement.",
@@ -123,6 +124,7 @@ export const fr: Translation<typeof en> = {
   photo_for_support:
     "Le code PIN était faux cinq fois. Prenez le repas en photo à la porte : notre assistance clôturera la livraison.",
   send_photo: "Envoyer la photo",
+  photo_unsent: "Notre assistance n’a pas encore reçu la photo",
   with_support: "Notre assistance vérifie",
   with_support_detail:
     "Ensuite, cette livraison se termine automatiquement. Inutile d’attendre ici.",

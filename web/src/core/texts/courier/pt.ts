@@ -12,7 +12,7 @@ export const pt: Translation<typeof en> = {
   steps_wait_login:
     "As suas atualizações estão guardadas neste telemóvel. Inicie sessão para as enviar.",
   nothing_kept:
-    "Este navegador não consegue guardar dados no telemóvel. Feche a janela privada e abra a página numa normal.",
+    "Este telemóvel não consegue guardar as suas atualizações. Mantenha a aplicação aberta até serem enviadas.",
 
   welcome: "{city}: faça entregas",
   promise_pay: "Vê o pagamento e a distância antes de aceitar.",
@@ -98,6 +98,7 @@ export const pt: Translation<typeof en> = {
 
   hand_over: "Entregue a comida",
   delivered: "Entregue",
+  will_be_delivered: "{number} será comunicado como entregue",
   was_delivered: "{number} está entregue",
   take_cash: "Cobre {amount} em dinheiro",
   take_cash_detail: "É descontado no seu próximo pagamento.",
@@ -119,6 +120,7 @@ export const pt: Translation<typeof en> = {
   photo_for_support:
     "O PIN falhou cinco vezes. Tire uma fotografia da comida à porta: o nosso apoio conclui então a entrega.",
   send_photo: "Enviar a fotografia",
+  photo_unsent: "A foto ainda não chegou ao nosso apoio",
   with_support: "O nosso apoio está a verificar",
   with_support_detail: "Depois, esta entrega termina automaticamente. Não precisa de esperar aqui.",
 

@@ -6,7 +6,7 @@ export const de: Translation<typeof en> = {
   offline:
     "Sie sind offline. Es wurde nichts gesendet. Prüfen Sie Ihre Verbindung und versuchen Sie es noch einmal.",
   outcome_unknown:
-    "Wir prüfen noch, ob das angekommen ist. Bitte warten Sie. Es wird nicht doppelt ausgeführt.",
+    "Es kam keine Antwort. Ob das angekommen ist, ist offen. Versuchen Sie es noch einmal. Es wird nicht doppelt ausgeführt.",
   unreadable: "Diese Seite ist veraltet. Bitte laden Sie sie neu.",
   token_missing: "Bitte melden Sie sich zuerst an.",
   token_expired: "Sie wurden abgemeldet. Bitte melden Sie sich wieder an.",

@@ -5,7 +5,7 @@ export const en = {
   no_node: "We cannot be reached at the moment. Please try again.",
   offline: "You are offline. Nothing was sent. Check your connection and try again.",
   outcome_unknown:
-    "We are still checking whether this was received. Please wait. It will not be sent twice.",
+    "No answer came, so this may or may not have arrived. Try again. It will not be done twice.",
   unreadable: "This page is out of date. Please reload it.",
   // Codes of the API.
   token_missing: "Please log in first.",

@@ -4,7 +4,8 @@ import type { en } from "./en.ts";
 export const es: Translation<typeof en> = {
   no_node: "El servicio no está disponible en este momento. Inténtelo de nuevo.",
   offline: "No tiene conexión. No se ha enviado nada. Compruebe su conexión e inténtelo de nuevo.",
-  outcome_unknown: "Estamos comprobando si se ha recibido. Espere. No se hará dos veces.",
+  outcome_unknown:
+    "No hubo respuesta y no sabemos si se ha recibido. Inténtelo de nuevo. No se hará dos veces.",
   unreadable: "Esta página está desactualizada. Vuelva a cargarla.",
   token_missing: "Inicie sesión primero.",
   token_expired: "Su sesión ha caducado. Vuelva a iniciarla.",

@@ -4,7 +4,8 @@ import type { en } from "./en.ts";
 export const fr: Translation<typeof en> = {
   no_node: "Le service est injoignable pour le moment. Réessayez.",
   offline: "Vous êtes hors ligne. Rien n’a été envoyé. Vérifiez votre connexion et réessayez.",
-  outcome_unknown: "Nous vérifions si cela a été reçu. Patientez. Rien ne sera fait deux fois.",
+  outcome_unknown:
+    "Sans réponse, nous ne savons pas si cela a été reçu. Réessayez. Rien ne sera fait deux fois.",
   unreadable: "Cette page n’est plus à jour. Rechargez-la.",
   token_missing: "Connectez-vous d’abord.",
   token_expired: "Votre session a expiré. Reconnectez-vous.",

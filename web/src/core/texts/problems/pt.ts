@@ -4,7 +4,8 @@ import type { en } from "./en.ts";
 export const pt: Translation<typeof en> = {
   no_node: "O serviço não está disponível de momento. Tente novamente.",
   offline: "Está sem ligação. Nada foi enviado. Verifique a ligação e tente novamente.",
-  outcome_unknown: "Estamos a verificar se isto foi recebido. Aguarde. Não será feito duas vezes.",
+  outcome_unknown:
+    "Não houve resposta e não sabemos se isto foi recebido. Tente novamente. Não será feito duas vezes.",
   unreadable: "Esta página está desatualizada. Carregue-a novamente.",
   token_missing: "Inicie sessão primeiro.",
   token_expired: "A sua sessão expirou. Inicie-a novamente.",
