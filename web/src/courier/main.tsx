@@ -1,5 +1,6 @@
 /** Starts the courier app, selects the page, and runs everything that all pages need. */
 
+import { keepSound } from "../core/device/alarm.ts";
 import { account, me, needLogin, owner } from "../core/login/session.ts";
 import { t as companyText } from "../core/texts/company/index.ts";
 import { t } from "../core/texts/courier/index.ts";
@@ -10,6 +11,7 @@ import { t as trackerText } from "../core/texts/tracker/index.ts";
 import { now } from "../core/time/clock.ts";
 import { city } from "../screens/city.ts";
 import { CitySwitch } from "../screens/city-list.tsx";
+import { Guarded } from "../screens/crashed.tsx";
 import { OwnDecisions } from "../screens/decisions/own.tsx";
 import { Lost } from "../screens/lost.tsx";
 import { startPush } from "../screens/push/device.ts";
@@ -23,7 +25,7 @@ import { startLook } from "./me/look.ts";
 import { DispatchRules } from "./me/rules.tsx";
 import { newsText } from "./news/messages.tsx";
 import type { Item } from "./news/news.ts";
-import { prepareSound, ringOnce } from "./offers/alarm.ts";
+import { ringOnce } from "./offers/alarm.ts";
 import { offered, ringForOffers } from "./offers/offers.ts";
 import { MePage, MessagesPage, PayPage } from "./other-pages.tsx";
 import { pages } from "./pages.ts";
@@ -57,7 +59,13 @@ const Stranger = () => {
   );
 };
 
-const Page = () => {
+const Page = () => (
+  <Guarded around={(notice) => <Screen title={t("app")}>{notice}</Screen>}>
+    <OpenPage />
+  </Guarded>
+);
+
+const OpenPage = () => {
   if (!isOpen.value) return <Skeleton />;
   const isCourier = me.value?.courier_id || work.value;
   // The user who has just logged in may already be a courier, so the form for applications is not
@@ -138,11 +146,13 @@ const tell = (item: Item) => {
 
 const onStart = () => {
   startLook();
-  prepareSound();
+  keepSound({ rests: true });
   ringForOffers();
   startVoice();
   startPush("courier", "/courier/", pages.go);
-  void startWork(tell).then(watchLosses).then(watchShift).then(startRoute);
+  const opened = startWork(tell);
+  void opened.then(watchLosses).then(watchShift).then(startRoute);
+  return opened;
 };
 
 void startApp({ name: "courier", path: "/courier/", touch: "large", page: Page, onStart });

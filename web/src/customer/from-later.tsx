@@ -3,12 +3,8 @@
 import { signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import { t } from "../core/texts/customer/index.ts";
 import { loadTexts } from "../core/texts/files.ts";
-import { shared } from "../core/texts/shared/index.ts";
-import { Empty } from "../ui/empty.tsx";
-import { Button } from "../ui/forms/button.tsx";
-import { Skeleton } from "../ui/skeleton.tsx";
+import { AwaitedScript } from "../screens/crashed.tsx";
 import { pages } from "./pages.ts";
 
 export type Later = typeof import("./later.tsx");
@@ -20,8 +16,10 @@ export const loadLater = async (): Promise<Later | undefined> => {
   if (later.peek()) return later.peek();
   isMissing.value = false;
   try {
-    [later.value] = await Promise.all([import("./later.tsx"), loadTexts("customer-later")]);
-    later.peek()?.startPush("customer", "/app/", pages.go);
+    const [loaded] = await Promise.all([import("./later.tsx"), loadTexts("customer-later")]);
+    if (!later.peek()) loaded.keepFilter();
+    later.value = loaded;
+    loaded.startPush("customer", "/app/", pages.go);
   } catch {
     isMissing.value = true;
   }
@@ -38,9 +36,5 @@ export const FromLater = ({ children }: { children: (later: Later) => ComponentC
     void loadLater();
   }, []);
   if (later.value) return <>{children(later.value)}</>;
-  if (!isMissing.value) return <Skeleton />;
-  // There is no network, or the node has another version of the app. Reloading the page solves the
-  // second problem.
-  const again = <Button onPress={() => location.reload()}>{shared("try_again")}</Button>;
-  return <Empty icon="wifi_off" title={t("page_missing")} action={again} />;
+  return <AwaitedScript hasFailed={isMissing.value} />;
 };
