@@ -37,7 +37,7 @@ export class BadNetwork {
     this.#nodes = nodes;
     // The test itself fetches the files of the apps through a tunnel.
     this.#server.on("connect", ({ url }, client) => {
-      if (!nodes.includes(`http://${url}`)) return client.destroy();
+      if (!nodes.includes(`http://${url}`)) return void client.destroy();
       const { port, hostname } = new URL(`http://${url}`);
       const node = connect(Number(port), hostname, () => client.write("HTTP/1.1 200 OK\r\n\r\n"));
       for (const socket of [client, node]) socket.on("error", () => socket.destroy());

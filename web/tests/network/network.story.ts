@@ -146,7 +146,8 @@ describe(`people on bad networks, with FD_SEED=${SEED}`, { skip }, () => {
   after(async () => {
     await devices.close();
     for (const { network } of people) network.close();
-    console.log(...people.flatMap(({ network }) => [network.counts, ...network.lockouts]));
+    const reports = people.flatMap(({ network }) => [network.counts, ...network.lockouts]);
+    process.stdout.write(`${JSON.stringify(reports)}\n`);
     assert.deepEqual(devices.complaints, []);
   });
 
@@ -223,8 +224,10 @@ describe(`people on bad networks, with FD_SEED=${SEED}`, { skip }, () => {
   story("nobody was logged out, each step happened once, and no screen ran ahead", async () => {
     assert.equal((await witness.orders()).length, 2);
     for (const number of numbers) {
-      const steps = (await witness.steps(number)).filter((step) => STEPS.includes(step));
-      assert.deepEqual(steps.sort(), [...STEPS].sort(), number);
+      const steps = await witness.steps(number);
+      for (const step of STEPS) {
+        assert.equal(steps.filter((one) => one === step).length, 1, `${step} of ${number}`);
+      }
     }
     for (const contact of [NEWCOMER, city.kitchen.login, city.courier.login]) {
       assert.equal((await witness.codes(contact)).length, 1, `codes to ${contact}`);

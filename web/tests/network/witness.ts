@@ -23,12 +23,14 @@ const watchTexts = () => {
     if (number === undefined || seen.size === seen.add(number + text).size) return;
     (window as unknown as { says: (...said: string[]) => void }).says(number, text);
   };
+  // biome-ignore lint/performance/useDomNodeTextContent: only what people see is a claim.
+  const textOf = (part: string) => document.querySelector<HTMLElement>(part)?.innerText ?? "";
   const look = () => {
-    const all = document.body?.innerText ?? "";
+    const all = textOf("body");
     for (const [text, number] of all.matchAll(/(\w+) is delivered/g)) tell(number, text);
     for (const [text] of all.matchAll(/been logged out|Log in to send/g)) tell("", text);
-    const status = document.querySelector<HTMLElement>('[aria-label="Order status"]')?.innerText;
-    tell(status?.match(/Order ([0-9A-Z]{3,})/)?.[1], status ?? "");
+    const status = textOf('[aria-label="Order status"]');
+    tell(status.match(/Order ([0-9A-Z]{3,})/)?.[1], status);
     for (const ticket of document.querySelectorAll('section article[aria-label^="Order "]')) {
       tell(ticket.ariaLabel?.slice(6), `${ticket.closest("section[aria-label]")?.ariaLabel}:`);
     }

@@ -47,7 +47,11 @@ test("lost answer to a change is reported as unknown, never as not executed", as
 
   const unsure = await madeUpNode(t, refusal(503, "verdict_unknown"), refusal(503, "no_leader"));
   knowNodes([unsure.url]);
-  assert.equal(await kindOf(cancel(SOON_MS, "k2")), "unknown", "a later reason does not take it back");
+  assert.equal(
+    await kindOf(cancel(SOON_MS, "k2")),
+    "unknown",
+    "a later reason does not take it back",
+  );
 
   const waiting = await madeUpNode(t, refusal(503, "no_leader"));
   knowNodes([waiting.url]);
@@ -135,6 +139,9 @@ test("second tap has the key of the unanswered first, until something else is as
     return node.asked.at(-1)?.headers["idempotency-key"];
   };
   const first = await keyOf("Ana");
+  await call("POST /v1/token/refresh", { body: { refresh_token: "r" }, within_ms: 500 }).catch(
+    String,
+  );
   assert.equal(await keyOf("Ana"), first);
   assert.notEqual(await keyOf("Bea"), first);
   assert.notEqual(await keyOf("Ana"), first);

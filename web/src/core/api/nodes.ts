@@ -116,7 +116,7 @@ const ask = async (route: string, options: unknown[]): Promise<Done<unknown>> =>
     ? { ...sentOf(route, { ...asked, key: earlier.key }), city, doubts: 1 }
     : first;
   try {
-    return await withLogin(sent, asked?.loginOf);
+    return await withLogin(sent, asked);
   } catch (error) {
     if (!(sent.doubts && error instanceof CallError && "last" in error.failure)) throw error;
     noteUnanswered(sent);
@@ -125,8 +125,9 @@ const ask = async (route: string, options: unknown[]): Promise<Done<unknown>> =>
   }
 };
 
-const withLogin = async (sent: Sent, loginOf?: number): Promise<Done<unknown>> => {
+const withLogin = async (sent: Sent, asked: Loose = {}): Promise<Done<unknown>> => {
   const { city } = sent;
+  const { loginOf, keepsLogin = Boolean(loginOf) } = asked;
   for (;;) {
     const who = sent.anonymous ? undefined : await identity.header(loginOf ?? city);
     try {
@@ -141,7 +142,7 @@ const withLogin = async (sent: Sent, loginOf?: number): Promise<Done<unknown>> =
         continue;
       }
       const over = LOGIN_OVER.includes(error.code ?? "");
-      if (!(over && who && !loginOf && (await identity.renew(who, city)))) throw error;
+      if (!(over && who && !keepsLogin && (await identity.renew(who, city)))) throw error;
     }
   }
 };

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { large } from "../device/device.ts";
 import { CallError, type Refusal } from "./call-error.ts";
+import { missed, reached } from "./connection.ts";
 import { type Entry, Queue, type Results } from "./queue.ts";
 
 type Step = { status: string };
@@ -158,4 +159,19 @@ test("storage that returns gets the waiting entries, and not the removed ones", 
   t.after(queue.unstored.subscribe((left) => void (left.length === 0 && stop.abort())));
   await queue.run("acc_1", stop.signal);
   assert.deepEqual(await kept("back"), ["failed"]);
+});
+
+test("pause ends when a node answers again", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  missed();
+  t.mock.timers.tick(3_000);
+  let attempts = 0;
+  const queue = stepsOf("cellar", async () => {
+    if (attempts++ > 0) return [];
+    setImmediate(reached);
+    throw new Error("no network");
+  });
+  await queue.add("acc_1", { status: "at_door" });
+  await sentBy(queue, "acc_1", () => queue.waiting.value.length === 0);
+  assert.equal(attempts, 2);
 });

@@ -11,6 +11,7 @@ import { computed, signal } from "@preact/signals";
 import { alone } from "../device/alone.ts";
 import { keptAs, large, small } from "../device/device.ts";
 import { CallError, type Refusal } from "./call-error.ts";
+import { connection } from "./connection.ts";
 import { pauseFor } from "./nodes.ts";
 import { atMost } from "./patience.ts";
 import { drawKey } from "./requests.ts";
@@ -121,6 +122,8 @@ export class Queue<Work> {
       window.addEventListener("storage", look, { signal });
     }
     signal.addEventListener("abort", wake);
+    // A phone that leaves a cellar does not always report that it is online.
+    const unwatch = connection.subscribe((state) => state === "on" && wake());
     await this.open();
     const running = new Map<string, Promise<unknown>>();
     while (!signal.aborted) {
@@ -133,6 +136,7 @@ export class Queue<Work> {
       await this.#rest(LOOK_MS);
       if (!this.#isRead || this.#entries.value.length > 0) void this.#look();
     }
+    unwatch();
     await Promise.all(running.values());
   }
 

@@ -40,6 +40,8 @@ type Manner = {
   city?: number;
   /** Number of another city whose login is sent instead. */
   loginOf?: number;
+  /** Whether a rejected login is an error, instead of being replaced. */
+  keepsLogin?: boolean;
 };
 
 /**

@@ -12,6 +12,9 @@ export const noteUnanswered = (sent: Sent) => {
   unanswered.push({ sent, at: Date.now() });
 };
 
+/** Path without its last part, such as that of an order. The whole API is no subject. */
+const subjectOf = ({ path }: Sent) => /^\/v1\/.+\//.exec(path)?.[0] ?? path;
+
 /**
  * Returns the unanswered write that this one repeats. Another write on the same subject ends that:
  * after "sold out" and "available", a second "sold out" is new.
@@ -19,7 +22,7 @@ export const noteUnanswered = (sent: Sent) => {
 export const takeUnanswered = (next: Sent): Sent | undefined => {
   if (next.method === "GET") return undefined;
   const recent = unanswered.filter(({ at }) => at > Date.now() - REPEAT_MS);
-  unanswered = recent.filter(({ sent }) => !next.path.startsWith(sent.path.replace(/[^/]*$/, "")));
+  unanswered = recent.filter(({ sent }) => !next.path.startsWith(subjectOf(sent)));
   const parts = ["method", "path", "body", "city"] as const;
   return recent.find(({ sent }) => parts.every((part) => sent[part] === next[part]))?.sent;
 };

@@ -94,7 +94,7 @@ export const small = {
     change(keptAs(name, city), JSON.stringify(value)),
   forget: (name: string, city?: number) => change(keptAs(name, city), null),
   /** Whether the last change of a value survives a reload. */
-  isStored: (name: string): boolean => !unstored.has(keptAs(name)),
+  isStored: (name: string, city?: number): boolean => !unstored.has(keptAs(name, city)),
 };
 
 /** `content` can be deleted, because the server has it too. `work` is not on the server yet. */

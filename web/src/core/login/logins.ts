@@ -1,7 +1,10 @@
 /** Logs in and out. A device has one user, who may be logged in in several cities. */
 
+import { CallError } from "../api/call-error.ts";
 import { call } from "../api/nodes.ts";
 import { atMost } from "../api/patience.ts";
+import { drawKey } from "../api/requests.ts";
+import { untilAnswered } from "../api/until-answered.ts";
 import { cities, otherCity } from "../cities.ts";
 import { small } from "../device/device.ts";
 import { language } from "../language.ts";
@@ -44,7 +47,14 @@ export const resetPassword = async (contact: string, code: string, password: str
 /** Changes the password. All other logins of the account end. */
 export const changePassword = async (old: string, password: string): Promise<void> => {
   const city = guest.value?.city;
-  await replaceTokens(call("PUT /v1/me/password", { body: { old, new: password }, city }), city);
+  const asked = { body: { old, new: password }, city, key: drawKey(), keepsLogin: true };
+  const send = () => call("PUT /v1/me/password", asked);
+  const answer = send().catch((error: unknown) => {
+    if (!(error instanceof CallError && error.failure.kind === "unknown")) throw error;
+    // Only the answer has the tokens with which this login goes on.
+    return untilAnswered(send);
+  });
+  await replaceTokens(answer, city);
   if (!city) newLogins.value++;
 };
 

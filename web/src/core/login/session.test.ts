@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { beforeEach, type TestContext, test } from "node:test";
+import { setTimeout as pause } from "node:timers/promises";
 import { type Act, giveStorage, json, madeUpNode, refusal } from "../../../tests/made-up-node.ts";
 
 const kept = giveStorage();
@@ -137,14 +138,30 @@ test("refresh that fails for another reason ends neither the login nor a stream"
   assert.equal(session.account.value, "acc_1");
 });
 
-test("newest token is used although the storage is full and has an older one", async (t) => {
+test("stored refresh token stays valid while the storage refuses its successor", async (t) => {
   const node = await loggedIn(t, expired, tokens("b"), expired, tokens("c"), me());
   t.mock.method(localStorage, "setItem", () => assert.fail("full"));
   await call("GET /v1/me");
   assert.deepEqual(
     node.asked.filter(({ url }) => url.endsWith("/refresh")).map(({ body }) => body),
-    ['{"refresh_token":"r-a"}', '{"refresh_token":"r-b"}'],
+    ['{"refresh_token":"r-a"}', '{"refresh_token":"r-a"}'],
   );
+  assert.equal(node.asked.at(-1)?.headers.authorization, "Bearer c");
+});
+
+test("new password keeps the login although its answer is lost in a gap", async (t) => {
+  const changed: Act = (answer, asked) => {
+    if (asked.method === "PUT") tokens("b")?.(answer, asked);
+    else if (asked.headers.authorization === "Bearer b") me()?.(answer, asked);
+    else refusal(401, "token_invalid")?.(answer, asked);
+  };
+  const gap = refusal(503, "verdict_unknown", { retry_after_ms: 60_000 });
+  const node = await loggedIn(t, gap, changed);
+  const changing = session.changePassword("old", "new");
+  while (node.asked.length < 3) await pause(5);
+  await Promise.all([changing, call("GET /v1/me")]);
+  const [first, second] = node.asked.filter(({ method }) => method === "PUT");
+  assert.equal(second?.headers["idempotency-key"], first?.headers["idempotency-key"]);
 });
 
 test("logout on all devices succeeds although its answer was lost", async (t) => {

@@ -98,7 +98,8 @@ const replace = async (old: Login, city?: number): Promise<boolean> => {
   /** Whether the user has logged out meanwhile, or this or another tab has a newer token. */
   const hasChanged = () => {
     if (!city && login.value) login.value = small.read<Login>("login") ?? login.value;
-    return loginIn(city)?.refresh !== old.refresh;
+    const held = loginIn(city);
+    return held?.refresh !== old.refresh || held.access !== old.access;
   };
   if (!hasChanged()) {
     const asked = { body: { refresh_token: old.refresh }, city, anonymous: true };
@@ -108,8 +109,13 @@ const replace = async (old: Login, city?: number): Promise<boolean> => {
       throw new CallError({ kind: "not_done", last: error?.failure?.last ?? String(error) });
     });
     // A new password ends the old tokens before its answer brings the new ones.
-    if (!tokens) await atMost(PATIENCE.call_ms, replacing);
-    if (!hasChanged()) keep(tokens && { ...tokens, account_id: old.account_id }, city);
+    if (!tokens) await replacing.catch(() => undefined);
+    if (!hasChanged()) {
+      const next = tokens && { ...tokens, account_id: old.account_id };
+      // Using a successor that is not stored would end the token with which a reload begins.
+      keep(next && { ...next, refresh_token: old.refresh }, city);
+      if (small.isStored("login", city)) keep(next, city);
+    }
   }
   return loginIn(city)?.account_id === old.account_id;
 };
