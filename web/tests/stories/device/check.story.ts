@@ -22,10 +22,14 @@ const openAt = async (
   look: BrowserContextOptions,
   script: string,
 ) => {
-  const { open, context } = await openApps(t, [...more, courierCity().part], {
-    viewport: { width: 390, height: 844 },
-    ...look,
-  });
+  const { open, context } = await openApps(
+    t,
+    path === "courier" ? [...more, courierCity().part] : more,
+    {
+      viewport: { width: 390, height: 844 },
+      ...look,
+    },
+  );
   await fakeSubscriptions(context);
   await hearBells(context);
   await context.addInitScript({ content: script });
