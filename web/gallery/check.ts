@@ -1,10 +1,10 @@
 /**
- * Checks every page of the gallery in light, in dark and from right to left: with axe-core, and at
- * the width of a small phone. In every language it looks for text that does not fit.
+ * Checks every page of the gallery: its layout on several screens and in every language, and with
+ * axe-core in light, in dark and from right to left.
  *
  * `npm run gallery -- Buttons Shell` checks only these pages. With `--pictures` it also saves
- * pictures in `gallery/pictures` for people to review. `--words` checks only the texts, which is
- * much faster.
+ * pictures in `gallery/pictures` for people to review. `--layout` leaves out axe-core. `--webkit`
+ * and `--firefox` check the layout in that engine.
  */
 
 import { mkdirSync, readFileSync } from "node:fs";
@@ -12,12 +12,13 @@ import { createRequire } from "node:module";
 import { basename } from "node:path";
 import type { Page } from "playwright-core";
 import { build } from "vite";
-import { openBrowser } from "../tests/browser.ts";
+import { ENGINES, openEngine } from "../tests/engines/engines.ts";
 import type { Files } from "../tests/stand-in/server.ts";
 import { standIn } from "../tests/stand-in.ts";
 import { DRAWINGS } from "../tools/build/drawings.ts";
 import type { GalleryPage } from "./main.tsx";
 import { markStyles } from "./own-styles.ts";
+import { PHONE, type View, viewsOf } from "./views.ts";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"));
 const ALL_RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
@@ -36,8 +37,6 @@ const LOOKS = [
 /** Dark changes only colours, and the direction only positions, so one look can check both. */
 const BOTH = { name: "dark rtl", scheme: "dark", dir: "rtl", rules: SEEN_RULES } as const;
 type Look = (typeof LOOKS)[number] | typeof BOTH;
-const PHONE = { width: 390, height: 844 };
-const SMALLEST = { width: 320, height: 640 };
 const PATIENCE_MS = 120_000;
 /** Number of pages that are checked at the same time. */
 const AT_ONCE = 2;
@@ -46,19 +45,26 @@ type Globals = {
   axe: typeof import("axe-core");
   gallery: GalleryPage[];
   settled: () => unknown;
-  longWords: () => Promise<string[]>;
+  layoutProblems: (view: View) => Promise<string[]>;
 };
 
 const asked = process.argv.slice(2);
 const wanted = asked.filter((word) => !word.startsWith("--"));
 const hasPictures = asked.includes("--pictures");
 const needed = hasPictures ? LOOKS : [LOOKS[0], BOTH];
-const looks = asked.includes("--words") ? [] : needed;
+const engine = ENGINES.find((one) => asked.includes(`--${one}`)) ?? "chromium";
+const looks = asked.includes("--layout") || engine !== "chromium" ? [] : needed;
 await build({ mode: "gallery", logLevel: "warn", plugins: [markStyles] });
 const TYPES: Record<string, string> = { js: "text/javascript", css: "text/css" };
+/** Starts each page with empty storage, and draws as a phone does, also what is out of view. */
+const FRESH = `<style>html { scrollbar-width: none } tr { content-visibility: visible !important }</style>
+  <script>localStorage.clear(); sessionStorage.clear();
+  indexedDB.open = ((open, id) => (name, version) => open(name + id, version))(
+    indexedDB.open.bind(indexedDB), Math.random())</script>`;
 const HTML = readFileSync("gallery/index.html", "utf8")
   .replace("/gallery/main.tsx", "/gallery.js")
   .replace("</head>", '<link rel="stylesheet" href="/gallery.css"></head>')
+  .replace("</head>", `${FRESH}</head>`)
   .replace("</head>", looks.length > 0 ? '<script src="/axe.js"></script></head>' : "</head>");
 /** Paths that the fake server answers for whole screens. */
 const NODE = /^\/(v1|img|map)\//;
@@ -79,8 +85,7 @@ const files: Files = (path) => {
 };
 const server = await standIn([], [files]);
 const address = `${server.url}/gallery/`;
-// The headless shell of Chromium draws the same pages with a third less processor time.
-const browser = await openBrowser(["chromium-headless-shell"]);
+const browser = await openEngine(engine);
 
 /** Changes the look of the open page, and returns what axe-core finds. */
 const findings = async (page: Page, look: Look): Promise<string[]> => {
@@ -101,34 +106,30 @@ const findings = async (page: Page, look: Look): Promise<string[]> => {
   });
 };
 
-const sideways = async (page: Page): Promise<string[]> => {
-  await page.setViewportSize(SMALLEST);
-  const widths = await page.evaluate(() =>
-    ["ltr", "rtl"].map((dir) => {
-      document.documentElement.dir = dir;
-      return document.documentElement.scrollWidth;
-    }),
-  );
-  const width = Math.max(...widths);
-  return width > SMALLEST.width ? [`scrolls sideways: ${width} px at ${SMALLEST.width}`] : [];
+const picture = async (page: Page, ...words: string[]) => {
+  const name = [...words, engine].join(" ").toLowerCase().replace(/\W+/g, "-");
+  if (hasPictures) await page.screenshot({ path: `gallery/pictures/${name}.png`, fullPage: true });
 };
 
 const check = async (page: Page, { name, size = PHONE }: GalleryPage): Promise<string[]> => {
   await page.setViewportSize(size);
   await page.goto(`${address}?page=${encodeURIComponent(name)}`);
-  const found = await page.evaluate(async () => {
-    const { settled, longWords } = window as unknown as Globals;
-    await settled();
-    return longWords();
-  });
+  await page.evaluate(() => (window as unknown as Globals).settled());
+  const found: string[] = [];
   for (const look of looks) {
     // Maps take their colours from the setting of the device.
     if (hasPictures) await page.emulateMedia({ colorScheme: look.scheme });
     found.push(...(await findings(page, look)));
-    const path = `gallery/pictures/${name.toLowerCase().replace(/\W+/g, "-")}-${look.name}.png`;
-    if (hasPictures) await page.screenshot({ path, fullPage: true });
+    await picture(page, name, look.name);
   }
-  return size.width > PHONE.width ? found : [...found, ...(await sideways(page))];
+  for (const view of viewsOf(size)) {
+    await page.setViewportSize({ width: view.width, height: view.height });
+    found.push(
+      ...(await page.evaluate((it) => (window as unknown as Globals).layoutProblems(it), view)),
+    );
+    await picture(page, name, view.name);
+  }
+  return found;
 };
 
 /** Opens a tab in a profile of its own, because states store their data on the device. */
@@ -141,13 +142,10 @@ const openTab = async (): Promise<Page> => {
 
 /** Checks pages of the list in one tab until none is left. Returns the number of problems. */
 const checkFrom = async (waiting: GalleryPage[], page: Page): Promise<number> => {
-  const inspector = await page.context().newCDPSession(page);
-  const stored = { origin: server.url, storageTypes: "local_storage,indexeddb" };
   const errors: string[] = [];
   page.on("pageerror", (error) => errors.push(error.message));
   let count = 0;
   for (let one = waiting.shift(); one; one = waiting.shift()) {
-    await inspector.send("Storage.clearDataForOrigin", stored);
     const problems = [...(await check(page, one)), ...errors.splice(0)];
     count += problems.length;
     for (const problem of problems) process.stdout.write(`${one.name}, ${problem}\n`);
@@ -167,7 +165,7 @@ try {
   const others = await Promise.all(Array.from({ length: AT_ONCE - 1 }, openTab));
   const counts = await Promise.all([first, ...others].map((tab) => checkFrom(waiting, tab)));
   const problems = counts.reduce((sum, count) => sum + count);
-  process.stdout.write(`${pages.length} pages in ${looks.length} looks: ${problems} problems\n`);
+  process.stdout.write(`${pages.length} pages in ${engine}: ${problems} problems\n`);
   process.exitCode = problems > 0 || pages.length === 0 ? 1 : 0;
 } finally {
   await browser.close();

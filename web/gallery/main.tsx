@@ -8,7 +8,7 @@ import { setRegion } from "../src/core/format.ts";
 import { chooseLanguage, LANGUAGES } from "../src/core/language.ts";
 import { Ground, ground } from "../src/map/tiles.ts";
 import { tileOf } from "../tests/stand-in/streets.ts";
-import { longWords } from "./long-words.ts";
+import { layoutProblems } from "./layout.ts";
 import { keepStylesOf } from "./own-styles.ts";
 import { settled } from "./settled.ts";
 import type { States } from "./states.ts";
@@ -81,8 +81,8 @@ const Page = ({ of, state }: { of: States; state?: string }) => {
   );
 };
 
-const target = document.getElementById("app");
-if (target) render(page ? <Page {...page} /> : <List />, target);
 // List of pages that `npm run gallery` checks.
 const names: GalleryPage[] = pages.map(({ name, size }) => ({ name, size }));
-Object.assign(window, { gallery: names, settled, longWords });
+Object.assign(window, { gallery: names, settled, layoutProblems });
+const target = document.getElementById("app");
+if (target) render(page ? <Page {...page} /> : <List />, target);

@@ -28,8 +28,13 @@ const Page = (props: Partial<ComponentProps<typeof Shell>>) => (
 const Messages = () => {
   useEffect(() => {
     const action = { text: "Undo", onPress: nothing };
-    toast({ text: "Gyoza was added to your basket", kind: "good", action });
-    toast({ text: "This could not be sent to the kitchen", kind: "bad" });
+    const show = () => {
+      toast({ text: "Gyoza was added to your basket", kind: "good", action });
+      toast({ text: "This could not be sent to the kitchen", kind: "bad" });
+    };
+    show();
+    // They must still be there when a slow machine checks them.
+    setInterval(show, 4_000);
   }, []);
   return <Page />;
 };

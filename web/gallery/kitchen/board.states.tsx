@@ -1,4 +1,4 @@
-import { fridayOrders, oddOrders } from "../../tests/stand-in/kitchen/orders.ts";
+import { fridayOrders, madeOrder, oddOrders } from "../../tests/stand-in/kitchen/orders.ts";
 import type { States } from "../states.ts";
 import { board, cancelledOrders, TABLET } from "./made-up.tsx";
 
@@ -12,6 +12,8 @@ const states: States = {
   states: {
     cancelled: () => board({ orders: fridayOrders().slice(2), cancelled: cancelledOrders() }),
     "many orders": () => board({ orders: fridayOrders() }),
+    "many new orders": () =>
+      board({ orders: ["K7P2", "M3XA", "R9TD", "B2LQ", "P4VE"].map((it) => madeOrder(it)) }),
     "few couriers": () =>
       board({
         orders: fridayOrders()

@@ -25,6 +25,7 @@ import "./menu.css";
 
 export const MenuPage = ({ id }: { id: string }) => (
   <div class="menu">
+    <BasketBar id={id} />
     <div class="stack dishes">
       <Shown<Restaurant>
         key={restaurantName(id)}
@@ -39,7 +40,6 @@ export const MenuPage = ({ id }: { id: string }) => (
         {(menu) => <Dishes menu={menu} />}
       </Shown>
     </div>
-    <BasketBar id={id} />
   </div>
 );
 

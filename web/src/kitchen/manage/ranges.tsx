@@ -30,6 +30,7 @@ export const Ranges = ({ name, ranges, onChange }: Ranges) => {
             type="time"
             aria-label={m("from")}
             value={from}
+            data-empty={from ? undefined : ""}
             {...faultOf(from)}
             onInput={({ currentTarget }) => put(place, { from: currentTarget.value })}
           />
@@ -38,6 +39,7 @@ export const Ranges = ({ name, ranges, onChange }: Ranges) => {
             type="time"
             aria-label={m("to")}
             value={to}
+            data-empty={to ? undefined : ""}
             {...faultOf(to)}
             onInput={({ currentTarget }) => put(place, { to: currentTarget.value })}
           />

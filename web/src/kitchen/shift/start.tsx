@@ -74,7 +74,6 @@ const Choose = ({ places }: { places: Workplace[] }) => {
           onChange={(restaurant_id) => changeTablet({ restaurant_id })}
         />
       )}
-      <Setup />
       {!lacksApproval() && (
         <>
           <Switch
@@ -92,6 +91,8 @@ const Choose = ({ places }: { places: Workplace[] }) => {
           <Phone key={id} id={id} />
         </>
       )}
+      {/* The steps load later, so they stand below the button that they would move. */}
+      <Setup />
       <ButtonLink large wide icon="settings" href={pages.to("manage")}>
         {t("manage")}
       </ButtonLink>

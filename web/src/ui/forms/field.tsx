@@ -70,6 +70,7 @@ export const Field = (field: Field) => {
     disabled: field.disabled,
     value: value.value,
     "data-invalid": invalid ? "" : undefined,
+    "data-empty": /date|time/.test(field.type ?? "") && !value.value ? "" : undefined,
     "aria-invalid": problem ? true : undefined,
     "aria-describedby": hint || problem ? `${id}-more` : undefined,
   };

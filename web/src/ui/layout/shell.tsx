@@ -9,9 +9,11 @@ import { shared } from "../../core/texts/shared/index.ts";
 import { Count } from "../badge.tsx";
 import { Icon, type IconName } from "../icon.tsx";
 import { ConnectionBar } from "./connection-bar.tsx";
+import { watchTop } from "./room.ts";
 import { Toasts } from "./toast.tsx";
 import "../tokens.css";
 import "../base.css";
+import "./focus.ts";
 import "./shell.css";
 
 export type Way = { text: string; href: string; icon: IconName; open?: boolean; count?: number };
@@ -58,7 +60,7 @@ export const Shell = (props: Shell) => {
       <a class="skip" href="#content">
         {shared("to_content")}
       </a>
-      <div class="top">
+      <div ref={watchTop} class="top">
         <ConnectionBar state={props.connection} detail={props.connectionDetail} />
         <header class="side">
           {back && (

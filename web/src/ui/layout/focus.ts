@@ -1,0 +1,31 @@
+/** Keeps the focus in view, and near its place when its element is removed. */
+
+/** The element that got the focus last, and all elements around it. */
+let around: HTMLElement[] = [];
+
+const isCovered = (control: Element) => {
+  const { left, top, bottom, width } = control.getBoundingClientRect();
+  const hitAt = (y: number) => document.elementFromPoint(left + width / 2, y);
+  return [top + 2, (top + bottom) / 2, bottom - 2].some((y) => !control.contains(hitAt(y)));
+};
+
+// Browsers scroll to the focus only if it is outside the window, not if a bar lies over it.
+document.addEventListener("focusin", (event) => {
+  around = event.composedPath().filter((one) => one instanceof HTMLElement);
+  const control = around[0]?.closest("label") ?? around[0];
+  const isByKey = around[0]?.matches(":focus-visible:not([tabindex='-1'], .map .ground *)");
+  if (control && isByKey && isCovered(control)) control.scrollIntoView({ block: "center" });
+});
+
+// Keyboards and screen readers would otherwise begin again at the top of the page.
+new MutationObserver(() => {
+  if (around[0]?.isConnected !== false || document.activeElement !== document.body) return;
+  const rest = around.find((one) => one.isConnected && one.checkVisibility());
+  around = [];
+  if (!rest?.closest("main, dialog")) return;
+  if (rest.tabIndex < 0) {
+    rest.tabIndex = -1;
+    rest.addEventListener("blur", () => rest.removeAttribute("tabindex"), { once: true });
+  }
+  rest.focus({ preventScroll: true });
+}).observe(document.body, { childList: true, subtree: true });
