@@ -8,7 +8,7 @@ import { eventually } from "../push.ts";
 import { directory } from "../stand-in/cities.ts";
 import { cityPart } from "../stand-in/city.ts";
 import { courierCity } from "../stand-in/courier-city.ts";
-import { ramen, START } from "../stand-in/deliveries.ts";
+import { ORDER_IDS, START } from "../stand-in/deliveries.ts";
 import { distFiles } from "../stand-in/dist.ts";
 import { reach, TRACKER_KEY } from "../stand-in/reach.ts";
 import type { Files, Part } from "../stand-in/server.ts";
@@ -161,7 +161,7 @@ test("phone: courier's sound leaves music alone, and comes back after a call", {
   await warning.waitFor();
   await page.evaluate("isInCall = false");
   await warning.waitFor({ state: "detached" });
-  city.offer(ramen);
+  city.offer(ORDER_IDS[0] ?? "");
   await page.getByRole("button", { name: "Decline" }).waitFor();
   assert.deepEqual(await page.evaluate(session), ["running", "playback"]);
   await page.getByRole("button", { name: "Decline" }).click();
