@@ -152,7 +152,7 @@ fn report(name: &str, result: Result<()>) {
     }
 }
 
-fn is_installed(program: &str) -> bool {
+pub(crate) fn is_installed(program: &str) -> bool {
     debian::find(Path::new("/"), program).is_some() || run::works(program, &["--version"])
 }
 

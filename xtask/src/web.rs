@@ -11,8 +11,8 @@ use serde_json::Value;
 
 use crate::build::{self, Profile};
 use crate::metadata::Metadata;
-use crate::run;
 use crate::skips::{self, Skip};
+use crate::{peers, run};
 
 const FOLDER: &str = "web";
 /// Folder for the built apps, which `node/build.rs` embeds.
@@ -28,8 +28,10 @@ const STAMP: &str = "node_modules/installed";
 /// One part of `--check`.
 type Check = fn() -> Result<()>;
 /// Parts of `--check` by name, in the order in which they run if none is named.
-const CHECKS: [(&str, Check); 4] = [
+const CHECKS: [(&str, Check); 6] = [
     ("sources", check_sources),
+    ("webkit", || check_layout("Xvfb", "--webkit")),
+    ("firefox", || check_layout("firefox-esr", "--firefox")),
     ("stories", check_stories),
     ("bundle", check_bundle),
     ("timed", check_timed),
@@ -74,6 +76,15 @@ fn check(parts: &[Check]) -> Result<()> {
 fn check_sources() -> Result<()> {
     SOURCE_CHECKS.iter().try_for_each(|script| npm(&["run", script]))?;
     in_browser("gallery")
+}
+
+/// Checks the layout of the gallery in another engine, which needs `program`.
+fn check_layout(program: &str, engine: &str) -> Result<()> {
+    if !peers::is_installed(program) {
+        let why = format!("no {program}: `cargo xtask peers` installs it");
+        return skip(&format!("npm run gallery -- {engine}"), &why);
+    }
+    npm(&["run", "gallery", "--", engine])
 }
 
 /// Runs the browser stories that measure no time. They can run beside the Rust tests, but not

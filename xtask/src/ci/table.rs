@@ -121,6 +121,9 @@ pub(super) const TABLE: &[Row] = &[
     tests(groups::IN_A_BROWSER, Changed(APPS), 90),
     command(Lane::Busy, &["web", "--check", "stories"], Changed(&["web/"]), 480),
     command(Lane::Alone, &["web", "--check", "timed"], Changed(&["web/"]), 60),
+    // These rebuild the gallery, as `sources` does, so they share its lane.
+    command(Lane::Low, &["web", "--check", "webkit"], Changed(&["web/"]), 300),
+    command(Lane::Low, &["web", "--check", "firefox"], Changed(&["web/"]), 300),
     tests(&[Named("node", "behind_proxy")], Changed(PROXIED), 10),
     tests(groups::WITH_PEERS, Changed(OUTSIDE), 10),
     tests(groups::SOAK, Changed(REQUESTS), 60),
