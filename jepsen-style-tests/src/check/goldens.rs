@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 
 /// Names of the stored histories that contain a deliberate violation, each with the invariants that
 /// it violates. All other stored histories are valid.
-const PLANTED: [(&str, &[Invariant]); 22] = [
+const PLANTED: [(&str, &[Invariant]); 23] = [
     ("aborted-read", &[Invariant::I3]),
     ("acknowledged-on-a-broken-disk", &[Invariant::I15]),
     ("deleted-comes-back", &[Invariant::I11]),

@@ -247,6 +247,8 @@ export type BackupStatus = {
   problem?: string | null;
   shipped?: number | null;
   shipped_at?: Time | null;
+  test_problem?: string | null;
+  tested_at?: Time | null;
   warnings?: string[];
 };
 export type BalanceRow = {
@@ -2157,6 +2159,10 @@ export type FirstOperatorRequest = {
 export type FirstOperatorState = {
   awaited: boolean;
 };
+export type FoodFilter = {
+  allergens: Allergen[];
+  diets: Diet[];
+};
 export type FoundExplained = {
   dish_id?: string | null;
   distance_m: number;
@@ -2431,6 +2437,7 @@ export type Me = {
   account_id: string;
   contact?: string | null;
   courier_id?: string | null;
+  food_filter?: FoodFilter | null;
   has_password?: boolean;
   home_city?: number | null;
   locale?: string | null;
@@ -2444,6 +2451,7 @@ export type Me = {
   visited_cities?: number[];
 };
 export type MeChange = {
+  food_filter?: FoodFilter | null;
   locale?: string | null;
   name?: string | null;
   phone?: string | null;
@@ -2638,6 +2646,7 @@ export type NearestRoads = NavFacts & {
   waypoints: NavWaypoint[];
 };
 export type Need = {
+  advice?: string | null;
   case_id?: string | null;
   claim_id?: string | null;
   courier_id?: string | null;
@@ -2652,7 +2661,7 @@ export type Need = {
   since: Time;
   title: string;
 };
-export type NeedKind = "delivery_failed" | "pin_locked" | "courier_left" | "courier_silent" | "hand_over_stuck" | "courier_missing" | "kitchen_silent" | "order_late" | "message" | "last_shift_ends" | "payment_difference" | "fraud_case" | "claim" | "failed_notice";
+export type NeedKind = "delivery_failed" | "pin_locked" | "courier_left" | "courier_silent" | "hand_over_stuck" | "courier_missing" | "kitchen_silent" | "order_late" | "message" | "last_shift_ends" | "server_missing" | "payments_stuck" | "disk_filling" | "backup_fails" | "backup_history" | "backup_proof" | "time_in_doubt" | "mail_fails" | "sms_fails" | "certificate_ends" | "server_warning" | "payment_difference" | "fraud_case" | "claim" | "failed_notice";
 export type NewContactRequest = {
   code: string;
   contact: string;
@@ -4138,6 +4147,7 @@ export type ServiceSettings = {
   host?: string | null;
   old_versions_expire?: boolean | null;
   password?: string | null;
+  ping_url?: string | null;
   place?: ServicePlace | null;
   port?: number | null;
   public_key?: string | null;
@@ -4939,6 +4949,13 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: BackupStatus;
+  };
+  "POST /v1/admin/cluster/backup/keep": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: undefined;
   };
   "GET /v1/admin/cluster/hash": {
     path: None;
@@ -5744,6 +5761,13 @@ export type Routes = {
     headers: None;
     body: Blob;
     answer: RecoveryStatus;
+  };
+  "POST /v1/admin/recovery/replace-keys": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Done;
   };
   "GET /v1/admin/refunds/owed": {
     path: None;
