@@ -7,6 +7,7 @@
  * and `--firefox` check the layout in that engine.
  */
 
+import "./clock.ts";
 import { mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename } from "node:path";
@@ -16,6 +17,7 @@ import { ENGINES, openEngine } from "../tests/engines/engines.ts";
 import type { Files } from "../tests/stand-in/server.ts";
 import { standIn } from "../tests/stand-in.ts";
 import { DRAWINGS } from "../tools/build/drawings.ts";
+import { STOPPED_CLOCK } from "./clock.ts";
 import type { GalleryPage } from "./main.tsx";
 import { markStyles } from "./own-styles.ts";
 import { PHONE, type View, viewsOf } from "./views.ts";
@@ -58,9 +60,12 @@ await build({ mode: "gallery", logLevel: "warn", plugins: [markStyles] });
 const TYPES: Record<string, string> = { js: "text/javascript", css: "text/css" };
 /** Starts each page with empty storage, and draws as a phone does, also what is out of view. */
 const FRESH = `<style>html { scrollbar-width: none } tr { content-visibility: visible !important }</style>
-  <script>localStorage.clear(); sessionStorage.clear();
+  <script>${STOPPED_CLOCK} localStorage.clear(); sessionStorage.clear();
   indexedDB.open = ((open, id) => (name, version) => open(name + id, version))(
     indexedDB.open.bind(indexedDB), Math.random())</script>`;
+/** Painting takes much time, and changes neither sizes nor what takes a tap. */
+const UNPAINTED = `document.head.insertAdjacentHTML("beforeend",
+  "<style>html, dialog, ::backdrop { opacity: 0 !important }</style>")`;
 const HTML = readFileSync("gallery/index.html", "utf8")
   .replace("/gallery/main.tsx", "/gallery.js")
   .replace("</head>", '<link rel="stylesheet" href="/gallery.css"></head>')
@@ -122,6 +127,7 @@ const check = async (page: Page, { name, size = PHONE }: GalleryPage): Promise<s
     found.push(...(await findings(page, look)));
     await picture(page, name, look.name);
   }
+  if (!hasPictures) await page.evaluate(UNPAINTED);
   for (const view of viewsOf(size)) {
     await page.setViewportSize({ width: view.width, height: view.height });
     found.push(

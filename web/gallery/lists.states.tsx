@@ -21,8 +21,8 @@ const states: States = {
           href="#1"
           picture={<Picture drawing="ramen" />}
           title={
-            <span class="side">
-              <span class="grow">Ramen del Puerto</span>
+            <span class="side wrap">
+              <span>Ramen del Puerto</span>
               <Rating value={4.7} people={318} />
             </span>
           }

@@ -28,13 +28,8 @@ const Page = (props: Partial<ComponentProps<typeof Shell>>) => (
 const Messages = () => {
   useEffect(() => {
     const action = { text: "Undo", onPress: nothing };
-    const show = () => {
-      toast({ text: "Gyoza was added to your basket", kind: "good", action });
-      toast({ text: "This could not be sent to the kitchen", kind: "bad" });
-    };
-    show();
-    // They must still be there when a slow machine checks them.
-    setInterval(show, 4_000);
+    toast({ text: "Gyoza was added to your basket", kind: "good", action });
+    toast({ text: "This could not be sent to the kitchen", kind: "bad" });
   }, []);
   return <Page />;
 };

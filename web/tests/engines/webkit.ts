@@ -121,9 +121,9 @@ export class WebKitPage extends EventEmitter {
 
   /** Repeats `attempt` until it returns no obstacle. */
   async until(what: string, attempt: () => Promise<string | undefined>) {
-    const end = Date.now() + this.#timeoutMs;
+    const end = performance.now() + this.#timeoutMs;
     for (let obstacle = await attempt(); obstacle; obstacle = await attempt()) {
-      if (Date.now() > end) throw new Error(`timeout: ${what}: ${obstacle}`);
+      if (performance.now() > end) throw new Error(`timeout: ${what}: ${obstacle}`);
       await pause(POLL_MS);
     }
   }

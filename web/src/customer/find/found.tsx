@@ -106,7 +106,7 @@ const Results = ({ words, point, found, next }: Results) => {
   return (
     <>
       <Hints found={found} />
-      <div class={dishes.length > 0 ? "shelf" : undefined} hidden={restaurants.length === 0}>
+      <div class={dishes.length > 0 ? "in-a-row" : undefined} hidden={restaurants.length === 0}>
         <RestaurantList title={t("restaurants")} of={restaurants} onOpen={onOpen} />
       </div>
       <Dishes title={t("dishes")} of={dishes} onOpen={onOpen} />

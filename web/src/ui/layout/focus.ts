@@ -13,7 +13,9 @@ const isCovered = (control: Element) => {
 document.addEventListener("focusin", (event) => {
   around = event.composedPath().filter((one) => one instanceof HTMLElement);
   const control = around[0]?.closest("label") ?? around[0];
-  const isByKey = around[0]?.matches(":focus-visible:not([tabindex='-1'], .map .ground *)");
+  const isByKey = around[0]?.matches(
+    ":focus-visible:not([tabindex='-1']:not(button), .map .ground *)",
+  );
   if (control && isByKey && isCovered(control)) control.scrollIntoView({ block: "center" });
 });
 
