@@ -52,7 +52,8 @@ const passedBy = (rect: Edges, parent: Element, isText: boolean, screen: Edges) 
     // Dialogs and side menus scroll down. Only rows and tables are meant to scroll sideways.
     const isStrip =
       /auto|scroll/.test(overflowX) &&
-      (style.flexFlow + display === "row nowrapflex" || parent.closest("table, pre"));
+      ((display === "flex" && style.flexDirection === "row" && style.flexWrap === "nowrap") ||
+        parent.closest("table, pre"));
     const isShortened = style.textOverflow === "ellipsis" && edges.width > 2 * em;
     if (isShortened) ({ left, right } = edges);
     if (isStrip) left = right = edges.left + edges.width / 2;

@@ -4,6 +4,7 @@ import type { Order, OrderStatus, PaymentState } from "../../src/core/schema.ts"
 import { Ended } from "../../src/customer/order/ended.tsx";
 import { UnderWay } from "../../src/customer/order/order.tsx";
 import { ReceiptSheet } from "../../src/customer/order/receipt-sheet.tsx";
+import { Shell } from "../../src/ui/layout/shell.tsx";
 import { placeAt } from "../../tests/stand-in/streets.ts";
 import "../../src/customer/customer.css";
 import type { States } from "../states.ts";
@@ -17,10 +18,9 @@ const Follow = ({ order, status = {} }: { order: Order; status?: Partial<OrderSt
   const seen = signal({ at: placeAt(-150, -40), since: Date.now() - 3_000 });
   const contents = { order: contentOf<Order>("o"), status: contentOf<OrderStatus>("s") };
   return (
-    <main>
-      <h1 class="heard">{order.restaurant_name}</h1>
+    <Shell title={order.restaurant_name} app="Marisol" menu="step" connection="on" full>
       <UnderWay order={order} status={whole} live={{ ...contents, seen, load }} />
-    </main>
+    </Shell>
   );
 };
 const Over = ({ order }: { order: Order }) => (
