@@ -116,10 +116,20 @@ const picture = async (page: Page, ...words: string[]) => {
   if (hasPictures) await page.screenshot({ path: `gallery/pictures/${name}.png`, fullPage: true });
 };
 
+const open = async (page: Page, query = "") => {
+  await page.goto(address + query);
+  await page.evaluate(async () => {
+    // WebKit can report the end of loading before it has run the page's module.
+    for (let waits = 0; waits < 3_000 && !("settled" in window); waits++) {
+      await new Promise((resolve) => setTimeout(resolve, 20));
+    }
+    await (window as unknown as Globals).settled();
+  });
+};
+
 const check = async (page: Page, { name, size = PHONE }: GalleryPage): Promise<string[]> => {
   await page.setViewportSize(size);
-  await page.goto(`${address}?page=${encodeURIComponent(name)}`);
-  await page.evaluate(() => (window as unknown as Globals).settled());
+  await open(page, `?page=${encodeURIComponent(name)}`);
   const found: string[] = [];
   for (const look of looks) {
     // Maps take their colours from the setting of the device.
@@ -162,7 +172,7 @@ const checkFrom = async (waiting: GalleryPage[], page: Page): Promise<number> =>
 try {
   if (hasPictures) mkdirSync("gallery/pictures", { recursive: true });
   const first = await openTab();
-  await first.goto(address);
+  await open(first);
   const all = await first.evaluate(() => (window as unknown as Globals).gallery);
   const pages = all.filter(
     ({ name }) => wanted.length === 0 || wanted.some((word) => name.startsWith(word)),

@@ -3,6 +3,10 @@
 /** The element that got the focus last, and all elements around it. */
 let around: HTMLElement[] = [];
 
+/** Focus that came from the keyboard. WebKit does not say so for a date or a time. */
+const BY_KEY =
+  ":focus-visible:not([tabindex='-1']:not(button), .map .ground *), [type^=date], [type=time]";
+
 const isCovered = (control: Element) => {
   const { left, top, bottom, width } = control.getBoundingClientRect();
   const hitAt = (y: number) => document.elementFromPoint(left + width / 2, y);
@@ -13,9 +17,7 @@ const isCovered = (control: Element) => {
 document.addEventListener("focusin", (event) => {
   around = event.composedPath().filter((one) => one instanceof HTMLElement);
   const control = around[0]?.closest("label") ?? around[0];
-  const isByKey = around[0]?.matches(
-    ":focus-visible:not([tabindex='-1']:not(button), .map .ground *)",
-  );
+  const isByKey = around[0]?.matches(BY_KEY);
   if (control && isByKey && isCovered(control)) control.scrollIntoView({ block: "center" });
 });
 
