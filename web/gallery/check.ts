@@ -11,7 +11,7 @@ import "./clock.ts";
 import { mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename } from "node:path";
-import type { Page } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { build } from "vite";
 import { ENGINES, openEngine } from "../tests/engines/engines.ts";
 import type { Files } from "../tests/stand-in/server.ts";
@@ -90,7 +90,8 @@ const files: Files = (path) => {
 };
 const server = await standIn([], [files]);
 const address = `${server.url}/gallery/`;
-const browser = await openEngine(engine);
+/** Each tab has its own browser, because Firefox gives the focus to only one of its windows. */
+const browsers = await Promise.all(Array.from({ length: AT_ONCE }, () => openEngine(engine)));
 
 /** Changes the look of the open page, and returns what axe-core finds. */
 const findings = async (page: Page, look: Look): Promise<string[]> => {
@@ -148,8 +149,7 @@ const check = async (page: Page, { name, size = PHONE }: GalleryPage): Promise<s
   return found;
 };
 
-/** Opens a tab in a profile of its own, because states store their data on the device. */
-const openTab = async (): Promise<Page> => {
+const openTab = async (browser: Browser): Promise<Page> => {
   const page = await browser.newPage({ reducedMotion: "reduce" });
   page.setDefaultTimeout(PATIENCE_MS);
   await page.addInitScript({ content: "globalThis.__name ??= (it) => it" });
@@ -171,19 +171,19 @@ const checkFrom = async (waiting: GalleryPage[], page: Page): Promise<number> =>
 
 try {
   if (hasPictures) mkdirSync("gallery/pictures", { recursive: true });
-  const first = await openTab();
+  const tabs = await Promise.all(browsers.map(openTab));
+  const first = tabs[0] as Page;
   await open(first);
   const all = await first.evaluate(() => (window as unknown as Globals).gallery);
   const pages = all.filter(
     ({ name }) => wanted.length === 0 || wanted.some((word) => name.startsWith(word)),
   );
   const waiting = [...pages];
-  const others = await Promise.all(Array.from({ length: AT_ONCE - 1 }, openTab));
-  const counts = await Promise.all([first, ...others].map((tab) => checkFrom(waiting, tab)));
+  const counts = await Promise.all(tabs.map((tab) => checkFrom(waiting, tab)));
   const problems = counts.reduce((sum, count) => sum + count);
   process.stdout.write(`${pages.length} pages in ${engine}: ${problems} problems\n`);
   process.exitCode = problems > 0 || pages.length === 0 ? 1 : 0;
 } finally {
-  await browser.close();
+  await Promise.all(browsers.map((browser) => browser.close()));
   await server.close();
 }

@@ -14,12 +14,14 @@ const isCovered = (control: Element) => {
 };
 
 // Browsers scroll to the focus only if it is outside the window, not if a bar lies over it.
-document.addEventListener("focusin", (event) => {
+const reveal = (event: Event) => {
   around = event.composedPath().filter((one) => one instanceof HTMLElement);
   const control = around[0]?.closest("label") ?? around[0];
   const isByKey = around[0]?.matches(BY_KEY);
   if (control && isByKey && isCovered(control)) control.scrollIntoView({ block: "center" });
-});
+};
+// WebKit sends no `focusin` for a date or a time.
+document.addEventListener("focus", reveal, true);
 
 // Keyboards and screen readers would otherwise begin again at the top of the page.
 new MutationObserver(() => {
