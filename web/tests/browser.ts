@@ -61,6 +61,8 @@ export const watch = (page: Page, complaints: string[]) => {
   page.on("console", (line) => {
     // Errors about unreachable nodes are ignored, because some tests stop nodes.
     const isLoss = line.text().startsWith("Failed to load resource");
-    if (line.type() === "error" && !isLoss) complaints.push(line.text());
+    // Playwright adds an empty style with this hash for a picture in Firefox.
+    const isOwn = line.text().includes("sha256-YjaKGiklmzC6wjXA513HAMmzus8VE61XCOT+SmwNZWA=");
+    if (line.type() === "error" && !isLoss && !isOwn) complaints.push(line.text());
   });
 };

@@ -152,11 +152,11 @@ describe(`an evening in ${engine}`, () => {
 
   story("customer prints the receipt of a running order", async () => {
     await press(customer, "Receipt");
-    await shows(customer.getByRole("dialog"), "Food from");
+    await shows(customer.getByRole("dialog"), "Calle del Puerto 4");
     await press(customer, "Print or save");
     const [receipt] = await printer.take(1);
     assert.equal(receipt?.pages.length, 1);
-    assert.match(`${receipt?.pages}`, /^\s*Receipt.*Tonkotsu ramen.*€14\.00.*Food from/s);
+    assert.match(`${receipt?.pages}`, /^\s*Receipt.*Tonkotsu ramen.*€14\.00.*Calle del Puerto 4/s);
     assert.doesNotMatch(`${receipt?.pages}`, /Print or save/);
     assert.deepEqual(await printer.take(0), []);
   });
