@@ -111,12 +111,12 @@ describe(`people on bad networks, with FD_SEED=${SEED}`, { skip }, () => {
   };
 
   const cook = async (number: string) => {
-    const tap = (name: string, next: string) =>
+    const tap = (name: string | RegExp, next: string) =>
       tapUntil(
         button(ticket(kitchen.page, number), name),
         column(kitchen.page, next).getByText(number),
       );
-    await tap("10 min", "Preparing");
+    await tap(/^10 min/, "Preparing");
     await tap("Ready", "Ready");
   };
 
@@ -197,7 +197,9 @@ describe(`people on bad networks, with FD_SEED=${SEED}`, { skip }, () => {
     const buffer = await page.screenshot();
     await page.getByLabel("Take a photo").setInputFiles({ name: "a.png", mimeType: "", buffer });
     await press(page, "Delivered");
-    await shows(page, "4 updates are waiting to be sent", "This phone cannot save your updates");
+    // The answer to the arrival at the restaurant may be lost too.
+    await page.getByText(/[45] updates are waiting to be sent/).waitFor();
+    await shows(page, "This phone cannot save your updates");
     assert.ok(!(await witness.steps(number)).includes("delivery.picked_up"));
     for (const gap of [ordering, ...gaps]) await (await gap).over;
     await page.getByText("This phone cannot save").waitFor({ state: "hidden" });

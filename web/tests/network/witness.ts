@@ -29,6 +29,9 @@ const watchTexts = () => {
     const all = textOf("body");
     for (const [text, number] of all.matchAll(/(\w+) is delivered/g)) tell(number, text);
     for (const [text] of all.matchAll(/been logged out|Log in to send/g)) tell("", text);
+    // The page of an ended order has no number, but its address has the id.
+    const id = location.pathname.match(/ord_\w+/)?.[0];
+    for (const [text] of all.matchAll(/Enjoy your meal/g)) tell(id, text);
     const status = textOf('[aria-label="Order status"]');
     tell(status.match(/Order ([0-9A-Z]{3,})/)?.[1], status);
     for (const ticket of document.querySelectorAll('section article[aria-label^="Order "]')) {
@@ -53,7 +56,7 @@ export const openWitness = async ({ nodes, operator }: City) => {
   headers.Authorization = `Bearer ${access_token}`;
   const orders = async () => (await ask<{ data: Order[] }>("/v1/admin/orders")).data;
   const order = async (number: string) => {
-    const listed = (await orders()).find((one) => one.number === number);
+    const listed = (await orders()).find((one) => [one.number, one.order_id].includes(number));
     return listed && ask<Order>(`/v1/order/${listed.order_id}`);
   };
   const steps = async (number: string) =>
