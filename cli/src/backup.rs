@@ -223,9 +223,9 @@ fn shown(status: &BackupStatus) -> String {
 }
 
 const NO_BASE: &str = "this node knows no copy of the state yet, and without one nothing can be \
-    restored. Ask again in a minute";
-const OLDER_KEYS_CAN_GO: &str = "no longer needed: remove them from `secrets.backup_keys`, and \
-    download a new recovery file";
+    restored. Ask again in a minute, unless the city is closed";
+const OLDER_KEYS_CAN_GO: &str = "no longer needed, and they may stay. If you remove them from \
+    `secrets.backup_keys`, download a new recovery file";
 const NO_PLACE: &str = "There is no backup: set a place in `backup.to` in the configuration of \
                         every node, and restart the nodes";
 

@@ -42,8 +42,9 @@ pub(crate) async fn replace_keys(yes: bool, global: &GlobalOptions) -> anyhow::R
     let _: Confirmation = city.post_for("/v1/admin/recovery/replace-keys", &()).await?;
     eprintln!(
         "The nodes restart with new keys within seconds. Then log in again, and run `fdctl backup \
-         download-keys FILE` at once: no older file can restore the backup. docs/operate/keys.md \
-         lists what you must change yourself."
+         download-keys FILE` at once. Older files restore the backup only until `fdctl backup \
+         status` says that the older keys are no longer needed. docs/operate/keys.md lists what \
+         you must change yourself."
     );
     Ok(Exit::Yes)
 }

@@ -26,13 +26,16 @@ pub struct RecoveryStatus {
     /// is closed after it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub restored_to: Option<Time>,
+    /// True if the city was restored as a rehearsal, so that it cannot be opened.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub rehearsal: bool,
 }
 
 /// The recovery file. It contains the city's keys and the credentials of its backup.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct RecoveryDownload {
     /// Suggested name of the file.
-    #[schema(example = "marisol-recovery-2026-03-02.txt")]
+    #[schema(example = "marisol-recovery-2026-03-02-1430.txt")]
     pub name: String,
     /// Content of the file.
     #[schema(example = "fd recovery file, format 1 ...")]

@@ -8,8 +8,12 @@ use tokio::sync::Notify;
 
 /// Time for which operators are warned after objects have vanished from the backup.
 const LOSS_SHOWN: Duration = Duration::from_secs(24 * 3_600);
-const LOSS: &str = "objects have vanished from the backup in the last day, and nodes have written \
-    new ones. Find out what deletes them; `fdctl backup verify --full` shows what can be restored";
+/// Time for which that is a trouble. It is long enough for a mail, and then frees the heartbeat.
+const LOSS_TOLD: Duration = Duration::from_secs(10 * 60);
+const LOSS: &str = "objects have vanished from the backup in the last day, so nodes write new \
+    ones. Find out what deletes them; `fdctl backup verify --full` shows what can be restored";
+const INCOMPLETE: &str = "parts of the backup are gone, and a new copy is not complete yet. Check \
+    that its disk is mounted, and ask again in a minute";
 const OVERDUE: &str = "its store does not answer, or is too slow. Check it and the network";
 
 /// Warns that the bucket in a setting, such as `backup.vault`, keeps deleted objects.
@@ -83,6 +87,10 @@ pub struct BackupProgress {
     pub problems: BTreeMap<BackupPart, String>,
     /// Time at which this node last found that an object has vanished.
     pub lost_at: Option<Instant>,
+    /// Number of losses that this node has found in state and log, and how many of them it had
+    /// found when it began its last full backup.
+    pub losses: u64,
+    pub mended: u64,
     /// Settings whose bucket keeps deleted objects.
     pub versioned: BTreeSet<&'static str>,
     /// Further warnings by their subject. Anybody may read them, so they name no place.
@@ -96,11 +104,14 @@ pub struct BackupProgress {
 }
 
 impl BackupState {
-    /// Returns the progress. A step that is overdue counts as a problem of its part.
+    /// Returns the progress. An overdue step and a loss that is not mended count as problems.
     pub fn known(&self) -> BackupProgress {
         let mut known = self.known.lock().clone();
         for (part, _) in self.due.lock().iter().filter(|(_, due)| **due < Instant::now()) {
             known.problems.entry(*part).or_insert_with(|| format!("{}: {OVERDUE}", part.failure()));
+        }
+        if known.is_incomplete() {
+            known.problems.entry(BackupPart::Base).or_insert_with(|| INCOMPLETE.to_owned());
         }
         known
     }
@@ -208,6 +219,16 @@ impl BackupProgress {
         self.lost_at.filter(|at| at.elapsed() < LOSS_SHOWN).map(|_| LOSS.to_owned())
     }
 
+    /// Returns true if objects have vanished in the last minutes.
+    pub fn is_loss_new(&self) -> bool {
+        self.lost_at.is_some_and(|at| at.elapsed() < LOSS_TOLD)
+    }
+
+    /// Returns true if a restore may fail until this node has made a full backup.
+    pub fn is_incomplete(&self) -> bool {
+        self.losses > self.mended
+    }
+
     /// Describes the settings that an operator should improve.
     pub fn advice(&self) -> Vec<String> {
         let versioned = self.versioned.iter().copied().map(versions_warning);
@@ -228,6 +249,17 @@ impl BackupProgress {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn loss_is_a_problem_until_it_is_mended_and_a_trouble_only_for_minutes() {
+        let state = BackupState::default();
+        state.note(|known| (known.losses, known.lost_at) = (1, Some(Instant::now())));
+        assert_eq!(state.known().problems[&BackupPart::Base], INCOMPLETE);
+        state.note(|known| known.mended = 1);
+        assert!(state.known().problems.is_empty() && state.known().is_loss_new());
+        state.note(|known| known.lost_at = Instant::now().checked_sub(LOSS_TOLD));
+        assert!(!state.known().is_loss_new());
+    }
 
     #[test]
     fn backup_state_reports_which_data_has_no_backup_location_configured() {

@@ -45,7 +45,8 @@ pub(super) async fn run(backup: &Backup) {
         }
         let asked = backup.of.state.known().asked();
         let is_early = looked.is_some_and(|looked| looked.elapsed() < backup.check_every());
-        if is_early && (has_failed || !lacks_base(backup)) && asked.is_none() {
+        let is_incomplete = backup.of.state.known().is_incomplete();
+        if is_early && (has_failed || !(is_incomplete || lacks_base(backup))) && asked.is_none() {
             continue;
         }
         looked = Some(Instant::now());
@@ -71,8 +72,10 @@ pub(super) async fn run(backup: &Backup) {
                 backup.of.state.works(BackupPart::Base);
             }
             lacks_since = lacks_base(backup).then(|| lacks_since.unwrap_or_else(|| clock::now().0));
-            if is_wanted || is_due(backup, newest.as_ref(), lacks_since) {
+            let known = backup.of.state.known();
+            if is_wanted || known.is_incomplete() || is_due(backup, newest.as_ref(), lacks_since) {
                 Box::pin(make(backup, archive, &history)).await?;
+                backup.of.state.note(|now| now.mended = known.losses);
             }
             anyhow::Ok(())
         };
@@ -128,8 +131,7 @@ async fn newest(
     Ok(base)
 }
 
-/// Requests a full backup if the log after the newest one has lost a segment. Only the leader
-/// checks it.
+/// Reports if the log after the newest full backup has lost a segment. Only the leader checks it.
 async fn check_log(
     backup: &Backup,
     archive: &Archive,
@@ -140,7 +142,6 @@ async fn check_log(
         && let Some(lost) = archive.vanished(history, base.index + 1).await?.pop()
     {
         backup.lost(TO, &archive::Error::Missing { what: lost.object });
-        backup.of.state.want_base();
     }
     Ok(())
 }

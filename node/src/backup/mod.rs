@@ -246,7 +246,10 @@ impl Backup {
     fn lost(&self, setting: &str, error: &archive::Error) {
         tracing::error!("{setting} has lost an object: {error}. A new copy is written");
         self.of.metrics.backup_lost();
-        self.of.state.note(|known| known.lost_at = Some(Instant::now()));
+        self.of.state.note(|known| {
+            known.lost_at = Some(Instant::now());
+            known.losses += u64::from(setting == TO);
+        });
     }
 
     /// Records that a part of the backup has failed. Writes a log message if the error is new.

@@ -31,11 +31,11 @@ const BUILT: &str = "restore-unfinished-move";
 const NODE_FILE: &str = "node1.toml";
 /// File with the result of the restore. Its first line names the wanted moment.
 const REPORT: &str = "restored.txt";
-const FAILED: &str = "nothing was restored. If the backup has moved or has new credentials, add \
-    --from, --s3-endpoint or --s3-credentials. The cause";
+const MOVED: &str = "If the backup has moved or has new credentials, add --from, --s3-endpoint or \
+    --s3-credentials";
 const OLDER_FILE: &str = "nothing was restored, because the backup is encrypted with a key that \
     this recovery file lacks. Use the file that was downloaded after the last change of \
-    secrets.backup_keys, and check that it is the file of this city";
+    the keys, and check that it is the file of this city";
 const NEXT_STEPS: &str = "The city is closed: it takes no orders, sends no messages and moves no \
     money. Keep the old servers off. Log in to the desk as before, and reopen it in the overview.";
 
@@ -217,7 +217,7 @@ fn explain(error: anyhow::Error) -> anyhow::Error {
     match error.downcast_ref::<archive::Error>() {
         Some(archive::Error::OtherKey { .. }) => anyhow!(OLDER_FILE),
         _ if error.is::<SeveralHistories>() => error.context("nothing was restored"),
-        _ => error.context(FAILED),
+        _ => anyhow!("nothing was restored: {error:#}. {MOVED}"),
     }
 }
 

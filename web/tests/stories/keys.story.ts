@@ -44,6 +44,7 @@ test("operator reopens a restored city, and saves and proves its keys", { skip }
     one_server: true,
     tried_at: at,
     restored_to: at,
+    rehearsal: true,
   };
   const step = { step: "keys", test_only: false, required: false, in_health: false, lacks: [] };
   const jumped = { now: at, clock: at, ahead: false, deletions_wait: true, orders_ahead: [] };
@@ -81,6 +82,10 @@ test("operator reopens a restored city, and saves and proves its keys", { skip }
   await page.getByLabel("Mobile number or e-mail").fill("operator@marisol.example");
   await page.getByLabel("Password", { exact: true }).fill("correct horse");
   await page.keyboard.press("Enter");
+  await page.getByText("Leave the real city running.").waitFor();
+  assert.equal(await button("Reopen the city").count(), 0);
+  status.rehearsal = false;
+  await page.reload();
   await page.getByText("Anything later is missing.").waitFor();
   await page.getByText("The backup continues once you reopen.").waitFor();
   await button("Confirm the time").waitFor();

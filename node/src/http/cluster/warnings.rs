@@ -104,7 +104,7 @@ pub(crate) fn of_backup(parts: &NodeParts) -> Vec<Warning> {
         all.push(failing(kind, part.failure(), why));
     }
     all.extend(proof_failure(parts).map(|why| failing(NeedKind::BackupProof, PROOF_FAILS, &why)));
-    all.extend(of_kind(NeedKind::ServerWarning, known.loss()));
+    all.extend(of_kind(known.is_loss_new().then_some(NeedKind::ServerWarning), known.loss()));
     all.extend(of_kind(None, known.advice()));
     all
 }

@@ -70,8 +70,8 @@ pub(super) async fn download_keys(
     let text = file.to_text(&config.city.name, now);
     let text = text.map_err(|it| ApiError::internal("writing the recovery file", &it))?;
     log.note(&operator.caller, Operate::DownloadKeys).await?;
-    let day: String = now.to_string().chars().take_while(|it| *it != 'T').collect();
-    let name = format!("{}-recovery-{day}.txt", config.city.slug);
+    let minute: String = now.to_string().replace('T', "-").split(':').take(2).collect();
+    let name = format!("{}-recovery-{minute}.txt", config.city.slug);
     Ok(axum::Json(RecoveryDownload { name, text }))
 }
 
@@ -79,8 +79,8 @@ pub(super) async fn download_keys(
 ///
 /// Older recovery files and the folders of removed servers then give no access. All operators are
 /// logged out, links that were sent stop working, and the nodes restart within seconds. Download a
-/// new recovery file at once: only that can restore the backup. This needs a fresh login, and all
-/// nodes must run with `fdnode serve`.
+/// new recovery file at once: when the backup is encrypted again, only that can restore it. This
+/// needs a fresh login, and all nodes must run with `fdnode serve`.
 #[utoipa::path(post, path = "/recovery/replace-keys", tag = "admin",
     responses((status = 200, body = Confirmation, description = "The nodes change to new keys"),
         (status = 422, body = Problem, description = "A node is away, or cannot change its keys")))]
@@ -244,5 +244,6 @@ fn status(parts: &AppState) -> ApiResult<RecoveryStatus> {
         in_folder: places.into_iter().flatten().any(|to| !is_bucket(to)),
         one_server: parts.city.status().members.iter().filter(|it| it.voter).count() == 1,
         restored_to: restored.filter(|(index, _)| Some(*index) == kept).map(|(_, at)| Time(at)),
+        rehearsal: crate::backup::is_rehearsal(&parts.setup.file().node.data_dir),
     })
 }

@@ -325,6 +325,7 @@ async fn rehearsal_cannot_be_opened_and_writes_nothing_to_the_backup() {
         let refused = crate::fdctl::fdctl(&city, &founder, line).await.unwrap_err();
         assert!(refused.contains("restored as a rehearsal"), "{refused}");
     }
+    assert_eq!(city.by(1, &founder).get("/v1/admin/recovery").await.json()["rehearsal"], true);
     city.stop_all().await;
     assert_eq!(super::backup_losses::files(place.path()), before);
 }

@@ -273,6 +273,16 @@ async fn running_node_warns_of_vanished_objects_and_writes_new_ones() {
     assert!(losses().await > before, "a new full copy has hidden the loss of keys");
 
     // From here on, nobody asks for a backup.
+    city.somebody().await;
+    let (index, before) = (backed_up(&city, &founder).await, losses().await);
+    empty(&place.path().join("backup"));
+    until("the loss is found", async || (losses().await > before).then_some(())).await;
+    let base = until("the backup is called good", async || {
+        let status = city.by(1, &founder).get(BACKUP).await.json();
+        status["problem"].is_null().then(|| status["base"].as_u64())
+    });
+    assert!(base.await >= index, "the backup was called good before its new copy");
+
     let log = writer_folder(&place.path().join("backup"), 0).join("log");
     let log = log.to_str().unwrap();
     for folders in [[log, "vault/keys"], ["backup/files", "vault"], ["backup", "vault"]] {

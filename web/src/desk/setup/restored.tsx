@@ -14,7 +14,16 @@ import { may } from "../rights.ts";
 import "./keys.css";
 
 export const RestoredNotice = ({ onDone }: { onDone: () => unknown }) => {
-  const to = useContent("recovery", () => answer("GET /v1/admin/recovery")).value?.restored_to;
+  const status = useContent("recovery", () => answer("GET /v1/admin/recovery")).value;
+  const to = status?.restored_to && <p>{t("restored_to", { at: moment(status.restored_to) })}</p>;
+  if (status?.rehearsal) {
+    return (
+      <div class="card stack">
+        <p class="problem">{t("rehearsal")}</p>
+        {to}
+      </div>
+    );
+  }
   const open = async () => {
     await call("POST /v1/admin/cluster/open");
     await onDone();
@@ -26,7 +35,7 @@ export const RestoredNotice = ({ onDone }: { onDone: () => unknown }) => {
   return (
     <div class="card stack">
       <p class="problem">{desk("restored")}</p>
-      {to && <p>{t("restored_to", { at: moment(to) })}</p>}
+      {to}
       <p>{t("check")}</p>
       <ul class="keys-points">
         <li>{t("check_old")}</li>

@@ -37,11 +37,13 @@ export const de: Translation<typeof en> = {
   replace_about:
     "Mit neuen Schlüsseln taugen ältere Notfalldateien und die Festplatten entfernter Server nicht mehr zum Anmelden oder Beitreten. Was ihr Besitzer schon lesen konnte, kennt er weiter: Ändern Sie auch die Zugangsdaten für Bucket, Zahlungen und Nachrichten sowie Passwörter und zweite Faktoren der Betreiber.",
   replace_what:
-    "Jeder aufgeführte Server erhält die neuen Schlüssel. Entfernen Sie daher zuerst alle, denen Sie nicht trauen. Die Server starten in wenigen Sekunden neu. Alle Betreiber werden abgemeldet, und verschickte Links funktionieren nicht mehr. Laden Sie danach sofort eine neue Notfalldatei herunter: Keine ältere kann die Sicherung wiederherstellen.",
+    "Jeder aufgeführte Server erhält die neuen Schlüssel. Entfernen Sie daher zuerst alle, denen Sie nicht trauen. Die Server starten in wenigen Sekunden neu. Alle Betreiber werden abgemeldet, und verschickte Links funktionieren nicht mehr. Laden Sie danach sofort eine neue Notfalldatei herunter: Sobald die Sicherung neu verschlüsselt ist, kann keine ältere sie wiederherstellen.",
   replaced:
     "Die Schlüssel werden ersetzt. Melden Sie sich neu an und laden Sie eine neue Notfalldatei herunter.",
   restored_to: "Ihre letzte Änderung ist vom {at}. Alles Spätere fehlt.",
   check: "Sie versendet nichts und bewegt kein Geld. Vor dem Öffnen:",
+  rehearsal:
+    "Dies ist eine Probe. Sie bleibt geschlossen und schreibt nie in die Sicherung. Lassen Sie die echte Stadt weiterlaufen.",
   check_old: "Sorgen Sie dafür, dass die alten Server aus bleiben.",
   check_orders: "Fragen Sie die Küchen nach Bestellungen, die hier fehlen.",
   check_payments: "Gleichen Sie die Zahlungen mit dem Anbieter ab.",

@@ -32,10 +32,12 @@ export const en = {
   replace_about:
     "New keys make older recovery files and the disks of removed servers useless for logging in or joining. What their holder could already read stays known to them: also change the credentials of the bucket, payments and messages, and the operators' passwords and second factors.",
   replace_what:
-    "Every listed server gets the new keys, so first remove those that you do not trust. They restart within seconds. All operators are logged out, and links that were sent stop working. Then download a new recovery file at once: no older one can restore the backup.",
+    "Every listed server gets the new keys, so first remove those that you do not trust. They restart within seconds. All operators are logged out, and links that were sent stop working. Then download a new recovery file at once: once the backup is encrypted again, no older one can restore it.",
   replaced: "The keys are being replaced. Log in again, and download a new recovery file.",
   restored_to: "Its last change is from {at}. Anything later is missing.",
   check: "It sends no messages and moves no money. Before you reopen it:",
+  rehearsal:
+    "This is a rehearsal. It stays closed and never writes to the backup. Leave the real city running.",
   check_old: "Make sure that the old servers stay off.",
   check_orders: "Ask the kitchens for orders that are missing here.",
   check_payments: "Compare the payments with the provider's.",

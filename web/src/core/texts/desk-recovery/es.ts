@@ -37,11 +37,13 @@ export const es: Translation<typeof en> = {
   replace_about:
     "Con claves nuevas, los archivos de recuperación anteriores y los discos de servidores retirados ya no sirven para iniciar sesión ni para unirse. Quien los tenga sigue sabiendo lo que ya pudo leer: cambie también las credenciales del bucket, de los pagos y de los mensajes, y las contraseñas y segundos factores de los operadores.",
   replace_what:
-    "Cada servidor de la lista recibe las claves nuevas, así que retire antes los que no sean de confianza. Se reinician en unos segundos. Se cierra la sesión de todos los operadores y los enlaces enviados dejan de funcionar. Después descargue enseguida un archivo de recuperación nuevo: ninguno anterior puede restaurar la copia.",
+    "Cada servidor de la lista recibe las claves nuevas, así que retire antes los que no sean de confianza. Se reinician en unos segundos. Se cierra la sesión de todos los operadores y los enlaces enviados dejan de funcionar. Después descargue enseguida un archivo de recuperación nuevo: cuando la copia esté cifrada de nuevo, ninguno anterior podrá restaurarla.",
   replaced:
     "Se están sustituyendo las claves. Inicie sesión de nuevo y descargue un archivo de recuperación nuevo.",
   restored_to: "Su último cambio es del {at}. Falta todo lo posterior.",
   check: "No envía mensajes ni mueve dinero. Antes de reabrirla:",
+  rehearsal:
+    "Esto es un ensayo. Permanece cerrado y nunca escribe en la copia de seguridad. Deje la ciudad real en marcha.",
   check_old: "Asegúrese de que los servidores antiguos sigan apagados.",
   check_orders: "Pregunte a las cocinas por pedidos que falten aquí.",
   check_payments: "Compare los pagos con los del proveedor.",

@@ -37,11 +37,13 @@ export const fr: Translation<typeof en> = {
   replace_about:
     "Avec de nouvelles clés, les anciens fichiers de secours et les disques des serveurs retirés ne permettent plus de se connecter ni de rejoindre la ville. Leur détenteur garde ce qu’il a déjà pu lire. Changez aussi les identifiants du bucket, des paiements et des messages, ainsi que les mots de passe et seconds facteurs des opérateurs.",
   replace_what:
-    "Chaque serveur de la liste reçoit les nouvelles clés. Retirez donc d’abord ceux qui ne sont pas sûrs. Ils redémarrent en quelques secondes. Tous les opérateurs sont déconnectés et les liens envoyés cessent de fonctionner. Téléchargez ensuite aussitôt un nouveau fichier de secours, car aucun ancien ne peut restaurer la sauvegarde.",
+    "Chaque serveur de la liste reçoit les nouvelles clés. Retirez donc d’abord ceux qui ne sont pas sûrs. Ils redémarrent en quelques secondes. Tous les opérateurs sont déconnectés et les liens envoyés cessent de fonctionner. Téléchargez ensuite aussitôt un nouveau fichier de secours, car aucun ancien ne pourra restaurer la sauvegarde une fois chiffrée à nouveau.",
   replaced:
     "Les clés sont en cours de remplacement. Reconnectez-vous et téléchargez un nouveau fichier de secours.",
   restored_to: "Sa dernière modification date du {at}. Tout ce qui suit manque.",
   check: "Elle n’envoie aucun message et ne déplace pas d’argent. Avant de la rouvrir :",
+  rehearsal:
+    "Ceci est une répétition. Elle reste fermée et n’écrit jamais dans la sauvegarde. Laissez la vraie ville en marche.",
   check_old: "Assurez-vous que les anciens serveurs restent éteints.",
   check_orders: "Demandez aux cuisines les commandes qui manquent ici.",
   check_payments: "Comparez les paiements avec ceux du prestataire.",

@@ -36,11 +36,13 @@ export const pt: Translation<typeof en> = {
   replace_about:
     "Com chaves novas, os ficheiros de recuperação anteriores e os discos de servidores removidos deixam de servir para iniciar sessão ou aderir. Quem os tiver continua a saber o que já pôde ler: mude também as credenciais do bucket, dos pagamentos e das mensagens, e as palavras-passe e segundos fatores dos operadores.",
   replace_what:
-    "Cada servidor da lista recebe as chaves novas, por isso remova primeiro os que não são de confiança. Reiniciam em poucos segundos. A sessão de todos os operadores termina e as ligações enviadas deixam de funcionar. Depois transfira logo um novo ficheiro de recuperação: nenhum anterior consegue restaurar a cópia.",
+    "Cada servidor da lista recebe as chaves novas, por isso remova primeiro os que não são de confiança. Reiniciam em poucos segundos. A sessão de todos os operadores termina e as ligações enviadas deixam de funcionar. Depois transfira logo um novo ficheiro de recuperação: quando a cópia estiver cifrada de novo, nenhum anterior a consegue restaurar.",
   replaced:
     "As chaves estão a ser substituídas. Inicie sessão de novo e transfira um novo ficheiro de recuperação.",
   restored_to: "A última alteração é de {at}. Falta tudo o que veio depois.",
   check: "Não envia mensagens nem movimenta dinheiro. Antes de a reabrir:",
+  rehearsal:
+    "Isto é um ensaio. Fica fechado e nunca escreve na cópia de segurança. Deixe a cidade real a funcionar.",
   check_old: "Garanta que os servidores antigos ficam desligados.",
   check_orders: "Pergunte às cozinhas por encomendas que faltem aqui.",
   check_payments: "Compare os pagamentos com os do fornecedor.",
