@@ -192,6 +192,9 @@ rules! {
     Decisions since FOUR;
     /// An order that never reached its kitchen does not count for it after a refund either.
     RefundedOrderStaysUnseen since FOUR;
+
+    /// One gate decides after each command what is payable, and who may move that money.
+    MoneyGate since FIVE;
 }
 
 impl Level {
