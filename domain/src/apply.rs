@@ -29,7 +29,7 @@ pub fn apply(city: &dyn View, stamp: &Stamp, proposal: Proposal) -> Result<Outco
     }
 }
 
-fn check_and_decide(city: &impl View, stamp: &Stamp, proposal: Proposal) -> Result<Outcome, Stop> {
+fn check_and_decide(city: &&dyn View, stamp: &Stamp, proposal: Proposal) -> Result<Outcome, Stop> {
     let Proposal { actor, command, .. } = proposal;
     let needed = command.since();
     if needed > stamp.level {
@@ -40,7 +40,7 @@ fn check_and_decide(city: &impl View, stamp: &Stamp, proposal: Proposal) -> Resu
     let bytes = command.bytes();
     standing(city, stamp, &actor, &command)?;
     let shows_pictures = may_show_pictures(&command);
-    let mut outcome = command.decide(city, stamp, &actor)?;
+    let mut outcome = crate::gate::decide(*city, stamp, &actor, command)?;
     crate::decision::complete(city, stamp, &actor, &mut outcome)?;
     if shows_pictures {
         note_shown(city, stamp, &mut outcome)?;

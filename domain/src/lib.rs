@@ -94,10 +94,10 @@ mod values;
 
 pub use catalogue::{coupon, image, menu, restaurant, slot, stock};
 pub use delivering::{courier, delivery, tracking};
-pub use finance::{books, ledger, paper, payment, payout, refund, sales};
+pub use finance::{books, gate, ledger, paper, payment, payout, refund, sales};
 use machine::{
     audience, authority, command, command_table, entry, event, field, fire_deadline, outcome,
-    rejection, rule, view,
+    overlay, rejection, rule, view,
 };
 pub use machine::{audit, bulk, deadline, level, mutant, records};
 pub use messages::{notice, webhook};

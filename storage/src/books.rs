@@ -34,7 +34,9 @@ pub enum HolderGroup {
 
 impl HolderGroup {
     /// Returns the first and the last possible holder of each range of keys.
-    fn ranges(self) -> Vec<(Holder, Holder)> {
+    pub(crate) const PAYEES: [Self; 2] = [Self::Restaurants, Self::Couriers];
+
+    pub(crate) fn ranges(self) -> Vec<(Holder, Holder)> {
         let both = |holder: fn([u8; 16]) -> Holder| vec![(holder([0; 16]), holder([u8::MAX; 16]))];
         match self {
             Self::Own => {

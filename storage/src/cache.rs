@@ -151,6 +151,7 @@ hot! {
     agreements: Agreement, 0;
     page_slugs: PageSlug, 0;
     decisions: DecisionRecord, 0;
+    funds: OrderFunds, 0;
     setups: SetupEntry, 0;
     trails: Trail, 0;
     level: CityLevel, 1;

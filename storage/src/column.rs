@@ -111,6 +111,7 @@ pub(crate) enum KeyKind {
     Paper = 125,
     ColdStub = 139,
     ColdWaiting = 140,
+    OrderFunds = 159,
     // accounts
     Account = 16,
     Session = 17,
@@ -206,6 +207,7 @@ pub(crate) enum KeyKind {
     BlockOfOrder = 145,
     PictureByAge = 146,
     OrderByTag = 153,
+    FundsOfHolder = 160,
     // queues
     Deadline = 80,
     Work = 81,

@@ -1,5 +1,6 @@
 //! Reads for request handlers and for the leader's tasks. Each request uses one consistent view.
 
+use crate::books::HolderGroup;
 use crate::cold::ColdBlocks;
 use crate::column::Column;
 use crate::committed::CommittedState;
@@ -363,6 +364,24 @@ impl View for CityView {
     fn logins_of(&self, id: AccountId, most: usize) -> Result<Vec<SessionId>, Unreadable> {
         let rows = self.login_rows(id).take(most);
         Ok(rows.collect::<Result<Vec<_>, Error>>()?)
+    }
+
+    fn funds_of(&self, holder: Holder) -> Result<Vec<OrderId>, Unreadable> {
+        let (list, mut found) = (record::funds::of_holder(holder), Vec::new());
+        for row in self.rows(Column::Index, list, list.behind()) {
+            let (key, _) = row?;
+            found.push(record::funds::order(&key).ok_or_else(|| corrupt_row(&key))?);
+        }
+        Ok(found)
+    }
+
+    fn payees_with_rows(&self) -> Result<Vec<Holder>, Unreadable> {
+        let mut found = Vec::new();
+        for balance in HolderGroup::PAYEES.into_iter().flat_map(|it| self.balances_of(it, None)) {
+            let balance = balance?;
+            found.extend((!balance.uncollected.is_empty()).then_some(balance.holder));
+        }
+        Ok(found)
     }
 
     fn feed_trimmed(&self) -> Result<u64, Unreadable> {

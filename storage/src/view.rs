@@ -1,6 +1,7 @@
 //! View of the current batch on top of the database. Each log entry sees the changes of the earlier
 //! ones, although nothing is written until the batch is committed.
 
+use crate::books::HolderGroup;
 use crate::column::Column;
 use crate::commit::Batch;
 use crate::decided::Decided;
@@ -15,6 +16,7 @@ use domain::{OrderOwner, RecordResult, Unreadable, View};
 use quick_cache::DefaultHashBuilder;
 use std::cell::RefCell;
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::collections::HashMap;
 use std::sync::Arc;
 
@@ -166,6 +168,31 @@ impl View for Batch {
         found.dedup();
         found.truncate(most);
         Ok(found)
+    }
+
+    fn funds_of(&self, holder: Holder) -> Result<Vec<OrderId>, Unreadable> {
+        let (list, moment) = (record::funds::of_holder(holder), self.state.engine().moment());
+        let of_batch = self.overlay.funds.newest(|funds| funds.holders().any(|it| it == holder));
+        let mut found = Vec::from_iter(of_batch.iter().map(|funds| funds.order_id));
+        for row in moment.rows(Column::Index, list.as_ref(), list.behind()) {
+            let (key, _) = row?;
+            found.push(record::funds::order(&key).ok_or_else(|| corrupt_row(&key))?);
+        }
+        Ok(found)
+    }
+
+    fn payees_with_rows(&self) -> Result<Vec<Holder>, Unreadable> {
+        let (mut all, moment) = (BTreeMap::new(), self.state.engine().moment());
+        for (first, last) in HolderGroup::PAYEES.into_iter().flat_map(HolderGroup::ranges) {
+            let (from, end) = (Balance::row(first), Balance::row(last).behind());
+            for row in moment.rows(Balance::COLUMN, from.as_ref(), end) {
+                let balance = Balance::of_bytes(&row?.1)?;
+                all.insert(balance.holder, balance.uncollected.len());
+            }
+        }
+        let of_batch = self.overlay.balances.newest(|_| true);
+        all.extend(of_batch.iter().map(|it| (it.holder, it.uncollected.len())));
+        Ok(all.into_iter().filter(|(_, rows)| *rows > 0).map(|(holder, _)| holder).collect())
     }
 
     /// Returns the newest orders of a customer or restaurant, from the stored index and from this

@@ -71,57 +71,59 @@ commands! {
     /// A command about payouts, papers, cash or sums.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum BooksCommand {
-        SetCommission(c: SetCommission) = "set_commission",
+        SetCommission(c: SetCommission) = "set_commission", login Fresh,
             since if c.from.is_some() { Level::FOUR } else { Level::THREE },
             about text(c.restaurant_id) => account::set_commission(city, stamp, actor, c);
-        SetBankAccount(c: SetBankAccount) = "set_bank_account", since Level::THREE,
+        SetBankAccount(c: SetBankAccount) = "set_bank_account", login Any, since Level::THREE,
             about text(c.owner) => account::set_bank(city, stamp, actor, c);
-        SetConnectAccount(c: SetConnectAccount) = "set_connect_account", since Level::THREE,
-            about text(c.restaurant_id) => account::set_connect(city, stamp, actor, c);
-        ConfirmConnectAccount(c: ConfirmConnectAccount) = "confirm_connect_account",
+        SetConnectAccount(c: SetConnectAccount) = "set_connect_account", login Any,
+            since Level::THREE, about text(c.restaurant_id)
+            => account::set_connect(city, stamp, actor, c);
+        ConfirmConnectAccount(c: ConfirmConnectAccount) = "confirm_connect_account", login Any,
             since Level::THREE, about text(c.restaurant_id)
             => account::confirm(city, stamp, actor, c);
-        MakeRun(c: MakeRun) = "make_payout_run", since Level::THREE, about text(c.run_id),
-            because &*c.reason => run::make_run(city, stamp, actor, c);
-        ReleaseRun(c: ReleaseRun) = "release_payout_run", since Level::THREE, about text(c.run_id)
-            => file::release_run(city, stamp, actor, c);
-        DownloadFile(c: DownloadFile) = "download_payout_file", since c.since(),
+        MakeRun(c: MakeRun) = "make_payout_run", login Fresh, since Level::THREE,
+            about text(c.run_id), because &*c.reason => run::make_run(city, stamp, actor, c);
+        ReleaseRun(c: ReleaseRun) = "release_payout_run", login Fresh, since Level::THREE,
+            about text(c.run_id) => file::release_run(city, stamp, actor, c);
+        DownloadFile(c: DownloadFile) = "download_payout_file", login Fresh, since c.since(),
             about text(c.run_id) => file::download_file(city, stamp, actor, c);
-        SettleRun(c: SettleRun) = "settle_payout_run", since Level::THREE, about text(c.run_id),
-            because c.failure.as_deref() => settle::settle_run(city, stamp, actor, c);
-        SettlePayout(c: SettlePayout) = "settle_payout", since Level::THREE,
+        SettleRun(c: SettleRun) = "settle_payout_run", login Fresh, since Level::THREE,
+            about text(c.run_id), because c.failure.as_deref()
+            => settle::settle_run(city, stamp, actor, c);
+        SettlePayout(c: SettlePayout) = "settle_payout", login Fresh, since Level::THREE,
             about text(c.payout_id), because c.failure.as_deref()
             => settle::settle_payout(city, stamp, actor, c);
-        RecordTransfer(c: RecordTransfer) = "record_transfer", since Level::THREE,
+        RecordTransfer(c: RecordTransfer) = "record_transfer", login Any, since Level::THREE,
             about text(c.payout_id) => transfer::record_transfer(city, stamp, actor, c);
-        RetryTransfer(c: RetryTransfer) = "retry_transfer", since Level::THREE,
+        RetryTransfer(c: RetryTransfer) = "retry_transfer", login Fresh, since Level::THREE,
             about text(c.payout_id) => transfer::retry_transfer(city, stamp, actor, c);
-        HandInCash(c: HandInCash) = "hand_in_cash", since Level::THREE, about text(c.courier_id)
-            => hand_in_cash(city, stamp, actor, c);
-        PayTax(c: PayTax) = "pay_tax", since Level::THREE, about text(c.booking_id),
-            because &*c.reason => pay_tax(city, stamp, actor, c);
-        HandOverRefund(c: HandOverRefund) = "hand_over_refund", since Level::THREE,
+        HandInCash(c: HandInCash) = "hand_in_cash", login FreshFromFive, since Level::THREE,
+            about text(c.courier_id) => hand_in_cash(city, stamp, actor, c);
+        PayTax(c: PayTax) = "pay_tax", login FreshFromFive, since Level::THREE,
+            about text(c.booking_id), because &*c.reason => pay_tax(city, stamp, actor, c);
+        HandOverRefund(c: HandOverRefund) = "hand_over_refund", login Any, since Level::THREE,
             about text(c.refund_id) => hand_over_refund(city, stamp, actor, c);
-        CountPast(c: CountPast) = "count_past", since Level::THREE
+        CountPast(c: CountPast) = "count_past", login Any, since Level::THREE
             => count_past(city, stamp, actor, c);
-        IssueInvoices(c: IssueInvoices) = "issue_invoices", since Level::THREE
+        IssueInvoices(c: IssueInvoices) = "issue_invoices", login Any, since Level::THREE
             => issue_invoices(city, stamp, actor, c);
-        DecideUncollected(c: DecideUncollected) = "decide_uncollected_pay", since Level::FOUR,
-            about text(c.payee.holder()), because &*c.reason
+        DecideUncollected(c: DecideUncollected) = "decide_uncollected_pay", login Fresh,
+            since Level::FOUR, about text(c.payee.holder()), because &*c.reason
             => uncollected::decide_uncollected(city, stamp, actor, c);
-        SetRestaurantCompany(c: SetRestaurantCompany) = "set_restaurant_company",
+        SetRestaurantCompany(c: SetRestaurantCompany) = "set_restaurant_company", login Any,
             since Level::FOUR, about text(c.restaurant_id)
             => company::set_company(city, stamp, actor, c);
-        AdjustPay(c: AdjustPay) = "adjust_pay", since Level::FOUR, about text(c.payee.holder()),
-            because &*c.reason => adjust_pay(city, stamp, actor, c);
-        SettleDifference(c: SettleDifference) = "settle_difference", since Level::FOUR,
-            because &*c.reason => settle_difference(city, stamp, actor, c);
-        RecordShopPayment(c: RecordShopPayment) = "record_shop_payment", since Level::FOUR,
-            about text(c.payee_id) => record_shop_payment(city, stamp, actor, c);
-        NoteRestriction(c: NoteRestriction) = "note_account_restriction",
+        AdjustPay(c: AdjustPay) = "adjust_pay", login Fresh, since Level::FOUR,
+            about text(c.payee.holder()), because &*c.reason => adjust_pay(city, stamp, actor, c);
+        SettleDifference(c: SettleDifference) = "settle_difference", login FreshFromFive,
+            since Level::FOUR, because &*c.reason => settle_difference(city, stamp, actor, c);
+        RecordShopPayment(c: RecordShopPayment) = "record_shop_payment", login FreshFromFive,
+            since Level::FOUR, about text(c.payee_id) => record_shop_payment(city, stamp, actor, c);
+        NoteRestriction(c: NoteRestriction) = "note_account_restriction", login Any,
             since Level::FOUR, about text(c.restaurant_id)
             => account::note_restriction(city, stamp, actor, c);
-        SetTaxDetails(c: SetTaxDetails) = "set_tax_details",
+        SetTaxDetails(c: SetTaxDetails) = "set_tax_details", login Any,
             since Level::FOUR, about text(c.payee.holder())
             => set_tax_details(city, stamp, actor, c);
     }

@@ -3,7 +3,8 @@
 
 use crate::Rule;
 use crate::account::security::{require_owner_factor, require_strong_login};
-use crate::account::{OperatorRole, StaffRole};
+use crate::account::team::recently_removed;
+use crate::account::{OperatorRole, StaffRole, Team};
 use crate::command::Command;
 use crate::entry::{Actor, Stamp};
 use crate::ids::{AccountId, CourierId, RestaurantId};
@@ -11,6 +12,7 @@ use crate::key;
 use crate::outcome::Stop;
 use crate::rejection::Rejection;
 use crate::view::{Unreadable, View};
+use std::sync::Arc;
 
 /// Rejects actors who are banned or logged out, and API keys without the scope for this command.
 pub(crate) fn standing(
@@ -35,15 +37,15 @@ pub(crate) fn standing(
         return Err(Rejection::SessionEnded.into());
     }
     let Some(session_id) = session_id else {
-        return require_strong_login(city, stamp, (actor, &account), false, command);
+        return require_strong_login(city, stamp, (actor, &account), command);
     };
     let open = city.session(*session_id)?.filter(|session| {
         session.account_id == *account_id
             && session.epoch == account.epoch
             && stamp.at < session.ends_at
     });
-    let is_short = open.ok_or(Rejection::SessionEnded)?.short;
-    require_strong_login(city, stamp, (actor, &account), is_short, command)
+    open.ok_or(Rejection::SessionEnded)?;
+    require_strong_login(city, stamp, (actor, &account), command)
 }
 
 /// The person behind the actor. For an API key, the person who created it.
@@ -187,8 +189,8 @@ pub(crate) enum AffectedParty {
     Courier(CourierId),
 }
 
-/// Whether an operator's decision concerns themselves, or a restaurant where they work. Always
-/// false below feature level 2.
+/// Whether an operator's decision concerns themselves, or a restaurant where they work or that
+/// they have left lately. Always false below feature level 2.
 pub(crate) fn is_own_matter(
     city: &impl View,
     stamp: &Stamp,
@@ -199,13 +201,24 @@ pub(crate) fn is_own_matter(
         Some(account_id) => city.account(account_id)?,
         None => None,
     };
-    Ok(judge.is_some_and(|judge| {
-        concerned.iter().any(|concerned| match concerned {
+    let Some(judge) = judge else { return Ok(false) };
+    for party in concerned {
+        let is_own = match party {
             AffectedParty::Account(id) => judge.id == *id,
-            AffectedParty::Restaurant(id) => judge.agreed_staff().any(|(it, _)| it == id),
+            AffectedParty::Restaurant(id) => {
+                let has_left = |team: Arc<Team>| {
+                    recently_removed(&team.left, stamp.at).any(|it| it == judge.id)
+                };
+                judge.agreed_staff().any(|(it, _)| it == id)
+                    || city.team(*id)?.is_some_and(has_left)
+            }
             AffectedParty::Courier(id) => judge.courier == Some(*id),
-        })
-    }))
+        };
+        if is_own {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Rejects operators who decide about themselves or about a restaurant where they work.

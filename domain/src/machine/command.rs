@@ -2,14 +2,15 @@
 //! own. A new row goes to the end of the table.
 //!
 //! ```text
-//! SetStock(c: stock::SetStock) = "set_stock", since Level::ONE, about text(c.restaurant_id),
-//!     scope Stock => stock::set::set_stock(city, stamp, actor, c);
+//! SetStock(c: stock::SetStock) = "set_stock", login Any, since Level::ONE,
+//!     about text(c.restaurant_id), scope Stock => stock::set::set_stock(city, stamp, actor, c);
 //! ```
 //!
 //! | column | meaning | if it is left out |
 //! |---|---|---|
 //! | `Variant(c: Type)` | the variant, which is stored and never renamed | |
 //! | `= "name"` | name in the audit chain, which is stored too | |
+//! | `login` | whether the [login](command_table::Login) must be fresh | |
 //! | `since` | lowest [`Level`] at which the command may enter the log | |
 //! | `about` | subject in the audit chain | none |
 //! | `because` | reason in the audit chain | none |
@@ -54,23 +55,23 @@ commands! {
     /// has the effect of sending it once.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum Command {
-        FoundCity(c: Box<city::FoundCity>) = "found_city", since Level::ONE, while_closed true
-            => city::founding::found_city(city, stamp, actor, *c);
-        SignUp(c: account::SignUp) = "sign_up", since Level::ONE, about text(c.account_id)
-            => account::sign_up::sign_up(city, stamp, c);
-        OpenSession(c: account::OpenSession) = "open_session", since c.since(),
+        FoundCity(c: Box<city::FoundCity>) = "found_city", login Any, since Level::ONE,
+            while_closed true => city::founding::found_city(city, stamp, actor, *c);
+        SignUp(c: account::SignUp) = "sign_up", login Any, since Level::ONE,
+            about text(c.account_id) => account::sign_up::sign_up(city, stamp, c);
+        OpenSession(c: account::OpenSession) = "open_session", login Any, since c.since(),
             about text(c.account_id), while_closed true
             => account::session::open_session(city, stamp, c);
-        RotateSession(c: account::RotateSession) = "rotate_session", since c.since(),
+        RotateSession(c: account::RotateSession) = "rotate_session", login Any, since c.since(),
             about text(c.session_id), while_closed true
             => account::session::rotate_session(city, stamp, c);
-        CloseSession(c: account::CloseSession) = "close_session", since Level::ONE,
+        CloseSession(c: account::CloseSession) = "close_session", login Any, since Level::ONE,
             about text(c.session_id), while_closed true
             => account::session::close_session(city, stamp, actor, c);
-        BanAccount(c: account::BanAccount) = "ban_account", since Level::ONE,
+        BanAccount(c: account::BanAccount) = "ban_account", login Any, since Level::ONE,
             about text(c.account_id), because &*c.reason
             => account::ban::ban_account(city, stamp, actor, c);
-        UnbanAccount(c: account::UnbanAccount) = "unban_account", since Level::ONE,
+        UnbanAccount(c: account::UnbanAccount) = "unban_account", login Any, since Level::ONE,
             about text(c.account_id), because &*c.reason
             => account::ban::unban_account(city, stamp, actor, c);
         Own(c: Box<OwnCommand>) in OwnCommand, about text(c.account_id())
@@ -78,137 +79,146 @@ commands! {
         Attempt(c: Box<AttemptCommand>) in AttemptCommand, about Some(format!("{:?}", c.login()))
             => c.decide(city, stamp, actor);
         Access(c: Box<AccessCommand>) in AccessCommand => c.decide(city, stamp, actor);
-        PutRestaurant(c: Box<restaurant::PutRestaurant>) = "put_restaurant", since c.since(),
-            about text(c.restaurant_id) => restaurant::put::put_restaurant(city, stamp, actor, *c);
-        ApproveRestaurant(c: restaurant::ApproveRestaurant) = "approve_restaurant",
+        PutRestaurant(c: Box<restaurant::PutRestaurant>) = "put_restaurant", login Any,
+            since c.since(), about text(c.restaurant_id)
+            => restaurant::put::put_restaurant(city, stamp, actor, *c);
+        ApproveRestaurant(c: restaurant::ApproveRestaurant) = "approve_restaurant", login Any,
             since Level::ONE, about text(c.restaurant_id)
             => restaurant::approve::approve_restaurant(city, stamp, actor, c);
-        PutMenu(c: Box<menu::PutMenu>) = "put_menu", since c.since(), about text(c.restaurant_id),
-            scope Menu => menu::put::put_menu(city, stamp, actor, *c);
-        EditMenu(c: Box<menu::EditMenu>) = "edit_menu", since c.since(),
+        PutMenu(c: Box<menu::PutMenu>) = "put_menu", login Any, since c.since(),
+            about text(c.restaurant_id), scope Menu => menu::put::put_menu(city, stamp, actor, *c);
+        EditMenu(c: Box<menu::EditMenu>) = "edit_menu", login Any, since c.since(),
             about text(c.restaurant_id), scope Menu
             => menu::edit::edit_menu(city, stamp, actor, *c);
-        SignUpCourier(c: courier::SignUpCourier) = "sign_up_courier", since Level::ONE,
+        SignUpCourier(c: courier::SignUpCourier) = "sign_up_courier", login Any, since Level::ONE,
             about text(c.courier_id) => courier::sign_up::sign_up_courier(city, stamp, actor, c);
-        ApproveCourier(c: courier::ApproveCourier) = "approve_courier", since Level::ONE,
+        ApproveCourier(c: courier::ApproveCourier) = "approve_courier", login Any, since Level::ONE,
             about text(c.courier_id) => courier::approve::approve_courier(city, stamp, actor, c);
-        SetCourierOnline(c: courier::SetCourierOnline) = "set_courier_online", since c.since(),
-            about text(c.courier_id) => courier::online::set_courier_online(city, stamp, actor, c);
-        MakeQuote(c: Box<quote::MakeQuote>) = "make_quote", since c.since(), about text(c.quote_id)
-            => quote::make::make_quote(city, stamp, actor, *c);
-        PlaceOrder(c: Box<order::PlaceOrder>) = "place_order", since c.since(),
+        SetCourierOnline(c: courier::SetCourierOnline) = "set_courier_online", login Any,
+            since c.since(), about text(c.courier_id)
+            => courier::online::set_courier_online(city, stamp, actor, c);
+        MakeQuote(c: Box<quote::MakeQuote>) = "make_quote", login Any, since c.since(),
+            about text(c.quote_id) => quote::make::make_quote(city, stamp, actor, *c);
+        PlaceOrder(c: Box<order::PlaceOrder>) = "place_order", login Any, since c.since(),
             about text(c.order_id) => order::place::place_order(city, stamp, actor, *c);
-        AcceptOrder(c: order::AcceptOrder) = "accept_order", since Level::ONE,
+        AcceptOrder(c: order::AcceptOrder) = "accept_order", login Any, since Level::ONE,
             about text(c.order_id), scope Orders
             => order::accept::accept_order(city, stamp, actor, c);
-        RejectOrder(c: order::RejectOrder) = "reject_order", since Level::ONE,
+        RejectOrder(c: order::RejectOrder) = "reject_order", login Any, since Level::ONE,
             about text(c.order_id), because c.reason.name(), scope Orders
             => order::reject::reject_order(city, stamp, actor, c);
-        StartOrder(c: order::StartOrder) = "start_order", since Level::ONE, about text(c.order_id),
-            scope Orders => order::start::start_order(city, stamp, actor, c);
-        DelayOrder(c: order::DelayOrder) = "delay_order", since Level::ONE, about text(c.order_id),
-            scope Orders => order::delay::delay_order(city, stamp, actor, c);
-        ReadyOrder(c: order::ReadyOrder) = "ready_order", since Level::ONE, about text(c.order_id),
-            scope Orders => order::ready::ready_order(city, stamp, actor, c);
-        CancelOrder(c: order::CancelOrder) = "cancel_order", since c.since(),
+        StartOrder(c: order::StartOrder) = "start_order", login Any, since Level::ONE,
+            about text(c.order_id), scope Orders
+            => order::start::start_order(city, stamp, actor, c);
+        DelayOrder(c: order::DelayOrder) = "delay_order", login Any, since Level::ONE,
+            about text(c.order_id), scope Orders
+            => order::delay::delay_order(city, stamp, actor, c);
+        ReadyOrder(c: order::ReadyOrder) = "ready_order", login Any, since Level::ONE,
+            about text(c.order_id), scope Orders
+            => order::ready::ready_order(city, stamp, actor, c);
+        CancelOrder(c: order::CancelOrder) = "cancel_order", login Any, since c.since(),
             about text(c.order_id), because c.reason.name(), scope Orders
             => order::cancel::cancel_order(city, stamp, actor, c);
-        RecordGatewayAnswer(c: payment::RecordGatewayAnswer) = "record_gateway_answer",
+        RecordGatewayAnswer(c: payment::RecordGatewayAnswer) = "record_gateway_answer", login Any,
             since Level::ONE => payment::answer::record_gateway_answer(city, stamp, actor, c);
-        RecordGatewayEvent(c: payment::RecordGatewayEvent) = "record_gateway_event",
+        RecordGatewayEvent(c: payment::RecordGatewayEvent) = "record_gateway_event", login Any,
             since Level::ONE, about text(c.payment_id)
             => payment::inbox::record_gateway_event(city, stamp, actor, c);
-        RecordDifference(c: payment::RecordDifference) = "record_difference", since c.since(),
-            about c.payment_id.map(text)
+        RecordDifference(c: payment::RecordDifference) = "record_difference", login Any,
+            since c.since(), about c.payment_id.map(text)
             => payment::difference::record_difference(city, stamp, actor, c);
-        RetryPayment(c: payment::RetryPayment) = "retry_payment", since c.since(),
+        RetryPayment(c: payment::RetryPayment) = "retry_payment", login Any, since c.since(),
             about text(c.order_id) => payment::retry::retry_payment(city, stamp, actor, c);
-        TipOrder(c: payment::TipOrder) = "tip_order", since c.since(), about text(c.order_id)
-            => payment::tip::tip_order(city, stamp, actor, c);
-        MakePayout(c: ledger::MakePayout) = "make_payout", since Level::ONE,
+        TipOrder(c: payment::TipOrder) = "tip_order", login Any, since c.since(),
+            about text(c.order_id) => payment::tip::tip_order(city, stamp, actor, c);
+        MakePayout(c: ledger::MakePayout) = "make_payout", login Fresh, since Level::ONE,
             about text(c.payee.holder()), because &*c.reason
             => ledger::payout::make_payout(city, stamp, actor, c);
-        OfferDelivery(c: delivery::OfferDelivery) = "offer_delivery", since c.since(),
+        OfferDelivery(c: delivery::OfferDelivery) = "offer_delivery", login Any, since c.since(),
             about text(c.delivery_id) => delivery::offer::offer_delivery(city, stamp, actor, c);
-        TakeOffer(c: delivery::TakeOffer) = "take_offer", since Level::ONE, about text(c.order_id)
-            => delivery::answer::take_offer(city, stamp, actor, c);
-        DeclineOffer(c: delivery::DeclineOffer) = "decline_offer", since Level::ONE,
+        TakeOffer(c: delivery::TakeOffer) = "take_offer", login Any, since Level::ONE,
+            about text(c.order_id) => delivery::answer::take_offer(city, stamp, actor, c);
+        DeclineOffer(c: delivery::DeclineOffer) = "decline_offer", login Any, since Level::ONE,
             about text(c.order_id) => delivery::answer::decline_offer(city, stamp, actor, c);
-        DropDelivery(c: delivery::DropDelivery) = "drop_delivery", since Level::ONE,
+        DropDelivery(c: delivery::DropDelivery) = "drop_delivery", login Any, since Level::ONE,
             about text(c.order_id) => delivery::release::drop_delivery(city, stamp, actor, c);
-        UnassignDelivery(c: delivery::UnassignDelivery) = "unassign_delivery", since c.since(),
-            about text(c.delivery_id), because &*c.reason
+        UnassignDelivery(c: delivery::UnassignDelivery) = "unassign_delivery", login Any,
+            since c.since(), about text(c.delivery_id), because &*c.reason
             => delivery::release::unassign_delivery(city, stamp, actor, c);
-        AdvanceDelivery(c: delivery::AdvanceDelivery) = "advance_delivery", since Level::ONE,
-            about text(c.order_id) => delivery::advance::advance_delivery(city, stamp, actor, c);
-        FailDelivery(c: delivery::FailDelivery) = "fail_delivery", since c.since(),
+        AdvanceDelivery(c: delivery::AdvanceDelivery) = "advance_delivery", login Any,
+            since Level::ONE, about text(c.order_id)
+            => delivery::advance::advance_delivery(city, stamp, actor, c);
+        FailDelivery(c: delivery::FailDelivery) = "fail_delivery", login Any, since c.since(),
             about text(c.order_id), because c.reason.name()
             => delivery::fail::fail_delivery(city, stamp, actor, c);
-        RateOrder(c: Box<rating::RateOrder>) = "rate_order", since Level::ONE,
+        RateOrder(c: Box<rating::RateOrder>) = "rate_order", login Any, since Level::ONE,
             about text(c.order_id) => rating::rate::rate_order(city, stamp, actor, *c);
-        SetTerms(c: Box<city::SetTerms>) = "set_terms", since c.since()
+        SetTerms(c: Box<city::SetTerms>) = "set_terms", login c.login(), since c.since()
             => city::set_terms::set_terms(city, stamp, actor, *c);
-        TrimFeed(c: city::TrimFeed) = "trim_feed", since Level::ONE, while_closed true
+        TrimFeed(c: city::TrimFeed) = "trim_feed", login Any, since Level::ONE, while_closed true
             => city::trim_feed::trim_feed(city, stamp, actor, c);
-        ClearDebt(c: account::ClearDebt) = "clear_debt", since Level::ONE, about text(c.account_id),
-            because &*c.reason => account::tab::clear_debt(city, stamp, actor, c);
-        SetAvailability(c: restaurant::SetAvailability) = "set_availability", since Level::ONE,
-            about text(c.restaurant_id), scope Stock
+        ClearDebt(c: account::ClearDebt) = "clear_debt", login FreshFromFive, since Level::ONE,
+            about text(c.account_id), because &*c.reason
+            => account::tab::clear_debt(city, stamp, actor, c);
+        SetAvailability(c: restaurant::SetAvailability) = "set_availability", login Any,
+            since Level::ONE, about text(c.restaurant_id), scope Stock
             => restaurant::availability::set_availability(city, stamp, actor, c);
         Hours(c: HoursCommand) in HoursCommand, about text(c.restaurant_id())
             => c.decide(city, stamp, actor);
-        SetCapacity(c: slot::SetCapacity) = "set_capacity", since Level::ONE,
+        SetCapacity(c: slot::SetCapacity) = "set_capacity", login Any, since Level::ONE,
             about text(c.restaurant_id), scope Stock
             => slot::capacity::set_capacity(city, stamp, actor, c);
-        SetStock(c: stock::SetStock) = "set_stock", since Level::ONE, about text(c.restaurant_id),
-            scope Stock => stock::set::set_stock(city, stamp, actor, c);
-        PutCoupon(c: Box<coupon::PutCoupon>) = "put_coupon", since c.since(),
+        SetStock(c: stock::SetStock) = "set_stock", login Any, since Level::ONE,
+            about text(c.restaurant_id), scope Stock
+            => stock::set::set_stock(city, stamp, actor, c);
+        PutCoupon(c: Box<coupon::PutCoupon>) = "put_coupon", login c.login(), since c.since(),
             about text(c.coupon_id) => coupon::put::put_coupon(city, stamp, actor, *c);
-        PutImage(c: Box<image::PutImage>) = "put_image", since Level::ONE, about text(c.hash)
-            => image::put::put_image(city, stamp, actor, *c);
+        PutImage(c: Box<image::PutImage>) = "put_image", login Any, since Level::ONE,
+            about text(c.hash) => image::put::put_image(city, stamp, actor, *c);
         Webhook(c: Box<WebhookCommand>) in WebhookCommand, about text(c.webhook_id())
             => c.decide(city, stamp, actor);
         Notice(c: Box<NoticeCommand>) in NoticeCommand => c.decide(city, stamp, actor);
-        SeenOrder(c: order::SeenOrder) = "seen_order", since Level::ONE, about text(c.order_id),
-            scope Orders => order::mark_seen::seen_order(city, stamp, actor, c);
-        HandOverOrder(c: order::HandOverOrder) = "hand_over_order", since Level::ONE,
+        SeenOrder(c: order::SeenOrder) = "seen_order", login Any, since Level::ONE,
+            about text(c.order_id), scope Orders
+            => order::mark_seen::seen_order(city, stamp, actor, c);
+        HandOverOrder(c: order::HandOverOrder) = "hand_over_order", login Any, since Level::ONE,
             about text(c.order_id), scope Orders
             => order::hand_over::hand_over_order(city, stamp, actor, c);
-        NoShowOrder(c: order::NoShowOrder) = "no_show_order", since Level::ONE,
+        NoShowOrder(c: order::NoShowOrder) = "no_show_order", login Any, since Level::ONE,
             about text(c.order_id), scope Orders
             => order::no_show::no_show_order(city, stamp, actor, c);
-        ProposeSubstitution(c: Box<order::ProposeSubstitution>) = "propose_substitution",
+        ProposeSubstitution(c: Box<order::ProposeSubstitution>) = "propose_substitution", login Any,
             since c.since(), about text(c.order_id), scope Orders
             => order::substitute::propose::propose_substitution(city, stamp, actor, *c);
-        AnswerSubstitution(c: order::AnswerSubstitution) = "answer_substitution", since Level::ONE,
-            about text(c.order_id)
+        AnswerSubstitution(c: order::AnswerSubstitution) = "answer_substitution", login Any,
+            since Level::ONE, about text(c.order_id)
             => order::substitute::answer::answer_substitution(city, stamp, actor, c);
-        RefundOrder(c: Box<refund::RefundOrder>) = "refund_order", since c.since(),
+        RefundOrder(c: Box<refund::RefundOrder>) = "refund_order", login Any, since c.since(),
             about text(c.order_id), because &*c.reason
             => refund::make::refund_order(city, stamp, actor, *c);
-        MakeClaim(c: Box<claim::MakeClaim>) = "make_claim", since Level::ONE,
+        MakeClaim(c: Box<claim::MakeClaim>) = "make_claim", login Any, since Level::ONE,
             about text(c.claim_id) => claim::make::make_claim(city, stamp, actor, *c);
-        AnswerClaim(c: claim::AnswerClaim) = "answer_claim", since Level::ONE,
+        AnswerClaim(c: claim::AnswerClaim) = "answer_claim", login Any, since Level::ONE,
             about text(c.claim_id) => claim::answer::answer_claim(city, stamp, actor, c);
-        SettleClaim(c: claim::SettleClaim) = "settle_claim", since Level::ONE,
+        SettleClaim(c: claim::SettleClaim) = "settle_claim", login Any, since Level::ONE,
             about text(c.claim_id), because &*c.reason
             => claim::settle::settle_claim(city, stamp, actor, c);
-        ReplyRating(c: rating::ReplyRating) = "reply_rating", since Level::ONE,
+        ReplyRating(c: rating::ReplyRating) = "reply_rating", login Any, since Level::ONE,
             about text(c.rating_id) => rating::reply::reply_rating(city, stamp, actor, c);
-        LogContact(c: delivery::LogContact) = "log_contact", since Level::ONE,
+        LogContact(c: delivery::LogContact) = "log_contact", login Any, since Level::ONE,
             about text(c.order_id) => delivery::contact::log_contact(city, stamp, actor, c);
-        AttachProof(c: delivery::AttachProof) = "attach_proof", since Level::ONE,
+        AttachProof(c: delivery::AttachProof) = "attach_proof", login Any, since Level::ONE,
             about text(c.order_id) => delivery::proof::attach_proof(city, stamp, actor, c);
-        DirectDelivery(c: delivery::DirectDelivery) = "direct_delivery", since c.since(),
+        DirectDelivery(c: delivery::DirectDelivery) = "direct_delivery", login Any, since c.since(),
             about text(c.delivery_id), because &*c.reason
             => delivery::direct::direct_delivery(city, stamp, actor, c);
         Moderation(c: Box<ModerationCommand>) in ModerationCommand => c.decide(city, stamp, actor);
         Fraud(c: Box<FraudCommand>) in FraudCommand => c.decide(city, stamp, actor);
-        FireDeadline(c: deadline::Deadline) = "fire_deadline", since c.due.since(),
+        FireDeadline(c: deadline::Deadline) = "fire_deadline", login Any, since c.due.since(),
             about Some(c.due.subject()) => fire_deadline::fire_deadline(city, stamp, actor, c);
         // The city still has the level before. The leader checks that all nodes know the next.
-        RaiseLevel(c: level::RaiseLevel) = "raise_level", since c.to.before(), while_closed true
-            => level::raise_level(city, stamp, actor, c);
+        RaiseLevel(c: level::RaiseLevel) = "raise_level", login Any, since c.to.before(),
+            while_closed true => level::raise_level(city, stamp, actor, c);
         Operate(c: Operate) in Operate => city::operate::operate(city, stamp, actor, &c);
         Restore(c: RestoreCommand) in RestoreCommand => c.decide(city, stamp, actor);
         Dispatch(c: Box<DispatchCommand>) in DispatchCommand
@@ -216,21 +226,23 @@ commands! {
         Tracking(c: Box<TrackingCommand>) in TrackingCommand => c.decide(city, stamp, actor);
         Company(c: CompanyCommand) in CompanyCommand
             => company::apply_company(city, stamp, actor, c);
-        StoreCertificates(c: Box<city::Certificates>) = "store_certificates", since Level::THREE,
-            while_closed true => city::certificates::store_certificates(city, stamp, actor, *c);
+        StoreCertificates(c: Box<city::Certificates>) = "store_certificates", login Any,
+            since Level::THREE, while_closed true
+            => city::certificates::store_certificates(city, stamp, actor, *c);
         Books(c: Box<BooksCommand>) in BooksCommand => c.decide(city, stamp, actor);
         Cold(c: Box<ColdCommand>) in ColdCommand => cold::apply_cold(city, stamp, actor, *c);
         Time(c: TimeCommand) in TimeCommand => c.decide(city, stamp, actor);
-        SetSetup(c: setup::SetSetup) = "set_setup", since c.since(), about text(c.part.name()),
-            while_closed true => setup::set_setup(city, stamp, actor, c);
+        SetSetup(c: setup::SetSetup) = "set_setup", login Any, since c.since(),
+            about text(c.part.name()), while_closed true => setup::set_setup(city, stamp, actor, c);
         Map(c: Box<MapCommand>) in MapCommand, while_closed true => c.decide(city, stamp, actor);
         Correction(c: Box<CorrectionCommand>) in CorrectionCommand => c.decide(city, stamp, actor);
-        AnnounceDisruption(c: city::Disruption) = "announce_disruption", since Level::FOUR,
-            about text(c.id) => city::disruption::announce(city, stamp, actor, c);
-        EndDisruption(c: city::EndDisruption) = "end_disruption", since Level::FOUR,
+        AnnounceDisruption(c: city::Disruption) = "announce_disruption", login Any,
+            since Level::FOUR, about text(c.id)
+            => city::disruption::announce(city, stamp, actor, c);
+        EndDisruption(c: city::EndDisruption) = "end_disruption", login Any, since Level::FOUR,
             about text(c.id) => city::disruption::end(city, stamp, actor, c);
-        GiveVoucher(c: coupon::GiveVoucher) = "give_voucher", since Level::FOUR,
-            about text(c.account_id), because &*c.reason
+        GiveVoucher(c: coupon::GiveVoucher) = "give_voucher", login FreshFromFive,
+            since Level::FOUR, about text(c.account_id), because &*c.reason
             => coupon::voucher::give_voucher(city, stamp, actor, c);
         Shop(c: Box<ShopCommand>) in ShopCommand => c.decide(city, stamp, actor);
         Decision(c: Box<DecisionCommand>) in DecisionCommand => c.decide(city, stamp, actor);

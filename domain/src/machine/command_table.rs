@@ -13,8 +13,8 @@ macro_rules! commands {
             $variant:ident $(($data:ident: $type:ty))?
             $({ $($(#[$field_doc:meta])* $field:ident: $field_type:ty),* $(,)? })?
             $(= $name:literal)? $(in $nested:ident)?
-            $(, since $since:expr)? $(, about $about:expr)? $(, because $because:expr)?
-            $(, scope $scope:ident)? $(, while_closed $while_closed:expr)?
+            $(, login $login:expr)? $(, since $since:expr)? $(, about $about:expr)?
+            $(, because $because:expr)? $(, scope $scope:ident)? $(, while_closed $while_closed:expr)?
             => $handler:expr;
         )+}
 
@@ -42,6 +42,16 @@ macro_rules! commands {
                 match self {$(
                     Self::$variant $(($data))? $({ $($field),* })? =>
                         $crate::command_table::cell!([$($name)?] [$($nested)?] [$($data)?] name),
+                )+}
+            }
+
+            /// Login that the command needs.
+            pub(crate) fn login(&self) -> $crate::command_table::Login {
+                #[allow(unused_imports)]
+                use $crate::command_table::Login::*;
+                match self {$(
+                    Self::$variant $(($data))? $({ $($field),* })? =>
+                        $crate::command_table::cell!([$($login)?] [$($nested)?] [$($data)?] login),
                 )+}
             }
 
@@ -123,6 +133,18 @@ pub(crate) use {cell, commands};
 /// Writes an id as the subject of a command: as `String` or as `Option<String>`.
 pub(crate) fn text<Subject: From<String>>(id: impl Display) -> Subject {
     id.to_string().into()
+}
+
+/// Login that a command needs from people who have a second factor or a short session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Login {
+    /// Any, or the handler decides.
+    Any,
+    /// One of the last minutes. This is for whatever gives money without an order or lasting
+    /// access, loosens a guard, or exports or erases personal data.
+    Fresh,
+    /// The same, for a command that did not need it below feature level 5.
+    FreshFromFive,
 }
 
 /// Name of a row, or the names in its nested table.

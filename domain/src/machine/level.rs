@@ -134,6 +134,9 @@ pub(crate) fn raise_level(
         .unwrap_or_default();
     let raised = CityLevel { level: to, revision: stamp.index, two_since, later_raises };
     changes.write(Write::Level(Arc::new(raised)));
+    if to.has(Rule::MoneyGate) && !stamp.level.has(Rule::MoneyGate) {
+        crate::gate::take_over_withheld_pay(city, &mut changes)?;
+    }
     Ok(changes.yes())
 }
 

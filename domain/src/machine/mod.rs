@@ -16,6 +16,7 @@ pub(crate) mod fire_deadline;
 pub mod level;
 pub mod mutant;
 pub(crate) mod outcome;
+pub(crate) mod overlay;
 pub mod records;
 pub(crate) mod rejection;
 pub(crate) mod rule;

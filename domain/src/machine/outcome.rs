@@ -170,6 +170,8 @@ pub enum Write {
     Agreement(Arc<crate::shop::Agreement>),
     PageSlug(Arc<crate::shop::PageSlug>),
     Decision(Arc<crate::decision::DecisionRecord>),
+    OrderFunds(Arc<OrderFunds>),
+    DropOrderFunds(OrderId),
 }
 
 /// Reason to stop deciding a command. Functions return it with `?`, and `apply` turns it into an

@@ -13,6 +13,7 @@ pub use crate::courier::Courier;
 pub use crate::decision::DecisionRecord;
 pub use crate::delivery::Delivery;
 pub use crate::fraud::{FraudCase, FraudRules, Trace, TraceKey};
+pub use crate::gate::OrderFunds;
 pub use crate::ids::*;
 pub use crate::image::{Image, ImageHash};
 pub use crate::key::{ApiKeys, KeyOwner};
@@ -229,6 +230,9 @@ macro_rules! records {
             page_slugs: page_slug(key: Digest) -> PageSlug = key, [PageSlug(it) = it.key];
             /// A decision about a person, a proposal or a report.
             decisions: decision(id: DecisionId) -> DecisionRecord = id, [Decision(it) = it.id];
+            /// Money and pay of an order. `None` if its `cover` says all.
+            funds: order_funds(id: OrderId) -> OrderFunds = id,
+                [OrderFunds(it) = it.order_id, DropOrderFunds(id)];
         }
     };
 }

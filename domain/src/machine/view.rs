@@ -58,6 +58,10 @@ pub trait View {
     fn logins_of(&self, id: AccountId, most: usize) -> Result<Vec<SessionId>, Unreadable>;
     /// The newest orders of an owner, newest first, at most `most`.
     fn newest_orders(&self, of: OrderOwner, most: usize) -> Result<Vec<OrderId>, Unreadable>;
+    /// Orders whose [`OrderFunds`] name a holder. It may have further ids, and some twice.
+    fn funds_of(&self, holder: Holder) -> Result<Vec<OrderId>, Unreadable>;
+    /// Payees whose balance has uncollected pay of feature level 4, sorted.
+    fn payees_with_rows(&self) -> Result<Vec<Holder>, Unreadable>;
     /// Log index of the last entry whose events were deleted from the feed. 0 if it is complete.
     fn feed_trimmed(&self) -> Result<u64, Unreadable>;
 }
@@ -85,6 +89,14 @@ impl View for &dyn View {
 
     fn newest_orders(&self, of: OrderOwner, most: usize) -> Result<Vec<OrderId>, Unreadable> {
         (**self).newest_orders(of, most)
+    }
+
+    fn funds_of(&self, holder: Holder) -> Result<Vec<OrderId>, Unreadable> {
+        (**self).funds_of(holder)
+    }
+
+    fn payees_with_rows(&self) -> Result<Vec<Holder>, Unreadable> {
+        (**self).payees_with_rows()
     }
 
     fn feed_trimmed(&self) -> Result<u64, Unreadable> {

@@ -21,16 +21,16 @@ commands! {
     /// Changes a permission, or records that an operator looked at personal data.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum AccessCommand {
-        Staff(c: GrantStaff) = "grant_staff", since Level::ONE, about text(c.account_id)
-            => grant_staff(city, stamp, actor, c);
+        Staff(c: GrantStaff) = "grant_staff", login Fresh, since Level::ONE,
+            about text(c.account_id) => grant_staff(city, stamp, actor, c);
         Join(c: JoinCommand) in JoinCommand => c.decide(city, stamp, actor);
         Key(c: KeyCommand) in KeyCommand, about text(c.key_id()) => c.decide(city, stamp, actor);
         Role(c: RoleCommand) in RoleCommand, about text(c.account_id())
             => c.decide(city, stamp, actor);
-        Find(c: FindPeople) = "find_people", since Level::TWO, about c.subject()
+        Find(c: FindPeople) = "find_people", login Any, since Level::TWO, about c.subject()
             => find_people(city, stamp, actor, &c);
-        ShowContact(c: ShowContact) = "show_contact", since Level::THREE, about c.subject()
-            => show_contact(city, stamp, actor, &c);
+        ShowContact(c: ShowContact) = "show_contact", login Any, since Level::THREE,
+            about c.subject() => show_contact(city, stamp, actor, &c);
         Visit(c: VisitCommand) in VisitCommand => c.decide(city, stamp, actor);
         Security(c: Box<SecurityCommand>) in SecurityCommand => c.decide(city, stamp, actor);
     }

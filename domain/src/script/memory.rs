@@ -72,6 +72,7 @@ pub struct MemoryCity {
     pub agreements: BTreeMap<RestaurantId, Arc<Agreement>>,
     pub page_slugs: BTreeMap<Digest, Arc<PageSlug>>,
     pub decisions: BTreeMap<DecisionId, Arc<DecisionRecord>>,
+    pub funds: BTreeMap<OrderId, Arc<OrderFunds>>,
     pub setups: BTreeMap<SetupPart, Arc<SetupEntry>>,
     pub certificates: Option<Arc<Certificates>>,
     pub uploaded_maps: Option<Arc<UploadedMaps>>,
@@ -233,6 +234,16 @@ impl View for MemoryCity {
         let mut orders: Vec<_> = hot.chain(cold).collect();
         orders.sort_by_key(|(placed_at, id)| (std::cmp::Reverse(*placed_at), *id));
         Ok(orders.into_iter().take(most).map(|(_, id)| id).collect())
+    }
+
+    fn funds_of(&self, holder: Holder) -> Result<Vec<OrderId>, Unreadable> {
+        let own = self.funds.values().filter(|funds| funds.holders().any(|it| it == holder));
+        Ok(own.map(|funds| funds.order_id).collect())
+    }
+
+    fn payees_with_rows(&self) -> Result<Vec<Holder>, Unreadable> {
+        let with_rows = self.balances.values().filter(|it| !it.uncollected.is_empty());
+        Ok(with_rows.map(|it| it.holder).collect())
     }
 
     fn feed_trimmed(&self) -> Result<u64, Unreadable> {

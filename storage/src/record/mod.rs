@@ -19,7 +19,7 @@ use catalogue::restaurant;
 pub(crate) use catalogue::{coupon, image, stock};
 use delivering::courier;
 pub(crate) use delivering::delivery;
-pub(crate) use finance::{balance, difference, ledger, paper, payout, sales, work};
+pub(crate) use finance::{balance, difference, funds, ledger, paper, payout, sales, work};
 use machine::variant;
 pub(crate) use machine::{audit, deadline, event};
 pub(crate) use messages::{notice, webhook};

@@ -3,6 +3,7 @@
 use super::{Coupon, CouponDiscount, CouponTerms, owned};
 use crate::account::{OperatorRole, StaffRole};
 use crate::authority::{require_operator, require_staff};
+use crate::command_table::Login;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -31,6 +32,11 @@ pub struct PutCoupon {
 }
 
 impl PutCoupon {
+    pub(crate) fn login(&self) -> Login {
+        let gives = self.terms.payer == super::Payer::Platform && !self.terms.disabled;
+        if gives { Login::FreshFromFive } else { Login::Any }
+    }
+
     /// Lowest feature level that the command needs.
     pub(crate) fn since(&self) -> Level {
         if self.restaurant_id.is_some() {

@@ -55,12 +55,12 @@ commands! {
     /// Changes the opening hours of a restaurant.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum HoursCommand {
-        Set(c: Box<SetHours>) = "set_hours", since Level::ONE, about c.restaurant_id
+        Set(c: Box<SetHours>) = "set_hours", login Any, since Level::ONE, about c.restaurant_id
             => set_hours(city, stamp, actor, *c);
-        PutDated(c: PutDatedHours) = "put_dated_hours", since Level::ONE, about c.restaurant_id
-            => put_dated_hours(city, stamp, actor, c);
-        DropDated(c: DropDatedHours) = "drop_dated_hours", since Level::ONE, about c.restaurant_id
-            => drop_dated_hours(city, stamp, actor, c);
+        PutDated(c: PutDatedHours) = "put_dated_hours", login Any, since Level::ONE,
+            about c.restaurant_id => put_dated_hours(city, stamp, actor, c);
+        DropDated(c: DropDatedHours) = "drop_dated_hours", login Any, since Level::ONE,
+            about c.restaurant_id => drop_dated_hours(city, stamp, actor, c);
     }
 
     /// Restaurant whose hours change.

@@ -38,42 +38,42 @@ commands! {
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum DispatchCommand {
         /// Offers a delivery to a courier, and stores the reasons.
-        Offer(c: PlannedDelivery) = "offer_planned_delivery", since Level::TWO,
+        Offer(c: PlannedDelivery) = "offer_planned_delivery", login Any, since Level::TWO,
             about text(c.pairing.delivery_id) => offer(city, stamp, c);
         /// Assigns a delivery without asking. The courier's rules must allow it, and the courier
         /// must be due at the same restaurant for another delivery.
-        Join(c: PlannedDelivery) = "join_delivery", since Level::TWO,
+        Join(c: PlannedDelivery) = "join_delivery", login Any, since Level::TWO,
             about text(c.pairing.delivery_id) => join(city, stamp, c);
         /// Ends an open offer. Unlike after a decline, the courier may be asked again.
-        Withdraw(c: DeliveryPairing) = "withdraw_offer", since Level::TWO,
+        Withdraw(c: DeliveryPairing) = "withdraw_offer", login Any, since Level::TWO,
             about text(c.delivery_id) => withdraw(city, stamp, c);
         /// Exchanges two accepted deliveries of one restaurant before their pick-up. The rules of
         /// both couriers must allow it. Each pairing names what a courier gives away.
-        Swap(c: [DeliveryPairing; 2]) = "swap_deliveries", since Level::TWO,
+        Swap(c: [DeliveryPairing; 2]) = "swap_deliveries", login Any, since Level::TWO,
             about text(c[0].delivery_id) => swap(city, stamp, c);
         /// Changes what a courier accepts without being asked.
-        Rules(c: SetCourierRules) = "set_courier_rules", since Level::TWO, about text(c.courier_id)
-            => set_courier_rules(city, stamp, actor, c);
+        Rules(c: SetCourierRules) = "set_courier_rules", login Any, since Level::TWO,
+            about text(c.courier_id) => set_courier_rules(city, stamp, actor, c);
         /// Changes the times of a courier's shifts.
-        Shift(c: SetCourierShift) = "set_courier_shift", since c.since(),
+        Shift(c: SetCourierShift) = "set_courier_shift", login Any, since c.since(),
             about text(c.courier_id) => set_courier_shift(city, stamp, actor, c);
         /// Assigns a waiting delivery to the courier who sends the command.
-        Take(c: TakeDelivery) = "take_delivery", since Level::THREE,
+        Take(c: TakeDelivery) = "take_delivery", login Any, since Level::THREE,
             about text(DeliveryId::of(c.order_id)) => take_delivery(city, stamp, actor, c);
         /// Takes a delivery from its courier before the pick-up.
-        Release(c: ReleaseCourier) = "release_courier", since Level::THREE,
+        Release(c: ReleaseCourier) = "release_courier", login Any, since Level::THREE,
             about text(c.pairing.delivery_id) => release_courier(city, stamp, c);
         /// Gives a courier who is on the way more time to reach the restaurant.
-        Extend(c: DeliveryPairing) = "extend_pickup_deadline", since Level::THREE,
+        Extend(c: DeliveryPairing) = "extend_pickup_deadline", login Any, since Level::THREE,
             about text(c.delivery_id) => extend_deadline(city, stamp, c);
         /// Ends the pause of a courier who has passed on a delivery.
-        AskAgain(c: DeliveryPairing) = "ask_courier_again", since Level::THREE,
+        AskAgain(c: DeliveryPairing) = "ask_courier_again", login Any, since Level::THREE,
             about text(c.delivery_id) => ask_again(city, stamp, c);
         /// Alerts operators that nobody is left to ask for the delivery of this order.
-        ReportMissing(c: OrderId) = "report_missing_courier", since Level::THREE,
+        ReportMissing(c: OrderId) = "report_missing_courier", login Any, since Level::THREE,
             about text(DeliveryId::of(*c)) => report_nobody_left(city, stamp, c);
         /// Takes a delivery from its courier after the pick-up. For operators.
-        Rescue(c: RescueDelivery) = "rescue_delivery", since Level::THREE,
+        Rescue(c: RescueDelivery) = "rescue_delivery", login Any, since Level::THREE,
             about text(c.delivery_id), because &*c.reason => rescue_delivery(city, stamp, actor, c);
     }
 

@@ -28,15 +28,15 @@ commands! {
     /// `SetTrackerKey` and the end of a quarantine.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum TrackingCommand {
-        Arrive(c: RecordArrival) = "record_arrival", since Level::TWO, about text(c.order_id)
-            => arrival::record_arrival(city, stamp, actor, c);
-        StoreTrail(c: StoreTrail) = "store_trail", since Level::TWO, about text(c.order_id)
-            => trail::store_trail(city, stamp, actor, c);
-        ReadTrail(c: ReadTrail) = "read_trail", since Level::TWO, about text(c.order_id)
+        Arrive(c: RecordArrival) = "record_arrival", login Any, since Level::TWO,
+            about text(c.order_id) => arrival::record_arrival(city, stamp, actor, c);
+        StoreTrail(c: StoreTrail) = "store_trail", login Any, since Level::TWO,
+            about text(c.order_id) => trail::store_trail(city, stamp, actor, c);
+        ReadTrail(c: ReadTrail) = "read_trail", login Any, since Level::TWO, about text(c.order_id)
             => trail::read_trail(city, stamp, actor, c);
-        Quarantine(c: SetQuarantine) = "set_quarantine", since Level::TWO, about text(c.courier_id)
-            => quarantine::set_quarantine(city, stamp, actor, c);
-        SetTrackerKey(c: SetTrackerKey) = "set_tracker_key", since Level::THREE,
+        Quarantine(c: SetQuarantine) = "set_quarantine", login Any, since Level::TWO,
+            about text(c.courier_id) => quarantine::set_quarantine(city, stamp, actor, c);
+        SetTrackerKey(c: SetTrackerKey) = "set_tracker_key", login Any, since Level::THREE,
             about text(c.courier_id) => tracker::set_tracker_key(city, stamp, actor, c);
     }
 

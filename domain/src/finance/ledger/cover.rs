@@ -1,13 +1,12 @@
-//! Compares the pay for an order with the money that came in for it.
+//! Compares the pay for an order with the money that came in for it, at feature level 4.
+//! Later entries pass [`crate::gate`], and the calls of this file change nothing in them.
 //!
 //! Whenever the pay is higher, the difference becomes [`UncollectedPay`] of the restaurant and the
 //! courier, in proportion to their pay. So the platform's own share of the order is used up first.
 
 use super::{Holder, LedgerDraft, Payee, balance_of};
 use crate::Rule;
-use crate::account::Account;
 use crate::coupon::Payer;
-use crate::fraud::TraceKey;
 use crate::ids::CourierId;
 use crate::money::Money;
 use crate::order::case::OrderCase;
@@ -18,7 +17,7 @@ use crate::payout::{UncollectedCause, UncollectedPay};
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 
-/// Pay for an ended order that is covered by money, and the money beyond that.
+/// Pay for an order, and the money beyond that. At feature level 4 it is only the covered pay.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cover {
     pub kitchen: Money,
@@ -47,7 +46,7 @@ impl OrderCase {
         bill: &Bill,
         courier: Option<CourierId>,
     ) -> Result<(), Unreadable> {
-        if !self.level().has(Rule::UncollectedPayWaits) {
+        if !self.level().keeps_rows() {
             return Ok(());
         }
         let payees = self.payees(courier);
@@ -87,7 +86,7 @@ impl OrderCase {
         city: &impl View,
         end: &LedgerDraft,
     ) -> Result<(), Unreadable> {
-        let Some(cover) = self.order().cover else { return Ok(()) };
+        let Some(cover) = self.old_cover() else { return Ok(()) };
         for (payee, covered) in
             self.payees(self.carrier()).into_iter().zip([cover.kitchen, cover.courier])
         {
@@ -116,7 +115,7 @@ impl OrderCase {
 
     /// Takes away the part of booked cash that is above what its courier is trusted with.
     pub(super) fn cover_cash(&mut self, city: &impl View, cash: Money) -> Result<(), Unreadable> {
-        let courier = self.carrier().filter(|_| self.order().cover.is_some() && !cash.is_zero());
+        let courier = self.carrier().filter(|_| self.old_cover().is_some() && !cash.is_zero());
         let Some(holder) = courier.map(Holder::CourierCash) else { return Ok(()) };
         let held = self.changes_and_order().0.balance_mut(city, holder)?.amount;
         let excess = Money((held.0 - trusted_cash(city, self.at())?.0).max(0)).min(cash);
@@ -145,7 +144,7 @@ impl OrderCase {
         draft: &LedgerDraft,
         (amount, fault): (Money, Fault),
     ) -> Result<(), Unreadable> {
-        let cover = self.order().cover.filter(|_| self.payment().purpose == Purpose::Order);
+        let cover = self.old_cover().filter(|_| self.payment().purpose == Purpose::Order);
         let Some(mut cover) = cover else { return Ok(()) };
         let mut lost = amount;
         let parts = [&mut cover.kitchen, &mut cover.courier];
@@ -179,7 +178,7 @@ impl OrderCase {
             let lost = lost.min(self.payment().amount);
             return self.note_uncollected(city, Some(self.tipped(to)), lost, cause);
         }
-        let Some(mut cover) = self.order().cover else { return Ok(()) };
+        let Some(mut cover) = self.old_cover() else { return Ok(()) };
         let pay = cover.kitchen.0 + cover.courier.0;
         let gap = (lost.0 - cover.spare.0).min(pay).max(0);
         let share = i128::from(gap) * i128::from(cover.courier.0) / i128::from(pay.max(1));
@@ -195,7 +194,7 @@ impl OrderCase {
 
     /// Covers the pay again after a dispute was won.
     pub(super) fn regain_cover(&mut self, city: &impl View, won: Money) -> Result<(), Unreadable> {
-        if !self.level().has(Rule::UncollectedPayWaits) {
+        if !self.level().keeps_rows() {
             return Ok(());
         }
         let (payment_id, mut left) = (Some(self.payment().id), won);
@@ -229,7 +228,7 @@ impl OrderCase {
         amount: Money,
         cause: UncollectedCause,
     ) -> Result<(), Unreadable> {
-        let counts = amount > Money::ZERO && self.level().has(Rule::UncollectedPayWaits);
+        let counts = amount > Money::ZERO && self.level().keeps_rows();
         let Some(payee) = payee.and_then(Payee::of).filter(|_| counts) else { return Ok(()) };
         let debtor = match cause {
             UncollectedCause::Unpaid => Some(Holder::Customer(self.order().customer_id)),
@@ -246,26 +245,19 @@ impl OrderCase {
         self.changes_and_order().0.balance_mut(city, payee.holder())?.add_uncollected(city, row)
     }
 
-    /// Returns whether the customer works at the restaurant, is the courier, or shares a device,
-    /// card or address with somebody who does.
     fn is_linked(&self, city: &impl View) -> Result<bool, Unreadable> {
-        let (order, courier) = (self.order(), self.carrier());
-        let mut people = std::collections::BTreeSet::from([order.customer_id]);
-        people.extend(order.kind.entered_by);
-        let own = city.trace(TraceKey::Account(order.customer_id))?;
-        for mark in own.iter().flat_map(|trace| &trace.marks) {
-            let Some(trace) = city.trace(*mark)? else { continue };
-            people.extend(trace.links_at(self.at()).map(|link| link.account_id));
-        }
-        let is_payee = |it: &Account| {
-            it.staff.contains_key(&order.restaurant_id)
-                || (courier.is_some() && it.courier == courier)
-        };
-        for id in people {
-            if city.account(id)?.is_some_and(|it| is_payee(&it)) {
-                return Ok(true);
-            }
-        }
-        Ok(false)
+        crate::gate::is_linked(city, self.order(), self.carrier(), self.at())
+    }
+
+    /// The order's cover, if these rules keep it.
+    fn old_cover(&self) -> Option<Cover> {
+        self.order().cover.filter(|_| self.level().keeps_rows())
+    }
+}
+
+impl crate::Level {
+    /// Whether uncollected pay is kept in the rows of balances, and not by the gate.
+    pub(crate) fn keeps_rows(self) -> bool {
+        self.has(Rule::UncollectedPayWaits) && !self.has(Rule::MoneyGate)
     }
 }

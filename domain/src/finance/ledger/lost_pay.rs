@@ -33,7 +33,8 @@ impl OrderCase {
                 (Situation::Platform { fault, started, assigned }, PayCause::Cancelled)
             }
             Situation::Restaurant { assigned } => {
-                (Situation::Platform { fault, started: false, assigned }, PayCause::Cancelled)
+                let started = self.order().holds.cooked && self.level().has(Rule::MoneyGate);
+                (Situation::Platform { fault, started, assigned }, PayCause::Cancelled)
             }
             Situation::Completed
             | Situation::BeforeAccept(_)
@@ -60,7 +61,9 @@ impl OrderCase {
         }
         // Pay that a full list only sums up waits for an operator anyway. A refusal of that sum
         // could not lower the proposal, so the pay could be taken twice.
-        if balance_of(city, payee.holder())?.still_uncollected(city)?.len() < UNCOLLECTED_ROWS {
+        if changes.stamp().level.has(Rule::MoneyGate)
+            || balance_of(city, payee.holder())?.still_uncollected(city)?.len() < UNCOLLECTED_ROWS
+        {
             changes.add_decision(DecisionRecord {
                 id: DecisionId::of_order(order.id),
                 state: DecisionState::Proposed,

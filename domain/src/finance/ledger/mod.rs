@@ -196,10 +196,10 @@ pub struct Balance {
     /// level 3 are missing.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub unpaid: Earnings,
-    /// Pay of a restaurant or courier for which no money had come in, oldest first.
+    /// Pay of a restaurant or courier for which no money had come in. Only at feature level 4.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub uncollected: Vec<UncollectedPay>,
-    /// Paid debts of a customer, or cash that a courier has handed in, oldest first.
+    /// Paid debts of a customer, or cash that a courier has handed in. Only for feature level 4.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub paid: Vec<PaidSpan>,
     /// Adjustments that are on no statement yet, oldest first.
@@ -289,7 +289,7 @@ impl LedgerDraft {
 /// Ledger entries and balances changed by one log entry.
 #[derive(Debug, Default)]
 pub(crate) struct LedgerChanges {
-    entries: u32,
+    pub(crate) entries: u32,
     balances: BTreeMap<Holder, Balance>,
 }
 

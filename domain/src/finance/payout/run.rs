@@ -210,8 +210,12 @@ pub(crate) fn make_run(
 /// Returns whether the payee's balances hold what a line takes from them.
 fn is_covered(city: &impl View, now: Timestamp, line: &RunLine) -> Result<bool, Unreadable> {
     let (_, cash, _) = standing(city, line.payee)?;
-    let payable =
-        balance_of(city, line.payee.holder())?.payable(city, now, (line.earned, line.upto))?;
+    let payable = balance_of(city, line.payee.holder())?.payable(
+        city,
+        now,
+        (line.earned, line.upto),
+        line.cash,
+    )?;
     let taken = line.amount.checked_add(line.cash).unwrap_or_default();
     Ok(line.amount >= Money::ZERO
         && (Money::ZERO..=cash).contains(&line.cash)
@@ -232,8 +236,11 @@ fn begin_payout(
     }
     draft.owe(payee.holder(), Holder::InTransit, PostingKind::Payout, amount);
     changes.book(city, draft)?;
+    let keeps_rows = changes.stamp().level.keeps_rows();
     let balance = changes.balance_mut(city, payee.holder())?;
-    balance.use_allowance(city, run.made_at, upto)?;
+    if keeps_rows {
+        balance.use_allowance(city, run.made_at, upto)?;
+    }
     earnings.iter().for_each(|(kind, amount)| add_earning(&mut balance.unpaid, *kind, -amount.0));
     let is_done = route == PayoutRoute::SetOff;
     let details = PayoutDetails {

@@ -1,13 +1,13 @@
 //! Pay for which no money came in. A run pays a small allowance of it, and the rest waits until the
-//! money comes or an operator decides. `ledger/cover.rs` finds such pay.
+//! money comes or an operator decides. [`crate::gate`] finds such pay.
 
-use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{person, require_operator, require_other_judge};
 use crate::decision::{DecisionRecord, PayCause};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
+use crate::gate::FundsBook;
 use crate::ids::{BookingId, OrderId, PaymentId};
 use crate::ledger::{
     Balance, Booking, Holder, LedgerDraft, LedgerKind, Payee, PostingKind, balance_of,
@@ -133,7 +133,7 @@ impl Balance {
         stamp: &Stamp,
         what: LedgerKind,
     ) -> Result<(), Unreadable> {
-        if !stamp.level.has(Rule::UncollectedPayWaits) {
+        if !stamp.level.keeps_rows() {
             return Ok(());
         }
         let is_customer = matches!(self.holder, Holder::Customer(_));
@@ -158,7 +158,20 @@ impl Balance {
     /// # Errors
     /// If the state cannot be read.
     pub fn still_uncollected(&self, city: &impl View) -> Result<Vec<UncollectedPay>, Unreadable> {
-        let mut rows = Vec::new();
+        self.uncollected_after(city, Money::ZERO)
+    }
+
+    /// Returns the uncollected pay that is left after a run has set off this much cash.
+    fn uncollected_after(
+        &self,
+        city: &impl View,
+        cash: Money,
+    ) -> Result<Vec<UncollectedPay>, Unreadable> {
+        let mut book = FundsBook::new(city, 0);
+        if let (Holder::Courier(id), false) = (self.holder, cash.is_zero()) {
+            book.set_off(id, cash.0)?;
+        }
+        let mut rows = Payee::of(self.holder).map_or(Ok(Vec::new()), |it| book.withheld(it))?;
         for row in &self.uncollected {
             let debtor = row.debtor.map(|debtor| city.balance(debtor)).transpose()?.flatten();
             let mut paid = debtor.iter().flat_map(|it| &it.paid);
@@ -170,7 +183,7 @@ impl Balance {
     }
 
     /// Returns the most that a run may take from this balance, which was `earned` at the log index
-    /// `upto`.
+    /// `upto`. That includes the `cash` which the run sets off.
     ///
     /// # Errors
     /// If the state cannot be read.
@@ -179,8 +192,9 @@ impl Balance {
         city: &impl View,
         now: Timestamp,
         (earned, upto): (Money, u64),
+        cash: Money,
     ) -> Result<Money, Unreadable> {
-        let rows = self.still_uncollected(city)?;
+        let rows = self.uncollected_after(city, cash)?;
         let allowed = sum(&rows, |it| it.index <= upto && !it.waits).min(allowance(city, now)?.0);
         let then = earned.0 - sum(&rows, |it| it.index <= upto);
         // A refund or a dispute after the period may have lowered it.
@@ -206,7 +220,8 @@ impl Balance {
     }
 }
 
-/// Rejects somebody who records a payment of these debtors for which their own pay waits.
+/// Rejects somebody who records a payment of these debtors for which their own pay waits, at
+/// feature level 4.
 pub(crate) fn require_other_collector(
     city: &impl View,
     actor: &Actor,
@@ -222,8 +237,11 @@ pub(crate) fn require_other_collector(
         payees.extend(former.chain([restaurant.payee_id()]).map(Holder::Restaurant));
     }
     for payee in payees {
-        // There are no such rows below feature level 4.
-        let rows = balance_of(city, payee)?.still_uncollected(city)?;
+        let balance = balance_of(city, payee)?;
+        if balance.uncollected.is_empty() {
+            continue;
+        }
+        let rows = balance.still_uncollected(city)?;
         if rows.iter().filter_map(|it| it.debtor).any(|it| debtors.contains(&it)) {
             return Err(Rejection::OwnMatter.into());
         }
@@ -253,13 +271,22 @@ pub(crate) fn decide_uncollected(
         return Err(Rejection::VersionChanged { version: balance.revision }.into());
     }
     let mut changes = Changes::new(stamp);
-    changes.balance_mut(city, holder)?.uncollected = rest;
+    let refusal = DecisionRecord::of_pay(city, stamp, payee, amount, PayCause::Uncollected)?;
+    if stamp.level.keeps_rows() {
+        changes.balance_mut(city, holder)?.uncollected = rest;
+    } else {
+        let mut book = FundsBook::new(city, stamp.index);
+        book.decide(payee, order_id, (!pay).then_some(refusal.id))?;
+        book.close(city)?.into_iter().for_each(|write| changes.write(write));
+    }
     if !pay {
         let mut draft = LedgerDraft::new(LedgerKind::PayRefused);
         draft.owe(holder, Holder::Platform, PostingKind::Loss, amount);
         changes.book(city, draft)?;
         for id in BTreeSet::from_iter(decided.iter().filter_map(|it| it.order_id)) {
-            changes.note_refused_pay(city, id)?;
+            if stamp.level.keeps_rows() {
+                changes.note_refused_pay(city, id)?;
+            }
             changes.lower_proposal(
                 city,
                 id,
@@ -267,10 +294,7 @@ pub(crate) fn decide_uncollected(
                 Money(sum(&decided, |it| it.order_id == Some(id))),
             )?;
         }
-        changes.add_decision(DecisionRecord {
-            order_id,
-            ..DecisionRecord::of_pay(city, stamp, payee, amount, PayCause::Uncollected)?
-        });
+        changes.add_decision(DecisionRecord { order_id, ..refusal });
     }
     changes.note_payout(city)?;
     let booking = Booking { id: booking_id, holder, made_index: stamp.index, request };

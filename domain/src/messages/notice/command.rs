@@ -17,19 +17,19 @@ commands! {
     /// Changes notification settings, devices or stored notifications.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum NoticeCommand {
-        Prefer(c: SetPreferences) = "set_preferences", since Level::ONE
+        Prefer(c: SetPreferences) = "set_preferences", login Any, since Level::ONE
             => set_preferences(city, stamp, actor, c);
-        PutDevice(c: PutDevice) = "put_device", since c.since(), about text(c.device_id)
+        PutDevice(c: PutDevice) = "put_device", login Any, since c.since(), about text(c.device_id)
             => put_device(city, stamp, actor, c);
-        DropDevice(c: DropDevice) = "drop_device", since Level::ONE, about text(c.device_id)
-            => drop_device(city, stamp, actor, c);
-        Phone(c: SetAlertPhone) = "set_alert_phone", since Level::ONE, about text(c.restaurant_id)
-            => set_alert_phone(city, stamp, actor, c);
-        Record(c: RecordNotices) = "record_notices", since c.since()
+        DropDevice(c: DropDevice) = "drop_device", login Any, since Level::ONE,
+            about text(c.device_id) => drop_device(city, stamp, actor, c);
+        Phone(c: SetAlertPhone) = "set_alert_phone", login Any, since Level::ONE,
+            about text(c.restaurant_id) => set_alert_phone(city, stamp, actor, c);
+        Record(c: RecordNotices) = "record_notices", login Any, since c.since()
             => record_notices(city, stamp, actor, c);
-        Retry(c: RetryNotice) = "retry_notice", since Level::ONE, about text(c.notice_id)
+        Retry(c: RetryNotice) = "retry_notice", login Any, since Level::ONE, about text(c.notice_id)
             => retry_notice(city, stamp, actor, c);
-        Begin(c: BeginSending) = "begin_sending", since Level::THREE,
+        Begin(c: BeginSending) = "begin_sending", login Any, since Level::THREE,
             about c.attempt.map(|it| text(it.id)) => begin_sending(city, stamp, actor, c);
     }
 

@@ -19,20 +19,20 @@ commands! {
     /// Creates, changes or deletes a webhook, or records its deliveries.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum WebhookCommand {
-        Put(c: PutWebhook) = "put_webhook", since Level::ONE, about c.webhook_id, scope Webhooks
-            => put_webhook(city, stamp, actor, c);
-        Change(c: ChangeWebhook) = "change_webhook", since Level::ONE, about c.webhook_id,
-            scope Webhooks => change_webhook(city, stamp, actor, c);
-        Rotate(c: RotateWebhook) = "rotate_webhook", since Level::ONE, about c.webhook_id,
-            scope Webhooks => rotate_webhook(city, stamp, actor, c);
-        Drop(c: DropWebhook) = "drop_webhook", since Level::ONE, about c.webhook_id, scope Webhooks
-            => drop_webhook(city, stamp, actor, c);
-        Replay(c: ReplayWebhook) = "replay_webhook", since Level::ONE, about c.webhook_id,
-            scope Webhooks => replay_webhook(city, stamp, actor, c);
-        Record(c: RecordDeliveries) = "record_deliveries", since Level::ONE, about c.webhook_id,
-            scope Webhooks => record_deliveries(city, stamp, actor, c);
-        End(c: EndWebhook) = "end_webhook", since Level::TWO, about c.webhook_id, scope Webhooks
-            => end_webhook(city, stamp, actor, c);
+        Put(c: PutWebhook) = "put_webhook", login Fresh, since Level::ONE, about c.webhook_id,
+            scope Webhooks => put_webhook(city, stamp, actor, c);
+        Change(c: ChangeWebhook) = "change_webhook", login Fresh, since Level::ONE,
+            about c.webhook_id, scope Webhooks => change_webhook(city, stamp, actor, c);
+        Rotate(c: RotateWebhook) = "rotate_webhook", login Any, since Level::ONE,
+            about c.webhook_id, scope Webhooks => rotate_webhook(city, stamp, actor, c);
+        Drop(c: DropWebhook) = "drop_webhook", login Any, since Level::ONE, about c.webhook_id,
+            scope Webhooks => drop_webhook(city, stamp, actor, c);
+        Replay(c: ReplayWebhook) = "replay_webhook", login Any, since Level::ONE,
+            about c.webhook_id, scope Webhooks => replay_webhook(city, stamp, actor, c);
+        Record(c: RecordDeliveries) = "record_deliveries", login Any, since Level::ONE,
+            about c.webhook_id, scope Webhooks => record_deliveries(city, stamp, actor, c);
+        End(c: EndWebhook) = "end_webhook", login Any, since Level::TWO, about c.webhook_id,
+            scope Webhooks => end_webhook(city, stamp, actor, c);
     }
 
     /// Webhook that the command is about.

@@ -40,24 +40,24 @@ commands! {
     /// A command that corrects an order.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum CorrectionCommand {
-        Change(c: ChangeOrder) = "change_order", since Level::FOUR, about text(c.order_id)
-            => change::change_order(city, stamp, actor, c);
-        AddDishes(c: AddDishes) = "add_dishes", since Level::FOUR, about text(c.order_id)
+        Change(c: ChangeOrder) = "change_order", login Any, since Level::FOUR,
+            about text(c.order_id) => change::change_order(city, stamp, actor, c);
+        AddDishes(c: AddDishes) = "add_dishes", login Any, since Level::FOUR, about text(c.order_id)
             => add::add_dishes(city, stamp, actor, c);
-        AnswerAddition(c: AnswerAddition) = "answer_addition", since Level::FOUR,
+        AnswerAddition(c: AnswerAddition) = "answer_addition", login Any, since Level::FOUR,
             about text(c.order_id), scope Orders => add::answer_addition(city, stamp, actor, c);
-        RaisePayment(c: RaisePayment) = "raise_payment", since Level::FOUR, about text(c.order_id)
-            => total::raise_payment(city, stamp, actor, c);
-        UndoReady(c: UndoReady) = "undo_ready", since Level::FOUR, about text(c.order_id),
-            scope Orders => undo::undo_ready(city, stamp, actor, c);
-        LeaveDoor(c: LeaveDoor) = "leave_door", since Level::FOUR, about text(c.order_id)
+        RaisePayment(c: RaisePayment) = "raise_payment", login Any, since Level::FOUR,
+            about text(c.order_id) => total::raise_payment(city, stamp, actor, c);
+        UndoReady(c: UndoReady) = "undo_ready", login Any, since Level::FOUR,
+            about text(c.order_id), scope Orders => undo::undo_ready(city, stamp, actor, c);
+        LeaveDoor(c: LeaveDoor) = "leave_door", login Any, since Level::FOUR, about text(c.order_id)
             => undo::leave_door(city, stamp, actor, c);
-        CorrectDelivered(c: CorrectDelivered) = "correct_delivered", since Level::FOUR,
+        CorrectDelivered(c: CorrectDelivered) = "correct_delivered", login Any, since Level::FOUR,
             about text(c.order_id), because &*c.reason
             => reopen::correct_delivered(city, stamp, actor, c);
-        SendMessage(c: SendMessage) = "send_message", since Level::FOUR, about text(c.order_id)
-            => message::send_message(city, stamp, actor, c);
-        ReissueReceipt(c: ReissueReceipt) = "reissue_receipt", since Level::FOUR,
+        SendMessage(c: SendMessage) = "send_message", login Any, since Level::FOUR,
+            about text(c.order_id) => message::send_message(city, stamp, actor, c);
+        ReissueReceipt(c: ReissueReceipt) = "reissue_receipt", login Any, since Level::FOUR,
             about text(c.order_id) => reissue::reissue_receipt(city, stamp, actor, c);
     }
 

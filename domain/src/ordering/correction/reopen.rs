@@ -2,6 +2,7 @@
 //! card stays charged until the next end, which refunds what is not owed then.
 
 use super::RequestKey;
+use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{require_operator, require_other_judge};
 use crate::cold::hot_order;
@@ -15,7 +16,7 @@ use crate::limits::{CORRECT_DELIVERED_MS, REOPEN_MS};
 use crate::money::Money;
 use crate::order::case::OrderCase;
 use crate::order::ending::OrderEnding;
-use crate::order::{Fault, OrderStatus, Situation, StepKind};
+use crate::order::{CancelReason, Fault, OrderStatus, Situation, StepKind};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::paper::Paper;
 use crate::payment::PaymentStatus;
@@ -62,7 +63,7 @@ pub(super) fn correct_delivered(
         && case.order().status == OrderStatus::Completed
         && truth == DeliveryTruth::NotDelivered
     {
-        case.correct_own(city)?;
+        case.correct_own(city, fault)?;
         return Ok(case.yes());
     }
     let courier_id = case.holder().filter(|_| case.order().status == OrderStatus::Completed);
@@ -189,11 +190,18 @@ impl OrderCase {
     }
 
     /// Ends a restaurant's own delivery again, as not delivered.
-    fn correct_own(&mut self, city: &impl View) -> Result<(), Stop> {
+    fn correct_own(&mut self, city: &impl View, fault: Fault) -> Result<(), Stop> {
+        let is_platforms = fault == Fault::Platform && self.level().has(Rule::MoneyGate);
         let till = Holder::Restaurant(self.order().payee_id());
         self.require_correctable(city, DeliveryTruth::NotDelivered, till)?;
         self.take_cash_back(city, till)?;
         self.step(StepKind::Corrected);
+        if is_platforms {
+            self.cancel_end(city, fault)?;
+            let ending = OrderEnding::Cancelled(CancelReason::Undeliverable, fault);
+            let situation = Situation::Platform { fault, started: true, assigned: false };
+            return Ok(self.end(city, ending, situation)?);
+        }
         self.cancel_end(city, Fault::Restaurant)?;
         self.fail_own(city, FailReason::Lost)?;
         Ok(())
@@ -201,7 +209,7 @@ impl OrderCase {
 }
 
 impl Changes {
-    /// Notes refused pay on a completed order, since its reversal would deduct that pay again.
+    /// Notes refused pay on a completed order, since a reversal at feature level 4 takes it again.
     pub(crate) fn note_refused_pay(
         &mut self,
         city: &impl View,

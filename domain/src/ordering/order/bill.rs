@@ -91,6 +91,7 @@ impl Bill {
         if order.kind.own.is_some()
             && matches!(situation, Situation::Platform { assigned: false, .. })
             && !order.was_rescued()
+            && !(order.corrections.reopened && order.is_own_delivery())
         {
             return Self { restaurant_paid: false, ..bill };
         }

@@ -34,24 +34,25 @@ commands! {
     /// Commands of a restaurant's own business.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum ShopCommand {
-        SetSettings(c: SetShopSettings) = "set_shop_settings", since Level::FOUR,
+        SetSettings(c: SetShopSettings) = "set_shop_settings", login Any, since Level::FOUR,
             about text(c.restaurant_id) => settings::set_settings(city, stamp, actor, c);
-        SetAgreement(c: SetAgreement) = "set_agreement", since Level::FOUR,
+        SetAgreement(c: SetAgreement) = "set_agreement", login FreshFromFive, since Level::FOUR,
             about text(c.restaurant_id) => agreement::set_agreement(city, stamp, actor, c);
-        RequestCourier(c: Box<RequestCourier>) = "request_courier", since Level::FOUR,
+        RequestCourier(c: Box<RequestCourier>) = "request_courier", login Any, since Level::FOUR,
             about text(c.order_id), scope Deliveries
             => request::request_courier(city, stamp, actor, *c);
-        ChangeRequested(c: Box<ChangeRequested>) = "change_requested", since Level::FOUR,
+        ChangeRequested(c: Box<ChangeRequested>) = "change_requested", login Any, since Level::FOUR,
             about text(c.order_id), scope Deliveries
             => request::change_requested(city, stamp, actor, *c);
-        CancelRequested(c: CancelRequested) = "cancel_requested", since Level::FOUR,
+        CancelRequested(c: CancelRequested) = "cancel_requested", login Any, since Level::FOUR,
             about text(c.order_id), scope Deliveries
             => request::cancel_requested(city, stamp, actor, c);
-        PlacePhoneOrder(c: Box<PlacePhoneOrder>) = "place_phone_order", since Level::FOUR,
-            about text(c.order.order_id) => guest::place_phone_order(city, stamp, actor, *c);
-        AdvanceOwn(c: AdvanceOwnDelivery) = "advance_own_delivery", since Level::FOUR,
+        PlacePhoneOrder(c: Box<PlacePhoneOrder>) = "place_phone_order", login Any,
+            since Level::FOUR, about text(c.order.order_id)
+            => guest::place_phone_order(city, stamp, actor, *c);
+        AdvanceOwn(c: AdvanceOwnDelivery) = "advance_own_delivery", login Any, since Level::FOUR,
             about text(c.order_id), scope Orders => own::advance(city, stamp, actor, c);
-        PassToCity(c: PassToCity) = "pass_to_city", since Level::FOUR,
+        PassToCity(c: PassToCity) = "pass_to_city", login Any, since Level::FOUR,
             about text(c.order_id), scope Deliveries => own::pass_to_city(city, stamp, actor, c);
     }
     pub fn subject(&self) -> Option<String>;

@@ -121,13 +121,14 @@ commands! {
     /// Commands about passwords and one-time codes. Anybody may propose them, also without a login.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum AttemptCommand {
-        CountWrongPassword(c: CountWrongPassword) = "count_wrong_password", since c.since(),
-            about c.login, while_closed true => count_wrong_password(city, stamp, c);
+        CountWrongPassword(c: CountWrongPassword) = "count_wrong_password", login Any,
+            since c.since(), about c.login, while_closed true
+            => count_wrong_password(city, stamp, c);
         // Not for a closed city, since the code would be a message to a real person.
-        SendCode(c: SendCode) = "send_code", since c.since(), about c.login
+        SendCode(c: SendCode) = "send_code", login Any, since c.since(), about c.login
             => send_code(city, stamp, c);
-        UseCode(c: UseCode) = "use_code", since c.since(), about c.login, while_closed true
-            => use_code(city, stamp, c);
+        UseCode(c: UseCode) = "use_code", login Any, since c.since(), about c.login,
+            while_closed true => use_code(city, stamp, c);
     }
 
     /// Keyed hash of the phone number or e-mail address that the command is about.

@@ -19,15 +19,15 @@ commands! {
     /// A person's changes to their own account. Operators can propose some of them for the person.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum OwnCommand {
-        CloseAllSessions(c: CloseAllSessions) = "close_all_sessions", since Level::ONE,
+        CloseAllSessions(c: CloseAllSessions) = "close_all_sessions", login Any, since Level::ONE,
             about c.account_id => close_all_sessions(city, stamp, actor, c);
-        SetPassword(c: SetPassword) = "set_password", since c.since(), about c.account_id
+        SetPassword(c: SetPassword) = "set_password", login Any, since c.since(), about c.account_id
             => set_password(city, stamp, actor, c);
-        Erase(c: ErasePerson) = "erase_person", since c.since(), about c.account_id,
+        Erase(c: ErasePerson) = "erase_person", login Fresh, since c.since(), about c.account_id,
             because c.reason.as_deref() => erase_person(city, stamp, actor, c);
-        Export(c: ExportPerson) = "export_person", since Level::ONE, about c.account_id,
-            because c.reason.as_deref() => export_person(city, stamp, actor, c);
-        Profile(c: ChangeProfile) = "change_profile", since c.since(), about c.account_id
+        Export(c: ExportPerson) = "export_person", login Fresh, since Level::ONE,
+            about c.account_id, because c.reason.as_deref() => export_person(city, stamp, actor, c);
+        Profile(c: ChangeProfile) = "change_profile", login Any, since c.since(), about c.account_id
             => change_profile(city, stamp, actor, c);
         Belongings(c: ChangeBelongings) in BelongingsChange, about c.account_id
             => change_belongings(city, stamp, actor, c);

@@ -29,6 +29,9 @@ pub struct Team {
     /// them. Their consent still holds if they are added again.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub agreed: BTreeSet<AccountId>,
+    /// People who have left by their own hand, with the time. It stays their matter for a week.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub left: BTreeMap<AccountId, Timestamp>,
 }
 
 /// Origin of a person's role.
@@ -60,6 +63,7 @@ impl Team {
             members: BTreeMap::new(),
             removed: BTreeMap::new(),
             agreed: BTreeSet::new(),
+            left: BTreeMap::new(),
         };
         Ok(city.team(restaurant_id)?.map_or(none, Arc::unwrap_or_clone))
     }
@@ -150,6 +154,10 @@ pub(crate) fn appoint(
         let had_agreed = had.is_some() && !account.unasked.contains(&restaurant_id);
         if by.id == account.id {
             team.agreed.remove(&account.id);
+            if had_agreed && level.has(Rule::MoneyGate) {
+                team.left.retain(|_, since| at.ms_since(*since) < RECENTLY_REMOVED_MS);
+                team.left.insert(account.id, at);
+            }
         } else if had_agreed && account.operator.is_some() && team.agreed.len() < TEAM_MEMBERS {
             team.agreed.insert(account.id);
         }

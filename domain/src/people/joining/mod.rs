@@ -27,27 +27,28 @@ commands! {
     /// Changes an application or an invitation, or confirms an imported menu.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum JoinCommand {
-        RejectRestaurant(c: RejectRestaurant) = "reject_restaurant", since Level::THREE,
+        RejectRestaurant(c: RejectRestaurant) = "reject_restaurant", login Any, since Level::THREE,
             about text(c.restaurant_id) => application::reject_restaurant(city, stamp, actor, c);
         /// Makes a rejected restaurant wait for approval again. Allowed for its managers.
-        ReapplyRestaurant { restaurant_id: RestaurantId } = "reapply_restaurant",
+        ReapplyRestaurant { restaurant_id: RestaurantId } = "reapply_restaurant", login Any,
             since Level::THREE, about text(restaurant_id)
             => application::reapply_restaurant(city, stamp, actor, restaurant_id);
-        RejectCourier(c: RejectCourier) = "reject_courier", since Level::THREE,
+        RejectCourier(c: RejectCourier) = "reject_courier", login Any, since Level::THREE,
             about text(c.courier_id) => application::reject_courier(city, stamp, actor, c);
-        ReapplyCourier(c: ReapplyCourier) = "reapply_courier", since Level::THREE,
+        ReapplyCourier(c: ReapplyCourier) = "reapply_courier", login Any, since Level::THREE,
             about text(c.courier_id) => application::reapply_courier(city, stamp, actor, c);
-        Invite(c: InviteStaff) = "invite_staff", since Level::THREE, about text(c.restaurant_id)
-            => invitation::invite(city, stamp, actor, c);
+        Invite(c: InviteStaff) = "invite_staff", login Fresh, since Level::THREE,
+            about text(c.restaurant_id) => invitation::invite(city, stamp, actor, c);
         /// Takes an invitation back. Allowed for owners and operators.
         WithdrawInvitation { restaurant_id: RestaurantId, number: u64 } = "withdraw_invitation",
-            since Level::THREE, about text(restaurant_id)
+            login Any, since Level::THREE, about text(restaurant_id)
             => invitation::withdraw(city, stamp, actor, restaurant_id, number);
         /// Gives the actor the role to which their confirmed contact was invited.
-        AcceptInvitation { restaurant_id: RestaurantId } = "accept_invitation", since Level::THREE,
-            about text(restaurant_id) => invitation::accept(city, stamp, actor, restaurant_id);
+        AcceptInvitation { restaurant_id: RestaurantId } = "accept_invitation", login Any,
+            since Level::THREE, about text(restaurant_id)
+            => invitation::accept(city, stamp, actor, restaurant_id);
         /// States that this version of an invented menu is true. Allowed for managers.
-        ConfirmMenu { restaurant_id: RestaurantId, version: u64 } = "confirm_menu",
+        ConfirmMenu { restaurant_id: RestaurantId, version: u64 } = "confirm_menu", login Any,
             since Level::THREE, about text(restaurant_id)
             => sample::confirm_menu(city, stamp, actor, restaurant_id, version);
     }

@@ -14,9 +14,9 @@ commands! {
     /// Creates or revokes an API key.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum KeyCommand {
-        Make(c: MakeKey) = "make_key", since c.since(), about c.key_id
+        Make(c: MakeKey) = "make_key", login Fresh, since c.since(), about c.key_id
             => make_key(city, stamp, actor, c);
-        Revoke(c: RevokeKey) = "revoke_key", since Level::ONE, about c.key_id
+        Revoke(c: RevokeKey) = "revoke_key", login Any, since Level::ONE, about c.key_id
             => revoke_key(city, stamp, actor, c);
     }
 

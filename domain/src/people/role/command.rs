@@ -14,10 +14,10 @@ commands! {
     /// Grants or removes an operator role.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum RoleCommand {
-        Grant(c: GrantRole) = "grant_role", since Level::ONE, about c.account_id,
+        Grant(c: GrantRole) = "grant_role", login Fresh, since Level::ONE, about c.account_id,
             because &*c.reason => grant_role(city, stamp, actor, c);
-        Take(c: TakeRole) = "take_role", since Level::ONE, about c.account_id, because &*c.reason
-            => take_role(city, stamp, actor, c);
+        Take(c: TakeRole) = "take_role", login Fresh, since Level::ONE, about c.account_id,
+            because &*c.reason => take_role(city, stamp, actor, c);
     }
 
     /// Account whose role changes.

@@ -82,16 +82,16 @@ commands! {
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum MapCommand {
         /// Begins an upload, unless another one is open. Requires the full operator role.
-        Begin { extract: UploadedExtract } = "begin_map_upload", since Level::FOUR
+        Begin { extract: UploadedExtract } = "begin_map_upload", login Any, since Level::FOUR
             => begin(city, stamp, actor, extract);
         /// Stores the next piece of the open upload.
-        Store { piece: MapPiece } = "store_map_piece", since Level::FOUR, about text(piece.id)
-            => store(city, stamp, actor, piece);
+        Store { piece: MapPiece } = "store_map_piece", login Any, since Level::FOUR,
+            about text(piece.id) => store(city, stamp, actor, piece);
         /// Replaces the map with the pieces of the open upload.
-        Switch { id: u64, content: StoredMapContent } = "switch_map", since Level::FOUR,
+        Switch { id: u64, content: StoredMapContent } = "switch_map", login Any, since Level::FOUR,
             about text(id) => switch(city, stamp, actor, id, content);
         /// Ends an upload and deletes its pieces: a node with a failure, an operator without.
-        End { id: u64, failure: Option<String> } = "end_map_upload", since Level::FOUR,
+        End { id: u64, failure: Option<String> } = "end_map_upload", login Any, since Level::FOUR,
             about text(id) => end(city, stamp, actor, id, failure);
     }
 

@@ -26,46 +26,46 @@ commands! {
             raft_addr: String,
             /// Address for apps.
             http_addr: String,
-        } = "add_node", since Level::TWO,
+        } = "add_node", login Fresh, since Level::TWO,
             about Some(format!("node {id} at {raft_addr} and {http_addr}"))
             => OperatorRole::Operator;
         /// Removes a node from the cluster.
         RemoveNode {
             /// Id of the node.
             id: u64,
-        } = "remove_node", since Level::TWO, about Some(format!("node {id}"))
+        } = "remove_node", login Any, since Level::TWO, about Some(format!("node {id}"))
             => OperatorRole::Operator;
         /// Makes another node the leader.
         TransferLeader {
             /// The new leader. `None` for the node with the most complete log.
             to: Option<u64>,
-        } = "transfer_leader", since Level::TWO, about to.map(|id| format!("node {id}"))
+        } = "transfer_leader", login Any, since Level::TWO, about to.map(|id| format!("node {id}"))
             => OperatorRole::Operator;
         /// Makes a node write a snapshot.
         MakeSnapshot {
             /// Id of the node.
             id: u64,
-        } = "make_snapshot", since Level::TWO, about Some(format!("node {id}"))
+        } = "make_snapshot", login Any, since Level::TWO, about Some(format!("node {id}"))
             => OperatorRole::Operator;
         /// Rebuilds the search index of a node.
         RebuildSearch {
             /// Id of the node.
             id: u64,
-        } = "rebuild_search", since Level::TWO, about Some(format!("node {id}"))
+        } = "rebuild_search", login Any, since Level::TWO, about Some(format!("node {id}"))
             => OperatorRole::Operator;
         /// Stops the city's feature level from rising automatically.
-        HoldLevel = "hold_level", since Level::TWO => OperatorRole::Operator;
+        HoldLevel = "hold_level", login Any, since Level::TWO => OperatorRole::Operator;
         /// Lets the city's feature level rise automatically again.
-        ReleaseLevel = "release_level", since Level::TWO => OperatorRole::Operator;
+        ReleaseLevel = "release_level", login Any, since Level::TWO => OperatorRole::Operator;
         /// Makes the city's own history the only current one in the backup.
-        KeepHistory = "keep_history", since Level::FIVE => OperatorRole::Operator;
+        KeepHistory = "keep_history", login Any, since Level::FIVE => OperatorRole::Operator;
         /// Compares the payment records with the gateway's now.
-        ComparePayments = "compare_payments", since Level::TWO => OperatorRole::Support;
+        ComparePayments = "compare_payments", login Any, since Level::TWO => OperatorRole::Support;
         /// Asks the gateway about a payment again.
-        AskGateway { payment_id: PaymentId } = "ask_gateway", since Level::TWO,
+        AskGateway { payment_id: PaymentId } = "ask_gateway", login Any, since Level::TWO,
             about text(payment_id) => OperatorRole::Support;
         /// Hands out the recovery file, which contains the city's keys.
-        DownloadKeys = "download_keys", since Level::FOUR => OperatorRole::Operator;
+        DownloadKeys = "download_keys", login Any, since Level::FOUR => OperatorRole::Operator;
     }
 
     /// The node with its addresses, or the payment, for the audit chain.

@@ -44,20 +44,22 @@ commands! {
         Begin {
             /// Index of the last log entry that was restored from the backup.
             kept: u64,
-        } = "restore_city", since Level::TWO, while_closed true => begin(city, stamp, actor, kept);
+        } = "restore_city", login Any, since Level::TWO, while_closed true
+            => begin(city, stamp, actor, kept);
         /// Repeats the erasure of a person who was erased after the backup's point in time, even if
         /// they have open orders.
         EraseAgain {
             /// Account of the person to erase.
             account_id: AccountId,
-        } = "erase_again", since Level::TWO, about text(account_id), while_closed true
+        } = "erase_again", login Any, since Level::TWO, about text(account_id), while_closed true
             => erase_again(city, stamp, actor, account_id);
         /// Opens the city. Requires the full operator role.
-        Open = "open_city", since Level::TWO, while_closed true => open(city, stamp, actor);
-        ReplaceLostKey(c: ReplaceLostKey) = "replace_lost_key", since Level::THREE,
+        Open = "open_city", login Any, since Level::TWO, while_closed true
+            => open(city, stamp, actor);
+        ReplaceLostKey(c: ReplaceLostKey) = "replace_lost_key", login Any, since Level::THREE,
             about text(c.account_id), because &*c.reason, while_closed true
             => replace_lost_key(city, stamp, actor, &c);
-        RecoverContact(c: RecoverContact) = "recover_contact", since Level::THREE,
+        RecoverContact(c: RecoverContact) = "recover_contact", login Any, since Level::THREE,
             about text(c.account_id), while_closed true => recover_contact(city, stamp, actor, &c);
     }
 

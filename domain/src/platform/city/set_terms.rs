@@ -6,6 +6,7 @@ use super::{DayStart, DispatchTerms, Policy, Rules, SearchWeights, Selling, term
 use crate::account::OperatorRole;
 use crate::authority::require_operator;
 use crate::calendar::LocalDate;
+use crate::command_table::Login;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -56,6 +57,12 @@ pub enum TermsSection {
 }
 
 impl SetTerms {
+    /// These sections have the commission, the pay and the limits for unpaid orders.
+    pub(crate) fn login(&self) -> Login {
+        let is_money = matches!(self.section, TermsSection::Rules(_) | TermsSection::Selling(_));
+        if is_money { Login::FreshFromFive } else { Login::Any }
+    }
+
     pub(crate) fn since(&self) -> Level {
         match self.section {
             TermsSection::Zones(_)

@@ -52,12 +52,13 @@ commands! {
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum TimeCommand {
         /// Notes a time that the leader has reached without a large jump.
-        Note { at: Timestamp } = "note_time", since Level::FOUR => note(city, stamp, actor, at);
+        Note { at: Timestamp } = "note_time", login Any, since Level::FOUR
+            => note(city, stamp, actor, at);
         /// Confirms the time after a large jump. Requires the full operator role.
-        Confirm { at: Timestamp } = "confirm_time", since Level::FOUR, about text(at)
+        Confirm { at: Timestamp } = "confirm_time", login Any, since Level::FOUR, about text(at)
             => confirm(city, stamp, actor, at);
         /// Lets the log continue at an earlier time. Requires the full operator role.
-        SetBack { to: Timestamp } = "set_time_back", since Level::FOUR, about text(to)
+        SetBack { to: Timestamp } = "set_time_back", login Any, since Level::FOUR, about text(to)
             => set_back(city, stamp, actor, to);
     }
 

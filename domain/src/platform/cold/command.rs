@@ -21,33 +21,33 @@ commands! {
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum ColdCommand {
         /// Asks the leader to move records now: those of this age, or else of the configured one.
-        Request { older_than_s: Option<u32> } = "request_cold_run", since Level::THREE
+        Request { older_than_s: Option<u32> } = "request_cold_run", login Any, since Level::THREE
             => request(city, stamp, older_than_s);
         /// Gives the leader a log index as the id of its next batch.
-        Begin = "begin_cold_batch", since Level::THREE
+        Begin = "begin_cold_batch", login Any, since Level::THREE
             => Ok(ColdProgress::of(city)?.save(Changes::new(stamp)));
         /// Records a batch whose files are written and checked.
-        Record(c: ColdBatch) = "record_cold_batch", since Level::THREE, about text(c.id)
+        Record(c: ColdBatch) = "record_cold_batch", login Any, since Level::THREE, about text(c.id)
             => moving::record(city, stamp, c);
         /// Deletes the records of one block from the state.
-        Move(c: BlockStep) = "move_cold_block", since Level::THREE, about text(c.at.batch)
-            => moving::move_block(city, stamp, &c);
+        Move(c: BlockStep) = "move_cold_block", login Any, since Level::THREE,
+            about text(c.at.batch) => moving::move_block(city, stamp, &c);
         /// Gives up the blocks of a batch that have not moved, because its file is lost.
-        Abandon { batch: u64 } = "abandon_cold_batch", since Level::THREE, about text(batch)
-            => moving::abandon(city, stamp, batch);
-        Pass(c: PassWindow) = "pass_cold_window", since Level::THREE
+        Abandon { batch: u64 } = "abandon_cold_batch", login Any, since Level::THREE,
+            about text(batch) => moving::abandon(city, stamp, batch);
+        Pass(c: PassWindow) = "pass_cold_window", login Any, since Level::THREE
             => moving::pass(city, stamp, c);
         // Also for a closed city, since operators may change old orders there.
-        Recall(c: Recall) = "recall_cold_record", since Level::THREE, about text(c.unit.id()),
-            while_closed true => recall::recall(city, stamp, c);
+        Recall(c: Recall) = "recall_cold_record", login Any, since Level::THREE,
+            about text(c.unit.id()), while_closed true => recall::recall(city, stamp, c);
         /// Deletes what the state still has of one block of an expired batch.
-        Forget(c: BlockStep) = "forget_cold_block", since Level::THREE, about text(c.at.batch)
-            => forget::forget_block(city, stamp, &c);
-        DatePictures(c: DatePictures) = "date_pictures", since Level::THREE
+        Forget(c: BlockStep) = "forget_cold_block", login Any, since Level::THREE,
+            about text(c.at.batch) => forget::forget_block(city, stamp, &c);
+        DatePictures(c: DatePictures) = "date_pictures", login Any, since Level::THREE
             => pictures::date(city, stamp, c);
-        DropPictures(c: DropPictures) = "drop_pictures", since Level::THREE
+        DropPictures(c: DropPictures) = "drop_pictures", login Any, since Level::THREE
             => pictures::drop_old(city, stamp, &c);
-        Note(c: ColdNote) = "note_cold_storage", since Level::THREE
+        Note(c: ColdNote) = "note_cold_storage", login Any, since Level::THREE
             => progress::note(city, stamp, c);
     }
 

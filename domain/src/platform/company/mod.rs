@@ -102,9 +102,9 @@ commands! {
     /// Changes the company or its opening checklist. Allowed for operators only.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum CompanyCommand {
-        Set(c: Box<SetCompany>) = "set_company", since Level::THREE
+        Set(c: Box<SetCompany>) = "set_company", login Any, since Level::THREE
             => set::set_company(city, stamp, *c);
-        Confirm(c: ConfirmOpeningStep) = "confirm_opening_step", since Level::THREE
+        Confirm(c: ConfirmOpeningStep) = "confirm_opening_step", login Any, since Level::THREE
             => confirm::confirm_step(city, stamp, c);
     }
 

@@ -106,7 +106,8 @@ impl Scheme {
         for balance in self.script.city.balances.clone().into_values() {
             let Some(payee) = Payee::of(balance.holder) else { continue };
             let (city, earned) = (&self.script.city, Money(-balance.amount.0));
-            let payable = balance.payable(city, city.at, (earned, city.index)).unwrap();
+            let payable =
+                balance.payable(city, city.at, (earned, city.index), Money::ZERO).unwrap();
             assert!(!self.pays(payee, earned, Money(payable.0 + 1)));
             if payable > Money::ZERO {
                 assert!(self.pays(payee, earned, payable));

@@ -1,6 +1,6 @@
 //! Adds a reason for the person to any command that makes a decision.
 
-use crate::command_table::Names;
+use crate::command_table::{Login, Names};
 use crate::entry::{Actor, Stamp};
 use crate::key::Scope;
 use crate::outcome::{Outcome, Stop};
@@ -23,6 +23,10 @@ impl Explained {
 
     pub(crate) fn name(&self) -> &'static str {
         self.command.name()
+    }
+
+    pub(crate) fn login(&self) -> Login {
+        self.command.login()
     }
 
     pub(crate) fn scope(&self) -> Option<Scope> {

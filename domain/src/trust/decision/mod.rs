@@ -233,15 +233,15 @@ commands! {
     /// Commands about decisions and reports.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum DecisionCommand {
-        AskReview(c: AskReview) = "ask_for_review", since Level::FOUR, about text(c.decision_id)
-            => review::ask_review(city, stamp, actor, c);
-        Settle(c: SettleDecision) = "settle_decision", since Level::FOUR, about text(c.decision_id)
-            => review::settle(city, stamp, actor, c);
-        Report(c: ReportContent) = "report_content", since Level::FOUR
+        AskReview(c: AskReview) = "ask_for_review", login Any, since Level::FOUR,
+            about text(c.decision_id) => review::ask_review(city, stamp, actor, c);
+        Settle(c: SettleDecision) = "settle_decision", login Any, since Level::FOUR,
+            about text(c.decision_id) => review::settle(city, stamp, actor, c);
+        Report(c: ReportContent) = "report_content", login Any, since Level::FOUR
             => content::report(city, stamp, actor, c);
         /// Tells these restaurants of the city's commission, unless they have their own.
-        AnnounceCommission(ids: Vec<RestaurantId>) = "announce_commission", since Level::FOUR
-            => commission::announce(city, stamp, actor, &ids);
+        AnnounceCommission(ids: Vec<RestaurantId>) = "announce_commission", login Any,
+            since Level::FOUR => commission::announce(city, stamp, actor, &ids);
     }
 
     /// Id of the decision, for the audit chain.

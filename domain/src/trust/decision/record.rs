@@ -55,7 +55,7 @@ impl DecisionRecord {
         Ok(Self::draft(stamp, DecisionSubject::of_payee(city, payee)?, matter))
     }
 
-    pub(super) fn is_draft(&self) -> bool {
+    pub(crate) fn is_draft(&self) -> bool {
         self.revision == 0
     }
 

@@ -13,11 +13,11 @@ commands! {
     /// Changes the fraud rules, or decides a case.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum FraudCommand {
-        PutRules(c: PutFraudRules) = "put_fraud_rules", since Level::ONE,
+        PutRules(c: PutFraudRules) = "put_fraud_rules", login FreshFromFive, since Level::ONE,
             because Some(&*c.reason).filter(|why| !why.is_empty())
             => put_fraud_rules(city, stamp, actor, c);
-        Decide(c: DecideCase) = "decide_fraud_case", since Level::ONE, about text(c.case_id),
-            because &*c.reason => decide_case(city, stamp, actor, c);
+        Decide(c: DecideCase) = "decide_fraud_case", login Any, since Level::ONE,
+            about text(c.case_id), because &*c.reason => decide_case(city, stamp, actor, c);
     }
 
     /// Id of the fraud case, for the audit chain. `None` if the command changes the fraud rules.

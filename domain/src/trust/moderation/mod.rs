@@ -164,17 +164,17 @@ commands! {
     /// Commands about bans, quality measures and reviews.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum ModerationCommand {
-        Impose(c: ImposeBan) = "impose_ban", since Level::ONE, about text(c.subject),
+        Impose(c: ImposeBan) = "impose_ban", login Any, since Level::ONE, about text(c.subject),
             because &*c.reason => impose::impose_ban(city, stamp, actor, c);
-        Lift(c: LiftBan) = "lift_ban", since Level::ONE, about text(c.subject), because &*c.reason
-            => lift::lift_ban(city, stamp, actor, c);
-        Appeal(c: NoteAppeal) = "note_appeal", since Level::ONE, about text(c.subject)
+        Lift(c: LiftBan) = "lift_ban", login Any, since Level::ONE, about text(c.subject),
+            because &*c.reason => lift::lift_ban(city, stamp, actor, c);
+        Appeal(c: NoteAppeal) = "note_appeal", login Any, since Level::ONE, about text(c.subject)
             => appeal::note_appeal(city, stamp, actor, c);
-        Measure(c: TakeMeasure) = "take_measure", since Level::ONE, about text(c.of),
+        Measure(c: TakeMeasure) = "take_measure", login Any, since Level::ONE, about text(c.of),
             because &*c.reason => take_measure(city, stamp, actor, c);
-        ReportReview(c: ReportReview) = "report_review", since Level::THREE,
+        ReportReview(c: ReportReview) = "report_review", login Any, since Level::THREE,
             about text(c.rating_id) => report_review(city, stamp, actor, c);
-        ModerateReview(c: ModerateReview) = "moderate_review", since Level::THREE,
+        ModerateReview(c: ModerateReview) = "moderate_review", login Any, since Level::THREE,
             about text(c.rating_id), because &*c.reason => moderate_review(city, stamp, actor, c);
     }
 

@@ -3,6 +3,7 @@
 pub(crate) mod balance;
 mod books;
 pub(crate) mod difference;
+pub(crate) mod funds;
 mod gateway_event;
 pub(crate) mod ledger;
 pub(crate) mod paper;

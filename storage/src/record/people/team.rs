@@ -28,8 +28,13 @@ mod tests {
         let (at, payouts_from) = (Timestamp(1), Some(Timestamp(2)));
         let member = domain::account::Appointment { at, through: vec![other], payouts_from };
         let (members, removed) = ([(one, member)].into(), [(other, at)].into());
-        let record =
-            Team { restaurant_id: RestaurantId([b'r'; 16]), members, removed, agreed: [].into() };
+        let record = Team {
+            restaurant_id: RestaurantId([b'r'; 16]),
+            members,
+            removed,
+            agreed: [].into(),
+            left: [].into(),
+        };
         expect_test::expect![[r#"
             \01\01\83\adrestaurant_id\c4\10rrrrrrrrrrrrrrrr\a7members\81\c4\10aaaaaaaaaaaaaaa
             a\83\a2at\01\a7through\91\c4\10bbbbbbbbbbbbbbbb\acpayouts_from\02\a7removed\81\c4

@@ -92,16 +92,19 @@ commands! {
     /// One change of the saved addresses, favourites or payment methods.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum BelongingsChange {
-        AddAddress(c: AddAddress) = "add_address", since Level::ONE => Ok(c.apply(stamp, all)?);
-        ChangeAddress(c: ChangeAddress) = "change_address", since Level::ONE
+        AddAddress(c: AddAddress) = "add_address", login Any, since Level::ONE
             => Ok(c.apply(stamp, all)?);
-        DropAddress(c: DropAddress) = "drop_address", since Level::ONE => Ok(c.apply(all)?);
-        SetFavourite(c: SetFavourite) = "set_favourite", since Level::ONE => c.apply(city, all);
-        AddPaymentMethod(c: AddPaymentMethod) = "add_payment_method", since Level::ONE
+        ChangeAddress(c: ChangeAddress) = "change_address", login Any, since Level::ONE
             => Ok(c.apply(stamp, all)?);
-        PreferPaymentMethod(c: PreferPaymentMethod) = "prefer_payment_method", since Level::ONE
+        DropAddress(c: DropAddress) = "drop_address", login Any, since Level::ONE
             => Ok(c.apply(all)?);
-        DropPaymentMethod(c: DropPaymentMethod) = "drop_payment_method", since Level::ONE
+        SetFavourite(c: SetFavourite) = "set_favourite", login Any, since Level::ONE
+            => c.apply(city, all);
+        AddPaymentMethod(c: AddPaymentMethod) = "add_payment_method", login Any, since Level::ONE
+            => Ok(c.apply(stamp, all)?);
+        PreferPaymentMethod(c: PreferPaymentMethod) = "prefer_payment_method", login Any,
+            since Level::ONE => Ok(c.apply(all)?);
+        DropPaymentMethod(c: DropPaymentMethod) = "drop_payment_method", login Any, since Level::ONE
             => Ok(c.apply(all)?);
     }
 

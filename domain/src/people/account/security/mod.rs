@@ -16,7 +16,9 @@ pub use requirements::{FactorRequirement, lacks_required_factor};
 pub use reset::{RecoverAccount, ResetFactors};
 
 pub(crate) use check::require_checked;
-pub(crate) use requirements::{require_owner_factor, require_strong_login};
+pub(crate) use requirements::{
+    require_fresh_if_chosen, require_owner_factor, require_strong_login,
+};
 
 use super::Account;
 use super::attempts::limit_end;
@@ -39,31 +41,32 @@ commands! {
     /// Commands about the ways in which a person logs in.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum SecurityCommand {
-        AddFactor(c: AddFactor) = "add_second_factor", since Level::FOUR, about text(c.account_id)
-            => factors::add_factor(city, stamp, actor, c);
-        DropFactor(c: DropFactor) = "drop_second_factor", since Level::FOUR,
+        AddFactor(c: AddFactor) = "add_second_factor", login Any, since Level::FOUR,
+            about text(c.account_id) => factors::add_factor(city, stamp, actor, c);
+        DropFactor(c: DropFactor) = "drop_second_factor", login Any, since Level::FOUR,
             about text(c.account_id) => factors::drop_factor(city, stamp, actor, &c);
-        SetRecoveryCodes(c: SetRecoveryCodes) = "set_recovery_codes", since Level::FOUR,
+        SetRecoveryCodes(c: SetRecoveryCodes) = "set_recovery_codes", login Any, since Level::FOUR,
             about text(c.account_id) => factors::set_recovery_codes(city, stamp, actor, c);
-        CheckFactor(c: CheckFactor) = "check_second_factor", since Level::FOUR,
+        CheckFactor(c: CheckFactor) = "check_second_factor", login Any, since Level::FOUR,
             about text(c.account_id), while_closed true
             => check::check_factor(city, stamp, actor, c);
-        ResetFactors(c: ResetFactors) = "reset_second_factor", since Level::FOUR,
+        ResetFactors(c: ResetFactors) = "reset_second_factor", login Any, since Level::FOUR,
             about text(c.account_id), because &*c.reason
             => reset::reset_factors(city, stamp, actor, &c);
-        Recover(c: RecoverAccount) = "recover_account", since Level::FOUR, about text(c.account_id),
-            while_closed true => reset::recover_account(city, stamp, actor, c);
-        Require(c: FactorRequirement) = "require_second_factor", since Level::FOUR,
+        Recover(c: RecoverAccount) = "recover_account", login Any, since Level::FOUR,
+            about text(c.account_id), while_closed true
+            => reset::recover_account(city, stamp, actor, c);
+        Require(c: FactorRequirement) = "require_second_factor", login Any, since Level::FOUR,
             about format!("operators {}, owners {}", c.operators, c.owners)
             => requirements::set_requirement(city, stamp, actor, c);
-        SetContact(c: SetContact) = "set_contact", since Level::FOUR, about text(c.account_id)
-            => contacts::set_contact(city, stamp, actor, c);
-        DropContact(c: DropContact) = "drop_contact", since Level::FOUR, about text(c.account_id)
-            => contacts::drop_contact(city, stamp, actor, &c);
+        SetContact(c: SetContact) = "set_contact", login Any, since Level::FOUR,
+            about text(c.account_id) => contacts::set_contact(city, stamp, actor, c);
+        DropContact(c: DropContact) = "drop_contact", login Any, since Level::FOUR,
+            about text(c.account_id) => contacts::drop_contact(city, stamp, actor, &c);
         /// Makes one of the actor's sessions end after a day without use.
-        ShortenSession { session_id: SessionId } = "shorten_session", since Level::FOUR,
+        ShortenSession { session_id: SessionId } = "shorten_session", login Any, since Level::FOUR,
             about text(session_id) => shorten_session(city, stamp, actor, session_id);
-        SetFirstOperator(c: SetFirstOperator) = "set_first_operator", since Level::FOUR,
+        SetFirstOperator(c: SetFirstOperator) = "set_first_operator", login Any, since Level::FOUR,
             about text(c.account_id), while_closed true
             => first_operator::set_first_operator(city, stamp, actor, c);
     }

@@ -4,9 +4,11 @@
 //! a session that has chosen it.
 
 use super::{existing, require_fresh};
+use crate::Rule;
 use crate::account::{Account, OperatorRole};
 use crate::authority::{person, require_operator};
 use crate::command::Command;
+use crate::command_table::Login;
 use crate::entry::{Actor, Stamp};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
@@ -14,30 +16,6 @@ use crate::role::Roster;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
-
-/// Commands that pay out money, give lasting access, or export or erase personal data.
-const NEED_FRESH_LOGIN: [&str; 20] = [
-    "add_node",
-    "adjust_pay",
-    "change_webhook",
-    "decide_uncollected_pay",
-    "download_payout_file",
-    "erase_person",
-    "export_person",
-    "grant_role",
-    "grant_staff",
-    "invite_staff",
-    "make_key",
-    "make_payout",
-    "make_payout_run",
-    "put_webhook",
-    "release_payout_run",
-    "retry_transfer",
-    "set_commission",
-    "settle_payout",
-    "settle_payout_run",
-    "take_role",
-];
 
 /// Commands that remain for an operator who lacks a required second factor.
 const NEED_NO_FACTOR: [&str; 8] = [
@@ -85,14 +63,28 @@ pub(crate) fn require_strong_login(
     city: &impl View,
     stamp: &Stamp,
     (actor, account): (&Actor, &Account),
-    is_short_session: bool,
     command: &Command,
 ) -> Result<(), Stop> {
     if lacks_required_factor(city, account)? && !NEED_NO_FACTOR.contains(&command.name()) {
         return Err(Rejection::SecondFactorMissing.into());
     }
-    let has_chosen = is_short_session || account.has_second_factor();
-    if has_chosen && NEED_FRESH_LOGIN.contains(&command.name()) {
+    let is_needed = match command.login() {
+        Login::Any => false,
+        Login::Fresh => true,
+        Login::FreshFromFive => stamp.level.has(Rule::MoneyGate),
+    };
+    if is_needed { require_fresh_if_chosen(city, stamp, actor) } else { Ok(()) }
+}
+
+/// Rejects an old login of somebody who has a second factor or a short session.
+pub(crate) fn require_fresh_if_chosen(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+) -> Result<(), Stop> {
+    let Actor::Account { account_id, session_id, .. } = actor else { return Ok(()) };
+    let is_short = session_id.map(|id| city.session(id)).transpose()?.flatten();
+    if is_short.is_some_and(|it| it.short) || existing(city, *account_id)?.has_second_factor() {
         require_fresh(city, stamp, actor)?;
     }
     Ok(())
@@ -136,7 +128,7 @@ mod tests {
 
     #[test]
     fn listed_commands_exist() {
-        for name in NEED_FRESH_LOGIN.iter().chain(&NEED_NO_FACTOR) {
+        for name in &NEED_NO_FACTOR {
             assert!(Command::ALL_NAMES.contains(name), "{name}");
         }
     }

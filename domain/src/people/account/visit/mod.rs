@@ -102,14 +102,16 @@ commands! {
     /// Commands about people who use several cities.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum VisitCommand {
-        Record(c: RecordVisit) = "record_visit", since Level::THREE, about text(c.account_id)
-            => record::record_visit(city, stamp, actor, &c);
+        Record(c: RecordVisit) = "record_visit", login Any, since Level::THREE,
+            about text(c.account_id) => record::record_visit(city, stamp, actor, &c);
         // The operator who opens a closed city may be a visitor.
-        Admit(c: Box<AdmitVisitor>) = "admit_visitor", since Level::THREE, about text(c.home_id),
-            while_closed c.account.is_none() => admit::admit_visitor(city, stamp, actor, *c);
-        Exchange(c: ExchangeToken) = "exchange_token", since Level::THREE, about text(c.account_id),
-            while_closed true => exchange::exchange_token(city, stamp, actor, c);
-        Release(c: Box<ReleaseContact>) = "release_contact", since Level::THREE,
+        Admit(c: Box<AdmitVisitor>) = "admit_visitor", login Any, since Level::THREE,
+            about text(c.home_id), while_closed c.account.is_none()
+            => admit::admit_visitor(city, stamp, actor, *c);
+        Exchange(c: ExchangeToken) = "exchange_token", login Any, since Level::THREE,
+            about text(c.account_id), while_closed true
+            => exchange::exchange_token(city, stamp, actor, c);
+        Release(c: Box<ReleaseContact>) = "release_contact", login Any, since Level::THREE,
             about text(c.owner.account_id) => link::release_contact(city, stamp, actor, *c);
         Revocation(c: RevocationCommand) in RevocationCommand
             => apply_revocation(city, stamp, actor, c);

@@ -243,15 +243,23 @@ impl LedgerCut<'_> {
             earned -= amount.0;
             add_earning(&mut earnings, kind, -amount.0);
         }
-        let payable = balance.payable(self.view, self.now, (Money(earned), upto));
-        let payable = payable.map_err(|error| ApiError::internal("planning a payout", &error))?;
-        let due = earned.min(owed).min(payable.0);
+        let due_with = |cash| {
+            let payable = balance.payable(self.view, self.now, (Money(earned), upto), Money(cash));
+            let payable = payable.map_err(|error| ApiError::internal("planning a payout", &error));
+            payable.map(|it| earned.min(owed).min(it.0))
+        };
         let mut cash = 0;
         if let Some(holder) = payee.cash().filter(|_| !keep_cash) {
             let held = self.view.balance(holder)?.map_or(0, |balance| balance.amount.0);
             let later: Money = self.later(holder, upto)?.into_values().sum();
-            cash = (held + later.0).min(held).min(due).max(0);
+            cash = (held + later.0).min(held).max(0);
         }
+        // Cash that is set off covers the courier's own pay for its orders.
+        let mut due = due_with(cash)?;
+        if due < cash && due_with(due.max(0))? < due {
+            due = due_with(0)?;
+        }
+        cash = cash.min(due).max(0);
         Ok(RunLine {
             payee,
             upto,

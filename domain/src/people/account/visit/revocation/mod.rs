@@ -112,20 +112,22 @@ commands! {
     pub enum RevocationCommand {
         /// Deletes an outbox record, unless it has changed since `revision`.
         Confirm { city: CityNumber, account_id: AccountId, revision: u64 } = "confirm_revocation",
-            since Level::THREE, about text(account_id), while_closed true
+            login Any, since Level::THREE, about text(account_id), while_closed true
             => Ok(outbox::confirm(view, stamp, (city, account_id), revision)?);
-        Follow(c: Box<FollowHome>) = "follow_home", since Level::THREE, about text(c.account_id),
-            while_closed true => Ok(follow::follow_home(view, stamp, &c)?);
-        LogOut(c: LogOutAtHome) = "log_out_at_home", since Level::THREE, about text(c.account_id),
-            while_closed true => Ok(logout::log_out_at_home(view, stamp, &c)?);
+        Follow(c: Box<FollowHome>) = "follow_home", login Any, since Level::THREE,
+            about text(c.account_id), while_closed true
+            => Ok(follow::follow_home(view, stamp, &c)?);
+        LogOut(c: LogOutAtHome) = "log_out_at_home", login Any, since Level::THREE,
+            about text(c.account_id), while_closed true
+            => Ok(logout::log_out_at_home(view, stamp, &c)?);
         /// Makes the restored city `own` and each of `others` read all visitors from each other
         /// again.
-        ReadAll { own: CityNumber, others: Vec<CityNumber> } = "read_all_visitors",
+        ReadAll { own: CityNumber, others: Vec<CityNumber> } = "read_all_visitors", login Any,
             since Level::THREE, about text(own), while_closed true
             => Ok(outbox::read_all(view, stamp, own, &others)?);
         /// Makes the city `own` read all its visitors from a `home` that was restored.
-        ReadVisitors { own: CityNumber, home: CityNumber } = "read_visitors", since Level::THREE,
-            about text(home), while_closed true
+        ReadVisitors { own: CityNumber, home: CityNumber } = "read_visitors", login Any,
+            since Level::THREE, about text(home), while_closed true
             => Ok(outbox::read_visitors(view, stamp, own, home)?);
     }
 

@@ -1,0 +1,56 @@
+//! The gate for money. A handler only makes its postings. After each command, this module reads
+//! what was written, and decides:
+//!
+//! - which pay has become payable or must wait (`payable.rs`, with the record in `funds.rs`),
+//! - whether staff have acted in their own matter, or need a fresh login (`staff.rs`),
+//! - whether somebody's loss needs a decision that they can have reviewed (`losses.rs`).
+//!
+//! Entries below feature level 5 follow `ledger/cover.rs` instead. `upgrade.rs` takes over the pay
+//! that those rules have withheld.
+
+mod book;
+mod funds;
+mod losses;
+mod payable;
+mod staff;
+mod upgrade;
+
+pub(crate) use book::FundsBook;
+pub use funds::{OrderDebt, OrderFunds, PayShare};
+pub(crate) use payable::is_linked;
+pub(crate) use upgrade::take_over_withheld_pay;
+
+use crate::account::OperatorRole;
+use crate::authority::is_operator;
+use crate::ledger::LedgerEntry;
+use crate::outcome::Stop;
+use crate::{Actor, Command, Outcome, Rule, Stamp, View, Write};
+use std::sync::Arc;
+
+/// Runs the handler of a command, and passes its outcome through the gate.
+pub(crate) fn decide(
+    city: &dyn View,
+    stamp: &Stamp,
+    actor: &Actor,
+    command: Command,
+) -> Result<Outcome, Stop> {
+    if !stamp.level.has(Rule::MoneyGate) {
+        return command.decide(&city, stamp, actor);
+    }
+    let of_staff = is_operator(&city, actor, OperatorRole::Support)?.then(|| command.clone());
+    let mut outcome = command.decide(&city, stamp, actor)?;
+    losses::lower_by_refused_pay(city, &mut outcome)?;
+    let is_trusted = of_staff.is_none() || is_operator(&city, actor, OperatorRole::Operator)?;
+    payable::follow(city, stamp, is_trusted, &mut outcome)?;
+    if let Some(command) = of_staff {
+        let words = if let Command::Explained(it) = &command { &it.explanation } else { "" };
+        losses::add_decisions(city, stamp, words, &mut outcome)?;
+        staff::require_other_matter(city, stamp, actor, command, &outcome)?;
+        staff::require_fresh_for_gains(city, stamp, actor, &outcome)?;
+    }
+    Ok(outcome)
+}
+
+fn entries(writes: &[Write]) -> impl Iterator<Item = &Arc<LedgerEntry>> {
+    writes.iter().filter_map(|write| if let Write::Ledger(it) = write { Some(it) } else { None })
+}
