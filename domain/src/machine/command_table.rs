@@ -14,8 +14,8 @@ macro_rules! commands {
             $({ $($(#[$field_doc:meta])* $field:ident: $field_type:ty),* $(,)? })?
             $(= $name:literal)? $(in $nested:ident)?
             $(, login $login:expr)? $(, since $since:expr)? $(, about $about:expr)?
-            $(, because $because:expr)? $(, scope $scope:ident)? $(, while_closed $while_closed:expr)?
-            => $handler:expr;
+            $(, because $because:expr)? $(, scope $scope:ident)?
+            $(, while_closed $while_closed:expr)? => $handler:expr;
         )+}
 
         $(#[$subject_doc:meta])*
@@ -46,12 +46,13 @@ macro_rules! commands {
             }
 
             /// Login that the command needs.
-            pub(crate) fn login(&self) -> $crate::command_table::Login {
+            pub(crate) fn needed_login(&self) -> $crate::command_table::Login {
                 #[allow(unused_imports)]
                 use $crate::command_table::Login::*;
                 match self {$(
-                    Self::$variant $(($data))? $({ $($field),* })? =>
-                        $crate::command_table::cell!([$($login)?] [$($nested)?] [$($data)?] login),
+                    Self::$variant $(($data))? $({ $($field),* })? => $crate::command_table::cell!(
+                        [$($login)?] [$($nested)?] [$($data)?] needed_login
+                    ),
                 )+}
             }
 

@@ -63,7 +63,8 @@ impl<'a> FundsBook<'a> {
         let is_listed = |funds: &OrderFunds| funds.holders().any(|it| it == holder);
         let mut found = BTreeSet::new();
         for id in self.city.funds_of(holder)? {
-            if self.all.contains_key(&id) || self.city.order_funds(id)?.is_some() {
+            // Nodes may find different further ids, so those must not enter the book.
+            if self.city.order_funds(id)?.is_some_and(|it| is_listed(&it)) {
                 let funds = self.of(id)?;
                 found.extend(is_listed(funds).then_some((funds.index, id)));
             }

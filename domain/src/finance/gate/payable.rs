@@ -26,12 +26,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// State of the gate during one command.
-struct Gate<'a> {
+struct Gate<'a, 'city> {
     before: &'a dyn View,
     after: &'a dyn View,
     stamp: &'a Stamp,
     writes: &'a [Write],
-    book: FundsBook<'a>,
+    book: FundsBook<'city>,
     /// Entries that give back what was taken for the second time.
     changes: Changes,
 }
@@ -115,7 +115,7 @@ fn has_money(holder: Holder) -> bool {
         || matches!(holder, Holder::Gateway | Holder::Till | Holder::Bank | Holder::RefundsOwed)
 }
 
-impl Gate<'_> {
+impl Gate<'_, '_> {
     /// Follows an entry without an order, which may pay the debts of several.
     fn follow_debts(&mut self, entry: &LedgerEntry, is_trusted: bool) -> Result<(), Unreadable> {
         let sums = sums(entry);

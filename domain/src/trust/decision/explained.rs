@@ -25,8 +25,8 @@ impl Explained {
         self.command.name()
     }
 
-    pub(crate) fn login(&self) -> Login {
-        self.command.login()
+    pub(crate) fn needed_login(&self) -> Login {
+        self.command.needed_login()
     }
 
     pub(crate) fn scope(&self) -> Option<Scope> {

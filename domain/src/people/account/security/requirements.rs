@@ -68,7 +68,7 @@ pub(crate) fn require_strong_login(
     if lacks_required_factor(city, account)? && !NEED_NO_FACTOR.contains(&command.name()) {
         return Err(Rejection::SecondFactorMissing.into());
     }
-    let is_needed = match command.login() {
+    let is_needed = match command.needed_login() {
         Login::Any => false,
         Login::Fresh => true,
         Login::FreshFromFive => stamp.level.has(Rule::MoneyGate),
