@@ -15,6 +15,7 @@
 mod actors;
 mod after_order;
 mod belongings;
+mod books;
 mod commands;
 mod deliveries;
 mod format;

@@ -227,7 +227,7 @@ fn claim_lines(words: &ScriptLine<'_>) -> Vec<ClaimLine> {
         .collect()
 }
 
-fn fault(words: &ScriptLine<'_>) -> Fault {
+pub(super) fn fault(words: &ScriptLine<'_>) -> Fault {
     let faults = [
         ("customer", Fault::Customer),
         ("restaurant", Fault::Restaurant),

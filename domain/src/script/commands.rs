@@ -37,7 +37,7 @@ impl Script {
         let command = command.or_else(|| self.fraud(words));
         let command = command.or_else(|| self.opening(words));
         let command = command.or_else(|| self.orders(words));
-        let command = command.or_else(|| self.money(words));
+        let command = command.or_else(|| self.money(words)).or_else(|| self.desk(words));
         let command = command.or_else(|| self.deliveries(words));
         let command = command.or_else(|| self.own(words));
         let command = command.or_else(|| self.belongings(words));

@@ -9,7 +9,7 @@ use super::line::ScriptLine;
 use super::{Script, digest};
 use crate::Command;
 use crate::ids::{OrderId, PaymentId};
-use crate::ledger::{Holder, MakePayout, Payee};
+use crate::ledger::{Holder, MakePayout};
 use crate::money::Money;
 use crate::payment::{
     GatewayAnswer, GatewayFact, LocalMethod, Method, RecordGatewayAnswer, RecordGatewayEvent,
@@ -42,11 +42,7 @@ impl Script {
                 ("alice", Command::TipOrder(wish))
             }
             "payout" => {
-                let payee = if words.has("courier") {
-                    Payee::Courier(self.courier_id(words.subject))
-                } else {
-                    Payee::Restaurant(self.restaurant_id(words.subject))
-                };
+                let payee = self.payee(words);
                 let payout_id = self.payout_id(words.need("as"));
                 let amount = Money(words.number("amount").unwrap_or(0));
                 let (reason, request) = ("week".to_owned(), digest(&amount.to_string()));

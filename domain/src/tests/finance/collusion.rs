@@ -8,7 +8,7 @@ use crate::money::Money;
 use crate::payment::PaymentStatus;
 use crate::payout::{MakeRun, RunLine, UncollectedCause, UncollectedPay};
 use crate::script::{NUMBER, Script, digest};
-use crate::{Command, Rejection, Verdict};
+use crate::{Command, Level, Rejection, Verdict};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -88,6 +88,11 @@ struct Scheme {
 }
 
 impl Scheme {
+    /// A city with the rows of feature level 4, in which defects can be planted.
+    fn of_level_four() -> Self {
+        Self { script: Script::of_level(Level::FOUR), ..Self::default() }
+    }
+
     fn play(&mut self, lines: &str) {
         for line in lines.split("; ") {
             match line {
@@ -127,7 +132,8 @@ impl Scheme {
         // Couriers never hand their cash in here, and a restaurant keeps its own.
         let balances = self.script.city.balances.values();
         let cash = balances.filter(|it| matches!(it.holder, Holder::CourierCash(_)));
-        let trusted: i64 = cash.map(|it| it.amount.0.min(10 * ALLOWANCE)).sum();
+        let most = if Level::of(&self.script.city).unwrap() == Level::FOUR { 10 } else { 0 };
+        let trusted: i64 = cash.map(|it| it.amount.0.min(most * ALLOWANCE)).sum();
         let limit = self.collected.values().sum::<i64>() + trusted + self.allowed + self.credit;
         self.overpaid = self.overpaid.max(self.paid - limit);
     }
@@ -160,8 +166,8 @@ impl Scheme {
 }
 
 /// Plays a plot, and returns by how much the runs have paid too much.
-fn overpaid(plot: &Plot, forgets: Option<UncollectedCause>) -> i64 {
-    let mut scheme = Scheme { forgets, ..Scheme::default() };
+fn overpaid(plot: &Plot, level: Level, forgets: Option<UncollectedCause>) -> i64 {
+    let mut scheme = Scheme { script: Script::of_level(level), forgets, ..Scheme::default() };
     scheme.play(START);
     for (number, ((customer, order), end, afterwards)) in plot.iter().enumerate() {
         let placed = format!("place # at r1 by @ {order}; pay #; accept # by r1; start # by r1");
@@ -182,14 +188,15 @@ proptest! {
 
     #[test]
     fn runs_pay_colluding_people_no_more_than_was_collected_plus_the_allowances(plot in plots()) {
-        prop_assert_eq!(overpaid(&plot, None), 0);
+        prop_assert_eq!([Level::FOUR, Level::NEWEST].map(|it| overpaid(&plot, it, None)), [0, 0]);
     }
 }
 
 #[test]
 fn won_dispute_of_an_order_does_not_cover_its_disputed_tip() {
     let afterwards = [6, 1, 3].map(|step| AFTERWARDS[step]).to_vec();
-    assert_eq!(overpaid(&vec![(ORDERS[6], ENDS[5], afterwards)], None), 0);
+    let plot = vec![(ORDERS[6], ENDS[5], afterwards)];
+    assert_eq!([Level::FOUR, Level::NEWEST].map(|it| overpaid(&plot, it, None)), [0, 0]);
 }
 
 #[test]
@@ -198,7 +205,7 @@ fn colluding_people_find_each_planted_defect() {
     for cause in [Unpaid, NotCharged, Coupon, CashWithCourier, Refunded, Disputed] {
         let mut runner = TestRunner::deterministic();
         let mut all = (0..500).map(|_| plots().new_tree(&mut runner).unwrap().current());
-        assert!(all.any(|plot| overpaid(&plot, Some(cause)) > 0), "{cause:?}");
+        assert!(all.any(|plot| overpaid(&plot, Level::FOUR, Some(cause)) > 0), "{cause:?}");
     }
 }
 
@@ -224,7 +231,7 @@ fn accepted_claim_about_cash_that_never_came_waits_for_operators_and_is_taken_on
 
 #[test]
 fn orders_beyond_the_list_are_summed_and_paid_debts_make_room() {
-    let mut scheme = Scheme::default();
+    let mut scheme = Scheme::of_level_four();
     scheme.play(START);
     let lines = "place # at r1 by new-# cash pickup: 1 gold; accept # by r1; start # by r1; cancel # by new-#";
     for number in 0..103 {
@@ -262,7 +269,7 @@ fn forgiven_debt_withholds_only_its_own_order() {
 
 #[test]
 fn support_cannot_record_the_debt_or_cash_for_which_their_own_pay_waits() {
-    let mut scheme = Scheme::default();
+    let mut scheme = Scheme::of_level_four();
     scheme.play(&format!("{START}; role boss support; role sam support"));
     assert!(clear_new_debt(&mut scheme, "o1", "by sam").contains("DebtCleared"));
     assert!(clear_new_debt(&mut scheme, "o2", "by boss").contains("OwnMatter"));
@@ -318,7 +325,8 @@ fn overpaid_to_shop(
     limit: i64,
     forgets: Option<UncollectedCause>,
 ) -> i64 {
-    let mut scheme = Scheme { credit: CREDIT, forgets, ..Scheme::default() };
+    let city = if forgets.is_some() { Scheme::of_level_four() } else { Scheme::default() };
+    let mut scheme = Scheme { credit: CREDIT, forgets, ..city };
     scheme.play(&format!("{START}; credit r1 limit {limit}"));
     for (number, (order, end, afterwards)) in plot.iter().enumerate() {
         for lines in [*order, "pay #; accept # by r1; start # by r1", end].iter().chain(afterwards)
@@ -357,4 +365,20 @@ fn colluding_shop_finds_a_missing_credit_limit_and_each_planted_defect() {
         let mut all = (0..300).map(|_| shop_plots().new_tree(&mut runner).unwrap().current());
         assert!(all.any(|plot| overpaid_to_shop(&plot, limit, cause) > 0), "{cause:?}");
     }
+}
+
+#[test]
+fn debug_plots() {
+    let mut runner = TestRunner::deterministic();
+    let all = (0..500).map(|_| plots().new_tree(&mut runner).unwrap().current());
+    let mut bad = Vec::from_iter(all.filter(|plot| overpaid(plot, Level::NEWEST, None) > 0));
+    bad.sort_by_key(Vec::len);
+    for plot in bad.iter().take(4) {
+        println!(
+            "{} {} {plot:?}",
+            overpaid(plot, Level::NEWEST, None),
+            overpaid(plot, Level::FOUR, None)
+        );
+    }
+    assert!(bad.is_empty());
 }

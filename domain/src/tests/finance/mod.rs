@@ -2,6 +2,7 @@
 
 mod books;
 mod collusion;
+mod gate;
 mod ledger;
 mod money;
 mod money_random;

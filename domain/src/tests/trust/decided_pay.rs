@@ -1,10 +1,10 @@
 //! Decisions about a courier's pay neither take nor give it twice.
 
-use crate::Verdict;
 use crate::decision::{DecisionCommand, DecisionState, SettleDecision};
 use crate::ledger::Holder;
 use crate::limits::UNCOLLECTED_ROWS;
 use crate::script::Script;
+use crate::{Level, Verdict};
 
 const FETCH: &str = "online carl; offer # to carl; take # by carl; pick_up # by carl";
 
@@ -29,8 +29,8 @@ fn reverse(script: &mut Script) {
     assert!(matches!(outcome.verdict, Verdict::Yes { .. }), "{outcome:?}");
 }
 
-fn city() -> Script {
-    let mut script = Script::new();
+fn city(level: Level) -> Script {
+    let mut script = Script::of_level(level);
     play(&mut script, "", "open r1 auto; courier carl; courier cora");
     script
 }
@@ -41,7 +41,7 @@ fn pick_up(script: &mut Script, order: &str) {
 
 /// Earnings of the first courier, after these lines have followed their pick-up.
 fn earned(lines: &str) -> i64 {
-    let mut script = city();
+    let mut script = city(Level::NEWEST);
     pick_up(&mut script, "o1");
     play(&mut script, "o1", &lines.replace("AGAIN", "ready # by r1; FETCH"));
     let holder = Holder::Courier(script.courier_id("carl"));
@@ -73,7 +73,7 @@ fn reversed_unpaid_trip_earns_as_much_as_a_paid_one() {
 
 #[test]
 fn pay_that_a_full_list_only_sums_up_is_not_proposed_as_well() {
-    let mut script = city();
+    let mut script = city(Level::FOUR);
     for number in 0..=UNCOLLECTED_ROWS {
         let order = format!("o{number}");
         pick_up(&mut script, &order);
