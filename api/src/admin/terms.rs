@@ -323,7 +323,7 @@ pub struct Selling {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub effective_from: Option<Time>,
     /// Pay for which no money came in that one run gives one payee without a decision, in minor
-    /// units (cents); 5000 if absent. Ten times as much cash with one courier counts as collected.
+    /// units (cents); 5000 if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = 5000)]
     pub uncollected_allowance: Option<i64>,

@@ -1,5 +1,5 @@
-//! Script commands of the desk about money: `hand_in carl amount 900`, `decide r1 order o1 refuse`
-//! for all withheld pay of that order, `decide carl courier pay`, `correct o1 not_delivered
+//! Script commands of the desk about money: `hand_in carl amount 900`, `withheld r1 order o1 refuse`
+//! for all withheld pay of that order, `withheld carl courier pay`, `correct o1 not_delivered
 //! platform`, `correct o1 under_way`, `correct o1 unpaid`, and `raise o1 amount 9000`.
 
 use super::line::ScriptLine;
@@ -26,7 +26,7 @@ impl Script {
                 amount: Money(words.number("amount")?),
                 request,
             })),
-            "decide" => {
+            "withheld" => {
                 let payee = self.payee(words);
                 let order_id = words.get("order").map(|name| self.order_id(name));
                 let rows = self.withheld(payee).into_iter();

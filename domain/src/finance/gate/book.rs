@@ -1,6 +1,6 @@
 //! Changes the funds of all orders of one payee or debtor.
 
-use super::funds::OrderFunds;
+use super::funds::{OrderFunds, PayShare};
 use crate::cold::hot_order;
 use crate::ids::{CourierId, DecisionId, DeliveryId, OrderId};
 use crate::ledger::{Holder, Payee};
@@ -208,10 +208,7 @@ impl<'a> FundsBook<'a> {
         let mut writes = Vec::new();
         for (id, funds) in self.all {
             let stored = self.city.order_funds(id)?;
-            if funds.holders().next().is_none()
-                && funds.allowed.is_zero()
-                && is_in_order(after, &funds)?
-            {
+            if funds.holders().next().is_none() && is_in_order(after, &funds)? {
                 writes.extend(stored.map(|_| Write::DropOrderFunds(id)));
             } else if stored.as_deref() != Some(&funds) {
                 writes.push(Write::OrderFunds(Arc::new(funds)));
@@ -224,7 +221,7 @@ impl<'a> FundsBook<'a> {
 /// Returns whether the order itself says all that is left to say about its funds.
 fn is_in_order(city: &dyn View, funds: &OrderFunds) -> Result<bool, Unreadable> {
     let Some(order) = hot_order(&city, funds.order_id)? else {
-        return Ok(funds.shares.iter().all(|it| it.refused.is_empty()));
+        return Ok(!funds.shares.iter().any(PayShare::is_decided));
     };
     let known = OrderFunds::of_order(&order, carrier(city, &order)?, funds.index);
     Ok((known.expected, &known.shares) == (funds.expected, &funds.shares))

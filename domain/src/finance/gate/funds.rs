@@ -23,8 +23,6 @@ pub struct OrderFunds {
     pub index: u64,
     /// Money that the city has once all debts are paid, plus its own coupon and goodwill.
     pub expected: Money,
-    /// Pay without money that allowances and operators have released.
-    pub allowed: Money,
     pub debts: Vec<OrderDebt>,
     pub shares: Vec<PayShare>,
     /// Reason why the expected money is less than the pay.
@@ -48,6 +46,8 @@ pub struct OrderDebt {
 pub struct PayShare {
     pub payee: Payee,
     pub earned: Money,
+    /// Pay without money that allowances and operators have released.
+    pub allowed: Money,
     /// Part of `earned` that no run may pay.
     pub withheld: Money,
     /// Part of `withheld` that a run has left out. The allowance of a later run does not pay it.
@@ -57,10 +57,16 @@ pub struct PayShare {
 }
 
 impl PayShare {
-    fn pay(&self) -> i64 {
-        self.earned.0.max(0)
+    /// Pay that needs money.
+    pub(super) fn pay(&self) -> i64 {
+        (self.earned.0 - self.allowed.0).max(0)
     }
 
+    pub(super) fn is_decided(&self) -> bool {
+        !self.allowed.is_zero() || !self.refused.is_empty()
+    }
+
+    /// Lowers the withheld pay. A negative amount raises it.
     pub(super) fn release(&mut self, amount: i64) {
         self.withheld.0 -= amount;
         self.left_out = self.left_out.min(self.withheld);
@@ -75,7 +81,6 @@ impl OrderFunds {
             is_hire: false,
             index,
             expected: Money::ZERO,
-            allowed: Money::ZERO,
             debts: Vec::new(),
             shares: Vec::new(),
             cause: UncollectedCause::NotCharged,
@@ -118,8 +123,8 @@ impl OrderFunds {
 
     pub(super) fn share(&mut self, payee: Payee) -> &mut PayShare {
         let place = self.shares.iter().position(|it| it.payee == payee).unwrap_or_else(|| {
-            let (earned, withheld, left_out) = (Money::ZERO, Money::ZERO, Money::ZERO);
-            self.shares.push(PayShare { payee, earned, withheld, left_out, refused: Vec::new() });
+            let ([earned, allowed, withheld, left_out], refused) = ([Money::ZERO; 4], Vec::new());
+            self.shares.push(PayShare { payee, earned, allowed, withheld, left_out, refused });
             self.shares.len() - 1
         });
         &mut self.shares[place]
@@ -156,7 +161,7 @@ impl OrderFunds {
     }
 
     fn uncovered(&self, money: i64) -> i64 {
-        (self.shares.iter().map(PayShare::pay).sum::<i64>() - money.max(0) - self.allowed.0).max(0)
+        (self.shares.iter().map(PayShare::pay).sum::<i64>() - money.max(0)).max(0)
     }
 
     /// Withholds or releases pay until it matches the money, in proportion to the shares.
@@ -190,7 +195,7 @@ impl OrderFunds {
     /// Pays withheld pay at the platform's own risk.
     pub(super) fn allow(&mut self, payee: Payee, most: i64) {
         let amount = self.withheld(payee).min(most);
-        self.allowed.0 += amount;
+        self.share(payee).allowed.0 += amount;
         self.share(payee).release(amount);
         self.tidy();
     }
@@ -205,7 +210,7 @@ impl OrderFunds {
 
     fn tidy(&mut self) {
         self.debts.retain(|it| !it.owed.is_zero() || !it.handed_in.is_zero());
-        self.shares.retain(|it| !it.earned.is_zero() || !it.refused.is_empty());
+        self.shares.retain(|it| !it.earned.is_zero() || it.is_decided());
         self.shares.sort_by_key(|it| it.payee.holder());
     }
 

@@ -15,7 +15,7 @@ use crate::money::Money;
 use crate::order::{Fault, Order};
 use crate::outcome::{Changes, Outcome, Write};
 use crate::overlay::Overlay;
-use crate::payment::Method;
+use crate::payment::{Method, Purpose, TipRecipient};
 use crate::payout::UncollectedCause;
 use crate::payout::uncollected::allowance;
 use crate::refund::RefundStatus;
@@ -163,6 +163,16 @@ impl Gate<'_, '_> {
                     pay -= amount;
                 }
             }
+            if let Some(payee) = self.tipped(&order, entry)? {
+                // Money of a tip that leaves or returns without its pay is the recipient's matter.
+                let share = funds.share(payee);
+                share.release(
+                    (money - pay).clamp(
+                        share.withheld.0 - share.pay().max(share.withheld.0),
+                        share.withheld.0,
+                    ),
+                );
+            }
             let (counted, why) = self.count(&order, entry.what, money, pay)?;
             funds.expected.0 += counted;
             cause = why.unwrap_or(cause);
@@ -186,6 +196,22 @@ impl Gate<'_, '_> {
             self.book.relieve(debtor, (amount, balance), Relief::HandedIn(self.stamp.at))?;
         }
         Ok(Some(order))
+    }
+
+    /// Returns the recipient if an entry is about a tip that was paid after the order.
+    fn tipped(&self, order: &Order, entry: &LedgerEntry) -> Result<Option<Payee>, Unreadable> {
+        let Some(id) = entry.payment_id.filter(|id| order.tips.contains(id)) else {
+            return Ok(None);
+        };
+        Ok(match self.after.payment(id)?.map(|it| it.purpose) {
+            Some(Purpose::Tip { to: TipRecipient::Kitchen }) => {
+                Some(Payee::Restaurant(order.payee_id()))
+            }
+            Some(Purpose::Tip { to: TipRecipient::Courier }) => {
+                carrier(self.after, order)?.map(Payee::Courier)
+            }
+            Some(Purpose::Order) | None => None,
+        })
     }
 
     /// Returns by how much an entry changes the expected money, and why pay may be missing after
@@ -225,7 +251,9 @@ impl Gate<'_, '_> {
                 if it.status != RefundStatus::Pending && it.fault == Fault::Restaurant)
         });
         let courier = carrier(self.after, order)?;
-        Ok(!is_restaurants && !is_linked(&self.after, order, courier, self.stamp.at)?)
+        // An erasure deletes what would show the link.
+        let is_known = self.after.account(order.customer_id)?.is_some_and(|it| it.erased.is_none());
+        Ok(!is_restaurants && is_known && !is_linked(&self.after, order, courier, self.stamp.at)?)
     }
 
     /// Gives back what an entry takes of pay that was refused already, and returns that amount.

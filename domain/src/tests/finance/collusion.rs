@@ -205,7 +205,14 @@ fn colluding_people_find_each_planted_defect() {
     for cause in [Unpaid, NotCharged, Coupon, CashWithCourier, Refunded, Disputed] {
         let mut runner = TestRunner::deterministic();
         let mut all = (0..500).map(|_| plots().new_tree(&mut runner).unwrap().current());
-        assert!(all.any(|plot| overpaid(&plot, Level::FOUR, Some(cause)) > 0), "{cause:?}");
+        assert!(
+            all.any(|plot| {
+                let [with, without] =
+                    [Some(cause), None].map(|it| overpaid(&plot, Level::FOUR, it));
+                with > without
+            }),
+            "{cause:?}"
+        );
     }
 }
 
@@ -365,20 +372,4 @@ fn colluding_shop_finds_a_missing_credit_limit_and_each_planted_defect() {
         let mut all = (0..300).map(|_| shop_plots().new_tree(&mut runner).unwrap().current());
         assert!(all.any(|plot| overpaid_to_shop(&plot, limit, cause) > 0), "{cause:?}");
     }
-}
-
-#[test]
-fn debug_plots() {
-    let mut runner = TestRunner::deterministic();
-    let all = (0..500).map(|_| plots().new_tree(&mut runner).unwrap().current());
-    let mut bad = Vec::from_iter(all.filter(|plot| overpaid(plot, Level::NEWEST, None) > 0));
-    bad.sort_by_key(Vec::len);
-    for plot in bad.iter().take(4) {
-        println!(
-            "{} {} {plot:?}",
-            overpaid(plot, Level::NEWEST, None),
-            overpaid(plot, Level::FOUR, None)
-        );
-    }
-    assert!(bad.is_empty());
 }

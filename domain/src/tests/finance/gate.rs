@@ -16,7 +16,7 @@ use proptest::test_runner::TestRunner;
 use std::collections::BTreeMap;
 
 const START: &str = "open r1; grant boss at r1 owner; menu r1: gold 9000, crumb 100; \
-    courier carl; terms selling allowance 0; credit r1 limit 5000; role sam support";
+    courier carl; terms methods; terms selling allowance 0; credit r1 limit 5000; role sam support";
 const COOK: &str = "pay #; accept # by r1; start # by r1";
 const DELIVER: &str = "ready # by r1; online carl; offer # to carl; take # by carl; \
     pick_up # by carl; deliver # by carl";
@@ -24,15 +24,22 @@ const DELIVER: &str = "ready # by r1; online carl; offer # to carl; take # by ca
 /// A city, and the money that the test has counted without the gate.
 struct Town {
     script: Script,
-    /// Cash that was handed in, and debts that an operator has recorded as paid.
-    brought: i64,
+    /// Cash that was handed in.
+    handed_in: i64,
+    /// Debts that an operator has recorded as paid.
+    debts_paid: i64,
     /// Pay that an operator has allowed (positive) or refused, by order and payee.
     decided: Vec<(OrderId, Holder, i64)>,
 }
 
 impl Town {
     fn new(level: Level) -> Self {
-        let mut town = Self { script: Script::of_level(level), brought: 0, decided: Vec::new() };
+        let mut town = Self {
+            script: Script::of_level(level),
+            handed_in: 0,
+            debts_paid: 0,
+            decided: Vec::new(),
+        };
         town.must(START);
         town
     }
@@ -54,8 +61,9 @@ impl Town {
         }
         let before = self.rows();
         let answer = self.script.line(&format!("10:00 {line}"));
-        self.brought += if is_refusal(&answer) { 0 } else { money };
-        if words[0] == "decide" {
+        let sum = if words[0] == "clear" { &mut self.debts_paid } else { &mut self.handed_in };
+        *sum = (*sum + if is_refusal(&answer) { 0 } else { money }).max(0);
+        if words[0] == "withheld" {
             let (after, sign) = (self.rows(), if words.contains(&"pay") { 1 } else { -1 });
             for (key @ (id, holder), amount) in before {
                 self.decided.push((id, holder, sign * (amount - after.get(&key).unwrap_or(&0))));
@@ -149,7 +157,7 @@ impl Town {
             }
         }
         // Feature level 4 trusts a courier with ten allowances, which are zero here.
-        (beyond.values().map(|it| it.max(&0)).sum::<i64>() > self.brought.max(0))
+        (beyond.values().map(|it| it.max(&0)).sum::<i64>() > self.handed_in + self.debts_paid)
             .then_some("overpaid")
     }
 }
@@ -185,9 +193,9 @@ const STEPS: [&str; 21] = [
     "clear bob",
     "clear ann forgiven",
     "clear ann by sam",
-    "decide r1 order # refuse",
-    "decide r1 refuse",
-    "decide carl courier pay",
+    "withheld r1 order # refuse",
+    "withheld r1 refuse",
+    "withheld carl courier pay",
 ];
 
 type Plot = Vec<(&'static str, &'static str, Vec<(&'static str, usize)>)>;
@@ -263,7 +271,7 @@ fn cash_counts_when_it_is_handed_in_and_no_longer_when_that_is_taken_back() {
     assert_eq!((town.payable(0), town.payable(courier)), ([0, 0], [0, courier]));
     town.must("hand_in carl");
     assert_eq!(town.payable(0), [kitchen, courier]);
-    town.must(&format!("hand_in carl amount {}", -town.brought));
+    town.must(&format!("hand_in carl amount {}", -town.handed_in));
     assert_eq!(town.payable(0), [0, 0]);
 }
 
@@ -273,7 +281,7 @@ fn hand_in_releases_nothing_for_cash_that_was_not_collected() {
     town.order("o1", ORDERS[0], DELIVER);
     town.order("o2", ORDERS[1], DELIVER);
     town.must("correct o1 unpaid; hand_in carl");
-    assert!(town.payable(0).iter().sum::<i64>() <= town.brought);
+    assert!(town.payable(0).iter().sum::<i64>() <= town.handed_in);
     town.must("clear ann");
     assert_eq!(town.payable(0), town.earned());
 }
@@ -284,7 +292,7 @@ fn debt_that_support_records_as_paid_waits_for_an_operator() {
     town.order("o1", ORDERS[0], "cancel # by ann");
     town.must("clear ann by sam");
     assert_eq!(town.payable(0), [0, 0]);
-    town.must("decide r1 pay");
+    town.must("withheld r1 pay");
     assert_eq!(town.payable(0), town.earned());
 }
 
@@ -294,7 +302,7 @@ fn refund_and_correction_take_no_pay_that_was_refused() {
         let mut town = Town::new(Level::NEWEST);
         town.order("o1", ORDERS[0], DELIVER);
         let earned = town.earned()[0];
-        town.must(&format!("decide r1 refuse; {later}"));
+        town.must(&format!("withheld r1 refuse; {later}"));
         assert_eq!((town.earned()[0], town.decisions()), (0, vec![earned]), "{later}");
     }
 }

@@ -21,6 +21,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     repeated_code_requests(scene);
     food_filter(scene);
     late_repeats(scene);
+    money_gate(scene);
     new_keys(scene);
 }
 
@@ -85,6 +86,29 @@ fn heartbeat(scene: &mut Scene<'_>) {
         scene.send(by, set(0, Some(Sealed(vec![1; 9]))), expected);
     }
     scene.send("system", set(1, None), YES);
+}
+
+fn money_gate(scene: &mut Scene<'_>) {
+    scene.lines(&["open r1-gate", "courier carl-gate"]);
+    for order in ["o1-gate", "o2-gate"] {
+        let lines = [
+            "place # at r1-gate by ann-gate cash: 2 ramen",
+            "accept # by r1-gate",
+            "ready # by r1-gate",
+            "offer # to carl-gate by op",
+            "take # by carl-gate",
+            "pick_up # by carl-gate",
+            "deliver # by carl-gate",
+        ];
+        lines.iter().for_each(|line| scene.line(&line.replace('#', order), YES));
+    }
+    scene.lines(&[
+        "withheld r1-gate order o2-gate refuse",
+        "refund o2-gate as f1-gate restaurant: 1 of 0",
+        "hand_in carl-gate amount 3000",
+        "hand_in carl-gate amount -500",
+        "withheld r1-gate pay",
+    ]);
 }
 
 fn late_repeats(scene: &mut Scene<'_>) {

@@ -31,3 +31,39 @@ impl Record for OrderFunds {
         into.extend(rows.map(|row| IndexRow::new(Column::Index, row)));
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::record::round_trip;
+    use domain::gate::{OrderDebt, PayShare};
+    use domain::ids::{CourierId, DecisionId};
+    use domain::ledger::Payee;
+    use domain::money::Money;
+    use domain::payout::UncollectedCause;
+    use domain::time::Timestamp;
+
+    #[test]
+    fn golden_bytes_and_index_keys_of_funds_do_not_change() {
+        let (order_id, courier) = (OrderId([b'o'; 16]), CourierId([b'c'; 16]));
+        let [expected, owed, handed_in, earned, allowed, withheld, left_out] =
+            [1, 2, 3, 4, 5, 6, 7].map(Money);
+        let (debtor, payee) = (Holder::CourierCash(courier), Payee::Courier(courier));
+        let refused = vec![(DecisionId([b'd'; 16]), Money(8))];
+        let funds = OrderFunds {
+            order_id,
+            is_sum: false,
+            is_hire: true,
+            index: 9,
+            expected,
+            debts: vec![OrderDebt { debtor, owed, handed_in, at: Timestamp(10) }],
+            shares: vec![PayShare { payee, earned, allowed, withheld, left_out, refused }],
+            cause: UncollectedCause::Disputed,
+        };
+        let mut rows = Vec::new();
+        funds.index(&mut rows);
+        let keys = String::from_iter(rows.iter().map(|it| format!("{:?}\n", it.row)));
+        expect_test::expect![[r#""#]].assert_eq(&(round_trip(&funds) + &keys));
+        assert!(rows.iter().all(|it| order(it.row.as_ref()) == Some(order_id)));
+    }
+}

@@ -12,7 +12,7 @@ pub use check::{CheckFactor, FactorProof};
 pub use contacts::{DropContact, OwnContact, SetContact};
 pub use factors::{AddFactor, DropFactor, Factor, FactorKind, SecondFactor, SetRecoveryCodes};
 pub use first_operator::SetFirstOperator;
-pub use requirements::{FactorRequirement, lacks_required_factor};
+pub use requirements::{FactorRequirement, lacks_fresh_login, lacks_required_factor};
 pub use reset::{RecoverAccount, ResetFactors};
 
 pub(crate) use check::require_checked;

@@ -5,7 +5,7 @@
 
 use super::{existing, require_fresh};
 use crate::Rule;
-use crate::account::{Account, OperatorRole};
+use crate::account::{Account, OperatorRole, is_fresh};
 use crate::authority::{person, require_operator};
 use crate::command::Command;
 use crate::command_table::Login;
@@ -13,6 +13,7 @@ use crate::entry::{Actor, Stamp};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::role::Roster;
+use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -76,18 +77,33 @@ pub(crate) fn require_strong_login(
     if is_needed { require_fresh_if_chosen(city, stamp, actor) } else { Ok(()) }
 }
 
-/// Rejects an old login of somebody who has a second factor or a short session.
+/// Returns whether the actor has a second factor or a short session, and an old login.
+///
+/// # Errors
+/// If the state cannot be read.
+pub fn lacks_fresh_login(
+    city: &impl View,
+    now: Timestamp,
+    actor: &Actor,
+) -> Result<bool, Unreadable> {
+    let Actor::Account { account_id, session_id, .. } = actor else { return Ok(false) };
+    let session = session_id.map(|id| city.session(id)).transpose()?.flatten();
+    let has_chosen = session.is_some_and(|it| it.short)
+        || city.account(*account_id)?.is_some_and(|it| it.has_second_factor());
+    Ok(has_chosen && !is_fresh(city, now, actor)?)
+}
+
+/// Rejects an actor who [lacks a fresh login](lacks_fresh_login).
 pub(crate) fn require_fresh_if_chosen(
     city: &impl View,
     stamp: &Stamp,
     actor: &Actor,
 ) -> Result<(), Stop> {
-    let Actor::Account { account_id, session_id, .. } = actor else { return Ok(()) };
-    let is_short = session_id.map(|id| city.session(id)).transpose()?.flatten();
-    if is_short.is_some_and(|it| it.short) || existing(city, *account_id)?.has_second_factor() {
-        require_fresh(city, stamp, actor)?;
+    if lacks_fresh_login(city, stamp.at, actor)? {
+        Err(Rejection::LoginNotFresh.into())
+    } else {
+        Ok(())
     }
-    Ok(())
 }
 
 /// Rejects an actor who uses the rights of an owner without the second factor that those need.

@@ -8,6 +8,8 @@ use crate::http::request::params::Params;
 use crate::http::request::reading::FdIndex;
 use api::codes::Code;
 use axum::response::{IntoResponse, Response};
+use domain::Rejection;
+use domain::account::security::lacks_fresh_login;
 use domain::calendar::LocalDate;
 use domain::ledger::{Holder, LedgerEntry, LedgerKind, Payee, PostingKind};
 use domain::money::Money;
@@ -51,18 +53,24 @@ struct Quarter {
 /// Get the yearly report on sellers as CSV
 ///
 /// Has one row for each restaurant's company and self-employed courier with earnings in the year:
-/// their details, and amount, count, fees and taxes for each quarter. For full operators.
+/// their details, and amount, count, fees and taxes for each quarter. For full operators. It
+/// has bank accounts, so it needs a fresh login as payouts do.
 #[utoipa::path(get, path = "/seller-report", tag = "admin",
     params(("year" = Option<i16>, Query,
             description = "Calendar year; the last one if absent")),
     responses((status = 200, content_type = "text/csv",
         body = String, description = "The report")))]
 pub(super) async fn seller_report(
-    _: Operator<FullAccess>,
+    operator: Operator<FullAccess>,
     context: BooksContext,
     Params(asked): Params<YearQuery>,
 ) -> ApiResult<Response> {
     let (index, this_year) = (context.reads.current().await?.index, context.today().year());
+    let actor = operator.caller.actor();
+    let is_old = lacks_fresh_login(&context.reads.here(), context.clock.now(), &actor);
+    if is_old.map_err(|error| ApiError::internal("reading a session", &error))? {
+        return Err(Rejection::LoginNotFresh.into());
+    }
     let year = asked.year.unwrap_or(this_year - 1);
     let wrong =
         || ApiError::field(Code::ParamInvalid, "year", format!("must be 2000 to {this_year}"));

@@ -218,7 +218,7 @@ export const de: Translation<typeof en> = {
     "Für alle offenen Barbestellungen eines Kunden zusammen. Leer bedeutet keine Grenze.",
   field_uncollected_allowance: "Ohne Geldeingang auszahlen bis",
   hint_uncollected_allowance:
-    "Je Empfänger und Lauf. Zehnmal so viel Bargeld bei einem Kurier gilt als eingegangen.",
+    "Je Empfänger und Lauf. Bargeld zählt erst, wenn der Kurier es abgegeben hat.",
   posting_adjustment: "Korrektur",
   ledger_end_reversed: "Abschluss storniert",
   ledger_cash_reversed: "Bargeld nicht kassiert",

@@ -218,7 +218,7 @@ export const en = {
     "For all open cash orders of a customer together. Leave it empty for no limit.",
   field_uncollected_allowance: "Pay without money coming in, up to",
   hint_uncollected_allowance:
-    "For each recipient and run. Ten times as much cash with one courier counts as collected.",
+    "For each recipient and run. Cash counts once the courier has handed it in.",
   posting_adjustment: "adjustment",
   ledger_end_reversed: "End of order cancelled",
   ledger_cash_reversed: "Cash not collected",

@@ -218,7 +218,7 @@ export const es: Translation<typeof en> = {
     "Para la suma de los pedidos en efectivo en curso de un cliente. Vacío significa sin límite.",
   field_uncollected_allowance: "Pagar sin haber cobrado hasta",
   hint_uncollected_allowance:
-    "Por destinatario y pago. Diez veces este importe en efectivo con un repartidor cuenta como cobrado.",
+    "Por destinatario y pago. El efectivo cuenta cuando el repartidor lo ha entregado.",
   posting_adjustment: "ajuste",
   ledger_end_reversed: "Cierre anulado",
   ledger_cash_reversed: "Efectivo no cobrado",

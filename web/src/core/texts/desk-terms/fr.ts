@@ -218,7 +218,7 @@ export const fr: Translation<typeof en> = {
     "Pour l’ensemble des commandes en espèces en cours d’un client. Vide signifie sans plafond.",
   field_uncollected_allowance: "Verser sans encaissement jusqu’à",
   hint_uncollected_allowance:
-    "Par bénéficiaire et versement. Dix fois ce montant en espèces chez un livreur compte comme encaissé.",
+    "Par bénéficiaire et versement. Les espèces comptent une fois remises par le livreur.",
   posting_adjustment: "ajustement",
   ledger_end_reversed: "Fin de commande annulée",
   ledger_cash_reversed: "Espèces non encaissées",

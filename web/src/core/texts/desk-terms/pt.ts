@@ -218,7 +218,7 @@ export const pt: Translation<typeof en> = {
     "Para a soma das encomendas em dinheiro em curso de um cliente. Vazio significa sem limite.",
   field_uncollected_allowance: "Pagar sem ter cobrado até",
   hint_uncollected_allowance:
-    "Por destinatário e pagamento. Dez vezes este valor em dinheiro com um estafeta conta como cobrado.",
+    "Por destinatário e pagamento. O dinheiro conta quando o estafeta o tiver entregue.",
   posting_adjustment: "acerto",
   ledger_end_reversed: "Fecho anulado",
   ledger_cash_reversed: "Dinheiro não cobrado",
