@@ -1,4 +1,4 @@
-//! Script commands of the desk about money: `hand_in carl amount 900`, `withheld r1 order o1 refuse`
+//! Script commands of the desk: `hand_in carl amount 900`, `withheld r1 order o1 refuse`
 //! for all withheld pay of that order, `withheld carl courier pay`, `correct o1 not_delivered
 //! platform`, `correct o1 under_way`, `correct o1 unpaid`, and `raise o1 amount 9000`.
 

@@ -425,15 +425,12 @@ pub const PICTURE_ORDERS: usize = 1_000;
 
 /// Default of the uncollected pay that one run gives one payee, in minor units.
 pub const UNCOLLECTED_ALLOWANCE: i64 = 5_000;
-/// Allowances that a restaurant may owe for refunds of cash. At feature level 4, so much cash with
-/// one courier counts as collected.
+/// Allowances that a restaurant may owe for cash refunds, and a courier hold at feature level 4.
 pub const TRUSTED_CASH_ALLOWANCES: i64 = 10;
 /// Number of rows of a payee's uncollected pay above which feature level 4 only sums orders.
 pub const UNCOLLECTED_ROWS: usize = 100;
 /// Periods of paid debts, between forgiven ones, that a balance remembers at feature level 4.
 pub const PAID_SPANS: usize = 16;
-/// Time in which taking a hand-in of cash back withholds the pay of its orders again.
-pub const HAND_IN_UNDO_MS: i64 = 31 * DAY_MS;
 /// Time for which a removed owner or operator is warned of new bank accounts, and for which such an
 /// operator counts for the rule of two.
 pub const RECENTLY_REMOVED_MS: i64 = 7 * DAY_MS;

@@ -4,17 +4,19 @@ use super::funds::{OrderFunds, PayShare};
 use crate::cold::hot_order;
 use crate::ids::{CourierId, DecisionId, DeliveryId, OrderId};
 use crate::ledger::{Holder, Payee};
-use crate::limits::HAND_IN_UNDO_MS;
 use crate::money::Money;
 use crate::order::Order;
 use crate::outcome::Write;
 use crate::payment::PaymentStatus;
 use crate::payout::{UncollectedCause, UncollectedPay};
-use crate::time::Timestamp;
+use crate::time::{DAY_MS, Timestamp};
 use crate::view::{Unreadable, View};
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+
+/// Time in which taking a hand-in of cash back withholds the pay of its orders again.
+const HAND_IN_UNDO_MS: i64 = 31 * DAY_MS;
 
 /// The funds that one log entry has read or changed.
 pub(crate) struct FundsBook<'a> {

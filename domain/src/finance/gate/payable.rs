@@ -298,7 +298,7 @@ impl Gate<'_, '_> {
         Ok(())
     }
 
-    /// Follows an operator's answer to a proposal to take pay. Either way, that pay no longer waits.
+    /// Follows an operator's answer to a proposal to take pay. That pay then no longer waits.
     fn follow_proposal(&mut self, now: &DecisionRecord) -> Result<Option<Arc<Order>>, Unreadable> {
         let (Matter::Pay { payee, amount, .. }, Some(id)) = (now.matter, now.order_id) else {
             return Ok(None);

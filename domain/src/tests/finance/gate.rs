@@ -99,13 +99,13 @@ impl Town {
         all
     }
 
-    /// What the restaurant and the courier have earned.
+    /// Earnings of the restaurant and the courier.
     fn earned(&mut self) -> [i64; 2] {
         let balances = self.script.city.balances.clone();
         self.payees().map(|it| balances.get(&it.holder()).map_or(0, |it| -it.amount.0))
     }
 
-    /// What a run may pay the restaurant and the courier, if it sets off this much cash.
+    /// Returns what a run may pay the restaurant and the courier, if it sets off this much cash.
     fn payable(&mut self, cash: i64) -> [i64; 2] {
         let (payees, city) = (self.payees(), &self.script.city);
         payees.map(|payee| {
