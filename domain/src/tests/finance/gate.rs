@@ -1,5 +1,6 @@
 //! The gate for money: single cases, and random steps after each of which pay must match the money.
 
+use crate::account::security::SecurityCommand;
 use crate::decision::{DecisionSubject, Matter};
 use crate::ids::OrderId;
 use crate::ledger::{Holder, LedgerKind, Payee};
@@ -7,7 +8,7 @@ use crate::level::RaiseLevel;
 use crate::money::Money;
 use crate::payment::PaymentStatus;
 use crate::script::Script;
-use crate::{Actor, Command, Level};
+use crate::{AccessCommand, Actor, Command, Level, Rejection, Verdict};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -378,4 +379,32 @@ fn pay_that_level_four_withheld_stays_so_until_its_money_comes() {
     assert_eq!(town.rows().len(), 2);
     town.must("hand_in carl");
     assert_eq!(town.payable(0), town.earned());
+}
+
+#[test]
+fn old_login_neither_gives_money_nor_loosens_a_guard() {
+    let mut town = Town::new(Level::NEWEST);
+    town.order("o1", ORDERS[0], DELIVER);
+    town.must("login op session desk token a");
+    let script = &mut town.script;
+    let (account_id, session_id) = (script.account_id("op"), script.session_id("desk"));
+    let epoch = script.city.accounts[&account_id].epoch;
+    let desk = Actor::Account { account_id, session_id: Some(session_id), epoch };
+    let shorten = AccessCommand::Security(Box::new(SecurityCommand::ShortenSession { session_id }));
+    script.propose(script.city.at, desk.clone(), Command::Access(Box::new(shorten)));
+    for line in [
+        "shop_paid r1 amount 5000000",
+        "terms selling allowance 1000000",
+        "credit r1 limit 1000000",
+        "coupon GIFT fixed 1000000",
+        "hand_in carl amount 100",
+    ] {
+        let mut script = script.clone();
+        let command = script.commands(&format!("10:00 {line}")).1.remove(0).1;
+        let (now, later) = (script.city.at, script.city.at.plus_ms(crate::time::HOUR_MS));
+        let fresh = script.clone().propose(now, desk.clone(), command.clone()).verdict;
+        assert!(matches!(fresh, Verdict::Yes { .. }), "{line}: {fresh:?}");
+        let old = script.propose(later, desk.clone(), command).verdict;
+        assert_eq!(old, Verdict::No(Rejection::LoginNotFresh), "{line}");
+    }
 }
