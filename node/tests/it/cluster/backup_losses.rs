@@ -281,7 +281,7 @@ async fn running_node_warns_of_vanished_objects_and_writes_new_ones() {
         let status = city.by(1, &founder).get(BACKUP).await.json();
         status["problem"].is_null().then(|| status["base"].as_u64())
     });
-    assert!(base.await >= index, "the backup was called good before its new copy");
+    assert!(base.await >= Some(index), "the backup was called good before its new copy");
 
     let log = writer_folder(&place.path().join("backup"), 0).join("log");
     let log = log.to_str().unwrap();
