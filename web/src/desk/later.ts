@@ -2,6 +2,7 @@
 
 export { AccountSettings } from "../screens/account.tsx";
 export { CityPage } from "./city/page.tsx";
+export { Found } from "./find/found.tsx";
 export { ShiftLines } from "./hours/couriers.tsx";
 export { PlanTabs } from "./hours/page.tsx";
 export { OrderPapers } from "./money/cards.tsx";
@@ -15,6 +16,8 @@ export { DisruptionCard, SteerDeed } from "./now/steering.tsx";
 export { FactorNeeded } from "./opening/logins.tsx";
 export { OrderCorrections, OrderTalk } from "./order/corrections.tsx";
 export { EnterButtons, OrderKindCard } from "./order/entering.tsx";
+export { Orders } from "./order/orders.tsx";
+export { OrderPage } from "./order/page.tsx";
 export { RefundDeed } from "./order/refund.tsx";
 export { PeoplePage } from "./people/page.tsx";
 export { Person } from "./people/person.tsx";

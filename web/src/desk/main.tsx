@@ -24,14 +24,12 @@ import { Button, ButtonLink } from "../ui/forms/button.tsx";
 import type { Way } from "../ui/layout/shell.tsx";
 import { Skeleton } from "../ui/skeleton.tsx";
 import { FindField } from "./find/field.tsx";
-import { Found } from "./find/found.tsx";
 import { owedCount, useOwedCount } from "./money/owed.ts";
 import { useAttention } from "./now/attention.ts";
 import { Now } from "./now/now.tsx";
 import { overview } from "./now/overview.ts";
 import { useOpening } from "./opening/checklist.ts";
-import { Orders } from "./order/orders.tsx";
-import { OrderPage, orderTitle } from "./order/page.tsx";
+import { orderTitle } from "./order/title.ts";
 import { pages } from "./pages.ts";
 import { forgetPeople } from "./parts/forget.ts";
 import { Later } from "./parts/later.tsx";
@@ -80,7 +78,7 @@ const Content = ({ place }: { place: Place }) => {
     case "now":
       return <Now />;
     case "find":
-      return <Found text={place.query.get("q") ?? ""} key={place.query.get("q")} />;
+      return <Later page="Found" text={place.query.get("q") ?? ""} key={place.query.get("q")} />;
     case "account":
       return (
         <div class="own-account stack">
@@ -90,9 +88,9 @@ const Content = ({ place }: { place: Place }) => {
         </div>
       );
     case "orders":
-      return <Orders query={place.query} />;
+      return <Later page="Orders" query={place.query} />;
     case "order":
-      return <OrderPage id={place.values.id} key={place.values.id} />;
+      return <Later page="OrderPage" id={place.values.id} key={place.values.id} />;
     case "plans":
     case "hours":
       return <Later page="PlanTabs" open={place.name} />;

@@ -23,6 +23,7 @@ import { Claims } from "./claims.tsx";
 import { OrderState, promiseOf } from "./orders.tsx";
 import { Paid, Priced } from "./paid.tsx";
 import { Timeline } from "./timeline.tsx";
+import { nameOf } from "./title.ts";
 import { hasStream, Way } from "./way.tsx";
 import { refundable, tipsLeft } from "./worth.ts";
 import "./order.css";
@@ -30,14 +31,7 @@ import "./order.css";
 const ENDS = ["completed", "cancelled", "rejected", "expired", "no_show"];
 const isOver = ({ state }: Order) => ENDS.includes(state);
 
-const nameOf = (id: string) => `order/${id}`;
 const read = (id: string) => () => answer("GET /v1/order/{order_id}", { path: { order_id: id } });
-
-/** Title of the page. It contains the short number as soon as the order is loaded. */
-export const orderTitle = (id: string): string => {
-  const order = contentOf<Order>(nameOf(id)).value;
-  return order ? t("order_title", { number: order.number }) : t("order");
-};
 
 export const OrderPage = ({ id }: { id: string }) => {
   const content = contentOf<Order>(nameOf(id));
