@@ -2,8 +2,9 @@ import { signal } from "@preact/signals";
 import { Badge, Count } from "../src/ui/badge.tsx";
 import { Countdown } from "../src/ui/countdown.tsx";
 import { Button, ButtonLink } from "../src/ui/forms/button.tsx";
-import { Rating, Stars } from "../src/ui/forms/stars.tsx";
+import { Stars } from "../src/ui/forms/stars.tsx";
 import { Stepper } from "../src/ui/forms/stepper.tsx";
+import { Rating } from "../src/ui/rating.tsx";
 import type { States } from "./states.ts";
 
 const nothing = () => {};

@@ -1,8 +1,10 @@
 import { signal } from "@preact/signals";
-import { AnyOf, OneOf, Switch } from "../src/ui/forms/choice.tsx";
+import { AnyOf } from "../src/ui/forms/any-of.tsx";
+import { OneOf } from "../src/ui/forms/choice.tsx";
 import { Field } from "../src/ui/forms/field.tsx";
 import { PhotoInput } from "../src/ui/forms/photo-input.tsx";
 import { PinPad } from "../src/ui/forms/pin-pad.tsx";
+import { Switch } from "../src/ui/forms/switch.tsx";
 import type { States } from "./states.ts";
 
 const nothing = () => {};

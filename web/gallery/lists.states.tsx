@@ -1,11 +1,11 @@
 import { Badge } from "../src/ui/badge.tsx";
 import { Empty } from "../src/ui/empty.tsx";
 import { Button } from "../src/ui/forms/button.tsx";
-import { Rating } from "../src/ui/forms/stars.tsx";
 import { Tabs } from "../src/ui/layout/tabs.tsx";
 import { Loaded } from "../src/ui/loaded.tsx";
 import { Money, Receipt } from "../src/ui/money.tsx";
 import { Picture } from "../src/ui/pictures/picture.tsx";
+import { Rating } from "../src/ui/rating.tsx";
 import { Row, Rows } from "../src/ui/row.tsx";
 import type { States } from "./states.ts";
 

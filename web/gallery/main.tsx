@@ -12,6 +12,7 @@ import { layoutProblems } from "./layout.ts";
 import { keepStylesOf } from "./own-styles.ts";
 import { settled } from "./settled.ts";
 import type { States } from "./states.ts";
+import "../src/ui/more-icons.ts";
 import "../src/ui/tokens.css";
 import "../src/ui/base.css";
 import "./gallery.css";

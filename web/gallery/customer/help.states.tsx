@@ -1,5 +1,6 @@
 import { ClaimCard } from "../../src/customer/order/claim-card.tsx";
 import "../../src/customer/customer.css";
+import "../../src/customer/later.css";
 import type { States } from "../states.ts";
 import { claimOf, endedOrder } from "./made-up.ts";
 

@@ -7,6 +7,7 @@ import { ReceiptSheet } from "../../src/customer/order/receipt-sheet.tsx";
 import { Shell } from "../../src/ui/layout/shell.tsx";
 import { placeAt } from "../../tests/stand-in/streets.ts";
 import "../../src/customer/customer.css";
+import "../../src/customer/later.css";
 import type { States } from "../states.ts";
 import { endedOrder, inMinutes, lineOf, orderOf } from "./made-up.ts";
 

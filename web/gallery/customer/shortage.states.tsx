@@ -1,6 +1,7 @@
 import type { CourierShortage } from "../../src/core/schema.ts";
 import { ShortageNotice } from "../../src/customer/shortage.tsx";
 import "../../src/customer/customer.css";
+import "../../src/customer/later.css";
 import type { States } from "../states.ts";
 import { inMinutes } from "./made-up.ts";
 

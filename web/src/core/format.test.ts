@@ -3,6 +3,7 @@ import { test } from "node:test";
 import * as format from "./format.ts";
 import { chooseLanguage } from "./language.ts";
 import { learnTime, now } from "./time/clock.ts";
+import { amountOf } from "./typed-number.ts";
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, " ");
 
@@ -18,11 +19,11 @@ test("amounts are integers with the number of decimals of their currency", () =>
 
 test("typed amount is parsed without rounding, or rejected", () => {
   const amounts = ["5,4", " 5.40 ", "5", "5.405", "five", "-5", ""].map(
-    (text) => format.amountOf(text, "EUR")?.amount,
+    (text) => amountOf(text, "EUR")?.amount,
   );
   assert.deepEqual(amounts, [540, 540, 500, undefined, undefined, undefined, undefined]);
-  assert.equal(format.amountOf("5.1", "JPY"), undefined);
-  assert.equal(format.amountOf("19.99", "EUR")?.amount, 1999);
+  assert.equal(amountOf("5.1", "JPY"), undefined);
+  assert.equal(amountOf("19.99", "EUR")?.amount, 1999);
 });
 
 test("typed amount is read in the format of the user's language", () => {
@@ -42,7 +43,7 @@ test("typed amount is read in the format of the user's language", () => {
   ] as const;
   for (const [language, typed, amount] of cases) {
     chooseLanguage(language);
-    assert.equal(format.amountOf(typed, "EUR")?.amount, amount, `${language} ${typed}`);
+    assert.equal(amountOf(typed, "EUR")?.amount, amount, `${language} ${typed}`);
   }
 });
 
@@ -60,7 +61,7 @@ test("amounts are shown and read with the decimals of the city", () => {
   ];
   for (const [currency, decimals, typed, amount, shown] of cases) {
     format.setRegion("UTC", "", currency, decimals);
-    assert.equal(format.amountOf(typed, currency)?.amount, amount, `${typed} ${currency}`);
+    assert.equal(amountOf(typed, currency)?.amount, amount, `${typed} ${currency}`);
     if (amount && shown) assert.match(plain(format.money({ amount, currency })), shown);
   }
 });

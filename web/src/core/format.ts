@@ -61,7 +61,7 @@ const tagOf = (spoken: string): string => {
 
 const made = new Map<string, unknown>();
 /** Caches formats, because creating one is slow and using it is fast. */
-const once = <T>(make: (language: string) => T, ...names: string[]): T => {
+export const once = <T>(make: (language: string) => T, ...names: string[]): T => {
   const key = [language.value, region.value, ...names].join("|");
   let format = made.get(key) as T | undefined;
   if (format === undefined) {
@@ -71,7 +71,7 @@ const once = <T>(make: (language: string) => T, ...names: string[]): T => {
   return format;
 };
 
-const moneyFormat = (currency: string, digits: number): Intl.NumberFormat => {
+export const moneyFormat = (currency: string, digits: number): Intl.NumberFormat => {
   const options = {
     style: "currency",
     currency,
@@ -89,15 +89,8 @@ export const money = ({ amount, currency }: Amount): string => {
   return moneyFormat(currency, digits).format(units);
 };
 
-const signOf = (format: Intl.NumberFormat, wanted: "decimal" | "currency"): string =>
-  format.formatToParts(1.5).find(({ type }) => type === wanted)?.value ?? "";
-
-/** Sign before the decimals, by default in the language of the page. */
-export const decimalSign = (format = once((tag) => new Intl.NumberFormat(tag), "plain")): string =>
-  signOf(format, "decimal");
-
 /** Decimals that people write. Amounts may have more: those in forints are hundredths. */
-const usualDecimals = (currency: string): number => {
+export const usualDecimals = (currency: string): number => {
   const options = { style: "currency", currency } as const;
   const find = () =>
     new Intl.NumberFormat("en", options).resolvedOptions().maximumFractionDigits ?? 2;
@@ -107,35 +100,6 @@ const usualDecimals = (currency: string): number => {
 /** Number of decimals of the amounts in a currency. For its own currency, the city decides. */
 export const decimalsOf = (code: string): number =>
   code === currency.value ? decimals.value : (otherDecimals.get(code) ?? usualDecimals(code));
-
-/**
- * Parses a typed number with at most `digits` decimals into its smallest units: "5,4" and "5.40" with
- * two digits are 540. "1.000" is a thousand where the decimal sign is a comma, and "1,000" where it
- * is a point. `undefined` if the text is no such number.
- */
-export const decimalOf = (text: string, digits: number): number | undefined => {
-  const typed = text.trim().replace(/[\s'’]/g, " ");
-  const [, group, point] = /^[1-9]\d{0,2}([., ])\d{3}(?:\1\d{3})*(?:([.,])\d+)?$/.exec(typed) ?? [];
-  const mayBeDecimal = /^\d+[.,]\d+$/.test(typed) && (digits >= 3 || group === decimalSign());
-  const plain = group && group !== point && !mayBeDecimal ? typed.replaceAll(group, "") : typed;
-  const [, whole, rest = ""] = /^(\d{1,9})(?:[.,](\d+))?$/.exec(plain) ?? [];
-  if (whole === undefined || rest.length > digits) return undefined;
-  return Number(whole + rest.padEnd(digits, "0"));
-};
-
-/**
- * Parses a typed amount as {@link decimalOf} does, also with the sign or code of its currency.
- * `undefined` if it is not an amount.
- */
-export const amountOf = (text: string, currency: string): Amount | undefined => {
-  const digits = decimalsOf(currency);
-  const sign = signOf(moneyFormat(currency, digits), "currency");
-  const typed = text.replace(currency, " ").replace(sign, " ").trim();
-  // Where people write no decimals, either sign groups thousands.
-  const isGrouped = digits < 3 && usualDecimals(currency) === 0 && /^\d+[.,]\d{3}$/.test(typed);
-  const amount = decimalOf(isGrouped ? typed.replace(/\D/, " ") : typed, digits);
-  return amount === undefined ? undefined : { amount, currency };
-};
 
 /** Formats a number: "1,240" */
 export const count = (value: number, digits = 0): string =>

@@ -39,6 +39,7 @@ import { watchShift } from "./shift/shift-times.tsx";
 import { TrackerPage } from "./tracker/page.tsx";
 import { watchLosses } from "./work/taking.ts";
 import { isOpen, startWork, work } from "./work/work.ts";
+import "../ui/more-icons.ts";
 
 /** Maximum age of news that is shown at once. Older news is only listed on its own page. */
 const NEW_MS = 60_000;

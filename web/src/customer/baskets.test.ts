@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { giveStorage } from "../../tests/made-up-node.ts";
-import { baskets, countOf, linesOf, putLine, setQuantity } from "./baskets.ts";
+import { linesOf, putLine, setQuantity } from "./basket-changes.ts";
+import { baskets, countOf } from "./baskets.ts";
 import { tipsFor } from "./pay/tips.ts";
 
 giveStorage();

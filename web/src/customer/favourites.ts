@@ -1,25 +1,12 @@
 /** Favourite restaurants of the customer. */
 
-import { answer, call } from "../core/api/nodes.ts";
+import { answer } from "../core/api/nodes.ts";
 import { type Content, contentOf } from "../core/api/store.ts";
-import { account, needLogin } from "../core/login/session.ts";
+import { account } from "../core/login/session.ts";
 import type { Favourites } from "../core/schema.ts";
 
 export const favourites = (): Content<Favourites> => contentOf<Favourites>("favourites");
 
 export const loadFavourites = async (): Promise<void> => {
   if (account.peek()) await favourites().refresh(() => answer("GET /v1/me/favourites"));
-};
-
-export const isLiked = (restaurant_id: string): boolean =>
-  account.value !== undefined &&
-  (favourites().value?.restaurant_ids.includes(restaurant_id) ?? false);
-
-/** Adds or removes a favourite. The icon changes only after the server has confirmed it. */
-export const like = async (restaurant_id: string, on: boolean): Promise<void> => {
-  if (!(await needLogin())) return;
-  const path = { id: restaurant_id };
-  if (on) await call("PUT /v1/me/favourites/restaurants/{id}", { path });
-  else await call("DELETE /v1/me/favourites/restaurants/{id}", { path });
-  await loadFavourites();
 };

@@ -3,6 +3,9 @@
  * page.
  */
 
+import "../ui/more-icons.ts";
+import "./later.css";
+
 export { returnToCity } from "../core/login/visits.ts";
 export { LoginSheet } from "../screens/login/sheet.tsx";
 export { startPush } from "../screens/push/device.ts";
@@ -15,6 +18,7 @@ export { NobodyOpen } from "./find/nobody-open.tsx";
 export { Where } from "./find/where.tsx";
 export { WithoutMap } from "./find/without-map.tsx";
 export { MenuTools } from "./menu/tools.tsx";
+export { orderAgain } from "./order/ordering.ts";
 export { OtherPage } from "./other-page.tsx";
 export { resumeOrder } from "./pay/resume.ts";
 export { HomeShelf } from "./recommended/recommended.tsx";

@@ -5,7 +5,7 @@ import { contentOf, type Read } from "../core/api/store.ts";
 import { day, time } from "../core/format.ts";
 import type { CourierShortage, RestaurantSummary } from "../core/schema.ts";
 import { t } from "../core/texts/availability/index.ts";
-import { t as first } from "../core/texts/customer/index.ts";
+import { t as first } from "../core/texts/customer-find/index.ts";
 import { Button } from "../ui/forms/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { lacksCourier } from "./order/arrival.ts";

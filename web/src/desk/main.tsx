@@ -39,6 +39,7 @@ import { shortOf } from "./parts/short.ts";
 import { personName, workName } from "./people/titles.ts";
 import { useCourierNames } from "./plans/courier-name.ts";
 import { firstWaiting, QueuesPage, useCounts, waiting } from "./queues/page.tsx";
+import "../ui/more-icons.ts";
 import "./desk.css";
 
 type Section = "now" | "orders" | "plans" | "queues" | "people" | "money" | "city";

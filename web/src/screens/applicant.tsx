@@ -1,7 +1,7 @@
 /** Parts of the pages for people who apply as a courier or with a restaurant. */
 
 import { explain } from "../core/api/problems.ts";
-import { sendCode } from "../core/login/codes.ts";
+import { sendCode } from "../core/login/send-code.ts";
 import { askForCode, me } from "../core/login/session.ts";
 import { a } from "../core/texts/applying/index.ts";
 import { Button } from "../ui/forms/button.tsx";

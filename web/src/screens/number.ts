@@ -1,6 +1,7 @@
 /** Converts numbers between the format that users enter and that of the API. */
 
-import { amountOf, count, decimalOf, decimalsOf } from "../core/format.ts";
+import { count, decimalsOf } from "../core/format.ts";
+import { amountOf, decimalOf } from "../core/typed-number.ts";
 
 /** Unit of a number. The API stores each as an integer in a small unit. */
 export type Unit =

@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { render } from "preact";
 import { isAppleApp } from "../core/device/kind.ts";
-import { shared } from "../core/texts/shared/index.ts";
+import { shared } from "../core/texts/shared-later/index.ts";
 import { Button } from "../ui/forms/button.tsx";
 import { Sheet } from "../ui/layout/sheet.tsx";
 

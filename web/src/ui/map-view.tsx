@@ -7,7 +7,7 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { distance } from "../core/format.ts";
-import { shared } from "../core/texts/shared/index.ts";
+import { shared } from "../core/texts/shared-later/index.ts";
 import { pointsOf } from "../map/areas.ts";
 import { CityMap, type Room } from "../map/city-map.ts";
 import type { Place } from "../map/projection.ts";

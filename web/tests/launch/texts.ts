@@ -28,5 +28,5 @@ export { problem } from "../../src/core/texts/problems/index.ts";
 export { t as recommended } from "../../src/core/texts/recommended/index.ts";
 export { t as reports } from "../../src/core/texts/reports/index.ts";
 export { r as profile } from "../../src/core/texts/restaurant/index.ts";
-export { shared } from "../../src/core/texts/shared/index.ts";
+export { shared } from "../../src/core/texts/shared-later/index.ts";
 export { t as visits } from "../../src/core/texts/visits/index.ts";

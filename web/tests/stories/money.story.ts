@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
-import { shared } from "../../src/core/texts/shared/index.ts";
+import { shared } from "../../src/core/texts/shared-later/index.ts";
 import { press, shows, toPay } from "../city/people.ts";
 import { cityPart } from "../stand-in/city.ts";
 import { customerPart } from "../stand-in/customer.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { digitsOf } from "./codes.ts";
+import { digitsOf } from "./send-code.ts";
 
 test("code is found in untidy text, and never cut from a longer number", () => {
   const message = "082913 is your code. It is good for 5 minutes.";

@@ -4,8 +4,6 @@
  */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
-import { call } from "../api/nodes.ts";
-import { drawKey } from "../api/requests.ts";
 import { small } from "../device/device.ts";
 import { now } from "../time/clock.ts";
 
@@ -30,25 +28,12 @@ export const recallCode = (): boolean => {
   return awaited.peek() !== undefined;
 };
 
+export const awaitCode = (code: AwaitedCode) => {
+  awaited.value = code;
+  small.write(NAME, code);
+};
+
 export const forgetCode = () => {
   awaited.value = undefined;
   small.forget(NAME);
 };
-
-/** Sends six digits to a phone number or e-mail address. They are valid for five minutes. */
-export const sendCode = async (typed: string, purpose: Purpose): Promise<void> => {
-  let login = typed.trim();
-  if (purpose === "reset")
-    await call("POST /v1/otp", { body: { login, purpose }, anonymous: true });
-  else ({ login } = await call("POST /v1/login/otp", { body: { login }, anonymous: true }));
-  awaited.value = { contact: login, purpose, sent_at: now(), key: drawKey() };
-  small.write(NAME, awaited.value);
-};
-
-/** Finds the code in "482 913", or in a whole message that was pasted. */
-export const digitsOf = (typed: string): string | undefined =>
-  typed
-    .normalize("NFKC")
-    .replace(/[\s\p{Pd}\p{Cf}]/gu, "")
-    .match(/\d+/g)
-    ?.find((digits) => digits.length === 6);

@@ -6,7 +6,8 @@ import { type Act, giveStorage, json, madeUpNode, refusal } from "../../../tests
 const kept = giveStorage();
 const { call, knowNodes } = await import("../api/nodes.ts");
 const { follow } = await import("../api/follow.ts");
-const { recallCode, sendCode } = await import("./codes.ts");
+const { recallCode } = await import("./codes.ts");
+const { sendCode } = await import("./send-code.ts");
 const session = { ...(await import("./session.ts")), ...(await import("./logins.ts")) };
 
 const tokens = (name: string, expires_in = 600, account_id = "acc_1") => {

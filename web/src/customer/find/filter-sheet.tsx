@@ -2,14 +2,17 @@
 
 import { useLayoutEffect } from "preact/hooks";
 import { ALLERGENS } from "../../core/food/contents.ts";
-import { amountOf, count, decimalsOf, inCurrency, minutes } from "../../core/format.ts";
-import { t as first } from "../../core/texts/customer/index.ts";
+import { count, decimalsOf, inCurrency, minutes } from "../../core/format.ts";
+import { t as first } from "../../core/texts/customer-find/index.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
+import { amountOf } from "../../core/typed-number.ts";
 import { DIETS } from "../../screens/dishes/allergens.ts";
 import { avoid, avoided } from "../../screens/dishes/avoid.ts";
+import { AnyOf } from "../../ui/forms/any-of.tsx";
 import { Button } from "../../ui/forms/button.tsx";
-import { AnyOf, OneOf, Switch } from "../../ui/forms/choice.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
+import { Switch } from "../../ui/forms/switch.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { wish } from "../wish.ts";
 import { choose, chosen, clearFilters } from "./chosen.ts";

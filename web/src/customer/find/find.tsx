@@ -16,15 +16,8 @@ import { Icon } from "../../ui/icon.tsx";
 import { Picture } from "../../ui/pictures/picture.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { baskets, countOf } from "../baskets.ts";
-import { FromLater, OnceLoaded } from "../from-later.tsx";
-import {
-  lastOrder,
-  loadOrders,
-  openOrders,
-  orderAgain,
-  stateOf,
-  summaryOf,
-} from "../order/orders.ts";
+import { FromLater, loadLater, OnceLoaded } from "../from-later.tsx";
+import { lastOrder, loadOrders, openOrders, stateOf, summaryOf } from "../order/orders.ts";
 import { pages } from "../pages.ts";
 import { ForYou } from "../recommended/for-you.tsx";
 import { wish, wishFor } from "../wish.ts";
@@ -164,6 +157,13 @@ const OpenOrder = ({ order }: { order: Order }) => (
     <Icon name="next" />
   </a>
 );
+
+const orderAgain = async (order: Order) => {
+  const later = await loadLater();
+  if (later) await later.orderAgain(order);
+  // That page says that the script is missing.
+  else pages.go(pages.to("orders"));
+};
 
 const Again = ({ order }: { order: Order }) => (
   <section class="tile again" aria-label={t("same_again")}>

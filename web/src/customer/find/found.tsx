@@ -7,7 +7,7 @@ import { useContent } from "../../core/api/store.ts";
 import { cuisineName } from "../../core/food/cuisines.ts";
 import { list, money } from "../../core/format.ts";
 import type { DishFound, Point, RestaurantSummary, SearchAnswer } from "../../core/schema.ts";
-import { t as first } from "../../core/texts/customer/index.ts";
+import { t as first } from "../../core/texts/customer-find/index.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { t as store } from "../../core/texts/storefront/index.ts";
 import { allergenWords } from "../../screens/dishes/allergens.ts";

@@ -3,7 +3,7 @@
 import { useEffect } from "preact/hooks";
 import { call, type Done } from "../../core/api/nodes.ts";
 import type { Point, RestaurantSummary } from "../../core/schema.ts";
-import { t } from "../../core/texts/customer/index.ts";
+import { t } from "../../core/texts/customer-find/index.ts";
 import { Shown } from "../../screens/shown.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";

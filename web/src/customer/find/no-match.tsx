@@ -1,6 +1,6 @@
 /** Shown if the filters or the customer's allergens leave no result. */
 
-import { t } from "../../core/texts/customer/index.ts";
+import { t } from "../../core/texts/customer-find/index.ts";
 import { avoided } from "../../screens/dishes/avoid.ts";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";

@@ -4,7 +4,7 @@ import { answer } from "../../core/api/nodes.ts";
 import { inCity } from "../../core/cities.ts";
 import { day, time } from "../../core/format.ts";
 import type { Page_RestaurantSummary, Point, RestaurantSummary } from "../../core/schema.ts";
-import { t as first } from "../../core/texts/customer/index.ts";
+import { t as first } from "../../core/texts/customer-find/index.ts";
 import { t } from "../../core/texts/storefront/index.ts";
 import { city } from "../../screens/city.ts";
 import { Shown } from "../../screens/shown.tsx";

@@ -5,7 +5,7 @@ import { day, distance, money, time } from "../../core/format.ts";
 import type { Restaurant, RestaurantSummary } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer/index.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Rating } from "../../ui/forms/stars.tsx";
+import { Rating } from "../../ui/rating.tsx";
 import { Cover } from "../cover.tsx";
 import { lacksCourier, minutesRange } from "../order/arrival.ts";
 import { pages } from "../pages.ts";

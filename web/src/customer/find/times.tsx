@@ -2,7 +2,7 @@
 
 import { useId } from "preact/hooks";
 import { date, day, time } from "../../core/format.ts";
-import { t } from "../../core/texts/customer/index.ts";
+import { t } from "../../core/texts/customer-find/index.ts";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Icon } from "../../ui/icon.tsx";
 

@@ -1,7 +1,7 @@
 /** Dialog for the address and the time of the delivery. */
 
 import { useSignal } from "@preact/signals";
-import { t } from "../../core/texts/customer/index.ts";
+import { t } from "../../core/texts/customer-find/index.ts";
 import { now } from "../../core/time/clock.ts";
 import { CitySwitch } from "../../screens/city-list.tsx";
 import { Button } from "../../ui/forms/button.tsx";

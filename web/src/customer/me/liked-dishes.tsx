@@ -13,8 +13,9 @@ import { Button } from "../../ui/forms/button.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { favourites, loadFavourites } from "../favourites.ts";
+import { menuName, readMenu, readRestaurant } from "../menu/read.ts";
 import { pages } from "../pages.ts";
-import { menuName, readMenu, readRestaurant, restaurantName } from "../restaurant.ts";
+import { restaurantName } from "../restaurant.ts";
 
 const likeDish = async ({ restaurant_id: id, dish_id }: FavouriteDish, on: boolean) => {
   if (!(await needLogin())) return;

@@ -8,8 +8,9 @@ import type { Notifications } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
 import { PushCard } from "../../screens/push/card.tsx";
 import { Shown } from "../../screens/shown.tsx";
-import { AnyOf, Switch } from "../../ui/forms/choice.tsx";
+import { AnyOf } from "../../ui/forms/any-of.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
+import { Switch } from "../../ui/forms/switch.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 
 const NAME = "notifications";

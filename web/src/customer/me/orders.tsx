@@ -19,7 +19,8 @@ import { Loaded } from "../../ui/loaded.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { DishPicture } from "../menu/dish-picture.tsx";
 import { isOver } from "../order/order-state.ts";
-import { loadOrders, orderAgain, ownOrders, stateOf, summaryOf } from "../order/orders.ts";
+import { orderAgain } from "../order/ordering.ts";
+import { loadOrders, ownOrders, stateOf, summaryOf } from "../order/orders.ts";
 import { home, pages } from "../pages.ts";
 import { loadOrdersIn, useAllOrders, zoneOf } from "./city-orders.ts";
 

@@ -11,19 +11,20 @@ import { t as shop } from "../../core/texts/shops/index.ts";
 import { t as store } from "../../core/texts/storefront/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
-import { Rating } from "../../ui/forms/stars.tsx";
 import { Icon } from "../../ui/icon.tsx";
+import { Rating } from "../../ui/rating.tsx";
 import { Cover } from "../cover.tsx";
 import { opening, Trip } from "../find/restaurant-row.tsx";
 import { isOrderable } from "../find/sample.ts";
 import { Where } from "../find/where.tsx";
-import { readRestaurant, restaurantOf } from "../restaurant.ts";
+import { restaurantOf } from "../restaurant.ts";
 import { ShortageNotice } from "../shortage.tsx";
 import { useSlots } from "../slots.ts";
 import { wish, wishFor } from "../wish.ts";
 import { AboutSheet } from "./about-sheet.tsx";
 import { Avoid } from "./avoid.tsx";
 import { Offers } from "./offers.tsx";
+import { readRestaurant } from "./read.ts";
 import { ShareButton } from "./share.tsx";
 
 export const About = ({ restaurant: of }: { restaurant: Restaurant }) => {

@@ -6,8 +6,8 @@ import { list } from "../../core/format.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { allergenWords, DIETS } from "../../screens/dishes/allergens.ts";
 import { avoid, avoided, countAvoided } from "../../screens/dishes/avoid.ts";
+import { AnyOf } from "../../ui/forms/any-of.tsx";
 import { Button } from "../../ui/forms/button.tsx";
-import { AnyOf } from "../../ui/forms/choice.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 
 export const Avoid = () => {

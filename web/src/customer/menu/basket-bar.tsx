@@ -10,12 +10,14 @@ import { shownLines, sumOf } from "../../screens/dishes/menus.ts";
 import { Count } from "../../ui/badge.tsx";
 import { ButtonLink } from "../../ui/forms/button.tsx";
 import { Stepper } from "../../ui/forms/stepper.tsx";
-import { countOf, linesOf, MOST_OF_ONE, setQuantity } from "../baskets.ts";
+import { linesOf, MOST_OF_ONE, setQuantity } from "../basket-changes.ts";
+import { countOf } from "../baskets.ts";
 import { isOrderable } from "../find/sample.ts";
 import { pages } from "../pages.ts";
-import { menuOf, restaurantOf } from "../restaurant.ts";
+import { restaurantOf } from "../restaurant.ts";
 import { wantedAt, wish } from "../wish.ts";
 import { contentsOfLine } from "./fit.ts";
+import { menuOf } from "./read.ts";
 
 export const BasketBar = ({ id }: { id: string }) => {
   const menu = menuOf(id).value;

@@ -19,7 +19,7 @@ import { Field, useText } from "../../ui/forms/field.tsx";
 import { Stepper } from "../../ui/forms/stepper.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Picture } from "../../ui/pictures/picture.tsx";
-import { MOST_OF_ONE, putLine } from "../baskets.ts";
+import { MOST_OF_ONE, putLine } from "../basket-changes.ts";
 import { isOrderable } from "../find/sample.ts";
 import { LikeDish } from "../me/liked-dishes.tsx";
 import { photoOf } from "../pictures.ts";

@@ -14,13 +14,14 @@ import { DisruptionNotes } from "../disruptions.tsx";
 import { isOrderable } from "../find/sample.ts";
 import { pages } from "../pages.ts";
 import { Recommended } from "../recommended/recommended.tsx";
-import { menuName, readMenu, readRestaurant, restaurantName, restaurantOf } from "../restaurant.ts";
+import { restaurantName, restaurantOf } from "../restaurant.ts";
 import { About } from "./about.tsx";
 import { BasketBar } from "./basket-bar.tsx";
 import { CategoryBar, sectionId } from "./category-bar.tsx";
 import { DishRow } from "./dish-row.tsx";
 import { DishSheet } from "./dish-sheet.tsx";
 import { isFit } from "./fit.ts";
+import { menuName, readMenu, readRestaurant } from "./read.ts";
 import "./menu.css";
 
 export const MenuPage = ({ id }: { id: string }) => (

@@ -4,7 +4,7 @@ import { date } from "../../core/format.ts";
 import type { Restaurant } from "../../core/schema.ts";
 import { t } from "../../core/texts/storefront/index.ts";
 import { Icon } from "../../ui/icon.tsx";
-import { applyCoupon, couponOf } from "../baskets.ts";
+import { applyCoupon, couponOf } from "../basket-changes.ts";
 import { conditionsOf, discountOf, offersOf } from "../find/offer.ts";
 
 export const Offers = ({ of }: { of: Restaurant }) => (

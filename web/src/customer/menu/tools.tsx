@@ -1,10 +1,10 @@
 /** The button beside the name of a restaurant. */
 
-import { t } from "../../core/texts/customer/index.ts";
+import { t } from "../../core/texts/customer-find/index.ts";
 import { ButtonLink } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { isLiked, like } from "../favourites.ts";
 import { only, pages } from "../pages.ts";
+import { isLiked, like } from "./like.ts";
 
 const Heart = ({ id }: { id: string }) => {
   const isOn = isLiked(id);

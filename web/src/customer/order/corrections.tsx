@@ -28,9 +28,9 @@ import { toast } from "../../ui/layout/toast.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { DishSheet } from "../menu/dish-sheet.tsx";
 import { contentsOfLine } from "../menu/fit.ts";
+import { menuName, readMenu } from "../menu/read.ts";
 import { paymentOf } from "../pay/cards.ts";
 import { useWallet, Ways } from "../pay/means.tsx";
-import { menuName, readMenu } from "../restaurant.ts";
 import { Confirm, declineOf } from "./pay-again.tsx";
 
 type Changing = Pick<Correcting, "order" | "onChange">;

@@ -26,7 +26,8 @@ import { ClaimCard } from "./claim-card.tsx";
 import { askedFor, isAboutLines, type Kind, kindsFor } from "./claims.ts";
 import { Contacts } from "./contact.tsx";
 import { type LiveOrder, useLiveOrder } from "./live.ts";
-import { happeningOf, isCancellable, isOver, openUntil } from "./order-state.ts";
+import { happeningOf, isOver } from "./order-state.ts";
+import { isCancellable, openUntil } from "./progress.ts";
 
 export const HelpPage = ({ id }: { id: string }) => {
   const live = useLiveOrder(id);

@@ -12,14 +12,8 @@ import { now } from "../../core/time/clock.ts";
 import { announce } from "../../ui/layout/toast.tsx";
 import { minutesLeft } from "./arrival.ts";
 import type { Seen } from "./live.ts";
-import {
-  type Happening,
-  happeningOf,
-  hasFailed,
-  PICKUP_STEPS,
-  STEPS,
-  stepOf,
-} from "./order-state.ts";
+import { type Happening, happeningOf } from "./order-state.ts";
+import { hasFailed, PICKUP_STEPS, STEPS, stepOf } from "./progress.ts";
 
 const TICK_MS = 5_000;
 

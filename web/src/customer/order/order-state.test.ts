@@ -4,7 +4,8 @@ import { test } from "node:test";
 import { t as states } from "../../core/texts/customer/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { isLate, kindsFor } from "./claims.ts";
-import { happeningOf, isOver, openUntil, stepOf } from "./order-state.ts";
+import { happeningOf, isOver } from "./order-state.ts";
+import { openUntil, stepOf } from "./progress.ts";
 
 /** Reads the states that the server defines, in the form in which the API sends them. */
 const statesOf = (file: string, name: string): string[] => {

@@ -17,7 +17,7 @@ import { Countdown } from "../../ui/countdown.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { contentsOfLine } from "../menu/fit.ts";
-import { menuName, readMenu } from "../restaurant.ts";
+import { menuName, readMenu } from "../menu/read.ts";
 
 type Proposal = { order: Order; proposal: Substitution; onChange: () => Promise<void> };
 type Answer = "accept" | "cancel_line" | "cancel_order";

@@ -16,8 +16,8 @@ import { Icon } from "../../ui/icon.tsx";
 import { type Means, paymentOf, savePaidCard, saveWhenPaid } from "../pay/cards.ts";
 import { takesCards, useWallet, Ways } from "../pay/means.tsx";
 import { orderOf } from "./live.ts";
-import { openUntil } from "./order-state.ts";
 import { Confirm, declineOf } from "./pay-again.tsx";
+import { openUntil } from "./progress.ts";
 
 /** Time between two requests for an open tip. The stream of an order ends with the order. */
 const LOOK_MS = 2_000;

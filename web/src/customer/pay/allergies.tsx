@@ -10,9 +10,9 @@ import { t as menuText } from "../../core/texts/customer-menu/index.ts";
 import { SupportContact } from "../../screens/company.tsx";
 import { allergenWords } from "../../screens/dishes/allergens.ts";
 import { avoided } from "../../screens/dishes/avoid.ts";
+import { AnyOf } from "../../ui/forms/any-of.tsx";
 import { Button } from "../../ui/forms/button.tsx";
-import { AnyOf } from "../../ui/forms/choice.tsx";
-import { checkoutOf, putCheckout } from "../baskets.ts";
+import { checkoutOf, putCheckout } from "../basket-changes.ts";
 import { restaurantOf } from "../restaurant.ts";
 import { Part } from "./part.tsx";
 

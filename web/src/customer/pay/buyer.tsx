@@ -5,7 +5,7 @@ import type { InvoiceTo } from "../../core/schema.ts";
 import { t } from "../../core/texts/checkout/index.ts";
 import { t as companyText } from "../../core/texts/company/index.ts";
 import { Field } from "../../ui/forms/field.tsx";
-import { checkoutOf, putCheckout } from "../baskets.ts";
+import { checkoutOf, putCheckout } from "../basket-changes.ts";
 
 /** Maximum lengths, as the server allows them. */
 const LETTERS = { name: 200, address: 300, vat_id: 60 };

@@ -2,7 +2,7 @@
 
 import type { Contents } from "../../core/food/contents.ts";
 import { t } from "../../core/texts/checkout/index.ts";
-import { checkoutOf } from "../baskets.ts";
+import { checkoutOf } from "../basket-changes.ts";
 import { missedTime, wish } from "../wish.ts";
 import { choiceOf, hasNoWay, isChoiceGone, takesCards, type Wallet } from "./means.tsx";
 

@@ -3,8 +3,9 @@
 import { useEffect } from "preact/hooks";
 import { usePolling } from "../../core/api/polling.ts";
 import type { CourierShortage } from "../../core/schema.ts";
+import { readRestaurant } from "../menu/read.ts";
 import { lacksCourier } from "../order/arrival.ts";
-import { readRestaurant, restaurantOf } from "../restaurant.ts";
+import { restaurantOf } from "../restaurant.ts";
 import { wish } from "../wish.ts";
 import type { Answer } from "./answers.ts";
 import type { Pricing } from "./pricing.ts";

@@ -1,7 +1,8 @@
 /** Connects the fields of the payment page to the entries that are kept with the basket. */
 
 import { me } from "../../core/login/session.ts";
-import { type Checkout, checkoutOf, putCheckout } from "../baskets.ts";
+import { checkoutOf, putCheckout } from "../basket-changes.ts";
+import type { Checkout } from "../baskets.ts";
 import { ownOrders } from "../order/orders.ts";
 
 /** Value that a field reads and writes. A signal is one, too. */

@@ -14,11 +14,12 @@ import { type ShownLine, shownLines, whyNot } from "../../screens/dishes/menus.t
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { Stepper } from "../../ui/forms/stepper.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { linesOf, MOST_OF_ONE, putLines, setQuantity } from "../baskets.ts";
+import { linesOf, MOST_OF_ONE, putLines, setQuantity } from "../basket-changes.ts";
 import { DishSheet } from "../menu/dish-sheet.tsx";
-import { changesAt } from "../order/orders.ts";
+import { menuOf } from "../menu/read.ts";
+import { changesAt } from "../order/ordering.ts";
 import { pages } from "../pages.ts";
-import { menuOf, restaurantOf } from "../restaurant.ts";
+import { restaurantOf } from "../restaurant.ts";
 import { wantedAt, wish } from "../wish.ts";
 import type { Answer, LineTrouble } from "./answers.ts";
 import { Part } from "./part.tsx";

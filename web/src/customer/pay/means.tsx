@@ -15,7 +15,8 @@ import type {
 import { t } from "../../core/texts/customer-order/index.ts";
 import { t as paying } from "../../core/texts/paying/index.ts";
 import { city, loadCity } from "../../screens/city.ts";
-import { OneOf, type Option, Switch } from "../../ui/forms/choice.tsx";
+import { OneOf, type Option } from "../../ui/forms/choice.tsx";
+import { Switch } from "../../ui/forms/switch.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import {
   type Means,

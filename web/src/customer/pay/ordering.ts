@@ -2,8 +2,8 @@
 
 import type { OrderPlaced, Payment, PlaceOrderRequest } from "../../core/schema.ts";
 import { loadCity } from "../../screens/city.ts";
-import { linesOf } from "../baskets.ts";
-import { openPlaced } from "../order/orders.ts";
+import { linesOf } from "../basket-changes.ts";
+import { openPlaced } from "../order/ordering.ts";
 import { only } from "../pages.ts";
 import { allergiesOf } from "./allergies.tsx";
 import { answerTo } from "./answers.ts";

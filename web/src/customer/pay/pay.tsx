@@ -18,19 +18,13 @@ import { Empty } from "../../ui/empty.tsx";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { Field } from "../../ui/forms/field.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
-import { applyCoupon, checkoutOf, linesOf } from "../baskets.ts";
+import { applyCoupon, checkoutOf, linesOf } from "../basket-changes.ts";
 import { DisruptionNotes } from "../disruptions.tsx";
 import { contentsOfLine } from "../menu/fit.ts";
+import { menuName, menuOf, readMenu, readRestaurant } from "../menu/read.ts";
 import { pages } from "../pages.ts";
 import { Recommended } from "../recommended/recommended.tsx";
-import {
-  menuName,
-  menuOf,
-  readMenu,
-  readRestaurant,
-  restaurantName,
-  restaurantOf,
-} from "../restaurant.ts";
+import { restaurantName, restaurantOf } from "../restaurant.ts";
 import { ShortageNotice } from "../shortage.tsx";
 import { addressOf, type Door, whenOf, wish } from "../wish.ts";
 import { AllergiesPart } from "./allergies.tsx";

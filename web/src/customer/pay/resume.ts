@@ -1,6 +1,6 @@
 /** Continues an order that has no answer yet. */
 
-import { openPlaced } from "../order/orders.ts";
+import { openPlaced } from "../order/ordering.ts";
 import { pages } from "../pages.ts";
 import { finish, openAttempt } from "./attempt.ts";
 

@@ -7,9 +7,10 @@ import { t } from "../../core/texts/recommended/index.ts";
 import { inWords } from "../../screens/dishes/menus.ts";
 import { Badge, Count } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { countOf, linesOf } from "../baskets.ts";
+import { linesOf } from "../basket-changes.ts";
+import { countOf } from "../baskets.ts";
 import { DishPicture } from "../menu/dish-picture.tsx";
-import { menuOf } from "../restaurant.ts";
+import { menuOf } from "../menu/read.ts";
 import "./shelf.css";
 
 type Actions = {

@@ -6,7 +6,7 @@ import { say } from "../../core/texts/desk-terms/index.ts";
 import { v } from "../../core/texts/vehicles/index.ts";
 import { unitOf } from "../../screens/number.ts";
 import { NumberField } from "../../screens/number-field.tsx";
-import { Switch } from "../../ui/forms/choice.tsx";
+import { Switch } from "../../ui/forms/switch.tsx";
 import { Terms } from "./terms.tsx";
 
 const SWITCHES = ["refuse_without_courier", "road_fees"] as const;

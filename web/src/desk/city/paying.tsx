@@ -9,7 +9,7 @@ import { t as ways } from "../../core/texts/desk-paying/index.ts";
 import { RefusalNote } from "../../screens/shops/parts.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
-import { Switch } from "../../ui/forms/choice.tsx";
+import { Switch } from "../../ui/forms/switch.tsx";
 import { Fresh } from "../parts/fresh.tsx";
 import { said } from "../parts/said.ts";
 import { may } from "../rights.ts";

@@ -1,7 +1,7 @@
 /** Choice of several restaurants. In a large city they are found by name. */
 
 import { t } from "../../core/texts/desk/index.ts";
-import { AnyOf } from "../../ui/forms/choice.tsx";
+import { AnyOf } from "../../ui/forms/any-of.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { Listed } from "../parts/listed.tsx";
 import { useRows } from "../parts/rows.ts";

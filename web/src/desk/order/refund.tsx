@@ -2,9 +2,10 @@
 
 import { type Signal, useSignal } from "@preact/signals";
 import { call } from "../../core/api/nodes.ts";
-import { amountOf, money } from "../../core/format.ts";
+import { money } from "../../core/format.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
+import { amountOf } from "../../core/typed-number.ts";
 import { typedOf } from "../../screens/number.ts";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";

@@ -8,7 +8,7 @@ import { NumberField } from "../../screens/number-field.tsx";
 import { useFields } from "../../screens/shops/parts.tsx";
 import { ShopCredit, ShopSettings, useShop } from "../../screens/shops/settings.tsx";
 import { Button } from "../../ui/forms/button.tsx";
-import { Switch } from "../../ui/forms/choice.tsx";
+import { Switch } from "../../ui/forms/switch.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Deed } from "../parts/deed.tsx";
 import { closeOver, openOver } from "../parts/over.ts";

@@ -7,7 +7,7 @@ import { date } from "../../core/format.ts";
 import type { ModeratedReview, RestaurantSummary } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { r } from "../../core/texts/reviews/index.ts";
-import { shared } from "../../core/texts/shared/index.ts";
+import { shared } from "../../core/texts/shared-later/index.ts";
 import { ReviewState } from "../../screens/review-state.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { useText } from "../../ui/forms/field.tsx";

@@ -9,7 +9,7 @@ import { account, forget } from "../../core/login/session.ts";
 import { adopt } from "../../core/login/visits.ts";
 import type { City } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-first/index.ts";
-import { shared } from "../../core/texts/shared/index.ts";
+import { shared } from "../../core/texts/shared-later/index.ts";
 import { city } from "../../screens/city.ts";
 import { AccountForm, type Problems } from "../../screens/login/form.tsx";
 import { Empty } from "../../ui/empty.tsx";

@@ -4,8 +4,9 @@ import type { ComponentProps, ComponentType } from "preact";
 import { inCity } from "../../core/cities.ts";
 import type { ServiceSettings } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-services/index.ts";
-import { OneOf, Switch } from "../../ui/forms/choice.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field } from "../../ui/forms/field.tsx";
+import { Switch } from "../../ui/forms/switch.tsx";
 import { Copyable } from "../opening/copyable.tsx";
 import { NUMBERS, type PlaceName, SECRETS, type ServiceDraft } from "./service-draft.ts";
 

@@ -3,8 +3,8 @@
 import { useSignal } from "@preact/signals";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
+import { AnyOf } from "../../ui/forms/any-of.tsx";
 import { Button } from "../../ui/forms/button.tsx";
-import { AnyOf } from "../../ui/forms/choice.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { into } from "../into.ts";
 import { takeOff } from "../stock/stock.ts";

@@ -1,7 +1,8 @@
 /** Converts amounts that users enter, such as "12,50" in languages with a decimal comma. */
 
-import { type Amount, amountOf, decimalSign, decimalsOf } from "../../core/format.ts";
+import { type Amount, decimalsOf } from "../../core/format.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
+import { amountOf, decimalSign } from "../../core/typed-number.ts";
 import { city } from "../../screens/city.ts";
 
 /** Highest amount that the city accepts, in the smallest unit of the currency. */

@@ -5,7 +5,7 @@ import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { DeviceCheckLink } from "../../screens/device/check.tsx";
 import { AlertPhoneCard } from "../../screens/restaurant/alert-phone.tsx";
 import { Button } from "../../ui/forms/button.tsx";
-import { Switch } from "../../ui/forms/choice.tsx";
+import { Switch } from "../../ui/forms/switch.tsx";
 import { pages } from "../pages.ts";
 import { endShift } from "../shift/shift.ts";
 import { changeTablet, here, isOnShift, manages, tablet } from "../shift/tablet.ts";

@@ -12,9 +12,9 @@ import type { FileDish, FileRemark, FileSize, MenuFileTaken } from "../../core/s
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
-import { Switch } from "../../ui/forms/choice.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { Select } from "../../ui/forms/select.tsx";
+import { Switch } from "../../ui/forms/switch.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { Problem } from "../board/problem.tsx";

@@ -4,7 +4,7 @@ import { ALLERGENS } from "../../core/food/contents.ts";
 import { list } from "../../core/format.ts";
 import type { Allergen } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { AnyOf } from "../../ui/forms/choice.tsx";
+import { AnyOf } from "../../ui/forms/any-of.tsx";
 import { allergen } from "./allergens.ts";
 import type { Statement } from "./edit.ts";
 import "./menu-page.css";

@@ -3,7 +3,7 @@
 import { answer } from "../../core/api/nodes.ts";
 import { useContent } from "../../core/api/store.ts";
 import type { LoginChannels } from "../../core/schema.ts";
-import { shared } from "../../core/texts/shared/index.ts";
+import { shared } from "../../core/texts/shared-later/index.ts";
 
 /** Loads the channels. Until they are known, both are offered. */
 export const useChannels = (): LoginChannels =>

@@ -2,7 +2,7 @@
 
 import { CUISINES, cuisineName } from "../../core/food/cuisines.ts";
 import { r } from "../../core/texts/restaurant/index.ts";
-import { AnyOf } from "../../ui/forms/choice.tsx";
+import { AnyOf } from "../../ui/forms/any-of.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 
 const COMMON = ["regional", "pizza", "burger", "sushi", "indian", "chinese"];

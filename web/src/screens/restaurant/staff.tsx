@@ -11,7 +11,7 @@ import { account, logInAgain, readMe } from "../../core/login/session.ts";
 import type { Invitation, InviteAnswer, StaffMember, StaffRole } from "../../core/schema.ts";
 import { problem } from "../../core/texts/problems/index.ts";
 import { r } from "../../core/texts/restaurant/index.ts";
-import { shared } from "../../core/texts/shared/index.ts";
+import { shared } from "../../core/texts/shared-later/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";

@@ -7,8 +7,9 @@ import type { Allergen, BasketLine, Order, Quote, When } from "../../core/schema
 import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t as shop } from "../../core/texts/shops/index.ts";
 import { now } from "../../core/time/clock.ts";
+import { AnyOf } from "../../ui/forms/any-of.tsx";
 import { Button } from "../../ui/forms/button.tsx";
-import { AnyOf, OneOf } from "../../ui/forms/choice.tsx";
+import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field } from "../../ui/forms/field.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { toast } from "../../ui/layout/toast.tsx";

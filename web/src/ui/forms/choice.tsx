@@ -1,4 +1,4 @@
-/** Elements for choosing one or several options, and a switch. */
+/** List of options, and the element for choosing one of them. */
 
 import type { ComponentChildren } from "preact";
 import { useId } from "preact/hooks";
@@ -16,7 +16,7 @@ export type Option<Value extends string> = {
    */
   disabled?: boolean;
 };
-type Group<Value extends string> = {
+export type Group<Value extends string> = {
   label: string;
   options: Option<Value>[];
   /** Hint about the number of options, such as "Choose up to 2". */
@@ -40,26 +40,7 @@ export const OneOf = <Value extends string>(
   />
 );
 
-/** Options of which several can be chosen. After `most` were chosen, the others are disabled. */
-export const AnyOf = <Value extends string>(
-  props: Group<Value> & { values: Value[]; most?: number; onChange: (values: Value[]) => void },
-) => {
-  const { values, most, onChange } = props;
-  const toggle = (value: Value) =>
-    onChange(values.includes(value) ? values.filter((v) => v !== value) : [...values, value]);
-  const isFull = most !== undefined && values.length >= most;
-  return (
-    <Options
-      {...props}
-      type="checkbox"
-      isFull={isFull}
-      isChosen={(value) => values.includes(value)}
-      onToggle={toggle}
-    />
-  );
-};
-
-const Options = <Value extends string>(
+export const Options = <Value extends string>(
   props: Group<Value> & {
     type: "radio" | "checkbox";
     isFull?: boolean;
@@ -101,27 +82,3 @@ const Options = <Value extends string>(
     </fieldset>
   );
 };
-
-/** Switch that takes effect at once. */
-export const Switch = (props: {
-  label: string;
-  detail?: string;
-  on: boolean;
-  onChange: (on: boolean) => void;
-  disabled?: boolean;
-}) => (
-  <label class="switch">
-    <span class="grow">
-      <span class="strong">{props.label}</span>
-      {props.detail && <span class="soft small detail">{props.detail}</span>}
-    </span>
-    <input
-      type="checkbox"
-      role="switch"
-      aria-checked={props.on}
-      checked={props.on}
-      disabled={props.disabled}
-      onChange={({ currentTarget }) => props.onChange(currentTarget.checked)}
-    />
-  </label>
-);

@@ -4,7 +4,7 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { shared } from "../../core/texts/shared/index.ts";
+import { shared } from "../../core/texts/shared-later/index.ts";
 import { Icon } from "../icon.tsx";
 import { smallerPhoto } from "./smaller-photo.ts";
 import "./photo-input.css";

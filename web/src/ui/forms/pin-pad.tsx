@@ -1,7 +1,7 @@
 /** Large number keys for entering a PIN, also with gloves. A keyboard works too. */
 
 import { useLayoutEffect } from "preact/hooks";
-import { shared } from "../../core/texts/shared/index.ts";
+import { shared } from "../../core/texts/shared-later/index.ts";
 import { Icon } from "../icon.tsx";
 import "./pin-pad.css";
 

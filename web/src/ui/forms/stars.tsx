@@ -1,21 +1,9 @@
-/** Ratings: a single star with a number for display, and five stars for input. */
+/** Five stars for giving a rating. */
 
 import { useId } from "preact/hooks";
-import { count } from "../../core/format.ts";
-import { shared } from "../../core/texts/shared/index.ts";
+import { shared } from "../../core/texts/shared-later/index.ts";
 import { Icon } from "../icon.tsx";
 import "./stars.css";
-
-/** Shows an average rating from 1 to 5, and the number of ratings. */
-export const Rating = ({ value, people }: { value: number; people: number }) => (
-  <span class="rating number">
-    <span class="heard">{shared("rated", { stars: count(value, 1), count: people })}</span>
-    <span aria-hidden="true">
-      <Icon name="star" filled /> <b>{count(value, 1)}</b>{" "}
-      <span class="soft">({count(people)})</span>
-    </span>
-  </span>
-);
 
 type Stars = { label: string; value: number | undefined; onChange: (value: number) => void };
 

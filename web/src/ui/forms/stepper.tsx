@@ -1,7 +1,7 @@
 /** Field for a quantity, with buttons to decrease and increase it. */
 
 import { count } from "../../core/format.ts";
-import { shared } from "../../core/texts/shared/index.ts";
+import { shared } from "../../core/texts/shared-later/index.ts";
 import { Icon } from "../icon.tsx";
 import "./stepper.css";
 

@@ -2,7 +2,7 @@
 
 import { useLayoutEffect } from "preact/hooks";
 import { unsaved } from "../../core/history.ts";
-import { shared } from "../../core/texts/shared/index.ts";
+import { shared } from "../../core/texts/shared-later/index.ts";
 
 export const mayDiscard = (): boolean => confirm(shared("discard"));
 
