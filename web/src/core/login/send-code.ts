@@ -2,7 +2,6 @@
 
 import { call } from "../api/nodes.ts";
 import { drawKey } from "../api/requests.ts";
-import { small } from "../device/device.ts";
 import { now } from "../time/clock.ts";
 import { awaitCode, type Purpose } from "./codes.ts";
 
