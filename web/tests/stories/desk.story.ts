@@ -227,9 +227,9 @@ const PAGES = [
   "city/nodes",
 ];
 const OF_OPERATORS =
-  /^(Ban|Lift|Give a role|Remove the role|Approve|Set a|Delete|Export|Allow|Reject|Pay out|Add|Edit|Change(?! order)|Stay|Enter|Single|Record a tax)/;
+  /^(Ban|Lift|Give a role|Remove the role|Approve|Set a|Delete|Export|Allow|Reject|Pay out|Add|Edit|Change(?! order| the name on the receipt)|Stay|Enter|Single|Record a tax)/;
 const OF_SUPPORT =
-  /Change order|voucher|Correct|Slow down|Decide|courier|Answer|Send again|Refund|Cancel the order|Clear|Record an|Record a hand|Mark as/;
+  /Change order|name on the receipt|voucher|Correct|Slow down|Decide|courier|Answer|Send again|Refund|Cancel the order|Clear|Record an|Record a hand|Mark as/;
 
 for (const [role, refused] of [
   ["auditor", [OF_OPERATORS, OF_SUPPORT]],
