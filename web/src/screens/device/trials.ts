@@ -142,7 +142,8 @@ export const storageTrial: Trial = {
   run: async () => {
     const written = String(Math.random());
     small.write(NAME, written);
-    const text = small.read(NAME);
+    // A value that the storage refuses is still read back, from memory.
+    const text = small.isStored(NAME) && small.read(NAME);
     small.forget(NAME);
     await large.write("content", NAME, new Blob([written]));
     const file = await (await large.read<Blob>("content", NAME))?.text();
