@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { hearBells, rings } from "../bells.ts";
 import { logIn, press, shows } from "../city/people.ts";
+import { eventually } from "../push.ts";
 import { madeKitchen } from "../stand-in/kitchen.ts";
 import { openApps, skip } from "./opened.ts";
 import { begin, column, LANDSCAPE, ticket } from "./tablet.ts";
@@ -104,9 +105,9 @@ test("ticket counts as printed only when the browser has reported it", { skip },
   await page.reload();
   await shows(page, "Not printed: K7P2 and P4VE");
   await press(page, "Print");
-  await page.waitForFunction("prints === 2");
+  await eventually(() => page.evaluate("prints === 2"));
   await printLate();
-  await page.waitForFunction("prints === 3");
+  await eventually(() => page.evaluate("prints === 3"));
   await printLate();
   await page.getByText("Not printed").waitFor({ state: "detached" });
   // Phones draw the page again after they have reported the end.

@@ -165,7 +165,7 @@ test("phone: courier's sound leaves music alone, and comes back after a call", {
   await page.getByRole("button", { name: "Decline" }).waitFor();
   assert.deepEqual(await page.evaluate(session), ["running", "playback"]);
   await page.getByRole("button", { name: "Decline" }).click();
-  await page.waitForFunction(`${session}.join() === "suspended,ambient"`);
+  await eventually(() => page.evaluate(`${session}.join() === "suspended,ambient"`));
 });
 
 test("phone: a tap keeps the courier's screen on", { skip }, async (t) => {
