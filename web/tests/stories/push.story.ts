@@ -164,7 +164,8 @@ test("push of a second city has its own worker, and opens its restaurant", { ski
   ]);
   const keys = { "/kitchen/": bytesOf("marisol"), "/kitchen/push/2/": bytesOf("ribera") };
   assert.deepEqual(Object.fromEntries(held), keys);
-  assert.equal((await second.evaluate(() => caches.keys())).length, 1);
+  const stores = await second.evaluate(() => caches.keys());
+  assert.equal(stores.filter((name) => name !== "fd-taps").length, 1);
 
   await second.close();
   const push = await worker("/kitchen/push/2/");
