@@ -3652,6 +3652,7 @@ export type RecoveryStatus = {
   advice?: string | null;
   in_folder: boolean;
   one_server: boolean;
+  rehearsal?: boolean;
   restored_to?: Time | null;
   state: string;
   tried_at?: Time | null;
