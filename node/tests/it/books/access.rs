@@ -242,13 +242,15 @@ async fn operator_whom_an_owner_adds_keeps_their_rights_and_name_until_they_agre
         let refund = business.desk.post_keyed(&path, &by.account_id, &body).await;
         assert_eq!(refund.status, if has_agreed { 403 } else { 201 });
     }
-    // Only they themselves can withdraw their consent.
-    for (by, status) in [(owner, 403), (&founder, 201)] {
+    // Only they themselves can withdraw their consent, and it stays their matter for a week.
+    for (by, has_agreed) in [(owner, true), (&founder, false)] {
         business.appoint(by, &casa, &founder, "").await;
         business.appoint(owner, &casa, &founder, "kitchen").await;
+        let staff = business.by(owner).get(&casa.path("staff")).await.ok(200);
+        assert_eq!(staff["data"][1]["name"].is_string(), has_agreed);
         let body = json!({"amount": 100, "fault": "restaurant", "reason": "cold"});
         let path = format!("/v1/admin/order/{id}/refund");
-        business.desk.post_keyed(&path, "added again", &body).await.ok(status);
+        business.desk.post_keyed(&path, "added again", &body).await.ok(403);
     }
     city.end().await;
 }

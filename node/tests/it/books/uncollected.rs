@@ -142,12 +142,16 @@ async fn pay_waits_for_debts_cash_and_coupons_of_linked_customers_but_not_of_oth
     business.desk.post("/v1/admin/coupons", coupon).await.ok(201);
     let card = json!({"method": "card", "token": "tok_visa"});
     let gift = json!({"coupon_code": "GIFT", "fulfilment": "pickup", "payment": card});
-    for expected in [json!([]), json!(["coupon", "refunded"])] {
+    for expected in [json!([]), json!(["coupon"])] {
         let id = business.sell(&casa, &[("bread", 2)], gift.clone()).await;
         business.refund(&id, json!({"amount": 300, "fault": "platform"})).await;
         assert_eq!(causes(&business).await, expected);
         business.customer = casa.kitchen.staff.clone();
     }
+    let own = json!({"fulfilment": "pickup", "payment": card});
+    let id = business.sell(&casa, &[("bread", 2)], own).await;
+    business.refund(&id, json!({"amount": 1_000, "fault": "platform"})).await;
+    assert_eq!(causes(&business).await, json!(["coupon", "refunded"]));
     city.end().await;
 }
 

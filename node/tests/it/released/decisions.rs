@@ -138,7 +138,7 @@ fn withheld_pay(scene: &mut Scene<'_>) {
          returned # by carl-why code 4321",
     );
     settle(scene, newest(scene), Dismissed, YES);
-    assert_eq!(scene.script.city.balances[&payee.holder()].uncollected, []);
+    assert_eq!(scene.script.withheld(payee), []);
     carried(scene, "o4-why", lost);
     for (ms, problems) in [(DECISION_ANSWER_MS - 1, 2), (1, 1)] {
         scene.wait(ms);

@@ -106,7 +106,7 @@ fn money_gate(scene: &mut Scene<'_>) {
         "withheld r1-gate order o2-gate refuse",
         "refund o2-gate as f1-gate restaurant: 1 of 0",
         "hand_in carl-gate amount 3000",
-        "hand_in carl-gate amount -500",
+        "hand_in carl-gate amount -2500",
         "withheld r1-gate pay",
     ]);
 }

@@ -79,7 +79,7 @@ fn uncollected_pay(scene: &mut Scene<'_>) {
         let lines = "place # at r1-own by ann-# cash pickup: 2 ramen; accept # by r1-own; \
             start # by r1-own; cancel # by ann-#";
         lines.replace('#', order).split("; ").for_each(|line| scene.line(line, YES));
-        let sum = scene.script.city.balances[&payee.holder()].uncollected[0].amount.0;
+        let sum = scene.script.withheld(payee)[0].amount.0;
         for (by, amount, expected) in [
             ("r1-own", sum, "Forbidden"),
             ("op", sum + 1, "VersionChanged"),

@@ -63,7 +63,16 @@ mod tests {
         let mut rows = Vec::new();
         funds.index(&mut rows);
         let keys = String::from_iter(rows.iter().map(|it| format!("{:?}\n", it.row)));
-        expect_test::expect![[r#""#]].assert_eq(&(round_trip(&funds) + &keys));
+        expect_test::expect![[r#"
+            \01\01\88\a8order_id\c4\10oooooooooooooooo\a6is_sum\c2\a7is_hire\c3\a5index\09\a8
+            expected\01\a5debts\91\84\a6debtor\81\accourier_cash\c4\10cccccccccccccccc\a4owed
+            \02\a9handed_in\03\a2at\0a\a6shares\91\86\a5payee\81\a7courier\c4\10ccccccccccccc
+            ccc\a6earned\04\a7allowed\05\a8withheld\06\a8left_out\07\a7refused\91\92\c4\10ddd
+            ddddddddddddd\08\a5cause\a8disputed
+            a009636363636363636363636363636363636f6f6f6f6f6f6f6f6f6f6f6f6f6f6f6f
+            a00a636363636363636363636363636363636f6f6f6f6f6f6f6f6f6f6f6f6f6f6f6f
+        "#]]
+        .assert_eq(&(round_trip(&funds) + &keys));
         assert!(rows.iter().all(|it| order(it.row.as_ref()) == Some(order_id)));
     }
 }
