@@ -156,7 +156,9 @@ describe(`an evening in ${engine}`, () => {
     await press(customer, "Print or save");
     const [receipt] = await printer.take(1);
     assert.equal(receipt?.pages.length, 1);
-    assert.match(`${receipt?.pages}`, /^\s*Receipt.*Tonkotsu ramen.*€14\.00.*Calle del Puerto 4/s);
+    // A browser may put a line with the page's title above it.
+    const whole = /^([^\n]*\n)?\s*Receipt.*Tonkotsu ramen.*€14\.00.*Calle del Puerto 4/s;
+    assert.match(`${receipt?.pages}`, whole);
     assert.doesNotMatch(`${receipt?.pages}`, /Print or save/);
     assert.deepEqual(await printer.take(0), []);
   });
