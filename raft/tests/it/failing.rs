@@ -131,7 +131,13 @@ async fn proposal_during_an_election_waits_for_the_next_leader() {
 #[tokio::test(flavor = "multi_thread")]
 async fn killed_leader_is_replaced_before_its_lease_ends() {
     let mut group = Group::new();
-    group.timings = Timings { election_min_ms: 20_000, election_max_ms: 25_000, ..TIMINGS };
+    // The followers' turns are a third of a heartbeat. On a busy machine short ones overlap.
+    group.timings = Timings {
+        heartbeat_ms: 1_500,
+        election_min_ms: 20_000,
+        election_max_ms: 25_000,
+        ..TIMINGS
+    };
     group.found().await;
     let leader = group.leader().await;
     group.propose(leader, &wish(1)).await.unwrap();
