@@ -144,7 +144,7 @@ pub(crate) enum Login {
     /// One of the last minutes. This is for whatever gives money without an order or lasting
     /// access, loosens a guard, or exports or erases personal data.
     Fresh,
-    /// The same, for a command that did not need it below feature level 5.
+    /// A fresh login from feature level 5 on, and any login below it.
     FreshFromFive,
 }
 

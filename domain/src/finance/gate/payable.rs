@@ -109,7 +109,7 @@ fn is_debtor(holder: Holder) -> bool {
     matches!(holder, Holder::Customer(_) | Holder::CourierCash(_))
 }
 
-/// Whether a holder has money of the city, or owes it for an order.
+/// Returns whether a holder has money of the city, or owes it for an order.
 fn has_money(holder: Holder) -> bool {
     is_debtor(holder)
         || matches!(holder, Holder::Gateway | Holder::Till | Holder::Bank | Holder::RefundsOwed)

@@ -256,7 +256,7 @@ impl OrderCase {
 }
 
 impl crate::Level {
-    /// Whether uncollected pay is kept in the rows of balances, and not by the gate.
+    /// Returns whether uncollected pay is kept in the rows of balances, and not by the gate.
     pub(crate) fn keeps_rows(self) -> bool {
         self.has(Rule::UncollectedPayWaits) && !self.has(Rule::MoneyGate)
     }
