@@ -129,7 +129,9 @@ export class BadNetwork {
       this.counts.cut_streams++;
       answer.destroy();
     };
-    const timer = setTimeout(cut, 30_000 * this.#draw(`stream ${route}`));
+    // The first streams are cut at once, so that every seed cuts some before their pages close.
+    const longest = this.counts.cut_streams < 2 ? 500 : 30_000;
+    const timer = setTimeout(cut, longest * this.#draw(`stream ${route}`));
     answer.on("close", () => {
       clearTimeout(timer);
       said.destroy();
