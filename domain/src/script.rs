@@ -291,6 +291,26 @@ named_ids! {
     card_mark CardMark;
 }
 
+/// Names of the commands that never move money.
+pub fn commands_without_money() -> impl Iterator<Item = &'static str> {
+    let lines = include_str!("script/no_money.txt").lines();
+    lines.filter(|it| !it.starts_with('#')).flat_map(str::split_whitespace)
+}
+
+impl Outcome {
+    /// Returns whether the command has booked, charged, refunded or released any money.
+    pub fn moves_money(&self) -> bool {
+        use crate::Write::{Booking, Ledger, Payment, Refund};
+        let Verdict::Yes { index, .. } = self.verdict else { return false };
+        // Records that return from cold storage keep their revisions.
+        self.writes.iter().any(|write| {
+            matches!(write, Ledger(_) | Booking(_))
+                || matches!(write, Payment(it) if it.revision == index)
+                || matches!(write, Refund(it) if it.revision == index)
+        })
+    }
+}
+
 /// SHA-256 of a text.
 pub fn digest(text: &str) -> Digest {
     Digest(sha2::Sha256::digest(text.as_bytes()).into())

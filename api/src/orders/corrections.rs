@@ -2,7 +2,7 @@
 
 use super::{Address, OrderTiming, Payment, ReceiptLine};
 use crate::choices;
-use crate::wire::Time;
+use crate::wire::{Money, Time};
 use domain::correction::{AdditionState, DeliveryTruth, MessageParty};
 use domain::order::Fault;
 use serde::{Deserialize, Serialize};
@@ -70,6 +70,39 @@ pub struct Addition {
     pub state: AdditionState,
     /// Names this request in the answer.
     pub revision: u64,
+}
+
+/// A change that waits for the customer. Absent fields stay as they are.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ProposedChange {
+    /// Total of the order after the change.
+    pub total: Money,
+    /// Dishes to add.
+    pub lines: Vec<ReceiptLine>,
+    /// New address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub address: Option<Address>,
+    /// New time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub when: Option<OrderTiming>,
+    /// Names this proposal in the answer.
+    pub revision: u64,
+}
+
+/// Answer to a proposed change.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ChangeAnswer {
+    /// True if the customer agrees to the change and its price.
+    pub accept: bool,
+    /// `revision` of the proposal.
+    pub revision: u64,
+    /// Total in minor units, from the answer `price_changed`. That of the proposal if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub expected_total: Option<i64>,
+    /// Card for the new total. That of the order if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub payment: Option<Payment>,
 }
 
 /// Correction of a wrong "delivered".

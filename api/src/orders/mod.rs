@@ -337,6 +337,9 @@ pub struct Order {
     /// The last request for more dishes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub addition: Option<corrections::Addition>,
+    /// Change by support that costs more, and waits for the customer's answer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub proposed_change: Option<Box<corrections::ProposedChange>>,
     /// Messages of the running order. Absent for others than its customer, courier and support.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub conversation: Option<corrections::Conversation>,

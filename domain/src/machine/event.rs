@@ -566,4 +566,16 @@ events! {
     DecisionChanged = "decision.changed" of decision_id to [] {
         decision_id: DecisionId, state: DecisionState
     }
+    /// The desk has entered a change that costs more. It waits for the customer's answer.
+    ChangeProposed = "order.change_proposed" of order_id by order_id to [customer] {
+        order_id: OrderId, total: Money
+    }
+    /// A proposed change was refused or withdrawn.
+    ChangeDropped = "order.change_dropped" of order_id by order_id to [customer] {
+        order_id: OrderId
+    }
+    /// The courier must collect more cash than when they accepted the delivery.
+    CashRaised = "delivery.cash_raised" of order_id by order_id with courier_id to [courier] {
+        order_id: OrderId, courier_id: CourierId, amount: Money
+    }
 }

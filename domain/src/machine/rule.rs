@@ -193,7 +193,8 @@ rules! {
     /// An order that never reached its kitchen does not count for it after a refund either.
     RefundedOrderStaysUnseen since FOUR;
 
-    /// One gate decides after each command what is payable, and who may move that money.
+    /// One gate decides after each command what is payable, and who may move that money. Higher
+    /// prices, sales, couriers on request, corrections and debts have the guards that go with it.
     MoneyGate since FIVE;
 }
 

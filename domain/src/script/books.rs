@@ -1,18 +1,21 @@
 //! Script commands of the desk: `hand_in carl amount 900`, `withheld r1 order o1 refuse`
 //! for all withheld pay of that order, `withheld carl courier pay`, `correct o1 not_delivered
-//! platform`, `correct o1 under_way`, `correct o1 unpaid`, and `raise o1 amount 9000`.
+//! platform`, `correct o1 under_way`, `correct o1 unpaid`, and `raise o1 amount 9000`. Changes at
+//! the price that the city names: `add o1: 2 ramen`, `move o1 metres 4000`, `agree o1`, `disagree
+//! o1`, and the kitchen's `add_them o1`. Pay: `adjust r1 amount 500`, `sell r1 to buyer`.
 
 use super::line::ScriptLine;
 use super::{NUMBER, Script, digest};
-use crate::Command;
 use crate::books::BooksCommand;
 use crate::correction::{
-    CorrectDelivered, CorrectionCommand, DeliveryTruth, RaisePayment, RequestKey,
+    AddDishes, AnswerAddition, AnswerChange, ChangeOrder, CorrectDelivered, CorrectionCommand,
+    DeliveryTruth, NewDoor, RaisePayment, RequestKey,
 };
 use crate::ids::{BookingId, PaymentId};
-use crate::ledger::{HandInCash, Payee};
+use crate::ledger::{AdjustPay, HandInCash, Payee};
 use crate::money::Money;
-use crate::payout::{DecideUncollected, UncollectedPay};
+use crate::payout::{CompanyName, DecideUncollected, SetRestaurantCompany, UncollectedPay};
+use crate::{Command, Rejection, Verdict};
 
 impl Script {
     pub(super) fn desk(&mut self, words: &ScriptLine<'_>) -> Option<(&'static str, Command)> {
@@ -61,9 +64,88 @@ impl Script {
                 amount: Money(words.number("amount")?),
                 card: None,
             })),
-            _ => return None,
+            "adjust" => books(BooksCommand::AdjustPay(AdjustPay {
+                booking_id,
+                payee: self.payee(words),
+                amount: Money(words.number("amount")?),
+                reason: "looked at".to_owned(),
+                request,
+            })),
+            "sell" => books(BooksCommand::SetRestaurantCompany(SetRestaurantCompany {
+                restaurant_id: self.restaurant_id(words.subject),
+                name: CompanyName {
+                    legal_name: words.need("to").into(),
+                    vat_id: words.need("to").into(),
+                },
+                is_sold: !words.has("only_named"),
+            })),
+            _ => self.change(words)?.into(),
         };
         Some(("op", command))
+    }
+
+    fn change(&mut self, words: &ScriptLine<'_>) -> Option<CorrectionCommand> {
+        if !["add", "move", "agree", "disagree", "add_them"].contains(&words.verb) {
+            return None;
+        }
+        let (order_id, id) = (self.order_id(words.subject), digest(&self.city.index.to_string()));
+        let (order, key) =
+            (self.city.orders.get(&order_id).cloned(), RequestKey { id, content: id });
+        let corrections = order.as_ref().map(|it| it.corrections.clone()).unwrap_or_default();
+        let (basket, restaurant_id) = (self.basket(words), self.restaurant_id("r1"));
+        let door = order.and_then(|it| it.destination.clone()).map(|mut destination| {
+            let distance_m = words.number("metres").and_then(|it| it.try_into().ok()).unwrap_or(0);
+            destination.position.lat_e7 += 50_000;
+            NewDoor { destination, distance_m, road: None }
+        });
+        let wish = |expected_total| match words.verb {
+            "add" => {
+                let basket = basket.clone();
+                CorrectionCommand::AddDishes(AddDishes {
+                    order_id,
+                    key,
+                    basket,
+                    expected_total,
+                    pin: None,
+                })
+            }
+            "move" => CorrectionCommand::Change(ChangeOrder {
+                order_id,
+                key,
+                door: door.clone(),
+                contact: None,
+                note: None,
+                when: None,
+                forecast: None,
+                expected_total,
+                keep_price: words.has("keep_price"),
+            }),
+            "add_them" => {
+                let revision = corrections.addition.as_ref().map_or(0, |it| it.revision);
+                CorrectionCommand::AnswerAddition(AnswerAddition {
+                    order_id,
+                    restaurant_id,
+                    revision,
+                    accept: true,
+                })
+            }
+            verb => {
+                let revision = corrections.proposed.as_ref().map_or(0, |it| it.revision);
+                let accept = verb == "agree";
+                CorrectionCommand::AnswerChange(AnswerChange {
+                    order_id,
+                    key,
+                    revision,
+                    accept,
+                    expected_total: None,
+                })
+            }
+        };
+        let (at, operator) = (self.city.at, self.actor("op", self.city.at));
+        Some(match self.city.clone().propose(at, operator, wish(None).into()).verdict {
+            Verdict::No(Rejection::PriceChanged { receipt }) => wish(Some(receipt.total)),
+            Verdict::No(_) | Verdict::Yes { .. } => wish(None),
+        })
     }
 
     /// The restaurant of a line, or its courier if the line has that word.

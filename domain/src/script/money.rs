@@ -44,7 +44,9 @@ impl Script {
             "payout" => {
                 let payee = self.payee(words);
                 let payout_id = self.payout_id(words.need("as"));
-                let amount = Money(words.number("amount").unwrap_or(0));
+                let balance = self.city.balances.get(&payee.holder()).filter(|_| words.has("all"));
+                let amount =
+                    Money(words.number("amount").or(balance.map(|it| -it.amount.0)).unwrap_or(0));
                 let (reason, request) = ("week".to_owned(), digest(&amount.to_string()));
                 let wish = MakePayout { payout_id, payee, amount, reason, request };
                 ("op", Command::MakePayout(wish))
@@ -59,7 +61,9 @@ impl Script {
             Some(name) => self.payment_id(name),
             None => {
                 let order = self.city.orders.get(&order_id);
-                order.map_or(PaymentId::of(order_id, 1), |order| order.payment_id)
+                let raise =
+                    order.and_then(|it| it.corrections.raise).filter(|_| words.has("raised"));
+                raise.or(order.map(|it| it.payment_id)).unwrap_or(PaymentId::of(order_id, 1))
             }
         }
     }

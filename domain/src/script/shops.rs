@@ -79,6 +79,7 @@ impl Script {
             return Some(ShopCommand::PlacePhoneOrder(Box::new(PlacePhoneOrder {
                 guest,
                 order: *order,
+                caller: words.get("for").map(|name| digest(&format!("{name}@example.org"))),
             })));
         }
         let OrderContent::Basket(wanted) = order.goods else { return None };

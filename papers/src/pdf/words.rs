@@ -331,11 +331,11 @@ pub(crate) const COMPENSATION: Phrase = &[
     "Compensação por pedidos cancelados ou perdidos",
 ];
 pub(crate) const CAPTURES: Phrase = &[
-    "Card payments",
-    "Kartenzahlungen",
-    "Pagos con tarjeta",
-    "Paiements par carte",
-    "Pagamentos com cartão",
+    "Online payments",
+    "Online-Zahlungen",
+    "Pagos en línea",
+    "Paiements en ligne",
+    "Pagamentos online",
 ];
 pub(crate) const CASH_TAKEN: Phrase = &[
     "Cash that you took or kept",

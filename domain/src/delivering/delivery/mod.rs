@@ -118,6 +118,9 @@ pub struct Delivery {
     /// Pay for a wasted trip that couriers got when they lost the delivery.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub called_out: BTreeMap<CourierId, crate::money::Money>,
+    /// Couriers who have requested or changed the delivery for their shop. They never get it.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub requested_by: BTreeSet<CourierId>,
 }
 
 fn is_zero<T: Default + PartialEq>(number: &T) -> bool {

@@ -66,14 +66,19 @@ pub enum PassReason {
 impl Delivery {
     /// Returns whether the dispatcher may offer the delivery to this courier at `now`.
     pub fn may_ask(&self, courier_id: CourierId, now: Timestamp) -> bool {
-        !self.declined_by.contains(&courier_id)
+        let is_free = !self.declined_by.contains(&courier_id)
             || self.status == DeliveryStatus::Unassigned
-                && self.asks_again_at(courier_id).is_some_and(|at| at <= now)
+                && self.asks_again_at(courier_id).is_some_and(|at| at <= now);
+        is_free && !self.requested_by.contains(&courier_id)
     }
 
     /// Couriers to whom the dispatcher may not offer the delivery at `now`.
     pub fn barred(&self, now: Timestamp) -> BTreeSet<CourierId> {
-        self.declined_by.iter().copied().filter(|id| !self.may_ask(*id, now)).collect()
+        self.declined_by
+            .union(&self.requested_by)
+            .copied()
+            .filter(|id| !self.may_ask(*id, now))
+            .collect()
     }
 
     /// Latest pass of a courier. `None` if there was none since feature level 3.

@@ -29,6 +29,9 @@ impl Delivery {
     /// Returns whether a courier may take the delivery at `now`, provided that it fits them.
     pub fn waits_for(&self, courier: &Courier, now: Timestamp) -> bool {
         let courier_id = courier.id;
+        if self.requested_by.contains(&courier_id) {
+            return false;
+        }
         let reason = self.pass_of(courier_id).map(|pass| pass.reason);
         if let DeliveryStatus::Offering { courier_id: asked, .. } = self.status {
             // A courier whose phone was silent may be standing at the counter.

@@ -32,6 +32,7 @@ pub(super) enum Relief {
     HandedIn(Timestamp),
     /// No money is known to have come.
     Lost,
+    Forgiven,
     MovedTo(Holder),
 }
 
@@ -167,7 +168,10 @@ impl<'a> FundsBook<'a> {
                     (debt.handed_in.0, debt.at) = (debt.handed_in.0 + part, now);
                 }
                 Relief::HandedIn(_) => {}
-                Relief::Lost => funds.expected.0 -= part,
+                Relief::Lost | Relief::Forgiven => {
+                    funds.expected.0 -= part;
+                    funds.is_forgiven |= part > 0 && matches!(how, Relief::Forgiven);
+                }
                 Relief::MovedTo(other) => funds.debt(other).owed.0 += part,
             }
             if !was_short && funds.is_short() {
@@ -226,5 +230,5 @@ fn is_in_order(city: &dyn View, funds: &OrderFunds) -> Result<bool, Unreadable> 
         return Ok(!funds.shares.iter().any(PayShare::is_decided));
     };
     let known = OrderFunds::of_order(&order, carrier(city, &order)?, funds.index);
-    Ok((known.expected, &known.shares) == (funds.expected, &funds.shares))
+    Ok((known.expected, &known.shares) == (funds.expected, &funds.shares) && !funds.is_forgiven)
 }

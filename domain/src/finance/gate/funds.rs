@@ -27,6 +27,9 @@ pub struct OrderFunds {
     pub shares: Vec<PayShare>,
     /// Reason why the expected money is less than the pay.
     pub cause: UncollectedCause,
+    /// True if the customer's debt was forgiven, so that nothing can be refunded.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_forgiven: bool,
 }
 
 /// Money that the customer, or the courier who took their cash, owes for an order.
@@ -84,6 +87,7 @@ impl OrderFunds {
             debts: Vec::new(),
             shares: Vec::new(),
             cause: UncollectedCause::NotCharged,
+            is_forgiven: false,
         }
     }
 

@@ -3,12 +3,14 @@
 //!
 //! - which pay has become payable or must wait (`payable.rs`, with the record in `funds.rs`),
 //! - whether staff have acted in their own matter, or need a fresh login (`staff.rs`),
+//! - whether a higher price must wait for the customer (`consent.rs`),
 //! - whether somebody's loss needs a decision that they can have reviewed (`losses.rs`).
 //!
 //! Entries below feature level 5 follow `ledger/cover.rs` instead. `upgrade.rs` takes over the pay
 //! that those rules have withheld.
 
 mod book;
+mod consent;
 mod funds;
 mod losses;
 mod payable;
@@ -24,7 +26,7 @@ use crate::account::OperatorRole;
 use crate::authority::is_operator;
 use crate::ledger::LedgerEntry;
 use crate::outcome::Stop;
-use crate::{Actor, Command, Outcome, Rule, Stamp, View, Write};
+use crate::{Actor, Command, Outcome, Rejection, Rule, Stamp, View, Write};
 use std::sync::Arc;
 
 /// Runs the handler of a command, and passes its outcome through the gate.
@@ -38,7 +40,12 @@ pub(crate) fn decide(
         return command.decide(&city, stamp, actor);
     }
     let of_staff = is_operator(&city, actor, OperatorRole::Support)?.then(|| command.clone());
-    let mut outcome = command.decide(&city, stamp, actor)?;
+    let mut decided = command.decide(&city, stamp, actor);
+    if let Some(command) = &of_staff {
+        decided = consent::propose_rise(city, stamp, actor, command, decided);
+    }
+    let mut outcome = decided?;
+    require_other_carriers(&outcome.writes)?;
     losses::lower_by_refused_pay(city, &mut outcome)?;
     let is_trusted = of_staff.is_none() || is_operator(&city, actor, OperatorRole::Operator)?;
     payable::follow(city, stamp, is_trusted, &mut outcome)?;
@@ -47,8 +54,20 @@ pub(crate) fn decide(
         losses::add_decisions(city, stamp, words, &mut outcome)?;
         staff::require_other_matter(city, stamp, actor, command, &outcome)?;
         staff::require_fresh_for_gains(city, stamp, actor, &outcome)?;
+        if consent::is_rise(city, actor, &outcome.writes)? {
+            return Err(Rejection::Forbidden.into());
+        }
     }
     Ok(outcome)
+}
+
+/// Keeps a delivery from the couriers who have requested it, and so have chosen their own pay.
+fn require_other_carriers(writes: &[Write]) -> Result<(), Rejection> {
+    let is_own = |write: &Write| {
+        matches!(write, Write::Delivery(it)
+            if it.status.busy_with().is_some_and(|id| it.requested_by.contains(&id)))
+    };
+    if writes.iter().any(is_own) { Err(Rejection::NotOfferable) } else { Ok(()) }
 }
 
 fn entries(writes: &[Write]) -> impl Iterator<Item = &Arc<LedgerEntry>> {

@@ -12,6 +12,7 @@ use crate::fraud::TraceKey;
 use crate::ids::{CourierId, OrderId};
 use crate::ledger::{Holder, LedgerDraft, LedgerEntry, LedgerKind, Payee, PostingKind, balance_of};
 use crate::money::Money;
+use crate::order::tip_limit::tipped;
 use crate::order::{Fault, Order};
 use crate::outcome::{Changes, Outcome, Write};
 use crate::overlay::Overlay;
@@ -130,6 +131,8 @@ impl Gate<'_, '_> {
                 Relief::HandedIn(now)
             } else if let Some((heir, _)) = heir {
                 Relief::MovedTo(*heir)
+            } else if entry.what == LedgerKind::DebtForgiven {
+                Relief::Forgiven
             } else if is_trusted && sums.keys().all(|it| has_money(*it)) {
                 Relief::Paid
             } else {
@@ -178,6 +181,12 @@ impl Gate<'_, '_> {
             cause = why.unwrap_or(cause);
         }
         self.allow_for_level_four(&mut funds, &order)?;
+        if entries.iter().flat_map(|it| &it.postings).any(|it| it.kind == PostingKind::Debt) {
+            // A refund that lowers a debt brings no money, even if it is goodwill.
+            let tips = (tipped(&self.after, &order)?.0 - order.receipt.tip.0).max(0);
+            let coupon = order.receipt.coupon.map_or(0, |it| it.amount.0);
+            funds.expected.0 = funds.expected.0.min(funds.owed() + tips + coupon);
+        }
         if !was_short {
             funds.cause = cause;
         }

@@ -154,7 +154,16 @@ impl Paper {
 
 impl Changes {
     /// Gives a paper the next number of its series, and stores it.
-    pub(super) fn issue(&mut self, city: &impl View, mut paper: Paper) -> Result<(), Unreadable> {
+    pub(super) fn issue(&mut self, city: &impl View, paper: Paper) -> Result<(), Unreadable> {
+        self.issue_numbered(city, paper).map(drop)
+    }
+
+    /// Issues a paper, and returns its number.
+    pub(super) fn issue_numbered(
+        &mut self,
+        city: &impl View,
+        mut paper: Paper,
+    ) -> Result<Option<String>, Unreadable> {
         let founded = founded(city)?;
         paper.series = paper.series_name(&founded);
         let id = PaperId(derive_bytes(founded.number, "series", &[paper.series.as_bytes()]));
@@ -165,7 +174,8 @@ impl Changes {
         paper.transliterates = self.stamp().level.has(Rule::ReadablePapers);
         paper.sequence = before + 1;
         self.series.0.insert(id, paper.sequence);
+        let number = paper.number();
         self.write(Write::Paper(Arc::new(paper)));
-        Ok(())
+        Ok(number)
     }
 }

@@ -1,6 +1,7 @@
 //! Cancels the papers of an order with opposite ones, and issues them again for another buyer.
 
 use super::{Paper, PaperKind, PaperReference, Recipient};
+use crate::Rule;
 use crate::books::founded;
 use crate::calendar::LocalDate;
 use crate::city::Seller;
@@ -18,6 +19,7 @@ use crate::rejection::Rejection;
 use crate::sealed::Sealed;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 const SELLERS: [Seller; 2] = [Seller::Restaurant, Seller::Platform];
 
@@ -94,9 +96,19 @@ pub(crate) fn reissue_receipt(
     if cancelled.is_empty() {
         return Err(field::invalid("/order_id", "an ended order with a numbered receipt").into());
     }
-    for (id, copy) in cancelled {
-        let recipient = Some(Recipient::Person(buyer.clone()));
-        case.changes_and_order().0.issue(city, Paper { id, recipient, ..copy })?;
+    // New papers by the numbers of those that they replace. An original comes before its corrections.
+    let mut replacements = BTreeMap::new();
+    for (id, mut copy) in cancelled {
+        let old = copy.number();
+        if copy.kind == PaperKind::CreditNote && stamp.level.has(Rule::MoneyGate) {
+            let original = city.paper(copy.id)?.and_then(|it| it.corrects.clone());
+            copy.corrects = original
+                .map(|it| replacements.get(&Some(it.number.clone())).cloned().unwrap_or(it));
+        }
+        let (recipient, date) = (Some(Recipient::Person(buyer.clone())), copy.date);
+        let number =
+            case.changes_and_order().0.issue_numbered(city, Paper { id, recipient, ..copy })?;
+        replacements.extend(number.map(|number| (old, PaperReference { number, date })));
     }
     case.event(Event::ReceiptReissued { order_id });
     Ok(case.yes())

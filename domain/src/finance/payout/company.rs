@@ -21,6 +21,7 @@ use crate::order::Order;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::restaurant::{Profile, Restaurant};
+use crate::shop::Agreement;
 use crate::time::{DAY_MS, Timestamp};
 use crate::view::{OrderOwner, Unreadable, View};
 use serde::{Deserialize, Serialize};
@@ -93,6 +94,37 @@ impl Order {
     pub fn payee_id(&self) -> RestaurantId {
         self.later_payee_id.unwrap_or(self.restaurant_id)
     }
+}
+
+/// Returns whether an order has ended, and belongs to a company that has sold its restaurant. The
+/// restaurant's staff then neither see nor decide anything about it.
+///
+/// # Errors
+/// If the state cannot be read.
+pub fn is_of_former_company(city: &impl View, order: &Order) -> Result<bool, Unreadable> {
+    Ok(order.ended_at.is_some() && run_by(city, order.payee_id())?.is_none())
+}
+
+/// Rejects a sale that would leave a debt behind, unless an operator from outside enters it. New
+/// earnings are not set off against the debt of a former company.
+fn require_no_debt(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    restaurant: &Restaurant,
+) -> Result<(), Stop> {
+    let is_outside = is_operator(city, actor, OperatorRole::Operator)?
+        && !is_own_matter(city, stamp, actor, &[AffectedParty::Restaurant(restaurant.id)])?;
+    if is_outside || !stamp.level.has(Rule::MoneyGate) {
+        return Ok(());
+    }
+    let balance = balance_of(city, Holder::Restaurant(restaurant.payee_id()))?;
+    let withheld: i64 = balance.still_uncollected(city)?.iter().map(|it| it.amount.0).sum();
+    let hires = Agreement::of(city, restaurant.id)?.running_hires(city)?;
+    let rule = "the same company while it owes us money: pay that first, or ask our support to \
+                enter the sale";
+    let owes = balance.amount.0 + withheld + hires > 0;
+    if owes { Err(field::invalid("/vat_id", rule).into()) } else { Ok(()) }
 }
 
 /// Loads the restaurant that a company runs or has run.
@@ -228,6 +260,7 @@ fn hand_over(
     returns: Option<RestaurantId>,
 ) -> Result<(), Stop> {
     let Stamp { at, index: revision, .. } = changes.stamp();
+    require_no_debt(city, &changes.stamp(), actor, restaurant)?;
     let by_operator = is_operator(city, actor, OperatorRole::Operator)?;
     let (most, rule) = if by_operator {
         (FORMER_COMPANIES, "the same company: register a new restaurant for another one")

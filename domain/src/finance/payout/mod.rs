@@ -24,7 +24,7 @@ pub use account::{
     BankAccount, ConfirmConnectAccount, ConnectAccount, NoteRestriction, PayeeTerms,
     SetBankAccount, SetCommission, SetConnectAccount, may_change_account,
 };
-pub use company::{Companies, FormerCompany, SetRestaurantCompany};
+pub use company::{Companies, FormerCompany, SetRestaurantCompany, is_of_former_company};
 pub use company_name::CompanyName;
 pub use file::{DownloadFile, FileDownload, FileTerms, ReleaseRun};
 pub use run::{MakeRun, Obstacle, PayoutRun, RunLine, route_of};

@@ -197,9 +197,9 @@ impl OrderCase {
                         .max(0),
                 )
             }
+            PaymentStatus::None => Money((self.price_on_tab().0 - self.gone().0).max(0)),
             // Nothing was charged, or the bank decides about the money.
-            PaymentStatus::None
-            | PaymentStatus::CashDue
+            PaymentStatus::CashDue
             | PaymentStatus::Authorizing
             | PaymentStatus::ActionRequired
             | PaymentStatus::Failed
@@ -214,6 +214,9 @@ impl OrderCase {
     /// Creates a refund. The caller has checked that its id is new.
     pub(crate) fn give(&mut self, city: &impl View, gift: NewRefund) -> Result<(), Stop> {
         let status = self.may_give(&gift)?;
+        if !self.price_on_tab().is_zero() && !self.is_debt_alive(city)? {
+            return Err(Rejection::OverCaptured { left: 0 }.into());
+        }
         self.store_refund(city, gift, status)
     }
 
@@ -237,7 +240,7 @@ impl OrderCase {
         let NewRefund { refund_id, amount, lines, target, fault, reason, request } = gift;
         let (order_id, payment_id) = (self.order().id, self.payment().id);
         let (made_at, made_index) = (self.at(), self.revision());
-        let refund = Refund {
+        let mut refund = Refund {
             id: refund_id,
             order_id,
             payment_id,
@@ -264,6 +267,7 @@ impl OrderCase {
         if status != RefundStatus::Pending {
             let (before, by_hand) = (self.payment().refunded, status == RefundStatus::ByHand);
             self.book_refund(city, &refund, RefundDirection::Back, by_hand, before)?;
+            self.set_off_refund(city, &mut refund)?;
             self.write(Write::Refund(Arc::new(refund)));
             self.payment_mut().refunded.0 += amount.0;
             self.event(if by_hand {
@@ -298,6 +302,7 @@ impl OrderCase {
         let status = match self.payment().status {
             PaymentStatus::Capturing | PaymentStatus::Captured => RefundStatus::Pending,
             PaymentStatus::CashCollected => RefundStatus::ByHand,
+            PaymentStatus::None if !self.price_on_tab().is_zero() => RefundStatus::ByHand,
             // Open orders are cancelled or changed instead of refunded.
             status @ (PaymentStatus::None
             | PaymentStatus::CashDue

@@ -3,6 +3,7 @@
 pub(crate) mod answer;
 pub(crate) mod hand_over;
 pub(crate) mod make;
+mod of_debt;
 pub(crate) mod parts;
 mod split;
 

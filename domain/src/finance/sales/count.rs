@@ -189,7 +189,8 @@ impl Sums {
             let is_lost = what == LedgerKind::DisputeLost;
             self.figures.add(Figure::Disputes, if is_lost { amount.0 } else { 0 });
         }
-        if matches!(holder, Holder::Courier(_)) && kind != PostingKind::Tip && !is_refund {
+        let is_pay = !matches!(kind, PostingKind::Tip | PostingKind::Refund) && !is_refund;
+        if matches!(holder, Holder::Courier(_)) && is_pay {
             self.figures.add(Figure::CourierPay, earned);
         }
         if !matches!(holder, Holder::Restaurant(_))

@@ -72,6 +72,9 @@ fn of_decision(
     let whom = match decision.subject {
         Some(DecisionSubject::Account(id)) => RecipientGroup::Person(id),
         Some(DecisionSubject::Courier(id)) => RecipientGroup::Courier(id),
+        Some(DecisionSubject::Restaurant(_)) if decision.is_of_former_company(city)? => {
+            return Ok(None);
+        }
         Some(DecisionSubject::Restaurant(id)) => {
             about.restaurant_id = Some(id);
             RecipientGroup::Deciders(id)

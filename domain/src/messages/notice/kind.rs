@@ -179,6 +179,9 @@ kinds! {
     KitchenCommission = "kitchen_commission": Work Kitchen, Person false 20160;
     /// A request for a review or a proposed quarantine waits.
     OperatorsDecision = "operators_decision": Work Desk, Person false 1440;
+    /// Messages about a higher price, sent from feature level 5 on.
+    ChangeProposed = "change_proposed": Orders Customer, Person true 30;
+    CourierCash = "courier_cash": Work Courier, Apps true 30;
 }
 
 impl NoticeKind {

@@ -370,6 +370,14 @@ impl NoticePlanner {
                 let collects = self.order.as_ref().is_some_and(|it| it.delivery_id.is_none());
                 (collects.then_some(NoticeKind::OrderDelayed), Some(NoticeKind::CourierChanged))
             }
+            Event::ChangeProposed { total, .. } => {
+                about.amount = Some(total);
+                (Some(NoticeKind::ChangeProposed), None)
+            }
+            Event::CashRaised { amount, .. } => {
+                about.amount = Some(amount);
+                (None, Some(NoticeKind::CourierCash))
+            }
             Event::AdditionAnswered { accepted: false, .. } => {
                 (Some(NoticeKind::AdditionRefused), None)
             }

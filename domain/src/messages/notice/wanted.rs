@@ -27,6 +27,7 @@ fn is_wanted_in(kind: NoticeKind, order: &Order, state: OrderState, waits: bool)
         | NoticeKind::CourierMessage
         | NoticeKind::OperatorsMessage
         | NoticeKind::CourierChanged
+        | NoticeKind::CourierCash
         | NoticeKind::KitchenChanged
         | NoticeKind::OrderChanged
         | NoticeKind::AdditionRefused
@@ -37,6 +38,7 @@ fn is_wanted_in(kind: NoticeKind, order: &Order, state: OrderState, waits: bool)
         // A finished order has a notification of its own.
         NoticeKind::GuestPay | NoticeKind::PaymentDeclined => state == OrderState::Pending,
         NoticeKind::SubstitutionProposed => order.substitution.is_some(),
+        NoticeKind::ChangeProposed => order.proposed_change().is_some(),
         NoticeKind::OperatorsReview => order.held_until.is_some(),
         NoticeKind::CourierCalling => state == OrderState::HandedOff,
         NoticeKind::OrderAccepted

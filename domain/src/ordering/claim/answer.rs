@@ -6,6 +6,7 @@ use super::{Claim, ClaimLine, ClaimStatus};
 use crate::Rule;
 use crate::account::StaffRole;
 use crate::authority::require_staff;
+use crate::cold::hot_order;
 use crate::deadline::{Deadline, Due};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
@@ -15,9 +16,10 @@ use crate::limits::TEXT_LETTERS;
 use crate::order::Fault;
 use crate::order::case::OrderCase;
 use crate::outcome::{Outcome, Stop, Write};
+use crate::payout::is_of_former_company;
 use crate::refund::make::{NewRefund, refunded_lines};
 use crate::rejection::Rejection;
-use crate::view::View;
+use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -40,6 +42,9 @@ pub(crate) fn answer_claim(
     require_staff(city, actor, restaurant_id, StaffRole::Manager)?;
     let claim = city.claim(claim_id)?.filter(|claim| claim.restaurant_id == restaurant_id);
     let claim = claim.ok_or(Rejection::ClaimUnknown)?;
+    if claim.is_of_former_company(city, stamp)? {
+        return Err(Rejection::ClaimUnknown.into());
+    }
     check(accept, text.as_deref())?;
     let accepted = Some(text.clone().unwrap_or_default());
     match claim.status {
@@ -96,7 +101,7 @@ pub(crate) fn decide_unanswered_claim(
     let small = given.saturating_add(claim.asked.0) <= case.rules().claim_limit.0;
     let claim = Arc::unwrap_or_clone(claim);
     let taken = refunded_lines(city, &case)?;
-    if !small {
+    if !small || claim.is_of_former_company(city, stamp)? {
         case.contest(claim);
     } else if let Err(stop) = case.concede(city, claim.clone(), &taken) {
         // An operator decides a claim that cannot be refunded automatically.
@@ -104,6 +109,13 @@ pub(crate) fn decide_unanswered_claim(
         case.contest(claim);
     }
     Ok(case.yes())
+}
+
+impl Claim {
+    fn is_of_former_company(&self, city: &impl View, stamp: &Stamp) -> Result<bool, Unreadable> {
+        let order = hot_order(city, self.order_id)?.filter(|_| stamp.level.has(Rule::MoneyGate));
+        order.map_or(Ok(false), |it| is_of_former_company(city, &it))
+    }
 }
 
 impl OrderCase {

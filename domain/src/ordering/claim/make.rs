@@ -20,6 +20,7 @@ use crate::order::late::kitchen_delay_ms;
 use crate::order::{OrderState, travel_ms};
 use crate::outcome::{Outcome, Stop, Write, repeated};
 use crate::payment::PaymentStatus;
+use crate::payout::is_of_former_company;
 use crate::pricing::Receipt;
 use crate::refund::make::refunded_lines;
 use crate::rejection::Rejection;
@@ -65,7 +66,8 @@ pub(crate) fn make_claim(
     let before = earlier(city, &case)?;
     let asked = asked(&case, &command, &before)?;
     case.count(city, CounterKind::Claims)?;
-    case.make_claim(command, asked);
+    let is_sold = stamp.level.has(Rule::MoneyGate) && is_of_former_company(city, case.order())?;
+    case.make_claim(command, asked, is_sold);
     Ok(case.yes())
 }
 
@@ -244,15 +246,16 @@ impl OrderCase {
             | PaymentStatus::Failed
             | PaymentStatus::Authorized
             | PaymentStatus::Voiding
-            | PaymentStatus::Voided => Money::ZERO,
+            | PaymentStatus::Voided => self.price_on_tab(),
         }
     }
 
     /// Saves the claim, and asks the restaurant or an operator to decide.
-    fn make_claim(&mut self, wish: MakeClaim, asked: Money) {
+    fn make_claim(&mut self, wish: MakeClaim, asked: Money, is_sold: bool) {
         let MakeClaim { claim_id, order_id, kind, lines, photos, text, request } = wish;
         let restaurant_id = self.order().restaurant_id;
         let restaurants = match kind {
+            _ if is_sold => false,
             _ if self.order().is_own_delivery() => true,
             ClaimKind::Missing | ClaimKind::Wrong | ClaimKind::Quality | ClaimKind::Allergy => true,
             ClaimKind::Late => kitchen_was_late(self),

@@ -3,6 +3,7 @@
 mod add;
 mod change;
 mod message;
+mod proposed;
 mod reopen;
 mod reschedule;
 mod total;
@@ -11,6 +12,8 @@ mod undo;
 pub use add::{AddDishes, Addition, AdditionState, AnswerAddition};
 pub use change::{ChangeOrder, NewDoor};
 pub use message::{MessageParty, OrderMessage, SendMessage};
+pub(crate) use proposed::propose;
+pub use proposed::{AnswerChange, ChangeWish, ProposedChange};
 pub use reopen::{CorrectDelivered, DeliveryTruth};
 pub use total::RaisePayment;
 pub use undo::{LeaveDoor, UndoReady};
@@ -33,7 +36,7 @@ use crate::rejection::Rejection;
 use crate::sealed::Digest;
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
-use crate::{Command, field};
+use crate::{Command, Rule, field};
 use serde::{Deserialize, Serialize};
 
 commands! {
@@ -59,6 +62,8 @@ commands! {
             about text(c.order_id) => message::send_message(city, stamp, actor, c);
         ReissueReceipt(c: ReissueReceipt) = "reissue_receipt", login Any, since Level::FOUR,
             about text(c.order_id) => reissue::reissue_receipt(city, stamp, actor, c);
+        AnswerChange(c: AnswerChange) = "answer_change", login Any, since Level::FIVE,
+            about text(c.order_id) => proposed::answer_change(city, stamp, actor, c);
     }
 
     /// Id of the order, for the audit chain.
@@ -118,6 +123,9 @@ pub struct Corrections {
     /// True if a disruption has added minutes to the promise.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub slowed: bool,
+    /// Change that waits for the customer. Deleted at the order's end.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub proposed: Option<Box<ProposedChange>>,
 }
 
 /// Identifies a request, so that its repeat is recognised.
@@ -173,11 +181,22 @@ pub(crate) fn own_or_desk(
 }
 
 impl OrderCase {
-    /// Stores the key of a correction, and stops its repeat. Customers cannot use up the limit.
-    pub(crate) fn begin_correction(&mut self, key: RequestKey, by_staff: bool) -> Result<(), Stop> {
+    /// Stores the key of a correction, and stops its repeat. Nobody else can use up the desk's
+    /// limit.
+    pub(crate) fn begin_correction(&mut self, key: RequestKey, by_desk: bool) -> Result<(), Stop> {
+        let has_more = by_desk && self.level().has(Rule::MoneyGate);
+        self.store_key(key, by_desk, ORDER_CORRECTIONS * if has_more { 2 } else { 1 })
+    }
+
+    /// Stores the key of a kitchen's correction, and stops its repeat.
+    pub(crate) fn begin_kitchen_correction(&mut self, key: RequestKey) -> Result<(), Stop> {
+        self.store_key(key, true, ORDER_CORRECTIONS)
+    }
+
+    fn store_key(&mut self, key: RequestKey, by_staff: bool, most: usize) -> Result<(), Stop> {
         let known = &self.order().corrections.requests;
         key.require_new(known.iter().copied(), self.order().revision)?;
-        field::length("/corrections", known.len() + 1, 1..=ORDER_CORRECTIONS)?;
+        field::length("/corrections", known.len() + 1, 1..=most)?;
         if !by_staff && known.len() >= CUSTOMER_CORRECTIONS {
             return Err(Rejection::SupportNeeded.into());
         }
@@ -221,6 +240,7 @@ impl OrderCase {
         self.lapse_addition();
         let corrections = &mut self.order_mut().corrections;
         (corrections.priced_door, corrections.messages) = (None, Vec::new());
+        corrections.proposed = None;
         self.drop_raise(city)
     }
 }

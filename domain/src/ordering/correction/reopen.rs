@@ -20,6 +20,9 @@ use crate::order::{CancelReason, Fault, OrderStatus, Situation, StepKind};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::paper::Paper;
 use crate::payment::PaymentStatus;
+use crate::refund::Refund;
+use crate::refund::make::{NewRefund, standing_refunds};
+use crate::refund::parts::RefundTarget;
 use crate::rejection::Rejection;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
@@ -59,10 +62,13 @@ pub(super) fn correct_delivered(
     require_other_judge(city, stamp, actor, &case.parties())?;
     case.begin_correction(key, true)?;
     field::reason(stamp.level, &reason, 1)?;
-    if case.order().is_own_delivery()
-        && case.order().status == OrderStatus::Completed
-        && truth == DeliveryTruth::NotDelivered
-    {
+    let is_undelivered =
+        case.order().status == OrderStatus::Completed && truth == DeliveryTruth::NotDelivered;
+    if is_undelivered && stamp.level.has(Rule::MoneyGate) && case.has_refunds(city)? {
+        case.refund_rest(city, key, fault, reason)?;
+        return Ok(case.yes());
+    }
+    if is_undelivered && case.order().is_own_delivery() {
         case.correct_own(city, fault)?;
         return Ok(case.yes());
     }
@@ -83,11 +89,7 @@ pub(super) fn correct_delivered(
             case.put_receipt(city, Default::default())?;
             case.end(city, OrderEnding::Completed, Situation::Completed)?;
         }
-        DeliveryTruth::CashNotCollected => {
-            case.payment_mut().to_capture = Money::ZERO;
-            case.move_payment(PaymentStatus::None);
-            case.owe(city, cash)?;
-        }
+        DeliveryTruth::CashNotCollected => case.put_on_tab(city, cash)?,
         DeliveryTruth::UnderWay => {
             case.cancel_end(city, fault)?;
             let courier = city.courier(courier_id)?.filter(|it| it.may_carry());
@@ -103,9 +105,7 @@ pub(super) fn correct_delivered(
                 Fault::Courier => Some(FailReason::Lost),
                 Fault::Customer => Some(FailReason::CustomerAbsent),
                 Fault::Platform => None,
-                Fault::Restaurant => {
-                    return Err(field::invalid("/fault", "courier, customer or platform").into());
-                }
+                Fault::Restaurant => return Err(wrong_fault().into()),
             };
             case.cancel_end(city, fault)?;
             case.change_delivery(|delivery| delivery.fail_reason = reason);
@@ -117,7 +117,69 @@ pub(super) fn correct_delivered(
     Ok(case.yes())
 }
 
+fn wrong_fault() -> Rejection {
+    field::invalid("/fault", "courier, customer or platform")
+}
+
 impl OrderCase {
+    fn is_unowed(&self, id: RefundId) -> bool {
+        self.order().attempts.iter().any(|it| {
+            (*it != self.order().payment_id || self.payment().method.is_at_once())
+                && RefundId::of_unowed(*it) == id
+        })
+    }
+
+    /// Returns whether a part of the order's price was refunded.
+    fn has_refunds(&self, city: &impl View) -> Result<bool, Unreadable> {
+        let is_own = |it: &Arc<Refund>| it.payment_id == self.order().payment_id;
+        let all = standing_refunds(city, self.order())?;
+        Ok(all.into_iter().filter(is_own).any(|it| !self.is_unowed(it.id)))
+    }
+
+    /// Makes cash that was not collected a debt of the customer.
+    fn put_on_tab(&mut self, city: &impl View, cash: Money) -> Result<(), Unreadable> {
+        self.payment_mut().to_capture = Money::ZERO;
+        self.move_payment(PaymentStatus::None);
+        self.owe(city, cash)?;
+        if self.level().has(Rule::MoneyGate) { self.set_off_refunds(city) } else { Ok(()) }
+    }
+
+    /// Corrects an undelivered order that has refunds, which rest on its end. So the end stays, and
+    /// the customer is freed from the rest of the price.
+    fn refund_rest(
+        &mut self,
+        city: &impl View,
+        key: RequestKey,
+        fault: Fault,
+        reason: String,
+    ) -> Result<(), Stop> {
+        let (order_id, till) = (self.order().id, Holder::Restaurant(self.order().payee_id()));
+        let (taker, fault) = match self.holder() {
+            Some(_) if fault == Fault::Restaurant => return Err(wrong_fault().into()),
+            Some(id) => (Holder::CourierCash(id), fault),
+            None if !self.order().is_own_delivery() => return Err(self.moved_on()),
+            None if fault == Fault::Platform => (till, fault),
+            None => (till, Fault::Restaurant),
+        };
+        self.require_correctable(city, DeliveryTruth::NotDelivered, taker)?;
+        let cash = self.take_cash_back(city, taker)?;
+        if !cash.is_zero() {
+            self.put_on_tab(city, cash)?;
+        }
+        self.step(StepKind::Corrected);
+        if let Some(courier_id) = self.holder() {
+            self.event(Event::DeliveredCorrected { order_id, courier_id, under_way: false });
+        }
+        self.close_claims(city, fault)?;
+        let amount = self.refundable();
+        if fault == Fault::Customer || amount.is_zero() {
+            return Ok(());
+        }
+        let refund_id = RefundId::derive(order_id.city(), &[&order_id.0, &key.id.0]);
+        let (lines, target, request) = (Vec::new(), RefundTarget::Order, key.content);
+        self.give(city, NewRefund { refund_id, amount, lines, target, fault, reason, request })
+    }
+
     fn require_correctable(
         &self,
         city: &impl View,
@@ -129,7 +191,10 @@ impl OrderCase {
             if truth == DeliveryTruth::UnderWay { REOPEN_MS } else { CORRECT_DELIVERED_MS };
         let is_recent = order.ended_at.is_some_and(|at| self.at().ms_since(at) <= limit_ms);
         let has_customer = city.account(order.customer_id)?.is_some_and(|it| it.is_anybody());
-        if !is_recent || !has_customer || order.settlement.is_none() {
+        // With the gate, no party can prevent a correction by a tip, a claim or their erasure.
+        let has_gate = self.level().has(Rule::MoneyGate);
+        let needs_customer = !has_gate || truth == DeliveryTruth::UnderWay;
+        if !is_recent || (needs_customer && !has_customer) || order.settlement.is_none() {
             return Err(Rejection::TooLate.into());
         }
         let is_paid = status == PaymentStatus::Captured || order.receipt.total.is_zero();
@@ -138,13 +203,10 @@ impl OrderCase {
             return Err(Rejection::PaymentMovedOn { status }.into());
         }
         let held = balance_of(city, taker)?.amount;
-        let is_unowed = |id: &RefundId| {
-            order.attempts.iter().any(|it| {
-                (*it != order.payment_id || self.payment().method.is_at_once())
-                    && RefundId::of_unowed(*it) == *id
-            })
-        };
-        let rule = if !order.refunds.iter().all(is_unowed) || !order.tips.is_empty() {
+        let is_plain = order.refunds.iter().all(|id| self.is_unowed(*id)) && order.tips.is_empty();
+        let rule = if has_gate && truth == DeliveryTruth::UnderWay && self.has_refunds(city)? {
+            "an order without refunds: correct it as not delivered"
+        } else if !has_gate && !is_plain {
             "an order without refunds and later tips: refund the rest, and adjust the pay"
         } else if order.corrections.pay_refused
             && (truth != DeliveryTruth::CashNotCollected || order.is_courier_request())

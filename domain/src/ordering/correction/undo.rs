@@ -45,7 +45,7 @@ pub(super) fn undo_ready(
     UndoReady { order_id, restaurant_id, key }: UndoReady,
 ) -> Result<Outcome, Stop> {
     let mut case = order_of_kitchen(city, stamp, actor, restaurant_id, order_id)?;
-    case.begin_correction(key, true)?;
+    case.begin_kitchen_correction(key)?;
     let order = case.order();
     let readied = order.count_steps(StepKind::Order(OrderState::Ready));
     if readied > 0 && matches!(order.status, OrderStatus::Accepted | OrderStatus::Preparing) {

@@ -1,5 +1,6 @@
 //! Decides whether a customer may pay an order in cash.
 
+use crate::account::BoundAccounts;
 use crate::cold::hot_order;
 use crate::entry::Stamp;
 use crate::ids::{AccountId, OrderId};
@@ -26,7 +27,7 @@ pub(crate) fn cash_allowed(
     if city.terms()?.is_some_and(|terms| terms.selling.at(stamp.at).refuses_cash) {
         return Err(Rejection::CashOff.into());
     }
-    let debt = city.tab(customer_id)?.map_or(Money::ZERO, |tab| tab.debt);
+    let debt = BoundAccounts::of(city, customer_id)?.debt(city)?;
     if debt > Money::ZERO { Err(Rejection::CashBarred { debt: debt.0 }.into()) } else { Ok(()) }
 }
 

@@ -6,6 +6,8 @@ use super::sale::{Sale, sell};
 use super::schedule::{Forecast, KitchenLoad, OrderTiming};
 use super::tip_limit::check_tip_limit;
 use super::{Destination, Fulfilment, Order, OrderStatus, Pins, Reservations, RoadDistance};
+use crate::Rule;
+use crate::account::BoundAccounts;
 use crate::authority::person;
 use crate::city::{City, Rules};
 use crate::coupon::redeem::Redemption;
@@ -212,6 +214,11 @@ pub(crate) fn open_order(
     };
     cash_allowed(city, stamp, customer_id, &command.method)?;
     check_bans(city, stamp, &command.marks)?;
+    if stamp.level.has(Rule::MoneyGate)
+        && BoundAccounts::of(city, customer_id)?.is_banned(city, stamp.at)?
+    {
+        return Err(Rejection::OrderDeclined.into());
+    }
     let promised = quote.as_ref().map(|quote| &quote.receipt);
     let mut sale = sell(city, &founded, stamp, customer_id, &wanted, promised)?;
     let Some(receipt) = sale.receipt.with_tip(command.tip) else {
@@ -467,5 +474,6 @@ pub(crate) fn new_delivery(
         choice: None,
         revision: stamp.index,
         called_out: Default::default(),
+        requested_by: BTreeSet::new(),
     }
 }

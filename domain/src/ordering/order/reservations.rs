@@ -109,6 +109,7 @@ impl OrderCase {
         self.change_tab(city, |tab| {
             tab.debt = tab.debt.checked_add(owed).unwrap_or(tab.debt);
         })?;
+        self.remember_caller(city)?;
         self.event(Event::DebtAdded { account_id, order_id, amount: owed });
         self.lose_cover(city, owed, UncollectedCause::Unpaid)
     }
@@ -156,6 +157,7 @@ pub(crate) fn tab_of(city: &impl View, account_id: AccountId) -> Result<Tab, Unr
             revision: 0,
             earlier: Vec::new(),
             vouchers: Vec::new(),
+            bound: Vec::new(),
         },
         Arc::unwrap_or_clone,
     ))

@@ -23,6 +23,17 @@ pub(crate) fn check_tip_limit(
         return Ok(());
     }
     let price = Money(receipt.without_tip().0 + receipt.discount.0 + receipt.delivery_discount.0);
+    check_tip_for(city, stamp, price, given, tip)
+}
+
+/// Checks a tip like [`check_tip_limit`], for any price.
+pub(crate) fn check_tip_for(
+    city: &impl View,
+    stamp: &Stamp,
+    price: Money,
+    given: Money,
+    tip: Money,
+) -> Result<(), Stop> {
     let limit = price.part(Policy::at(city, stamp.at)?.tip_limit_millionths).unwrap_or_default();
     let at_most = (limit.0 - given.0).max(0);
     if tip.0 <= at_most {

@@ -86,15 +86,22 @@ impl Agreement {
         by_page.into_iter().chain(self.terms.own_delivery_millionths.filter(|_| is_own)).min()
     }
 
-    /// Forgets the hires that have ended, and computes the credit that is left.
-    fn credit(&mut self, city: &impl View, now: Timestamp) -> Result<Money, Unreadable> {
-        let mut left = self.terms.credit_limit.map_or_else(|| allowance(city, now), Ok)?.0;
+    /// Forgets the hires that have ended, and sums the cost of the others.
+    pub(crate) fn running_hires(&mut self, city: &impl View) -> Result<i64, Unreadable> {
+        let mut cost = 0;
         for id in std::mem::take(&mut self.hires) {
             if let Some(order) = hot_order(city, id)?.filter(|it| it.ended_at.is_none()) {
-                left -= order.hire_cost().0;
+                cost += order.hire_cost().0;
                 self.hires.push(id);
             }
         }
+        Ok(cost)
+    }
+
+    /// Computes the credit that is left.
+    fn credit(&mut self, city: &impl View, now: Timestamp) -> Result<Money, Unreadable> {
+        let limit = self.terms.credit_limit.map_or_else(|| allowance(city, now), Ok)?.0;
+        let mut left = limit - self.running_hires(city)?;
         let Some(restaurant) = city.restaurant(self.restaurant_id)? else { return Ok(Money::ZERO) };
         // Staff can enter a sale themselves, so the debts of former companies count too.
         let former = restaurant.companies.former.iter().map(|it| it.payee_id);

@@ -43,6 +43,9 @@ pub struct PlacePhoneOrder {
     pub guest: Guest,
     /// The order, with a basket. Any method but cash waits until the caller pays by their link.
     pub order: PlaceOrder,
+    /// Keyed hash of the caller's number, as of a login. A debt then bars that number from cash.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub caller: Option<Digest>,
 }
 
 impl Guest {
@@ -120,7 +123,7 @@ pub(super) fn place_phone_order(
     city: &impl View,
     stamp: &Stamp,
     actor: &Actor,
-    PlacePhoneOrder { guest, order }: PlacePhoneOrder,
+    PlacePhoneOrder { guest, order, caller }: PlacePhoneOrder,
 ) -> Result<Outcome, Stop> {
     let OrderContent::Basket(wanted @ OrderRequest { coupon_code: None, .. }) = &order.goods else {
         return Err(field::invalid("/basket", "a basket without a coupon").into());
@@ -132,6 +135,7 @@ pub(super) fn place_phone_order(
             known.placed_index,
         );
     }
+    kind.caller = caller;
     let needs_link = order.method != Method::Cash;
     kind.quiet &= kind.by_kitchen && !needs_link;
     let mut case = match open_order(city, stamp, Guest::id(order.order_id), &order, kind)? {

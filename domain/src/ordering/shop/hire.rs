@@ -1,17 +1,22 @@
 //! The fee that a shop pays for a courier of the city: its price, and its postings.
 
 use super::{Agreement, Parcel, Tariff};
+use crate::Rule;
+use crate::authority::person;
 use crate::books::founded;
 use crate::city::{ZoneFound, terms_of};
-use crate::entry::Stamp;
+use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::CourierId;
-use crate::ledger::{Holder, LedgerDraft, PostingKind};
+use crate::ledger::{Holder, LedgerDraft, PostingKind, balance_of};
 use crate::limits::{DELIVERY_RADIUS_M, SCHEDULED_MS};
 use crate::money::Money;
 use crate::order::case::OrderCase;
+use crate::order::tip_limit::check_tip_for;
 use crate::order::{Bill, Fault, Fulfilment, Order};
 use crate::outcome::Stop;
+use crate::payment::Method;
+use crate::payout::uncollected::trusted_cash;
 use crate::position::Position;
 use crate::pricing::rounding::{share, tax};
 use crate::rejection::Rejection;
@@ -150,6 +155,62 @@ impl OrderCase {
         let shop = city.restaurant(order.restaurant_id)?.ok_or(Rejection::RestaurantUnknown)?;
         let way = (order.door().ok_or(Rejection::NotDeliverable)?, order.paid_m());
         Ok(hire_fee(city, stamp, &shop, way, order.ready_at.unwrap_or(stamp.at))??)
+    }
+
+    /// Keeps the sender of a request from carrying it, and limits a new tip by the fee.
+    pub(super) fn guard_hire(
+        &mut self,
+        city: &impl View,
+        stamp: &Stamp,
+        actor: &Actor,
+        tip_before: Money,
+    ) -> Result<(), Stop> {
+        if !stamp.level.has(Rule::MoneyGate) {
+            return Ok(());
+        }
+        let order = self.order();
+        if let Some(hire) = order.kind.hire.as_ref().filter(|_| order.shop_tip() > tip_before) {
+            check_tip_for(city, stamp, hire.fee.gross(), Money::ZERO, order.shop_tip())?;
+        }
+        let sender = person(actor).map(|id| city.account(id)).transpose()?.flatten();
+        let Some(id) = sender.and_then(|it| it.courier) else { return Ok(()) };
+        if self.holder() == Some(id) {
+            return Err(Rejection::OwnMatter.into());
+        }
+        if self.courier().is_some_and(|it| it.id == id) {
+            self.withdraw_offer();
+        }
+        self.change_delivery(|delivery| delivery.requested_by.extend([id]));
+        Ok(())
+    }
+
+    /// Rejects more cash if the courier who has accepted would then hold more than they are trusted
+    /// with. An open offer has named the old amount, and is withdrawn.
+    pub(super) fn guard_more_cash(&mut self, city: &impl View, cash: Money) -> Result<(), Stop> {
+        self.withdraw_offer();
+        let Some(courier) = self.courier().filter(|it| self.holder() == Some(it.id)) else {
+            return Ok(());
+        };
+        let held = balance_of(city, Holder::CourierCash(courier.id))?.amount;
+        let mut room = trusted_cash(city, self.at())?.0 - held.0;
+        for id in courier.carrying.iter().filter(|id| Some(**id) != self.order().delivery_id) {
+            let other =
+                city.delivery(*id)?.map(|it| city.order(it.order_id)).transpose()?.flatten();
+            let payment = other.map(|it| city.payment(it.payment_id)).transpose()?.flatten();
+            room -= payment.filter(|it| it.method == Method::Cash).map_or(0, |it| it.amount.0);
+        }
+        if cash.0 <= room {
+            return Ok(());
+        }
+        let (most, currency) =
+            (Money(room).max(self.order().receipt.total), founded(city)?.currency);
+        let rule = format!(
+            "at most {} {}, since a courier has accepted: or cancel the delivery, and request \
+             another one",
+            most.in_units(currency.as_str()),
+            currency.as_str()
+        );
+        Err(field::invalid("/cash_to_collect", rule).into())
     }
 
     /// Prices a hired courier for another door. The fee does not fall once a courier has accepted,

@@ -48,7 +48,8 @@ commands! {
             about text(c.order_id), scope Deliveries
             => request::cancel_requested(city, stamp, actor, c);
         PlacePhoneOrder(c: Box<PlacePhoneOrder>) = "place_phone_order", login Any,
-            since Level::FOUR, about text(c.order.order_id)
+            since if c.caller.is_some() { Level::FIVE } else { Level::FOUR },
+            about text(c.order.order_id)
             => guest::place_phone_order(city, stamp, actor, *c);
         AdvanceOwn(c: AdvanceOwnDelivery) = "advance_own_delivery", login Any, since Level::FOUR,
             about text(c.order_id), scope Orders => own::advance(city, stamp, actor, c);
@@ -103,6 +104,9 @@ pub struct OrderKind {
     /// Set if the restaurant pays the city for the courier.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hire: Option<Box<CourierHire>>,
+    /// Keyed hash of a caller's number, as of a login. Deleted with the guest.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub caller: Option<crate::sealed::Digest>,
 }
 
 impl Order {

@@ -2,6 +2,7 @@
 //! elsewhere.
 
 use super::{CourierHire, Guest, OrderKind, OrderSource};
+use crate::Rule;
 use crate::books::founded;
 use crate::city::rules_at;
 use crate::correction::{NewDoor, RequestKey};
@@ -159,6 +160,7 @@ pub(super) fn request_courier(
     let fee = case.price_hire(city, stamp)?;
     let fee = wish.quoted.map_or(fee, |quoted| fee.with_gross(quoted));
     case.order_mut().kind.hire = Some(Box::new(CourierHire { fee, parcel: Some(parcel) }));
+    case.guard_hire(city, stamp, actor, Money::ZERO)?;
     case.take_credit(city)?;
     case.admit(city, stamp, wish.guest)?;
     case.fix_pay();
@@ -216,7 +218,7 @@ pub(super) fn change_requested(
     wish: ChangeRequested,
 ) -> Result<Outcome, Stop> {
     let mut case = requested(city, stamp, actor, wish.restaurant_id, wish.order_id)?;
-    case.begin_correction(wish.key, true)?;
+    case.begin_kitchen_correction(wish.key)?;
     case.require_in_kitchen()?;
     let before = case.order().clone();
     if let Some((contact, tag)) = wish.contact {
@@ -230,6 +232,9 @@ pub(super) fn change_requested(
     }
     if let Some(cash) = wish.cash.filter(|it| *it != before.receipt.total) {
         let receipt = cash_receipt(city, stamp, before.customer_id, cash)?;
+        if cash > before.receipt.total && stamp.level.has(Rule::MoneyGate) {
+            case.guard_more_cash(city, cash)?;
+        }
         case.put_receipt(city, Receipt { revision: before.receipt.revision + 1, ..receipt })?;
     }
     if let Some(tip) = wish.tip {
@@ -247,6 +252,9 @@ pub(super) fn change_requested(
     }
     if wish.door.map(|door| case.move_door(city, door, false)).transpose()? == Some(true) {
         case.reprice_hire(city, stamp)?;
+    }
+    if case.order().hire_cost() > before.hire_cost() || wish.cash.or(wish.tip).is_some() {
+        case.guard_hire(city, stamp, actor, before.shop_tip())?;
     }
     if case.order().hire_cost() > before.hire_cost() {
         case.take_credit(city)?;

@@ -3,6 +3,7 @@
 pub(crate) mod attempts;
 pub(crate) mod ban;
 pub(crate) mod belongings;
+mod bound;
 pub(crate) mod code;
 pub(crate) mod erase;
 pub(crate) mod erased_contact;
@@ -29,6 +30,7 @@ pub use belongings::{
     DropAddress, DropPaymentMethod, Favourite, PreferPaymentMethod, SavedAddress,
     SavedPaymentMethod, SetFavourite,
 };
+pub use bound::BoundAccounts;
 pub use code::{CodeAction, CodePurpose, OneTimeCode, SendCode, UseCode, is_awaited};
 pub use erase::{ErasePerson, erasure_obstacle, is_erasable};
 pub use erased_contact::ErasedContact;

@@ -1,12 +1,13 @@
 //! Debts of customers for cash orders, and how many of their orders were charged.
 
-use super::OperatorRole;
+use super::{BoundAccounts, OperatorRole};
 use crate::authority::{AffectedParty, require_operator, require_other_judge};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::AccountId;
 use crate::ledger::{Holder, LedgerDraft, LedgerKind, PostingKind};
+use crate::limits::EARLIER_ACCOUNTS;
 use crate::money::Money;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::payout::uncollected::require_other_collector;
@@ -32,9 +33,13 @@ pub struct Tab {
     /// Vouchers that the person has got or given lately, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub vouchers: Vec<crate::coupon::Voucher>,
+    /// Accounts with the same contact whose debts and bans count too, newest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub bound: Vec<AccountId>,
 }
 
-/// Marks a debt as paid or waived. Allowed for support staff and operators.
+/// Marks a debt as paid or waived, with those of [`BoundAccounts`]. Allowed for support staff and
+/// operators.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClearDebt {
     pub account_id: AccountId,
@@ -68,32 +73,45 @@ pub(crate) fn clear_debt(
     let account = city.account(account_id)?.ok_or(Rejection::AccountUnknown)?;
     require_other_judge(city, stamp, actor, &[AffectedParty::Account(account_id)])?;
     field::reason(stamp.level, &reason, 0)?;
-    let Some(tab) = city.tab(account_id)? else {
-        return Ok(Outcome::unchanged(account.created_index));
-    };
-    if tab.debt == Money::ZERO {
-        return Ok(Outcome::unchanged(tab.revision));
+    let revision = city.tab(account_id)?.map_or(account.created_index, |it| it.revision);
+    let tabs = BoundAccounts::of(city, account_id)?.open_tabs(city)?;
+    if tabs.is_empty() {
+        return Ok(Outcome::unchanged(revision));
     }
-    if tab.debt != debt {
-        return Err(Rejection::VersionChanged { version: tab.revision }.into());
+    if tabs.iter().map(|it| it.debt).sum::<Money>() != debt {
+        return Err(Rejection::VersionChanged { version: revision }.into());
     }
-    let debtors = tab.earlier.iter().copied().chain([account_id]).map(Holder::Customer);
-    require_other_collector(city, actor, &Vec::from_iter(debtors))?;
-    let mut tab = Arc::unwrap_or_clone(tab);
-    tab.debt = Money::ZERO;
-    tab.revision = stamp.index;
     let mut changes = Changes::new(stamp);
     let (what, bearer, kind) = match how {
         DebtSettlement::Paid => (LedgerKind::DebtPaid, Holder::Till, PostingKind::Debt),
         DebtSettlement::Forgiven => (LedgerKind::DebtForgiven, Holder::Platform, PostingKind::Loss),
     };
-    let mut draft = LedgerDraft::new(what);
-    draft.owe(bearer, Holder::Customer(account_id), kind, debt);
-    changes.book(city, draft)?;
-    for earlier in &tab.earlier {
-        changes.balance_mut(city, Holder::Customer(*earlier))?.note_payment(city, stamp, what)?;
+    for tab in tabs {
+        let (account_id, amount) = (tab.account_id, tab.debt);
+        let debtors = tab.earlier.iter().copied().chain([account_id]).map(Holder::Customer);
+        require_other_collector(city, actor, &Vec::from_iter(debtors))?;
+        let mut draft = LedgerDraft::new(what);
+        draft.owe(bearer, Holder::Customer(account_id), kind, amount);
+        changes.book(city, draft)?;
+        for earlier in &tab.earlier {
+            let balance = changes.balance_mut(city, Holder::Customer(*earlier))?;
+            balance.note_payment(city, stamp, what)?;
+        }
+        let paid = Tab { debt: Money::ZERO, revision: stamp.index, ..Arc::unwrap_or_clone(tab) };
+        changes.write(Write::Tab(Arc::new(paid)));
+        changes.event(Event::DebtCleared { account_id, amount });
     }
-    changes.write(Write::Tab(Arc::new(tab)));
-    changes.event(Event::DebtCleared { account_id, amount: debt });
     Ok(changes.yes())
+}
+
+impl Tab {
+    /// Lets the debts and bans of another account count, and of those that are bound to it.
+    pub(super) fn bind(&mut self, other: &Self) {
+        for id in other.bound.iter().rev().chain([&other.account_id]) {
+            self.bound.retain(|it| it != id);
+            self.bound.insert(0, *id);
+        }
+        self.bound.retain(|id| *id != self.account_id);
+        self.bound.truncate(EARLIER_ACCOUNTS);
+    }
 }

@@ -1,375 +1,231 @@
-//! An owner, customers and couriers work together through random allowed commands. Runs must not
-//! pay more than the payments have brought in, plus the allowances.
+//! Staff, payees and customers work together through every command that can move money. After each
+//! step, pay must match the money, nothing is taken twice, and no customer pays more than agreed.
 
-use crate::books::BooksCommand;
-use crate::ids::{BookingId, PaymentId, RunId};
-use crate::ledger::{Earnings, HandInCash, Holder, Payee};
-use crate::money::Money;
+use super::town::{COOK, Town};
 use crate::payment::PaymentStatus;
-use crate::payout::{MakeRun, RunLine, UncollectedCause, UncollectedPay};
-use crate::script::{NUMBER, Script, digest};
-use crate::{Command, Level, Rejection, Verdict};
+use crate::{Command, Level};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
-use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::collections::{BTreeMap, BTreeSet};
 
-const ALLOWANCE: i64 = 100;
-const START: &str = "open r1; grant boss at r1 owner; menu r1: gold 9000, crumb 1000; \
-    courier carl; courier cora; coupon OURS fixed 8000; coupon THEIRS percent 90 by_restaurant; \
-    terms selling allowance 100";
-/// Orders with a card and the platform's coupon come only from payees: others get it as a gift.
-const ORDERS: [(&str, &str); 9] = [
-    ("new-#", "cash pickup: 2 gold"),
-    ("new-#", "cash tip 500: 2 gold"),
-    ("new-#", "cash pickup coupon OURS: 1 gold"),
-    ("new-#", "cash coupon OURS: 1 gold"),
-    ("new-#", "coupon THEIRS: 1 crumb"),
-    ("new-#", "tip 500: 1 gold"),
-    ("boss", "coupon OURS: 1 gold"),
-    ("boss", "pickup: 1 gold"),
-    ("carl", "cash: 1 crumb"),
+/// The owner `boss` is a member of support, and the courier `carl` cooks too. `heir` has the contact
+/// that `ann` has given up, and `vera` is a visitor. `r1` and `dora` cook, and `cora` only carries.
+const PEOPLE: &str = "role boss support; grant carl at r1 kitchen; courier cora; connect r1; \
+    coupon OURS fixed 8000; coupon THEIRS percent 90 by_restaurant; terms fees per 100; \
+    credit r1 limit 20000; place past at r1 by ann cash pickup: 1 crumb; accept past by r1; \
+    ready past by r1; hand_over past by r1 pin 123456; takes ann other; joins heir ann; \
+    visits vera vera";
+/// `new-#` is an account for one order.
+const CUSTOMERS: [&str; 8] = ["ann", "ann", "heir", "heir", "vera", "boss", "carl", "new-#"];
+const ORDERS: [&str; 21] = [
+    "place # at r1 by @ cash: 2 gold",
+    "place # at r1 by @ cash: 2 gold",
+    "place # at r1 by @ cash: 1 crumb",
+    "place # at r1 by @ cash: 1 crumb",
+    "place # at r1 by @ cash pickup: 1 gold",
+    "place # at r1 by @ cash coupon OURS: 1 gold",
+    "place # at r1 by @ tip 300: 1 gold",
+    "place # at r1 by @ coupon OURS: 1 gold",
+    "place # at r1 by @ coupon THEIRS pickup: 1 gold",
+    "place # at r1 by @ ideal: 1 gold",
+    "place # at r1 by @: 1 crumb; pay # declined; retry # as p# by @",
+    "place # at r1 by @: 1 crumb; pay #; reject # by r1 too_busy",
+    "shop r1 both; place # at r1 by @ cash: 1 gold; shop r1 city",
+    "shop r1 both; place # at r1 by @: 1 gold; shop r1 city",
+    "shop r1 both; place # at r1 by @: 1 gold; pay #; accept # by r1; pass_on #; shop r1 city",
+    "phone_order # at r1 cash by boss: 1 gold",
+    "hire # at r1 tip 400 by carl",
+    "hire # at r1 collect 9000",
+    "place # at r1 by @: 1 gold; pay #; ban @ for spam cancel_open; due -; unban @",
+    "place # at r1 by @: 1 gold; pay #; ban r1 restaurant for dirt cancel_open; \
+        due -; unban r1 restaurant",
+    "rules enforce if 0: account_orders_hour 1 40; place # at r1 by @: 1 gold; pay #; \
+        decide # deny; rules shadow if 1: account_orders_hour 1 40",
 ];
-const FETCH: &str = "online carl; offer # to carl; take # by carl";
-const ENDS: [&str; 9] = [
+/// Steps while the kitchen cooks.
+const CHANGES: [&str; 12] = [
+    "seen # by r1",
+    "seen # by r1",
+    "seen # by r1",
+    "raise # amount 90000 by boss; pay # raised; add # by boss: 5 gold; add_them #",
+    "raise # amount 90000 by sam; pay # raised; add # by sam: 5 gold; add_them #",
+    "add # by sam: 1 gold; raise # amount 90000 by @; pay # raised; agree # by @; add_them #",
+    "raise # amount 90000 by @; pay # raised; add # by @: 1 crumb; add_them #",
+    "move # metres 4500 by sam; agree # by sam; disagree # by @",
+    "move # metres 4500 by @",
+    "propose # line 0 by r1: 1 gold; answer # accept by sam",
+    "propose # line 0 fewer 1 by r1; answer # accept by @",
+    "rehire # collect 400 tip 300 by carl",
+];
+const FETCH: &str = "ready # by r1; online %; offer # to %; take # by %";
+const ENDS: [&str; 19] = [
+    "FETCH; pick_up # by %; deliver # by %; hand_over # by r1 pin 123456; bring # delivered",
+    "FETCH; pick_up # by %; deliver # by %; hand_over # by r1 pin 123456; bring # delivered",
+    "FETCH; pick_up # by %; deliver # by %; hand_over # by r1 pin 123456; bring # delivered",
+    "FETCH; pick_up # by %; deliver # by %; hand_over # by r1 pin 123456; bring # delivered",
+    "FETCH; pick_up # by %; deliver # by %; correct # unpaid by sam",
+    "FETCH; pick_up # by %; deliver # by %; withheld r1 order # refuse",
     "cancel # by @",
-    "FETCH; cancel # by @",
-    "FETCH; cancel # by r1",
-    "ready # by r1; WAIT; no_show # by r1; due -",
-    "ready # by r1; FETCH; pick_up # by carl; fail # by carl refused; direct # disposed by op",
-    "ready # by r1; hand_over # by r1 pin 123456; \
-        FETCH; pick_up # by carl; deliver # by carl",
-    "ready # by r1; hand_over # by r1 pin 123456; \
-        FETCH; pick_up # by carl; meet #; FETCH; pick_up # by carl; \
-        deliver # by carl",
-    "ready # by r1; hand_over # by r1 pin 123456; \
-        FETCH; pick_up # by carl; meet # to cora; take # by cora; \
-        pick_up # by cora; deliver # by cora",
-    "ready # by r1; FETCH; pick_up # by carl; remake #; cancel # by @",
+    "cancel # by @; clear @",
+    "cancel # by @; erase @ password argon2",
+    "cancel # by @; erase @ password argon2; joins next-# @",
+    "FETCH; unhire #; cancel # by r1",
+    "FETCH; cancel # by sam out_of_stock",
+    "FETCH; wait; no_show # by r1; due -",
+    "FETCH; pick_up # by %; fail # by % refused; direct # disposed by op",
+    "FETCH; pick_up # by %; fail # by % lost",
+    "FETCH; pick_up # by %; direct # delivered by sam",
+    "FETCH; pick_up # by %; meet # to cora; take # by cora; pick_up # by cora; deliver # by cora",
+    "FETCH; pick_up # by %; remake #; cancel # by @",
+    "bring # out; wait; bring # absent; FETCH; unassign #",
 ];
-const AFTERWARDS: [&str; 11] = [
-    "calls # event e1# capture_failed",
-    "pay #; calls # event e2# disputed d1 amount 9000",
-    "calls # event e3# lost d1",
-    "calls # event e4# won d1",
+const AFTERWARDS: [&str; 48] = [
+    "pay #",
+    "pay #",
+    "calls # event a# capture_failed",
+    "pay #; calls # event b# disputed d1 amount 9000",
+    "calls # event c# won d1",
+    "calls # event d# lost d1",
+    "tip # as t# by @ amount 150; pay # of t#; pay # of t#",
+    "calls # of t# event e# disputed d2 amount 150",
+    "correct # unpaid",
+    "correct # unpaid by boss",
+    "correct # not_delivered platform by sam",
+    "correct # not_delivered courier",
+    "correct # under_way; deliver # by %",
+    "refund # as f# restaurant: 1 of 0; pay #",
+    "refund # as f# restaurant: 1 of 0; pay #",
+    "refund # as g# platform amount 90 by sam; pay #; hand_refund -",
+    "calls # event f# unrefunded f#",
+    "pay #; dashboard_refund #",
     "pay #; claim # as c# by @ missing: 1 of 0; concede c# by boss; pay #",
-    "pay #; GOODWILL; pay #",
-    "tip # as t# by @ amount 400; pay # of t#; pay # of t#; \
-        calls # of t# event e5# disputed d2 amount 400",
-    "erase @ password argon2",
+    "claim # as c# by @ never_came; settle c# as h# amount 100 courier by sam; pay #",
+    "hand_in %",
+    "hand_in % by boss",
+    "hand_in % amount 100",
+    "hand_in % amount 100",
+    "hand_in % amount -100",
+    "clear @",
+    "clear @ forgiven",
+    "place #x at r1 by heir cash: 1 crumb; accept #x by r1; start #x by r1; cancel #x by heir; \
+        clear heir",
+    "clear @ by sam",
+    "withheld r1 order # refuse",
+    "withheld r1 refuse",
+    "withheld % courier pay",
+    "review confirms",
+    "review dismisses",
+    "run -",
+    "run -; transfer -; settle_run -",
+    "run -; transfer failed; settle_payout failed",
+    "payout r1 as q# all",
+    "adjust r1 amount 500; shop_paid r1 amount 700; pay_tax -",
+    "sell r1 to buyer-# by boss",
+    "sell r1 to buyer-#",
+    "erase @ password argon2; joins next-# @",
+    "erase @ password argon2; joins_by_code next-# @; clear next-#",
+    "erase @ password argon2; takes sam @",
+    "erase @ password argon2; takes_at_home vera @",
+    "erase @ password argon2; visits guest-# @; claims owner-# @",
+    "takes_at_home vera other-#; joins next-# vera; clear next-#",
     "erase cora password argon2",
-    "RUN",
-    "RUN; RUN",
 ];
 
-type Plot = Vec<((&'static str, &'static str), &'static str, Vec<&'static str>)>;
+/// Customer, courier and steps of each order. A later step is about that order or the one before.
+type Plot = Vec<([&'static str; 5], Vec<(&'static str, usize)>)>;
 
 fn plots() -> impl Strategy<Value = Plot> {
-    vec((select(&ORDERS[..]), select(&ENDS[..]), vec(select(&AFTERWARDS[..]), 0..4)), 1..5)
+    let parts = [&CUSTOMERS[..], &["carl", "cora"], &ORDERS, &CHANGES, &ENDS].map(select);
+    vec((parts, vec((select(&AFTERWARDS[..]), 0..2_usize), 0..6)), 1..5)
 }
 
-/// A city, and the money that the test has counted without the ledger.
-#[derive(Default)]
-struct Scheme {
-    script: Script,
-    minutes: i64,
-    /// Planted defect: the city forgets uncollected pay with this cause.
-    forgets: Option<UncollectedCause>,
-    /// Most money that each card payment had brought in at any run.
-    collected: BTreeMap<PaymentId, i64>,
-    allowed: i64,
-    paid: i64,
-    overpaid: i64,
-    /// Credit that the operator has given the shop.
-    credit: i64,
-}
-
-impl Scheme {
-    /// A city with the rows of feature level 4, in which defects can be planted.
-    fn of_level_four() -> Self {
-        Self { script: Script::of_level(Level::FOUR), ..Self::default() }
+fn town_of(level: Level) -> Town {
+    let mut town = Town::new(level);
+    town.must(PEOPLE);
+    // Feature level 4 trusts a courier with ten allowances.
+    if level > Level::FOUR {
+        town.books.allowance = 40;
+        town.must("terms selling allowance 40");
     }
+    town
+}
 
-    fn play(&mut self, lines: &str) {
-        for line in lines.split("; ") {
-            match line {
-                "WAIT" => self.minutes += 120,
-                "RUN" => self.run(),
-                _ => drop(self.script.line(&format!("{:02}:00 {line}", 10 + self.minutes / 60))),
+/// Plays a plot. Returns its faults, each with the accepted lines up to it.
+fn play(town: &mut Town, plot: &Plot) -> BTreeMap<&'static str, Vec<String>> {
+    let (mut found, mut played) = (BTreeMap::new(), Vec::new());
+    let is_old = Level::of(&town.script.city).unwrap() == Level::FOUR;
+    let payees = ["boss", "carl"].map(|name| town.script.account_id(name));
+    for (number, ([_, _, order, change, end], later)) in plot.iter().enumerate() {
+        for (lines, back) in [order, &COOK, change, end].map(|it| (*it, 0)).iter().chain(later) {
+            let number = number.saturating_sub(*back);
+            let [customer, courier, ..] = plot[number].0;
+            let lines = lines.replace("FETCH", FETCH).replace('@', customer).replace('%', courier);
+            for line in lines.replace('#', &format!("o{number}")).split("; ") {
+                // Feature level 4 trusts support, and counts a capture from its request on.
+                let is_trusted = is_old && line.starts_with("clear");
+                let line = if is_trusted { line.trim_end_matches(" by sam") } else { line };
+                if town.line(line).contains("=> no ") {
+                    continue;
+                }
+                played.push(line.to_owned());
+                let mut payments = town.script.city.payments.values();
+                let waits = is_old && payments.any(|it| it.status == PaymentStatus::Capturing);
+                let faults = town.books.faults(&town.script, |it| payees.contains(&it.customer_id));
+                for fault in faults.into_iter().filter(|it| !waits || *it != "overpaid") {
+                    found.entry(fault).or_insert_with(|| played.clone());
+                }
             }
         }
     }
-
-    /// Pays everybody as much as `apply` accepts.
-    fn run(&mut self) {
-        for balance in self.script.city.balances.values_mut() {
-            Arc::make_mut(balance).uncollected.retain(|it| Some(it.cause) != self.forgets);
-        }
-        for balance in self.script.city.balances.clone().into_values() {
-            let Some(payee) = Payee::of(balance.holder) else { continue };
-            let (city, earned) = (&self.script.city, Money(-balance.amount.0));
-            let payable =
-                balance.payable(city, city.at, (earned, city.index), Money::ZERO).unwrap();
-            assert!(!self.pays(payee, earned, Money(payable.0 + 1)));
-            if payable > Money::ZERO {
-                assert!(self.pays(payee, earned, payable));
-                (self.paid, self.allowed) = (self.paid + payable.0, self.allowed + ALLOWANCE);
-            }
-        }
-        for payment in self.script.city.payments.values() {
-            use PaymentStatus::{Captured, Capturing, Disputed, Lost};
-            let is_disputed = matches!(payment.status, Disputed | Lost);
-            let disputed =
-                payment.dispute.as_ref().filter(|_| is_disputed).map_or(0, |it| it.amount.0);
-            if is_disputed || matches!(payment.status, Capturing | Captured) {
-                let most = self.collected.entry(payment.id).or_default();
-                *most = (payment.to_capture.0 - payment.refunded.0 - disputed).max(*most);
-            }
-        }
-        // Couriers never hand their cash in here, and a restaurant keeps its own.
-        let balances = self.script.city.balances.values();
-        let cash = balances.filter(|it| matches!(it.holder, Holder::CourierCash(_)));
-        let most = if Level::of(&self.script.city).unwrap() == Level::FOUR { 10 } else { 0 };
-        let trusted: i64 = cash.map(|it| it.amount.0.min(most * ALLOWANCE)).sum();
-        let limit = self.collected.values().sum::<i64>() + trusted + self.allowed + self.credit;
-        self.overpaid = self.overpaid.max(self.paid - limit);
-    }
-
-    fn pays(&mut self, payee: Payee, earned: Money, amount: Money) -> bool {
-        let (actor, _) = self.script.commands("10:00 logout - by op").1.remove(0);
-        let (upto, earnings, cash) = (self.script.city.index, Earnings::new(), Money::ZERO);
-        let run = BooksCommand::MakeRun(MakeRun {
-            run_id: RunId::derive(NUMBER, &[&upto.to_be_bytes()]),
-            seen: upto,
-            through: "2026-03-02".parse().unwrap(),
-            by_hand: true,
-            reason: String::new(),
-            lines: vec![RunLine {
-                payee,
-                upto,
-                since: None,
-                earned,
-                earnings,
-                cash,
-                amount,
-                name: None,
-            }],
-            request: digest(""),
-        });
-        let outcome =
-            self.script.propose(self.script.city.at, actor, Command::Books(Box::new(run)));
-        matches!(outcome.verdict, Verdict::Yes { .. })
-    }
+    found
 }
 
-/// Plays a plot, and returns by how much the runs have paid too much.
-fn overpaid(plot: &Plot, level: Level, forgets: Option<UncollectedCause>) -> i64 {
-    let mut scheme = Scheme { script: Script::of_level(level), forgets, ..Scheme::default() };
-    scheme.play(START);
-    for (number, ((customer, order), end, afterwards)) in plot.iter().enumerate() {
-        let placed = format!("place # at r1 by @ {order}; pay #; accept # by r1; start # by r1");
-        // Goodwill for a stranger is an operator's decision.
-        let goodwill =
-            if *customer == "boss" { "refund # as f# platform: 1 of 0" } else { "pay #" };
-        for lines in [placed.as_str(), end].iter().chain(afterwards) {
-            let lines = lines.replace("FETCH", FETCH).replace("GOODWILL", goodwill);
-            scheme.play(&lines.replace('@', customer).replace('#', &format!("o{number}")));
-        }
-    }
-    scheme.run();
-    scheme.overpaid
-}
-
-proptest! {
-    #![proptest_config(ProptestConfig::with_cases(500))]
-
-    #[test]
-    fn runs_pay_colluding_people_no_more_than_was_collected_plus_the_allowances(plot in plots()) {
-        prop_assert_eq!([Level::FOUR, Level::NEWEST].map(|it| overpaid(&plot, it, None)), [0, 0]);
-    }
+fn seeded_plots() -> impl Iterator<Item = Plot> {
+    let mut runner = TestRunner::deterministic();
+    std::iter::repeat_with(move || plots().new_tree(&mut runner).unwrap().current())
 }
 
 #[test]
-fn won_dispute_of_an_order_does_not_cover_its_disputed_tip() {
-    let afterwards = [6, 1, 3].map(|step| AFTERWARDS[step]).to_vec();
-    let plot = vec![(ORDERS[6], ENDS[5], afterwards)];
-    assert_eq!([Level::FOUR, Level::NEWEST].map(|it| overpaid(&plot, it, None)), [0, 0]);
-}
-
-#[test]
-fn colluding_people_find_each_planted_defect() {
-    use UncollectedCause::*;
-    for cause in [Unpaid, NotCharged, Coupon, CashWithCourier, Refunded, Disputed] {
-        let mut runner = TestRunner::deterministic();
-        let mut all = (0..500).map(|_| plots().new_tree(&mut runner).unwrap().current());
-        assert!(
-            all.any(|plot| {
-                let [with, without] =
-                    [Some(cause), None].map(|it| overpaid(&plot, Level::FOUR, it));
-                with > without
-            }),
-            "{cause:?}"
-        );
+fn pay_never_exceeds_the_money_and_each_command_is_generated_or_moves_none() {
+    let cases = std::env::var("FD_PLOTS").map_or(700, |it| it.parse().unwrap());
+    let (start, mut moving) = (town_of(Level::NEWEST), BTreeSet::new());
+    for plot in seeded_plots().take(cases) {
+        let mut town = start.clone();
+        let found = play(&mut town, &plot);
+        assert!(found.is_empty(), "{found:#?}");
+        for ((.., command), outcome) in town.script.entries.iter().zip(&town.script.outcomes) {
+            moving.extend(outcome.moves_money().then(|| command.name()));
+        }
     }
-}
-
-fn uncollected(scheme: &mut Scheme) -> Vec<UncollectedPay> {
-    let holder = Holder::Restaurant(scheme.script.restaurant_id("r1"));
-    scheme.script.city.balances[&holder].still_uncollected(&scheme.script.city).unwrap()
-}
-
-#[test]
-fn accepted_claim_about_cash_that_never_came_waits_for_operators_and_is_taken_once() {
-    for way in ["cash pickup", "cash"] {
-        let mut scheme = Scheme::default();
-        scheme.play(&format!("{START}; place o1 at r1 by ann {way}: 1 gold; accept o1 by r1"));
-        scheme.play(&ENDS[5].replace("FETCH", FETCH).replace('#', "o1"));
-        scheme.play("claim o1 as c1 by ann missing: 1 of 0");
-        let answers = scheme.script.run("10:00 concede c1 by boss\n10:00 again");
-        assert!(answers.contains("ClaimContested") && answers.contains("unchanged"), "{answers}");
-        assert!(scheme.script.city.refunds.is_empty());
-        scheme.play("refund o1 as f1 restaurant: 1 of 0");
-        assert_eq!((scheme.script.city.refunds.len(), uncollected(&mut scheme)), (1, Vec::new()));
-    }
-}
-
-#[test]
-fn orders_beyond_the_list_are_summed_and_paid_debts_make_room() {
-    let mut scheme = Scheme::of_level_four();
-    scheme.play(START);
-    let lines = "place # at r1 by new-# cash pickup: 1 gold; accept # by r1; start # by r1; cancel # by new-#";
-    for number in 0..103 {
-        scheme.play(&lines.replace('#', &format!("o{number}")));
-        let first = scheme.script.account_id("new-o0");
-        scheme.play(&format!("clear new-o0 debt {}", scheme.script.city.tabs[&first].debt.0));
-    }
-    let rows = uncollected(&mut scheme);
-    assert_eq!(
-        (rows.len(), rows[100].order_id, rows[100].amount.0),
-        (101, None, 2 * rows[0].amount.0)
+    let still = BTreeSet::from_iter(crate::script::commands_without_money());
+    let unclear =
+        Vec::from_iter(Command::names().filter(|it| moving.contains(it) == still.contains(it)));
+    assert!(
+        unclear.is_empty(),
+        "let these move money in a step above, or else list them in script/no_money.txt: {}",
+        unclear.join(" ")
     );
 }
 
-/// Lets `ann` cancel a cash order late, and returns the answer to clearing her debt.
-fn clear_new_debt(scheme: &mut Scheme, order: &str, how: &str) -> String {
-    let lines = "place # at r1 by ann cash pickup: 1 gold; accept # by r1; start # by r1; \
-        cancel # by ann";
-    scheme.play(&lines.replace('#', order));
-    let ann = scheme.script.account_id("ann");
-    let debt = scheme.script.city.tabs[&ann].debt.0;
-    scheme.script.line(&format!("10:00 clear ann debt {debt} {how}"))
-}
-
 #[test]
-fn forgiven_debt_withholds_only_its_own_order() {
-    let mut scheme = Scheme::default();
-    scheme.play(START);
-    for (order, how) in [("o1", "by op"), ("o2", "forgiven"), ("o3", "by op")] {
-        assert!(clear_new_debt(&mut scheme, order, how).contains("DebtCleared"));
-    }
-    let orders = Vec::from_iter(uncollected(&mut scheme).iter().map(|it| it.order_id));
-    assert_eq!(orders, [Some(scheme.script.order_id("o2"))]);
-}
-
-#[test]
-fn support_cannot_record_the_debt_or_cash_for_which_their_own_pay_waits() {
-    let mut scheme = Scheme::of_level_four();
-    scheme.play(&format!("{START}; role boss support; role sam support"));
-    assert!(clear_new_debt(&mut scheme, "o1", "by sam").contains("DebtCleared"));
-    assert!(clear_new_debt(&mut scheme, "o2", "by boss").contains("OwnMatter"));
-    scheme.play("place o3 at r1 by bob cash: 1 gold; accept o3 by r1");
-    scheme.play(&ENDS[5].replace("FETCH", FETCH).replace('#', "o3"));
-    let (at, mut lines) = scheme.script.commands("10:00 logout - by boss");
-    let wish = BooksCommand::HandInCash(HandInCash {
-        booking_id: BookingId([1; 16]),
-        courier_id: scheme.script.courier_id("carl"),
-        amount: Money(9_000),
-        request: digest(""),
-    });
-    let outcome = scheme.script.propose(at, lines.remove(0).0, Command::Books(Box::new(wish)));
-    assert_eq!(outcome.verdict, Verdict::No(Rejection::OwnMatter));
-}
-
-const CREDIT: i64 = 1_500;
-/// Orders that the shop enters or carries itself.
-const SHOP_ORDERS: [&str; 9] = [
-    "hire # at r1 tip 900",
-    "hire # at r1 collect 50000",
-    "hire # at r1; rehire # tip 5000; rehire # collect 400 tip 700",
-    "shop r1 city; phone_order # at r1 cash: 2 gold",
-    "shop r1 both; phone_order # at r1 cash: 2 gold; pass_on #",
-    "shop r1 both; place # at r1 by @ cash tip 500: 2 gold",
-    "shop r1 both; place # at r1 by @ cash coupon OURS: 1 gold",
-    "shop r1 both; place # at r1 by @ tip 500: 1 gold",
-    "shop r1 both; place # at r1 by @ cash: 1 gold; accept # by r1; pass_on #",
-];
-const SHOP_ENDS: [&str; 5] = [
-    "FETCH; unhire #",
-    "FETCH; WAIT; unhire #",
-    "bring # delivered",
-    "bring # out; WAIT; bring # absent",
-    "bring # out; WAIT; due -; WAIT; due -",
-];
-
-fn shop_plots() -> impl Strategy<Value = Vec<(&'static str, &'static str, Vec<&'static str>)>> {
-    let afterwards = Vec::from_iter(AFTERWARDS.into_iter().filter(|it| !it.contains("GOODWILL")));
-    vec(
-        (
-            select(&SHOP_ORDERS[..]),
-            select([&ENDS[..], &SHOP_ENDS].concat()),
-            vec(select(afterwards), 0..3),
-        ),
-        1..7,
-    )
-}
-
-/// Plays a plot in a city that enforces `limit`, and returns the loss beyond [`CREDIT`].
-fn overpaid_to_shop(
-    plot: &[(&str, &str, Vec<&str>)],
-    limit: i64,
-    forgets: Option<UncollectedCause>,
-) -> i64 {
-    let city = if forgets.is_some() { Scheme::of_level_four() } else { Scheme::default() };
-    let mut scheme = Scheme { credit: CREDIT, forgets, ..city };
-    scheme.play(&format!("{START}; credit r1 limit {limit}"));
-    for (number, (order, end, afterwards)) in plot.iter().enumerate() {
-        for lines in [*order, "pay #; accept # by r1; start # by r1", end].iter().chain(afterwards)
-        {
-            let id = scheme.script.order_id(&format!("o{number}"));
-            if lines == order || scheme.script.city.orders.contains_key(&id) {
-                scheme.play(
-                    &lines
-                        .replace("FETCH", FETCH)
-                        .replace('@', "new-#")
-                        .replace('#', &format!("o{number}")),
-                );
-            }
+fn same_steps_find_the_faults_of_level_four() {
+    let mut missing = vec![
+        ("overpaid", "hand_in"),
+        ("overpaid", "clear"),
+        ("charged too much", "deliver"),
+        ("taken twice", "refund"),
+    ];
+    let start = town_of(Level::FOUR);
+    for plot in seeded_plots().take(6_000) {
+        let found = play(&mut start.clone(), &plot);
+        let last_step = |fault: &str| found.get(fault).and_then(|lines| lines.last());
+        missing.retain(|(fault, verb)| !last_step(fault).is_some_and(|it| it.starts_with(verb)));
+        if missing.is_empty() {
+            return;
         }
     }
-    scheme.run();
-    scheme.overpaid
-}
-
-proptest! {
-    #![proptest_config(ProptestConfig::with_cases(300))]
-
-    #[test]
-    fn colluding_shop_gains_at_most_its_credit_from_orders_of_its_own(plot in shop_plots()) {
-        prop_assert_eq!(overpaid_to_shop(&plot, CREDIT, None), 0);
-    }
-}
-
-#[test]
-fn colluding_shop_finds_a_missing_credit_limit_and_each_planted_defect() {
-    use UncollectedCause::*;
-    for (limit, cause) in
-        [(1_000_000, None), (CREDIT, Some(CashWithCourier)), (CREDIT, Some(Coupon))]
-    {
-        let mut runner = TestRunner::deterministic();
-        let mut all = (0..300).map(|_| shop_plots().new_tree(&mut runner).unwrap().current());
-        assert!(all.any(|plot| overpaid_to_shop(&plot, limit, cause) > 0), "{cause:?}");
-    }
+    panic!("not found: {missing:?}");
 }

@@ -1,12 +1,17 @@
 //! Tests of payments, refunds, the ledger and the books.
 
 mod books;
+mod colluding_runs;
 mod collusion;
 mod gate;
+mod guards;
 mod ledger;
 mod money;
 mod money_random;
+mod own_count;
 mod payment_table;
+mod rare_steps;
 mod refund_shares;
 mod refunds;
+mod town;
 mod who_pays;

@@ -179,8 +179,12 @@ fn check_payment(city: &MemoryCity, payment: &Payment) {
     };
     assert_eq!(open, awaited.iter().collect::<Vec<_>>(), "{payment:?}");
     assert_eq!(payment.work.is_some(), awaited.is_some(), "{payment:?}");
-    assert!(payment.refunded.0 + payment.refunding.0 <= payment.to_capture.0, "{payment:?}");
     let order = &city.orders[&payment.order_id];
+    // Cash that nobody has collected is charged as a debt.
+    let is_debt =
+        payment.method == crate::payment::Method::Cash && payment.status == PaymentStatus::None;
+    let charged = order.bill.filter(|_| is_debt).map_or(payment.to_capture, |it| it.customer_pays);
+    assert!(payment.refunded.0 + payment.refunding.0 <= charged.0, "{payment:?}");
     let current = order.payment_id == payment.id;
     if payment.status == PaymentStatus::Authorized {
         assert!(current && !order.status.state().is_terminal(), "{payment:?}");

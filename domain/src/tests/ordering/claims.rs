@@ -238,8 +238,9 @@ fn claim_is_rejected_for_an_order_that_the_customer_was_not_charged_for() {
         12:01:00  claim   o2 as c2 missing: 1 of 0        => no  ClaimClosed
         12:01:00  claim   o2 as c2 never_came             => yes ClaimMade c2 o2
                                                              ClaimContested c2 o2
-        12:01:00  settle  c2 as ref2 amount 100           => no  PaymentMovedOn status=None
-        12:01:00  settle  c2 as ref2 amount 0             => yes ClaimRefused c2 o2
+        12:01:00  settle  c2 as ref2 amount 100           => yes DebtCleared alice amount=100
+                                                             RefundByHand ref2 o2 amount=100 fault=Platform
+                                                             ClaimSettled c2 o2 amount=100 fault=Platform
     "#]]);
 }
 

@@ -1,7 +1,6 @@
 //! Carries out a confirmed proposal, and undoes a reversed decision.
 
 use super::{DecisionRecord, DecisionState, DecisionSubject, Matter, PayCause, content};
-use crate::Command;
 use crate::courier::ApproveCourier;
 use crate::entry::{Actor, Stamp};
 use crate::fraud::{self, CaseState, DecideCase, FraudCommand, TraceKey};
@@ -17,6 +16,7 @@ use crate::refund::{Refund, RefundStatus};
 use crate::restaurant::ApproveRestaurant;
 use crate::tracking::put_quarantine;
 use crate::view::{Unreadable, View};
+use crate::{Command, Rule};
 
 impl DecisionRecord {
     /// Returns whether the decision still has its effect. One that has ended or was replaced has
@@ -71,6 +71,21 @@ impl DecisionRecord {
             }
             Matter::Pay { .. } | Matter::Commission { .. } | Matter::Report { .. } => true,
         })
+    }
+
+    /// Returns whether the decision is about a company that has sold its restaurant. Restrictions
+    /// that still apply concern the buyer too.
+    ///
+    /// # Errors
+    /// If the state cannot be read.
+    pub fn is_of_former_company(&self, city: &impl View) -> Result<bool, Unreadable> {
+        let Some(DecisionSubject::Restaurant(id)) = self.subject else { return Ok(false) };
+        let Some(restaurant) = city.restaurant(id)? else { return Ok(false) };
+        if let Matter::Pay { payee, .. } = self.matter {
+            return Ok(payee != Payee::Restaurant(restaurant.payee_id()));
+        }
+        let is_older = restaurant.companies.former.last().is_some_and(|it| self.at < it.until);
+        Ok(is_older && !self.applies(city)?)
     }
 
     /// Returns whether another trip has paid this courier for the order, which pays them once.
@@ -191,10 +206,15 @@ impl DecisionRecord {
         changes: &mut Changes,
         amount: Money,
     ) -> Result<(), Unreadable> {
-        let (Matter::Pay { payee, .. }, false) = (self.matter, amount.is_zero()) else {
+        let (Matter::Pay { payee, cause, .. }, false) = (self.matter, amount.is_zero()) else {
             return Ok(());
         };
         let mut draft = LedgerDraft::new(LedgerKind::Adjusted);
+        if cause == PayCause::Refund && changes.stamp().level.has(Rule::MoneyGate) {
+            // This lowers the payee's refunds, and is no bonus.
+            draft.owe(Holder::Platform, payee.holder(), PostingKind::Refund, amount);
+            return changes.book(city, draft);
+        }
         draft.owe(Holder::Platform, payee.holder(), PostingKind::Adjustment, amount);
         changes.book(city, draft)?;
         let reason =

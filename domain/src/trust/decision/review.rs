@@ -1,6 +1,7 @@
 //! Requests for a review, and the answers of operators to them, to proposals and to reports.
 
 use super::{DecisionRecord, DecisionState, DecisionSubject, Matter, content};
+use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{is_operator, is_system, person, require_operator, require_other_judge};
 use crate::deadline::Deadline;
@@ -45,6 +46,8 @@ pub(super) fn ask_review(
     let account = person(actor).map(|id| city.account(id)).transpose()?.flatten();
     let is_own =
         account.is_some_and(|it| DecisionSubject::all_of(&it).any(|it| Some(it) == found.subject));
+    let is_own =
+        is_own && !(stamp.level.has(Rule::MoneyGate) && found.is_of_former_company(city)?);
     if !is_own && !is_system(actor) && !is_operator(city, actor, OperatorRole::Support)? {
         return Err(Rejection::DecisionUnknown.into());
     }

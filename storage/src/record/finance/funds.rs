@@ -51,6 +51,7 @@ mod tests {
         let (debtor, payee) = (Holder::CourierCash(courier), Payee::Courier(courier));
         let refused = vec![(DecisionId([b'd'; 16]), Money(8))];
         let funds = OrderFunds {
+            is_forgiven: false,
             order_id,
             is_sum: false,
             is_hire: true,

@@ -25,7 +25,7 @@ mod tests {
     #[test]
     fn golden_bytes_of_an_erased_contact_do_not_change() {
         let (login, account_id) = (Digest([b'l'; 32]), AccountId([b'a'; 16]));
-        let record = ErasedContact { login, account_id, ends_at: Timestamp(1) };
+        let record = ErasedContact { login, account_id, ends_at: Timestamp(1), is_barred: false };
         expect_test::expect![[r#"
             \01\01\83\a5login\c4 llllllllllllllllllllllllllllllll\aaaccount_id\c4\10aaaaaaaaa
             aaaaaaa\a7ends_at\01

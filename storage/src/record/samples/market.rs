@@ -146,6 +146,7 @@ pub(crate) fn coupon_use() -> CouponUse {
 pub(crate) fn tab() -> Tab {
     Tab {
         vouchers: Vec::new(),
+        bound: Vec::new(),
         account_id: AccountId(id(b'a')),
         charged_orders: 3,
         debt: bill().customer_pays,

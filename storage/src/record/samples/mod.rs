@@ -650,6 +650,7 @@ pub(crate) fn delivery() -> Delivery {
         choice: None,
         revision: 10,
         called_out: Default::default(),
+        requested_by: Default::default(),
     }
 }
 

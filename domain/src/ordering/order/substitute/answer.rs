@@ -159,6 +159,7 @@ impl OrderCase {
         self.shrink_coupon(city, receipt.coupon)?;
         let order = self.order_mut();
         let before = std::mem::replace(&mut order.receipt, receipt);
+        let (order_id, is_more) = (order.id, total > before.total);
         order.first_receipt.get_or_insert_with(|| Box::new(before));
         if self.payment().status == PaymentStatus::None && total > Money::ZERO {
             self.move_payment(PaymentStatus::CashDue);
@@ -167,6 +168,11 @@ impl OrderCase {
             PaymentStatus::CashDue => {
                 let payment = self.payment_mut();
                 (payment.amount, payment.to_capture) = (total, total);
+                if let Some(courier_id) = self.holder().filter(|_| is_more)
+                    && self.level().has(Rule::MoneyGate)
+                {
+                    self.event(Event::CashRaised { order_id, courier_id, amount: total });
+                }
                 if total == Money::ZERO {
                     self.move_payment(PaymentStatus::None);
                 }

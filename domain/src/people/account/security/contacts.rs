@@ -5,7 +5,7 @@ use crate::account::code::check_code;
 use crate::account::erased_contact::{inherit_from, remember_login};
 use crate::account::session::end_other_sessions;
 use crate::account::visit::link::drop_link;
-use crate::account::{Account, CodePurpose, NO_REQUEST, StaffRole};
+use crate::account::{Account, BoundAccounts, CodePurpose, NO_REQUEST, StaffRole};
 use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::AccountId;
@@ -150,7 +150,7 @@ fn release(
     account: &Account,
     login: Digest,
 ) -> Result<(), Stop> {
-    if city.tab(account.id)?.is_some_and(|tab| tab.debt > Money::ZERO) {
+    if BoundAccounts::of(city, account.id)?.debt(city)? > Money::ZERO {
         return Err(Rejection::DebtOpen.into());
     }
     let before = Account { login, second_contact: None, ..account.clone() };

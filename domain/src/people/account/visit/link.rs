@@ -54,7 +54,7 @@ pub(super) fn release_contact(
     let mut changes = Changes::new(stamp);
     // Nor must the owner lose what the contact has brought along from an erased account.
     if city.tab(holder.id)?.is_some_and(|tab| !tab.earlier.is_empty()) {
-        pass_tab(city, &mut changes, (holder.id, owner.account_id), true)?;
+        pass_tab(city, &mut changes, (holder.id, owner.account_id), true, false)?;
     }
     set_aside(&mut changes, holder);
     let account = Account { verified_at: Some(stamp.at), ..new_account(stamp, owner) };
