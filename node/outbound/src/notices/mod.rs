@@ -17,6 +17,7 @@ mod people;
 mod placeholders;
 mod providers;
 mod push;
+mod rates;
 pub(crate) mod reasons;
 mod receipt;
 mod relay;

@@ -217,6 +217,7 @@ impl People<'_> {
         let name = name.filter(|name| !name.is_empty());
         let title = name.clone().unwrap_or_else(|| self.facts.slug.clone());
         let blanks = self.blanks(&notice.about, name.unwrap_or_default(), later);
+        let blanks = Placeholders { rates: super::rates::of(self.view, &notice.about)?, ..blanks };
         let text = filled(notice.kind, language, &blanks);
         let life_ms = notice.useless_from().ms_since(self.now);
         let message =
@@ -348,6 +349,7 @@ impl People<'_> {
             restaurant,
             amount: about.amount.map(|amount| (amount, self.facts.currency.clone())),
             time: time.unwrap_or_default(),
+            rates: Vec::new(),
         }
     }
 

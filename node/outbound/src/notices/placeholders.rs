@@ -57,6 +57,8 @@ pub(crate) struct Placeholders {
     pub amount: Option<(Money, String)>,
     /// Time of day in the city.
     pub time: String,
+    /// Rates of a commission, in millionths.
+    pub rates: Vec<i64>,
 }
 
 /// Returns the text with all placeholders filled.
@@ -66,6 +68,12 @@ pub(crate) fn filled(kind: NoticeKind, language: Language, blanks: &Placeholders
         Some((money, currency)) => written(*money, currency, language),
         None => String::new(),
     };
+    let percent = |rate: &i64| {
+        let number = format!("{}.{:04}", rate / 10_000, rate % 10_000);
+        let number = number.trim_end_matches('0').trim_end_matches('.');
+        format!("{} %", number.replace('.', if language == Language::En { "." } else { "," }))
+    };
+    let rate = Vec::from_iter(blanks.rates.iter().map(percent)).join(" / ");
     let mut out = String::new();
     let mut rest = text(kind, language);
     // Each placeholder is replaced once, so a name that looks like a placeholder stays unchanged.
@@ -77,6 +85,7 @@ pub(crate) fn filled(kind: NoticeKind, language: Language, blanks: &Placeholders
             "restaurant" => &restaurant,
             "amount" => &amount,
             "time" => &blanks.time,
+            "rate" => &rate,
             _ => "",
         };
         rest = after;
@@ -167,6 +176,7 @@ mod tests {
             restaurant: "Restaurante Casa Marisol do Porto Velho".to_owned(),
             amount: Some((Money(1_234_567), "EUR".to_owned())),
             time: "2026-12-24 22:45".to_owned(),
+            rates: vec![125_000, 80_000],
         }
     }
 
@@ -190,7 +200,7 @@ mod tests {
                 let said = filled(*kind, language, &later);
                 assert!(said.chars().count() <= 160, "{name} in {language:?}: {said}");
                 for place in places(language) {
-                    let known = ["amount", "number", "restaurant", "time"];
+                    let known = ["amount", "number", "rate", "restaurant", "time"];
                     assert!(known.contains(&place.as_str()), "{name} in {language:?}: {place}");
                 }
             }

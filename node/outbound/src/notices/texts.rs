@@ -1,6 +1,6 @@
 //! Texts of all messages in every language. Placeholders: `{number}` is the order's short number,
 //! followed by date and time if the order is scheduled. `{restaurant}` is a name, `{amount}` an
-//! amount of money and `{time}` a time of day in the city.
+//! amount of money, `{rate}` a commission and `{time}` a time of day in the city.
 //!
 //! Each text fits into one short message and contains no personal data, because phones show
 //! messages on locked screens.
@@ -548,11 +548,25 @@ texts! {
         fr "Nous avons examiné votre dossier. Lisez le résultat."
     }
     KitchenCommission {
-        en "The commission of {restaurant} changes. Start: {time}."
-        de "Die Provision für {restaurant} ändert sich. Beginn: {time}."
-        es "La comisión de {restaurant} cambia. Inicio: {time}."
-        pt "A comissão de {restaurant} muda. Início: {time}."
-        fr "La commission de {restaurant} change. Début : {time}."
+        en "The commission of {restaurant} changes to {rate}. Start: {time}."
+        de "Die Provision für {restaurant} ändert sich auf {rate}. Beginn: {time}."
+        es "La comisión de {restaurant} cambia a {rate}. Inicio: {time}."
+        pt "A comissão de {restaurant} muda para {rate}. Início: {time}."
+        fr "La commission de {restaurant} passe à {rate}. Début : {time}."
+    }
+    ChangeProposed {
+        en "Support proposes to change order {number}, for {amount} in all. Please answer."
+        de "Der Support möchte Bestellung {number} ändern, für {amount}. Bitte antworten."
+        es "Soporte propone cambiar el pedido {number}, por {amount} en total. Responda."
+        pt "O apoio propõe alterar a encomenda {number}, por {amount} no total. Responda na app."
+        fr "L'assistance veut modifier la commande {number}, pour {amount} en tout. Répondez."
+    }
+    CourierCash {
+        en "Order {number} costs more now. Collect {amount} in cash."
+        de "Bestellung {number} kostet jetzt mehr. Bitte {amount} bar kassieren."
+        es "El pedido {number} cuesta más ahora. Cobre {amount} en efectivo."
+        pt "A encomenda {number} custa agora mais. Cobre {amount} em dinheiro."
+        fr "La commande {number} coûte plus cher. Encaissez {amount} en espèces."
     }
     OperatorsDecision {
         en "A decision about a person waits for you in the desk."

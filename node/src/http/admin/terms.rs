@@ -243,19 +243,25 @@ fn try_out(
         .writes
         .into_iter()
         .find_map(|write| if let Write::Terms(terms) = write { Some(terms) } else { None });
-    let terms = match written {
-        Some(terms) => terms,
-        None => terms(view)?,
-    };
+    let present = terms(view)?;
+    let terms = written.unwrap_or_else(|| present.clone());
     let mut sum = DryRunTotals::default();
     let mut cursor = None;
     while sum.orders < DRY_RUN_ORDERS {
         let page = view.recent().orders(&[], cursor, DRY_RUN_PAGE)?;
         for order in &page.orders {
             // A rounded door may lie in another zone.
-            if !view.has_rounded_door(order)? {
-                sum.add(order, again(facts, view, &terms, (moment, level), order)?);
+            if view.has_rounded_door(order)? || order.is_courier_request() {
+                continue;
             }
+            let mut after = again(facts, view, &terms, (moment, level), order)?;
+            // Dishes that were added or removed have left the fees as they were.
+            if order.first_receipt.is_some()
+                && let Some(now) = again(facts, view, &present, (stamp.at, level), order)?
+            {
+                after = after.map(|it| Money(it.0 - now.0 + order.receipt.total.0));
+            }
+            sum.add(order, after);
         }
         cursor = page.next;
         if cursor.is_none() {
@@ -292,7 +298,7 @@ impl DryRunTotals {
             self.not_deliverable += 1;
             return;
         };
-        let before = order.placed_receipt().total;
+        let before = order.receipt.total;
         self.dearer += u64::from(after > before);
         self.cheaper += u64::from(after < before);
         // No overflow: a thousand orders of the highest amount are far below the limit.
@@ -336,7 +342,7 @@ fn again(
         taxes: terms.taxes.at(moment),
         coupon: None,
     };
-    Ok(reprice(order.placed_receipt(), &with).map(|receipt| receipt.total))
+    Ok(reprice(&order.receipt, &with).map(|receipt| receipt.total))
 }
 
 /// Returns the city's zones, fees, taxes and time limits: as operators have set them, or else as at

@@ -5,7 +5,7 @@ use super::{find, page, review_of};
 use crate::http::AppState;
 use crate::http::request::auth::{CourierSelf, Person};
 use crate::http::request::body::Json;
-use crate::http::request::error::ApiResult;
+use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params;
 use crate::http::request::params::{Paging, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
@@ -23,7 +23,7 @@ use domain::time::SECOND_MS;
 use domain::{Actor, Rejection};
 use node_outbound::links::opens_decision;
 use std::sync::Arc;
-use storage::{DecisionList, PAGE};
+use storage::{CityView, DecisionList, PAGE};
 
 /// Pages of the city's newest orders in which a courier's figures are looked for.
 const CHOICE_PAGES: usize = 5;
@@ -45,10 +45,18 @@ pub(super) async fn own_decisions(
 ) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     let own = Vec::from_iter(DecisionSubject::all_of(&person.account));
-    let found = page(&view, DecisionList::Of(&own), &paging, |it| {
-        for_subject(&parts.facts, &parts.vault, &view, it)
-    })?;
-    Ok((FdIndex(index), axum::Json(found)))
+    let Page { data, has_more, next_cursor } =
+        page(&view, DecisionList::Of(&own), &paging, |it| {
+            let is_own = !is_sellers(&view, it)?;
+            is_own.then(|| for_subject(&parts.facts, &parts.vault, &view, it)).transpose()
+        })?;
+    let data = data.into_iter().flatten().collect();
+    Ok((FdIndex(index), axum::Json(Page::<DecisionView> { data, has_more, next_cursor })))
+}
+
+fn is_sellers(view: &CityView, decision: &DecisionRecord) -> ApiResult<bool> {
+    let found = decision.is_of_former_company(&view.recent());
+    found.map_err(|error| ApiError::internal("reading a decision", &error))
 }
 
 /// Ask for the review of a decision about me
@@ -68,6 +76,7 @@ pub(super) async fn review_own_decision(
 ) -> ApiResult<Response> {
     let found = find(&reads.newest().await?.view, &id)?;
     if !found.is_told()
+        || is_sellers(&reads.here(), &found)?
         || !DecisionSubject::all_of(&person.account).any(|it| Some(it) == found.subject)
     {
         return Err(Rejection::DecisionUnknown.into());

@@ -12,13 +12,15 @@ use api::wire::Confirmation;
 use axum::extract::{Path, State};
 use axum::response::IntoResponse;
 use domain::Command;
-use domain::account::ClearDebt;
+use domain::account::{BoundAccounts, ClearDebt};
 use domain::ids::AccountId;
 use domain::money::Money;
 use node_process::facts::CityFacts;
 use std::sync::Arc;
 
 /// Get a customer's debt from unpaid cash orders
+///
+/// It includes the debts that a contact of the account has made by telephone or in another account.
 #[utoipa::path(get, path = "/accounts/{id}/tab", tag = "admin",
     params(("id" = String, Path, description = "Account id, acc_..")),
     responses((status = 200, body = shape::CustomerDebt, description = "The open amounts")))]
@@ -31,10 +33,11 @@ pub(super) async fn show(
     let account_id: AccountId = reads.local_account(params::id(&id, Code::AccountUnknown)?).await?;
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     view.account(account_id)?.ok_or_else(|| ApiError::new(Code::AccountUnknown))?;
+    let debt = BoundAccounts::of(&view, account_id).and_then(|all| all.debt(&view));
     let tab = view.tab(account_id)?;
     let answer = shape::CustomerDebt {
         account_id,
-        debt: facts.money(tab.as_ref().map_or(Money::ZERO, |tab| tab.debt)),
+        debt: facts.money(debt.map_err(|error| ApiError::internal("reading debts", &error))?),
         charged_orders: tab.map_or(0, |tab| tab.charged_orders),
     };
     Ok((FdIndex(index), axum::Json(answer)))

@@ -153,7 +153,13 @@ pub(super) async fn of_restaurant(
 ) -> ApiResult<impl IntoResponse> {
     let (cursor, limit, states) = (cursor(&paging)?, paging.limit()?, by_state.states()?);
     let ReadSnapshot { view, index, .. } = reads.current().await?;
-    let page = view.claims_of_restaurant(staff.restaurant_id, &states, cursor, limit)?;
+    let mut page = view.claims_of_restaurant(staff.restaurant_id, &states, cursor, limit)?;
+    if view.restaurant(staff.restaurant_id)?.is_some_and(|it| !it.companies.former.is_empty()) {
+        for claim in std::mem::take(&mut page.claims) {
+            let order = view.order(claim.order_id)?.map(|it| super::is_sellers(&view, &it));
+            page.claims.extend((order.transpose()? == Some(false)).then_some(claim));
+        }
+    }
     Ok((FdIndex(index), axum::Json(claim_page(&facts, &vault, page))))
 }
 

@@ -23,12 +23,14 @@ use axum::http::HeaderMap;
 use axum::response::{IntoResponse, Response};
 use domain::Rejection;
 use domain::correction::{
-    AddDishes, AnswerAddition, ChangeOrder, CorrectDelivered, CorrectionCommand, NewDoor, UndoReady,
+    AddDishes, AnswerAddition, AnswerChange, ChangeOrder, ChangeWish, CorrectDelivered,
+    CorrectionCommand, NewDoor, UndoReady,
 };
 use domain::ids::{OrderId, RestaurantId};
 use domain::money::Money;
 use domain::order::{Fault, Order, OrderRequest, OrderTiming};
 use domain::paper::ReissueReceipt;
+use domain::pricing::ReceiptLine;
 use domain::sealed::{Digest, Sealed};
 use node_derived::lists::kitchens::Kitchens;
 use node_live::roads::CityRoads;
@@ -43,7 +45,7 @@ use std::sync::Arc;
 /// For its customer and for support. The door can move by 300 m at the same price. A longer move
 /// or another time may answer `price_changed` with the new receipt: repeat the request with that
 /// `expected_total`. Only support can move the door far after the pickup, or once the courier is
-/// there.
+/// there. A higher price that support enters waits as `proposed_change` for the customer.
 #[utoipa::path(patch, path = "/order/{order_id}", tag = "orders",
     params(("order_id" = String, Path, description = "Order id, ord_.."),
         ("Idempotency-Key" = Option<String>, Header,
@@ -114,7 +116,8 @@ fn new_contact(
 /// Ask the restaurant to add dishes to an order
 ///
 /// For its customer and for support, until the food is ready. The fees stay. The first answer is
-/// `price_changed` with the new receipt: repeat the request with that `expected_total`.
+/// `price_changed` with the new receipt: repeat the request with that `expected_total`. A request
+/// of support waits as `proposed_change` for the customer.
 #[utoipa::path(post, path = "/order/{order_id}/addition", tag = "orders",
     params(("order_id" = String, Path, description = "Order id, ord_.."),
         ("Idempotency-Key" = Option<String>, Header,
@@ -135,6 +138,26 @@ pub(super) async fn add_dishes(
         pin: vault.draw_pins(order.id, order.customer_id)?.door,
     };
     context.propose_paid(CorrectionCommand::AddDishes(wish), key, body.payment.as_ref()).await
+}
+
+/// Agree to a change that support has proposed, or refuse it
+///
+/// Only the customer can agree. Support can withdraw the proposal by refusing it.
+#[utoipa::path(post, path = "/order/{order_id}/proposed-change", tag = "orders",
+    params(("order_id" = String, Path, description = "Order id, ord_.."),
+        ("Idempotency-Key" = Option<String>, Header,
+            description = "Any unique text; the same key is executed only once")),
+    request_body = shape::ChangeAnswer,
+    responses((status = 200, body = OrderShape, description = "The order")))]
+pub(super) async fn answer_change(
+    context: CorrectionContext,
+    KeyedJson { body, key, request }: KeyedJson<shape::ChangeAnswer>,
+) -> ApiResult<Response> {
+    let (order_id, key) = (context.order().await?.id, context.key(key, request)?);
+    let shape::ChangeAnswer { accept, revision, expected_total, payment } = body;
+    let expected_total = expected_total.map(Money);
+    let wish = AnswerChange { order_id, key, revision, accept, expected_total };
+    context.propose_paid(CorrectionCommand::AnswerChange(wish), key, payment.as_ref()).await
 }
 
 /// Accept or refuse a customer's request for more dishes
@@ -253,11 +276,39 @@ pub(super) async fn reissue_receipt(
 /// Converts the last request for more dishes.
 pub(super) fn addition(facts: &CityFacts, vault: &Vault, order: &Order) -> Option<shape::Addition> {
     let asked = order.corrections.addition.as_deref()?;
-    let lines = asked.lines.iter().map(|line| api::orders::ReceiptLine {
+    let lines = shown_lines(facts, vault, order, &asked.lines);
+    Some(shape::Addition { lines, state: asked.state, revision: asked.revision })
+}
+
+/// Converts the change that waits for the customer.
+pub(super) fn proposed(
+    facts: &CityFacts,
+    vault: &Vault,
+    order: &Order,
+) -> Option<Box<shape::ProposedChange>> {
+    let proposed = order.proposed_change()?;
+    let details = if let ChangeWish::Details(it) = &proposed.wish { Some(it) } else { None };
+    let door = details.and_then(|it| it.door.as_ref()).map(|it| it.destination.clone());
+    Some(Box::new(shape::ProposedChange {
+        total: facts.money(proposed.total),
+        lines: shown_lines(facts, vault, order, &proposed.lines),
+        address: render::address(vault, &Order { destination: door, ..order.clone() }),
+        when: details.and_then(|it| it.when).filter(|it| *it != order.when).map(Into::into),
+        revision: proposed.revision,
+    }))
+}
+
+fn shown_lines(
+    facts: &CityFacts,
+    vault: &Vault,
+    order: &Order,
+    lines: &[ReceiptLine],
+) -> Vec<api::orders::ReceiptLine> {
+    let shown = |line: &ReceiptLine| api::orders::ReceiptLine {
         note: Some(&line.note)
             .filter(|it| !it.0.is_empty())
             .and_then(|it| vault.open(order.customer_id, it)),
         ..render::receipt_line(facts, &order.receipt, line)
-    });
-    Some(shape::Addition { lines: lines.collect(), state: asked.state, revision: asked.revision })
+    };
+    lines.iter().map(shown).collect()
 }

@@ -65,6 +65,7 @@ pub(super) async fn orders(
     let mut page = view.orders_of_restaurant(staff.restaurant_id, &states, cursor, limit)?;
     // Orders that ended while they were pending stay hidden too, as in the event feed.
     page.orders.retain(|order| order.came_to_the_kitchen());
+    super::drop_sellers(&view, &mut page.orders)?;
     let tickets = TicketReader::new(&parts, &view, &staff.caller);
     Ok((FdIndex(index), axum::Json(order_page(page, |order| tickets.ticket(&order))?)))
 }

@@ -309,6 +309,7 @@ pub(super) fn visible(
     // The kitchen sees no pending orders, nor orders that ended while they were pending.
     if account.staff.contains_key(&order.restaurant_id)
         && (order.came_to_the_kitchen() || order.kind.by_kitchen)
+        && !is_sellers(view, &order)?
     {
         return Ok((order, OrderAudience::Kitchen));
     }
@@ -320,6 +321,20 @@ pub(super) fn visible(
         None => false,
     };
     if holder { Ok((order, OrderAudience::Courier)) } else { Err(unknown()) }
+}
+
+/// Returns whether an ended order belongs to a company that has sold its restaurant.
+pub(crate) fn is_sellers(view: &CityView, order: &Order) -> ApiResult<bool> {
+    domain::payout::is_of_former_company(view, order)
+        .map_err(|error| ApiError::internal("reading a restaurant", &error))
+}
+
+/// Removes the orders of former companies from a restaurant's list.
+pub(crate) fn drop_sellers(view: &CityView, orders: &mut Vec<Arc<Order>>) -> ApiResult<()> {
+    for order in std::mem::take(orders) {
+        orders.extend((!is_sellers(view, &order)?).then_some(order));
+    }
+    Ok(())
 }
 
 /// Filter by order state, for the lists of kitchens and operators.

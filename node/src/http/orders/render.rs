@@ -335,6 +335,8 @@ fn without_allergies(
         unanswered_at: order.unanswered_at.filter(|_| sees_alert).map(Time),
         revision: order.revision,
         addition: super::corrections::addition(facts, vault, order).filter(|_| sees_note),
+        proposed_change: super::corrections::proposed(facts, vault, order)
+            .filter(|_| sees_customer),
         conversation: None,
         customer_name: None,
         courier_name: None,

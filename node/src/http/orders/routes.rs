@@ -20,6 +20,7 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(orders::show, corrections::change_order))
             .routes(routes!(corrections::add_dishes))
             .routes(routes!(corrections::answer_addition))
+            .routes(routes!(corrections::answer_change))
             .routes(routes!(corrections::undo_ready))
             .routes(routes!(corrections::reissue_receipt))
             .routes(routes!(messages::send_message))

@@ -7,10 +7,10 @@ use crate::http::middleware::frame::Key;
 use crate::http::money::payment_methods::require_taken;
 use crate::http::orders::placing::{PlaceContext, refusal};
 use crate::http::orders::tickets::TicketReader;
-use crate::http::orders::{contact, render, samples, shortage};
+use crate::http::orders::{contact, is_sellers, render, samples, shortage};
 use crate::http::request::auth::Staff;
 use crate::http::request::body::{Json, KeyedJson};
-use crate::http::request::error::ApiResult;
+use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::headers::KEY;
 use crate::http::request::reading::Reads;
 use crate::http::request::writing::Log;
@@ -19,12 +19,13 @@ use api::shops::{CallerQuery, KnownCaller, PhoneOrderRequest};
 use axum::extract::{FromRef, State};
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
-use domain::account::{OperatorRole, ShowContact};
+use domain::account::{BoundAccounts, OperatorRole, ShowContact};
 use domain::ids::{OrderId, RestaurantId};
 use domain::order::{Fulfilment, OrderContent};
 use domain::payment::Method;
+use domain::sealed::Digest;
 use domain::shop::{Guest, PlacePhoneOrder, ShopCommand};
-use domain::{AccessCommand, Command, Rejection};
+use domain::{AccessCommand, Command, Level, Rejection, Rule};
 use node_people::contacts::OrderContact;
 use node_process::clock;
 use node_process::facts::CityFacts;
@@ -56,7 +57,9 @@ pub(super) async fn find_caller(
         .is_some_and(|it| it.operator >= Some(OperatorRole::Support));
     let mut found = Vec::new();
     for order in view.tagged_orders(&contact::tag(vault, Some(&phone)).to_be_bytes())? {
-        let is_own = order.kind.by_kitchen && order.restaurant_id == staff.restaurant_id;
+        let is_own = order.kind.by_kitchen
+            && order.restaurant_id == staff.restaurant_id
+            && !is_sellers(&view, &order)?;
         let given = OrderContact::of(vault, &order);
         if (is_own || (is_desk && order.is_for_guest())) && given.phone.as_ref() == Some(&phone) {
             found.push((order.customer_id, given.recipient, render::address(vault, &order)));
@@ -131,7 +134,7 @@ pub(super) async fn place_phone_order(
             Method::Cash
         };
         require_taken(&facts, &method)?;
-        check_caller(&parts, &reads.here(), &body)?;
+        let caller = check_caller(&parts, &reads.here(), &body)?;
         let (guest, vault) = new_guest(&parts, order_id, body.recipient.trim()).await?;
         let wanted = as_order(body, staff.restaurant_id);
         let mut order = placing
@@ -144,8 +147,11 @@ pub(super) async fn place_phone_order(
             shortage::require_courier(&parts.eta, &reads.here(), wanted)?;
         }
         let _in_queue = parts.eta.promise(&mut order);
-        let command =
-            ShopCommand::PlacePhoneOrder(Box::new(PlacePhoneOrder { guest, order: *order }));
+        let command = ShopCommand::PlacePhoneOrder(Box::new(PlacePhoneOrder {
+            guest,
+            order: *order,
+            caller,
+        }));
         log.decide(staff.caller.actor(), command.into())
             .await?
             .map_err(|why| refusal(&facts, why))?
@@ -157,21 +163,27 @@ pub(super) async fn place_phone_order(
 }
 
 /// Refuses a caller who is banned or owes cash, also as an earlier guest, without saying why.
-fn check_caller(parts: &AppState, view: &CityView, body: &PhoneOrderRequest) -> ApiResult<()> {
+/// Returns the hash of their number, if the city's feature level stores that.
+fn check_caller(
+    parts: &AppState,
+    view: &CityView,
+    body: &PhoneOrderRequest,
+) -> ApiResult<Option<Digest>> {
     let (phone, vault) = (required_phone(parts, &body.phone)?, &parts.vault);
-    let mut people = Vec::from_iter(view.account_by_login(vault.lookup(&phone))?);
+    let (login, unread) = (vault.lookup(&phone), |it| ApiError::internal("reading a caller", &it));
+    let mut people = vec![BoundAccounts::of_contact(view, login).map_err(unread)?];
     for order in view.tagged_orders(&contact::tag(vault, Some(&phone)).to_be_bytes())? {
         if order.is_for_guest() && OrderContact::of(vault, &order).phone.as_ref() == Some(&phone) {
-            people.extend(view.account(order.customer_id)?);
+            people.push(BoundAccounts::of(view, order.customer_id).map_err(unread)?);
         }
     }
-    for account in people {
-        let owes = !body.pay_by_link && view.tab(account.id)?.is_some_and(|it| it.debt.0 > 0);
-        if owes || account.is_banned_at(clock::now()) {
+    for accounts in people {
+        let owes = !body.pay_by_link && accounts.debt(view).map_err(unread)?.0 > 0;
+        if owes || accounts.is_banned(view, clock::now()).map_err(unread)? {
             return Err(Rejection::OrderDeclined.into());
         }
     }
-    Ok(())
+    Ok(Level::of(view).map_err(unread)?.has(Rule::MoneyGate).then_some(login))
 }
 
 fn as_order(body: PhoneOrderRequest, restaurant_id: RestaurantId) -> PlaceOrderRequest {

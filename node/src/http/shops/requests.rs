@@ -95,11 +95,12 @@ pub(super) async fn list_deliveries(
     Params(paging): Params<Paging>,
 ) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = context.reads.current().await?;
-    let page = view.courier_requests(
+    let mut page = view.courier_requests(
         context.staff.restaurant_id,
         paging.order_cursor()?,
         paging.limit()?,
     )?;
+    crate::http::orders::drop_sellers(&view, &mut page.orders)?;
     Ok((FdIndex(index), axum::Json(order_page(page, |order| context.shown(&view, &order))?)))
 }
 
@@ -266,7 +267,9 @@ impl RequestContext {
         let own = view
             .order(id)?
             .filter(|it| it.restaurant_id == self.staff.restaurant_id && it.is_courier_request());
-        Ok(own.ok_or(Rejection::OrderUnknown)?)
+        let mut own = Vec::from_iter(own);
+        crate::http::orders::drop_sellers(view, &mut own)?;
+        Ok(own.pop().ok_or(Rejection::OrderUnknown)?)
     }
 
     fn shown(&self, view: &CityView, order: &Order) -> ApiResult<RequestedDelivery> {

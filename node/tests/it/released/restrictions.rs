@@ -159,3 +159,17 @@ fn each_command_that_restricts_or_takes_pay_gives_one_decision_and_one_message()
     let wrong = Vec::from_iter(seen.symmetric_difference(&lists[0]));
     assert!(wrong.is_empty(), "the story and restrictions.txt disagree about {wrong:?}");
 }
+
+#[test]
+fn commands_that_the_test_of_collusion_leaves_out_move_no_money() {
+    let story = CommandHistory::in_memory();
+    let (mut city, mut shown, mut moving) = (story.founded, BTreeSet::new(), BTreeSet::new());
+    for (at, actor, command) in story.entries {
+        let (name, outcome) = (command.name(), city.propose(at, actor, command));
+        shown.insert(name);
+        moving.extend(outcome.moves_money().then_some(name));
+    }
+    let listed = domain::script::commands_without_money().filter(|it| *it != "found_city");
+    let wrong = Vec::from_iter(listed.filter(|it| moving.contains(it) || !shown.contains(it)));
+    assert!(wrong.is_empty(), "these move money, or the story does not send them: {wrong:?}");
+}
