@@ -12,6 +12,7 @@ import type { Item, NewsKind } from "./news.ts";
 const SIGNS: Record<NewsKind, IconName> = {
   approved: "check",
   changed: "edit",
+  cash: "alert",
   banned: "alert",
   unbanned: "check",
   measured: "chart",
@@ -35,7 +36,8 @@ const SIGNS: Record<NewsKind, IconName> = {
 export const newsText = ({ kind, number = "", other = "", amount, until }: Item): string => {
   switch (kind) {
     case "tipped":
-      return t("news_tipped", { number, amount: amount ? money(amount) : "" });
+    case "cash":
+      return t(`news_${kind}`, { number, amount: amount ? money(amount) : "" });
     case "paid_out":
       if (!amount || amount.amount <= 0) return t("news_settled");
       return t("news_paid_out", { amount: money(amount) });

@@ -16,6 +16,7 @@ const KINDS = {
   "courier.banned": "banned",
   "courier.unbanned": "unbanned",
   "courier.measured": "measured",
+  "delivery.cash_raised": "cash",
   "delivery.disposed": "disposed",
   "delivery.hand_over_began": "hand_over",
   "delivery.hand_over_ended": "handed_over",

@@ -5,7 +5,7 @@ import { answer, call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
 import { useContent } from "../../core/api/store.ts";
 import { withRefusals } from "../../core/food/options.ts";
-import { inCurrency, list, money } from "../../core/format.ts";
+import { day, inCurrency, list, money, time } from "../../core/format.ts";
 import type { Address, BasketLine, Dish, Menu, Order } from "../../core/schema.ts";
 import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t as paying } from "../../core/texts/paying/index.ts";
@@ -18,6 +18,7 @@ import {
   type CardSource,
   type Correcting,
   CorrectionSheet,
+  refuseChange,
 } from "../../screens/orders/correction.tsx";
 import { Shown } from "../../screens/shown.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -49,6 +50,7 @@ export const Corrections = ({ order, onChange }: Changing) => {
   };
   return (
     <>
+      <Proposed {...{ order, onChange }} />
       {address && (
         <p>
           <Icon name="home" /> <bdi class="strong">{address.lines}</bdi>
@@ -81,6 +83,64 @@ export const Corrections = ({ order, onChange }: Changing) => {
         {address && <SaveAddress address={address} />}
       </div>
     </>
+  );
+};
+
+const Proposed = ({ order, onChange }: Changing) => {
+  if (!order.proposed_change) return null;
+  return (
+    <section class="card stack" aria-label={fix("proposed")}>
+      <h2>{fix("proposed")}</h2>
+      <p role="status">{fix("proposed_hint")}</p>
+      <Opens icon="edit" text={fix("look_at_it")}>
+        {(onClose) => <Agree {...{ order, onChange, onClose }} />}
+      </Opens>
+    </section>
+  );
+};
+
+const Agree = (props: Correcting) => {
+  const { order, onChange, onClose } = props;
+  // A newer proposal must not take the place of the one that the customer is reading.
+  const seen = useSignal(order.proposed_change).value;
+  const card = useCard(order);
+  if (!seen) return null;
+  const { lines, address, when, revision } = seen;
+  const [total, path] = [money(seen.total), { order_id: order.order_id }];
+  return (
+    <CorrectionSheet
+      {...props}
+      card={card}
+      title={fix("proposed")}
+      act={fix("agree", { total })}
+      body={{ accept: true, revision }}
+      isTyped={false}
+      send={(body, key) => call("POST /v1/order/{order_id}/proposed-change", { path, body, key })}
+    >
+      {lines.map((line, place) => (
+        <p key={place} class="side">
+          <bdi class="grow strong">
+            + {line.quantity} × {line.title}
+          </bdi>
+          {money(line.total)}
+        </p>
+      ))}
+      {address && (
+        <p>
+          <Icon name="home" /> <bdi class="strong">{address.lines}</bdi>
+        </p>
+      )}
+      {when && (
+        <p>
+          <Icon name="clock" />{" "}
+          {when === "asap" ? fix("asap") : `${day(when.slot)}, ${time(when.slot)}`}
+        </p>
+      )}
+      <p>{fix("new_total", { total, before: money(order.receipt.total) })}</p>
+      <Button wide onPress={() => refuseChange(order).then(onChange).then(onClose)}>
+        {fix("keep_order")}
+      </Button>
+    </CorrectionSheet>
   );
 };
 

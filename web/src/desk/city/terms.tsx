@@ -16,9 +16,9 @@ import { afterNotice } from "../../core/time/periods.ts";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { useText } from "../../ui/forms/field.tsx";
-import { Switch } from "../../ui/forms/switch.tsx";
 import { useUnsaved } from "../../ui/forms/unsaved.ts";
 import { Skeleton } from "../../ui/skeleton.tsx";
+import { Consent } from "../parts/consent.tsx";
 import { Deed } from "../parts/deed.tsx";
 import { Draft } from "../parts/draft.ts";
 import { SETTING_WORDS } from "../parts/fields.tsx";
@@ -207,15 +207,7 @@ const PutDeed = <T,>(props: Foot<T>) => {
         label={t("from_day")}
         hint={props.raises ? decideText("notice") : t("at_once")}
       />
-      {isSudden && (
-        <Switch
-          label={decideText("agreed")}
-          on={hasAgreed.value}
-          onChange={(on) => {
-            hasAgreed.value = on;
-          }}
-        />
-      )}
+      {isSudden && <Consent all value={hasAgreed} />}
     </Deed>
   );
 };

@@ -23,6 +23,7 @@ import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { useText } from "../../ui/forms/field.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { pages } from "../pages.ts";
+import { Consent, useCityRate } from "../parts/consent.tsx";
 import { Deed } from "../parts/deed.tsx";
 import { Fresh } from "../parts/fresh.tsx";
 import { useTold } from "../parts/live.ts";
@@ -165,6 +166,12 @@ const CommissionDeed = ({ of }: { of: PayoutAccount }) => {
   const { next_commission: next } = of;
   const rate = useSignal(next || of.has_own_commission ? (next ?? of).commission_millionths : null);
   const from = useText(dayOf(next?.effective_from) || afterNotice());
+  const hasAgreed = useSignal(false);
+  const ofCity = useCityRate();
+  // While the city's rate is unknown, a return to it counts as a rise.
+  const rises = (rate.value ?? ofCity ?? ALL) > (of.commission_millionths ?? 0);
+  const isPlanned = next?.effective_from && (next.commission_millionths ?? null) === rate.value;
+  const isSudden = rises && from.value < (isPlanned ? dayOf(next.effective_from) : afterNotice());
   const change = async () => {
     const asked = {
       path: { id: of.owner },
@@ -177,6 +184,7 @@ const CommissionDeed = ({ of }: { of: PayoutAccount }) => {
       title={nameOf(of.owner)}
       what={t("commission_what")}
       act={t("change_commission")}
+      waits={isSudden && !hasAgreed.value}
       onDo={change}
     >
       <NumberField
@@ -191,6 +199,7 @@ const CommissionDeed = ({ of }: { of: PayoutAccount }) => {
         }}
       />
       <Until value={from} label={decideText("first_day")} hint={decideText("notice")} />
+      {isSudden && <Consent value={hasAgreed} />}
     </Deed>
   );
 };

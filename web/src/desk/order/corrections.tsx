@@ -2,11 +2,13 @@
 
 import { useSignal } from "@preact/signals";
 import { call } from "../../core/api/nodes.ts";
+import { money } from "../../core/format.ts";
 import type { Fault, Order } from "../../core/schema.ts";
 import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t as deskText } from "../../core/texts/desk/index.ts";
 import { t as steer } from "../../core/texts/desk-steer/index.ts";
 import { ChangeSheet } from "../../screens/orders/change.tsx";
+import { refuseChange } from "../../screens/orders/correction.tsx";
 import { TalkView } from "../../screens/orders/messages.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
@@ -20,6 +22,14 @@ type Done = { order: Order; onDone: () => unknown };
 
 export const OrderCorrections = ({ order, onDone }: Done) => (
   <>
+    {order.proposed_change && (
+      <p class="note" role="status">
+        {fix("proposal_waits", { total: money(order.proposed_change.total) })}{" "}
+        <Button kind="quiet" onPress={() => refuseChange(order).then(onDone)}>
+          {fix("withdraw")}
+        </Button>
+      </p>
+    )}
     {!isOver(order) && (
       <Button
         icon="edit"

@@ -16,7 +16,9 @@ export const refundable = (order: Order): Amount => {
   const { currency, amount: total } = bill?.customer_pays ?? receipt.total;
   const gone = refundsOfReceipt(order);
   const left = gone.reduce((rest, refund) => rest - refund.amount.amount, total);
-  return { currency, amount: TAKEN.includes(state) ? Math.max(left, 0) : 0 };
+  // Cash that nobody has collected is a debt, which a refund lowers.
+  const isCharged = TAKEN.includes(state) || (state === "none" && bill !== undefined);
+  return { currency, amount: isCharged ? Math.max(left, 0) : 0 };
 };
 
 /** Fees that can still be refunded, with their tax. */

@@ -1,7 +1,9 @@
 /** A restaurant's tariff, credit and payments, and its own business. */
 
+import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { call } from "../../core/api/nodes.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import { useContent } from "../../core/api/store.ts";
 import type { ShopAgreement } from "../../core/schema.ts";
 import { t as shop } from "../../core/texts/shops/index.ts";
 import { NumberField } from "../../screens/number-field.tsx";
@@ -10,11 +12,14 @@ import { ShopCredit, ShopSettings, useShop } from "../../screens/shops/settings.
 import { Button } from "../../ui/forms/button.tsx";
 import { Switch } from "../../ui/forms/switch.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
+import { Consent } from "../parts/consent.tsx";
 import { Deed } from "../parts/deed.tsx";
 import { closeOver, openOver } from "../parts/over.ts";
 import { may } from "../rights.ts";
 
 type Changing = { id: string; onDone: () => unknown };
+
+const RATES = ["own_delivery_millionths", "own_page_millionths"] as const;
 
 export const ShopCard = ({ id }: { id: string }) => {
   const { value, reload } = useShop(id);
@@ -58,9 +63,17 @@ export const ShopCard = ({ id }: { id: string }) => {
 const AgreementDeed = ({ id, saved, onDone }: Changing & { saved: ShopAgreement }) => {
   const [body, set] = useFields(saved);
   const { tariff } = body;
+  const hasAgreed = useSignal(false);
+  const read = () => answer("GET /v1/restaurant/{id}/payout-account", { path: { id } });
+  const usual = useContent(`usual rate/${id}`, read).value?.commission_millionths;
+  const rises = RATES.some(
+    (name) =>
+      body[name] !== saved[name] && (body[name] ?? usual ?? Infinity) > (saved[name] ?? usual ?? 0),
+  );
   return (
     <Deed
       title={shop("terms")}
+      waits={rises && !hasAgreed.value}
       act={shop("save")}
       done={shop("saved")}
       onDo={() =>
@@ -93,7 +106,7 @@ const AgreementDeed = ({ id, saved, onDone }: Changing & { saved: ShopAgreement 
         value={body.credit_limit}
         onChange={(credit_limit) => set({ credit_limit })}
       />
-      {(["own_delivery_millionths", "own_page_millionths"] as const).map((name) => (
+      {RATES.map((name) => (
         <NumberField
           key={name}
           label={shop(name)}
@@ -103,6 +116,7 @@ const AgreementDeed = ({ id, saved, onDone }: Changing & { saved: ShopAgreement 
           onChange={(it) => set({ [name]: it })}
         />
       ))}
+      {rises && <Consent value={hasAgreed} />}
     </Deed>
   );
 };

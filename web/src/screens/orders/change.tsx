@@ -32,6 +32,7 @@ export const ChangeSheet = (props: Correcting & { byKitchen?: boolean }) => {
       {...props}
       title={fix("change_order")}
       act={fix("save")}
+      asks={!(card || order.kind?.entered_by)}
       body={Object.keys(patch.value).length > 0 ? patch.value : undefined}
       send={(body, key) => call("PATCH /v1/order/{order_id}", { path, body, key })}
     >

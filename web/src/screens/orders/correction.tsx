@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import { isRefused } from "../../core/api/call-error.ts";
+import { call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
 import { drawKey } from "../../core/api/requests.ts";
 import { type Amount, money } from "../../core/format.ts";
@@ -12,6 +13,7 @@ import { t as fix } from "../../core/texts/corrections/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { Steady } from "../../ui/forms/steady.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
 /** Way to get a card for a higher total. Only customers have one. */
 export type CardSource = {
   /** Shows the choice of a card, or the bank's confirmation. `retry` repeats the correction. */
@@ -40,7 +42,18 @@ type CorrectionSheet<Body> = Correcting & {
     key: string,
   ) => Promise<unknown>;
   children: ComponentChildren;
+  /** True if a higher total must wait for the customer's answer. */
+  asks?: boolean;
+  /** False if closing the dialog loses no input. */
+  isTyped?: boolean;
 };
+
+/** Refuses or withdraws the change that waits for the customer, and shows a problem. */
+export const refuseChange = ({ order_id, proposed_change }: Order): Promise<unknown> =>
+  call("POST /v1/order/{order_id}/proposed-change", {
+    path: { order_id },
+    body: { accept: false, revision: proposed_change?.revision ?? 0 },
+  }).catch((error) => toast({ text: explain(error).text, kind: "bad" }));
 
 /** Answers so far to one content of the dialog. */
 type Progress = {
@@ -99,6 +112,7 @@ export const CorrectionSheet = <Body,>(props: CorrectionSheet<Body>) => {
     last.value = state && { ...state, tooLow: {} };
   };
   const total = state?.total && money(state.total);
+  const asks = props.asks && (state?.total?.amount ?? 0) > order.receipt.total.amount;
   const foot = (
     <div class="stack grow">
       {state?.problem && (
@@ -113,13 +127,13 @@ export const CorrectionSheet = <Body,>(props: CorrectionSheet<Body>) => {
       )}
       <Steady key={total}>
         <Button kind="main" wide disabled={!body} onPress={submit}>
-          {total ? fix("agree", { total }) : act}
+          {total ? fix(asks ? "propose" : "agree", { total }) : act}
         </Button>
       </Steady>
     </div>
   );
   return (
-    <Sheet title={title} onClose={onClose} foot={foot} changed={body !== undefined}>
+    <Sheet title={title} onClose={onClose} foot={foot} changed={props.isTyped ?? body !== undefined}>
       {state?.tooLow ? card?.show(state.tooLow.attempt, submit, giveUp) : children}
     </Sheet>
   );

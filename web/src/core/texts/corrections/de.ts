@@ -43,6 +43,12 @@ export const de: Translation<typeof en> = {
     "Wählen Sie eine Karte für die neue Summe. Der bisherige Betrag wird dann freigegeben.",
   bank_waits:
     "Ihre Bank muss die neue Summe noch bestätigen. Drücken Sie danach noch einmal den Knopf unten.",
+  proposed: "Der Support schlägt eine Änderung vor",
+  proposed_hint: "Ohne Ihre Zustimmung ändert sich nichts.",
+  look_at_it: "Änderung ansehen",
+  keep_order: "Bestellung so lassen",
+  propose: "Kunden um {total} bitten",
+  proposal_waits: "Die Bestellung ist noch nicht geändert. Der Kunde muss {total} in der App zustimmen.",
   save_address: "Adresse speichern",
   add_dishes: "Etwas nachbestellen",
   add_hint:

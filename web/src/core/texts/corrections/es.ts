@@ -39,6 +39,12 @@ export const es: Translation<typeof en> = {
   card_again: "Elija una tarjeta para el nuevo total. El importe anterior se libera.",
   bank_waits:
     "Su banco aún debe confirmar el nuevo total. Después pulse otra vez el botón de abajo.",
+  proposed: "Soporte propone un cambio",
+  proposed_hint: "Nada cambia si usted no acepta.",
+  look_at_it: "Ver el cambio",
+  keep_order: "Dejar el pedido como está",
+  propose: "Pedir {total} al cliente",
+  proposal_waits: "El pedido aún no ha cambiado. El cliente debe aceptar {total} en su app.",
   save_address: "Guardar dirección",
   add_dishes: "Añadir platos",
   add_hint: "No hay nuevos gastos. Solo paga los platos si el restaurante acepta.",

@@ -42,6 +42,12 @@ export const fr: Translation<typeof en> = {
   card_again: "Choisissez une carte pour le nouveau total. Le montant précédent sera libéré.",
   bank_waits:
     "Votre banque doit encore confirmer le nouveau total. Appuyez ensuite à nouveau sur le bouton.",
+  proposed: "L'assistance propose une modification",
+  proposed_hint: "Rien ne change sans votre accord.",
+  look_at_it: "Voir la modification",
+  keep_order: "Garder la commande telle quelle",
+  propose: "Demander {total} au client",
+  proposal_waits: "La commande n'est pas encore modifiée. Le client doit accepter {total} dans son appli.",
   save_address: "Enregistrer l’adresse",
   add_dishes: "Ajouter des plats",
   add_hint: "Aucuns frais en plus. Vous ne payez les plats que si le restaurant accepte.",

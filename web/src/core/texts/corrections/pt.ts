@@ -39,6 +39,12 @@ export const pt: Translation<typeof en> = {
   card_again: "Escolha um cartão para o novo total. O valor anterior é libertado.",
   bank_waits:
     "O seu banco ainda tem de confirmar o novo total. Depois carregue de novo no botão abaixo.",
+  proposed: "O apoio propõe uma alteração",
+  proposed_hint: "Nada muda sem o seu acordo.",
+  look_at_it: "Ver a alteração",
+  keep_order: "Manter a encomenda como está",
+  propose: "Pedir {total} ao cliente",
+  proposal_waits: "A encomenda ainda não mudou. O cliente tem de aceitar {total} na app.",
   save_address: "Guardar morada",
   add_dishes: "Juntar pratos",
   add_hint: "Não há novas taxas. Só paga os pratos se o restaurante aceitar.",

@@ -266,6 +266,7 @@ export const de: Translation<typeof en> = {
   row_payout_failed: "Auszahlung zurückgekommen",
   news_settled: "Ihr Verdienst wurde mit Ihrem Bargeld verrechnet.",
   part_adjustment: "Boni und Abzüge",
+  news_cash: "{number} kostet jetzt mehr. Bitte {amount} bar kassieren.",
   news_changed: "{number} wurde geändert. Bitte Adresse und Betrag prüfen.",
   step_left_door: "„Ich bin noch nicht da“ wurde nicht angenommen",
   row_adjusted: "Bonus oder Abzug",

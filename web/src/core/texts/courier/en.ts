@@ -268,6 +268,7 @@ export const en = {
   row_payout_failed: "Payout returned",
   news_settled: "Your earnings were set off against your cash.",
   part_adjustment: "Bonuses and deductions",
+  news_cash: "{number} costs more now. Collect {amount} in cash.",
   news_changed: "{number} has changed. Check the address and the amount.",
   step_left_door: "“I am not there yet” was not accepted",
   row_adjusted: "Bonus or deduction",

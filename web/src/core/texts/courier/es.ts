@@ -258,6 +258,7 @@ export const es: Translation<typeof en> = {
   row_payout_failed: "Pago devuelto",
   news_settled: "Sus ingresos se han compensado con su efectivo.",
   part_adjustment: "Bonificaciones y descuentos",
+  news_cash: "{number} cuesta más ahora. Cobre {amount} en efectivo.",
   news_changed: "{number} ha cambiado. Revise la dirección y el importe.",
   step_left_door: "No se aceptó «Aún no he llegado»",
   row_adjusted: "Bonificación o descuento",

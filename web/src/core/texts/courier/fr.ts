@@ -264,6 +264,7 @@ export const fr: Translation<typeof en> = {
   row_payout_failed: "Versement retourné",
   news_settled: "Vos gains ont été compensés par vos espèces.",
   part_adjustment: "Primes et retenues",
+  news_cash: "{number} coûte plus cher. Encaissez {amount} en espèces.",
   news_changed: "{number} a changé. Vérifiez l'adresse et le montant.",
   step_left_door: "« Je n’y suis pas encore » n’a pas été accepté",
   row_adjusted: "Prime ou retenue",

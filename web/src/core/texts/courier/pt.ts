@@ -257,6 +257,7 @@ export const pt: Translation<typeof en> = {
   row_payout_failed: "Pagamento devolvido",
   news_settled: "Os seus ganhos foram compensados com o seu dinheiro.",
   part_adjustment: "Bónus e descontos",
+  news_cash: "{number} custa agora mais. Cobre {amount} em dinheiro.",
   news_changed: "{number} mudou. Veja a morada e o valor.",
   step_left_door: "«Ainda não cheguei» não foi aceite",
   row_adjusted: "Bónus ou desconto",

@@ -211,6 +211,7 @@ export const de: Translation<typeof en> = {
   shorten_session: "Anmeldung: verkürzen",
   change_order: "Bestellung: ändern",
   add_dishes: "Nachbestellung: anfragen",
+  answer_change: "Vorgeschlagene Änderung: beantworten",
   answer_addition: "Nachbestellung: beantworten",
   raise_payment: "Zahlung: erhöhen",
   undo_ready: "Bestellung: „fertig“ zurücknehmen",

@@ -208,6 +208,7 @@ export const en = {
   shorten_session: "Login: shorten",
   change_order: "Order: change",
   add_dishes: "More dishes: ask",
+  answer_change: "Proposed change: answer",
   answer_addition: "More dishes: answer",
   raise_payment: "Payment: raise",
   undo_ready: "Order: take “ready” back",

@@ -211,6 +211,7 @@ export const es: Translation<typeof en> = {
   shorten_session: "Sesión: acortar",
   change_order: "Pedido: cambiar",
   add_dishes: "Más platos: pedir",
+  answer_change: "Cambio propuesto: responder",
   answer_addition: "Más platos: responder",
   raise_payment: "Pago: aumentar",
   undo_ready: "Pedido: anular «listo»",

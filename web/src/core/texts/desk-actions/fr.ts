@@ -211,6 +211,7 @@ export const fr: Translation<typeof en> = {
   shorten_session: "Connexion\u00a0: raccourcir",
   change_order: "Commande : modifier",
   add_dishes: "Plats en plus : demander",
+  answer_change: "Modification proposée : répondre",
   answer_addition: "Plats en plus : répondre",
   raise_payment: "Paiement : augmenter",
   undo_ready: "Commande : annuler « prête »",

@@ -211,6 +211,7 @@ export const pt: Translation<typeof en> = {
   shorten_session: "Sessão: encurtar",
   change_order: "Encomenda: alterar",
   add_dishes: "Mais pratos: pedir",
+  answer_change: "Alteração proposta: responder",
   answer_addition: "Mais pratos: responder",
   raise_payment: "Pagamento: aumentar",
   undo_ready: "Encomenda: anular «pronta»",

@@ -25,5 +25,6 @@ export const de: Translation<typeof en> = {
     "Restaurants erfahren es sofort. Lassen Sie ihnen vor einer höheren Provision mindestens 15 Tage, wenn sie nicht zugestimmt haben. Leer heißt sofort.",
   first_day: "Erster Tag",
   city_rate: "die der Stadt",
+  agreed_one: "Das erhöht die Provision ohne Vorlauf. Das Restaurant hat zugestimmt.",
   agreed: "Das erhöht die Provision ohne Vorlauf. Alle Restaurants haben zugestimmt.",
 };

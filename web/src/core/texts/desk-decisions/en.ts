@@ -22,5 +22,6 @@ export const en = {
     "Restaurants are told now. Give them at least 15 days before a higher commission, unless they have agreed. Empty means at once.",
   first_day: "First day",
   city_rate: "that of the city",
+  agreed_one: "This raises the commission without notice. The restaurant has agreed.",
   agreed: "This raises the commission without notice. All restaurants have agreed.",
 } as const;

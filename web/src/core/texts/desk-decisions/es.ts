@@ -25,5 +25,6 @@ export const es: Translation<typeof en> = {
     "Se avisa ya a los restaurantes. Deles al menos 15 días antes de subir la comisión, salvo que estén de acuerdo. Vacío significa de inmediato.",
   first_day: "Primer día",
   city_rate: "la de la ciudad",
+  agreed_one: "Esto sube la comisión sin preaviso. El restaurante está de acuerdo.",
   agreed: "Esto sube la comisión sin preaviso. Todos los restaurantes están de acuerdo.",
 };

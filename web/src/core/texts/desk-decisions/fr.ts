@@ -25,5 +25,6 @@ export const fr: Translation<typeof en> = {
     "Les restaurants sont prévenus maintenant. Laissez-leur au moins 15 jours avant une hausse, sauf accord de leur part. Vide signifie tout de suite.",
   first_day: "Premier jour",
   city_rate: "celle de la ville",
+  agreed_one: "Cela augmente la commission sans préavis. Le restaurant est d'accord.",
   agreed: "Cela augmente la commission sans préavis. Tous les restaurants sont d'accord.",
 };

@@ -25,5 +25,6 @@ export const pt: Translation<typeof en> = {
     "Os restaurantes são avisados agora. Dê-lhes pelo menos 15 dias antes de subir a comissão, salvo acordo. Vazio significa de imediato.",
   first_day: "Primeiro dia",
   city_rate: "a da cidade",
+  agreed_one: "Isto sobe a comissão sem pré-aviso. O restaurante concordou.",
   agreed: "Isto sobe a comissão sem pré-aviso. Todos os restaurantes concordaram.",
 };

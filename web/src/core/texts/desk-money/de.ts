@@ -27,7 +27,7 @@ export const de: Translation<typeof en> = {
   invoices_true: "Ja, sie sind Steuerrechnungen",
   invoices_false: "Nein, eine andere Software schreibt die Rechnungen",
   commission: "Provision",
-  commission_own: "{rate}, mit diesem Restaurant vereinbart",
+  commission_own: "{rate}, nur für dieses Restaurant",
   commission_city: "{rate}, wie in der ganzen Stadt",
   change_commission: "Provision ändern",
   commission_what: "Sie gilt für Bestellungen, die ab ihrem ersten Tag enden.",

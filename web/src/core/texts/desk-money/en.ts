@@ -25,7 +25,7 @@ export const en = {
   invoices_true: "Yes, they are tax invoices",
   invoices_false: "No, other software writes the invoices",
   commission: "Commission",
-  commission_own: "{rate}, agreed with this restaurant",
+  commission_own: "{rate}, for this restaurant only",
   commission_city: "{rate}, as in the whole city",
   change_commission: "Change the commission",
   commission_what: "It applies to orders that end from its first day on.",

@@ -27,7 +27,7 @@ export const es: Translation<typeof en> = {
   invoices_true: "Sí, son facturas",
   invoices_false: "No, otro programa emite las facturas",
   commission: "Comisión",
-  commission_own: "{rate}, acordada con este restaurante",
+  commission_own: "{rate}, solo para este restaurante",
   commission_city: "{rate}, como en toda la ciudad",
   change_commission: "Cambiar la comisión",
   commission_what: "Se aplica a los pedidos que terminen desde su primer día.",

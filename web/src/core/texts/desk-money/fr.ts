@@ -28,7 +28,7 @@ export const fr: Translation<typeof en> = {
   invoices_true: "Oui, ce sont des factures",
   invoices_false: "Non, un autre logiciel émet les factures",
   commission: "Commission",
-  commission_own: "{rate}, convenue avec ce restaurant",
+  commission_own: "{rate}, pour ce restaurant seulement",
   commission_city: "{rate}, comme dans toute la ville",
   change_commission: "Modifier la commission",
   commission_what: "Elle vaut pour les commandes terminées à partir de son premier jour.",

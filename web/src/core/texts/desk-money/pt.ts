@@ -27,7 +27,7 @@ export const pt: Translation<typeof en> = {
   invoices_true: "Sim, são faturas",
   invoices_false: "Não, outro programa emite as faturas",
   commission: "Comissão",
-  commission_own: "{rate}, acordada com este restaurante",
+  commission_own: "{rate}, só para este restaurante",
   commission_city: "{rate}, como em toda a cidade",
   change_commission: "Alterar a comissão",
   commission_what: "Aplica-se às encomendas que terminem a partir do primeiro dia.",

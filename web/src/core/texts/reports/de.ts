@@ -44,7 +44,7 @@ export const de: Translation<typeof en> = {
   sum: "Summe",
   ways: "Nach Zahlungsart",
   way: "Bezahlt mit",
-  card: "Karte",
+  card: "Online bezahlt",
   cash: "Bargeld",
   platform: "So entsteht der Gewinn",
   commission_net: "Provision, ohne MwSt.",

@@ -39,7 +39,7 @@ export const en = {
   sum: "Total",
   ways: "By way to pay",
   way: "Paid by",
-  card: "Card",
+  card: "Paid online",
   cash: "Cash",
   platform: "How the profit comes about",
   commission_net: "Commission, without VAT",

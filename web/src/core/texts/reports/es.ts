@@ -43,7 +43,7 @@ export const es: Translation<typeof en> = {
   sum: "Total",
   ways: "Por forma de pago",
   way: "Pagado con",
-  card: "Tarjeta",
+  card: "Pagado en línea",
   cash: "Efectivo",
   platform: "De dónde sale el beneficio",
   commission_net: "Comisión, sin IVA",

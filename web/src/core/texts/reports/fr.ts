@@ -45,7 +45,7 @@ export const fr: Translation<typeof en> = {
   sum: "Total",
   ways: "Par moyen de paiement",
   way: "Payé par",
-  card: "Carte",
+  card: "Payé en ligne",
   cash: "Espèces",
   platform: "D’où vient le bénéfice",
   commission_net: "Commission HT",

@@ -42,7 +42,7 @@ export const pt: Translation<typeof en> = {
   sum: "Total",
   ways: "Por forma de pagamento",
   way: "Pago com",
-  card: "Cartão",
+  card: "Pago online",
   cash: "Dinheiro",
   platform: "De onde vem o lucro",
   commission_net: "Comissão, sem IVA",
