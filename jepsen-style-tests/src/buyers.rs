@@ -339,9 +339,15 @@ impl Buyer<'_> {
     }
 
     async fn bank_page(&mut self, id: &str) -> Result<String> {
-        let order = self.order_is(id, "payment_state", "action_required").await?;
-        let page = order.pointer("/payments/0/action_url").and_then(Value::as_str);
-        Ok(page.context("there is a page to confirm at")?.to_owned())
+        // The node reads the address from the gateway, which may fail.
+        let mut looks = Poller::begin();
+        loop {
+            looks.next("the address of the bank's page").await?;
+            let order = self.order_is(id, "payment_state", "action_required").await?;
+            if let Some(page) = order.pointer("/payments/0/action_url").and_then(Value::as_str) {
+                return Ok(page.to_owned());
+            }
+        }
     }
 
     async fn answer_bank(&self, url: &str, yes: bool) -> Result<()> {

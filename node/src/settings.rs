@@ -15,7 +15,7 @@ use geo_index::{Area, MAX_HALF_SIDE_M};
 use node_outbound::notices::{ProviderSecrets, Providers};
 use node_outbound::sinks::Nats;
 use node_outbound::webhooks::Sender;
-use node_payments::gateways::{Account, EmbeddedGateway, Gateway, SandboxClient, Stripe};
+use node_payments::gateways::{Account, EmbeddedGateway, Gateway, Stripe};
 use node_people::tokens::Tokens;
 use node_people::vault::CityKeys;
 use node_process::facts::{CityFacts, TestSetting};
@@ -32,6 +32,8 @@ const OTHER_FILES: u64 = 256;
 
 /// URL of Stripe's API.
 const STRIPE: &str = "https://api.stripe.com";
+/// Requests per second to `fdsandbox`, which sets no limit.
+const SANDBOX_PER_S: u32 = 10_000;
 
 /// Derives the city's keys from `secrets.city_key` and `secrets.link_key`.
 pub(crate) fn city_keys(config: &Config, city_key: &[u8; 32]) -> anyhow::Result<CityKeys> {
@@ -137,6 +139,21 @@ pub(crate) fn gateway(config: &Config, reader: Reader) -> anyhow::Result<Gateway
     let webhook_secret = webhook_secret.or(entered(of.webhook_secret.as_ref()));
     let webhook_secret = webhook_secret.unwrap_or_default().into_bytes();
     let currency = config.city.currency.as_str();
+    let client = |url: &str, key, most_per_s| {
+        let unknown = || format!("Stripe does not support {currency}");
+        let account = Account {
+            url: url.to_owned(),
+            key,
+            webhook_secret,
+            currency: currency.to_owned(),
+            charging: of.gateway.charging(currency).with_context(unknown)?,
+            return_url: of.return_url.clone(),
+            country: config.city.country().map(str::to_owned),
+            requests_per_s: of.requests_per_s.or(most_per_s),
+            endpoint_requests_per_s: of.endpoint_requests_per_s.or(most_per_s),
+        };
+        Stripe::new(account, reader).map(Arc::new)
+    };
     Ok(match of.gateway {
         cluster_config::Gateway::None => Gateway::None,
         cluster_config::Gateway::Embedded => {
@@ -144,24 +161,12 @@ pub(crate) fn gateway(config: &Config, reader: Reader) -> anyhow::Result<Gateway
         }
         cluster_config::Gateway::Sandbox => {
             let url = of.url.as_deref().context("payments.url")?;
-            let sandbox =
-                SandboxClient::new(url, key, webhook_secret, currency.to_owned(), reader)?;
-            Gateway::Sandbox(Arc::new(sandbox))
+            let key = key.unwrap_or_else(|| "sk_test_sandbox".to_owned());
+            Gateway::Sandbox(client(url, key, Some(SANDBOX_PER_S))?)
         }
         cluster_config::Gateway::Stripe => {
-            let unknown = || format!("Stripe does not support {currency}");
-            let account = Account {
-                url: of.url.as_deref().unwrap_or(STRIPE).to_owned(),
-                key: key.context("payments.key_file")?,
-                webhook_secret,
-                currency: currency.to_owned(),
-                charging: of.gateway.charging(currency).with_context(unknown)?,
-                return_url: of.return_url.clone(),
-                country: config.city.country().map(str::to_owned),
-                requests_per_s: of.requests_per_s,
-                endpoint_requests_per_s: of.endpoint_requests_per_s,
-            };
-            Gateway::Stripe(Arc::new(Stripe::new(account, reader)?))
+            let url = of.url.as_deref().unwrap_or(STRIPE);
+            Gateway::Stripe(client(url, key.context("payments.key_file")?, None)?)
         }
     })
 }

@@ -1,18 +1,16 @@
-//! A fake of Stripe for tests, in the same process. It behaves as Stripe's documentation says,
-//! including the warnings: it repeats stored errors, its search finds new objects late, and a card
-//! without a customer can be used only once.
+//! Serves the imitation of Stripe in the test's process, with faults and settings that tests choose.
 
-mod objects;
-mod platform;
-
+use crate::clock::TestClock;
 use crate::http::{Api, send};
 use crate::money::gateways::payment_of;
-use axum::Json;
 use axum::extract::State;
-use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Uri};
+use axum::http::{HeaderMap, Method, Uri};
+pub(crate) use node::sandbox::stripe::StripeFault;
+use node::sandbox::stripe::{
+    ACCOUNTS, CARDS, CUSTOMERS, INTENTS, Platform, REFUNDS, StripeImitation, StripeRequest,
+    StripeResponse, TRANSFERS,
+};
 use node::signature::sign;
-use objects::{StripeObjects, StripeRequest, StripeResponse, error, refused};
-use reqwest::Url;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -30,21 +28,6 @@ pub(crate) enum Bank {
     Asks,
 }
 
-/// Error that the fake returns for a request that changes something.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum StripeFault {
-    /// Too many requests. The change is not made, and the error is not stored.
-    Busy,
-    /// The change is not made. Repeated requests with the same idempotency key get the same error.
-    Failed,
-    /// The change is made, but an error is returned. Repeated requests with the same idempotency
-    /// key get the same error.
-    Done,
-    /// A payment is created, but does not reach the bank. Repeated requests with the same
-    /// idempotency key get the stored error.
-    BrokenOff,
-}
-
 /// A fake of Stripe for one test.
 pub(crate) struct FakeStripe {
     pub(crate) url: String,
@@ -54,9 +37,8 @@ pub(crate) struct FakeStripe {
 
 #[derive(Default)]
 struct FakeState {
-    books: StripeObjects,
-    /// First request with each idempotency key, and its answer.
-    kept: BTreeMap<String, (StripeRequest, StripeResponse)>,
+    books: StripeImitation,
+    clock: TestClock,
     /// Errors that the fake returns for the next requests, by the suffix of their URL path.
     troubles: BTreeMap<&'static str, VecDeque<StripeFault>>,
     /// Time, method and URL of every request that was answered.
@@ -78,6 +60,7 @@ impl Drop for FakeStripe {
 impl FakeStripe {
     pub(crate) async fn start() -> Self {
         let desk = Arc::<Mutex<FakeState>>::default();
+        lock(&desk).books.platform.smallest = 50;
         let router = axum::Router::new().fallback(answer).with_state(Arc::clone(&desk));
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("http://{}", listener.local_addr().unwrap());
@@ -106,29 +89,32 @@ impl FakeStripe {
 
     /// Creates a card, as an app does with Stripe's library.
     pub(crate) fn card(&self, bank: Bank) -> String {
-        self.desk().books.new_card(bank)
+        self.desk().books.new_card(match bank {
+            Bank::Pays => "pays",
+            Bank::Asks => "asks",
+            Bank::Declines(word) => word,
+        })
     }
 
     /// Id of the customer who owns a card. `None` if it has no owner.
     pub(crate) fn owner(&self, card: &str) -> Option<String> {
-        self.desk().books.card(card).unwrap().owner.clone()
+        self.desk().books.get(CARDS, card).unwrap()["customer"].as_str().map(str::to_owned)
     }
 
     pub(crate) fn customers(&self) -> usize {
-        self.desk().books.customers.len()
+        self.desk().books.all(CUSTOMERS).len()
     }
 
     /// Deletes all customers, as if somebody did this in Stripe's dashboard.
     pub(crate) fn delete_customers(&self) {
-        let mut desk = self.desk();
-        desk.books.customers.clear();
-        desk.books.searchable = 0;
+        self.edit(CUSTOMERS, Vec::clear);
+        self.platform(|it| it.searchable = 0);
     }
 
     /// Makes Stripe's search find all customers that exist now.
     pub(crate) fn index(&self) {
-        let mut desk = self.desk();
-        desk.books.searchable = desk.books.customers.len();
+        let all = self.customers();
+        self.platform(|it| it.searchable = all);
     }
 
     /// Sets the errors for the next requests whose path ends with `end`.
@@ -138,7 +124,7 @@ impl FakeStripe {
 
     /// Sets whether the fake rejects all payments itself, without asking a bank.
     pub(crate) fn set_refuses(&self, refuses: bool) {
-        self.desk().books.refuses = refuses;
+        self.desk().books.platform.refuses_cards = refuses;
     }
 
     /// Returns the payment intent of an order's first payment. There must be only one.
@@ -146,19 +132,19 @@ impl FakeStripe {
         let name = payment_of(order_id);
         let desk = self.desk();
         let ours = |intent: &&Value| intent["metadata"]["payment_id"] == name.as_str();
-        let found: Vec<_> = desk.books.intents.iter().filter(ours).collect();
+        let found: Vec<_> = desk.books.all(INTENTS).iter().filter(ours).collect();
         assert_eq!(found.len(), 1, "intents of {order_id}");
         found[0].clone()
     }
 
     /// All payment intents, oldest first.
     pub(crate) fn intents(&self) -> Vec<Value> {
-        self.desk().books.intents.clone()
+        self.desk().books.all(INTENTS).to_vec()
     }
 
     /// Changes the list of payment intents, as other users of the account do. It is oldest first.
     pub(crate) fn edit_intents(&self, edit: impl FnOnce(&mut Vec<Value>)) {
-        edit(&mut self.desk().books.intents);
+        self.edit(INTENTS, edit);
     }
 
     /// Times of the answered requests whose method and URL contain this text.
@@ -173,37 +159,35 @@ impl FakeStripe {
 
     /// Lets all connected accounts receive transfers, as if their owners had entered their details.
     pub(crate) fn activate_accounts(&self) {
-        for account in &mut self.desk().books.accounts {
-            account["capabilities"]["transfers"] = json!("active");
-        }
+        let activate = |it: &mut Value| it["capabilities"]["transfers"] = json!("active");
+        self.edit(ACCOUNTS, |all| all.iter_mut().for_each(activate));
     }
 
     /// Refuses transfers with this error code. `None` makes them again.
     pub(crate) fn refuse_transfers(&self, code: Option<&'static str>) {
-        self.desk().books.transfer_refusal = code;
+        self.desk().books.platform.transfer_refusal = code;
     }
 
     /// Forgets all idempotency keys, as Stripe may after a day.
     pub(crate) fn forget_keys(&self) {
-        self.desk().kept.clear();
+        self.desk().books.kept.clear();
     }
 
     /// Amounts of all transfers.
     pub(crate) fn transfers(&self) -> Vec<i64> {
-        self.desk().books.transfers.iter().map(|it| it["amount"].as_i64().unwrap()).collect()
+        self.amounts(TRANSFERS)
     }
 
-    /// Amounts of all refunds.
+    /// Amounts of the refunds that have not failed.
     pub(crate) fn refunds(&self) -> Vec<i64> {
-        let desk = self.desk();
-        desk.books.refunds.iter().map(|refund| refund["amount"].as_i64().unwrap()).collect()
+        self.amounts(REFUNDS)
     }
 
     /// Sends a webhook about an object to a node.
     pub(crate) async fn call(&self, node: &Api, kind: &str, object: &Value) {
         let event = json!({"id": format!("evt_{kind}"), "type": kind, "data": {"object": object},
             "api_version": "2026-12-16.endive"});
-        let (event, now_s) = (event.to_string(), self.desk().books.clock.now_ms() / 1_000);
+        let (event, now_s) = (event.to_string(), self.desk().books.now_ms / 1_000);
         let signed = sign(SECRET.as_bytes(), now_s, event.as_bytes());
         let request = node.request(Method::POST, "/v1/gateway/stripe");
         let told = send(request.header("stripe-signature", signed).body(event)).await;
@@ -213,7 +197,7 @@ impl FakeStripe {
     /// Confirms the payment of an order, as the customer would on the bank's page.
     pub(crate) fn confirm(&self, order_id: &str) {
         let intent = self.intent(order_id);
-        self.desk().books.set_aside(&intent["id"]);
+        self.desk().books.set_aside(intent);
     }
 
     /// Creates or updates the dispute about an order. `moved` are the amounts that were transferred
@@ -224,12 +208,57 @@ impl FakeStripe {
 
     /// Like [`Self::dispute`], for a payment intent.
     pub(crate) fn dispute_intent(&self, intent: &Value, status: &str, moved: &[i64]) {
-        self.desk().books.dispute(intent, status, moved);
+        let mut desk = self.desk();
+        let now = desk.books.get(INTENTS, intent["id"].as_str().unwrap()).unwrap();
+        desk.books.dispute(now, status, moved);
+    }
+
+    pub(crate) fn platform<T>(&self, work: impl FnOnce(&mut Platform) -> T) -> T {
+        work(&mut self.desk().books.platform)
+    }
+
+    pub(crate) fn accounts(&self) -> Vec<Value> {
+        self.desk().books.all(ACCOUNTS).to_vec()
+    }
+
+    /// Stops or allows the payouts of all connected accounts. They can still get transfers.
+    pub(crate) fn allow_payouts(&self, allows: bool) {
+        self.edit(ACCOUNTS, |all| {
+            all.iter_mut().for_each(|it| it["payouts_enabled"] = json!(allows))
+        });
+    }
+
+    /// All different requests so far, as lines of JSON.
+    pub(crate) fn shapes(&self) -> String {
+        self.desk().shapes.iter().flat_map(|it| [it, "\n"]).collect()
+    }
+
+    /// Confirms the newest payment, as its customer would at the bank.
+    pub(crate) fn confirm_last(&self) -> Value {
+        let intent = self.intents().pop().unwrap();
+        self.desk().books.set_aside(intent)
+    }
+
+    /// Reads or changes a list of objects, oldest first.
+    pub(crate) fn edit<T>(&self, list: &str, edit: impl FnOnce(&mut Vec<Value>) -> T) -> T {
+        edit(self.desk().books.lists.entry(list.to_owned()).or_default())
+    }
+
+    fn amounts(&self, list: &str) -> Vec<i64> {
+        let desk = self.desk();
+        let made = desk.books.all(list).iter().filter(|it| it["status"] != "failed");
+        made.map(|it| it["amount"].as_i64().unwrap()).collect()
     }
 
     fn desk(&self) -> MutexGuard<'_, FakeState> {
-        self.desk.lock().unwrap()
+        lock(&self.desk)
     }
+}
+
+fn lock(desk: &Mutex<FakeState>) -> MutexGuard<'_, FakeState> {
+    let mut desk = desk.lock().unwrap();
+    desk.books.now_ms = desk.clock.now_ms();
+    desk
 }
 
 async fn answer(
@@ -238,84 +267,36 @@ async fn answer(
     uri: Uri,
     headers: HeaderMap,
     body: String,
-) -> (StatusCode, HeaderMap, Json<Value>) {
+) -> StripeResponse {
     let said = |name: &str| headers.get(name).map(|value| value.to_str().unwrap());
     let text = if method == Method::POST { body.as_str() } else { uri.query().unwrap_or_default() };
-    let form = Url::parse(&format!("http://form/?{text}")).unwrap();
-    let fields = form.query_pairs().into_owned().collect();
-    let (line, mut desk) = (format!("{method} {uri}"), desk.lock().unwrap());
+    let (line, mut desk) = (format!("{method} {uri}"), lock(&desk));
     let key = format!("Bearer {}", desk.key.unwrap_or(KEY));
-    let asked = StripeRequest { method, path: uri.path().to_owned(), fields };
-    let StripeResponse { status, body, headers: told } =
-        if let Some(id) = uri.path().strip_prefix("/bank/confirm/") {
-            // A customer confirms a payment in a browser.
-            desk.books.set_aside(&json!(id));
-            StripeResponse { status: 200, body: json!({}), headers: Vec::new() }
-        } else if desk.outage.as_ref().is_some_and(|part| line.contains(part)) {
-            StripeResponse { status: 503, ..failed() }
-        } else if body == "key=pk_test_unknown" {
-            StripeResponse { status: 401, ..refused("", "", "Invalid API Key provided: pk_test_*") }
-        } else if body.starts_with("key=pk_") {
-            refused("parameter_missing", "", "You must supply a card")
-        } else if key.contains("rk_test_reads") && asked.method == Method::POST {
-            StripeResponse { status: 403, ..refused("", "", "This key lacks rak_charge_write") }
-        } else if said("authorization") != Some(key.as_str()) {
-            StripeResponse { status: 401, ..refused("", "", "Invalid API Key provided") }
-        } else if said("stripe-version").is_none() {
-            refused("", "", "This account is of 2012: name the version that you were written for")
-        } else {
-            desk.requests.push((Instant::now(), line));
-            desk.shapes.insert(
-                json!([said("stripe-version"), asked.method.as_str(), asked.path, asked.fields])
-                    .to_string(),
-            );
-            desk.answer(asked, said("idempotency-key"))
-        };
-    let yes = HeaderValue::from_static("true");
-    let told = told.into_iter().map(|name| (HeaderName::from_static(name), yes.clone()));
-    (StatusCode::from_u16(status).unwrap(), told.collect(), Json(body))
-}
-
-impl FakeState {
-    /// Answers a request. If its idempotency key was used before, repeats the stored answer.
-    fn answer(&mut self, asked: StripeRequest, key: Option<&str>) -> StripeResponse {
-        let Some(key) = key.filter(|_| asked.method == Method::POST) else {
-            return self.books.answer(&asked);
-        };
-        if let Some((first, kept)) = self.kept.get(key) {
-            return match *first == asked {
-                true => StripeResponse { headers: vec!["idempotent-replayed"], ..kept.clone() },
-                false => error(400, json!({"type": "idempotency_error"})),
-            };
-        }
-        let mut ahead = self.troubles.iter_mut().filter(|(end, _)| asked.path.ends_with(**end));
-        let reply = match ahead.find_map(|(_, troubles)| troubles.pop_front()) {
-            None => self.books.answer(&asked),
-            Some(StripeFault::Busy) => {
-                let busy = error(429, json!({"type": "invalid_request_error"}));
-                return StripeResponse { headers: vec!["stripe-should-retry"], ..busy };
-            }
-            Some(StripeFault::Failed) => failed(),
-            Some(StripeFault::Done) => {
-                assert_eq!(self.books.answer(&asked).status, 200);
-                failed()
-            }
-            Some(StripeFault::BrokenOff) => {
-                assert_eq!(self.books.answer(&asked).status, 200);
-                self.books.break_off();
-                failed()
-            }
-        };
-        // Invalid requests are not stored, but a transfer is refused only after it has begun.
-        if ![400, 404].contains(&reply.status)
-            || ["/v1/transfers", "/v1/accounts"].contains(&&*asked.path)
-        {
-            self.kept.insert(key.to_owned(), (asked, reply.clone()));
-        }
-        reply
+    let asked = StripeRequest::new(method.as_str(), uri.path(), text);
+    let refused = |status, text| StripeResponse { status, ..StripeResponse::refused("", "", text) };
+    if let Some(id) = uri.path().strip_prefix("/bank/confirm/") {
+        // A customer confirms a payment in a browser.
+        let intent = desk.books.get(INTENTS, id).unwrap();
+        StripeResponse { status: 200, body: desk.books.set_aside(intent), flag: None }
+    } else if desk.outage.as_ref().is_some_and(|part| line.contains(part)) {
+        StripeResponse { status: 503, ..StripeResponse::failed() }
+    } else if body == "key=pk_test_unknown" {
+        refused(401, "Invalid API Key provided: pk_test_*")
+    } else if body.starts_with("key=pk_") {
+        StripeResponse::refused("parameter_missing", "", "You must supply a card")
+    } else if key.contains("rk_test_reads") && method == Method::POST {
+        refused(403, "This key lacks rak_charge_write")
+    } else if said("authorization") != Some(key.as_str()) {
+        refused(401, "Invalid API Key provided")
+    } else if said("stripe-version").is_none() {
+        refused(400, "This account is of 2012: name the version that you were written for")
+    } else {
+        let FakeState { books, troubles, requests, shapes, .. } = &mut *desk;
+        requests.push((Instant::now(), line));
+        shapes.insert(
+            json!([said("stripe-version"), asked.method, asked.path, asked.fields]).to_string(),
+        );
+        let mut ahead = troubles.iter_mut().filter(|(end, _)| uri.path().ends_with(**end));
+        books.answer(asked, said("idempotency-key"), || ahead.find_map(|it| it.1.pop_front()))
     }
-}
-
-fn failed() -> StripeResponse {
-    error(500, json!({"type": "api_error", "message": "An unknown error occurred"}))
 }

@@ -166,7 +166,9 @@ impl OrderCase {
         taken: Money,
     ) -> Result<(), Unreadable> {
         let asked = self.payment().to_capture;
-        if asked == taken {
+        // A method that captures only all that it holds is no fault: the rest is refunded.
+        let is_all = self.payment().method.local().is_some() && taken == self.payment().amount;
+        if asked == taken || (is_all && self.level().has(Rule::MoneyGate)) {
             return Ok(());
         }
         self.differ(city, DifferenceKind::Captured, asked.to_string(), taken.to_string())
@@ -181,13 +183,16 @@ impl OrderCase {
         theirs: String,
     ) -> Result<(), Unreadable> {
         let Payment { id, gateway_ref, .. } = self.payment();
-        let wish = RecordDifference {
-            gateway_ref: gateway_ref.clone().unwrap_or_else(|| id.to_string()),
-            payment_id: Some(*id),
-            kind,
-            ours,
-            theirs,
-        };
+        let gateway_ref = gateway_ref.clone().unwrap_or_else(|| id.to_string());
+        let payment_id = Some(*id);
+        self.make_task(city, RecordDifference { gateway_ref, payment_id, kind, ours, theirs })
+    }
+
+    pub(crate) fn make_task(
+        &mut self,
+        city: &impl View,
+        wish: RecordDifference,
+    ) -> Result<(), Unreadable> {
         let before = city.difference(difference_key(&wish.gateway_ref, wish.kind))?;
         let found_at = before.map_or(self.at(), |before| before.found_at);
         let difference = difference(wish, found_at, self.revision());

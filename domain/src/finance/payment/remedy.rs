@@ -79,7 +79,10 @@ pub(crate) fn settle_difference(
                 (Changes::new(stamp), LedgerDraft::new(LedgerKind::DifferenceBooked));
             draft.owe(Holder::Gateway, Holder::Platform, PostingKind::Adjustment, amount);
             changes.book(city, draft)?;
-            if let Some(id) = found.payment_id.filter(|_| found.kind == DifferenceKind::Refused) {
+            // The task for a granted refund has that refund's id, and books no transfer.
+            let is_granted = found.gateway_ref.parse::<RefundId>().is_ok();
+            let is_transfer = found.kind == DifferenceKind::Refused && !is_granted;
+            if let Some(id) = found.payment_id.filter(|_| is_transfer) {
                 book_returned(city, &mut changes, id)?;
             }
             close(&mut changes);

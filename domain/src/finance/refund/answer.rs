@@ -1,12 +1,14 @@
 //! Applies the gateway's reports about refunds.
 
 use super::{Refund, RefundStatus};
+use crate::Rule;
 use crate::event::Event;
 use crate::ids::RefundId;
 use crate::ledger::refund::RefundDirection;
+use crate::money::Money;
 use crate::order::case::OrderCase;
 use crate::outcome::Write;
-use crate::payment::{DifferenceKind, Work};
+use crate::payment::{DifferenceKind, PaymentStatus, RecordDifference, Work};
 use crate::view::{Unreadable, View};
 use std::sync::Arc;
 
@@ -53,22 +55,46 @@ impl OrderCase {
             self.event(Event::RefundDone { refund_id, order_id, amount });
         } else {
             self.event(Event::RefundFailed { refund_id, order_id });
-            // No operator has asked for this refund, so none would look at its result.
-            if self.payment().method.is_at_once()
-                && RefundId::all_unowed(self.payment().id).contains(&refund_id)
-            {
-                self.payment_mut().unreturned.0 += amount.0;
-                let currency = crate::books::founded(city)?.currency;
-                let theirs = format!(
-                    "the refund of {} {} has failed. Transfer it to the customer from your bank, \
-                     then close this task: that books the transfer",
-                    amount.in_units(currency.as_str()),
-                    currency.as_str()
-                );
-                self.differ(city, DifferenceKind::Refused, "refund".to_owned(), theirs)?;
-            }
+            self.tell_of_failed_refund(city, refund_id, amount)?;
         }
         Ok(())
+    }
+
+    /// Gives operators a task, since the customer still waits for this money.
+    fn tell_of_failed_refund(
+        &mut self,
+        city: &impl View,
+        refund_id: RefundId,
+        amount: Money,
+    ) -> Result<(), Unreadable> {
+        use PaymentStatus::{Captured, Disputed, Lost};
+        let (payment_id, currency) = (self.payment().id, crate::books::founded(city)?.currency);
+        let failed = format!(
+            "the refund of {} {} has failed",
+            amount.in_units(currency.as_str()),
+            currency.as_str()
+        );
+        let (kind, ours) = (DifferenceKind::Refused, "refund".to_owned());
+        if self.payment().method.is_at_once()
+            && RefundId::all_unowed(payment_id).contains(&refund_id)
+        {
+            self.payment_mut().unreturned.0 += amount.0;
+            let theirs = format!(
+                "{failed}. Transfer it to the customer from your bank, then close this task: that \
+                 books the transfer"
+            );
+            return self.differ(city, kind, ours, theirs);
+        }
+        let was_paid = matches!(self.payment().status, Captured | Disputed | Lost);
+        if !was_paid || !self.level().has(Rule::MoneyGate) {
+            return Ok(());
+        }
+        let theirs = format!(
+            "{failed}, and the customer has not got it. Refund the order again or give a voucher, \
+             then close this task"
+        );
+        let (gateway_ref, payment_id) = (refund_id.to_string(), Some(payment_id));
+        self.make_task(city, RecordDifference { gateway_ref, payment_id, kind, ours, theirs })
     }
 
     /// Sends the gateway the refunds that had to wait until the payment was captured.

@@ -19,7 +19,7 @@ use domain::{Level, Rule};
 use storage::{CityView, Reader};
 
 /// Start of the ids of connected accounts at the test gateways.
-const TEST_ACCOUNT: &str = "test_";
+pub(crate) const TEST_ACCOUNT: &str = "test_";
 /// Number of a payee's newest payouts that are searched for a transfer since the last restore.
 const PAYOUTS_SEARCHED: usize = 20;
 
@@ -207,7 +207,7 @@ impl Gateway {
         let is_test = destination.starts_with(TEST_ACCOUNT);
         match self {
             Self::Embedded(_) if is_test => Ok(TransferAnswer::Made),
-            Self::Sandbox(sandbox) if is_test => sandbox.transfer(transfer).await,
+            Self::Sandbox(stripe) if is_test => stripe.transfer(transfer).await,
             // Only the gateway that the city had before knows whether it has made the transfer.
             Self::None | Self::Embedded(_) | Self::Sandbox(_) => Err(no_gateway()),
             Self::Stripe(stripe) => stripe.transfer(transfer).await,
@@ -218,8 +218,7 @@ impl Gateway {
     async fn transfers(&self, filter: TransferFilter<'_>) -> Result<Vec<PayoutId>, NoAnswer> {
         match self {
             Self::None | Self::Embedded(_) => Ok(Vec::new()),
-            Self::Sandbox(sandbox) => sandbox.transfers(filter).await,
-            Self::Stripe(stripe) => stripe.transfers(filter).await,
+            Self::Sandbox(stripe) | Self::Stripe(stripe) => stripe.transfers(filter).await,
         }
     }
 }

@@ -23,8 +23,8 @@ impl Gateway {
     /// Starts a background task that deletes this data at the payment gateway.
     pub fn forget_soon(&self, what: GatewayDeletion) {
         let gateway = match self {
-            Self::None | Self::Embedded(_) | Self::Sandbox(_) => return,
-            Self::Stripe(_) => self.clone(),
+            Self::None | Self::Embedded(_) => return,
+            Self::Sandbox(_) | Self::Stripe(_) => self.clone(),
         };
         tokio::spawn(async move {
             let mut wait = FIRST_WAIT;

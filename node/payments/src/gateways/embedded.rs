@@ -4,7 +4,7 @@
 //! another node after a change of leader.
 
 use super::{GatewayJob, NoAnswer, declined};
-use crate::sandbox::wire::{DECLINED_TOKENS, UNCAPTURABLE_TOKENS, UNREFUNDABLE_TOKENS};
+use crate::sandbox::cards::{DECLINED_TOKENS, UNCAPTURABLE_TOKENS, UNREFUNDABLE_TOKENS};
 use domain::payment::{GatewayAnswer, Work};
 use std::time::Duration;
 

@@ -1,10 +1,10 @@
 //! Payment gateways, which authorize, capture, void and refund payments. The leader reads these
 //! requests from the outbox, a list in the database of requests without a result.
 //!
-//! A city has one gateway: [`embedded`] is a function inside the node and needs no key, [`sandbox`]
-//! calls an `fdsandbox` process, [`stripe`] calls Stripe. Every request has an idempotency key that
-//! stays the same when it is repeated. A request without a definite answer is repeated, and no
-//! result is assumed.
+//! A city has one gateway: [`embedded`] is a function inside the node and needs no key, [`stripe`]
+//! calls Stripe or its imitation `fdsandbox`. Every request has an idempotency key that stays the
+//! same when it is repeated. A request without a definite answer is repeated, and no result is
+//! assumed.
 
 mod city_tag;
 mod connect;
@@ -15,10 +15,10 @@ mod payer;
 mod rate_limit;
 mod refusals;
 mod remote;
-mod sandbox;
 mod stripe;
 
 pub use connect::AccountState;
+pub(crate) use connect::TEST_ACCOUNT;
 pub use declines::public_word;
 pub use deletion::GatewayDeletion;
 pub use embedded::EmbeddedGateway;
@@ -27,7 +27,6 @@ pub use payer::Payer;
 pub(crate) use remote::RemoteRefund;
 pub(crate) use remote::{DisputeStage, DisputesPage, PaymentPage, RemoteDispute, RemoteState};
 pub use remote::{Disputed, InboundEvent, RemotePayment};
-pub use sandbox::SandboxClient;
 pub use stripe::{Account, Stripe, TrialOutcome, TrialStep};
 
 use crate::signature::SignatureError;
@@ -130,7 +129,8 @@ pub enum InboundError {
 #[derive(Clone, Debug)]
 pub enum Gateway {
     Embedded(EmbeddedGateway),
-    Sandbox(Arc<SandboxClient>),
+    /// Stripe's client, which calls an `fdsandbox` process.
+    Sandbox(Arc<Stripe>),
     Stripe(Arc<Stripe>),
     /// The city takes no cards.
     None,
@@ -154,8 +154,7 @@ impl Gateway {
     pub async fn ask(&self, job: &GatewayJob<'_>) -> Result<GatewayAnswer, NoAnswer> {
         let answer = match self {
             Self::Embedded(embedded) => embedded.ask(job).await,
-            Self::Sandbox(sandbox) => sandbox.ask(job).await,
-            Self::Stripe(stripe) => stripe.ask(job).await,
+            Self::Sandbox(stripe) | Self::Stripe(stripe) => stripe.ask(job).await,
             // Payments of an earlier gateway wait until it is configured again.
             Self::None => Err(NoAnswer::refused(404, "no_gateway")),
         }?;
@@ -179,8 +178,9 @@ impl Gateway {
     ) -> Result<Vec<RemotePayment>, NoAnswer> {
         match self {
             Self::None | Self::Embedded(_) => Ok(Vec::new()),
-            Self::Sandbox(sandbox) => sandbox.look_up(payment.id).await,
-            Self::Stripe(stripe) => stripe.look_up(payment, gateway_ref).await,
+            Self::Sandbox(stripe) | Self::Stripe(stripe) => {
+                stripe.look_up(payment, gateway_ref).await
+            }
         }
     }
 
@@ -196,8 +196,7 @@ impl Gateway {
     ) -> Result<PaymentPage, NoAnswer> {
         match self {
             Self::None | Self::Embedded(_) => Ok(PaymentPage { sights: Vec::new(), next: None }),
-            Self::Sandbox(sandbox) => sandbox.list(cursor, since).await,
-            Self::Stripe(stripe) => stripe.list(cursor, since).await,
+            Self::Sandbox(stripe) | Self::Stripe(stripe) => stripe.list(cursor, since).await,
         }
     }
 
@@ -211,9 +210,8 @@ impl Gateway {
         since: Timestamp,
     ) -> Result<DisputesPage, NoAnswer> {
         match self {
-            // The sandbox includes disputes in its charges.
-            Self::None | Self::Embedded(_) | Self::Sandbox(_) => Ok(DisputesPage::default()),
-            Self::Stripe(stripe) => stripe.disputes(cursor, since).await,
+            Self::None | Self::Embedded(_) => Ok(DisputesPage::default()),
+            Self::Sandbox(stripe) | Self::Stripe(stripe) => stripe.disputes(cursor, since).await,
         }
     }
 
@@ -223,32 +221,32 @@ impl Gateway {
     pub async fn action_url(&self, payment: &Payment) -> Option<String> {
         let kept = payment.action_url.as_deref()?;
         match self {
-            Self::None | Self::Embedded(_) | Self::Sandbox(_) => Some(kept.to_owned()),
-            Self::Stripe(stripe) => stripe.action_url(kept).await,
+            Self::None | Self::Embedded(_) => Some(kept.to_owned()),
+            Self::Sandbox(stripe) | Self::Stripe(stripe) => stripe.action_url(kept).await,
         }
     }
 
     /// Minimum amount that the gateway charges to a card.
     pub fn smallest(&self) -> Money {
         match self {
-            Self::None | Self::Embedded(_) | Self::Sandbox(_) => Money(1),
-            Self::Stripe(stripe) => stripe.smallest(),
+            Self::None | Self::Embedded(_) => Money(1),
+            Self::Sandbox(stripe) | Self::Stripe(stripe) => stripe.smallest(),
         }
     }
 
     /// Deletes a card at the gateway.
     async fn forget_card(&self, token: &str) -> Result<(), NoAnswer> {
         match self {
-            Self::None | Self::Embedded(_) | Self::Sandbox(_) => Ok(()),
-            Self::Stripe(stripe) => stripe.forget_card(token).await,
+            Self::None | Self::Embedded(_) => Ok(()),
+            Self::Sandbox(stripe) | Self::Stripe(stripe) => stripe.forget_card(token).await,
         }
     }
 
     /// Deletes a customer and their cards at the gateway.
     async fn forget_person(&self, account_id: AccountId) -> Result<(), NoAnswer> {
         match self {
-            Self::None | Self::Embedded(_) | Self::Sandbox(_) => Ok(()),
-            Self::Stripe(stripe) => stripe.forget_person(account_id).await,
+            Self::None | Self::Embedded(_) => Ok(()),
+            Self::Sandbox(stripe) | Self::Stripe(stripe) => stripe.forget_person(account_id).await,
         }
     }
 
@@ -259,8 +257,7 @@ impl Gateway {
     pub async fn let_go(&self, gateway_ref: &str) -> Result<(), NoAnswer> {
         match self {
             Self::None | Self::Embedded(_) => Ok(()),
-            Self::Sandbox(sandbox) => sandbox.let_go(gateway_ref).await,
-            Self::Stripe(stripe) => stripe.let_go(gateway_ref).await,
+            Self::Sandbox(stripe) | Self::Stripe(stripe) => stripe.let_go(gateway_ref).await,
         }
     }
 
@@ -277,8 +274,9 @@ impl Gateway {
     ) -> Result<Option<InboundEvent>, InboundError> {
         match self {
             Self::None | Self::Embedded(_) => Err(SignatureError::Malformed.into()),
-            Self::Sandbox(sandbox) => sandbox.inbound(headers, body, now),
-            Self::Stripe(stripe) => stripe.inbound(headers, body, now).await,
+            Self::Sandbox(stripe) | Self::Stripe(stripe) => {
+                stripe.inbound(headers, body, now).await
+            }
         }
     }
 
@@ -375,15 +373,4 @@ async fn read_response(mut response: reqwest::Response) -> Result<GatewayRespons
         }
     }
     Ok(GatewayResponse { status, headers, body: serde_json::from_slice(&body).ok() })
-}
-
-/// Sends a request to the gateway and returns the status and body. Responses that leave the result
-/// open, such as status 500, are errors.
-async fn call(request: reqwest::RequestBuilder) -> Result<(u16, Value), NoAnswer> {
-    let GatewayResponse { status, body, .. } = fetch(request).await?;
-    match status {
-        401 | 403 => Err(NoAnswer::KeyRefused(status, String::new())),
-        429 | 300..=399 | 500.. => Err(NoAnswer::Status(status)),
-        _ => Ok((status, body.ok_or(NoAnswer::Unreadable)?)),
-    }
 }

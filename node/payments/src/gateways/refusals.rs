@@ -7,6 +7,9 @@ use domain::limits::TOKEN_LETTERS;
 use domain::payment::{DifferenceKind, RecordDifference};
 use domain::time::Timestamp;
 
+/// Stripe's error code for a balance that is too low.
+pub(super) const LACKS_FUNDS: &str = "balance_insufficient";
+
 impl NoAnswer {
     pub(super) fn refused(status: u16, code: &str) -> Self {
         Self::Refused { status, code: code.to_owned(), text: String::new() }
@@ -14,6 +17,12 @@ impl NoAnswer {
 
     /// Describes the error for operators, with the gateway's explanation.
     pub fn explained(&self) -> String {
+        if matches!(self, Self::Refused { code, text, .. } if code == LACKS_FUNDS && text.is_empty())
+        {
+            return "a refund waits, because the available balance at Stripe is too low. Add funds \
+                in Stripe's dashboard, or wait for the next payments: fd then completes the refund"
+                .to_owned();
+        }
         if let Self::KeyRefused(_, text) | Self::Refused { text, .. } = self
             && !text.is_empty()
         {

@@ -70,6 +70,9 @@ pub struct RemoteRefund {
     pub amount: Money,
     /// Whether the refund succeeded. `None` if it is pending.
     pub done: Option<bool>,
+    /// The gateway's id of the refund, if it waits or has failed because the city's balance at the
+    /// gateway is too low.
+    pub lacks_funds: Option<String>,
 }
 
 /// A dispute: the customer's bank demands money back.

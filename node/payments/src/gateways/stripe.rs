@@ -7,7 +7,7 @@
 
 use super::city_tag::CityTag;
 use super::rate_limit::Urgency;
-use super::remote::{InboundEvent, RemoteRefund};
+use super::remote::InboundEvent;
 use super::{GatewayJob, InboundError, NoAnswer, declined};
 use axum::http::HeaderMap;
 use cluster_config::ChargeRules;
@@ -16,8 +16,7 @@ use domain::Rule;
 use domain::ids::AccountId;
 use domain::money::Money;
 use domain::payment::decline::{ALREADY_CAPTURED, AMOUNT_TOO_SMALL, CANCELED, CARD_UNUSABLE};
-use domain::payment::{GatewayAnswer, Payment, Work};
-use domain::refund::Refund;
+use domain::payment::{GatewayAnswer, GatewayFact, Payment, Work};
 use domain::time::Timestamp;
 use methods::Means;
 use node_process::clock;
@@ -35,6 +34,7 @@ mod fetch;
 mod keys;
 mod methods;
 mod ownership;
+mod refunds;
 mod requests;
 mod trial;
 
@@ -61,9 +61,6 @@ const ADDRESS_WITHIN: Duration = Duration::from_secs(3);
 const MISSING: &str = "resource_missing";
 /// Stripe's error code for an amount above its maximum for the currency.
 const AMOUNT_TOO_LARGE: &str = "amount_too_large";
-/// Stripe's error codes for refunds that can never be made.
-const NEVER_BACK: [&str; 3] =
-    ["charge_already_refunded", "charge_disputed", "refund_disputed_payment"];
 
 /// Client for the city's Stripe account.
 pub struct Stripe {
@@ -179,9 +176,16 @@ impl Stripe {
         let signed = headers.get("stripe-signature").and_then(|value| value.to_str().ok());
         crate::signature::verify(&self.webhook_secret, signed, body, now.0 / 1_000)?;
         let told = events::read(body, self.reading())?;
-        let Some(events::StripeEvent { event_id, whole_intent, intent, fact }) = told else {
+        let Some(events::StripeEvent { event_id, whole_intent, intent, fact, lacks_funds }) = told
+        else {
             return Ok(None);
         };
+        if let (true, GatewayFact::RefundFailed { refund_id }, Some(id)) =
+            (lacks_funds, &fact, &intent)
+            && !Urgency::Payment.of(self.has_failed_after_all(id, *refund_id)).await?
+        {
+            return Ok(None);
+        }
         // Only the intent says to which city and payment a refund or dispute belongs.
         let whole = match (whole_intent, &intent) {
             (None, Some(id)) => Urgency::Payment.of(self.intent(id)).await?,
@@ -314,15 +318,20 @@ impl Stripe {
         if let Some(answer) = self.settled(job, id, &intent) {
             return Ok(answer);
         }
-        let path = format!("/v1/payment_intents/{id}/capture");
-        let amounts = self.amounts(job.payment.to_capture);
-        let mut form = vec![("amount_to_capture", amounts.there.as_str())];
-        form.extend(amounts.exact.as_deref().map(|exact| ("metadata[captured]", exact)));
-        match self.api.change(&path, &self.tag.key(job)?, &form).await? {
-            StripeReply::Yes(_) => Ok(GatewayAnswer::Done {
-                gateway_ref: id.to_owned(),
-                amount: Some(job.payment.to_capture),
-            }),
+        let (key, payment, mut amount) = (self.tag.key(job)?, job.payment, job.payment.to_capture);
+        let mut reply = self.take(id, &key, amount).await?;
+        // Some methods, such as MobilePay, capture all or nothing. The city then refunds the rest.
+        if matches!(&reply, StripeReply::Refused(it) if it.code != requests::OTHER_REQUEST)
+            && payment.method.local().is_some()
+            && amount < payment.amount
+        {
+            amount = payment.amount;
+            reply = self.take(id, &format!("{key}-all"), amount).await?;
+        }
+        match reply {
+            StripeReply::Yes(_) => {
+                Ok(GatewayAnswer::Done { gateway_ref: id.to_owned(), amount: Some(amount) })
+            }
             StripeReply::Declined(word) => Ok(declined(&word)),
             StripeReply::Refused(refusal) => {
                 // Another request may have captured or cancelled it in the meantime.
@@ -331,6 +340,13 @@ impl Stripe {
                 answer.ok_or_else(|| refusal.into())
             }
         }
+    }
+
+    async fn take(&self, id: &str, key: &str, amount: Money) -> Result<StripeReply, NoAnswer> {
+        let amounts = self.amounts(amount);
+        let mut form = vec![("amount_to_capture", amounts.there.as_str())];
+        form.extend(amounts.exact.as_deref().map(|exact| ("metadata[captured]", exact)));
+        self.api.change(&format!("/v1/payment_intents/{id}/capture"), key, &form).await
     }
 
     /// Result of a capture if the payment intent is already captured or cancelled. `None` if it can
@@ -363,53 +379,6 @@ impl Stripe {
             gateway_ref = id;
         }
         Ok(GatewayAnswer::Done { gateway_ref, amount: None })
-    }
-
-    async fn refund(&self, job: &GatewayJob<'_>) -> Result<GatewayAnswer, NoAnswer> {
-        let Some(wish) = job.refund else { return Err(NoAnswer::Undecided) };
-        let Some(intent) = self.known(job).await? else { return unknown(job) };
-        let id = text(&intent, "/id").ok_or(NoAnswer::Unreadable)?;
-        let answer = |refund: &RemoteRefund| match refund.done {
-            Some(false) => declined("refund_failed"),
-            // A pending refund counts as done. If it fails later, a webhook reports it.
-            Some(true) | None => {
-                GatewayAnswer::Done { gateway_ref: id.to_owned(), amount: Some(refund.amount) }
-            }
-        };
-        let before = self.refunds(id).await?;
-        if let Some(before) = before.iter().find(|refund| refund.refund_id == Some(wish.id)) {
-            return Ok(answer(before));
-        }
-        match self.give_back(id, wish, &self.tag.key(job)?).await? {
-            StripeReply::Yes(body) => {
-                Ok(answer(&self.reading().refund(&body).ok_or(NoAnswer::Unreadable)?))
-            }
-            StripeReply::Declined(word) => Ok(declined(&word)),
-            // The amount exceeds the rest, since an operator refunded some of it in Stripe's
-            // dashboard.
-            StripeReply::Refused(refusal)
-                if NEVER_BACK.contains(&&*refusal.code) || refusal.is_about("amount") =>
-            {
-                Ok(declined(&refusal.code))
-            }
-            StripeReply::Refused(refusal) => Err(refusal.into()),
-        }
-    }
-
-    async fn give_back(
-        &self,
-        id: &str,
-        wish: &Refund,
-        work: &str,
-    ) -> Result<StripeReply, NoAnswer> {
-        let (amounts, refund_id) = (self.amounts(wish.amount), wish.id.to_string());
-        let mut form = vec![
-            ("payment_intent", id),
-            ("amount", amounts.there.as_str()),
-            ("metadata[refund_id]", refund_id.as_str()),
-        ];
-        form.extend(amounts.exact.as_deref().map(|exact| ("metadata[amount]", exact)));
-        self.api.change("/v1/refunds", work, &form).await
     }
 
     fn amounts(&self, amount: Money) -> Amounts {

@@ -142,8 +142,13 @@ fn money(ours: &LocalPayment, theirs: &RemotePayment) -> Vec<ReconcileAction> {
     }
     for refund in &theirs.refunds {
         let known = ours.refunds.iter().find(|known| Some(known.id) == refund.refund_id);
-        let pending = known.filter(|known| known.status == RefundStatus::Pending);
-        let (Some(known), Some(done)) = (pending, refund.done) else { continue };
+        let has_news = |known: &&Arc<Refund>| match known.status {
+            // Without funds, the gateway's client tries again.
+            RefundStatus::Pending => refund.lacks_funds.is_none(),
+            RefundStatus::Done => refund.done == Some(false),
+            RefundStatus::Failed | RefundStatus::ByHand => false,
+        };
+        let (Some(known), Some(done)) = (known.filter(has_news), refund.done) else { continue };
         let refund_id = known.id;
         findings.push(ReconcileAction::Fact(match done {
             true => GatewayFact::Refunded { refund_id },

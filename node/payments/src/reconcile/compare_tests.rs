@@ -187,7 +187,12 @@ fn captured_refunded_and_disputed_amounts_are_compared() {
 
     // An operator made a refund in the gateway's dashboard.
     seen.refunded = Money(300);
-    seen.refunds = vec![RemoteRefund { refund_id: None, amount: Money(300), done: Some(true) }];
+    seen.refunds = vec![RemoteRefund {
+        refund_id: None,
+        amount: Money(300),
+        done: Some(true),
+        lacks_funds: None,
+    }];
     assert_eq!(look(&known, &seen), "Refunded: 0 / 300");
     // The refund is ours, but its answer was lost.
     seen.refunds[0].refund_id = Some(refund_id);

@@ -1,61 +1,62 @@
-//! HTTP routes of the simulated payment gateway. A layer in front of them causes the random faults.
+//! HTTP routes of the sandbox. A layer in front of Stripe's routes causes the random faults.
 
-use super::bank::{Decision, refused};
+use super::bank::{Bank, Message};
 use super::faults::{Faults, RequestFault};
-use super::wire::*;
-use super::{SandboxState, bank::Bank};
+use super::stripe::{INTENTS, StripeFault, StripeRequest, StripeResponse, TRANSFERS, event_of};
+use super::{SandboxState, charges};
 use axum::body::Body;
 use axum::extract::{DefaultBodyLimit, Path, Query, Request, State};
-use axum::http::{HeaderMap, StatusCode, header};
+use axum::http::{HeaderMap, Method, StatusCode, Uri, header};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{Html, IntoResponse, Response};
-use axum::routing::{get, post, put};
-use axum::{Json, Router};
+use axum::routing::{any, get, post, put};
+use axum::{Extension, Json, Router};
 use node_process::clock;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
+use serde_json::{Value, json};
 use std::time::Duration;
 use tokio_util::sync::CancellationToken;
 
 /// Maximum size of a request body in bytes.
 const BODY_BYTES: usize = 64 << 10;
-/// Maximum length of an idempotency key in bytes.
-const KEY_BYTES: usize = 255;
 /// Delay before the connection breaks, for the fault that loses an answer.
 const LOST_AFTER: Duration = Duration::from_millis(200);
 /// Interval for checking whether delayed approvals are due.
-const LOOK_EVERY: Duration = Duration::from_millis(100);
+const LOOK_EVERY: Duration = Duration::from_millis(500);
+/// Maximum number of entries in one page of a list.
+const PAGE: usize = 200;
 
 /// Body of `PUT /settings`. Missing values stay unchanged.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 struct Settings {
     faults: Option<Faults>,
     webhook_urls: Option<Vec<String>>,
 }
 
-#[derive(Clone, Debug, Default, Deserialize)]
+/// Number of entries that a list skips.
+#[derive(Clone, Copy, Debug, Default, Deserialize)]
 #[serde(default)]
 struct ListQuery {
-    reference: Option<String>,
-    destination: Option<String>,
-    after: u64,
-    since_ms: i64,
+    after: usize,
+}
+
+/// Says whether the card's owner confirms a payment, or whether the city wins a dispute.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct DecisionBody {
+    yes: bool,
 }
 
 pub(super) fn router(parts: SandboxState) -> Router {
     let api = Router::new()
-        .route("/v1/charges", post(authorize).get(list))
-        .route("/v1/charges/{id}", get(show))
-        .route("/v1/charges/{id}/capture", post(capture))
-        .route("/v1/charges/{id}/void", post(void))
-        .route("/v1/charges/{id}/refunds", post(refund))
-        .route("/v1/transfers", post(transfer).get(transfers))
+        .route("/v1/{*rest}", any(stripe))
         .route("/messages", post(message))
         .layer(from_fn_with_state(parts.clone(), misbehave))
         .layer(from_fn_with_state(parts.clone(), known_caller));
     // Routes for people and tests, without faults.
     let beside = Router::new()
-        .route("/confirm/{id}", get(confirm_page).post(confirm))
+        .route("/confirm/{id}", get(async || Html(include_str!("bank.html"))).post(confirm))
         .route("/v1/charges/{id}/dispute", post(dispute))
         .route("/v1/charges/{id}/dispute/close", post(close_dispute))
         .route("/confirm/{id}/charge", get(show))
@@ -68,40 +69,39 @@ pub(super) fn router(parts: SandboxState) -> Router {
     api.merge(beside).layer(DefaultBodyLimit::max(BODY_BYTES)).with_state(parts)
 }
 
-/// Approves charges whose delayed approval is due, until `stop`.
+/// Approves payments whose delayed approval is due, until `stop`.
 pub(super) async fn late_approvals(parts: SandboxState, stop: CancellationToken) {
     let mut looks = tokio::time::interval(LOOK_EVERY);
-    loop {
-        tokio::select! {
-            () = stop.cancelled() => return,
-            _ = looks.tick() => {}
-        }
-        loop {
-            let approved = decided(&parts, |bank| bank.approve_late(now())).await;
-            if approved.is_none() {
-                break;
-            }
-        }
+    while stop.run_until_cancelled(looks.tick()).await.is_some() {
+        with_bank(&parts, |bank| bank.stripe.approve_late()).await;
     }
 }
 
 async fn known_caller(State(parts): State<SandboxState>, request: Request, next: Next) -> Response {
     let given = request.headers().get(header::AUTHORIZATION).and_then(|v| v.to_str().ok());
-    let good = match &parts.key {
-        None => true,
-        Some(key) => given.and_then(|text| text.strip_prefix("Bearer ")) == Some(&**key),
-    };
-    if good { next.run(request).await } else { answer(refused(401, "who are you?")) }
+    let given = given.and_then(|text| text.strip_prefix("Bearer "));
+    if parts.key.as_deref().is_none_or(|key| given == Some(key)) {
+        return next.run(request).await;
+    }
+    StripeResponse { status: 401, ..StripeResponse::refused("", "", "Invalid API Key provided") }
+        .into_response()
 }
 
-async fn misbehave(State(parts): State<SandboxState>, request: Request, next: Next) -> Response {
+async fn misbehave(
+    State(parts): State<SandboxState>,
+    mut request: Request,
+    next: Next,
+) -> Response {
     match parts.fates.of_request() {
         RequestFault::Good => next.run(request).await,
         RequestFault::Down => cut_off(),
-        RequestFault::Refused => answer(refused(503, "not now")),
+        RequestFault::Refused => {
+            StripeResponse { status: 503, ..StripeResponse::failed() }.into_response()
+        }
         RequestFault::Failed => {
+            request.extensions_mut().insert(StripeFault::Done);
             next.run(request).await;
-            answer(refused(500, "something broke"))
+            StripeResponse::failed().into_response()
         }
         RequestFault::Lost => {
             next.run(request).await;
@@ -122,130 +122,62 @@ fn cut_off() -> Response {
     Response::new(Body::from_stream(broken))
 }
 
-/// Makes a change, writes it to the journal and sends its webhook. Returns the answer only after
-/// the change is on disk.
-async fn decided(
+/// Reads or changes the state. Answer and webhooks leave only once all that they show is on disk.
+async fn with_bank<T: IntoResponse>(
     parts: &SandboxState,
-    decide: impl FnOnce(&mut Bank) -> Option<Decision>,
-) -> Option<Response> {
-    let (decision, event, n) = {
-        let mut bank = parts.bank.lock();
-        let mut decision = decide(&mut bank)?;
-        let line = decision.line.take();
-        let event = line.as_ref().and_then(|line| line.event.clone());
-        // Journal lines must have the order of the decisions, so they are added under the same
-        // lock.
-        line.into_iter().for_each(|line| parts.journal.append(line));
-        (decision, event, bank.lines())
-    };
-    if parts.journal.synced(n).await.is_err() {
-        return Some(cut_off());
-    }
-    if let Some(event) = event {
-        parts.postman.send(&event);
-    }
-    Some(answer(decision))
-}
-
-async fn change(parts: &SandboxState, decide: impl FnOnce(&mut Bank) -> Decision) -> Response {
-    decided(parts, |bank| Some(decide(bank))).await.unwrap_or_else(cut_off)
-}
-
-async fn read<T: Serialize>(
-    parts: &SandboxState,
-    look: impl FnOnce(&Bank) -> Option<T>,
+    work: impl FnOnce(&mut Bank) -> T,
 ) -> Response {
-    let (seen, n) = {
-        let bank = parts.bank.lock();
-        (look(&bank), bank.lines())
+    let (answer, events, n) = {
+        let mut bank = parts.bank.lock();
+        bank.stripe.now_ms = clock::now().0;
+        let (answer, line) = (work(&mut bank).into_response(), bank.next_line());
+        let changed = line.iter().flat_map(|it| &it.stripe).flat_map(|it| &it.objects);
+        let events = Vec::from_iter(changed.enumerate().filter_map(|(place, (list, object))| {
+            let (id, kind) = (format!("evt_{}_{place}", bank.lines), event_of(list, object)?);
+            Some(json!({"id": id, "object": "event", "type": kind, "data": {"object": object}}))
+        }));
+        // Lines must have the order of their changes, so they are added under the same lock.
+        line.into_iter().for_each(|line| parts.journal.append(line));
+        (answer, events, bank.lines)
     };
     if parts.journal.synced(n).await.is_err() {
         return cut_off();
     }
-    match seen {
-        Some(seen) => Json(seen).into_response(),
-        None => answer(refused(404, "there is no such thing")),
-    }
+    events.iter().for_each(|event| parts.postman.send(event));
+    answer
 }
 
-fn answer(decision: Decision) -> Response {
-    let status = StatusCode::from_u16(decision.status).unwrap_or(StatusCode::OK);
-    let kind = [(header::CONTENT_TYPE, "application/json")];
-    (status, kind, decision.body).into_response()
-}
-
-fn now() -> i64 {
-    clock::now().0
-}
-
-/// Reads the idempotency key from the headers. Every request that moves money must have one.
-fn key(headers: &HeaderMap) -> Result<String, Box<Response>> {
+async fn stripe(
+    State(parts): State<SandboxState>,
+    fault: Option<Extension<StripeFault>>,
+    method: Method,
+    uri: Uri,
+    headers: HeaderMap,
+    body: String,
+) -> Response {
+    let form = if method == Method::POST { &body } else { uri.query().unwrap_or_default() };
+    let asked = StripeRequest::new(method.as_str(), uri.path(), form);
     let key = headers.get("idempotency-key").and_then(|key| key.to_str().ok());
-    match key.filter(|key| (1..=KEY_BYTES).contains(&key.len())) {
-        Some(key) => Ok(key.to_owned()),
-        None => Err(Box::new(answer(refused(400, "an Idempotency-Key is needed")))),
-    }
-}
-
-async fn authorize(
-    State(parts): State<SandboxState>,
-    headers: HeaderMap,
-    Json(mut wish): Json<Authorize>,
-) -> Response {
-    wish.mark = headers.get(MARK_HEADER).and_then(|it| it.to_str().ok()).map(str::to_owned);
-    let key = match key(&headers) {
-        Ok(key) => key,
-        Err(no) => return *no,
-    };
-    let url = format!("http://{}", parts.address);
-    change(&parts, |bank| bank.authorize(now(), &url, &key, &wish)).await
-}
-
-async fn capture(
-    State(parts): State<SandboxState>,
-    Path(id): Path<String>,
-    headers: HeaderMap,
-    Json(wish): Json<Capture>,
-) -> Response {
-    match key(&headers) {
-        Ok(key) => change(&parts, |bank| bank.capture(now(), &key, &id, wish)).await,
-        Err(no) => *no,
-    }
-}
-
-async fn void(
-    State(parts): State<SandboxState>,
-    Path(id): Path<String>,
-    headers: HeaderMap,
-) -> Response {
-    match key(&headers) {
-        Ok(key) => change(&parts, |bank| bank.void(now(), &key, &id)).await,
-        Err(no) => *no,
-    }
-}
-
-async fn refund(
-    State(parts): State<SandboxState>,
-    Path(id): Path<String>,
-    headers: HeaderMap,
-    Json(wish): Json<MakeRefund>,
-) -> Response {
-    match key(&headers) {
-        Ok(key) => change(&parts, |bank| bank.refund(now(), &key, &id, &wish)).await,
-        Err(no) => *no,
-    }
+    with_bank(&parts, |bank| bank.stripe.answer(asked, key, || fault.map(|it| it.0))).await
 }
 
 async fn show(State(parts): State<SandboxState>, Path(id): Path<String>) -> Response {
-    read(&parts, |bank| bank.charge(&id).cloned()).await
+    with_bank(&parts, |bank| {
+        bank.stripe.get(INTENTS, &id).map(|it| Json(bank.stripe.charge(&it, 0)))
+    })
+    .await
+}
+
+fn page<T>(all: &[T], after: usize, shown: impl Fn(&T, usize) -> Value) -> Json<Value> {
+    let data = all.iter().zip(1..).skip(after).take(PAGE).map(|(it, place)| shown(it, place));
+    Json(
+        json!({"data": Value::from_iter(data), "has_more": all.len() > after.saturating_add(PAGE)}),
+    )
 }
 
 async fn list(State(parts): State<SandboxState>, Query(asked): Query<ListQuery>) -> Response {
-    read(&parts, |bank| {
-        Some(match &asked.reference {
-            Some(reference) => bank.referred(reference),
-            None => bank.changed_after(asked.after, asked.since_ms),
-        })
+    with_bank(&parts, |Bank { stripe, .. }| {
+        page(stripe.all(INTENTS), asked.after, |it, place| stripe.charge(it, place))
     })
     .await
 }
@@ -255,16 +187,11 @@ async fn confirm(
     Path(id): Path<String>,
     Json(wish): Json<DecisionBody>,
 ) -> Response {
-    change(&parts, |bank| bank.confirm(now(), &id, wish)).await
-}
-
-/// Shows the page on which the card's owner confirms a payment, like that of a real bank.
-async fn confirm_page() -> Html<&'static str> {
-    Html(include_str!("bank.html"))
+    with_bank(&parts, |bank| bank.stripe.confirm(&id, wish.yes).map(Json)).await
 }
 
 async fn dispute(State(parts): State<SandboxState>, Path(id): Path<String>) -> Response {
-    change(&parts, |bank| bank.dispute(now(), &id)).await
+    with_bank(&parts, |bank| bank.stripe.step_dispute(&id, None).map(Json)).await
 }
 
 async fn close_dispute(
@@ -272,35 +199,22 @@ async fn close_dispute(
     Path(id): Path<String>,
     Json(wish): Json<DecisionBody>,
 ) -> Response {
-    change(&parts, |bank| bank.close_dispute(now(), &id, wish)).await
+    with_bank(&parts, |bank| bank.stripe.step_dispute(&id, Some(wish.yes)).map(Json)).await
 }
 
-async fn transfer(
-    State(parts): State<SandboxState>,
-    headers: HeaderMap,
-    Json(wish): Json<Transfer>,
-) -> Response {
-    match key(&headers) {
-        Ok(key) => change(&parts, |bank| bank.transfer(&key, wish)).await,
-        Err(no) => *no,
-    }
-}
-
-async fn transfers(State(parts): State<SandboxState>, Query(asked): Query<ListQuery>) -> Response {
-    let is_asked = |it: &&Transfer| {
-        asked.reference.as_ref().is_none_or(|reference| it.reference == *reference)
-            && asked.destination.as_ref().is_none_or(|account| it.destination == *account)
-    };
-    read(&parts, |bank| Some(Vec::from_iter(bank.transfers.iter().filter(is_asked).cloned()))).await
+async fn transfers(State(parts): State<SandboxState>) -> Response {
+    with_bank(&parts, |bank| {
+        Json(Value::from_iter(bank.stripe.all(TRANSFERS).iter().map(charges::transfer)))
+    })
+    .await
 }
 
 async fn message(State(parts): State<SandboxState>, Json(message): Json<Message>) -> Response {
-    change(&parts, |bank| bank.message(message)).await
+    with_bank(&parts, |bank| bank.message(message)).await
 }
 
 async fn messages(State(parts): State<SandboxState>, Query(asked): Query<ListQuery>) -> Response {
-    let from = usize::try_from(asked.after).unwrap_or(usize::MAX);
-    read(&parts, |bank| Some(bank.messages_from(from))).await
+    with_bank(&parts, |bank| page(&bank.messages, asked.after, |it, _| json!(it))).await
 }
 
 /// Returns the number of faults of each kind since the start.

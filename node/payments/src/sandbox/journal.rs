@@ -4,9 +4,11 @@
 //! While the disk is busy, new lines are collected and then written together. Every answer waits
 //! until all changes that it shows are on disk. So a crash never takes back what a caller was told.
 
-use super::wire::{Charge, Event, Message, Transfer};
+use super::bank::Message;
+use super::stripe::StripeChanges;
 use anyhow::Context;
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 use std::fs::File;
 use std::io::{BufRead, BufReader, Seek, Write};
 use std::path::Path;
@@ -16,36 +18,21 @@ use tokio::sync::watch;
 /// Maximum number of lines that wait for the disk. Further callers must wait.
 const QUEUE: usize = 4_096;
 
-/// One line of the journal: a change with its webhook event and answer, or a received message.
+/// One line of the journal: changes in the imitation of Stripe, or a received message.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct JournalLine {
     /// Number of the line, beginning with 1.
     pub n: u64,
-    /// The charge after this change. `None` if the line changes no charge.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub charge: Option<Charge>,
-    /// The event about this change, which is sent as a webhook.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub event: Option<Event>,
-    /// A received message. `None` for changes of a charge.
+    pub stripe: Option<StripeChanges>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<Message>,
-    /// A transfer that was made.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub transfer: Option<Transfer>,
-    /// The answer to the request, which is repeated if the request comes again.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub answer: Option<StoredAnswer>,
-}
-
-/// The first answer to a request, stored with its idempotency key.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct StoredAnswer {
-    pub key: String,
-    /// Action and body of the request, to detect another request with the same key.
-    pub request: String,
-    pub status: u16,
-    pub body: String,
+    /// A changed charge. Only journals of release 0.4 and earlier have it.
+    #[serde(default, skip_serializing)]
+    pub charge: Option<Value>,
+    /// A transfer in such a journal.
+    #[serde(default, skip_serializing)]
+    pub transfer: Option<Value>,
 }
 
 /// The journal file. Cheap to clone.
@@ -148,27 +135,6 @@ mod tests {
             text: text("text"),
         };
         JournalLine { n, message: Some(message), ..JournalLine::default() }
-    }
-
-    #[test]
-    fn golden_bytes_of_a_journal_line_do_not_change() {
-        let charge = concat!(
-            r#"{"id":"ch_1","reference":"o1","token":"tok_3ds","amount":900,"currency":"EUR","#,
-            r#""state":"action_required","reason":"why","url":"/3ds/1","captured":800,"#,
-            r#""refunds":[{"reference":"r1","amount":100,"done":true}],"#,
-            r#""dispute":{"id":"dp_1","amount":700,"won":false},"#,
-            r#""created_ms":1,"due_ms":2,"changed_ms":3,"changed":4}"#,
-        );
-        let line = concat!(
-            r#"{"n":4,"charge":CHARGE,"#,
-            r#""event":{"id":"ev_4","type":"refund.done","at_ms":3,"refund":"r1","#,
-            r#""charge":CHARGE},"#,
-            r#""message":{"key":"m1","channel":"sms","to":"+1","title":"Hi","text":"Ready"},"#,
-            r#""answer":{"key":"k1","request":"refund {}","status":200,"body":"{}"}}"#,
-        );
-        let line = line.replace("CHARGE", charge);
-        let read: JournalLine = serde_json::from_str(&line).unwrap();
-        assert_eq!(serde_json::to_string(&read).unwrap(), line);
     }
 
     #[tokio::test]

@@ -1,15 +1,17 @@
-//! `fdsandbox`: a payment gateway for tests, in a process of its own. It moves no money, accepts
-//! test cards and can simulate faults.
+//! `fdsandbox`: an imitation of Stripe for tests, in a process of its own. It moves no money,
+//! accepts test cards and can simulate faults.
 //!
 //! It stores every change on disk, so that tests can compare its payments with the city's after a
 //! crash. It also receives messages (text messages, mails, pushes) for tests.
 
 mod bank;
+pub mod cards;
+mod charges;
 mod faults;
 mod http;
 mod journal;
+pub mod stripe;
 mod webhook_sender;
-pub mod wire;
 
 pub use faults::Faults;
 
@@ -53,7 +55,6 @@ struct SandboxState {
     fates: Arc<FaultInjector>,
     postman: WebhookSender,
     key: Option<Arc<str>>,
-    address: SocketAddr,
 }
 
 /// A running simulated payment gateway.
@@ -72,10 +73,10 @@ impl Sandbox {
     /// If the journal cannot be read or written, or the address is in use.
     pub async fn start(setup: SandboxSetup) -> anyhow::Result<Self> {
         let (journal, lines) = Journal::open(&setup.dir)?;
-        let bank = Bank::replay(lines);
         let listener = TcpListener::bind(setup.listen).await;
         let listener = listener.with_context(|| format!("listening on {}", setup.listen))?;
         let address = listener.local_addr()?;
+        let bank = Bank::replay(lines, format!("http://{address}/confirm"));
         let fates = Arc::new(FaultInjector::new(setup.seed, setup.faults));
         let stop = CancellationToken::new();
         let postman =
@@ -86,7 +87,6 @@ impl Sandbox {
             fates,
             postman,
             key: setup.key.map(Arc::from),
-            address,
         };
         tokio::spawn(http::late_approvals(parts.clone(), stop.clone()));
         let router = http::router(parts);

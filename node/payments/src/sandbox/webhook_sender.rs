@@ -6,10 +6,10 @@
 //! every webhook.
 
 use super::faults::{FaultInjector, WebhookFault};
-use super::wire::{Event, SIGNATURE_HEADER};
 use crate::signature;
 use node_process::clock;
 use parking_lot::Mutex;
+use serde_json::Value;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
@@ -61,7 +61,7 @@ impl WebhookSender {
     }
 
     /// Sends an event as a webhook, in the background.
-    pub(super) fn send(&self, event: &Event) {
+    pub(super) fn send(&self, event: &Value) {
         let Ok(body) = serde_json::to_vec(event) else { return };
         let WebhookFault { copies, wait } = self.inner.fates.of_webhook();
         let queries: BTreeSet<_> = self.inner.urls.lock().iter().map(|it| query(it)).collect();
@@ -106,7 +106,7 @@ impl Inner {
         let Ok(_turn) = self.at_once.acquire().await else { return true };
         let signed = signature::sign(&self.secret, clock::now().0 / 1_000, body);
         let post = self.http.post(url).header("content-type", "application/json");
-        let sent = post.header(SIGNATURE_HEADER, signed).body(body.to_vec()).send().await;
+        let sent = post.header("stripe-signature", signed).body(body.to_vec()).send().await;
         sent.is_ok_and(|answer| answer.status().is_success())
     }
 }

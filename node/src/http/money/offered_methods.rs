@@ -24,7 +24,7 @@ use storage::CityView;
 
 /// Methods that operators can choose without knowing Stripe's API: type, name, flow, needed
 /// details, and currencies. An empty list of currencies stands for all.
-const KNOWN: [(&str, &str, MethodFlow, &[PayerField], &str); 17] = [
+const KNOWN: [(&str, &str, MethodFlow, &[PayerField], &str); 16] = [
     ("apple_pay", "Apple Pay", MethodFlow::Card, &[], ""),
     ("google_pay", "Google Pay", MethodFlow::Card, &[], ""),
     ("paypal", "PayPal", MethodFlow::Hold, &[], "EUR GBP USD CHF CZK DKK NOK PLN SEK"),
@@ -40,13 +40,15 @@ const KNOWN: [(&str, &str, MethodFlow, &[PayerField], &str); 17] = [
     ("blik", "BLIK", MethodFlow::AtOnce, &[PayerField::Code], "PLN"),
     ("p24", "Przelewy24", MethodFlow::AtOnce, &[PayerField::Email], "PLN"),
     ("twint", "TWINT", MethodFlow::AtOnce, &[], "CHF"),
-    ("swish", "Swish", MethodFlow::AtOnce, &[], "SEK"),
     ("pix", "Pix", MethodFlow::AtOnce, &[], "BRL"),
 ];
 
 /// Types that are confirmed only after days, like all direct debits.
 const DELAYED: [&str; 7] =
     ["boleto", "customer_balance", "konbini", "multibanco", "oxxo", "sofort", "us_bank_account"];
+
+/// Type whose rules require a legal notice at the checkout, which the app does not show.
+const SWISH: &str = "swish";
 
 /// Returns the methods that operators have set up, also those that are off again.
 fn stored(view: &CityView) -> ApiResult<Vec<OfferedMethod>> {
@@ -55,7 +57,8 @@ fn stored(view: &CityView) -> ApiResult<Vec<OfferedMethod>> {
 
 /// Lists the methods that customers can choose.
 pub(crate) fn offered(view: &CityView, facts: &CityFacts) -> ApiResult<Vec<WayToPay>> {
-    Ok(stored(view)?.into_iter().filter(|it| it.is_on && facts.takes_cards).map(shown).collect())
+    let is_offered = |it: &OfferedMethod| it.is_on && facts.takes_cards && it.kind != SWISH;
+    Ok(stored(view)?.into_iter().filter(is_offered).map(shown).collect())
 }
 
 /// Returns the stored methods, and the known ones for a currency.
@@ -182,6 +185,9 @@ fn check_choice(kind: &str, body: &WayToPayRequest, currency: &str) -> ApiResult
                 && !(only.is_empty() || only.contains(currency)) =>
         {
             wrong(format!("{name} works only in {only}: choose another method"))
+        }
+        None if kind == SWISH && body.is_on => {
+            wrong("Swish requires a legal notice that the app does not show: choose another".into())
         }
         None if kind.ends_with("_debit") || DELAYED.contains(&kind) => {
             wrong(format!("{kind} takes days, so every order would expire: choose another"))

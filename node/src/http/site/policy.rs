@@ -35,7 +35,7 @@ pub(super) fn content(app: App, nodes: &[String], pays_by_stripe: bool) -> Strin
 /// Value of `Permissions-Policy`: device features that a page may use.
 pub(super) fn device(app: App, pays_by_stripe: bool) -> String {
     let payment = match pays_by_stripe && app == App::Customer {
-        true => "(self \"https://js.stripe.com\")",
+        true => "(self \"https://js.stripe.com\" \"https://*.js.stripe.com\")",
         false => "()",
     };
     format!(
@@ -82,7 +82,7 @@ mod tests {
         assert!(rule(&policy, "script-src").contains("https://js.stripe.com"));
         assert!(rule(&policy, "frame-src").contains("https://hooks.stripe.com"));
         assert_eq!(rule(&policy, "connect-src"), "'self' https://api.stripe.com");
-        assert!(device(App::Customer, true).contains("js.stripe.com"));
+        assert!(device(App::Customer, true).contains("\"https://*.js.stripe.com\""));
         for app in [App::Kitchen, App::Courier, App::Desk] {
             assert_eq!(content(app, &[], true), content(app, &[], false));
             assert_eq!(device(app, true), device(app, false));

@@ -253,15 +253,12 @@ mod counterparts {
         let stripe = FakeStripe::start().await;
         let (city, business, casa) = open(&stripe).await;
         use_cards(&stripe, &business, &casa).await;
+        stripe.platform(|it| it.country = "BR");
         let mut methods =
             rows(&business.get("/v1/admin/payment-methods").await["methods"]).to_vec();
-        for (kind, needs) in [
-            ("blik", "code"),
-            ("p24", "email"),
-            ("twint", "name"),
-            ("swish", "name"),
-            ("pix", "name"),
-        ] {
+        for (kind, needs) in
+            [("blik", "code"), ("p24", "email"), ("twint", "name"), ("pix", "name")]
+        {
             methods.push(json!({"type": kind, "name": kind, "flow": "at_once", "needs": [needs]}));
         }
         for mut method in methods {

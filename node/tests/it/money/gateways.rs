@@ -4,7 +4,7 @@
 use crate::city::{CitySetup, TestCity, until};
 use crate::clock::TestClock;
 use crate::http::send;
-use crate::money::sandbox::{SECRET, Sandbox};
+use crate::money::sandbox::{SECRET, Sandbox, ask, payment_form};
 use crate::people::{TestKitchen, TestPerson, order};
 use api::codes::Code;
 use domain::ids::{CityNumber, OrderId, PaymentId};
@@ -250,9 +250,10 @@ async fn card_authorization_unknown_to_the_city_is_released_after_15_minutes() {
     let kept = paying.place(1, "kept", "tok_visa").await;
     paying.order_is(&kept, "state", "placed").await;
     let stray = PaymentId::derive(CityNumber(1), &[b"nobody"]).to_string();
-    let wish = json!({"reference": stray, "token": "tok_visa", "amount": 900, "currency": "EUR"});
-    let charge = sandbox.api().request(Method::POST, "/v1/charges");
-    let charge = send(charge.header("idempotency-key", "stray").json(&wish)).await.ok(201);
+    let tag = of(&sandbox.charges().await, &kept)[0]["mark"].as_str().unwrap().to_owned();
+    let wish = format!("{}&metadata[city]={tag}", payment_form(&sandbox.api(), &stray).await);
+    let charge = ask(&sandbox.api(), "/v1/payment_intents", "stray", &json!(wish)).await;
+    let charge = charge.unwrap().ok(200);
     let young = paying.reconcile(false).await;
     assert_eq!((&young["let_go"], &young["differences"]), (&json!([]), &json!([])), "{young}");
 
@@ -295,9 +296,8 @@ async fn payment_changes_are_found_without_webhooks() {
     paying.payment_is(&payment_of(&id), "captured").await;
 
     // A refund that somebody made at the gateway is reported to operators.
-    let refund = sandbox.api().request(Method::POST, &format!("{charge_path}/refunds"));
-    let by_hand = json!({"reference": "by hand", "amount": 50});
-    send(refund.header("idempotency-key", "hand").json(&by_hand)).await.ok(200);
+    let by_hand = json!(format!("payment_intent={}&amount=50", charge["id"].as_str().unwrap()));
+    ask(&sandbox.api(), "/v1/refunds", "hand", &by_hand).await.unwrap().ok(200);
     let report = paying.reconcile(true).await;
     let found = &report["differences"][0];
     assert_eq!(found["kind"], "refunded", "{report}");
@@ -330,25 +330,29 @@ async fn card_payment_waits_for_the_customers_confirmation() {
 #[tokio::test(flavor = "multi_thread")]
 async fn webhooks_of_the_gateway_must_be_signed_and_may_arrive_in_any_order() {
     let (sandbox, paying, _dir) = sandboxed(CitySetup::default().on_three_nodes(), 3_600).await;
+    sandbox.faults(json!({"webhook_lost": 1_000})).await;
+    let first = paying.place(1, "first", "tok_visa").await;
+    paying.order_is(&first, "state", "placed").await;
+    let tag = sandbox.charges().await[0]["mark"].take();
     sandbox.faults(json!({"down_ms": 600_000, "webhook_lost": 1_000})).await;
     let id = paying.place(1, "early", "tok_visa").await;
-    let mut charge = json!({"id": "ch_900", "reference": payment_of(&id), "token": "tok_visa",
-        "amount": 1_000_000, "currency": "EUR", "state": "authorized", "captured": 0,
-        "refunds": [], "created_ms": 0, "changed_ms": 0, "changed": 1});
+    let mut charge = json!({"id": "pi_900", "amount": 1_000_000, "status": "requires_capture",
+        "metadata": {"payment_id": payment_of(&id), "city": tag}});
     let event = |id: &str, kind: &str, charge: &Value| {
-        json!({"id": id, "type": kind, "at_ms": 0, "charge": charge}).to_string()
+        json!({"id": id, "type": format!("payment_intent.{kind}"), "data": {"object": charge}})
+            .to_string()
     };
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_secs() as i64;
     let post = async |node: usize, name: &str, signed: Option<String>, body: &str| {
         let path = format!("/v1/gateway/{name}");
         let mut request = paying.city.at(node).request(Method::POST, &path);
         if let Some(signed) = signed {
-            request = request.header("sandbox-signature", signed);
+            request = request.header("stripe-signature", signed);
         }
         send(request.body(body.to_owned())).await
     };
     let good = |body: &str| Some(sign(SECRET.as_bytes(), now, body.as_bytes()));
-    let authorized = event("evt_1", "charge.authorized", &charge);
+    let authorized = event("evt_1", "amount_capturable_updated", &charge);
     let stale = Some(sign(SECRET.as_bytes(), now - 400, authorized.as_bytes()));
     let other = Some(sign(b"another secret", now, authorized.as_bytes()));
     for signed in [None, stale, other, good("{}")] {
@@ -358,10 +362,12 @@ async fn webhooks_of_the_gateway_must_be_signed_and_may_arrive_in_any_order() {
     let elsewhere = post(1, "stripe", good(&authorized), &authorized).await;
     assert_eq!(elsewhere.code(), Code::SignatureWrong);
     assert_eq!(post(2, "sandbox", good("no"), "no").await.code(), Code::BodyMalformed);
+    let thin = r#"{"id": "evt_0", "object": "v2.core.event", "type": "v1.charge.succeeded"}"#;
+    assert_eq!(post(2, "sandbox", good(thin), thin).await.status, 200);
 
     // The capture is reported before the authorization, at another node, and both are sent twice.
-    charge["captured"] = json!(1_000_000);
-    let captured = event("evt_2", "charge.captured", &charge);
+    charge["status"] = json!("succeeded");
+    let captured = event("evt_2", "succeeded", &charge);
     for node in [3, 1] {
         assert_eq!(post(node, "sandbox", good(&captured), &captured).await.status, 200);
     }
@@ -376,8 +382,8 @@ async fn webhooks_of_the_gateway_must_be_signed_and_may_arrive_in_any_order() {
         (&json!("authorized"), &json!(1))
     );
     let stray = PaymentId::derive(CityNumber(1), &[b"nobody"]).to_string();
-    charge["reference"] = json!(stray);
-    let unknown = event("evt_3", "charge.authorized", &charge);
+    charge["metadata"]["payment_id"] = json!(stray);
+    let unknown = event("evt_3", "amount_capturable_updated", &charge);
     assert_eq!(post(1, "sandbox", good(&unknown), &unknown).await.status, 200);
     let mut counts = String::new();
     for node in 1..=3 {

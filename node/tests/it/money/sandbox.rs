@@ -82,12 +82,27 @@ fn spawn(dir: &Path, listen: &str) -> (Child, String) {
     (child, url.trim().to_owned())
 }
 
-/// Sends a request and returns its answer. `None` if no complete answer arrived.
-async fn ask(api: &Api, path: &str, key: &str, body: &Value) -> Option<HttpResponse> {
-    let request = api.request(Method::POST, path).header("idempotency-key", key).json(body);
+/// Sends a request and returns its answer. `None` if no complete answer arrived. A text is sent as
+/// a form.
+pub(super) async fn ask(api: &Api, path: &str, key: &str, body: &Value) -> Option<HttpResponse> {
+    let request = api.request(Method::POST, path).header("idempotency-key", key);
+    let request = match body.as_str() {
+        Some(form) => request.body(form.to_owned()),
+        None => request.json(body),
+    };
     let response = request.send().await.ok()?;
     let (status, headers) = (response.status().as_u16(), response.headers().clone());
     Some(HttpResponse { status, headers, body: response.bytes().await.ok()?.to_vec() })
+}
+
+/// Creates a customer, and returns the form that authorizes 9.00 for them.
+pub(super) async fn payment_form(api: &Api, payment_id: &str) -> String {
+    let customer = ask(api, "/v1/customers", "c1", &json!("")).await.unwrap().ok(200);
+    format!(
+        "amount=900&currency=eur&customer={}&payment_method=tok_visa&capture_method=manual&\
+         metadata[payment_id]={payment_id}",
+        customer["id"].as_str().unwrap()
+    )
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -95,24 +110,25 @@ async fn repeated_request_gets_the_same_answer_after_a_crash_of_the_sandbox() {
     let dir = tempfile::tempdir().unwrap();
     let mut sandbox = Sandbox::start(dir.path());
     let api = sandbox.api();
-    let wish = json!({"reference": "pay_1", "token": "tok_visa", "amount": 900, "currency": "EUR"});
-    let first = ask(&api, "/v1/charges", "k1", &wish).await.unwrap();
-    let id = first.ok(201)["id"].as_str().unwrap().to_owned();
+    let wish = json!(payment_form(&api, "pay_1").await);
+    let first = ask(&api, "/v1/payment_intents", "k1", &wish).await.unwrap();
+    let id = first.ok(200)["id"].as_str().unwrap().to_owned();
     sandbox.crash();
     // The connections of the first client are broken.
     let api = sandbox.api();
-    let again = ask(&api, "/v1/charges", "k1", &wish).await.unwrap();
-    assert_eq!((again.status, &again.body), (201, &first.body), "to the byte");
+    let again = ask(&api, "/v1/payment_intents", "k1", &wish).await.unwrap();
+    assert_eq!((again.status, &again.body), (200, &first.body), "to the byte");
 
     // Answers have faults, but each operation must be executed once.
     let bad = json!({"lost": 300, "failed": 200, "refused": 200, "late": 100, "late_ms": 20});
     sandbox.faults(bad).await;
-    let capture = format!("/v1/charges/{id}/capture");
-    let mut silences = 0;
+    let capture = format!("/v1/payment_intents/{id}/capture");
+    let (mut silences, mut key) = (0, 0);
     let taken = loop {
-        match ask(&api, &capture, "k2", &json!({"amount": 700})).await {
-            Some(answer) if answer.status == 200 => break answer.json(),
-            Some(answer) => assert!(answer.status >= 500, "{}", answer.text()),
+        match ask(&api, &capture, &format!("k2-{key}"), &json!("amount_to_capture=700")).await {
+            Some(answer) if answer.status < 500 => break sandbox.charges().await.remove(0),
+            // A stored error is repeated for its key.
+            Some(answer) => key += usize::from(answer.header("idempotent-replayed").is_some()),
             None => silences += 1,
         }
     };
@@ -137,7 +153,7 @@ async fn repeated_request_gets_the_same_answer_after_a_crash_of_the_sandbox() {
     assert_eq!((&charges[0]["captured"], &charges[0]["refunds"]), (&json!(700), &json!([])));
     // An unavailable sandbox does not answer.
     sandbox.faults(json!({"down_ms": 60_000})).await;
-    assert!(ask(&api, "/v1/charges", "k3", &wish).await.is_none());
+    assert!(ask(&api, "/v1/payment_intents", "k3", &wish).await.is_none());
     sandbox.faults(json!({})).await;
-    ask(&api, "/v1/charges", "k3", &wish).await.unwrap().ok(201);
+    ask(&api, "/v1/payment_intents", "k3", &wish).await.unwrap().ok(200);
 }

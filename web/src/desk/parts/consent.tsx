@@ -19,4 +19,4 @@ export const Consent = ({ value, all }: { value: Signal<boolean>; all?: boolean 
 
 /** Commission of the city. `undefined` until it is read. */
 export const useCityRate = (): number | null | undefined =>
-  useContent("city rate", () => answer("GET /v1/admin/rules")).value?.now.commission_millionths;
+  useContent("city rate", () => answer("GET /v1/admin/settings")).value?.now.commission_millionths;

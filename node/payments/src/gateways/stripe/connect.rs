@@ -11,6 +11,7 @@ use super::{MISSING, Stripe};
 use domain::ids::{PayoutId, RestaurantId};
 use domain::limits::TOKEN_LETTERS;
 use domain::money::Money;
+use domain::mutant::{Mutant, is_planted};
 use domain::payout::TransferAnswer;
 use domain::time::Timestamp;
 use node_process::clock;
@@ -141,6 +142,7 @@ impl Stripe {
         filter: TransferFilter<'_>,
     ) -> Result<Vec<PayoutId>, NoAnswer> {
         let query = match filter {
+            TransferFilter::Payout(_) if is_planted(Mutant::TransferTwice) => return Ok(Vec::new()),
             TransferFilter::Payout(id) => format!("transfer_group={id}"),
             TransferFilter::Destination(account) => format!("destination={}", escaped(account)),
         };
@@ -166,7 +168,10 @@ impl Stripe {
             (TAG_PARAMETER, tag),
         ];
         form.extend(amounts.exact.as_deref().map(|exact| ("metadata[amount]", exact)));
-        let key = tagged(Some(tag), transfer.key());
+        let mut key = tagged(Some(tag), transfer.key());
+        if is_planted(Mutant::TransferTwice) {
+            key = format!("{key}-{}", clock::now().0);
+        }
         let short = |code: &str| code.chars().take(TOKEN_LETTERS).collect();
         match self.api.change_with_key("/v1/transfers", &key, &form).await {
             Ok(StripeReply::Yes(_)) => Ok(TransferAnswer::Made),

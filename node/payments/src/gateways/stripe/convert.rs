@@ -66,6 +66,12 @@ pub(super) fn named_intent(url: &str) -> Option<&str> {
     url.strip_prefix(APP).filter(|name| !name.contains("_secret_"))
 }
 
+/// Returns whether a refund waits, or has failed, because the account's balance is too low.
+pub(super) fn lacks_funds(refund: &Value) -> bool {
+    let reason = if refund["status"] == "pending" { "pending_reason" } else { "failure_reason" };
+    refund[reason] == "insufficient_funds"
+}
+
 /// Stripe's code for the reason of a declined payment.
 fn decline(intent: &Value) -> String {
     let error = ["decline_code", "code"];
@@ -165,6 +171,7 @@ impl StripeConverter {
                 "failed" | "canceled" => Some(false),
                 _ => None,
             },
+            lacks_funds: text(refund, "/id").filter(|_| lacks_funds(refund)).map(str::to_owned),
         })
     }
 

@@ -2,7 +2,7 @@
 
 use super::super::InboundError;
 use super::super::remote::{RemoteDispute, RemoteState};
-use super::convert::{StripeConverter, text};
+use super::convert::{StripeConverter, lacks_funds, text};
 use domain::payment::GatewayFact;
 use serde_json::Value;
 
@@ -15,6 +15,8 @@ pub(super) struct StripeEvent {
     /// Stripe's id of the payment intent.
     pub intent: Option<String>,
     pub fact: GatewayFact,
+    /// True if the event is about a refund for which the balance is too low.
+    pub lacks_funds: bool,
 }
 
 /// Parses an event. `None` if its type is of no interest to the city.
@@ -28,7 +30,8 @@ pub(super) fn read(
     let event: Value = serde_json::from_slice(body).map_err(|_| InboundError::Unreadable)?;
     let id = text(&event, "/id").ok_or(InboundError::Unreadable)?;
     let kind = text(&event, "/type").ok_or(InboundError::Unreadable)?;
-    let object = event.pointer("/data/object").ok_or(InboundError::Unreadable)?;
+    // A thin event contains no object. The comparison with Stripe finds its change.
+    let Some(object) = event.pointer("/data/object") else { return Ok(None) };
     let Some(fact) = fact(kind, object, reading) else { return Ok(None) };
     let is_intent = kind.starts_with("payment_intent.");
     let intent = text(object, if is_intent { "/id" } else { "/payment_intent" });
@@ -37,6 +40,7 @@ pub(super) fn read(
         whole_intent: is_intent.then(|| object.clone()),
         intent: intent.map(str::to_owned),
         fact,
+        lacks_funds: lacks_funds(object),
     }))
 }
 

@@ -10,6 +10,7 @@ use domain::money::Money;
 use domain::payment::Payment;
 use domain::time::Timestamp;
 use serde_json::Value;
+use std::collections::BTreeSet;
 
 /// Maximum number of objects on one page of a Stripe list.
 const PAGE: &str = "100";
@@ -173,11 +174,15 @@ impl Stripe {
         if same { Money(given().map(|refund| refund.amount.0).sum()) } else { refunded }
     }
 
+    /// Reads the refunds of a payment intent, without failed attempts that were repeated.
     pub(super) async fn refunds(&self, intent: &str) -> Result<Vec<RemoteRefund>, NoAnswer> {
         let path = format!("/v1/refunds?limit={PAGE}&payment_intent={intent}");
         let Some(page) = self.api.get(&path).await? else { return Ok(Vec::new()) };
-        let refunds = page["data"].as_array().into_iter().flatten();
-        Ok(refunds.filter_map(|refund| self.reading().refund(refund)).collect())
+        let (listed, mut newer) = (page["data"].as_array().into_iter().flatten(), BTreeSet::new());
+        let mut refunds = Vec::from_iter(listed.filter_map(|it| self.reading().refund(it)));
+        refunds
+            .retain(|it| it.refund_id.is_none_or(|id| newer.insert(id)) || it.done != Some(false));
+        Ok(refunds)
     }
 
     async fn dispute(&self, intent: &Value) -> Result<Option<RemoteDispute>, NoAnswer> {

@@ -96,6 +96,13 @@ impl Stripe {
             }
             return Ok(());
         }
+        if method.kind == "pix"
+            && self.api.get("/v1/account").await?.is_none_or(|it| it["country"] != "BR")
+        {
+            let code =
+                "outside Brazil, Pix needs the buyer's tax id, which the app does not ask for";
+            return Err(NoAnswer::refused(400, code));
+        }
         let amount = self.sample_amount(20);
         let form = [
             ("amount", amount.as_str()),
