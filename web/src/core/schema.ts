@@ -434,6 +434,12 @@ export type Change = {
   was: Money;
   what: Changed;
 };
+export type ChangeAnswer = {
+  accept: boolean;
+  expected_total?: number | null;
+  payment?: Payment | null;
+  revision: number;
+};
 export type Changed = "gone" | "out_of_stock" | "price";
 export type ChannelStatus = {
   channel: NoticeChannel;
@@ -1437,6 +1443,11 @@ export type EventData = {
     delivery_id: string;
     order_id: string;
   };
+  "delivery.cash_raised"?: {
+    amount: number;
+    courier_id: string;
+    order_id: string;
+  };
   "delivery.courier_missing"?: {
     delivery_id: string;
     order_id: string;
@@ -1609,6 +1620,13 @@ export type EventData = {
     order_id: string;
     reason: CancelReason;
     restaurant_id: string;
+  };
+  "order.change_dropped"?: {
+    order_id: string;
+  };
+  "order.change_proposed"?: {
+    order_id: string;
+    total: number;
   };
   "order.changed"?: {
     courier_id: string | null;
@@ -2028,7 +2046,7 @@ export type EventPage = {
   next: string;
   oldest: string;
 };
-export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.account_restricted" | "payout.tax_details_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied" | "payout.uncollected_decided" | "account.login_changed" | "order.changed" | "order.ticket_changed" | "order.addition_answered" | "order.ready_undone" | "order.corrected" | "order.message_sent" | "order.receipt_reissued" | "city.disruption_changed" | "coupon.given" | "payout.adjusted" | "payment.difference_settled" | "account.guest_entered" | "order.own_delivery_overdue" | "payout.shop_paid" | "decision.changed";
+export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.account_restricted" | "payout.tax_details_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied" | "payout.uncollected_decided" | "account.login_changed" | "order.changed" | "order.ticket_changed" | "order.addition_answered" | "order.ready_undone" | "order.corrected" | "order.message_sent" | "order.receipt_reissued" | "city.disruption_changed" | "coupon.given" | "payout.adjusted" | "payment.difference_settled" | "account.guest_entered" | "order.own_delivery_overdue" | "payout.shop_paid" | "decision.changed" | "order.change_proposed" | "order.change_dropped" | "delivery.cash_raised";
 export type Evidence = {
   contacts: number;
   delivery_id?: string | null;
@@ -2885,6 +2903,7 @@ export type Order = {
   pickup_pin?: string | null;
   placed_at: Time;
   promised: EtaWindow;
+  proposed_change?: ProposedChange | null;
   ready_at?: Time | null;
   receipt: Receipt;
   recipient?: string | null;
@@ -3490,6 +3509,13 @@ export type ProofTaken = {
 export type ProposeRequest = {
   instead: Instead;
   line: number;
+};
+export type ProposedChange = {
+  address?: Address | null;
+  lines: ReceiptLine[];
+  revision: number;
+  total: Money;
+  when?: When | null;
 };
 export type PushApp = "customer" | "kitchen" | "courier" | "desk";
 export type Quality = {
@@ -6882,6 +6908,13 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: Blob;
+  };
+  "POST /v1/order/{order_id}/proposed-change": {
+    path: { order_id: string };
+    query: None;
+    headers: None;
+    body: ChangeAnswer;
+    answer: Order;
   };
   "GET /v1/order/{order_id}/receipt.pdf": {
     path: { order_id: string };

@@ -133,7 +133,12 @@ export const CorrectionSheet = <Body,>(props: CorrectionSheet<Body>) => {
     </div>
   );
   return (
-    <Sheet title={title} onClose={onClose} foot={foot} changed={props.isTyped ?? body !== undefined}>
+    <Sheet
+      title={title}
+      onClose={onClose}
+      foot={foot}
+      changed={props.isTyped ?? body !== undefined}
+    >
       {state?.tooLow ? card?.show(state.tooLow.attempt, submit, giveUp) : children}
     </Sheet>
   );

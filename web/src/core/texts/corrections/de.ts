@@ -48,7 +48,8 @@ export const de: Translation<typeof en> = {
   look_at_it: "Änderung ansehen",
   keep_order: "Bestellung so lassen",
   propose: "Kunden um {total} bitten",
-  proposal_waits: "Die Bestellung ist noch nicht geändert. Der Kunde muss {total} in der App zustimmen.",
+  proposal_waits:
+    "Die Bestellung ist noch nicht geändert. Der Kunde muss {total} in der App zustimmen.",
   save_address: "Adresse speichern",
   add_dishes: "Etwas nachbestellen",
   add_hint:

@@ -47,7 +47,8 @@ export const fr: Translation<typeof en> = {
   look_at_it: "Voir la modification",
   keep_order: "Garder la commande telle quelle",
   propose: "Demander {total} au client",
-  proposal_waits: "La commande n'est pas encore modifiée. Le client doit accepter {total} dans son appli.",
+  proposal_waits:
+    "La commande n'est pas encore modifiée. Le client doit accepter {total} dans son appli.",
   save_address: "Enregistrer l’adresse",
   add_dishes: "Ajouter des plats",
   add_hint: "Aucuns frais en plus. Vous ne payez les plats que si le restaurant accepte.",

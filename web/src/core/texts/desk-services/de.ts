@@ -7,7 +7,8 @@ export const de: Translation<typeof en> = {
   twilio: "SMS und Anrufe (Twilio)",
   backup: "Ort der Sicherung",
   cold: "Archivspeicher",
-  payments_how: "Legen Sie in Stripe unter Entwickler → Webhooks einen Webhook mit dieser Adresse und diesen Ereignissen an. Wählen Sie „Ihr Konto“, den Nutzlaststil „Snapshot“ statt „Thin“ und diese oder eine neuere API-Version:",
+  payments_how:
+    "Legen Sie in Stripe unter Entwickler → Webhooks einen Webhook mit dieser Adresse und diesen Ereignissen an. Wählen Sie „Ihr Konto“, den Nutzlaststil „Snapshot“ statt „Thin“ und diese oder eine neuere API-Version:",
   needs_https:
     "Stripe ruft nur öffentliche https-Adressen auf. Geben Sie der Stadt eine Domain, bevor Sie echte Karten annehmen.",
   mail_how: "Ihr Mail-Anbieter nennt diese Werte unter „SMTP“ oder „Postausgang“.",

@@ -6,7 +6,8 @@ export const en = {
   twilio: "Text messages and calls (Twilio)",
   backup: "Place of the backup",
   cold: "Cold storage",
-  payments_how: "In Stripe, add a webhook under Developers → Webhooks, with this address and these events. Choose “Your account” and the payload style “Snapshot”, not “Thin”, and this API version or any newer one:",
+  payments_how:
+    "In Stripe, add a webhook under Developers → Webhooks, with this address and these events. Choose “Your account” and the payload style “Snapshot”, not “Thin”, and this API version or any newer one:",
   needs_https:
     "Stripe calls only a public https address. Give the city a domain before you take real cards.",
   mail_how: "Your mail provider lists these values under “SMTP” or “outgoing mail”.",

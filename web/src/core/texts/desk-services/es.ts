@@ -7,7 +7,8 @@ export const es: Translation<typeof en> = {
   twilio: "SMS y llamadas (Twilio)",
   backup: "Lugar de la copia de seguridad",
   cold: "Almacenamiento en frío",
-  payments_how: "En Stripe, añada un webhook en Desarrolladores → Webhooks, con esta dirección y estos eventos. Elija «Tu cuenta», el estilo de carga «Snapshot» y no «Thin», y esta versión de la API u otra más reciente:",
+  payments_how:
+    "En Stripe, añada un webhook en Desarrolladores → Webhooks, con esta dirección y estos eventos. Elija «Tu cuenta», el estilo de carga «Snapshot» y no «Thin», y esta versión de la API u otra más reciente:",
   needs_https:
     "Stripe solo llama a direcciones https públicas. Da un dominio a la ciudad antes de aceptar tarjetas reales.",
   mail_how: "Tu proveedor de correo indica estos valores en «SMTP» o «correo saliente».",

@@ -7,7 +7,8 @@ export const fr: Translation<typeof en> = {
   twilio: "SMS et appels (Twilio)",
   backup: "Emplacement de la sauvegarde",
   cold: "Stockage à froid",
-  payments_how: "Dans Stripe, ajoutez un webhook sous Développeurs → Webhooks, avec cette adresse et ces événements. Choisissez « Votre compte », le style « Snapshot » et non « Thin », et cette version de l’API ou une plus récente :",
+  payments_how:
+    "Dans Stripe, ajoutez un webhook sous Développeurs → Webhooks, avec cette adresse et ces événements. Choisissez « Votre compte », le style « Snapshot » et non « Thin », et cette version de l’API ou une plus récente :",
   needs_https:
     "Stripe n’appelle qu’une adresse https publique. Donnez un domaine à la ville avant d’accepter de vraies cartes.",
   mail_how: "Votre fournisseur indique ces valeurs sous « SMTP » ou « courrier sortant ».",

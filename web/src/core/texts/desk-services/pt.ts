@@ -7,7 +7,8 @@ export const pt: Translation<typeof en> = {
   twilio: "SMS e chamadas (Twilio)",
   backup: "Local da cópia de segurança",
   cold: "Armazenamento frio",
-  payments_how: "Na Stripe, adicione um webhook em Programadores → Webhooks, com este endereço e estes eventos. Escolha «A sua conta», o estilo «Snapshot» e não «Thin», e esta versão da API ou uma mais recente:",
+  payments_how:
+    "Na Stripe, adicione um webhook em Programadores → Webhooks, com este endereço e estes eventos. Escolha «A sua conta», o estilo «Snapshot» e não «Thin», e esta versão da API ou uma mais recente:",
   needs_https:
     "O Stripe só chama endereços https públicos. Dê um domínio à cidade antes de aceitar cartões reais.",
   mail_how: "O seu fornecedor indica estes valores em «SMTP» ou «correio de saída».",
