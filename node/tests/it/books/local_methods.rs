@@ -45,7 +45,7 @@ impl Business {
     }
 
     /// Pays such an order without a webhook, and lets the kitchen answer.
-    async fn answered(
+    pub(super) async fn answered(
         &self,
         stripe: &FakeStripe,
         at: &Restaurant,

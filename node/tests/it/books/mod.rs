@@ -7,6 +7,8 @@ mod connect;
 mod counterparts;
 mod day_start;
 mod exports;
+mod gate;
+mod guards;
 mod local_methods;
 mod model;
 mod outside;
@@ -15,6 +17,7 @@ mod restores;
 mod runs;
 mod scripts;
 mod sellers;
+mod stripe_refunds;
 mod uncollected;
 mod week;
 

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 impl Business {
     /// Cancels a cash order of bread after the kitchen has started. It earns 7.58 for each.
-    async fn cancel_late(&self, at: &Restaurant, breads: i64) -> String {
+    pub(super) async fn cancel_late(&self, at: &Restaurant, breads: i64) -> String {
         let placed = self.order(at, &[("bread", breads)], json!({"fulfilment": "pickup"})).await;
         let id = text(&placed.ok(201)["order_id"]).to_owned();
         for status in ["accepted", "preparing"] {
@@ -22,12 +22,12 @@ impl Business {
         id
     }
 
-    async fn line_of(&self, payee: &str) -> Value {
+    pub(super) async fn line_of(&self, payee: &str) -> Value {
         let preview = self.get("/v1/admin/payout-preview?by_hand=true").await;
         rows(&preview["lines"]).iter().find(|it| it["payee"] == payee).cloned().unwrap_or_default()
     }
 
-    async fn hand_in_all(&self) {
+    pub(super) async fn hand_in_all(&self) {
         let id = &self.courier.courier_id;
         let all = json!({"amount": self.balance(&format!("cash:{id}")).await});
         self.desk.post_keyed(&format!("/v1/admin/courier/{id}/cash"), "all", &all).await.ok(201);
@@ -46,7 +46,7 @@ impl Business {
         self.customer.token = text(&new["access_token"]).to_owned();
     }
 
-    async fn clear_debt(&self, debt: i64, how: &str) {
+    pub(super) async fn clear_debt(&self, debt: i64, how: &str) {
         let body = json!({"debt": debt, "how": how, "reason": "came by"});
         let path = format!("/v1/admin/accounts/{}/clear-debt", self.customer.account_id);
         self.desk.post(&path, body).await.ok(200);

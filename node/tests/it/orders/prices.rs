@@ -11,7 +11,12 @@ use serde_json::{Value, json};
 /// Replaces one section of the city's terms, such as the fees.
 pub(crate) async fn put(operator: &Api, name: &str, body: Value) -> HttpResponse {
     let path = format!("/v1/admin/{name}");
-    let tag = operator.get(&path).await.header("etag").expect("a version").to_owned();
+    let tag = operator
+        .get(path.split("?dry_run").next().unwrap())
+        .await
+        .header("etag")
+        .expect("a version")
+        .to_owned();
     send(operator.request(Method::PUT, &path).header("if-match", tag).json(&body)).await
 }
 

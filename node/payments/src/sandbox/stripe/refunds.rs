@@ -14,8 +14,8 @@ impl StripeImitation {
             (self.get(INTENTS, asked.field("payment_intent"))?, asked.number("amount")?);
         let charge = &intent["latest_charge"];
         let refunded = number(charge, "amount_refunded").saturating_add(amount);
-        let is_open = |it: &Value| it["payment_intent"] == intent["id"] && it["status"] != "won";
-        if charge["disputed"] == true && self.all(DISPUTES).iter().any(is_open) {
+        let is_won = |it: &Value| it["payment_intent"] == intent["id"] && it["status"] == "won";
+        if charge["disputed"] == true && !self.all(DISPUTES).iter().any(is_won) {
             return Err(StripeResponse::refused("charge_disputed", "", "It has been charged back"));
         }
         if amount <= 0 || refunded > number(charge, "amount_captured") {
