@@ -190,9 +190,8 @@ fn seeded_plots() -> impl Iterator<Item = Plot> {
 
 #[test]
 fn pay_never_exceeds_the_money_and_each_command_is_generated_or_moves_none() {
-    let cases = std::env::var("FD_PLOTS").map_or(700, |it| it.parse().unwrap());
     let (start, mut moving) = (town_of(Level::NEWEST), BTreeSet::new());
-    for plot in seeded_plots().take(cases) {
+    for plot in seeded_plots().take(700) {
         let mut town = start.clone();
         let found = play(&mut town, &plot);
         assert!(found.is_empty(), "{found:#?}");
