@@ -96,7 +96,7 @@ pub(crate) fn reissue_receipt(
     if cancelled.is_empty() {
         return Err(field::invalid("/order_id", "an ended order with a numbered receipt").into());
     }
-    // New papers by the numbers of those that they replace. An original comes before its corrections.
+    // New papers by the numbers that they replace. An original comes before its corrections.
     let mut replacements = BTreeMap::new();
     for (id, mut copy) in cancelled {
         let old = copy.number();

@@ -79,10 +79,7 @@ pub(crate) fn settle_difference(
                 (Changes::new(stamp), LedgerDraft::new(LedgerKind::DifferenceBooked));
             draft.owe(Holder::Gateway, Holder::Platform, PostingKind::Adjustment, amount);
             changes.book(city, draft)?;
-            // The task for a granted refund has that refund's id, and books no transfer.
-            let is_granted = found.gateway_ref.parse::<RefundId>().is_ok();
-            let is_transfer = found.kind == DifferenceKind::Refused && !is_granted;
-            if let Some(id) = found.payment_id.filter(|_| is_transfer) {
+            if let Some(id) = found.payment_id.filter(|_| asks_for_transfer(&found)) {
                 book_returned(city, &mut changes, id)?;
             }
             close(&mut changes);
@@ -120,6 +117,11 @@ pub(crate) fn settle_difference(
             Ok(case.yes())
         }
     }
+}
+
+/// The task for a granted refund has that refund's id, and asks for no transfer.
+fn asks_for_transfer(task: &Difference) -> bool {
+    task.kind == DifferenceKind::Refused && task.gateway_ref.parse::<RefundId>().is_err()
 }
 
 /// Books the transfer by which an operator has replaced the failed refunds of unowed money.

@@ -213,12 +213,7 @@ pub(crate) fn open_order(
         OrderContent::Basket(wanted) => (Cow::Borrowed(wanted), None),
     };
     cash_allowed(city, stamp, customer_id, &command.method)?;
-    check_bans(city, stamp, &command.marks)?;
-    if stamp.level.has(Rule::MoneyGate)
-        && BoundAccounts::of(city, customer_id)?.is_banned(city, stamp.at)?
-    {
-        return Err(Rejection::OrderDeclined.into());
-    }
+    check_person(city, stamp, customer_id, command)?;
     let promised = quote.as_ref().map(|quote| &quote.receipt);
     let mut sale = sell(city, &founded, stamp, customer_id, &wanted, promised)?;
     let Some(receipt) = sale.receipt.with_tip(command.tip) else {
@@ -267,6 +262,19 @@ pub(crate) fn open_order(
         case.write(Write::Quote(Arc::new(quote)));
     }
     Ok(Ok(case))
+}
+
+/// Refuses a banned device or card, and a customer whose contact belongs to a banned account.
+fn check_person(
+    city: &impl View,
+    stamp: &Stamp,
+    customer_id: AccountId,
+    command: &PlaceOrder,
+) -> Result<(), Stop> {
+    check_bans(city, stamp, &command.marks)?;
+    let is_banned = stamp.level.has(Rule::MoneyGate)
+        && BoundAccounts::of(city, customer_id)?.is_banned(city, stamp.at)?;
+    if is_banned { Err(Rejection::OrderDeclined.into()) } else { Ok(()) }
 }
 
 /// Applies the fraud rules. `apply` has checked that the customer exists.

@@ -5,6 +5,7 @@
 
 use super::city_tag::unreadable;
 use super::{Gateway, NoAnswer};
+use crate::sandbox::cards::TEST_ACCOUNT;
 use domain::books::BooksCommand;
 use domain::calendar::LocalDate;
 use domain::ids::{PayoutId, RestaurantId};
@@ -18,8 +19,6 @@ use domain::time::Timestamp;
 use domain::{Level, Rule};
 use storage::{CityView, Reader};
 
-/// Start of the ids of connected accounts at the test gateways.
-pub(crate) const TEST_ACCOUNT: &str = "test_";
 /// Number of a payee's newest payouts that are searched for a transfer since the last restore.
 const PAYOUTS_SEARCHED: usize = 20;
 

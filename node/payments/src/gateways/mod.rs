@@ -18,7 +18,6 @@ mod remote;
 mod stripe;
 
 pub use connect::AccountState;
-pub(crate) use connect::TEST_ACCOUNT;
 pub use declines::public_word;
 pub use deletion::GatewayDeletion;
 pub use embedded::EmbeddedGateway;

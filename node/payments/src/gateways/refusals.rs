@@ -17,8 +17,7 @@ impl NoAnswer {
 
     /// Describes the error for operators, with the gateway's explanation.
     pub fn explained(&self) -> String {
-        if matches!(self, Self::Refused { code, text, .. } if code == LACKS_FUNDS && text.is_empty())
-        {
+        if *self == Self::refused(400, LACKS_FUNDS) {
             return "a refund waits, because the available balance at Stripe is too low. Add funds \
                 in Stripe's dashboard, or wait for the next payments: fd then completes the refund"
                 .to_owned();

@@ -1,5 +1,5 @@
-//! The state of the sandbox: the imitation of Stripe, and the messages. Each change gives a line for
-//! the journal, which restores the state after a restart.
+//! The state of the sandbox: the imitation of Stripe, and the messages. Each change gives a line
+//! for the journal, which restores the state after a restart.
 
 use super::journal::JournalLine;
 use super::stripe::{Platform, StripeImitation, StripeResponse};

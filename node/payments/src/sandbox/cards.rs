@@ -1,5 +1,7 @@
-//! Starts of the tokens of test cards. All other tokens pay.
+//! Starts of the tokens of test cards, and of the ids of test accounts. All other tokens pay.
 
+/// A connected account that needs no onboarding.
+pub const TEST_ACCOUNT: &str = "test_";
 /// The bank declines.
 pub const DECLINED_TOKENS: &str = "tok_declined";
 /// The card can be charged, but not refunded.

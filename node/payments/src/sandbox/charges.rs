@@ -24,7 +24,8 @@ impl StripeImitation {
         });
         let (kind, page) =
             (&intent["payment_method_types"][0], &intent["next_action"]["redirect_to_url"]);
-        let redirect = json!({"at_once": intent["capture_method"] == "automatic", "return_url": page["return_url"]});
+        let redirect = json!({"at_once": intent["capture_method"] == "automatic",
+            "return_url": page["return_url"]});
         json!({"id": intent["id"], "changed": changed, "amount": intent["amount"],
             "reference": intent["metadata"]["payment_id"].as_str().unwrap_or_default(),
             "token": if kind == "card" { &intent["payment_method"] } else { kind },
@@ -42,29 +43,36 @@ impl StripeImitation {
         for (place, refund) in charge["refunds"].as_array().into_iter().flatten().enumerate() {
             let is_done = refund["done"] == true;
             refunded += refund["amount"].as_i64().filter(|_| is_done).unwrap_or(0);
-            self.put(REFUNDS, json!({"id": format!("re_{id}_{place}"), "created": created,
-                "payment_intent": id, "amount": refund["amount"], "metadata": {"refund_id": refund["reference"]},
-                "status": if is_done { "succeeded" } else { "failed" }}));
+            let refund = json!({"id": format!("re_{id}_{place}"), "created": created,
+                "payment_intent": id, "amount": refund["amount"],
+                "metadata": {"refund_id": refund["reference"]},
+                "status": if is_done { "succeeded" } else { "failed" }});
+            self.put(REFUNDS, refund);
         }
         let dispute = &charge["dispute"];
         if let Some(amount) = dispute["amount"].as_i64() {
             let won = dispute["won"].as_bool();
             let moved = [-amount].into_iter().chain((won == Some(true)).then_some(amount));
-            self.put(DISPUTES, json!({"id": dispute["id"], "created": created, "payment_intent": id, "amount": amount,
+            let dispute = json!({"id": dispute["id"], "created": created, "payment_intent": id,
                 "status": won.map_or("needs_response", |won| if won { "won" } else { "lost" }),
-                "balance_transactions": Value::from_iter(moved.map(|it| json!({"amount": it})))}));
+                "balance_transactions": Value::from_iter(moved.map(|it| json!({"amount": it}))),
+                "amount": amount});
+            self.put(DISPUTES, dispute);
         }
-        self.put(INTENTS, json!({"id": id, "object": "payment_intent", "created": created,
+        let kind = if redirect.is_null() { json!("card") } else { charge["token"].clone() };
+        let intent = json!({"id": id, "object": "payment_intent", "created": created,
             "status": STATES.iter().find(|it| charge["state"] == it.0).map(|it| it.1),
-            "amount": charge["amount"], "amount_capturable": charge["amount"], "amount_received": charge["captured"],
-            "currency": charge["currency"], "payment_method": charge["token"],
-            "payment_method_types": [if redirect.is_null() { json!("card") } else { charge["token"].clone() }],
+            "amount": charge["amount"], "amount_capturable": charge["amount"],
+            "amount_received": charge["captured"], "currency": charge["currency"],
+            "payment_method": charge["token"], "payment_method_types": [kind],
             "capture_method": if redirect["at_once"] == true { "automatic" } else { "manual" },
             "metadata": {"payment_id": charge["reference"], "city": charge["mark"]},
             "last_payment_error": {"code": charge["reason"]},
-            "next_action": {"type": "redirect_to_url", "redirect_to_url": {"url": charge["url"], "return_url": redirect["return_url"]}},
-            "latest_charge": {"id": id, "amount_captured": charge["captured"], "amount_refunded": refunded,
-                "disputed": !dispute.is_null()}}));
+            "next_action": {"type": "redirect_to_url",
+                "redirect_to_url": {"url": charge["url"], "return_url": redirect["return_url"]}},
+            "latest_charge": {"id": id, "amount_captured": charge["captured"],
+                "amount_refunded": refunded, "disputed": !dispute.is_null()}});
+        self.put(INTENTS, intent);
     }
 
     /// Takes over a transfer from a line of an old journal.
@@ -80,6 +88,6 @@ impl StripeImitation {
 
 /// Describes a transfer.
 pub(super) fn transfer(it: &Value) -> Value {
-    json!({"reference": it["transfer_group"], "destination": it["destination"], "amount": it["amount"],
-        "mark": it["metadata"]["city"]})
+    json!({"reference": it["transfer_group"], "destination": it["destination"],
+        "amount": it["amount"], "mark": it["metadata"]["city"]})
 }

@@ -3,6 +3,7 @@
 
 use super::allergies;
 use super::contact;
+use super::corrections::proposed;
 use super::delivery_of;
 use super::endings;
 use crate::http::joining;
@@ -278,13 +279,12 @@ fn without_allergies(
     order: &Order,
     eyes: OrderAudience,
 ) -> ApiResult<orders::Order> {
-    let payment = view.payment(order.payment_id)?.ok_or_else(|| half(order.id))?;
-    let delivery = delivery_of(view, order)?;
+    let (payment, delivery) = (payment_of(view, order)?, delivery_of(view, order)?);
     let StateDetails { accept_by, reject_reason, cancel_reason, fault } = particulars(order.status);
     let sees_alert = matches!(eyes, OrderAudience::Kitchen | OrderAudience::Operator);
     let sees_note = sees_alert || eyes == OrderAudience::Customer;
-    let refunds = (sees_note && !order.refunds.is_empty()).then(|| view.refunds_of_order(order.id));
-    let refunds = refunds.transpose()?.unwrap_or_default();
+    let has_refunds = sees_note && !order.refunds.is_empty();
+    let refunds = if has_refunds { view.refunds_of_order(order.id)? } else { Vec::new() };
     let sees_customer = matches!(eyes, OrderAudience::Customer | OrderAudience::Operator);
     let restaurant = view.restaurant(order.restaurant_id)?;
     let contact = contact::seen_by(view, vault, order, eyes)?;
@@ -335,13 +335,16 @@ fn without_allergies(
         unanswered_at: order.unanswered_at.filter(|_| sees_alert).map(Time),
         revision: order.revision,
         addition: super::corrections::addition(facts, vault, order).filter(|_| sees_note),
-        proposed_change: super::corrections::proposed(facts, vault, order)
-            .filter(|_| sees_customer),
+        proposed_change: proposed(facts, vault, order).filter(|_| sees_customer),
         conversation: None,
         customer_name: None,
         courier_name: None,
         has_photo: delivery.is_some_and(|it| it.proven.photo.is_some()),
     })
+}
+
+fn payment_of(view: &CityView, order: &Order) -> ApiResult<std::sync::Arc<Payment>> {
+    view.payment(order.payment_id)?.ok_or_else(|| half(order.id))
 }
 
 /// Converts an order for the routes of a kitchen.

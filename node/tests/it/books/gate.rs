@@ -16,6 +16,8 @@ pub(super) async fn strict(setup: &CitySetup) -> (TestCity, Business, Restaurant
     let selling = json!({"seller": "restaurant", "cash": true, "tax_invoices": true,
         "uncollected_allowance": 0});
     put(&business.desk, "selling", selling).await.ok(200);
+    let agreement = format!("/v1/admin/restaurant/{}/agreement", casa.kitchen.id);
+    business.desk.put(&agreement, json!({"credit_limit": 10_000})).await.ok(200);
     (city, business, casa)
 }
 
@@ -158,7 +160,7 @@ async fn refused_pay_is_not_taken_again_by_a_refund_or_a_correction() {
             let all = json!({"lines": [{"line": 0, "quantity": 5}], "fault": "restaurant"});
             business.refund(&id, all).await;
         } else {
-            business.correct(&id, "not_delivered", "restaurant").await;
+            business.correct(&id, "under_way", "platform").await;
         }
         assert_eq!(business.balance(&casa.kitchen.id).await, 0, "{is_refund}");
     }

@@ -2,7 +2,7 @@
 
 use super::gate::strict;
 use super::{Business, cents, messages, rows, text};
-use crate::city::{CitySetup, TestCity, until};
+use crate::city::{CitySetup, until};
 use crate::orders::prices::put;
 use crate::people::PASSWORD;
 use crate::shops::call;
@@ -11,10 +11,6 @@ use serde_json::{Value, json};
 
 fn by_card() -> Value {
     json!({"fulfilment": "pickup", "payment": {"method": "card", "token": "tok_visa"}})
-}
-
-async fn told(city: &TestCity, words: &str) {
-    until(words, async || (messages(city, words).await > 0).then_some(())).await;
 }
 
 impl Business {
@@ -49,7 +45,8 @@ async fn more_cash_to_collect_is_told_and_limited_and_no_edit_blocks_a_correctio
     let too_much = owner.patch(&path, json!({"cash_to_collect": 50_001})).await;
     assert_eq!(too_much.code(), Code::FieldInvalid);
     owner.patch(&path, json!({"cash_to_collect": 4_500})).await.ok(200);
-    told(&city, "in cash").await;
+    let news = business.get("/v1/events?after=0&types=delivery.cash_raised").await.to_string();
+    assert!(news.contains(&business.courier.courier_id) && news.contains("4500"), "{news}");
     for edit in 0..39 {
         owner.patch(&path, json!({"note": format!("edit {edit}")})).await.ok(200);
     }
@@ -92,7 +89,11 @@ async fn sale_with_a_debt_needs_an_operator_and_the_buyer_gets_nothing_of_the_se
 
     let sale = json!({"legal_name": "Berg S.A.", "vat_id": "ESA87654321", "sold": true});
     let refused = owner.put(&format!("{own}/company"), sale.clone()).await;
-    assert!(refused.status == 422 && refused.text().contains("operator"), "{}", refused.text());
+    assert!(
+        refused.status == 422 && refused.text().contains("ask our support"),
+        "{}",
+        refused.text()
+    );
     business.desk.put(&format!("{own}/company"), sale).await.ok(200);
     assert_eq!(seen().await, [0, 0, 0]);
     let answer = format!("{own}/claims/{}/answer", text(&claim["claim_id"]));
@@ -130,7 +131,7 @@ async fn debt_follows_a_number_between_the_app_and_the_telephone() {
         business.by(&casa.kitchen.staff).post(&path, order).await
     };
     business.cancel_late(&casa, 2).await;
-    assert_eq!(rings(&business, &business.customer.login).await.code(), Code::CashBarred);
+    assert_eq!(rings(&business, &business.customer.login).await.code(), Code::OrderDeclined);
 
     let (phone, counter) = ("+34611777888", format!("/restaurant/{}/order", casa.kitchen.id));
     let id = text(&rings(&business, phone).await.ok(201)["order_id"]).to_owned();
@@ -154,7 +155,8 @@ async fn message_about_a_commission_names_the_rate() {
     let (city, business, casa) = Business::start(&CitySetup::default()).await;
     let path = format!("/v1/admin/restaurant/{}/commission", casa.kitchen.id);
     business.desk.put(&path, json!({"commission_millionths": 350_000})).await.ok(200);
-    told(&city, "changes to 35").await;
+    until("the owner is told", async || (messages(&city, "changes to 35").await > 0).then_some(()))
+        .await;
     city.end().await;
 }
 
@@ -171,8 +173,9 @@ async fn reports_previews_and_papers_follow_later_changes_of_an_order() {
     assert!(earned().await < 2 * 758);
     let decision = business.pay_decisions().await.remove(0);
     let settle = format!("/v1/admin/decisions/{}/settle", text(&decision["decision_id"]));
+    // The restaurant gets the bread without its commission, whose tax it does not owe again.
     business.desk.post(&settle, json!({"state": "reversed", "answer": "Our slip"})).await.ok(200);
-    assert_eq!((earned().await, business.balance(&casa.kitchen.id).await), (2 * 758, -2 * 758));
+    assert_eq!((earned().await, business.balance(&casa.kitchen.id).await), (758 + 800, -758 - 800));
 
     let firm = json!({"name": "Alba S.L."});
     business.desk.post(&format!("/v1/order/{id}/invoice-to"), firm).await.ok(200);

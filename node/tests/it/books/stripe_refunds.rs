@@ -85,9 +85,10 @@ async fn method_that_captures_only_everything_refunds_the_rest_and_unfit_ones_ar
     switch_on("mobilepay", json!({"is_on": true})).await.ok(200);
     let id = business.answered(&stripe, &casa, "mobilepay", json!({"status": "accepted"})).await;
     let path = format!("/v1/restaurant/{}/order/{id}/substitution", casa.kitchen.id);
-    business.desk.post(&path, json!({"line": 1, "instead": "remove"})).await.ok(200);
+    let asked = business.desk.post(&path, json!({"line": 1, "instead": "remove"})).await.ok(200);
+    let yes = json!({"answer": "accept", "revision": asked["substitution"]["revision"]});
     let answer = format!("/v1/order/{id}/substitution");
-    business.by(&business.customer).post(&answer, json!({"answer": "accept"})).await.ok(200);
+    business.by(&business.customer).post(&answer, yes).await.ok(200);
     business.complete(&casa, id.clone()).await;
     assert_eq!(
         (&stripe.intent(&id)["amount_received"], stripe.refunds()),

@@ -10,7 +10,9 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     scene.line("credit r1-shop limit 5000", YES);
     scene.line("hire o1-shop at r1-shop by ann-cap", "Forbidden");
     scene.line("hire o1-shop at r1-shop collect 900", YES);
-    scene.line("rehire o1-shop at r1-shop tip 5000", "CreditLimit");
+    scene.line("credit r1-shop limit 1000", YES);
+    scene.line("rehire o1-shop at r1-shop tip 1100", "CreditLimit");
+    scene.line("credit r1-shop limit 5000", YES);
     scene.line("rehire o1-shop at r1-shop tip 50 collect 0 in 120", YES);
     scene.line("unhire o1-shop at r1-shop", YES);
     scene.line("unhire o1-shop at r1-shop", SAME);

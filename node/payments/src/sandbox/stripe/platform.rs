@@ -4,7 +4,7 @@ use super::{
     ACCOUNTS, CARDS, CUSTOMERS, INTENTS, StripeImitation, StripeRequest, StripeResponse,
     StripeResult, TRANSFERS,
 };
-use crate::gateways::TEST_ACCOUNT;
+use crate::sandbox::cards::TEST_ACCOUNT;
 use serde_json::{Value, json};
 
 /// State of the account that no request sets.
@@ -92,7 +92,8 @@ impl StripeImitation {
             }
             ("POST", [TRANSFERS]) => self.transfer(asked)?,
             ("GET", ["balance"]) => json!({"pending": [{"currency": "eur", "amount": 900}],
-                "available": [{"currency": "usd", "amount": 99_999}, {"currency": "eur", "amount": own.available}]}),
+                "available": [{"currency": "usd", "amount": 99_999},
+                    {"currency": "eur", "amount": own.available}]}),
             ("GET", ["webhook_endpoints"]) => list(&own.webhooks),
             ("GET", ["events"]) => {
                 list(&[json!({"id": "evt_1", "pending_webhooks": own.failing_webhooks,
@@ -101,7 +102,8 @@ impl StripeImitation {
             ("GET", ["payment_method_domains"]) => list(&own.domains),
             ("POST", ["payment_method_domains", rest @ ..]) => {
                 let (name, active) = (asked.field("domain_name"), json!({"status": "active"}));
-                let domain = json!({"id": "pmd_1", "domain_name": name, "apple_pay": active, "google_pay": active});
+                let domain = json!({"id": "pmd_1", "domain_name": name,
+                    "apple_pay": active, "google_pay": active});
                 self.platform.domains.extend(rest.is_empty().then(|| domain.clone()));
                 domain
             }
@@ -127,8 +129,10 @@ impl StripeImitation {
         {
             return Err(refused("Request `transfers` together with `card_payments`"));
         }
-        Ok(self.add(ACCOUNTS, "acct", json!({"object": "account", "country": asked.field("country"),
-            "payouts_enabled": true, "capabilities": {"transfers": "inactive"}, "metadata": asked.metadata()})))
+        let account = json!({"object": "account", "country": asked.field("country"),
+            "payouts_enabled": true, "capabilities": {"transfers": "inactive"},
+            "metadata": asked.metadata()});
+        Ok(self.add(ACCOUNTS, "acct", account))
     }
 
     fn transfer(&mut self, asked: &StripeRequest) -> StripeResult {
