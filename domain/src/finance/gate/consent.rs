@@ -35,8 +35,8 @@ pub(super) fn propose_rise(
     if rises { propose(&city, stamp, actor, wish) } else { decided }
 }
 
-/// Returns whether these writes raise the total of another person's running order, or ask their
-/// bank for money.
+/// Returns whether these writes raise the total of another person's running order, choose
+/// dishes for it, or ask their bank for money.
 pub(super) fn is_rise(
     city: &dyn View,
     actor: &Actor,
@@ -47,6 +47,9 @@ pub(super) fn is_rise(
             && let Some(before) = hot_order(&city, now.id)?.filter(|it| needs_consent(actor, it))
             && now.ended_at.is_none()
             && (now.highest_total() > before.highest_total()
+                || now.open_addition().is_some_and(|it| {
+                    before.open_addition().is_none_or(|asked| asked.lines != it.lines)
+                })
                 || now.attempts.len() > before.attempts.len())
         {
             return Ok(true);

@@ -7,6 +7,7 @@ use crate::order::Order;
 use crate::payout::{UncollectedCause, UncollectedPay};
 use crate::time::Timestamp;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 /// Money and pay of an order. It is stored only while it says more than [`Order::cover`].
 ///
@@ -194,6 +195,23 @@ impl OrderFunds {
             (change, all) = (change - part, all - own);
         }
         self.tidy();
+    }
+
+    /// Lets the money of later tips pay their recipients, and withholds others' pay instead.
+    pub(super) fn release_tips(&mut self, tips: &BTreeMap<Holder, i64>) {
+        // Payable pay beyond the own tips. Negative if a part of those is withheld.
+        let spare = |it: &PayShare| {
+            it.pay()
+                - it.withheld.0
+                - tips.get(&it.payee.holder()).map_or(0, |tip| it.pay().min(*tip))
+        };
+        for to in 0..self.shares.len() {
+            for from in 0..self.shares.len() {
+                let amount = spare(&self.shares[from]).min(-spare(&self.shares[to])).max(0);
+                self.shares[to].release(amount);
+                self.shares[from].release(-amount);
+            }
+        }
     }
 
     /// Pays withheld pay at the platform's own risk.

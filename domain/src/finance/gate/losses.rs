@@ -1,4 +1,4 @@
-//! Makes sure that each loss which staff cause has a decision, and that its amount is true.
+//! Makes sure that each loss which staff cause has a decision.
 
 use super::entries;
 use super::funds::OrderFunds;
@@ -28,31 +28,6 @@ pub(super) fn standing_refusals(
     Ok(standing)
 }
 
-/// Lowers the new decisions about an order by the pay that was refused before, since the gate gives
-/// that back. A review could otherwise return it twice.
-pub(super) fn lower_by_refused_pay(
-    city: &dyn View,
-    outcome: &mut Outcome,
-) -> Result<(), Unreadable> {
-    let is_reversal = entries(&outcome.writes).any(|it| it.what == LedgerKind::EndReversed);
-    let mut empty = Vec::new();
-    for (place, write) in outcome.writes.iter_mut().enumerate() {
-        if let Write::Decision(draft) = write
-            && draft.is_draft()
-            && let Some(funds) =
-                draft.order_id.map(|id| city.order_funds(id)).transpose()?.flatten()
-            && let Matter::Pay { payee, amount, cause, .. } = &mut Arc::make_mut(draft).matter
-            && (is_reversal || *cause == PayCause::Refund)
-        {
-            let refused = standing_refusals(city, &funds, *payee)?;
-            amount.0 -= refused.iter().map(|(_, it)| it.0).sum::<i64>();
-            empty.extend((*amount <= Money::ZERO).then_some(place));
-        }
-    }
-    empty.into_iter().rev().for_each(|place| drop(outcome.writes.remove(place)));
-    Ok(())
-}
-
 /// Adds a decision for each payee from whom a command of staff takes pay without one.
 pub(super) fn add_decisions(
     city: &dyn View,
@@ -60,7 +35,9 @@ pub(super) fn add_decisions(
     explanation: &str,
     outcome: &mut Outcome,
 ) -> Result<(), Unreadable> {
-    let all = Vec::from_iter(entries(&outcome.writes).filter(|it| !it.what.is_payout()).cloned());
+    // A refusal has its own decision, and passes its amount on if the gate gives that back.
+    let is_loss = |what: LedgerKind| !what.is_payout() && what != LedgerKind::PayRefused;
+    let all = Vec::from_iter(entries(&outcome.writes).filter(|it| is_loss(it.what)).cloned());
     // A shop's fee and tip for a courier are a price, and no loss.
     if all.iter().all(|it| matches!(it.what, LedgerKind::OrderEnded | LedgerKind::CashCollected)) {
         return Ok(());
@@ -83,8 +60,10 @@ pub(super) fn add_decisions(
         let Some(payee) = Payee::of(holder).filter(|_| loss > 0) else { continue };
         let cause = if order_id.is_some() { PayCause::Cancelled } else { PayCause::Deduction };
         let draft = DecisionRecord::of_pay(&city, stamp, payee, Money(loss), cause)?;
-        let is_known =
-            |it: &Write| matches!(it, Write::Decision(it) if it.subject == draft.subject);
+        let is_known = |it: &Write| {
+            matches!(it, Write::Decision(it) if it.subject == draft.subject
+                && !matches!(it.matter, Matter::Pay { cause: PayCause::Uncollected, .. }))
+        };
         if !outcome.writes.iter().any(is_known) {
             let draft = DecisionRecord { order_id, explanation: explanation.to_owned(), ..draft };
             outcome.writes.push(Write::Decision(Arc::new(draft)));

@@ -46,7 +46,6 @@ pub(crate) fn decide(
     }
     let mut outcome = decided?;
     require_other_carriers(&outcome.writes)?;
-    losses::lower_by_refused_pay(city, &mut outcome)?;
     let is_trusted = of_staff.is_none() || is_operator(&city, actor, OperatorRole::Operator)?;
     payable::follow(city, stamp, is_trusted, &mut outcome)?;
     if let Some(command) = of_staff {

@@ -9,14 +9,14 @@ use crate::cold::hot_order;
 use crate::coupon::Payer;
 use crate::decision::{DecisionRecord, DecisionState, Matter};
 use crate::fraud::TraceKey;
-use crate::ids::{CourierId, OrderId};
+use crate::ids::{CourierId, OrderId, PaymentId};
 use crate::ledger::{Holder, LedgerDraft, LedgerEntry, LedgerKind, Payee, PostingKind, balance_of};
 use crate::money::Money;
 use crate::order::tip_limit::tipped;
 use crate::order::{Fault, Order};
 use crate::outcome::{Changes, Outcome, Write};
 use crate::overlay::Overlay;
-use crate::payment::{Method, Purpose, TipRecipient};
+use crate::payment::{Method, PaymentStatus, Purpose, TipRecipient};
 use crate::payout::UncollectedCause;
 use crate::payout::uncollected::allowance;
 use crate::refund::RefundStatus;
@@ -166,7 +166,7 @@ impl Gate<'_, '_> {
                     pay -= amount;
                 }
             }
-            if let Some(payee) = self.tipped(&order, entry)? {
+            if let Some(payee) = self.tipped(&order, entry.payment_id)? {
                 // Money of a tip that leaves or returns without its pay is the recipient's matter.
                 let share = funds.share(payee);
                 share.release(
@@ -199,6 +199,9 @@ impl Gate<'_, '_> {
             (debt.debtor, -std::mem::take(&mut debt.owed).0)
         });
         funds.balance();
+        if funds.is_short() {
+            funds.release_tips(&self.later_tips(&order)?);
+        }
         *self.book.of(id)? = funds;
         if let Some((debtor, amount)) = spare {
             let balance = balance_of(&self.after, debtor)?.amount.0;
@@ -207,9 +210,21 @@ impl Gate<'_, '_> {
         Ok(Some(order))
     }
 
-    /// Returns the recipient if an entry is about a tip that was paid after the order.
-    fn tipped(&self, order: &Order, entry: &LedgerEntry) -> Result<Option<Payee>, Unreadable> {
-        let Some(id) = entry.payment_id.filter(|id| order.tips.contains(id)) else {
+    /// Sums the tips after the order whose money the city has, for each recipient.
+    fn later_tips(&self, order: &Order) -> Result<BTreeMap<Holder, i64>, Unreadable> {
+        let mut sums = BTreeMap::new();
+        for id in &order.tips {
+            let paid = self.after.payment(*id)?.filter(|it| it.status == PaymentStatus::Captured);
+            if let Some((tip, payee)) = paid.zip(self.tipped(order, Some(*id))?) {
+                *sums.entry(payee.holder()).or_default() += tip.to_capture.0 - tip.refunded.0;
+            }
+        }
+        Ok(sums)
+    }
+
+    /// Returns the recipient if a payment is a tip that was paid after the order.
+    fn tipped(&self, order: &Order, id: Option<PaymentId>) -> Result<Option<Payee>, Unreadable> {
+        let Some(id) = id.filter(|id| order.tips.contains(id)) else {
             return Ok(None);
         };
         Ok(match self.after.payment(id)?.map(|it| it.purpose) {
@@ -262,10 +277,12 @@ impl Gate<'_, '_> {
         let courier = carrier(self.after, order)?;
         // An erasure deletes what would show the link.
         let is_known = self.after.account(order.customer_id)?.is_some_and(|it| it.erased.is_none());
-        Ok(!is_restaurants && is_known && !is_linked(&self.after, order, courier, self.stamp.at)?)
+        let is_free = !is_restaurants && !order.corrections.is_undelivered;
+        Ok(is_free && is_known && !is_linked(&self.after, order, courier, self.stamp.at)?)
     }
 
     /// Gives back what an entry takes of pay that was refused already, and returns that amount.
+    /// The refusals shrink by it, so that no review returns it again.
     fn give_back(
         &mut self,
         funds: &mut OrderFunds,
@@ -278,9 +295,16 @@ impl Gate<'_, '_> {
             return Ok(0);
         }
         let (mut refused, mut back) = (standing_refusals(self.before, funds, payee)?, 0);
-        for (_, amount) in &mut refused {
+        for (id, amount) in &mut refused {
             let part = amount.0.min(taken - back);
             (amount.0, back) = (amount.0 - part, back + part);
+            if let Some(mut refusal) = self.after.decision(*id)?.map(Arc::unwrap_or_clone)
+                && let Matter::Pay { amount, .. } = &mut refusal.matter
+                && part > 0
+            {
+                (amount.0, refusal.revision) = (amount.0 - part, self.stamp.index);
+                self.changes.write(Write::Decision(Arc::new(refusal)));
+            }
         }
         refused.retain(|(_, amount)| !amount.is_zero());
         funds.share(payee).refused = refused;

@@ -1,6 +1,7 @@
 //! Captures payments, and returns money that was captured without being owed.
 
 use super::{PaymentStatus, Purpose, TipRecipient, Work};
+use crate::Rule;
 use crate::event::Event;
 use crate::ids::RefundId;
 use crate::money::Money;
@@ -70,6 +71,13 @@ impl OrderCase {
         Ok(())
     }
 
+    /// Returns whether the method may take more than the price, so that a refund of the rest is no
+    /// refund of the order.
+    pub(crate) fn counts_unowed(&self) -> bool {
+        let method = &self.payment().method;
+        method.is_at_once() || (method.local().is_some() && self.level().has(Rule::MoneyGate))
+    }
+
     /// Refunds money that nobody owes. The platform bears the cost.
     pub(crate) fn refund_unowed(
         &mut self,
@@ -78,7 +86,7 @@ impl OrderCase {
     ) -> Result<(), Unreadable> {
         let [first, second] = RefundId::all_unowed(self.payment().id);
         let refund_id = if self.payment().unowed.is_zero() { first } else { second };
-        if self.payment().method.is_at_once() {
+        if self.counts_unowed() {
             self.payment_mut().unowed.0 += amount.0;
         }
         let gift = NewRefund {

@@ -75,7 +75,9 @@ impl OrderCase {
             currency.as_str()
         );
         let (kind, ours) = (DifferenceKind::Refused, "refund".to_owned());
-        if self.payment().method.is_at_once()
+        let has_gate = self.level().has(Rule::MoneyGate);
+        let was_paid = matches!(self.payment().status, Captured | Disputed | Lost);
+        if (self.payment().method.is_at_once() || (has_gate && was_paid))
             && RefundId::all_unowed(payment_id).contains(&refund_id)
         {
             self.payment_mut().unreturned.0 += amount.0;
@@ -85,8 +87,7 @@ impl OrderCase {
             );
             return self.differ(city, kind, ours, theirs);
         }
-        let was_paid = matches!(self.payment().status, Captured | Disputed | Lost);
-        if !was_paid || !self.level().has(Rule::MoneyGate) {
+        if !was_paid || !has_gate {
             return Ok(());
         }
         let theirs = format!(

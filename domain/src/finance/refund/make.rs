@@ -6,7 +6,7 @@ use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{require_operator, require_other_judge};
 use crate::claim::make::price_of;
-use crate::claim::{ClaimLine, ClaimState};
+use crate::claim::{ClaimLine, ClaimStatus};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -156,8 +156,11 @@ pub(crate) fn refunded_lines(
 pub(super) fn given_back(city: &impl View, case: &OrderCase) -> Result<Vec<ClaimLine>, Unreadable> {
     let mut lines = refunded_lines(city, case)?;
     for claim_id in &case.order().claims {
-        let claim = city.claim(*claim_id)?;
-        if let Some(claim) = claim.filter(|claim| claim.status.state() == ClaimState::Settled) {
+        let Some(claim) = city.claim(*claim_id)? else { continue };
+        let ClaimStatus::Settled { refund_id, .. } = claim.status else { continue };
+        let refund = refund_id.map(|id| city.refund(id)).transpose()?.flatten();
+        let has_failed = refund.is_some_and(|it| it.status == RefundStatus::Failed);
+        if !(has_failed && case.level().has(Rule::MoneyGate)) {
             lines.extend_from_slice(&claim.lines);
         }
     }

@@ -102,6 +102,9 @@ pub struct Corrections {
     /// True if an operator has refused pay for the completed order.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub pay_refused: bool,
+    /// True if the food never came, although the order stays completed because of its refunds.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_undelivered: bool,
     /// Time that was promised at first. `None` if it has not changed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub first_promised: Option<Window>,

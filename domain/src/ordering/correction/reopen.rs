@@ -64,7 +64,10 @@ pub(super) fn correct_delivered(
     field::reason(stamp.level, &reason, 1)?;
     let is_undelivered =
         case.order().status == OrderStatus::Completed && truth == DeliveryTruth::NotDelivered;
-    if is_undelivered && stamp.level.has(Rule::MoneyGate) && case.has_refunds(city)? {
+    if is_undelivered
+        && stamp.level.has(Rule::MoneyGate)
+        && (case.has_refunds(city)? || !case.price_on_tab().is_zero())
+    {
         case.refund_rest(city, key, fault, reason)?;
         return Ok(case.yes());
     }
@@ -124,7 +127,7 @@ fn wrong_fault() -> Rejection {
 impl OrderCase {
     fn is_unowed(&self, id: RefundId) -> bool {
         self.order().attempts.iter().any(|it| {
-            (*it != self.order().payment_id || self.payment().method.is_at_once())
+            (*it != self.order().payment_id || self.counts_unowed())
                 && RefundId::of_unowed(*it) == id
         })
     }
@@ -144,8 +147,8 @@ impl OrderCase {
         if self.level().has(Rule::MoneyGate) { self.set_off_refunds(city) } else { Ok(()) }
     }
 
-    /// Corrects an undelivered order that has refunds, which rest on its end. So the end stays, and
-    /// the customer is freed from the rest of the price.
+    /// Corrects an undelivered order that has refunds or a debt, which rest on its end. So the end
+    /// stays, and the customer is freed from the rest of the price.
     fn refund_rest(
         &mut self,
         city: &impl View,
@@ -171,6 +174,7 @@ impl OrderCase {
             self.event(Event::DeliveredCorrected { order_id, courier_id, under_way: false });
         }
         self.close_claims(city, fault)?;
+        self.order_mut().corrections.is_undelivered = true;
         let amount = self.refundable();
         if fault == Fault::Customer || amount.is_zero() {
             return Ok(());
@@ -199,7 +203,8 @@ impl OrderCase {
         }
         let is_paid = status == PaymentStatus::Captured || order.receipt.total.is_zero();
         let is_cash = status == PaymentStatus::CashCollected;
-        if !is_cash && (!is_paid || truth == DeliveryTruth::CashNotCollected) {
+        let is_owed = truth == DeliveryTruth::NotDelivered && !self.price_on_tab().is_zero();
+        if !is_cash && !is_owed && (!is_paid || truth == DeliveryTruth::CashNotCollected) {
             return Err(Rejection::PaymentMovedOn { status }.into());
         }
         let held = balance_of(city, taker)?.amount;

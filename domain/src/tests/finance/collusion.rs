@@ -191,7 +191,12 @@ fn seeded_plots() -> impl Iterator<Item = Plot> {
 #[test]
 fn pay_never_exceeds_the_money_and_each_command_is_generated_or_moves_none() {
     let (start, mut moving) = (town_of(Level::NEWEST), BTreeSet::new());
-    for plot in seeded_plots().take(700) {
+    // Some commands move money only beside a debt, which chance would seldom bring about.
+    let after_a_debt = AFTERWARDS.into_iter().flat_map(|step| {
+        let order = |customer| [customer, "carl", ORDERS[0], CHANGES[0], "cancel # by @"];
+        ["heir", "new-#"].map(|customer| vec![(order(customer), vec![(step, 0)])])
+    });
+    for plot in after_a_debt.chain(seeded_plots().take(700)) {
         let mut town = start.clone();
         let found = play(&mut town, &plot);
         assert!(found.is_empty(), "{found:#?}");

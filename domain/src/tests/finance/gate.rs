@@ -69,8 +69,33 @@ fn refund_and_correction_take_no_pay_that_was_refused() {
         town.order("o1", ORDERS[0], DELIVER);
         let earned = town.earned()[0];
         town.must(&format!("withheld r1 refuse; {later}"));
-        assert_eq!((town.earned()[0], town.decisions()), (0, vec![earned]), "{later}");
+        let taken = if later.starts_with("refund") { earned } else { 0 };
+        assert_eq!((town.earned()[0], town.decisions().iter().sum()), (0, taken), "{later}");
     }
+}
+
+#[test]
+fn order_that_never_came_pays_nobody_also_after_a_refund_or_a_debt() {
+    for (placed, before) in [
+        (ORDERS[3], "pay o1; refund o1 as f1 platform amount 1; pay o1"),
+        (ORDERS[2], "correct o1 unpaid"),
+    ] {
+        let mut town = Town::new(Level::NEWEST);
+        town.order("o1", placed, DELIVER);
+        town.must(&format!("{before}; correct o1 not_delivered platform by sam; pay o1"));
+        let customer = crate::ledger::Holder::Customer(town.script.account_id("new-o1"));
+        assert!(town.payable(0).iter().sum::<i64>() <= 1, "{before}");
+        assert_eq!(town.balance(customer), 0, "{before}");
+    }
+}
+
+#[test]
+fn later_tip_pays_only_its_recipient_if_the_price_goes_back() {
+    let mut town = Town::new(Level::NEWEST);
+    town.order("o1", "place # at r1 by ann: 1 gold", DELIVER);
+    town.must("pay o1; tip o1 as t1 by ann amount 900; pay o1 of t1; pay o1 of t1");
+    town.must("correct o1 not_delivered courier; pay o1");
+    assert_eq!(town.payable(0), [0, 900]);
 }
 
 #[test]

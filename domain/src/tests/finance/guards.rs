@@ -49,6 +49,29 @@ fn higher_price_that_the_desk_enters_waits_for_the_customer() {
 }
 
 #[test]
+fn staff_do_not_replace_the_dishes_that_a_customer_has_asked_for() {
+    let mut town = Town::new(Level::NEWEST);
+    town.order("o1", CASH, "role boss support; add # by ann: 1 gold");
+    let before = town.total("o1");
+    town.refuses("add o1 by boss: 1 crumb", "OwnMatter");
+    town.must("add o1 by sam: 1 crumb; add_them o1");
+    assert_eq!(town.total("o1"), before + 9_000);
+}
+
+#[test]
+fn failed_refund_of_a_claim_or_a_correction_can_be_made_good_once() {
+    let mut town = Town::new(Level::NEWEST);
+    town.order("o1", "place # at r1 by ann: 1 gold", DELIVER);
+    town.must("pay o1; claim o1 as c1 by ann missing: 1 of 0; concede c1 by boss");
+    town.must("pay o1 declined; refund o1 as f1 restaurant: 1 of 0");
+    town.order("o2", "place # at r1 by bob: 1 gold", DELIVER);
+    town.must("pay o2; correct o2 not_delivered platform");
+    assert!(town.line("pay o2 declined").contains("DifferenceFound"));
+    // The task asks for a transfer, which clears the customer's balance.
+    town.refuses("refund o2 as f2 amount 100", "OverCaptured");
+}
+
+#[test]
 fn shop_tips_within_a_limit_and_nobody_carries_their_own_request() {
     let mut town = Town::new(Level::NEWEST);
     town.must("grant carl at r1 kitchen; hire o1 at r1 tip 100 by carl; hire o2 at r1");

@@ -295,6 +295,7 @@ fn disputes_and_returned_refunds_update_the_ledger() {
         13:00 pay    o1                                  => yes RefundDone ref1 o1 amount=1000
         13:00 books  -                                   => gateway +2198, platform +428, tax -190, r1 -1964, carl -472
         13:01 calls  o1 event e1 unrefunded ref1         => yes RefundFailed ref1 o1
+                                                            DifferenceFound gateway_ref="ref_00063f2vx7a1nnjtpfqv5j20b1" pay_00040gky52rdcj341ch3bc1ezh kind=Refused
         13:01 books  -                                   => gateway +3198, platform -481, tax -281, r1 -1964, carl -472
         13:02 calls  o1 event e2 refunded ref1           => yes
         13:03 calls  o1 event e3 disputed d1 amount 3198 => yes PaymentDisputed o1 amount=3198

@@ -42,6 +42,7 @@ fn repeated_refund_request_refunds_once() {
         12:31:00  refund  o1 as ref3: 1 of 7                => no  FieldInvalid /lines: lines of the receipt, in quantities that were not claimed before
         12:31:00  refund  o1 as ref3 amount 1399            => no  OverCaptured left=1398
         12:31:01  pay     o1 declined                       => yes RefundFailed ref2 o1
+                                                               DifferenceFound gateway_ref="ref_0006c5v7a5k8gffkh4gemp58f6" pay_00040gky52rdcj341ch3bc1ezh kind=Refused
         12:31:01  bill    o1                                => 2 ramen 2400, 1 tea 300; total 3098 (revision 0); Captured 3098, back 0 + 500
                                                                pays 3098; kitchen paid; courier paid, call-out 0; fault None
         12:32:00  refund  o1 as ref3 amount 1398            => yes RefundPending ref3 o1 amount=1398 fault=Platform

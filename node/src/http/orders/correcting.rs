@@ -110,6 +110,11 @@ impl CorrectionContext {
         let Err(Rejection::PaymentTooLow { total }) = verdict else {
             return self.answer(verdict).await;
         };
+        if card.is_none() && self.order().await?.is_for_guest() {
+            let why = "a caller's card cannot pay more: enter a second order for the rest";
+            let refused = ApiError::because(api::codes::Code::PaymentTooLow, why);
+            return Err(refused.with("total", json!(total)));
+        }
         self.raise(total, key, card).await?;
         self.propose(command).await
     }

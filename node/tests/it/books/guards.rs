@@ -187,7 +187,7 @@ async fn reports_previews_and_papers_follow_later_changes_of_an_order() {
 
     let id = business.accepted(&casa, &[("bread", 1)], json!({"fulfilment": "pickup"})).await;
     let bread = rows(&casa.menu["dishes"]).iter().find(|it| it["ref"] == "bread").unwrap();
-    let more = json!({"basket": [{"dish_id": bread["dish_id"]}], "expected_total": 2_000});
+    let more = json!({"basket": [{"dish_id": bread["dish_id"]}], "expected_total": 2_149});
     let asked =
         business.by(&business.customer).post(&format!("/v1/order/{id}/addition"), more).await;
     let cooks = json!({"accept": true, "revision": asked.ok(200)["addition"]["revision"]});
@@ -198,7 +198,7 @@ async fn reports_previews_and_papers_follow_later_changes_of_an_order() {
     let dry = tried.ok(200)["dry_run"].take();
     assert_eq!(
         (&dry["orders"], [&dry["before"], &dry["after"]].map(cents)),
-        (&json!(2), [4_000, 4_020])
+        (&json!(2), [4_298, 4_318])
     );
     city.end().await;
 }

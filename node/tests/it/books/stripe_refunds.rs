@@ -97,5 +97,8 @@ async fn method_that_captures_only_everything_refunds_the_rest_and_unfit_ones_ar
     let balances =
         [business.balance(&business.customer.account_id).await, business.balance("gateway").await];
     assert_eq!((balances, business.differences().await), ([0, 1_499], vec![]));
+    business.correct(&id, "not_delivered", "platform").await;
+    business.order_has(&id, "/state", "cancelled").await;
+    assert_eq!((stripe.refunds(), business.balance("gateway").await), (vec![1_000, 1_499], 0));
     city.end().await;
 }

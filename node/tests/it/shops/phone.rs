@@ -32,7 +32,10 @@ async fn caller_pays_by_link_and_a_kitchen_sends_few_messages() {
         (format!("/v1/order/{id}/addition"), json!({"basket": by_link["basket"], "payment": card}));
     more["expected_total"] =
         town.cook().post(&path, more.clone()).await.ok(409)["receipt"]["total"]["amount"].take();
-    assert_eq!(town.cook().post(&path, more).await.code(), Code::Forbidden, "staff try no cards");
+    let with_card = town.cook().post(&path, more.clone()).await;
+    assert_eq!(with_card.code(), Code::Forbidden, "staff try no cards");
+    more.as_object_mut().unwrap().remove("payment");
+    assert!(town.cook().post(&path, more).await.text().contains("enter a second order"));
 
     for _ in 0..2 {
         let order = town.shop_posts("phone-orders", by_link.clone()).await.ok(201);
