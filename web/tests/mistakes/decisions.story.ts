@@ -137,4 +137,16 @@ describe("decisions about people", { skip }, () => {
     await shows(desk, "This raises the commission without notice.");
     assert.ok(await submit.isDisabled());
   });
+
+  test("so does that of one restaurant", async () => {
+    const page = await openDesk(devices, told.node, told.operator);
+    await page.goto(`${told.node}/desk/restaurants/${told.restaurant}`);
+    await press(page, "Change the commission");
+    const sheet = page.getByRole("dialog");
+    await sheet.getByRole("textbox", { name: /commission/i }).fill("35");
+    assert.ok(await sheet.locator("[type=submit]").isEnabled());
+    await sheet.locator("[type=date]").fill("");
+    await shows(page, "This raises the commission without notice. The restaurant has agreed.");
+    assert.ok(await sheet.locator("[type=submit]").isDisabled());
+  });
 });

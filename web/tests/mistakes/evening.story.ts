@@ -120,6 +120,41 @@ describe("people correct their mistakes", { skip }, () => {
     await look(customer);
   });
 
+  story("dishes that support adds wait for the customer's yes", async () => {
+    const { nodes, operator } = toldCity();
+    const order_id = /ord_\w+/.exec(customer.url())?.[0];
+    const headers = new Headers({ "Content-Type": "application/json" });
+    const ask = async (path: string, body?: object) => {
+      const post = body && { method: "POST", body: JSON.stringify(body) };
+      return (await fetch(nodes[0] + path, { headers, ...post })).json();
+    };
+    const { login, password } = operator;
+    const { access_token } = await ask("/v1/login", { login, password });
+    headers.set("Authorization", `Bearer ${access_token}`);
+    const { lines, total } = (await ask(`/v1/order/${order_id}`)).receipt;
+    const basket = [{ dish_id: lines[1].dish_id }];
+    const expected_total = total.amount + lines[1].total.amount;
+    const propose = () => ask(`/v1/order/${order_id}/addition`, { basket, expected_total });
+
+    await propose();
+    await desk.goto(`${nodes[2]}/desk/orders/${order_id}`);
+    await says(desk, "The order is not changed yet. The customer must agree to … in their app.");
+    await look(desk);
+    await says(customer, "Nothing changes unless you agree.");
+    await look(customer);
+    await press(customer, "See the change", "Keep the order as it is");
+    await button(desk, "Withdraw the request").waitFor({ state: "detached" });
+    await propose();
+    await press(customer, "See the change");
+    await look(customer);
+    await press(customer, "Agree to pay …");
+    await says(kitchen, "The customer would like to add:");
+    await press(kitchen, "Add");
+    await kitchen.getByText(de("The customer would like to add:")).waitFor({ state: "detached" });
+    assert.equal((await ask(`/v1/order/${order_id}`)).receipt.total.amount, expected_total);
+    await follow(desk, "Overview");
+  });
+
   story("kitchen takes ready back, and its step is sent although the page closes", async () => {
     await press(kitchen.getByRole("article"), "Ready");
     await says(customer, "Your food is ready.");

@@ -82,7 +82,7 @@ const ENDS: [&str; 19] = [
     "FETCH; pick_up # by %; remake #; cancel # by @",
     "bring # out; wait; bring # absent; FETCH; unassign #",
 ];
-const AFTERWARDS: [&str; 48] = [
+const AFTERWARDS: [&str; 50] = [
     "pay #",
     "pay #",
     "calls # event a# capture_failed",
@@ -120,6 +120,8 @@ const AFTERWARDS: [&str; 48] = [
     "review dismisses",
     "run -",
     "run -; transfer -; settle_run -",
+    "run -; settle_run -",
+    "run -; settle_run failed",
     "run -; transfer failed; settle_payout failed",
     "payout r1 as q# all",
     "adjust r1 amount 500; shop_paid r1 amount 700; pay_tax -",

@@ -209,7 +209,8 @@ fn changes(scene: &mut Scene<'_>) {
             number == 1
         );
     }
-    for (number, expected) in up_to(ORDER_CORRECTIONS, INVALID).skip(CUSTOMER_CORRECTIONS) {
+    // From feature level 5 on, the desk has a share of its own.
+    for (number, expected) in up_to(2 * ORDER_CORRECTIONS, INVALID).skip(CUSTOMER_CORRECTIONS) {
         scene.send("op", numbered(number), expected);
     }
     let message = |to, name: &str| {

@@ -113,33 +113,41 @@ fn money_gate(scene: &mut Scene<'_>) {
 }
 
 fn money_guards(scene: &mut Scene<'_>) {
-    let deliver = "accept # by r1-gate; ready # by r1-gate; offer # to carl-gate by op; \
+    let deliver = "ready # by r1-gate; offer # to carl-gate by op; \
         take # by carl-gate; pick_up # by carl-gate; deliver # by carl-gate";
     let lines = [
         ("o3-gate", "place # at r1-gate by ann-gate cash: 2 ramen; add #: 1 tea"),
         ("o3-gate", "agree # => Forbidden; disagree # by ann-gate; add #: 1 gyoza"),
         ("o3-gate", "agree # by ann-gate; agree # by ann-gate => ProposalClosed"),
+        ("o3-gate", "accept # by r1-gate"),
         ("o3-gate", deliver),
         ("o3-gate", "tip # as t-gate by ann-gate; refund # as f2-gate amount 100"),
         ("o3-gate", "correct # under_way => FieldInvalid; correct # unpaid"),
-        ("o3-gate", "refund # as f3-gate amount 100; clear ann-gate debt 2598 forgiven"),
+        ("o3-gate", "refund # as f3-gate amount 100; clear ann-gate debt DEBT forgiven"),
         ("o3-gate", "refund # as f4-gate amount 100 => OverCaptured"),
         ("o4-gate", "phone_order # at r1-gate cash for eva-gate: 1 ramen"),
         ("o4-gate", deliver),
         ("o4-gate", "correct # unpaid"),
         ("o5-gate", "place # at r1-gate by eva-gate cash: 1 ramen => CashBarred"),
+        ("o6-gate", "credit r1-gate limit 20000"),
         ("o6-gate", "grant carl-gate at r1-gate manager; hire # at r1-gate tip 4500 => TipTooHigh"),
         ("o6-gate", "hire # at r1-gate by carl-gate; offer # to carl-gate by op => NotOfferable"),
         ("o7-gate", "hire # at r1-gate; offer # to carl-gate by op; take # by carl-gate"),
         ("o7-gate", "rehire # at r1-gate collect 50000 => FieldInvalid"),
-        ("o7-gate", "rehire # at r1-gate collect 500; unhire # at r1-gate"),
+        ("o7-gate", "terms selling restaurant allowance 5000"),
+        (
+            "o7-gate",
+            "rehire # at r1-gate collect 500; terms selling restaurant allowance 100; unhire # at r1-gate",
+        ),
         ("o6-gate", "adjust r1-gate amount -9000; sell r1-gate to b by carl-gate => FieldInvalid"),
         ("o6-gate", "unhire # at r1-gate"),
     ];
     for (order, lines) in lines {
         for line in lines.replace('#', order).split("; ") {
             let (line, expected) = line.split_once(" => ").unwrap_or((line, YES));
-            scene.line(line, expected);
+            let ann = scene.script.account_id("ann-gate");
+            let debt = scene.script.city.tabs.get(&ann).map_or(0, |it| it.debt.0);
+            scene.line(&line.replace("DEBT", &debt.to_string()), expected);
         }
     }
 }

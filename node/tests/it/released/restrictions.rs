@@ -117,12 +117,6 @@ fn each_command_that_restricts_or_takes_pay_gives_one_decision_and_one_message()
             let has_agreed = name == "answer_claim" && decisions.is_empty();
             // A failed refund takes back only what its reversal has paid.
             let is_even = outcome.events.iter().any(|it| matches!(it, Event::RefundFailed { .. }));
-            // A refund takes nothing of pay that was refused before.
-            let is_refused = |write: &Write| {
-                matches!(write, Write::Ledger(it)
-                    if it.what == LedgerKind::PayRefused && it.order_id.is_some())
-            };
-            let is_even = is_even || outcome.writes.iter().any(is_refused);
             let count = decisions.iter().filter(|it| it.subject == Some(party)).count();
             assert_eq!(
                 count,
