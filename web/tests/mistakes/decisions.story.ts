@@ -140,7 +140,7 @@ describe("decisions about people", { skip }, () => {
 
   test("so does that of one restaurant", async () => {
     const page = await openDesk(devices, told.node, told.operator);
-    await page.goto(`${told.node}/desk/restaurants/${told.restaurant}`);
+    await page.goto(`${told.node}/desk/people/work/${told.restaurant}`);
     await press(page, "Change the commission");
     const sheet = page.getByRole("dialog");
     await sheet.getByRole("textbox", { name: /commission/i }).fill("35");
