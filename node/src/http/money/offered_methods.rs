@@ -52,13 +52,15 @@ const SWISH: &str = "swish";
 
 /// Returns the methods that operators have set up, also those that are off again.
 fn stored(view: &CityView) -> ApiResult<Vec<OfferedMethod>> {
-    Ok(view.terms()?.map(|it| it.methods.at(clock::now()).clone()).unwrap_or_default())
+    let mut all = view.terms()?.map(|it| it.methods.at(clock::now()).clone()).unwrap_or_default();
+    // An earlier release may have switched it on.
+    all.iter_mut().for_each(|it| it.is_on &= it.kind != SWISH);
+    Ok(all)
 }
 
 /// Lists the methods that customers can choose.
 pub(crate) fn offered(view: &CityView, facts: &CityFacts) -> ApiResult<Vec<WayToPay>> {
-    let is_offered = |it: &OfferedMethod| it.is_on && facts.takes_cards && it.kind != SWISH;
-    Ok(stored(view)?.into_iter().filter(is_offered).map(shown).collect())
+    Ok(stored(view)?.into_iter().filter(|it| it.is_on && facts.takes_cards).map(shown).collect())
 }
 
 /// Returns the stored methods, and the known ones for a currency.

@@ -58,6 +58,7 @@ async fn stripe_replaces_the_imitation_on_all_nodes_and_open_payments_keep_their
     stripe.call(&paying.city.at(1), "customer.created", &json!({})).await;
     let page = paying.city.at(1).get(&format!("{}/", api::apps::App::Customer.path())).await;
     assert!(page.header("content-security-policy").unwrap().contains("js.stripe.com"));
+    assert!(page.header("permissions-policy").unwrap().contains("\"https://*.js.stripe.com\""));
 
     live.roll_key("sk_test_other");
     is_refused(&enter(&live, "sk_test_other", "pk_test_1").await, &id);
