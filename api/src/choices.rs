@@ -16,6 +16,7 @@ use utoipa::{PartialSchema, ToSchema};
 
 /// Domain enums that do not provide a list of their own values, so this file has to list them.
 mod known {
+    pub(super) use crate::deliveries::NoOffers;
     pub(super) use crate::orders::WaitsFor;
     pub(super) use crate::orders::corrections::Phrase;
     pub(super) use crate::payouts::{PayeeFlag, PayoutStatus, PayoutWay, StepName};
@@ -34,7 +35,7 @@ mod known {
     pub(super) use domain::ledger::{LedgerKind, PostingKind};
     pub(super) use domain::menu::{Allergen, Diet, DishSize};
     pub(super) use domain::order::{
-        CancelReason, Fault, Fulfilment, RejectReason, SubstitutionAnswer,
+        CancelReason, ChangedBy, Fault, Fulfilment, OrderPart, RejectReason, SubstitutionAnswer,
     };
     pub(super) use domain::paper::NoInvoice;
     pub(super) use domain::payment::{DifferenceKind, MethodFlow, PayerField, TipRecipient};
@@ -164,6 +165,12 @@ choices! {
         as "accept";
     /// Availability of a dish.
     Supply = all!(Supply: InStock OutOfStock Quantity Hidden), as "in_stock";
+    /// Party that has changed an order.
+    ChangedBy = all!(ChangedBy: Customer Restaurant Support), as "support";
+    /// Part of an order that has changed.
+    OrderPart = all!(OrderPart: Address Contact Note Time Dishes Carrier), as "address";
+    /// Reason why a courier gets no offers: a ban, a quarantine, or a pause for low quality.
+    NoOffers = all!(NoOffers: Banned Quarantined Paused), as "quarantined";
     /// Allergens in a dish.
     Allergen = all!(Allergen: Gluten Crustaceans Eggs Fish Peanuts Soybeans Milk Nuts Celery
         Mustard Sesame Sulphites Lupin Molluscs), as "gluten";

@@ -62,6 +62,7 @@ pub(crate) fn describe_city(
         },
         company: None,
         samples_blocked: false,
+        lacks: Vec::new(),
         day_begins_hour: None,
         push_key: None,
         nodes: Vec::new(),

@@ -246,6 +246,24 @@ impl CityView {
         self.order_page([record::order::end_unseen(id)].into_iter(), before, limit)
     }
 
+    /// Returns the ended orders that still have messages, or only those with an unanswered one.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn ended_with_messages(&self, only_open: bool) -> Result<Vec<Arc<Order>>, Error> {
+        use record::order::{KEPT_MESSAGES, OPEN_QUESTION, tagged};
+        let tag = if only_open { OPEN_QUESTION } else { KEPT_MESSAGES };
+        let (mut found, mut before) = (Vec::new(), None);
+        loop {
+            let page = self.order_page([tagged(tag)].into_iter(), before, PAGE)?;
+            found.extend(page.orders);
+            before = page.next;
+            if before.is_none() {
+                return Ok(found);
+            }
+        }
+    }
+
     /// Returns a customer's orders, newest first, after the cursor `before`. Returns at most
     /// [`PAGE`].
     ///

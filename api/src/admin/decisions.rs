@@ -148,6 +148,18 @@ pub struct DecisionTask {
     pub picture: Option<ImageHash>,
     /// True if it can be reversed now.
     pub can_reverse: bool,
+    /// Name of the operator who has decided or confirmed it.
+    #[schema(example = "Rui")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub decided_by: Option<String>,
+    /// Internal reason of a refund, or of a ban or measure that still applies.
+    #[schema(example = "Third report this week")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub remark: Option<String>,
+    /// Score of faked positions that has led to a quarantine.
+    #[schema(example = 120)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub score: Option<u32>,
 }
 
 /// Request for a review by a person.

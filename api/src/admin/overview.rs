@@ -28,7 +28,7 @@ pub struct OverviewCounts {
     /// Couriers on shift.
     #[schema(example = 61)]
     pub couriers_online: usize,
-    /// Couriers on shift without a delivery or an offer.
+    /// Couriers on shift who may get an offer, and have neither one nor a delivery.
     #[schema(example = 12)]
     pub couriers_free: usize,
     /// Free couriers who count among `couriers_unreachable`.

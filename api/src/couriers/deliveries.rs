@@ -35,6 +35,23 @@ pub struct Assignments {
     /// Suggested place to wait, if the courier is idle and a better one is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub wait_at: Option<WaitingPlace>,
+    /// Reason why this courier gets no offers, also on shift.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<choices::NoOffers>)]
+    pub no_offers: Option<NoOffers>,
+    /// End of a pause in which the city takes no orders for delivery.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub city_paused_until: Option<Time>,
+}
+
+/// Restriction that keeps offers from a courier.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum NoOffers {
+    Banned,
+    Quarantined,
+    /// A measure for low quality.
+    Paused,
 }
 
 /// An offer of a delivery.

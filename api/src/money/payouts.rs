@@ -87,6 +87,9 @@ pub struct PayoutAccount {
     pub connect_ready: Option<bool>,
     /// True if the owner is a restaurant and the city's gateway has connected accounts.
     pub can_connect: bool,
+    /// True if the restaurant's owner needs a second factor to change the destination.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_second_factor: bool,
     /// Payouts wait until then, since the destination has changed; absent if they do not.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub held_until: Option<Time>,

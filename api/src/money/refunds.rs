@@ -109,4 +109,8 @@ pub struct AdminCancelRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<choices::Fault>)]
     pub fault: Option<Fault>,
+    /// Reason that the restaurant or courier reads if it loses pay. From feature level 4 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "The kitchen never began")]
+    pub explanation: Option<String>,
 }

@@ -18,6 +18,10 @@ pub struct VoucherRequest {
     /// Reason for the audit chain.
     #[schema(example = "cold food")]
     pub reason: String,
+    /// Order of this person that is the reason. From feature level 5 on, its timeline shows it.
+    #[schema(value_type = Option<String>)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub order_id: Option<domain::ids::OrderId>,
 }
 
 /// A voucher that only its owner can redeem.

@@ -117,4 +117,8 @@ pub struct SettleClaimRequest {
     /// Explanation for the customer, the restaurant and the audit chain.
     #[schema(example = "the photo shows it")]
     pub reason: String,
+    /// Reason that the restaurant or courier reads if it loses pay. From feature level 4 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "The soup was not packed")]
+    pub explanation: Option<String>,
 }

@@ -1,9 +1,10 @@
 //! Timeline of an order.
 
 use crate::choices;
-use crate::wire::Time;
+use crate::wire::{Money, Time};
 use domain::delivery::DeliveryState;
-use domain::order::{OrderState, StepKind};
+use domain::ids::AccountId;
+use domain::order::{ChangedBy, OrderPart, OrderState, StepKind};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -18,11 +19,26 @@ pub struct TimelineStep {
     /// Type of the step, such as `order.accepted` or `delivery.picked_up`.
     #[schema(value_type = choices::TimelineWhat)]
     pub what: String,
+    /// Party that has made a change. For the customer and operators, from feature level 5 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<choices::ChangedBy>)]
+    pub by: Option<ChangedBy>,
+    /// Account that has made it. Only for operators.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub by_account_id: Option<AccountId>,
+    /// Parts of the order that have changed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<choices::OrderPart>)]
+    pub parts: Vec<OrderPart>,
+    /// The new total, or the value of a voucher.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub amount: Option<Money>,
 }
 
 /// Timeline steps that are not a change of state. A new step must be added here by hand: the
 /// compiler checks only the `match` in `TimelineStep::name`.
-const OTHERS: [StepKind; 11] = [
+const OTHERS: [StepKind; 12] = [
     StepKind::Delayed,
     StepKind::KitchenDue,
     StepKind::SubstitutionProposed,
@@ -34,6 +50,7 @@ const OTHERS: [StepKind; 11] = [
     StepKind::TicketChanged,
     StepKind::ReadyUndone,
     StepKind::Corrected,
+    StepKind::VoucherGiven,
 ];
 
 impl TimelineStep {
@@ -53,6 +70,7 @@ impl TimelineStep {
             StepKind::TicketChanged => "order.ticket_changed".to_owned(),
             StepKind::ReadyUndone => "order.ready_undone".to_owned(),
             StepKind::Corrected => "order.corrected".to_owned(),
+            StepKind::VoucherGiven => "order.voucher_given".to_owned(),
         }
     }
 

@@ -155,8 +155,10 @@ pub struct OrderKind {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PhoneOrderRequest {
-    /// The caller's number, which gets the messages.
+    /// The caller's number, which gets the messages. It may have an extension. Only a pickup that
+    /// is paid in cash needs none.
     #[schema(example = "+351912345678")]
+    #[serde(default)]
     pub phone: String,
     /// The caller's name.
     #[schema(example = "Ana Sousa")]
@@ -204,6 +206,9 @@ pub struct KnownCaller {
     pub recipient: Option<String>,
     /// Up to five addresses, newest first.
     pub addresses: Vec<Address>,
+    /// True if the city cannot send a text message to this number, such as a landline.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub no_sms: bool,
 }
 
 /// Step of a restaurant's own delivery.

@@ -62,6 +62,10 @@ pub struct CityInfo {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "BCVxsr7N_eNgVRqvHtD0zTZs")]
     pub push_key: Option<String>,
+    /// Channels among `sms`, `voice` and `email` for which the city has no provider.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<crate::choices::NoticeChannel>)]
+    pub lacks: Vec<domain::notice::Channel>,
     /// URLs of the city's nodes for browsers. Any of them answers any request. If empty, use the
     /// URL that gave this answer.
     #[schema(example = json!(["https://node-1.example.net", "https://node-2.example.net"]))]

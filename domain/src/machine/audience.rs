@@ -141,7 +141,7 @@ mod tests {
     use super::*;
     use crate::entry::Stamp;
     use crate::order::OrderState;
-    use crate::order::{OrderStep, StepKind};
+    use crate::order::StepKind;
     use crate::time::Timestamp;
 
     #[test]
@@ -179,7 +179,7 @@ mod tests {
         };
         let step = |order: &mut Order, state| {
             let what = StepKind::Order(state);
-            order.timeline.push(OrderStep { at: stamp.at, what, occurred_at: None });
+            order.add_step(stamp.at, what, None);
         };
         step(&mut order, OrderState::Pending);
         let total = crate::money::Money(5);

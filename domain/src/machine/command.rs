@@ -242,7 +242,8 @@ commands! {
         EndDisruption(c: city::EndDisruption) = "end_disruption", login Any, since Level::FOUR,
             about text(c.id) => city::disruption::end(city, stamp, actor, c);
         GiveVoucher(c: coupon::GiveVoucher) = "give_voucher", login FreshFromFive,
-            since Level::FOUR, about text(c.account_id), because &*c.reason
+            since if c.order_id.is_some() { Level::FIVE } else { Level::FOUR },
+            about text(c.account_id), because &*c.reason
             => coupon::voucher::give_voucher(city, stamp, actor, c);
         Shop(c: Box<ShopCommand>) in ShopCommand => c.decide(city, stamp, actor);
         Decision(c: Box<DecisionCommand>) in DecisionCommand => c.decide(city, stamp, actor);

@@ -196,6 +196,12 @@ rules! {
     /// One gate decides after each command what is payable, and who may move that money. Higher
     /// prices, sales, couriers on request, corrections and debts have the guards that go with it.
     MoneyGate since FIVE;
+    /// A message to support that has no answer outlasts its order.
+    OpenQuestions since FIVE;
+    /// A change on a timeline says who has changed what.
+    ExplainedChanges since FIVE;
+    /// A kitchen's own pause does not stop its callers, and staff can let a caller pay in cash.
+    StaffServeCallers since FIVE;
 }
 
 impl Level {

@@ -6,10 +6,11 @@ use crate::authority::{AffectedParty, is_operator, person, require_operator, req
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
-use crate::ids::{AccountId, CouponId};
+use crate::ids::{AccountId, CouponId, OrderId};
 use crate::limits::{AMOUNT, CODE_LETTERS, VOUCHER_MS, VOUCHERS};
 use crate::money::Money;
 use crate::order::reservations::tab_of;
+use crate::order::{ChangedBy, Order, StepDetail, StepKind};
 use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
 use crate::payout::uncollected::allowance;
 use crate::rejection::Rejection;
@@ -27,6 +28,9 @@ pub struct GiveVoucher {
     pub account_id: AccountId,
     pub amount: Money,
     pub reason: String,
+    /// Order of this person whose timeline shows the voucher. From feature level 5 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub order_id: Option<OrderId>,
 }
 
 /// A recent voucher, in the tabs of its owner and of its giver.
@@ -45,7 +49,7 @@ pub(crate) fn give_voucher(
     city: &impl View,
     stamp: &Stamp,
     actor: &Actor,
-    GiveVoucher { code, account_id, amount, reason }: GiveVoucher,
+    GiveVoucher { code, account_id, amount, reason, order_id }: GiveVoucher,
 ) -> Result<Outcome, Stop> {
     require_operator(city, actor, OperatorRole::Support)?;
     require_other_judge(city, stamp, actor, &[AffectedParty::Account(account_id)])?;
@@ -78,6 +82,14 @@ pub(crate) fn give_voucher(
         field::length("/vouchers", tab.vouchers.len() + 1, 1..=VOUCHERS)?;
         tab.vouchers.push(Voucher { coupon_id, owner: account_id, amount, at: stamp.at });
         changes.write(Write::Tab(Arc::new(Tab { revision, ..tab })));
+    }
+    if let Some(id) = order_id {
+        let order = city.order(id)?.filter(|it| it.customer_id == account_id);
+        let mut order = Arc::unwrap_or_clone(order.ok_or(Rejection::OrderUnknown)?);
+        let (by, parts, amount) = (ChangedBy::Support, Vec::new(), Some(amount));
+        order.add_step(stamp.at, StepKind::VoucherGiven, None);
+        order.explain_last_step(StepDetail { by, account_id: person(actor), parts, amount });
+        changes.write(Write::Order(Arc::new(Order { revision, ..order })));
     }
     let until = stamp.at.plus_ms(VOUCHER_MS);
     changes.write(Write::Coupon(Arc::new(Coupon {

@@ -1,7 +1,9 @@
 //! Retries the payment of an order with another method.
 
 use super::{Method, Payment, PaymentStatus, Purpose, Work};
+use crate::Rule;
 use crate::authority::person;
+use crate::correction::own_or_desk;
 use crate::deadline::Due;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
@@ -19,8 +21,8 @@ use crate::sealed::Digest;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 
-/// Starts another payment attempt, until the order's payment deadline. Allowed only for the
-/// customer of the order.
+/// Starts another payment attempt, until the order's payment deadline. Allowed for the
+/// customer of the order. From feature level 5 on, staff can choose cash for their caller.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RetryPayment {
     pub order_id: OrderId,
@@ -47,10 +49,16 @@ pub(crate) fn retry_payment(
     command: RetryPayment,
 ) -> Result<Outcome, Stop> {
     let RetryPayment { order_id, payment_id, method, marks, request } = command;
-    let order = city.order(order_id)?;
-    let order = order
-        .filter(|order| person(actor) == Some(order.customer_id))
-        .ok_or(Rejection::OrderUnknown)?;
+    let order = city.order(order_id)?.ok_or(Rejection::OrderUnknown)?;
+    let by_staff = person(actor) != Some(order.customer_id);
+    if by_staff {
+        if !(stamp.level.has(Rule::StaffServeCallers) && order.is_for_guest())
+            || method != Method::Cash
+        {
+            return Err(Rejection::OrderUnknown.into());
+        }
+        own_or_desk(city, stamp, actor, order_id)?;
+    }
     if let Some(payment) = city.payment(payment_id)? {
         let same = payment.order_id == order_id && payment.request == Some(request);
         return repeated(same, payment.created_index);
@@ -64,17 +72,22 @@ pub(crate) fn retry_payment(
     check_method(&method)?;
     field::length("/attempts", order.attempts.len() + 1, 1..=ORDER_ATTEMPTS)?;
     cash_allowed(city, stamp, order.customer_id, &method)?;
-    check_cash_limit(city, stamp, (order_id, order.customer_id), &method, order.receipt.total)?;
+    // Staff have spoken to a caller, who would look like a new account each time.
+    if !by_staff {
+        check_cash_limit(city, stamp, (order_id, order.customer_id), &method, order.receipt.total)?;
+    }
     // Marks of the earlier attempt still count, so leaving them out does not avoid the fraud rules.
     let marks = marks.or(order.marks);
     check_bans(city, stamp, &marks)?;
     let mut case = OrderCase::load(city, stamp, order_id)?.ok_or(Rejection::OrderUnknown)?;
     case.give_up_attempt()?;
-    let judged = reassess(city, stamp, &order, &order, marks)?;
-    if judged.verdict() == FraudVerdict::Deny {
-        return judged.deny(city, stamp);
+    if !by_staff {
+        let judged = reassess(city, stamp, &order, &order, marks)?;
+        if judged.verdict() == FraudVerdict::Deny {
+            return judged.deny(city, stamp);
+        }
+        judged.keep(city, stamp, &mut case)?;
     }
-    judged.keep(city, stamp, &mut case)?;
     case.apply_waiting_facts(city)?;
     let whose = (order_id, order.customer_id);
     let amount = order.receipt.total;

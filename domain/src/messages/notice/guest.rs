@@ -1,5 +1,5 @@
 //! Chooses the few notifications that guests get. Their numbers are unconfirmed, so these contain
-//! no text of a shop, not even its name.
+//! no text of a shop. Only the request to pay has its name, since nobody pays a stranger.
 
 use super::NoticeKind;
 use crate::order::{Order, OrderState, StepKind};

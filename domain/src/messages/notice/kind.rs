@@ -151,7 +151,7 @@ kinds! {
     OperatorsAccountSet = "operators_account_set": Work Desk, Person false 2880;
     OperatorsPayout = "operators_payout": Work Desk, Person false 1440;
     /// Messages about corrections, sent from feature level 4 on.
-    OrderMessage = "order_message": Orders Customer, Apps true 15;
+    OrderMessage = "order_message": Orders Customer, Person true 15;
     CourierMessage = "courier_message": Work Courier, Apps true 15;
     OperatorsMessage = "operators_message": Work Desk, Apps true 15;
     CourierChanged = "courier_changed": Work Courier, Apps true 30;

@@ -112,7 +112,11 @@ impl NoticePlanner {
         if !order.is_for_guest() {
             self.say(whom, kind, about);
         } else if let Some(kind) = kind.for_guest(order) {
-            self.say(whom, kind, NoticeDetails { restaurant_id: None, ..about });
+            let about = match kind == NoticeKind::GuestPay {
+                true => NoticeDetails { amount: Some(order.receipt.total), ..about },
+                false => NoticeDetails { restaurant_id: None, ..about },
+            };
+            self.say(whom, kind, about);
         }
     }
 

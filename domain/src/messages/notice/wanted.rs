@@ -23,10 +23,10 @@ fn is_wanted_in(kind: NoticeKind, order: &Order, state: OrderState, waits: bool)
             waits && order.seen_at.is_none()
         }
         NoticeKind::OperatorsAlert => waits,
-        NoticeKind::OrderMessage
-        | NoticeKind::CourierMessage
-        | NoticeKind::OperatorsMessage
-        | NoticeKind::CourierChanged
+        NoticeKind::OrderMessage | NoticeKind::CourierMessage | NoticeKind::OperatorsMessage => {
+            !state.is_terminal() || !order.corrections.messages.is_empty()
+        }
+        NoticeKind::CourierChanged
         | NoticeKind::CourierCash
         | NoticeKind::KitchenChanged
         | NoticeKind::OrderChanged

@@ -10,7 +10,7 @@ use crate::limits::BASKET_LINES;
 use crate::money::Money;
 use crate::order::case::OrderCase;
 use crate::order::kitchen::order_of_kitchen;
-use crate::order::{Order, OrderState, Pin};
+use crate::order::{ChangedBy, Order, OrderState, Pin};
 use crate::outcome::{Outcome, Stop};
 use crate::pricing::{BasketLine, Receipt, ReceiptLine};
 use crate::rejection::{BasketProblem, Rejection};
@@ -132,6 +132,7 @@ pub(super) fn answer_addition(
         }
     }
     if accept {
+        let before = case.order().clone();
         let (receipt, holds) = case.with_dishes(city, &seen.lines)?;
         case.agree(city, stamp, &receipt, Some(receipt.total))?;
         for hold in &holds {
@@ -142,7 +143,7 @@ pub(super) fn answer_addition(
         case.measure_delivery(city)?;
         let pins = &mut case.order_mut().pins;
         pins.door = pins.door.take().or(seen.pin);
-        case.report_change();
+        case.report_change(&before, actor, ChangedBy::Restaurant);
     }
     Ok(case.yes())
 }

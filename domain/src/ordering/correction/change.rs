@@ -15,7 +15,7 @@ use crate::order::place::OrderRequest;
 use crate::order::sale::{check_destination, reaches};
 use crate::order::schedule::OrderTiming;
 use crate::order::{
-    Destination, Forecast, Order, OrderStatus, RoadDistance, StepKind, Window, travel_ms,
+    ChangedBy, Destination, Forecast, Order, OrderStatus, RoadDistance, StepKind, Window, travel_ms,
 };
 use crate::outcome::{Outcome, Stop};
 use crate::position::metres_between;
@@ -120,8 +120,16 @@ pub(super) fn change_order(
             }
         }
     }
-    case.report_change();
+    case.report_change(&before, actor, changed_by(&before, by_desk));
     Ok(case.yes())
+}
+
+fn changed_by(order: &Order, by_desk: bool) -> ChangedBy {
+    match by_desk {
+        true => ChangedBy::Support,
+        false if order.is_for_guest() => ChangedBy::Restaurant,
+        false => ChangedBy::Customer,
+    }
 }
 
 impl Order {

@@ -1,4 +1,5 @@
-//! Messages between the customer, the courier and the desk, while an order runs.
+//! Messages between the customer, the courier and the desk. They end with the order, unless the
+//! desk still owes an answer.
 
 use super::RequestKey;
 use crate::account::{Account, OperatorRole};
@@ -75,7 +76,7 @@ impl Order {
 
     /// Lists the parties that one may write to now: those whom it may call, or who wrote first.
     pub fn recipients(&self, from: MessageParty, delivery: Option<&Delivery>) -> Vec<MessageParty> {
-        let holder = delivery.and_then(|it| it.status.holder());
+        let holder = self.courier_in_messages(delivery.and_then(|it| it.status.holder()));
         let has_written = |party| {
             let mut all = self.corrections.messages.iter();
             all.any(|it| (it.from, it.to) == (party, from) && it.is_seen_by(from, holder))
@@ -83,13 +84,48 @@ impl Order {
         let has_food = delivery.and_then(Delivery::food_with) == holder;
         let mut all = vec![MessageParty::Courier, MessageParty::Customer, MessageParty::Desk];
         all.retain(|to| match *to {
-            _ if *to == from || self.status.state().is_terminal() => false,
+            _ if *to == from => false,
+            _ if self.status.state().is_terminal() => {
+                (from == MessageParty::Desk && has_written(*to))
+                    || (*to == MessageParty::Desk && self.has_asked(from, holder))
+            }
             MessageParty::Courier => holder.is_some(),
             MessageParty::Customer if self.is_for_guest() => false,
             MessageParty::Customer => from == MessageParty::Desk || has_food || has_written(*to),
             MessageParty::Desk => true,
         });
         all
+    }
+
+    /// Courier who takes part in the messages: the holder, or after the end the one who has asked.
+    pub fn courier_in_messages(&self, holder: Option<CourierId>) -> Option<CourierId> {
+        match self.status.state().is_terminal() {
+            true => self.corrections.messages.iter().find_map(|it| it.courier_id),
+            false => holder,
+        }
+    }
+
+    fn has_asked(&self, party: MessageParty, holder: Option<CourierId>) -> bool {
+        self.corrections.messages.iter().any(|it| it.from == party && it.is_seen_by(party, holder))
+    }
+
+    /// The message that the desk has yet to answer although the order has ended.
+    pub fn question_after_end(&self) -> Option<&OrderMessage> {
+        let is_over = self.status.state().is_terminal();
+        self.unanswered_message(self.courier_in_messages(None)).filter(|_| is_over)
+    }
+
+    /// Deletes all messages but those between the desk and a party that waits for its answer.
+    pub(super) fn keep_open_questions(&mut self, holder: Option<CourierId>) {
+        let all = &mut self.corrections.messages;
+        all.retain(|it| [it.from, it.to].contains(&MessageParty::Desk));
+        all.retain(|it| it.courier_id.is_none() || it.courier_id == holder);
+        for party in [MessageParty::Customer, MessageParty::Courier] {
+            let is_theirs = |it: &OrderMessage| [it.from, it.to].contains(&party);
+            if all.iter().rfind(|it| is_theirs(it)).is_some_and(|last| last.to == party) {
+                all.retain(|it| !is_theirs(it));
+            }
+        }
     }
 
     /// The oldest message to the desk whose sender can be reached and has got no answer since.
@@ -114,24 +150,27 @@ pub(super) fn send_message(
 ) -> Result<Outcome, Stop> {
     let mut case = OrderCase::load(city, stamp, order_id)?.ok_or(Rejection::OrderUnknown)?;
     let (author, order) = (person(actor).ok_or(Rejection::Forbidden)?, case.order());
-    let from = city.account(author)?.and_then(|it| order.party_of(&it, case.holder()));
+    let holder = order.courier_in_messages(case.holder());
+    let from = city.account(author)?.and_then(|it| order.party_of(&it, holder.or(case.holder())));
     let from = from.ok_or(Rejection::OrderUnknown)?;
     let earlier = order.corrections.messages.iter();
     key.require_new(earlier.clone().map(|it| it.key), order.revision)?;
-    case.require_running()?;
-    if let Some(id) = case.holder().filter(|_| from == MessageParty::Courier) {
+    if order.corrections.messages.is_empty() {
+        case.require_running()?;
+    }
+    if let Some(id) = holder.filter(|_| from == MessageParty::Courier) {
         require_courier(city, actor, id)?;
     }
     if !order.recipients(from, case.delivery()).contains(&to) {
         return Err(field::invalid("/to", "one of the order's `may_write_to`").into());
     }
     field::sealed("/text", &content)?;
-    if earlier.filter(|it| it.from == from && it.is_seen_by(from, case.holder())).count()
+    if earlier.filter(|it| it.from == from && it.is_seen_by(from, holder)).count()
         >= ORDER_MESSAGES as usize
     {
         return Err(Rejection::LimitReached { at_most: ORDER_MESSAGES }.into());
     }
-    let courier_id = case.holder().filter(|_| [from, to].contains(&MessageParty::Courier));
+    let courier_id = holder.filter(|_| [from, to].contains(&MessageParty::Courier));
     let account_id = [from, to].contains(&MessageParty::Customer).then_some(order.customer_id);
     let message = OrderMessage { key, at: stamp.at, author, from, to, courier_id, content };
     case.order_mut().corrections.messages.push(message);

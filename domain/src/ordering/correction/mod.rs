@@ -28,7 +28,7 @@ use crate::level::Level;
 use crate::limits::{CUSTOMER_CORRECTIONS, ORDER_CORRECTIONS};
 use crate::money::Money;
 use crate::order::case::OrderCase;
-use crate::order::{StepKind, Window};
+use crate::order::{ChangedBy, Order, StepDetail, StepKind, Window};
 use crate::outcome::{Outcome, Stop, repeated};
 use crate::paper::{ReissueReceipt, reissue};
 use crate::position::Position;
@@ -114,7 +114,7 @@ pub struct Corrections {
     /// Authorization that replaces the order's payment as soon as the bank grants it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub raise: Option<PaymentId>,
-    /// Messages, oldest first. Deleted at the order's end.
+    /// Messages, oldest first. After the order's end, only those about a question that was open.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub messages: Vec<OrderMessage>,
     /// Number of times that the order's papers were cancelled.
@@ -154,7 +154,7 @@ impl RequestKey {
     }
 }
 
-impl crate::order::Order {
+impl Order {
     /// Stops a command whose key [`OrderCase::keep_request`] has stored.
     pub(crate) fn stop_repeat(&self, key: Option<RequestKey>) -> Result<(), Stop> {
         let known = self.corrections.requests.iter().copied();
@@ -231,19 +231,28 @@ impl OrderCase {
         }
     }
 
-    /// Tells all parties that the order has changed.
-    pub(crate) fn report_change(&mut self) {
+    /// Tells all parties that the order has changed, and notes how it differs from `before`.
+    pub(crate) fn report_change(&mut self, before: &Order, actor: &Actor, by: ChangedBy) {
         let (order_id, total) = (self.order().id, self.order().receipt.total);
         self.step(StepKind::Changed);
+        if self.level().has(Rule::ExplainedChanges) {
+            let detail = StepDetail::of_change(before, self.order(), by, person(actor));
+            self.order_mut().explain_last_step(detail);
+        }
         self.event(Event::OrderChanged { order_id, courier_id: self.holder(), total });
     }
 
     /// Deletes what only a running order needs.
     pub(crate) fn end_corrections(&mut self, city: &impl View) -> Result<(), Unreadable> {
         self.lapse_addition();
-        let corrections = &mut self.order_mut().corrections;
-        (corrections.priced_door, corrections.messages) = (None, Vec::new());
-        corrections.proposed = None;
+        let (holder, keeps) = (self.holder(), self.level().has(Rule::OpenQuestions));
+        let order = self.order_mut();
+        (order.corrections.priced_door, order.corrections.proposed) = (None, None);
+        if keeps {
+            order.keep_open_questions(holder);
+        } else {
+            order.corrections.messages.clear();
+        }
         self.drop_raise(city)
     }
 }

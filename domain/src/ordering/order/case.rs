@@ -5,7 +5,7 @@
 
 mod payments;
 
-use super::{Order, OrderStatus, OrderStep, StepKind};
+use super::{Order, OrderStatus, StepKind};
 use crate::Rule;
 use crate::account::Tab;
 use crate::city::{Rules, rules_at};
@@ -17,7 +17,6 @@ use crate::event::Event;
 use crate::fraud::Traces;
 use crate::ids::{CourierId, DeliveryId, OrderId};
 use crate::level::Level;
-use crate::limits::TIMELINE_STEPS;
 use crate::outcome::{Changes, Outcome, Write};
 use crate::payment::{Payment, PaymentStatus, Work, WorkId};
 use crate::quality::Qualities;
@@ -403,11 +402,7 @@ impl OrderCase {
     /// Adds a step to the timeline. When it is full, removes the oldest step but the first.
     pub(crate) fn step(&mut self, what: StepKind) {
         let (at, occurred_at) = (self.at(), self.occurred_at);
-        let timeline = &mut self.order_mut().timeline;
-        if timeline.len() >= TIMELINE_STEPS {
-            timeline.remove(1);
-        }
-        timeline.push(OrderStep { at, what, occurred_at });
+        self.order_mut().add_step(at, what, occurred_at);
     }
 
     /// Backdates the timeline steps that this log entry adds to the order, because they were

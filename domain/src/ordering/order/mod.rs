@@ -51,7 +51,7 @@ pub use schedule::{
 };
 pub use start::StartOrder;
 pub use status::{OrderState, OrderStatus};
-pub use step::{OrderStep, StepKind};
+pub use step::{ChangedBy, OrderPart, OrderStep, StepDetail, StepKind};
 pub use substitute::{
     AnswerSubstitution, ItemChange, ProposalAnswer, ProposeSubstitution, Substitution,
     SubstitutionAnswer,
@@ -405,6 +405,7 @@ impl Order {
             | StepKind::TicketChanged
             | StepKind::ReadyUndone
             | StepKind::Corrected
+            | StepKind::VoucherGiven
             | StepKind::SubstitutionProposed
             | StepKind::SubstitutionAnswered => true,
         })

@@ -215,7 +215,7 @@ pub(crate) fn open_order(
     cash_allowed(city, stamp, customer_id, &command.method)?;
     check_person(city, stamp, customer_id, command)?;
     let promised = quote.as_ref().map(|quote| &quote.receipt);
-    let mut sale = sell(city, &founded, stamp, customer_id, &wanted, promised)?;
+    let mut sale = sell(city, &founded, stamp, (customer_id, kind.by_kitchen), &wanted, promised)?;
     let Some(receipt) = sale.receipt.with_tip(command.tip) else {
         let problem = BasketProblem::AmountTooLarge;
         return Err(Rejection::BasketInvalid { line: 0, problem }.into());

@@ -4,6 +4,7 @@
 use super::place::OrderRequest;
 use super::schedule::{OrderPlan, OrderTiming, plan};
 use super::{Destination, Fulfilment, RoadDistance};
+use crate::Rule;
 use crate::city::{City, CityTerms, Zone, ZoneFound, terms_of};
 use crate::coupon::redeem::{Redemption, find_coupon, redeem};
 use crate::entry::Stamp;
@@ -14,7 +15,7 @@ use crate::menu::Dish;
 use crate::outcome::Stop;
 use crate::pricing::{BasketLine, OnSale, Receipt, Terms, price};
 use crate::rejection::Rejection;
-use crate::restaurant::{Restaurant, UnavailableReason};
+use crate::restaurant::{AvailabilityMode, Restaurant, UnavailableReason};
 use crate::slot::hold::{SlotReservation, take};
 use crate::stock::StockTarget;
 use crate::stock::hold::{MissingStock, StockReservation, portions, reserve};
@@ -38,11 +39,12 @@ pub(crate) struct Sale {
 }
 
 /// Checks and prices a basket. The price of a quote stays valid; everything else is checked again.
+/// With `by_kitchen`, the restaurant's own staff ask, whom its own pause does not stop.
 pub(crate) fn sell(
     city: &impl View,
     founded: &City,
     stamp: &Stamp,
-    customer_id: AccountId,
+    (customer_id, by_kitchen): (AccountId, bool),
     wanted: &OrderRequest,
     promised: Option<&Receipt>,
 ) -> Result<Sale, Stop> {
@@ -50,7 +52,11 @@ pub(crate) fn sell(
     let restaurant = city.restaurant(wanted.restaurant_id)?.ok_or(Rejection::RestaurantUnknown)?;
     let terms = terms_of(city, founded)?;
     let sold_at = wanted.when.sold_at(stamp.at);
-    takes_orders(&restaurant, founded, &terms, wanted.fulfilment, sold_at)?;
+    let mut taking = Arc::clone(&restaurant);
+    if by_kitchen && stamp.level.has(Rule::StaffServeCallers) {
+        Arc::make_mut(&mut taking).availability.mode = AvailabilityMode::Open;
+    }
+    takes_orders(&taking, founded, &terms, wanted.fulfilment, sold_at)?;
     // A quote keeps the kind of distance that it was priced with.
     let by_road = promised.is_some() || terms.dispatch.at(stamp.at).road_fees;
     let road = wanted.road.map(|it| RoadDistance { for_fees: it.for_fees && by_road, ..it });

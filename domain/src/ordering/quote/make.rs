@@ -53,7 +53,10 @@ pub(crate) fn make_quote(
         );
     }
     let founded = city.city()?.ok_or(Rejection::CityUnknown)?;
-    let sale = sell(city, &founded, stamp, customer_id, &wanted, None)?;
+    // Staff ask for the prices of their callers. An order of their own is checked again.
+    let by_kitchen =
+        city.account(customer_id)?.is_some_and(|it| it.staff.contains_key(&wanted.restaurant_id));
+    let sale = sell(city, &founded, stamp, (customer_id, by_kitchen), &wanted, None)?;
     let restaurant_id = wanted.restaurant_id;
     let quote_ms = rules_at(city, &founded, stamp.at)?.quote_ms;
     let quote = Quote {

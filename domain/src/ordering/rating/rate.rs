@@ -196,6 +196,7 @@ fn ended_at(order: &Order) -> Option<Timestamp> {
             | StepKind::TicketChanged
             | StepKind::ReadyUndone
             | StepKind::Corrected
+            | StepKind::VoucherGiven
             | StepKind::SubstitutionProposed
             | StepKind::SubstitutionAnswered
             | StepKind::Refunded => None,

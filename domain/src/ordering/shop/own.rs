@@ -139,7 +139,7 @@ pub(super) fn pass_to_city(
         field::invalid("/order_id", "a delivery of a restaurant with `delivered_by` both")
     })?;
     case.require_in_kitchen()?;
-    let ready_at = order.ready_at.unwrap_or(stamp.at);
+    let (before, ready_at) = (order.clone(), order.ready_at.unwrap_or(stamp.at));
     let delivery = new_delivery(stamp, order.customer_id, order_id, &shop, door, ready_at);
     let fee = case.price_hire(city, stamp)?;
     case.order_mut().kind.hire = Some(Box::new(CourierHire { fee, parcel: None }));
@@ -152,7 +152,7 @@ pub(super) fn pass_to_city(
     if !case.order().kitchen_awaited {
         case.open_search();
     }
-    case.report_change();
+    case.report_change(&before, actor, crate::order::ChangedBy::Restaurant);
     Ok(case.yes())
 }
 

@@ -259,7 +259,7 @@ pub(super) fn change_requested(
     if case.order().hire_cost() > before.hire_cost() {
         case.take_credit(city)?;
     }
-    case.report_change();
+    case.report_change(&before, actor, crate::order::ChangedBy::Restaurant);
     Ok(case.yes())
 }
 

@@ -270,6 +270,7 @@ pub(crate) fn clear_order(order: &mut Order) {
     order.contact = None;
     order.allergies = None;
     order.phone_tag = None;
+    order.corrections.messages.clear();
     (order.corrections.proposed, order.kind.caller) = (None, None);
 }
 

@@ -92,7 +92,7 @@ impl ColdCase {
     /// Returns true if the order is settled, and its kitchen has seen its end or had time to.
     pub fn may_move(&self, claims: &[Claim], now: Timestamp) -> bool {
         let is_seen = !self.order.end_unseen || now.ms_since(self.order.placed_at) >= UNSEEN_MS;
-        is_seen && self.is_settled(claims)
+        is_seen && self.order.question_after_end().is_none() && self.is_settled(claims)
     }
 
     /// Log index of the last change to any of the records.
@@ -103,8 +103,9 @@ impl ColdCase {
         others.chain(claims.iter().map(|it| it.revision)).fold(self.order.revision, u64::max)
     }
 
-    /// Rounds the door to a square kilometre, since an erasure rewrites no file.
+    /// Rounds the door to a square kilometre and drops messages, since an erasure rewrites no file.
     pub fn round_door(&mut self) {
+        self.order.corrections.messages.clear();
         self.order.destination.iter_mut().for_each(|to| to.position = square(to.position));
         self.delivery.iter_mut().for_each(|delivery| delivery.drop = square(delivery.drop));
     }

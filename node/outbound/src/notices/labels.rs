@@ -65,6 +65,68 @@ labels! {
         "Este restaurante no acepta pedidos aquí. Revise el enlace o pregunte allí."
         "Este restaurante não aceita encomendas aqui. Verifique a ligação ou pergunte lá."
         "Ce restaurant ne prend pas de commandes ici. Vérifiez le lien ou contactez-le.";
+    Customer: "Customer" "Kunde" "Cliente" "Cliente" "Client";
+    AtDoor: "I am at your door." "Ich stehe vor Ihrer Tür." "Estoy en su puerta."
+        "Estou à sua porta." "Je suis devant votre porte.";
+    BackEntrance: "I am at the back entrance." "Ich bin am Hintereingang."
+        "Estoy en la entrada trasera." "Estou na entrada das traseiras."
+        "Je suis à l'entrée de derrière.";
+    CannotFind: "I cannot find the entrance." "Ich finde den Eingang nicht."
+        "No encuentro la entrada." "Não encontro a entrada." "Je ne trouve pas l'entrée.";
+    RunningLate: "It will take a little longer." "Es dauert etwas länger." "Tardará un poco más."
+        "Vai demorar um pouco mais." "Ce sera un peu plus long.";
+    ComingDown: "I am coming." "Ich komme." "Ya voy." "Já vou." "J'arrive.";
+    BellBroken: "The bell does not work." "Die Klingel geht nicht." "El timbre no funciona."
+        "A campainha não funciona." "La sonnette ne marche pas.";
+    PleaseCall: "Please call." "Bitte anrufen." "Llame, por favor." "Ligue, por favor."
+        "Merci d'appeler.";
+    Understood: "All right." "Alles klar." "De acuerdo." "Combinado." "Entendu.";
+    AccountBan: "Account banned" "Konto gesperrt" "Cuenta bloqueada" "Conta bloqueada"
+        "Compte bloqué";
+    RestaurantBan: "Restaurant banned" "Restaurant gesperrt" "Restaurante bloqueado"
+        "Restaurante bloqueado" "Restaurant bloqué";
+    CourierBan: "Banned from delivering" "Für Lieferungen gesperrt" "Bloqueo para repartir"
+        "Bloqueio das entregas" "Exclusion des livraisons";
+    DeviceBan: "Device blocked for orders" "Gerät für Bestellungen gesperrt"
+        "Dispositivo bloqueado para pedidos" "Dispositivo bloqueado para encomendas"
+        "Appareil bloqué pour les commandes";
+    CardBan: "Card blocked for orders" "Karte für Bestellungen gesperrt"
+        "Tarjeta bloqueada para pedidos" "Cartão bloqueado para encomendas"
+        "Carte bloquée pour les commandes";
+    Quarantine: "No new offers" "Keine neuen Angebote" "Sin ofertas nuevas" "Sem novas ofertas"
+        "Plus de nouvelles offres";
+    PayWithheld: "Pay withheld" "Vergütung einbehalten" "Pago retenido" "Pagamento retido"
+        "Rémunération retenue";
+    ContentHidden: "Content hidden" "Inhalt ausgeblendet" "Contenido ocultado" "Conteúdo ocultado"
+        "Contenu masqué";
+    OrderRefused: "Order refused" "Bestellung abgelehnt" "Pedido rechazado" "Encomenda recusada"
+        "Commande refusée";
+    Allergens:
+        "gluten, crustaceans, eggs, fish, peanuts, soya, milk, nuts, celery, mustard, sesame, \
+            sulphites, lupin, molluscs"
+        "Gluten, Krebstiere, Eier, Fisch, Erdnüsse, Soja, Milch, Schalenfrüchte, Sellerie, \
+            Senf, Sesam, Sulfite, Lupinen, Weichtiere"
+        "gluten, crustáceos, huevo, pescado, cacahuetes, soja, leche, frutos de cáscara, apio, \
+            mostaza, sésamo, sulfitos, altramuces, moluscos"
+        "glúten, crustáceos, ovos, peixe, amendoins, soja, leite, frutos de casca rija, aipo, \
+            mostarda, sésamo, sulfitos, tremoço, moluscos"
+        "gluten, crustacés, œufs, poisson, arachides, soja, lait, fruits à coque, céleri, \
+            moutarde, sésame, sulfites, lupin, mollusques";
+    Contains: "Contains {allergens}." "Enthält {allergens}." "Contiene {allergens}."
+        "Contém {allergens}." "Contient : {allergens}.";
+    NoAllergens: "No allergens, says the restaurant." "Laut Restaurant ohne Allergene."
+        "Sin alérgenos, según el restaurante." "Sem alergénios, segundo o restaurante."
+        "Sans allergènes, selon le restaurant.";
+    AllergensUnknown: "Allergens not stated." "Angaben zu Allergenen fehlen."
+        "Falta la información sobre alérgenos." "Falta a informação sobre alergénios."
+        "Allergènes non renseignés.";
+    OpenNow: "Open now" "Jetzt geöffnet" "Abierto ahora" "Aberto agora" "Ouvert";
+    ClosedNow: "Closed now" "Jetzt geschlossen" "Cerrado ahora" "Fechado agora" "Fermé";
+    DeliveryFrom: "Delivery from" "Lieferung ab" "Entrega desde" "Entrega desde" "Livraison dès";
+    PickupOnly: "Pickup only" "Nur Abholung" "Solo recogida" "Só levantamento"
+        "À emporter seulement";
+    Minimum: "Minimum order" "Mindestbestellwert" "Pedido mínimo" "Encomenda mínima"
+        "Commande minimum";
     Bag: "Bag" "Tüte" "Bolsa" "Saco" "Sac";
     Tax: "Tax" "Steuer" "Impuestos" "Imposto" "Taxes";
     TaxIncluded: "Tax included" "Enthaltene Steuer" "Impuestos incluidos" "Imposto incluído"

@@ -2,12 +2,15 @@
 //! language.
 
 mod decisions;
+mod details;
 mod fallback;
 mod troubles;
 
+use details::only_words;
+
 pub use troubles::TroubleNews;
 
-use super::placeholders::{Language, Placeholders, day_and_time, filled, time_of_day};
+use super::placeholders::{Language, Placeholders, filled};
 use super::{OutgoingMessage, Providers, PushDetails, PushReceipt, test_text};
 use api::texts::one_line;
 use domain::account::{Account, OperatorRole, StaffRole, recently_removed};
@@ -23,7 +26,7 @@ use domain::order::{Order, OrderState, OrderTiming};
 use domain::restaurant::Restaurant;
 use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
 use domain::{Cursor, Unreadable};
-use node_people::contacts::{OrderContact, contacts_of, reached_at};
+use node_people::contacts::{OrderContact, contacts_of, reached_at, takes_sms};
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
 use std::collections::BTreeSet;
@@ -203,7 +206,7 @@ impl People<'_> {
         if order.as_ref().is_some_and(is_outdated) {
             return Ok(None);
         }
-        let later = order.and_then(|order| match order.when {
+        let later = order.as_ref().and_then(|order| match order.when {
             OrderTiming::Slot { start } if start > self.now => Some(start),
             OrderTiming::Slot { .. } | OrderTiming::Asap => None,
         });
@@ -214,11 +217,16 @@ impl People<'_> {
         let Some((to, language, web_push)) = self.recipient(notice)? else { return Ok(None) };
         // The name becomes the subject of a mail, and old names may contain line breaks.
         let name = restaurant.map(|restaurant| one_line(&restaurant.profile.name));
+        let name = name.map(|it| if notice.kind.has_guest_link() { only_words(&it) } else { it });
         let name = name.filter(|name| !name.is_empty());
         let title = name.clone().unwrap_or_else(|| self.facts.slug.clone());
         let blanks = self.blanks(&notice.about, name.unwrap_or_default(), later);
-        let blanks = Placeholders { rates: super::rates::of(self.view, &notice.about)?, ..blanks };
-        let text = filled(notice.kind, language, &blanks);
+        let rates = super::rates::of(self.view, &notice.about)?;
+        let decision = self.decision_title(notice, language)?.unwrap_or_default();
+        let text =
+            order.and_then(|it| self.chat_text(notice, &it, language)).unwrap_or_else(|| {
+                filled(notice.kind, language, &Placeholders { rates, decision, ..blanks })
+            });
         let life_ms = notice.useless_from().ms_since(self.now);
         let message =
             OutgoingMessage::new(notice.id, (notice.channel, to), (title, text), language, life_ms);
@@ -326,31 +334,8 @@ impl People<'_> {
             return Ok(None);
         };
         let phone = self.view.order(id)?.and_then(|it| OrderContact::of(self.vault, &it).phone);
-        let phone = phone.filter(|phone| !self.refuses(Channel::Sms, phone));
+        let phone = phone.filter(|phone| takes_sms(phone) && !self.refuses(Channel::Sms, phone));
         Ok(phone.filter(|phone| self.providers.of_contact(Channel::Sms, phone).is_ok()))
-    }
-
-    /// Collects the values for the placeholders of a message's text. `later` is the time that the
-    /// order is scheduled for.
-    fn blanks(
-        &self,
-        about: &NoticeDetails,
-        restaurant: String,
-        later: Option<Timestamp>,
-    ) -> Placeholders {
-        let time_zone = &self.facts.time_zone;
-        let time = about.moment.map(|at| time_of_day(at, self.now, time_zone));
-        let number = about.order_id.map(|id| match later {
-            Some(at) => format!("{} ({})", id.number(), day_and_time(at, time_zone)),
-            None => id.number(),
-        });
-        Placeholders {
-            number: number.unwrap_or_default(),
-            restaurant,
-            amount: about.amount.map(|amount| (amount, self.facts.currency.clone())),
-            time: time.unwrap_or_default(),
-            rates: Vec::new(),
-        }
     }
 
     /// Returns the channel to the restaurant's own phone, if it has one. The message is then not

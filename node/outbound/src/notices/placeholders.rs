@@ -59,6 +59,8 @@ pub(crate) struct Placeholders {
     pub time: String,
     /// Rates of a commission, in millionths.
     pub rates: Vec<i64>,
+    /// Title of a decision.
+    pub decision: String,
 }
 
 /// Returns the text with all placeholders filled.
@@ -86,6 +88,7 @@ pub(crate) fn filled(kind: NoticeKind, language: Language, blanks: &Placeholders
             "amount" => &amount,
             "time" => &blanks.time,
             "rate" => &rate,
+            "decision" => &blanks.decision,
             _ => "",
         };
         rest = after;
@@ -172,6 +175,7 @@ mod tests {
 
     fn blanks() -> Placeholders {
         Placeholders {
+            decision: "Pay withheld: 1.234,50 EUR".to_owned(),
             number: "K7P2".to_owned(),
             restaurant: "Restaurante Casa Marisol do Porto Velho".to_owned(),
             amount: Some((Money(1_234_567), "EUR".to_owned())),
@@ -200,7 +204,7 @@ mod tests {
                 let said = filled(*kind, language, &later);
                 assert!(said.chars().count() <= 160, "{name} in {language:?}: {said}");
                 for place in places(language) {
-                    let known = ["amount", "number", "rate", "restaurant", "time"];
+                    let known = ["amount", "decision", "number", "rate", "restaurant", "time"];
                     assert!(known.contains(&place.as_str()), "{name} in {language:?}: {place}");
                 }
             }

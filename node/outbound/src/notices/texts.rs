@@ -1,6 +1,6 @@
 //! Texts of all messages in every language. Placeholders: `{number}` is the order's short number,
 //! followed by date and time if the order is scheduled. `{restaurant}` is a name, `{amount}` an
-//! amount of money, `{rate}` a commission and `{time}` a time of day in the city.
+//! amount of money, `{rate}` a commission, `{decision}` a title and `{time}` a time of day.
 //!
 //! Each text fits into one short message and contains no personal data, because phones show
 //! messages on locked screens.
@@ -492,11 +492,11 @@ texts! {
         fr "La commande {number} est encore en route. Elle a été dite livrée par erreur."
     }
     GuestPay {
-        en "Please pay order {number} here:"
-        de "Bitte Bestellung {number} hier bezahlen:"
-        es "Pague el pedido {number} en:"
-        pt "Pague a encomenda {number} aqui:"
-        fr "Payez la commande {number} ici :"
+        en "{restaurant}: please pay {amount} for order {number} here:"
+        de "{restaurant}: Bitte {amount} für Bestellung {number} hier bezahlen:"
+        es "{restaurant}: pague {amount} del pedido {number} en:"
+        pt "{restaurant}: pague {amount} da encomenda {number} aqui:"
+        fr "{restaurant} : payez {amount} pour la commande {number} ici :"
     }
     GuestAccepted {
         en "Order {number} is accepted:"
@@ -534,11 +534,11 @@ texts! {
         fr "Vous avez un bon de {amount}. Vous le trouverez au prochain paiement."
     }
     DecisionMade {
-        en "A decision concerns you. You can read why and ask for a review."
-        de "Eine Entscheidung betrifft Sie. Lesen Sie den Grund; eine Prüfung ist möglich."
-        es "Una decisión le afecta. Puede leer el motivo y pedir una revisión."
-        pt "Há uma decisão sobre si. Pode ler o motivo e pedir uma revisão."
-        fr "Une décision vous concerne. Lisez son motif ; un réexamen est possible."
+        en "{decision}. You can read why and ask for a review."
+        de "{decision}. Lesen Sie den Grund; eine Prüfung ist möglich."
+        es "{decision}. Puede leer el motivo y pedir una revisión."
+        pt "{decision}. Pode ler o motivo e pedir uma revisão."
+        fr "{decision}. Lisez le motif ; un réexamen est possible."
     }
     DecisionAnswered {
         en "We have reviewed your case. Please read the outcome."

@@ -8,7 +8,7 @@ mod mail;
 mod phone;
 mod stored;
 
-pub use phone::country_of_number;
+pub use phone::{country_of_number, takes_sms, without_extension};
 pub use stored::{OrderContact, contacts_of, phone_of};
 
 use std::sync::Arc;
@@ -91,6 +91,18 @@ impl Contacts {
     pub fn phone(&self, typed: &str) -> Result<Contact, NoContact> {
         let phone = phone::read(typed, self.country.as_deref()).ok_or(NoContact::Phone)?;
         Ok(contact(phone.text, before(typed).into_iter().chain(phone.with_zero)))
+    }
+
+    /// Parses a number to call, which may have an extension: `+493012345678,12`. Phones pause at
+    /// the comma.
+    ///
+    /// # Errors
+    /// If it is no valid number.
+    pub fn phone_to_call(&self, typed: &str) -> Result<String, NoContact> {
+        match phone::split_extension(typed) {
+            Some((number, extension)) => Ok(format!("{},{extension}", self.phone(number)?.text)),
+            None => Ok(self.phone(typed)?.text),
+        }
     }
 
     /// Parses a single mail address.

@@ -39,6 +39,34 @@ pub fn country_of_number(number: &str) -> Option<String> {
     by_plan.or_else(|| (sharing.len() == 1).then(|| sharing[0].to_owned())).filter(|it| it != "001")
 }
 
+/// Words and signs that stand before an extension.
+const EXTENSION: &str = ", # ;ext= x ext extension extensión extensão dw durchwahl app poste ramal";
+/// Most digits of an extension.
+const EXTENSION_DIGITS: usize = 6;
+
+/// Splits "030 1234567 ext. 12" into the number and its extension. `None` if it has none.
+pub(super) fn split_extension(typed: &str) -> Option<(&str, &str)> {
+    let typed = typed.trim_end().trim_end_matches(')');
+    let before = typed.trim_end_matches(|it: char| it.is_ascii_digit());
+    let number = before.trim_end_matches(|it| digit(it).is_none());
+    let (mark, extension) = (typed.get(number.len()..before.len())?, typed.get(before.len()..)?);
+    let mark = mark.replace(separates, "").replace(':', "").to_lowercase();
+    let word = mark.strip_prefix(',').filter(|it| !it.is_empty()).unwrap_or(&mark);
+    let is_marked = EXTENSION.split(' ').any(|it| it == word);
+    (is_marked && (1..=EXTENSION_DIGITS).contains(&extension.len())).then_some((number, extension))
+}
+
+/// Removes the extension of a normalised number.
+pub fn without_extension(number: &str) -> &str {
+    number.split_once(',').map_or(number, |(number, _)| number)
+}
+
+/// Returns false for a normalised number that is certainly a landline.
+pub fn takes_sms(number: &str) -> bool {
+    let is_landline = |it: PhoneNumber| it.number_type(&DATABASE) == phonenumber::Type::FixedLine;
+    !number.contains(',') && !parse(None, number).is_ok_and(is_landline)
+}
+
 /// Reduces a phone number to its digits, with at most one plus in front. Accepts digits of several
 /// scripts.
 fn dialled(typed: &str) -> Option<String> {

@@ -8,7 +8,7 @@ use domain::order::Order;
 /// Name and phone number that a customer gave for one order.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct OrderContact {
-    /// Normalised number.
+    /// Normalised number, with its extension after a comma.
     pub phone: Option<String>,
     /// Name on the bell, in one line.
     pub recipient: Option<String>,
@@ -21,6 +21,12 @@ impl OrderContact {
         let text = text.unwrap_or_default();
         let mut lines = text.lines().map(|line| (!line.is_empty()).then(|| line.to_owned()));
         Self { phone: lines.next().flatten(), recipient: lines.next().flatten() }
+    }
+
+    /// Returns whether the order has this normalised number, with whatever extension.
+    pub fn has_number(&self, number: &str) -> bool {
+        self.phone.as_deref().map(super::without_extension)
+            == Some(super::without_extension(number))
     }
 
     /// Returns the text that is encrypted and stored: a line for the number, and one for the name.

@@ -78,6 +78,9 @@ pub(super) async fn change(
     let mut phone = None;
     if let Some(typed) = &body.phone {
         let wanted = typed_phone(&contacts, typed)?;
+        if wanted.as_deref().is_some_and(|it| node_people::contacts::without_extension(it) != it) {
+            return Err(ApiError::field(Code::FieldInvalid, "/phone", "must have no extension"));
+        }
         let present = account_of(&reads.newest().await?.view, account_id)?;
         if wanted != phone_of(&vault, &present) {
             phone = Some(match wanted {

@@ -132,6 +132,10 @@ impl OverviewSource<'_> {
                 break;
             }
         }
+        for order in self.view.ended_with_messages(true)? {
+            let asked = order.question_after_end();
+            needs.extend(asked.map(|it| self.about(NeedKind::Message, it.at, &order)));
+        }
         // These come last, because a hand-over strands the other orders in the same bag.
         for (order, delivery) in with_food {
             needs.extend(self.need_of(&order, Some(&*delivery))?);
@@ -199,7 +203,8 @@ impl OverviewSource<'_> {
     ) -> Result<Vec<(Timestamp, Timestamp)>, Error> {
         let mut shifts = Vec::new();
         each_courier(self.view, |courier| {
-            let is_free = courier.carrying.is_empty() && courier.offered.is_none();
+            let is_free =
+                courier.may_carry() && courier.carrying.is_empty() && courier.offered.is_none();
             counts.couriers_online += usize::from(courier.online);
             let is_reachable = courier.online && self.roster.add(self.view, courier);
             counts.couriers_free += usize::from(courier.online && is_free);

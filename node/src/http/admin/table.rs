@@ -57,7 +57,7 @@ pub(super) async fn search_orders(
             .map_err(|_| ApiError::field(Code::ParamInvalid, "q", rule))?
             .text;
         let mut orders = view.tagged_orders(&contact::tag(vault, Some(&phone)).to_be_bytes())?;
-        orders.retain(|order| OrderContact::of(vault, order).phone.as_ref() == Some(&phone));
+        orders.retain(|order| OrderContact::of(vault, order).has_number(&phone));
         let found = BTreeSet::from_iter(orders.iter().take(MOST_ROWS).map(|it| it.customer_id));
         let entry = FindPeople {
             asked: vault.digest(phone.as_bytes()),

@@ -76,7 +76,28 @@ pub(crate) fn work_of(
         offers: offers.into_iter().flatten().collect(),
         deliveries: deliveries.collect::<ApiResult<_>>()?,
         wait_at: plans.waiting_place(view, courier_id)?,
+        no_offers: no_offers(&courier),
+        city_paused_until: city_paused_until(view)?.map(Time),
     })
+}
+
+fn no_offers(courier: &domain::courier::Courier) -> Option<shape::NoOffers> {
+    if courier.ban.is_some() {
+        Some(shape::NoOffers::Banned)
+    } else if courier.quarantined {
+        Some(shape::NoOffers::Quarantined)
+    } else {
+        (courier.approved && !courier.may_carry()).then_some(shape::NoOffers::Paused)
+    }
+}
+
+/// End of the pauses that hold for all zones and restaurants. `None` if there is none now.
+fn city_paused_until(view: &CityView) -> ApiResult<Option<domain::time::Timestamp>> {
+    let (now, no_restaurant) = (clock::now(), domain::ids::RestaurantId([0; 16]));
+    Ok(view.terms()?.and_then(|terms| {
+        let of_city = terms.disruptions_for(domain::order::Fulfilment::Delivery, None, now);
+        of_city.paused_until(no_restaurant, now)
+    }))
 }
 
 /// Details of a delivery that a courier sees, apart from its addresses: pay, distance and required

@@ -118,7 +118,36 @@ pub(super) fn for_operators(
         order_id: it.order_id,
         picture,
         can_reverse: it.is_reversible(),
+        decided_by: it.by.map(name).transpose()?.flatten(),
+        remark: remark(view, it)?
+            .map(|it| parts.vault.open_reason(&it))
+            .filter(|it| !it.is_empty()),
+        score: if let Matter::Quarantine { score } = it.matter { Some(score) } else { None },
     })
+}
+
+/// Finds the encrypted reason that the operator has written for colleagues.
+fn remark(view: &CityView, it: &DecisionRecord) -> ApiResult<Option<String>> {
+    let (ban, measure) = match (it.matter, it.subject) {
+        (Matter::Pay { refund_id: Some(id), .. }, _) => {
+            return Ok(view.refund(id)?.map(|it| it.reason.clone()));
+        }
+        (_, Some(DecisionSubject::Account(id))) => {
+            (view.account(id)?.and_then(|it| it.ban.clone()), None)
+        }
+        (_, Some(DecisionSubject::Courier(id))) => {
+            view.courier(id)?.map(|it| (it.ban.clone(), it.measure.clone())).unwrap_or_default()
+        }
+        (_, Some(DecisionSubject::Restaurant(id))) => {
+            view.restaurant(id)?.map(|it| (it.ban.clone(), it.measure.clone())).unwrap_or_default()
+        }
+        (_, None) => (None, None),
+    };
+    // A later ban or measure has replaced the reason of an earlier one.
+    let ban = ban.filter(|ban| matches!(it.matter, Matter::Ban { .. }) && ban.at == it.at);
+    let measure =
+        measure.filter(|own| matches!(it.matter, Matter::Measure { .. }) && own.at == it.at);
+    Ok(ban.map(|it| it.reason.clone()).or(measure.map(|it| it.reason.clone())))
 }
 
 /// Reads the kind, the restaurant and the present text of content.

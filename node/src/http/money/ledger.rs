@@ -216,7 +216,7 @@ pub(super) async fn evidence(
         disputed: dispute.map(|dispute| facts.money(dispute.amount)),
         won: dispute.and_then(|dispute| dispute.closed).map(|closed| closed.won),
         receipt: render::receipt(&facts, &order.receipt),
-        timeline: render::timeline(&order),
+        timeline: render::timeline(&order, None),
         delivery_id: order.delivery_id,
         proofs: delivery.as_deref().map(proofs).unwrap_or_default(),
         contacts: delivery.map_or(0, |delivery| delivery.contacts.len()),

@@ -15,6 +15,8 @@ pub(crate) mod refunds;
 pub(super) mod routes;
 pub(crate) mod vouchers;
 
+pub(crate) use books::papers::guest_has_receipt;
+
 use super::middleware::frame::Key;
 use super::request::auth::Person;
 use super::request::body::KeyedJson;

@@ -83,7 +83,7 @@ pub(super) async fn make(
 pub(super) async fn cancel(
     context: CancelContext,
     operator: Operator,
-    log: Log,
+    mut log: Log,
     reads: Reads,
     Path(id): Path<String>,
     Params(asked): Params<DryRun>,
@@ -93,7 +93,8 @@ pub(super) async fn cancel(
         operator.may_write()?;
     }
     let order_id: OrderId = params::id(&id, Code::OrderUnknown)?;
-    let shape::AdminCancelRequest { reason, fault } = body;
+    let shape::AdminCancelRequest { reason, fault, explanation } = body;
+    log.explain(explanation);
     if asked.dry_run {
         let view = reads.current().await?.view;
         let order = view.order(order_id)?.ok_or_else(|| ApiError::new(Code::OrderUnknown))?;

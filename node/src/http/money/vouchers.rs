@@ -47,7 +47,15 @@ pub(super) async fn give_voucher(
     let account_id = reads.local_account(params::id(&id, Code::AccountUnknown)?).await?;
     let hash = vault.digest(format!("voucher {} {key}", operator.caller.account_id()).as_bytes());
     let code = format!("GIFT-{}", data_encoding::HEXUPPER.encode(&hash.0[..5]));
-    let wish = GiveVoucher { code, account_id, amount: Money(body.amount), reason: body.reason };
+    let mut order_id = None;
+    // An order in cold storage does not change any more.
+    if let (Some(id), view) = (body.order_id, reads.here())
+        && view.has_rule(domain::Rule::ExplainedChanges)?
+    {
+        order_id = view.recent().order(id)?.map(|it| it.id);
+    }
+    let (amount, reason) = (Money(body.amount), body.reason);
+    let wish = GiveVoucher { code, account_id, amount, reason, order_id };
     let done = log.propose(operator.caller.actor(), Command::GiveVoucher(wish)).await?;
     let data = unused(&facts, &reads.after_write(done.index).await?.view, account_id)?;
     Ok((StatusCode::CREATED, [(KEY, key)], done, axum::Json(Vouchers { data })))

@@ -229,7 +229,7 @@ pub(super) async fn settle(
     State(city): State<CityNumber>,
     State(facts): State<Arc<CityFacts>>,
     operator: Operator<Writes>,
-    log: Log,
+    mut log: Log,
     reads: Reads,
     Path(id): Path<String>,
     KeyedJson { body, key, .. }: KeyedJson<shape::SettleClaimRequest>,
@@ -239,7 +239,8 @@ pub(super) async fn settle(
     let account_id = operator.caller.account_id();
     let parts: [&[u8]; 3] = [&account_id.0, &claim_id.0, key.text.as_bytes()];
     let refund_id = RefundId::derive(city, &parts);
-    let shape::SettleClaimRequest { amount, fault, reason } = body;
+    let shape::SettleClaimRequest { amount, fault, reason, explanation } = body;
+    log.explain(explanation);
     let wish = SettleClaim { claim_id, amount: Money(amount), fault, reason, refund_id };
     let done = log.propose(operator.caller.actor(), Command::SettleClaim(wish)).await?;
     let view = reads.after_write(done.index).await?.view;

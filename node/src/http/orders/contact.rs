@@ -13,7 +13,7 @@ use domain::ids::AccountId;
 use domain::order::{Fulfilment, Order, OrderState};
 use domain::sealed::Sealed;
 use node_outbound::links::OrderLink;
-use node_people::contacts::{Contacts, OrderContact, phone_of};
+use node_people::contacts::{Contacts, OrderContact, phone_of, without_extension};
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
 use storage::CityView;
@@ -23,8 +23,8 @@ pub(crate) fn typed_phone(contacts: &Contacts, typed: &str) -> ApiResult<Option<
     if typed.trim().is_empty() {
         return Ok(None);
     }
-    match contacts.phone(typed) {
-        Ok(contact) => Ok(Some(contact.text)),
+    match contacts.phone_to_call(typed) {
+        Ok(number) => Ok(Some(number)),
         Err(why) => Err(ApiError::field(Code::FieldInvalid, "/phone", why.to_string())),
     }
 }
@@ -136,7 +136,9 @@ pub(super) fn courier_phone(
 
 /// Computes the tag under which the desk's search finds a normalised number. 0 without one.
 pub(crate) fn tag(vault: &Vault, phone: Option<&str>) -> u16 {
-    let hash = phone.map(|phone| vault.digest(format!("phone tag {phone}").as_bytes()).0);
+    let hash = phone
+        .map(without_extension)
+        .map(|phone| vault.digest(format!("phone tag {phone}").as_bytes()).0);
     hash.map_or(0, |hash| u16::from_be_bytes([hash[0], hash[1]]).max(1))
 }
 

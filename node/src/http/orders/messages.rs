@@ -18,10 +18,11 @@ use node_people::vault::Vault;
 use serde_json::json;
 use storage::CityView;
 
-/// Send a message in a running order
+/// Send a message in an order
 ///
 /// For its customer, its courier and support, up to 20 each. The order's `conversation` has the
-/// messages and the possible recipients. They are deleted when the order ends.
+/// messages and the possible recipients. They are deleted when the order ends, but a question to
+/// support that has no answer stays, and can still be answered.
 #[utoipa::path(post, path = "/order/{order_id}/messages", tag = "orders",
     params(("order_id" = String, Path, description = "Order id, ord_.."),
         ("Idempotency-Key" = Option<String>, Header,
@@ -65,23 +66,25 @@ fn opened(vault: &Vault, message: &OrderMessage) -> Option<shape::OrderMessage> 
     })
 }
 
-/// Returns the messages that a party sees. `None` after the order's end, and below feature level 4.
+/// Returns the messages that a party sees. `None` below feature level 4, and after the order's end
+/// if the party has none left.
 pub(crate) fn conversation(
     view: &CityView,
     vault: &Vault,
     order: &Order,
     party: MessageParty,
 ) -> ApiResult<Option<shape::Conversation>> {
-    if order.status.state().is_terminal() || !view.has_rule(Rule::Corrections)? {
+    let is_over = order.status.state().is_terminal();
+    if (is_over && order.corrections.messages.is_empty()) || !view.has_rule(Rule::Corrections)? {
         return Ok(None);
     }
     let delivery = delivery_of(view, order)?;
-    let holder = delivery.as_ref().and_then(|it| it.status.holder());
+    let holder = order.courier_in_messages(delivery.as_ref().and_then(|it| it.status.holder()));
     let seen = order.corrections.messages.iter().filter(|it| it.is_seen_by(party, holder));
-    Ok(Some(shape::Conversation {
-        messages: seen.filter_map(|it| opened(vault, it)).collect(),
-        may_write_to: order.recipients(party, delivery.as_deref()),
-    }))
+    let messages = seen.filter_map(|it| opened(vault, it)).collect();
+    let may_write_to = order.recipients(party, delivery.as_deref());
+    Ok((!is_over || !may_write_to.is_empty())
+        .then_some(shape::Conversation { messages, may_write_to }))
 }
 
 /// Collects the messages of one author for their export.
@@ -91,8 +94,9 @@ pub(crate) fn written_by(
     author: AccountId,
 ) -> ApiResult<Vec<shape::OrderMessage>> {
     let is_own = |message: &&OrderMessage| message.author == author;
-    let orders =
+    let mut orders =
         view.running_orders(|order| order.corrections.messages.iter().any(|it| is_own(&it)))?;
+    orders.extend(view.ended_with_messages(false)?);
     let messages = orders.iter().flat_map(|order| &order.corrections.messages);
     Ok(messages.filter(is_own).filter_map(|it| opened(vault, it)).collect())
 }

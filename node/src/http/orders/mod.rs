@@ -25,6 +25,7 @@ pub(crate) mod samples;
 pub(crate) mod shortage;
 mod substitutions;
 pub(crate) mod tickets;
+mod timeline;
 
 use super::AppState;
 use super::couriers::introduce;
@@ -196,7 +197,7 @@ pub(super) fn follow(
         courier_phone: None,
         overdue: endings::late(view, order, delivery, now, arrival)?.is_some(),
         overdue_at: overdue_at.map(Time),
-        timeline: render::timeline(order),
+        timeline: render::timeline(order, None),
         revision: order.revision,
         stale,
     })
@@ -242,7 +243,8 @@ pub(super) async fn details(
     let mut answer = render::order(&facts, &parts.vault, view, order, eyes)?;
     contact::add_for_staff(&facts, view, &parts.vault, order, reader, &mut answer)?;
     if let Some(account) = view.account(reader)?
-        && let Some(party) = order.party_of(&account, answer.courier_id)
+        && let Some(party) =
+            order.party_of(&account, answer.courier_id.or(order.courier_in_messages(None)))
     {
         answer.conversation = messages::conversation(view, &parts.vault, order, party)?;
         contact::add_names(view, &parts.vault, account.operator, &mut answer)?;

@@ -6,6 +6,7 @@ use super::contact;
 use super::corrections::proposed;
 use super::delivery_of;
 use super::endings;
+pub(crate) use super::timeline::timeline;
 use crate::http::joining;
 use crate::http::money::refunds;
 use crate::http::request::auth::Principal;
@@ -327,7 +328,7 @@ fn without_allergies(
         payments: payments(facts, view, order, eyes)?,
         refunds: refunds.iter().map(|refund| refunds::render_refund(facts, refund)).collect(),
         claim_ids: if sees_note { order.claims.clone() } else { Vec::new() },
-        timeline: timeline(order),
+        timeline: timeline(order, sees_customer.then_some((facts, eyes))),
         ticket_id: (eyes == OrderAudience::Kitchen).then(|| super::tickets::ticket_id(order)),
         seen_at: order.seen_at.filter(|_| sees_alert).map(Time),
         lacks_courier: false,
@@ -446,15 +447,6 @@ pub(crate) fn number(
 
 pub(crate) fn window(window: domain::order::Window) -> orders::EtaWindow {
     orders::EtaWindow { from: Time(window.from), to: Time(window.to) }
-}
-
-pub(crate) fn timeline(order: &Order) -> Vec<orders::TimelineStep> {
-    let step = |step: &domain::order::OrderStep| orders::TimelineStep {
-        at: Time(step.at),
-        occurred_at: step.occurred_at.map(Time),
-        what: orders::TimelineStep::name(step.what),
-    };
-    order.timeline.iter().map(step).collect()
 }
 
 pub(crate) fn courier(

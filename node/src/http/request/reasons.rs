@@ -129,11 +129,17 @@ pub(super) fn explained(
 fn addressee(view: &CityView, command: &Command) -> ApiResult<Option<DecisionSubject>> {
     use DecisionSubject::{Account, Courier};
     let author = |id| view.rating(id).map(|it| it.map(|it| Account(it.customer_id)));
+    let carrier = |id| {
+        view.delivery(DeliveryId::of(id))
+            .map(|it| it.and_then(|it| it.status.holder()).map(Courier))
+    };
     Ok(match command {
-        Command::RefundOrder(it) if it.fault == Fault::Courier => view
-            .delivery(DeliveryId::of(it.order_id))?
-            .and_then(|it| it.status.holder())
-            .map(Courier),
+        Command::RefundOrder(it) if it.fault == Fault::Courier => carrier(it.order_id)?,
+        Command::CancelOrder(it) if it.fault == Some(Fault::Courier) => carrier(it.order_id)?,
+        Command::SettleClaim(it) if it.fault == Fault::Courier => match view.claim(it.claim_id)? {
+            Some(claim) => carrier(claim.order_id)?,
+            None => None,
+        },
         Command::Moderation(it)
             if let ModerationCommand::ModerateReview(it) = &**it
                 && it.text_hidden == Some(true) =>

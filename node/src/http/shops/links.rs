@@ -3,7 +3,7 @@
 use super::own_delivery::advance;
 use crate::http::AppState;
 use crate::http::middleware::frame::Key;
-use crate::http::money::{self, payment_methods};
+use crate::http::money::{self, guest_has_receipt, payment_methods};
 use crate::http::orders::render::OrderAudience;
 use crate::http::orders::{contact, render, status_of};
 use crate::http::request::body::{Json, KeyedJson};
@@ -54,7 +54,9 @@ impl LinkContext {
         let view = self.reads.current().await?.view;
         let order = view.recent().order(id)?.ok_or_else(|| ApiError::new(Code::LinkEnded))?;
         if order.ended_at.is_some() || (link == OrderLink::Carrying && !order.is_own_delivery()) {
-            return Err(ApiError::new(Code::LinkEnded).with("state", json!(order.status.state())));
+            let ended = ApiError::new(Code::LinkEnded).with("state", json!(order.status.state()));
+            let has_receipt = link == OrderLink::Tracking && guest_has_receipt(&view, &order)?;
+            return Err(if has_receipt { ended.with("has_receipt", json!(true)) } else { ended });
         }
         Ok((view, order))
     }
@@ -67,7 +69,8 @@ impl LinkContext {
 
 /// Follow an order by its link
 ///
-/// For a recipient or caller without a login. Gives `link_ended` after the order's end.
+/// For a recipient or caller without a login. Gives `link_ended` after the order's end, with
+/// `has_receipt` if the caller can get a receipt.
 #[utoipa::path(get, path = "/tracking/{order_id}/{secret}", tag = "orders",
     security(()),
     params(("order_id" = String, Path, description = "Order id, ord_.."),

@@ -12,21 +12,25 @@ use crate::http::request::auth::Staff;
 use crate::http::request::body::{Json, KeyedJson};
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::headers::KEY;
+use crate::http::request::params;
 use crate::http::request::reading::Reads;
 use crate::http::request::writing::Log;
+use api::codes::Code;
 use api::orders::{Address, Order as OrderShape, PlaceOrderRequest};
 use api::shops::{CallerQuery, KnownCaller, PhoneOrderRequest};
-use axum::extract::{FromRef, State};
+use axum::extract::{FromRef, Path, State};
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use domain::account::{BoundAccounts, OperatorRole, ShowContact};
-use domain::ids::{OrderId, RestaurantId};
+use domain::ids::{OrderId, PaymentId, RestaurantId};
+use domain::notice::Channel;
 use domain::order::{Fulfilment, OrderContent};
-use domain::payment::Method;
+use domain::payment::{Method, RetryPayment};
 use domain::sealed::Digest;
 use domain::shop::{Guest, PlacePhoneOrder, ShopCommand};
 use domain::{AccessCommand, Command, Level, Rejection, Rule};
-use node_people::contacts::OrderContact;
+use node_people::contacts::{OrderContact, takes_sms, without_extension};
+use node_people::vault::Vault;
 use node_process::clock;
 use node_process::facts::CityFacts;
 use std::sync::Arc;
@@ -61,14 +65,15 @@ pub(super) async fn find_caller(
             && order.restaurant_id == staff.restaurant_id
             && !is_sellers(&view, &order)?;
         let given = OrderContact::of(vault, &order);
-        if (is_own || (is_desk && order.is_for_guest())) && given.phone.as_ref() == Some(&phone) {
+        if (is_own || (is_desk && order.is_for_guest())) && given.has_number(&phone) {
             found.push((order.customer_id, given.recipient, render::address(vault, &order)));
         }
     }
     // Anybody can sign up with a number that is not theirs.
     if is_desk
-        && let Some(account) =
-            view.account_by_login(vault.lookup(&phone))?.filter(|it| it.verified_at.is_some())
+        && let Some(account) = view
+            .account_by_login(vault.lookup(without_extension(&phone)))?
+            .filter(|it| it.verified_at.is_some())
     {
         found.push((account.id, vault.open(account.id, &account.name), None));
         for it in
@@ -81,8 +86,9 @@ pub(super) async fn find_caller(
             ));
         }
     }
+    let no_sms = !takes_sms(&phone) || parts.providers().of_contact(Channel::Sms, &phone).is_err();
     let (mut known, mut people) =
-        (KnownCaller { recipient: None, addresses: Vec::new() }, Vec::new());
+        (KnownCaller { recipient: None, addresses: Vec::new(), no_sms }, Vec::new());
     for (id, name, address) in found {
         let is_new = |it: &Address| {
             known.addresses.len() < KNOWN_ADDRESSES
@@ -134,7 +140,13 @@ pub(super) async fn place_phone_order(
             Method::Cash
         };
         require_taken(&facts, &method)?;
-        let caller = check_caller(&parts, &reads.here(), &body)?;
+        let is_withheld = body.phone.trim().is_empty() && body.address.is_none();
+        let caller = if is_withheld && !body.pay_by_link {
+            None
+        } else {
+            let phone = required_phone(&parts, &body.phone)?;
+            check_caller(&parts.vault, &reads.here(), &phone, !body.pay_by_link)?
+        };
         let (guest, vault) = new_guest(&parts, order_id, body.recipient.trim()).await?;
         let wanted = as_order(body, staff.restaurant_id);
         let mut order = placing
@@ -162,23 +174,56 @@ pub(super) async fn place_phone_order(
     Ok((StatusCode::CREATED, [(KEY, key)], done, axum::Json(ticket)))
 }
 
+/// Let a caller pay in cash
+///
+/// For a telephone order that waits for its payment by link. It then goes to the kitchen. For
+/// support, and for the staff of a restaurant that has entered it.
+#[utoipa::path(post, path = "/restaurant/{id}/phone-orders/{order_id}/cash", tag = "restaurants",
+    params(("id" = String, Path, description = "Restaurant id, res_.."),
+        ("order_id" = String, Path, description = "Order id, ord_..")),
+    responses((status = 200, body = OrderShape, description = "The order")))]
+pub(super) async fn switch_to_cash(
+    State(parts): State<AppState>,
+    staff: Staff,
+    log: Log,
+    reads: Reads,
+    Path(ids): Path<(String, String)>,
+) -> ApiResult<impl IntoResponse> {
+    let (order_id, vault) = (params::id(&ids.1, Code::OrderUnknown)?, &parts.vault);
+    let view = reads.newest().await?.view;
+    let order = view.order(order_id)?;
+    let order = order.filter(|it| it.restaurant_id == staff.restaurant_id && it.is_for_guest());
+    let order = order.ok_or(Rejection::OrderUnknown)?;
+    if let Some(phone) = OrderContact::of(vault, &order).phone {
+        check_caller(vault, &view, &phone, true)?;
+    }
+    let payment_id = PaymentId::derive(parts.number, &[b"cash of caller", &order_id.0]);
+    let (method, marks, request) = (Method::Cash, order.marks, order.request);
+    let wish = RetryPayment { order_id, payment_id, method, marks, request };
+    let done = log.propose(staff.caller.actor(), Command::RetryPayment(wish)).await?;
+    let view = reads.after_write(done.index).await?.view;
+    let order = view.order(order_id)?.ok_or(Rejection::OrderUnknown)?;
+    Ok((done, axum::Json(TicketReader::new(&parts, &view, &staff.caller).ticket(&order)?)))
+}
+
 /// Refuses a caller who is banned or owes cash, also as an earlier guest, without saying why.
 /// Returns the hash of their number, if the city's feature level stores that.
 fn check_caller(
-    parts: &AppState,
+    vault: &Vault,
     view: &CityView,
-    body: &PhoneOrderRequest,
+    phone: &str,
+    in_cash: bool,
 ) -> ApiResult<Option<Digest>> {
-    let (phone, vault) = (required_phone(parts, &body.phone)?, &parts.vault);
-    let (login, unread) = (vault.lookup(&phone), |it| ApiError::internal("reading a caller", &it));
+    let login = vault.lookup(without_extension(phone));
+    let unread = |it| ApiError::internal("reading a caller", &it);
     let mut people = vec![BoundAccounts::of_contact(view, login).map_err(unread)?];
-    for order in view.tagged_orders(&contact::tag(vault, Some(&phone)).to_be_bytes())? {
-        if order.is_for_guest() && OrderContact::of(vault, &order).phone.as_ref() == Some(&phone) {
+    for order in view.tagged_orders(&contact::tag(vault, Some(phone)).to_be_bytes())? {
+        if order.is_for_guest() && OrderContact::of(vault, &order).has_number(phone) {
             people.push(BoundAccounts::of(view, order.customer_id).map_err(unread)?);
         }
     }
     for accounts in people {
-        let owes = !body.pay_by_link && accounts.debt(view).map_err(unread)?.0 > 0;
+        let owes = in_cash && accounts.debt(view).map_err(unread)?.0 > 0;
         if owes || accounts.is_banned(view, clock::now()).map_err(unread)? {
             return Err(Rejection::OrderDeclined.into());
         }

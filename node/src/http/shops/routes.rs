@@ -14,6 +14,7 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(requests::cancel_delivery))
             .routes(routes!(phone::find_caller))
             .routes(routes!(phone::place_phone_order))
+            .routes(routes!(phone::switch_to_cash))
             .routes(routes!(own_delivery::report_own_delivery))
             .routes(routes!(own_delivery::pass_to_city))
             .routes(routes!(links::show_tracking))

@@ -61,6 +61,11 @@ struct File {
     gzip: Option<&'static [u8]>,
 }
 
+/// Returns the path of a file in `web/dist/assets`.
+pub(super) fn asset_path(name: &str) -> String {
+    format!("/assets/{BUNDLE}/{name}")
+}
+
 /// Routes of the apps and their files, and `/` for people who open the address of a node.
 pub(crate) fn routes() -> Router<AppState> {
     let file = format!("{ASSETS}/{{bundle}}/{{*name}}");

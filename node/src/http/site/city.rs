@@ -10,6 +10,7 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use data_encoding::HEXLOWER;
 use domain::Rule;
+use domain::notice::Channel;
 use node_derived::maps::{CityMap, MapFacts};
 use node_leader::ServiceClients;
 use sha2::{Digest as _, Sha256};
@@ -30,6 +31,11 @@ impl CityDescription {
     /// each request.
     pub(crate) fn new(city: shape::CityInfo, nodes: NodeUrls) -> Self {
         Self { city: Arc::new(city), nodes }
+    }
+
+    /// Returns the city's name, and its country as an ISO 3166 code.
+    pub(super) fn town(&self) -> (&str, Option<&str>) {
+        (&self.city.name, self.city.country.as_deref())
     }
 
     fn now(&self, map: &CityMap) -> shape::CityInfo {
@@ -69,6 +75,9 @@ pub(super) async fn show(
     let has_push = reader.view().has_rule(Rule::PhoneNotices)?;
     let push_key = providers.push_key().filter(|_| has_push).map(str::to_owned);
     let mut city = shape::CityInfo { company, samples_blocked, push_key, ..about.now(&map) };
+    let is_missing = |it: &Channel| providers.only_stores() || !providers.offered().contains(it);
+    city.lacks =
+        [Channel::Sms, Channel::Voice, Channel::Email].into_iter().filter(is_missing).collect();
     let now = node_process::clock::now();
     (city.payment.gateway, city.payment.public_key) = (gateway.name().into(), public_key.clone());
     city.payment.no_cash = reader.view().terms()?.is_some_and(|it| it.selling.at(now).refuses_cash);

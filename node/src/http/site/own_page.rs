@@ -1,6 +1,7 @@
 //! Serves `/r/SLUG`, a restaurant's own page, with the sitemap and the rules for crawlers.
 
-use super::legal::style_and_policy;
+use super::apps::asset_path;
+use super::city::CityDescription;
 use super::own_page_content::OwnPage;
 use crate::http::AppState;
 use crate::http::request::error::ApiResult;
@@ -19,6 +20,8 @@ use std::sync::Arc;
 
 /// Most addresses that the sitemap protocol allows in one file.
 const SITEMAP_URLS: usize = 50_000;
+const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; \
+    base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
 pub(crate) fn routes() -> Router<AppState> {
     Router::new()
@@ -42,6 +45,7 @@ pub(crate) fn page_url(facts: &CityFacts, restaurant: &Restaurant) -> Option<Str
 
 async fn page(
     State(facts): State<Arc<CityFacts>>,
+    State(city): State<CityDescription>,
     reads: Reads,
     Path(slug): Path<String>,
 ) -> ApiResult<Response> {
@@ -51,11 +55,9 @@ async fn page(
     let restaurant = id.map(|id| view.restaurant(id)).transpose()?.flatten();
     let (company, language) =
         (view.company()?.unwrap_or_default(), Language::first_of([facts.language.as_str()]));
-    let (style, policy) = style_and_policy(&company.details);
     // A restaurant may return to an old slug, so redirects are not kept either.
-    let policy = format!("{policy}; img-src 'self'");
     let headers = [
-        (header::CONTENT_SECURITY_POLICY, policy.as_str()),
+        (header::CONTENT_SECURITY_POLICY, POLICY),
         (header::CACHE_CONTROL, "no-cache"),
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
     ];
@@ -65,7 +67,8 @@ async fn page(
             return Ok((StatusCode::MOVED_PERMANENTLY, headers, to).into_response());
         }
         Some((restaurant, _)) => {
-            (StatusCode::OK, OwnPage::load(&view, &facts, restaurant, language)?.html(&company))
+            let page = OwnPage::load(&view, &facts, restaurant, language)?;
+            (StatusCode::OK, page.html(&company, city.town()))
         }
         None => {
             let text = Label::NoPage.text(language);
@@ -75,10 +78,14 @@ async fn page(
             )
         }
     };
+    // The script only adds drawings and the brand's colour.
+    let [style, script] =
+        ["own-page.css", "own-page.js"].map(|it| escape(&facts.link(&asset_path(it))));
     let html = format!(
         "<!doctype html>\n<html lang=\"{}\"><head><meta charset=\"utf-8\">\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\
-         <style>{style}</style>{content}</body></html>\n",
+         <link rel=\"stylesheet\" href=\"{style}\">\
+         <script type=\"module\" src=\"{script}\"></script>{content}</body></html>\n",
         language.tag()
     );
     Ok((status, headers, Html(html)).into_response())

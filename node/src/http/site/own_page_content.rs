@@ -2,15 +2,22 @@
 
 use super::own_page::page_url;
 use crate::http::request::error::ApiResult;
+use crate::http::restaurants::hours::{Holidays, open_state};
 use api::apps::LEGAL;
+use api::hours::ClosedReason;
 use api::wire::Point;
 use domain::calendar::Range;
+use domain::city::CityTerms;
 use domain::company::{Company, LegalPage};
-use domain::menu::Dish;
-use domain::pricing::in_language;
+use domain::menu::{Diet, Dish};
+use domain::money::Money;
+use domain::order::Fulfilment;
+use domain::pricing::{TripFee, in_language};
 use domain::restaurant::Restaurant;
+use domain::time::Timestamp;
 use htmlescape::encode_minimal as escape;
 use node_outbound::notices::{Label, Language, written};
+use node_process::clock;
 use node_process::facts::CityFacts;
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -27,6 +34,8 @@ pub(super) struct OwnPage<'a> {
     language: Language,
     /// Title and visible dishes of each category.
     sections: Vec<(String, Vec<Arc<Dish>>)>,
+    holidays: Holidays,
+    terms: Option<Arc<CityTerms>>,
 }
 
 fn clock_time(minutes: u16) -> String {
@@ -52,7 +61,9 @@ impl<'a> OwnPage<'a> {
                 sections.push((in_language(&category.title, &facts.language), dishes));
             }
         }
-        Ok(Self { facts, restaurant, language, sections })
+        let terms = view.terms()?;
+        let holidays = Holidays::of(terms.clone());
+        Ok(Self { facts, restaurant, language, sections, holidays, terms })
     }
 
     fn order_path(&self) -> String {
@@ -77,7 +88,7 @@ impl<'a> OwnPage<'a> {
     }
 
     /// Returns the rest of the head, and the content of the body.
-    pub(super) fn html(&self, company: &Company) -> String {
+    pub(super) fn html(&self, company: &Company, town: (&str, Option<&str>)) -> String {
         let Self { facts, restaurant, language, .. } = *self;
         let (profile, text) =
             (&restaurant.profile, |it: Option<&str>| escape(it.unwrap_or_default()));
@@ -91,39 +102,111 @@ impl<'a> OwnPage<'a> {
                 let (origin, path) = (escape(facts.public_url()), escape(&path));
                 (
                     format!("<meta property=\"og:image\" content=\"{origin}{path}\">"),
-                    format!("<img src=\"{path}\" alt=\"\">"),
+                    format!("<img class=\"picture size-card\" src=\"{path}\" alt=\"\">"),
                 )
             })
             .unwrap_or_default();
         // Without `<`, no text can end the script element or open a comment in it.
-        let data = self.structured().to_string().replace('<', "\\u003c");
+        let data = self.structured(town).to_string().replace('<', "\\u003c");
         let link = |page: &LegalPage| {
             let url = escape(&facts.link(&format!("{LEGAL}/{}", page.name())));
             format!("<a href=\"{url}\">{}</a>", Label::of_page(*page).text(language))
         };
         let legal: String = company.pages.iter().map(link).collect();
-        let (button, tables) = (Label::OrderNow.text(language), self.tables());
+        let (button, now, lists) = (Label::OrderNow.text(language), self.now(), self.lists());
+        let (id, colour) = (restaurant.id, escape(&company.details.colour));
+        let cuisines = escape(&Vec::from_iter(profile.cuisines.iter().cloned()).join(","));
+        let call = match phone.is_empty() {
+            true => String::new(),
+            false => format!(" · <a href=\"tel:{phone}\">{phone}</a>"),
+        };
         format!(
             "<title>{name}</title><link rel=\"canonical\" href=\"{url}\">\n\
              <meta name=\"description\" content=\"{about} {address}\">\
              <meta property=\"og:title\" content=\"{name}\">{preview}\n\
              <script type=\"application/ld+json\">{data}</script></head>\n\
-             <body><main>{picture}<h1 dir=\"auto\">{name}</h1><p dir=\"auto\">{about}</p>\
-             <p>{address}\n{phone}</p><a class=\"order\" href=\"{order}\">{button}</a>\n\
-             {tables}</main><footer>{legal}</footer>"
+             <body data-colour=\"{colour}\"><main class=\"stack\">\
+             <div id=\"{id}\" data-cuisines=\"{cuisines}\">{picture}</div>\
+             <h1 dir=\"auto\">{name}</h1><p dir=\"auto\">{about}</p>{now}\
+             <p class=\"soft\"><bdi>{address}</bdi>{call}</p>\n{lists}\
+             <a class=\"order button main large\" href=\"{order}\">{button}</a>\n\
+             </main><footer class=\"side wrap small\">{legal}</footer>"
         )
     }
 
-    fn tables(&self) -> String {
-        let label = |label: Label| label.text(self.language);
-        let table = |title: &str, rows: String| {
-            format!("<h2>{}</h2><table>{rows}</table>\n", escape(title))
+    fn price(&self, amount: Money) -> String {
+        escape(&written(amount, &self.facts.currency, self.language)).replace(' ', "\u{a0}")
+    }
+
+    /// Says whether the restaurant takes orders now, and what delivery costs at least.
+    fn now(&self) -> String {
+        let (now, label) = (clock::now(), |label: Label| label.text(self.language));
+        let [delivery, pickup] = [Fulfilment::Delivery, Fulfilment::Pickup]
+            .map(|by| open_state(self.facts, &self.holidays, now, self.restaurant, by));
+        let (look, state) = match delivery.open || pickup.open {
+            true => ("good", label(Label::OpenNow)),
+            false => ("warm", label(Label::ClosedNow)),
         };
-        let dish = |dish: &Arc<Dish>| {
-            let [title, about] = self.texts(dish).map(|it| escape(&it));
-            let price = escape(&written(dish.price, &self.facts.currency, self.language))
-                .replace(' ', "\u{a0}");
-            format!("<tr><td><b>{title}</b><small>{about}</small></td><td>{price}</td></tr>")
+        let mut facts = Vec::new();
+        if delivery.reason == Some(ClosedReason::Off) || (pickup.open && !delivery.open) {
+            facts.push(label(Label::PickupOnly).to_owned());
+        } else if let Some(fee) = self.lowest_fee(now) {
+            facts.push(format!("{} {}", label(Label::DeliveryFrom), self.price(fee)));
+        }
+        let minimum = self.restaurant.profile.minimum;
+        if !minimum.is_zero() {
+            facts.push(format!("{} {}", label(Label::Minimum), self.price(minimum)));
+        }
+        let facts = facts.join(" · ");
+        format!("<p class=\"side wrap\"><span class=\"badge {look}\">{state}</span> {facts}</p>")
+    }
+
+    /// Fee for the shortest way in the cheapest zone.
+    fn lowest_fee(&self, now: Timestamp) -> Option<Money> {
+        let profile = &self.restaurant.profile;
+        let Some(terms) = self.terms.as_ref().filter(|_| self.restaurant.own_ride_ms().is_none())
+        else {
+            return Some(profile.delivery_fee);
+        };
+        let zones = terms.zones.at(now);
+        let fee = |zone| {
+            let way = TripFee::new(terms.fees.at(now), zone, now, &self.facts.time_zone);
+            way.fee(profile.minimum, 0, profile.delivery_fee)
+        };
+        zones.iter().map(Some).chain(zones.is_empty().then_some(None)).filter_map(fee).min()
+    }
+
+    fn dish(&self, dish: &Dish) -> String {
+        let [title, about] = self.texts(dish).map(|it| escape(&it));
+        let names = Vec::from_iter(Label::Allergens.text(self.language).split(", "));
+        let contained = dish.allergens.iter().filter_map(|it| names.get(*it as usize).copied());
+        let allergens = match (Vec::from_iter(contained).join(", "), dish.no_allergens) {
+            (all, _) if !all.is_empty() => {
+                Label::Contains.text(self.language).replace("{allergens}", &all)
+            }
+            (_, true) => Label::NoAllergens.text(self.language).to_owned(),
+            (_, false) => Label::AllergensUnknown.text(self.language).to_owned(),
+        };
+        let photo = dish.image.map(|hash| {
+            let path = escape(&self.facts.link(&format!("/img/{hash}-320.jpg")));
+            format!("<img class=\"picture\" loading=\"lazy\" src=\"{path}\" alt=\"\">")
+        });
+        let is_meatless = [Diet::Vegetarian, Diet::Vegan].iter().any(|it| dish.diet.contains(it));
+        format!(
+            "<li class=\"card side\"{}><div class=\"grow\"><h3 dir=\"auto\">{title}</h3>\
+             <p class=\"soft\" dir=\"auto\">{about}</p><p class=\"soft small\">{allergens}</p>\
+             <b>{}</b></div>{}</li>",
+            if is_meatless { " data-meatless" } else { "" },
+            self.price(dish.price),
+            photo.unwrap_or_default(),
+        )
+    }
+
+    /// Writes the menu and the opening hours.
+    fn lists(&self) -> String {
+        let label = |label: Label| label.text(self.language);
+        let section = |title: &str, content: String| {
+            format!("<section class=\"stack\"><h2>{}</h2>{content}</section>\n", escape(title))
         };
         let day = |(name, ranges): (&str, &Vec<Range>)| {
             let ranges = ranges.iter().map(|it| [it.from, it.to].map(clock_time).join("–"));
@@ -132,12 +215,16 @@ impl<'a> OwnPage<'a> {
             format!("<tr><td>{name}</td><td>{hours}</td></tr>")
         };
         let days: String = label(Label::Weekdays).split(' ').zip(self.week()).map(day).collect();
-        let menu =
-            self.sections.iter().map(|(title, all)| table(title, all.iter().map(dish).collect()));
-        menu.chain((!days.is_empty()).then(|| table(label(Label::Hours), days))).collect()
+        let menu = self.sections.iter().map(|(title, all)| {
+            let dishes: String = all.iter().map(|it| self.dish(it)).collect();
+            section(title, format!("<ul class=\"dishes\">{dishes}</ul>"))
+        });
+        let hours =
+            || section(label(Label::Hours), format!("<table class=\"card\">{days}</table>"));
+        menu.chain((!days.is_empty()).then(hours)).collect()
     }
 
-    fn structured(&self) -> Value {
+    fn structured(&self, (town, country): (&str, Option<&str>)) -> Value {
         let (facts, profile) = (self.facts, &self.restaurant.profile);
         let (point, absolute) =
             (Point::from(profile.position), |path| format!("{}{path}", facts.public_url()));
@@ -159,11 +246,17 @@ impl<'a> OwnPage<'a> {
                     "opens": clock_time(it.from), "closes": closes})
             })
         });
+        let mut address = json!({
+            "@type": "PostalAddress", "streetAddress": profile.address, "addressLocality": town,
+        });
+        if let Some(country) = country {
+            address["addressCountry"] = json!(country);
+        }
         let mut data = json!({
             "@context": "https://schema.org", "@type": "Restaurant",
             "name": profile.name, "description": profile.description, "telephone": profile.phone,
             "url": page_url(facts, self.restaurant), "image": self.picture_path().map(absolute),
-            "address": {"@type": "PostalAddress", "streetAddress": profile.address},
+            "address": address,
             "geo": {"@type": "GeoCoordinates", "latitude": point.lat, "longitude": point.lng},
             "servesCuisine": profile.cuisines, "openingHoursSpecification": Vec::from_iter(hours),
             "hasMenu": {"@type": "Menu", "hasMenuSection": Vec::from_iter(sections)},

@@ -343,3 +343,54 @@ async fn refusal_for_fraud_sends_nothing_to_an_unconfirmed_contact() {
     assert!(links_to(&relay, &town.customer).is_empty());
     town.city.end().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn fdctl_lists_and_answers_the_queue_and_messages_name_the_decision() {
+    let relay = Relay::start().await;
+    let town = Town::open(setup_for(&relay), 1).await;
+    let courier = town.courier("bicycle", KITCHEN).await;
+    town.too_late(&courier).await;
+    let run = async |line: &str| crate::fdctl::fdctl(&town.city, &town.founder, line).await;
+    let queue = run("decision list").await.unwrap();
+    let id = queue.split_whitespace().find(|word| word.starts_with("dec_")).unwrap();
+    assert!(queue.contains("proposed") && queue.contains("late"), "{queue}");
+    assert!(run(&format!("decision confirm {id} --answer Kept")).await.unwrap().contains("made"));
+    assert!(!run("decision list").await.unwrap().contains(id));
+    town.pass(5).await;
+    let login = &courier.person.login;
+    relay.told(if login.contains('@') { "email" } else { "sms" }, login, "Pay withheld: €").await;
+
+    let appeal = format!("/v1/me/decisions/{id}/review");
+    town.by(&courier.person).post(&appeal, json!({"text": "A flat tyre"})).await.ok(200);
+    assert!(run("decision list").await.unwrap().contains("A flat tyre"));
+    let task = town.desk().get("/v1/admin/decisions").await.ok(200)["data"][0].take();
+    assert!(task["decided_by"].is_string(), "{task}");
+    assert!(run(&format!("decision uphold {id}")).await.unwrap_err().contains("answer"));
+    assert!(run(&format!("decision reverse {id}")).await.unwrap().contains("reversed"));
+    let about = format!("decision list --about {}", courier.courier_id);
+    assert!(run(&about).await.unwrap().contains(id));
+    town.city.end().await;
+}
+
+#[test]
+fn claim_and_cancellation_explain_the_pay_that_they_take() {
+    Town::play(async |town| {
+        let courier = town.courier("bicycle", KITCHEN).await;
+        let (id, _) = town.reviewed(&courier).await;
+        let claim = json!({"kind": "missing", "lines": [{"line": 0, "quantity": 1}]});
+        let claim = town.eater().post_keyed(&format!("/v1/order/{id}/claims"), "a", &claim).await;
+        let settle = format!("/v1/admin/claims/{}/settle", text(&claim.json()["claim_id"]));
+        let body =
+            json!({"amount": 300, "fault": "courier", "reason": "photo", "explanation": "Bag"});
+        town.desk().post_keyed(&settle, "a", &body).await.ok(200);
+        let id = town.assigned(&courier, town.cash_order()).await;
+        let body = json!({"reason": "operator", "fault": "restaurant", "explanation": "Shut"});
+        town.desk().post(&format!("/v1/admin/order/{id}/cancel"), body).await.ok(200);
+        for (person, words) in [(&courier.person, "Bag"), (&town.kitchen.staff, "Shut")] {
+            let own = town.by(person).get("/v1/me/decisions").await.ok(200);
+            assert_eq!(own["data"][0]["explanation"], words, "{own}");
+        }
+        let all = town.desk().get("/v1/admin/decisions?all=true").await.ok(200);
+        assert_eq!(all["data"][1]["remark"], "photo", "{all}");
+    });
+}

@@ -4,6 +4,7 @@ use crate::accounts::vault::holding;
 use crate::few_couriers::town::Town;
 use crate::live::Phone;
 use crate::people::KITCHEN;
+use crate::shops::town_with_relay;
 use api::codes::Code;
 use serde_json::{Value, json};
 
@@ -48,6 +49,7 @@ fn messages_stay_text_have_limits_and_reach_only_their_parties() {
             ana.post(&path, to("desk", &"🍜".repeat(300))).await.ok(200);
         }
         assert_eq!(ana.post(&path, to("desk", "More")).await.code(), Code::LimitReached);
+        town.desk().post(&path, to("customer", "Enjoy")).await.ok(200);
         town.reports(&courier, &id, "picked_up delivered").await;
         assert_eq!(texts(&town.desk().get(&order).await.ok(200)), [""; 0]);
         assert!(!ana.get("/v1/me/export").await.ok(200).to_string().contains("onerror"));
@@ -80,4 +82,52 @@ fn messages_are_exported_and_erased_with_their_author() {
         town.reports(&next, &id, "accepted").await;
         assert_eq!(texts(&town.work(&next).await["deliveries"][0]), [""; 0]);
     });
+}
+
+#[test]
+fn question_to_support_outlasts_its_order_until_it_is_answered() {
+    Town::play(async |town| {
+        let courier = town.courier("bicycle", KITCHEN).await;
+        let id = town.assigned(&courier, town.cash_order()).await;
+        let (order, ana, carl) =
+            (format!("/v1/order/{id}"), town.eater(), town.by(&courier.person));
+        let (path, to) =
+            (format!("{order}/messages"), |to: &str, text: &str| json!({"to": to, "text": text}));
+        ana.post(&path, to("courier", "Gate 4711")).await.ok(200);
+        ana.post(&path, to("desk", "Invoice?")).await.ok(200);
+        carl.post(&path, to("desk", "Toll?")).await.ok(200);
+        town.reports(&courier, &id, "picked_up delivered").await;
+        assert_eq!(texts(&town.desk().get(&order).await.ok(200)), ["Invoice?", "Toll?"]);
+        assert_eq!(ana.get("/v1/me/export").await.ok(200)["order_messages"][0]["text"], "Invoice?");
+        assert_eq!(ana.post(&path, to("courier", "Hi")).await.code(), Code::FieldInvalid);
+        for party in ["customer", "courier"] {
+            assert!(town.has_need("message").await);
+            town.desk().post(&path, to(party, party)).await.ok(200);
+        }
+        assert!(!town.has_need("message").await);
+        assert_eq!(texts(&town.own_order(&id).await), ["Invoice?", "customer"]);
+        assert_eq!(texts(&carl.get(&order).await.ok(200)), ["Toll?", "courier"]);
+
+        ana.post(&path, to("desk", "And?")).await.ok(200);
+        assert!(town.has_need("message").await);
+        let erase = format!("/v1/admin/people/{}/erase", town.customer.account_id);
+        town.desk().post(&erase, json!({"reason": "a letter"})).await.ok(200);
+        assert!(!town.has_need("message").await);
+    });
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn customer_without_push_gets_the_couriers_words_at_their_contact() {
+    let (town, relay) = town_with_relay().await;
+    let courier = town.courier("bicycle", KITCHEN).await;
+    let id = town.assigned(&courier, town.cash_order()).await;
+    town.reports(&courier, &id, "picked_up").await;
+    let lost = json!({"to": "customer", "phrase": "cannot_find"});
+    let order = town.by(&courier.person).post(&format!("/v1/order/{id}/messages"), lost).await;
+    let number = order.ok(200)["number"].take();
+    town.pass(5).await;
+    let words = format!("Courier ({}): I cannot find the entrance.", number.as_str().unwrap());
+    let login = &town.customer.login;
+    relay.told(if login.contains('@') { "email" } else { "sms" }, login, &words).await;
+    town.city.end().await;
 }

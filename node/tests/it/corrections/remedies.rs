@@ -76,3 +76,41 @@ async fn refund_in_the_gateways_dashboard_is_a_task_and_is_booked_without_a_seco
     until("only the rest is sent", async || (stripe.refunds() == [rest]).then_some(())).await;
     town.city.end().await;
 }
+
+#[test]
+fn timeline_says_who_has_changed_what_and_shows_a_voucher() {
+    Town::play(async |town| {
+        let (id, _) = town.places(town.cash_order()).await;
+        let order = format!("/v1/order/{id}");
+        town.eater().patch(&order, json!({"note": "No leek"})).await.ok(200);
+        town.desk().patch(&order, json!({"phone": "+34611000999"})).await.ok(200);
+        let vouchers = format!("/v1/admin/account/{}/vouchers", town.customer.account_id);
+        let gift = json!({"amount": 500, "reason": "late", "order_id": id});
+        town.desk().post_keyed(&vouchers, "a", &gift).await.ok(201);
+        let details = async |reader: crate::http::Api| {
+            let all = reader.get(&order).await.ok(200)["timeline"].take();
+            let shown = all.as_array().unwrap().iter();
+            let shown =
+                shown.filter(|it| it["by"].is_string() || it["what"] == "order.voucher_given");
+            let short = |it: &serde_json::Value| {
+                json!([
+                    it["by"],
+                    it["parts"],
+                    it["amount"]["amount"],
+                    it["by_account_id"].is_string()
+                ])
+            };
+            json!(Vec::from_iter(shown.map(short)))
+        };
+        let seen = |has_id: bool| {
+            json!([
+                ["customer", ["note"], null, has_id],
+                ["support", ["contact"], null, has_id],
+                ["support", null, 500, has_id]
+            ])
+        };
+        assert_eq!(details(town.desk()).await, seen(true));
+        assert_eq!(details(town.eater()).await, seen(false));
+        assert_eq!(details(town.by(&town.kitchen.staff)).await, json!([]));
+    });
+}

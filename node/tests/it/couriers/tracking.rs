@@ -301,6 +301,9 @@ async fn confirmed_quarantine_stops_offers_until_a_minute_of_positions_was_plaus
         .await
         .ok(200);
 
+    let work = city.by(1, &courier.person).get("/delivery/assignments").await.ok(200);
+    assert_eq!(work["no_offers"], "quarantined");
+    assert_eq!(desk.get("/v1/admin/overview").await.ok(200)["counts"]["couriers_free"], 0);
     let order_id = ready(&city, &kitchen, &ana, order(&kitchen, 1)).await;
     let offer = format!("/v1/admin/delivery/{}/offer", delivery_of(&order_id));
     let refused =

@@ -331,7 +331,8 @@ fn vouchers(scene: &mut Scene<'_>) {
         ("ann-night", 1, "VoucherLimit"),
     ] {
         let (code, account_id) = (name.to_uppercase(), scene.script.account_id(name));
-        let wish = GiveVoucher { code, account_id, amount: Money(amount), reason: "cold".into() };
+        let (amount, reason) = (Money(amount), "cold".into());
+        let wish = GiveVoucher { code, account_id, amount, reason, order_id: None };
         scene.send("sam-end", Command::GiveVoucher(wish), expected);
     }
     let line = "place o15-end at r1-busy by cy-end cash coupon DAN-END: 1 ramen";

@@ -205,7 +205,13 @@ fn remedies(scene: &mut Scene<'_>) {
         (scene.script.courier_id("carl-fix"), scene.script.account_id("ann-fix"));
     let (amount, reason, books) =
         (Money(500), || "storm".to_owned(), |it| Command::Books(Box::new(it)));
-    let voucher = GiveVoucher { code: "GIFT-FIX".to_owned(), account_id, amount, reason: reason() };
+    let voucher = GiveVoucher {
+        code: "GIFT-FIX".to_owned(),
+        account_id,
+        amount,
+        reason: reason(),
+        order_id: None,
+    };
     guarded(scene, "op", "Forbidden", Command::GiveVoucher(voucher));
     let bonus = AdjustPay {
         booking_id: BookingId::derive(NUMBER, &[b"bonus"]),

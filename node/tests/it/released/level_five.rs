@@ -23,7 +23,16 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     late_repeats(scene);
     money_gate(scene);
     money_guards(scene);
+    callers_of_a_paused_kitchen(scene);
     new_keys(scene);
+}
+
+fn callers_of_a_paused_kitchen(scene: &mut Scene<'_>) {
+    scene.lines(&["open r1-call", "signup ann-call", "pause r1-call by r1-call today"]);
+    scene.line("quote q1-call at r1-call by ann-call: 1 ramen", "RestaurantPaused");
+    scene.line("quote q2-call at r1-call by r1-call: 1 ramen", YES);
+    scene.line("place o1-call from q2-call by r1-call", "RestaurantPaused");
+    scene.line("pause r1-call by r1-call", YES);
 }
 
 fn late_refreshes(scene: &mut Scene<'_>) {

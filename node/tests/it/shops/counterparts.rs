@@ -13,7 +13,7 @@ const EXTRUCT: &str = "
 import extruct, json, lxml.html, sys
 page = lxml.html.fromstring(sys.argv[1])
 print(json.dumps([extruct.extract(sys.argv[1], syntaxes=['json-ld'])['json-ld'],
-    [it.text for it in page.xpath('//title | //h1 | //h2[1] | //b | //small')],
+    [it.text for it in page.xpath('//title | //h1 | (//h2)[1] | //h3 | //li//p[@dir]')],
     len(page.xpath('//script | //img | //comment() | //@onerror'))]))
 ";
 
@@ -75,13 +75,15 @@ async fn extruct_reads_the_page_in_which_owners_texts_stay_text() {
     let item = json!({"op": "put_menu", "restaurant_id": id, "menu": menu});
     city.by(1, &founder).post("/v1/admin/bulk", json!({"items": [item]})).await.ok(207);
     let read = run(&python, EXTRUCT, &[&city.at(1).get(&format!("/r/{id}")).await.text()]).await;
-    assert_eq!([&read[1], &read[2]], [&Value::from_iter([text; 5]), &json!(1)]);
+    assert_eq!([&read[1], &read[2]], [&Value::from_iter([text; 5]), &json!(2)]);
     let (data, dish) = (&read[0][0], "/hasMenu/hasMenuSection/0/hasMenuItem/0");
     for (place, name, expected) in [
         ("", "@type", "Restaurant"),
         ("", "name", text),
         ("", "description", text),
         ("/address", "streetAddress", text),
+        ("/address", "addressLocality", "Marisol"),
+        ("/address", "addressCountry", "ES"),
         (dish, "name", text),
         (dish, "offers/price", "12.50"),
         (dish, "offers/priceCurrency", "EUR"),

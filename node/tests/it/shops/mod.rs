@@ -39,7 +39,7 @@ fn route_of(link: &Value) -> String {
     format!("/v1/{}{rest}", if kind == "t" { "tracking" } else { "carrying" })
 }
 
-async fn town_with_relay() -> (Town, Relay) {
+pub(crate) async fn town_with_relay() -> (Town, Relay) {
     let relay = Relay::start().await;
     let setup = CitySetup {
         tables: relay.tables(),

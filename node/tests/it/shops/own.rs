@@ -184,7 +184,9 @@ fn old_slugs_redirect_and_hidden_shops_have_no_page() {
         assert!(!found.to_string().contains(&town.kitchen.id));
         assert!(!anybody.get("/sitemap.xml").await.text().contains("<loc>"));
         let gone = anybody.get("/r/casa").await;
-        assert!(gone.status == 404 && !gone.text().contains("href"));
+        assert!(
+            gone.status == 404 && !gone.text().contains("<a ") && !gone.text().contains("res_")
+        );
         town.shop_posts("deliveries", parcel(json!({}))).await.ok(201);
     });
 }

@@ -53,7 +53,11 @@ async fn caller_pays_by_link_and_a_kitchen_sends_few_messages() {
     }
     assert_eq!(town.shop_posts("phone-orders", by_link).await.code(), Code::FieldInvalid);
     let sent = texts_to(&relay, PHONE);
-    assert!(sent.iter().all(|it| !it.contains("Casa") && !it.contains("Rosalind")), "{sent:?}");
+    let total = order["receipt"]["total"]["amount"].as_i64().unwrap();
+    let asks = format!("Casa Marisol: please pay €{}.{:02} for", total / 100, total % 100);
+    assert!(sent[0].starts_with(&asks), "{sent:?}");
+    let mut others = sent.iter().map(|it| it.trim_start_matches(&asks));
+    assert!(others.all(|it| !it.contains("Casa") && !it.contains("Rosalind")), "{sent:?}");
     for phone in [PHONE, "+34611000999"] {
         let order = town
             .shop_posts("phone-orders", call(&town.kitchen.ramen, json!({"phone": phone})))
@@ -117,5 +121,66 @@ fn refused_cash_order_is_the_kitchens_risk_or_bars_the_desks_caller() {
             );
         }
         assert_eq!(town.desk().post(&path, body).await.code(), Code::OrderDeclined);
+    });
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn landline_gets_no_link_and_its_order_becomes_cash() {
+    let (town, relay) = town_with_relay().await;
+    for (phone, no_sms) in [(PHONE, false), ("985 123 456", true), ("611 222 333 ext. 4", true)] {
+        let known = town.shop_posts("callers", json!({"phone": phone})).await.ok(200);
+        assert_eq!(known["no_sms"] == true, no_sms, "{phone}");
+    }
+    let wish = call(&town.kitchen.ramen, json!({"pay_by_link": true, "phone": "985 123 456"}));
+    let order = town.shop_posts("phone-orders", wish).await.ok(201);
+    town.pass(30).await;
+    assert_eq!(texts_to(&relay, "+34985123456"), [""; 0]);
+    let cash = format!("phone-orders/{}/cash", id_of(&order));
+    town.eater().post(&town.at_shop(&cash), json!({})).await.ok(403);
+    for _ in 0..2 {
+        let paid = town.shop_posts(&cash, json!({})).await.ok(200);
+        assert_eq!([&paid["state"], &paid["payment_state"]], ["placed", "cash_due"]);
+    }
+    let mut own = town.cash_order();
+    own["payment"] = json!({"method": "card", "token": "tok_declined"});
+    let (id, _) = town.places(own).await;
+    let of_customer = town.at_shop(&format!("phone-orders/{id}/cash"));
+    town.desk().post(&of_customer, json!({})).await.ok(404);
+    town.city.end().await;
+}
+
+#[test]
+fn paused_kitchen_serves_callers_with_an_extension_or_without_a_number() {
+    Town::play(async |town| {
+        let dish = &town.kitchen.ramen;
+        town.cook().put(&town.at_shop("availability"), json!({"mode": "paused"})).await.ok(200);
+        let by_desk = town.desk().post(&town.at_shop("phone-orders"), call(dish, json!({}))).await;
+        assert_eq!(by_desk.code(), Code::RestaurantPaused);
+        assert_eq!(
+            town.cook().post("/order", town.cash_order()).await.ok(409)["code"],
+            "restaurant_paused"
+        );
+        for typed in
+            ["985 123 456 ext. 12", "985123456,12", "+34 985 123 456 (DW 12)", "985123456x12"]
+        {
+            let order = town.shop_posts("phone-orders", call(dish, json!({"phone": typed}))).await;
+            assert_eq!(order.ok(201)["phone"], "+34985123456,12", "{typed}");
+        }
+        let known = town.shop_posts("callers", json!({"phone": "985123456"})).await.ok(200);
+        assert_eq!(known["recipient"], "Rosalind Quill");
+        for wrong in ["", "ext. 12", "985123456 or 12"] {
+            town.shop_posts("phone-orders", call(dish, json!({"phone": wrong}))).await.ok(422);
+        }
+
+        let withheld = json!({"recipient": "Rosa", "basket": [{"dish_id": dish}]});
+        let order = town.shop_posts("phone-orders", withheld).await.ok(201);
+        let (id, link) = (id_of(&order), route_of(&order["kind"]["tracking_url"]));
+        let (anybody, receipt) = (town.city.at(1), format!("{link}/receipt.pdf"));
+        anybody.get(&receipt).await.ok(404);
+        town.cooked(&town.kitchen, id).await;
+        town.kitchen_says(&town.kitchen, id, json!({"status": "handed_over"})).await.ok(200);
+        assert_eq!(anybody.get(&link).await.json()["has_receipt"], true);
+        assert!(anybody.get(&receipt).await.body.starts_with(b"%PDF"));
+        anybody.get(&format!("{link}x/receipt.pdf")).await.ok(404);
     });
 }

@@ -172,6 +172,26 @@ mod with_mistakes {
     }
 }
 
+mod with_bad_news {
+    use super::*;
+
+    /// Runs `npm run truth` in `web/`: each screen says what has happened, also if that is bad.
+    #[tokio::test(flavor = "multi_thread")]
+    async fn people_use_the_apps() {
+        let Some(web) = web_folder().await else { return };
+        let tables = "[tracking]\nquarantine = true".to_owned();
+        let city =
+            TestCity::start_as(&crate::city::CitySetup { tables, ..Default::default() }).await;
+        let founder = city.founder().await;
+        let kitchen = city.kitchen(&founder, "Casa Marisol").await;
+        let (courier, customer) = (city.courier(&founder).await, city.somebody().await);
+        let mut stories = stories_of(&city, [&kitchen.staff, &courier.person, &customer]);
+        stories.args(["run", "truth"]).current_dir(&web).env("FD_RESTAURANT", &kitchen.id);
+        run_stories(stories).await;
+        city.end().await;
+    }
+}
+
 mod of_a_shop {
     use super::*;
 
@@ -180,7 +200,10 @@ mod of_a_shop {
         let (Some(web), Some(zbar)) = (web_folder().await, test_needs::program("zbarimg")) else {
             return;
         };
-        let city = TestCity::start_three().await;
+        let relay = crate::relay::Relay::start().await;
+        let (tables, files) = (relay.tables(), vec![("token", crate::relay::TOKEN.to_owned())]);
+        let setup = crate::city::CitySetup { tables, files, ..Default::default() };
+        let city = TestCity::start_as(&setup).await;
         let founder = city.founder().await;
         let kitchen = city.kitchen(&founder, "Casa Marisol").await;
         city.kitchen(&founder, "Competitor").await;

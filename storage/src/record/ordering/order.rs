@@ -57,6 +57,11 @@ pub(crate) fn tagged(tag: &[u8]) -> RowKey {
     RowKey::new(KeyKind::OrderByTag).bytes(&padded)
 }
 
+/// Tag of ended orders that still have messages.
+pub(crate) const KEPT_MESSAGES: &[u8] = b"kept messages";
+/// Tag of ended orders with a message that support has yet to answer.
+pub(crate) const OPEN_QUESTION: &[u8] = b"open question";
+
 /// Returns the number of a state in stored keys. It must never change.
 fn state_byte(state: OrderState) -> u8 {
     match state {
@@ -99,6 +104,13 @@ impl Record for Order {
         if self.is_courier_request() {
             let row = tagged(&self.restaurant_id.0).time_backwards(self.placed_at);
             into.push(IndexRow::new(Column::Index, row.bytes(&self.id.0)));
+        }
+        if self.status.state().is_terminal() && !self.corrections.messages.is_empty() {
+            let open = self.question_after_end().map(|_| OPEN_QUESTION);
+            for tag in open.into_iter().chain([KEPT_MESSAGES]) {
+                let row = tagged(tag).time_backwards(self.placed_at).bytes(&self.id.0);
+                into.push(IndexRow::new(Column::Index, row));
+            }
         }
         if self.end_unseen {
             let row = end_unseen(self.restaurant_id).time_backwards(self.placed_at);

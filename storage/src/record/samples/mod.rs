@@ -558,11 +558,13 @@ pub(crate) fn order() -> Order {
                 at: Timestamp(30),
                 what: StepKind::Order(OrderState::Placed),
                 occurred_at: None,
+                detail: None,
             },
             OrderStep {
                 at: Timestamp(31),
                 what: StepKind::Delivery(DeliveryState::Waiting),
                 occurred_at: Some(Timestamp(29)),
+                detail: None,
             },
         ],
         revision: 9,

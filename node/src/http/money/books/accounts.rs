@@ -401,6 +401,8 @@ pub(super) fn shown(
         uncollected: uncollected.map(|it| it.amount),
         owner: if owner == Holder::Bank { COMPANY.to_owned() } else { named.to_string() },
         companies: all,
+        needs_second_factor: matches!(owner, Holder::Restaurant(_))
+            && view.roster()?.and_then(|it| it.second_factor).is_some_and(|it| it.owners),
         way: connected.or(bank.as_ref().map(|_| PayoutWay::Sepa)),
         bank: bank.map(|it| BankAccountView {
             iban: it.masked_iban(),

@@ -5,7 +5,7 @@ mod accounts;
 mod cash;
 mod companies;
 mod order_earnings;
-mod papers;
+pub(super) mod papers;
 mod payouts;
 mod preview;
 mod remedies;

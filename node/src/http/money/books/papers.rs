@@ -23,6 +23,7 @@ use domain::ledger::Payee;
 use domain::money::Money;
 use domain::order::Order;
 use domain::paper::{Paper, PaperKind, PaperParty, PaperSubject, Recipient, unnumbered_receipt};
+use node_outbound::links::OrderLink;
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
 use serde::Deserialize;
@@ -54,9 +55,52 @@ pub(super) async fn receipt_pdf(
 ) -> ApiResult<Response> {
     let read = context.reads.current().await?;
     let order = own_order(&read.view, &person.account, &order_id)?;
+    draw_receipts(&context, read, &order).await
+}
+
+/// Get the receipts of a telephone order by its link
+///
+/// For the caller, from the order's end until the caller's data is erased.
+#[utoipa::path(get, path = "/tracking/{order_id}/{secret}/receipt.pdf", tag = "orders",
+    security(()),
+    params(("order_id" = String, Path, description = "Order id, ord_.."),
+        ("secret" = String, Path, description = "Last part of the link")),
+    responses((status = 200, content_type = "application/pdf", body = String,
+        description = "The receipts")))]
+pub(super) async fn linked_receipt_pdf(
+    context: BooksContext,
+    Path((order_id, secret)): Path<(String, String)>,
+) -> ApiResult<Response> {
+    let id = params::id(&order_id, Code::OrderUnknown)?;
+    if !OrderLink::Tracking.opens(&context.vault, id, &secret) {
+        return Err(ApiError::new(Code::OrderUnknown));
+    }
+    let read = context.reads.current().await?;
+    match read.view.recent().order(id)? {
+        Some(order) if guest_has_receipt(&read.view, &order)? => {
+            draw_receipts(&context, read, &order).await
+        }
+        Some(_) | None => Err(ApiError::new(Code::PaperUnknown)),
+    }
+}
+
+/// Returns whether an ended order has a caller who was charged and is not erased yet.
+pub(crate) fn guest_has_receipt(view: &CityView, order: &Order) -> ApiResult<bool> {
+    let is_charged = order.bill.is_some_and(|it| it.customer_pays > Money::ZERO);
+    Ok(is_charged
+        && order.is_for_guest()
+        && !order.is_courier_request()
+        && view.account(order.customer_id)?.is_some_and(|it| it.is_anybody()))
+}
+
+async fn draw_receipts(
+    context: &BooksContext,
+    read: ReadSnapshot,
+    order: &Order,
+) -> ApiResult<Response> {
     let mut receipts = stored(&read.view, order.receipt_ids())?;
     if !order.counted {
-        let made = unnumbered_receipt(&read.view, &order);
+        let made = unnumbered_receipt(&read.view, order);
         let made = made.map_err(|error| ApiError::internal("making a receipt", &error))?;
         receipts.extend(made.map(Arc::new));
     }
@@ -64,7 +108,7 @@ pub(super) async fn receipt_pdf(
         let why = "the order has no receipt, because it has not ended or nothing was charged";
         return Err(ApiError::because(Code::PaperUnknown, why));
     }
-    draw(&context, read, receipts, format!("receipt-{}.pdf", order.id.number())).await
+    draw(context, read, receipts, format!("receipt-{}.pdf", order.id.number())).await
 }
 
 /// Get a receipt, credit note, commission invoice or statement as PDF

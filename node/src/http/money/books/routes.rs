@@ -11,6 +11,7 @@ pub(in crate::http::money) fn of_people() -> RouteList {
         .routes(routes!(reports::restaurant_report))
         .routes(routes!(order_earnings::order_earnings))
         .routes(routes!(papers::receipt_pdf))
+        .routes(routes!(papers::linked_receipt_pdf))
         .routes(routes!(papers::paper_pdf))
         .routes(routes!(papers::paper_xml))
         .routes(routes!(tax_details::seller_details, tax_details::put_seller_details))
