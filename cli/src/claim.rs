@@ -52,6 +52,9 @@ pub(crate) struct Settle {
     /// Reason, shown to the customer and the restaurant and kept in the audit chain
     #[arg(long)]
     reason: String,
+    /// Reason that the restaurant or courier reads if it loses pay
+    #[arg(long)]
+    explanation: Option<String>,
     /// Idempotency key, any unique text: a repeated command with the same key has no second effect.
     /// Derived from the other arguments if omitted
     #[arg(long)]
@@ -76,9 +79,9 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             global.output().value(&claim, || shown(&claim))?;
         }
         Command::Settle(settle) => {
-            let Settle { id, amount, fault, reason, key } = settle;
+            let Settle { id, amount, fault, reason, explanation, key } = settle;
             let amount = amount.minor(&city.currency().await?)?;
-            let body = SettleClaimRequest { amount, fault, reason };
+            let body = SettleClaimRequest { amount, fault, reason, explanation };
             let key = key.map_or_else(|| request_key::derived("claim settle", id, &body), Ok)?;
             let path = format!("{CLAIMS}/{id}/settle");
             let claim: Claim = city.send(ApiCall::post(&path, &body).key(key)).await?;

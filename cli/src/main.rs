@@ -19,6 +19,7 @@ mod company;
 mod config;
 mod coupon;
 mod courier;
+mod decision;
 mod delivery;
 mod doctor;
 #[cfg(test)]
@@ -105,6 +106,8 @@ enum Noun {
     Claim(claim::Command),
     #[command(subcommand)]
     Review(review::Command),
+    #[command(subcommand)]
+    Decision(decision::Command),
     #[command(subcommand)]
     Notice(notice::Command),
     #[command(subcommand)]
@@ -234,6 +237,7 @@ async fn obey(noun: Noun, global: &GlobalOptions) -> anyhow::Result<Exit> {
         Noun::Cold(command) => cold::run(command, global).await,
         Noun::Order(command) => order::run(command, global).await,
         Noun::Claim(command) => claim::run(command, global).await,
+        Noun::Decision(command) => decision::run(command, global).await,
         Noun::Review(command) => review::run(command, global).await,
         Noun::Notice(command) => notice::run(command, global).await,
         Noun::Payments(command) => payments::run(command, global).await,

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 const READING: &str = "applications balances doctor explain export find hash head hours level list \
     outbox overview payouts plans show sql stats status tail unsettled verify";
 /// Arguments with free text. An id in them says nothing about the city.
-const FREE_TEXT: [&str; 4] = ["key", "name", "note", "reason"];
+const FREE_TEXT: [&str; 6] = ["answer", "explanation", "key", "name", "note", "reason"];
 /// Commands that take the id of a visitor's home account for their account in the named city.
 const FOR_VISITORS: [&str; 5] =
     ["role add", "role remove", "ban add", "ban remove", "account find"];

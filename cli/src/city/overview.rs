@@ -84,7 +84,7 @@ fn counted(counts: &OverviewCounts) -> Vec<(&'static str, String)> {
         ("claims", format!("{claims} to decide")),
         ("fraud", format!("{fraud_cases} to review")),
         ("reviews", format!("{reported_reviews} reported")),
-        ("appeals", format!("{decisions} to answer in the desk")),
+        ("appeals", format!("{decisions} to answer; see `fdctl decision list`")),
         ("messages", format!("{failed_notices} not sent")),
     ]
 }
@@ -143,7 +143,7 @@ mod tests {
             claims      1 to decide
             fraud       0 to review
             reviews     0 reported
-            appeals     0 to answer in the desk
+            appeals     0 to answer; see `fdctl decision list`
             messages    0 not sent
         "#]]
         .assert_eq(&format!("{counts}\n"));

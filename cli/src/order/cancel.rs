@@ -22,6 +22,9 @@ pub(crate) struct Cancel {
     /// reason if omitted
     #[arg(long, value_parser = word::<Fault>)]
     fault: Option<Fault>,
+    /// Reason that the restaurant or courier reads if it loses pay
+    #[arg(long)]
+    explanation: Option<String>,
     /// Cancel nothing: show the cost and who pays it
     #[arg(long)]
     dry_run: bool,
@@ -33,8 +36,8 @@ impl Cancel {
     /// # Errors
     /// If the request is rejected, or no node answers.
     pub(super) async fn run(self, global: &GlobalOptions) -> anyhow::Result<Exit> {
-        let Self { id, reason, fault, dry_run } = self;
-        let body = AdminCancelRequest { reason, fault };
+        let Self { id, reason, fault, explanation, dry_run } = self;
+        let body = AdminCancelRequest { reason, fault, explanation };
         let path = format!("/v1/admin/order/{id}/cancel");
         let city = CityClient::open(global).await?;
         if dry_run {
