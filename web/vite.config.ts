@@ -120,10 +120,11 @@ const pages = (node: string): Plugin => ({
 export default defineConfig(async ({ command, mode }) => {
   if (command === "build") {
     if (mode === "gallery") return bundle(mode, "gallery/main.tsx", "gallery/built");
+    if (mode === "own-page") return bundle(mode, "src/own-page/main.ts", "dist/assets");
     if (APPS.some(({ name }) => name === mode)) {
       return bundle(mode, `src/${mode}/main.tsx`, "dist/assets");
     }
-    throw new Error("--mode is one of the apps, or gallery");
+    throw new Error("--mode is one of the apps, own-page or gallery");
   }
   const node = process.env.FD_NODE ?? (await standIn()).url;
   const proxy = { [ROUTES]: { target: node, changeOrigin: true } };

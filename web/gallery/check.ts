@@ -1,6 +1,7 @@
 /**
  * Checks every page of the gallery: its layout on several screens and in every language, and with
- * axe-core in light, in dark and from right to left.
+ * axe-core in light, in dark and from right to left. In a city without SMS, mail, push and
+ * cards, no page may promise them.
  *
  * `npm run gallery -- Buttons Shell` checks only these pages. With `--pictures` it also saves
  * pictures in `gallery/pictures` for people to review. `--layout` leaves out axe-core. `--webkit`
@@ -20,6 +21,7 @@ import { DRAWINGS } from "../tools/build/drawings.ts";
 import { STOPPED_CLOCK } from "./clock.ts";
 import type { GalleryPage } from "./main.tsx";
 import { markStyles } from "./own-styles.ts";
+import { falsePromises, lackingCity } from "./promises.ts";
 import { PHONE, type View, viewsOf } from "./views.ts";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"));
@@ -89,7 +91,7 @@ const files: Files = (path) => {
   return { body: name === "axe" ? AXE : readFileSync(`gallery/built${path}`), headers };
 };
 const server = await standIn([], [files]);
-const address = `${server.url}/gallery/`;
+const lacking = await standIn([lackingCity()], [files]);
 /** Each tab has its own browser, because Firefox gives the focus to only one of its windows. */
 const browsers = await Promise.all(Array.from({ length: AT_ONCE }, () => openEngine(engine)));
 
@@ -117,8 +119,8 @@ const picture = async (page: Page, ...words: string[]) => {
   if (hasPictures) await page.screenshot({ path: `gallery/pictures/${name}.png`, fullPage: true });
 };
 
-const open = async (page: Page, query = "") => {
-  await page.goto(address + query);
+const open = async (page: Page, query = "", { url } = server) => {
+  await page.goto(`${url}/gallery/${query}`);
   await page.evaluate(async () => {
     // WebKit can report the end of loading before it has run the page's module.
     for (let waits = 0; waits < 3_000 && !("settled" in window); waits++) {
@@ -145,6 +147,10 @@ const check = async (page: Page, { name, size = PHONE }: GalleryPage): Promise<s
       ...(await page.evaluate((it) => (window as unknown as Globals).layoutProblems(it), view)),
     );
     await picture(page, name, view.name);
+  }
+  if (looks.length > 0) {
+    await open(page, `?page=${encodeURIComponent(name)}&city`, lacking);
+    found.push(...(await falsePromises(page, name)));
   }
   return found;
 };
@@ -185,5 +191,5 @@ try {
   process.exitCode = problems > 0 || pages.length === 0 ? 1 : 0;
 } finally {
   await Promise.all(browsers.map((browser) => browser.close()));
-  await server.close();
+  await Promise.all([server.close(), lacking.close()]);
 }

@@ -16,6 +16,7 @@ import "../src/ui/more-icons.ts";
 import "../src/ui/tokens.css";
 import "../src/ui/base.css";
 import "./gallery.css";
+import { loadCity } from "../src/screens/city.ts";
 
 const files = import.meta.glob<{ default: States }>("./**/*.states.tsx", { eager: true });
 const all = Object.values(files).map((file) => file.default);
@@ -82,6 +83,8 @@ const Page = ({ of, state }: { of: States; state?: string }) => {
   );
 };
 
+// With `city`, components know the city's data even where no app has loaded them.
+if (wanted.has("city")) await loadCity();
 // List of pages that `npm run gallery` checks.
 const names: GalleryPage[] = pages.map(({ name, size }) => ({ name, size }));
 Object.assign(window, { gallery: names, settled, layoutProblems });

@@ -65,6 +65,8 @@ const states: States = {
     ),
     off: () => shift({ isOn: false, today: { earned: euros(0), deliveries: 0 } }),
     on: () => shift({}),
+    quarantined: () => shift({ barred: { why: "quarantined", href: "#decisions" } }),
+    "city paused": () => shift({ pausedUntil: new Date(Date.now() + 3_600_000).toISOString() }),
     "place to wait": () => shift({ waitAt: waitingPlaceOf(ramen) }),
     "no sound, screen turns off": () => shift({ isSilent: true, isAwake: false }),
     "tracker to start": () => shift({ tracker: { app: "traccar", href: "#tracker" } }),

@@ -1,7 +1,7 @@
 /** Makes phone numbers easy to read aloud. */
 
 /** Country codes of one or two digits. All others have three. */
-const NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
+const NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)(?=,|$)/;
 
 /** Groups by country code. Elsewhere area codes vary in length, and wrong groups would mislead. */
 const THREES = /\d{3}(?=\d\d)/g;

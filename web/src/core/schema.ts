@@ -52,6 +52,7 @@ export type AdjustmentRequest = {
   reason: string;
 };
 export type AdminCancelRequest = {
+  explanation?: string | null;
   fault?: Fault | null;
   reason: CancelReason;
 };
@@ -179,10 +180,12 @@ export type Assigned = {
   stops: Stop[];
 };
 export type Assignments = {
+  city_paused_until?: Time | null;
   courier_id: string;
   deliveries: Assigned[];
   later_shifts?: NextShift[];
   next_shift?: NextShift | null;
+  no_offers?: NoOffers | null;
   offers: Offer[];
   online: boolean;
   shift_until?: Time | null;
@@ -441,6 +444,7 @@ export type ChangeAnswer = {
   revision: number;
 };
 export type Changed = "gone" | "out_of_stock" | "price";
+export type ChangedBy = "customer" | "restaurant" | "support";
 export type ChannelStatus = {
   channel: NoticeChannel;
   problem?: string | null;
@@ -455,6 +459,7 @@ export type City = {
   currency: string;
   day_begins_hour?: number | null;
   decimals: number;
+  lacks?: NoticeChannel[];
   language: string;
   languages: string[];
   map?: CityMap | null;
@@ -984,9 +989,12 @@ export type DecisionReviewRequest = {
 export type DecisionState = "proposed" | "dismissed" | "made" | "in_review" | "upheld" | "reversed";
 export type DecisionTask = {
   can_reverse: boolean;
+  decided_by?: string | null;
   decision: DecisionView;
   order_id?: string | null;
   picture?: string | null;
+  remark?: string | null;
+  score?: number | null;
   subject?: string | null;
   subject_name?: string | null;
 };
@@ -2351,6 +2359,7 @@ export type KindFigures = {
 export type KitchenReason = "closing_early" | "busy" | "out_of_stock" | "too_far" | "cannot_read_note" | "equipment" | "other" | "customer_changed_mind" | "wrong_address" | "too_slow" | "restaurant_closed" | "no_courier" | "payment_failed" | "fraud" | "undeliverable" | "duplicate" | "operator";
 export type KnownCaller = {
   addresses: Address[];
+  no_sms?: boolean;
   recipient?: string | null;
 };
 export type LedgerRow = {
@@ -2739,6 +2748,7 @@ export type NextShift = {
   until: Time;
 };
 export type NoInvoice = "details_missing" | "other_system" | "before_numbering" | "platform_sells";
+export type NoOffers = "banned" | "quarantined" | "paused";
 export type NodeRole = "leader" | "follower" | "candidate" | "learner" | "stopped";
 export type Notice = {
   at: Time;
@@ -2958,6 +2968,7 @@ export type OrderMessage = {
   text?: string | null;
   to: MessageParty;
 };
+export type OrderPart = "address" | "contact" | "note" | "time" | "dishes" | "carrier";
 export type OrderParty = "customer" | "courier" | "restaurant";
 export type OrderPatch = {
   address?: Address | null;
@@ -3270,6 +3281,7 @@ export type PayoutAccount = {
   has_own_commission: boolean;
   held_until?: Time | null;
   is_restricted?: boolean;
+  needs_second_factor?: boolean;
   next_commission?: CommissionRequest | null;
   owner: string;
   uncollected?: Money | null;
@@ -3326,7 +3338,7 @@ export type PhoneOrderRequest = {
   expected_total?: number | null;
   note?: string | null;
   pay_by_link?: boolean;
-  phone: string;
+  phone?: string;
   recipient: string;
   when?: When | null;
 };
@@ -4233,6 +4245,7 @@ export type Settings = {
 };
 export type SettleClaimRequest = {
   amount: number;
+  explanation?: string | null;
   fault: Fault;
   reason: string;
 };
@@ -4521,11 +4534,15 @@ export type TermsSection_Zones = {
 };
 export type Time = string;
 export type TimelineStep = {
+  amount?: Money | null;
   at: Time;
+  by?: ChangedBy | null;
+  by_account_id?: string | null;
   occurred_at?: Time | null;
+  parts?: OrderPart[];
   what: TimelineWhat;
 };
-export type TimelineWhat = "order.pending" | "order.placed" | "order.accepted" | "order.preparing" | "order.ready" | "order.handed_off" | "order.completed" | "order.rejected" | "order.expired" | "order.cancelled" | "order.no_show" | "delivery.waiting" | "delivery.unassigned" | "delivery.offering" | "delivery.assigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.disposed" | "delivery.cancelled" | "delivery.lost" | "order.delayed" | "order.kitchen_due" | "substitution.proposed" | "substitution.answered" | "order.refunded" | "delivery.hand_over" | "order.remake" | "order.changed" | "order.ticket_changed" | "order.ready_undone" | "order.corrected";
+export type TimelineWhat = "order.pending" | "order.placed" | "order.accepted" | "order.preparing" | "order.ready" | "order.handed_off" | "order.completed" | "order.rejected" | "order.expired" | "order.cancelled" | "order.no_show" | "delivery.waiting" | "delivery.unassigned" | "delivery.offering" | "delivery.assigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.disposed" | "delivery.cancelled" | "delivery.lost" | "order.delayed" | "order.kitchen_due" | "substitution.proposed" | "substitution.answered" | "order.refunded" | "delivery.hand_over" | "order.remake" | "order.changed" | "order.ticket_changed" | "order.ready_undone" | "order.corrected" | "order.voucher_given";
 export type TipFor = "courier" | "kitchen";
 export type TipRequest = {
   amount: number;
@@ -4669,6 +4686,7 @@ export type Voucher = {
 };
 export type VoucherRequest = {
   amount: number;
+  order_id?: string | null;
   reason: string;
 };
 export type Vouchers = {
@@ -7448,6 +7466,13 @@ export type Routes = {
     body: PhoneOrderRequest;
     answer: Order;
   };
+  "POST /v1/restaurant/{id}/phone-orders/{order_id}/cash": {
+    path: { id: string; order_id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Order;
+  };
   "GET /v1/restaurant/{id}/quality": {
     path: { id: string };
     query: None;
@@ -7671,6 +7696,13 @@ export type Routes = {
     headers: None;
     body: RetryRequest;
     answer: Done;
+  };
+  "GET /v1/tracking/{order_id}/{secret}/receipt.pdf": {
+    path: { order_id: string; secret: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Blob;
   };
   "GET /v1/webhooks": {
     path: None;

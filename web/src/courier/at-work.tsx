@@ -157,7 +157,7 @@ const LiveShift = ({
   };
   const tracker = useContent<Tracker>(TRACKER, readTracker).value;
   const earned = today.value && earnedIn(today.value);
-  const place = work.value?.wait_at;
+  const [place, why] = [work.value?.wait_at, work.value?.no_offers];
   return (
     <Shift
       isOn={isOnShift()}
@@ -169,6 +169,8 @@ const LiveShift = ({
       waitAt={place && Date.parse(place.until) > now() ? place : undefined}
       waiting={<LiveWaiting here={here.value} />}
       trouble={trouble.value}
+      barred={why ? { why, href: pages.to("decisions") } : undefined}
+      pausedUntil={work.value?.city_paused_until}
       isAwake={canStayAwake() && !isLockRefused.value}
       needsTap={isLockRefused.value}
       tracker={

@@ -105,12 +105,8 @@ export const Screen = ({ children, ...screen }: Screen) => {
       {...screen}
     >
       <Pending />
-      {(name === "shift" || name === "pay") && (
-        <DecisionBanner
-          kinds={name === "pay" ? ["pay"] : ["courier_ban", "quarantine"]}
-          href={pages.to("decisions")}
-          trigger={`${name}/${unread()}`}
-        />
+      {name === "pay" && (
+        <DecisionBanner kinds={["pay"]} href={pages.to("decisions")} trigger={unread()} />
       )}
       {!offered.value && <EndWarning />}
       {children}

@@ -91,6 +91,11 @@ onForget(
   DOORS,
 );
 
+/** Removes an address from the recent ones. */
+export const forgetDoor = (lines: string) => {
+  doors.value = doors.value.filter((door) => doorLines(door) !== lines);
+};
+
 const remember = (door: Door) => {
   const others = doors.value.filter(({ street }) => street !== door.street);
   doors.value = [door, ...others].slice(0, MOST_DOORS);

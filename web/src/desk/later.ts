@@ -14,7 +14,6 @@ export { CitiesPage } from "./now/cities.tsx";
 export { TimeNotice } from "./now/city-time.tsx";
 export { DisruptionCard, SteerDeed } from "./now/steering.tsx";
 export { FactorNeeded } from "./opening/logins.tsx";
-export { OrderCorrections, OrderTalk } from "./order/corrections.tsx";
 export { EnterButtons, OrderKindCard } from "./order/entering.tsx";
 export { Orders } from "./order/orders.tsx";
 export { OrderPage } from "./order/page.tsx";

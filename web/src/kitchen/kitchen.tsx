@@ -25,7 +25,7 @@ import { Pauses } from "./board/pauses.tsx";
 import { pages } from "./pages.ts";
 import { Bars } from "./shift/bars.tsx";
 import { minuteNow } from "./shift/clock.ts";
-import { house } from "./shift/house.ts";
+import { house, isBlocked } from "./shift/house.ts";
 import { BusySheet, PauseSheet } from "./shift/how-it-is-sheet.tsx";
 import { here, workplace } from "./shift/tablet.ts";
 import { isOut, stock } from "./stock/stock.ts";
@@ -96,10 +96,10 @@ export const OnBoard = ({ children }: { children: ComponentChildren }) => {
           <Restricted />
           <Pauses />
           <div class="tools entering">
-            <Button icon="phone" onPress={open("phone")}>
+            <Button icon="phone" disabled={isBlocked()} onPress={open("phone")}>
               {shop("phone_order")}
             </Button>
-            <Button icon="bike" onPress={open("courier")}>
+            <Button icon="bike" disabled={isBlocked()} onPress={open("courier")}>
               {shop("call_courier")}
             </Button>
           </div>
@@ -164,7 +164,8 @@ const House = () => {
   return (
     <div class="house side">
       <bdi class="strong name">{value?.name ?? workplace()?.name}</bdi>
-      {state && (
+      {isBlocked() && <Badge kind="bad">{t("blocked")}</Badge>}
+      {state && !isBlocked() && (
         <Badge kind={state.open ? "good" : "warm"}>{hours(state.open, change ?? undefined)}</Badge>
       )}
       <time class="clock number" aria-hidden="true">
@@ -181,12 +182,12 @@ const hours = (isOpen: boolean, change: string | undefined): string => {
   return t(isOpen ? "open_until_day" : "closed_until_day", at);
 };
 
-/** Names a ban or rejection of this restaurant, and beside its menu also hidden content. */
+/** Names a rejection of this restaurant, or beside its menu hidden content. */
 const Restricted = () => {
   const isMenu = pages.now.value.name === "menu";
   return (
     <DecisionBanner
-      kinds={isMenu ? ["restaurant_ban", "hidden"] : ["restaurant_ban", "application"]}
+      kinds={isMenu ? ["hidden"] : ["application"]}
       href={pages.to("decisions")}
       restaurant={workplace()?.name ?? ""}
       trigger={`${isMenu}/${workplace() && house.content().value?.delivery.open}`}

@@ -7,6 +7,7 @@ import assert from "node:assert/strict";
 import { after, afterEach, before, describe } from "node:test";
 import type { Page } from "playwright-core";
 import { rings } from "../bells.ts";
+import { unfold } from "../unfold.ts";
 import { type City, Devices, MARKUP, PHONE, skip, toldCity } from "./devices.ts";
 import { inTurn } from "./in-turn.ts";
 import {
@@ -109,6 +110,7 @@ describe("several people use a running city", { skip }, () => {
 
   story("customer can pay with another card after one was declined", async () => {
     await chooseAgain(customer);
+    await unfold(customer, "Pay with");
     await customer.getByRole("radio", { name: /^Test card that is declined/ }).check();
     await press(customer, toPay);
     await customer.getByRole("heading", { name: "The payment was declined" }).waitFor();

@@ -6,6 +6,7 @@ import { minutes } from "../../src/core/format.ts";
 import { chooseLanguage, LANGUAGES } from "../../src/core/language.ts";
 import { dayName } from "../../src/core/time/week.ts";
 import { Devices, MARKUP, PHONE, told } from "../city/devices.ts";
+import { unfold } from "../unfold.ts";
 import { Phone } from "./phone.ts";
 import {
   applying,
@@ -246,6 +247,7 @@ export const buy = async () => {
   await guest.open(DISH);
   await guest.finish(menu("add_for", { price: "" }));
   await guest.open(menu("view_basket"));
+  await unfold(guest.page, order("for_kitchen"));
   await guest.fill({ [order("for_kitchen")]: NOTE });
   // The basket recommends the drink.
   await guest.press(recommended("to_basket", { dish: DRINK }));

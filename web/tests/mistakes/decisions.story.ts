@@ -10,6 +10,7 @@ import type { Page } from "playwright-core";
 import { PATIENCE_MS } from "../browser.ts";
 import { Devices, type Login, PHONE, skip } from "../city/devices.ts";
 import { logIn, openDesk, press, shows } from "../city/people.ts";
+import { unfold } from "../unfold.ts";
 
 type City = Record<"node" | "restaurant" | "token" | "account", string> &
   Record<"courier" | "operator", Login> & { earlier: object };
@@ -61,6 +62,7 @@ describe("decisions about people", { skip }, () => {
     const { data } = JSON.parse(await read("/v1/admin/balances?kind=couriers"));
     assert.deepEqual(data[0].amount, told.earlier);
     await desk.goto(`${told.node}/desk/people/account/${told.account}`);
+    await unfold(desk, "More actions");
     await decide("Ban", WHY, () => desk.getByLabel("Reason", { exact: true }).fill(REMARK));
   });
 
@@ -115,13 +117,14 @@ describe("decisions about people", { skip }, () => {
   test("courier app names a ban beside the shift", async () => {
     const { data } = JSON.parse(await read("/v1/admin/couriers"));
     await desk.goto(`${told.node}/desk/people/work/${data[0].courier_id}`);
+    await unfold(desk, "More actions");
     await decide("Ban", "Your licence has ended", () =>
       desk.getByLabel("Reason", { exact: true }).fill(REMARK),
     );
     await phone.goto(`${told.node}/courier/`);
     await press(phone, "Log in");
     await logIn(phone, told.courier);
-    await shows(phone, "Banned from delivering");
+    await shows(phone, "You are banned from delivering");
     await devices.draw();
     await phone.getByRole("link", { name: "Read why" }).click();
     await shows(phone, "Your licence has ended", "Pay and score are restored.");

@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import { MARKUP, skip, toldCity } from "../city/devices.ts";
 import { inTurn } from "../city/in-turn.ts";
 import { DOOR, seesCourier, shows } from "../city/people.ts";
-import { button, choose, de, fill, follow, press, says } from "./german.ts";
+import { button, choose, de, fill, follow, press, says, unfold } from "./german.ts";
 import { closed, devices, logIn, look, open, sheet } from "./phones.ts";
 
 let customer: Page;
@@ -192,10 +192,11 @@ describe("people correct their mistakes", { skip }, () => {
     await press(courier, "Chat", "I am at the back entrance.");
     await says(customer, "I am at the back entrance.");
     await look(customer);
-    await press(customer, "Chat");
+    await press(customer, "Write to the courier");
     await fill(customer, "Your message", `Grüne Tür ${MARKUP}`);
     await press(customer, "Send");
     for (const page of [sheet(courier), desk]) await shows(page, `Grüne Tür ${MARKUP}`);
+    await unfold(desk, "Chat");
     await choose(desk, "Courier");
     await press(desk, "Please call.");
     await says(sheet(courier), "Please call.");
@@ -216,6 +217,8 @@ describe("people correct their mistakes", { skip }, () => {
     await press(customer, "Save");
     await says(customer, "The new receipt is ready.");
     await look(customer);
+    await desk.locator(".order > header .badge", { hasText: de("Completed") }).waitFor();
+    await unfold(desk, "More actions");
     await press(desk, "Correct “delivered”");
     await choose(desk, "It is still on its way");
     await fill(sheet(desk), "Reason", "Vertippt");
@@ -233,6 +236,7 @@ describe("people correct their mistakes", { skip }, () => {
     await press(courier, "Report");
     await says(courier, "Support takes care of the order, and will tell you what happens next.");
     await look(courier);
+    await unfold(desk, "More actions");
     await press(desk, "Give a voucher");
     await look(desk);
     await sheet(desk).getByRole("button", { name: /5,00/ }).click();
@@ -240,6 +244,7 @@ describe("people correct their mistakes", { skip }, () => {
     await follow(customer, "Back");
     await follow(customer, "Search");
     await fillBasket();
+    await unfold(customer, "Coupon");
     await press(customer, "Use your voucher for …");
     await customer
       .getByText(/[-−]5,00/)
@@ -249,6 +254,7 @@ describe("people correct their mistakes", { skip }, () => {
   });
 
   story("forms ask before they lose input, and search answers while one types", async () => {
+    await unfold(desk, "More actions");
     await press(desk, "Change order");
     await fill(sheet(desk), "Street, number and floor", "Calle Mayor 5");
     await sheet(desk)

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
+import { unfold as unfoldRow } from "../unfold.ts";
 
 const FOLDER = new URL("../../src/core/texts/", import.meta.url);
 const GAP = /\{\w+\}/g;
@@ -46,3 +47,6 @@ export const choose = (on: Scope, english: string) =>
 export const fill = (on: Scope, english: string, text: string) =>
   on.getByLabel(de(english)).and(on.locator("input, textarea")).last().fill(text);
 export const says = (on: Scope, english: string) => on.getByText(de(english)).first().waitFor();
+/** Opens a row or a menu, unless it is open. */
+export const unfold = (on: Scope, english: string) =>
+  unfoldRow(on, new RegExp(`^${de(english).source}`));

@@ -8,6 +8,7 @@ import { after, afterEach, describe, test } from "node:test";
 import type { BrowserContext, Page } from "playwright-core";
 import { Devices, type Login, PHONE, skip } from "../city/devices.ts";
 import { logIn, openCourier, openDesk, openKitchen, press, shows } from "../city/people.ts";
+import { unfoldCheckout } from "../unfold.ts";
 import { exceptStripe, giveStripe } from "./stripe.ts";
 
 /** Currency, a price as a kitchen types it, and as customers see it. */
@@ -122,7 +123,8 @@ describe("money in running cities", { skip }, () => {
 
   test("payment page asks about a large tip too, and offers the card of the tip", async () => {
     await press(customer, /again$/);
-    await customer.getByRole("radio", { name: /^Visa/ }).waitFor();
+    await customer.locator("summary", { hasText: "Visa" }).waitFor();
+    await unfoldCheckout(customer);
     await enterCard(customer, "once");
     await typeTip(customer, "2600");
     await press(customer, /^Order and pay · HUF\s5,103\.49/);
@@ -133,6 +135,7 @@ describe("money in running cities", { skip }, () => {
   test("wallet of the device shows the total and pays it, in place of the saved card", async () => {
     await customer.goto(`${told.HUF.node}/app/order/${told.order}`);
     await press(customer, /again$/);
+    await unfoldCheckout(customer);
     await typeTip(customer, "200");
     card = "wallet";
     const name = customer.locator("[autocomplete=name]");

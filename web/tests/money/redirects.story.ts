@@ -7,10 +7,11 @@ import assert from "node:assert/strict";
 import { after, afterEach, describe, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import type { Page } from "playwright-core";
-import type { Order } from "../../src/core/schema.ts";
+import type { Order, Vouchers } from "../../src/core/schema.ts";
 import { PATIENCE_MS } from "../browser.ts";
 import { Devices, type Login, PHONE, skip } from "../city/devices.ts";
 import { logIn, openDesk, press, shows, toPay } from "../city/people.ts";
+import { unfold } from "../unfold.ts";
 
 type City = Record<"node" | "bank" | "first" | "restaurant" | "token" | "later", string> &
   Record<"customer" | "operator", Login>;
@@ -20,7 +21,11 @@ const SENT = "Waiting for the restaurant to accept your order.";
 const RETURNED = "back through iDEAL";
 
 const ask = async <T>(path: string, method = "GET", body?: object): Promise<T> => {
-  const headers = { Authorization: `Bearer ${told.token}`, "Content-Type": "application/json" };
+  const headers = {
+    Authorization: `Bearer ${told.token}`,
+    "Content-Type": "application/json",
+    "Idempotency-Key": crypto.randomUUID(),
+  };
   const answer = await fetch(told.node + path, { method, headers, body: JSON.stringify(body) });
   assert.ok(answer.ok, await answer.clone().text());
   return answer.json();
@@ -67,9 +72,11 @@ describe("paying at a bank", { skip }, () => {
     return ana.url();
   };
   /** Orders with iDEAL, and returns the address of the bank's page. */
-  const order = async () => {
+  const order = async (more?: () => Promise<void>) => {
     await ana.goto(`${told.node}/app/order/${told.first}`);
     await press(ana, /again$/);
+    await more?.();
+    await unfold(ana, "Pay with");
     await ana.getByRole("radio", { name: "iDEAL" }).check();
     await press(ana, toPay);
     return atBank();
@@ -179,6 +186,50 @@ describe("paying at a bank", { skip }, () => {
     await answer(await choose(), "Yes");
     await shows(ana, "We are asking the restaurant for:");
     await becomes(id, "accepted: refunded, voided, authorized");
+  });
+
+  test("dish that a card's bank has confirmed is asked for without another press", async () => {
+    await order();
+    await press(ana, "Yes");
+    await shows(ana, SENT);
+    await ask(`/restaurant/${told.restaurant}/order/${id}/status`, "PATCH", { status: "accepted" });
+    await press(ana, "Add dishes");
+    await ana.getByRole("dialog").getByRole("button", { name: /gyoza/ }).click();
+    for (const name of [/^Add · /, "Show the new price", /^Agree/]) await press(ana, name);
+    await ana.getByRole("radio", { name: /^Test card that the bank confirms/ }).check();
+    await press(ana, /^Agree/);
+    await answer(
+      (await ana.getByRole("link", { name: "Confirm" }).getAttribute("href")) ?? "",
+      "Yes",
+    );
+    await shows(ana, "We are asking the restaurant for:");
+  });
+
+  test("voucher of a failed payment leads to the order that waits", async () => {
+    const { account_id } = await ask<Order>(`/v1/order/${id}`);
+    const { data } = await ask<Vouchers>(`/v1/admin/account/${account_id}/vouchers`, "POST", {
+      amount: 500,
+      reason: "late",
+    });
+    const enter = async () => {
+      await unfold(ana, "Coupon");
+      await ana.getByRole("textbox", { name: "Coupon" }).fill(data[0]?.code ?? "");
+      await press(ana, "Apply");
+    };
+    await order(enter);
+    await press(ana, "No");
+    await shows(ana, "The payment with iDEAL was not completed.");
+    const waiting = id;
+    await ana.goto(`${told.node}/app/order/${told.first}`);
+    await press(ana, /again$/);
+    await enter();
+    await shows(ana, "holds this coupon, and still waits for its payment");
+    await ana.getByRole("link", { name: /^Go to order/ }).click();
+    await ana.waitForURL(new RegExp(waiting));
+    await ask(`/v1/admin/order/${waiting}/cancel`, "POST", {
+      reason: "operator",
+      fault: "platform",
+    });
   });
 
   test("success after a failure is refunded, and the customer is told", async () => {

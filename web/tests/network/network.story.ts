@@ -24,6 +24,7 @@ import {
   ticket,
   toPay,
 } from "../city/people.ts";
+import { unfold } from "../unfold.ts";
 import { BadNetwork } from "./bad-network.ts";
 import { openWitness } from "./witness.ts";
 
@@ -173,6 +174,7 @@ describe(`people on bad networks, with FD_SEED=${SEED}`, { skip }, () => {
   });
 
   story("order is placed and cooked, and the courier comes", async () => {
+    await unfold(customer.page, "Delivery to");
     await customer.page.getByRole("radio", { name: "Leave it at the door" }).check();
     await tapUntil(button(customer.page, toPay), status(customer.page));
     numbers.push(await numberOn(customer.page));

@@ -29,8 +29,8 @@ const scan = async (within: Locator) => {
     .trim();
 };
 
-const chooseDoor = async (on: Page | Locator) => {
-  await fill(on, "Street and number", "Calle Mayor 52");
+const chooseDoor = async (on: Page | Locator, label = "Street and number") => {
+  await fill(on, label, "Calle Mayor 52");
   await on
     .getByRole("button", { name: /^Calle Mayor/ })
     .first()
@@ -40,7 +40,7 @@ const chooseDoor = async (on: Page | Locator) => {
 const enterCaller = async (page: Page) => {
   await fill(sheet(page), "Phone number", "611 99 88 77");
   await fill(sheet(page), "Name", `Rosa ${MARKUP}`);
-  await chooseDoor(sheet(page));
+  await chooseDoor(sheet(page), "Street, number and floor");
 };
 
 const sendAs = async (
@@ -146,10 +146,13 @@ describe("a restaurant has business of its own", { skip }, () => {
     await shows(sheet(desk), "Casa Marisol, Calle del Puerto 4");
     await enterCaller(desk);
     const pin = sheet(desk).locator(".map .sign");
-    await fill(desk, "Street and number", "Calle Mayor 52, 2B");
+    await fill(desk, "Street, number and floor", "Calle Mayor 52, 2B");
     await pin.waitFor();
-    await fill(desk, "Street and number", "Calle Mayor 5");
-    await pin.waitFor({ state: "detached" });
+    await fill(desk, "Street, number and floor", "Calle Mayor 5");
+    await says(
+      desk,
+      "The pin still marks the earlier address. Choose a suggestion, or move the pin.",
+    );
     await desk
       .getByRole("button", { name: /^Calle Mayor/ })
       .first()

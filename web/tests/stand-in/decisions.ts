@@ -1,11 +1,59 @@
 /** Made-up decisions about people, and the settings that the apps explain. */
 
-import type { DecisionView } from "../../src/core/schema.ts";
+import type { DecisionTask, DecisionView } from "../../src/core/schema.ts";
 import type { Part } from "./server.ts";
 
 const euros = (amount: number) => ({ amount, currency: "EUR" });
 const limits = { orders: 2, portions: 16, to_restaurant_m: 12_000, to_door_m: 10_000 };
 const pageOf = <T>(data: T[]) => ({ data, has_more: false });
+
+/** A proposed quarantine, and appeals against withheld pay and a ban. */
+export const waitingTasks = (): DecisionTask[] => {
+  const [at, answer_by] = ["2026-03-02T19:00:00Z", "2036-03-16T19:00:00Z"];
+  const open = { at, answer_by, applies: true, can_ask_review: false, lowers_score: false };
+  const appeal = { ...open, state: "in_review", automatic: false } as const;
+  const courier = { subject: "cou_1", subject_name: "Marta Suárez", can_reverse: true };
+  const pay = { kind: "pay", amount: euros(392), cause: "refund", order_number: "K7P2" } as const;
+  return [
+    {
+      ...courier,
+      score: 140,
+      decision: {
+        ...open,
+        decision_id: "dec_2",
+        kind: "quarantine",
+        state: "proposed",
+        automatic: true,
+      },
+    },
+    {
+      ...courier,
+      order_id: "ord_1",
+      decided_by: "Rui Pires",
+      remark: "La foto muestra la tapa abierta",
+      decision: {
+        ...appeal,
+        ...pay,
+        decision_id: "dec_3",
+        request: "La tapa venía abierta de la cocina.",
+      },
+    },
+    {
+      subject: "res_1",
+      subject_name: "Ramen del Puerto",
+      can_reverse: true,
+      decided_by: "Rui Pires",
+      remark: "Inspección del lunes",
+      decision: {
+        ...appeal,
+        decision_id: "dec_4",
+        kind: "restaurant_ban",
+        explanation: "La licencia ha caducado.",
+        request: "La nueva es de ayer.",
+      },
+    },
+  ];
+};
 
 export const decisionsPart = (): Part => {
   const decision: DecisionView = {

@@ -6,6 +6,7 @@ import type { Page } from "playwright-core";
 import { press, shows, toPay } from "../city/people.ts";
 import { customerPart } from "../stand-in/customer.ts";
 import { madeKitchen } from "../stand-in/kitchen.ts";
+import { unfold } from "../unfold.ts";
 import { openApps, skip } from "./opened.ts";
 import { returns } from "./returns.ts";
 import { begin, LANDSCAPE, ticket } from "./tablet.ts";
@@ -23,7 +24,7 @@ test("checkout sends the filter's allergens with the customer's changes", { skip
     "Ask the restaurant:",
   );
   await part.locator("a[href^='tel:']").waitFor();
-  await part.getByRole("button", { name: "Select" }).click();
+  await unfold(part, "Allergies");
   await part.getByRole("checkbox", { name: "fish", exact: true }).uncheck();
   await part.getByRole("checkbox", { name: "gluten" }).check();
   await shows(page, "Not safe if you avoid gluten.");

@@ -5,6 +5,7 @@ import { press, toPay } from "../city/people.ts";
 import { Orders } from "../stand-in/customer/orders.ts";
 import { inMinutes, restaurants } from "../stand-in/customer/restaurants.ts";
 import { type Part, refuse } from "../stand-in/server.ts";
+import { unfold } from "../unfold.ts";
 import { openApps, skip } from "./opened.ts";
 import { returns } from "./returns.ts";
 
@@ -43,6 +44,7 @@ test("missing couriers are named early, and pages recover when one comes", { ski
   await press(page, "Show other options");
   await notice.getByRole("button", { name: /^Deliver later/ }).click();
   await canPay();
+  await unfold(page, "When?");
   await page.getByRole("radio", { name: "As soon as possible" }).check();
   await notice.getByRole("button", { name: "Switch to pickup" }).click();
   await canPay();

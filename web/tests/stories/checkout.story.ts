@@ -5,6 +5,7 @@ import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
 import { logIn, press, shows, signUp, toPay } from "../city/people.ts";
 import { customerPart } from "../stand-in/customer.ts";
+import { unfold, unfoldCheckout } from "../unfold.ts";
 import { openApps, skip } from "./opened.ts";
 import { returns } from "./returns.ts";
 
@@ -25,6 +26,7 @@ const openCheckout = async (t: TestContext) => {
 /** Returns the value of every field and choice, once the page has its price and times. */
 const entries = async (page: Page) => {
   await page.getByRole("button", { name: toPay, disabled: false }).waitFor();
+  await unfold(page, "When?");
   await page.getByRole("combobox", { name: "Time" }).waitFor();
   return page
     .locator(".pay :is(input, select)")
@@ -39,6 +41,7 @@ const endLogin = async (page: Page) => {
 test("checkout loses nothing by a sign-up, more dishes, Back or a reload", { skip }, async (t) => {
   const page = await openCheckout(t);
   await endLogin(page);
+  await unfoldCheckout(page);
   await field(page, NOTE).fill("Peanut allergy");
   await field(page, "Floor").fill("3 left");
   await field(page, "Note for the courier").fill("Ring twice");
@@ -49,6 +52,8 @@ test("checkout loses nothing by a sign-up, more dishes, Back or a reload", { ski
     await page.reload();
     return " 123 456 ";
   });
+  await page.getByRole("button", { name: toPay }).waitFor();
+  await unfoldCheckout(page);
   assert.equal(await field(page, "Name on the bell").inputValue(), "Zoe");
   assert.equal(await page.getByRole("switch", { name: "Save this card" }).isChecked(), false);
   await field(page, "Name on the bell").fill("Sousa");
@@ -107,12 +112,14 @@ test("impossible choices are named, and invalid fields stop the order", { skip }
     "The card that you chose is no longer",
   );
   await press(page, "As soon as possible");
+  await unfoldCheckout(page);
   await choose(page, "Cash");
   await choose(page, "Leave it at the door");
   await page.reload();
   await shows(page, "cannot be paid in cash", "Show what is missing");
   await press(page, "Hand it to me");
 
+  await unfoldCheckout(page);
   await choose(page, "Other amount");
   for (const [name, wrong, right] of [
     ["Other amount", "2x", "2"],
@@ -128,9 +135,11 @@ test("impossible choices are named, and invalid fields stop the order", { skip }
 
 test("another account sees none of the entries", { skip }, async (t) => {
   const page = await openCheckout(t);
+  await unfold(page, NOTE);
   await field(page, NOTE).fill("Peanut allergy");
   for (const login of ["ana@example.org", "bea@example.org"]) {
     await endLogin(page);
+    await unfold(page, NOTE);
     assert.equal(await field(page, NOTE).inputValue(), "Peanut allergy");
     await press(page, "Continue");
     await logIn(page, { login, password: "correct horse battery" });

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { customerPart } from "../stand-in/customer.ts";
+import { unfold } from "../unfold.ts";
 import { openApps, skip } from "./opened.ts";
 import { returns } from "./returns.ts";
 
@@ -14,13 +15,14 @@ test("typed house number is kept if the map has only the street", { skip }, asyn
   await context.route(/v1\/places\?/, (route) => route.fulfill({ json: { data } }));
   const page = await open("/app/");
   const choose = async (typed: string) => {
-    await page.getByLabel(/^Street and number/).fill(typed);
+    await page.getByLabel(/^Street(,| and) number/).fill(typed);
     await page.getByRole("button", { name: /^Avenida de la Paz\s*Marisol/ }).click();
   };
   const number = page.getByLabel("House number and floor");
   await returns(page);
   await page.getByRole("link", { name: /2 dishes are in your basket/ }).click();
   for (const house of ["41, 3", "43"]) {
+    await unfold(page, "Delivery to");
     await page.getByRole("button", { name: "Change", exact: true }).first().click();
     const lines = `Avenida de la Paz, ${house}`;
     const quote = page.waitForRequest((request) => request.postData()?.includes(lines) ?? false);
@@ -32,7 +34,10 @@ test("typed house number is kept if the map has only the street", { skip }, asyn
   await page.goto(`${new URL(page.url()).origin}/app/me/addresses`);
   await page.getByRole("button", { name: "Add an address" }).click();
   await choose("Avenida de la Paz nº 45");
-  assert.equal(await number.inputValue(), "45");
-  await number.fill("");
-  assert.ok(await page.getByRole("button", { name: "Save", exact: true }).isDisabled());
+  const address = page.getByLabel("Street, number and floor");
+  assert.equal(await address.inputValue(), "Avenida de la Paz, nº 45");
+  await page.getByText("The map knows only the street.").waitFor();
+  await choose("Avenida de la Paz");
+  await page.getByRole("button", { name: "Save", exact: true }).click();
+  await address.and(page.locator("[aria-invalid]:focus")).waitFor();
 });

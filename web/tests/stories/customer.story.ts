@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Route } from "playwright-core";
 import { customerPart } from "../stand-in/customer.ts";
+import { unfold } from "../unfold.ts";
 import { press, tabTo } from "./keyboard.ts";
 import { openApps, skip } from "./opened.ts";
 import { returns } from "./returns.ts";
@@ -109,6 +110,7 @@ test("customer can pay with another card after one was declined", { skip }, asyn
   const page = await open("/app/");
   await returns(page);
   await page.getByRole("link", { name: /2 dishes are in your basket/ }).click();
+  await unfold(page, "Pay with");
   await page.getByLabel(/^Test card that is declined/).check();
   await page.getByRole("button", { name: /^Order and pay ·/ }).click();
   await page.getByText("There is not enough money on this card.").waitFor();
@@ -134,6 +136,7 @@ test("rejected order shows how to correct it", { skip }, async (t) => {
   await page.getByRole("button", { name: "Add one: Gyoza, 6 pieces" }).click();
   await order.waitFor();
 
+  await unfold(page, "Coupon");
   await page.getByPlaceholder("Coupon code").fill("alt");
   await page.getByRole("button", { name: "Apply", exact: true }).click();
   await page.getByText("This coupon has expired.").waitFor();

@@ -10,6 +10,7 @@ import type { Order } from "../../src/core/schema.ts";
 import { orders } from "../stand-in/desk/made.ts";
 import { deskPart } from "../stand-in/desk.ts";
 import { type Part, refuse, type Stream } from "../stand-in/server.ts";
+import { unfold } from "../unfold.ts";
 import { openApps, skip } from "./opened.ts";
 
 const DESK = { viewport: { width: 1_440, height: 900 }, reducedMotion: "reduce" } as const;
@@ -163,6 +164,7 @@ test("cost is shown before an operator cancels an order", { skip }, async (t) =>
   await begin(page);
   const order = orders.find(({ state }) => state === "preparing");
   await page.goto(`${page.url()}orders/${order?.order_id}`);
+  await unfold(page, "More actions");
   await page.getByRole("button", { name: "Cancel the order" }).click();
   const sheet = page.getByRole("dialog");
   await sheet.getByLabel("Reason").selectOption("too_slow");
@@ -292,6 +294,6 @@ test("operator goes from a courier's plan to the reasons for that courier", { sk
     .getByRole("link", { name: /^Deliver / })
     .first()
     .click();
-  await page.getByRole("heading", { name: "Why this courier" }).waitFor();
+  await unfold(page, "Why this courier");
   await page.getByText(/All customers together would wait 1:35\smin longer/).waitFor();
 });

@@ -33,7 +33,9 @@ test("operator reads a trouble, and confirms that this is the real city", { skip
   }
   await page.getByRole("button", { name: "This is the real city" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "This is the real city" }).click();
-  await page.getByText("No open problems").waitFor();
+  await page.getByText(advice).waitFor({ state: "detached" });
+  await page.getByRole("link", { name: /decisions wait for you/ }).waitFor();
+  assert.equal(await page.getByText("No open problems").count(), 0);
 });
 
 test("operator reopens a restored city, and saves and proves its keys", { skip }, async (t) => {

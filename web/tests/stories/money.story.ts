@@ -14,6 +14,7 @@ import { madeKitchen } from "../stand-in/kitchen.ts";
 import { moneyPart } from "../stand-in/money.ts";
 import { peoplePart } from "../stand-in/people.ts";
 import { type Part, refuse } from "../stand-in/server.ts";
+import { unfoldCheckout } from "../unfold.ts";
 import { logIn, openApps, skip } from "./opened.ts";
 import { returns } from "./returns.ts";
 
@@ -164,9 +165,10 @@ test("money: city without cards takes cash, with a name on the receipt", { skip 
   const { open } = await openApps(t, [cashOnly, customerPart({ step_ms: 3_600_000 })], PHONE);
   const page = await open("/app/r/res_1/pay");
   await returns(page);
+  await page.getByRole("button", { name: toPay }).waitFor();
+  await unfoldCheckout(page);
   await shows(page, "Only cash is accepted here.");
   assert.equal(await page.getByRole("group", { name: "Pay" }).getByRole("radio").count(), 1);
-  await page.getByText("Name on the receipt").click();
   await page.getByLabel("Billing address").fill("Calle Mayor 3");
   await shows(page, "Enter a name");
   await page.getByLabel("Person or company").fill("Nowak Design");

@@ -11,6 +11,7 @@ import { distFiles } from "../stand-in/dist.ts";
 import { pushKeyOf, reach, SMS_REASON, withPushKey } from "../stand-in/reach.ts";
 import type { Part } from "../stand-in/server.ts";
 import { standIn } from "../stand-in.ts";
+import { unfold } from "../unfold.ts";
 import { logIn, openApps, skip } from "./opened.ts";
 import { returns } from "./returns.ts";
 
@@ -202,6 +203,7 @@ test("push is offered to a customer who has ordered", { skip }, async (t) => {
   const page = await open("/app/");
   await returns(page);
   await page.getByRole("link", { name: /2 dishes are in your basket/ }).click();
+  await unfold(page, "Pay with");
   await page.getByRole("radio", { name: /Cash/ }).check();
   await page.getByRole("button", { name: /^Order and pay/ }).click();
   await page.getByText("Hear about your order").waitFor();

@@ -73,6 +73,7 @@ if (wanted.length === 0) rmSync("dist", { recursive: true, force: true });
 mkdirSync("dist/assets", { recursive: true });
 // The service workers do not fetch these. Browsers keep those that they have shown.
 for (const [name, source] of DRAWINGS) cpSync(source, `dist/assets/${name}`);
+await build({ mode: "own-page", logLevel: "warn" });
 for (const app of APPS) {
   if (wanted.length > 0 && !wanted.includes(app.name)) continue;
   for (const file of filesOf(app.name)) rmSync(`dist/assets/${file}`);

@@ -7,6 +7,7 @@ import { ButtonLink } from "../../ui/forms/button.tsx";
 import { refresh } from "../work/assignments.ts";
 import { BackStop, Stay } from "./back-stop.tsx";
 import { StageNews } from "./stage.tsx";
+import { doorOf } from "./task.ts";
 import "./delivery.css";
 import { pages } from "../pages.ts";
 import { Screen } from "../screen.tsx";
@@ -59,6 +60,7 @@ export const Delivery = ({ task, says, all, onChoose }: Delivery) => {
         <>
           <TalkButton
             round
+            phone={doorOf(task)?.phone}
             key={order_id}
             orderId={order_id}
             of={task.delivery.conversation}

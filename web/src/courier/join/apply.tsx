@@ -18,7 +18,7 @@ import { Button } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { Stage } from "../delivery/stage.tsx";
-import { DispatchRules } from "../me/rules.tsx";
+import { RulesInShort } from "../me/rules.tsx";
 import { pages } from "../pages.ts";
 import { VEHICLES, type Vehicle } from "../shift/shift.tsx";
 import { readCourier } from "../work/work.ts";
@@ -47,7 +47,7 @@ export const Apply = () => {
   return (
     <div class="stack apply">
       <p class="soft">{t("apply_detail")}</p>
-      <DispatchRules />
+      <RulesInShort />
       <Form action={t("send_application")} onSend={apply} />
       {account.value ? <AccountSettings /> : <p class="soft">{a("code_next")}</p>}
     </div>

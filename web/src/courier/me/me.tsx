@@ -10,6 +10,7 @@ import { t as rulesText } from "../../core/texts/rules/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { t as trackerText } from "../../core/texts/tracker/index.ts";
 import { AccountSettings } from "../../screens/account.tsx";
+import { sends } from "../../screens/channels.ts";
 import { SupportContact } from "../../screens/company.tsx";
 import { LegalLinks } from "../../screens/legal.tsx";
 import { AnyOf } from "../../ui/forms/any-of.tsx";
@@ -65,7 +66,9 @@ export const Me = (props: Me) => {
             href={pages.to("check")}
           />
         </Rows>
-        {notifications && <Reach notifications={notifications} onChange={onNotifications} />}
+        {notifications && CHANNELS.some(sends) && (
+          <Reach notifications={notifications} onChange={onNotifications} />
+        )}
         <section class="card">
           <OneOf
             label={t("look")}
@@ -185,7 +188,7 @@ const Reach = (props: {
       <AnyOf
         label={t("reach_me")}
         values={chosen.value}
-        options={CHANNELS.map((value) => ({ value, text: t(value) }))}
+        options={CHANNELS.filter(sends).map((value) => ({ value, text: t(value) }))}
         onChange={change}
       />
     </section>

@@ -7,6 +7,8 @@ import { t as courierText } from "../../core/texts/courier/index.ts";
 import { t } from "../../core/texts/rules/index.ts";
 import { RuleCard, WithRules } from "../../screens/decisions/rules.tsx";
 import { Shown } from "../../screens/shown.tsx";
+import { Opens } from "../../ui/layout/opens.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
 import { VEHICLES } from "../shift/shift.tsx";
 
 const vehicleLines = ({ vehicles }: CityRules) =>
@@ -75,6 +77,27 @@ export const DispatchRules = ({ withChoices }: { withChoices?: boolean }) => (
         />
         {withChoices && it.is_planned && <Choices />}
       </>
+    )}
+  </WithRules>
+);
+
+/** Says the essentials to an applicant, and leads to the whole text. */
+export const RulesInShort = () => (
+  <WithRules>
+    {(it) => (
+      <section class="card stack">
+        <p class="strong">
+          {t("short_pay", { base: money(it.courier_base), per_km: money(it.courier_per_km) })}
+        </p>
+        <p class="soft small">{t("short_system")}</p>
+        <Opens kind="quiet" text={t("read_all")}>
+          {(close) => (
+            <Sheet title={t("dispatch")} onClose={close}>
+              <DispatchRules />
+            </Sheet>
+          )}
+        </Opens>
+      </section>
     )}
   </WithRules>
 );

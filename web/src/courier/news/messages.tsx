@@ -1,15 +1,19 @@
 /** List of the news about the courier's work, the newest first. */
 
+import { answer } from "../../core/api/nodes.ts";
+import { useContent } from "../../core/api/store.ts";
 import { ago, money, time } from "../../core/format.ts";
 import { t } from "../../core/texts/courier/index.ts";
 import { meeting } from "../../core/texts/courier-meeting/index.ts";
 import { SupportContact } from "../../screens/company.tsx";
+import { TalkButton } from "../../screens/orders/messages.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import type { Item, NewsKind } from "./news.ts";
 
 const SIGNS: Record<NewsKind, IconName> = {
+  answer: "note",
   approved: "check",
   changed: "edit",
   cash: "alert",
@@ -60,6 +64,14 @@ export const newsText = ({ kind, number = "", other = "", amount, until }: Item)
   }
 };
 
+/** Opens the messages of a delivery that has ended before support answered. */
+const Answer = ({ id }: { id: string }) => {
+  const read = () => answer("GET /v1/order/{order_id}", { path: { order_id: id } });
+  const order = useContent(`answered/${id}`, read);
+  const of = order.value?.conversation;
+  return <TalkButton round orderId={id} of={of} own="courier" onSent={() => order.refresh(read)} />;
+};
+
 export const Messages = ({ items }: { items: Item[] }) =>
   items.length === 0 ? (
     <Empty icon="bell" title={t("no_messages")}>
@@ -73,6 +85,7 @@ export const Messages = ({ items }: { items: Item[] }) =>
           picture={<Icon name={SIGNS[item.kind]} />}
           title={newsText(item)}
           detail={[ago(item.at), item.kind === "banned" && <SupportContact key="support" />]}
+          end={item.kind === "answer" && item.order_id && <Answer id={item.order_id} />}
         />
       ))}
     </Rows>

@@ -7,6 +7,7 @@ import { type Content, contentOf } from "../../core/api/store.ts";
 import type { Amount } from "../../core/format.ts";
 import type { Event } from "../../core/schema.ts";
 import { now } from "../../core/time/clock.ts";
+import { assignments } from "../work/assignments.ts";
 import { numberOf } from "../work/steps.ts";
 import type { Unasked } from "../work/unasked.ts";
 
@@ -27,6 +28,7 @@ const KINDS = {
   "order.courier_tipped": "tipped",
   "order.changed": "changed",
   "order.corrected": "changed",
+  "order.message_sent": "answer",
   "order.ready_undone": "delayed",
   "order.delayed": "delayed",
   "order.ready": "ready",
@@ -114,6 +116,9 @@ export const itemOf = (event: Event, currency: string): Item | undefined => {
   if (!kind) return undefined;
   const data = event.data as { order_id?: string; amount?: number } & Record<string, unknown>;
   const { order_id, amount } = data;
+  // The page of a running delivery shows its messages itself.
+  const isRunning = assignments().value?.deliveries.some((it) => it.order_id === order_id);
+  if (kind === "answer" && (data.recipient !== "courier" || isRunning)) return undefined;
   const until = data.ready_at ?? data.until;
   return {
     id: event.id,

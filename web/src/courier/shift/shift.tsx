@@ -5,11 +5,14 @@
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { type Amount, distance, money } from "../../core/format.ts";
-import type { WaitingPlace } from "../../core/schema.ts";
+import { type Amount, day, distance, money, time } from "../../core/format.ts";
+import type { NoOffers, WaitingPlace } from "../../core/schema.ts";
+import { t as consentText } from "../../core/texts/consent/index.ts";
+import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/courier/index.ts";
 import { t as trackerText } from "../../core/texts/tracker/index.ts";
 import { metresBetween, type Place } from "../../map/projection.ts";
+import { sends } from "../../screens/channels.ts";
 import { DeviceCheckLink } from "../../screens/device/check.tsx";
 import { PushInvitation } from "../../screens/push/card.tsx";
 import { ButtonLink } from "../../ui/forms/button.tsx";
@@ -41,6 +44,10 @@ export type Shift = {
   /** Deliveries that the courier can take. */
   waiting?: ComponentChildren;
   trouble?: Trouble;
+  /** Reason why no offers come, with the page that explains it. */
+  barred?: { why: NoOffers; href: string };
+  /** End of the city's pause. */
+  pausedUntil?: string | null;
   /** Whether the phone keeps its screen on. */
   isAwake: boolean;
   /** Whether a tap may let the phone keep its screen on. */
@@ -60,21 +67,38 @@ export const Shift = (shift: Shift) => {
   const { isOn, city, here, today, vehicle, payHref, trouble, onVehicle } = shift;
   const at = (isOn && here) || city.centre;
   const me = { name: "me", at, label: t("you_are_here"), icon: "bike", kind: "warm" } as const;
-  const waitAt = isOn ? shift.waitAt : undefined;
+  const { barred, pausedUntil } = shift;
+  const isIdle = Boolean(barred ?? pausedUntil);
+  const waitAt = isOn && !isIdle ? shift.waitAt : undefined;
   const pins: Pin[] = isOn && here ? [me] : [];
   if (waitAt) pins.push({ name: "wait", at: waitAt.point, label: waitAt.label, icon: "pot" });
   return (
     <Stage
       map={<MapView label={city.name} pins={pins} fit={waitAt ? [at, waitAt.point] : [at]} />}
       ways={waitAt && <Ways ways={[navigationTo(waitAt)]} />}
-      foot={<ShiftSwitch isOn={isOn} onTurn={shift.onTurn} />}
+      foot={<ShiftSwitch isOn={isOn} isIdle={isIdle} onTurn={shift.onTurn} />}
     >
-      {isOn && (
+      {barred ? (
+        <Hint icon="lock" isBad title={t.find(`barred_${barred.why}`) ?? t("no_offers")}>
+          <a href={barred.href}>{consentText("read_why")}</a>
+        </Hint>
+      ) : (
+        pausedUntil && (
+          <p class="hint warm" role="status">
+            <Icon name="pause" />
+            <span>
+              <b>{t("city_paused")}</b>
+              {fix("until", { time: `${day(pausedUntil)}, ${time(pausedUntil)}` })}
+            </span>
+          </p>
+        )
+      )}
+      {isOn && !isIdle && (
         <p class="looking" role="status">
           {t("waiting")}
         </p>
       )}
-      {isOn && shift.waiting}
+      {isOn && !barred && shift.waiting}
       <a class="today" href={payHref}>
         <span class="grow">
           <span class="soft">{t("today")}</span>
@@ -134,7 +158,8 @@ const Hints = ({ isOn, trouble, isAwake, needsTap, isSilent, phone, tracker }: S
     {isOn && isSilent && <Hint icon="bell">{t("is_silent")}</Hint>}
     {isOn && !trouble && (
       <Hint icon="sun">
-        {t(isAwake ? "stays_on" : "goes_dark")} {needsTap && t("tap_for_screen")}
+        {t(isAwake ? "stays_on" : sends("push") ? "goes_dark" : "keep_screen_on")}{" "}
+        {needsTap && t("tap_for_screen")}
       </Hint>
     )}
   </>
@@ -170,7 +195,11 @@ const Hint = ({ icon, title, isBad, children }: Hint) => (
 );
 
 /** Switch for the shift. It is as wide as the screen, so that it can be used with gloves. */
-const ShiftSwitch = ({ isOn, onTurn }: Pick<Shift, "isOn" | "onTurn">) => {
+const ShiftSwitch = ({
+  isOn,
+  isIdle,
+  onTurn,
+}: Pick<Shift, "isOn" | "onTurn"> & { isIdle: boolean }) => {
   const turned = useSignal<boolean | undefined>();
   const turn = async () => {
     if (turned.value !== undefined) return;
@@ -184,14 +213,14 @@ const ShiftSwitch = ({ isOn, onTurn }: Pick<Shift, "isOn" | "onTurn">) => {
     <button
       type="button"
       role="switch"
-      class="shift-switch"
+      class={isIdle ? "shift-switch idle" : "shift-switch"}
       aria-checked={isOn}
       aria-disabled={busy !== undefined || undefined}
       onClick={turn}
     >
       <span class="grow">
         <b>{busy ?? t(isOn ? "on_shift" : "off_shift")}</b>
-        <span>{t(isOn ? "on_detail" : "off_detail")}</span>
+        <span>{t(isIdle ? "no_offers" : isOn ? "on_detail" : "off_detail")}</span>
       </span>
       <span class="track">{busy ? <span class="busy" /> : null}</span>
     </button>

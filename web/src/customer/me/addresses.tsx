@@ -1,11 +1,12 @@
 /** Saved addresses, at most 20. Each has a name and a note for the courier. */
 
-import { type Signal, useSignal } from "@preact/signals";
+import { useSignal } from "@preact/signals";
 import { answer, call } from "../../core/api/nodes.ts";
 import { type Explained, explain } from "../../core/api/problems.ts";
 import { contentOf } from "../../core/api/store.ts";
-import type { SavedAddresses } from "../../core/schema.ts";
+import type { Address, SavedAddresses } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
+import { AddressField } from "../../screens/places/address-field.tsx";
 import { Shown } from "../../screens/shown.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -13,8 +14,7 @@ import { Field, useText } from "../../ui/forms/field.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
-import { PlaceSearch } from "../find/place-search.tsx";
-import { type Door, doorLines, doorOf } from "../wish.ts";
+import { type Door, doorOf } from "../wish.ts";
 
 const NAME = "addresses";
 const read = () => answer("GET /v1/me/addresses");
@@ -69,40 +69,19 @@ export const AddressesPage = () => {
   );
 };
 
-/** Shows the street, or the search for one. */
-const Place = ({ of, unit }: { of: Signal<Door | undefined>; unit: Signal<string> }) => {
-  const choose = (door: Door | undefined) => {
-    of.value = door;
-    unit.value = door?.unit ?? "";
-  };
-  if (!of.value) return <PlaceSearch onChoose={choose} />;
-  return (
-    <div class="side">
-      <p class="grow">
-        <Icon name="place" /> <bdi class="strong">{of.value.street}</bdi>
-      </p>
-      <Button kind="quiet" onPress={() => choose(undefined)}>
-        {t("change")}
-      </Button>
-    </div>
-  );
-};
-
 const Edit = ({ door, onClose }: { door: Door | undefined; onClose: () => void }) => {
-  const place = useSignal(door);
+  const place = useSignal<Partial<Address>>({ lines: door?.street, point: door?.point });
   const label = useText(door?.label ?? "");
-  const unit = useText();
   const note = useText(door?.note ?? "");
   const problem = useSignal<Explained | undefined>();
-  const { value } = place;
+  const { lines, point } = place.value;
   const id = door?.address_id;
-  const isWhole = value && !(value.lacksNumber && !unit.value.trim());
   const save = async () => {
-    if (!value) return;
+    if (!(lines && point)) return;
     const body = {
       label: label.value.trim() || undefined,
-      lines: doorLines({ ...value, unit: unit.value }),
-      point: value.point,
+      lines,
+      point,
       door_note: note.value.trim() || undefined,
     };
     await finish(
@@ -134,21 +113,20 @@ const Edit = ({ door, onClose }: { door: Door | undefined; onClose: () => void }
               {t("delete")}
             </Button>
           )}
-          <Button kind="main" wide disabled={!isWhole} onPress={save}>
+          <Button kind="main" wide disabled={!(lines && point)} onPress={save}>
             {t("save")}
           </Button>
         </>
       }
     >
-      <Place of={place} unit={unit} />
-      {value && !value.address_id && (
-        <Field
-          label={value.lacksNumber ? t("number_and_floor") : t("floor")}
-          optional={!value.lacksNumber}
-          value={unit}
-          problem={problem.value?.fields["/lines"]}
-        />
-      )}
+      <AddressField
+        isHere
+        {...{ lines, point }}
+        problem={problem.value?.fields["/lines"]}
+        onChange={(to) => {
+          place.value = to;
+        }}
+      />
       <Field
         label={t("address_name")}
         optional

@@ -5,13 +5,14 @@ import { answer, call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
 import type { SavedPaymentMethod, SavedPaymentMethods } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
+import { t as orderText } from "../../core/texts/customer-order/index.ts";
 import { Shown } from "../../screens/shown.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
-import { cardName, loadCards } from "../pay/means.tsx";
+import { cardName, loadCards, takesCards } from "../pay/means.tsx";
 
 export const CardsPage = () => {
   const open = useSignal<SavedPaymentMethod | undefined>();
@@ -21,7 +22,7 @@ export const CardsPage = () => {
         {({ payment_methods: all }) =>
           all.length === 0 ? (
             <Empty icon="card" title={t("no_cards")}>
-              {t("no_cards_hint")}
+              {takesCards() ? t("no_cards_hint") : orderText("cash_only")}
             </Empty>
           ) : (
             <Rows>

@@ -9,6 +9,7 @@ import { isLoggedIn } from "../../core/login/visits.ts";
 import { t as companyText } from "../../core/texts/company/index.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
 import { AccountSettings } from "../../screens/account.tsx";
+import { sends } from "../../screens/channels.ts";
 import { SupportContact } from "../../screens/company.tsx";
 import { LegalLinks } from "../../screens/legal.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -61,7 +62,9 @@ const Links = () => {
           title={t("liked_dishes")}
           onPress={() => void needLogin().then((isIn) => show(isIn)())}
         />
-        <Row picture={<Icon name="bell" />} title={t("messages")} href={pages.to("messages")} />
+        {(sends("push") || sends("sms") || sends("email")) && (
+          <Row picture={<Icon name="bell" />} title={t("messages")} href={pages.to("messages")} />
+        )}
         <Row picture={<Icon name="lock" />} title={t("logins")} href={pages.to("logins")} />
         <Row picture={<Icon name="shield" />} title={t("my_data")} href={pages.to("data")} />
       </Rows>

@@ -6,6 +6,7 @@ import { explain } from "../../core/api/problems.ts";
 import { contentOf } from "../../core/api/store.ts";
 import type { Notifications } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
+import { sends } from "../../screens/channels.ts";
 import { PushCard } from "../../screens/push/card.tsx";
 import { Shown } from "../../screens/shown.tsx";
 import { AnyOf } from "../../ui/forms/any-of.tsx";
@@ -59,12 +60,12 @@ const Messages = ({ known }: { known: Notifications }) => {
     to.value = quiet?.to ?? to.value;
     return save({ quiet_hours: null });
   };
-  const options = CHANNELS.map((value) => ({ value, text: t(`by_${value}`) }));
+  const options = CHANNELS.filter(sends).map((value) => ({ value, text: t(`by_${value}`) }));
   const hasOffers = (channelsOf(known, "offers") ?? []).length > 0;
   return (
     <div class="column stack">
       <PushCard />
-      <section class="card">
+      <section class="card" hidden={options.length === 0}>
         <AnyOf
           label={t("about_orders")}
           hint={t("about_orders_hint")}
@@ -73,7 +74,7 @@ const Messages = ({ known }: { known: Notifications }) => {
           onChange={(values) => choose("orders", values)}
         />
       </section>
-      <section class="card">
+      <section class="card" hidden={!sends("email")}>
         <Switch
           label={t("about_offers")}
           detail={t("about_offers_hint")}

@@ -36,7 +36,7 @@ export const Contacts = ({ order, status }: { order: Order; status?: OrderStatus
   );
 };
 
-export const PickupPlace = ({ order }: { order: Order }) => {
+export const PickupPlace = ({ order, isMain }: { order: Order; isMain?: boolean }) => {
   const restaurant = useRestaurantOf(order);
   if (!restaurant) return null;
   const { name, address, position: point, phone } = restaurant;
@@ -48,7 +48,11 @@ export const PickupPlace = ({ order }: { order: Order }) => {
         <bdi>{address}</bdi>
       </p>
       <div class="side wrap ways">
-        <ButtonLink icon="way" href={wayTo({ point, label: name }, navigator.userAgent)}>
+        <ButtonLink
+          kind={isMain ? "main" : "plain"}
+          icon="way"
+          href={wayTo({ point, label: name }, navigator.userAgent)}
+        >
           {t("directions")}
         </ButtonLink>
         {phone && (

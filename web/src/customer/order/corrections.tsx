@@ -1,6 +1,7 @@
 /** The address of a running order, and the ways to change it or to add dishes. */
 
 import { useSignal } from "@preact/signals";
+import { useRef } from "preact/hooks";
 import { answer, call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
 import { useContent } from "../../core/api/store.ts";
@@ -10,6 +11,7 @@ import type { Address, BasketLine, Dish, Menu, Order } from "../../core/schema.t
 import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t as paying } from "../../core/texts/paying/index.ts";
 import { now } from "../../core/time/clock.ts";
+import { metresBetween } from "../../map/projection.ts";
 import { RiskWarning } from "../../screens/dishes/contents-note.tsx";
 import { inWords } from "../../screens/dishes/menus.ts";
 import { priceOf } from "../../screens/dishes/prices.ts";
@@ -32,22 +34,17 @@ import { contentsOfLine } from "../menu/fit.ts";
 import { menuName, readMenu } from "../menu/read.ts";
 import { paymentOf } from "../pay/cards.ts";
 import { useWallet, Ways } from "../pay/means.tsx";
+import { forgetDoor, wishFor } from "../wish.ts";
 import { Confirm, declineOf } from "./pay-again.tsx";
 
 type Changing = Pick<Correcting, "order" | "onChange">;
 
 const MOST_DISHES = 30;
 
+/** Shows the address, and the changes that wait for an answer. */
 export const Corrections = ({ order, onChange }: Changing) => {
-  const { address, addition, state } = order;
+  const { address, addition } = order;
   const dishes = list(addition?.lines.map((it) => `${it.quantity} × ${it.title}`) ?? []);
-  const withdraw = async () => {
-    await call("POST /v1/order/{order_id}/addition", {
-      path: { order_id: order.order_id },
-      body: { basket: [] },
-    }).catch(complain);
-    await onChange();
-  };
   return (
     <>
       <Proposed {...{ order, onChange }} />
@@ -67,23 +64,35 @@ export const Corrections = ({ order, onChange }: Changing) => {
           {fix.find(`addition_${addition.state}`)} <bdi>{dishes}</bdi>
         </p>
       )}
-      <div class="side wrap ways">
-        <Opens icon="edit" text={fix("change_order")}>
-          {(onClose) => <Change {...{ order, onChange, onClose }} />}
-        </Opens>
-        {addition?.state === "asked" ? (
-          <Button onPress={withdraw}>{fix("withdraw")}</Button>
-        ) : (
-          ["placed", "accepted", "preparing"].includes(state) && (
-            <Opens icon="add" text={fix("add_dishes")}>
-              {(onClose) => <Add {...{ order, onChange, onClose }} />}
-            </Opens>
-          )
-        )}
-        {address && <SaveAddress address={address} />}
-      </div>
     </>
   );
+};
+
+export const ChangeButton = ({ kind, ...props }: Changing & { kind?: "main" }) => (
+  <Opens icon="edit" kind={kind} text={fix("change_order")}>
+    {(onClose) => <Change {...props} onClose={onClose} />}
+  </Opens>
+);
+
+export const AddButton = ({ order, onChange }: Changing) => {
+  const withdraw = async () => {
+    await call("POST /v1/order/{order_id}/addition", {
+      path: { order_id: order.order_id },
+      body: { basket: [] },
+    }).catch(complain);
+    await onChange();
+  };
+  if (order.addition?.state === "asked")
+    return (
+      <Button icon="turn" onPress={withdraw}>
+        {fix("withdraw")}
+      </Button>
+    );
+  return ["placed", "accepted", "preparing"].includes(order.state) ? (
+    <Opens icon="add" text={fix("add_dishes")}>
+      {(onClose) => <Add {...{ order, onChange, onClose }} />}
+    </Opens>
+  ) : null;
 };
 
 const Proposed = ({ order, onChange }: Changing) => {
@@ -92,7 +101,7 @@ const Proposed = ({ order, onChange }: Changing) => {
     <section class="card stack" aria-label={fix("proposed")}>
       <h2>{fix("proposed")}</h2>
       <p role="status">{fix("proposed_hint")}</p>
-      <Opens icon="edit" text={fix("look_at_it")}>
+      <Opens icon="edit" kind="main" text={fix("look_at_it")}>
         {(onClose) => <Agree {...{ order, onChange, onClose }} />}
       </Opens>
     </section>
@@ -144,14 +153,15 @@ const Agree = (props: Correcting) => {
   );
 };
 
+const readSaved = () => answer("GET /v1/me/addresses");
+
 const complain = (error: unknown) => toast({ text: explain(error).text, kind: "bad" });
 
-const SaveAddress = ({ address }: { address: Address }) => {
-  const read = () => answer("GET /v1/me/addresses");
-  const saved = useContent("addresses", read);
+export const SaveAddress = ({ address }: { address: Address }) => {
+  const saved = useContent("addresses", readSaved);
   if (saved.value?.addresses.every(({ lines }) => lines !== address.lines) !== true) return null;
   const save = () =>
-    call("POST /v1/me/addresses", { body: address }).then(() => saved.refresh(read), complain);
+    call("POST /v1/me/addresses", { body: address }).then(() => saved.refresh(readSaved), complain);
   return (
     <Button icon="heart" onPress={save}>
       {fix("save_address")}
@@ -189,7 +199,25 @@ const useCard = ({ payments }: Order): CardSource => {
   };
 };
 
-const Change = (props: Correcting) => <ChangeSheet {...props} card={useCard(props.order)} />;
+/** Distance up to which another pin is a correction of a saved address, and not another place. */
+const CORRECTION_M = 200;
+
+const Change = (props: Correcting) => {
+  const old = useRef(props.order.address).current;
+  const all = useContent("addresses", readSaved);
+  const saved = all.value?.addresses.find(({ lines }) => lines === old?.lines);
+  const isUsual = (to: Address) => !saved || metresBetween(saved.point, to.point) <= CORRECTION_M;
+  const keep = async (to: Address) => {
+    const door = { street: to.lines, point: to.point, note: to.door_note ?? undefined };
+    forgetDoor(old?.lines ?? "");
+    wishFor({ door });
+    if (!saved) return;
+    const [path, body] = [{ id: saved.address_id }, { ...to, label: saved.label }];
+    await call("PUT /v1/me/addresses/{id}", { path, body }).catch(complain);
+    await all.refresh(readSaved);
+  };
+  return <ChangeSheet {...props} card={useCard(props.order)} memory={{ isUsual, keep }} />;
+};
 
 const Add = (props: Correcting) => {
   const { order_id, restaurant_id: id, restaurant_name: name, allergies } = props.order;

@@ -9,6 +9,7 @@ import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { now } from "../../core/time/clock.ts";
 import { SupportContact } from "../../screens/company.tsx";
+import { TalkButton, Unanswered } from "../../screens/orders/messages.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
@@ -90,7 +91,7 @@ const Next = ({ order }: { order: Order }) => {
   );
 };
 
-export const Ended = ({ order }: { order: Order }) => {
+export const Ended = ({ order, onChange }: { order: Order; onChange?: () => unknown }) => {
   const isOpen = useSignal(false);
   const happening = happeningOf(order);
   const ended = endedAt(order);
@@ -112,6 +113,17 @@ export const Ended = ({ order }: { order: Order }) => {
         {why && <p>{why}</p>}
         {cost && <p class="strong">{cost}</p>}
       </section>
+      {order.conversation && (
+        <section class="card stack">
+          <Unanswered of={order.conversation} own="customer" />
+          <TalkButton
+            orderId={order.order_id}
+            of={order.conversation}
+            own="customer"
+            onSent={() => onChange?.()}
+          />
+        </section>
+      )}
       <Returned order={order} />
       <Tips order={order} />
       <Next order={order} />

@@ -9,9 +9,11 @@ import { day, money, span, time } from "../../core/format.ts";
 import { spacedPhone } from "../../core/phone.ts";
 import type { GuestOrder } from "../../core/schema.ts";
 import { t as orderText } from "../../core/texts/customer-order/index.ts";
+import { t as paperText } from "../../core/texts/papers/index.ts";
 import { t as paying } from "../../core/texts/paying/index.ts";
 import { t as shop } from "../../core/texts/shops/index.ts";
 import { LegalLinks } from "../../screens/legal.tsx";
+import { Download } from "../../screens/money/download.tsx";
 import { OwnSteps } from "../../screens/shops/own-steps.tsx";
 import { RefusalNote, stateText, useSending } from "../../screens/shops/parts.tsx";
 import { Empty } from "../../ui/empty.tsx";
@@ -34,7 +36,11 @@ type LinkPath = { order_id: string; secret: string };
 
 /** Follows a link until it ends. The device keeps nothing of it. */
 export const useLink = <T,>(read: () => Promise<T>) => {
-  const seen = useSignal<{ value?: T; end?: { title: string; text?: string } }>({});
+  const seen = useSignal<{
+    value?: T;
+    end?: { title: string; text?: string };
+    hasReceipt?: boolean;
+  }>({});
   const reload = async () => {
     try {
       seen.value = { value: await read() };
@@ -47,6 +53,7 @@ export const useLink = <T,>(read: () => Promise<T>) => {
       if (refusal?.code.endsWith("_unknown")) seen.value = { end: { title: shop("link_wrong") } };
       if (refusal?.code === "link_ended")
         seen.value = {
+          hasReceipt: refusal.has_receipt === true,
           end: isOver({ state }) ? { title: stateText({ state }), text } : { title: text },
         };
     }
@@ -60,6 +67,7 @@ export const useLink = <T,>(read: () => Promise<T>) => {
   return {
     value,
     reload,
+    hasReceipt: seen.value.hasReceipt,
     instead: end ? (
       <Empty icon="bag" title={end.title}>
         {end.text}
@@ -83,8 +91,21 @@ export const TrackingPage = (path: LinkPath) => {
     value: of,
     reload,
     instead,
+    hasReceipt,
   } = useLink(() => call("GET /v1/tracking/{order_id}/{secret}", { path, anonymous: true }));
-  if (!of) return instead;
+  const read = () =>
+    call("GET /v1/tracking/{order_id}/{secret}/receipt.pdf", { path, anonymous: true, slow: true });
+  if (!of)
+    return (
+      <div class="stack">
+        {instead}
+        {hasReceipt && (
+          <Download kind="main" name="receipt.pdf" read={read}>
+            {paperText("get_receipt")}
+          </Download>
+        )}
+      </div>
+    );
   const { arrival, courier_position: at, receipt } = of;
   return (
     <div class="stack">

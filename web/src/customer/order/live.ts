@@ -67,6 +67,7 @@ export const useLiveOrder = (id: string): LiveOrder => {
     now() - Date.parse(order.value?.timeline.at(-1)?.at ?? "") < HOUR_MS &&
     order.refresh(readOrder);
   usePolling(isEnded && order.value?.delivery_state === "delivered", readIfRecent);
+  usePolling(isEnded && Boolean(order.value?.conversation), () => order.refresh(readOrder));
   // A customer may be back from their bank before it has reported a late payment.
   const mayBePaid = order.value?.payments?.some((it) => it.at_once && it.state !== "captured");
   usePolling(isEnded && mayBePaid === true, readIfRecent, LATE_PAYMENT_MS);

@@ -1,15 +1,17 @@
 /** Page for following an order. After the end it shows the result. */
 
 import { useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { explain } from "../../core/api/problems.ts";
 import { money } from "../../core/format.ts";
 import type { Order, OrderStatus } from "../../core/schema.ts";
+import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { t as shop } from "../../core/texts/shops/index.ts";
 import { TalkButton, Unanswered } from "../../screens/orders/messages.tsx";
 import { PushInvitation } from "../../screens/push/card.tsx";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
+import { ActionList } from "../../ui/layout/actions.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { DisruptionNotes } from "../disruptions.tsx";
 import { pages } from "../pages.ts";
@@ -17,7 +19,7 @@ import { savePaidCard } from "../pay/cards.ts";
 import { Returned } from "../pay/local.tsx";
 import { Cancel } from "./cancel.tsx";
 import { PickupPlace } from "./contact.tsx";
-import { Corrections } from "./corrections.tsx";
+import { AddButton, ChangeButton, Corrections, SaveAddress } from "./corrections.tsx";
 import { Delay } from "./delay.tsx";
 import { Ended } from "./ended.tsx";
 import { type LiveOrder, type Seen, useLiveOrder } from "./live.ts";
@@ -49,7 +51,7 @@ export const OrderPage = ({ id }: { id: string }) => {
     >
       {(known) =>
         isOver(known) ? (
-          <Ended order={known} />
+          <Ended order={known} onChange={load} />
         ) : (
           <UnderWay order={known} status={status.value} live={live} />
         )
@@ -59,6 +61,15 @@ export const OrderPage = ({ id }: { id: string }) => {
 };
 
 type UnderWay = { order: Order; status: OrderStatus | undefined; live: LiveOrder };
+
+type Main = "change" | "talk" | "call" | "way" | undefined;
+
+/** Chooses the action that a customer most likely wants in this state. */
+const mainOf = (order: Order): Main => {
+  if (order.fulfilment === "pickup") return order.state === "placed" ? "change" : "way";
+  if (order.state !== "handed_off") return "change";
+  return order.conversation?.may_write_to.includes("courier") ? "talk" : "call";
+};
 
 export const UnderWay = ({ order, status, live }: UnderWay) => {
   const sheet = useSignal<"receipt" | "cancel" | undefined>();
@@ -71,6 +82,24 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
   const happening = happeningOf(order);
   const seen: Seen | undefined = isCarried(order) ? live.seen.value : undefined;
   const isPaying = happening === "confirm" || happening === "declined" || happening === "paying";
+  const changing = { order, onChange: live.load };
+  const talk = {
+    orderId: order.order_id,
+    of: order.conversation,
+    own: "customer",
+    onSent: live.load,
+  } as const;
+  const asks = isPaying || order.substitution || order.proposed_change || status?.overdue;
+  // A dialog lies in its button, which must therefore keep its place while the order moves on.
+  const held = useRef<Main>(undefined);
+  if (!document.querySelector("dialog[open]")) held.current = asks ? undefined : mainOf(order);
+  const main = held.current;
+  const call = (kind?: "main") =>
+    status?.courier_phone && (
+      <ButtonLink kind={kind} icon="phone" href={`tel:${status.courier_phone}`}>
+        {t("call_courier")}
+      </ButtonLink>
+    );
   return (
     <div class="follow">
       <OrderMap order={order} courier={status?.courier?.first_name} seen={seen} />
@@ -100,25 +129,18 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
         {order.payment_state === "cash_due" && !hasFailed(happening) && (
           <p class="pin-card strong">{t("cash_ready", { amount: money(order.receipt.total) })}</p>
         )}
-        {order.fulfilment === "pickup" && <PickupPlace order={order} />}
+        {order.fulfilment === "pickup" && <PickupPlace order={order} isMain={main === "way"} />}
         {!isPaying && <Corrections order={order} onChange={live.load} />}
+        {main === "talk" && <TalkButton {...talk} main={fix("write_courier")} />}
+        {main === "call" && call("main")}
+        {main === "change" && <ChangeButton {...changing} kind="main" />}
         <DisruptionNotes id={order.restaurant_id} point={order.address?.point} />
-        {!(isPaying || hasFailed(happening)) && <PushInvitation app="customer" />}
-        <div class="side wrap ways">
-          {status?.courier_phone && (
-            <ButtonLink icon="phone" href={`tel:${status.courier_phone}`}>
-              {t("call_courier")}
-            </ButtonLink>
-          )}
-          <TalkButton
-            orderId={order.order_id}
-            of={order.conversation}
-            own="customer"
-            onSent={live.load}
-          />
-          <ButtonLink icon="help" href={pages.to("help", { id: order.order_id })}>
-            {t("something_wrong")}
-          </ButtonLink>
+        <ActionList>
+          {main !== "call" && call()}
+          {main !== "talk" && <TalkButton {...talk} />}
+          {!isPaying && main !== "change" && <ChangeButton {...changing} />}
+          {!isPaying && <AddButton {...changing} />}
+          {!isPaying && order.address && <SaveAddress address={order.address} />}
           <Button
             icon="receipt"
             onPress={() => {
@@ -127,12 +149,16 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
           >
             {t("receipt")}
           </Button>
+          <ButtonLink icon="help" href={pages.to("help", { id: order.order_id })}>
+            {t("something_wrong")}
+          </ButtonLink>
           {isCancellable(order) && (isPaying || !status?.overdue) && (
-            <Button kind="quiet" onPress={cancel}>
+            <Button icon="close" onPress={cancel}>
               {t("cancel_order")}
             </Button>
           )}
-        </div>
+        </ActionList>
+        {!(isPaying || hasFailed(happening)) && <PushInvitation app="customer" />}
         {sheet.value === "receipt" && <ReceiptSheet order={order} onClose={close} />}
         {sheet.value === "cancel" && (
           <Cancel order={order} status={status} onClose={close} onChange={live.load} />

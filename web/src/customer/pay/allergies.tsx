@@ -1,6 +1,5 @@
 /** Allergies that the kitchen is told. They begin as the allergens that the customer avoids. */
 
-import { useSignal } from "@preact/signals";
 import { ALLERGENS } from "../../core/food/contents.ts";
 import { list } from "../../core/format.ts";
 import { spacedPhone } from "../../core/phone.ts";
@@ -11,7 +10,6 @@ import { SupportContact } from "../../screens/company.tsx";
 import { allergenWords } from "../../screens/dishes/allergens.ts";
 import { avoided } from "../../screens/dishes/avoid.ts";
 import { AnyOf } from "../../ui/forms/any-of.tsx";
-import { Button } from "../../ui/forms/button.tsx";
 import { checkoutOf, putCheckout } from "../basket-changes.ts";
 import { restaurantOf } from "../restaurant.ts";
 import { Part } from "./part.tsx";
@@ -20,36 +18,35 @@ export const allergiesOf = (id: string): Allergen[] =>
   ALLERGENS.filter((one) => checkoutOf(id).allergies?.[one] ?? avoided().allergens.includes(one));
 
 export const AllergiesPart = ({ id }: { id: string }) => {
-  const isOpen = useSignal(false);
   const told = allergiesOf(id);
-  const toggle = () => {
-    isOpen.value = !isOpen.value;
-  };
   const choose = (chosen: Allergen[]) => {
     const allergies = { ...checkoutOf(id).allergies };
     for (const one of [...told, ...chosen]) allergies[one] = chosen.includes(one);
     putCheckout(id, { allergies });
   };
-  const tools = (
-    <Button kind="quiet" icon="shield" pressed={isOpen.value} onPress={toggle}>
-      {t("allergies_choose")}
-    </Button>
-  );
+  const isAllergic = told.length + avoided().allergens.length > 0;
+  const summary = told.length > 0 && t("allergies_told", { allergens: list(allergenWords(told)) });
   return (
-    <Part title={t("allergies")} tools={tools}>
-      {isOpen.value && (
-        <AnyOf<Allergen>
-          bare
-          label={t("allergies")}
-          values={told}
-          options={ALLERGENS.map((value) => ({ value, text: menuText(`has_${value}`) }))}
-          onChange={choose}
-        />
-      )}
-      {told.length > 0 && (
-        <p class="strong">{t("allergies_told", { allergens: list(allergenWords(told)) })}</p>
-      )}
-      {(isOpen.value || told.length + avoided().allergens.length > 0) && <Questions id={id} />}
+    <Part
+      title={t("allergies")}
+      row={{ icon: "shield", value: summary }}
+      below={
+        isAllergic && (
+          <div class="questions">
+            <Questions id={id} />
+          </div>
+        )
+      }
+    >
+      <AnyOf<Allergen>
+        chips
+        bare
+        label={t("allergies")}
+        values={told}
+        options={ALLERGENS.map((value) => ({ value, text: menuText(`has_${value}`) }))}
+        onChange={choose}
+      />
+      {!isAllergic && <Questions id={id} />}
     </Part>
   );
 };

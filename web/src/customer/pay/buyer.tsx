@@ -1,11 +1,11 @@
 /** Folded fields for the person or business that the receipt names. */
 
-import { useSignal } from "@preact/signals";
 import type { InvoiceTo } from "../../core/schema.ts";
 import { t } from "../../core/texts/checkout/index.ts";
 import { t as companyText } from "../../core/texts/company/index.ts";
 import { Field } from "../../ui/forms/field.tsx";
 import { checkoutOf, putCheckout } from "../basket-changes.ts";
+import { Part } from "./part.tsx";
 
 /** Maximum lengths, as the server allows them. */
 const LETTERS = { name: 200, address: 300, vat_id: 60 };
@@ -29,30 +29,32 @@ type BuyerPart = {
 export const BuyerPart = ({ id, refused, onCorrect }: BuyerPart) => {
   const buyer = typed(id);
   const isUsed = Object.values(buyer).some((text) => text.trim());
-  const wasUsed = useSignal(isUsed);
   const field = (name: keyof typeof buyer) => ({
     value: { value: buyer[name] },
     maxLength: LETTERS[name],
     problem: refused?.field === name ? refused.text : undefined,
     onInput: (text: string) => {
       putCheckout(id, { buyer: { ...typed(id), [name]: text } });
-      wasUsed.value = true;
       if (refused) onCorrect();
     },
   });
   return (
-    <details class={refused ? "part card asks buyer" : "part card buyer"} open={wasUsed.value}>
-      <summary class="strong">{t("buyer")}</summary>
-      <div class="stack">
-        <p class="soft small">{t("buyer_about")}</p>
-        <Field
-          {...field("name")}
-          label={t("buyer_name")}
-          invalid={isUsed && !buyer.name.trim() ? t("buyer_missing") : undefined}
-        />
-        <Field {...field("address")} optional label={t("buyer_address")} lines={2} />
-        <Field {...field("vat_id")} optional label={companyText("vat_id")} autocomplete="off" />
-      </div>
-    </details>
+    <Part
+      title={t("buyer")}
+      row={{
+        icon: "receipt",
+        value: buyer.name && <bdi>{buyer.name}</bdi>,
+        opens: Boolean(refused),
+      }}
+    >
+      <p class="soft small">{t("buyer_about")}</p>
+      <Field
+        {...field("name")}
+        label={t("buyer_name")}
+        invalid={isUsed && !buyer.name.trim() ? t("buyer_missing") : undefined}
+      />
+      <Field {...field("address")} optional label={t("buyer_address")} lines={2} />
+      <Field {...field("vat_id")} optional label={companyText("vat_id")} autocomplete="off" />
+    </Part>
   );
 };

@@ -1,13 +1,14 @@
 /** Name and phone number for one order, and who sees them. */
 
 import { useEffect, useRef } from "preact/hooks";
+import { spacedPhone } from "../../core/phone.ts";
 import { t } from "../../core/texts/checkout/index.ts";
 import { problem } from "../../core/texts/problems/index.ts";
 import { Field } from "../../ui/forms/field.tsx";
 import { showInvalidField } from "../../ui/forms/invalid.ts";
 import { wish } from "../wish.ts";
 import type { Answer } from "./answers.ts";
-import { entriesOf, entryOf } from "./entries.ts";
+import { entriesOf, entryOf, hasOwnOrders } from "./entries.ts";
 import { Part } from "./part.tsx";
 
 /** Returns the error of each empty field. Only the server knows which numbers are valid. */
@@ -30,6 +31,7 @@ type ContactPart = {
 
 export const ContactPart = ({ id, answer, isTried, onCorrect }: ContactPart) => {
   const { fulfilment } = wish();
+  const { recipient, phone } = entriesOf(id);
   const refused = answer?.about === "contact" ? answer.field : undefined;
   const missing = isTried ? missingContact(id) : {};
   const fields = useRef<HTMLDivElement>(null);
@@ -37,7 +39,15 @@ export const ContactPart = ({ id, answer, isTried, onCorrect }: ContactPart) => 
     if ((isTried || refused) && fields.current) showInvalidField(fields.current);
   }, [isTried, refused]);
   return (
-    <Part title={t("contact")}>
+    <Part
+      title={t("contact")}
+      row={{
+        icon: "person",
+        value: <bdi>{[recipient, spacedPhone(phone)].filter(Boolean).join(" · ")}</bdi>,
+        opens:
+          Boolean(refused) || (hasOwnOrders() && Object.values(missingContact(id)).some(Boolean)),
+      }}
+    >
       <div ref={fields} class="stack">
         <Field
           label={t(`name_${fulfilment}`)}

@@ -8,21 +8,23 @@ import { useEffect, useRef } from "preact/hooks";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { t as shop } from "../../core/texts/shops/index.ts";
+import { PinWarning } from "../../screens/places/pin-warning.tsx";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field } from "../../ui/forms/field.tsx";
 import { Switch } from "../../ui/forms/switch.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { MapView } from "../../ui/map-view.tsx";
-import { putCheckout } from "../basket-changes.ts";
+import { checkoutOf, putCheckout } from "../basket-changes.ts";
 import { Doors } from "../find/doors.tsx";
 import { PlaceSearch } from "../find/place-search.tsx";
 import { Where } from "../find/where.tsx";
+import { ownOrders } from "../order/orders.ts";
 import { only, pages } from "../pages.ts";
 import { restaurantOf } from "../restaurant.ts";
-import { type Door, wish, wishFor } from "../wish.ts";
+import { type Door, doorLines, wish, wishFor } from "../wish.ts";
 import type { Answer } from "./answers.ts";
-import { entryOf } from "./entries.ts";
+import { entryOf, hasOwnOrders } from "./entries.ts";
 import { Part } from "./part.tsx";
 
 type DoorPart = {
@@ -53,11 +55,15 @@ export const DoorPart = (props: DoorPart) => {
   return (
     <Part
       title={fulfilment === "pickup" ? t("pick_up_at") : t("bring_to")}
-      tools={
-        <Button kind="quiet" onPress={open(true)}>
-          {t("change")}
-        </Button>
-      }
+      row={{
+        icon: "place",
+        value: (
+          <bdi>
+            {fulfilment === "pickup" ? restaurantOf(id).value?.address : door && choiceOf(id, door)}
+          </bdi>
+        ),
+        opens: fulfilment === "delivery" && (asked.value > 0 || isNewDoor(door)),
+      }}
       problem={isOurs ? problem : props.conflict}
       answers={
         !isOurs ? (
@@ -76,11 +82,10 @@ export const DoorPart = (props: DoorPart) => {
       }
     >
       {fulfilment === "pickup" ? (
-        <p>
-          <Icon name="place" /> <bdi>{restaurantOf(id).value?.address}</bdi>
-        </p>
+        <Street text={restaurantOf(id).value?.address} onChange={open(true)} />
       ) : (
-        <div ref={place}>
+        <div ref={place} class="stack">
+          <Street text={door?.street} onChange={open(true)} />
           {door ? <DoorFields key={door.street} {...props} door={door} /> : <Choose />}
         </div>
       )}
@@ -88,6 +93,28 @@ export const DoorPart = (props: DoorPart) => {
     </Part>
   );
 };
+
+/** Returns whether the address may lack a floor or a note, since no order has gone there yet. */
+const isNewDoor = (door: Door | undefined) =>
+  !door ||
+  (hasOwnOrders() &&
+    !door.address_id &&
+    !ownOrders().value?.data.some((it) => it.address?.lines === doorLines(door)));
+
+const choiceOf = (id: string, door: Door) => {
+  const { contactless, pin } = checkoutOf(id);
+  const way = contactless ? t("at_the_door") : pin && t("for_a_pin");
+  return [doorLines(door), door.note?.trim(), way].filter(Boolean).join(" · ");
+};
+
+const Street = ({ text, onChange }: { text?: string; onChange: () => void }) => (
+  <div class="side">
+    <bdi class="grow strong">{text}</bdi>
+    <Button kind="quiet" onPress={onChange}>
+      {t("change")}
+    </Button>
+  </div>
+);
 
 /** Button that takes back the wish to leave the order at the door. */
 export const InPerson = ({ id }: { id: string }) => (
@@ -133,18 +160,24 @@ const Spot = ({ door }: { door: Door }) => {
 const DoorFields = ({ id, door, asked }: DoorPart & { door: Door }) => {
   const contactless = entryOf(id, "contactless");
   const pin = entryOf(id, "pin");
+  const moves = useSignal(0);
   const isLacking = door.lacksNumber && !door.unit?.trim();
   // A saved address is sent unchanged. If the customer edits it, it is sent as a new one.
   const change = (words: Partial<Door>) =>
     wishFor({ door: { ...(wish().door ?? door), ...words, address_id: undefined } });
   return (
     <div class="stack">
-      {door.street && (
-        <p>
-          <Icon name="place" /> <bdi class="strong">{door.street}</bdi>
-        </p>
+      {door.lacksNumber && <Spot key={moves.value} door={door} />}
+      {door.lacksNumber && (
+        <PinWarning
+          lines={doorLines(door)}
+          point={door.point}
+          onMove={(point) => {
+            change({ point });
+            moves.value++;
+          }}
+        />
       )}
-      {door.lacksNumber && <Spot door={door} />}
       <Field
         label={
           !door.lacksNumber ? t("floor") : door.street ? t("number_and_floor") : t("whole_address")

@@ -1,6 +1,6 @@
 /** Connects the fields of the payment page to the entries that are kept with the basket. */
 
-import { me } from "../../core/login/session.ts";
+import { account, me } from "../../core/login/session.ts";
 import { checkoutOf, putCheckout } from "../basket-changes.ts";
 import type { Checkout } from "../baskets.ts";
 import { ownOrders } from "../order/orders.ts";
@@ -29,3 +29,7 @@ export const entryOf = <Key extends keyof Entries>(id: string, key: Key): Entry<
     putCheckout(id, { [key]: value });
   },
 });
+
+/** Returns whether the earlier orders are known as far as they will be. Rows wait for that to open. */
+export const hasOwnOrders = (): boolean =>
+  !account.value || ownOrders().value !== undefined || ownOrders().error !== undefined;

@@ -2,19 +2,21 @@
 
 import { useSignal } from "@preact/signals";
 import { answer } from "../../core/api/nodes.ts";
-import { useContent } from "../../core/api/store.ts";
+import { contentOf, useContent } from "../../core/api/store.ts";
 import { decimalsOf, inCurrency, money } from "../../core/format.ts";
 import { account } from "../../core/login/session.ts";
-import type { Quote } from "../../core/schema.ts";
+import type { Order, Quote, Vouchers } from "../../core/schema.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { amountOf } from "../../core/typed-number.ts";
-import { Button } from "../../ui/forms/button.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field } from "../../ui/forms/field.tsx";
 import { applyCoupon, couponOf } from "../basket-changes.ts";
 import { conditionsOf, discountOf, offersOf } from "../find/offer.ts";
+import { openOrders } from "../order/orders.ts";
+import { pages } from "../pages.ts";
 import { restaurantOf } from "../restaurant.ts";
 import type { Answer } from "./answers.ts";
 import { type Entry, entryOf } from "./entries.ts";
@@ -28,6 +30,16 @@ type CouponPart = {
   problem: string | undefined;
 };
 
+/** Reasons of a refusal that an unpaid order with the same coupon also causes. */
+const TAKEN = ["used_up", "used_by_person", "first_order_only"];
+
+/** Link to an order whose payment has failed, or is not finished. */
+export const ToUnpaid = ({ order }: { order: Order }) => (
+  <ButtonLink href={pages.to("order", { id: order.order_id })}>
+    {checkoutText("to_unpaid", order)}
+  </ButtonLink>
+);
+
 export const CouponPart = ({ id, quote, answer, problem }: CouponPart) => {
   const text = entryOf(id, "typedCoupon");
   const applied = couponOf(id);
@@ -35,11 +47,31 @@ export const CouponPart = ({ id, quote, answer, problem }: CouponPart) => {
   const why = isOurs && answer.why ? t.find(`coupon_${answer.why}`) : undefined;
   const used = quote?.receipt.coupon;
   const take = (code: string) => applyCoupon(id, code);
+  const isTaken = isOurs && TAKEN.includes(answer.why ?? "");
+  const holder = openOrders().find((it) => isTaken && it.state === "pending" && it.receipt.coupon);
+  const vouchers = (account.value && contentOf<Vouchers>("vouchers").value?.data) || [];
+  const [offer] = offersAt(id);
+  const chosen = used ? t("coupon_saves", { amount: money(used.amount) }) : applied;
+  const offered = vouchers[0]
+    ? fix("use_voucher", { amount: money(vouchers[0].amount) })
+    : offer && discountOf(offer);
   return (
     <Part
       title={t("coupon")}
-      problem={isOurs ? (why ?? problem) : undefined}
-      answers={<Button onPress={() => take("")}>{t("without_coupon")}</Button>}
+      row={{
+        icon: "heart",
+        value: chosen || offered,
+        opens: text.value.trim() !== applied && text.value !== "",
+      }}
+      problem={
+        isOurs ? (holder ? checkoutText("coupon_held", holder) : (why ?? problem)) : undefined
+      }
+      answers={
+        <>
+          {holder && <ToUnpaid order={holder} />}
+          <Button onPress={() => take("")}>{t("without_coupon")}</Button>
+        </>
+      }
     >
       <form
         class="side coupon"
@@ -88,15 +120,18 @@ const OwnVouchers = ({ id }: { id: string }) => {
 };
 
 /** Public coupons of the restaurant, except for the applied one. */
-const Offers = ({ id }: { id: string }) => {
+const offersAt = (id: string) => {
   const restaurant = restaurantOf(id).value;
   const applied = couponOf(id).toUpperCase();
-  const offers = (restaurant ? offersOf(restaurant) : []).filter(
+  return (restaurant ? offersOf(restaurant) : []).filter(
     ({ code }) => code.toUpperCase() !== applied,
   );
+};
+
+const Offers = ({ id }: { id: string }) => {
   return (
     <>
-      {offers.map((offer) => (
+      {offersAt(id).map((offer) => (
         <div key={offer.code} class="side coupon">
           <div class="grow">
             <p class="gain strong">{discountOf(offer)}</p>

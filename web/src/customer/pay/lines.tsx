@@ -6,10 +6,11 @@ import { useSignal } from "@preact/signals";
 import type { Contents } from "../../core/food/contents.ts";
 import { inCurrency, list, money } from "../../core/format.ts";
 import type { Menu, Money, ReceiptLine } from "../../core/schema.ts";
+import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t as menuText } from "../../core/texts/customer-menu/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { allergenWords } from "../../screens/dishes/allergens.ts";
-import { ContentsNote } from "../../screens/dishes/contents-note.tsx";
+import { ContentsNote, isRisky } from "../../screens/dishes/contents-note.tsx";
 import { type ShownLine, shownLines, whyNot } from "../../screens/dishes/menus.ts";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { Stepper } from "../../ui/forms/stepper.tsx";
@@ -21,6 +22,7 @@ import { changesAt } from "../order/ordering.ts";
 import { pages } from "../pages.ts";
 import { restaurantOf } from "../restaurant.ts";
 import { wantedAt, wish } from "../wish.ts";
+import { allergiesOf } from "./allergies.tsx";
 import type { Answer, LineTrouble } from "./answers.ts";
 import { Part } from "./part.tsx";
 
@@ -34,6 +36,9 @@ type Lines = {
   contents: Contents[];
 };
 
+/** Lines of a long basket that are shown at first, so that the fees stay near. */
+const FIRST_LINES = 2;
+
 /** Explains why a line cannot be ordered. */
 const troubleOf = (menu: Menu, { line }: ShownLine, trouble: LineTrouble): string => {
   if (trouble !== "wrong") return t(trouble);
@@ -44,6 +49,7 @@ const troubleOf = (menu: Menu, { line }: ShownLine, trouble: LineTrouble): strin
 
 export const Lines = ({ id, answer, problem, priced, contents }: Lines) => {
   const open = useSignal<number | undefined>();
+  const isWhole = useSignal(false);
   const menu = menuOf(id).value;
   const name = restaurantOf(id).value?.name ?? "";
   if (!menu) return null;
@@ -63,6 +69,8 @@ export const Lines = ({ id, answer, problem, priced, contents }: Lines) => {
     </ButtonLink>
   );
   const hasTroubles = Object.keys(troubles).length > 0;
+  const isShort = !(isWhole.value || isOurs || contents.some((it) => isRisky(it, allergiesOf(id))));
+  const hidden = isShort && shown.length > FIRST_LINES + 1 ? shown.length - FIRST_LINES : 0;
   const line = open.value === undefined ? undefined : lines[open.value];
   const dish = menu.dishes.find(({ dish_id }) => dish_id === line?.dish_id);
   return (
@@ -74,7 +82,7 @@ export const Lines = ({ id, answer, problem, priced, contents }: Lines) => {
     >
       <Changes id={id} />
       <ul class="lines">
-        {shown.map((one, place) => {
+        {shown.slice(0, shown.length - hidden).map((one, place) => {
           const trouble = troubles[place];
           return (
             <Line
@@ -91,6 +99,17 @@ export const Lines = ({ id, answer, problem, priced, contents }: Lines) => {
           );
         })}
       </ul>
+      {hidden > 0 && (
+        <Button
+          kind="quiet"
+          icon="down"
+          onPress={() => {
+            isWhole.value = true;
+          }}
+        >
+          {checkoutText("all_lines", { count: hidden })}
+        </Button>
+      )}
       {line && dish && (
         <DishSheet
           menu={menu}

@@ -18,6 +18,7 @@ import { city, loadCity } from "../../screens/city.ts";
 import { OneOf, type Option } from "../../ui/forms/choice.tsx";
 import { Switch } from "../../ui/forms/switch.tsx";
 import { Icon } from "../../ui/icon.tsx";
+import { lastOrder } from "../order/orders.ts";
 import {
   type Means,
   type MeansChoice,
@@ -27,6 +28,7 @@ import {
   testCardsOf,
 } from "./cards.ts";
 import type { Entry } from "./entries.ts";
+import { hasOwnOrders } from "./entries.ts";
 import { localMethods, localPayment, PayerFields } from "./local.tsx";
 import { type CardElement, readCard, showCardForm } from "./stripe.ts";
 
@@ -72,14 +74,18 @@ const usable = ({ named }: Wallet) =>
   );
 
 /**
- * The selected way to pay, or else the default one: a saved card if there is one, otherwise a new
- * card, or cash in a city without cards.
+ * The selected way to pay, or else the default one: cash or a local method as for the last order,
+ * a saved card, a new card, or cash in a city without cards.
  */
 export const choiceOf = (wallet: Wallet): MeansChoice => {
   const saved = usable(wallet);
   const own = saved.find((card) => card.default) ?? saved[0];
   if (wallet.choice.value) return wallet.choice.value;
   if (!takesCards()) return "cash";
+  const last = wallet.cash && !wallet.named ? lastOrder() : undefined;
+  if (last?.payment_state === "cash_collected" && !city().value?.payment.no_cash) return "cash";
+  const local = localMethods().find(({ name }) => name === last?.payments?.at(-1)?.method_name);
+  if (local) return `local:${local.type}`;
   if (own) return `saved:${own.payment_method_id}`;
   return city().value?.payment.gateway === "stripe" ? "card" : "test:accepted";
 };
@@ -157,6 +163,16 @@ const optionsOf = (wallet: Wallet): Option<MeansChoice>[] => {
 
 export const chosenName = (wallet: Wallet) =>
   optionsOf(wallet).find(({ value }) => value === choiceOf(wallet))?.text;
+
+/** Returns whether the customer has yet to choose a way, or to type something for it. */
+export const needsInput = (wallet: Wallet): boolean => {
+  const local = chosenLocal(wallet);
+  if (wallet.problem.value) return true;
+  if (!(hasOwnOrders() && (cards().value || cards().error))) return false;
+  if (local) return typeof localPayment(local, wallet.payer.value) === "string";
+  const choice = choiceOf(wallet);
+  return choice === "card" || (!lastOrder() && !choice.startsWith("saved:") && takesCards());
+};
 
 export const hasNoWay = (wallet: Wallet): boolean => optionsOf(wallet).length === 0;
 

@@ -7,7 +7,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { explain, explainProblem } from "../../core/api/problems.ts";
 import { withRefusals } from "../../core/food/options.ts";
-import { inCurrency } from "../../core/format.ts";
+import { inCurrency, money } from "../../core/format.ts";
 import { account, me, needLogin } from "../../core/login/session.ts";
 import type { CourierShortage, Menu, Quote, QuoteRequest, Restaurant } from "../../core/schema.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
@@ -22,6 +22,7 @@ import { applyCoupon, checkoutOf, linesOf } from "../basket-changes.ts";
 import { DisruptionNotes } from "../disruptions.tsx";
 import { contentsOfLine } from "../menu/fit.ts";
 import { menuName, menuOf, readMenu, readRestaurant } from "../menu/read.ts";
+import { loadOrders, openOrders } from "../order/orders.ts";
 import { pages } from "../pages.ts";
 import { Recommended } from "../recommended/recommended.tsx";
 import { restaurantName, restaurantOf } from "../restaurant.ts";
@@ -37,9 +38,9 @@ import { useShortage } from "./couriers.ts";
 import { DeviceWallets } from "./device-wallets.tsx";
 import { DoorPart, InPerson, OwnDeliveryNote } from "./door.tsx";
 import { entryOf } from "./entries.ts";
-import { CouponPart, TipChoice } from "./extras.tsx";
+import { CouponPart, TipChoice, ToUnpaid } from "./extras.tsx";
 import { Lines } from "./lines.tsx";
-import { chosenName, useWallet, Ways } from "./means.tsx";
+import { chosenName, needsInput, useWallet, Ways } from "./means.tsx";
 import { sendOrder } from "./ordering.ts";
 import { Part } from "./part.tsx";
 import { usePricing } from "./pricing.ts";
@@ -99,6 +100,7 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
   useEffect(() => {
     if (needsCode) pricing.refused.value = undefined;
   }, [me.value?.verified]);
+  useEffect(() => void loadOrders(), [account.value]);
   if (isChecking.value) return <Checking />;
   if (linesOf(id).length === 0) return <NothingThere id={id} />;
   const priced = pricing.isCurrent ? quote?.receipt.lines : undefined;
@@ -127,46 +129,39 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
     <div class="pay column">
       <div class="stack">
         <DisruptionNotes id={id} />
+        {answer?.about !== "coupon" && <UnpaidNote />}
         <Shortage id={id} shortage={shortage} answer={answer} />
         <Lines {...part} priced={quote?.receipt.lines} contents={contents} />
-        <AllergiesPart id={id} />
-
-        <DoorPart {...part} conflict={conflicts.age} asked={asked} />
-        <TimePart {...part} />
+        <div class="card folds">
+          <DoorPart {...part} conflict={conflicts.age} asked={asked} />
+          <TimePart {...part} />
+          {account.value && (
+            <>
+              <ContactPart {...part} isTried={isTried.value} onCorrect={onCorrect} />
+              <Part
+                title={t("pay_with")}
+                row={{ icon: "card", value: chosenName(wallet), opens: needsInput(wallet) }}
+                problem={conflicts.cash ?? conflicts.card ?? about("means")}
+                answers={conflicts.cash ? <InPerson id={id} /> : needsCode && <ConfirmContact />}
+              >
+                <Ways wallet={wallet} />
+              </Part>
+            </>
+          )}
+        </div>
         <OwnDeliveryNote id={id} />
-        {account.value ? (
-          <>
-            <ContactPart {...part} isTried={isTried.value} onCorrect={onCorrect} />
-            <Part
-              title={t("pay_with")}
-              problem={conflicts.cash ?? conflicts.card ?? about("means")}
-              answers={conflicts.cash ? <InPerson id={id} /> : needsCode && <ConfirmContact />}
-            >
-              {quote && pricing.isCurrent && !conflicts.hasAny && (
-                <DeviceWallets
-                  wallet={wallet}
-                  amount={inCurrency(
-                    quote.receipt.total.amount + (fulfilment === "delivery" ? tip : 0),
-                  )}
-                  onPay={order}
-                  isComplete={isComplete}
-                />
-              )}
-              <Ways wallet={wallet} />
-            </Part>
-            <TipPart {...part} problem={about("tip")} />
-          </>
-        ) : (
-          <Who />
-        )}
-        <CouponPart {...part} />
-        <NotePart id={id} problem={about("note")} />
-        <BuyerPart
-          id={id}
-          refused={answer?.about === "buyer" ? { field: answer.field, text: words } : undefined}
-          onCorrect={onCorrect}
-        />
-        <Recommended menu={menu} forBasket />
+        {!account.value && <Who />}
+        <div class="card folds">
+          {account.value && <TipPart {...part} problem={about("tip")} />}
+          <CouponPart {...part} />
+          <AllergiesPart id={id} />
+          <NotePart id={id} problem={about("note")} />
+          <BuyerPart
+            id={id}
+            refused={answer?.about === "buyer" ? { field: answer.field, text: words } : undefined}
+            onCorrect={onCorrect}
+          />
+        </div>
       </div>
       <Summary
         id={id}
@@ -180,7 +175,17 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
         hasConflict={conflicts.hasAny}
         onOrder={goOn}
         means={chosenName(wallet)}
-      />
+      >
+        {account.value && quote && pricing.isCurrent && !conflicts.hasAny && (
+          <DeviceWallets
+            wallet={wallet}
+            amount={inCurrency(quote.receipt.total.amount + (fulfilment === "delivery" ? tip : 0))}
+            onPay={order}
+            isComplete={isComplete}
+          />
+        )}
+        <Recommended menu={menu} forBasket />
+      </Summary>
       {largeTip.sheet}
     </div>
   );
@@ -212,14 +217,22 @@ const TipPart = ({ id, quote, problem }: { id: string; quote?: Quote; problem?: 
   }
   const dishes = quote?.receipt.dishes.amount ?? dishesSum(id);
   return (
-    <Part title={t("tip")} problem={problem}>
+    <Part
+      title={t("tip")}
+      row={{ icon: "bike", value: tip.value > 0 && money(inCurrency(tip.value)) }}
+      problem={problem}
+    >
       <TipChoice tip={tip} typed={entryOf(id, "typedTip")} dishes={dishes} />
     </Part>
   );
 };
 
 const NotePart = ({ id, problem }: { id: string; problem?: string }) => (
-  <Part title={t("for_kitchen")} problem={problem}>
+  <Part
+    title={t("for_kitchen")}
+    row={{ icon: "note", value: checkoutOf(id).note && <bdi>{checkoutOf(id).note}</bdi> }}
+    problem={problem}
+  >
     <Field
       bare
       label={t("for_kitchen")}
@@ -228,6 +241,16 @@ const NotePart = ({ id, problem }: { id: string; problem?: string }) => (
     />
   </Part>
 );
+
+const UnpaidNote = () => {
+  const order = openOrders().find(({ state }) => state === "pending");
+  return order ? (
+    <div class="changes side wrap" role="status">
+      <p>{checkoutText("unpaid")}</p>
+      <ToUnpaid order={order} />
+    </div>
+  ) : null;
+};
 
 const Who = () => (
   <Part title={t("who")}>

@@ -39,6 +39,8 @@ type Summary = {
   /** Name of the chosen way to pay. */
   means?: ComponentChildren;
   onOrder: () => Promise<unknown>;
+  /** Content below the fees. */
+  children?: ComponentChildren;
 };
 
 /** Price of all dishes in the basket, by the menu. */
@@ -59,6 +61,7 @@ const firstLines = (id: string) => {
 /** Scrolls to the section with the error, which has buttons to correct it. */
 const showWhy = () => {
   const part = document.querySelector(".part.asks") ?? document.querySelector(".shortage");
+  part?.querySelector("details")?.setAttribute("open", "");
   part?.scrollIntoView({ block: "center", behavior: "smooth" });
   part
     ?.querySelector<HTMLElement>(".answer button, .answer a, .shortage button")
@@ -123,6 +126,7 @@ export const Summary = (props: Summary) => {
         {!account.value && <p class="soft small">{t("total_later")}</p>}
       </div>
       <LegalConsent />
+      <div class="below stack">{props.children}</div>
       <div class="act stack">
         <RiskWarning of={props.contents} allergies={allergiesOf(id)} />
         {props.shortage && <Wait shortage={props.shortage} quote={quote} />}

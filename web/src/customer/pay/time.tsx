@@ -49,10 +49,18 @@ export const TimePart = ({ id, quote, answer, problem }: TimePart) => {
     wishFor({ at: from });
     isChoosing.value = false;
   };
+  const window =
+    quote && !gone && !lacksCourier(quote)
+      ? span(quote.promised.from, quote.promised.to)
+      : undefined;
   const canBeSoon = restaurantOf(id).value?.[wish().fulfilment].open !== false;
   return (
     <Part
       title={t("when")}
+      row={{
+        icon: "clock",
+        value: at ? `${day(at)}, ${window ?? time(at)}` : (window ?? t("as_soon_as_possible")),
+      }}
       problem={gone ?? (isOurs ? problem : undefined)}
       answers={
         <>
@@ -67,10 +75,10 @@ export const TimePart = ({ id, quote, answer, problem }: TimePart) => {
         </>
       }
     >
-      {quote && !gone && !lacksCourier(quote) && (
+      {quote && window && (
         <p class="promised number">
           {at && <span class="soft">{day(quote.promised.from)} </span>}
-          {span(quote.promised.from, quote.promised.to)}
+          {window}
         </p>
       )}
       <OneOf

@@ -3,6 +3,7 @@
 import { answer, call } from "../../core/api/nodes.ts";
 import type { Settings } from "../../core/schema.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
+import { sends } from "../../screens/channels.ts";
 import { Fields } from "../parts/fields.tsx";
 import { Terms } from "./terms.tsx";
 
@@ -12,6 +13,9 @@ const GROUPS: Record<string, (keyof Settings)[]> = {
   orders: ["quote_ms", "pay_by_ms", "accept_ms", "substitution_ms", "no_courier_ms", "pin_from"],
   alerts: ["alert_push_ms", "alert_sms_ms", "alert_call_ms", "alert_operators_ms"],
 };
+
+const isUsed = (name: keyof Settings) =>
+  name === "alert_sms_ms" ? sends("sms") : name !== "alert_call_ms" || sends("voice");
 
 export const SettingsPage = () => (
   <Terms<Settings>
@@ -25,7 +29,7 @@ export const SettingsPage = () => (
           <Fields
             key={`${name}s`}
             of={draft.value.value}
-            names={names}
+            names={names.filter(isUsed)}
             disabled={isFixed}
             onChange={(members) => draft.set(members)}
           />,

@@ -1,4 +1,4 @@
-/** Search results: orders, people and restaurants. */
+/** Search results: pages, orders, people and restaurants. */
 
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
@@ -6,8 +6,10 @@ import { call } from "../../core/api/nodes.ts";
 import { date } from "../../core/format.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
+import { t as words } from "../../core/texts/desk-find/index.ts";
 import { Empty } from "../../ui/empty.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
+import { openingPage } from "../opening/checklist.ts";
 import { OrderTable } from "../order/orders.tsx";
 import { isOver } from "../order/worth.ts";
 import { pageOf, pages } from "../pages.ts";
@@ -15,6 +17,7 @@ import { Listed } from "../parts/listed.tsx";
 import { type Answered, type Rows as List, useRows } from "../parts/rows.ts";
 import { like, restaurants } from "../people/restaurants.ts";
 import { may } from "../rights.ts";
+import { findPages } from "./desk-pages.ts";
 import { usePeople } from "./people.ts";
 import { type Wanted, wanted } from "./wanted.ts";
 
@@ -35,6 +38,12 @@ const ordersOf = async (
   return { data: [await call("GET /v1/order/{order_id}", { path: { order_id: ours.order_id } })] };
 };
 
+const addressOf = (key: string): string => {
+  const [, name, part] = /^([a-z]+)_?(.*)$/.exec(key) ?? [];
+  if (name === "step") return openingPage(part);
+  return part ? pages.to(name as "part", { part }) : pages.to(name as "now");
+};
+
 export const Found = ({ text }: { text: string }) => {
   const { id = "", number, person } = wanted(text);
   const orders = useRows(text, (cursor) => ordersOf({ id, number, person }, cursor));
@@ -42,6 +51,7 @@ export const Found = ({ text }: { text: string }) => {
   const kitchens = useRows(text, async () => ({
     data: person ? (await restaurants("fresh")).filter(({ name }) => like(name, person)) : [],
   }));
+  const places = person ? findPages(person) : [];
   const lists = [orders, people, kitchens];
   const [first, second] = [
     orders.all?.map(({ order_id }) => order_id) ?? [],
@@ -51,11 +61,11 @@ export const Found = ({ text }: { text: string }) => {
   // Numbers repeat over the years, so only an open order ends the search early.
   const isDone =
     lists.every(({ all }) => all) && (!orders.hasMore || !orders.all?.every((one) => isOver(one)));
-  const only = pageOf(isDone && first && !second ? first : id);
+  const only = pageOf(isDone && first && !second && places.length === 0 ? first : id);
   useEffect(() => {
     if (only) pages.go(only, "replace");
   }, [only]);
-  if (lists.every(({ isEmpty }) => isEmpty)) {
+  if (places.length === 0 && lists.every(({ isEmpty }) => isEmpty)) {
     return (
       <Empty icon="search" title={t("nothing_found", { text })}>
         {t("find_help")}
@@ -64,6 +74,21 @@ export const Found = ({ text }: { text: string }) => {
   }
   return (
     <div class="stack apart">
+      {places.length > 0 && (
+        <section class="stack" aria-label={words("pages")}>
+          <h2>{words("pages")}</h2>
+          <Rows>
+            {places.map(({ key, title, section, name }) => (
+              <Row
+                key={key}
+                href={addressOf(key)}
+                title={title}
+                detail={[section, name !== title && name].filter(Boolean).join(" · ")}
+              />
+            ))}
+          </Rows>
+        </section>
+      )}
       <Hits title={t("orders")} of={orders}>
         {(rows) => <OrderTable rows={rows} />}
       </Hits>

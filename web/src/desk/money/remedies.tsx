@@ -43,7 +43,7 @@ const Sum = ({ value }: { value: { value: number } }) => (
   />
 );
 
-type Gift = { id: string; about?: string };
+type Gift = { id: string; about?: string; orderId?: string; onDone?: () => unknown };
 const USUAL_VOUCHER = 500;
 
 export const VoucherButton = (gift: Gift) =>
@@ -53,7 +53,7 @@ export const VoucherButton = (gift: Gift) =>
     </Button>
   ) : null;
 
-const VoucherDeed = ({ id, about }: Gift) => {
+export const VoucherDeed = ({ id, about, orderId, onDone }: Gift) => {
   const amount = useSignal(USUAL_VOUCHER);
   const reason = useText(about);
   return (
@@ -66,9 +66,9 @@ const VoucherDeed = ({ id, about }: Gift) => {
       onDo={(key) =>
         call("POST /v1/admin/account/{id}/vouchers", {
           path: { id },
-          body: { amount: amount.value, reason: reason.value },
+          body: { amount: amount.value, reason: reason.value, order_id: orderId },
           key,
-        })
+        }).then(() => onDone?.())
       }
     >
       <Sum value={amount} />

@@ -11,6 +11,7 @@ import { Badge } from "../../ui/badge.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
+import { Row, Rows } from "../../ui/row.tsx";
 import { openingPage } from "../opening/checklist.ts";
 import { AnswerDeed, nextOf } from "../order/answer.tsx";
 import { DirectDeed } from "../order/carrying.tsx";
@@ -22,9 +23,10 @@ import { openOver } from "../parts/over.ts";
 import { said } from "../parts/said.ts";
 import { ServerText } from "../parts/server-text.tsx";
 import { step } from "../parts/table.tsx";
+import { firstWaiting, waiting } from "../queues/page.tsx";
 import { may } from "../rights.ts";
 import { Steering } from "./disruptions.tsx";
-import { isUrgent, load, STUCK } from "./overview.ts";
+import { isUrgent, load, overview, STUCK } from "./overview.ts";
 import { Reopen } from "./reopen.tsx";
 
 /** Address of the page that shows the record with the problem. */
@@ -40,22 +42,38 @@ export const placeOf = ({ kind, order_id, case_id, claim_id, advice }: Need): st
   return pageOf(order_id ?? "") ?? pages.to("orders");
 };
 
+/** Counts what waits for an operator without being a task of its own. */
+const undecided = () => {
+  const of = overview().value?.counts;
+  return waiting(of && { ...of, claims: 0, fraud_cases: 0, failed_notices: 0 });
+};
+
 export const Needs = ({ needs, at }: { needs: Need[]; at: number }) => (
   <section class="needs" aria-labelledby="needs">
     <Steering />
     <h2 id="needs">{t("needs_you")}</h2>
     <Reopen />
     <PushInvitation app="desk" />
-    {needs.length === 0 ? (
-      <Empty icon="check" title={t("all_well")}>
-        {t("all_well_more")}
-      </Empty>
-    ) : (
+    {needs.length > 0 && (
       <ul class="rows card" onKeyDown={step}>
         {needs.map((need) => (
           <One key={`${need.kind}${need.order_id}${need.notice_id}`} need={need} at={at} />
         ))}
       </ul>
+    )}
+    {undecided() > 0 ? (
+      <Rows>
+        <Row
+          title={t("decisions_wait", { count: undecided() })}
+          href={firstWaiting(overview().value?.counts)}
+        />
+      </Rows>
+    ) : (
+      needs.length === 0 && (
+        <Empty icon="check" title={t("all_well")}>
+          {t("all_well_more")}
+        </Empty>
+      )
     )}
   </section>
 );

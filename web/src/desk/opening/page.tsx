@@ -25,6 +25,12 @@ const LOOK_MS = 10_000;
 const nameOf = (name: string) => t.find(name) ?? companyText.find(name) ?? name;
 const aboutOf = ({ step, advice }: OpeningStep) => t.find(`${step}_about`) ?? advice;
 
+const GROUPS = ["first", "safety", "more"] as const;
+const SAFETY = ["backup", "keys", "contact", "second_factor"];
+const MORE = ["cash_limit", "invoices", "availability", "webhooks"];
+const groupOf = ({ step }: OpeningStep) =>
+  SAFETY.includes(step) ? "safety" : MORE.includes(step) ? "more" : "first";
+
 const State = ({ step }: { step: OpeningStep }) => {
   if (step.test_only)
     return (
@@ -77,11 +83,18 @@ const Steps = ({ steps, public_url }: OpeningChecklist) => {
         <CodesLink steps={steps} />
         <ChannelsLink />
       </section>
-      <Rows>
-        {steps.map((step, at) => (
-          <StepRow key={step.step} step={step} number={at + 1} />
-        ))}
-      </Rows>
+      {GROUPS.filter((group) => steps.some((it) => groupOf(it) === group)).map((group) => (
+        <section key={group} class="stack">
+          <h2>{t(`group_${group}`)}</h2>
+          <Rows>
+            {steps
+              .filter((it) => groupOf(it) === group)
+              .map((step, at) => (
+                <StepRow key={step.step} step={step} number={at + 1} />
+              ))}
+          </Rows>
+        </section>
+      ))}
       <section class="card stack">
         <h2>{t("customers_link")}</h2>
         <Copyable text={appLink(public_url, "app")} />

@@ -9,8 +9,9 @@ import type { AdminCancelRequest, Bill, Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { t as own } from "../../core/texts/desk-order/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
+import { useText } from "../../ui/forms/field.tsx";
 import { Choose } from "../parts/choose.tsx";
-import { Deed } from "../parts/deed.tsx";
+import { Deed, Explanation } from "../parts/deed.tsx";
 import { said } from "../parts/said.ts";
 import { FaultChoice, useFault } from "./fault.tsx";
 
@@ -47,8 +48,12 @@ export const CancelDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
   const reason = useSignal<Why | undefined>(isCarried ? "too_slow" : undefined);
   const fault = useFault();
   const bill = useSignal<Bill | string | undefined>(undefined);
+  const explanation = useText();
+  const bearer = typeof bill.value === "object" ? bill.value.fault : undefined;
+  const losesPay = bearer === "restaurant" || bearer === "courier";
   const ask = (dry_run: boolean) => {
-    const body = { reason: reason.value ?? "operator", fault: fault.value };
+    const told = losesPay && !dry_run ? explanation.value : undefined;
+    const body = { reason: reason.value ?? "operator", fault: fault.value, explanation: told };
     return call("POST /v1/admin/order/{id}/cancel", { path: { id }, query: { dry_run }, body });
   };
   const [why, who] = [reason.value, fault.value];
@@ -90,6 +95,7 @@ export const CancelDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
         }))}
       />
       {!isCarried && <FaultChoice value={fault} />}
+      {losesPay && <Explanation value={explanation} />}
     </Deed>
   );
 };

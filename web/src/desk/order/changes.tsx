@@ -7,14 +7,14 @@ import type { Order, Substitution } from "../../core/schema.ts";
 import { t as desk } from "../../core/texts/desk/index.ts";
 import { t } from "../../core/texts/desk-order/index.ts";
 import { now } from "../../core/time/clock.ts";
-import { Button } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Deed } from "../parts/deed.tsx";
-import { openOver } from "../parts/over.ts";
 
 type Change = {
   title: string;
   what: string;
+  /** True if the order waits for this answer. */
+  isWaiting?: boolean;
   options: { text: string; detail?: string; send: () => Promise<unknown> }[];
 };
 
@@ -70,26 +70,20 @@ const answerOf = ({ order_id, receipt }: Order, proposal: Substitution): Change 
   return { title: t("for_customer"), what, options };
 };
 
-export const Changes = ({ order, onDone }: { order: Order; onDone: () => unknown }) => {
+export const changesOf = (order: Order): Change[] => {
   const isCooking = order.state === "accepted" || order.state === "preparing";
   const changes = isCooking ? [delayOf(order)] : [];
-  if (order.substitution) changes.push(answerOf(order, order.substitution));
+  if (order.substitution) changes.push({ ...answerOf(order, order.substitution), isWaiting: true });
   else if (isCooking) changes.push(soldOutOf(order));
-  return (
-    <>
-      {changes.map((change) => (
-        <Button
-          key={change.title}
-          onPress={() => openOver(<ChangeDeed {...change} onDone={onDone} />)}
-        >
-          {change.title}
-        </Button>
-      ))}
-    </>
-  );
+  return changes;
 };
 
-const ChangeDeed = ({ title, what, options, onDone }: Change & { onDone: () => unknown }) => {
+export const ChangeDeed = ({
+  title,
+  what,
+  options,
+  onDone,
+}: Change & { onDone: () => unknown }) => {
   const chosen = useSignal<string | undefined>();
   const send = async () => {
     await options[Number(chosen.value)]?.send();

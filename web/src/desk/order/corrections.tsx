@@ -2,26 +2,36 @@
 
 import { useSignal } from "@preact/signals";
 import { call } from "../../core/api/nodes.ts";
-import { money } from "../../core/format.ts";
+import { ago, money } from "../../core/format.ts";
 import type { Fault, Order } from "../../core/schema.ts";
 import { t as fix } from "../../core/texts/corrections/index.ts";
-import { t as deskText } from "../../core/texts/desk/index.ts";
 import { t as steer } from "../../core/texts/desk-steer/index.ts";
-import { ChangeSheet } from "../../screens/orders/change.tsx";
+import { say } from "../../core/texts/desk-words/index.ts";
 import { refuseChange } from "../../screens/orders/correction.tsx";
 import { TalkView } from "../../screens/orders/messages.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { useText } from "../../ui/forms/field.tsx";
-import { Bearer, VoucherButton } from "../money/remedies.tsx";
+import { Icon } from "../../ui/icon.tsx";
+import { Fold } from "../../ui/layout/fold.tsx";
+import { Bearer } from "../money/remedies.tsx";
+import { load, overview } from "../now/overview.ts";
 import { Deed, Reason } from "../parts/deed.tsx";
-import { closeOver, openOver } from "../parts/over.ts";
-import { isOver } from "./worth.ts";
 
 type Done = { order: Order; onDone: () => unknown };
 
-export const OrderCorrections = ({ order, onDone }: Done) => (
+/** Says what is wrong with an order, and what it waits for. */
+export const Troubles = ({ order, onDone }: Done) => (
   <>
+    {overview()
+      .value?.needs.filter((it) => it.order_id === order.order_id)
+      .map((need) => (
+        <p key={`${need.kind}${need.notice_id}`} class="trouble side" role="status">
+          <Icon name="alert" />
+          <b class="grow">{say.find("need", need.kind) ?? need.title}</b>
+          {ago(need.since)}
+        </p>
+      ))}
     {order.proposed_change && (
       <p class="note" role="status">
         {fix("proposal_waits", { total: money(order.proposed_change.total) })}{" "}
@@ -30,47 +40,26 @@ export const OrderCorrections = ({ order, onDone }: Done) => (
         </Button>
       </p>
     )}
-    {!isOver(order) && (
-      <Button
-        icon="edit"
-        onPress={() =>
-          openOver(<ChangeSheet order={order} onChange={onDone} onClose={closeOver} />)
-        }
-      >
-        {fix("change_order")}
-      </Button>
-    )}
-    {(order.delivery_state === "delivered" ||
-      (order.state === "completed" && order.kind?.delivered_by === "restaurant")) && (
-      <Button icon="edit" onPress={() => openOver(<DeliveredDeed order={order} onDone={onDone} />)}>
-        {steer("wrong_delivered")}
-      </Button>
-    )}
-    {order.account_id && !order.kind?.entered_by && (
-      <VoucherButton
-        id={order.account_id}
-        about={deskText("order_title", { number: order.number })}
-      />
-    )}
   </>
 );
 
 export const OrderTalk = ({ order, onDone }: Done) => (
-  <section class="card stack" aria-label={fix("messages")}>
-    <h2>{fix("messages")}</h2>
-    <TalkView
-      key={order.order_id}
-      orderId={order.order_id}
-      of={order.conversation}
-      own="desk"
-      onSent={onDone}
-    />
+  <section class="card folds" aria-label={fix("messages")}>
+    <Fold icon="note" title={fix("messages")} opens={Boolean(order.conversation?.messages.length)}>
+      <TalkView
+        key={order.order_id}
+        orderId={order.order_id}
+        of={order.conversation}
+        own="desk"
+        onSent={() => Promise.all([onDone(), load()])}
+      />
+    </Fold>
   </section>
 );
 
 const TRUTHS = ["under_way", "not_delivered", "cash_not_collected"] as const;
 
-const DeliveredDeed = ({ order, onDone }: Done) => {
+export const DeliveredDeed = ({ order, onDone }: Done) => {
   const truth = useSignal<(typeof TRUTHS)[number] | undefined>();
   const fault = useSignal<Fault>("courier");
   const reason = useText();

@@ -9,23 +9,19 @@ import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Shown } from "../../screens/shown.tsx";
 import { Badge } from "../../ui/badge.tsx";
-import { Button } from "../../ui/forms/button.tsx";
 import { announce } from "../../ui/layout/toast.tsx";
 import { useNow } from "../parts/clock.ts";
 import { Later } from "../parts/later.tsx";
 import { useTold } from "../parts/live.ts";
-import { openOver } from "../parts/over.ts";
 import { mayJudge } from "../rights.ts";
-import { AnswerDeed, nextOf } from "./answer.tsx";
-import { CancelDeed, canBeCancelled } from "./cancel.tsx";
-import { Changes } from "./changes.tsx";
+import { Acts } from "./acts.tsx";
 import { Claims } from "./claims.tsx";
+import { OrderTalk, Troubles } from "./corrections.tsx";
 import { OrderState, promiseOf } from "./orders.tsx";
 import { Paid, Priced } from "./paid.tsx";
 import { Timeline } from "./timeline.tsx";
 import { nameOf } from "./title.ts";
 import { hasStream, Way } from "./way.tsx";
-import { refundable, tipsLeft } from "./worth.ts";
 import "./order.css";
 
 const ENDS = ["completed", "cancelled", "rejected", "expired", "no_show"];
@@ -62,64 +58,24 @@ export const OrderView = ({ order, onChange }: { order: Order; onChange: () => u
         </span>
         <Acts order={order} onDone={onChange} />
       </header>
+      <Troubles order={order} onDone={onChange} />
       <div class="columns">
-        <div class="stack apart">
-          {order.conversation && mayJudge("support", order) && (
-            <Later page="OrderTalk" order={order} onDone={onChange} />
-          )}
-          <Timeline order={order} />
-          <Later quiet page="OrderKindCard" order={order} onDone={onChange} />
-          {order.delivery_id && <Later page="Why" deliveryId={order.delivery_id} />}
-        </div>
+        <Way order={order} onDone={onChange} />
         <div class="stack apart">
           <Priced order={order} />
           <Paid order={order} onChange={onChange} />
+          <Later quiet page="OrderKindCard" order={order} onDone={onChange} />
           {isOver(order) && <Later page="OrderPapers" order={order} />}
           {order.claim_ids && order.claim_ids.length > 0 && <Claims order={order} />}
         </div>
-        <Way order={order} onDone={onChange} />
+        <div class="stack apart">
+          {order.conversation && mayJudge("support", order) && (
+            <OrderTalk order={order} onDone={onChange} />
+          )}
+          <Timeline order={order} />
+          {order.delivery_id && <Later page="Why" deliveryId={order.delivery_id} />}
+        </div>
       </div>
     </div>
-  );
-};
-
-const Acts = ({ order, onDone }: { order: Order; onDone: () => unknown }) => {
-  if (!mayJudge("support", order)) return null;
-  const next = nextOf(order.state, order.fulfilment);
-  return (
-    <>
-      {next.length > 0 && (
-        <Button
-          icon="pot"
-          onPress={() =>
-            openOver(
-              <AnswerDeed
-                orderId={order.order_id}
-                restaurantId={order.restaurant_id}
-                next={next}
-                onDone={onDone}
-              />,
-            )
-          }
-        >
-          {t("answer")}
-        </Button>
-      )}
-      <Changes order={order} onDone={onDone} />
-      <Later quiet page="OrderCorrections" order={order} onDone={onDone} />
-      {(refundable(order).amount > 0 || tipsLeft(order).length > 0) && (
-        <Button
-          icon="turn"
-          onPress={() => openOver(<Later quiet page="RefundDeed" order={order} onDone={onDone} />)}
-        >
-          {t("refund")}
-        </Button>
-      )}
-      {canBeCancelled(order) && (
-        <Button kind="bad" onPress={() => openOver(<CancelDeed order={order} onDone={onDone} />)}>
-          {t("cancel_order")}
-        </Button>
-      )}
-    </>
   );
 };

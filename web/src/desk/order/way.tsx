@@ -9,20 +9,16 @@ import { ago } from "../../core/format.ts";
 import type { CourierOnMap, Order, OrderParty, StreamedOrder } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
-import { Button } from "../../ui/forms/button.tsx";
 import { MapView, type Pin } from "../../ui/map-view.tsx";
 import { couriers, readCouriers } from "../now/overview.ts";
 import { pageOf } from "../pages.ts";
 import { Facts } from "../parts/facts.tsx";
-import { Later } from "../parts/later.tsx";
-import { openOver } from "../parts/over.ts";
 import { Photo } from "../parts/photo.tsx";
 import { shortOf } from "../parts/short.ts";
 import { ShowContact } from "../people/contact.tsx";
 import { restaurant, useRestaurants } from "../people/restaurants.ts";
 import { courierName } from "../plans/courier-name.ts";
-import { may, mayJudge } from "../rights.ts";
-import { canBeDirected, DirectDeed } from "./carrying.tsx";
+import { may } from "../rights.ts";
 import { isOver } from "./worth.ts";
 
 /** Returns whether the page follows the stream of this order. */
@@ -87,7 +83,7 @@ export const Way = ({ order, onDone }: { order: Order; onDone: () => unknown }) 
     pins.push({ name: "courier", at: rider.at, label, icon: "bike", kind: "warm" });
   }
   const party = (which: OrderParty, id: string, name = shortOf(id)) => (
-    <div key={id} class="stack">
+    <div key={id} class="party">
       <a href={pageOf(id)}>
         <bdi>{name}</bdi>
       </a>
@@ -96,7 +92,20 @@ export const Way = ({ order, onDone }: { order: Order; onDone: () => unknown }) 
   );
   return (
     <section class="card stack">
-      <h2>{t("way")}</h2>
+      <h2>{say("fulfilment", order.fulfilment)}</h2>
+      <Facts
+        of={[
+          [
+            t("customer"),
+            order.account_id &&
+              party("customer", order.account_id, order.customer_name ?? undefined),
+          ],
+          [t("address"), address && <bdi>{address.lines}</bdi>],
+          [t("door_note"), address?.door_note && <bdi>{address.door_note}</bdi>],
+          [t("restaurant"), party("restaurant", kitchen, order.restaurant_name)],
+          [t("courier"), courier && party("courier", courier, courierName(courier))],
+        ]}
+      />
       {pins.length > 0 && <MapView label={t("way")} pins={pins} />}
       {state && (
         <p>
@@ -106,7 +115,6 @@ export const Way = ({ order, onDone }: { order: Order; onDone: () => unknown }) 
           )}
         </p>
       )}
-      <Carrying order={order} onDone={onDone} />
       {order.has_photo && may("support") && (
         <Photo
           name={order.order_id}
@@ -118,43 +126,7 @@ export const Way = ({ order, onDone }: { order: Order; onDone: () => unknown }) 
           }
         />
       )}
-      <Facts
-        of={[
-          [t("courier"), courier && party("courier", courier, courierName(courier))],
-          [
-            t("customer"),
-            order.account_id &&
-              party("customer", order.account_id, order.customer_name ?? undefined),
-          ],
-          [t("address"), address && <bdi>{address.lines}</bdi>],
-          [t("door_note"), address?.door_note && <bdi>{address.door_note}</bdi>],
-          [t("restaurant"), party("restaurant", kitchen, order.restaurant_name)],
-          [t("id"), <code key="id">{order.order_id}</code>],
-        ]}
-      />
+      <code class="soft small">{order.order_id}</code>
     </section>
-  );
-};
-
-const TAKEN = ["assigned", "at_store"];
-const FREE = ["unassigned", "offering"];
-
-const Carrying = ({ order, onDone }: { order: Order; onDone: () => unknown }) => {
-  const { delivery_id: id, delivery_state: state, order_id: orderId } = order;
-  if (!(id && state && mayJudge("support", order))) return null;
-  const rescue = (text: string, first?: "unassign") => {
-    const sheet = <Later page="Rescue" deliveryId={id} {...{ orderId, first, onDone }} />;
-    return <Button onPress={() => openOver(sheet)}>{text}</Button>;
-  };
-  if (TAKEN.includes(state)) return rescue(t("unassign"), "unassign");
-  if (FREE.includes(state)) return rescue(t("find_courier"));
-  if (!canBeDirected(state)) return null;
-  const open = () =>
-    openOver(<DirectDeed deliveryId={id} orderId={orderId} state={state} onDone={onDone} />);
-  return (
-    <>
-      <Button onPress={open}>{t("decide")}</Button>
-      {rescue(t("rescue"))}
-    </>
   );
 };

@@ -14,6 +14,7 @@ import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { useText } from "../../ui/forms/field.tsx";
 import { Switch } from "../../ui/forms/switch.tsx";
+import { MoreMenu } from "../../ui/layout/actions.tsx";
 import { Deed, Explanation, Reason } from "../parts/deed.tsx";
 import { useTold } from "../parts/live.ts";
 import { endOf } from "../parts/local.ts";
@@ -174,9 +175,11 @@ export const BanState = ({ subject }: { subject: string }) => {
     if (!may("operator")) return null;
     const open = () => openOver(<BanDeed subject={subject} onDone={look} />);
     return (
-      <Button kind="bad" onPress={open}>
-        {t("ban")}
-      </Button>
+      <MoreMenu>
+        <Button kind="bad" onPress={open}>
+          {t("ban")}
+        </Button>
+      </MoreMenu>
     );
   }
   return (

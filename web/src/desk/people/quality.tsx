@@ -5,6 +5,7 @@ import { call } from "../../core/api/nodes.ts";
 import { count, date } from "../../core/format.ts";
 import type { Action, Quality } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
+import { t as own } from "../../core/texts/desk-order/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -116,6 +117,10 @@ export const QualityCard = ({ of, onDone }: { of: Quality; onDone: () => unknown
           </li>
         ))}
       </ul>
+      {of.kind === "restaurant" &&
+        parts.some((it) => it.part === "unfulfilled" && it.count > 0) && (
+          <p class="soft small">{own("lost_count_everywhere")}</p>
+        )}
     </section>
   );
 };

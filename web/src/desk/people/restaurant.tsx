@@ -50,19 +50,20 @@ const given = (text?: string | null) => (text ? <bdi>{text}</bdi> : <Missing />)
 export const RestaurantCards = ({ place, onChange }: Shows & { onChange: () => unknown }) => (
   <div class="columns">
     <div class="stack">
-      {may("support") && <StaffCard id={place.restaurant_id} />}
       <ProfileCard place={place} onChange={onChange} />
+      <MenuCard place={place} />
     </div>
     <div class="stack">
+      {may("support") && <StaffCard id={place.restaurant_id} />}
       {may("support") && <ShopCard id={place.restaurant_id} />}
       <HoursCard place={place} />
-      <MenuCard place={place} />
     </div>
   </div>
 );
 
 const ProfileCard = ({ place, onChange }: Shows & { onChange: () => unknown }) => {
   const id = place.restaurant_id;
+  const why = place.delivery.reason;
   const cover = place.picture?.urls.at(-1)?.url;
   const saved = async () => {
     await Promise.all([onChange(), restaurants("fresh")]);
@@ -86,7 +87,10 @@ const ProfileCard = ({ place, onChange }: Shows & { onChange: () => unknown }) =
       <Facts
         of={[
           [t("state"), t(place.open ? "is_open" : "is_closed")],
-          [t("why"), place.delivery.reason && say("closed", place.delivery.reason)],
+          [
+            t("why"),
+            why && say("closed", why === "not_approved" && place.approved ? "blocked" : why),
+          ],
           [t("address"), given(place.address)],
           [r("cuisines"), given(cuisineNames(place.cuisines))],
           [

@@ -6,6 +6,7 @@ import type { Courier, Quality, Restaurant } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Shown } from "../../screens/shown.tsx";
+import { Badge } from "../../ui/badge.tsx";
 import { MapView } from "../../ui/map-view.tsx";
 import { useCompanies } from "../money/accounts.ts";
 import { PayeeMoney } from "../money/cards.tsx";
@@ -64,6 +65,11 @@ const RestaurantPage = (asked: { id: string }) => {
       {(place) => (
         <div class="stack apart">
           <header class="side wrap ends">
+            {place.approved && place.delivery.reason !== "not_approved" && (
+              <Badge kind={place.open ? "good" : "plain"}>
+                {t(place.open ? "is_open" : "is_closed")}
+              </Badge>
+            )}
             {!place.approved && <Application place={place} onDone={again} />}
             <BanState subject={id} />
           </header>
@@ -116,7 +122,16 @@ const CourierPage = ({ id }: { id: string }) => {
                 )}
                 <Facts
                   of={[
-                    [t("state"), t(online ? "on_shift" : "off_shift")],
+                    [
+                      t("state"),
+                      courier.quarantined ? (
+                        <Badge key="state" kind="bad">
+                          {t("quarantined")}
+                        </Badge>
+                      ) : (
+                        t(online ? "on_shift" : "off_shift")
+                      ),
+                    ],
                     [t("vehicle"), say("vehicle", vehicle)],
                     [t("carries_now"), carrying.length],
                     [t("id"), <code key="id">{id}</code>],

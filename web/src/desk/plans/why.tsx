@@ -9,6 +9,7 @@ import { say } from "../../core/texts/desk-words/index.ts";
 import { v } from "../../core/texts/vehicles/index.ts";
 import { Shown } from "../../screens/shown.tsx";
 import { Badge } from "../../ui/badge.tsx";
+import { Fold } from "../../ui/layout/fold.tsx";
 import { pageOf } from "../pages.ts";
 import { useNow } from "../parts/clock.ts";
 import { useTold } from "../parts/live.ts";
@@ -25,11 +26,12 @@ export const Why = ({ deliveryId: id }: { deliveryId: string }) => {
   useTold({ id }, () => reasons.refresh(read));
   useNow(LOOK_MS, () => reasons.value?.state === "unassigned" && reasons.load(read));
   return (
-    <section class="card stack why">
-      <h2>{t("why")}</h2>
-      <Shown<CourierReasons> name={name} read={read}>
-        {(of) => <Reasons of={of} />}
-      </Shown>
+    <section class="card folds why">
+      <Fold icon="bike" title={t("why")} opens={reasons.value?.state === "unassigned"}>
+        <Shown<CourierReasons> name={name} read={read}>
+          {(of) => <Reasons of={of} />}
+        </Shown>
+      </Fold>
     </section>
   );
 };

@@ -12,7 +12,7 @@ import { Button } from "../../ui/forms/button.tsx";
 import { useText } from "../../ui/forms/field.tsx";
 import { FaultChoice, useFault } from "../order/fault.tsx";
 import { pageOf } from "../pages.ts";
-import { Deed, Reason } from "../parts/deed.tsx";
+import { Deed, Explanation, Reason } from "../parts/deed.tsx";
 import { openOver } from "../parts/over.ts";
 import { Photo } from "../parts/photo.tsx";
 import { shortOf } from "../parts/short.ts";
@@ -88,11 +88,18 @@ const SettleDeed = ({ claim, onDone }: One) => {
   const { claim_id: id, asked } = claim;
   const typed = useSignal(asked.amount);
   const fault = useFault();
-  const reason = useText();
+  const [reason, explanation] = [useText(), useText()];
   const amount = { ...asked, amount: typed.value };
   const who = fault.value;
+  const losesPay = amount.amount > 0 && (who === "restaurant" || who === "courier");
   const settle = async (key: string) => {
-    const body = { amount: amount.amount, fault: who ?? "platform", reason: reason.value };
+    const told = losesPay ? explanation.value : undefined;
+    const body = {
+      amount: amount.amount,
+      fault: who ?? "platform",
+      reason: reason.value,
+      explanation: told,
+    };
     await call("POST /v1/admin/claims/{id}/settle", { path: { id }, body, key });
     await onDone();
   };
@@ -118,6 +125,7 @@ const SettleDeed = ({ claim, onDone }: One) => {
       />
       <FaultChoice value={fault} />
       <Reason value={reason} hint={t("reason_for_all")} />
+      {losesPay && <Explanation value={explanation} />}
     </Deed>
   );
 };

@@ -15,7 +15,6 @@ import { AnyOf } from "../../ui/forms/any-of.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { load } from "../now/overview.ts";
-import { pageOf } from "../pages.ts";
 import { Cards } from "../parts/cards.tsx";
 import { Choose } from "../parts/choose.tsx";
 import { Deed, Explanation } from "../parts/deed.tsx";
@@ -23,8 +22,8 @@ import { useTold } from "../parts/live.ts";
 import { openOver } from "../parts/over.ts";
 import { Photo } from "../parts/photo.tsx";
 import { useRows } from "../parts/rows.ts";
-import { shortOf } from "../parts/short.ts";
 import { may, mayJudge } from "../rights.ts";
+import { Evidence } from "./evidence.tsx";
 
 type Answer = "made" | "dismissed" | "upheld" | "reversed";
 type TaskProps = { task: DecisionTask; onDone: () => unknown };
@@ -93,10 +92,10 @@ const answersOf = ({
 const actOf = ({ decision }: DecisionTask, state: Answer) =>
   t(decision.kind === "report" && state === "made" ? "hide" : state);
 
-const TaskCard = (props: TaskProps) => {
-  const { decision, subject, subject_name, order_id, picture: hash } = props.task;
+export const TaskCard = (props: TaskProps) => {
+  const { decision, picture: hash } = props.task;
   return (
-    <DecisionCard of={decision}>
+    <DecisionCard of={decision} evidence={<Evidence task={props.task} />}>
       {decision.state === "proposed" && decision.kind !== "report" && (
         <p class="note">{t("proposal")}</p>
       )}
@@ -107,27 +106,15 @@ const TaskCard = (props: TaskProps) => {
           read={() => call("GET /v1/images/{hash}", { path: { hash }, query: { width: 640 } })}
         />
       )}
-      <p class="side wrap">
-        {subject && (
-          <a href={pageOf(subject)}>
-            <bdi>{subject_name || shortOf(subject)}</bdi>
-          </a>
-        )}
-        {order_id && (
-          <a href={pageOf(order_id)}>
-            {decisionText("order", { number: decision.order_number ?? "" })}
-          </a>
-        )}
-        {decision.answer_by && Date.parse(decision.answer_by) < now() && (
-          <Badge kind="bad">{t("overdue")}</Badge>
-        )}
-      </p>
       <div class="side wrap">
         {answersOf(props.task).map((state) => (
           <Button key={state} onPress={() => openOver(<SettleDeed {...props} state={state} />)}>
             {actOf(props.task, state)}
           </Button>
         ))}
+        {decision.answer_by && Date.parse(decision.answer_by) < now() && (
+          <Badge kind="bad">{t("overdue")}</Badge>
+        )}
       </div>
     </DecisionCard>
   );

@@ -4,11 +4,11 @@ import { type Signal, useSignal } from "@preact/signals";
 import type { Point } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-rescue/index.ts";
 import { city } from "../../screens/city.ts";
-import { useSuggestions } from "../../screens/restaurant/place-field.tsx";
-import { withNumber } from "../../screens/restaurant/profile.ts";
-import { Field, useText } from "../../ui/forms/field.tsx";
+import { PinWarning } from "../../screens/places/pin-warning.tsx";
+import { PlaceRows, usePlaces } from "../../screens/places/places.tsx";
+import { withTypedRest } from "../../screens/places/typed-rest.ts";
+import { Field } from "../../ui/forms/field.tsx";
 import { MapView } from "../../ui/map-view.tsx";
-import { Row, Rows } from "../../ui/row.tsx";
 
 type MeetingPlace = {
   /** Last position of the courier, which counts until `place` is chosen. */
@@ -18,11 +18,10 @@ type MeetingPlace = {
 };
 
 export const MeetingPlace = ({ last, place, note }: MeetingPlace) => {
-  const { map, centre = { lat: 0, lng: 0 } } = city().value ?? {};
+  const { centre = { lat: 0, lng: 0 } } = city().value ?? {};
   const at = place.value ?? last;
   const middle = useSignal(at ?? centre);
-  const searched = useText();
-  const found = useSuggestions(map ? searched.value : "");
+  const { found, search } = usePlaces();
   const move = (to: Point) => {
     place.value = to;
   };
@@ -37,31 +36,16 @@ export const MeetingPlace = ({ last, place, note }: MeetingPlace) => {
         onPlace={move}
       />
       <p class={at ? "soft small" : "problem"}>{t(last ? "place_hint" : "place_unknown")}</p>
-      <Field
-        label={t("note")}
-        autocomplete="off"
-        maxLength={200}
-        value={note}
-        onInput={(text) => {
-          searched.value = text.trim();
+      <Field label={t("note")} autocomplete="off" maxLength={200} value={note} onInput={search} />
+      <PlaceRows
+        places={found.value}
+        onChoose={(it) => {
+          [note.value, middle.value] = [withTypedRest(note.value, it), it.position];
+          search("");
+          move(it.position);
         }}
       />
-      {found.length > 0 && (
-        <Rows>
-          {found.map(({ kind, label, detail, position }) => (
-            <Row
-              key={`${label}${position.lat}`}
-              title={<bdi>{label}</bdi>}
-              detail={<bdi>{detail}</bdi>}
-              onPress={() => {
-                note.value = kind === "street" ? withNumber(label, note.value) : label;
-                [searched.value, middle.value] = ["", position];
-                move(position);
-              }}
-            />
-          ))}
-        </Rows>
-      )}
+      {at && /\d/.test(note.value) && <PinWarning lines={note.value} point={at} onMove={move} />}
     </>
   );
 };

@@ -22,6 +22,7 @@ import { MenuPage } from "../menu/menu-page.tsx";
 import { QuestionsPage } from "../menu/questions-page.tsx";
 import { Finances, isFinances } from "../money/finances.tsx";
 import { pages } from "../pages.ts";
+import { house } from "../shift/house.ts";
 import { here, isOnShift, manages, workplace } from "../shift/tablet.ts";
 import { StockPage } from "../stock/stock-page.tsx";
 import { AccountPage } from "./account-page.tsx";
@@ -101,17 +102,36 @@ wide.addEventListener("change", ({ matches }) => {
   isWide.value = matches;
 });
 
-export type PartOfManage = { name: Part; icon: IconName; text: string; href: string };
+export type PartOfManage = {
+  name: Part;
+  icon: IconName;
+  text: string;
+  href: string;
+  group: string;
+};
 
-const parts = (): PartOfManage[] =>
-  (Object.keys(ICONS) as Part[])
-    .filter((name) => manages() || FOR_ALL.includes(name))
-    .map((name) => ({
-      name,
-      icon: ICONS[name],
-      text: m(`way_${name}`),
-      href: pages.to(name),
-    }));
+const GROUPS = {
+  daily: ["stock", "past", "couriers", "claims", "reviews"],
+  offer: ["menu", "hours", "profile"],
+  business: ["sales", "coupons", "shop", "quality", "decisions"],
+  setup: ["people", "integrations", "tablet", "check", "account"],
+} satisfies Record<string, Part[]>;
+
+const parts = (): PartOfManage[] => {
+  const isNew = workplace() && house.content().value?.approved === false;
+  const first = isNew ? (["offer", "daily"] as const) : (["daily", "offer"] as const);
+  return [...first, "business" as const, "setup" as const].flatMap((group) =>
+    GROUPS[group]
+      .filter((name) => manages() || FOR_ALL.includes(name))
+      .map((name) => ({
+        name,
+        icon: ICONS[name],
+        text: m(`way_${name}`),
+        href: pages.to(name),
+        group: m(`group_${isNew && group === "offer" ? "first" : group}`),
+      })),
+  );
+};
 
 export const Manage = () => {
   const page = pages.now.value.name;

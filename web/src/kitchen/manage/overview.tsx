@@ -19,20 +19,27 @@ import type { Part, PartOfManage } from "./manage.tsx";
 export const Overview = ({ parts }: { parts: PartOfManage[] }) => (
   <div class="stack">
     {!isOnShift() && <p class="soft">{t("off_shift")}</p>}
-    <Rows>
-      {parts.map(({ name, icon, text, href }) => {
-        const State = STATES[name];
-        return (
-          <Row
-            key={name}
-            picture={<Icon name={icon} />}
-            title={text}
-            detail={State && <State />}
-            href={href}
-          />
-        );
-      })}
-    </Rows>
+    {[...new Set(parts.map(({ group }) => group))].map((group) => (
+      <section key={group} class="stack">
+        <h2>{group}</h2>
+        <Rows>
+          {parts
+            .filter((it) => it.group === group)
+            .map(({ name, icon, text, href }) => {
+              const State = STATES[name];
+              return (
+                <Row
+                  key={name}
+                  picture={<Icon name={icon} />}
+                  title={text}
+                  detail={State && <State />}
+                  href={href}
+                />
+              );
+            })}
+        </Rows>
+      </section>
+    ))}
   </div>
 );
 

@@ -13,6 +13,10 @@ const MOST = 1_000;
 /** Score below which the restaurant gets a warning. */
 const GOOD = 600;
 
+/** Orders that were declined or cancelled. They count in every other part too. */
+const neverCame = (parts: Quality["parts"]) =>
+  parts.find((it) => it.part === "unfulfilled")?.count ?? 0;
+
 export const QualityPage = () => (
   <Shown<Quality>
     name={`quality/${here().id}`}
@@ -43,7 +47,13 @@ export const QualityPage = () => (
               </div>
               <progress value={lost} max={most} aria-label={m("points_lost")} />
               <p class="soft">
-                {m("quality_orders", { count: times, share: percent(permille / 1_000) })}
+                {part !== "unfulfilled" && neverCame(parts) > 0
+                  ? m("quality_with_lost", {
+                      own: times,
+                      lost: neverCame(parts),
+                      share: percent(permille / 1_000),
+                    })
+                  : m("quality_orders", { count: times, share: percent(permille / 1_000) })}
               </p>
               <p>{m.find(`quality_${part}_hint`)}</p>
             </li>

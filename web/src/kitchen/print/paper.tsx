@@ -9,15 +9,20 @@ import { rescued } from "../../core/texts/rescued/index.ts";
 import { doorText } from "../board/own-delivery.tsx";
 import { allergyWords } from "../board/ticket.tsx";
 import { ageToCheck, isAllergy, isOwnDelivery, isRequest, numberOf } from "../board/view.ts";
+import type { TicketChange } from "./changes.ts";
 import "./paper.css";
 
-export const Paper = ({ order }: { order: Order }) => {
+/** With `change`, the paper has only what differs from the last one. */
+type Paper = { order: Order; change?: TicketChange; isCopy?: boolean };
+
+export const Paper = ({ order, change, isCopy }: Paper) => {
   const { receipt, note, ready_at: ready, when } = order;
   const age = ageToCheck(order);
   const allergies = allergyWords(order);
   const isCash = order.payment_state === "cash_due" && order.fulfilment === "pickup";
   return (
     <div class="paper">
+      {(change || isCopy) && <p class="framed mark">{t(change ? "paper_change" : "paper_copy")}</p>}
       <header>
         <b class="name">{numberOf(order)}</b>
         {ready && (
@@ -31,12 +36,25 @@ export const Paper = ({ order }: { order: Order }) => {
         {t(order.fulfilment === "pickup" ? "pickup" : "delivery")} · {t("placed_at")}{" "}
         {time(order.placed_at)}
       </p>
-      {isRemade(order) && <Said text={rescued("cook_again")} />}
+      {change?.parts.map((part) => (
+        <p key={part} class="strong">
+          {t(`changed_${part}`)}
+        </p>
+      ))}
+      {isRemade(order) && !change && <Said text={rescued("cook_again")} />}
       {allergies && <Said urgent text={allergies} />}
       {note && <Said text={note} />}
       <ul>
-        {receipt.lines.map((line, at) => (
-          <Line key={at} line={line} />
+        {(change?.added ?? receipt.lines).map((line, at) => (
+          <Line key={at} line={line} sign={change && "+"} />
+        ))}
+        {change?.removed.map(({ title, quantity }, at) => (
+          <li key={`removed${at}`}>
+            <b>−{quantity}×</b>
+            <div>
+              <s class="strong">{title}</s> {t("paper_removed")}
+            </div>
+          </li>
         ))}
       </ul>
       {age > 0 && <p class="framed">{t("check_age", { age })}</p>}
@@ -62,9 +80,12 @@ export const TestPaper = () => (
   </div>
 );
 
-const Line = ({ line }: { line: ReceiptLine }) => (
+const Line = ({ line, sign }: { line: ReceiptLine; sign?: string }) => (
   <li>
-    <b>{line.quantity}×</b>
+    <b>
+      {sign}
+      {line.quantity}×
+    </b>
     <div>
       <bdi class="strong">{line.title}</bdi>
       {line.options.map(({ option_id: id, title, quantity }) => (

@@ -6,6 +6,7 @@ import { canRing, hasNoSound, unlockSound } from "../../core/device/alarm.ts";
 import { isLockRefused } from "../../core/device/awake.ts";
 import { list, minutes, time } from "../../core/format.ts";
 import { needLogin } from "../../core/login/session.ts";
+import { t as consentText } from "../../core/texts/consent/index.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { DeviceCheckLink } from "../../screens/device/check.tsx";
@@ -18,10 +19,10 @@ import { numberOf } from "../board/view.ts";
 import { SetupBar } from "../join/setup.tsx";
 import { pages } from "../pages.ts";
 import { dropUnprinted, printWaiting, unprinted } from "../print/print.tsx";
-import { house, sayHowItIs } from "./house.ts";
+import { house, isBlocked, sayHowItIs } from "./house.ts";
 import { silentSince } from "./life.ts";
 import { isAlarming, noteSilence } from "./shift.ts";
-import { isOnShift } from "./tablet.ts";
+import { isOnShift, manages } from "./tablet.ts";
 import { refused } from "./watch.ts";
 import "./bars.css";
 
@@ -48,7 +49,7 @@ export const Bars = ({ board }: { board?: boolean }) => (
     {isOnShift() && <Faults />}
     {isOnShift() && <Cancellations />}
     {unprinted.value.length > 0 && <Unprinted numbers={unprinted.value.map(numberOf)} />}
-    <HowItIs />
+    {isBlocked() ? <Blocked /> : <HowItIs />}
     <SetupBar />
     {isOnShift() && !board && <Waiting />}
   </div>
@@ -112,6 +113,20 @@ export const Unprinted = ({ numbers }: { numbers: string[] }) => (
         <Button onPress={() => void printWaiting()}>{t("print_again")}</Button>
         <Button onPress={dropUnprinted}>{shared("close")}</Button>
       </>
+    }
+  />
+);
+
+const Blocked = () => (
+  <Bar
+    look="bad"
+    icon="lock"
+    text={t("blocked_bar")}
+    action={
+      manages() &&
+      pages.now.value.name !== "decisions" && (
+        <ButtonLink href={pages.to("decisions")}>{consentText("read_why")}</ButtonLink>
+      )
     }
   />
 );

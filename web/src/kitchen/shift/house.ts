@@ -38,3 +38,9 @@ export const sayHowItIs = async (
   await call("PUT /v1/restaurant/{id}/availability", { path: here(), body });
   await house.refresh();
 };
+
+/** Returns whether a ban or a quality measure hides the restaurant, although it is approved. */
+export const isBlocked = (): boolean => {
+  const { value } = house.content();
+  return value?.approved === true && value.delivery.reason === "not_approved";
+};

@@ -12,6 +12,7 @@ import { account, me, needLogin } from "../../core/login/session.ts";
 import type { AlertPhone, Workplace } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
+import { sends } from "../../screens/channels.ts";
 import { DeviceCheckLink } from "../../screens/device/check.tsx";
 import { PushInvitation } from "../../screens/push/card.tsx";
 import { Empty } from "../../ui/empty.tsx";
@@ -108,7 +109,7 @@ const Choose = ({ places }: { places: Workplace[] }) => {
 const Phone = ({ id }: { id: string }) => {
   const read = () => answer("GET /v1/restaurant/{id}/alert-phone", { path: { id } });
   const { value } = useContent<AlertPhone>(`alert-phone/${id}`, read);
-  if (!value) return null;
+  if (!(value && sends("voice"))) return null;
   return (
     <p class="soft side">
       <Icon name="phone" />

@@ -47,13 +47,14 @@ const Words = ({ label, text }: { label: string; text?: string | null }) =>
     </p>
   ) : null;
 
-export const DecisionCard = ({
-  of,
-  children,
-}: {
+/** `evidence` is for the desk. It replaces the sentences that are written for the subject. */
+type DecisionCard = {
   of: DecisionView;
+  evidence?: ComponentChildren;
   children?: ComponentChildren;
-}) => {
+};
+
+export const DecisionCard = ({ of, evidence, children }: DecisionCard) => {
   const facts = factsOf(of);
   const about = [
     date(of.at),
@@ -71,10 +72,14 @@ export const DecisionCard = ({
           </Badge>
         )}
       </header>
-      <p class="soft small">{about.filter(Boolean).join(" · ")}</p>
-      {facts && <p>{facts}</p>}
+      {evidence ?? (
+        <>
+          <p class="soft small">{about.filter(Boolean).join(" · ")}</p>
+          {facts && <p>{facts}</p>}
+          <Words label={t("reason")} text={of.explanation} />
+        </>
+      )}
       {of.content && <Words label={t(of.content)} text={of.content_text} />}
-      <Words label={t("reason")} text={of.explanation} />
       <Words label={t("request")} text={of.request} />
       <Words label={t("answer")} text={of.answer} />
       {of.answer_by && <p class="soft">{t("answer_by", { date: date(of.answer_by) })}</p>}

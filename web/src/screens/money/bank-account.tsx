@@ -13,6 +13,8 @@ import { Field, useText } from "../../ui/forms/field.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { AccountForm, type Problems } from "../login/form.tsx";
+import { FactorList } from "../security/factors.tsx";
+import { WithWays } from "../security/ways.tsx";
 import "./money.css";
 
 /** Length of a holder's name in a SEPA file. */
@@ -66,40 +68,58 @@ export const BankSheet = ({ of, title = t("account"), save, onClose }: BankSheet
     onClose();
     return undefined;
   };
-  return (
-    <Sheet title={title} onClose={onClose}>
-      <AccountForm action={t("save")} onSend={send}>
-        {(problems) => (
-          <>
-            <Field
-              label={t("holder")}
-              value={holder}
-              hint={t("holder_hint")}
-              maxLength={HOLDER_LETTERS}
-              problem={problems["/holder"]}
-            />
-            <Field label="IBAN" value={iban} autocomplete="off" problem={problems["/iban"]} />
+  const form = (
+    <AccountForm action={t("save")} onSend={send}>
+      {(problems) => (
+        <>
+          <Field
+            label={t("holder")}
+            value={holder}
+            hint={t("holder_hint")}
+            maxLength={HOLDER_LETTERS}
+            problem={problems["/holder"]}
+          />
+          <Field label="IBAN" value={iban} autocomplete="off" problem={problems["/iban"]} />
+          <Field
+            optional
+            label="BIC"
+            value={bic}
+            autocomplete="off"
+            hint={t("bic_hint")}
+            problem={problems["/bic"]}
+          />
+          {isSpanish && (
             <Field
               optional
-              label="BIC"
-              value={bic}
-              autocomplete="off"
-              hint={t("bic_hint")}
-              problem={problems["/bic"]}
+              label={t("initiator")}
+              value={initiator}
+              hint={t("initiator_hint")}
+              problem={problems["/initiator_id"]}
             />
-            {isSpanish && (
-              <Field
-                optional
-                label={t("initiator")}
-                value={initiator}
-                hint={t("initiator_hint")}
-                problem={problems["/initiator_id"]}
-              />
-            )}
-            {of.way && of.owner !== "company" && <p class="money-note">{t("will_hold")}</p>}
-          </>
-        )}
-      </AccountForm>
+          )}
+          {of.way && of.owner !== "company" && <p class="money-note">{t("will_hold")}</p>}
+        </>
+      )}
+    </AccountForm>
+  );
+  return (
+    <Sheet title={title} onClose={onClose}>
+      {of.needs_second_factor ? (
+        <WithWays>
+          {(ways) =>
+            ways.factors.length > 0 ? (
+              form
+            ) : (
+              <>
+                <p>{t("factor_first")}</p>
+                <FactorList ways={ways} />
+              </>
+            )
+          }
+        </WithWays>
+      ) : (
+        form
+      )}
     </Sheet>
   );
 };

@@ -4,28 +4,34 @@ import { useSignal } from "@preact/signals";
 import { answer, call } from "../../core/api/nodes.ts";
 import { useContent } from "../../core/api/store.ts";
 import { day, time } from "../../core/format.ts";
-import type { Address, Order, OrderPatch, PlaceFound, When } from "../../core/schema.ts";
+import type { Address, Order, OrderPatch, When } from "../../core/schema.ts";
 import { t as fix } from "../../core/texts/corrections/index.ts";
 import { Field } from "../../ui/forms/field.tsx";
 import { Select } from "../../ui/forms/select.tsx";
-import { chooseByKeys } from "../../ui/forms/suggestions.ts";
 import { Switch } from "../../ui/forms/switch.tsx";
-import { MapView } from "../../ui/map-view.tsx";
-import { PlaceRows, usePlaces } from "../places/places.tsx";
-import { typedRest } from "../places/typed-rest.ts";
+import { AddressField } from "../places/address-field.tsx";
 import { type Correcting, CorrectionSheet } from "./correction.tsx";
 import "./orders.css";
 
 const BEFORE_COOKING = ["pending", "placed", "accepted"];
 
-export const ChangeSheet = (props: Correcting & { byKitchen?: boolean }) => {
-  const { order, card } = props;
+type ChangeSheet = Correcting & {
+  byKitchen?: boolean;
+  /** Keeps a corrected address for the next order. `isUsual` says whether that starts switched on. */
+  memory?: { isUsual: (to: Address) => boolean; keep: (to: Address) => Promise<unknown> };
+};
+
+export const ChangeSheet = (props: ChangeSheet) => {
+  const { order, card, memory } = props;
+  const remembers = useSignal<boolean | undefined>();
   const patch = useSignal<OrderPatch>({});
   const set = (more: OrderPatch) => {
     patch.value = { ...patch.value, ...more };
   };
   const { address, phone, note, when, keep_price } = { ...order, ...patch.value };
   const path = { order_id: order.order_id };
+  const moved = patch.value.address;
+  const isKept = Boolean(moved && (remembers.value ?? memory?.isUsual(moved)));
   const isEarly = BEFORE_COOKING.includes(order.state);
   return (
     <CorrectionSheet
@@ -34,9 +40,21 @@ export const ChangeSheet = (props: Correcting & { byKitchen?: boolean }) => {
       act={fix("save")}
       asks={!(card || order.kind?.entered_by)}
       body={Object.keys(patch.value).length > 0 ? patch.value : undefined}
-      send={(body, key) => call("PATCH /v1/order/{order_id}", { path, body, key })}
+      send={async (body, key) => {
+        await call("PATCH /v1/order/{order_id}", { path, body, key });
+        if (moved && isKept) await memory?.keep(moved);
+      }}
     >
       {address && <DoorFields address={address} onChange={(address) => set({ address })} />}
+      {moved && memory && (
+        <Switch
+          label={fix("remember_address")}
+          on={isKept}
+          onChange={(on) => {
+            remembers.value = on;
+          }}
+        />
+      )}
       <Field
         type="tel"
         label={fix("phone")}
@@ -66,6 +84,7 @@ export const ChangeSheet = (props: Correcting & { byKitchen?: boolean }) => {
   );
 };
 
+/** Address, pin and note for the courier. A removed pin leaves the address incomplete. */
 const DoorFields = ({
   address,
   onChange,
@@ -73,39 +92,25 @@ const DoorFields = ({
   address: Address;
   onChange: (to: Address) => void;
 }) => {
-  const { found, search } = usePlaces();
-  const take = (place: PlaceFound) => {
-    const lines = [place.label, typedRest(address.lines, place)].filter(Boolean).join(", ");
-    onChange({ ...address, lines, point: place.position });
-    found.value = undefined;
-  };
+  const lacksPin = useSignal(false);
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the keys come from the field and buttons
-    <div class="stack new-door" onKeyDown={chooseByKeys}>
-      <Field
-        type="search"
-        autocomplete="off"
-        label={fix("address")}
-        value={{ value: address.lines }}
-        onInput={(lines) => {
-          onChange({ ...address, lines });
-          search(lines);
+    <>
+      <AddressField
+        isChecked
+        lines={address.lines}
+        point={lacksPin.value ? undefined : address.point}
+        onChange={({ lines = "", point }) => {
+          lacksPin.value = !point;
+          onChange({ ...address, lines, point: point ?? address.point });
         }}
       />
-      <PlaceRows places={found.value?.slice(0, 3)} onChoose={take} />
-      <MapView
-        label={fix("door")}
-        pins={[{ name: "door", at: address.point, label: fix("door"), icon: "home", kind: "good" }]}
-        onPlace={(point) => onChange({ ...address, point })}
-      />
-      <p class="soft small">{fix("door_hint")}</p>
       <Field
         label={fix("door_note")}
         maxLength={300}
         value={{ value: address.door_note ?? "" }}
         onInput={(note) => onChange({ ...address, door_note: note || undefined })}
       />
-    </div>
+    </>
   );
 };
 

@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { isRefused } from "../../core/api/call-error.ts";
 import { call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
@@ -83,9 +83,11 @@ export const CorrectionSheet = <Body,>(props: CorrectionSheet<Body>) => {
   const last = useSignal<Progress | undefined>();
   const content = JSON.stringify(body);
   const state = last.value?.content === content ? last.value : undefined;
-  const submit = async () => {
-    if (!body) return;
-    const next: Progress = { content, key: drawKey(), ...state, problem: undefined };
+  const isDone = useRef(false);
+  const attempt = async () => {
+    if (!body || isDone.current) return;
+    const known = last.peek()?.content === content ? last.peek() : undefined;
+    const next: Progress = { content, key: drawKey(), ...known, problem: undefined };
     if (next.tooLow && (next.tooLow.attempt?.state ?? "failed") === "failed") {
       next.payment = await card?.read();
       next.key = drawKey();
@@ -93,11 +95,18 @@ export const CorrectionSheet = <Body,>(props: CorrectionSheet<Body>) => {
     }
     try {
       await send({ ...body, expected_total: next.total?.amount, payment: next.payment }, next.key);
+      isDone.current = true;
       await onChange();
       onClose();
     } catch (error) {
       last.value = { ...next, ...learnt(error, card !== undefined) };
     }
+  };
+  // The bank's form and the order's stream can both report the answer.
+  const sending = useRef(Promise.resolve());
+  const submit = () => {
+    sending.current = sending.current.then(attempt, attempt);
+    return sending.current;
   };
   const waiting = order.payments?.find(
     (it) => it.payment_id === state?.tooLow?.attempt?.payment_id,
@@ -105,9 +114,8 @@ export const CorrectionSheet = <Body,>(props: CorrectionSheet<Body>) => {
   const isAnswered = waiting?.state === "authorized" || waiting?.state === "failed";
   // A customer who has paid at their bank takes the change for done.
   useEffect(() => {
-    if (isAnswered && state?.tooLow?.attempt?.state === "action_required" && waiting.method_name)
-      void submit();
-  }, [isAnswered]);
+    if (isAnswered && state?.tooLow?.attempt?.state !== "failed") void submit();
+  }, [isAnswered, waiting?.payment_id]);
   const giveUp = () => {
     last.value = state && { ...state, tooLow: {} };
   };

@@ -7,6 +7,7 @@ import { call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
 import { drawKey } from "../../core/api/requests.ts";
 import { time } from "../../core/format.ts";
+import { spacedPhone } from "../../core/phone.ts";
 import type {
   Conversation,
   MessageParty,
@@ -15,7 +16,7 @@ import type {
   Phrase,
 } from "../../core/schema.ts";
 import { t as fix } from "../../core/texts/corrections/index.ts";
-import { Button } from "../../ui/forms/button.tsx";
+import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { Opens } from "../../ui/layout/opens.tsx";
@@ -29,11 +30,16 @@ const PHRASES: Record<string, Phrase[]> = {
   desk: ["please_call", "running_late", "understood"],
 };
 
+/** Phrases that make sense as a message to support. */
+const FOR_DESK: Phrase[] = ["please_call", "cannot_find", "running_late", "understood"];
+
 export type Talk = {
   orderId: string;
   of?: Conversation | null;
   own: MessageParty;
   onSent: () => unknown;
+  /** Number of the customer, for a courier whose message gets no answer. */
+  phone?: string | null;
 };
 
 const partyName = (party: string) => fix.find(`party_${party}`) ?? party;
@@ -49,22 +55,22 @@ const Bubble = ({ of: { from, to, at, text, phrase }, own }: { of: OrderMessage;
   </li>
 );
 
-/** The last message of each sender that has no answer yet. */
+/** The last message of each sender that has no answer yet. A courier also keeps typed ones. */
 export const Unanswered = ({ of, own, about }: Pick<Talk, "of" | "own"> & { about?: string }) => {
   const all = of?.messages ?? [];
-  const open = all.filter(
-    (one) =>
-      one.to === own &&
-      one ===
-        all.findLast(({ from, to }) => [from, to].includes(one.from) && [from, to].includes(own)),
-  );
+  const isLast = (one: OrderMessage) =>
+    one ===
+    all.findLast(({ from, to }) => [from, to].includes(one.from) && [from, to].includes(own));
+  // Such a text may be the code of a gate, which is needed long after the answer.
+  const isKept = (one: OrderMessage) => own === "courier" && one.from === "customer" && one.text;
+  const open = all.filter((one) => one.to === own && (isLast(one) || isKept(one)));
   if (open.length === 0) return null;
   return (
     <div role="status">
       {about && <b class="number">{about}</b>}
-      <ul class="talk newest">
-        {open.map((one) => (
-          <Bubble key={one.from} of={one} own={own} />
+      <ul class="talk newest" tabIndex={open.length > 2 ? 0 : undefined}>
+        {open.map((one, place) => (
+          <Bubble key={place} of={one} own={own} />
         ))}
       </ul>
     </div>
@@ -72,7 +78,7 @@ export const Unanswered = ({ of, own, about }: Pick<Talk, "of" | "own"> & { abou
 };
 
 /** All messages, with the field for the next one. */
-export const TalkView = ({ orderId, of, own, onSent }: Talk) => {
+export const TalkView = ({ orderId, of, own, onSent, phone }: Talk) => {
   const { messages = [], may_write_to: allowed = [] } = of ?? {};
   // A message that arrives meanwhile must not change the recipient.
   const chosen = useSignal(messages.findLast((it) => it.to === own)?.from ?? allowed[0]);
@@ -99,6 +105,7 @@ export const TalkView = ({ orderId, of, own, onSent }: Talk) => {
     }
     await onSent();
   };
+  const last = messages.findLast((it) => [it.from, it.to].includes("customer"));
   return (
     <>
       {messages.length > 0 && (
@@ -107,6 +114,14 @@ export const TalkView = ({ orderId, of, own, onSent }: Talk) => {
             <Bubble key={place} of={one} own={own} />
           ))}
         </ol>
+      )}
+      {phone && last?.from === own && last.phrase !== "understood" && (
+        <div class="side wrap">
+          <p class="soft">{fix("call_instead")}</p>
+          <ButtonLink icon="phone" href={`tel:${phone}`}>
+            <bdi>{spacedPhone(phone)}</bdi>
+          </ButtonLink>
+        </div>
       )}
       <OneOf
         chips
@@ -117,12 +132,14 @@ export const TalkView = ({ orderId, of, own, onSent }: Talk) => {
           chosen.value = value;
         }}
       />
-      <div class="side wrap">
-        {PHRASES[own]?.map((phrase) => (
-          <Button key={phrase} disabled={!to} onPress={() => send({ phrase })}>
-            {phraseText(phrase)}
-          </Button>
-        ))}
+      <div class="phrases">
+        {PHRASES[own]
+          ?.filter((it) => to !== "desk" || FOR_DESK.includes(it))
+          .map((phrase) => (
+            <Button key={phrase} disabled={!to} onPress={() => send({ phrase })}>
+              {phraseText(phrase)}
+            </Button>
+          ))}
       </div>
       <Field
         label={fix("own_words")}
@@ -143,10 +160,15 @@ export const TalkView = ({ orderId, of, own, onSent }: Talk) => {
   );
 };
 
-/** Button that opens the messages. */
-export const TalkButton = ({ round, ...talk }: Talk & { round?: boolean }) =>
+/** Button that opens the messages. With the text `main`, it is the main action of its page. */
+export const TalkButton = ({ round, main, ...talk }: Talk & { round?: boolean; main?: string }) =>
   talk.of ? (
-    <Opens icon="note" text={fix("messages")} round={round}>
+    <Opens
+      icon="note"
+      text={main ?? fix("messages")}
+      kind={main ? "main" : undefined}
+      round={round}
+    >
       {(close) => (
         <Sheet title={fix("messages")} onClose={close}>
           <TalkView {...talk} />

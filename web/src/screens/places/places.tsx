@@ -36,6 +36,7 @@ export const usePlaces = (otherProblem?: string) => {
   };
   const search = (q: string) => {
     if (!city().value?.map || q.trim().length < LEAST_LETTERS) {
+      asked.current?.abort();
       found.value = undefined;
       return;
     }

@@ -1,4 +1,4 @@
-/** Keeps the part of a typed address that the chosen result lacks: a floor, or a house number. */
+/** Compares a typed address with a place of the map, and keeps what the place lacks: a floor. */
 
 import type { PlaceFound } from "../../core/schema.ts";
 
@@ -44,4 +44,27 @@ export const typedRest = (typed: string, place: Omit<PlaceFound, "position">): s
   });
   // A floor alone must not fill the field that asks for the house number.
   return lacksNumber ? "" : rests.filter(Boolean).join(", ");
+};
+
+/** Returns the place's name with all that was typed beyond it. */
+export const withTypedRest = (typed: string, place: Omit<PlaceFound, "position">): string => {
+  const rest = typedRest(typed, place) || typedRest(typed, { ...place, kind: "address" });
+  const isNumber = place.kind === "street" && /^\d+[a-z]?($|[ ,/-])/i.test(rest);
+  return rest ? `${place.label}${isNumber ? "" : ","} ${rest}` : place.label;
+};
+
+const namesOf = (text: string) => wordsOf(text.replaceAll(",", " ")).map(plain);
+
+/** Returns whether the text still names the house that `before` did. A floor may differ. */
+export const isSameHouse = (before: string, text: string): boolean => {
+  const house = namesOf(/^[^\d]*\d[^,]*/.exec(before)?.[0] ?? before);
+  const words = namesOf(text);
+  return house.every((word, at) => words[at] === word);
+};
+
+/** Returns whether the text has all words of a place's name, or of its street alone. */
+export const names = (text: string, label: string, part: "house" | "street"): boolean => {
+  const words = namesOf(text);
+  const wanted = namesOf(label).filter((word) => part === "house" || !/\d/.test(word));
+  return wanted.every((word) => words.includes(word));
 };

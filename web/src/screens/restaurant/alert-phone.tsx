@@ -7,6 +7,7 @@ import { r } from "../../core/texts/restaurant/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
+import { sends } from "../channels.ts";
 import { AccountForm } from "../login/form.tsx";
 
 export const AlertPhoneCard = ({ id, canChange = true }: { id: string; canChange?: boolean }) => {
@@ -26,10 +27,14 @@ export const AlertPhoneCard = ({ id, canChange = true }: { id: string; canChange
     toggle();
   };
   const digits = content.value?.phone_ends;
+  if (!(sends("voice") || sends("sms"))) return null;
+  const [ends, owners] = sends("voice")
+    ? (["alert_ends", "alert_owners"] as const)
+    : (["text_ends", "text_owners"] as const);
   return (
     <section class="card stack">
       <h2>{r("alert_phone")}</h2>
-      {content.value && <p>{digits ? r("alert_ends", { digits }) : r("alert_owners")}</p>}
+      {content.value && <p>{digits ? r(ends, { digits }) : r(owners)}</p>}
       {canChange && <Button onPress={toggle}>{r("change_number")}</Button>}
       {isOpen.value && (
         <Sheet title={r("alert_phone")} onClose={toggle}>
@@ -38,7 +43,7 @@ export const AlertPhoneCard = ({ id, canChange = true }: { id: string; canChange
               <Field
                 type="tel"
                 label={r("new_number")}
-                hint={digits ? r("alert_owners") : undefined}
+                hint={digits ? r(owners) : undefined}
                 value={phone}
                 problem={problems["/phone"]}
               />

@@ -16,8 +16,8 @@ import { Switch } from "../../ui/forms/switch.tsx";
 import { useUnsaved } from "../../ui/forms/unsaved.ts";
 import { Picture } from "../../ui/pictures/picture.tsx";
 import { NumberField } from "../number-field.tsx";
+import { AddressField } from "../places/address-field.tsx";
 import { CuisineField } from "./cuisine-field.tsx";
-import { PlaceField } from "./place-field.tsx";
 import { profileOf } from "./profile.ts";
 import "./restaurant.css";
 
@@ -105,12 +105,15 @@ export const ProfileForm = ({ place, capacity, action, onSave, children }: Profi
           {...text("name")}
           invalid={isChecked && !draft.name ? r("required") : undefined}
         />
-        <PlaceField
-          address={draft.address}
-          position={draft.position}
+        <AddressField
+          isHere
+          icon="pot"
+          label={r("address")}
+          lines={draft.address}
+          point={draft.position}
           isChecked={isChecked}
           problem={problems["/position"] ? r("outside") : problems["/address"]}
-          onChange={change}
+          onChange={({ lines, point }) => change({ address: lines, position: point })}
         />
         <CuisineField values={draft.cuisines ?? []} onChange={(cuisines) => change({ cuisines })} />
         <TextField {...text("description")} optional lines={3} maxLength={500} />

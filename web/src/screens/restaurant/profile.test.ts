@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { pointOf, withNumber } from "./profile.ts";
+import { pointOf } from "./profile.ts";
 
 test("coordinates are read as map apps write them", () => {
   for (const typed of [
@@ -14,9 +14,4 @@ test("coordinates are read as map apps write them", () => {
   }
   for (const typed of ["", "41.15", "Rua 4", "141.15, 8.61"])
     assert.equal(pointOf(typed), undefined);
-});
-
-test("street without numbers on the map keeps the typed number", () => {
-  assert.equal(withNumber("Rua 31 de Janeiro", "31 de janeiro, 12a"), "Rua 31 de Janeiro 12a");
-  assert.equal(withNumber("Rua 31 de Janeiro", "31 de jan"), "Rua 31 de Janeiro");
 });

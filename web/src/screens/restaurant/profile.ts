@@ -28,11 +28,3 @@ export const pointOf = (typed: string): Point | undefined => {
 };
 
 export const pointText = ({ lat, lng }: Point): string => `${lat.toFixed(5)}, ${lng.toFixed(5)}`;
-
-/** Adds the typed house number to a street for which the map knows no numbers. */
-export const withNumber = (street: string, typed: string): string => {
-  const words = street.split(/[\s,]+/);
-  const isNumber = (word: string) => /^\d{1,4}[a-z]?$/i.test(word) && !words.includes(word);
-  const number = typed.split(/[\s,]+/).find(isNumber);
-  return number ? `${street} ${number}` : street;
-};

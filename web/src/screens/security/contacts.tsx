@@ -19,6 +19,8 @@ import { AccountForm } from "../login/form.tsx";
 import { RemoveSheet, readWays, WayRow } from "./ways.tsx";
 
 export const ContactList = ({ ways }: { ways: LoginWays }) => {
+  const { sms, email } = useChannels();
+  const hasCodes = sms || email;
   const { contacts, verified } = ways;
   const sheet = useSignal<VNode | undefined>();
   const close = () => {
@@ -42,14 +44,16 @@ export const ContactList = ({ ways }: { ways: LoginWays }) => {
           onRemove={contacts.length > 1 ? remove(contact) : undefined}
         />
       ))}
-      {!verified && !(me.value?.operator && contacts[0]?.endsWith(".example")) && (
+      {hasCodes && !verified && !(me.value?.operator && contacts[0]?.endsWith(".example")) && (
         <Button icon="check" onPress={enter(contacts[0])}>
           {t("confirm_contact")}
         </Button>
       )}
-      <Button icon="edit" onPress={enter()}>
-        {t("change_contact")}
-      </Button>
+      {hasCodes && (
+        <Button icon="edit" onPress={enter()}>
+          {t("change_contact")}
+        </Button>
+      )}
       {sheet.value}
     </div>
   );

@@ -3,12 +3,12 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { call } from "../../core/api/nodes.ts";
-import type { Address } from "../../core/schema.ts";
+import type { Address, KnownCaller } from "../../core/schema.ts";
 import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t as shop } from "../../core/texts/shops/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { Field } from "../../ui/forms/field.tsx";
-import { PlaceField } from "../restaurant/place-field.tsx";
+import { AddressField } from "../places/address-field.tsx";
 import { useAnswer } from "./parts.tsx";
 
 export type CallerDraft = { phone: string; recipient: string } & Partial<Address>;
@@ -18,24 +18,26 @@ const PHONE_DIGITS = 7;
 export const draftAddress = ({ lines, point, door_note }: CallerDraft): Address | undefined =>
   lines && point ? { lines, point, door_note: door_note || undefined } : undefined;
 
-export const isNamed = ({ phone, recipient }: CallerDraft) =>
-  Boolean(phone.trim() && recipient.trim());
+/** A caller who withholds their number can still pick up. */
+export const isNamed = ({ phone, recipient }: CallerDraft, hasDoor = true) =>
+  Boolean((phone.trim() || !hasDoor) && recipient.trim());
+
+/** Asks what is known about a number, once it is long enough. */
+export const useCaller = (id: string, { phone }: CallerDraft): KnownCaller | undefined =>
+  useAnswer(phone.replace(/\D/g, "").length >= PHONE_DIGITS ? phone : undefined, (phone) =>
+    call("POST /v1/restaurant/{id}/callers", { path: { id }, body: { phone } }),
+  ).value;
 
 type CallerFields = {
-  id: string;
   of: CallerDraft;
+  known: KnownCaller | undefined;
   hasDoor: boolean;
   isChecked: boolean;
   onChange: (change: Partial<CallerDraft>) => void;
 };
 
-export const CallerFields = ({ id, of, hasDoor, isChecked, onChange }: CallerFields) => {
+export const CallerFields = ({ of, known, hasDoor, isChecked, onChange }: CallerFields) => {
   const taken = useSignal(0);
-  const number =
-    !of.lines && of.phone.replace(/\D/g, "").length >= PHONE_DIGITS ? of.phone : undefined;
-  const known = useAnswer(number, (phone) =>
-    call("POST /v1/restaurant/{id}/callers", { path: { id }, body: { phone } }),
-  ).value;
   useEffect(() => {
     if (known?.recipient && !of.recipient) onChange({ recipient: known.recipient });
   }, [known]);
@@ -47,7 +49,8 @@ export const CallerFields = ({ id, of, hasDoor, isChecked, onChange }: CallerFie
         autocomplete="off"
         label={shop("phone")}
         value={{ value: of.phone }}
-        problem={lacking(of.phone)}
+        optional={!hasDoor}
+        problem={hasDoor ? lacking(of.phone) : undefined}
         onInput={(phone) => onChange({ phone })}
       />
       <Field
@@ -59,28 +62,25 @@ export const CallerFields = ({ id, of, hasDoor, isChecked, onChange }: CallerFie
         onInput={(recipient) => onChange({ recipient })}
       />
       {hasDoor && (
-        <div class="stack shop-door">
-          {known?.addresses.map((it) => (
-            <Button
-              key={it.lines}
-              icon="home"
-              onPress={() => {
-                onChange(it);
-                taken.value++;
-              }}
-            >
-              <bdi>{it.lines}</bdi>
-            </Button>
-          ))}
-          <PlaceField
+        <div class="stack">
+          {!of.lines &&
+            known?.addresses.map((it) => (
+              <Button
+                key={it.lines}
+                icon="home"
+                onPress={() => {
+                  onChange(it);
+                  taken.value++;
+                }}
+              >
+                <bdi>{it.lines}</bdi>
+              </Button>
+            ))}
+          <AddressField
             key={taken.value}
-            isRemote
-            address={of.lines}
-            position={of.point}
-            isChecked={isChecked}
-            onChange={(to) =>
-              onChange("position" in to ? { point: to.position } : { lines: to.address })
-            }
+            lines={of.lines}
+            point={of.point}
+            {...{ isChecked, onChange }}
           />
           <Field
             label={fix("door_note")}

@@ -46,9 +46,13 @@ export const DishPicker = ({ menu, fulfilment, at, basket, onChange }: DishPicke
       ? recount(same, (same.quantity ?? 1) + 1)
       : add({ dish_id: dish.dish_id, quantity: 1 });
   };
-  const found = menu.dishes.filter(
-    (it) => !it.hidden && folded(inWords(it.title)).includes(folded(typed)),
-  );
+  const dishes = new Map(menu.dishes.map((it) => [it.dish_id, it]));
+  const found = menu.categories
+    .flatMap((category) =>
+      category.dish_ids.flatMap((id) => dishes.get(id) ?? []).map((dish) => ({ category, dish })),
+    )
+    .filter(({ dish }) => !dish.hidden && folded(inWords(dish.title)).includes(folded(typed)))
+    .slice(0, SHOWN_DISHES);
   const row = (dish: Dish) => {
     const why = whyNot(menu, dish, at);
     return (
@@ -80,7 +84,16 @@ export const DishPicker = ({ menu, fulfilment, at, basket, onChange }: DishPicke
             onInput={(typed) => set({ typed })}
           />
           <div class="shop-dishes">
-            <Rows>{found.slice(0, SHOWN_DISHES).map(row)}</Rows>
+            {[...new Set(found.map((it) => it.category))].map((category) => (
+              <div key={category.category_id}>
+                <h3>
+                  <bdi>{inWords(category.title)}</bdi>
+                </h3>
+                <Rows>
+                  {found.filter((it) => it.category === category).map((it) => row(it.dish))}
+                </Rows>
+              </div>
+            ))}
           </div>
         </>
       )}

@@ -11,17 +11,19 @@ import { AnyOf } from "../../ui/forms/any-of.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field } from "../../ui/forms/field.tsx";
+import { Fold } from "../../ui/layout/fold.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
-import { toast } from "../../ui/layout/toast.tsx";
+import { sends } from "../channels.ts";
 import { city } from "../city.ts";
 import { allergenWords } from "../dishes/allergens.ts";
 import { RiskWarning } from "../dishes/contents-note.tsx";
 import { TimeChoice } from "../orders/change.tsx";
 import { Shown } from "../shown.tsx";
 import type { CallerDraft } from "./caller.tsx";
-import { CallerFields, draftAddress, isNamed } from "./caller.tsx";
+import { CallerFields, draftAddress, isNamed, useCaller } from "./caller.tsx";
 import { DishPicker } from "./dish-picker.tsx";
-import { LinkLine, RefusalNote, refusalText, useAnswer, useFields, useSending } from "./parts.tsx";
+import { Entered, Unpaid } from "./entered.tsx";
+import { RefusalNote, useAnswer, useFields, useSending } from "./parts.tsx";
 
 type PhoneDraft = CallerDraft & {
   fulfilment: "delivery" | "pickup";
@@ -44,11 +46,14 @@ const EMPTY: PhoneDraft = {
   allergies: [],
 };
 
-const waysToPay = () => {
+/** Lists the ways to pay. Staff pass a link on themselves only if the city takes no cash. */
+const waysToPay = (getsSms: boolean) => {
   const { no_cash, gateway } = city().value?.payment ?? {};
-  return (["in_cash", "by_link"] as const).filter((it) =>
-    it === "in_cash" ? !no_cash : gateway !== "none",
-  );
+  const link = getsSms ? "by_link" : no_cash && "by_own_link";
+  return [
+    ...(no_cash ? [] : [{ value: "in_cash", text: shop("in_cash") } as const]),
+    ...(gateway !== "none" && link ? [{ value: "by_link", text: shop(link) } as const] : []),
+  ];
 };
 
 export const PhoneSheet = ({
@@ -62,18 +67,11 @@ export const PhoneSheet = ({
 }) => {
   const [of, set] = useFields(EMPTY);
   const { problem, send } = useSending();
-  const {
-    phone,
-    recipient,
-    fulfilment,
-    basket,
-    when,
-    note,
-    allergies,
-    point,
-    placed,
-    pays = waysToPay()[0],
-  } = of;
+  const { phone, recipient, fulfilment, basket, when, note, allergies, point, placed } = of;
+  const known = useCaller(id, of);
+  const isWithheld = fulfilment === "pickup" && !phone.trim();
+  const ways = waysToPay(sends("sms") && !known?.no_sms && !isWithheld);
+  const pays = (ways.find((it) => it.value === of.pays) ?? ways[0])?.value;
   const hasDoor = fulfilment === "delivery";
   // The quote belongs to the member of staff, so it does not get the caller's street.
   const wanted = {
@@ -86,12 +84,12 @@ export const PhoneSheet = ({
     basket.length > 0 && (point || !hasDoor) && !placed ? { ...wanted, basket } : undefined,
     (body) => call("POST /v1/quotes", { body }),
   );
-  if (placed) return <Entered order={placed} onClose={onClose} />;
+  if (placed) return <Entered first={placed} onClose={onClose} />;
   const total = quote.value?.receipt.total;
   const submit = async (key: string) => {
     const address = hasDoor ? draftAddress(of) : undefined;
     set({ isChecked: true });
-    if (!isNamed(of) || (hasDoor && !address)) return;
+    if (!isNamed(of, hasDoor) || (hasDoor && !address)) return;
     if (!total) return quote.again();
     const body = {
       phone,
@@ -113,54 +111,69 @@ export const PhoneSheet = ({
     });
   };
   const foot = (
-    <div class="stack grow">
-      <RefusalNote
-        text={of.isChecked && basket.length === 0 ? shop("no_dishes") : (quote.problem ?? problem)}
-      />
-      {quote.value && <Promised of={quote.value} allergies={allergies} />}
-      <Button kind="main" wide onPress={() => send(submit)}>
-        {total ? shop("order_for", { total: money(total) }) : shop("order")}
-      </Button>
-    </div>
-  );
-  return (
-    <Sheet title={shop("phone_order")} onClose={onClose} foot={foot} changed={of !== EMPTY}>
-      {name && <bdi class="strong">{name}</bdi>}
+    <div class="stack grow shop-foot">
       <OneOf
         chips
         bare
-        label={shop("way")}
-        value={fulfilment}
-        options={(["delivery", "pickup"] as const).map((value) => ({ value, text: shop(value) }))}
-        onChange={(fulfilment) => set({ fulfilment })}
+        label={shop("payment")}
+        value={pays}
+        options={ways}
+        onChange={(pays) => set({ pays })}
       />
-      <CallerFields
-        id={id}
-        of={of}
-        hasDoor={hasDoor}
-        isChecked={of.isChecked ?? false}
-        onChange={set}
-      />
-      <Shown
-        name={`caller-menu/${id}`}
-        read={() => answer("GET /v1/restaurants/{id}/menu", { path: { id } })}
-      >
-        {(menu) => (
-          <DishPicker
-            menu={menu}
-            fulfilment={fulfilment}
-            at={when === "asap" ? now() : Date.parse(when.slot)}
-            basket={basket}
-            onChange={(basket) => set({ basket })}
-          />
-        )}
-      </Shown>
-      <TimeChoice
-        order={{ ...wanted, order_id: `${id}/${fulfilment}` }}
-        when={when}
-        onChange={(when) => set({ when })}
-      />
-      <Wishes of={{ ...of, pays }} set={set} />
+      <div class="stack">
+        <RefusalNote
+          text={
+            of.isChecked && basket.length === 0 ? shop("no_dishes") : (quote.problem ?? problem)
+          }
+        />
+        {quote.value && <Promised of={quote.value} allergies={allergies} />}
+        <Button kind="main" wide onPress={() => send(submit)}>
+          {total ? shop("order_for", { total: money(total) }) : shop("order")}
+        </Button>
+      </div>
+    </div>
+  );
+  return (
+    <Sheet wide title={shop("phone_order")} onClose={onClose} foot={foot} changed={of !== EMPTY}>
+      <div class="stack">
+        {name && <bdi class="strong">{name}</bdi>}
+        {of === EMPTY && <Unpaid id={id} onOpen={(placed) => set({ placed })} />}
+        <OneOf
+          chips
+          bare
+          label={shop("way")}
+          value={fulfilment}
+          options={(["delivery", "pickup"] as const).map((value) => ({ value, text: shop(value) }))}
+          onChange={(fulfilment) => set({ fulfilment })}
+        />
+        <CallerFields
+          {...{ of, known, hasDoor }}
+          isChecked={of.isChecked ?? false}
+          onChange={set}
+        />
+      </div>
+      <div class="stack">
+        <Shown
+          name={`caller-menu/${id}`}
+          read={() => answer("GET /v1/restaurants/{id}/menu", { path: { id } })}
+        >
+          {(menu) => (
+            <DishPicker
+              menu={menu}
+              fulfilment={fulfilment}
+              at={when === "asap" ? now() : Date.parse(when.slot)}
+              basket={basket}
+              onChange={(basket) => set({ basket })}
+            />
+          )}
+        </Shown>
+        <TimeChoice
+          order={{ ...wanted, order_id: `${id}/${fulfilment}` }}
+          when={when}
+          onChange={(when) => set({ when })}
+        />
+        <Wishes of={of} set={set} />
+      </div>
     </Sheet>
   );
 };
@@ -173,8 +186,7 @@ const Wishes = ({ of, set }: { of: PhoneDraft; set: (change: Partial<PhoneDraft>
       value={{ value: of.note }}
       onInput={(note) => set({ note })}
     />
-    <details class="shop-more">
-      <summary>{shop("allergies")}</summary>
+    <Fold title={shop("allergies")} value={allergenWords(of.allergies).join(", ")}>
       <AnyOf
         chips
         bare
@@ -183,13 +195,7 @@ const Wishes = ({ of, set }: { of: PhoneDraft; set: (change: Partial<PhoneDraft>
         options={ALLERGENS.map((value) => ({ value, text: allergenWords([value]).join() }))}
         onChange={(allergies) => set({ allergies })}
       />
-    </details>
-    <OneOf
-      label={shop("payment")}
-      value={of.pays}
-      options={waysToPay().map((value) => ({ value, text: shop(value) }))}
-      onChange={(pays) => set({ pays })}
-    />
+    </Fold>
   </>
 );
 
@@ -201,33 +207,4 @@ const Promised = ({ of, allergies }: { of: Quote; allergies: string[] }) => (
       {of.courier_shortage && <b>{shop("few_couriers")}</b>}
     </p>
   </>
-);
-
-const Entered = ({ order, onClose }: { order: Order; onClose: () => void }) => (
-  <Sheet title={shop("phone_order")} onClose={onClose}>
-    <p class="strong" role="status">
-      {shop("entered", { number: order.number })}{" "}
-      {order.state === "pending" && shop("waits_for_link")}
-    </p>
-    <p>
-      {money(order.receipt.total)} ·{" "}
-      {shop("expected", { time: span(order.promised.from, order.promised.to) })}
-    </p>
-    {order.kind?.tracking_url && (
-      <LinkLine label={shop("tracking_link")} text={order.kind.tracking_url} />
-    )}
-    {order.state === "pending" && (
-      <Button
-        kind="bad"
-        onPress={() =>
-          call("POST /v1/order/{order_id}/cancel", {
-            path: { order_id: order.order_id },
-            body: { reason: "customer_changed_mind" },
-          }).then(onClose, (error) => toast({ text: refusalText(error), kind: "bad" }))
-        }
-      >
-        {shop("cancel_free")}
-      </Button>
-    )}
-  </Sheet>
 );

@@ -2,7 +2,7 @@
 
 import { useRef } from "preact/hooks";
 import { call } from "../../core/api/nodes.ts";
-import { minutes, money, span, time, timeZone } from "../../core/format.ts";
+import { inCurrency, minutes, money, span, time, timeZone } from "../../core/format.ts";
 import type { DeliveryQuote, NewDelivery, RequestedDelivery } from "../../core/schema.ts";
 import { t as shop } from "../../core/texts/shops/index.ts";
 import { now } from "../../core/time/clock.ts";
@@ -10,11 +10,12 @@ import { localOf, momentOf } from "../../core/time/local.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field } from "../../ui/forms/field.tsx";
+import { Fold } from "../../ui/layout/fold.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { NumberField } from "../number-field.tsx";
 import type { CallerDraft } from "./caller.tsx";
-import { CallerFields, draftAddress, isNamed } from "./caller.tsx";
+import { CallerFields, draftAddress, isNamed, useCaller } from "./caller.tsx";
 import { RefusalNote, useAnswer, useFields, useSending } from "./parts.tsx";
 
 const MINUTE_MS = 60_000;
@@ -67,6 +68,7 @@ export const RequestSheet = ({ id, old, name, onClose }: RequestSheet) => {
   const [of, set] = useFields(first);
   const { problem, send } = useSending();
   const { point, phone, recipient, size, tip, proof, min_age } = of;
+  const known = useCaller(id, of);
   const timing = (it: RequestDraft) => [it.ready, it.on, it.at].join();
   const quote = useAnswer(
     point && !old && !isPast(of) ? { point, size, timing: timing(of) } : undefined,
@@ -106,6 +108,11 @@ export const RequestSheet = ({ id, old, name, onClose }: RequestSheet) => {
     <div class="stack grow">
       <RefusalNote text={quote.problem ?? problem} />
       {quote.value && <QuoteTimes of={quote.value} />}
+      <p class="strong">
+        {of.cash_to_collect
+          ? `${shop("cash")}: ${money(inCurrency(of.cash_to_collect))}`
+          : shop("no_cash")}
+      </p>
       {old && point !== first.point && <p>{shop("fee_may_change")}</p>}
       <Button kind="main" wide onPress={() => send(submit)}>
         {act}
@@ -118,18 +125,29 @@ export const RequestSheet = ({ id, old, name, onClose }: RequestSheet) => {
       onClose={onClose}
       foot={foot}
       changed={of !== first}
+      wide
     >
-      {name && <bdi class="strong">{name}</bdi>}
-      <CallerFields id={id} of={of} hasDoor isChecked={of.isChecked ?? false} onChange={set} />
-      <ReadyFields of={of} set={set} />
-      <NumberField
-        label={shop("cash")}
-        unit="money"
-        empty={shop("no_cash")}
-        value={of.cash_to_collect}
-        onChange={(cash_to_collect) => set({ cash_to_collect })}
-      />
-      {!old && <MoreFields of={of} set={set} />}
+      <div class="stack">
+        {name && <bdi class="strong">{name}</bdi>}
+        <CallerFields
+          of={of}
+          known={known}
+          hasDoor
+          isChecked={of.isChecked ?? false}
+          onChange={set}
+        />
+      </div>
+      <div class="stack">
+        <NumberField
+          label={shop("cash")}
+          unit="money"
+          value={of.cash_to_collect}
+          empty={shop("none")}
+          onChange={(cash_to_collect) => set({ cash_to_collect })}
+        />
+        <ReadyFields of={of} set={set} />
+        {!old && <MoreFields of={of} set={set} />}
+      </div>
     </Sheet>
   );
 };
@@ -168,41 +186,38 @@ const ReadyFields = ({ of, set }: Editing) => (
 );
 
 const MoreFields = ({ of, set }: Editing) => (
-  <details class="shop-more">
-    <summary>{shop("more")}</summary>
-    <div class="stack">
-      <NumberField
-        label={shop("size")}
-        unit="count"
-        least={1}
-        value={of.size ?? 1}
-        onChange={(size) => set({ size })}
-      />
-      <NumberField
-        label={shop("tip")}
-        unit="money"
-        empty={shop("none")}
-        value={of.tip}
-        onChange={(tip) => set({ tip })}
-      />
-      <OneOf
-        chips
-        label={shop("proof")}
-        value={of.proof ?? "none"}
-        options={(["none", "pin", "photo", "signature"] as const).map((value) => ({
-          value,
-          text: shop(value),
-        }))}
-        onChange={(it) => set({ proof: it === "none" ? undefined : it })}
-      />
-      <NumberField
-        label={shop("min_age")}
-        unit="count"
-        most={99}
-        empty={shop("none")}
-        value={of.min_age}
-        onChange={(min_age) => set({ min_age })}
-      />
-    </div>
-  </details>
+  <Fold title={shop("more")}>
+    <NumberField
+      label={shop("size")}
+      unit="count"
+      least={1}
+      value={of.size ?? 1}
+      onChange={(size) => set({ size })}
+    />
+    <NumberField
+      label={shop("tip")}
+      unit="money"
+      empty={shop("none")}
+      value={of.tip}
+      onChange={(tip) => set({ tip })}
+    />
+    <OneOf
+      chips
+      label={shop("proof")}
+      value={of.proof ?? "none"}
+      options={(["none", "pin", "photo", "signature"] as const).map((value) => ({
+        value,
+        text: shop(value),
+      }))}
+      onChange={(it) => set({ proof: it === "none" ? undefined : it })}
+    />
+    <NumberField
+      label={shop("min_age")}
+      unit="count"
+      most={99}
+      empty={shop("none")}
+      value={of.min_age}
+      onChange={(min_age) => set({ min_age })}
+    />
+  </Fold>
 );

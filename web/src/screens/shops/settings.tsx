@@ -13,6 +13,7 @@ import { Switch } from "../../ui/forms/switch.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
+import { sends } from "../channels.ts";
 import { NumberField } from "../number-field.tsx";
 import { saveFile } from "../save.tsx";
 import { LinkLine, RefusalNote, refusalText, useFields, useSending } from "./parts.tsx";
@@ -87,14 +88,16 @@ const Choices = ({ id, saved, onSaved }: { id: string; saved: Shop; onSaved: () 
           onChange={(ride_minutes) => set({ ride_minutes })}
         />
       )}
-      {(["sms", "hidden"] as const).map((name) => (
-        <Switch
-          key={name}
-          label={shop(name)}
-          on={of[name] ?? false}
-          onChange={(on) => set({ [name]: on })}
-        />
-      ))}
+      {(["sms", "hidden"] as const)
+        .filter((it) => it !== "sms" || sends(it))
+        .map((name) => (
+          <Switch
+            key={name}
+            label={shop(name)}
+            on={of[name] ?? false}
+            onChange={(on) => set({ [name]: on })}
+          />
+        ))}
       <Field
         label={shop("slug")}
         hint={shop("slug_hint")}

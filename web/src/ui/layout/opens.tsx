@@ -8,7 +8,7 @@ import type { IconName } from "../icon.tsx";
 type Opens = {
   text: string;
   icon?: IconName;
-  kind?: "quiet";
+  kind?: "quiet" | "main";
   /** Whether only the icon is visible. */
   round?: boolean;
   children: (close: () => void) => ComponentChildren;

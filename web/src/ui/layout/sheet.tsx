@@ -25,6 +25,8 @@ type Sheet = {
    * operators.
    */
   aside?: boolean;
+  /** Whether the children are two columns on a tablet. */
+  wide?: boolean;
   /** Whether closing loses nothing that is worth a question, as with filters or a login. */
   harmless?: boolean;
   /** Whether there is unsaved input. By default, typed text counts as that. */
@@ -76,7 +78,7 @@ export const Sheet = (props: Sheet) => {
     // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes it, as every dialog
     <dialog
       ref={dialog}
-      class={aside ? "sheet aside" : "sheet"}
+      class={aside ? "sheet aside" : props.wide ? "sheet two-columns" : "sheet"}
       aria-labelledby={id}
       onClick={closeOutside}
       onInput={({ target }) => typedIn.add(target as HTMLInputElement)}

@@ -16,7 +16,15 @@ import "../base.css";
 import "./focus.ts";
 import "./shell.css";
 
-export type Way = { text: string; href: string; icon: IconName; open?: boolean; count?: number };
+export type Way = {
+  text: string;
+  href: string;
+  icon: IconName;
+  open?: boolean;
+  count?: number;
+  /** Heading above the first of several entries, in a menu at the side. */
+  group?: string;
+};
 
 type Shell = {
   /** Title of the page and of the window. Screen readers read it after a change of the page. */
@@ -78,15 +86,20 @@ export const Shell = (props: Shell) => {
       {menu !== "none" && ways.length > 0 && (
         <nav aria-label={shared("main_menu")}>
           {(menu === "side" || menu === "step") && <b class="name">{app}</b>}
-          {ways.map(({ text, href, icon, open, count }) => (
+          {ways.map(({ text, href, icon, open, count, group }, at) => [
+            group !== ways[at - 1]?.group && (
+              <small key={group} class="soft">
+                {group}
+              </small>
+            ),
             <a key={href} href={href} aria-current={open ? "page" : undefined}>
               <span class="sign">
                 <Icon name={icon} />
                 {count ? <Count value={count} /> : null}
               </span>
               {text}
-            </a>
-          ))}
+            </a>,
+          ])}
         </nav>
       )}
       <main id="content">{props.children}</main>

@@ -2,13 +2,9 @@
 
 import { useSignal } from "@preact/signals";
 import { useInView } from "./in-view.ts";
-import { hashOf, type Scene } from "./scenes.ts";
+import { drawnLook } from "./look.ts";
+import type { Scene } from "./scenes.ts";
 import "./picture.css";
-
-/** Start of the address of each file in `drawings`. The build copies them there. */
-const DRAWINGS = "/assets/HASH/drawn-";
-/** Numbers of the classes `tint-N`, `cloth-N` and `laid-N` in the styles. */
-const [TINTS, CLOTHS, LAYOUTS] = [8, 4, 3];
 
 /** Width on the screen for each size, from which the browser chooses the file of a photo. */
 const WIDTHS = {
@@ -58,16 +54,11 @@ export const Picture = ({ src, srcset, drawing, alt = "", size = "plain" }: Pict
 
 const Drawing = ({ drawing, size }: { drawing: string | Scene; size: PictureSize }) => {
   const { ref, isWanted } = useInView();
-  const { drawings, seed } =
-    typeof drawing === "string" ? { drawings: [drawing], seed: drawing } : drawing;
-  const one = (kind: string, count: number) => `${kind}-${hashOf(kind + seed) % count}`;
-  const table = drawings.length > 1 ? `laid ${one("cloth", CLOTHS)} ${one("laid", LAYOUTS)}` : "";
+  const { look, files } = drawnLook(drawing, size);
   return (
-    <span ref={ref} class={`picture drawn size-${size} ${one("tint", TINTS)} ${table}`}>
+    <span ref={ref} class={look}>
       {isWanted &&
-        drawings.map((name) => (
-          <img key={name} loading="lazy" src={`${DRAWINGS}${name}.svg`} alt="" onError={hide} />
-        ))}
+        files.map((file) => <img key={file} loading="lazy" src={file} alt="" onError={hide} />)}
     </span>
   );
 };

@@ -7,5 +7,5 @@ export const de: Translation<typeof en> = {
   again: "Erneut bewerben",
   unconfirmed: "Bitte bestätigen Sie, dass {contact} Ihnen gehört.",
   confirm: "Mit Code bestätigen",
-  code_next: "Danach bestätigen Sie Handynummer oder E-Mail mit einem Code und nennen Ihren Namen.",
+  code_next: "Danach melden Sie sich an und nennen Ihren Namen.",
 };

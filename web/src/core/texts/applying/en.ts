@@ -6,5 +6,5 @@ export const en = {
   again: "Apply again",
   unconfirmed: "Please confirm that {contact} is yours.",
   confirm: "Confirm with a code",
-  code_next: "Next, you confirm your mobile number or e-mail with a code and give your name.",
+  code_next: "Next, you sign up and give your name.",
 } as const;

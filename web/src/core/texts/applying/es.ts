@@ -7,5 +7,5 @@ export const es: Translation<typeof en> = {
   again: "Volver a solicitar",
   unconfirmed: "Confirme que {contact} le pertenece.",
   confirm: "Confirmar con un código",
-  code_next: "Después confirmará su móvil o correo con un código e indicará su nombre.",
+  code_next: "Después se registra e indica su nombre.",
 };

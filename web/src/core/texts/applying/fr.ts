@@ -7,5 +7,5 @@ export const fr: Translation<typeof en> = {
   again: "Postuler à nouveau",
   unconfirmed: "Confirmez que {contact} vous appartient.",
   confirm: "Confirmer avec un code",
-  code_next: "Vous confirmerez ensuite votre mobile ou e-mail avec un code et donnerez votre nom.",
+  code_next: "Ensuite, vous créez un compte et donnez votre nom.",
 };

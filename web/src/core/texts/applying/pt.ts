@@ -7,5 +7,5 @@ export const pt: Translation<typeof en> = {
   again: "Voltar a candidatar-me",
   unconfirmed: "Confirme que {contact} lhe pertence.",
   confirm: "Confirmar com um código",
-  code_next: "A seguir, confirma o telemóvel ou e-mail com um código e indica o seu nome.",
+  code_next: "A seguir, regista-se e indica o seu nome.",
 };

@@ -32,7 +32,6 @@ export const de: Translation<typeof en> = {
   cash_only_at_door:
     "Hier ist nur Barzahlung möglich. Sie müssen die Bestellung daher persönlich annehmen.",
   allergies: "Allergien",
-  allergies_choose: "Auswählen",
   allergies_told: "Wir melden der Küche eine Allergie gegen {allergens}.",
   allergies_hint:
     "Das sehen das Restaurant und unser Support. Andere Allergien gehören in die Notiz. Spuren sind möglich.",
@@ -44,4 +43,9 @@ export const de: Translation<typeof en> = {
   buyer_address: "Rechnungsanschrift",
   buyer_missing: "Geben Sie einen Namen ein oder leeren Sie die beiden anderen Felder.",
   with_fees: "inklusive {amount} für Lieferung und Gebühren",
+  coupon_held:
+    "Ihre Bestellung {number} hält diesen Gutschein und wartet noch auf die Zahlung. Bitte zuerst bezahlen oder stornieren.",
+  unpaid: "Eine frühere Bestellung wartet noch auf die Zahlung.",
+  to_unpaid: "Zur Bestellung {number}",
+  all_lines: "{count} weitere anzeigen",
 };

@@ -28,7 +28,6 @@ export const en = {
   no_way_to_pay: "No way to pay is available at the moment.",
   cash_only_at_door: "Only cash is accepted here, so you must take the order in person.",
   allergies: "Allergies",
-  allergies_choose: "Select",
   allergies_told: "We tell the kitchen of your allergy to {allergens}.",
   allergies_hint:
     "The restaurant and our support see this. Other allergies belong in the note. Traces are possible.",
@@ -40,4 +39,9 @@ export const en = {
   buyer_address: "Billing address",
   buyer_missing: "Enter a name, or empty the other two fields.",
   with_fees: "includes {amount} of delivery and fees",
+  coupon_held:
+    "Your order {number} holds this coupon, and still waits for its payment. Pay or cancel it first.",
+  unpaid: "An earlier order still waits for its payment.",
+  to_unpaid: "Go to order {number}",
+  all_lines: "Show {count} more",
 } as const;

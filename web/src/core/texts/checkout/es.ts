@@ -30,7 +30,6 @@ export const es: Translation<typeof en> = {
   no_way_to_pay: "Ahora no hay ninguna forma de pago disponible.",
   cash_only_at_door: "Aquí solo se acepta efectivo, así que debe recibir el pedido en persona.",
   allergies: "Alergias",
-  allergies_choose: "Elegir",
   allergies_told: "Avisamos a la cocina de la alergia a: {allergens}.",
   allergies_hint:
     "Lo ven el restaurante y nuestro soporte. Las demás alergias van en la nota. Puede haber trazas.",
@@ -42,4 +41,9 @@ export const es: Translation<typeof en> = {
   buyer_address: "Dirección de facturación",
   buyer_missing: "Escriba un nombre o vacíe los otros dos campos.",
   with_fees: "incluye {amount} de envío y gastos",
+  coupon_held:
+    "Su pedido {number} retiene este cupón y aún espera el pago. Páguelo o cancélelo primero.",
+  unpaid: "Un pedido anterior aún espera el pago.",
+  to_unpaid: "Ir al pedido {number}",
+  all_lines: "Mostrar {count} más",
 };

@@ -32,7 +32,6 @@ export const fr: Translation<typeof en> = {
   cash_only_at_door:
     "Seules les espèces sont acceptées ici\u00a0: vous devez recevoir la commande en personne.",
   allergies: "Allergies",
-  allergies_choose: "Choisir",
   allergies_told: "Nous prévenons la cuisine de l’allergie : {allergens}.",
   allergies_hint:
     "Le restaurant et notre assistance le voient. Les autres allergies vont dans la note. Des traces sont possibles.",
@@ -44,4 +43,9 @@ export const fr: Translation<typeof en> = {
   buyer_address: "Adresse de facturation",
   buyer_missing: "Saisissez un nom, ou videz les deux autres champs.",
   with_fees: "dont {amount} de livraison et de frais",
+  coupon_held:
+    "Votre commande {number} retient ce bon et attend encore son paiement. Payez-la ou annulez-la d’abord.",
+  unpaid: "Une commande précédente attend encore son paiement.",
+  to_unpaid: "Voir la commande {number}",
+  all_lines: "Afficher {count} de plus",
 };

@@ -29,7 +29,6 @@ export const pt: Translation<typeof en> = {
   no_way_to_pay: "De momento não há nenhuma forma de pagamento.",
   cash_only_at_door: "Aqui só se aceita dinheiro, por isso tem de receber a encomenda em mão.",
   allergies: "Alergias",
-  allergies_choose: "Escolher",
   allergies_told: "Avisamos a cozinha da alergia a: {allergens}.",
   allergies_hint:
     "O restaurante e o nosso apoio veem isto. As outras alergias vão na nota. Pode haver vestígios.",
@@ -41,4 +40,9 @@ export const pt: Translation<typeof en> = {
   buyer_address: "Morada de faturação",
   buyer_missing: "Escreva um nome ou esvazie os outros dois campos.",
   with_fees: "inclui {amount} de entrega e taxas",
+  coupon_held:
+    "A sua encomenda {number} retém este cupão e ainda aguarda o pagamento. Pague-a ou cancele-a primeiro.",
+  unpaid: "Uma encomenda anterior ainda aguarda o pagamento.",
+  to_unpaid: "Ir para a encomenda {number}",
+  all_lines: "Mostrar mais {count}",
 };

@@ -10,7 +10,7 @@ export const de: Translation<typeof en> = {
   write_to: "Nachricht an",
   own_words: "Ihre Nachricht",
   messages_hint:
-    "Der Support kann alle Nachrichten lesen. Sie werden am Ende der Bestellung gelöscht.",
+    "Der Support kann alle Nachrichten lesen. Sie werden mit dem Ende der Bestellung gelöscht, außer offenen Fragen an den Support.",
   too_many: "Sie haben zu dieser Bestellung 20 Nachrichten gesendet. Bitte rufen Sie an.",
   party_customer: "Kunde",
   party_courier: "Kurier",
@@ -24,10 +24,6 @@ export const de: Translation<typeof en> = {
   phrase_please_call: "Bitte anrufen.",
   phrase_understood: "Alles klar.",
   change_order: "Bestellung ändern",
-  address: "Straße, Hausnummer und Stockwerk",
-  door: "Haustür",
-  door_hint:
-    "Der Kurier fährt zu diesem Punkt. Wählen Sie einen Vorschlag oder tippen Sie auf die Karte, um ihn zu versetzen.",
   door_note: "Hinweis für den Kurier",
   kitchen_note: "Hinweis für das Restaurant",
   phone: "Telefonnummer",
@@ -87,4 +83,7 @@ export const de: Translation<typeof en> = {
   renamed: "Der neue Beleg ist fertig.",
   rename_limit: "Kunden können das dreimal tun.",
   day: "Tag",
+  remember_address: "Diese Adresse auch beim nächsten Mal verwenden",
+  call_instead: "Keine Antwort? Vielleicht wurde es nicht gesehen. Bitte anrufen.",
+  write_courier: "Dem Kurier schreiben",
 };

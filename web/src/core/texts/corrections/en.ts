@@ -6,7 +6,8 @@ export const en = {
   messages: "Chat",
   write_to: "Write to",
   own_words: "Your message",
-  messages_hint: "Support can read all messages. They are deleted when the order ends.",
+  messages_hint:
+    "Support can read all messages. They are deleted when the order ends, except for open questions to support.",
   too_many: "You have sent 20 messages in this order. Please call instead.",
   party_customer: "Customer",
   party_courier: "Courier",
@@ -20,10 +21,6 @@ export const en = {
   phrase_please_call: "Please call.",
   phrase_understood: "All right.",
   change_order: "Change order",
-  address: "Street, number and floor",
-  door: "Door",
-  door_hint:
-    "The courier rides to this point. Choose a suggested address or tap the map to move it.",
   door_note: "Note for the courier",
   kitchen_note: "Note for the restaurant",
   phone: "Phone number",
@@ -78,4 +75,7 @@ export const en = {
   renamed: "The new receipt is ready.",
   rename_limit: "Customers can do this three times.",
   day: "Day",
+  remember_address: "Use this address next time too",
+  call_instead: "No answer? They may not have seen it. Please call.",
+  write_courier: "Write to the courier",
 } as const;

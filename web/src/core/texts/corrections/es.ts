@@ -9,7 +9,8 @@ export const es: Translation<typeof en> = {
   messages: "Chat",
   write_to: "Escribir a",
   own_words: "Su mensaje",
-  messages_hint: "Soporte puede leer todos los mensajes. Se borran al terminar el pedido.",
+  messages_hint:
+    "Soporte puede leer todos los mensajes. Se borran al terminar el pedido, salvo las preguntas abiertas a soporte.",
   too_many: "Ha enviado 20 mensajes en este pedido. Por favor, llame.",
   party_customer: "Cliente",
   party_courier: "Repartidor",
@@ -23,9 +24,6 @@ export const es: Translation<typeof en> = {
   phrase_please_call: "Llame, por favor.",
   phrase_understood: "De acuerdo.",
   change_order: "Cambiar pedido",
-  address: "Calle, número y piso",
-  door: "Puerta",
-  door_hint: "El repartidor va a este punto. Elija una sugerencia o toque el mapa para moverlo.",
   door_note: "Nota para el repartidor",
   kitchen_note: "Nota para el restaurante",
   phone: "Teléfono",
@@ -81,4 +79,7 @@ export const es: Translation<typeof en> = {
   renamed: "El nuevo recibo está listo.",
   rename_limit: "Los clientes pueden hacerlo tres veces.",
   day: "Día",
+  remember_address: "Usar esta dirección también la próxima vez",
+  call_instead: "¿Sin respuesta? Quizá no lo haya visto. Llame, por favor.",
+  write_courier: "Escribir al repartidor",
 };

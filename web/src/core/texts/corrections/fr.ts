@@ -10,7 +10,7 @@ export const fr: Translation<typeof en> = {
   write_to: "Écrire à",
   own_words: "Votre message",
   messages_hint:
-    "L’assistance peut lire tous les messages. Ils sont effacés à la fin de la commande.",
+    "L’assistance peut lire tous les messages. Ils sont effacés à la fin de la commande, sauf les questions ouvertes à l’assistance.",
   too_many: "Vous avez envoyé 20 messages pour cette commande. Merci d’appeler.",
   party_customer: "Client",
   party_courier: "Livreur",
@@ -24,10 +24,6 @@ export const fr: Translation<typeof en> = {
   phrase_please_call: "Merci d’appeler.",
   phrase_understood: "Entendu.",
   change_order: "Modifier la commande",
-  address: "Rue, numéro et étage",
-  door: "Porte",
-  door_hint:
-    "Le livreur se rend à ce point. Choisissez une suggestion ou touchez la carte pour le déplacer.",
   door_note: "Note pour le livreur",
   kitchen_note: "Note pour le restaurant",
   phone: "Téléphone",
@@ -85,4 +81,7 @@ export const fr: Translation<typeof en> = {
   renamed: "Le nouveau reçu est prêt.",
   rename_limit: "Les clients peuvent le faire trois fois.",
   day: "Jour",
+  remember_address: "Utiliser aussi cette adresse la prochaine fois",
+  call_instead: "Pas de réponse ? Le message n’a peut-être pas été vu. Appelez.",
+  write_courier: "Écrire au livreur",
 };

@@ -9,7 +9,8 @@ export const pt: Translation<typeof en> = {
   messages: "Conversa",
   write_to: "Escrever para",
   own_words: "A sua mensagem",
-  messages_hint: "O apoio pode ler todas as mensagens. São apagadas no fim da encomenda.",
+  messages_hint:
+    "O apoio pode ler todas as mensagens. São apagadas quando a encomenda termina, exceto as perguntas em aberto ao apoio.",
   too_many: "Enviou 20 mensagens nesta encomenda. Por favor, ligue.",
   party_customer: "Cliente",
   party_courier: "Estafeta",
@@ -23,9 +24,6 @@ export const pt: Translation<typeof en> = {
   phrase_please_call: "Ligue, por favor.",
   phrase_understood: "Combinado.",
   change_order: "Alterar encomenda",
-  address: "Rua, número e andar",
-  door: "Porta",
-  door_hint: "O estafeta vai para este ponto. Escolha uma sugestão ou toque no mapa para o mudar.",
   door_note: "Nota para o estafeta",
   kitchen_note: "Nota para o restaurante",
   phone: "Telefone",
@@ -82,4 +80,7 @@ export const pt: Translation<typeof en> = {
   renamed: "O novo recibo está pronto.",
   rename_limit: "Os clientes podem fazê-lo três vezes.",
   day: "Dia",
+  remember_address: "Usar esta morada também da próxima vez",
+  call_instead: "Sem resposta? Talvez não tenha sido vista. Ligue, por favor.",
+  write_courier: "Escrever ao estafeta",
 };

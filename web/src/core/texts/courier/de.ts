@@ -272,4 +272,11 @@ export const de: Translation<typeof en> = {
   row_adjusted: "Bonus oder Abzug",
   deducted_later:
     "{amount} werden von Ihrem nächsten Verdienst abgezogen. Der Grund steht auf Ihrer Abrechnung.",
+  no_offers: "Zurzeit keine neuen Angebote",
+  barred_banned: "Sie sind für Lieferungen gesperrt",
+  barred_quarantined: "Keine Angebote: Ihre Standorte wirken falsch",
+  barred_paused: "Ihre Angebote sind pausiert",
+  keep_screen_on: "Lassen Sie den Bildschirm an, sonst verpassen Sie Angebote.",
+  news_answer: "Der Support hat zu Lieferung {number} geschrieben.",
+  city_paused: "Die Stadt hat Lieferungen pausiert",
 };

@@ -274,4 +274,11 @@ export const en = {
   row_adjusted: "Bonus or deduction",
   deducted_later:
     "{amount} will be deducted from your next earnings. Your statement shows the reason.",
+  no_offers: "No new offers for now",
+  barred_banned: "You are banned from delivering",
+  barred_quarantined: "No offers: your positions seem wrong",
+  barred_paused: "Your offers are paused",
+  keep_screen_on: "Keep the screen on, or you miss offers.",
+  news_answer: "Support has written about delivery {number}.",
+  city_paused: "The city has paused deliveries",
 } as const;

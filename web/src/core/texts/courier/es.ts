@@ -264,4 +264,11 @@ export const es: Translation<typeof en> = {
   row_adjusted: "Bonificación o descuento",
   deducted_later:
     "Se descontarán {amount} de sus próximas ganancias. El motivo figura en su liquidación.",
+  no_offers: "Sin ofertas nuevas por ahora",
+  barred_banned: "Tiene prohibido repartir",
+  barred_quarantined: "Sin ofertas: sus posiciones parecen falsas",
+  barred_paused: "Sus ofertas están en pausa",
+  keep_screen_on: "Mantenga la pantalla encendida o perderá ofertas.",
+  news_answer: "Soporte ha escrito sobre la entrega {number}.",
+  city_paused: "La ciudad ha pausado las entregas",
 };

@@ -270,4 +270,11 @@ export const fr: Translation<typeof en> = {
   row_adjusted: "Prime ou retenue",
   deducted_later:
     "{amount} seront déduits de vos prochains gains. Le motif figure sur votre relevé.",
+  no_offers: "Pas de nouvelles offres pour l’instant",
+  barred_banned: "Vous êtes exclu des livraisons",
+  barred_quarantined: "Pas d’offres : vos positions semblent fausses",
+  barred_paused: "Vos offres sont suspendues",
+  keep_screen_on: "Gardez l’écran allumé, sinon vous manquez des offres.",
+  news_answer: "L’assistance a écrit au sujet de la livraison {number}.",
+  city_paused: "La ville a suspendu les livraisons",
 };

@@ -263,4 +263,11 @@ export const pt: Translation<typeof en> = {
   row_adjusted: "Bónus ou desconto",
   deducted_later:
     "Serão descontados {amount} dos seus próximos ganhos. O motivo consta do seu extrato.",
+  no_offers: "Sem novas ofertas por agora",
+  barred_banned: "Está impedido de fazer entregas",
+  barred_quarantined: "Sem ofertas: as suas posições parecem erradas",
+  barred_paused: "As suas ofertas estão em pausa",
+  keep_screen_on: "Mantenha o ecrã ligado, ou perde ofertas.",
+  news_answer: "O apoio escreveu sobre a entrega {number}.",
+  city_paused: "A cidade suspendeu as entregas",
 };

@@ -4,7 +4,7 @@ import type { en } from "./en.ts";
 export const de: Translation<typeof en> = {
   nobody: "Sie sind nicht angemeldet",
   nobody_hint:
-    "Restaurants können Sie auch ohne Konto ansehen. Mit Konto speichern Sie Adressen, Karten und Bestellungen.",
+    "Restaurants können Sie auch ohne Konto ansehen. Mit Konto bestellen Sie und speichern Adressen.",
   log_in: "Anmelden",
   log_out: "Abmelden",
   save: "Speichern",

@@ -4,7 +4,7 @@ export const en = {
   // The customer's name and contact.
   nobody: "You are not logged in",
   nobody_hint:
-    "You can look at restaurants without an account. With one, you can save addresses, cards and orders.",
+    "You can look at restaurants without an account. With one, you can order and save addresses.",
   log_in: "Log in",
   log_out: "Log out",
   save: "Save",

@@ -4,7 +4,7 @@ import type { en } from "./en.ts";
 export const es: Translation<typeof en> = {
   nobody: "No ha iniciado sesión",
   nobody_hint:
-    "Puede ver los restaurantes sin cuenta. Con una cuenta guarda sus direcciones, tarjetas y pedidos.",
+    "Puede ver los restaurantes sin cuenta. Con una cuenta puede pedir y guardar direcciones.",
   log_in: "Entrar",
   log_out: "Cerrar sesión",
   save: "Guardar",

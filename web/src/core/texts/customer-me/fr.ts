@@ -4,7 +4,7 @@ import type { en } from "./en.ts";
 export const fr: Translation<typeof en> = {
   nobody: "Vous n’êtes pas connecté",
   nobody_hint:
-    "Vous pouvez voir les restaurants sans compte. Avec un compte, vous enregistrez adresses, cartes et commandes.",
+    "Vous pouvez voir les restaurants sans compte. Avec un compte, vous commandez et enregistrez vos adresses.",
   log_in: "Se connecter",
   log_out: "Se déconnecter",
   save: "Enregistrer",

@@ -3,8 +3,7 @@ import type { en } from "./en.ts";
 
 export const pt: Translation<typeof en> = {
   nobody: "Não tem sessão iniciada",
-  nobody_hint:
-    "Pode ver os restaurantes sem conta. Com uma conta guarda moradas, cartões e encomendas.",
+  nobody_hint: "Pode ver os restaurantes sem conta. Com uma conta encomenda e guarda moradas.",
   log_in: "Entrar",
   log_out: "Terminar sessão",
   save: "Guardar",

@@ -7,7 +7,7 @@ export const de: Translation<typeof en> = {
   fees: "Gebühren",
   dispatch: "Lieferungen",
   policy: "Erstattungen und Trinkgeld",
-  settings: "Zeiten und Lohn",
+  settings: "Provision, Lohn und Zeiten",
   taxes: "Steuern",
   holidays: "Feiertage",
   coupons: "Gutscheine",
@@ -128,7 +128,7 @@ export const de: Translation<typeof en> = {
   own_name: "Geben Sie einen Namen ein, den es noch nicht gibt.",
   zones_about: "Mit Gebieten liefern Sie nur dorthin. Ziehen Sie die Punkte, um eines zu formen.",
   fees_about:
-    "Diese Gebühren zahlen Kunden zusätzlich zu den Gerichten. Geben Sie 0 ein, wenn Sie eine nicht erheben. Provision und Kurierlohn stehen unter „Zeiten und Lohn“.",
+    "Diese Gebühren zahlen Kunden zusätzlich zu den Gerichten. Geben Sie 0 ein, wenn Sie eine nicht erheben. Provision und Kurierlohn stehen unter „Provision, Lohn und Zeiten“.",
   taxes_about:
     "Geben Sie die Mehrwertsteuer auf Speisen ein. Gilt für Getränke oder Gebühren ein anderer Satz, fügen Sie ihn hinzu.",
   standard_class: "Speisen, Standard",

@@ -6,7 +6,7 @@ export const en = {
   fees: "Fees",
   dispatch: "Deliveries",
   policy: "Refunds and tips",
-  settings: "Times and pay",
+  settings: "Commission, pay and times",
   taxes: "Taxes",
   holidays: "Holidays",
   coupons: "Coupons",
@@ -133,7 +133,7 @@ export const en = {
   own_name: "Enter a name that is not in use yet.",
   zones_about: "With zones, you deliver only inside them. Drag the points to shape one.",
   fees_about:
-    "Customers pay these fees on top of their dishes. Enter 0 for a fee that you do not charge. Commission and courier pay are under “Times and pay”.",
+    "Customers pay these fees on top of their dishes. Enter 0 for a fee that you do not charge. Commission and courier pay are under “Commission, pay and times”.",
   taxes_about: "Enter the VAT on food. If drinks or fees have another rate, add it.",
   standard_class: "Food, standard",
   standard_hint: "Applies to everything on a menu that has no other rate.",

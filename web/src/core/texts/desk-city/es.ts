@@ -7,7 +7,7 @@ export const es: Translation<typeof en> = {
   fees: "Gastos",
   dispatch: "Entregas",
   policy: "Reembolsos y propinas",
-  settings: "Tiempos y pagos",
+  settings: "Comisión, pago y tiempos",
   taxes: "Impuestos",
   holidays: "Festivos",
   coupons: "Cupones",
@@ -129,7 +129,7 @@ export const es: Translation<typeof en> = {
   own_name: "Escriba un nombre que aún no exista.",
   zones_about: "Con zonas, solo reparte dentro de ellas. Arrastre los puntos para darles forma.",
   fees_about:
-    "Los clientes pagan estos gastos además de los platos. Escriba 0 si no cobra alguno. La comisión y el pago a repartidores están en «Tiempos y pagos».",
+    "Los clientes pagan estos gastos además de los platos. Escriba 0 si no cobra alguno. La comisión y el pago a repartidores están en «Comisión, pago y tiempos».",
   taxes_about:
     "Escriba el IVA de la comida. Si las bebidas o los gastos tienen otro tipo, añádalo.",
   standard_class: "Comida, estándar",

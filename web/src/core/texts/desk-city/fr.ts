@@ -7,7 +7,7 @@ export const fr: Translation<typeof en> = {
   fees: "Frais",
   dispatch: "Livraisons",
   policy: "Remboursements et pourboires",
-  settings: "Délais et paie",
+  settings: "Commission, paie et délais",
   taxes: "Taxes",
   holidays: "Jours fériés",
   coupons: "Codes promo",
@@ -130,7 +130,7 @@ export const fr: Translation<typeof en> = {
   own_name: "Saisissez un nom qui n’existe pas encore.",
   zones_about: "Avec des zones, vous ne livrez qu’à l’intérieur. Faites glisser leurs points.",
   fees_about:
-    "Les clients paient ces frais en plus des plats. Saisissez 0 pour ne pas en facturer. La commission et la paie des livreurs sont dans l’onglet Délais et paie.",
+    "Les clients paient ces frais en plus des plats. Saisissez 0 pour ne pas en facturer. La commission et la paie des livreurs sont dans l’onglet Commission, paie et délais.",
   taxes_about:
     "Saisissez la TVA des plats. Si les boissons ou les frais ont un autre taux, ajoutez-le.",
   standard_class: "Plats, standard",

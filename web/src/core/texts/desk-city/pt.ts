@@ -7,7 +7,7 @@ export const pt: Translation<typeof en> = {
   fees: "Taxas",
   dispatch: "Entregas",
   policy: "Reembolsos e gorjetas",
-  settings: "Tempos e pagamentos",
+  settings: "Comissão, pagamento e tempos",
   taxes: "Impostos",
   holidays: "Feriados",
   coupons: "Cupões",
@@ -128,7 +128,7 @@ export const pt: Translation<typeof en> = {
   own_name: "Escreva um nome que ainda não exista.",
   zones_about: "Com zonas, só entrega dentro delas. Arraste os pontos para lhes dar forma.",
   fees_about:
-    "Os clientes pagam estas taxas além dos pratos. Escreva 0 nas que não cobra. A comissão e o pagamento aos estafetas estão em “Tempos e pagamentos”.",
+    "Os clientes pagam estas taxas além dos pratos. Escreva 0 nas que não cobra. A comissão e o pagamento aos estafetas estão em “Comissão, pagamento e tempos”.",
   taxes_about:
     "Escreva o IVA da comida. Se as bebidas ou a entrega tiverem outra taxa, adicione-a.",
   standard_class: "Comida, padrão",

@@ -136,4 +136,7 @@ export const de: Translation<typeof en> = {
   invoices_fr: "eine zugelassene Plattform, ab September 2026 oder 2027",
   invoices_pl: "KSeF mit eigenem Format, ab 2026 oder 2027",
   invoices_done: "Das ist geklärt",
+  group_first: "Nötig für die erste Bestellung",
+  group_safety: "Schützt Daten und Anmeldungen",
+  group_more: "Weitere Entscheidungen",
 };

@@ -127,4 +127,7 @@ export const en = {
   invoices_fr: "an approved platform, due from September 2026 or 2027",
   invoices_pl: "KSeF with its own format, due from 2026 or 2027",
   invoices_done: "That is settled",
+  group_first: "Needed for the first order",
+  group_safety: "Protects your data and logins",
+  group_more: "Further choices",
 } as const;

@@ -129,4 +129,7 @@ export const es: Translation<typeof en> = {
   invoices_fr: "una plataforma autorizada, desde septiembre de 2026 o 2027",
   invoices_pl: "KSeF con su propio formato, desde 2026 o 2027",
   invoices_done: "Está resuelto",
+  group_first: "Necesario para el primer pedido",
+  group_safety: "Protege sus datos y accesos",
+  group_more: "Otras decisiones",
 };

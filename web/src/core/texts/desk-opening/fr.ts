@@ -133,4 +133,7 @@ export const fr: Translation<typeof en> = {
   invoices_fr: "une plateforme agréée, dès septembre 2026 ou 2027",
   invoices_pl: "KSeF et son propre format, dès 2026 ou 2027",
   invoices_done: "C’est réglé",
+  group_first: "Nécessaire pour la première commande",
+  group_safety: "Protège vos données et vos accès",
+  group_more: "Autres choix",
 };

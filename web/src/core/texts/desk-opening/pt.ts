@@ -130,4 +130,7 @@ export const pt: Translation<typeof en> = {
   invoices_fr: "uma plataforma autorizada, desde setembro de 2026 ou 2027",
   invoices_pl: "KSeF com formato próprio, desde 2026 ou 2027",
   invoices_done: "Está resolvido",
+  group_first: "Necessário para a primeira encomenda",
+  group_safety: "Protege os seus dados e acessos",
+  group_more: "Outras escolhas",
 };

@@ -35,4 +35,16 @@ export const de: Translation<typeof en> = {
   leave_out: "Gericht weglassen",
   gateway_silent: "Der Zahlungsanbieter hat nicht geantwortet.",
   gateway_asked: "Der Zahlungsanbieter wurde erneut gefragt.",
+  by_customer: "vom Kunden",
+  by_restaurant: "vom Restaurant",
+  by_support: "vom Support",
+  part_address: "Adresse",
+  part_contact: "Name oder Telefon",
+  part_note: "Notiz",
+  part_time: "Zeit",
+  part_dishes: "weitere Gerichte",
+  part_carrier: "Lieferung durch Kuriere der Stadt",
+  new_total: "neue Summe {total}",
+  lost_count_everywhere:
+    "Abgelehnte oder stornierte Bestellungen kosten auch in allen anderen Teilen Punkte.",
 };

@@ -35,4 +35,16 @@ export const es: Translation<typeof en> = {
   leave_out: "Quitar el plato",
   gateway_silent: "La pasarela de pago no ha respondido.",
   gateway_asked: "Se ha vuelto a consultar a la pasarela de pago.",
+  by_customer: "por el cliente",
+  by_restaurant: "por el restaurante",
+  by_support: "por soporte",
+  part_address: "dirección",
+  part_contact: "nombre o teléfono",
+  part_note: "nota",
+  part_time: "hora",
+  part_dishes: "más platos",
+  part_carrier: "entrega por repartidores de la ciudad",
+  new_total: "nuevo total {total}",
+  lost_count_everywhere:
+    "Los pedidos rechazados o cancelados también restan puntos en las demás partes.",
 };

@@ -35,4 +35,16 @@ export const fr: Translation<typeof en> = {
   leave_out: "Retirer le plat",
   gateway_silent: "Le prestataire de paiement n’a pas répondu.",
   gateway_asked: "Le prestataire de paiement a été relancé.",
+  by_customer: "par le client",
+  by_restaurant: "par le restaurant",
+  by_support: "par l’assistance",
+  part_address: "adresse",
+  part_contact: "nom ou téléphone",
+  part_note: "note",
+  part_time: "heure",
+  part_dishes: "plats ajoutés",
+  part_carrier: "livrée par les livreurs de la ville",
+  new_total: "nouveau total {total}",
+  lost_count_everywhere:
+    "Les commandes refusées ou annulées coûtent aussi des points dans les autres parties.",
 };

@@ -35,4 +35,16 @@ export const pt: Translation<typeof en> = {
   leave_out: "Retirar o prato",
   gateway_silent: "O gateway de pagamento não respondeu.",
   gateway_asked: "O gateway de pagamento foi consultado de novo.",
+  by_customer: "pelo cliente",
+  by_restaurant: "pelo restaurante",
+  by_support: "pelo apoio",
+  part_address: "morada",
+  part_contact: "nome ou telefone",
+  part_note: "nota",
+  part_time: "hora",
+  part_dishes: "mais pratos",
+  part_carrier: "entrega pelos estafetas da cidade",
+  new_total: "novo total {total}",
+  lost_count_everywhere:
+    "As encomendas recusadas ou canceladas também custam pontos nas outras partes.",
 };

@@ -217,4 +217,6 @@ export const de: Translation<typeof en> = {
   need_payment_difference: "Abweichung beim Zahlungsdienst",
   to_absent: "Niemand öffnet",
   then_absent: "Der Kurier bringt das Essen zurück, und der Kunde zahlt.",
+  order_voucher_given: "Gutschein gegeben",
+  closed_blocked: "gesperrt oder verborgen",
 };

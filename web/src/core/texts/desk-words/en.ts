@@ -227,4 +227,6 @@ export const en = {
   need_payment_difference: "Difference with the gateway",
   to_absent: "Nobody opens",
   then_absent: "The courier takes the food back, and the customer pays.",
+  order_voucher_given: "Voucher given",
+  closed_blocked: "banned or hidden",
 } as const;

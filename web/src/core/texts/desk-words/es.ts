@@ -217,4 +217,6 @@ export const es: Translation<typeof en> = {
   need_payment_difference: "Diferencia con la pasarela",
   to_absent: "Nadie abre",
   then_absent: "El repartidor devuelve la comida y el cliente paga.",
+  order_voucher_given: "Vale entregado",
+  closed_blocked: "vetado u oculto",
 };

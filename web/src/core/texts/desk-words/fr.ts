@@ -218,4 +218,6 @@ export const fr: Translation<typeof en> = {
   need_payment_difference: "Écart avec le prestataire",
   to_absent: "Personne n'ouvre",
   then_absent: "Le livreur rapporte le repas, et le client paie.",
+  order_voucher_given: "Bon offert",
+  closed_blocked: "exclu ou masqué",
 };

@@ -217,4 +217,6 @@ export const pt: Translation<typeof en> = {
   need_payment_difference: "Diferença nos pagamentos",
   to_absent: "Ninguém abre",
   then_absent: "O estafeta devolve a comida e o cliente paga.",
+  order_voucher_given: "Vale oferecido",
+  closed_blocked: "banido ou oculto",
 };

@@ -15,7 +15,7 @@ export const de: Translation<typeof en> = {
     "Bitten Sie die Leitung, {contact} unter Personen › Team hinzuzufügen. Ihre Konto-ID endet auf {id}.",
   find: "Suche",
   find_label: "Bestellung oder Person suchen",
-  find_hint: "Nummer, Telefon, E-Mail, Name oder ID",
+  find_hint: "Bestellung, Person, Einstellung",
   find_help:
     "Personen finden Sie über die ganze Telefonnummer, die ganze E-Mail-Adresse oder den Namen, Bestellungen über ihre Nummer, zum Beispiel K7P2.",
   find_people: "Kundinnen und Kunden finden Sie mit dem Feld oben auf der Seite.",
@@ -138,7 +138,7 @@ export const de: Translation<typeof en> = {
   ready_in: "Fertig in",
   complaints: "Beschwerden",
   fraud: "Betrug",
-  messages: "Nachrichten",
+  messages: "Nicht gesendet",
   approvals: "Freigaben",
   unsettled: "Zahlungen",
   to_decide: "Offen",
@@ -322,4 +322,8 @@ export const de: Translation<typeof en> = {
   appeals: "Einsprüche und Meldungen",
   explanation: "Erklärung für die Person",
   explanation_hint: "Sie liest diesen Text. Nennen Sie niemanden sonst.",
+  decisions_wait: {
+    one: "Eine Entscheidung wartet auf Sie",
+    other: "{count} Entscheidungen warten auf Sie",
+  },
 };

@@ -18,7 +18,7 @@ export const en = {
   // Search.
   find: "Search",
   find_label: "Search for an order or a person",
-  find_hint: "Number, phone, e-mail, name or ID",
+  find_hint: "Order, person, page or setting",
   find_help:
     "Search for people by full phone number, full e-mail address or name. Search for orders by number, for example K7P2.",
   find_people: "Search for customers with the field at the top of the page.",
@@ -147,7 +147,7 @@ export const en = {
   // Decisions.
   complaints: "Complaints",
   fraud: "Fraud",
-  messages: "Messages",
+  messages: "Failed messages",
   approvals: "Approvals",
   unsettled: "Payments",
   to_decide: "To decide",
@@ -321,4 +321,5 @@ export const en = {
   appeals: "Appeals and reports",
   explanation: "Explanation for the person",
   explanation_hint: "They read this. Name no other person.",
+  decisions_wait: { one: "One decision waits for you", other: "{count} decisions wait for you" },
 } as const;

@@ -15,7 +15,7 @@ export const es: Translation<typeof en> = {
     "Pida a dirección que añada a {contact} en Personas › Equipo. El ID de su cuenta termina en {id}.",
   find: "Buscar",
   find_label: "Buscar un pedido o a una persona",
-  find_hint: "Número, teléfono, correo, nombre o id",
+  find_hint: "Pedido, persona, página o ajuste",
   find_help:
     "Busque personas por su teléfono completo, su correo completo o su nombre, y pedidos por su número, por ejemplo K7P2.",
   find_people: "Los clientes se buscan con el campo de arriba.",
@@ -138,7 +138,7 @@ export const es: Translation<typeof en> = {
   ready_in: "Listo en",
   complaints: "Quejas",
   fraud: "Fraude",
-  messages: "Mensajes",
+  messages: "Mensajes fallidos",
   approvals: "Aprobaciones",
   unsettled: "Pagos",
   to_decide: "Por decidir",
@@ -317,4 +317,5 @@ export const es: Translation<typeof en> = {
   appeals: "Recursos y denuncias",
   explanation: "Explicación para la persona",
   explanation_hint: "La persona lo leerá. No nombre a nadie más.",
+  decisions_wait: { one: "Una decisión le espera", other: "{count} decisiones le esperan" },
 };

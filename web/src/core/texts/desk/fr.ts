@@ -15,7 +15,7 @@ export const fr: Translation<typeof en> = {
     "Demandez à la direction d’ajouter {contact} dans Personnes › Équipe. L’ID de votre compte finit par {id}.",
   find: "Chercher",
   find_label: "Chercher une commande ou une personne",
-  find_hint: "Numéro, téléphone, e-mail, nom ou id",
+  find_hint: "Commande, personne, réglage",
   find_help:
     "Cherchez les personnes par téléphone complet, e-mail complet ou nom, et les commandes par numéro, par exemple K7P2.",
   find_people: "Les clients se cherchent avec le champ en haut de la page.",
@@ -139,7 +139,7 @@ export const fr: Translation<typeof en> = {
   ready_in: "Prêt dans",
   complaints: "Réclamations",
   fraud: "Fraude",
-  messages: "Messages",
+  messages: "Messages en échec",
   approvals: "Approbations",
   unsettled: "Paiements",
   to_decide: "À décider",
@@ -322,4 +322,5 @@ export const fr: Translation<typeof en> = {
   appeals: "Recours et signalements",
   explanation: "Explication pour la personne",
   explanation_hint: "Elle lira ce texte. Ne nommez personne d'autre.",
+  decisions_wait: { one: "Une décision vous attend", other: "{count} décisions vous attendent" },
 };

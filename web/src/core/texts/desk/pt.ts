@@ -15,7 +15,7 @@ export const pt: Translation<typeof en> = {
     "Peça à direção que adicione {contact} em Pessoas › Equipa. O ID da sua conta termina em {id}.",
   find: "Procurar",
   find_label: "Procurar uma encomenda ou uma pessoa",
-  find_hint: "Número, telefone, e-mail, nome ou id",
+  find_hint: "Encomenda, pessoa ou definição",
   find_help:
     "Procure pessoas pelo telefone completo, pelo e-mail completo ou pelo nome, e encomendas pelo número, por exemplo K7P2.",
   find_people: "Os clientes procuram-se no campo de cima.",
@@ -138,7 +138,7 @@ export const pt: Translation<typeof en> = {
   ready_in: "Pronto em",
   complaints: "Reclamações",
   fraud: "Fraude",
-  messages: "Mensagens",
+  messages: "Mensagens falhadas",
   approvals: "Aprovações",
   unsettled: "Pagamentos",
   to_decide: "Por decidir",
@@ -319,4 +319,5 @@ export const pt: Translation<typeof en> = {
   appeals: "Recursos e denúncias",
   explanation: "Explicação para a pessoa",
   explanation_hint: "A pessoa vai ler este texto. Não nomeie mais ninguém.",
+  decisions_wait: { one: "Uma decisão aguarda", other: "{count} decisões aguardam" },
 };

@@ -61,8 +61,7 @@ export const de: Translation<typeof en> = {
     "Ein Text und eine Datei wurden gespeichert und gelesen. Der Browser hat zugesagt, sie zu behalten.",
   storage_loose:
     "Speichern funktioniert, aber der Browser darf die Daten löschen, und damit Ihre Anmeldung.",
-  storage_install:
-    "Wählen Sie „App installieren“ im Menü des Browsers und erlauben Sie Mitteilungen.",
+  storage_install: "Wählen Sie „App installieren“ im Menü des Browsers.",
   storage_room: "Halten Sie auf dem Gerät etwas Platz frei.",
   storage_broken:
     "Nutzen Sie kein privates Fenster, erlauben Sie dieser Website das Speichern und schaffen Sie Platz. Öffnen Sie die App dann neu.",

@@ -55,7 +55,7 @@ export const en = {
   storage: "Storage",
   storage_kept: "A text and a file were stored and read back. The browser has agreed to keep them.",
   storage_loose: "Storing works, but the browser may delete the data, and with it your login.",
-  storage_install: "Choose “Install app” in the browser’s menu, and allow notifications.",
+  storage_install: "Choose “Install app” in the browser’s menu.",
   storage_room: "Keep some space free on the device.",
   storage_broken:
     "Use a window that is not private, allow this site to store data, and free some space. Then open the app again.",

@@ -59,8 +59,7 @@ export const es: Translation<typeof en> = {
     "Se han guardado y leído un texto y un archivo. El navegador ha aceptado conservarlos.",
   storage_loose:
     "Se puede guardar, pero el navegador puede borrar los datos, y con ellos su sesión.",
-  storage_install:
-    "Elija «Instalar aplicación» en el menú del navegador y permita las notificaciones.",
+  storage_install: "Elija «Instalar aplicación» en el menú del navegador.",
   storage_room: "Deje algo de espacio libre en el dispositivo.",
   storage_broken:
     "Use una ventana no privada, permita que este sitio guarde datos y libere espacio. Luego abra la app de nuevo.",

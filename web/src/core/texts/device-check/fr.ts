@@ -60,8 +60,7 @@ export const fr: Translation<typeof en> = {
     "Un texte et un fichier ont été enregistrés puis relus. Le navigateur a accepté de les garder.",
   storage_loose:
     "L’enregistrement fonctionne, mais le navigateur peut effacer les données, et donc votre connexion.",
-  storage_install:
-    "Choisissez « Installer l’application » dans le menu du navigateur, et autorisez les notifications.",
+  storage_install: "Choisissez « Installer l’application » dans le menu du navigateur.",
   storage_room: "Gardez de l’espace libre sur l’appareil.",
   storage_broken:
     "Utilisez une fenêtre non privée, laissez ce site stocker des données et libérez de l’espace. Rouvrez ensuite l’app.",

@@ -58,7 +58,7 @@ export const pt: Translation<typeof en> = {
   storage_kept: "Um texto e um ficheiro foram guardados e lidos. O navegador aceitou mantê-los.",
   storage_loose:
     "É possível guardar, mas o navegador pode apagar os dados, e com eles a sua sessão.",
-  storage_install: "Escolha «Instalar aplicação» no menu do navegador e permita as notificações.",
+  storage_install: "Escolha «Instalar aplicação» no menu do navegador.",
   storage_room: "Mantenha algum espaço livre no dispositivo.",
   storage_broken:
     "Use uma janela não privada, permita que este site guarde dados e liberte espaço. Depois abra a app de novo.",

@@ -13,7 +13,7 @@ export const de: Translation<typeof en> = {
   waiting: "Wartet auf Freigabe",
   waiting_steps: "Bitte erledigen Sie diese Schritte, damit wir Ihr Restaurant freigeben können.",
   waiting_done:
-    "Alles erledigt. Nach unserer Entscheidung bekommen Sie eine Nachricht, und diese Seite aktualisiert sich von selbst.",
+    "Alle Schritte sind erledigt. Diese Seite aktualisiert sich, sobald wir entschieden haben.",
   not_approved: "Noch nicht freigegeben",
   approved: "Ihr Restaurant ist freigegeben",
   unfinished: "Einrichtung abschließen",

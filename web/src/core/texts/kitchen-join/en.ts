@@ -11,8 +11,7 @@ export const en = {
     "Is your restaurant already listed? Ask its owner or our support to invite {contact}. This page updates by itself.",
   waiting: "Waiting for approval",
   waiting_steps: "Please finish these steps, so that we can approve your restaurant.",
-  waiting_done:
-    "All steps are done. You get a message when we have decided, and this page updates by itself.",
+  waiting_done: "All steps are done. This page updates by itself when we have decided.",
   not_approved: "Not approved yet",
   approved: "Your restaurant is approved",
   unfinished: "Finish setting up",

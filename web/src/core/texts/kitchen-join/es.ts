@@ -13,7 +13,7 @@ export const es: Translation<typeof en> = {
   waiting: "Pendiente de aprobación",
   waiting_steps: "Complete estos pasos para que podamos aprobar su restaurante.",
   waiting_done:
-    "Todo listo. Recibirá un mensaje cuando decidamos, y esta página se actualizará sola.",
+    "Todos los pasos están hechos. Esta página se actualiza sola cuando hayamos decidido.",
   not_approved: "Aún sin aprobar",
   approved: "Su restaurante está aprobado",
   unfinished: "Termine la configuración",

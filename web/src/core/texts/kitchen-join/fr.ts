@@ -12,8 +12,7 @@ export const fr: Translation<typeof en> = {
     "Votre restaurant est déjà présent ? Demandez à son propriétaire ou à notre assistance d’inviter {contact}. Cette page s’actualise seule.",
   waiting: "En attente de validation",
   waiting_steps: "Terminez ces étapes pour que nous puissions valider votre restaurant.",
-  waiting_done:
-    "Tout est prêt. Vous recevrez un message après notre décision, et cette page s’actualisera seule.",
+  waiting_done: "Toutes les étapes sont faites. Cette page se met à jour dès notre décision.",
   not_approved: "Pas encore validé",
   approved: "Votre restaurant est validé",
   unfinished: "Terminez la configuration",

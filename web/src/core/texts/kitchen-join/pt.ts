@@ -12,8 +12,7 @@ export const pt: Translation<typeof en> = {
     "O seu restaurante já está na lista? Peça ao proprietário ou ao nosso apoio que convide {contact}. Esta página atualiza-se sozinha.",
   waiting: "A aguardar aprovação",
   waiting_steps: "Conclua estes passos para podermos aprovar o seu restaurante.",
-  waiting_done:
-    "Está tudo pronto. Recebe uma mensagem quando decidirmos, e esta página atualiza-se sozinha.",
+  waiting_done: "Todos os passos estão feitos. Esta página atualiza-se quando tivermos decidido.",
   not_approved: "Ainda não aprovado",
   approved: "O seu restaurante foi aprovado",
   unfinished: "Conclua a configuração",

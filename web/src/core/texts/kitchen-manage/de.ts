@@ -332,4 +332,11 @@ export const de: Translation<typeof en> = {
   way_couriers: "Kuriere auf Abruf",
   way_shop: "Eigene Lieferung und Seite",
   way_decisions: "Bescheide",
+  quality_with_lost:
+    "Bestellungen mit diesem Problem: {own}. Abgelehnte oder stornierte zählen hier mit: {lost}. Zusammen sind das {share} von allen.",
+  group_first: "Nötig für die erste Bestellung",
+  group_offer: "Was Kunden sehen",
+  group_daily: "Jeden Tag",
+  group_business: "Geschäft",
+  group_setup: "Team und Geräte",
 };

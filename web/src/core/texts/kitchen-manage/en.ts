@@ -325,4 +325,11 @@ export const en = {
   way_couriers: "Couriers on request",
   way_shop: "Own delivery and page",
   way_decisions: "Decisions",
+  quality_with_lost:
+    "Orders with this problem: {own}. Declined or cancelled ones count here too: {lost}. Together they are {share} of all.",
+  group_first: "Needed for the first order",
+  group_offer: "What customers see",
+  group_daily: "Every day",
+  group_business: "Business",
+  group_setup: "Staff and devices",
 } as const;

@@ -322,4 +322,11 @@ export const es: Translation<typeof en> = {
   way_couriers: "Repartidores a petición",
   way_shop: "Reparto y página propios",
   way_decisions: "Decisiones",
+  quality_with_lost:
+    "Pedidos con este problema: {own}. Los rechazados o cancelados también cuentan aquí: {lost}. Juntos son el {share} del total.",
+  group_first: "Necesario para el primer pedido",
+  group_offer: "Lo que ven los clientes",
+  group_daily: "Cada día",
+  group_business: "Negocio",
+  group_setup: "Personal y dispositivos",
 };

@@ -326,4 +326,11 @@ export const fr: Translation<typeof en> = {
   way_couriers: "Coursiers à la demande",
   way_shop: "Livraison et page",
   way_decisions: "Décisions",
+  quality_with_lost:
+    "Commandes avec ce problème : {own}. Les refusées ou annulées comptent aussi ici : {lost}. Ensemble, {share} du total.",
+  group_first: "Nécessaire pour la première commande",
+  group_offer: "Ce que voient les clients",
+  group_daily: "Au quotidien",
+  group_business: "Activité",
+  group_setup: "Équipe et appareils",
 };

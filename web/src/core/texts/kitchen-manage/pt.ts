@@ -321,4 +321,11 @@ export const pt: Translation<typeof en> = {
   way_couriers: "Estafetas a pedido",
   way_shop: "Entrega e página próprias",
   way_decisions: "Decisões",
+  quality_with_lost:
+    "Encomendas com este problema: {own}. As recusadas ou canceladas também contam aqui: {lost}. Juntas são {share} do total.",
+  group_first: "Necessário para a primeira encomenda",
+  group_offer: "O que os clientes veem",
+  group_daily: "Todos os dias",
+  group_business: "Negócio",
+  group_setup: "Equipa e dispositivos",
 };

@@ -185,4 +185,13 @@ export const de: Translation<typeof en> = {
     "Der Bildschirm kann ausgehen. Tippen Sie hier, damit er anbleibt, oder schalten Sie den Ruhezustand aus.",
   line_contains: "dieses Gericht enthält {allergens}",
   accept_short: "Annehmen",
+  paper_change: "Änderung zum früheren Bon",
+  paper_copy: "Kopie: nicht doppelt kochen",
+  paper_removed: "(weglassen)",
+  changed_note: "Die Notiz ist geändert.",
+  changed_door: "Adresse oder Telefon ist geändert.",
+  changed_time: "Die Zeit ist geändert.",
+  changed_total: "Der Betrag ist geändert.",
+  blocked: "Gesperrt",
+  blocked_bar: "Die Plattform hat dieses Restaurant gesperrt. Es bekommt keine neuen Bestellungen.",
 };

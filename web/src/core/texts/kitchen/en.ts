@@ -188,4 +188,13 @@ export const en = {
   may_go_dark: "The screen may turn off. Tap here to keep it on, or turn off sleep mode.",
   line_contains: "this dish contains {allergens}",
   accept_short: "Accept",
+  paper_change: "Change to the earlier ticket",
+  paper_copy: "Copy: do not cook twice",
+  paper_removed: "(leave out)",
+  changed_note: "The note has changed.",
+  changed_door: "Address or phone has changed.",
+  changed_time: "The time has changed.",
+  changed_total: "The amount has changed.",
+  blocked: "Blocked",
+  blocked_bar: "The platform has blocked this restaurant. It gets no new orders.",
 } as const;

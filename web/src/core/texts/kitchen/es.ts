@@ -179,4 +179,13 @@ export const es: Translation<typeof en> = {
     "La pantalla puede apagarse. Toque aquí para mantenerla encendida o desactive la suspensión.",
   line_contains: "este plato contiene {allergens}",
   accept_short: "Aceptar",
+  paper_change: "Cambio del tique anterior",
+  paper_copy: "Copia: no cocinar dos veces",
+  paper_removed: "(quitar)",
+  changed_note: "La nota ha cambiado.",
+  changed_door: "Ha cambiado la dirección o el teléfono.",
+  changed_time: "La hora ha cambiado.",
+  changed_total: "El importe ha cambiado.",
+  blocked: "Bloqueado",
+  blocked_bar: "La plataforma ha bloqueado este restaurante. No recibe pedidos nuevos.",
 };

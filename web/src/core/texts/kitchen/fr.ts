@@ -186,4 +186,13 @@ export const fr: Translation<typeof en> = {
     "L’écran peut s’éteindre. Touchez ici pour le garder allumé, ou désactivez la veille.",
   line_contains: "ce plat contient\u00a0: {allergens}",
   accept_short: "Accepter",
+  paper_change: "Modification du ticket précédent",
+  paper_copy: "Copie : ne pas préparer deux fois",
+  paper_removed: "(à retirer)",
+  changed_note: "La note a changé.",
+  changed_door: "L’adresse ou le téléphone a changé.",
+  changed_time: "L’heure a changé.",
+  changed_total: "Le montant a changé.",
+  blocked: "Bloqué",
+  blocked_bar: "La plateforme a bloqué ce restaurant. Il ne reçoit plus de commandes.",
 };

@@ -179,4 +179,13 @@ export const pt: Translation<typeof en> = {
   may_go_dark: "O ecrã pode apagar-se. Toque aqui para o manter ligado ou desative a suspensão.",
   line_contains: "este prato contém {allergens}",
   accept_short: "Aceitar",
+  paper_change: "Alteração ao talão anterior",
+  paper_copy: "Cópia: não preparar duas vezes",
+  paper_removed: "(retirar)",
+  changed_note: "A nota mudou.",
+  changed_door: "A morada ou o telefone mudou.",
+  changed_time: "A hora mudou.",
+  changed_total: "O valor mudou.",
+  blocked: "Bloqueado",
+  blocked_bar: "A plataforma bloqueou este restaurante. Não recebe novas encomendas.",
 };

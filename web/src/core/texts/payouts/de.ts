@@ -88,4 +88,6 @@ export const de: Translation<typeof en> = {
   restricted:
     "Stripe hat die Auszahlungen gestoppt und braucht weitere Angaben vom Inhaber. Das Guthaben bleibt so lange hier.",
   dashboard: "Mein Konto bei Stripe öffnen",
+  factor_first:
+    "Fügen Sie Ihrer Anmeldung zuerst einen zweiten Faktor hinzu. Er schützt das Konto, auf das Ihr Geld geht. Das Formular für das Konto folgt hier.",
 };

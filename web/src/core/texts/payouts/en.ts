@@ -80,4 +80,6 @@ export const en = {
   restricted:
     "Stripe has stopped the payouts and needs more from the owner. The balance stays here until then.",
   dashboard: "Open my account at Stripe",
+  factor_first:
+    "Add a second factor to your login first. It protects the account that your money goes to. The form for the account follows here.",
 } as const;

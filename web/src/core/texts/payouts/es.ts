@@ -83,4 +83,6 @@ export const es: Translation<typeof en> = {
   restricted:
     "Stripe ha detenido los pagos y necesita más datos del propietario. El saldo queda aquí mientras tanto.",
   dashboard: "Abrir mi cuenta de Stripe",
+  factor_first:
+    "Añada primero un segundo factor a su acceso. Protege la cuenta a la que va su dinero. Después aparece aquí el formulario de la cuenta.",
 };

@@ -88,4 +88,6 @@ export const fr: Translation<typeof en> = {
   restricted:
     "Stripe a suspendu les versements et attend des informations du propriétaire. Le solde reste ici en attendant.",
   dashboard: "Ouvrir mon compte Stripe",
+  factor_first:
+    "Ajoutez d’abord un second facteur à votre connexion. Il protège le compte qui reçoit votre argent. Le formulaire du compte suivra ici.",
 };

@@ -83,4 +83,6 @@ export const pt: Translation<typeof en> = {
   restricted:
     "A Stripe suspendeu os pagamentos e precisa de mais dados do proprietário. O saldo fica aqui até lá.",
   dashboard: "Abrir a minha conta na Stripe",
+  factor_first:
+    "Adicione primeiro um segundo fator ao seu acesso. Protege a conta para onde vai o seu dinheiro. O formulário da conta aparece aqui a seguir.",
 };

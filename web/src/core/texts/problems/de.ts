@@ -39,9 +39,9 @@ export const de: Translation<typeof en> = {
     "Das Restaurant kann für diese Zeit keine Bestellungen mehr annehmen. Wählen Sie eine andere Zeit.",
   coupon_refused: "Dieser Gutschein gilt für diese Bestellung nicht.",
   cash_barred:
-    "Für eine frühere Barbestellung sind noch {amount} offen. Zahlen Sie mit Karte, oder begleichen Sie den Betrag zuerst.",
+    "Für eine frühere Barbestellung sind noch {amount} offen. Begleichen Sie den Betrag, um wieder bar zu zahlen.",
   cash_limit:
-    "Bestätigen Sie für offene Barbestellungen über insgesamt {amount} Ihren Kontakt mit einem Code. Oder zahlen Sie mit Karte.",
+    "Bestätigen Sie für offene Barbestellungen über insgesamt {amount} Ihren Kontakt mit einem Code.",
   not_deliverable:
     "Das Restaurant liefert nicht an diese Adresse. Wählen Sie eine andere Adresse oder Abholung.",
   out_of_stock:

@@ -34,9 +34,8 @@ export const en = {
   sample_menu: "This menu is only an example. Choose another restaurant.",
   slot_full: "The restaurant cannot take more orders for this time. Choose another time.",
   coupon_refused: "This coupon is not valid for this order.",
-  cash_barred: "You still owe {amount} for an earlier cash order. Pay by card, or settle it first.",
-  cash_limit:
-    "For open cash orders above {amount} in total, confirm your contact with a code. Or pay by card.",
+  cash_barred: "You still owe {amount} for an earlier cash order. Settle it to pay in cash again.",
+  cash_limit: "For open cash orders above {amount} in total, confirm your contact with a code.",
   not_deliverable:
     "The restaurant does not deliver to this address. Choose another address or pickup.",
   out_of_stock: "Something in your basket is sold out. Remove it or choose something else.",

@@ -32,9 +32,10 @@ export const es: Translation<typeof en> = {
   sample_menu: "Esta carta es solo un ejemplo. Elija otro restaurante.",
   slot_full: "El restaurante no acepta más pedidos para esta hora. Elija otra.",
   coupon_refused: "Este cupón no vale para este pedido.",
-  cash_barred: "Aún debe {amount} de un pedido en efectivo. Pague con tarjeta o liquídelo antes.",
+  cash_barred:
+    "Aún debe {amount} de un pedido en efectivo. Liquídelo para volver a pagar en efectivo.",
   cash_limit:
-    "Para pedidos en efectivo en curso de más de {amount} en total, confirme su contacto con un código. O pague con tarjeta.",
+    "Para pedidos en efectivo en curso de más de {amount} en total, confirme su contacto con un código.",
   not_deliverable: "El restaurante no reparte en esta dirección. Elija otra o la recogida.",
   out_of_stock: "Algo de su cesta se ha agotado. Quítelo o elija otra cosa.",
   price_changed: "El precio ha cambiado. Revise el nuevo total.",

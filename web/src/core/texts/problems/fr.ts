@@ -34,9 +34,9 @@ export const fr: Translation<typeof en> = {
   slot_full: "Le restaurant ne prend plus de commandes pour cette heure. Choisissez-en une autre.",
   coupon_refused: "Ce bon n’est pas valable pour cette commande.",
   cash_barred:
-    "Vous devez encore {amount} pour une commande en espèces. Payez par carte ou réglez-la d’abord.",
+    "Vous devez encore {amount} pour une commande en espèces. Réglez-la pour payer de nouveau en espèces.",
   cash_limit:
-    "Au-delà de {amount} de commandes en espèces en cours, confirmez votre contact avec un code. Ou payez par carte.",
+    "Au-delà de {amount} de commandes en espèces en cours, confirmez votre contact avec un code.",
   not_deliverable:
     "Le restaurant ne livre pas à cette adresse. Choisissez-en une autre ou le retrait.",
   out_of_stock: "Un article de votre panier est épuisé. Retirez-le ou choisissez autre chose.",

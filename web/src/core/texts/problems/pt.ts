@@ -33,9 +33,9 @@ export const pt: Translation<typeof en> = {
   slot_full: "O restaurante não aceita mais encomendas para esta hora. Escolha outra.",
   coupon_refused: "Este cupão não é válido para esta encomenda.",
   cash_barred:
-    "Ainda deve {amount} de uma encomenda em dinheiro. Pague com cartão ou liquide-a primeiro.",
+    "Ainda deve {amount} de uma encomenda em dinheiro. Liquide-a para voltar a pagar em dinheiro.",
   cash_limit:
-    "Para encomendas em dinheiro em curso acima de {amount} no total, confirme o seu contacto com um código. Ou pague com cartão.",
+    "Para encomendas em dinheiro em curso acima de {amount} no total, confirme o seu contacto com um código.",
   not_deliverable: "O restaurante não entrega nesta morada. Escolha outra ou a recolha.",
   out_of_stock: "Algo no seu carrinho está esgotado. Retire-o ou escolha outra coisa.",
   price_changed: "O preço mudou. Verifique o novo total.",

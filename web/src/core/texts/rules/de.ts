@@ -45,4 +45,8 @@ export const de: Translation<typeof en> = {
   unfit: "Sie waren außer Dienst, pausiert oder ohne aktuellen Standort.",
   pay_waits:
     "Vergütung, für die kein Geld eingegangen ist, kann vor der Auszahlung auf eine Prüfung warten.",
+  short_pay: "Sie verdienen {base} je Lieferung und {per_km} je Kilometer.",
+  short_system:
+    "Software macht die Angebote, verfolgt Ihren Standort bei der Arbeit und führt eine Qualitätswertung. Entscheidungen können Sie von einem Menschen prüfen lassen.",
+  read_all: "Alle Regeln lesen",
 };

@@ -40,4 +40,8 @@ export const en = {
   declined: "You had declined, missed or returned it.",
   unfit: "You were off shift, paused, or without a recent position.",
   pay_waits: "Pay for which no money came in can wait for a check before it is paid out.",
+  short_pay: "You earn {base} for each delivery and {per_km} for each kilometre.",
+  short_system:
+    "Software makes the offers, follows your position while you work, and keeps a quality score. You can ask a person to review a decision.",
+  read_all: "Read all rules",
 } as const;

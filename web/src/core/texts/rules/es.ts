@@ -43,4 +43,8 @@ export const es: Translation<typeof en> = {
   declined: "La había rechazado, perdido o devuelto.",
   unfit: "Estaba fuera de turno, en pausa o sin posición reciente.",
   pay_waits: "El pago por el que no entró dinero puede esperar una comprobación antes de abonarse.",
+  short_pay: "Gana {base} por entrega y {per_km} por kilómetro.",
+  short_system:
+    "Un programa hace las ofertas, sigue su posición mientras trabaja y lleva una puntuación de calidad. Puede pedir que una persona revise una decisión.",
+  read_all: "Leer todas las reglas",
 };

@@ -44,4 +44,8 @@ export const fr: Translation<typeof en> = {
   declined: "Vous l'aviez refusée, manquée ou rendue.",
   unfit: "Vous étiez hors service, en pause ou sans position récente.",
   pay_waits: "Une rémunération sans argent encaissé peut attendre un contrôle avant son versement.",
+  short_pay: "Vous gagnez {base} par livraison et {per_km} par kilomètre.",
+  short_system:
+    "Un logiciel fait les offres, suit votre position pendant le travail et tient une note de qualité. Vous pouvez faire réexaminer une décision par une personne.",
+  read_all: "Lire toutes les règles",
 };

@@ -43,4 +43,8 @@ export const pt: Translation<typeof en> = {
   unfit: "Estava fora do turno, em pausa ou sem posição recente.",
   pay_waits:
     "Um pagamento para o qual não entrou dinheiro pode aguardar uma verificação antes de ser feito.",
+  short_pay: "Ganha {base} por entrega e {per_km} por quilómetro.",
+  short_system:
+    "Um programa faz as ofertas, segue a sua posição enquanto trabalha e mantém uma pontuação de qualidade. Pode pedir que uma pessoa reveja uma decisão.",
+  read_all: "Ler todas as regras",
 };

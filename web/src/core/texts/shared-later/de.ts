@@ -52,4 +52,5 @@ export const de: Translation<typeof en> = {
   clears_account:
     "Wenn Sie noch nie einen Code benutzt haben, entfernt das Adressen, Karten, Bankkonten, API-Schlüssel und hinzugefügtes Personal.",
   discard: "Ihre Eingaben verwerfen?",
+  more_actions: "Weitere Aktionen",
 };

@@ -50,4 +50,5 @@ export const en = {
   clears_account:
     "If you never used a code before, this removes saved addresses, cards, bank accounts, API keys and added staff.",
   discard: "Discard what you have entered?",
+  more_actions: "More actions",
 } as const;

@@ -51,4 +51,5 @@ export const es: Translation<typeof en> = {
   clears_account:
     "Si nunca ha usado un código, se eliminan direcciones, tarjetas, cuentas bancarias, claves de API y personal añadido.",
   discard: "¿Descartar lo que ha escrito?",
+  more_actions: "Más acciones",
 };

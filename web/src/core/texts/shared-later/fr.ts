@@ -52,4 +52,5 @@ export const fr: Translation<typeof en> = {
   clears_account:
     "Si vous n’avez jamais utilisé de code, cela supprime adresses, cartes, comptes bancaires, clés d’API et personnel ajouté.",
   discard: "Abandonner votre saisie ?",
+  more_actions: "Autres actions",
 };

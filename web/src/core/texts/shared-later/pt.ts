@@ -50,4 +50,5 @@ export const pt: Translation<typeof en> = {
   clears_account:
     "Se nunca usou um código, são removidos moradas, cartões, contas bancárias, chaves de API e pessoal adicionado.",
   discard: "Descartar o que escreveu?",
+  more_actions: "Mais ações",
 };

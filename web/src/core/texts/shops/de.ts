@@ -125,4 +125,8 @@ export const de: Translation<typeof en> = {
   entered_by: "Aufgenommen von",
   kinds: "Arten von Bestellungen",
   courier_fees: "Gebühren für Kuriere",
+  done: "Fertig",
+  switch_to_cash: "Stattdessen bar bezahlen",
+  still_unpaid: "Bestellung {number} ist noch nicht bezahlt",
+  by_own_link: "Karte, per Link, den Sie weitergeben",
 };

@@ -121,4 +121,8 @@ export const en = {
   entered_by: "Entered by",
   kinds: "Kinds of orders",
   courier_fees: "Fees for couriers",
+  done: "Done",
+  switch_to_cash: "Pay in cash instead",
+  still_unpaid: "Order {number} is not paid yet",
+  by_own_link: "Card, by a link that you pass on",
 } as const;

@@ -123,4 +123,8 @@ export const es: Translation<typeof en> = {
   entered_by: "Registrado por",
   kinds: "Tipos de pedido",
   courier_fees: "Tarifas de reparto",
+  done: "Listo",
+  switch_to_cash: "Pagar en efectivo",
+  still_unpaid: "El pedido {number} aún no está pagado",
+  by_own_link: "Tarjeta, con un enlace que usted envía",
 };

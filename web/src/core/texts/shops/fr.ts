@@ -123,4 +123,8 @@ export const fr: Translation<typeof en> = {
   entered_by: "Saisie par",
   kinds: "Types de commandes",
   courier_fees: "Frais de courses",
+  done: "Terminé",
+  switch_to_cash: "Payer plutôt en espèces",
+  still_unpaid: "La commande {number} n’est pas encore payée",
+  by_own_link: "Carte, par un lien que vous transmettez",
 };

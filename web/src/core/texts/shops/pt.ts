@@ -123,4 +123,8 @@ export const pt: Translation<typeof en> = {
   entered_by: "Registada por",
   kinds: "Tipos de encomenda",
   courier_fees: "Taxas de estafetas",
+  done: "Concluído",
+  switch_to_cash: "Pagar antes em dinheiro",
+  still_unpaid: "A encomenda {number} ainda não está paga",
+  by_own_link: "Cartão, por ligação que envia",
 };

@@ -1,0 +1,62 @@
+export const en = {
+  now: "dashboard, today, live map, problems, tasks, pause, stop orders, storm, weather, emergency, announcement, close city",
+  orders:
+    "open orders, late orders, cancel, cancellation, refund, phone order, call a courier, order history",
+  plans: "dispatch, routes, tours, assignment, assign",
+  hours: "shifts, rota, roster, schedule, demand, forecast, who works",
+  queue_complaints: "claims, refunds, missing food, wrong food, support tickets",
+  queue_fraud: "suspicious, held orders, abuse, scam",
+  queue_appeals: "objections, quarantine, withheld pay, reported content",
+  queue_reviews: "ratings, stars, feedback, comments",
+  queue_messages: "undelivered, resend, bounced",
+  queue_approvals:
+    "applications, applicants, onboarding, approve, new courier, new restaurant, sign-ups",
+  queue_unsettled:
+    "failed payments, stuck payments, chargebacks, disputes, reconciliation, differences",
+  list_restaurants:
+    "add restaurant, partners, shops, kitchens, menus, dishes, opening hours, allergens, sold out, minimum order",
+  list_couriers: "riders, drivers, fleet, add courier",
+  list_quality: "scores, performance, warnings",
+  list_bans: "block, blocked customers, blacklist, suspend, unban",
+  list_roles:
+    "staff, team, users, add user, permissions, rights, admins, operators, colleagues, invite, access",
+  finance_reports:
+    "revenue, sales, turnover, profit, statistics, analytics, earnings, tax report, vat report",
+  finance_payouts:
+    "pay restaurants, pay couriers, settlement, bank transfer, bank account, SEPA, IBAN, payroll",
+  finance_cash: "cash owed, hand in, float, till, debts",
+  finance_papers: "invoices, receipts, statements, credit notes, bills, documents",
+  finance_balances: "owed, outstanding, adjustment",
+  finance_books: "ledger, bookkeeping, accounting, journal",
+  finance_exports: "download, CSV, Excel, spreadsheet, accountant, DATEV",
+  part_opening: "setup, checklist, getting started, launch",
+  part_zones: "delivery area, delivery zones, coverage, radius, districts, postcodes",
+  part_dispatch: "vehicles, bikes, batching, capacity, range, distance",
+  part_settings: "commission, courier pay, wages, pay rates, timeouts, time limits, alerts",
+  part_policy: "tips, refund policy, cancellation policy, cancellation fee",
+  part_holidays: "bank holidays, closed days, Christmas",
+  part_fees:
+    "delivery fee, delivery charge, service fee, prices, pricing, surcharge, surge, peak, free delivery, small order",
+  part_taxes: "VAT, tax rates, sales tax",
+  part_selling: "seller, allow cash, cash on delivery, cash limit",
+  part_paying: "payment methods, iDEAL, MB WAY, Bancontact, Apple Pay, Google Pay",
+  part_coupons: "coupons, vouchers, discounts, promo codes, promotions, offers, campaigns",
+  part_ranking: "search order, sorting, relevance",
+  part_day_start: "business day, midnight, cut-off",
+  part_nodes:
+    "servers, cluster, system status, health, uptime, disk, version, update, upgrade, cold storage, archive",
+  part_integrations: "API keys, webhooks, tokens, POS, till system",
+  part_rules: "risk, fraud settings, fraud score",
+  part_audit: "log, activity, history of changes, who changed",
+  step_company: "logo, brand, colour, color, business name, company address, VAT number",
+  step_support: "hotline, help line, contact details",
+  step_legal: "terms and conditions, privacy policy, imprint, GDPR",
+  step_payments: "Stripe, card payments, credit cards, payment provider, gateway",
+  step_messages: "SMS, e-mail, email, SMTP, Twilio, notifications, text messages, push",
+  step_map: "streets, roads, OpenStreetMap, addresses, boundary",
+  step_backup: "backups, restore, S3, snapshot",
+  step_keys: "recovery file, encryption",
+  step_second_factor: "2FA, two-factor, security, passkey",
+  account: "password, change password, profile, language, log out, sign out",
+  pages: "Pages and settings",
+} as const;
