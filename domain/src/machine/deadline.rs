@@ -96,6 +96,8 @@ pub enum Due {
     OwnDeliveryDue(OrderId),
     /// Dismisses a proposal that no operator has confirmed.
     ProposalLapses(crate::ids::DecisionId),
+    /// Deletes the messages that have outlasted an order, once support has answered them.
+    MessagesEnd(OrderId),
 }
 
 impl Due {
@@ -136,6 +138,7 @@ impl Due {
             | Self::GuestEnds { .. }
             | Self::ProposalLapses { .. }
             | Self::OwnDeliveryDue { .. } => Level::FOUR,
+            Self::MessagesEnd { .. } => Level::FIVE,
         }
     }
 
@@ -153,6 +156,7 @@ impl Due {
             | Self::ReviewBy(order_id)
             | Self::TrailEnds(order_id)
             | Self::OwnDeliveryDue(order_id)
+            | Self::MessagesEnd(order_id)
             | Self::Alert(order_id, _) => order_id.to_string(),
             Self::AvailabilityEnds(restaurant_id)
             | Self::StockReturns(restaurant_id, _)

@@ -111,6 +111,8 @@ describe("decisions about people", { skip }, () => {
     await shows(phone, "The rating decides 40% of the score.");
     await devices.draw();
     await phone.goto(`${told.node}/courier/apply`);
+    await shows(phone, "You earn €3.00 for each delivery");
+    await press(phone, "Read all rules");
     await shows(phone, "A wasted trip pays €3.00.");
   });
 

@@ -2,9 +2,10 @@
 
 import assert from "node:assert/strict";
 import { after, before, describe } from "node:test";
+import { setTimeout } from "node:timers/promises";
 import { URI } from "otpauth";
 import type { Page } from "playwright-core";
-import type { Order } from "../../src/core/schema.ts";
+import type { Order, Outbox } from "../../src/core/schema.ts";
 import { type Login, skip, told, toldCity } from "../city/devices.ts";
 import { inTurn } from "../city/in-turn.ts";
 import { DOOR, KITCHEN, shows } from "../city/people.ts";
@@ -34,6 +35,11 @@ const ask = async (who: Login, route: string, body?: object) => {
 };
 const operator = (route: string, body?: object) => ask(toldCity().operator, route, body);
 const stored = (): Promise<Order> => operator(`GET /v1/order/${order}`);
+const newestCode = async (): Promise<string> => {
+  const { messages }: Outbox = await operator("GET /v1/admin/notices/outbox");
+  const codes = messages.flatMap(({ text }) => /\b\d{6}\b/.exec(text) ?? []);
+  return codes[0] ?? setTimeout(200).then(newestCode);
+};
 
 /** Runs in the page, in place of a printer. */
 const keepPapers = () => {
@@ -46,8 +52,11 @@ const keepPapers = () => {
   Object.assign(window, { papers, print });
 };
 const paper = async (count: number): Promise<string> => {
-  await kitchen.waitForFunction(`papers.length >= ${count}`);
-  const all: string[] = await kitchen.evaluate("papers");
+  const printed = await kitchen.waitForFunction((least) => {
+    const { papers } = window as unknown as { papers: string[] };
+    return papers.length >= least ? papers : undefined;
+  }, count);
+  const all = (await printed.jsonValue()) ?? [];
   assert.equal(all.length, count, all.join("\n"));
   return all.at(-1) ?? "";
 };
@@ -91,7 +100,7 @@ describe("screens say what is true", { skip }, () => {
     await logIn(courier, who.courier);
     await logIn(desk, who.operator);
     await kitchen.evaluate(keepPapers);
-    await kitchen.getByRole("switch", { name: de("Print tickets") }).check();
+    await kitchen.getByRole("switch", { name: de("Print tickets on this tablet") }).check();
     assert.doesNotMatch(
       await kitchen.locator("body").innerText(),
       de("If nobody responds to an order, we call the owners."),
@@ -158,7 +167,7 @@ describe("screens say what is true", { skip }, () => {
       .getByRole("article")
       .getByRole("button", { name: (await stored()).number })
       .click();
-    await press(sheet(kitchen), "Print");
+    await press(sheet(kitchen), "Print the ticket");
     assert.match(await paper(3), de("Copy: do not cook twice"));
     await kitchen.keyboard.press("Escape");
   });
@@ -199,7 +208,7 @@ describe("screens say what is true", { skip }, () => {
     await press(courier, "I have the money");
     await says(customer, "Order again");
     await desk.goto(`${node}/desk/`);
-    await follow(desk, "Message waits for an answer");
+    await follow(desk, "Message to answer");
     await shows(desk, "Rechnung bitte");
     assert.equal(await desk.getByText("Tor 4711").count(), 0);
     await look(desk);
@@ -242,7 +251,6 @@ describe("screens say what is true", { skip }, () => {
       reason: "duplicate",
       fault: "platform",
     });
-    await press(kitchen, "OK");
   });
 
   story("paused kitchen takes a caller without a number, whose link gives a receipt", async () => {
@@ -250,10 +258,16 @@ describe("screens say what is true", { skip }, () => {
     await press(kitchen, "Phone order");
     await choose(kitchen, "Pickup");
     await fill(sheet(kitchen), "Name", "Rosa");
-    await sheet(kitchen).getByRole("button", { name: /gyoza/ }).click();
+    for (const _ of [1, 2])
+      await sheet(kitchen)
+        .getByRole("button", { name: /^Pork gyoza/ })
+        .click();
     assert.doesNotMatch(await sheet(kitchen).innerText(), /SMS/);
     await look(kitchen);
+    await sheet(kitchen).getByRole("button", { name: /ramen/ }).click();
     await press(kitchen, "Order for …");
+    await says(kitchen, "A dish is not added yet. Add it, or go back.");
+    await press(sheet(kitchen), "Back", "Order for …");
     const link = await kitchen.locator(".shop-link code").innerText();
     await press(kitchen, "Done");
     for (const status of ["ready", "handed_over"])
@@ -264,7 +278,7 @@ describe("screens say what is true", { skip }, () => {
       press(caller, "Receipt as PDF"),
     ]);
     assert.equal(file.suggestedFilename(), "receipt.pdf");
-    await caller.close();
+    await look(caller);
     await ask(toldCity().kitchen, `PUT ${shop}/availability`, { mode: "open" });
   });
 
@@ -274,7 +288,7 @@ describe("screens say what is true", { skip }, () => {
     await fill(sheet(kitchen), "Name", "Rosa");
     await fill(sheet(kitchen), ADDRESS, "Calle Mayor 56, 3. OG");
     await suggestion(kitchen, "Calle Mayor 56");
-    await press(kitchen, "Call a courier · …");
+    await press(kitchen, "Call for …");
     await closed(kitchen);
     const [request] = (await ask(toldCity().kitchen, `GET ${shop}/deliveries`)).data;
     assert.deepEqual(
@@ -373,12 +387,21 @@ describe("screens say what is true", { skip }, () => {
   );
 
   story("form for the bank account asks for the second factor first", async () => {
+    const { setup, uri } = await operator("POST /v1/me/second-factor/setup", {
+      kind: "authenticator",
+    });
+    await desk.goto("about:blank");
+    await operator("POST /v1/me/second-factor", { setup, answer: URI.parse(uri).generate() });
     await operator("PUT /v1/admin/second-factor", { operators: false, owners: true });
     await kitchen.goto(`${node}/kitchen/payouts`);
-    await press(kitchen, "Add a bank account");
+    await press(kitchen, "Enter a bank account");
     await button(kitchen, "Add an authenticator app").waitFor();
     assert.equal(await kitchen.getByLabel("IBAN").count(), 0);
     await look(kitchen);
+    await press(kitchen, "Confirm contact", "Send code");
+    await fill(kitchen, "Six-digit code sent to …", await newestCode());
+    await press(kitchen, "Save");
+    await button(kitchen, "Confirm contact").waitFor({ state: "detached" });
     await press(kitchen, "Add an authenticator app");
     const app = URI.parse(
       (await kitchen.locator("a[href^='otpauth:']").getAttribute("href")) ?? "",
@@ -387,7 +410,7 @@ describe("screens say what is true", { skip }, () => {
     await press(kitchen, "Save", "I have saved them");
     await fill(kitchen, "Account holder", "Casa Marisol SL");
     await kitchen.getByLabel("IBAN").fill("ES9121000418450200051332");
-    await press(kitchen, "Save");
+    await press(kitchen, "Save the account");
     await shows(kitchen, "1332");
   });
 });

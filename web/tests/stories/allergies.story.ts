@@ -29,6 +29,7 @@ test("checkout sends the filter's allergens with the customer's changes", { skip
   await part.getByRole("checkbox", { name: "gluten" }).check();
   await shows(page, "Not safe if you avoid gluten.");
   await page.reload();
+  await unfold(page, "Contact for this order");
   await page.getByRole("textbox", { name: "Phone number" }).fill("611 222 333");
   const ordered = page.waitForRequest("**/v1/order");
   await press(page, toPay);

@@ -35,7 +35,7 @@ test("typed house number is kept if the map has only the street", { skip }, asyn
   await page.getByRole("button", { name: "Add an address" }).click();
   await choose("Avenida de la Paz nº 45");
   const address = page.getByLabel("Street, number and floor");
-  assert.equal(await address.inputValue(), "Avenida de la Paz, nº 45");
+  assert.equal(await address.inputValue(), "Avenida de la Paz 45");
   await page.getByText("The map knows only the street.").waitFor();
   await choose("Avenida de la Paz");
   await page.getByRole("button", { name: "Save", exact: true }).click();

@@ -84,7 +84,7 @@ pub(crate) fn give_voucher(
         changes.write(Write::Tab(Arc::new(Tab { revision, ..tab })));
     }
     if let Some(id) = order_id {
-        let order = city.order(id)?.filter(|it| it.customer_id == account_id);
+        let order = crate::cold::hot_order(city, id)?.filter(|it| it.customer_id == account_id);
         let mut order = Arc::unwrap_or_clone(order.ok_or(Rejection::OrderUnknown)?);
         let (by, parts, amount) = (ChangedBy::Support, Vec::new(), Some(amount));
         order.add_step(stamp.at, StepKind::VoucherGiven, None);

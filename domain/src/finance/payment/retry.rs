@@ -81,7 +81,10 @@ pub(crate) fn retry_payment(
     check_bans(city, stamp, &marks)?;
     let mut case = OrderCase::load(city, stamp, order_id)?.ok_or(Rejection::OrderUnknown)?;
     case.give_up_attempt()?;
-    if !by_staff {
+    if by_staff {
+        // From here on it is like any cash order that staff enter, with the same risk for them.
+        case.order_mut().placed_as_pending = false;
+    } else {
         let judged = reassess(city, stamp, &order, &order, marks)?;
         if judged.verdict() == FraudVerdict::Deny {
             return judged.deny(city, stamp);

@@ -4,20 +4,23 @@
 use super::RequestKey;
 use crate::account::{Account, OperatorRole};
 use crate::authority::{person, require_courier};
+use crate::cold::hot_order;
+use crate::deadline::Deadline;
 use crate::delivery::Delivery;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{AccountId, CourierId, OrderId};
-use crate::limits::ORDER_MESSAGES;
+use crate::limits::{MESSAGES_KEPT_MS, ORDER_MESSAGES};
 use crate::order::Order;
 use crate::order::case::OrderCase;
-use crate::outcome::{Outcome, Stop};
+use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::sealed::Sealed;
 use crate::time::Timestamp;
 use crate::view::View;
 use serde::{Deserialize, Serialize};
+use std::sync::Arc;
 
 /// Sends a message. Allowed for the customer, the courier, support staff and operators.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -140,6 +143,31 @@ impl Order {
             .filter(|(_, it)| it.to == MessageParty::Desk && it.is_seen_by(it.from, holder));
         asked.find(|(place, it)| !is_answered(*place, it.from)).map(|(_, it)| it)
     }
+}
+
+/// Deletes the messages of an ended order, or waits while they are new or have no answer.
+pub(crate) fn end_messages(
+    city: &impl View,
+    stamp: &Stamp,
+    deadline: Deadline,
+    id: OrderId,
+) -> Result<Outcome, Stop> {
+    let mut changes = Changes::new(stamp);
+    changes.write(Write::DropDeadline(deadline));
+    if let Some(order) = hot_order(city, id)?.filter(|it| it.status.state().is_terminal())
+        && let Some(last) = order.corrections.messages.last()
+    {
+        let from = if order.question_after_end().is_some() { stamp.at } else { last.at };
+        let due_at = from.plus_ms(MESSAGES_KEPT_MS);
+        if due_at > stamp.at {
+            changes.write(Write::Deadline(Deadline { due_at, ..deadline }));
+        } else {
+            let mut order = Arc::unwrap_or_clone(order);
+            (order.corrections.messages, order.revision) = (Vec::new(), stamp.index);
+            changes.write(Write::Order(Arc::new(order)));
+        }
+    }
+    Ok(changes.yes())
 }
 
 pub(super) fn send_message(

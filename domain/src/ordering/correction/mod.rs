@@ -11,6 +11,7 @@ mod undo;
 
 pub use add::{AddDishes, Addition, AdditionState, AnswerAddition};
 pub use change::{ChangeOrder, NewDoor};
+pub(crate) use message::end_messages;
 pub use message::{MessageParty, OrderMessage, SendMessage};
 pub(crate) use proposed::propose;
 pub use proposed::{AnswerChange, ChangeWish, ProposedChange};
@@ -21,11 +22,12 @@ pub use undo::{LeaveDoor, UndoReady};
 use crate::account::{OperatorRole, StaffRole};
 use crate::authority::{is_operator, is_staff, person};
 use crate::command_table::{commands, text};
+use crate::deadline::Due;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::ids::{OrderId, PaymentId};
 use crate::level::Level;
-use crate::limits::{CUSTOMER_CORRECTIONS, ORDER_CORRECTIONS};
+use crate::limits::{CUSTOMER_CORRECTIONS, MESSAGES_KEPT_MS, ORDER_CORRECTIONS};
 use crate::money::Money;
 use crate::order::case::OrderCase;
 use crate::order::{ChangedBy, Order, StepDetail, StepKind, Window};
@@ -252,6 +254,10 @@ impl OrderCase {
             order.keep_open_questions(holder);
         } else {
             order.corrections.messages.clear();
+        }
+        if !self.order().corrections.messages.is_empty() {
+            let due = Due::MessagesEnd(self.order().id);
+            self.set_deadline(self.at().plus_ms(MESSAGES_KEPT_MS), due);
         }
         self.drop_raise(city)
     }

@@ -131,3 +131,21 @@ async fn customer_without_push_gets_the_couriers_words_at_their_contact() {
     relay.told(if login.contains('@') { "email" } else { "sms" }, login, &words).await;
     town.city.end().await;
 }
+
+#[test]
+fn kept_messages_are_deleted_a_week_after_their_answer() {
+    Town::play(async |town| {
+        let (id, _) = town.places(town.cash_order()).await;
+        let (order, path) = (format!("/v1/order/{id}"), format!("/v1/order/{id}/messages"));
+        town.eater().post(&path, json!({"to": "desk", "text": "Why?"})).await.ok(200);
+        town.eater().post(&format!("{order}/cancel"), json!({"reason": "duplicate"})).await.ok(200);
+        let kept = async |days: i64| {
+            town.step(days * 24 * 3_600).await;
+            town.step(5).await;
+            texts(&town.desk().get(&order).await.ok(200)).len()
+        };
+        assert_eq!(kept(8).await, 1);
+        town.desk().post(&path, json!({"to": "customer", "text": "So"})).await.ok(200);
+        assert_eq!([kept(6).await, kept(2).await], [2, 0]);
+    });
+}

@@ -41,13 +41,15 @@ const HELP: &str =
 
 /// Values that were wrong in the answers of a released version and are corrected now: its level,
 /// the route, the field, and the reason why it has another value.
-const CORRECTED: [(u32, &str, &str, &str); 8] = [
+const CORRECTED: [(u32, &str, &str, &str); 10] = [
     (1, "/v1/restaurants?", "delivery_fee", "it was the restaurant's own, not the one of a quote"),
     (1, "/v1/search?", "delivery_fee", "the same"),
     (1, "/v1/search?", "dishes", "the dish with exactly this name was not the first one"),
     (1, "/v1/restaurants?", "next_cursor", "it counted rows, which move; a number is still taken"),
     (2, "/v1/admin/overview", "couriers_unapproved", "an erased courier waited for ever"),
-    (2, "/v1/admin/overview", "couriers_free", "a courier in quarantine counted as free"),
+    (2, "/v1/admin/overview", "couriers_free", "couriers who get no offers counted as free"),
+    (3, "/v1/admin/overview", "couriers_free", "the same"),
+    (4, "/v1/admin/overview", "couriers_free", "the same"),
     (2, "/v1/admin/quality", "orders", "it was counted by a clock months after that of the log"),
     (2, "/v1/admin/quality", "parts", "the same"),
 ];

@@ -139,12 +139,16 @@ async fn landline_gets_no_link_and_its_order_becomes_cash() {
     town.eater().post(&town.at_shop(&cash), json!({})).await.ok(403);
     for _ in 0..2 {
         let paid = town.shop_posts(&cash, json!({})).await.ok(200);
-        assert_eq!([&paid["state"], &paid["payment_state"]], ["placed", "cash_due"]);
+        assert_eq!([&paid["state"], &paid["payment_state"]], ["accepted", "cash_due"]);
     }
+    town.cooked(&town.kitchen, id_of(&order)).await;
+    let cancel = format!("/v1/admin/order/{}/cancel?dry_run=true", id_of(&order));
+    let bill = town.desk().post(&cancel, json!({"reason": "operator", "fault": "customer"})).await;
+    assert_eq!(bill.ok(200)["restaurant_paid"], false, "the kitchen bears the risk of its cash");
     let mut own = town.cash_order();
     own["payment"] = json!({"method": "card", "token": "tok_declined"});
-    let (id, _) = town.places(own).await;
-    let of_customer = town.at_shop(&format!("phone-orders/{id}/cash"));
+    let unpaid = town.eater().post_keyed("/order", "a", &own).await.json();
+    let of_customer = town.at_shop(&format!("phone-orders/{}/cash", id_of(&unpaid)));
     town.desk().post(&of_customer, json!({})).await.ok(404);
     town.city.end().await;
 }

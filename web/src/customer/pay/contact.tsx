@@ -6,6 +6,7 @@ import { t } from "../../core/texts/checkout/index.ts";
 import { problem } from "../../core/texts/problems/index.ts";
 import { Field } from "../../ui/forms/field.tsx";
 import { showInvalidField } from "../../ui/forms/invalid.ts";
+import { ownOrders } from "../order/orders.ts";
 import { wish } from "../wish.ts";
 import type { Answer } from "./answers.ts";
 import { entriesOf, entryOf, hasOwnOrders } from "./entries.ts";
@@ -32,6 +33,8 @@ type ContactPart = {
 export const ContactPart = ({ id, answer, isTried, onCorrect }: ContactPart) => {
   const { fulfilment } = wish();
   const { recipient, phone } = entriesOf(id);
+  // Before their first order, customers read who will see their number.
+  const isNew = !ownOrders().value?.data.length || Object.values(missingContact(id)).some(Boolean);
   const refused = answer?.about === "contact" ? answer.field : undefined;
   const missing = isTried ? missingContact(id) : {};
   const fields = useRef<HTMLDivElement>(null);
@@ -44,8 +47,7 @@ export const ContactPart = ({ id, answer, isTried, onCorrect }: ContactPart) => 
       row={{
         icon: "person",
         value: <bdi>{[recipient, spacedPhone(phone)].filter(Boolean).join(" · ")}</bdi>,
-        opens:
-          Boolean(refused) || (hasOwnOrders() && Object.values(missingContact(id)).some(Boolean)),
+        opens: Boolean(refused) || (hasOwnOrders() && isNew),
       }}
     >
       <div ref={fields} class="stack">

@@ -51,7 +51,7 @@ export const CouponPart = ({ id, quote, answer, problem }: CouponPart) => {
   const holder = openOrders().find((it) => isTaken && it.state === "pending" && it.receipt.coupon);
   const vouchers = (account.value && contentOf<Vouchers>("vouchers").value?.data) || [];
   const [offer] = offersAt(id);
-  const chosen = used ? t("coupon_saves", { amount: money(used.amount) }) : applied;
+  const chosen = used ? `${applied} · −${money(used.amount)}` : applied;
   const offered = vouchers[0]
     ? fix("use_voucher", { amount: money(vouchers[0].amount) })
     : offer && discountOf(offer);

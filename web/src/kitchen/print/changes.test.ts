@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Order } from "../../core/schema.ts";
-import { changeOf, printedOf } from "./changes.ts";
+import { changeOf, nextPaper, printedOf } from "./changes.ts";
 
 const line = (title: string, quantity: number, note?: string) => ({
   dish_id: title,
@@ -43,4 +43,13 @@ test("request that is not accepted yet prints nothing, and a new note does", () 
   assert.deepEqual(changeOf(before, order([line("soup", 3)], { note: "No nuts" }))?.parts, [
     "note",
   ]);
+});
+
+test("ticket that staff print again is a copy only if nothing has changed", () => {
+  const first = order([line("soup", 3)], { state: "accepted" });
+  const asked = { isAsked: true, before: printedOf(first), ids: ["a"] };
+  assert.deepEqual(nextPaper(first, { isAsked: true, ids: [] }), {});
+  assert.deepEqual(nextPaper(first, asked), { mark: "copy" });
+  assert.deepEqual(nextPaper({ ...first, note: "Nut allergy" }, asked), { mark: "replacement" });
+  assert.deepEqual(nextPaper(first, { isAsked: false, ids: ["a"] }), { mark: "replacement" });
 });

@@ -42,6 +42,28 @@ export const printedOf = (order: Order): Printed => ({
   remakes: order.timeline.filter(({ what }) => what === "order.remake").length,
 });
 
+/**
+ * Chooses what the next paper of an order is. `before` is its last ticket on this tablet, and `ids`
+ * are those of all its tickets here. `undefined` if there is nothing new to print.
+ */
+export const nextPaper = (
+  order: Order,
+  { isAsked, before, ids }: { isAsked: boolean; before?: Printed; ids: string[] },
+): { change?: TicketChange; mark?: "copy" | "replacement" } | undefined => {
+  if (!before) {
+    if (ids.length > 0)
+      return { mark: ids.includes(order.ticket_id ?? "") ? "copy" : "replacement" };
+    // Another tablet may have printed an order that is cooked already.
+    return isAsked && !["placed", "accepted", "preparing"].includes(order.state)
+      ? { mark: "copy" }
+      : {};
+  }
+  if (printedOf(order).remakes > before.remakes) return {};
+  const change = changeOf(before, order);
+  if (isAsked) return { mark: change ? "replacement" : "copy" };
+  return change && { change };
+};
+
 /** Returns what differs from the last ticket. `undefined` if nothing does. */
 export const changeOf = (before: Printed, order: Order): TicketChange | undefined => {
   const now = printedOf(order);

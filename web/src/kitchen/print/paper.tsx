@@ -13,16 +13,16 @@ import type { TicketChange } from "./changes.ts";
 import "./paper.css";
 
 /** With `change`, the paper has only what differs from the last one. */
-type Paper = { order: Order; change?: TicketChange; isCopy?: boolean };
+type Paper = { order: Order; change?: TicketChange; mark?: "copy" | "replacement" };
 
-export const Paper = ({ order, change, isCopy }: Paper) => {
+export const Paper = ({ order, change, mark }: Paper) => {
   const { receipt, note, ready_at: ready, when } = order;
   const age = ageToCheck(order);
   const allergies = allergyWords(order);
   const isCash = order.payment_state === "cash_due" && order.fulfilment === "pickup";
   return (
     <div class="paper">
-      {(change || isCopy) && <p class="framed mark">{t(change ? "paper_change" : "paper_copy")}</p>}
+      {(change || mark) && <p class="framed mark">{t(`paper_${mark ?? "change"}`)}</p>}
       <header>
         <b class="name">{numberOf(order)}</b>
         {ready && (

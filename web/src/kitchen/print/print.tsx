@@ -8,7 +8,7 @@ import { pauseFor } from "../../core/api/nodes.ts";
 import { small } from "../../core/device/device.ts";
 import type { Order } from "../../core/schema.ts";
 import { printPaper } from "../../screens/print.ts";
-import { changeOf, type Printed, printedOf } from "./changes.ts";
+import { nextPaper, type Printed, printedOf } from "./changes.ts";
 import { Paper, TestPaper } from "./paper.tsx";
 
 /** Maximum number of printed tickets whose names are stored, to avoid printing them twice. */
@@ -56,16 +56,11 @@ export const printNew = (orders: Order[]) => {
 
 const lastTickets = () => small.read<[string, Printed][]>("tickets") ?? [];
 
-/** Chooses between the first ticket, a copy and a change. `undefined` if nothing is new. */
 const paperOf = ({ order, isAsked }: Job) => {
   const before = lastTickets().find(([id]) => id === order.order_id)?.[1];
-  const wasPrinted = before || printed().some((id) => id.startsWith(order.order_id));
-  const isRemake = before && printedOf(order).remakes > before.remakes;
-  const isCooked = !["placed", "accepted", "preparing"].includes(order.state);
-  if (isRemake || !(wasPrinted || (isAsked && isCooked))) return <Paper order={order} />;
-  if (isAsked || !before) return <Paper order={order} isCopy />;
-  const change = changeOf(before, order);
-  return change && <Paper order={order} change={change} />;
+  const ids = printed().filter((id) => id.startsWith(order.order_id));
+  const kind = nextPaper(order, { isAsked, before, ids });
+  return kind && <Paper order={order} {...kind} />;
 };
 
 /** Prints the waiting tickets. It stops at one that the browser does not print. */

@@ -13,6 +13,7 @@ import { Field, useText } from "../../ui/forms/field.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { AccountForm, type Problems } from "../login/form.tsx";
+import { ContactList } from "../security/contacts.tsx";
 import { FactorList } from "../security/factors.tsx";
 import { WithWays } from "../security/ways.tsx";
 import "./money.css";
@@ -112,6 +113,7 @@ export const BankSheet = ({ of, title = t("account"), save, onClose }: BankSheet
             ) : (
               <>
                 <p>{t("factor_first")}</p>
+                {!ways.verified && <ContactList ways={ways} />}
                 <FactorList ways={ways} />
               </>
             )

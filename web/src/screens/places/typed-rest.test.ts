@@ -23,17 +23,27 @@ test("floors and numbers that the result lacks are kept", () => {
 });
 
 test("floor outlasts the choice of a suggestion, wherever it was typed", () => {
-  for (const floor of ["2º esq", "3. OG links", "apt 4B", "r/c", "Hinterhaus"]) {
+  for (const floor of [
+    "2º esq",
+    "3. OG links",
+    "apt 4B",
+    "r/c",
+    "Hinterhaus",
+    "bajo",
+    "piso 2",
+    "3º centro",
+  ]) {
     for (const kind of ["address", "street"] as const) {
       const place = {
         kind,
         label: kind === "street" ? "Rua das Flores" : "Rua das Flores 12",
-        detail: "Porto",
+        detail: "Centro, Porto",
       };
       for (const typed of [
         `rua das flores 12, ${floor}`,
         `R. Flores 12 ${floor}`,
         `${floor}, Rua das Flores 12`,
+        `${floor} Rua das Flores 12`,
         `Rua das Flores, ${floor}`,
       ]) {
         const lines = withTypedRest(typed, place);

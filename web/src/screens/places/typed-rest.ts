@@ -16,13 +16,15 @@ export const typedRest = (typed: string, place: Omit<PlaceFound, "position">): s
   const [label, town] = [wordsOf(place.label).map(plain), wordsOf(place.detail).map(plain)];
   const name = plain(place.label);
   let lacksNumber = place.kind === "street";
-  const isNew = (word: string) => {
+  const isNew = (word: string, before = "") => {
     const own = plain(word);
     if (label.includes(own)) {
       label.splice(label.indexOf(own), 1);
       return false;
     }
-    if ((town.includes(own) && own.length > 1) || /^\d{4,5}-\d{3,4}$/.test(word)) return false;
+    // In "3º centro" the second word is a door, although a district has the same name.
+    const isTown = town.includes(own) && own.length > 1 && !/\d\.?[ºª°]$/.test(before);
+    if (isTown || /^\d{4,5}-\d{3,4}$/.test(word)) return false;
     if (/\d/.test(own)) return lacksNumber || !/^\d{5}/.test(own);
     // Short forms have some letters of a word, in the same order.
     const isShort = (whole: string) =>
@@ -30,10 +32,16 @@ export const typedRest = (typed: string, place: Omit<PlaceFound, "position">): s
       [...whole].reduce((at, letter) => at + Number(own[at] === letter), 0) === own.length;
     return own.length < 2 || !(label.some(isShort) || (own.length > 3 && name.includes(own)));
   };
-  const parts = typed.replace(/(\p{L}{3}\.?|\bn\.?[º°])(?=\d)/giu, "$1 ").split(",");
+  const all = typed.replace(/(\p{L}{3}\.?|\bn\.?[º°])(?=\d)/giu, "$1 ").split(/\s+/);
+  // Words before the first one of the place's name are a part of their own, such as a floor.
+  const first = all.findIndex((word) => plain(word) === label[0]);
+  const parts = all
+    .map((word, at) => (at === first && at > 0 ? `,${word}` : word))
+    .join(" ")
+    .split(",");
   const rests = parts.map((part) => {
     const words = wordsOf(part);
-    const kept = words.map((word) => (isNew(word) ? word : ""));
+    const kept = words.map((word, at) => (isNew(word, words[at - 1]) ? word : ""));
     // Words before the number of the house belong to the street, however they are spelled.
     const number = words.findIndex((word) => /\d/.test(word));
     const isStreet = kept.slice(0, number < 0 ? undefined : number + 1).includes("");

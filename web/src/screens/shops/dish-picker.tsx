@@ -25,22 +25,34 @@ type DishPicker = {
   at: number;
   basket: BasketLine[];
   onChange: (basket: BasketLine[]) => void;
+  /** Dish whose options are being chosen. It is not in the basket yet. */
+  asked?: Dish;
+  onAsk: (dish?: Dish) => void;
 };
 
 const folded = (text: string) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase().trim();
 
-export const DishPicker = ({ menu, fulfilment, at, basket, onChange }: DishPicker) => {
-  const [{ typed, asked }, set] = useFields<{ typed: string; asked?: Dish }>({ typed: "" });
+export const DishPicker = ({
+  menu,
+  fulfilment,
+  at,
+  basket,
+  onChange,
+  asked,
+  onAsk,
+}: DishPicker) => {
+  const [{ typed }, set] = useFields({ typed: "" });
   const add = (line: BasketLine) => {
     onChange([...basket, line]);
-    set({ typed: "", asked: undefined });
+    set({ typed: "" });
+    onAsk();
   };
   const recount = (line: BasketLine, quantity: number) =>
     onChange(
       basket.map((it) => (it === line ? { ...it, quantity } : it)).filter((it) => it.quantity),
     );
   const choose = (dish: Dish) => {
-    if (groupsOf(menu, dish).length > 0) return set({ asked: dish });
+    if (groupsOf(menu, dish).length > 0) return onAsk(dish);
     const same = basket.find((it) => it.dish_id === dish.dish_id);
     return same
       ? recount(same, (same.quantity ?? 1) + 1)
@@ -68,12 +80,7 @@ export const DishPicker = ({ menu, fulfilment, at, basket, onChange }: DishPicke
   return (
     <>
       {asked ? (
-        <DishQuestions
-          menu={menu}
-          dish={asked}
-          onAdd={add}
-          onBack={() => set({ asked: undefined })}
-        />
+        <DishQuestions menu={menu} dish={asked} onAdd={add} onBack={() => onAsk()} />
       ) : (
         <>
           <Field
@@ -153,7 +160,7 @@ const DishQuestions = ({ menu, dish, onAdd, onBack }: DishQuestions) => {
           onChange={(options) => set({ options })}
         />
       ))}
-      <div class="side">
+      <div class="side shop-add">
         <Button onPress={onBack}>{shared("back")}</Button>
         <Button kind="main" onPress={add}>
           {shop("add")}

@@ -3,7 +3,7 @@
 import { answer, call } from "../../core/api/nodes.ts";
 import { ALLERGENS, contentsOf } from "../../core/food/contents.ts";
 import { money, span } from "../../core/format.ts";
-import type { Allergen, BasketLine, Order, Quote, When } from "../../core/schema.ts";
+import type { Allergen, BasketLine, Dish, Order, Quote, When } from "../../core/schema.ts";
 import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t as shop } from "../../core/texts/shops/index.ts";
 import { now } from "../../core/time/clock.ts";
@@ -34,6 +34,8 @@ type PhoneDraft = CallerDraft & {
   pays?: "in_cash" | "by_link";
   isChecked?: boolean;
   placed?: Order;
+  /** Dish whose options are open. */
+  asked?: Dish;
 };
 
 const EMPTY: PhoneDraft = {
@@ -80,15 +82,16 @@ export const PhoneSheet = ({
     when,
     address: hasDoor && point ? { point, lines: "-" } : undefined,
   };
-  const quote = useAnswer(
-    basket.length > 0 && (point || !hasDoor) && !placed ? { ...wanted, basket } : undefined,
-    (body) => call("POST /v1/quotes", { body }),
+  const isPriced = basket.length > 0 && Boolean(point || !hasDoor) && !placed;
+  const quote = useAnswer(isPriced ? { ...wanted, basket } : undefined, (body) =>
+    call("POST /v1/quotes", { body }),
   );
   if (placed) return <Entered first={placed} onClose={onClose} />;
   const total = quote.value?.receipt.total;
   const submit = async (key: string) => {
     const address = hasDoor ? draftAddress(of) : undefined;
     set({ isChecked: true });
+    if (of.asked) return document.querySelector(".shop-add")?.scrollIntoView({ block: "nearest" });
     if (!isNamed(of, hasDoor) || (hasDoor && !address)) return;
     if (!total) return quote.again();
     const body = {
@@ -110,6 +113,8 @@ export const PhoneSheet = ({
       }).finally(quote.again),
     });
   };
+  const isPricing = isPriced && !(quote.value ?? quote.problem);
+  const lacking = of.asked ? "dish_open" : basket.length === 0 && "no_dishes";
   const foot = (
     <div class="stack grow shop-foot">
       <OneOf
@@ -121,13 +126,9 @@ export const PhoneSheet = ({
         onChange={(pays) => set({ pays })}
       />
       <div class="stack">
-        <RefusalNote
-          text={
-            of.isChecked && basket.length === 0 ? shop("no_dishes") : (quote.problem ?? problem)
-          }
-        />
+        <RefusalNote text={of.isChecked && lacking ? shop(lacking) : (quote.problem ?? problem)} />
         {quote.value && <Promised of={quote.value} allergies={allergies} />}
-        <Button kind="main" wide onPress={() => send(submit)}>
+        <Button kind="main" wide disabled={isPricing} onPress={() => send(submit)}>
           {total ? shop("order_for", { total: money(total) }) : shop("order")}
         </Button>
       </div>
@@ -164,6 +165,8 @@ export const PhoneSheet = ({
               at={when === "asap" ? now() : Date.parse(when.slot)}
               basket={basket}
               onChange={(basket) => set({ basket })}
+              asked={of.asked}
+              onAsk={(asked) => set({ asked })}
             />
           )}
         </Shown>

@@ -194,4 +194,5 @@ export const de: Translation<typeof en> = {
   changed_total: "Der Betrag ist geändert.",
   blocked: "Gesperrt",
   blocked_bar: "Die Plattform hat dieses Restaurant gesperrt. Es bekommt keine neuen Bestellungen.",
+  paper_replacement: "Geändert: ersetzt den früheren Bon",
 };

@@ -197,4 +197,5 @@ export const en = {
   changed_total: "The amount has changed.",
   blocked: "Blocked",
   blocked_bar: "The platform has blocked this restaurant. It gets no new orders.",
+  paper_replacement: "Changed: replaces the earlier ticket",
 } as const;

@@ -188,4 +188,5 @@ export const es: Translation<typeof en> = {
   changed_total: "El importe ha cambiado.",
   blocked: "Bloqueado",
   blocked_bar: "La plataforma ha bloqueado este restaurante. No recibe pedidos nuevos.",
+  paper_replacement: "Modificado: sustituye al tique anterior",
 };

@@ -195,4 +195,5 @@ export const fr: Translation<typeof en> = {
   changed_total: "Le montant a changé.",
   blocked: "Bloqué",
   blocked_bar: "La plateforme a bloqué ce restaurant. Il ne reçoit plus de commandes.",
+  paper_replacement: "Modifié : remplace le ticket précédent",
 };

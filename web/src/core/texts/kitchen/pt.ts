@@ -188,4 +188,5 @@ export const pt: Translation<typeof en> = {
   changed_total: "O valor mudou.",
   blocked: "Bloqueado",
   blocked_bar: "A plataforma bloqueou este restaurante. Não recebe novas encomendas.",
+  paper_replacement: "Alterado: substitui o talão anterior",
 };

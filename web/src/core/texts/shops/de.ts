@@ -129,4 +129,5 @@ export const de: Translation<typeof en> = {
   switch_to_cash: "Stattdessen bar bezahlen",
   still_unpaid: "Bestellung {number} ist noch nicht bezahlt",
   by_own_link: "Karte, per Link, den Sie weitergeben",
+  dish_open: "Ein Gericht ist noch nicht hinzugefügt. Bitte hinzufügen oder zurückgehen.",
 };

@@ -125,4 +125,5 @@ export const en = {
   switch_to_cash: "Pay in cash instead",
   still_unpaid: "Order {number} is not paid yet",
   by_own_link: "Card, by a link that you pass on",
+  dish_open: "A dish is not added yet. Add it, or go back.",
 } as const;

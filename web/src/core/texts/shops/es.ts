@@ -127,4 +127,5 @@ export const es: Translation<typeof en> = {
   switch_to_cash: "Pagar en efectivo",
   still_unpaid: "El pedido {number} aún no está pagado",
   by_own_link: "Tarjeta, con un enlace que usted envía",
+  dish_open: "Falta añadir un plato. Añádalo o vuelva atrás.",
 };

@@ -127,4 +127,5 @@ export const fr: Translation<typeof en> = {
   switch_to_cash: "Payer plutôt en espèces",
   still_unpaid: "La commande {number} n’est pas encore payée",
   by_own_link: "Carte, par un lien que vous transmettez",
+  dish_open: "Un plat n’est pas encore ajouté. Ajoutez-le ou revenez en arrière.",
 };

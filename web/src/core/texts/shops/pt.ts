@@ -127,4 +127,5 @@ export const pt: Translation<typeof en> = {
   switch_to_cash: "Pagar antes em dinheiro",
   still_unpaid: "A encomenda {number} ainda não está paga",
   by_own_link: "Cartão, por ligação que envia",
+  dish_open: "Falta adicionar um prato. Adicione-o ou volte atrás.",
 };
