@@ -248,6 +248,7 @@ describe("people correct their mistakes", { skip }, () => {
     await press(customer, "Use your voucher for …");
     await customer
       .getByText(/[-−]5,00/)
+      .filter({ visible: true })
       .first()
       .waitFor();
     await look(customer);

@@ -387,6 +387,7 @@ describe("screens say what is true", { skip }, () => {
   );
 
   story("form for the bank account asks for the second factor first", async () => {
+    await operator("DELETE /v1/admin/bans", { restaurant_id: told("FD_RESTAURANT"), reason: "Ok" });
     const { setup, uri } = await operator("POST /v1/me/second-factor/setup", {
       kind: "authenticator",
     });

@@ -209,7 +209,10 @@ impl<'a> OwnPage<'a> {
             format!("<section class=\"stack\"><h2>{}</h2>{content}</section>\n", escape(title))
         };
         let day = |(name, ranges): (&str, &Vec<Range>)| {
-            let ranges = ranges.iter().map(|it| [it.from, it.to].map(clock_time).join("–"));
+            let ranges = ranges.iter().map(|it| match clock_time(it.to).as_str() {
+                "00:00" => format!("{}–24:00", clock_time(it.from)),
+                end => format!("{}–{end}", clock_time(it.from)),
+            });
             let hours = ranges.reduce(|all, next| format!("{all}, {next}"));
             let hours = hours.as_deref().unwrap_or(label(Label::Closed));
             format!("<tr><td>{name}</td><td>{hours}</td></tr>")

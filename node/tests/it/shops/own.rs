@@ -190,3 +190,18 @@ fn old_slugs_redirect_and_hidden_shops_have_no_page() {
         town.shop_posts("deliveries", parcel(json!({}))).await.ok(201);
     });
 }
+
+#[test]
+fn own_page_says_without_script_whether_it_is_open_and_what_delivery_costs() {
+    Town::play(async |town| {
+        let path = format!("/r/{}", town.kitchen.id);
+        let page = town.city.at(1).get(&path).await.text();
+        for words in ["Open now", "Delivery from €2.50", "Allergens not stated", "00:00–24:00"]
+        {
+            assert!(page.contains(words), "{words} in {page}");
+        }
+        town.cook().put(&town.at_shop("availability"), json!({"mode": "paused"})).await.ok(200);
+        let is_closed = async || town.city.at(1).get(&path).await.text().contains("Closed now");
+        crate::city::until("the page says so", async || is_closed().await.then_some(())).await;
+    });
+}
