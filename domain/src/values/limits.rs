@@ -480,8 +480,6 @@ pub const ADJUSTMENT_LETTERS: usize = 140;
 
 /// Time from an order until its guest's data and key are erased.
 pub const GUEST_KEPT_MS: i64 = 30 * DAY_MS;
-/// Time from the last message after an order's end until an answered conversation is deleted.
-pub const MESSAGES_KEPT_MS: i64 = 7 * DAY_MS;
 /// Couriers that one shop can have hired at once.
 pub const OPEN_HIRES: usize = 200;
 /// Portions of a delivery on request.

@@ -11,16 +11,19 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{AccountId, CourierId, OrderId};
-use crate::limits::{MESSAGES_KEPT_MS, ORDER_MESSAGES};
+use crate::limits::ORDER_MESSAGES;
 use crate::order::Order;
 use crate::order::case::OrderCase;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::sealed::Sealed;
-use crate::time::Timestamp;
+use crate::time::{DAY_MS, Timestamp};
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
+
+/// Time from the last message after an order's end until an answered conversation is deleted.
+pub(super) const MESSAGES_KEPT_MS: i64 = 7 * DAY_MS;
 
 /// Sends a message. Allowed for the customer, the courier, support staff and operators.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -27,7 +27,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::ids::{OrderId, PaymentId};
 use crate::level::Level;
-use crate::limits::{CUSTOMER_CORRECTIONS, MESSAGES_KEPT_MS, ORDER_CORRECTIONS};
+use crate::limits::{CUSTOMER_CORRECTIONS, ORDER_CORRECTIONS};
 use crate::money::Money;
 use crate::order::case::OrderCase;
 use crate::order::{ChangedBy, Order, StepDetail, StepKind, Window};
@@ -257,7 +257,7 @@ impl OrderCase {
         }
         if !self.order().corrections.messages.is_empty() {
             let due = Due::MessagesEnd(self.order().id);
-            self.set_deadline(self.at().plus_ms(MESSAGES_KEPT_MS), due);
+            self.set_deadline(self.at().plus_ms(message::MESSAGES_KEPT_MS), due);
         }
         self.drop_raise(city)
     }
