@@ -7,7 +7,7 @@ import assert from "node:assert/strict";
 import { after, afterEach, before, describe } from "node:test";
 import type { Page } from "playwright-core";
 import { rings } from "../bells.ts";
-import { unfold } from "../unfold.ts";
+import { unfold, unfoldCheckout } from "../unfold.ts";
 import { type City, Devices, MARKUP, PHONE, skip, toldCity } from "./devices.ts";
 import { inTurn } from "./in-turn.ts";
 import {
@@ -75,6 +75,7 @@ describe("several people use a running city", { skip }, () => {
     await findRamen(customer);
     await press(customer, "Continue");
     await logIn(customer, city.customer);
+    await unfoldCheckout(customer);
     await customer.getByLabel("Note for the courier").fill(DOOR_NOTE);
     await customer.getByRole("textbox", { name: "Note for the restaurant" }).fill(KITCHEN_NOTE);
     await customer.getByRole("switch", { name: /^Hand it over with a PIN/ }).click();

@@ -62,7 +62,7 @@ describe(`an evening in ${engine}`, () => {
     assert.deepEqual(devices.complaints, []);
   });
 
-  /** Waits for the next printouts. They must be these tickets, each alone on one page. */
+  /** Waits for the next printouts. Each must be one page that begins with this word. */
   const printsTickets = async (...numbers: string[]) => {
     const printouts = await printer.take(numbers.length);
     const found = printouts.map(({ pages }) => pages.map((text) => text.trim().split(/\s/)[0]));
@@ -77,6 +77,7 @@ describe(`an evening in ${engine}`, () => {
       // The others take the size of the paper from the printer.
       if (engine === "chromium") assert.equal(width_mm, 72);
     }
+    return printouts;
   };
 
   const story = inTurn();
@@ -135,7 +136,8 @@ describe(`an evening in ${engine}`, () => {
     await kitchen.reload();
     await ticket(kitchen, number).getByRole("button", { name: "Details" }).click();
     await press(kitchen, "Print the ticket");
-    await printsTickets(number);
+    const [copy] = await printsTickets("COPY:");
+    assert.ok(`${copy?.pages}`.includes(number));
   });
 
   story("kitchen checks its device, and the test ticket is printed on one page", async () => {
