@@ -182,6 +182,7 @@ describe(`people on bad networks, with FD_SEED=${SEED}`, { skip }, () => {
     await comeForFood(courier);
     await shows(status(customer.page), "is at the restaurant.");
     await chooseAgain(customer.page);
+    await unfold(customer.page, "Delivery to");
     await customer.page.getByRole("radio", { name: "Hand it to me" }).check();
     await customer.page.getByRole("switch", { name: /^Hand it over with a PIN/ }).check();
   });

@@ -41,7 +41,7 @@ const HELP: &str =
 
 /// Values that were wrong in the answers of a released version and are corrected now: its level,
 /// the route, the field, and the reason why it has another value.
-const CORRECTED: [(u32, &str, &str, &str); 10] = [
+const CORRECTED: [(u32, &str, &str, &str); 12] = [
     (1, "/v1/restaurants?", "delivery_fee", "it was the restaurant's own, not the one of a quote"),
     (1, "/v1/search?", "delivery_fee", "the same"),
     (1, "/v1/search?", "dishes", "the dish with exactly this name was not the first one"),
@@ -50,6 +50,8 @@ const CORRECTED: [(u32, &str, &str, &str); 10] = [
     (2, "/v1/admin/overview", "couriers_free", "couriers who get no offers counted as free"),
     (3, "/v1/admin/overview", "couriers_free", "the same"),
     (4, "/v1/admin/overview", "couriers_free", "the same"),
+    (3, "/v1/admin/overview", "couriers_free_unreachable", "the same"),
+    (4, "/v1/admin/overview", "couriers_free_unreachable", "the same"),
     (2, "/v1/admin/quality", "orders", "it was counted by a clock months after that of the log"),
     (2, "/v1/admin/quality", "parts", "the same"),
 ];
