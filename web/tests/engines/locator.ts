@@ -8,13 +8,17 @@ import type { WebKitPage } from "./webkit.ts";
 
 type Text = string | RegExp;
 
-let source: Promise<string> | undefined;
-const bundleIvya = async () => {
-  const entry = fileURLToPath(import.meta.resolve("ivya"));
-  const lib = { entry, name: "bundle", formats: ["iife" as const] };
+/** Builds a module into a script, which puts its exports into the variable `bundle`. */
+export const bundled = async (url: string) => {
+  const lib = { entry: fileURLToPath(url), name: "bundle", formats: ["iife" as const] };
   const options = { write: false, minify: false, lib };
   const built = await build({ configFile: false, logLevel: "warn", build: options });
-  const code = (built as Rolldown.RolldownOutput[])[0]?.output[0].code;
+  return (built as Rolldown.RolldownOutput[])[0]?.output[0].code;
+};
+
+let source: Promise<string> | undefined;
+const bundleIvya = async () => {
+  const code = await bundled(import.meta.resolve("ivya"));
   return `${code}; window.ivya = bundle.Ivya.create({ browser: "webkit" })`;
 };
 

@@ -123,7 +123,10 @@ export class WebKitPage extends EventEmitter {
   async until(what: string, attempt: () => Promise<string | undefined>) {
     const end = performance.now() + this.#timeoutMs;
     for (let obstacle = await attempt(); obstacle; obstacle = await attempt()) {
-      if (performance.now() > end) throw new Error(`timeout: ${what}: ${obstacle}`);
+      if (performance.now() > end) {
+        const text = await this.evaluate("document.body.innerText");
+        throw new Error(`timeout: ${what}: ${obstacle}. The page shows:\n${text}`);
+      }
       await pause(POLL_MS);
     }
   }

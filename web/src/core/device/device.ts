@@ -134,6 +134,8 @@ const transact = <T>(name: string, shelf: Shelf, mode: IDBTransactionMode, act: 
       // The promise is fulfilled only when the whole transaction is stored on the device.
       transaction.oncomplete = () => resolve(request.result);
       transaction.onabort = () => reject(transaction.error ?? request.error);
+      // WebKit freezes a page that was left, and its open transaction would block all later pages.
+      transaction.commit();
     };
     database.then(begin).catch(reject);
   })
