@@ -63,7 +63,7 @@ fn counted(stats: &SearchStats) -> String {
         ("restaurants", format!("{} of {}", stats.restaurants, stats.expected)),
         ("dishes", stats.dishes.to_string()),
         ("parts", stats.segments.to_string()),
-        ("kept", format!("{} questions, {} KiB", stats.kept, stats.kept_bytes / 1_024)),
+        ("kept", format!("{} words, {} KiB", stats.kept, stats.kept_bytes / 1_024)),
         ("log index", stats.covers.to_string()),
     ])
 }

@@ -1,5 +1,4 @@
-//! Measures searches in a city of 5,000 restaurants and 120,000 dishes: the first time after a
-//! change of a menu, and again from the cache.
+//! Measures searches in a city of 5,000 restaurants and 120,000 dishes.
 
 use rand_pcg::Pcg64;
 use rand_pcg::rand_core::{Rng, SeedableRng};
@@ -42,8 +41,8 @@ fn word(number: u32) -> String {
     format!("{}{}{}", sound(1), sound(16), sound(7))
 }
 
-fn city(cache_bytes: u64) -> MenuIndex {
-    let settings = Settings { cache_bytes, ..Settings::default() };
+fn city() -> MenuIndex {
+    let settings = Settings::default();
     let (index, mut writer) = MenuIndex::in_memory(settings).expect("the settings are in bounds");
     let mut dice = Dice(Pcg64::seed_from_u64(7));
     for number in 0..RESTAURANTS {
@@ -100,13 +99,9 @@ fn questions(bench: &mut Criterion) {
     let two = format!("{common} {}", word(20));
     let slip = format!("{}x", word(30));
     let texts = [("common", &common), ("rare", &rare), ("two_words", &two), ("slip", &slip)];
-    for (state, cache_bytes) in [("new", 0), ("known", Settings::default().cache_bytes)] {
-        let index = city(cache_bytes);
-        let mut group = bench.benchmark_group(state);
-        for (name, text) in texts {
-            group.bench_function(name, |bench| bench.iter(|| ask(&index, black_box(text))));
-        }
-        group.finish();
+    let index = city();
+    for (name, text) in texts {
+        bench.bench_function(name, |bench| bench.iter(|| ask(&index, black_box(text))));
     }
 }
 

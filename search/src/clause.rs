@@ -3,26 +3,22 @@
 //! Matches are found first, with one bit for each document, and only they are scored. The unions of
 //! Tantivy score every document of every word, which takes several times as long.
 
+use crate::bits::Bits;
 use crate::postings::Postings;
 use std::cmp::Ordering;
-use std::slice::from_ref;
-use std::sync::Arc;
 
 /// Score of a document that does not match.
 const NO_MATCH: f32 = f32::NEG_INFINITY;
 
-/// Returns the factor for the scores of a word, which is higher for a rare one.
-pub(crate) type Rarity<'a> = &'a dyn Fn(&Postings) -> f32;
-
 /// Condition that gives a score to each document that meets it.
 #[derive(Clone, Debug)]
-pub(crate) enum Clause {
-    /// One word in a field, scored by how rare the word and how short the text is.
-    Word(Arc<Postings>),
+pub(crate) enum Clause<'a> {
+    /// One word in a field. Its score is this factor, and higher in a short text.
+    Word(&'a Postings, f32),
+    /// One word in a field, with this score for all its documents.
+    Has(&'a Postings, f32),
     /// All matches get the same score.
     Fixed(Box<Self>, f32),
-    /// Scores are multiplied by a factor.
-    Weighted(Box<Self>, f32),
     /// All must match, and their scores are added. Nothing matches an empty list.
     All(Vec<Self>),
     /// One must match, and the best score counts.
@@ -31,164 +27,140 @@ pub(crate) enum Clause {
 
 /// Whole query of a text index.
 #[derive(Debug, Default)]
-pub(crate) struct Conditions {
-    pub(crate) required: Vec<Clause>,
-    /// Clauses that only add to the score.
-    pub(crate) bonuses: Vec<Clause>,
-    pub(crate) excluded: Vec<Clause>,
+pub(crate) struct Conditions<'a> {
+    /// Clauses that a document must all match in order to have the meaning of the text.
+    pub(crate) required: Vec<Clause<'a>>,
     /// Clauses that a document must all match in order to have every word of the text itself.
-    pub(crate) literal: Vec<Clause>,
+    pub(crate) literal: Vec<Clause<'a>>,
+    /// Clauses for the words of the text that no document needs, such as "large".
+    pub(crate) fillers: Vec<Clause<'a>>,
+    /// Whether `literal` counts only together with these words.
+    pub(crate) needs_fillers: bool,
+    /// Clauses that only add to the score.
+    pub(crate) bonuses: Vec<Clause<'a>>,
+    pub(crate) excluded: Vec<Clause<'a>>,
+    /// Whether concepts decide the scores, so that a low one marks a weak match.
+    pub(crate) has_concepts: bool,
+    /// Whether the text names a dish, which a document may only mention.
+    pub(crate) names_dish: bool,
 }
 
-impl Conditions {
+impl<'a> Conditions<'a> {
     /// Creates a query that has only one required clause.
-    pub(crate) fn of(clause: Clause) -> Self {
+    pub(crate) fn of(clause: Clause<'a>) -> Self {
         Self { required: vec![clause], ..Self::default() }
     }
 
-    /// Returns the numbers of the matching documents in an index of this size, in rising order.
-    pub(crate) fn matching(&self, size: u32) -> impl Iterator<Item = u32> + use<> {
-        let length = size.div_ceil(u64::BITS) as usize;
-        let mut bits = all_bits(&self.required, length);
-        for clause in &self.excluded {
-            bits.iter_mut().zip(clause.bits(length)).for_each(|(kept, gone)| *kept &= !gone);
-        }
-        (0..).zip(bits).flat_map(|(place, mut bits): (u32, u64)| {
-            std::iter::from_fn(move || {
-                let lowest = (bits != 0).then(|| bits.trailing_zeros())?;
-                bits &= bits - 1;
-                Some(place * u64::BITS + lowest)
-            })
-        })
-    }
-
-    /// Returns for each of these matching documents whether it has every word of the text itself.
-    pub(crate) fn are_literal(&self, documents: &[u32]) -> Vec<bool> {
-        let mut all = vec![false; documents.len()];
-        Clause::All(self.literal.clone()).visit(documents, &|_| 1.0, &mut |at, _| all[at] = true);
-        all
-    }
-
-    /// Appends a cache key. In one version of an index, equal keys have equal matches and scores.
-    pub(crate) fn write_key(&self, rarity: Rarity<'_>, key: &mut Vec<u8>) {
-        for clauses in [&self.required, &self.bonuses, &self.excluded, &self.literal] {
-            clauses.iter().for_each(|clause| clause.write_key(rarity, key));
-            key.push(b';');
-        }
+    /// Returns the documents of an index of this size that have the meaning of the text, those that
+    /// have its words, and those that have its fillers too.
+    pub(crate) fn matching(&self, size: usize) -> [Bits; 3] {
+        let mut excluded = Bits::default();
+        self.excluded.iter().for_each(|clause| clause.set(size, &mut excluded));
+        let [meant, literal, mut whole] =
+            [&self.required, &self.literal, &self.fillers].map(|it| {
+                let mut bits = all_bits(it, size);
+                bits.remove(&excluded);
+                bits
+            });
+        // A text without terms has only fillers, which must not bring a drink in place of food.
+        whole.keep(if self.literal.is_empty() { &meant } else { &literal });
+        [meant, if self.needs_fillers { whole.clone() } else { literal }, whole]
     }
 
     /// Returns the score of each of these matching documents.
-    pub(crate) fn scores(&self, documents: &[u32], rarity: Rarity<'_>) -> Vec<f32> {
+    pub(crate) fn scores(&self, documents: &[u32]) -> Vec<f32> {
         let mut sums = vec![0.0; documents.len()];
-        for clause in &self.required {
-            if let Clause::Fixed(_, score) = clause {
-                sums.iter_mut().for_each(|sum| *sum += score);
-            } else {
-                clause.add_to(&mut sums, 0.0, documents, rarity);
-            }
+        for clause in self.required.iter().chain(&self.bonuses) {
+            clause.add_to(&mut sums, 0.0, documents);
         }
-        self.bonuses.iter().for_each(|bonus| bonus.add_to(&mut sums, 0.0, documents, rarity));
         sums
     }
 }
 
-impl Clause {
+impl Clause<'_> {
     /// Gives all matches the same score.
     pub(crate) fn scored(self, score: f32) -> Self {
-        Self::Fixed(Box::new(self), score)
-    }
-
-    /// Multiplies the scores by a factor.
-    pub(crate) fn weighted(self, factor: f32) -> Self {
-        Self::Weighted(Box::new(self), factor)
-    }
-
-    fn write_key(&self, rarity: Rarity<'_>, key: &mut Vec<u8>) {
-        let (kind, number, parts) = match self {
-            Self::Word(word) => (b'w', rarity(word), &[][..]),
-            Self::Fixed(clause, score) => (b'=', *score, from_ref(&**clause)),
-            Self::Weighted(clause, factor) => (b'*', *factor, from_ref(&**clause)),
-            Self::All(clauses) => (b'&', 0.0, &clauses[..]),
-            Self::Any(clauses) => (b'|', 0.0, &clauses[..]),
-        };
-        key.push(kind);
-        key.extend(number.to_le_bytes());
-        if let Self::Word(word) = self {
-            key.push(word.term.field().field_id() as u8);
-            key.extend(word.term.serialized_value_bytes());
+        match self {
+            Self::Word(postings, _) | Self::Has(postings, _) => Self::Has(postings, score),
+            Self::Fixed(clause, _) => Self::Fixed(clause, score),
+            Self::All(_) | Self::Any(_) => Self::Fixed(Box::new(self), score),
         }
-        parts.iter().for_each(|part| part.write_key(rarity, key));
-        // No word has this byte, since it is not UTF-8.
-        key.push(u8::MAX);
     }
 
-    fn bits(&self, length: usize) -> Vec<u64> {
-        let mut bits = vec![0; length];
-        self.set(&mut bits);
+    /// Returns the matching documents of an index of this size.
+    pub(crate) fn bits(&self, size: usize) -> Bits {
+        let mut bits = Bits::default();
+        self.set(size, &mut bits);
         bits
     }
 
-    /// Sets the bit of each matching document.
-    fn set(&self, bits: &mut [u64]) {
+    /// Adds each matching document to a set.
+    fn set(&self, size: usize, bits: &mut Bits) {
         match self {
-            Self::Word(postings) => {
-                for document in &postings.documents {
-                    bits[(document / u64::BITS) as usize] |= 1 << (document % u64::BITS);
-                }
-            }
-            Self::Fixed(clause, _) | Self::Weighted(clause, _) => clause.set(bits),
-            Self::Any(clauses) => clauses.iter().for_each(|clause| clause.set(bits)),
-            Self::All(clauses) => {
-                let more = all_bits(clauses, bits.len());
-                bits.iter_mut().zip(more).for_each(|(bits, more)| *bits |= more);
-            }
+            Self::Word(postings, _) | Self::Has(postings, _) => match &postings.bits {
+                Some(common) => bits.add(common),
+                None => bits.insert(size, &postings.documents),
+            },
+            Self::Fixed(clause, _) => clause.set(size, bits),
+            Self::Any(clauses) => clauses.iter().for_each(|clause| clause.set(size, bits)),
+            Self::All(clauses) => bits.add(&all_bits(clauses, size)),
         }
     }
 
     /// Adds each document's score to its sum, or `otherwise` if it does not match.
-    fn add_to(&self, sums: &mut [f32], otherwise: f32, documents: &[u32], rarity: Rarity<'_>) {
+    fn add_to(&self, sums: &mut [f32], otherwise: f32, documents: &[u32]) {
         let mut best = vec![NO_MATCH; documents.len()];
-        self.visit(documents, rarity, &mut |place, score| best[place] = best[place].max(score));
+        self.raise(&mut best, documents);
         for (sum, best) in sums.iter_mut().zip(best) {
             *sum += if best > NO_MATCH { best } else { otherwise };
         }
     }
 
-    /// Calls `found` with a document's place in `documents` and a score, for each way in which it
-    /// matches.
-    fn visit(&self, documents: &[u32], rarity: Rarity<'_>, found: &mut dyn FnMut(usize, f32)) {
+    /// Raises the score of each of these documents to that of its best way to match.
+    fn raise(&self, best: &mut [f32], documents: &[u32]) {
+        let mut found = |place: usize, score: f32| best[place] = best[place].max(score);
         match self {
-            Self::Word(postings) => {
-                let factor = rarity(postings);
+            Self::Word(postings, factor) => {
                 in_both(documents, &postings.documents, |place, own| {
                     found(place, factor * postings.scores[own]);
-                });
+                })
+            }
+            Self::Has(Postings { bits: Some(bits), .. }, score) => {
+                for (place, document) in documents.iter().enumerate() {
+                    found(place, if bits.has(*document) { *score } else { NO_MATCH });
+                }
+            }
+            Self::Has(postings, score) => {
+                in_both(documents, &postings.documents, |place, _| found(place, *score));
             }
             Self::Fixed(clause, score) => {
-                clause.visit(documents, &|_| 1.0, &mut |place, _| found(place, *score));
+                let mut own = vec![NO_MATCH; documents.len()];
+                clause.raise(&mut own, documents);
+                let matching = own.into_iter().enumerate().filter(|(_, own)| *own > NO_MATCH);
+                matching.for_each(|(place, _)| found(place, *score));
             }
-            Self::Weighted(clause, factor) => {
-                clause.visit(documents, rarity, &mut |place, score| found(place, score * factor));
-            }
-            Self::Any(clauses) => clauses.iter().for_each(|it| it.visit(documents, rarity, found)),
+            Self::Any(clauses) => clauses.iter().for_each(|it| it.raise(best, documents)),
             Self::All(clauses) if clauses.is_empty() => {}
             Self::All(clauses) => {
                 let mut sums = vec![0.0; documents.len()];
-                clauses.iter().for_each(|it| it.add_to(&mut sums, NO_MATCH, documents, rarity));
-                let matching = sums.into_iter().enumerate().filter(|(_, sum)| *sum > NO_MATCH);
-                matching.for_each(|(place, sum)| found(place, sum));
+                clauses.iter().for_each(|it| it.add_to(&mut sums, NO_MATCH, documents));
+                sums.into_iter().enumerate().for_each(|(place, sum)| found(place, sum));
             }
         }
     }
 }
 
-/// Returns the bits of the documents that match all clauses.
-fn all_bits(clauses: &[Clause], length: usize) -> Vec<u64> {
-    let both = |mut kept: Vec<u64>, next: Vec<u64>| {
-        kept.iter_mut().zip(next).for_each(|(kept, next)| *kept &= next);
-        kept
-    };
-    clauses.iter().map(|clause| clause.bits(length)).reduce(both).unwrap_or_default()
+/// Returns the documents that match all clauses.
+fn all_bits(clauses: &[Clause<'_>], size: usize) -> Bits {
+    let Some((first, others)) = clauses.split_first() else { return Bits::default() };
+    let mut kept = first.bits(size);
+    for clause in others {
+        if kept.is_empty() {
+            break;
+        }
+        kept.keep(&clause.bits(size));
+    }
+    kept
 }
 
 /// Calls `found` with the places of each number that both sorted lists have.

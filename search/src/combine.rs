@@ -1,15 +1,16 @@
 //! Combines the expansions of all terms into one query of the text index.
 
 use crate::clause::{Clause, Conditions};
-use crate::concept_words::{ANYTHING, FOOD, Grade, MAIN_DISH, SPECIAL, title_word};
+use crate::concept_words::{ConceptWord, Grade, SPECIAL};
 use crate::error::SearchError;
 use crate::expand::{Expander, Expansion, Lookup, Step};
 use crate::meaning::{Concept, Filter, How};
 use crate::query::Section;
+use crate::reading::Role;
 use domain::menu::Diet;
 
 /// Score of a name or title that was typed as a whole. It is higher than all other scores.
-const WHOLE_NAME: f32 = 1_000.0;
+pub(crate) const WHOLE_NAME: f32 = 1_000.0;
 /// Score that a main dish gets in addition, so that "thai" shows a curry before a starter.
 const MAIN_DISH_BONUS: f32 = 0.6;
 /// Bonus for each typed word in a title that names a special variety of a dish, such as "rice
@@ -22,38 +23,41 @@ const IN_NAME_BONUS: f32 = 0.1;
 /// concepts.
 const BEGUN_BONUS: f32 = 4.0;
 
-impl Expander<'_> {
+impl<'a> Expander<'a> {
     /// Creates the query for the search terms. `expansions` has, for each term, the words of the
-    /// index that the term may mean. `None` if no document can match.
+    /// index that the term may mean.
     pub(crate) fn combine(
         &self,
         lookup: &Lookup<'_>,
-        expansions: &[Expansion],
-    ) -> Result<Option<Conditions>, SearchError> {
-        if lookup.step == Step::WholeName {
-            return Ok(Some(Conditions::of(self.whole_name(&lookup.reading.text)?)));
-        }
+        expansions: &[Expansion<'a>],
+    ) -> Result<Conditions<'a>, SearchError> {
         let required = match lookup.terms {
-            [] => Some(vec![self.anything(lookup)?.scored(1.0)]),
-            _ => all_of(expansions),
+            [] => vec![self.anything(lookup)?.scored(1.0)],
+            _ => all_of(expansions).unwrap_or_default(),
         };
-        let Some(required) = required else { return Ok(None) };
         let mut all = Conditions { required, ..Conditions::default() };
         for term in lookup.terms.iter().filter(|term| term.is_known()) {
-            all.bonuses.push(self.in_name(&term.word)?.weighted(IN_NAME_BONUS));
+            all.bonuses.push(self.in_name(&term.word, IN_NAME_BONUS)?);
         }
         if self.section == Section::Restaurants {
-            return Ok(Some(all));
+            return Ok(all);
         }
         all.bonuses.extend(self.varieties(lookup)?);
+        all.has_concepts = lookup.has_concepts();
+        all.names_dish = lookup.terms.iter().any(|term| term.role >= Role::Dish);
+        // One name means its concept in any language, as long as anybody nearby sells it.
         let has_several_names = lookup.terms.windows(2).any(|it| it[0].name != it[1].name);
-        if has_several_names && lookup.has_concepts() {
-            let words = lookup.terms.iter().zip(expansions).map(|(term, expansion)| {
-                let corrected = expansion.facts.nearest.iter().map(|(word, _)| word);
-                let any = corrected.chain([&term.word]).map(|word| self.in_own_texts(word));
-                any.collect::<Result<_, _>>().map(Clause::Any)
-            });
-            all.literal = words.collect::<Result<_, _>>()?;
+        let is_loose = matches!(lookup.step, Step::Loose | Step::AllTypos);
+        let fillers = lookup.reading.fillers().into_iter().map(|word| self.in_own_texts(word));
+        all.fillers = fillers.collect::<Result<_, _>>()?;
+        all.needs_fillers = !has_several_names && !is_loose && all.has_concepts;
+        if !all.needs_fillers || !all.fillers.is_empty() {
+            for (term, expansion) in lookup.terms.iter().zip(expansions) {
+                let corrections = lookup.corrections(term, expansion.facts.documents);
+                let words = corrections.map(|it| &it.word).chain([&term.word]);
+                let any = words.map(|word| self.in_own_texts(word));
+                all.literal.push(Clause::Any(any.collect::<Result<_, _>>()?));
+            }
         }
         // "Spaghe" begins both "Spaghetti" and "Spaghettieis", but most likely means pasta.
         let begun = lookup.terms.iter().filter_map(|term| term.senses.first());
@@ -61,8 +65,8 @@ impl Expander<'_> {
             let meant = self.concept(sense.concept, Grade::Typical)?;
             all.bonuses.push(meant.scored(BEGUN_BONUS * self.fields.concept.weight));
         }
-        if lookup.has_concepts() {
-            all.bonuses.push(self.in_concepts(MAIN_DISH)?.scored(MAIN_DISH_BONUS));
+        if all.has_concepts {
+            all.bonuses.push(self.in_concepts(ConceptWord::MainDish)?.scored(MAIN_DISH_BONUS));
         }
         for filter in lookup.reading.filters() {
             if let Filter::Without(concept) = filter {
@@ -71,40 +75,50 @@ impl Expander<'_> {
                 all.excluded.push(self.concept(SPECIAL.alcohol, Grade::Trace)?);
             }
         }
-        Ok(Some(all))
+        Ok(all)
     }
 
-    fn in_name(&self, word: &str) -> Result<Clause, SearchError> {
-        self.index.postings(self.fields.name.field, word).map(Clause::Word)
+    /// Clause for documents with a word in their name, whose text score is multiplied by a factor.
+    fn in_name(&self, word: &str, factor: f32) -> Result<Clause<'a>, SearchError> {
+        let (place, word) = (self.fields.name.place, self.index.dictionary.get(word));
+        let rarity = self.index.rarity(word.map_or(0, |word| word.counts[place]));
+        Ok(Clause::Word(self.index.postings(place, word)?, rarity * factor))
     }
 
-    /// Clause for dishes that have a word in their title or description.
-    fn in_own_texts(&self, word: &str) -> Result<Clause, SearchError> {
-        let own = self.fields.texts().filter(|it| it.own);
-        let any = own.map(|it| self.index.postings(it.field, word).map(Clause::Word));
+    /// Clause for documents that have a word in a text of their own, such as a dish's description.
+    pub(crate) fn in_own_texts(&self, word: &str) -> Result<Clause<'a>, SearchError> {
+        let (own, word) =
+            (self.fields.texts().filter(|it| it.own), self.index.dictionary.get(word));
+        let any = own.map(|it| Ok(Clause::Has(self.index.postings(it.place, word)?, 0.0)));
         any.collect::<Result<_, _>>().map(Clause::Any)
     }
 
-    fn in_concepts(&self, word: &str) -> Result<Clause, SearchError> {
-        self.index.postings(self.fields.concept.field, word).map(Clause::Word)
+    fn in_concepts(&self, word: ConceptWord) -> Result<Clause<'a>, SearchError> {
+        Ok(Clause::Has(self.index.concept(word)?, 0.0))
     }
 
     /// Clause for documents to which a concept, such as pizza, applies at least as strongly as the
     /// given grade.
-    pub(crate) fn concept(&self, concept: Concept, least: Grade) -> Result<Clause, SearchError> {
-        let grades = least.and_better().map(|(grade, _)| self.in_concepts(&grade.word(concept)));
+    pub(crate) fn concept(
+        &self,
+        concept: Concept,
+        least: Grade,
+    ) -> Result<Clause<'a>, SearchError> {
+        let grades = least
+            .and_better()
+            .map(|(grade, _)| self.in_concepts(ConceptWord::Graded(grade, concept)));
         grades.collect::<Result<_, _>>().map(Clause::Any)
     }
 
     /// Bonuses for titles with the typed words, if these words may name a special variety of a
     /// concept. So "rice pudding" ranks before other puddings.
-    fn varieties(&self, lookup: &Lookup<'_>) -> Result<Vec<Clause>, SearchError> {
+    fn varieties(&self, lookup: &Lookup<'_>) -> Result<Vec<Clause<'a>>, SearchError> {
         let mut all = Vec::new();
         for name in lookup.terms.chunk_by(|one, next| one.name == next.name) {
             let words: Vec<&str> = name.iter().map(|term| term.word.as_str()).collect();
             let (first, phrase) = (&name[0], words.join(" "));
             if first.is_known() && !first.senses.iter().any(|it| it.concept.has_title(&phrase)) {
-                let in_title = words.iter().map(|word| self.in_name(word));
+                let in_title = words.iter().map(|word| self.in_name(word, 1.0));
                 let bonus = VARIETY_BONUS * self.fields.concept.weight * words.len() as f32;
                 all.push(Clause::All(in_title.collect::<Result<_, _>>()?).scored(bonus));
             }
@@ -112,22 +126,16 @@ impl Expander<'_> {
         Ok(all)
     }
 
-    /// Clause for restaurants whose name has all words of the text, or for dishes with the text as
-    /// their title.
-    fn whole_name(&self, text: &str) -> Result<Clause, SearchError> {
-        Ok(match self.section {
-            Section::Restaurants => {
-                let words = crate::text::question(text).into_iter().map(|it| self.in_name(&it));
-                Clause::All(words.collect::<Result<_, _>>()?).weighted(WHOLE_NAME)
-            }
-            Section::Dishes => self.in_concepts(&title_word(text))?.scored(WHOLE_NAME),
-        })
+    /// Clause for restaurants whose name has all words of the text.
+    pub(crate) fn whole_name(&self, text: &str) -> Result<Clause<'a>, SearchError> {
+        let words = crate::text::question(text).into_iter().map(|it| self.in_name(&it, WHOLE_NAME));
+        words.collect::<Result<_, _>>().map(Clause::All)
     }
 
     /// Clause for a text that names no food, such as "vegan" or "open now". Drinks and sauces match
     /// only in a relaxed search. If the text has a filter for dishes, a restaurant itself matches
     /// only if it specialises in that diet.
-    fn anything(&self, lookup: &Lookup<'_>) -> Result<Clause, SearchError> {
+    fn anything(&self, lookup: &Lookup<'_>) -> Result<Clause<'a>, SearchError> {
         let reading = lookup.reading;
         match self.section {
             Section::Restaurants if reading.filters_dishes() => {
@@ -137,20 +145,22 @@ impl Expander<'_> {
                 let any = diets.map(|diet| self.concept(diet, Grade::Itself));
                 any.collect::<Result<_, _>>().map(Clause::Any)
             }
-            Section::Restaurants => self.in_concepts(ANYTHING),
-            Section::Dishes if lookup.step != Step::Close => self.in_concepts(ANYTHING),
+            Section::Restaurants => self.in_concepts(ConceptWord::Anything),
+            Section::Dishes if lookup.step != Step::Close => {
+                self.in_concepts(ConceptWord::Anything)
+            }
             Section::Dishes if reading.filters().any(|filter| filter == Filter::NoAlcohol) => {
                 self.concept(SPECIAL.drink, Grade::Typical)
             }
-            Section::Dishes => self.in_concepts(FOOD),
+            Section::Dishes => self.in_concepts(ConceptWord::Food),
         }
     }
 }
 
 /// Clauses that a document must all match: one for each term, in which the best expansion counts.
 /// At least one term must match a field of the document itself, and not only of its restaurant.
-fn all_of(expansions: &[Expansion]) -> Option<Vec<Clause>> {
-    let ways = |expansion: &Expansion, own: bool| -> Vec<Clause> {
+fn all_of<'a>(expansions: &[Expansion<'a>]) -> Option<Vec<Clause<'a>>> {
+    let ways = |expansion: &Expansion<'a>, own: bool| -> Vec<Clause<'a>> {
         let words = expansion.words.iter().filter(|word| word.field.own || !own);
         words.map(|word| word.clause.clone()).collect()
     };
@@ -163,8 +173,8 @@ fn all_of(expansions: &[Expansion]) -> Option<Vec<Clause>> {
         }
         parts.push(Clause::Any(ways));
     }
-    let has_foreign = expansions.iter().flat_map(|it| &it.words).any(|word| !word.field.own);
-    if !is_alone && has_foreign {
+    let has_foreign = |it: &Expansion<'_>| it.words.iter().any(|word| !word.field.own);
+    if !is_alone && expansions.iter().all(has_foreign) {
         let own: Vec<_> = expansions.iter().flat_map(|expansion| ways(expansion, true)).collect();
         if own.is_empty() {
             return None;

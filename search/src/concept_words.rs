@@ -9,12 +9,45 @@ use crate::text::indexed;
 use std::fmt::Write as _;
 use std::sync::LazyLock;
 
-/// Word that every document contains.
-pub(crate) const ANYTHING: &str = "~anything";
-/// Word of all dishes that are neither drinks nor sauces.
-pub(crate) const FOOD: &str = "~food";
-/// Word of all main dishes.
-pub(crate) const MAIN_DISH: &str = "~main";
+/// Word of the index that says what a dish or restaurant is.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum ConceptWord {
+    /// Word that every document contains.
+    Anything,
+    /// Word of all dishes that are neither drinks nor sauces.
+    Food,
+    /// Word of all main dishes.
+    MainDish,
+    Graded(Grade, Concept),
+}
+
+impl ConceptWord {
+    /// Number of words without a concept.
+    const PLAIN: usize = 3;
+
+    /// Number of different words.
+    pub(crate) fn count() -> usize {
+        Self::PLAIN + Concept::all().count() * Grade::ALL.len()
+    }
+
+    /// Number of this word, below [`Self::count`].
+    pub(crate) fn number(self) -> usize {
+        match self {
+            Self::Anything => 0,
+            Self::Food => 1,
+            Self::MainDish => 2,
+            Self::Graded(grade, concept) => {
+                Self::PLAIN + concept.number() * Grade::ALL.len() + grade as usize
+            }
+        }
+    }
+}
+
+impl std::fmt::Display for ConceptWord {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "~{}", self.number())
+    }
+}
 
 /// Strength with which a concept applies to a dish, in a few steps. Each stands for a range of the
 /// weights in [`Concepts`].
@@ -55,11 +88,6 @@ impl Grade {
         let better = Self::ALL.into_iter().filter(move |(grade, ..)| *grade >= self);
         better.map(|(grade, _, weight)| (grade, weight))
     }
-
-    /// Word of the index for a concept with this grade.
-    pub(crate) fn word(self, concept: Concept) -> String {
-        format!("~{}{}", self as u8, concept.name())
-    }
 }
 
 /// Concepts that the index treats in a special way.
@@ -88,19 +116,19 @@ pub(crate) static SPECIAL: LazyLock<Special> = LazyLock::new(|| {
 /// Returns the artificial index words that stand for these concepts, separated by spaces.
 pub(crate) fn concept_words(concepts: &Concepts) -> String {
     let grade = |concept: &Concept| Grade::of(concepts.worth(*concept));
-    let mut text = ANYTHING.to_owned();
+    let mut text = ConceptWord::Anything.to_string();
     if SPECIAL.no_food.iter().all(|concept| grade(concept) < Some(Grade::Typical)) {
-        text.extend([" ", FOOD]);
+        let _ = write!(text, " {}", ConceptWord::Food);
     }
     if grade(&SPECIAL.main_meal) >= Some(Grade::Implied) {
-        text.extend([" ", MAIN_DISH]);
+        let _ = write!(text, " {}", ConceptWord::MainDish);
     }
     let is_sober = SPECIAL.alcohol_free.iter().any(|concept| grade(concept).is_some());
     for (concept, worth) in concepts.iter() {
         let is_alcohol = concept == SPECIAL.alcohol || concept == SPECIAL.alcoholic_drink;
         let counts = |grade: &Grade| *grade > Grade::Trace || concept.kind() == Kind::Ingredient;
         if let Some(grade) = Grade::of(worth).filter(counts).filter(|_| !(is_sober && is_alcohol)) {
-            let _ = write!(text, " ~{}{}", grade as u8, concept.name());
+            let _ = write!(text, " {}", ConceptWord::Graded(grade, concept));
         }
     }
     text

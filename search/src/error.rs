@@ -9,9 +9,9 @@ pub enum SearchError {
         /// Maximum sum of offset and limit.
         limit: usize,
     },
-    /// The matches of the query are not in the cache. Only
+    /// The search needs more than a little work. Only
     /// [`MenuIndex::search_briefly`](crate::MenuIndex::search_briefly) returns this error.
-    #[error("the search needs the text index")]
+    #[error("the search is not brief")]
     NotBrief,
     /// The index is broken. No data is lost, because
     /// [`MenuWriter::rebuild`](crate::MenuWriter::rebuild) creates a new one.

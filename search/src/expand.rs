@@ -3,36 +3,24 @@
 //! The fuzzy and prefix queries of Tantivy give every match the same score. "Pizza" and "piazza"
 //! would then be equally good answers to "pizza".
 
-use crate::clause::{Clause, Conditions};
+use crate::clause::Clause;
 use crate::collect::WordFacts;
-use crate::concept_words::Grade;
-use crate::dictionary::{Corrections, Typos};
+use crate::concept_words::{ConceptWord, Grade};
+use crate::dictionary::Entry;
 use crate::error::SearchError;
 use crate::ladder::RARE_DOCUMENTS;
-use crate::meaning::{How, Kind, Sense, is_known_word};
-use crate::postings::{Postings, TextIndex};
+use crate::meaning::{How, Kind, Mistyped, Sense, typos};
+use crate::postings::TextIndex;
 use crate::query::{Section, Way, Weights};
-use crate::reading::{self, Reading, Role};
+use crate::reading::{self, Correction, Reading, Role};
 use crate::schema::{Searched, SearchedFields};
-use std::collections::BTreeMap;
-use tantivy::Term;
-use tantivy::schema::Field;
+use std::borrow::Cow;
+use std::cmp::Reverse;
 
-/// Maximum number of words in one field that a typed prefix can stand for.
+/// Maximum number of words that a typed prefix can stand for.
 const MAX_PREFIX_WORDS: usize = 50;
-/// Maximum number of words in one field that are found by correcting one typo.
-const MAX_ONE_TYPO_WORDS: usize = 50;
-/// Maximum number of words in one field that are found by correcting two typos.
-const MAX_TWO_TYPOS_WORDS: usize = 20;
 /// Minimum length of a prefix if the query has only one word. A single letter would match too much.
 const MIN_PREFIX_LETTERS: usize = 2;
-/// Minimum length of a word in which one typo is corrected. Too many words differ from "tea" by one
-/// letter.
-const MIN_ONE_TYPO_LETTERS: usize = 4;
-/// Minimum length of an incomplete word in which a typo is corrected.
-const MIN_PREFIX_TYPO_LETTERS: usize = 5;
-/// Minimum length of a word in which two typos are corrected.
-const MIN_TWO_TYPOS_LETTERS: usize = 8;
 /// Minimum length of each part when a word is split in two.
 const MIN_PART_LETTERS: usize = 3;
 /// Score of a concept before weights are applied. It is about the text score of a word that few
@@ -54,11 +42,11 @@ pub(crate) enum Step {
     WholeName,
     /// Known words match what they name. Other words match literally, or as a prefix.
     Close,
-    /// Like `Close`, and typos are corrected in rare words.
+    /// Like `Close`, and rare words have their likely corrections.
     RareTypos,
     /// Known words also match wherever a menu mentions them.
     Loose,
-    /// Like `Loose`, and typos are corrected in all unknown words and in the prefix of the last.
+    /// Like `Loose`, and unknown words have all their corrections.
     AllTypos,
 }
 
@@ -77,9 +65,24 @@ impl Lookup<'_> {
         self.terms.is_empty() || self.terms.iter().any(|term| self.is_by_concept(term))
     }
 
-    /// Returns whether no word is corrected, loosened or left out.
-    pub(crate) fn is_as_typed(&self) -> bool {
-        matches!(self.step, Step::WholeName | Step::Close) && self.terms == self.reading.terms
+    /// Returns whether typos are corrected.
+    pub(crate) fn corrects(&self) -> bool {
+        matches!(self.step, Step::RareTypos | Step::AllTypos)
+    }
+
+    /// Returns the corrections of a term that are allowed at the current strictness. `documents` is
+    /// the number of those that contain the word as typed.
+    pub(crate) fn corrections<'t>(
+        &self,
+        term: &'t reading::Term,
+        documents: u32,
+    ) -> impl Iterator<Item = &'t Correction> + use<'t> {
+        let step = self.step;
+        term.corrections.iter().filter(move |it| match step {
+            Step::WholeName | Step::Close | Step::Loose => false,
+            Step::RareTypos => it.is_likely && documents < RARE_DOCUMENTS,
+            Step::AllTypos => true,
+        })
     }
 
     /// Whether a term is looked up by its concept rather than by its letters, at the current
@@ -119,30 +122,40 @@ impl Lookup<'_> {
 
 /// Words in the index that a term may mean.
 #[derive(Debug, Default)]
-pub(crate) struct Expansion {
-    pub(crate) words: Vec<Word>,
+pub(crate) struct Expansion<'a> {
+    pub(crate) words: Vec<Word<'a>>,
     pub(crate) facts: WordFacts,
 }
 
 /// Word on a menu, several words that must occur in the same field, or a concept.
 #[derive(Debug)]
-pub(crate) struct Word {
+pub(crate) struct Word<'a> {
     pub(crate) field: Searched,
-    pub(crate) text: String,
+    pub(crate) text: Cow<'a, str>,
     pub(crate) way: Way,
     /// Number of documents that contain the word.
-    pub(crate) documents: u64,
+    pub(crate) documents: u32,
     /// Weight of the field, multiplied by the weight of the kind of match.
     pub(crate) weight: f32,
-    pub(crate) clause: Clause,
+    pub(crate) clause: Clause<'a>,
 }
 
-/// Match of a word in one field, before the weight of the field is applied.
+/// Word of the menus that a term may mean, before the weight of a field is applied.
 #[derive(Clone, Copy, Debug)]
-struct Spelling {
+struct Spelling<'a> {
+    word: &'a Entry,
+    /// Second word, if the typed one is split in two.
+    second: Option<&'a Entry>,
     way: Way,
     weight: f32,
-    documents: u64,
+}
+
+impl Spelling<'_> {
+    /// Number of documents that contain the word in a field. Of two words, the rarer one counts.
+    fn documents(&self, field: Searched) -> u32 {
+        let own = self.word.counts[field.place];
+        self.second.map_or(own, |second| own.min(second.counts[field.place]))
+    }
 }
 
 /// Finds the words in one index that a typed word may mean.
@@ -150,46 +163,19 @@ pub(crate) struct Expander<'a> {
     pub(crate) index: &'a TextIndex,
     pub(crate) section: Section,
     pub(crate) fields: SearchedFields,
-    weights: &'a Weights,
-    /// Number of documents that contain each word, for the score. All words that one typed word may
-    /// mean count as equally common. Otherwise a rare misspelling on a menu would score higher than
-    /// the right word.
-    commonness: BTreeMap<Term, u64>,
+    pub(crate) weights: &'a Weights,
 }
 
 impl<'a> Expander<'a> {
-    pub(crate) fn new(
-        index: &'a TextIndex,
-        section: Section,
-        fields: SearchedFields,
-        weights: &'a Weights,
-    ) -> Self {
-        Self { index, section, fields, weights, commonness: BTreeMap::new() }
-    }
-
-    /// Returns the factor for the scores of a word, given all words that were found so far.
-    pub(crate) fn rarity(&self, word: &Postings) -> f32 {
-        self.index.rarity(self.commonness.get(&word.term).copied().unwrap_or(word.count))
-    }
-
-    /// Number of documents that contain a word, in the field where it is most common.
-    fn documents(&self, word: &str) -> Result<u64, SearchError> {
-        let mut most = 0;
-        for Searched { field, .. } in self.fields.texts() {
-            most = most.max(self.index.postings(field, word)?.count);
-        }
-        Ok(most)
-    }
-
-    /// Expands the term at position `place`. The last word of the text may be a prefix.
+    /// Expands a term. The last word of the text may be a prefix.
     pub(crate) fn expand(
-        &mut self,
+        &self,
         lookup: &Lookup<'_>,
-        place: usize,
-    ) -> Result<Expansion, SearchError> {
-        let term = &lookup.terms[place];
-        let (mut expansion, mut corrections) = (Expansion::default(), Corrections::default());
-        expansion.facts.documents = self.documents(&term.word)?;
+        term: &reading::Term,
+    ) -> Result<Expansion<'a>, SearchError> {
+        let mut expansion = Expansion::default();
+        expansion.facts.documents =
+            self.index.dictionary.get(&term.word).map_or(0, Entry::documents);
         self.add_concepts(lookup, term, &mut expansion)?;
         let is_narrow = lookup.is_by_concept(term) && !lookup.is_loose(term);
         // A "Coffee sundae" is no result for "coffee" while anybody sells coffee.
@@ -198,23 +184,18 @@ impl<'a> Expander<'a> {
             && term.role >= Role::Cuisine
             && !expansion.words.is_empty();
         let has_plain = lookup.terms.iter().any(|term| term.role == Role::Plain);
-        for field in self.fields.texts().collect::<Vec<_>>() {
+        let spellings = self.spellings(lookup, term, expansion.facts.documents);
+        for field in self.fields.texts() {
             let counts = match self.section {
-                Section::Dishes => field.field == self.fields.name.field && !is_sold,
+                Section::Dishes => field.place == self.fields.name.place && !is_sold,
                 // "Agua" alone is water, but "Agua Clara" may be a street.
                 Section::Restaurants => field.name != "area" || has_plain,
             };
             // The fries of "Burger Lab" are no burger, however loose the search is.
             if (counts || !is_narrow) && (field.own || !term.is_known()) {
-                let typed = (term, &expansion.facts, &mut corrections);
-                let spellings = self.spellings(field.field, lookup, typed)?;
                 let is_fixed = lookup.is_by_concept(term) && self.section == Section::Dishes;
-                self.add_spellings(field, spellings, is_fixed, &mut expansion)?;
+                self.add_spellings(field, &spellings, is_fixed, &mut expansion)?;
             }
-        }
-        if lookup.is_by_concept(term) && !term.is_known() && !expansion.words.is_empty() {
-            let meant = term.meant.first();
-            expansion.facts.nearest = meant.map(|word| ((*word).to_owned(), u64::MAX));
         }
         Ok(expansion)
     }
@@ -223,7 +204,7 @@ impl<'a> Expander<'a> {
         &self,
         lookup: &Lookup<'_>,
         term: &reading::Term,
-        expansion: &mut Expansion,
+        expansion: &mut Expansion<'a>,
     ) -> Result<(), SearchError> {
         let field = self.fields.concept;
         let best = term.senses.first().map_or(1.0, |sense| sense.weight);
@@ -239,16 +220,17 @@ impl<'a> Expander<'a> {
                 Kind::Wish => Grade::Implied,
                 Kind::Cuisine | Kind::Dish | Kind::Drink | Kind::Brand => Grade::Likely,
             };
-            let mut add = |text: String, documents, weight: f32, clause: Clause| {
+            let mut add = |text: Cow<'a, str>, documents, weight: f32, clause: Clause<'a>| {
                 let clause = clause.scored(weight * CONCEPT_SCORE);
                 expansion.facts.telling = expansion.facts.telling.max(weight * CONCEPT_SCORE);
                 let way = Way::Synonym;
                 expansion.words.push(Word { field, text, way, documents, weight, clause });
             };
             for (grade, share) in least.and_better() {
-                let word = self.index.postings(field.field, &grade.word(concept))?;
-                if word.count > 0 {
-                    add(concept.name().to_owned(), word.count, weight * share, Clause::Word(word));
+                let word = self.index.concept(ConceptWord::Graded(grade, concept))?;
+                let documents = word.documents.len() as u32;
+                if documents > 0 {
+                    add(concept.name().into(), documents, weight * share, Clause::Has(word, 0.0));
                 }
             }
             if let Some(family) = concept.composed_of().filter(|_| self.section == Section::Dishes)
@@ -260,9 +242,9 @@ impl<'a> Expander<'a> {
                     text.extend([" + ", ingredient.name()]);
                 }
                 let all = Clause::All(all);
-                let documents = Conditions::of(all.clone()).matching(self.index.size).count();
+                let documents = all.bits(self.index.size()).len();
                 if documents > 0 {
-                    add(text, documents as u64, weight * COMPOSED, all);
+                    add(text.into(), documents, weight * COMPOSED, all);
                 }
             }
         }
@@ -272,109 +254,99 @@ impl<'a> Expander<'a> {
     /// Adds the words of one field that a search term may mean. With `is_fixed`, these words score
     /// below the term's concepts even if they are rare.
     fn add_spellings(
-        &mut self,
+        &self,
         field: Searched,
-        spellings: BTreeMap<String, Spelling>,
+        spellings: &[Spelling<'a>],
         is_fixed: bool,
-        expansion: &mut Expansion,
+        expansion: &mut Expansion<'a>,
     ) -> Result<(), SearchError> {
-        let total = self.index.searcher.num_docs().max(1) as f32;
-        let most = spellings.values().map(|found| found.documents).max().unwrap_or(0);
-        for (text, Spelling { way, weight, documents }) in spellings {
+        // All words that one typed word may mean count as equally common. Otherwise a rare
+        // misspelling on a menu would score higher than the right word.
+        let most = spellings.iter().map(|it| it.documents(field)).max().unwrap_or(0);
+        if most == 0 {
+            return Ok(());
+        }
+        let rarity = self.index.rarity(most);
+        let telling = (1.0 + self.index.searcher.num_docs() as f32 / most as f32).ln();
+        for spelling in spellings.iter().filter(|it| it.documents(field) > 0) {
+            let Spelling { word, second, way, weight } = *spelling;
             let weight = field.weight * weight * if is_fixed { ONLY_THE_WORD } else { 1.0 };
-            let facts = &mut expansion.facts;
-            facts.telling = facts.telling.max(weight * (1.0 + total / most.max(1) as f32).ln());
-            let nearest = facts.nearest.as_ref().map_or(0, |(_, documents)| *documents);
-            if way == Way::Typo && field.own && documents > nearest {
-                facts.nearest = Some((text.clone(), documents));
-            }
-            let mut words = Vec::new();
-            for word in text.split(' ') {
-                let word = self.index.postings(field.field, word)?;
-                let common = self.commonness.entry(word.term.clone()).or_insert(most);
-                *common = most.max(*common);
-                words.push(Clause::Word(word));
-            }
-            let share = weight / words.len() as f32;
-            let one = if words.len() == 1 { words.pop() } else { None };
-            let all = one.unwrap_or(Clause::All(words));
-            let clause = match is_fixed {
-                true => all.scored(weight * CONCEPT_SCORE),
-                false => all.weighted(share),
+            expansion.facts.telling = expansion.facts.telling.max(weight * telling);
+            let one = |word, share: f32| {
+                let postings = self.index.postings(field.place, Some(word))?;
+                Ok::<_, SearchError>(Clause::Word(postings, weight * rarity * share))
             };
+            let (text, clause) = match second {
+                None => (Cow::from(&*word.text), one(word, 1.0)?),
+                Some(second) => (
+                    format!("{} {}", word.text, second.text).into(),
+                    Clause::All(vec![one(word, 0.5)?, one(second, 0.5)?]),
+                ),
+            };
+            let clause = if is_fixed { clause.scored(weight * CONCEPT_SCORE) } else { clause };
+            let documents = spelling.documents(field);
             expansion.words.push(Word { field, text, way, documents, weight, clause });
         }
         Ok(())
     }
 
-    /// Returns the words of one field that a term may mean.
+    /// Returns the words of the index that a term may mean. `documents` contain it as typed.
     fn spellings(
         &self,
-        field: Field,
         lookup: &Lookup<'_>,
-        (term, facts, corrections): (&reading::Term, &WordFacts, &mut Corrections),
-    ) -> Result<BTreeMap<String, Spelling>, SearchError> {
-        let (index, weights, typed) = (self.index, self.weights, term.word.as_str());
-        let (letters, is_rare) = (typed.chars().count(), facts.documents < RARE_DOCUMENTS);
+        term: &reading::Term,
+        documents: u32,
+    ) -> Vec<Spelling<'a>> {
+        let (words, weights, typed) = (&self.index.dictionary, self.weights, term.word.as_str());
+        let mut all: Vec<Spelling<'a>> = Vec::new();
+        // The first match of a word has the highest weight, so later ones are ignored.
+        let mut add = |word: Option<&'a Entry>, second: Option<&'a Entry>, way, weight| {
+            let is_same =
+                |word, it: &Spelling<'_>| std::ptr::eq(it.word, word) && it.second.is_none();
+            let new =
+                word.filter(|word| second.is_some() || !all.iter().any(|it| is_same(*word, it)));
+            all.extend(new.map(|word| Spelling { word, second, way, weight }));
+        };
+        add(words.get(typed), None, Way::Typed, 1.0);
+        for joined in joined(lookup.reading.words(), term) {
+            add(words.get(&joined), None, Way::Synonym, weights.joined);
+        }
+        for (first, second) in halves(typed).filter(|_| documents < RARE_DOCUMENTS) {
+            if let Some(second) = words.get(second) {
+                add(words.get(first), Some(second), Way::Synonym, weights.joined);
+            }
+        }
         let may_be_prefix = term.place + 1 == lookup.reading.words().len()
-            && (term.place > 0 || letters >= MIN_PREFIX_LETTERS)
+            && (term.place > 0 || typed.chars().count() >= MIN_PREFIX_LETTERS)
             && (!term.is_known() || lookup.is_loose(term));
-        let mut all = BTreeMap::new();
-        let mut add = |words: Vec<(String, u64)>, way: Way, weight: f32, limit: usize| {
-            // The first match of a word has the highest weight, so later ones are ignored.
-            let new = words.into_iter().filter(|(word, _)| !all.contains_key(word));
-            for (word, documents) in new.take(limit).collect::<Vec<_>>() {
-                all.insert(word, Spelling { way, weight, documents });
-            }
-        };
-        add(index.exactly(field, typed)?, Way::Typed, 1.0, 1);
-        for other in other_spaces(lookup.reading.words(), term, is_rare) {
-            add(index.exactly(field, &other)?, Way::Synonym, weights.joined, 1);
-        }
         if may_be_prefix {
-            add(index.beginning(field, typed)?, Way::Beginning, weights.prefix, MAX_PREFIX_WORDS);
-        }
-        let with_typos = match lookup.step {
-            Step::WholeName | Step::Close | Step::Loose => false,
-            Step::RareTypos => is_rare,
-            Step::AllTypos => true,
-        };
-        if !with_typos || term.is_known() || letters < MIN_ONE_TYPO_LETTERS {
-            return Ok(all);
-        }
-        let mut near = |typos| {
-            let mut words = index.near(field, typed, typos, corrections)?;
-            // The lexicon knows better which of its words was meant: "piza" is pizza, and not pita.
-            if lookup.is_by_concept(term) && !matches!(typos, Typos::OneInPrefix) {
-                let is_meant = |word: &str| term.meant.contains(&word);
-                words.retain(|(word, _)| !is_known_word(word) || is_meant(word));
+            let mut begun = Vec::from_iter(words.beginning(typed));
+            begun.sort_by_key(|word| Reverse(word.documents()));
+            for word in begun.into_iter().take(MAX_PREFIX_WORDS) {
+                add(Some(word), None, Way::Beginning, weights.prefix);
             }
-            Ok::<_, SearchError>(words)
-        };
-        add(near(Typos::One)?, Way::Typo, weights.one_typo, MAX_ONE_TYPO_WORDS);
-        if may_be_prefix && letters >= MIN_PREFIX_TYPO_LETTERS && lookup.step == Step::AllTypos {
-            let weight = weights.one_typo * weights.prefix;
-            add(near(Typos::OneInPrefix)?, Way::Typo, weight, MAX_PREFIX_WORDS);
         }
-        if letters >= MIN_TWO_TYPOS_LETTERS {
-            add(near(Typos::Two)?, Way::Typo, weights.two_typos, MAX_TWO_TYPOS_WORDS);
+        for Correction { word, cost, .. } in lookup.corrections(term, documents) {
+            let weight = match typos(*cost) {
+                _ if !Mistyped::is_whole(*cost) => weights.one_typo * weights.prefix,
+                1 => weights.one_typo,
+                _ => weights.two_typos,
+            };
+            add(words.get(word), None, Way::Typo, weight);
         }
-        Ok(all)
+        all
     }
 }
 
-/// Returns spellings of a search term that differ only in spaces: joined with a neighbouring word
-/// of the query, or split in two if the term is rare.
-fn other_spaces(words: &[String], term: &reading::Term, is_rare: bool) -> Vec<String> {
-    let (word, place) = (&term.word, term.place);
-    let around = words.get(place.saturating_sub(1)..words.len().min(place + 2));
-    let around = around.filter(|_| words.get(place) == Some(word)).unwrap_or_default();
-    let mut all: Vec<String> = around.windows(2).map(|pair| pair[0].clone() + &pair[1]).collect();
-    let letters = word.chars().count();
-    if is_rare && letters >= 2 * MIN_PART_LETTERS {
-        let cuts = word.char_indices().map(|(at, _)| at);
-        let cuts = cuts.skip(MIN_PART_LETTERS).take(letters + 1 - 2 * MIN_PART_LETTERS);
-        all.extend(cuts.map(|at| format!("{} {}", &word[..at], &word[at..])));
-    }
-    all
+/// Returns a search term joined with each neighbouring word of the query.
+fn joined(words: &[String], term: &reading::Term) -> impl Iterator<Item = String> {
+    let around = words.get(term.place.saturating_sub(1)..words.len().min(term.place + 2));
+    let around = around.filter(|_| words.get(term.place) == Some(&term.word)).unwrap_or_default();
+    around.windows(2).map(<[String]>::concat)
+}
+
+/// Returns all ways to split a word in two.
+fn halves(word: &str) -> impl Iterator<Item = (&str, &str)> {
+    let cuts = (word.chars().count() + 1).saturating_sub(2 * MIN_PART_LETTERS);
+    word.char_indices().skip(MIN_PART_LETTERS).take(cuts).map(|(at, _)| word.split_at(at))
 }

@@ -1,39 +1,35 @@
-//! Search index for readers, with a cache for the matches of queries.
+//! Search index for readers.
 
-use crate::cache::{CachedMatches, Commit, MatchCache};
-use crate::clause::Conditions;
-use crate::collect::{Location, Matches, collect};
+use crate::clause::{Clause, Conditions};
+use crate::collect::Matches;
+use crate::combine::WHOLE_NAME;
+use crate::concept_words::title_word;
 use crate::error::SearchError;
 use crate::expand::{Expander, Expansion, Lookup, Step};
-use crate::ladder::{Ladder, Outcome, RARE_DOCUMENTS};
-use crate::meaning::READ_LETTERS;
-use crate::postings::{Postings, TextIndex};
+use crate::ladder::{Ladder, Outcome};
+use crate::nearby::{Location, Nearby};
+use crate::postings::TextIndex;
 use crate::query::{
     Answer, DishHit, Hit, MAX_DEPTH, MAX_PAGE, Query, Section, Weights, WordMeaning, Worth,
 };
 use crate::rank::Best;
-use crate::reading::Reading;
 use crate::schema::{DishFields, RestaurantFields};
+use crate::spelling::Speller;
 use crate::suggest::{Phrases, Suggestion};
 use crate::text::question;
 use arc_swap::ArcSwap;
-use quick_cache::sync::Cache;
+use std::cell::Cell;
 use std::sync::Arc;
 
-/// Share of the best score below which a dish is a weak match for a query with concepts.
-const WEAK_BELOW: f32 = 0.72;
-
-/// Maximum number of search texts whose meaning is kept in memory.
-pub(crate) const READINGS: usize = 16_384;
-/// Number of words from which the expansion of a term may have been cut off.
-const MANY_WORDS: usize = 20;
+/// Work after which a brief search gives up. Scoring one document is one step.
+const BRIEF_STEPS: usize = 10_000;
+/// Number of documents in an index for which looking up a word is one step of work.
+const DOCUMENTS_A_STEP: usize = 512;
 
 /// Text indexes of restaurants and of their dishes.
 pub(crate) struct Texts {
     pub(crate) restaurants: Arc<TextIndex>,
-    pub(crate) restaurant_fields: RestaurantFields,
     pub(crate) dishes: Arc<TextIndex>,
-    pub(crate) dish_fields: DishFields,
 }
 
 /// Version of the index that queries read. It never changes: a commit replaces it with a new one.
@@ -42,18 +38,15 @@ pub(crate) struct View {
     /// Ids and places of the restaurants by their numbers.
     pub(crate) locations: Arc<Vec<Location>>,
     pub(crate) covers: u64,
-    pub(crate) cache: Arc<MatchCache>,
-    /// Commits since the cache was created, the oldest first.
-    pub(crate) commits: Vec<Arc<Commit>>,
 }
 
 /// One query's access to a version of the index.
-pub(crate) struct Access<'a> {
-    view: &'a View,
-    /// Ids and places of the restaurants by their numbers.
-    pub(crate) locations: &'a [Location],
-    /// True if the query may only use the cache.
-    is_brief: bool,
+pub(crate) struct Access<'a, 'q> {
+    pub(crate) texts: &'a Texts,
+    pub(crate) nearby: &'a Nearby<'a, 'q>,
+    weights: &'a Weights,
+    /// Steps of work that the query may still take.
+    steps_left: Cell<usize>,
 }
 
 /// Weights of fields and matches, with their version number.
@@ -68,8 +61,6 @@ pub(crate) struct Shared {
     pub(crate) view: ArcSwap<View>,
     pub(crate) phrases: ArcSwap<Phrases>,
     pub(crate) weighed: ArcSwap<VersionedWeights>,
-    /// Meanings of earlier search texts, by currency and text.
-    pub(crate) readings: Cache<String, Arc<Reading>>,
 }
 
 /// Search index for readers. Clones are cheap, and searches never wait for the writer.
@@ -84,7 +75,7 @@ impl std::fmt::Debug for MenuIndex {
     }
 }
 
-/// Number of entries in the search index, and size of its cache.
+/// Size of the search index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stats {
     /// Number of restaurants that can be found.
@@ -93,10 +84,10 @@ pub struct Stats {
     pub dishes: u64,
     /// Number of segments that each query searches.
     pub segments: usize,
-    /// Number of queries whose matches are in the cache.
-    pub cached: usize,
-    /// Size of the cache, in bytes.
-    pub cache_bytes: u64,
+    /// Number of lists of documents that queries have decoded since the last change.
+    pub decoded: usize,
+    /// Size of these lists, in bytes.
+    pub decoded_bytes: usize,
     /// Index of the last log entry whose changes are in the search index.
     pub covers: u64,
     /// Version of the weights. It rises with each change.
@@ -109,21 +100,25 @@ impl MenuIndex {
         self.shared.view.load().covers
     }
 
-    /// Returns the number of documents, and the size of the cache.
+    /// Returns the number of documents, and the size of the decoded lists.
     pub fn stats(&self) -> Stats {
         let view = self.shared.view.load();
-        let Texts { restaurants, dishes, .. } = &view.texts;
-        let (restaurants, dishes) = (&restaurants.searcher, &dishes.searcher);
-        let segments = [restaurants, dishes].map(|it| it.segment_readers().len());
+        let [restaurants, dishes] = view.texts.both().map(|it| &it.searcher);
+        let decoded = || view.texts.both().into_iter().flat_map(TextIndex::decoded_bytes);
         Stats {
             restaurants: restaurants.num_docs(),
             dishes: dishes.num_docs(),
-            segments: segments.iter().sum(),
-            cached: view.cache.len(),
-            cache_bytes: view.cache.weight(),
+            segments: restaurants.segment_readers().len() + dishes.segment_readers().len(),
+            decoded: decoded().count(),
+            decoded_bytes: decoded().sum(),
             covers: view.covers,
             weights_version: self.shared.weighed.load().version,
         }
+    }
+
+    /// Returns the approximate size of the index in memory, in bytes, without the suggestions.
+    pub fn bytes(&self) -> u64 {
+        self.shared.view.load().texts.both().into_iter().map(TextIndex::bytes).sum()
     }
 
     /// Sets the weights of fields and matches for all later searches.
@@ -133,20 +128,6 @@ impl MenuIndex {
             let version = before.version + u64::from(!is_same);
             Arc::new(VersionedWeights { version, weights: weights.clone() })
         });
-    }
-
-    /// Interprets a text like [`Reading::of`], and remembers the result.
-    pub fn reading(&self, text: &str, currency: &str) -> Arc<Reading> {
-        self.known_reading(text, currency).unwrap_or_else(|| {
-            let reading = Arc::new(Reading::of(text, currency));
-            self.shared.readings.insert(reading_key(text, currency), Arc::clone(&reading));
-            reading
-        })
-    }
-
-    /// Returns an earlier result of [`Self::reading`]. `None` if there is none in memory.
-    pub fn known_reading(&self, text: &str, currency: &str) -> Option<Arc<Reading>> {
-        self.shared.readings.get(&reading_key(text, currency))
     }
 
     /// Finds restaurants and dishes. A text without words has no results, because lists of nearby
@@ -169,26 +150,26 @@ impl MenuIndex {
         query: &Query<'_>,
         seen: &dyn Fn(Section, u32) -> bool,
     ) -> Result<Answer, SearchError> {
-        self.answer(query, seen, false)
+        self.answer(query, seen, usize::MAX)
     }
 
-    /// Searches like [`Self::search_on`], but only ranks matches that are in the cache.
+    /// Searches like [`Self::search_on`], but gives up after a fraction of a millisecond.
     ///
     /// # Errors
-    /// [`SearchError::NotBrief`] if they are not; [`SearchError::TooDeep`].
+    /// [`SearchError::NotBrief`] if it gives up; otherwise as [`Self::search`].
     pub fn search_briefly(
         &self,
         query: &Query<'_>,
         seen: &dyn Fn(Section, u32) -> bool,
     ) -> Result<Answer, SearchError> {
-        self.answer(query, seen, true)
+        self.answer(query, seen, BRIEF_STEPS)
     }
 
     fn answer(
         &self,
         query: &Query<'_>,
         seen: &dyn Fn(Section, u32) -> bool,
-        is_brief: bool,
+        steps: usize,
     ) -> Result<Answer, SearchError> {
         let limit = query.limit.min(MAX_PAGE);
         let depth = query.offset.saturating_add(limit);
@@ -196,7 +177,9 @@ impl MenuIndex {
             return Err(SearchError::TooDeep { limit: MAX_DEPTH });
         }
         let (view, weighed) = (self.shared.view.load(), self.shared.weighed.load());
-        let access = Access { view: &view, locations: &view.locations, is_brief };
+        let (texts, nearby) = (&view.texts, &Nearby::of(query, &view.locations));
+        let access = Access { texts, nearby, weights: &weighed.weights, steps_left: steps.into() };
+        let terms = Speller { texts, nearby }.terms(query.reading)?;
         let Outcome {
             mut restaurants,
             mut dishes,
@@ -206,7 +189,7 @@ impl MenuIndex {
             did_you_mean,
             elsewhere,
             mut counted,
-        } = Ladder::run(&access, &weighed, query, depth, seen)?;
+        } = Ladder::run(&access, query, &terms)?;
         left_out.dedup();
         left_out.extend(query.reading.ignored(query.filters));
         counted.sort_unstable();
@@ -234,24 +217,26 @@ impl MenuIndex {
         })
     }
 
-    /// Returns the words that match a text, including typos.
+    /// Returns the words that match the text of a query, including typos.
     ///
     /// # Errors
     /// [`SearchError::Broken`].
-    pub fn explain(&self, reading: &Reading) -> Result<Vec<WordMeaning>, SearchError> {
+    pub fn explain(&self, query: &Query<'_>) -> Result<Vec<WordMeaning>, SearchError> {
         let (view, weighed) = (self.shared.view.load_full(), self.shared.weighed.load_full());
-        let lookup = Lookup { reading, terms: &reading.terms, step: Step::AllTypos };
+        let (texts, nearby) = (&view.texts, &Nearby::of(query, &view.locations));
+        let terms = Speller { texts, nearby }.terms(query.reading)?;
+        let lookup = Lookup { reading: query.reading, terms: &terms, step: Step::AllTypos };
         let mut all = Vec::new();
         for section in [Section::Restaurants, Section::Dishes] {
-            let (_, expansions) = view.texts.expand(section, &lookup, &weighed.weights)?;
-            for (term, expansion) in reading.terms.iter().zip(expansions) {
+            for term in &terms {
+                let expansion = texts.expander(section, &weighed.weights).expand(&lookup, term)?;
                 all.extend(expansion.words.into_iter().map(|word| WordMeaning {
                     typed: term.word.clone(),
                     section,
                     field: word.field.name,
-                    word: word.text,
+                    word: word.text.into_owned(),
                     way: word.way,
-                    documents: word.documents,
+                    documents: word.documents.into(),
                     weight: word.weight,
                 }));
             }
@@ -295,133 +280,67 @@ fn dish_hit(best: Best) -> Option<DishHit> {
     Some(DishHit { number, restaurant, dish: dish?, score, text, more: matches - 1, is_related })
 }
 
-impl Access<'_> {
-    /// Returns the matches of a lookup, from the cache if no commit since has changed them.
+impl Access<'_, '_> {
+    /// Returns the matches of a lookup.
     pub(crate) fn matches(
         &self,
         section: Section,
         lookup: &Lookup<'_>,
-        weighed: &VersionedWeights,
-    ) -> Result<Arc<Matches>, SearchError> {
-        let (View { cache, commits, .. }, weights) = (self.view, &weighed.weights);
-        let key = key(section, lookup, weighed.version);
-        // Queries on a newer version of the index use the same cache.
-        let known = cache.get(&key).filter(|known| known.commits <= commits.len());
-        let matches = match known {
-            Some(known) if known.commits == commits.len() => return Ok(known.matches),
-            _ if self.is_brief => return Err(SearchError::NotBrief),
-            Some(known) if self.is_current(&known, section, lookup, weights)? => known.matches,
-            Some(_) | None => Arc::new(self.find(section, lookup, weights)?),
-        };
-        cache.insert(key, CachedMatches { commits: commits.len(), matches: Arc::clone(&matches) });
-        Ok(matches)
-    }
-
-    /// Returns whether no restaurant that changed since the matches were found was among them, or
-    /// would be among them now.
-    fn is_current(
-        &self,
-        known: &CachedMatches,
-        section: Section,
-        lookup: &Lookup<'_>,
-        weights: &Weights,
-    ) -> Result<bool, SearchError> {
-        let (matches, later) = (&known.matches, &self.view.commits[known.commits..]);
-        let items = matches.restaurants.items();
-        if matches.truncated || later.iter().any(|it| items.iter().any(|was| it.has(was.number))) {
-            return Ok(false);
-        }
-        for commit in later {
-            let texts = commit.texts()?;
-            let (expander, expansions) = texts.expand(section, lookup, weights)?;
-            // A rare word with more documents changes which typos are tried and suggested.
-            let changes_word = expansions.iter().zip(&matches.words).any(|(new, old)| {
-                let is_rare = old.documents < RARE_DOCUMENTS;
-                new.words.len() >= if is_rare { 1 } else { MANY_WORDS }
-            });
-            let query = expander.combine(lookup, &expansions)?;
-            let found = query.and_then(|query| query.matching(expander.index.size).next());
-            if changes_word || found.is_some() {
-                return Ok(false);
-            }
-        }
-        Ok(true)
-    }
-
-    /// Finds all matches of a lookup. Many texts are the same query once their typos are corrected
-    /// or words are left out, so these share their matches.
-    fn find(
-        &self,
-        section: Section,
-        lookup: &Lookup<'_>,
-        weights: &Weights,
     ) -> Result<Matches, SearchError> {
-        let View { texts, cache, commits, .. } = self.view;
-        let (expander, expansions) = texts.expand(section, lookup, weights)?;
-        let rarity = |word: &Postings| expander.rarity(word);
-        let all = |query: &Conditions| {
-            collect(expander.index, (query, &rarity), section == Section::Dishes, self.locations)
+        let expander = self.texts.expander(section, self.weights);
+        let index = expander.index;
+        let collect = |conditions: &Conditions<'_>| {
+            let looking_up = lookup.terms.len() * index.size() / DOCUMENTS_A_STEP;
+            let may_score = |documents| self.spend(documents);
+            let matches = self
+                .spend(looking_up)
+                .then(|| Matches::of(index, conditions, self.nearby, may_score));
+            matches.flatten().ok_or(SearchError::NotBrief)
         };
-        let mut matches = match expander.combine(lookup, &expansions)? {
-            None => Matches::default(),
-            Some(query) if lookup.is_as_typed() => all(&query),
-            Some(query) => {
-                // The key of a lookup begins with a version of the weights, which is never so high.
-                let mut key = [&u64::MAX.to_le_bytes()[..], &[section as u8]].concat();
-                query.write_key(&rarity, &mut key);
-                let known = cache.get(&key).filter(|known| known.commits == commits.len());
-                let shared = known.unwrap_or_else(|| {
-                    let new = CachedMatches { commits: commits.len(), matches: all(&query).into() };
-                    cache.insert(key, new.clone());
-                    new
-                });
-                Matches::clone(&shared.matches)
+        match (lookup.step, section) {
+            (Step::WholeName, Section::Restaurants) => {
+                return collect(&Conditions::of(expander.whole_name(&lookup.reading.text)?));
             }
-        };
-        if section == Section::Dishes && lookup.has_concepts() {
-            matches.weak_below = matches.best * WEAK_BELOW;
+            (Step::WholeName, Section::Dishes) => {
+                let titled = index.read_concept(&title_word(&lookup.reading.text))?;
+                return collect(&Conditions::of(Clause::Has(&titled, WHOLE_NAME)));
+            }
+            _ => {}
         }
-        matches.words = expansions.into_iter().map(|expansion| expansion.facts).collect();
+        let expansions = lookup.terms.iter().map(|term| expander.expand(lookup, term));
+        let expansions: Vec<Expansion<'_>> = expansions.collect::<Result<_, _>>()?;
+        let mut matches = collect(&expander.combine(lookup, &expansions)?)?;
+        for (term, Expansion { mut facts, .. }) in lookup.terms.iter().zip(expansions) {
+            // With one correction there is nothing to choose.
+            let has_choice = term.corrections.len() > 1 && !matches.nearby().is_empty();
+            for correction in term.corrections.iter().filter(|_| has_choice && lookup.corrects()) {
+                let having = expander.in_own_texts(&correction.word)?.bits(index.size());
+                let found = matches.nearby().iter().filter(|it| having.has(it.document));
+                facts.corrected.push(found.count());
+            }
+            matches.words.push(facts);
+        }
         Ok(matches)
+    }
+
+    /// Counts steps of work. Returns whether they are allowed.
+    fn spend(&self, steps: usize) -> bool {
+        self.steps_left.set(self.steps_left.get().saturating_sub(steps));
+        self.steps_left.get() > 0
     }
 }
 
 impl Texts {
-    fn expand<'a>(
-        &'a self,
-        section: Section,
-        lookup: &Lookup<'_>,
-        weights: &'a Weights,
-    ) -> Result<(Expander<'a>, Vec<Expansion>), SearchError> {
+    /// Returns the index of restaurants, and that of dishes.
+    pub(crate) fn both(&self) -> [&TextIndex; 2] {
+        [&self.restaurants, &self.dishes]
+    }
+
+    fn expander<'a>(&'a self, section: Section, weights: &'a Weights) -> Expander<'a> {
         let (index, fields) = match section {
-            Section::Restaurants => (&self.restaurants, self.restaurant_fields.searched(weights)),
-            Section::Dishes => (&self.dishes, self.dish_fields.searched(weights)),
+            Section::Restaurants => (&self.restaurants, RestaurantFields::searched(weights)),
+            Section::Dishes => (&self.dishes, DishFields::searched(weights)),
         };
-        let mut expander = Expander::new(index, section, fields, weights);
-        let terms = if lookup.step == Step::WholeName { 0 } else { lookup.terms.len() };
-        let expansions = (0..terms).map(|place| expander.expand(lookup, place));
-        let expansions = expansions.collect::<Result<_, _>>()?;
-        Ok((expander, expansions))
+        Expander { index, section, fields, weights }
     }
-}
-
-/// Creates the cache key of a lookup. Lookups with the same key have the same matches. The
-/// separators are safe, because words contain no punctuation and the text comes last.
-fn key(section: Section, lookup: &Lookup<'_>, version: u64) -> Vec<u8> {
-    let mut key = Vec::with_capacity(64 + 2 * lookup.reading.text.len());
-    key.extend(version.to_le_bytes());
-    key.extend([section as u8, lookup.step as u8]);
-    let mut add = |part: &str| key.extend_from_slice(part.as_bytes());
-    for term in lookup.terms {
-        let concept = term.senses.first().map_or("", |sense| sense.concept.name());
-        [" ", &term.word, "=", concept].into_iter().for_each(&mut add);
-    }
-    ["|", &lookup.reading.text].into_iter().for_each(add);
-    key
-}
-
-/// Creates the cache key of a search text, from the part of the text that is read.
-fn reading_key(text: &str, currency: &str) -> String {
-    let read = text.char_indices().nth(READ_LETTERS).map_or(text, |(end, _)| &text[..end]);
-    [currency, " ", read].concat()
 }

@@ -5,16 +5,16 @@ use crate::collect::Matches;
 use crate::error::SearchError;
 use crate::expand::{Lookup, Step};
 use crate::filters::{Diets, Filters};
-use crate::index::{Access, VersionedWeights};
+use crate::index::Access;
 use crate::meaning::{Concept, How, Kind};
 use crate::query::{Elsewhere, Order, Query, Rung, Section};
 use crate::rank::{Counted, Pass, Ranking};
 use crate::reading::{Role, Term};
-use std::sync::Arc;
+use std::cmp::Reverse;
 
 /// Number of documents below which a word counts as rare. A rare word may be a typo, so similar
 /// words are searched too.
-pub(crate) const RARE_DOCUMENTS: u64 = 20;
+pub(crate) const RARE_DOCUMENTS: u32 = 20;
 /// Number of results that is enough: if the words as typed have as many, no other spelling is
 /// tried.
 const ENOUGH_AS_TYPED: usize = 20;
@@ -42,33 +42,25 @@ pub(crate) struct Outcome {
 }
 
 /// Matches of the same words in both indexes: restaurants, then dishes.
-type Both = [Arc<Matches>; 2];
+type Both = [Matches; 2];
 
 /// Query whose conditions are relaxed until it has results.
 pub(crate) struct Ladder<'a, 'q> {
-    view: &'a Access<'a>,
-    weights: &'a VersionedWeights,
+    view: &'a Access<'a, 'q>,
     query: &'a Query<'q>,
-    /// Number of best results that each section must have, if there are so many.
-    needed: usize,
-    /// Returns whether a restaurant was already shown on an earlier page of results.
-    seen: &'a dyn Fn(Section, u32) -> bool,
+    /// Terms of the text, with their corrections.
+    terms: &'a [Term],
     outcome: Outcome,
 }
 
 impl<'a, 'q> Ladder<'a, 'q> {
-    /// Searches for a query, and relaxes it step by step if necessary. Finds at least the best
-    /// `depth` results that no earlier page had (`seen`).
+    /// Searches for a query, and relaxes it step by step if necessary.
     pub(crate) fn run(
-        view: &'a Access<'a>,
-        weights: &'a VersionedWeights,
+        view: &'a Access<'a, 'q>,
         query: &'a Query<'q>,
-        depth: usize,
-        seen: &'a dyn Fn(Section, u32) -> bool,
+        terms: &'a [Term],
     ) -> Result<Outcome, SearchError> {
-        // One result more than the page shows whether another page follows.
-        let needed = (depth + 1).max(ENOUGH_AS_TYPED);
-        let mut ladder = Self { view, weights, query, needed, seen, outcome: Outcome::default() };
+        let mut ladder = Self { view, query, terms, outcome: Outcome::default() };
         ladder.descend()?;
         Ok(ladder.outcome)
     }
@@ -80,8 +72,7 @@ impl<'a, 'q> Ladder<'a, 'q> {
     }
 
     fn descend(&mut self) -> Result<(), SearchError> {
-        let reading = self.query.reading;
-        let terms = reading.terms.as_slice();
+        let (reading, terms) = (self.query.reading, self.terms);
         if reading.has_other_words() {
             self.take(terms, Step::WholeName)?;
         }
@@ -117,16 +108,13 @@ impl<'a, 'q> Ladder<'a, 'q> {
         }
         // No step had results, so the answer describes the original query.
         self.outcome.left_out.clear();
-        let is_known = close.iter().any(|it| !it.restaurants.items().is_empty());
+        let is_known = close.iter().any(|it| !it.everywhere.is_empty());
         let [restaurants, dishes] = if is_known { close } else { widest };
-        let from = self.query.horizon.map_or([0.0; 2], |horizon| horizon.from);
-        let numbers = |matches: &Matches| {
-            let nearest = matches.restaurants.nearest_first(from, f32::INFINITY);
-            let nearest = nearest.flat_map(|(_, group)| group).take(ELSEWHERE);
-            nearest.map(|matched| matched.number).collect()
+        let Access { texts, nearby, .. } = self.view;
+        self.outcome.elsewhere = Elsewhere {
+            with_dish: dishes.nearest(&texts.dishes, nearby, ELSEWHERE),
+            restaurants: restaurants.nearest(&texts.restaurants, nearby, ELSEWHERE),
         };
-        self.outcome.elsewhere =
-            Elsewhere { with_dish: numbers(&dishes), restaurants: numbers(&restaurants) };
         self.similar(&rest)
     }
 
@@ -135,9 +123,13 @@ impl<'a, 'q> Ladder<'a, 'q> {
     fn all_words(&mut self, terms: &[Term]) -> Result<Both, SearchError> {
         let close = self.take(terms, Step::Close)?;
         let is_rare = |(place, term): (usize, &Term)| {
-            !term.is_known() && close.iter().all(|it| it.words[place].documents < RARE_DOCUMENTS)
+            term.is_doubtful() && close.iter().all(|it| it.words[place].documents < RARE_DOCUMENTS)
         };
-        if self.found() < ENOUGH_AS_TYPED && terms.iter().enumerate().any(is_rare) {
+        // Open restaurants come first, so other spellings would push a closed one off the page.
+        let Outcome { restaurants, dishes, .. } = &self.outcome;
+        let are_open = restaurants.are_all_available() && dishes.are_all_available();
+        let may_add = are_open || terms.iter().any(|term| term.is_doubtful() && !term.is_on_menu);
+        if self.found() < ENOUGH_AS_TYPED && may_add && terms.iter().enumerate().any(is_rare) {
             self.take_typos(terms, Step::RareTypos)?;
         }
         if self.found() == 0 {
@@ -151,13 +143,13 @@ impl<'a, 'q> Ladder<'a, 'q> {
     fn each_dish(&mut self, terms: &[Term]) -> Result<(), SearchError> {
         let has_several = terms.iter().any(|term| term.dish > 0);
         let are_concepts = terms.iter().all(|term| term.role != Role::Plain);
-        if !has_several || !are_concepts || !self.outcome.dishes.best.is_empty() {
+        if !has_several || !are_concepts || self.outcome.dishes.has_meant() {
             return Ok(());
         }
         let mut missing = Vec::new();
         for dish in terms.chunk_by(|one, next| one.dish == next.dish) {
             let matches = self.take(dish, Step::Close)?;
-            if matches.iter().all(|it| it.restaurants.items().is_empty()) {
+            if matches.iter().all(|it| it.nearby().is_empty()) {
                 missing.extend(dish.iter().map(|term| term.word.clone()));
             }
         }
@@ -180,17 +172,16 @@ impl<'a, 'q> Ladder<'a, 'q> {
             let is_drink = term.senses.first().is_some_and(|it| it.concept.kind() == Kind::Drink);
             let is_doubtful = is_guess || is_drink && telling <= 0.0;
             let role = if is_doubtful { term.role.min(Role::Ingredient) } else { term.role };
-            let is_on_no_menu = widest.iter().all(|it| it.words[place].documents == 0);
             // A dish that nobody sells stays to the end, so that a similar one is found.
-            let counts = telling > 0.0 && !(term.role == Role::Plain && is_on_no_menu)
+            let counts = telling > 0.0 && !(term.role == Role::Plain && !term.is_on_menu)
                 || term.is_known() && term.role >= Role::Dish;
-            (counts, role, !is_guess, telling > 0.0, by_score.to_bits(), std::cmp::Reverse(place))
+            (counts, role, !is_guess, telling > 0.0, by_score.to_bits(), Reverse(place))
         };
-        let mut terms = self.query.reading.terms.clone();
+        let mut terms = self.terms.to_vec();
         let mut order: Vec<_> = terms.iter().enumerate().map(importance).collect();
         order.sort_unstable();
         for (.., place) in order {
-            let least = &self.query.reading.terms[place.0];
+            let least = &self.terms[place.0];
             let goes = |term: &Term| (term.name, term.role) == (least.name, least.role);
             if self.found() > 0 || terms.iter().all(goes) {
                 break;
@@ -201,7 +192,9 @@ impl<'a, 'q> Ladder<'a, 'q> {
             self.outcome.rung = Rung::FewerWords;
             self.outcome.left_out.extend(terms.extract_if(.., |it| goes(it)).map(|it| it.word));
             for step in [Step::Close, Step::RareTypos, Step::Loose, Step::AllTypos] {
-                if self.found() == 0 {
+                let is_new = matches!(step, Step::Close | Step::Loose)
+                    || terms.iter().any(Term::is_doubtful);
+                if self.found() == 0 && is_new {
                     self.take(&terms, step)?;
                 }
             }
@@ -247,16 +240,14 @@ impl<'a, 'q> Ladder<'a, 'q> {
             }
             let lookup =
                 Lookup { reading: query.reading, terms: &[Term::of_concept(concept)], step };
-            let matches = self.view.matches(Section::Dishes, &lookup, self.weights)?;
+            let matches = self.view.matches(Section::Dishes, &lookup)?;
             let pass = Pass {
                 section: Section::Dishes,
                 query,
                 filters: query.filters,
                 claimed: Diets::default(),
-                locations: self.view.locations,
+                nearby: self.view.nearby,
                 by_typo: false,
-                needed: Some(SHORT_LIST),
-                seen: &|_, _| false,
             };
             self.outcome.dishes.add(&matches, &pass, &mut Vec::new());
             self.outcome.dishes.keep_as_related(before..SHORT_LIST, stage);
@@ -292,20 +283,16 @@ impl<'a, 'q> Ladder<'a, 'q> {
     fn take(&mut self, terms: &[Term], step: Step) -> Result<Both, SearchError> {
         let (query, outcome) = (self.query, &mut self.outcome);
         let lookup = Lookup { reading: query.reading, terms, step };
-        let restaurants = self.view.matches(Section::Restaurants, &lookup, self.weights)?;
-        let dishes = self.view.matches(Section::Dishes, &lookup, self.weights)?;
-        let by_typo = matches!(step, Step::RareTypos | Step::AllTypos);
+        let restaurants = self.view.matches(Section::Restaurants, &lookup)?;
+        let dishes = self.view.matches(Section::Dishes, &lookup)?;
+        let (by_typo, nearby) = (lookup.corrects(), self.view.nearby);
         // A name such as "Nut free brownie" does not prove that an allergen is absent.
         let of_names = Filters { without: query.filters.without, ..query.name_filters.clone() };
         let (filters, claimed) = match step == Step::WholeName {
             true => (&of_names, query.reading.title_diets),
             false => (query.filters, Diets::default()),
         };
-        // All names count, because the next step would give the other ones a different score.
-        let needed = (step != Step::WholeName && !query.count).then_some(self.needed);
-        let (locations, seen) = (self.view.locations, self.seen);
-        let pass =
-            |section| Pass { section, query, filters, claimed, locations, by_typo, needed, seen };
+        let pass = |section| Pass { section, query, filters, claimed, nearby, by_typo };
         // A pizzeria that sells vegan water is no result for "vegan pizza", so only dishes are.
         let only_dishes =
             step != Step::WholeName && !terms.is_empty() && query.reading.filters_dishes();
@@ -323,7 +310,6 @@ impl<'a, 'q> Ladder<'a, 'q> {
     /// typed, and suggests that spelling.
     fn take_typos(&mut self, terms: &[Term], step: Step) -> Result<Both, SearchError> {
         let (as_typed, counted) = (self.found(), self.outcome.counted.len());
-        self.needed = self.needed.max(BETTER_BY * as_typed);
         let matches = self.take(terms, step)?;
         let by_typo = self.found() - as_typed;
         if by_typo < BETTER_BY * as_typed {
@@ -336,17 +322,20 @@ impl<'a, 'q> Ladder<'a, 'q> {
         Ok(matches)
     }
 
-    /// Returns the whole text with its typos corrected. `None` if no word changes.
+    /// Returns the whole text with its typos corrected, each to the closest word that the results
+    /// have. `None` if no word changes.
     fn corrected(&self, terms: &[Term], matches: &Both) -> Option<String> {
         let typed = self.query.reading.words();
         let mut meant = typed.to_vec();
-        for (place, term) in terms.iter().enumerate() {
-            let documents = matches.iter().map(|it| it.words[place].documents).max().unwrap_or(0);
-            let near = matches.iter().filter_map(|it| it.words[place].nearest.as_ref());
-            let near = near.max_by_key(|(_, documents)| *documents);
-            let near = near.filter(|(_, near)| *near >= documents * BETTER_BY as u64);
-            if let Some(((near, _), word)) = near.zip(meant.get_mut(term.place)) {
-                word.clone_from(near);
+        for (place, term) in terms.iter().enumerate().filter(|(_, term)| !term.is_on_menu) {
+            let found =
+                |at| matches.iter().filter_map(|it| it.words[place].corrected.get(at)).sum();
+            let best = term.corrections.iter().enumerate().min_by_key(|(at, it)| {
+                let found: usize = found(*at);
+                (found == 0, it.cost, Reverse(found))
+            });
+            if let Some(((_, best), word)) = best.zip(meant.get_mut(term.place)) {
+                word.clone_from(&best.word);
             }
         }
         (meant != typed).then(|| meant.join(" "))

@@ -15,7 +15,6 @@
 //! - [`Query`] and [`Answer`]: a search and its results. An answer names the last log entry whose
 //!   changes it includes. [`Filters`] restrict the results, and a [`Reading`] is the text with its
 //!   meaning.
-//! - [`PlaceTree`] lets searches and lists begin near the user, and stop when the page is full.
 //! - [`Suggestion`]: phrases that complete the typed text.
 //!
 //! The index uses [Tantivy](https://docs.rs/tantivy) in memory. No public type depends on it.
@@ -23,15 +22,20 @@
 //! # A search
 //!
 //! `GET /v1/search` runs on any node and without the log: `node/src/http/restaurants/search.rs`
-//! asks `index.rs`. The meaning of a text and the matches of its words are cached, and a change of
-//! a menu removes only the matches that it affects (`cache.rs`). For a new text, `expand.rs` finds
-//! the words that it may mean in Tantivy's dictionary, and `clause.rs` intersects their lists of
-//! documents, which `postings.rs` keeps decoded. Texts that are equal after their corrections share
-//! the result. `rank.rs` visits the most promising restaurants first, and stops when no other can
-//! reach the page. `node/derived/src/lib.rs` describes how a node updates the index and turns
-//! results into a page.
+//! asks `index.rs`. No result is cached.
+//!
+//! 1. `reading.rs` finds the concepts and filters of the text.
+//! 2. `spelling.rs` corrects each unknown word once, to at most four words of the menus or the word
+//!    lists. A word that stands on a nearby menu stays.
+//! 3. `expand.rs` and `combine.rs` turn the words into clauses, and `clause.rs` intersects their
+//!    documents, which `postings.rs` reads from Tantivy.
+//! 4. `collect.rs` scores only the matches of restaurants that serve the user (`nearby.rs`), and
+//!    gives each a tier. `rank.rs` applies filters and chooses a dish for each restaurant.
+//! 5. Without results, `ladder.rs` repeats steps 3 and 4 with typos, then with fewer words.
+//!
+//! `node/derived/src/lib.rs` describes how a node updates the index and turns results into a page.
 
-mod cache;
+mod bits;
 mod clause;
 mod collect;
 mod combine;
@@ -44,12 +48,13 @@ mod filters;
 mod index;
 mod ladder;
 pub mod meaning;
-mod place_tree;
+mod nearby;
 mod postings;
 mod query;
 mod rank;
 mod reading;
 mod schema;
+mod spelling;
 mod suggest;
 mod text;
 mod writer;
@@ -60,7 +65,6 @@ pub use doc::{
 pub use error::SearchError;
 pub use filters::{Allergens, Diets, DishFacts, Filters, allergens_against};
 pub use index::{MenuIndex, Stats};
-pub use place_tree::{PlaceTree, Placed};
 pub use query::{
     Answer, DishHit, DishState, Elsewhere, Hit, Horizon, MAX_DEPTH, MAX_PAGE, MAX_VISITED, Order,
     Query, Rung, Section, Standing, Way, Weights, WordMeaning, Worth,

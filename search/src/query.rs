@@ -41,26 +41,18 @@ pub struct Query<'a> {
     pub dish_state: &'a dyn Fn(u32, u32) -> DishState,
     /// Whether [`Answer::counted`] lists all matches.
     pub count: bool,
-    /// Upper limits of the restaurants' ranking factors, by distance. With them a search stops as
-    /// soon as no other match can reach its page. `None` makes it visit all matches.
-    pub horizon: Option<Horizon<'a>>,
+    /// Area outside which all restaurants are hidden, so that [`Self::standing`] is not asked about
+    /// them. `None` if there is none.
+    pub horizon: Option<Horizon>,
 }
 
-/// Location of the user, and upper limits by distance for the ranking factors that
-/// [`Query::standing`] returns.
-#[derive(Clone, Copy)]
-pub struct Horizon<'a> {
+/// Circle around the user in which all restaurants lie that serve them.
+#[derive(Clone, Copy, Debug)]
+pub struct Horizon {
     /// Place of the user, in the coordinates of [`place_m`](crate::RestaurantDoc::place_m).
     pub from: [f32; 2],
-    /// Returns the highest factor of all restaurants that are at least this many metres away, or
-    /// `None` if they are all hidden.
-    pub highest_factor: &'a dyn Fn(f32) -> Option<f32>,
-}
-
-impl std::fmt::Debug for Horizon<'_> {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Horizon").field("from", &self.from).finish_non_exhaustive()
-    }
+    /// Radius in metres.
+    pub within_m: f32,
 }
 
 /// Price and availability of a dish at the time of a query.
@@ -104,6 +96,18 @@ pub enum Worth {
     Later(f32),
     /// The restaurant is hidden.
     Nothing,
+}
+
+impl Worth {
+    /// Returns the factor, and whether the restaurant opens only later. `None` if it is hidden.
+    pub(crate) fn factor(self) -> Option<(f32, bool)> {
+        let (factor, later) = match self {
+            Self::Now(factor) => (factor, false),
+            Self::Later(factor) => (factor, true),
+            Self::Nothing => return None,
+        };
+        (factor.is_finite() && factor > 0.0).then_some((factor, later))
+    }
 }
 
 /// Sort order of restaurants that are equally available. Open ones always come before the others.
@@ -192,13 +196,11 @@ pub struct Answer {
     /// Restaurants whose name, cuisine or area matches. Open ones come first, then those with the
     /// words as typed, then those with the higher score, then those with the lower id.
     pub restaurants: Vec<Hit>,
-    /// Number of matching restaurants. With a [`Horizon`] and without [`Query::count`] it may be
-    /// too low: counting may stop as soon as one more result than the page needs is found.
+    /// Number of matching restaurants.
     pub restaurants_found: usize,
     /// Matching dishes, one for each restaurant, in the same order.
     pub dishes: Vec<DishHit>,
-    /// Number of restaurants with a matching dish, counted like `restaurants_found`. Related dishes
-    /// are not counted.
+    /// Number of restaurants with a matching dish. Related dishes are not counted.
     pub dishes_found: usize,
     /// Extent to which the query had to be relaxed to find results.
     pub rung: Rung,
@@ -207,7 +209,8 @@ pub struct Answer {
     pub similar: Option<Concept>,
     /// Normalised words that were left out or not understood.
     pub left_out: Vec<String>,
-    /// Suggested query, normalised. `None` unless another spelling has many more results.
+    /// Suggested query, normalised. `None` unless another spelling has many more results. It keeps
+    /// every word that stands on a nearby menu.
     pub did_you_mean: Option<String>,
     /// Restaurants that match but are hidden from this user. Filled only if there are no results,
     /// or only similar dishes.

@@ -1,9 +1,9 @@
-//! Ranks the matches of a query for one user. It visits each restaurant at most once, the most
-//! promising ones first, and stops when the others cannot reach the page.
+//! Ranks the matches of a query for one user, with the best one of each restaurant.
 
-use crate::collect::{Location, Matched, MatchedDish, Matches};
+use crate::collect::{Match, Matches, Tier};
 use crate::filters::{Diets, DishFacts, Filters};
-use crate::query::{DishState, Order, Query, Section, Standing, Worth};
+use crate::nearby::Nearby;
+use crate::query::{DishState, Order, Query, Section, Standing};
 use domain::ids::RestaurantId;
 use domain::money::Money;
 use std::cmp::Ordering;
@@ -20,9 +20,8 @@ pub(crate) struct Best {
     pub(crate) related: u8,
     /// Whether it was found by a corrected typo. Such results come after exact ones.
     by_typo: bool,
-    /// Whether it matches much worse than the best dish of the city. Being near does not make up
-    /// for that.
-    weak: bool,
+    /// Quality of the match, as far as the sort order respects it.
+    tier: Tier,
     pub(crate) score: f32,
     /// Score for the matching words alone, without the restaurant's ranking factor.
     pub(crate) text: f32,
@@ -34,11 +33,11 @@ pub(crate) struct Best {
 
 impl Best {
     /// Sorts by availability, then exact matches before corrected typos and related dishes, then
-    /// strong before weak ones, then the higher score, then the lower id.
+    /// the better tier, then the higher score, then the lower id.
     fn compare(&self, other: &Self) -> Ordering {
         let by_score = || other.score.total_cmp(&self.score);
-        (self.later, self.related, self.by_typo, self.weak)
-            .cmp(&(other.later, other.related, other.by_typo, other.weak))
+        (self.later, self.related, self.by_typo, self.tier)
+            .cmp(&(other.later, other.related, other.by_typo, other.tier))
             .then_with(by_score)
             .then_with(|| self.id.cmp(&other.id))
     }
@@ -70,15 +69,9 @@ pub(crate) struct Pass<'a, 'q> {
     pub(crate) filters: &'a Filters,
     /// Diets that the matching titles claim. A dish whose data contradict its title is left out.
     pub(crate) claimed: Diets,
-    /// Ids and places of the restaurants by their numbers.
-    pub(crate) locations: &'a [Location],
+    pub(crate) nearby: &'a Nearby<'a, 'q>,
     /// True if these matches were found by correcting typos in the query.
     pub(crate) by_typo: bool,
-    /// Number of best results that the pass must find. `None` if it must find all.
-    pub(crate) needed: Option<usize>,
-    /// Returns whether a restaurant was shown on an earlier page. Such a restaurant does not count
-    /// towards the number of results to find.
-    pub(crate) seen: &'a dyn Fn(Section, u32) -> bool,
 }
 
 /// The match that is shown for a restaurant in the results, such as its best dish.
@@ -86,6 +79,7 @@ pub(crate) struct Pass<'a, 'q> {
 struct Choice {
     dish: Option<u32>,
     text: f32,
+    tier: Tier,
     state: DishState,
     /// Number of matching dishes.
     count: u32,
@@ -98,33 +92,19 @@ impl Ranking {
     /// Adds visible matches, except for restaurants that are in the results already.
     pub(crate) fn add(&mut self, matches: &Matches, pass: &Pass<'_, '_>, all: &mut Vec<Counted>) {
         self.truncated |= matches.truncated;
-        let (before, available) = (self.best.len(), matches.restaurants.items().len());
-        let needed = pass.needed.filter(|needed| *needed < available).unwrap_or(0);
+        let before = self.best.len();
         self.best.sort_unstable_by_key(|best| best.number);
-        self.best.reserve(available.min(4 * needed));
-        let from = pass.query.horizon.map_or([0.0; 2], |horizon| horizon.from);
-        let promise = |distance_m, text| pass.promise(distance_m, text, matches);
-        // Merits of the best new results that can be ordered now, the highest first.
-        let mut top: Vec<f32> = Vec::with_capacity(needed);
-        for (promise, group) in matches.restaurants.best_first(from, promise) {
-            if top.len() == needed && top.last().is_some_and(|lowest| promise < *lowest) {
-                return;
-            }
-            for matched in group {
-                let earlier = &self.best[..before];
-                if earlier.binary_search_by_key(&matched.number, |best| best.number).is_ok() {
-                    continue;
-                }
-                let Some(best) = pass.best(matched, matches, all) else { continue };
-                self.best.push(best);
-                let merit = merit(best.weak, best.score);
-                let place = top.partition_point(|other| *other >= merit);
-                if place < needed && !best.later && !(pass.seen)(pass.section, best.number) {
-                    top.truncate(needed - 1);
-                    top.insert(place, merit);
-                }
+        for found in matches.restaurants() {
+            let earlier = &self.best[..before];
+            if earlier.binary_search_by_key(&found[0].restaurant, |best| best.number).is_err() {
+                self.best.extend(pass.best(found, all));
             }
         }
+    }
+
+    /// Returns whether a result is what the text names, and does not only mention it.
+    pub(crate) fn has_meant(&self) -> bool {
+        self.best.iter().any(|best| best.tier != Tier::Mentioned)
     }
 
     /// Whether all results can be ordered now.
@@ -160,26 +140,15 @@ impl Ranking {
     }
 }
 
-/// Returns the factor of the restaurant, and whether it opens only later. `None` if it is hidden.
-fn factor(worth: Worth) -> Option<(f32, bool)> {
-    let (factor, later) = match worth {
-        Worth::Now(factor) => (factor, false),
-        Worth::Later(factor) => (factor, true),
-        Worth::Nothing => return None,
-    };
-    (factor.is_finite() && factor > 0.0).then_some((factor, later))
-}
-
-/// Converts the score of a match to a number that is lower for weak matches than for all others, as
-/// in [`Best::compare`].
-fn merit(weak: bool, score: f32) -> f32 {
-    if weak { -1.0 / score } else { score }
-}
-
 impl Pass<'_, '_> {
-    fn is_weak(&self, text: f32, matches: &Matches) -> bool {
-        // An order that the user has chosen by a parameter has no exceptions.
-        self.query.order != Order::Worth && text < matches.weak_below
+    /// Returns the tier by which a match is sorted. An order that the user has chosen has few
+    /// exceptions, and one from a parameter only for dishes that are something else.
+    fn tier(&self, tier: Tier) -> Tier {
+        match (self.query.order, tier) {
+            (Order::Fit, _) | (_, Tier::Mentioned) => tier,
+            (Order::Cheapest | Order::FitThenWorth, Tier::Weak) => tier,
+            (_, Tier::Whole | Tier::Literal | Tier::Meant | Tier::Weak) => Tier::Literal,
+        }
     }
 
     fn score(&self, text: f32, factor: f32, price: Money) -> f32 {
@@ -190,33 +159,23 @@ impl Pass<'_, '_> {
         }
     }
 
-    /// Upper limit for the [`merit`] of matches that are at least so far away and have at most this
-    /// text score. `None` if they are all hidden.
-    fn promise(&self, distance_m: f32, text: f32, matches: &Matches) -> Option<f32> {
-        let Some(horizon) = self.query.horizon else { return Some(f32::INFINITY) };
-        let factor = (horizon.highest_factor)(distance_m)?;
-        Some(merit(self.is_weak(text, matches), self.score(text, factor, Money::ZERO)))
-    }
-
-    /// Ranks one restaurant. `None` if it is hidden or does not match the filters.
-    fn best(&self, matched: &Matched, matches: &Matches, all: &mut Vec<Counted>) -> Option<Best> {
-        let (number, by_typo) = (matched.number, self.by_typo);
-        let Standing { worth, dishes, fails } = (self.query.standing)(number);
-        let (factor, closed) = factor(worth)?;
-        let Choice { dish, text, state, count } = match self.section {
+    /// Ranks one restaurant by its matches. `None` if it does not match the filters.
+    fn best(&self, found: &[Match], all: &mut Vec<Counted>) -> Option<Best> {
+        let (Match { restaurant: number, score, tier, .. }, by_typo) = (found[0], self.by_typo);
+        let Standing { worth, dishes, fails } = self.nearby.standing(number)?;
+        let (factor, closed) = worth.factor()?;
+        let Choice { dish, text, tier, state, count } = match self.section {
             Section::Restaurants => {
-                let itself = Choice { dish: None, text: matched.score, state: ON_SALE, count: 1 };
+                let itself = Choice { dish: None, text: score, tier, state: ON_SALE, count: 1 };
                 self.filters.fit_one_of(dishes).then_some(itself)?
             }
-            Section::Dishes => {
-                self.best_dish(number, matches.dishes(matched), dishes, matches.weak_below)?
-            }
+            Section::Dishes => self.best_dish(number, found, dishes)?,
         };
         if self.query.count {
             all.push(Counted { number, fails });
         }
-        let id = self.locations.get(number as usize).filter(|_| fails == 0)?.id;
-        let (later, weak) = (closed || !state.sold, self.is_weak(text, matches));
+        let id = self.nearby.locations.get(number as usize).filter(|_| fails == 0)?.id;
+        let (later, tier) = (closed || !state.sold, self.tier(tier));
         let score = self.score(text, factor, state.price);
         Some(Best {
             number,
@@ -224,7 +183,7 @@ impl Pass<'_, '_> {
             later,
             related: 0,
             by_typo,
-            weak,
+            tier,
             score,
             text,
             dish,
@@ -235,17 +194,12 @@ impl Pass<'_, '_> {
     /// Chooses the best of a restaurant's matching dishes that pass the filters. A dish that is on
     /// sale now is preferred, unless it matches the text weakly and an unavailable one matches
     /// well.
-    fn best_dish(
-        &self,
-        restaurant: u32,
-        matches: &[MatchedDish],
-        facts: &[DishFacts],
-        weak_below: f32,
-    ) -> Option<Choice> {
+    fn best_dish(&self, restaurant: u32, matches: &[Match], facts: &[DishFacts]) -> Option<Choice> {
         let filters = self.filters;
-        let choice = |dish: &MatchedDish, state, count| Choice {
-            dish: Some(dish.number),
-            text: dish.score,
+        let choice = |found: &Match, state, count| Choice {
+            dish: Some(found.dish),
+            text: found.score,
+            tier: found.tier,
             state,
             count,
         };
@@ -255,19 +209,19 @@ impl Pass<'_, '_> {
         }
         let by_price = self.query.order == Order::Cheapest;
         let key = |it: &Choice| {
-            (it.text < weak_below, !it.state.sold, by_price.then_some(it.state.price))
+            (it.tier > Tier::Meant, !it.state.sold, by_price.then_some(it.state.price))
         };
         let (mut best, mut count): (Option<Choice>, u32) = (None, 0);
         let fits = |it: &&DishFacts| filters.fit(it) && it.diets.has_all(self.claimed);
-        for dish in matches {
-            let Some(fact) = facts.get(dish.number as usize).filter(fits) else {
+        for found in matches {
+            let Some(fact) = facts.get(found.dish as usize).filter(fits) else {
                 continue;
             };
             // The state of a dish with hours needs the calendar, so it is read only if it matters.
             let is_settled = !by_price && best.is_some_and(|best| best.state.sold);
             let needs_state = !is_settled || filters.highest_price.is_some();
             let state = match fact.varies && needs_state {
-                true => (self.query.dish_state)(restaurant, dish.number),
+                true => (self.query.dish_state)(restaurant, found.dish),
                 false => DishState { price: fact.price, sold: true },
             };
             let is_too_dear = filters.highest_price.is_some_and(|highest| state.price > highest);
@@ -275,7 +229,7 @@ impl Pass<'_, '_> {
                 continue;
             }
             count += 1;
-            let next = choice(dish, state, 0);
+            let next = choice(found, state, 0);
             if best.is_none_or(|best| !is_settled && key(&next) < key(&best)) {
                 best = Some(next);
             }

@@ -13,11 +13,14 @@ use domain::order::Fulfilment;
 const SENSES: usize = 6;
 /// Minimum length of a text that counts as the name of a chain although it is incomplete.
 const MIN_BEGUN_BRAND: usize = 6;
+/// Maximum number of words such as "large" that are looked for, and their minimum length.
+const MAX_FILLERS: usize = 2;
+const MIN_FILLER: usize = 4;
 
 /// Search text with its meaning.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Reading {
-    /// Text in lower case. Equal texts have equal matches, so it is part of the cache key.
+    /// Text in lower case.
     pub(crate) text: String,
     /// Words that results must match, at most [`MAX_WORDS`]. Words for filters and words such as
     /// "the" or "with" are not among them.
@@ -39,8 +42,11 @@ pub(crate) struct Term {
     pub(crate) place: usize,
     /// Concepts that the word may name, the most likely first.
     pub(crate) senses: Vec<Sense>,
-    /// Words of the lexicon that a mistyped word may mean, the most likely first.
-    pub(crate) meant: Vec<&'static str>,
+    /// Words that a mistyped word may mean, the most likely first. A [`Reading`] has those of the
+    /// word lists, and each search adds those of the menus.
+    pub(crate) corrections: Vec<Correction>,
+    /// Whether an unknown word stands on a nearby menu. Each search sets it.
+    pub(crate) is_on_menu: bool,
     /// Position in the query of the first word of the name, such as "hot dog", that this term
     /// belongs to. When a query is relaxed, terms with the same position and role are left out
     /// together.
@@ -48,6 +54,16 @@ pub(crate) struct Term {
     /// Number of the dish that the word describes: "sushi or ramen" has two.
     pub(crate) dish: usize,
     pub(crate) role: Role,
+}
+
+/// Word that a mistyped one may mean.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Correction {
+    pub(crate) word: String,
+    /// Difference from the typed word. A wrong letter costs 10, and a common mistake less.
+    pub(crate) cost: u32,
+    /// Whether no other word is clearly closer.
+    pub(crate) is_likely: bool,
 }
 
 /// Importance of a term. If a query has no results, the least important terms are left out first.
@@ -75,17 +91,29 @@ impl Term {
         self.how() == Some(How::Written)
     }
 
+    /// Whether the word may be a typo.
+    pub(crate) fn is_doubtful(&self) -> bool {
+        let is_mistyped = |sense: &Sense| matches!(sense.how, How::Mistyped(_));
+        !self.is_known() && (!self.corrections.is_empty() || self.senses.iter().any(is_mistyped))
+    }
+
     /// Creates a search term for a concept that is searched instead of a dish that had no results.
     pub(crate) fn of_concept(concept: Concept) -> Self {
         let senses = vec![Sense { concept, weight: 1.0, how: How::Written }];
+        Self { senses, role: Role::Dish, ..Self::plain(concept.name().to_owned(), 0) }
+    }
+
+    /// Creates the term for a word without a known meaning.
+    fn plain(word: String, place: usize) -> Self {
         Self {
-            word: concept.name().to_owned(),
-            place: 0,
-            senses,
-            meant: Vec::new(),
-            name: 0,
+            word,
+            place,
+            senses: Vec::new(),
+            corrections: Vec::new(),
+            is_on_menu: false,
+            name: place,
             dish: 0,
-            role: Role::Dish,
+            role: Role::Plain,
         }
     }
 
@@ -112,7 +140,11 @@ impl Term {
         }
         let is_mistyped = senses.first().is_some_and(|it| matches!(it.how, How::Mistyped(_)));
         let meant = if is_mistyped { corrections(&word) } else { Vec::new() };
-        Self { word, place, senses, meant, name: part.words.start, dish: part.dish, role }
+        let likely =
+            |(word, cost): (&str, _)| Correction { word: word.into(), cost, is_likely: true };
+        let corrections = meant.into_iter().map(likely).collect();
+        let (name, dish) = (part.words.start, part.dish);
+        Self { senses, corrections, name, dish, role, ..Self::plain(word, place) }
     }
 }
 
@@ -130,16 +162,7 @@ impl Reading {
             terms.extend(parts.map(|part| Term::of_part(part, place, word.clone(), is_alone)));
             if terms.len() == before && meaning.plain.contains(&place) {
                 // Currency signs are no words of the index, and long words are shortened there.
-                let plain = |word| Term {
-                    word,
-                    place,
-                    senses: Vec::new(),
-                    meant: Vec::new(),
-                    name: place,
-                    dish: 0,
-                    role: Role::Plain,
-                };
-                terms.extend(question(word).into_iter().map(plain));
+                terms.extend(question(word).into_iter().map(|word| Term::plain(word, place)));
             }
         }
         terms.truncate(MAX_WORDS);
@@ -165,18 +188,21 @@ impl Reading {
         (0..self.words().len()).any(|place| self.terms.iter().all(|term| term.place != place))
     }
 
+    /// Returns the words such as "large" that a result should have, but need not. A sentence has
+    /// many of them, and then none counts.
+    pub(crate) fn fillers(&self) -> Vec<&str> {
+        let is_alone = |place: &&usize| self.terms.iter().all(|term| term.place != **place);
+        let words = self.meaning.fillers.iter().filter(is_alone).map(|it| &*self.words()[*it]);
+        let words = Vec::from_iter(words.filter(|word| word.len() >= MIN_FILLER));
+        if self.meaning.fillers.len() > MAX_FILLERS { Vec::new() } else { words }
+    }
+
     /// Returns a text of one word as a plain term, if only a part of that word is known:
     /// "Pizzarella".
     pub(crate) fn partly_known(&self) -> Option<Term> {
         let ([word], [term, ..]) = (self.words(), self.terms.as_slice()) else { return None };
         let is_partly_known = !self.meaning.plain.is_empty() && !term.senses.is_empty();
-        is_partly_known.then(|| Term {
-            word: word.clone(),
-            senses: Vec::new(),
-            meant: Vec::new(),
-            role: Role::Plain,
-            ..*term
-        })
+        is_partly_known.then(|| Term::plain(word.clone(), term.place))
     }
 
     /// Whether the text asks for any food: it has only filters or words such as "hungry".

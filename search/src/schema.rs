@@ -20,11 +20,14 @@ use tantivy::schema::{
 pub(crate) const RESTAURANT: &str = "restaurant";
 /// Column with the dish's number in its restaurant.
 pub(crate) const DISH: &str = "dish";
+/// Maximum number of fields with the words of menus in one index.
+pub(crate) const TEXT_FIELDS: usize = 4;
 
 /// Field of an index in which queries search.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Searched {
-    pub(crate) field: Field,
+    /// Position among the index's fields with the words of menus.
+    pub(crate) place: usize,
     /// Name of the field in explanations of results.
     pub(crate) name: &'static str,
     /// Weight of a word in the field.
@@ -40,7 +43,7 @@ pub(crate) struct Searched {
 pub(crate) struct SearchedFields {
     pub(crate) name: Searched,
     others: Vec<Searched>,
-    /// Field with the words of [`concept_words`], which users cannot type.
+    /// Field with the words of [`concept_words`], which users cannot type. It has no place.
     pub(crate) concept: Searched,
 }
 
@@ -110,15 +113,17 @@ impl RestaurantFields {
         document
     }
 
+    /// Fields with the words of menus in the order of their places, and the field of concepts.
+    pub(crate) fn indexed(&self) -> (Vec<Field>, Field) {
+        (vec![self.name, self.cuisine, self.area], self.concept)
+    }
+
     /// Fields in which queries search for restaurants, with their weights.
-    pub(crate) fn searched(&self, weights: &Weights) -> SearchedFields {
-        let own = |field, name, weight| Searched { field, name, weight, own: true };
-        let others = vec![
-            own(self.cuisine, "cuisine", weights.cuisine),
-            own(self.area, "area", weights.area),
-        ];
-        let name = own(self.name, "name", weights.name);
-        SearchedFields { name, others, concept: own(self.concept, "concept", weights.concept) }
+    pub(crate) fn searched(weights: &Weights) -> SearchedFields {
+        let own = |place, name, weight| Searched { place, name, weight, own: true };
+        let others = vec![own(1, "cuisine", weights.cuisine), own(2, "area", weights.area)];
+        let concept = own(TEXT_FIELDS, "concept", weights.concept);
+        SearchedFields { name: own(0, "name", weights.name), others, concept }
     }
 }
 
@@ -160,16 +165,21 @@ impl DishFields {
         })
     }
 
+    /// Fields with the words of menus in the order of their places, and the field of concepts.
+    pub(crate) fn indexed(&self) -> (Vec<Field>, Field) {
+        (vec![self.name, self.cuisine, self.restaurant_name, self.description], self.concept)
+    }
+
     /// Fields in which queries search for dishes, with their weights.
-    pub(crate) fn searched(&self, weights: &Weights) -> SearchedFields {
-        let of = |field, name, weight, own| Searched { field, name, weight, own };
+    pub(crate) fn searched(weights: &Weights) -> SearchedFields {
+        let of = |place, name, weight, own| Searched { place, name, weight, own };
         let others = vec![
-            of(self.cuisine, "cuisine", weights.cuisine, false),
-            of(self.restaurant_name, "restaurant_name", weights.restaurant_name, false),
-            of(self.description, "description", weights.description, true),
+            of(1, "cuisine", weights.cuisine, false),
+            of(2, "restaurant_name", weights.restaurant_name, false),
+            of(3, "description", weights.description, true),
         ];
-        let name = of(self.name, "name", weights.name, true);
-        SearchedFields { name, others, concept: of(self.concept, "concept", weights.concept, true) }
+        let concept = of(TEXT_FIELDS, "concept", weights.concept, true);
+        SearchedFields { name: of(0, "name", weights.name, true), others, concept }
     }
 }
 

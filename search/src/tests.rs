@@ -1,5 +1,7 @@
 //! Tests of the search results in a small city. The expected results are tables of text.
 
+mod words_on_menus;
+
 use crate::*;
 use domain::ids::{CityNumber, RestaurantId};
 use expect_test::{Expect, expect};
@@ -544,8 +546,7 @@ fn food_word_in_any_language_finds_the_dishes_that_it_names() {
             hamburgesa             1 | Domino's Burger | Cheeseburger @ Domino's Burger +1 | hamburguesa?
         "#]],
     );
-    let reading = Reading::of("hamburguesa", "EUR");
-    let meanings = City::new(city()).index.explain(&reading).unwrap();
+    let meanings = City::new(city()).index.explain(&question("hamburguesa", &all_open)).unwrap();
     let first = meanings.iter().find(|it| it.section == Section::Dishes).unwrap();
     assert_eq!((first.field, first.word.as_str(), first.way), ("concept", "burger", Way::Synonym));
 }
@@ -724,6 +725,10 @@ fn rare_misspelling_does_not_outrank_common_word() {
         city.index.search(&Query { limit: 100, ..question("lasanga", &all_open) }).unwrap();
     assert_eq!(answer.dishes_found, 41);
     assert_eq!(name(answer.dishes[0].number), "Odd");
+    assert_eq!(answer.did_you_mean, None, "the word stands on a nearby menu");
+    let odd = number("Odd");
+    let without_odd = |it| Standing::of(if it == odd { Worth::Nothing } else { OPEN });
+    let answer = city.index.search(&question("lasanga", &without_odd)).unwrap();
     assert_eq!(answer.did_you_mean.as_deref(), Some("lasagna"));
 }
 
@@ -796,7 +801,7 @@ proptest! {
     }
 
     #[test]
-    fn search_that_stops_early_returns_the_same_pages_as_a_full_search(
+    fn search_within_a_horizon_returns_the_same_pages_as_a_full_search(
         all in prop::collection::vec(([-900_i32..900, -900_i32..900], 0_usize..4, 0_u8..5), 0..150),
         text in prop::sample::select(vec!["ramen", "spicy ramen", "ramne", "casa", "ramen zzz"]),
         (limit, offset, within_m) in (1_usize..6, 0_usize..3, 100_f32..1_500.0),
@@ -815,7 +820,7 @@ proptest! {
             Standing::of(factor((east as f32).hypot(north as f32)).map_or(Worth::Nothing, worth))
         };
         let query = Query { limit, offset, ..question(text, &standing) };
-        let horizon = Some(Horizon { from: [0.0; 2], highest_factor: &factor });
+        let horizon = Some(Horizon { from: [0.0; 2], within_m });
         let seen = |_, number: u32| number.is_multiple_of(3);
         let [early, whole] = [Query { horizon, ..query }, query].map(|query| {
             let answer = city.index.search_on(&query, &seen).unwrap();

@@ -1,18 +1,16 @@
 //! Writer of the search index. It replaces and removes restaurants, commits changes, and rebuilds
 //! the whole index.
 
-use crate::cache::{Commit, MAX_CHANGES, MatchCache, empty_cache, outlives};
-use crate::collect::Location;
 use crate::doc::RestaurantDoc;
 use crate::error::SearchError;
-use crate::index::{MenuIndex, READINGS, Shared, Texts, VersionedWeights, View};
+use crate::index::{MenuIndex, Shared, Texts, VersionedWeights, View};
+use crate::nearby::Location;
 use crate::postings::TextIndex;
 use crate::query::Weights;
 use crate::schema::{DishFields, RestaurantFields};
 use crate::suggest::{PhraseBook, Phrases};
 use arc_swap::ArcSwap;
-use quick_cache::sync::Cache;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::HashMap;
 use std::hash::BuildHasher;
 use std::sync::Arc;
 use tantivy::indexer::{IndexWriterOptions, LogMergePolicy};
@@ -24,8 +22,6 @@ const MERGE_SEGMENTS: usize = 4;
 /// Share of removed documents from which a segment is rewritten. Until then their words still
 /// affect the scores.
 const MERGE_REMOVED_SHARE: f32 = 0.2;
-/// Number of dishes up to which the cache has the size of [`Settings::cache_bytes`].
-const DISHES_A_CACHE: u64 = 250_000;
 
 /// Settings of the index.
 #[derive(Clone, Debug, PartialEq)]
@@ -35,14 +31,11 @@ pub struct Settings {
     pub writer_bytes: usize,
     /// Weights of matches, until [`MenuIndex::weigh`] changes them.
     pub weights: Weights,
-    /// Size of the cache for the matches of queries, in bytes, for every 250,000 dishes. 0 turns it
-    /// off.
-    pub cache_bytes: u64,
 }
 
 impl Default for Settings {
     fn default() -> Self {
-        Self { writer_bytes: 15_000_000, weights: Weights::default(), cache_bytes: 64 << 20 }
+        Self { writer_bytes: 15_000_000, weights: Weights::default() }
     }
 }
 
@@ -72,7 +65,7 @@ impl MenuIndex {
         let phrases = ArcSwap::from_pointee(Phrases::default());
         let weighed = VersionedWeights { version: 0, weights: settings.weights.clone() };
         let weighed = ArcSwap::from_pointee(weighed);
-        let shared = Arc::new(Shared { view, phrases, weighed, readings: Cache::new(READINGS) });
+        let shared = Arc::new(Shared { view, phrases, weighed });
         let writer = MenuWriter { settings, shared: Arc::clone(&shared), generation };
         Ok((Self { shared }, writer))
     }
@@ -146,13 +139,6 @@ struct Generation {
     /// write that index.
     profiles: HashMap<u32, u64>,
     phrases: PhraseBook,
-    cache: Arc<MatchCache>,
-    cache_bytes: u64,
-    /// Commits since the cache was created, the oldest first.
-    commits: Vec<Arc<Commit>>,
-    /// New versions of the restaurants that changed since the last commit, by number. It takes no
-    /// more once it has more than [`MAX_CHANGES`].
-    changed: BTreeMap<u32, Option<RestaurantDoc>>,
 }
 
 impl Generation {
@@ -160,23 +146,22 @@ impl Generation {
         let (restaurant_schema, restaurant_fields) = RestaurantFields::schema();
         let (dish_schema, dish_fields) = DishFields::schema();
         Ok(Self {
-            restaurants: SectionIndex::in_memory(restaurant_schema, settings)?,
+            restaurants: SectionIndex::in_memory(
+                restaurant_schema,
+                restaurant_fields.indexed(),
+                settings,
+            )?,
             restaurant_fields,
-            dishes: SectionIndex::in_memory(dish_schema, settings)?,
+            dishes: SectionIndex::in_memory(dish_schema, dish_fields.indexed(), settings)?,
             dish_fields,
             locations: Arc::default(),
             profiles: HashMap::new(),
             phrases: PhraseBook::default(),
-            cache: empty_cache(settings.cache_bytes),
-            cache_bytes: settings.cache_bytes,
-            commits: Vec::new(),
-            changed: BTreeMap::new(),
         })
     }
 
     fn replace(&mut self, restaurant: &RestaurantDoc) -> Result<(), SearchError> {
         let number = restaurant.number;
-        self.note(number, Some(restaurant));
         let location = Location { id: restaurant.id, place_m: restaurant.place_m };
         if self.locations.get(number as usize) != Some(&location) {
             // The list is copied only if a query still reads the old one.
@@ -200,14 +185,7 @@ impl Generation {
         Ok(())
     }
 
-    fn note(&mut self, number: u32, restaurant: Option<&RestaurantDoc>) {
-        if self.changed.len() <= MAX_CHANGES {
-            self.changed.insert(number, restaurant.cloned());
-        }
-    }
-
     fn remove(&mut self, number: u32) {
-        self.note(number, None);
         self.profiles.remove(&number);
         self.restaurants.remove(self.restaurant_fields.restaurant, number);
         self.dishes.remove(self.dish_fields.restaurant, number);
@@ -220,21 +198,9 @@ impl Generation {
         self.dishes.commit()?;
         let texts = Texts {
             restaurants: Arc::clone(&self.restaurants.committed),
-            restaurant_fields: self.restaurant_fields,
             dishes: Arc::clone(&self.dishes.committed),
-            dish_fields: self.dish_fields,
         };
-        if !self.changed.is_empty() {
-            self.commits.push(Arc::new(Commit::of(std::mem::take(&mut self.changed))));
-        }
-        let changes = self.commits.iter().map(|commit| commit.changed.len()).sum();
-        if !outlives(changes, texts.restaurants.searcher.num_docs()) {
-            let times = texts.dishes.searcher.num_docs().div_ceil(DISHES_A_CACHE).max(1);
-            self.cache = empty_cache(self.cache_bytes.saturating_mul(times));
-            self.commits.clear();
-        }
-        let (locations, cache) = (Arc::clone(&self.locations), Arc::clone(&self.cache));
-        Ok(View { texts, locations, covers, cache, commits: self.commits.clone() })
+        Ok(View { texts, locations: Arc::clone(&self.locations), covers })
     }
 }
 
@@ -242,6 +208,8 @@ impl Generation {
 struct SectionIndex {
     writer: IndexWriter,
     reader: IndexReader,
+    /// Fields with the words of menus, and the field of concepts.
+    fields: (Vec<Field>, Field),
     /// Version of the last commit.
     committed: Arc<TextIndex>,
     /// Whether there are changes since the last commit.
@@ -249,7 +217,11 @@ struct SectionIndex {
 }
 
 impl SectionIndex {
-    fn in_memory(schema: Schema, settings: &Settings) -> Result<Self, SearchError> {
+    fn in_memory(
+        schema: Schema,
+        fields: (Vec<Field>, Field),
+        settings: &Settings,
+    ) -> Result<Self, SearchError> {
         let index = Index::create_in_ram(schema);
         // One thread for each index, because more would slow down queries.
         let options = IndexWriterOptions::builder()
@@ -265,8 +237,8 @@ impl SectionIndex {
         // Reloaded manually, so that a commit is visible when it returns.
         let reader: IndexReader =
             index.reader_builder().reload_policy(ReloadPolicy::Manual).try_into()?;
-        let committed = Arc::new(TextIndex::of(reader.searcher())?);
-        Ok(Self { writer, reader, committed, dirty: false })
+        let committed = Arc::new(TextIndex::of(reader.searcher(), fields.clone())?);
+        Ok(Self { writer, reader, fields, committed, dirty: false })
     }
 
     fn add(&mut self, document: tantivy::TantivyDocument) -> Result<(), SearchError> {
@@ -284,7 +256,7 @@ impl SectionIndex {
         if self.dirty {
             self.writer.commit()?;
             self.reader.reload()?;
-            self.committed = Arc::new(TextIndex::of(self.reader.searcher())?);
+            self.committed = Arc::new(TextIndex::of(self.reader.searcher(), self.fields.clone())?);
         }
         self.dirty = false;
         Ok(())

@@ -129,9 +129,9 @@ pub struct SearchStats {
     pub dishes: u64,
     /// Number of index segments that each search reads.
     pub segments: u64,
-    /// Number of searches in the cache.
+    /// Number of words whose lists of dishes and restaurants are decoded in memory.
     pub kept: u64,
-    /// Size of the cache, in bytes.
+    /// Size of these lists, in bytes.
     pub kept_bytes: u64,
     /// Log index up to which all changes are in the index.
     pub covers: u64,

@@ -37,6 +37,7 @@ pub mod maps;
 pub mod menu_indexer;
 pub mod names;
 pub mod outlook;
+mod place_tree;
 pub mod plans;
 pub mod recommendations;
 pub mod supply;

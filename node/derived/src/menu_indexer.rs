@@ -4,7 +4,6 @@
 use crate::lists::cards::{Cards, all_words, categories};
 use crate::lists::kitchens::Kitchens;
 use domain::ids::RestaurantId;
-use node_process::memory::budget;
 use search::{DishDoc, MenuIndex, MenuWriter, RestaurantDoc, SearchError, Settings};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -55,9 +54,7 @@ impl MenuIndexer {
         kitchens: &Arc<Kitchens>,
         language: &str,
     ) -> Result<(MenuIndex, Self), SearchError> {
-        let full = Settings::default();
-        let cache_bytes = budget().scaled(full.cache_bytes as usize) as u64;
-        let (index, writer) = MenuIndex::in_memory(Settings { cache_bytes, ..full })?;
+        let (index, writer) = MenuIndex::in_memory(Settings::default())?;
         let (kitchens, language) = (Arc::clone(kitchens), language.to_owned());
         let (indexed, has_new_words, suggested) = (BTreeMap::new(), false, None);
         Ok((index, Self { reader, writer, kitchens, language, has_new_words, suggested, indexed }))

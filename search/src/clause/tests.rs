@@ -1,7 +1,7 @@
 //! Compares the matches and scores of clauses with those of Tantivy's own queries.
 
 use super::{Clause, Conditions};
-use crate::postings::{Postings, TextIndex};
+use crate::postings::TextIndex;
 use crate::schema::RESTAURANT;
 use proptest::prelude::*;
 use std::collections::BTreeMap;
@@ -17,8 +17,8 @@ const DOCUMENTS: u64 = 900;
 /// Numbers whose multiples contain a word. So some words fill several blocks, and one is missing.
 const WORDS: [u64; 7] = [1, 2, 3, 5, 17, 211, 5_000];
 
-/// Creates an index with three segments and removed documents, and returns its words.
-fn index() -> (TextIndex, Vec<Clause>) {
+/// Creates an index with three segments and removed documents.
+fn index() -> (TextIndex, Field) {
     let mut schema = Schema::builder();
     let number = schema.add_u64_field(RESTAURANT, FAST | INDEXED);
     let text: Field = schema.add_text_field("text", TEXT);
@@ -36,25 +36,35 @@ fn index() -> (TextIndex, Vec<Clause>) {
             writer.commit().unwrap();
         }
     }
-    let index = TextIndex::of(index.reader().unwrap().searcher()).unwrap();
-    let words = WORDS.map(|it| Clause::Word(index.postings(text, &format!("w{it}")).unwrap()));
-    (index, words.to_vec())
+    (TextIndex::of(index.reader().unwrap().searcher(), (vec![text], text)).unwrap(), text)
 }
 
-fn query(clause: &Clause) -> Box<dyn Query> {
-    match clause {
-        Clause::Word(it) => Box::new(TermQuery::new(it.term.clone(), IndexRecordOption::WithFreqs)),
-        Clause::Fixed(it, score) => Box::new(ConstScoreQuery::new(query(it), *score)),
-        Clause::Weighted(it, factor) => Box::new(BoostQuery::new(query(it), *factor)),
-        Clause::All(all) => Box::new(BooleanQuery::intersection(all.iter().map(query).collect())),
-        Clause::Any(any) => Box::new(DisjunctionMaxQuery::new(any.iter().map(query).collect())),
+/// Clause, and the same condition for Tantivy.
+#[derive(Debug)]
+struct Both(Clause<'static>, Box<dyn Query>);
+
+impl Clone for Both {
+    fn clone(&self) -> Self {
+        Self(self.0.clone(), self.1.box_clone())
     }
 }
 
-fn by_tantivy(index: &TextIndex, conditions: &Conditions) -> BTreeMap<u32, f32> {
-    let Conditions { required, bonuses, excluded, .. } = conditions;
-    let parts = [(Occur::Must, required), (Occur::Should, bonuses), (Occur::MustNot, excluded)];
-    let parts = parts.iter().flat_map(|(occur, all)| all.iter().map(|it| (*occur, query(it))));
+fn apart(all: Vec<Both>) -> (Vec<Clause<'static>>, Vec<Box<dyn Query>>) {
+    all.into_iter().map(|Both(clause, query)| (clause, query)).unzip()
+}
+
+fn word((index, field): &'static (TextIndex, Field), number: u64, factor: f32) -> Both {
+    let text = format!("w{number}");
+    let entry = index.dictionary.get(&text);
+    let rarity = index.rarity(entry.map_or(0, |entry| entry.counts[0]));
+    let query = TermQuery::new(Term::from_field_text(*field, &text), IndexRecordOption::WithFreqs);
+    let clause = Clause::Word(index.postings(0, entry).unwrap(), rarity * factor);
+    Both(clause, Box::new(BoostQuery::new(Box::new(query), factor)))
+}
+
+fn by_tantivy(index: &TextIndex, parts: [Vec<Box<dyn Query>>; 3]) -> BTreeMap<u32, f32> {
+    let parts = [Occur::Must, Occur::Should, Occur::MustNot].into_iter().zip(parts);
+    let parts = parts.flat_map(|(occur, all)| all.into_iter().map(move |it| (occur, it)));
     let scoring = EnableScoring::enabled_from_searcher(&index.searcher);
     let weight = BooleanQuery::new(parts.collect()).weight(scoring).unwrap();
     let mut found = BTreeMap::new();
@@ -73,24 +83,36 @@ fn by_tantivy(index: &TextIndex, conditions: &Conditions) -> BTreeMap<u32, f32> 
 
 #[test]
 fn matches_and_scores_equal_those_of_tantivy() {
-    let (index, words) = index();
-    let clause = prop::sample::select(words).prop_recursive(3, 12, 3, |inner| {
+    let indexed = &*Box::leak(Box::new(index()));
+    let index = &indexed.0;
+    let words = (prop::sample::select(&WORDS[..]), 0.0_f32..3.0);
+    let words = words.prop_map(move |(number, factor)| word(indexed, number, factor));
+    let clause = words.prop_recursive(3, 12, 3, |inner| {
         prop_oneof![
-            (inner.clone(), 0.0_f32..9.0).prop_map(|(it, score)| it.scored(score)),
-            (inner.clone(), 0.0_f32..3.0).prop_map(|(it, factor)| it.weighted(factor)),
-            prop::collection::vec(inner.clone(), 1..3).prop_map(Clause::All),
-            prop::collection::vec(inner, 1..4).prop_map(Clause::Any),
+            (inner.clone(), 0.0_f32..9.0).prop_map(|(Both(clause, query), score)| {
+                Both(clause.scored(score), Box::new(ConstScoreQuery::new(query, score)))
+            }),
+            prop::collection::vec(inner.clone(), 1..3).prop_map(apart).prop_map(
+                |(all, queries)| {
+                    Both(Clause::All(all), Box::new(BooleanQuery::intersection(queries)))
+                }
+            ),
+            prop::collection::vec(inner, 1..4).prop_map(apart).prop_map(|(any, queries)| {
+                Both(Clause::Any(any), Box::new(DisjunctionMaxQuery::new(queries)))
+            }),
         ]
     });
-    let some = |count| prop::collection::vec(clause.clone(), count);
-    proptest!(|(required in some(1..3), bonuses in some(0..3), excluded in some(0..2))| {
-        let conditions = Conditions { required, bonuses, excluded, literal: Vec::new() };
-        let documents = Vec::from_iter(conditions.matching(index.size));
-        let scores = conditions.scores(&documents, &|it: &Postings| index.rarity(it.count));
-        let expected = by_tantivy(&index, &conditions);
+    let some = |count| prop::collection::vec(clause.clone(), count).prop_map(apart);
+    proptest!(|(must in some(1..3), should in some(0..3), must_not in some(0..2))| {
+        let (required, bonuses, excluded) = (must.0, should.0, must_not.0);
+        let conditions = Conditions { required, bonuses, excluded, ..Conditions::default() };
+        let [matching, ..] = conditions.matching(index.size());
+        let next = |last: &u32| matching.next_from(last + 1);
+        let documents = Vec::from_iter(std::iter::successors(matching.next_from(0), next));
+        let expected = by_tantivy(index, [must.1, should.1, must_not.1]);
         prop_assert_eq!(documents.len(), expected.len());
-        for (document, score) in documents.into_iter().zip(scores) {
-            let expected = expected[&index.numbers(document).0];
+        for (document, score) in documents.iter().zip(conditions.scores(&documents)) {
+            let expected = expected[&index.owners[*document as usize].restaurant];
             prop_assert!((score - expected).abs() < 1e-3, "{} and {}", score, expected);
         }
     });

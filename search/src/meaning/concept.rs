@@ -38,6 +38,11 @@ impl Concept {
         (0..LEXICON.records.len() as u16).map(Self)
     }
 
+    /// Position among [`Self::all`].
+    pub(crate) fn number(self) -> usize {
+        self.0.into()
+    }
+
     /// Name in the data files, for indexes, logs and tests.
     pub fn name(self) -> &'static str {
         &self.record().name

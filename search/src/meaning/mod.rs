@@ -29,7 +29,7 @@ pub use concept::{Concept, Concepts};
 pub use data::Kind;
 pub use describe::{concepts_of, concepts_of_restaurant};
 pub use names::How;
-pub(crate) use nearest::{corrections, is_known_word};
+pub(crate) use nearest::{BESIDE, Mistyped, Shape, corrections, is_known_word, typos};
 pub(crate) use understand::READ_LETTERS;
 pub use understand::{Filter, MAX_WORDS, Meaning, Part, Sense, Sort, may_exclude, understand};
 

@@ -2,12 +2,15 @@
 
 use super::lexicon::{LEXICON, Lexicon};
 use quick_cache::sync::Cache;
+use std::borrow::Cow;
 use std::collections::HashMap;
 use std::sync::OnceLock;
 
 /// Minimum length of a word in which one typo is corrected. Too many words differ from "tea" by one
 /// letter.
 const MIN_ONE_TYPO: usize = 4;
+/// Minimum length of an incomplete word in which a typo is corrected.
+const MIN_TYPO_IN_BEGINNING: usize = 5;
 /// Minimum length of a word in which two typos are corrected.
 const MIN_TWO_TYPOS: usize = 7;
 /// Cost of a wrong letter.
@@ -18,7 +21,7 @@ const LIKELY: u32 = 6;
 const BY_EAR: u32 = 5;
 /// Maximum amount by which a word's edit distance may exceed that of the most similar word. Less
 /// similar words are ignored.
-const BESIDE: u32 = 3;
+pub(crate) const BESIDE: u32 = 3;
 /// Maximum number of similar words that are returned.
 const KEPT: usize = 4;
 /// Maximum length of an ending, as in "hamburguesas" or "tailandesa".
@@ -62,10 +65,104 @@ impl Outlines {
     }
 }
 
-/// Known words that a mistyped one may mean, the most likely first. Empty for a known word.
-pub(crate) fn corrections(typed: &str) -> Vec<&'static str> {
+/// Known words that a mistyped one may mean, the most likely first, each with the cost of the
+/// correction. Empty for a known word.
+pub(crate) fn corrections(typed: &str) -> Vec<(&'static str, u32)> {
     let near = if is_known_word(typed) { Vec::new() } else { nearest(&LEXICON, typed) };
-    near.into_iter().map(|(word, _)| LEXICON.spelled[word as usize].as_str()).collect()
+    let mistyped = Mistyped::of(typed);
+    let with_cost = |(word, of_stem): (u32, u32)| {
+        let word = LEXICON.spelled[word as usize].as_str();
+        (word, mistyped.as_ref().and_then(|it| it.cost(word)).unwrap_or(of_stem + LETTER))
+    };
+    near.into_iter().map(with_cost).collect()
+}
+
+/// Length and set of letters of a word. They show quickly that most words are not similar to a
+/// typed one.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Shape {
+    letters: u32,
+    length: u32,
+}
+
+impl Shape {
+    pub(crate) fn of(word: &str) -> Self {
+        let letters = one_byte_each(word);
+        Self { letters: mask(&letters), length: letters.len() as u32 }
+    }
+}
+
+/// Typed word in any script that is compared with the words of menus.
+#[derive(Debug)]
+pub(crate) struct Mistyped {
+    letters: Vec<u8>,
+    sound: Vec<u8>,
+    shape: Shape,
+    typos: u32,
+}
+
+impl Mistyped {
+    /// Cost of a correction that also completes the word. It is higher than that of any other.
+    const BEGUN: u32 = 4 * LETTER;
+
+    /// `None` if the length of the word rules out corrections.
+    pub(crate) fn of(word: &str) -> Option<Self> {
+        let letters = one_byte_each(word).into_owned();
+        let typos = if letters.len() < MIN_TWO_TYPOS { 1 } else { 2 };
+        let (shape, sound) = (Shape::of(word), sound(&letters));
+        let is_corrected = (MIN_ONE_TYPO..=LONGEST).contains(&letters.len());
+        is_corrected.then_some(Self { letters, sound, shape, typos })
+    }
+
+    /// Returns false if [`Self::cost`] need not be asked for a word of this shape.
+    pub(crate) fn may_be(&self, other: Shape) -> bool {
+        let own = self.shape;
+        own.length.abs_diff(other.length) <= self.typos
+            && has_at_most(other.letters & !own.letters, self.typos)
+            && has_at_most(own.letters & !other.letters, self.typos)
+    }
+
+    /// Cost of the correction to a word. `None` if they differ too much.
+    pub(crate) fn cost(&self, word: &str) -> Option<u32> {
+        let word = Some(one_byte_each(word)).filter(|it| (1..=LONGEST).contains(&it.len()))?;
+        if sound(&word) == self.sound {
+            return Some(BY_EAR);
+        }
+        let start = if word[0] == self.letters[0] { 0 } else { LIKELY };
+        Some(start + distance(&self.letters, &word, self.typos * LETTER)?)
+    }
+
+    /// Cost of the correction to a longer word whose beginning was typed with one typo. `None` if
+    /// it was not.
+    pub(crate) fn cost_as_beginning(&self, word: &str) -> Option<u32> {
+        let (word, length) = (one_byte_each(word), self.letters.len());
+        let is_long = (MIN_TYPO_IN_BEGINNING..LONGEST).contains(&length);
+        let may_be = is_long && has_at_most(self.shape.letters & !mask(&word), 1);
+        let ends = (length - 1..=length + 1).filter(|end| may_be && *end < word.len());
+        let costs = ends.filter_map(|end| distance(&self.letters, &word[..end], LETTER));
+        costs.min().map(|cost| Self::BEGUN + cost)
+    }
+
+    /// Returns whether a correction of this cost leaves the word as complete as it was typed.
+    pub(crate) fn is_whole(cost: u32) -> bool {
+        cost < Self::BEGUN
+    }
+
+    /// Returns whether a word is the typed one in another spelling: it sounds the same, or is long
+    /// and has the same letters.
+    pub(crate) fn is_spelling_of(&self, word: &str) -> bool {
+        let (mut own, mut other) = (self.letters.clone(), one_byte_each(word).into_owned());
+        let sounds_alike = sound(&other) == self.sound;
+        own.sort_unstable();
+        other.sort_unstable();
+        sounds_alike || own.len() >= MIN_TWO_TYPOS && own == other
+    }
+}
+
+/// Converts a word to one byte for each letter. The letters of one alphabet stay distinct.
+fn one_byte_each(word: &str) -> Cow<'_, [u8]> {
+    let byte = |letter: char| u32::from(letter) as u8 | if letter.is_ascii() { 0 } else { 0x80 };
+    if word.is_ascii() { word.as_bytes().into() } else { word.chars().map(byte).collect() }
 }
 
 /// Whether a normalised word is part of the name of a concept.
@@ -85,7 +182,7 @@ pub(super) fn typo_cost(typed: &str, known: &str) -> Option<u32> {
 }
 
 /// Number of typos that the cost of a correction stands for.
-pub(super) fn typos(cost: u32) -> u8 {
+pub(crate) fn typos(cost: u32) -> u8 {
     if cost > LETTER { 2 } else { 1 }
 }
 

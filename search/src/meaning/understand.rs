@@ -46,6 +46,9 @@ pub struct Meaning {
     pub sort: Option<Sort>,
     /// Positions of words without a known meaning. They are searched as text.
     pub plain: Vec<usize>,
+    /// Positions of words such as "large" or "fresh". No result needs them, but a dish that has
+    /// them comes first.
+    pub fillers: Vec<usize>,
     /// Positions of words after "without" whose meaning is unknown. They are not searched, and the
     /// user should be told that they were not understood.
     pub unclear: Vec<usize>,
@@ -351,6 +354,9 @@ impl QueryReader<'_> {
             self.join = Join::With;
         } else if self.is(at, Small::And) || self.is(at, Small::Or) {
             self.join = Join::And;
+        }
+        if self.is(at, Small::Filler) {
+            self.meaning.fillers.push(token.word);
         }
         if !self.lexicon.small.knows(token) && self.meaning.plain.last() != Some(&token.word) {
             self.meaning.plain.push(token.word);

@@ -18,7 +18,7 @@ use domain::order::Fulfilment;
 use domain::position::Position;
 use domain::pricing::TripFee;
 use domain::time::Timestamp;
-use search::{DishState, Filters, Standing, Worth};
+use search::{DishState, Filters, Horizon, Standing, Worth};
 use std::cell::Cell;
 use std::hint::black_box;
 use std::sync::Arc;
@@ -32,7 +32,7 @@ const PLANE_IS_TRUE: f32 = 0.05;
 /// the more precision is left for breaking ties by distance.
 const LARGEST: i64 = 1 << 20;
 /// Steps of work after which a brief read gives up. Looking at one restaurant is one step.
-const BRIEF_STEPS: usize = 2_000;
+const BRIEF_STEPS: usize = 3_500;
 /// Steps of work for the exact distance, the fee and the time of a restaurant, or for the test of
 /// its delivery area, or for the state of a dish.
 const DETAIL_STEPS: usize = 4;
@@ -47,7 +47,7 @@ const CACHE_LINE: usize = 64;
 /// Amount of work that a search or a list may take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effort {
-    /// A fraction of a millisecond, without the text index and the database.
+    /// A fraction of a millisecond, without the database.
     Brief,
     Unlimited,
 }
@@ -271,7 +271,7 @@ impl<'a> Door<'a> {
     pub fn standing(&self, number: u32, sorting: Option<Sorting>) -> Standing<'_> {
         let nothing = Standing::of(Worth::Nothing);
         let found = self.table.spot(number).zip(self.table.kitchen(number));
-        let Some((spot, kitchen)) = found else { return nothing };
+        let Some((spot, kitchen)) = found.filter(|_| !self.gave_up()) else { return nothing };
         let Some(about_m) = self.reaches(spot, kitchen) else { return nothing };
         let open = self.is_open(spot, kitchen, self.question.at);
         if self.filters.open && !open {
@@ -300,21 +300,9 @@ impl<'a> Door<'a> {
         Standing { worth, dishes, fails: self.fails(spot, kitchen) }
     }
 
-    /// The customer's address, in metres east and north of the map's centre.
-    pub fn here(&self) -> [f32; 2] {
-        self.here
-    }
-
-    /// Upper limit of the scores that [`Self::standing`] gives to restaurants that are at least
-    /// this far away. `None` if none of them serves the address.
-    pub fn highest_factor(&self, about_m: f32, sorting: Option<Sorting>) -> Option<f32> {
-        let near = self.nearness(about_m);
-        (about_m <= self.farthest_m() && !self.gave_up()).then(|| match sorting {
-            None => near * self.rating_factor(self.table.most_stars).max(self.rating_factor(0)),
-            Some(Sorting::Distance) => near,
-            Some(Sorting::Rating) => worth_of(500 - i64::from(self.table.most_stars), near),
-            Some(Sorting::DeliveryFee | Sorting::Minutes | Sorting::Minimum) => worth_of(0, near),
-        })
+    /// Circle around the customer's address, outside which no restaurant serves it.
+    pub fn horizon(&self) -> Horizon {
+        Horizon { from: self.here, within_m: self.farthest_m() }
     }
 
     /// Search score of a distance: 1 at the customer's address, and less further away.
@@ -945,14 +933,9 @@ mod tests {
                 };
                 let numbered = street.number(number);
                 let Standing { worth, fails, .. } = seen.standing(numbered, None);
-                for sorting in [None, Some(sorting)] {
-                    let (Worth::Now(own) | Worth::Later(own)) =
-                        seen.standing(numbered, sorting).worth else { continue };
-                    let (spot, kitchen) = seen.table.all().nth(numbered as usize).unwrap();
-                    let about_m = seen.reaches(spot, kitchen).unwrap();
-                    let highest = seen.highest_factor(about_m, sorting);
-                    prop_assert!(highest.is_some_and(|highest| own <= highest));
-                }
+                let (spot, kitchen) = seen.table.all().nth(numbered as usize).unwrap();
+                let about_m = seen.reaches(spot, kitchen);
+                prop_assert!(about_m.is_none_or(|it| it <= seen.horizon().within_m));
                 let is_shown = worth != Worth::Nothing && fails == 0;
                 prop_assert_eq!(is_shown, fits, "{:?}", restaurant);
                 if fits {

@@ -5,12 +5,12 @@
 
 use super::kitchens::Kitchen;
 use super::offers::Offers;
+use crate::place_tree::PlaceTree;
 use domain::city::{CityTerms, SearchWeights};
 use domain::money::Money;
 use domain::order::Fulfilment;
 use domain::time::Timestamp;
 use geo_index::Area;
-use search::PlaceTree;
 use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::{Arc, OnceLock};
@@ -187,7 +187,7 @@ impl Table {
     pub(super) fn by_place(&self) -> &PlaceTree<u32> {
         self.by_place.get_or_init(|| {
             let all = self.all().zip(0..);
-            PlaceTree::new(all.map(|((spot, _), number)| (spot.place(), 0.0, number)).collect())
+            PlaceTree::new(all.map(|((spot, _), number)| (spot.place(), number)).collect())
         })
     }
 

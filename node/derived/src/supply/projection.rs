@@ -2,8 +2,8 @@
 
 use super::lane::Gap;
 use super::{Lane, Load, NOBODY_MS, Presence};
+use crate::place_tree::PlaceTree;
 use domain::ids::OrderId;
-use search::PlaceTree;
 use std::collections::HashMap;
 use std::sync::Arc;
 
@@ -55,7 +55,7 @@ impl Projection {
         let (mut placed, mut unplaced, mut lane_of) = (Vec::new(), Vec::new(), HashMap::new());
         for (number, lane) in lanes.iter().enumerate() {
             match lane.place {
-                Some(place) => placed.push((place.metres, 0.0, number)),
+                Some(place) => placed.push((place.metres, number)),
                 None => unplaced.push(number),
             }
             lane_of.extend(lane.legs.iter().filter_map(|leg| Some((leg.0.order_id?, number))));

@@ -54,7 +54,7 @@ pub(super) async fn count(
     let (Params(asked), Params(wishes)) = query;
     let (question, filters) = (wishes.question(asked.lat, asked.lng)?, wishes.filters()?);
     let text = asked.q.as_deref().filter(|text| !text.trim().is_empty());
-    let reading = text.map(|text| index.reading(text, &facts.currency));
+    let reading = text.map(|text| search::Reading::of(text, &facts.currency));
     let request =
         reading.map(|it| SearchRequest::of(it, &wishes, (asked.lat, asked.lng), &kitchens));
     let request = request.transpose()?;

@@ -24,7 +24,7 @@ use node_derived::lists::pieces::{write_flag, write_money, write_name, write_num
 use node_derived::lists::suitability::possible;
 use node_process::facts::CityFacts;
 use search::meaning::{Sort, allergens_named_by_dish};
-use search::{DishHit, Filters, Horizon, MenuIndex, Order, Query, Reading, Rung, Section, Worth};
+use search::{DishHit, Filters, MenuIndex, Order, Query, Reading, Rung, Section, Worth};
 use serde::Deserialize;
 use serde_json::json;
 use std::cell::LazyCell;
@@ -32,6 +32,9 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::{Arc, LazyLock};
 use storage::CityView;
 use tokio::sync::watch;
+
+/// Length of the longest text that a brief search reads, in bytes.
+const BRIEF_TEXT_BYTES: usize = 48;
 
 /// Query of a search: the text, the customer's coordinates and the page.
 #[derive(Debug, Deserialize)]
@@ -89,7 +92,7 @@ pub(super) async fn search(
     let state = parts.clone();
     let read = move |effort| {
         let (index, facts) = (&state.menus, &*state.facts);
-        let Some(reading) = reading_of(index, &asked.q, facts, effort) else { return Ok(None) };
+        let Some(reading) = reading_of(&asked.q, facts, effort) else { return Ok(None) };
         let request = SearchRequest::of(reading, &wishes, (asked.lat, asked.lng), &state.kitchens)?;
         let context = SearchContext::of(index, &state.kitchens, facts, &request, effort);
         let json = context.answer(&state.eta, &page, &|| reads.here());
@@ -100,22 +103,15 @@ pub(super) async fn search(
 }
 
 /// Interprets a search text. `None` if that may take more than the given effort.
-fn reading_of(
-    index: &MenuIndex,
-    text: &str,
-    facts: &CityFacts,
-    effort: Effort,
-) -> Option<Arc<Reading>> {
-    match effort {
-        Effort::Brief => index.known_reading(text, &facts.currency),
-        Effort::Unlimited => Some(index.reading(text, &facts.currency)),
-    }
+fn reading_of(text: &str, facts: &CityFacts, effort: Effort) -> Option<Reading> {
+    let is_allowed = effort == Effort::Unlimited || text.len() <= BRIEF_TEXT_BYTES;
+    is_allowed.then(|| Reading::of(text, &facts.currency))
 }
 
 /// A search, combined from its text and its query parameters. If both give a sort order or choose
 /// between delivery and pickup, the parameter wins.
 pub(super) struct SearchRequest {
-    pub(crate) reading: Arc<Reading>,
+    pub(crate) reading: Reading,
     /// Filters from the query parameters, plus those recognised in the search text.
     filters: Filters,
     /// Dish filters from the query parameters only, without those recognised in the search text.
@@ -129,7 +125,7 @@ impl SearchRequest {
     /// # Errors
     /// `param_invalid` if a parameter is wrong.
     pub(crate) fn of(
-        reading: Arc<Reading>,
+        reading: Reading,
         wishes: &FilterQuery,
         (lat, lng): (f64, f64),
         kitchens: &Kitchens,
@@ -190,6 +186,22 @@ impl<'a> SearchContext<'a> {
         Self { index, kitchens, facts, request, effort, door }
     }
 
+    /// Calls `ask` with the query for the first page of a text.
+    pub(crate) fn with_query<T>(&self, reading: &Reading, ask: impl FnOnce(Query<'_>) -> T) -> T {
+        ask(Query {
+            reading,
+            filters: &self.request.filters,
+            name_filters: &self.request.name_filters,
+            order: self.request.order,
+            limit: search::MAX_PAGE,
+            offset: 0,
+            standing: &|number| self.door.standing(number, self.request.sorting),
+            dish_state: &|restaurant, dish| self.door.dish_state(restaurant, dish),
+            count: false,
+            horizon: Some(self.door.horizon()),
+        })
+    }
+
     /// Searches the text index and returns a part of the matches.
     pub(crate) fn found(
         &self,
@@ -198,32 +210,18 @@ impl<'a> SearchContext<'a> {
         shown: Option<&ShownResults>,
         count: bool,
     ) -> ApiResult<search::Answer> {
-        let query = Query {
-            reading,
-            filters: &self.request.filters,
-            name_filters: &self.request.name_filters,
-            order: self.request.order,
-            limit,
-            offset,
-            standing: &|number| self.door.standing(number, self.request.sorting),
-            dish_state: &|restaurant, dish| self.door.dish_state(restaurant, dish),
-            count,
-            horizon: Some(Horizon {
-                from: self.door.here(),
-                highest_factor: &|distance_m| {
-                    self.door.highest_factor(distance_m, self.request.sorting)
-                },
-            }),
-        };
         let seen = |section, number| {
             shown.is_some_and(|shown| {
                 self.door.kitchen(number).is_some_and(|kitchen| shown.has(section, kitchen.id))
             })
         };
-        let found = match self.effort {
-            Effort::Brief => self.index.search_briefly(&query, &seen),
-            Effort::Unlimited => self.index.search_on(&query, &seen),
-        };
+        let found = self.with_query(reading, |query| {
+            let query = Query { limit, offset, count, ..query };
+            match self.effort {
+                Effort::Brief => self.index.search_briefly(&query, &seen),
+                Effort::Unlimited => self.index.search_on(&query, &seen),
+            }
+        });
         found.map_err(|error| match error {
             search::SearchError::TooDeep { .. } => {
                 ApiError::field(Code::ParamInvalid, "offset", "is at most 1000, with limit")
@@ -396,7 +394,7 @@ impl<'a> SearchContext<'a> {
         }
         let most = counts.into_iter().max_by_key(|(name, count)| (*count, *name));
         let Some((cuisine, _)) = most else { return Ok(None) };
-        let reading = reading_of(self.index, cuisine, self.facts, self.effort);
+        let reading = reading_of(cuisine, self.facts, self.effort);
         let reading = reading.ok_or_else(|| self.give_up())?;
         let found = self.found(&reading, (offset, limit), None, false)?;
         let is_there = found.restaurants_found > 0 && found.rung == Rung::AllWords;

@@ -63,8 +63,8 @@ fn counted(parts: &AppState) -> ApiResult<shape::SearchStats> {
         expected,
         dishes: stats.dishes,
         segments: stats.segments as u64,
-        kept: stats.cached as u64,
-        kept_bytes: stats.cache_bytes,
+        kept: stats.decoded as u64,
+        kept_bytes: stats.decoded_bytes as u64,
         covers: stats.covers,
     })
 }
@@ -86,13 +86,14 @@ pub(super) async fn explain(
     query: (Params<ExplainQuery>, Params<FilterQuery>),
 ) -> ApiResult<axum::Json<shape::SearchExplanation>> {
     let (Params(asked), Params(wishes)) = query;
-    let reading = parts.menus.reading(&asked.q, &parts.facts.currency);
+    let reading = search::Reading::of(&asked.q, &parts.facts.currency);
     let request = SearchRequest::of(reading, &wishes, (asked.lat, asked.lng), &parts.kitchens)?;
     warm(&parts.reached)?;
     let finding =
         SearchContext::of(&parts.menus, &parts.kitchens, &parts.facts, &request, Effort::Unlimited);
     let found = finding.found(&request.reading, (0, EXPLAINED), None, false)?;
-    let words = parts.menus.explain(&request.reading).map_err(|error| {
+    let words = finding.with_query(&request.reading, |query| parts.menus.explain(&query));
+    let words = words.map_err(|error| {
         crate::http::request::error::ApiError::internal("explaining a search", &error)
     })?;
     let restaurants = found.restaurants.iter().map(|hit| (hit.number, None, hit.score, hit.text));

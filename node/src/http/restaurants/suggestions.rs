@@ -47,7 +47,7 @@ pub(super) async fn autocomplete(
     warm(&reached)?;
     if may_exclude(&asked.q) {
         let mut typed = filters.clone();
-        index.reading(&asked.q, &facts.currency).narrow(&mut typed);
+        search::Reading::of(&asked.q, &facts.currency).narrow(&mut typed);
         filters.without = typed.without;
     }
     let door = kitchens.door(question, &filters);
