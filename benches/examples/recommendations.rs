@@ -6,7 +6,7 @@
 
 use anyhow::{Context, Result, ensure};
 use clap::Parser;
-use node_derived::recommendations::{MENU_DEPTH, model};
+use node_derived::recommendations::{BASKET_DEPTH, model};
 use std::collections::HashMap;
 use std::io::Write;
 use std::path::PathBuf;
@@ -17,7 +17,7 @@ struct CommandLine {
     /// CSV file with a header and the two columns order,dish; oldest order first
     file: PathBuf,
     /// Learn from at most this many orders before the last fifth
-    #[arg(long, default_value_t = MENU_DEPTH)]
+    #[arg(long, default_value_t = BASKET_DEPTH)]
     learn: usize,
 }
 

@@ -5,34 +5,40 @@ use super::history::{Evidence, History};
 use domain::Event;
 use domain::ids::{DishId, OrderId, RestaurantId};
 use node_process::clock;
-use parking_lot::Mutex;
+use node_process::memory::budget;
+use parking_lot::{Mutex, MutexGuard};
 use quick_cache::Weighter;
 use quick_cache::unsync::Cache;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use storage::{PAGE, Reader};
 
-/// Number of a restaurant's newest orders from which its recommendations are computed.
-pub const MENU_DEPTH: usize = 10_000;
-/// Number of each restaurant's newest orders for the home page, which shows many restaurants.
-pub(super) const HOME_DEPTH: usize = 400;
-/// Most orders in all histories together. One takes about 150 bytes.
-const CACHED_ORDERS: u64 = 500_000;
+/// Number of a restaurant's newest orders from which additions to a basket are computed.
+pub const BASKET_DEPTH: usize = 2_000;
+/// Number of a restaurant's newest orders that decide which of its dishes are popular.
+pub(super) const POPULAR_DEPTH: usize = 200;
+/// Most orders in all histories of one depth together.
+const CACHED_ORDERS: usize = 500_000;
+/// Memory of one order in a history, in bytes.
+const ORDER_BYTES: u64 = 150;
 /// Most changed orders that wait for the next request. With more, the history is dropped.
-const WAITING_ORDERS: usize = 500;
+const WAITING_ORDERS: usize = 200;
 /// Weight of a history without orders, in orders. It covers the ids that may wait.
-const EMPTY_WEIGHT: u64 = 100;
+const EMPTY_WEIGHT: u64 = 50;
 /// Expected number of histories in the cache.
 const HISTORIES: usize = 1_000;
 
 /// Restaurant and depth of a history.
 type HistoryKey = (RestaurantId, usize);
+type HistoryCache = Cache<HistoryKey, CachedHistory, BySize>;
 
 /// Cache of the newest orders of restaurants.
 #[derive(Debug)]
 pub struct OrderHistories {
     reader: Reader,
-    cache: Mutex<Cache<HistoryKey, CachedHistory, BySize>>,
+    /// Histories for popular dishes, and for baskets. The long ones must not push the short ones
+    /// out, which every menu page needs.
+    caches: [Mutex<HistoryCache>; 2],
 }
 
 #[derive(Debug, Default)]
@@ -60,12 +66,23 @@ impl Weighter<HistoryKey, CachedHistory> for BySize {
 impl OrderHistories {
     /// Creates an empty cache.
     pub fn new(reader: Reader) -> Self {
-        Self { reader, cache: Mutex::new(Cache::with_weighter(HISTORIES, CACHED_ORDERS, BySize)) }
+        let orders = budget().scaled(CACHED_ORDERS) as u64;
+        let empty = |()| Mutex::new(Cache::with_weighter(HISTORIES, orders, BySize));
+        Self { reader, caches: [(); 2].map(empty) }
+    }
+
+    /// Returns the approximate size of all histories in memory, in bytes.
+    pub fn bytes(&self) -> u64 {
+        self.caches.iter().map(|cache| cache.lock().weight()).sum::<u64>() * ORDER_BYTES
     }
 
     /// Drops all histories.
     pub(crate) fn clear(&self) {
-        self.cache.lock().clear();
+        self.caches.iter().for_each(|cache| cache.lock().clear());
+    }
+
+    fn cache(&self, (_, depth): HistoryKey) -> MutexGuard<'_, HistoryCache> {
+        self.caches[usize::from(depth > POPULAR_DEPTH)].lock()
     }
 
     /// Marks an order as changed, or drops the histories that contain an erased person.
@@ -97,8 +114,8 @@ impl OrderHistories {
 
     /// Visits the cached histories of a restaurant, and drops those for which `keeps` is false.
     fn keep_if(&self, id: RestaurantId, keeps: impl Fn(&SharedHistory) -> bool) {
-        let mut cache = self.cache.lock();
-        for key in [(id, MENU_DEPTH), (id, HOME_DEPTH)] {
+        for key in [(id, BASKET_DEPTH), (id, POPULAR_DEPTH)] {
+            let mut cache = self.cache(key);
             if cache.peek(&key).is_some_and(|cached| !keeps(&cached.shared)) {
                 cache.remove(&key);
             }
@@ -108,9 +125,10 @@ impl OrderHistories {
     /// Brings a history up to date and evaluates it for a basket.
     pub(super) fn evidence(
         &self,
-        key: HistoryKey,
+        id: RestaurantId,
         basket: &BTreeSet<DishId>,
-    ) -> Result<Evidence, storage::Error> {
+    ) -> Result<Arc<Evidence>, storage::Error> {
+        let key = (id, if basket.is_empty() { POPULAR_DEPTH } else { BASKET_DEPTH });
         let shared = self.entry(key);
         let mut kept = shared.history.lock();
         let changed = std::mem::take(&mut *shared.changed.lock());
@@ -131,7 +149,7 @@ impl OrderHistories {
     }
 
     fn entry(&self, key: HistoryKey) -> Arc<SharedHistory> {
-        let mut cache = self.cache.lock();
+        let mut cache = self.cache(key);
         if let Some(cached) = cache.get(&key) {
             return Arc::clone(&cached.shared);
         }
@@ -143,7 +161,7 @@ impl OrderHistories {
 
     /// Updates the weight of a history, unless it was dropped meanwhile and has missed events.
     fn resize(&self, key: HistoryKey, shared: &Arc<SharedHistory>, size: usize) {
-        let mut cache = self.cache.lock();
+        let mut cache = self.cache(key);
         if cache.peek(&key).is_some_and(|it| Arc::ptr_eq(&it.shared, shared) && it.size != size) {
             cache.insert(key, CachedHistory { shared: Arc::clone(shared), size });
         }

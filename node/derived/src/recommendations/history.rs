@@ -6,6 +6,7 @@ use domain::order::{Order, OrderState};
 use domain::time::Timestamp;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::sync::Arc;
 use storage::{CityView, PAGE};
 
 /// Age from which an order no longer counts: 90 days.
@@ -23,6 +24,8 @@ pub(super) struct History {
     /// Customer and dish numbers of each order that counts, sorted as the database lists them.
     orders: BTreeMap<(Reverse<Timestamp>, OrderId), Option<PastOrder>>,
     numbers: HashMap<DishId, u32>,
+    /// Result for an empty basket since the last change, with the time of its oldest order.
+    for_menu: Option<(Timestamp, Arc<Evidence>)>,
 }
 
 #[derive(Debug)]
@@ -64,10 +67,11 @@ impl History {
         id: RestaurantId,
         depth: usize,
     ) -> Result<Self, storage::Error> {
-        let mut history = Self { depth, orders: BTreeMap::new(), numbers: HashMap::new() };
+        let (orders, numbers) = (BTreeMap::new(), HashMap::new());
+        let mut history = Self { depth, orders, numbers, for_menu: None };
         let mut before = None;
         loop {
-            let page = view.orders_of_restaurant(id, &[], before, PAGE)?;
+            let page = view.orders_of_restaurant(id, &[], before, PAGE.min(depth))?;
             for order in &page.orders {
                 history.put(view, order)?;
             }
@@ -80,6 +84,7 @@ impl History {
 
     /// Adds an order, or replaces it by its present state.
     pub(super) fn put(&mut self, view: &CityView, order: &Order) -> Result<(), storage::Error> {
+        self.for_menu = None;
         let customer = order.customer_id;
         let is_erased = view.account(customer)?.is_none_or(|it| it.erased.is_some());
         let mut dishes = BTreeSet::new();
@@ -101,8 +106,20 @@ impl History {
         self.orders.len() + self.numbers.len()
     }
 
-    pub(super) fn evidence(&self, basket: &BTreeSet<DishId>, now: Timestamp) -> Evidence {
+    pub(super) fn evidence(&mut self, basket: &BTreeSet<DishId>, now: Timestamp) -> Arc<Evidence> {
         let since = now.plus_ms(-RECENT_MS);
+        if !basket.is_empty() {
+            return Arc::new(self.evaluate(basket, since));
+        }
+        let known = self.for_menu.take().filter(|(oldest, _)| *oldest >= since);
+        let known = known.unwrap_or_else(|| {
+            let oldest = self.orders.keys().rev().map(|(at, _)| at.0).find(|at| *at >= since);
+            (oldest.unwrap_or(now), Arc::new(self.evaluate(basket, since)))
+        });
+        Arc::clone(&self.for_menu.insert(known).1)
+    }
+
+    fn evaluate(&self, basket: &BTreeSet<DishId>, since: Timestamp) -> Evidence {
         let recent = self.orders.iter().take_while(|((Reverse(at), _), _)| *at >= since);
         let recent: Vec<&PastOrder> = recent.filter_map(|(_, order)| order.as_ref()).collect();
         let mut demand = vec![Demand::default(); self.numbers.len()];

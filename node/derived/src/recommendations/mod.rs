@@ -6,12 +6,11 @@ mod candidates;
 mod history;
 pub mod model;
 
-pub use cache::{MENU_DEPTH, OrderHistories};
+pub use cache::{BASKET_DEPTH, OrderHistories};
 
 use crate::lists::door::{ListPosition, Occasion, Sorting};
 use crate::lists::kitchens::{Kitchen, Kitchens};
 use api::recommendations::{Recommendation, RecommendationReason as Reason};
-use cache::HOME_DEPTH;
 use domain::ids::{AccountId, DishId, RestaurantId};
 use domain::order::Fulfilment;
 use domain::position::Position;
@@ -64,7 +63,7 @@ impl Recommender<'_> {
         let menu = self.view.menu(kitchen.id)?;
         basket.retain(|id| menu.as_ref().is_some_and(|menu| menu.dish_ids.contains(id)));
         let mut dishes = self.candidates(kitchen, &basket)?;
-        let evidence = self.histories.evidence((kitchen.id, MENU_DEPTH), &basket)?;
+        let evidence = self.histories.evidence(kitchen.id, &basket)?;
         let own = self.own_dishes()?;
         let of = |id: DishId| evidence.scores.get(&id).copied().unwrap_or_default();
         let needs_pair = !basket.is_empty() && evidence.orders < FEW_ORDERS;
@@ -118,8 +117,8 @@ impl Recommender<'_> {
         let start = ListPosition { index, at, after: None };
         let mut rows = Vec::new();
         for (_, listing) in door.list(Sorting::Distance, &start, NEAREST).0 {
-            let key = (listing.kitchen.id, HOME_DEPTH);
-            let mut popular = self.histories.evidence(key, &BTreeSet::new())?.popular;
+            let evidence = self.histories.evidence(listing.kitchen.id, &BTreeSet::new())?;
+            let mut popular = evidence.popular.clone();
             popular.retain(|id| dishes.iter().all(|it| it.dish_id != *id));
             if !popular.is_empty() {
                 rows.push(self.pick(listing.kitchen, popular.into_iter(), Reason::Popular)?);
