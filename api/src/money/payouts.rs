@@ -184,6 +184,10 @@ pub struct RunPreview {
     pub total: Money,
     /// Everybody with a balance, restaurants first.
     pub lines: Vec<PreviewLine>,
+    /// Cursor of the next page. Absent on the last one, and without `limit`.
+    #[schema(example = "res_0004hnq5w1k60vy4q8d3j2m7zc")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next_cursor: Option<String>,
     /// True if the city was restored since its last run. Compare with your bank first, since the
     /// restore may have lost a run.
     pub follows_restore: bool,

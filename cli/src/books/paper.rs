@@ -37,6 +37,9 @@ pub(crate) enum Command {
         /// Last day; the end of the first day's month if omitted
         #[arg(long, requires = "from")]
         to: Option<LocalDate>,
+        /// Leave out the PDF and XML files, so that the period may have any number of orders
+        #[arg(long)]
+        tables_only: bool,
         /// New file to write
         #[arg(long)]
         out: PathBuf,
@@ -82,9 +85,10 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         Command::Save { paper, xml, out } => {
             (format!("/v1/papers/{paper}/{}", if xml { "xml" } else { "pdf" }), out)
         }
-        Command::Accountant { from, to, out } => {
+        Command::Accountant { from, to, tables_only, out } => {
             let city = city.allowing(global, 3_600);
-            let query = Scope { from, to, restaurant: None, payee: None }.query();
+            let mut query = Scope { from, to, restaurant: None, payee: None }.query();
+            query.extend(tables_only.then(|| ("tables_only", "true".to_owned())));
             return save(
                 &city,
                 global,

@@ -14,12 +14,15 @@ use futures_util::stream;
 use serde::Serialize;
 use std::io;
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 use storage::{CityView, PAGE};
 
 /// Characters beside the comma at which spreadsheet programs begin a new cell or row.
 const OTHER_SEPARATORS: [char; 5] = [';', '\t', '|', '\r', '\n'];
 /// Number of pages that are read before the answer begins, while it can still be an error.
 const PAGES_AHEAD: usize = 4;
+/// Longest time without a byte while rows are summed up. Proxies close a silent connection.
+const LONGEST_SILENCE: Duration = Duration::from_secs(10);
 
 /// Whether the client asks for CSV, with `?format=csv` or the `Accept` header.
 pub(crate) fn wants_csv(format: Option<&str>, headers: &HeaderMap) -> ApiResult<bool> {
@@ -85,16 +88,36 @@ impl CsvChunk {
         let rows = stream::try_unfold(Some((self, more)), |left| async move {
             let Some((mut table, mut more)) = left else { return Ok(None) };
             let read = tokio::task::spawn_blocking(move || {
-                let is_more = more(&mut table)?;
-                Ok::<_, storage::Error>((table, is_more.then(|| (Self::default(), more))))
+                let (piece, is_more) = table.next_piece(&mut more, LONGEST_SILENCE)?;
+                Ok::<_, storage::Error>((piece, is_more.then_some((table, more))))
             });
-            let (table, left) = read.await.map_err(io::Error::other)?.map_err(|error| {
+            let (piece, left) = read.await.map_err(io::Error::other)?.map_err(|error| {
                 tracing::error!(%error, "a table could not be written completely");
                 io::Error::other(error)
             })?;
-            Ok::<_, io::Error>(Some((Bytes::from(table.0), left)))
+            Ok::<_, io::Error>(Some((Bytes::from(piece), left)))
         });
         csv(Body::from_stream(rows))
+    }
+
+    /// Calls `more` until it adds a row, and takes the text so far. After `silence` it takes only
+    /// the first letter, so that the head of a table can keep its connection alive for an hour.
+    fn next_piece<E>(
+        &mut self,
+        more: &mut impl FnMut(&mut Self) -> Result<bool, E>,
+        silence: Duration,
+    ) -> Result<(String, bool), E> {
+        let (began, length) = (Instant::now(), self.0.len());
+        loop {
+            let is_more = more(self)?;
+            if !is_more || self.0.len() > length {
+                return Ok((std::mem::take(&mut self.0), is_more));
+            }
+            if began.elapsed() >= silence {
+                let letter = self.0.chars().next().map_or(0, char::len_utf8);
+                return Ok((self.0.drain(..letter).collect(), true));
+            }
+        }
     }
 }
 
@@ -232,6 +255,21 @@ mod tests {
         for (text, expected) in cases {
             assert_eq!(plain_cell(text), expected, "{text}");
         }
+    }
+
+    #[test]
+    fn head_is_sent_letter_by_letter_while_the_rows_are_summed_up() {
+        let (mut table, mut calls) = (CsvChunk::new(&["ä", "b"]), 0);
+        let mut more = |table: &mut CsvChunk| {
+            calls += 1;
+            if calls == 3 {
+                table.row(&["1".to_owned()]);
+            }
+            Ok::<_, ()>(calls < 3)
+        };
+        let pieces = [(); 3].map(|()| table.next_piece(&mut more, Duration::ZERO).unwrap());
+        let expected = [("ä", true), (",", true), ("b\r\n1\r\n", false)];
+        assert_eq!(pieces, expected.map(|(text, is_more)| (text.to_owned(), is_more)));
     }
 
     #[test]

@@ -184,6 +184,16 @@ mod counterparts {
         };
         let [journal, listed, payouts] = ["journal", "papers", "payouts"]
             .map(|it| String::from_utf8(read(&format!("{it}.csv"))).unwrap());
+        let only = "paper accountant --tables-only --out tables.zip";
+        fdctl(&city, &city.founder().await, only).await.unwrap();
+        let mut tables =
+            zip::ZipArchive::new(std::fs::File::open(city.dir().join("tables.zip")).unwrap());
+        let tables = tables.as_mut().unwrap();
+        assert_eq!(tables.len(), 3);
+        for (name, whole) in [("journal", &journal), ("papers", &listed), ("payouts", &payouts)] {
+            let table = tables.by_name(&format!("{name}.csv")).unwrap();
+            assert_eq!(&std::io::read_to_string(table).unwrap(), whole);
+        }
         for paper in rows(&papers) {
             let (number, path) =
                 (text(&paper["number"]), format!("/v1/papers/{}/xml", text(&paper["paper_id"])));

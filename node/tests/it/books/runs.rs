@@ -121,6 +121,14 @@ async fn runs_at_once_pay_once_and_an_owner_follows_an_order_to_its_payout() {
     );
     assert_eq!(statements[0]["corrects"], statements[1]["number"]);
     let preview = business.get("/v1/admin/payout-preview").await;
+    let (mut paged, mut cursor) = (Vec::new(), json!(""));
+    while let Some(after) = cursor.as_str() {
+        let page = business.get(&format!("/v1/admin/payout-preview?limit=1&cursor={after}")).await;
+        assert_eq!((rows(&page["lines"]).len(), &page["total"]), (1, &preview["total"]));
+        paged.push(page["lines"][0].clone());
+        cursor = page["next_cursor"].clone();
+    }
+    assert_eq!(json!(paged), preview["lines"]);
     let line = rows(&preview["lines"]).iter().find(|line| line["payee"] == *casa.kitchen.id);
     assert_eq!(line.unwrap()["failed_before"], "the account is closed");
     let next = business.get(&business.run("by_hand=true").await).await;

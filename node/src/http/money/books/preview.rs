@@ -7,7 +7,7 @@ use super::payouts::way_of;
 use super::{BooksContext, day, name_of, uncollected};
 use crate::http::request::auth::Operator;
 use crate::http::request::error::{ApiError, ApiResult};
-use crate::http::request::params::Params;
+use crate::http::request::params::{self, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot};
 use api::codes::Code;
 use api::payouts::{GatewayFunds, PayeeFlag, PreviewLine, RunPreview};
@@ -43,6 +43,8 @@ pub(super) struct PreviewQuery {
     keep_cash: bool,
     #[serde(default)]
     by_hand: bool,
+    limit: Option<usize>,
+    cursor: Option<String>,
 }
 
 /// Choices of the operator who makes a run.
@@ -65,7 +67,12 @@ pub(super) type PlannedLine = (RunLine, Result<PayoutRoute, Obstacle>);
         ("keep_cash" = Option<bool>, Query,
             description = "Do not set the cash that couriers hold off against their pay"),
         ("by_hand" = Option<bool>, Query,
-            description = "Include those whom neither the gateway nor a SEPA file can reach")),
+            description = "Include those whom neither the gateway nor a SEPA file can reach"),
+        ("limit" = Option<u32>, Query,
+            description = "Lines per page, 1 to 100; all lines if absent. Sums cover all pages",
+            minimum = 1, maximum = 100),
+        ("cursor" = Option<String>, Query,
+            description = "`next_cursor` of the previous page; the first page if absent")),
     responses((status = 200, body = RunPreview,
             description = "The preview")))]
 pub(super) async fn preview_run(
@@ -75,6 +82,10 @@ pub(super) async fn preview_run(
     Params(asked): Params<PreviewQuery>,
 ) -> ApiResult<impl IntoResponse> {
     let through = day("through", asked.through.as_deref())?.unwrap_or_else(|| context.today());
+    let limit = asked.limit.map_or(Ok(usize::MAX), |limit| params::limit(Some(limit)))?;
+    let cursor = asked.cursor.as_deref().filter(|cursor| !cursor.is_empty());
+    let wrong = |_| ApiError::field(Code::ParamInvalid, "cursor", "must be a `next_cursor`");
+    let after = cursor.map(str::parse::<Holder>).transpose().map_err(wrong)?;
     let asking = tokio::time::timeout(GATEWAY_WITHIN, Box::pin(ask_gateway(&context, &gateway)));
     let balance = asking.await.unwrap_or(Err(NoAnswer::TimedOut));
     let work = move |context: &BooksContext, read: ReadSnapshot| {
@@ -84,7 +95,10 @@ pub(super) async fn preview_run(
         let planned = plan(context, &read, &choices)?;
         let last_run = read.view.books()?.map_or(0, |books| books.run_index);
         let restored = read.view.city()?.and_then(|city| city.restored);
-        let lines = planned.iter().map(|line| shown(context, &read.view, line));
+        let rest = planned.partition_point(|(line, _)| Some(line.payee.holder()) <= after);
+        let (page, later) = planned[rest..].split_at(limit.min(planned.len() - rest));
+        let last = page.last().filter(|_| !later.is_empty());
+        let lines = page.iter().map(|line| shown(context, &read.view, line));
         let (mut gateway, mut gateway_problem, needed) = (None, None, transfers(&planned));
         match balance {
             Ok(Some(balance)) if !needed.is_zero() => {
@@ -100,6 +114,7 @@ pub(super) async fn preview_run(
             upto,
             total: context.facts.money(total(&planned)),
             lines: lines.collect::<ApiResult<_>>()?,
+            next_cursor: last.map(|(line, _)| line.payee.holder().to_string()),
             follows_restore: restored.is_some_and(|it| it.from > last_run),
         };
         Ok((FdIndex(read.index), axum::Json(preview)))
