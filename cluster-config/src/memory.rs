@@ -8,6 +8,9 @@ use std::sync::LazyLock;
 pub(crate) const BUDGET_MIB: std::ops::RangeInclusive<u64> = 256..=1 << 24;
 /// Budget from which everything has its full size, in MiB. A machine of 2 GB reports about this.
 const FULL_MIB: u64 = 1_792;
+/// Largest factor by which the cache of records grows in a larger budget. It then holds the open
+/// orders, couriers and menus of the largest city.
+const MORE_RECORDS: u64 = 3;
 /// Part of the budget for what has no limit of its own, such as code and stacks, in MiB.
 const FIXED_MIB: u64 = 192;
 
@@ -66,14 +69,16 @@ impl Node {
 }
 
 impl Storage {
-    /// Reduces the sizes that have their defaults to a budget. Generated files list all defaults,
+    /// Fits the sizes that have their defaults to a budget. Generated files list all defaults,
     /// so only another value is an operator's choice.
     pub fn within(&self, budget: MemoryBudget) -> Self {
         let full = Self::default();
         let size = |given, full| if given == full { budget.scaled(full) } else { given };
+        let is_chosen = self.cached_records != full.cached_records;
+        let times = if is_chosen { 1 } else { (budget.mib / FULL_MIB).clamp(1, MORE_RECORDS) };
         Self {
             block_cache_mib: size(self.block_cache_mib, full.block_cache_mib),
-            cached_records: size(self.cached_records, full.cached_records),
+            cached_records: size(self.cached_records, full.cached_records) * times as usize,
         }
     }
 }
@@ -129,5 +134,7 @@ mod tests {
         let given = Storage { cached_records: 70_000, ..Storage::default() };
         assert_eq!(budgets.map(|it| given.within(it).block_cache_mib), [3, 19, 96, 96]);
         assert_eq!(budgets.map(|it| given.within(it).cached_records), [70_000; 4]);
+        let usual = budgets.map(|it| Storage::default().within(it).cached_records);
+        assert_eq!(usual, [4_000, 20_000, 100_000, 300_000]);
     }
 }

@@ -6,7 +6,7 @@ pub use crate::progress::DerivedProgress;
 use crate::background::{follow, found_and_lead};
 use crate::certificates::OrderedCertificates;
 use crate::cold::ColdStorage;
-use crate::http::{AppState, BriefReads, Limits, NodeParts, SavedStateHash, UploadQuota};
+use crate::http::{AppState, BriefReads, Limits, NodeParts, UploadQuota};
 use crate::map_upload::MapUploads;
 use crate::settings_check::SettingsCheck;
 use crate::setup::Setup;
@@ -181,7 +181,7 @@ impl Node {
             certificates: OrderedCertificates::of(&config, &city),
             clock,
             metrics,
-            kept_hash: SavedStateHash::default(),
+            saved: Default::default(),
             long_reads: LongReads::on(&threads[1]),
             brief_reads: BriefReads::new(),
             hosting: Arc::new(hosting(&config)),

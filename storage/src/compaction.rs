@@ -19,6 +19,16 @@ impl Reader {
         state.engine().rocks().map_or(0, |rocks| rocks.file_bytes())
     }
 
+    /// Returns the memory of the state's parts with their names, in bytes.
+    pub fn memory(&self) -> [(&'static str, u64); 4] {
+        /// Usual size of a decoded record.
+        const RECORD_BYTES: u64 = 1_024;
+        let state = self.live.state();
+        let [blocks, buffers, files] = state.engine().rocks().map_or([0; 3], |it| it.memory());
+        let records = state.hot.len() as u64 * RECORD_BYTES;
+        [("blocks", blocks), ("write_buffers", buffers), ("files", files), ("records", records)]
+    }
+
     /// Divides a compaction into steps of about one file each.
     pub fn compaction_steps(&self) -> Vec<CompactionStep> {
         let state = self.live.state();

@@ -1,6 +1,6 @@
 //! Data of the event `state`, with which a stream saves its reader the requests after each event.
 
-use crate::deliveries::Assignments;
+use crate::deliveries::{Assignments, Offer};
 use crate::orders::{Order, OrderStatus};
 use domain::ids::OrderId;
 use serde::{Deserialize, Serialize};
@@ -45,4 +45,8 @@ pub struct StreamedWork {
     pub index: u64,
     /// Answer of `GET /v1/delivery/assignments`.
     pub assignments: Assignments,
+    /// Rows of `GET /v1/delivery/{id}/waiting`. Only with `only_changes=true`, and empty while the
+    /// courier has a delivery.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub waiting: Option<Vec<Offer>>,
 }

@@ -9,7 +9,7 @@
 //! be used.
 //!
 //! `pings.rs` gives the position to `geo-index/src/couriers.rs`, and `pings/gossip.rs` sends it to
-//! the other nodes ten times a second (docs/adr/0004-gossip-rides-with-raft.md). On every node
+//! the other nodes several times a second (docs/adr/0004-gossip-rides-with-raft.md). On every node
 //! `tracking/mod.rs` then wakes the streams of the courier's orders, extends their trails, checks
 //! their geofences and scores signs of spoofing. `tracking/keeper.rs` proposes the arrivals, trails
 //! and quarantines that follow.

@@ -7,6 +7,7 @@ mod cities;
 mod cold;
 mod dispatch;
 mod machine;
+mod memory;
 mod positions;
 mod reach;
 mod replica;
@@ -72,6 +73,7 @@ struct MetricFamilies {
     time: time::TimeMetrics,
     planning: self::dispatch::Planning,
     ceilings: ceilings::Ceilings,
+    memory: memory::MemoryParts,
     tracking: self::tracking::TrackingMetrics,
     positions: positions::PositionMetrics,
 }
@@ -243,6 +245,7 @@ impl Metrics {
             time: time::TimeMetrics::new(&mut registry),
             planning: self::dispatch::Planning::new(&mut registry),
             ceilings: ceilings::Ceilings::new(&mut registry),
+            memory: memory::MemoryParts::new(&mut registry),
             tracking: self::tracking::TrackingMetrics::new(&mut registry),
             positions: positions::PositionMetrics::new(&mut registry),
             registry,

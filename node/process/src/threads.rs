@@ -39,7 +39,8 @@ const USUAL: u8 = 48;
 /// the CPU time of a normal thread. It is not lower, because other threads may wait for a lock or
 /// memory that such a thread holds.
 const LOWER: u8 = 35;
-/// Maximum number of long reads, running or waiting. Further ones are rejected.
+/// Maximum number of long reads, running or waiting: of customers who browse, and again of all
+/// others. Further ones are rejected.
 const LONG_READS: usize = 512;
 /// Maximum number of long reads that occupy a whole thread each, such as exports of all data.
 const BLOCKING: usize = 16;
@@ -147,19 +148,26 @@ impl Drop for Threads {
 pub struct LongReads {
     threads: Handle,
     places: Arc<Semaphore>,
+    browsing_places: Arc<Semaphore>,
 }
 
 impl LongReads {
     /// Creates a handle for long reads on these threads.
     pub fn on(threads: &Threads) -> Self {
-        let places = Arc::new(Semaphore::new(LONG_READS));
-        Self { threads: threads.handle().clone(), places }
+        let [places, browsing_places] = [(); 2].map(|()| Arc::new(Semaphore::new(LONG_READS)));
+        Self { threads: threads.handle().clone(), places, browsing_places }
     }
 
-    /// Counts one more long read, such as a search or an export, against their limit. `None` if too
+    /// Counts one more long read, such as an export, against their limit. `None` if too
     /// many are running or waiting.
     pub fn place(&self) -> Option<OwnedSemaphorePermit> {
         Arc::clone(&self.places).try_acquire_owned().ok()
+    }
+
+    /// Counts a long read of somebody who looks for food. These have a limit of their own, so that
+    /// they cannot keep out people at work.
+    pub fn browsing_place(&self) -> Option<OwnedSemaphorePermit> {
+        Arc::clone(&self.browsing_places).try_acquire_owned().ok()
     }
 
     /// Runs an asynchronous long read and returns its result. The work is aborted if the caller

@@ -61,6 +61,14 @@ impl Deref for AppState {
     }
 }
 
+/// Results of costly reads that later requests use again. Cheap to clone.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct SavedReads {
+    pub hash: SavedStateHash,
+    pub overview: super::admin::overview::SharedOverview,
+    pub unassigned: super::couriers::waiting_list::UnassignedDeliveries,
+}
+
 /// Defines [`NodeParts`], and lets handlers extract each of its fields from an [`AppState`].
 macro_rules! node_parts {
     ($(pub $name:ident: $part:ty,)*) => {
@@ -115,7 +123,7 @@ node_parts! {
     pub clients: crate::setup::clients::Clients,
     pub clock: Clock,
     pub metrics: Metrics,
-    pub kept_hash: SavedStateHash,
+    pub saved: SavedReads,
     pub long_reads: LongReads,
     pub brief_reads: BriefReads,
     pub hosting: Arc<Hosting>,

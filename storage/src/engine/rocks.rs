@@ -196,6 +196,20 @@ impl RocksEngine {
         })
     }
 
+    /// Returns the bytes in the cache of blocks, in write buffers, and in the indexes of files.
+    pub(crate) fn memory(&self) -> [u64; 3] {
+        let of_columns = |name: &'static str| {
+            let value = move |it: &Column| self.db.property_int_value_cf(self.family(*it), name);
+            self.columns.iter().filter_map(move |column| value(column).ok().flatten())
+        };
+        [
+            // The columns share one cache.
+            of_columns("rocksdb.block-cache-usage").max().unwrap_or(0),
+            of_columns("rocksdb.size-all-mem-tables").sum(),
+            of_columns("rocksdb.estimate-table-readers-mem").sum(),
+        ]
+    }
+
     /// Returns the size of all files with rows, in bytes.
     pub(crate) fn file_bytes(&self) -> u64 {
         self.db.live_files().unwrap_or_default().iter().map(|file| file.size as u64).sum()

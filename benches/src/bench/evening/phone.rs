@@ -16,9 +16,6 @@ use crate::bench::pings::socket::{BINARY, COURIER_PATH, PingSocket, TEXT, put_fr
 use crate::world::person::SimulatedPerson;
 use crate::world::send;
 
-/// At true pace, one of so many couriers has an app with a WebSocket.
-const SOCKET_EVERY: usize = 5;
-
 #[derive(Debug)]
 pub(super) enum Phone {
     /// WebSocket, with the moment at which it was opened.
@@ -30,7 +27,7 @@ pub(super) enum Phone {
 impl Phone {
     pub(super) async fn open(stage: &Stage, number: usize) -> Result<Self> {
         let (person, node) = (&stage.roster.couriers[number].person, stage.node_of(number));
-        if stage.is_true_pace() && !number.is_multiple_of(SOCKET_EVERY) {
+        if stage.is_true_pace() {
             let events = stage.follow(person, node, "/v1/delivery/me").await;
             return events.map(Self::Stream).context("the stream is refused");
         }
@@ -38,22 +35,24 @@ impl Phone {
         Ok(Self::Socket(PingSocket::open(node, COURIER_PATH, &bearer).await?, Instant::now()))
     }
 
-    /// Waits for the courier's work. Cancel safe.
-    pub(super) async fn work(&mut self, person: &SimulatedPerson) -> Result<Assignments> {
+    /// Waits for the courier's work. Also returns whether it came with the waiting deliveries.
+    /// Cancel safe.
+    pub(super) async fn work(&mut self, person: &SimulatedPerson) -> Result<(Assignments, bool)> {
         loop {
             match self {
                 Self::Socket(socket, _) => {
                     if let (TEXT, text) = socket.next().await?
                         && let Ok(work) = serde_json::from_slice(&text)
                     {
-                        return Ok(work);
+                        return Ok((work, false));
                     }
                 }
                 Self::Stream(events) => {
                     if let Some(state) = events.next().await.context("closed")?.states.last() {
-                        let StreamedWork { index, assignments } = serde_json::from_str(state)?;
+                        let StreamedWork { index, assignments, waiting } =
+                            serde_json::from_str(state)?;
                         person.saw(index);
-                        return Ok(assignments);
+                        return Ok((assignments, waiting.is_some()));
                     }
                 }
             }

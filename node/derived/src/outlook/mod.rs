@@ -20,7 +20,7 @@ use node_process::clock::Clock;
 use node_process::threads::LongReads;
 use parking_lot::Mutex;
 use past_orders::PastOrders;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
@@ -42,6 +42,8 @@ pub struct CityOutlook {
     stop: CancellationToken,
     /// Couriers who may work. Only the shifts in these records are up to date.
     staff: Mutex<BTreeMap<CourierId, Arc<Courier>>>,
+    /// Couriers who work, have announced a shift or wait for approval, and some who did.
+    active: Mutex<BTreeSet<CourierId>>,
     /// Locked while orders are read.
     past: Mutex<PastOrders>,
     /// Time of the oldest order that has arrived since orders were last read. It lies in a past
@@ -58,6 +60,7 @@ impl CityOutlook {
             kitchens: Arc::clone(kitchens),
             stop: stop.clone(),
             staff: Mutex::default(),
+            active: Mutex::default(),
             past: Mutex::default(),
             oldest_news_ms: AtomicI64::new(0),
             demand: ArcSwap::default(),
@@ -68,7 +71,9 @@ impl CityOutlook {
     pub(crate) fn rebuild(&self, view: &CityView) -> Result<(), Error> {
         self.oldest_news_ms.store(0, Ordering::Release);
         let (mut staff, mut page) = (BTreeMap::new(), view.couriers(None, PAGE)?);
+        let mut active = BTreeSet::new();
         while let Some(last) = page.last().map(|courier| courier.id) {
+            active.extend(page.iter().filter(|it| is_active(it)).map(|courier| courier.id));
             for courier in page {
                 if may_work(view, &courier)? {
                     staff.insert(courier.id, courier);
@@ -77,7 +82,14 @@ impl CityOutlook {
             page = view.couriers(Some(last), PAGE)?;
         }
         *self.staff.lock() = staff;
+        *self.active.lock() = active;
         Ok(())
+    }
+
+    /// Returns the ids of all couriers who work, have announced a shift or wait for approval,
+    /// sorted. It may include others.
+    pub fn active_couriers(&self) -> Vec<CourierId> {
+        self.active.lock().iter().copied().collect()
     }
 
     /// Follows an event that happened at this time.
@@ -88,7 +100,9 @@ impl CityOutlook {
                 self.oldest_news_ms.fetch_min(at.0, Ordering::AcqRel);
                 None
             }
-            Event::CourierApproved { courier_id }
+            Event::CourierSignedUp { courier_id, .. }
+            | Event::CourierRejected { courier_id, .. }
+            | Event::CourierApproved { courier_id }
             | Event::CourierWentOnline { courier_id }
             | Event::CourierWentOffline { courier_id }
             | Event::CourierShiftChanged { courier_id }
@@ -106,7 +120,12 @@ impl CityOutlook {
         };
         let Some(id) = changed else { return Ok(()) };
         let view = self.reader.view();
-        match view.courier(id)? {
+        let courier = view.courier(id)?;
+        match courier.as_deref().is_some_and(is_active) {
+            true => self.active.lock().insert(id),
+            false => self.active.lock().remove(&id),
+        };
+        match courier {
             Some(courier) if may_work(&view, &courier)? => self.staff.lock().insert(id, courier),
             Some(_) | None => self.staff.lock().remove(&id),
         };
@@ -168,6 +187,11 @@ impl CityOutlook {
     fn usual(&self, at: Timestamp) -> UsualDemand {
         self.demand.load().usual(at, &self.kitchens.time_zone)
     }
+}
+
+fn is_active(courier: &Courier) -> bool {
+    let is_applicant = !courier.approved && courier.decision.is_none();
+    courier.is_working() || courier.next_shift.is_some() || is_applicant
 }
 
 fn may_work(view: &CityView, courier: &Courier) -> Result<bool, Error> {

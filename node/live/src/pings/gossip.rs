@@ -1,4 +1,5 @@
-//! Exchanges the positions of couriers with the other nodes ten times a second.
+//! Exchanges the positions of couriers with the other nodes ten times a second, or twice a second
+//! in a large city.
 //!
 //! Messages may be lost. So a node repeats the positions of couriers who have stopped reporting to
 //! it, and a node that starts asks the others for all positions.
@@ -21,6 +22,9 @@ use tokio::sync::broadcast::error::RecvError;
 
 /// Interval for sending new positions to the other nodes.
 const TICK: Duration = Duration::from_millis(100);
+/// Number of couriers from which every tick has news, and the ticks that then share their messages.
+const MANY_COURIERS: usize = 500;
+const TICKS_TOGETHER: usize = 5;
 /// Most positions, and most states of devices, in one message. Larger messages would keep a thread
 /// busy for more than a millisecond.
 const IN_A_MESSAGE: usize = 4_096;
@@ -42,6 +46,8 @@ pub(super) struct Gossip {
     reader: Reader,
     /// Number of ticks since the start.
     tick: usize,
+    /// Number of coming ticks whose messages were already sent.
+    ahead: usize,
     /// True if another node has begun to send all its positions since this one started.
     answered: bool,
     /// Next slot to send to a node that asked for all positions. `None` if no node waits for them.
@@ -50,7 +56,7 @@ pub(super) struct Gossip {
 
 impl Gossip {
     pub(super) fn new(pings: Pings, city: CityHandle, reader: Reader) -> Self {
-        Self { pings, city, reader, tick: 0, answered: false, answering: None }
+        Self { pings, city, reader, tick: 0, ahead: 0, answered: false, answering: None }
     }
 
     /// Runs until the connections to the other nodes are closed.
@@ -61,7 +67,10 @@ impl Gossip {
         let mut pacer = Pacer::default();
         loop {
             tokio::select! {
-                () = ticks.next(!self.city.is_alone()) => self.tell().await,
+                () = ticks.next(!self.city.is_alone()) => match self.ahead.checked_sub(1) {
+                    Some(ahead) => self.ahead = ahead,
+                    None => self.tell().await,
+                },
                 () = pacer.pause(Duration::MAX) => self.tell().await,
                 message = heard.recv() => match message {
                     Ok(bytes) => self.hear(bytes),
@@ -78,7 +87,8 @@ impl Gossip {
     async fn tell(&mut self) {
         let (now, layout, couriers) = (clock::now(), self.layout(), &*self.pings.couriers);
         let age_ms = |ping: &Ping| now.ms_since(ping.at);
-        let slots = share(couriers.len(), self.tick);
+        let ticks = ticks_at_once(couriers.len(), self.tick);
+        let slots = share(couriers.len(), self.tick, ticks);
         let repeated = couriers.positions(slots.clone()).filter(|(ping, origin)| {
             *origin == PingOrigin::App && (REPEAT_FROM_MS..OFFLINE_MS).contains(&age_ms(ping))
         });
@@ -95,7 +105,7 @@ impl Gossip {
         });
         let mut devices = devices.into_iter().map(WireDevice::from);
         let asks = !self.answered && self.tick < ASK_UNTIL && self.tick.is_multiple_of(ASK_TICKS);
-        self.tick = self.tick.wrapping_add(1);
+        (self.tick, self.ahead) = (self.tick.wrapping_add(ticks), ticks - 1);
 
         let mut message = PositionsMessage { asks, answers, ..PositionsMessage::default() };
         loop {
@@ -150,10 +160,16 @@ impl Gossip {
     }
 }
 
-/// Slots whose positions may be repeated in this tick.
-fn share(slots: usize, tick: usize) -> Range<usize> {
+/// Number of ticks whose messages are sent together at this one.
+fn ticks_at_once(couriers: usize, tick: usize) -> usize {
+    let is_large = couriers >= MANY_COURIERS;
+    if is_large && tick.is_multiple_of(TICKS_TOGETHER) { TICKS_TOGETHER } else { 1 }
+}
+
+/// Slots whose positions may be repeated in these ticks.
+fn share(slots: usize, tick: usize, ticks: usize) -> Range<usize> {
     let part = tick % REPEAT_TICKS;
-    slots * part / REPEAT_TICKS..slots * (part + 1) / REPEAT_TICKS
+    slots * part / REPEAT_TICKS..slots * (part + ticks) / REPEAT_TICKS
 }
 
 #[cfg(test)]
@@ -161,10 +177,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_slot_is_repeated_once_in_ten_seconds() {
-        for slots in [0, 1, 99, 101, 12_345] {
-            let ticks = 3 * REPEAT_TICKS..4 * REPEAT_TICKS;
-            assert!(ticks.flat_map(|tick| share(slots, tick)).eq(0..slots), "{slots} slots");
+    fn each_slot_is_repeated_once_in_ten_seconds_and_a_large_city_sends_less_often() {
+        for (slots, sends) in [(0, 100), (1, 100), (99, 100), (101, 100), (12_345, 20)] {
+            let next = |tick: &usize| Some(tick + ticks_at_once(slots, *tick));
+            let ticks = std::iter::successors(Some(3 * REPEAT_TICKS), next).take(sends);
+            let shares = ticks.flat_map(|tick| share(slots, tick, ticks_at_once(slots, tick)));
+            assert!(shares.eq(0..slots), "{slots} slots");
         }
     }
 }

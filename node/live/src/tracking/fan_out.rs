@@ -128,6 +128,8 @@ pub struct CourierTracker {
     onlooker: Onlooker,
     news: watch::Receiver<()>,
     pace: Pace,
+    /// Whether a position is sent again while no new one comes.
+    repeats: bool,
     look_at: Instant,
     _mailbox: Mailbox,
 }
@@ -147,9 +149,15 @@ impl CourierTracker {
             onlooker,
             news: mailbox.0.subscribe(),
             pace: Pace::default(),
+            repeats: true,
             look_at: Instant::now(),
             _mailbox: mailbox,
         }
+    }
+
+    /// Sends each position only once, for clients that count its age themselves.
+    pub fn stop_repeating(&mut self) {
+        self.repeats = false;
     }
 
     async fn next(&mut self) -> PositionEvent {
@@ -169,12 +177,15 @@ impl CourierTracker {
         let (seen, shown) = self.tracking.sighting(&delivery, self.onlooker, clock::now())?;
         let (at, position) = shown?;
         let sample = (at, self.tracking.shared.area.metres(position));
+        if !self.repeats && self.pace.0.is_some_and(|sent| sent.sample == sample) {
+            return None;
+        }
         if let Some(due) = self.pace.due(sample).filter(|due| *due > now) {
             self.look_at = due;
             return None;
         }
         self.pace.note_sent(sample, now);
-        self.look_at = now + REPEAT_EVERY;
+        self.look_at = now + if self.repeats { REPEAT_EVERY } else { LOOK_EVERY };
         serde_json::to_string(&seen).ok().map(PositionEvent)
     }
 }

@@ -89,6 +89,7 @@ impl Metrics {
             positions: _,
             tracking: _,
             cold: _,
+            memory: _,
         } = &*metrics.parts;
         requests.answered("GET", "", 200, Duration::ZERO);
         drop(calls.get_or_create(&CallLabels { work: "", result: "" }));
@@ -97,16 +98,22 @@ impl Metrics {
         drop(notices.get_or_create(&NoticeLabels { channel: "", result: "" }));
         drop(webhooks.get_or_create(&WebhookLabels { taken: 1 }));
         drop(lag.get_or_create(&NodeLabels { node: 1 }));
-        metrics.reconcile_age("", 0, 0);
-        metrics.revocations(&[RevocationBacklog::default()]);
-        metrics.city_called("", "", "");
-        metrics.providers_failing(&[]);
-        metrics.https_certificate("", 0, false);
-        metrics.dispatched("", "");
-        metrics.limit_reached("", false);
-        metrics.tracking_proposed("", "");
-        metrics.roads_in_use(&::roads::TravelTimes::default());
+        use_each_label(&metrics);
         backup.follow(&every_backup_time());
         metrics.with_machine(&every_machine_figure())
     }
+}
+
+/// Sets the metrics that appear only once they have a label.
+fn use_each_label(metrics: &Metrics) {
+    metrics.reconcile_age("", 0, 0);
+    metrics.revocations(&[RevocationBacklog::default()]);
+    metrics.city_called("", "", "");
+    metrics.providers_failing(&[]);
+    metrics.https_certificate("", 0, false);
+    metrics.dispatched("", "");
+    metrics.limit_reached("", false);
+    metrics.memory("", 0);
+    metrics.tracking_proposed("", "");
+    metrics.roads_in_use(&::roads::TravelTimes::default());
 }

@@ -6,7 +6,7 @@ mod contacts;
 mod disruptions;
 mod fraud;
 mod lookup;
-mod overview;
+pub(crate) mod overview;
 mod quality;
 mod rescue;
 mod roles;

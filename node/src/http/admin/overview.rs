@@ -9,6 +9,7 @@ use crate::http::request::auth::Operator;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::{Paging, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
+use crate::http::restaurants::search::reach;
 use crate::troubles::Trouble;
 use api::couriers::Courier;
 use api::overview::{AttentionItem, NeedKind, Overview, OverviewCounts};
@@ -26,24 +27,41 @@ use domain::ids::CourierId;
 use domain::notice::NoticeState;
 use domain::order::{Fulfilment, Order, OrderState};
 use domain::time::Timestamp;
-use geo_index::Couriers;
 use node_derived::lists::kitchens::Kitchens;
 use node_outbound::notices::{Language, trouble_advice};
-use node_people::vault::Vault;
 use node_process::clock;
+use parking_lot::Mutex;
 use serde::Deserialize;
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 use storage::{CityView, Error, PAGE};
 
 /// Maximum number of problems that the operators' overview lists.
 const NEEDS: usize = 100;
 /// Time before the end of the last shift from which the overview warns.
 const LAST_SHIFT_MS: i64 = 45 * domain::time::MINUTE_MS;
+/// Number of open orders from which desks share an overview, and the time for which they do.
+const SHARED_FROM: usize = 200;
+const SHARED_FOR: Duration = Duration::from_secs(3);
+
+/// Last overview of a large city, without its troubles, and its log index. Cheap to clone.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct SharedOverview(Arc<Mutex<Option<(Instant, u64, Overview)>>>);
+
+impl SharedOverview {
+    /// Returns it if it is recent and includes this log index.
+    fn including(&self, after: u64) -> Option<(u64, Overview)> {
+        let shared = self.0.lock();
+        let (made_at, index, overview) = shared.as_ref()?;
+        (made_at.elapsed() < SHARED_FOR && *index >= after).then(|| (*index, overview.clone()))
+    }
+}
 
 /// Count open orders and deliveries, and list problems that need an operator
 ///
 /// The most urgent problem comes first, and each order is listed once. So is each trouble of the
-/// whole city, such as a failing backup.
+/// whole city, such as a failing backup. With `after` and 200 or more open orders, the answer may
+/// be three seconds old.
 #[utoipa::path(get, path = "/overview", tag = "admin",
     responses((status = 200, body = Overview, description = "The overview")))]
 pub(super) async fn overview(
@@ -52,14 +70,46 @@ pub(super) async fn overview(
     reads: Reads,
     headers: HeaderMap,
 ) -> ApiResult<impl IntoResponse> {
+    let shared = reads.accepted_index().and_then(|after| parts.saved.overview.including(after));
+    let (index, mut overview) = match shared {
+        Some(shared) => shared,
+        None => new_overview(&parts, &reads).await?,
+    };
+    let troubles = troubles(&parts, &headers);
+    // Late orders must not hide their cause.
+    overview.needs.truncate(NEEDS - troubles.len());
+    overview.needs.extend(troubles);
+    overview.needs.sort_by_key(|need| need.kind);
+    Ok((FdIndex(index), axum::Json(overview)))
+}
+
+async fn new_overview(parts: &AppState, reads: &Reads) -> ApiResult<(u64, Overview)> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
-    let now = parts.clock.now();
+    let couriers = active_couriers(parts, &view, index).await?;
+    let (now, made_at) = (parts.clock.now(), Instant::now());
     let terms = DispatchTerms::at(&view, now)
         .map_err(|error| ApiError::internal("reading the limits of vehicles", &error))?;
     let roster = ShiftRoster::new(&parts.couriers, terms, &parts.clock);
     let level = view.level()?.map_or(Level::ONE, |raised| raised.level);
     let desk = OverviewSource { view: &view, kitchens: &parts.kitchens, roster, level, now };
-    Ok((FdIndex(index), axum::Json(desk.look(troubles(&parts, &headers))?)))
+    let overview = desk.look(&couriers)?;
+    let is_large = overview.counts.open_orders >= SHARED_FROM;
+    *parts.saved.overview.0.lock() = is_large.then(|| (made_at, index, overview.clone()));
+    Ok((index, overview))
+}
+
+/// Reads the couriers who work, have announced a shift or wait for approval, and perhaps others.
+async fn active_couriers(
+    parts: &AppState,
+    view: &CityView,
+    index: u64,
+) -> Result<Vec<Arc<domain::courier::Courier>>, Error> {
+    reach(&parts.reached, index).await;
+    if *parts.reached.borrow() < index {
+        return all_couriers(view);
+    }
+    let ids = parts.outlook.active_couriers().into_iter();
+    ids.filter_map(|id| view.courier(id).transpose()).collect()
 }
 
 fn troubles(parts: &AppState, headers: &HeaderMap) -> Vec<AttentionItem> {
@@ -84,11 +134,11 @@ struct OverviewSource<'a> {
 }
 
 impl OverviewSource<'_> {
-    fn look(mut self, troubles: Vec<AttentionItem>) -> Result<Overview, Error> {
+    fn look(mut self, couriers: &[Arc<domain::courier::Courier>]) -> Result<Overview, Error> {
         let (mut counts, mut needs) = (OverviewCounts::default(), Vec::new());
         (counts.restaurants_open, counts.restaurants_unapproved) =
             self.kitchens.open_and_unapproved(self.now);
-        let shifts = self.couriers(&mut counts)?;
+        let shifts = self.couriers(couriers, &mut counts)?;
         if self.level.has(Rule::Corrections) {
             needs.extend(self.last_shift(shifts));
             let oldest = self.view.open_differences()?.iter().map(|it| it.found_at).min();
@@ -97,10 +147,7 @@ impl OverviewSource<'_> {
         self.orders(&mut counts, &mut needs)?;
         self.queues(&mut counts, &mut needs)?;
         needs.sort_by_key(|need| (need.kind, need.since.0));
-        // Late orders must not hide their cause.
-        needs.truncate(NEEDS - troubles.len());
-        needs.extend(troubles);
-        needs.sort_by_key(|need| need.kind);
+        needs.truncate(NEEDS);
         Ok(Overview { counts, needs })
     }
 
@@ -199,10 +246,11 @@ impl OverviewSource<'_> {
     /// Counts the couriers, and returns the start and end of their present and coming shifts.
     fn couriers(
         &mut self,
+        couriers: &[Arc<domain::courier::Courier>],
         counts: &mut OverviewCounts,
     ) -> Result<Vec<(Timestamp, Timestamp)>, Error> {
         let mut shifts = Vec::new();
-        each_courier(self.view, |courier| {
+        for courier in couriers {
             let is_free =
                 courier.may_carry() && courier.carrying.is_empty() && courier.offered.is_none();
             counts.couriers_online += usize::from(courier.online);
@@ -215,8 +263,7 @@ impl OverviewSource<'_> {
             let end = courier.shift_until.or(is_reachable.then_some(Timestamp(i64::MAX)));
             shifts.extend(end.map(|end| (self.now, end)));
             shifts.extend(courier.coming_shifts(self.now).map(|it| (it.from, it.until)));
-            Ok(())
-        })?;
+        }
         Ok(shifts)
     }
 
@@ -290,34 +337,42 @@ fn bare(kind: NeedKind, since: Timestamp) -> AttentionItem {
 pub(super) struct CouriersQuery {
     #[serde(default)]
     all: bool,
+    #[serde(default)]
+    working: bool,
 }
 
 /// List all couriers, sorted by id
 #[utoipa::path(get, path = "/couriers", tag = "admin",
     params(("all" = Option<bool>, Query,
-        description = "Return all couriers in one answer, for a map"),
+        description = "Return all couriers in one answer"),
+        ("working" = Option<bool>, Query,
+            description = "Return those on shift or with a delivery in one answer, for a map"),
         ("limit" = Option<u32>, Query,
             description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent")),
     responses((status = 200, body = Page<Courier>, description = "One page")))]
 pub(super) async fn couriers(
-    State(vault): State<Vault>,
-    State(couriers): State<Arc<Couriers>>,
+    State(parts): State<AppState>,
     _: Operator,
     reads: Reads,
-    Params(CouriersQuery { all }): Params<CouriersQuery>,
+    Params(CouriersQuery { all, working }): Params<CouriersQuery>,
     Params(paging): Params<Paging>,
 ) -> ApiResult<impl IntoResponse> {
     let (after, limit) = (paging.id_cursor::<CourierId>()?, paging.limit()?);
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     let now = clock::now();
     let shown = |courier: &domain::courier::Courier| {
-        render::courier(&vault, &view, &couriers, now, courier)
+        render::courier(&parts.vault, &view, &parts.couriers, now, courier)
     };
-    if all {
-        let mut data = Vec::new();
-        each_courier(&view, |courier| shown(courier).map(|row| data.push(row)))?;
+    if all || working {
+        let mut found = if working {
+            active_couriers(&parts, &view, index).await?
+        } else {
+            all_couriers(&view)?
+        };
+        found.retain(|courier| !working || courier.is_working());
+        let data = found.iter().map(|courier| shown(courier)).collect::<Result<_, _>>()?;
         let page = Page { data, next_cursor: None, has_more: false };
         return Ok((FdIndex(index), axum::Json(page)));
     }
@@ -329,19 +384,14 @@ pub(super) async fn couriers(
     Ok((FdIndex(index), axum::Json(Page { data, next_cursor, has_more })))
 }
 
-fn each_courier(
-    view: &CityView,
-    mut look: impl FnMut(&domain::courier::Courier) -> Result<(), Error>,
-) -> Result<(), Error> {
-    let mut after = None;
+fn all_couriers(view: &CityView) -> Result<Vec<Arc<domain::courier::Courier>>, Error> {
+    let mut all: Vec<Arc<domain::courier::Courier>> = Vec::new();
     loop {
-        let found = view.couriers(after, PAGE)?;
-        for courier in &found {
-            look(courier)?;
-        }
-        after = found.last().filter(|_| found.len() == PAGE).map(|courier| courier.id);
-        if after.is_none() {
-            return Ok(());
+        let page = view.couriers(all.last().map(|courier| courier.id), PAGE)?;
+        let is_last = page.len() < PAGE;
+        all.extend(page);
+        if is_last {
+            return Ok(all);
         }
     }
 }

@@ -115,7 +115,7 @@ fn entry(mark: u64) -> Proposal {
 pub(super) fn keep_behind(parts: &AppState, mark: u64) {
     let shown = parts.city.view_after(&entry(mark));
     let (tell, told) = watch::channel(None);
-    *parts.kept_hash.0.lock() = Some(told);
+    *parts.saved.hash.0.lock() = Some(told);
     let node_id = parts.city.status().node_id;
     tokio::spawn(async move {
         let Ok(Ok(view)) = timeout(SHOWN_WITHIN, shown).await else { return };
@@ -129,7 +129,7 @@ pub(super) fn keep_behind(parts: &AppState, mark: u64) {
 
 /// Returns the hash that this node kept at this log entry.
 pub(super) async fn hash_at(parts: &AppState, index: u64) -> ApiResult<shape::StateHash> {
-    let told = parts.kept_hash.0.lock().clone();
+    let told = parts.saved.hash.0.lock().clone();
     if let Some(mut told) = told
         && let Ok(Ok(hash)) = timeout(HASHED_WITHIN, told.wait_for(Option::is_some)).await
         && let Some(hash) = hash.as_ref().filter(|hash| hash.applied == index)

@@ -124,6 +124,10 @@ pub(super) async fn metrics(
         metrics.cold_storage(due.map_or(0, |(_, age_s)| age_s), progress.bytes, progress.recalls);
     }
     metrics.city_time(&TimeCheck::of(city));
+    let derived = [("search", parts.menus.bytes()), ("recommendations", parts.histories.bytes())];
+    for (part, bytes) in parts.reader.memory().into_iter().chain(derived) {
+        metrics.memory(part, bytes);
+    }
     metrics.limit_reached("arrival_times", parts.eta.leaves_orders_out());
     metrics.people_without_key(vault.people().without_key());
     metrics.providers_failing(&Vec::from_iter(providers.problems().iter().map(|it| it.channel)));

@@ -15,7 +15,8 @@ mod steps;
 mod trackers;
 mod trails;
 mod vehicles;
-mod waiting;
+pub(crate) mod waiting;
+pub(crate) mod waiting_list;
 
 use super::orders::render;
 use super::request::auth::{AsKnown, Caller, CourierSelf};

@@ -1,6 +1,7 @@
 //! Lets couriers see and take deliveries that wait, and tells them why they lost one.
 
 use super::deliveries::{Terms, offer};
+use crate::http::AppState;
 use crate::http::request::auth::CourierSelf;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params;
@@ -15,20 +16,16 @@ use domain::city::{DispatchTerms, Misfit, rules_at};
 use domain::courier::Courier;
 use domain::delivery::{Delivery, DeliveryStatus, DispatchCommand, TakeDelivery};
 use domain::ids::{CourierId, DeliveryId, OfferId, OrderId};
-use domain::position::{Position, metres_between};
+use domain::position::Position;
 use domain::time::Timestamp;
 use domain::{Command, Level, Rule, Unreadable};
 use geo_index::Couriers;
-use node_derived::plans::PlanBoard;
 use node_process::clock::Clock;
-use node_process::facts::CityFacts;
 use std::sync::Arc;
-use storage::{CityView, Reader};
+use storage::CityView;
 
-/// Number of open deliveries, the most urgent first, from which a list is chosen.
-const SEARCHED: usize = 128;
 /// Most deliveries in a list.
-const LISTED: usize = 10;
+pub(crate) const LISTED: usize = 10;
 
 /// A courier who looks for a delivery.
 struct Taker<'a> {
@@ -76,44 +73,55 @@ fn unreadable(error: Unreadable) -> ApiError {
 /// List waiting deliveries that I can take as a courier
 ///
 /// They fit your vehicle, and nobody is being asked for them. Their food is ready within 15
-/// minutes, or they were offered before. The list is empty outside a shift.
+/// minutes, or they were offered before. The nearest come first. The list is empty outside a
+/// shift.
 #[utoipa::path(get, path = "/delivery/{id}/waiting", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
     responses((status = 200, body = shape::WaitingDeliveries, description = "The deliveries")))]
 pub(super) async fn waiting_deliveries(
-    State(facts): State<Arc<CityFacts>>,
-    State(plans): State<PlanBoard>,
-    State(reader): State<Reader>,
-    State(positions): State<Arc<Couriers>>,
-    State(clock): State<Clock>,
+    State(parts): State<AppState>,
     courier: CourierSelf,
     reads: Reads,
 ) -> ApiResult<impl IntoResponse> {
     let read = reads.current().await?;
-    let mut open = reader.open_deliveries(SEARCHED)?;
-    // Made after the list, so that it has the order of each delivery.
-    let view = reader.view();
-    if !Level::of(&view).map_err(unreadable)?.has(Rule::RepeatedOffers) {
-        open.clear();
+    let data = waiting_for(&parts, &read.view, courier.courier_id)?;
+    Ok((FdIndex(read.index), axum::Json(shape::WaitingDeliveries { data })))
+}
+
+/// Returns the waiting deliveries that a courier can take, the nearest first.
+pub(crate) fn waiting_for(
+    parts: &AppState,
+    view: &CityView,
+    courier_id: CourierId,
+) -> ApiResult<Vec<api::deliveries::Offer>> {
+    let taker = Taker::read(view, courier_id, &parts.couriers, &parts.clock)?;
+    let has_lists = Level::of(view).map_err(unreadable)?.has(Rule::RepeatedOffers);
+    if !has_lists || !taker.courier.online {
+        return Ok(Vec::new());
     }
-    let taker = Taker::read(&view, courier.courier_id, &positions, &clock)?;
     let founded = view.city()?.ok_or_else(|| ApiError::new(Code::CourierUnknown))?;
-    let rules = rules_at(&view, &founded, taker.now).map_err(unreadable)?;
-    open.sort_by_cached_key(|it| taker.from.map(|from| metres_between(from, it.pickup)));
+    let rules = rules_at(view, &founded, taker.now).map_err(unreadable)?;
+    let waits = |delivery: &Delivery| delivery.waits_for(&taker.courier, taker.now);
     let mut data = Vec::new();
-    for delivery in open {
-        if data.len() < LISTED && taker.may_take(&delivery)? {
+    for listed in parts.saved.unassigned.near(&parts.reader, taker.from, waits)? {
+        let is_open = |it: &Arc<Delivery>| it.status == DeliveryStatus::Unassigned;
+        let Some(delivery) = view.delivery(listed.id)?.filter(is_open) else { continue };
+        if taker.may_take(&delivery)? {
             let status = DeliveryStatus::Offering {
                 offer_id: OfferId::of(delivery.id, delivery.fence),
-                courier_id: courier.courier_id,
+                courier_id,
                 expires_at: delivery.no_courier_at.unwrap_or(taker.now),
             };
-            let terms = Terms::of(&view, &facts, &rules, &delivery)?;
+            let terms = Terms::of(view, &parts.facts, &rules, &delivery)?;
             let offered = Delivery { status, ..Arc::unwrap_or_clone(delivery) };
-            data.extend(offer(&view, &offered, terms, plans.approach_m(&taker.courier, &offered))?);
+            let approach_m = parts.plans.approach_m(&taker.courier, &offered);
+            data.extend(offer(view, &offered, terms, approach_m)?);
+        }
+        if data.len() == LISTED {
+            break;
         }
     }
-    Ok((FdIndex(read.index), axum::Json(shape::WaitingDeliveries { data })))
+    Ok(data)
 }
 
 /// Take a waiting delivery as a courier

@@ -46,6 +46,8 @@ const AGAIN_MS: u64 = 1_000;
 const TOGETHER_BYTES: usize = 32 << 10;
 /// Interval at which an order's arrival is estimated again while it has no events.
 const ARRIVAL_EVERY: Duration = Duration::from_secs(10);
+/// Interval of keep-alive messages in an order's stream that sends only changes.
+const SLOW_BEATS: Duration = Duration::from_secs(15);
 
 /// Query parameters of a stream: the cursor at which it begins, and the event types.
 #[derive(Debug, Deserialize)]
@@ -61,11 +63,13 @@ pub(super) struct ArrivalQuery {
     arrival: bool,
 }
 
-/// Query parameter of a stream that asks for the event `state`.
+/// Query parameters of a stream that ask for the event `state`, and for no repeats.
 #[derive(Debug, Deserialize)]
 pub(super) struct StateQuery {
     #[serde(default)]
     with_state: bool,
+    #[serde(default)]
+    only_changes: bool,
 }
 
 impl StateQuery {
@@ -75,7 +79,7 @@ impl StateQuery {
         caller: Principal,
         of: StateSubject,
     ) -> Option<Box<StateWatch>> {
-        self.with_state.then(|| Box::new(StateWatch::new(parts, caller, of)))
+        self.with_state.then(|| Box::new(StateWatch::new(parts, caller, of, self.only_changes)))
     }
 }
 
@@ -139,6 +143,8 @@ pub(super) async fn all(
             description = "Also send `arrival` of the status as an event, whenever it changes"),
         ("with_state" = Option<bool>, Query,
             description = "Also send the order and its status as events `state`: StreamedOrder"),
+        ("only_changes" = Option<bool>, Query,
+            description = "Repeat no state or position, and send keep-alives every 15 seconds"),
         ("Last-Event-ID" = Option<String>, Header,
             description = "Send events after this event id, such as 812.0"),
         ("after" = Option<String>, Query,
@@ -165,6 +171,10 @@ pub(super) async fn of_order(
     let (caller, eta) = (Principal::Person(person.caller), Arc::clone(&parts.eta));
     let states = with.watch(parts, caller, StateSubject::Order(order.id));
     let mut stream = Stream { states, map, ..Stream::new(&source, caller, which, after)? };
+    if with.only_changes {
+        stream.beats = every(SLOW_BEATS);
+        stream.map.iter_mut().for_each(CourierTracker::stop_repeating);
+    }
     let look_at = Instant::now();
     stream.arrival =
         wanted.arrival.then(|| ArrivalWatch { eta, order_id: order.id, sent: None, look_at });
@@ -179,6 +189,7 @@ pub(super) async fn of_order(
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("with_state" = Option<bool>, Query,
             description = "Also send the current orders as events `state`: StreamedTickets"),
+        ("only_changes" = Option<bool>, Query, description = "Repeat no state"),
         ("Last-Event-ID" = Option<String>, Header,
             description = "Send events after this event id, such as 812.0"),
         ("after" = Option<String>, Query,
@@ -207,6 +218,8 @@ pub(super) async fn of_restaurant(
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own"),
         ("with_state" = Option<bool>, Query,
             description = "Also send the assignments as events `state`: StreamedWork"),
+        ("only_changes" = Option<bool>, Query,
+            description = "Repeat no state, and add the waiting deliveries to it"),
         ("Last-Event-ID" = Option<String>, Header,
             description = "Send events after this event id, such as 812.0"),
         ("after" = Option<String>, Query,

@@ -68,7 +68,8 @@ impl BriefReads {
                 return Ok(answer);
             }
         }
-        let answer = aside(long_reads, async move { read(Effort::Unlimited) }).await??;
+        let work = async move { read(Effort::Unlimited) };
+        let answer = aside(long_reads, long_reads.browsing_place(), work).await??;
         answer.ok_or_else(|| ApiError::because(Code::Internal, "a read without a limit gave up"))
     }
 

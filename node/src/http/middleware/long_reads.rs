@@ -16,11 +16,12 @@ use axum::response::{IntoResponse, Response};
 use futures_util::StreamExt;
 use node_people::vault::People;
 use node_process::threads::LongReads;
-use tokio::sync::mpsc;
+use tokio::sync::{OwnedSemaphorePermit, mpsc};
 use tokio_stream::wrappers::ReceiverStream;
 
-/// Routes of short reads: each returns a single record, or data of this node.
-const SHORT: [&str; 16] = [
+/// Routes of short reads: each returns a single record, the present work of a courier or kitchen,
+/// or data of this node.
+const SHORT: [&str; 20] = [
     "/",
     "/health",
     "/ready",
@@ -32,7 +33,11 @@ const SHORT: [&str; 16] = [
     "/order/{order_id}/status",
     "/restaurant/{id}/orders",
     "/delivery/assignments",
+    "/restaurant/{id}/cancellations",
     "/delivery/{id}",
+    "/delivery/{id}/route",
+    "/delivery/{id}/waiting",
+    "/delivery/{id}/order/{order_id}/loss",
     "/track/osmand",
     "/quotes/{id}",
     "/me",
@@ -40,6 +45,8 @@ const SHORT: [&str; 16] = [
 ];
 /// Routes whose handlers move to the threads for long reads only if a request needs it.
 const MOSTLY_BRIEF: [&str; 2] = ["/search", "/restaurants"];
+/// Beginnings of the routes of couriers, kitchens and operators. All others count as browsing.
+const WORK: [&str; 6] = ["/delivery/", "/restaurant/", "/admin/", "/nav/", "/order/", "/events"];
 /// Path suffixes of the routes whose responses stay open until the client disconnects.
 const FOLLOWED: [&str; 3] = ["/stream", "/live", "/events"];
 
@@ -61,26 +68,32 @@ pub(super) async fn run(
     if !route.is_some_and(|route| is_long(request.method(), route, request.uri().query())) {
         return late_keys::run(people, request, next).await;
     }
-    match aside(reads, late_keys::run(people, request, next)).await {
+    let place = if route.is_some_and(is_work) { reads.place() } else { reads.browsing_place() };
+    match aside(reads, place, late_keys::run(people, request, next)).await {
         Ok(response) => made_aside(reads, response),
         Err(fail) => fail.into_response(),
     }
 }
 
-/// Runs work on the threads for long reads.
+/// Runs work on the threads for long reads, if it has got a place among them.
 ///
 /// # Errors
 /// `shedding` if too many long reads wait, `no_leader` if the node is stopping.
 pub(super) async fn aside<T: Send + 'static>(
     reads: &LongReads,
+    place: Option<OwnedSemaphorePermit>,
     work: impl Future<Output = T> + Send + 'static,
 ) -> ApiResult<T> {
-    let Some(_place) = reads.place() else {
+    let Some(_place) = place else {
         let fail = ApiError::because(Code::Shedding, "too many searches and lists are waiting");
         return Err(fail.retry_after_ms(1_000));
     };
     let stopping = || ApiError::because(Code::NoLeader, "this node is stopping");
     reads.run(work).await.ok_or_else(|| stopping().retry_after_ms(500))
+}
+
+fn is_work(route: &str) -> bool {
+    WORK.iter().any(|start| route.strip_prefix("/v1").unwrap_or(route).starts_with(start))
 }
 
 fn is_long(method: &Method, route: &str, query: Option<&str>) -> bool {
@@ -160,12 +173,14 @@ mod tests {
     async fn list_is_answered_on_the_separate_threads_for_long_running_reads() {
         let own = Threads::of_long_reads().unwrap();
         let reads = LongReads::on(&own);
+        let limits = reads.clone();
         let choose = move |request: Request, next: Next| {
             let (reads, path) = (reads.clone(), request.uri().path().to_owned());
             async move { run(&reads, None, Some(&path), request, next).await }
         };
         let router = Router::new()
             .route("/v1/orders", get(|| async { threads() }))
+            .route("/v1/delivery/me/earnings", get(|| async { threads() }))
             .route("/v1/me", get(|| async { threads() }))
             .layer(from_fn(choose));
         let asked = async |path: &str| {
@@ -176,5 +191,8 @@ mod tests {
         };
         assert_eq!(asked("/v1/orders").await, "long-reads\nlong-reads\n");
         assert!(!asked("/v1/me").await.contains("long-reads"));
+        let _searches = Vec::from_iter(std::iter::from_fn(|| limits.browsing_place()));
+        assert!(!asked("/v1/orders").await.contains("long-reads"), "it is refused");
+        assert_eq!(asked("/v1/delivery/me/earnings").await, "long-reads\nlong-reads\n");
     }
 }

@@ -107,6 +107,11 @@ impl Reads {
         Self { city, reader, freshness: Freshness::default(), may_be_foreign: false }
     }
 
+    /// Returns the log index from which the client accepts any state. `None` for the newest only.
+    pub(crate) fn accepted_index(&self) -> Option<u64> {
+        self.freshness.after.filter(|_| matches!(self.freshness.read, None | Some(Level::Stale)))
+    }
+
     /// Reads orders, payments, deliveries and accounts. The data includes all confirmed writes,
     /// unless the client accepts older data.
     ///

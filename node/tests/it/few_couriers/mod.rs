@@ -3,6 +3,7 @@
 mod availability;
 mod distances;
 mod evenings;
+mod large_city;
 mod offers;
 mod promises;
 mod rescue;
