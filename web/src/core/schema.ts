@@ -4031,6 +4031,7 @@ export type RunPreview = {
   gateway?: GatewayFunds | null;
   gateway_problem?: string | null;
   lines: PreviewLine[];
+  next_cursor?: string | null;
   through: string;
   total: Money;
   upto: number;
@@ -4420,6 +4421,7 @@ export type StreamedTickets = {
 export type StreamedWork = {
   assignments: Assignments;
   index: number;
+  waiting?: Offer[] | null;
 };
 export type SubscriptionKeys = {
   auth: string;
@@ -4850,7 +4852,7 @@ export type Routes = {
   };
   "GET /v1/admin/accountant": {
     path: None;
-    query: { from?: string; to?: string };
+    query: { from?: string; to?: string; tables_only?: boolean };
     headers: None;
     body: undefined;
     answer: Blob;
@@ -5214,7 +5216,7 @@ export type Routes = {
   };
   "GET /v1/admin/couriers": {
     path: None;
-    query: { all?: boolean; limit?: number; cursor?: string };
+    query: { all?: boolean; working?: boolean; limit?: number; cursor?: string };
     headers: None;
     body: undefined;
     answer: Page_Courier;
@@ -5641,7 +5643,7 @@ export type Routes = {
   };
   "GET /v1/admin/payout-preview": {
     path: None;
-    query: { through?: string; keep_cash?: boolean; by_hand?: boolean };
+    query: { through?: string; keep_cash?: boolean; by_hand?: boolean; limit?: number; cursor?: string };
     headers: None;
     body: undefined;
     answer: RunPreview;
@@ -6327,7 +6329,7 @@ export type Routes = {
   };
   "GET /v1/delivery/{id}/stream": {
     path: { id: string };
-    query: { with_state?: boolean; after?: string };
+    query: { with_state?: boolean; only_changes?: boolean; after?: string };
     headers: None;
     body: undefined;
     answer: EventStream;
@@ -6957,7 +6959,7 @@ export type Routes = {
   };
   "GET /v1/order/{order_id}/stream": {
     path: { order_id: string };
-    query: { arrival?: boolean; with_state?: boolean; after?: string };
+    query: { arrival?: boolean; with_state?: boolean; only_changes?: boolean; after?: string };
     headers: None;
     body: undefined;
     answer: EventStream;
@@ -7566,7 +7568,7 @@ export type Routes = {
   };
   "GET /v1/restaurant/{id}/stream": {
     path: { id: string };
-    query: { with_state?: boolean; after?: string };
+    query: { with_state?: boolean; only_changes?: boolean; after?: string };
     headers: None;
     body: undefined;
     answer: EventStream;

@@ -248,6 +248,10 @@ export const courierCity = () => {
       ready.add(order_id);
       tell("order.ready", { order_id });
     },
+    /** Sends a state in the open streams, as a server does without an event. */
+    stream: (state: object) => {
+      for (const stream of streams) stream.state(state);
+    },
     /** Ends the open streams. The next ones do not repeat the events in between. */
     endStreams: () => {
       for (const stream of streams) stream.close();

@@ -56,6 +56,32 @@ test("full list of waiting deliveries is loaded less often", { skip }, async (t)
   await row(9).waitFor({ state: "detached" });
 });
 
+test("list in the stream replaces requests until the stream is lost", { skip }, async (t) => {
+  const city = courierCity();
+  const part: Part = { ...city.part, "GET /v1/delivery/{id}/waiting": () => ({ data: [] }) };
+  const page = await (await openApps(t, [part], PHONE)).open("/courier/");
+  const first = page.waitForResponse(/\/waiting/);
+  await beginShift(page);
+  await first;
+  const rows = page.getByRole("button", { name: "Take it" });
+  const assignments = { online: true, offers: [], deliveries: [] };
+  const send = (ids: string[]) =>
+    city.stream({ index: 1_000_000, assignments, waiting: ids.map((id) => offerOf(id)) });
+  // A new stream opens at the start of the shift.
+  while ((await rows.count()) === 0) {
+    send([ramen]);
+    await page.waitForTimeout(200);
+  }
+  await page.waitForTimeout(500);
+  const reads: string[] = [];
+  page.on("request", (it) => /waiting|earnings/.test(it.url()) && reads.push(it.url()));
+  send([ramen, bodega]);
+  await rows.nth(1).waitFor();
+  assert.deepEqual(reads, []);
+  city.endStreams();
+  await rows.first().waitFor({ state: "detached" });
+});
+
 test("courier takes a waiting delivery, and again after a silence", { skip }, async (t) => {
   const city = courierCity();
   let waiting = [bodega, ramen];

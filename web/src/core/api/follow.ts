@@ -37,8 +37,11 @@ export type Listener<State = unknown> = {
    * because events only say that something has changed.
    */
   onOpen?: () => void;
-  /** Called when the stream has sent anything, also a keep-alive message. */
-  onAlive?: () => void;
+  /**
+   * Called when the stream has sent anything, also a keep-alive message. `hasState` is true if the
+   * last state is still current.
+   */
+  onAlive?: (hasState: boolean) => void;
   /** Called when no node delivers events at the moment. */
   onLost?: () => void;
   /**
@@ -46,6 +49,8 @@ export type Listener<State = unknown> = {
    * Others close it to save connections.
    */
   whileHidden?: boolean;
+  /** Time without data after which the connection counts as lost, if its keep-alives are rare. */
+  silent_ms?: number;
 };
 
 /** Ends the open connections at the beginning of a pause. */
@@ -110,6 +115,8 @@ const readOnce = async <State>(
   if (!listener.whileHidden && typeof document !== "undefined") {
     document.addEventListener("visibilitychange", hide);
   }
+  const silent_ms = listener.silent_ms ?? SILENT_MS;
+  // The first bytes of every stream come at once.
   let silence = setTimeout(stop, SILENT_MS);
   try {
     const { response, who } = await openStream(address, after, watch.signal);
@@ -123,8 +130,8 @@ const readOnce = async <State>(
       const { done, value } = await reader.read();
       if (done) return "lost";
       clearTimeout(silence);
-      silence = setTimeout(stop, SILENT_MS);
-      listener.onAlive?.();
+      silence = setTimeout(stop, silent_ms);
+      listener.onAlive?.(hasState);
       for (const { type, data, id } of frames(value)) {
         if (id) onId(id);
         if (type === "end") return await ended(JSON.parse(data), who);

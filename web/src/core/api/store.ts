@@ -17,7 +17,7 @@ const KEEP_MS = 14 * 24 * 3_600_000;
 /** Maximum time that a request waits for the version that is stored on the device. */
 const RECALL_MS = 50;
 
-/** Time for which content counts as streamed. Streams repeat it every 30 seconds. */
+/** Time for which content counts as streamed. Streams confirm it at least every 30 seconds. */
 const STREAMED_MS = 40_000;
 
 /** Time for which an answer wins over older states. A restored city may use log indexes again. */
@@ -68,6 +68,11 @@ export class Content<T> {
   /** True if a stream keeps the content current, so that it needs no polling. */
   get isStreamed(): boolean {
     return this.#streamed !== undefined && now() - this.#streamed.at < STREAMED_MS;
+  }
+
+  /** Notes that a stream which sends only changes is alive. */
+  confirm() {
+    if (this.#streamed) this.#streamed.at = now();
   }
 
   /** Sets content from a stream, unless an answer was newer. */

@@ -12,25 +12,28 @@ import type { Place } from "../../map/projection.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { signOf } from "../delivery/task.ts";
+import { streamedWaiting } from "../work/assignments.ts";
 import { take } from "../work/taking.ts";
 import { OrderSize } from "./load.tsx";
 import { wholeWay } from "./offer.tsx";
 import "./waiting.css";
 import { assigned } from "../work/work.ts";
 
-/** Time between two requests for the list, which changes without an event. */
+/** Time between two requests for the list, while no stream sends it. */
 const EVERY_MS = 10_000;
 /** Length of a full list. Its city is busy, and may have thousands of couriers who ask. */
 const FULL = 10;
-/**
- * Requests that are left out after a full list or a failure. The stream's state, which comes after
- * 30 to 35 seconds, usually loads it first.
- */
+/** Requests that are left out after a full list or a failure. */
 const BUSY_SKIPS = 3;
 
 export const LiveWaiting = ({ here }: { here?: Place }) => {
   const list = useSignal<Offer[]>([]);
+  const streamed = streamedWaiting.value;
   useEffect(() => {
+    if (streamed) {
+      list.value = [];
+      return;
+    }
     const stop = new AbortController();
     const asked = { path: { id: "me" }, signal: stop.signal, within_ms: EVERY_MS };
     let skips = 0;
@@ -46,8 +49,8 @@ export const LiveWaiting = ({ here }: { here?: Place }) => {
       clearInterval(timer);
       stop.abort();
     };
-  }, [assigned.value]);
-  return <WaitingList list={list.value} here={here} />;
+  }, [assigned.value, streamed]);
+  return <WaitingList list={streamed ?? list.value} here={here} />;
 };
 
 export const WaitingList = ({ list, here }: { list: Offer[]; here?: Place }) =>

@@ -13,6 +13,13 @@ import type { Place } from "../../map/projection.ts";
 import { Track } from "./track.ts";
 
 const EVERY_MS = 5_000;
+/**
+ * Time after a sent position in which an idle courier who stands still sends none. So every second
+ * one is sent, and the city counts a position as fresh for 15 seconds.
+ */
+const STILL_PAUSE_MS = 7_000;
+/** Distance within which such a courier stands still: about ten metres. */
+const STILL_DEGREES = 1e-4;
 /** Maximum age of a position that the phone may reuse, instead of measuring a new one. */
 const FRESH_MS = 4_000;
 const PATIENCE_MS = 4_500;
@@ -109,6 +116,7 @@ export const ride = (isCarrying: ReadonlySignal<boolean>, signal: AbortSignal) =
   small.forget(NAME);
   let isSending = false;
   let checked = 0;
+  let sent: { point: Place; at: number } | undefined;
   const tell = async () => {
     const isOld = (than: number) => Date.now() - (fix.peek()?.at ?? 0) > than;
     if (isOld(CHECK_MS) && Date.now() - checked > CHECK_MS) {
@@ -118,10 +126,15 @@ export const ride = (isCarrying: ReadonlySignal<boolean>, signal: AbortSignal) =
     void learnReported(signal);
     const point = measured();
     if (!point || signal.aborted) return;
+    const movedDegrees = sent && Math.hypot(sent.point.lat - point.lat, sent.point.lng - point.lng);
+    const isResting = !isCarrying.peek() && (movedDegrees ?? 1) < STILL_DEGREES;
+    if (isResting && sent && Date.now() - sent.at < STILL_PAUSE_MS) return;
+    const at = Date.now();
     track.add({ point, occurred_at: new Date(now()).toISOString() });
     if (isSending) return;
     isSending = true;
     await send(track, signal);
+    sent = track.points.length === 0 ? { point, at } : undefined;
     isSending = false;
   };
   const keep = () => {

@@ -3,9 +3,10 @@
  * them.
  */
 
+import { signal } from "@preact/signals";
 import { answer, knownIndex } from "../../core/api/nodes.ts";
 import { type Content, contentOf, type Read } from "../../core/api/store.ts";
-import type { Assignments, StreamedWork } from "../../core/schema.ts";
+import type { Assignments, Offer, StreamedWork } from "../../core/schema.ts";
 import { rememberOnly } from "./memory.ts";
 import { moved, type Step } from "./steps.ts";
 
@@ -46,12 +47,25 @@ const ask = async () => {
   }
 };
 
+/** Deliveries that wait for a courier. `undefined` while no stream sends them. */
+export const streamedWaiting = signal<Offer[] | undefined>();
+
 /** Takes the assignments from the stream, or loads them if they may lack a step of this phone. */
-export const takeWork = ({ assignments: work, index }: StreamedWork) => {
+export const takeWork = ({ assignments: work, index, waiting }: StreamedWork) => {
+  streamedWaiting.value = waiting ?? undefined;
   if (index < knownIndex()) return void refresh();
   streamedIndex = index;
   rememberOnly(work.deliveries);
-  assignments().take(work, index);
+  // New assignments make pages load the earnings, so equal ones keep their identity.
+  const known = assignments().value;
+  const isSame = known && JSON.stringify(known) === JSON.stringify(work);
+  assignments().take(isSame ? known : work, index);
+};
+
+/** Makes the pages load what an event may have changed, such as the earnings after a tip. */
+export const renew = () => {
+  const { value, at } = assignments();
+  if (value) assignments().set({ ...value }, at);
 };
 
 /**

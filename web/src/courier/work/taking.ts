@@ -9,7 +9,7 @@ import { w } from "../../core/texts/courier-waiting/index.ts";
 import { now } from "../../core/time/clock.ts";
 import { toast } from "../../ui/layout/toast.tsx";
 import { type Item, news } from "../news/news.ts";
-import { refresh } from "./assignments.ts";
+import { refresh, streamedWaiting } from "./assignments.ts";
 import { outbox } from "./outbox.ts";
 import { assigned, during } from "./work.ts";
 
@@ -82,7 +82,7 @@ const read = async ({ id, order_id = "", number = "" }: Item, signal: AbortSigna
   }
 };
 
-/** Reads the reasons again whenever the assignments change. Must be called once. */
+/** Reads the reasons again whenever the assignments or the waiting deliveries change. Must be called once. */
 export const watchLosses = () => {
   dismissed.value = small.read<string[]>(NAME) ?? [];
   const look = async (signal: AbortSignal) => {
@@ -94,7 +94,7 @@ export const watchLosses = () => {
     if (!signal.aborted) found.value = answers.flat();
   };
   during(
-    () => assigned.value ?? "nobody",
+    () => [assigned.value, streamedWaiting.value],
     (signal) => void look(signal),
   );
 };

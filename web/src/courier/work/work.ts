@@ -28,7 +28,7 @@ import { hear, type Item, lastHeard, news, noteUnasked } from "../news/news.ts";
 import { ringOnce } from "../offers/alarm.ts";
 import { measured, ride } from "../route/riding.ts";
 import { isOnShift, turns } from "../shift/turns.ts";
-import { assignments, refresh, takeWork } from "./assignments.ts";
+import { assignments, refresh, renew, streamedWaiting, takeWork } from "./assignments.ts";
 import { memoryOf, openMemory, remember } from "./memory.ts";
 import { held, momentOfStep, outbox, type Said, type Told } from "./outbox.ts";
 import { moved, numberOf } from "./steps.ts";
@@ -203,9 +203,11 @@ const listen = async (whileHidden: boolean, onNews: (item: Item) => void, signal
       (event.data as { recipient?: string }).recipient === "courier"
     )
       ringOnce();
-    if (!hasState) void refresh();
+    if (hasState) renew();
+    else void refresh();
   };
-  const asked = { path: { id: "me" }, query: { after: lastHeard(), with_state: true }, signal };
+  const query = { after: lastHeard(), with_state: true, only_changes: true };
+  const asked = { path: { id: "me" }, query, signal };
   const catchUp = async () => {
     // A hand-over ends the shift.
     if (asked.query.after || isOnShift()) return;
@@ -220,7 +222,11 @@ const listen = async (whileHidden: boolean, onNews: (item: Item) => void, signal
       .then(catchUp)
       .catch(() => undefined);
   };
-  const listener = { onEvent, onOpen, onState: takeWork, whileHidden };
+  const onAlive = (hasState: boolean) => hasState && assignments().confirm();
+  const onLost = () => {
+    streamedWaiting.value = undefined;
+  };
+  const listener = { onEvent, onOpen, onState: takeWork, onAlive, onLost, whileHidden };
   await follow("GET /v1/delivery/{id}/stream", asked, listener).catch((error: unknown) => {
     // Users without a login, or who are not couriers, get no events.
     if (!(error instanceof CallError)) throw error;

@@ -34,6 +34,10 @@ export type LiveOrder = {
 /** Time between two requests for the expected arrival, while no stream sends it. */
 const ARRIVAL_MS = 30_000;
 const LATE_PAYMENT_MS = 5_000;
+/** Time without data after which the stream counts as lost. Its keep-alives come every 15 seconds. */
+const SILENT_MS = 35_000;
+/** Pause between two looks at a delivered order, as a share of the time since its delivery. */
+const PAUSE_SHARE = 0.25;
 
 export const orderOf = (id: string): Content<Order> => contentOf<Order>(`order/${id}`);
 const seenOf = ({ position, age_ms: age }: CourierOnMap): Seen | undefined =>
@@ -62,11 +66,11 @@ export const useLiveOrder = (id: string): LiveOrder => {
     showCourier();
   };
   const isEnded = order.value !== undefined && isOver(order.value);
+  const endedAgo = () => now() - Date.parse(order.value?.timeline.at(-1)?.at ?? "");
+  const readIfRecent = () => endedAgo() < HOUR_MS && order.refresh(readOrder);
   // The desk may correct a wrong "delivered", and the stream has ended by then.
-  const readIfRecent = () =>
-    now() - Date.parse(order.value?.timeline.at(-1)?.at ?? "") < HOUR_MS &&
-    order.refresh(readOrder);
-  usePolling(isEnded && order.value?.delivery_state === "delivered", readIfRecent);
+  const readSeldom = () => now() - (order.at ?? 0) >= endedAgo() * PAUSE_SHARE && readIfRecent();
+  usePolling(isEnded && order.value?.delivery_state === "delivered", readSeldom);
   usePolling(isEnded && Boolean(order.value?.conversation), () => order.refresh(readOrder));
   // A customer may be back from their bank before it has reported a late payment.
   const mayBePaid = order.value?.payments?.some((it) => it.at_once && it.state !== "captured");
@@ -88,11 +92,13 @@ export const useLiveOrder = (id: string): LiveOrder => {
         order.take(state.order, state.index);
         showCourier();
       },
+      onAlive: (hasState: boolean) => hasState && status.confirm(),
+      silent_ms: SILENT_MS,
       onPosition: (courier: CourierOnMap) => {
         seen.value = seenOf(courier) ?? seen.value;
       },
     };
-    const asked = { path, query: { with_state: true }, signal: end.signal };
+    const asked = { path, query: { with_state: true, only_changes: true }, signal: end.signal };
     // If the stream is rejected, loading the order fails with the same error and shows it.
     follow("GET /v1/order/{order_id}/stream", asked, listener).catch(() => undefined);
     const poll = () => document.hidden || status.isStreamed || status.load(readStatus);

@@ -22,7 +22,7 @@ export const Exports = () => {
         <h2>{ways("month")}</h2>
         <p class="soft">{ways("month_about")}</p>
         <PeriodChoice of={period} />
-        <div>
+        <div class="side wrap">
           <Download
             kind="main"
             name={`books-${fileDays(period.days)}.zip`}
@@ -31,6 +31,16 @@ export const Exports = () => {
             }
           >
             {ways("get_month")}
+          </Download>
+          <Download
+            kind="quiet"
+            name={`tables-${fileDays(period.days)}.zip`}
+            read={() => {
+              const query = { ...period.days, tables_only: true };
+              return call("GET /v1/admin/accountant", { query, slow: true, within_ms });
+            }}
+          >
+            {ways("get_tables")}
           </Download>
         </div>
       </section>

@@ -6,6 +6,7 @@ import { isRefused } from "../../core/api/call-error.ts";
 import { call } from "../../core/api/nodes.ts";
 import { date, inCurrency, money, time } from "../../core/format.ts";
 import type { PreviewLine, RunPreview } from "../../core/schema.ts";
+import { t as deskText } from "../../core/texts/desk/index.ts";
 import { t } from "../../core/texts/desk-money/index.ts";
 import { t as ways } from "../../core/texts/desk-paying/index.ts";
 import { t as payoutText } from "../../core/texts/payouts/index.ts";
@@ -31,6 +32,8 @@ import { UncollectedPay } from "./uncollected.tsx";
 
 /** Length of a reference, as the server allows it. */
 const REFERENCE_LETTERS = 100;
+/** Lines of each list that are drawn at first, and with each "Show more". */
+const PAGE = 100;
 const WAYS = ["connect", "sepa", "by_hand", "set_off"] as const;
 
 const filters = filtersOf(pages);
@@ -132,6 +135,15 @@ const Preview = ({ onMended, ...run }: Confirmed & { onMended: () => void }) => 
   const { lines, total, follows_restore } = run.of;
   const paid = paidOf(run.of);
   const obstacles = [...new Set(lines.flatMap(({ obstacle }) => obstacle ?? []))];
+  const pageCount = useSignal(1);
+  const shown = pageCount.value * PAGE;
+  const more = (all: PreviewLine[]) =>
+    all.length > shown && (
+      <Button kind="quiet" onPress={() => void pageCount.value++}>
+        {deskText("more")}
+      </Button>
+    );
+  const stoppedBy = (obstacle: string) => lines.filter((line) => line.obstacle === obstacle);
   return (
     <>
       {follows_restore && <p class="money-note">{t("follows_restore")}</p>}
@@ -140,10 +152,11 @@ const Preview = ({ onMended, ...run }: Confirmed & { onMended: () => void }) => 
         <FigureTable
           label={t("next_run")}
           heads={[t("recipient"), payoutText("payout")]}
-          rows={paid.map(cellsOf)}
+          rows={paid.slice(0, shown).map(cellsOf)}
           sum={[t("recipients", { count: paid.length }), money(total)]}
         />
       )}
+      {more(paid)}
       {lines.some((line) => line.uncollected) && (
         <div class="stack">
           <h3>{t("no_money")}</h3>
@@ -172,7 +185,8 @@ const Preview = ({ onMended, ...run }: Confirmed & { onMended: () => void }) => 
             <p class="grow">{t.find(obstacle) ?? obstacle}</p>
             {may("operator") && <Mend obstacle={obstacle} onDone={onMended} />}
           </div>
-          <Receipt lines={lines.filter((line) => line.obstacle === obstacle).map(leftOut)} />
+          <Receipt lines={stoppedBy(obstacle).slice(0, shown).map(leftOut)} />
+          {more(stoppedBy(obstacle))}
         </div>
       ))}
     </>

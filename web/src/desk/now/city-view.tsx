@@ -12,7 +12,7 @@ import { pageOf, pages } from "../pages.ts";
 import { useNow } from "../parts/clock.ts";
 import { restaurant, useRestaurants } from "../people/restaurants.ts";
 import { placeOf } from "./needs.tsx";
-import { isUrgent, readCouriers, SILENT_MS } from "./overview.ts";
+import { isUrgent, readWorking, SILENT_MS } from "./overview.ts";
 
 const SIGNS: Record<string, IconName> = {
   courier_missing: "bike",
@@ -46,11 +46,11 @@ const placeIn = (need: Need, couriers: Courier[]): Point | undefined =>
   restaurant(need.restaurant_id)?.position;
 
 export const CityView = ({ needs }: { needs: Need[] }) => {
-  const riders = useContent("couriers", readCouriers);
+  const riders = useContent("working-couriers", readWorking);
   const couriers = riders.value?.data ?? [];
   useRestaurants();
   // Positions cause no events, so they are loaded regularly.
-  useNow(POSITIONS_MS, () => riders.load(readCouriers));
+  useNow(POSITIONS_MS, () => riders.load(readWorking));
   const first = useRef<Point[]>([]);
   const late = needs.flatMap((need): Pin[] => {
     const at = need.order_id ? placeIn(need, couriers) : undefined;

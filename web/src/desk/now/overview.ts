@@ -25,6 +25,9 @@ export const readOverview = () => answer("GET /v1/admin/overview");
 
 export const couriers = (): Content<{ data: Courier[] }> => contentOf("couriers");
 export const readCouriers = () => answer("GET /v1/admin/couriers", { query: { all: true } });
+/** Servers of release 0.4 know only `all`. */
+export const readWorking = () =>
+  answer("GET /v1/admin/couriers", { query: { all: true, working: true } });
 
 /** Loads the overview again, for example after a problem was solved. */
 export const load = (): Promise<void> => overview().refresh(readOverview);

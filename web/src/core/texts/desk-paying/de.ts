@@ -35,6 +35,7 @@ export const de: Translation<typeof en> = {
   month: "Die Bücher eines Zeitraums",
   month_about: "Eine ZIP-Datei mit Journal, Auszahlungen und allen Belegen als PDF und XML.",
   get_month: "Bücher herunterladen",
+  get_tables: "Nur die Tabellen",
   sellers: "Jahresmeldung der Anbieter (DAC7)",
   sellers_about:
     "Fällig am 31. Januar, im Formular Ihres Landes. Die Spalte details_missing zeigt, wer noch Steuerdaten eingeben muss.",

@@ -32,6 +32,7 @@ export const en = {
   month: "The books of a period",
   month_about: "One ZIP file with the journal, the payouts, and every paper as PDF and XML.",
   get_month: "Download the books",
+  get_tables: "Only the tables",
   sellers: "Yearly report on sellers (DAC7)",
   sellers_about:
     "Due on 31 January, in your country's own form. The column details_missing shows who must still enter tax details.",

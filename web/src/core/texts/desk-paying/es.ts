@@ -35,6 +35,7 @@ export const es: Translation<typeof en> = {
   month: "Las cuentas de un periodo",
   month_about: "Un ZIP con el diario, los pagos y todos los documentos en PDF y XML.",
   get_month: "Descargar las cuentas",
+  get_tables: "Solo las tablas",
   sellers: "Informe anual de vendedores (DAC7)",
   sellers_about:
     "Vence el 31 de enero, en el modelo de su país. La columna details_missing indica a quién le faltan datos fiscales.",

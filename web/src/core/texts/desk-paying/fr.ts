@@ -35,6 +35,7 @@ export const fr: Translation<typeof en> = {
   month: "Les comptes d’une période",
   month_about: "Un fichier ZIP avec le journal, les versements et toutes les pièces en PDF et XML.",
   get_month: "Télécharger les comptes",
+  get_tables: "Seulement les tableaux",
   sellers: "Déclaration annuelle des vendeurs (DAC7)",
   sellers_about:
     "À rendre le 31 janvier, au format de votre pays. La colonne details_missing montre qui doit encore saisir ses données.",

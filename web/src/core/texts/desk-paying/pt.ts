@@ -35,6 +35,7 @@ export const pt: Translation<typeof en> = {
   month: "As contas de um período",
   month_about: "Um ZIP com o diário, os pagamentos e todos os documentos em PDF e XML.",
   get_month: "Descarregar as contas",
+  get_tables: "Só as tabelas",
   sellers: "Relatório anual de vendedores (DAC7)",
   sellers_about:
     "Entrega até 31 de janeiro, no modelo do seu país. A coluna details_missing mostra a quem faltam dados fiscais.",
