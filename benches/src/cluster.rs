@@ -75,7 +75,7 @@ pub struct CitySetup {
 }
 
 impl CitySetup {
-    fn nodes(&self) -> usize {
+    pub(crate) fn nodes(&self) -> usize {
         if self.single_node { 1 } else { NODES }
     }
 }

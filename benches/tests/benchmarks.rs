@@ -57,8 +57,11 @@ fn evening_benchmark_delivers_every_acknowledged_order() {
 
 #[test]
 fn rush_benchmark_begins_with_open_orders_and_its_apps_are_served_over_https() {
-    let report = bench(17_400, "rush --rates 0.005 --settle 0 --seconds 20 --single-node");
+    let args = "rush --rates 0.005 --days 0.04 --settle 0 --seconds 20 --flood-seconds 0";
+    let report = bench(17_400, &format!("{args} --single-node"));
     let city = &report["cities"][0];
+    assert_eq!(city["past_orders"], 5, "{report}");
+    assert_eq!(city["refused_work"], 0.0, "{report}");
     // At this rate, a new order comes only every 200 seconds.
     assert!(city["open"].as_u64() >= Some(4), "{report}");
     assert_eq!(city["acknowledged"], city["open"], "{report}");

@@ -2,6 +2,7 @@
 
 pub mod backup;
 pub mod browse;
+mod dish_list;
 pub mod evening;
 pub mod events;
 pub mod failover;

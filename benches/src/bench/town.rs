@@ -223,6 +223,8 @@ pub struct Dish {
     pub title: String,
     /// Ingredients.
     pub description: String,
+    /// Hash of its photo.
+    pub image: Option<String>,
     price: usize,
 }
 
@@ -265,6 +267,7 @@ fn dish(dishes: &[&str; 10], random: &mut Random) -> Dish {
     Dish {
         title: format!("{} {}", one(&KINDS, random), one(dishes, random)),
         description: format!("with {} and {}", one(&WITH, random), one(&WITH, random)),
+        image: None,
         price: 400 + 50 * random.below(30),
     }
 }
@@ -323,6 +326,7 @@ impl SampleRestaurant {
             if !dish.description.is_empty() {
                 row["description"] = json!({"en": dish.description});
             }
+            row["image"] = json!(dish.image);
             row
         });
         let rows: Vec<_> = rows.collect();

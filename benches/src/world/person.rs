@@ -31,6 +31,10 @@ pub struct SimulatedPerson {
     seen: AtomicU64,
 }
 
+/// Login and refresh token, with which a person returns to a kept city.
+#[derive(Debug, serde::Serialize, serde::Deserialize)]
+pub(crate) struct SavedLogin(String, String);
+
 #[derive(Debug)]
 struct SessionTokens {
     bearer: HeaderValue,
@@ -132,6 +136,17 @@ impl SimulatedPerson {
     /// The access token does not fit into a header.
     pub fn without_password(login: &str, tokens: &Tokens) -> Result<Self, RequestFailure> {
         Self::holding(login, "", "/login", tokens)
+    }
+
+    pub(crate) async fn saved(&self) -> SavedLogin {
+        SavedLogin(self.login.clone(), self.held.lock().await.refresh.clone())
+    }
+
+    /// Creates a person who gets an access token with their first request.
+    pub(crate) fn restored(SavedLogin(login, refresh): SavedLogin) -> Self {
+        let (bearer, until) = (HeaderValue::from_static(""), Instant::now());
+        let held = Mutex::new(SessionTokens { bearer, refresh, until });
+        Self { login, password: String::new(), door: "/login", held, seen: AtomicU64::new(0) }
     }
 
     fn holding(

@@ -18,7 +18,7 @@ use tokio::time::{Instant, MissedTickBehavior};
 
 use super::phone::Phone;
 use super::stage::Stage;
-use crate::http::HttpResponse;
+use crate::http::{HttpRequest, HttpResponse};
 use crate::random::Random;
 use crate::world::person::SimulatedPerson;
 use crate::world::{RequestFailure, parse, send, travel};
@@ -39,6 +39,8 @@ pub(super) const TRUE_PACE: Pace =
 /// Ticks after which the app loads the waiting deliveries again, and the route.
 const WAITING_EVERY: usize = 2;
 const ROUTE_EVERY: usize = 12;
+/// Ticks after which the app sends the position of an idle courier who stands still.
+const STILL_EVERY: usize = 2;
 /// Length of a full list of waiting deliveries, and the ticks after which the app loads that again.
 const FULL_LIST: usize = 10;
 const FULL_LIST_EVERY: usize = 6;
@@ -67,6 +69,8 @@ struct Courier<'a> {
     is_inside: bool,
     /// True if the last list of waiting deliveries was full, or was refused.
     is_city_busy: bool,
+    /// True if the stream brings the waiting deliveries.
+    gets_waiting: bool,
     /// The last report, which the phone may not show yet.
     reported: Option<(OrderId, &'static str)>,
 }
@@ -85,6 +89,7 @@ pub(super) async fn work(stage: Arc<Stage>, number: usize) {
         busy_until: Instant::now(),
         is_inside: false,
         is_city_busy: false,
+        gets_waiting: false,
         reported: None,
     };
     loop {
@@ -107,8 +112,11 @@ impl Courier<'_> {
                 work = phone.work(self.person) => self.take_work(work?).await,
                 _ = ticks.tick() => {
                     self.step().await;
-                    phone.send_position(self.stage, self.person, self.at).await?;
                     count += 1;
+                    let is_still = self.stage.is_true_pace() && self.deliveries.is_empty();
+                    if !is_still || self.stage.has_old_apps() || count.is_multiple_of(STILL_EVERY) {
+                        phone.send_position(self.stage, self.person, self.at).await?;
+                    }
                     self.poll(count).await;
                 }
             }
@@ -123,7 +131,7 @@ impl Courier<'_> {
 
     async fn poll(&mut self, tick: usize) {
         let every = if self.is_city_busy { FULL_LIST_EVERY } else { WAITING_EVERY };
-        if self.deliveries.is_empty() && tick.is_multiple_of(every) {
+        if self.deliveries.is_empty() && !self.gets_waiting && tick.is_multiple_of(every) {
             let list = self.load("waiting", "/v1/delivery/me/waiting").await;
             self.is_city_busy = list.is_none_or(|it| !it.json()["data"][FULL_LIST - 1].is_null());
         } else if !self.deliveries.is_empty() && tick.is_multiple_of(ROUTE_EVERY) {
@@ -131,10 +139,13 @@ impl Courier<'_> {
         }
     }
 
-    async fn take_work(&mut self, work: Assignments) {
+    async fn take_work(&mut self, (work, gets_waiting): (Assignments, bool)) {
+        self.gets_waiting = gets_waiting;
         let states =
             |all: &[AssignedDelivery]| Vec::from_iter(all.iter().map(|it| (it.order_id, it.state)));
         let (old, new) = (states(&self.deliveries), states(&work.deliveries));
+        // The app keeps the assignments that it has if only the waiting deliveries have changed.
+        let is_news = !gets_waiting || old != new;
         if old.is_empty() {
             self.busy_until = self.busy_until.max(Instant::now());
         }
@@ -147,8 +158,10 @@ impl Courier<'_> {
         for (order, _) in new.iter().filter(|it| !old.contains(it)) {
             self.load("order", &format!("/v1/order/{order}")).await;
         }
-        if new.is_empty() && work.offers.is_empty() {
-            self.load("earnings", "/v1/delivery/me/earnings").await;
+        if self.stage.is_true_pace() && is_news && new.is_empty() && work.offers.is_empty() {
+            // Stands for today, which the history must not be part of.
+            let path = format!("/v1/delivery/me/earnings?from={}&after=0", self.stage.began);
+            self.stage.ask("earnings", self.person, HttpRequest::get(&path)).await;
         }
     }
 

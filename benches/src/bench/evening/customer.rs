@@ -10,6 +10,7 @@ use hyper::Method;
 use serde_json::json;
 use tokio::time::Instant;
 
+use crate::bench::evening::browsing::look_around;
 use crate::bench::evening::courier::TRUE_PACE;
 use crate::bench::evening::food::{Food, NOTICE};
 use crate::bench::evening::stage::Stage;
@@ -20,10 +21,6 @@ use crate::random::Random;
 use crate::world::person::SimulatedPerson;
 use crate::world::{RequestFailure, basket, customer, send, travel};
 
-/// Numbers of searches, lists and menus before an order.
-const READS: [usize; 3] = [5, 2, 3];
-/// Time for which a customer looks at each of them.
-const LOOKS_FOR: Duration = Duration::from_millis(100);
 /// Largest distance between a door and its restaurant, in metres.
 pub(super) const LIVES_WITHIN_M: f64 = 1_500.0;
 /// Usual length of a ride, as a multiple of the straight line.
@@ -70,8 +67,9 @@ impl Meal {
         let stage = Arc::clone(&self.stage);
         let customer = self.number as usize % stage.shop.customers.len();
         let person = &stage.shop.customers[customer];
-        if self.due.elapsed() < NOTICE {
-            look_around(&stage, self.number as usize, &mut self.random).await;
+        if self.due.elapsed() < NOTICE && !stage.is_past() {
+            let (who, goal) = ((person, customer), (&stage.kitchens[self.kitchen], self.door));
+            look_around(&stage, who, goal, &mut self.random).await;
         }
         let Some(order) = self.place(customer).await else { return };
         let (Ok(id), food) = (order.order_id.parse(), Food::new(self.ready_at)) else { return };
@@ -119,31 +117,6 @@ impl Meal {
         stage.count(|tally| tally.placed += 1);
         stage.ledger.acknowledge(order.clone());
         Some(order)
-    }
-}
-
-async fn look_around(stage: &Stage, number: usize, random: &mut Random) {
-    let [searches, lists, menus] = READS;
-    let mut asks = Vec::new();
-    asks.extend((0..searches).filter_map(|_| random.pick(&stage.searches).cloned()));
-    asks.extend((0..lists).filter_map(|_| random.pick(&stage.lists).cloned()));
-    for kitchen in (0..menus).filter_map(|_| random.pick(&stage.kitchens)) {
-        let id = kitchen.menu.restaurant_id;
-        asks.push(HttpRequest::get(&format!("/v1/restaurants/{id}/menu")));
-    }
-    let nodes = &stage.shop.nodes;
-    for ask in asks {
-        let began = Instant::now();
-        let failure = match nodes.ask_at(number % nodes.len(), &ask).await {
-            Ok(answer) if answer.status.is_success() => None,
-            Ok(answer) if answer.headers.contains_key("retry-after") => Some(answer.code()),
-            Ok(answer) => Some(format!("{} without Retry-After", answer.code())),
-            Err(error) => Some(error.to_string()),
-        };
-        let took = if failure.is_some() { ANSWER_WITHIN } else { began.elapsed() };
-        stage.count(|tally| tally.reads.record(took));
-        failure.into_iter().for_each(|code| stage.failed(&RequestFailure { what: "read", code }));
-        tokio::time::sleep(LOOKS_FOR).await;
     }
 }
 

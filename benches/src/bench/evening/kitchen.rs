@@ -91,7 +91,7 @@ async fn prepare(stage: Arc<Stage>, number: usize, order: OrderId) {
     }
     let ready_at = stage.food().entry(order).or_insert(Food::new(Instant::now())).ready_at;
     let minutes = ((ready_at - Instant::now()).as_secs() + 30) / 60;
-    let minutes = stage.is_true_pace().then_some(minutes.max(2));
+    let minutes = (stage.is_true_pace() || stage.is_past()).then_some(minutes.max(2));
     let accept = json!({"status": "accepted", "ready_in_minutes": minutes});
     stage.ask("accepted", &kitchen.cook, send(Method::PATCH, &path, &accept)).await;
     sleep_until(ready_at.max(Instant::now() + STEP_TAKES)).await;

@@ -1,12 +1,17 @@
 //! `fdload bench evening`: whole orders, from the first search to the rating, with the requests of
 //! the apps. Finds the highest rate at which searches and orders keep their limits.
 
+mod browsing;
+mod costs;
 mod courier;
 mod customer;
+mod desk;
 mod food;
 mod kitchen;
+mod past;
 mod period;
 mod phone;
+mod photos;
 pub mod rush;
 pub mod small;
 mod stage;

@@ -55,6 +55,12 @@ pub(super) struct Period {
     pub(super) deliveries: DeliveryFigures,
     memory_mb: u64,
     elections: f64,
+    /// Requests of couriers and kitchens that a node refused as too busy, also if a retry worked.
+    refused_work: f64,
+    /// Searches of a flood a second that were answered, and the others.
+    flood_per_s: [f64; 2],
+    /// Memory of the first node's caches and buffers by their names, in MB.
+    memory_parts_mb: BTreeMap<String, u64>,
     failed: BTreeMap<String, u64>,
 }
 
@@ -88,6 +94,23 @@ impl Counters {
 
     fn sum(&self, name: &str) -> f64 {
         self.metrics.iter().map(|text| total(text, name)).sum()
+    }
+
+    fn refused_work(&self) -> f64 {
+        let is_work = |line: &&str| {
+            ["/delivery/", "/restaurant/"].iter().any(|route| line.contains(route))
+                && ["status=\"503\"", "status=\"429\""].iter().any(|status| line.contains(status))
+        };
+        let lines = self.metrics.iter().flat_map(|text| text.lines()).filter(is_work);
+        lines.map(|line| total(line, "fd_http_requests_total")).sum()
+    }
+
+    fn memory_parts_mb(&self) -> BTreeMap<String, u64> {
+        let part = |line: &str| {
+            let (name, bytes) = line.strip_prefix("fd_memory_bytes{part=\"")?.split_once("\"} ")?;
+            Some((name.to_owned(), bytes.parse::<u64>().ok()? >> 20))
+        };
+        self.metrics.iter().take(1).flat_map(|text| text.lines()).filter_map(part).collect()
     }
 
     fn most(&self, name: &str) -> f64 {
@@ -149,6 +172,9 @@ impl Period {
             requests: each(&|it| it.sum("fd_http_requests_total")),
             memory_mb: after.memory_bytes >> 20,
             elections: after.most("fd_raft_term") - before.most("fd_raft_term"),
+            refused_work: after.refused_work() - before.refused_work(),
+            flood_per_s: tally.flood.map(|count| count as f64 / seconds),
+            memory_parts_mb: after.memory_parts_mb(),
             failed: tally.failed,
         }
     }
@@ -173,6 +199,14 @@ impl Period {
             self.memory_mb,
             self.elections,
         );
+        let [answered, refused] = self.flood_per_s;
+        if answered + refused > 0.0 {
+            let _ =
+                write!(line, "\n    flood: {answered:.0} searches a second, {refused:.0} refused");
+        }
+        if self.refused_work > 0.0 {
+            let _ = write!(line, "\n    {} refused: couriers and kitchens", self.refused_work);
+        }
         for (what, count) in &self.failed {
             let _ = write!(line, "\n    {count} failed: {what}");
         }

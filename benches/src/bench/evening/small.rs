@@ -6,7 +6,6 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
-use api::images::PictureTaken;
 use cluster_config::{Config, Gateway, NoticeAdapter};
 use hyper::Method;
 use jepsen_style_tests::process::{Launch, Process};
@@ -25,7 +24,7 @@ use crate::http::{Connection, HttpRequest};
 use crate::random::Random;
 use crate::usage::{figure, wake_ups};
 use crate::world::person::SimulatedPerson;
-use crate::world::{parse, send};
+use crate::world::send;
 
 /// Login and password of the operator.
 const OPERATOR: (&str, &str) = ("operator@example.org", "a small town's evening");
@@ -212,38 +211,11 @@ async fn log_in(stage: Arc<Stage>) {
 async fn upload_photos(stage: Arc<Stage>) {
     let (mut random, operator) = (Random::new(11), &stage.shop.operator);
     loop {
-        let ask = HttpRequest::new(Method::POST, "/v1/images").with_jpeg(&[]);
-        let ask = HttpRequest { body: photo(&mut random).into(), ..ask };
-        let answer = stage.ask("upload", operator, ask).await;
-        let taken = answer.and_then(|it| {
-            parse::<PictureTaken>("upload", &it).inspect_err(|it| stage.failed(it)).ok()
-        });
+        let taken = super::photos::upload(&stage.shop, PHOTO, &mut random).await;
+        let taken = taken.inspect_err(|it| stage.failed(it)).ok();
         for width in taken.and_then(|it| it.picture).map(|it| it.urls).unwrap_or_default() {
             stage.ask("picture", operator, HttpRequest::get(&width.url)).await;
         }
         sleep(PHOTO_EVERY).await;
     }
-}
-
-/// Makes a JPEG of coloured noise. Its codes give each block of 8 by 8 values one byte: no change
-/// of brightness (`0`), one random wave (`01xxx`), and the end (`00`).
-fn photo(random: &mut Random) -> Vec<u8> {
-    let [height, width] = PHOTO.map(u16::to_be_bytes);
-    let segments: [(u8, &[&[u8]]); 5] = [
-        (0xdb, &[&[0], &[16; 64]]),
-        (0xc0, &[&[8], &height, &width, &[3, 1, 0x11, 0, 2, 0x11, 0, 3, 0x11, 0]]),
-        (0xc4, &[&[0x00, 1], &[0; 15], &[0]]),
-        (0xc4, &[&[0x10, 0, 2], &[0; 14], &[0, 3]]),
-        (0xda, &[&[3, 1, 0, 2, 0, 3, 0, 0, 63, 0]]),
-    ];
-    let mut file = vec![0xff, 0xd8];
-    for (marker, parts) in segments {
-        let content = parts.concat();
-        file.extend([0xff, marker, 0, content.len() as u8 + 2]);
-        file.extend(content);
-    }
-    let blocks = 3 * usize::from(PHOTO[0] / 8) * usize::from(PHOTO[1] / 8);
-    file.extend((0..blocks).map(|_| 0b0010_0000 | ((random.below(8) as u8) << 2)));
-    file.extend([0xff, 0xd9]);
-    file
 }

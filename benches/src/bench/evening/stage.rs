@@ -5,12 +5,13 @@ use std::net::SocketAddr;
 use std::ops::DerefMut;
 use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
-use std::time::Duration;
+use std::time::{Duration, SystemTime};
 
 use anyhow::{Result, ensure};
 use api::menus::Menu;
 use api::wire::Point;
 use domain::ids::OrderId;
+use domain::time::Timestamp;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use http_body_util::BodyExt;
 use hyper::Method;
@@ -19,12 +20,15 @@ use parking_lot::Mutex;
 use serde_json::json;
 
 use super::food::Food;
+use super::past::Past;
+use super::photos;
 use super::streets::Streets;
 use crate::bench::browse::searchable;
+use crate::bench::dish_list::DishList;
 use crate::bench::pings::couriers::{Roster, sign_up_with_codes};
 use crate::bench::pings::mailbox::Mailbox;
 use crate::bench::shop::BenchCity;
-use crate::bench::town::{self, Search};
+use crate::bench::town::{self, SampleRestaurant, Search};
 use crate::cluster::Cluster;
 use crate::http::{HttpRequest, HttpResponse, open_stream};
 use crate::latency::Latency;
@@ -39,15 +43,24 @@ const KITCHENS_A_COOK: usize = 50;
 const READS: usize = 4_000;
 /// Number of concurrent requests while the kitchens get their staff.
 const AT_ONCE: usize = 32;
+/// Number of different photos on the menus of a rush, and their height and width.
+const PHOTOS: usize = 200;
+const PHOTO: [u16; 2] = [480, 640];
+/// Share of the words with a typo in the searches of a rush, in percent.
+const TYPO_PERCENT: u32 = 10;
 
 /// Size of a city, and the habits of its people.
 #[derive(Debug, Default)]
 pub(super) struct Cast {
     /// Numbers of restaurants, customers and couriers.
     pub(super) counts: [usize; 3],
-    /// Streets for the true pace, and the radius in which restaurants lie. `None` for fast orders.
-    pub(super) streets: Option<(Streets, f64)>,
+    /// Streets of a rush or its past, and the radius in which restaurants lie.
+    pub(super) streets: Option<(Arc<Streets>, f64)>,
+    /// History of a kept city, whose people return at true pace. `None` for fast orders.
+    pub(super) past: Option<Past>,
     pub(super) reloads: bool,
+    /// True if the people use the apps of release 0.4.
+    pub(super) old_apps: bool,
 }
 
 /// Everything that the simulated people share.
@@ -58,14 +71,17 @@ pub(super) struct Stage {
     pub(super) roster: Arc<Roster>,
     /// Restaurants that never close, which get all orders.
     pub(super) kitchens: Vec<Kitchen>,
-    pub(super) searches: Vec<HttpRequest>,
+    pub(super) searches: Vec<Search>,
     pub(super) lists: Vec<HttpRequest>,
     pub(super) ledger: Ledger,
+    pub(super) began: Timestamp,
     /// True if people load their orders after each event, and ask their streams for no state.
     pub(super) reloads: bool,
     /// Number of completed orders in all periods.
     pub(super) delivered: AtomicU64,
-    streets: Option<Streets>,
+    streets: Option<Arc<Streets>>,
+    is_true_pace: bool,
+    old_apps: bool,
     food: Mutex<HashMap<OrderId, Food>>,
     addresses: Vec<SocketAddr>,
     tally: Mutex<Tally>,
@@ -95,6 +111,8 @@ pub(super) struct Tally {
     /// Time from ready food to its pick-up, for each order.
     pub(super) food_waits: Vec<Duration>,
     pub(super) longest_unoffered: Duration,
+    /// Searches of a flood that were answered, and the others.
+    pub(super) flood: [u64; 2],
     /// Number of failed requests, by their name and code.
     pub(super) failed: BTreeMap<String, u64>,
 }
@@ -105,10 +123,11 @@ impl Stage {
         mut shop: BenchCity,
         cluster: &Cluster,
         mailbox: &Mailbox,
-        Cast { counts: [restaurants, customers, couriers], streets, reloads }: Cast,
+        cast: Cast,
     ) -> Result<Arc<Self>> {
+        let Cast { counts: [restaurants, customers, couriers], streets, past, reloads, old_apps } =
+            cast;
         let centre = cluster.founding.centre;
-        eprintln!("opening {restaurants} restaurants");
         let (mut houses, mut random) = (town::houses(centre, restaurants), Random::new(13));
         let (mut searches, mut within_m) = (town::searches(centre, READS), town::LIVE_WITHIN_M);
         if let Some((streets, radius_m)) = &streets {
@@ -116,11 +135,59 @@ impl Stage {
             let places = places.chain(searches.iter_mut().map(|search| &mut search.home));
             places.for_each(|place| *place = streets.near(centre, *radius_m, &mut random));
             within_m = *radius_m;
+            let dishes = DishList::built_in()?;
+            dishes.fill(&mut houses);
+            dishes.reword(&mut searches, false, TYPO_PERCENT);
         }
-        let index = town::open(&shop, cluster, &houses).await?;
+        let mut index = 0;
+        if past.is_none() {
+            eprintln!("opening {restaurants} restaurants");
+            let count = if streets.is_some() { PHOTOS.min(restaurants) } else { 0 };
+            add_photos(&shop, &mut houses, count).await?;
+            index = town::open(&shop, cluster, &houses).await?;
+        }
         let Point { lat, lng } = centre;
         let newest = format!("/v1/search?q=pizza&lat={lat}&lng={lng}&after={index}");
         searchable(&cluster.addresses, &newest).await?;
+        let kitchens = Self::kitchens(&shop, cluster, &houses).await?;
+        let (is_true_pace, roster) = (
+            past.is_some(),
+            match past {
+                Some(Past { customers, couriers, .. }) => {
+                    shop.customers = customers.into_iter().map(SimulatedPerson::restored).collect();
+                    Roster::returning(cluster, &shop, couriers).await?
+                }
+                None => {
+                    shop.customers = sign_up_with_codes(&shop.nodes, mailbox, customers).await?;
+                    Roster::sign_up(cluster, &shop, mailbox, couriers).await?
+                }
+            },
+        );
+        Ok(Arc::new(Self {
+            roster,
+            shop,
+            kitchens,
+            searches,
+            lists: town::lists_within(centre, within_m, READS),
+            ledger: Ledger::default(),
+            began: Timestamp(SystemTime::UNIX_EPOCH.elapsed()?.as_millis() as i64),
+            reloads,
+            delivered: AtomicU64::new(0),
+            streets: streets.map(|(streets, _)| streets),
+            is_true_pace,
+            old_apps,
+            food: Mutex::default(),
+            addresses: cluster.addresses.clone(),
+            tally: Mutex::default(),
+        }))
+    }
+
+    /// Gives each restaurant that never closes a cook.
+    async fn kitchens(
+        shop: &BenchCity,
+        cluster: &Cluster,
+        houses: &[SampleRestaurant],
+    ) -> Result<Vec<Kitchen>> {
         let cooks = houses.len().div_ceil(KITCHENS_A_COOK);
         let cooks = populate::sign_up(&shop.nodes, "cook", 2, cooks).await?;
         let cooks = Vec::from_iter(cooks.into_iter().map(|(cook, id)| (Arc::new(cook), id)));
@@ -139,21 +206,7 @@ impl Stage {
         });
         let kitchens: Vec<_> = kitchens.buffered(AT_ONCE).try_collect().await?;
         ensure!(!kitchens.is_empty(), "no restaurant is always open: use more --restaurants");
-        shop.customers = sign_up_with_codes(&shop.nodes, mailbox, customers).await?;
-        Ok(Arc::new(Self {
-            roster: Roster::sign_up(cluster, &shop, mailbox, couriers).await?,
-            shop,
-            kitchens,
-            searches: searches.iter().map(Search::ask).collect(),
-            lists: town::lists_within(centre, within_m, READS),
-            ledger: Ledger::default(),
-            reloads,
-            delivered: AtomicU64::new(0),
-            streets: streets.map(|(streets, _)| streets),
-            food: Mutex::default(),
-            addresses: cluster.addresses.clone(),
-            tally: Mutex::default(),
-        }))
+        Ok(kitchens)
     }
 
     /// Address of the node that the person with this number uses.
@@ -178,7 +231,17 @@ impl Stage {
 
     /// Returns whether orders take as long as in life.
     pub(super) fn is_true_pace(&self) -> bool {
-        self.streets.is_some()
+        self.is_true_pace
+    }
+
+    /// Returns whether the orders are the history of a rush.
+    pub(super) fn is_past(&self) -> bool {
+        self.streets.is_some() && !self.is_true_pace
+    }
+
+    /// Returns whether the people use the apps of release 0.4.
+    pub(super) fn has_old_apps(&self) -> bool {
+        self.old_apps
     }
 
     /// Returns a random place within this distance, on a street if the city has any.
@@ -225,7 +288,9 @@ impl Stage {
         path: &str,
     ) -> Option<EventStream> {
         let bearer = person.bearer(&self.shop.nodes).await.ok()?;
-        let path = format!("{path}/stream?with_state={}", !self.reloads);
+        let only_changes = !self.old_apps && !path.starts_with("/v1/restaurant/");
+        let path =
+            format!("{path}/stream?with_state={}&only_changes={only_changes}", !self.reloads);
         let code = match open_stream(node, &HttpRequest::get(&path).as_bearer(&bearer)).await {
             Ok(answer) if answer.status().is_success() => {
                 return Some(EventStream { body: answer.into_body(), unread: Vec::new() });
@@ -242,6 +307,18 @@ impl Stage {
         let orders = self.ledger.orders();
         Ok((orders.len(), self.shop.missing_orders(cluster, &orders).await?.len()))
     }
+}
+
+/// Uploads some photos, and gives one of them to each dish.
+async fn add_photos(shop: &BenchCity, houses: &mut [SampleRestaurant], count: usize) -> Result<()> {
+    let (mut hashes, mut random) = (Vec::new(), Random::new(12));
+    for _ in 0..count {
+        hashes.push(photos::upload(shop, PHOTO, &mut random).await?.hash.to_string());
+    }
+    for dish in houses.iter_mut().flat_map(|house| &mut house.dishes) {
+        dish.image = random.pick(&hashes).cloned();
+    }
+    Ok(())
 }
 
 /// An open stream of server-sent events.

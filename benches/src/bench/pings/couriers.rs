@@ -19,7 +19,7 @@ use crate::bench::shop::BenchCity;
 use crate::cluster::{CitySetup, Cluster};
 use crate::http::HttpRequest;
 use crate::nodes::Nodes;
-use crate::world::person::SimulatedPerson;
+use crate::world::person::{SavedLogin, SimulatedPerson};
 use crate::world::{parse, send};
 
 /// Number of concurrent signups. Many share one write to the disk.
@@ -92,9 +92,46 @@ impl Roster {
         mailbox: &Mailbox,
         count: usize,
     ) -> Result<Arc<Self>> {
+        Self::sign_up_numbered(cluster, shop, mailbox, 0..count).await
+    }
+
+    /// Lets the couriers of a kept city begin a new shift.
+    pub(in crate::bench) async fn returning(
+        cluster: &Cluster,
+        shop: &BenchCity,
+        logins: Vec<SavedLogin>,
+    ) -> Result<Arc<Self>> {
+        let couriers = stream::iter(logins).map(async |login| {
+            let person = SimulatedPerson::restored(login);
+            let own =
+                person.ask(&shop.nodes, "courier", HttpRequest::get("/v1/delivery/me")).await?;
+            anyhow::Ok(BenchCourier { person, id: parse::<Courier>("courier", &own)?.courier_id })
+        });
+        let couriers: Vec<_> = couriers.buffered(AT_ONCE).try_collect().await?;
+        let routes = Routes::around(cluster.founding.centre, couriers.len());
+        let roster = Self { nodes: Arc::clone(&shop.nodes), couriers, routes };
+        roster.set_shifts(true).await?;
+        Ok(Arc::new(roster))
+    }
+
+    /// Begins or ends the shifts of all couriers.
+    pub(in crate::bench) async fn set_shifts(&self, online: bool) -> Result<()> {
+        let ask = send(Method::PUT, "/v1/delivery/me/online", &json!({"online": online}));
+        let all =
+            stream::iter(&self.couriers).map(|it| it.person.ask(&self.nodes, "shift", ask.clone()));
+        Ok(all.buffer_unordered(AT_ONCE).try_for_each(async |_| Ok(())).await?)
+    }
+
+    /// Signs up one courier for each number.
+    pub(in crate::bench) async fn sign_up_numbered(
+        cluster: &Cluster,
+        shop: &BenchCity,
+        mailbox: &Mailbox,
+        numbers: std::ops::Range<usize>,
+    ) -> Result<Arc<Self>> {
+        let (start, count) = (Instant::now(), numbers.len());
         eprintln!("signing up {count} couriers");
-        let start = Instant::now();
-        let signups = stream::iter(0..count).map(|number| begin_shift(shop, mailbox, number));
+        let signups = stream::iter(numbers).map(|number| begin_shift(shop, mailbox, number));
         let couriers: Result<Vec<_>> = signups.buffer_unordered(AT_ONCE).try_collect().await;
         let couriers = couriers.context("signing up couriers")?;
         eprintln!("{count} couriers are on shift after {} s", start.elapsed().as_secs());

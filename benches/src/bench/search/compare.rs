@@ -10,7 +10,7 @@ use domain::ids::RestaurantId;
 use crate::bench::search::Options;
 use crate::bench::search::crowd::{Crowd, Reply, Target, first_replies};
 use crate::bench::search::report::Row;
-use crate::bench::search::task::{JUDGED, Task};
+use crate::bench::search::task::{JUDGED, Recall, Task};
 
 /// Parser of a search engine's answer. It takes the index of the search and the answer, and returns
 /// the numbers of the restaurants found, best first.
@@ -33,7 +33,7 @@ pub(super) async fn compare(
 }
 
 /// Share of the relevant restaurants among the first results.
-pub(super) async fn recall(task: &Task, target: &Target, read: Read<'_>) -> Result<f64> {
+pub(super) async fn recall(task: &Task, target: &Target, read: Read<'_>) -> Result<Recall> {
     let replies = first_replies(target, JUDGED).await?;
     let found = replies.iter().enumerate().map(|(place, reply)| read(place, reply));
     Ok(task.recall(&found.collect::<Result<Vec<_>>>()?))

@@ -6,7 +6,6 @@
 mod beside;
 mod compare;
 mod crowd;
-mod dish_list;
 mod meilisearch;
 mod postgres;
 mod report;
@@ -21,6 +20,7 @@ use anyhow::Result;
 use api::wire::Point;
 
 use crate::bench::browse::searchable;
+use crate::bench::dish_list::DishList;
 use crate::bench::shop::BenchCity;
 use crate::bench::town::Search;
 use crate::bench::{print_data, town};
@@ -28,7 +28,6 @@ use crate::cluster::{CitySetup, Cluster};
 use crate::http::HttpRequest;
 use compare::{compare, found_by_node, recall};
 use crowd::{Crowd, Reply, Target};
-use dish_list::DishList;
 use report::{Report, Row};
 use task::{SEARCHES, Task};
 
@@ -39,9 +38,12 @@ pub struct Options {
     #[arg(long, default_value_t = 5_000)]
     pub restaurants: usize,
     /// Dishes for the menus, in UTF-8: a title on each line, and after a tab its description
-    /// [default: made-up dishes].
+    /// [default: 8,789 food names with 3,000 words].
     #[arg(long, value_name = "FILE")]
     pub dishes: Option<PathBuf>,
+    /// Use made-up dishes with about 150 words.
+    #[arg(long, conflicts_with = "dishes")]
+    pub few_words: bool,
     /// Number of connections. Each sends its requests one after another, without a pause.
     #[arg(long, default_value_t = 16)]
     pub connections: usize,
@@ -73,7 +75,8 @@ pub struct Options {
 /// # Errors
 /// A program of fd does not start, or a request fails. Other search engines may be missing.
 pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
-    let dishes = options.dishes.as_deref().map(DishList::read).transpose()?;
+    let dishes = options.dishes.as_deref().map_or_else(DishList::built_in, DishList::read)?;
+    let dishes = Some(dishes).filter(|_| !options.few_words);
     let setup = CitySetup { single_node: options.single_node, ..setup.clone() };
     let mut cluster = Cluster::start(&setup).await?;
     let task = Task::new(cluster.founding.centre, options.restaurants, dishes.clone());

@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 
 use crate::bench::search::Options;
 use crate::bench::search::crowd::Measured;
+use crate::bench::search::task::Recall;
 use crate::latency::Latency;
 
 /// Results for one kind of request at one server.
@@ -21,7 +22,7 @@ pub(super) struct Row {
     /// time.
     pub(super) busy: Option<Latency>,
     /// Share of the relevant restaurants among the first results.
-    pub(super) recall: Option<f64>,
+    pub(super) recall: Option<Recall>,
     /// Memory of the node.
     pub(super) memory_bytes: Option<u64>,
 }
@@ -58,7 +59,7 @@ impl Row {
         let Measured { per_second, full, steady } = &self.measured;
         let full = (full.count() > 0).then(|| full.ms_at(0.99));
         format!(
-            "{:>18} {:>11} {per_second:>8.0} {:>8} {:>8} {:>8} {:>8} {:>8} {:>6} {:>6}",
+            "{:>18} {:>11} {per_second:>8.0} {:>8} {:>8} {:>8} {:>8} {:>8} {:>6} {:>6} {:>6}",
             self.name,
             self.restaurants,
             cell(self.of_health),
@@ -66,7 +67,8 @@ impl Row {
             cell(Some(steady.ms_at(0.99))),
             cell(self.busy.as_ref().map(|busy| busy.ms_at(0.99))),
             cell(self.slower()),
-            cell(self.recall),
+            cell(self.recall.map(|it| it.all)),
+            cell(self.recall.map(|it| it.plain)),
             self.memory_bytes.map_or("-".to_owned(), |bytes| (bytes >> 20).to_string()),
         )
     }
@@ -77,7 +79,8 @@ impl Row {
             "per_second": self.measured.per_second, "of_health": self.of_health,
             "full": self.measured.full.to_json(), "steady": self.measured.steady.to_json(),
             "busy": self.busy.as_ref().map(Latency::to_json), "busy_to_steady_p99": self.slower(),
-            "recall": self.recall, "memory_bytes": self.memory_bytes,
+            "recall": self.recall.map(|it| it.all), "plain_recall": self.recall.map(|it| it.plain),
+            "memory_bytes": self.memory_bytes,
         })
     }
 }
@@ -122,7 +125,7 @@ impl Report {
         );
         let _ = writeln!(
             text,
-            "{:>18} {:>11} {:>8} {:>8} {:>8} {:>8} {:>8} {:>8} {:>6} {:>6}",
+            "{:>18} {:>11} {:>8} {:>8} {:>8} {:>8} {:>8} {:>8} {:>6} {:>6} {:>6}",
             "",
             "restaurants",
             "a second",
@@ -132,6 +135,7 @@ impl Report {
             "busy p99",
             "/ half",
             "recall",
+            "plain",
             "MB"
         );
         for row in &self.rows {
@@ -153,7 +157,8 @@ impl Report {
              {orders} a second.\nbusy p99: the same, while reads and orders are sent at once.\n\
              recall: share of the relevant restaurants among the first 20; any 20 are complete. \
              Relevant are\nthose that deliver to the customer, if their name, cuisine and street \
-             or one dish have all words.\n\
+             or one dish have all words.\nplain: the recall of texts without grammar words, such \
+             as \"with\".\n\
              Aims: / health at least 0.25, or 0.1 for rare searches; half p99 below 5."
         );
         text

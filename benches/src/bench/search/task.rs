@@ -6,7 +6,7 @@ use std::sync::{Arc, OnceLock};
 
 use api::wire::Point;
 
-use super::dish_list::DishList;
+use crate::bench::dish_list::DishList;
 use crate::bench::town::{self, SampleRestaurant, Search, plain};
 use crate::world::travel;
 
@@ -18,6 +18,21 @@ const RARE_SEARCHES: usize = 300_000;
 pub(super) const JUDGED: usize = 300;
 /// Number of top results of a search that are judged for relevance.
 pub(super) const FIRST: usize = 20;
+
+/// Words that join or negate others and name no food. A dish with "made with" is hardly what
+/// somebody wants who types that.
+const GRAMMAR: [&str; 22] = [
+    "with", "without", "from", "made", "than", "into", "only", "other", "some", "that", "this",
+    "each", "less", "more", "over", "under", "like", "both", "when", "about", "after", "free",
+];
+
+/// Share of the relevant restaurants that searches find.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Recall {
+    pub(super) all: f64,
+    /// The share for texts without grammar words.
+    pub(super) plain: f64,
+}
 
 /// Data and searches of a comparison.
 #[derive(Clone, Debug)]
@@ -58,14 +73,21 @@ impl Task {
     /// Returns the share of the relevant restaurants that are among the first 20 results. If more
     /// than 20 are relevant, any 20 of them give full recall. `found` has the results of each
     /// judged search.
-    pub(super) fn recall(&self, found: &[Vec<usize>]) -> f64 {
+    pub(super) fn recall(&self, found: &[Vec<usize>]) -> Recall {
         let relevant = self.relevant.get_or_init(|| relevant(&self.houses, &self.searches));
-        let possible: usize = relevant.iter().map(|all| all.len().min(FIRST)).sum();
-        let hits = relevant.iter().zip(found).map(|(all, found)| {
-            let first: HashSet<_> = found.iter().take(FIRST).collect();
-            first.into_iter().filter(|number| all.contains(*number)).count()
-        });
-        hits.sum::<usize>() as f64 / possible.max(1) as f64
+        let share = |counts: &dyn Fn(&Search) -> bool| {
+            let (mut hits, mut possible) = (0, 0);
+            for ((all, found), search) in relevant.iter().zip(found).zip(self.searches.iter()) {
+                let first: HashSet<_> = found.iter().take(FIRST).collect();
+                if counts(search) {
+                    hits += first.into_iter().filter(|number| all.contains(*number)).count();
+                    possible += all.len().min(FIRST);
+                }
+            }
+            hits as f64 / possible.max(1) as f64
+        };
+        let is_plain = |search: &Search| !search.meant.split(' ').any(|it| GRAMMAR.contains(&it));
+        Recall { all: share(&|_| true), plain: share(&is_plain) }
     }
 }
 
@@ -108,11 +130,11 @@ mod tests {
         assert!(relevant.iter().any(|all| !all.is_empty()));
         let complete: Vec<Vec<usize>> =
             relevant.iter().map(|all| all.iter().copied().collect()).collect();
-        assert!((task.recall(&complete) - 1.0).abs() < f64::EPSILON);
+        assert!((task.recall(&complete).all - 1.0).abs() < f64::EPSILON);
         // Results after the first 20 do not count.
         let late: Vec<Vec<usize>> =
             complete.iter().map(|all| [&[usize::MAX; FIRST][..], all].concat()).collect();
-        assert!(task.recall(&late) < 0.2, "{}", task.recall(&late));
+        assert!(task.recall(&late).all < 0.2, "{:?}", task.recall(&late));
     }
 
     #[test]

@@ -1,9 +1,15 @@
-//! Dishes from a file, whose vocabulary is larger than that of the made-up menus.
+//! Dishes from a list, whose vocabulary is larger than that of the made-up menus.
+//!
+//! `dishes.tsv.gz` has the 8,789 food names of the USDA National Nutrient Database for Standard
+//! Reference, Release 28 (US Department of Agriculture, 2015), which are in the public domain. A
+//! name's first two parts are the title, and the others the description.
 
+use std::io::Read;
 use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 use domain::limits::NAME_LETTERS;
+use flate2::read::GzDecoder;
 
 use crate::bench::town::{SampleRestaurant, Search, typo};
 use crate::random::Random;
@@ -16,6 +22,12 @@ const SHORTEST_WORD: usize = 4;
 pub(super) struct DishList(Vec<[String; 2]>);
 
 impl DishList {
+    pub(super) fn built_in() -> Result<Self> {
+        let mut text = Vec::new();
+        GzDecoder::new(&include_bytes!("dishes.tsv.gz")[..]).read_to_end(&mut text)?;
+        Self::parse(&text)
+    }
+
     pub(super) fn read(file: &Path) -> Result<Self> {
         let list = || Self::parse(&std::fs::read(file)?);
         let list = list().with_context(|| format!("--dishes {}", file.display()))?;
