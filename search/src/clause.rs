@@ -46,9 +46,10 @@ pub(crate) struct Conditions<'a> {
 }
 
 impl<'a> Conditions<'a> {
-    /// Creates a query that has only one required clause.
-    pub(crate) fn of(clause: Clause<'a>) -> Self {
-        Self { required: vec![clause], ..Self::default() }
+    /// Creates a query for a whole name, whose matches have every word.
+    pub(crate) fn of_name(clause: Clause<'a>) -> Self {
+        let [required, literal, fillers] = [(); 3].map(|()| vec![clause.clone()]);
+        Self { required, literal, fillers, ..Self::default() }
     }
 
     /// Returns the documents of an index of this size that have the meaning of the text, those that

@@ -178,16 +178,11 @@ impl<'a> Expander<'a> {
             self.index.dictionary.get(&term.word).map_or(0, Entry::documents);
         self.add_concepts(lookup, term, &mut expansion)?;
         let is_narrow = lookup.is_by_concept(term) && !lookup.is_loose(term);
-        // A "Coffee sundae" is no result for "coffee" while anybody sells coffee.
-        let is_sold = lookup.terms.len() == 1
-            && term.is_known()
-            && term.role >= Role::Cuisine
-            && !expansion.words.is_empty();
         let has_plain = lookup.terms.iter().any(|term| term.role == Role::Plain);
         let spellings = self.spellings(lookup, term, expansion.facts.documents);
         for field in self.fields.texts() {
             let counts = match self.section {
-                Section::Dishes => field.place == self.fields.name.place && !is_sold,
+                Section::Dishes => field.place == self.fields.name.place,
                 // "Agua" alone is water, but "Agua Clara" may be a street.
                 Section::Restaurants => field.name != "area" || has_plain,
             };

@@ -190,6 +190,10 @@ impl MenuIndex {
             elsewhere,
             mut counted,
         } = Ladder::run(&access, query, &terms)?;
+        let guessed = terms.iter().zip(&query.reading.terms).filter(|(_, read)| !read.is_known());
+        let overruled = guessed.filter(|(term, read)| {
+            term.senses != read.senses || term.is_on_menu && term.corrections.is_empty()
+        });
         left_out.dedup();
         left_out.extend(query.reading.ignored(query.filters));
         counted.sort_unstable();
@@ -211,6 +215,7 @@ impl MenuIndex {
             similar,
             left_out,
             did_you_mean,
+            overruled: overruled.map(|(term, _)| term.place).collect(),
             elsewhere,
             counted,
             covers: view.covers,
@@ -299,11 +304,11 @@ impl Access<'_, '_> {
         };
         match (lookup.step, section) {
             (Step::WholeName, Section::Restaurants) => {
-                return collect(&Conditions::of(expander.whole_name(&lookup.reading.text)?));
+                return collect(&Conditions::of_name(expander.whole_name(&lookup.reading.text)?));
             }
             (Step::WholeName, Section::Dishes) => {
                 let titled = index.read_concept(&title_word(&lookup.reading.text))?;
-                return collect(&Conditions::of(Clause::Has(&titled, WHOLE_NAME)));
+                return collect(&Conditions::of_name(Clause::Has(&titled, WHOLE_NAME)));
             }
             _ => {}
         }

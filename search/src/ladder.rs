@@ -312,7 +312,9 @@ impl<'a, 'q> Ladder<'a, 'q> {
         let (as_typed, counted) = (self.found(), self.outcome.counted.len());
         let matches = self.take(terms, step)?;
         let by_typo = self.found() - as_typed;
-        if by_typo < BETTER_BY * as_typed {
+        // Words of the menus have no corrections but their usual spellings, which mean the same.
+        let is_same_text = terms.iter().all(|term| !term.is_doubtful() || term.is_on_menu);
+        if by_typo < BETTER_BY * as_typed && !is_same_text {
             self.outcome.restaurants.remove_typos();
             self.outcome.dishes.remove_typos();
             self.outcome.counted.truncate(counted);

@@ -212,6 +212,9 @@ pub struct Answer {
     /// Suggested query, normalised. `None` unless another spelling has many more results. It keeps
     /// every word that stands on a nearby menu.
     pub did_you_mean: Option<String>,
+    /// Positions of the words for which the menus have overruled a guess of the word lists. See
+    /// [`Reading::as_searched`].
+    pub overruled: Vec<usize>,
     /// Restaurants that match but are hidden from this user. Filled only if there are no results,
     /// or only similar dishes.
     pub elsewhere: Elsewhere,

@@ -4,10 +4,12 @@
 use crate::filters::{Allergens, Diets, Filters};
 use crate::meaning::{Concept, Filter, How, Kind, Meaning, Part, Sense, Sort, understand};
 use crate::meaning::{READ_LETTERS, corrections, diets_of_title};
+use crate::query::Answer;
 use crate::text::{MAX_WORDS, question};
 use domain::menu::{Allergen, Diet};
 use domain::money::Money;
 use domain::order::Fulfilment;
+use std::borrow::Cow;
 
 /// Maximum number of meanings that are searched for one part of a text.
 const SENSES: usize = 6;
@@ -174,6 +176,11 @@ impl Reading {
             true => Diets::default(),
             false => diets_of_title(text),
         };
+        // The answer says that a guessed diet holds, so a title must not get around it.
+        let diet = |(filter, _): &(Filter, _)| {
+            if let Filter::Diet(it) = filter { Some(*it) } else { None }
+        };
+        let title_diets = title_diets.and(meaning.guessed.iter().filter_map(diet).collect());
         Self { text: text.to_lowercase(), terms, brand, title_diets, meaning }
     }
 
@@ -304,6 +311,17 @@ impl Reading {
                 | Filter::Offers => {}
             }
         }
+    }
+
+    /// Returns the text without the guesses that an answer has not followed, for
+    /// [`Self::understood`].
+    pub fn as_searched(&self, answer: &Answer) -> Cow<'_, Self> {
+        let is_overruled = |part: &Part| answer.overruled.iter().any(|it| part.words.contains(it));
+        let mut reading = Cow::Borrowed(self);
+        if self.meaning.parts.iter().any(is_overruled) {
+            reading.to_mut().meaning.parts.retain(|part| !is_overruled(part));
+        }
+        reading
     }
 
     /// Describes the text for the user, in a language. `applied` has the filters of the search.

@@ -3,7 +3,7 @@
 
 use crate::error::SearchError;
 use crate::index::Texts;
-use crate::meaning::{BESIDE, How, Mistyped, is_known_word};
+use crate::meaning::{BESIDE, How, Mistyped, corrections, is_known_word};
 use crate::nearby::Nearby;
 use crate::reading::{Correction, Reading, Role, Term};
 use std::cmp::Reverse;
@@ -64,8 +64,8 @@ impl<'a> Speller<'a, '_> {
         let Some(typed) = Mistyped::of(&term.word) else { return Ok(term.is_on_menu) };
         if term.is_on_menu {
             // Menus have the usual mistakes too, and one "chiken" must not hide all chicken.
-            term.corrections.truncate(1);
-            term.corrections.retain(|other| typed.is_spelling_of(&other.word));
+            let usual = usual_spelling(&term.word);
+            term.corrections.retain(|other| Some(&*other.word) == usual);
             return Ok(term.corrections.is_empty());
         }
         let mut all = self.candidates(term, &typed)?;
@@ -104,7 +104,16 @@ impl<'a> Speller<'a, '_> {
         let listed = term.corrections.iter().map(|it| (it.word.as_str(), it.cost, u32::MAX));
         let of_menus = self.texts.both().into_iter().flat_map(|it| it.dictionary.near(typed));
         let of_menus = of_menus.map(|(entry, cost)| (&*entry.text, cost, entry.documents()));
-        self.checked(listed.chain(of_menus).filter(|(word, ..)| *word != term.word))
+        let mut all =
+            self.checked(listed.chain(of_menus).filter(|(word, ..)| *word != term.word))?;
+        // A misspelling on a menu brings its usual spelling along, and comes after it.
+        let Some(first) = all.first().filter(|it| !it.is_listed) else { return Ok(all) };
+        if let Some(word) = usual_spelling(first.word) {
+            let (cost, is_nearby) = (first.cost, self.is_nearby(word)?);
+            all.retain(|it| it.word != word);
+            all.insert(0, Candidate { word, cost, is_listed: true, is_nearby, documents: 0 });
+        }
+        Ok(all)
     }
 
     /// Returns the words of the menus whose beginning is similar to an incomplete word.
@@ -138,6 +147,12 @@ impl<'a> Speller<'a, '_> {
         }
         Ok(all)
     }
+}
+
+/// Returns the word of the lists that this one only spells in another way: "chicken" for "chiken".
+fn usual_spelling(word: &str) -> Option<&'static str> {
+    let (usual, _) = *corrections(word).first()?;
+    Mistyped::of(word)?.is_spelling_of(usual).then_some(usual)
 }
 
 /// Removes the meanings that a term has only with a typo. The words of a guessed name, such as

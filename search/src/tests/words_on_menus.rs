@@ -133,3 +133,44 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn misspelling_on_a_menu_hides_no_dish_with_the_usual_spelling() {
+    let city = city_of(&["Chiken roll", "Chicken burger", "Beef burger", "Piza fritta", "Pizza"]);
+    let burger = city.ask("chikn burger");
+    assert_eq!(dishes(&burger), ["Chicken burger"]);
+    assert_eq!(burger.did_you_mean.as_deref(), Some("chicken burger"));
+    assert_eq!(dishes(&city.ask("piza")), ["Piza fritta", "Pizza"]);
+}
+
+#[test]
+fn whole_title_comes_first_and_a_title_with_a_known_word_comes_last() {
+    let city = city_of(&["Pizza Vegas", "Vegas Teller", "Espresso", "Coffee sundae"]);
+    assert_eq!(dishes(&city.ask("vegas teller"))[0], "Vegas Teller");
+    assert_eq!(dishes(&city.ask("coffee")), ["Espresso", "Coffee sundae"]);
+}
+
+#[test]
+fn guess_that_a_menu_overrules_is_not_shown_as_understood() {
+    let understood = |menu| {
+        let (city, query) = (city_of(&[menu]), question("pizza halali near me", &all_open));
+        let answer = city.index.search(&query).unwrap();
+        query.reading.as_searched(&answer).understood(&ANYTHING, "en", "EUR").unwrap()
+    };
+    assert_eq!(understood("Pizza Halali"), "pizza, near me");
+    assert_eq!(understood("Pizza"), "pizza, halal?, near me");
+}
+
+#[test]
+fn title_does_not_get_around_a_guessed_diet() {
+    let city = city_of(&["Glutton Free For All"]);
+    let dish = number("Place0/Glutton Free For All") as usize;
+    let (price, allergens) = (domain::money::Money(1), Allergens::default());
+    let fact =
+        DishFacts { price, diets: Diets::default(), allergens, visible: true, varies: false };
+    let facts = vec![fact; dish + 1];
+    let standing = |_| Standing { dishes: &facts, ..Standing::of(OPEN) };
+    let (query, mut filters) = (question("glutton free for all", &standing), Filters::default());
+    query.reading.narrow(&mut filters);
+    assert_eq!(city.index.search(&Query { filters: &filters, ..query }).unwrap().dishes, []);
+}

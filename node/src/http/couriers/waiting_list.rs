@@ -14,7 +14,7 @@ const SHARED_ABOVE: usize = 128;
 /// Time for which they share it.
 const SHARED_FOR: Duration = Duration::from_secs(2);
 /// Number of the nearest deliveries that are compared with a courier's vehicle.
-const NEAREST: usize = 64;
+const NEAREST: usize = 128;
 
 type Deliveries = Arc<[Arc<Delivery>]>;
 

@@ -250,6 +250,7 @@ impl<'a> SearchContext<'a> {
             return Err(self.give_up());
         }
         let mut cuisine = found.similar.map(|concept| concept.name().to_owned());
+        let understood = reading.as_searched(&found).understood(&self.request.filters, language, currency);
         let is_first = shown.is_none();
         let elsewhere = if is_first { self.elsewhere(&found.elsewhere, limit) } else { Vec::new() };
         if is_first
@@ -283,7 +284,7 @@ impl<'a> SearchContext<'a> {
             next_cursor,
             has_more: more,
             did_you_mean: found.did_you_mean,
-            understood: reading.understood(&self.request.filters, language, currency),
+            understood,
             cuisine,
             elsewhere,
             without: reading.avoided_allergens().collect(),
