@@ -58,7 +58,13 @@ test("full list of waiting deliveries is loaded less often", { skip }, async (t)
 
 test("list in the stream replaces requests until the stream is lost", { skip }, async (t) => {
   const city = courierCity();
-  const part: Part = { ...city.part, "GET /v1/delivery/{id}/waiting": () => ({ data: [] }) };
+  const part: Part = {
+    ...city.part,
+    "GET /v1/delivery/{id}/waiting": () => ({ data: [] }),
+    "POST /v1/delivery/{id}/order/{order_id}/take": () => {
+      throw refuse(409, "offer_closed");
+    },
+  };
   const page = await (await openApps(t, [part], PHONE)).open("/courier/");
   const first = page.waitForResponse(/\/waiting/);
   await beginShift(page);
@@ -72,14 +78,39 @@ test("list in the stream replaces requests until the stream is lost", { skip }, 
     send([ramen]);
     await page.waitForTimeout(200);
   }
+  // The stream's first answer may have replaced that state.
+  await page.waitForTimeout(500);
+  send([ramen]);
   await page.waitForTimeout(500);
   const reads: string[] = [];
   page.on("request", (it) => /waiting|earnings/.test(it.url()) && reads.push(it.url()));
   send([ramen, bodega]);
   await rows.nth(1).waitFor();
   assert.deepEqual(reads, []);
+  await rows.first().click();
+  await rows.nth(1).waitFor({ state: "detached" });
   city.endStreams();
   await rows.first().waitFor({ state: "detached" });
+});
+
+test("assignments are loaded again if an outdated state meets a failure", { skip }, async (t) => {
+  const city = courierCity();
+  const part: Part = { ...city.part, "GET /v1/delivery/{id}/waiting": () => ({ data: [] }) };
+  const page = await (await openApps(t, [part], PHONE)).open("/courier/");
+  const first = page.waitForResponse(/\/waiting/);
+  await beginShift(page);
+  await first;
+  await page.waitForTimeout(1_000);
+  const assignments = { online: true, offers: [], deliveries: [] };
+  await page.route("**/assignments*", (it) => it.fulfill({ status: 400, json: { code: "x" } }));
+  city.stream({ index: 1_000_000, assignments, waiting: [] });
+  const failed = page.waitForResponse(/\/assignments/);
+  city.stream({ index: 1, assignments, waiting: [] });
+  await failed;
+  await page.waitForTimeout(500);
+  const again = page.waitForRequest(/\/assignments/, { timeout: 8_000 });
+  city.stream({ index: 1_000_000, assignments, waiting: [] });
+  await again;
 });
 
 test("courier takes a waiting delivery, and again after a silence", { skip }, async (t) => {

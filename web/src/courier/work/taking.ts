@@ -52,6 +52,9 @@ export const take = async (order_id: string) => {
   } catch (error) {
     const text = isRefused(error, "offer_closed") ? w("gone") : explain(error).text;
     toast({ text, kind: "bad" });
+    if (isRefused(error, "offer_closed")) {
+      streamedWaiting.value = streamedWaiting.value?.filter((it) => it.order_id !== order_id);
+    }
   }
   await refresh();
   await resume(order_id);

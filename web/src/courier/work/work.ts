@@ -222,7 +222,11 @@ const listen = async (whileHidden: boolean, onNews: (item: Item) => void, signal
       .then(catchUp)
       .catch(() => undefined);
   };
-  const onAlive = (hasState: boolean) => hasState && assignments().confirm();
+  const onAlive = (hasState: boolean) => {
+    // The stream does not repeat a state, so one that was dropped for a failed request is lost.
+    if (assignments().error) void refresh();
+    else if (hasState) assignments().confirm();
+  };
   const onLost = () => {
     streamedWaiting.value = undefined;
   };
