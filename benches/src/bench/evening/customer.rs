@@ -94,7 +94,9 @@ impl Meal {
         let (stage, number) = (&*self.stage, self.number);
         let (kitchen, person) = (&stage.kitchens[self.kitchen], &stage.shop.customers[customer]);
         let post = async |what, path, body| {
-            let ask = send(Method::POST, path, &body).with_key(&format!("{what}-{number}"));
+            // The history of a kept city has used the same numbers.
+            let key = format!("{what}-{number}-{}", stage.began.0);
+            let ask = send(Method::POST, path, &body).with_key(&key);
             let began = Instant::now();
             let answer = stage.ask(what, person, ask).await;
             let took = if answer.is_some() { began.elapsed() } else { ANSWER_WITHIN };
