@@ -250,7 +250,8 @@ impl<'a> SearchContext<'a> {
             return Err(self.give_up());
         }
         let mut cuisine = found.similar.map(|concept| concept.name().to_owned());
-        let understood = reading.as_searched(&found).understood(&self.request.filters, language, currency);
+        let understood =
+            reading.as_searched(&found).understood(&self.request.filters, language, currency);
         let is_first = shown.is_none();
         let elsewhere = if is_first { self.elsewhere(&found.elsewhere, limit) } else { Vec::new() };
         if is_first
