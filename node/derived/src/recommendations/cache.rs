@@ -1,16 +1,17 @@
 //! Keeps the order histories of the restaurants that customers look at. The first request reads a
-//! history; later ones read only the orders that events have named since.
+//! history; later ones read only the orders that events have named since. A customer's own dishes
+//! are kept until one of their orders changes.
 
-use super::history::{Evidence, History};
+use super::history::{self, Evidence, History, OwnDishes};
 use domain::Event;
-use domain::ids::{DishId, OrderId, RestaurantId};
+use domain::ids::{AccountId, DishId, OrderId, RestaurantId};
 use node_process::clock;
 use node_process::memory::budget;
 use parking_lot::{Mutex, MutexGuard};
 use quick_cache::Weighter;
 use quick_cache::unsync::Cache;
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use storage::{PAGE, Reader};
 
 /// Number of a restaurant's newest orders from which additions to a basket are computed.
@@ -27,6 +28,8 @@ const WAITING_ORDERS: usize = 200;
 const EMPTY_WEIGHT: u64 = 50;
 /// Expected number of histories in the cache.
 const HISTORIES: usize = 1_000;
+/// Most customers whose own dishes are kept.
+const CUSTOMERS: usize = 5_000;
 
 /// Restaurant and depth of a history.
 type HistoryKey = (RestaurantId, usize);
@@ -39,6 +42,8 @@ pub struct OrderHistories {
     /// Histories for popular dishes, and for baskets. The long ones must not push the short ones
     /// out, which every menu page needs.
     caches: [Mutex<HistoryCache>; 2],
+    /// An entry is made before its orders are read, so that a change meanwhile removes it.
+    customers: Mutex<Cache<AccountId, Arc<OnceLock<OwnDishes>>>>,
 }
 
 #[derive(Debug, Default)]
@@ -68,7 +73,8 @@ impl OrderHistories {
     pub fn new(reader: Reader) -> Self {
         let orders = budget().scaled(CACHED_ORDERS) as u64;
         let empty = |()| Mutex::new(Cache::with_weighter(HISTORIES, orders, BySize));
-        Self { reader, caches: [(); 2].map(empty) }
+        let customers = Mutex::new(Cache::new(budget().scaled(CUSTOMERS)));
+        Self { reader, caches: [(); 2].map(empty), customers }
     }
 
     /// Returns the approximate size of all histories in memory, in bytes.
@@ -79,6 +85,7 @@ impl OrderHistories {
     /// Drops all histories.
     pub(crate) fn clear(&self) {
         self.caches.iter().for_each(|cache| cache.lock().clear());
+        self.customers.lock().clear();
     }
 
     fn cache(&self, (_, depth): HistoryKey) -> MutexGuard<'_, HistoryCache> {
@@ -99,8 +106,12 @@ impl OrderHistories {
                     changed.insert(order_id);
                     changed.len() <= WAITING_ORDERS
                 });
+                if let Some(order) = self.reader.view().order(order_id)? {
+                    self.customers.lock().remove(&order.customer_id);
+                }
             }
             Event::AccountErased { account_id } => {
+                self.customers.lock().remove(&account_id);
                 let page = self.reader.view().orders_of_customer(account_id, None, PAGE)?;
                 page.orders.iter().for_each(|order| self.keep_if(order.restaurant_id, |_| false));
                 if page.next.is_some() {
@@ -146,6 +157,21 @@ impl OrderHistories {
         }
         self.resize(key, &shared, history.size());
         Ok(kept.insert(history).evidence(basket, clock::now()))
+    }
+
+    /// Returns the dishes that a customer has ordered.
+    pub(super) fn own_dishes(&self, id: AccountId) -> Result<OwnDishes, storage::Error> {
+        let entry = {
+            let mut customers = self.customers.lock();
+            let entry = customers.get(&id).cloned().unwrap_or_default();
+            customers.insert(id, Arc::clone(&entry));
+            entry
+        };
+        if let Some(dishes) = entry.get() {
+            return Ok(Arc::clone(dishes));
+        }
+        let dishes = history::own_dishes(&self.reader.view(), id)?;
+        Ok(Arc::clone(entry.get_or_init(|| dishes)))
     }
 
     fn entry(&self, key: HistoryKey) -> Arc<SharedHistory> {

@@ -1,4 +1,4 @@
-//! The dishes of a restaurant's newest orders.
+//! The dishes of a restaurant's or a customer's newest orders.
 
 use super::model::{self, DishScore};
 use domain::ids::{AccountId, DishId, OrderId, RestaurantId};
@@ -15,6 +15,11 @@ const RECENT_MS: i64 = 90 * 86_400_000;
 const POPULAR_DISHES: usize = 10;
 /// Fewest orders of a dish that is called popular.
 const POPULAR_FROM: usize = 3;
+/// Number of a customer's newest orders whose dishes are offered again.
+const OWN_ORDERS: usize = 50;
+
+/// Dishes that a customer has ordered, each once, the latest first.
+pub(super) type OwnDishes = Arc<[(RestaurantId, DishId)]>;
 
 /// Newest orders of one restaurant. Those that do not count keep their place, without dishes. So a
 /// history that was updated equals one that is read anew.
@@ -45,7 +50,7 @@ pub(super) struct Evidence {
 
 /// Returns the dishes that the customer chose, or none if the order does not count. An order that
 /// the kitchen did not answer still shows what people want.
-pub(super) fn chosen_dishes(order: &Order) -> impl Iterator<Item = DishId> {
+fn chosen_dishes(order: &Order) -> impl Iterator<Item = DishId> {
     let lines = match order.status.state() {
         OrderState::Pending | OrderState::Rejected | OrderState::Cancelled => &[][..],
         OrderState::Placed
@@ -58,6 +63,16 @@ pub(super) fn chosen_dishes(order: &Order) -> impl Iterator<Item = DishId> {
         | OrderState::NoShow => &order.placed_receipt().lines[..],
     };
     lines.iter().map(|line| line.dish_id)
+}
+
+/// Reads the dishes of a customer's newest orders.
+pub(super) fn own_dishes(view: &CityView, id: AccountId) -> Result<OwnDishes, storage::Error> {
+    let (mut dishes, mut seen) = (Vec::new(), BTreeSet::new());
+    for order in view.orders_of_customer(id, None, OWN_ORDERS)?.orders {
+        let new = chosen_dishes(&order).filter(|id| seen.insert(*id));
+        dishes.extend(new.map(|id| (order.restaurant_id, id)));
+    }
+    Ok(dishes.into())
 }
 
 impl History {

@@ -8,10 +8,11 @@ pub mod model;
 
 pub use cache::{BASKET_DEPTH, OrderHistories};
 
+use self::history::OwnDishes;
 use crate::lists::door::{ListPosition, Occasion, Sorting};
 use crate::lists::kitchens::{Kitchen, Kitchens};
 use api::recommendations::{Recommendation, RecommendationReason as Reason};
-use domain::ids::{AccountId, DishId, RestaurantId};
+use domain::ids::{AccountId, DishId};
 use domain::order::Fulfilment;
 use domain::position::Position;
 use domain::time::Timestamp;
@@ -22,8 +23,6 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use storage::CityView;
 
-/// Number of a customer's newest orders whose dishes are offered again.
-const OWN_ORDERS: usize = 50;
 /// Most dishes of one restaurant that are put first because the customer has ordered them.
 const OWN_DISHES: usize = 3;
 /// Number of orders below which the menu's categories complete a basket better than popularity.
@@ -143,15 +142,8 @@ impl Recommender<'_> {
         Ok(found.take(self.limit).map(|it| Recommendation { reason, ..it.clone() }).collect())
     }
 
-    /// Returns the dishes that the customer has ordered, each once, the latest first.
-    fn own_dishes(&self) -> Result<Vec<(RestaurantId, DishId)>, storage::Error> {
-        let Some(customer) = self.customer else { return Ok(Vec::new()) };
-        let (mut dishes, mut seen) = (Vec::new(), BTreeSet::new());
-        for order in self.view.recent().orders_of_customer(customer, None, OWN_ORDERS)?.orders {
-            let new = history::chosen_dishes(&order).filter(|id| seen.insert(*id));
-            dishes.extend(new.map(|id| (order.restaurant_id, id)));
-        }
-        Ok(dishes)
+    fn own_dishes(&self) -> Result<OwnDishes, storage::Error> {
+        self.customer.map_or_else(|| Ok(OwnDishes::default()), |id| self.histories.own_dishes(id))
     }
 }
 

@@ -130,8 +130,14 @@ async fn recommendations_follow_orders_cancellations_and_erasure_at_each_node() 
         assert_eq!(shown(&city.at(node), &home()).await, "curry:popular");
     }
     let why = json!({"reason": "customer_changed_mind"});
-    ben.post(&format!("/v1/order/{third}/cancel"), why).await.ok(200);
+    ben.post(&format!("/v1/order/{third}/cancel"), why.clone()).await.ok(200);
     assert_eq!(shown(&guest, &home()).await, "");
+    let (first_dish, own) = (diner.path("limit=1"), "curry:order_again");
+    assert_eq!(shown(&ben, &first_dish).await, own);
+    let fourth = diner.order(&ben, &["ramen"]).await;
+    assert_eq!(shown(&ben, &first_dish).await, "ramen:order_again");
+    ben.post(&format!("/v1/order/{fourth}/cancel"), why).await.ok(200);
+    assert_eq!(shown(&ben, &first_dish).await, own);
 
     setup.clock.forward(Duration::from_secs(360));
     until("the order has expired", async || {
