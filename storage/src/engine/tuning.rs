@@ -5,7 +5,8 @@ use super::background;
 use crate::column::Column;
 use domain::mutant::{Mutant, is_planted};
 use rocksdb::{
-    BlockBasedOptions, Cache, DBCompressionType, DBRecoveryMode, Options, SliceTransform,
+    BlockBasedIndexType, BlockBasedOptions, Cache, DBCompressionType, DBRecoveryMode, Options,
+    SliceTransform,
 };
 use rustix::process::{Resource, getrlimit};
 
@@ -130,6 +131,10 @@ pub(crate) fn state_column(column: Column, cache: &Cache, buffer_bytes: usize) -
     table.set_cache_index_and_filter_blocks(true);
     table.set_pin_l0_filter_and_index_blocks_in_cache(true);
     table.set_optimize_filters_for_memory(true);
+    // The filter of a large file has megabytes. In one piece it would not stay in the cache, and
+    // each lookup would read all of it again.
+    table.set_index_type(BlockBasedIndexType::TwoLevelIndexSearch);
+    table.set_partition_filters(true);
     let mut o = with_text_options(column);
     o.set_write_buffer_size(buffer_bytes / MEMTABLE_PART);
     o.set_max_write_buffer_number(4);
@@ -216,6 +221,7 @@ pub(crate) fn log_column(buffer_bytes: usize) -> Options {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use rocksdb::perf::{PerfContext, PerfMetric, PerfStatsLevel, set_perf_stats};
     use rocksdb::{DB, WaitForCompactOptions};
     use std::path::{Path, PathBuf};
 
@@ -273,6 +279,27 @@ mod tests {
         };
         let columns = [Column::Feed, Column::Audit, Column::Orders];
         assert_eq!(columns.map(is_rewritten), [false, false, true]);
+    }
+
+    #[test]
+    fn lookup_in_a_large_file_reads_only_a_part_of_its_filter_and_index() {
+        let key = |number: u128| [&[1][..], &number.to_be_bytes(), &[0; 8]].concat();
+        for column in [Column::Index, Column::Orders] {
+            let dir = tempfile::tempdir().unwrap();
+            let mut options = state_column(column, &Cache::new_lru_cache(1 << 16), 64 << 20);
+            options.create_if_missing(true);
+            let db = DB::open(&options, dir.path()).unwrap();
+            let mut batch = rocksdb::WriteBatch::default();
+            (0..100_000).for_each(|number| batch.put(key(number), [1]));
+            db.write(batch).unwrap();
+            db.compact_range(None::<&[u8]>, None::<&[u8]>); // new files keep their filter in memory
+            set_perf_stats(PerfStatsLevel::EnableCount);
+            let mut counts = PerfContext::default();
+            counts.reset();
+            assert_eq!(db.get(key(54_321)).unwrap(), Some(vec![1]));
+            let read = counts.metric(PerfMetric::BlockReadByte);
+            assert!((1..32 << 10).contains(&read), "{column:?}: {read} bytes");
+        }
     }
 
     fn newest_wal(dir: &Path) -> PathBuf {

@@ -63,7 +63,6 @@ pub(super) const RARELY_RUN: &[&str] = &[
     "memtable/wbwi_memtable",
     "table/adaptive/",
     "table/block_based/hash_index_reader",
-    "table/block_based/partitioned_",
     "table/cuckoo/",
     "table/external_table",
     "table/plain/",
