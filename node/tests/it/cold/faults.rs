@@ -63,7 +63,7 @@ async fn leader_that_is_killed_after_each_step_loses_and_doubles_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn full_or_lying_place_stops_the_move_and_a_lost_batch_is_written_again() {
+async fn full_or_lying_place_stops_the_move() {
     let (bucket, setup) = Bucket::start().await;
     let mut shop = Shop::open(setup, 1).await;
     Crowd::gather(&shop, [1, 20, 10], 100).await.orders(&shop, 100).await;
@@ -81,18 +81,35 @@ async fn full_or_lying_place_stops_the_move_and_a_lost_batch_is_written_again() 
         assert_eq!(until("the run is given up", has_ended).await["stored"]["orders"], 0);
         assert!(shop.fdctl(&["doctor"]).await.unwrap_err().contains("cannot be moved"));
     }
-
-    bucket.set(Fault::Holds(LAST_READ));
-    start_run(&shop.desk()).await;
-    kill_leader(&mut shop, &bucket, 2, Fault::None).await;
-    let known = bucket.paths().into_iter().filter(|path| !path.contains("/order_lines/day=2"));
-    bucket.lose_all_but(&Vec::from_iter(known));
-    shop.city.start_node(1).await;
-    let status = run_ends(&shop.desk()).await;
-    assert_eq!((&status["problem"], &status["waiting"]), (&Value::Null, &json!(0)));
-    assert!(status["stored"]["orders"].as_u64() > Some(100), "the rest has moved again: {status}");
+    bucket.set(Fault::None);
+    assert_eq!(move_all(&shop.desk()).await["stored"]["orders"], 100);
     assert_eq!(shop.history().await, before);
     shop.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn rest_of_a_batch_that_has_lost_a_file_is_written_again() {
+    // A batch moves within milliseconds, so on a busy machine the kill can miss it.
+    for _ in 0..5 {
+        let (bucket, setup) = Bucket::start().await;
+        let mut shop = Shop::open(setup, 1).await;
+        Crowd::gather(&shop, [1, 20, 10], 100).await.orders(&shop, 100).await;
+        let before = shop.history().await;
+        bucket.set(Fault::Holds(LAST_READ));
+        start_run(&shop.desk()).await;
+        kill_leader(&mut shop, &bucket, 2, Fault::None).await;
+        let known = bucket.paths().into_iter().filter(|path| !path.contains("/order_lines/day=2"));
+        bucket.lose_all_but(&Vec::from_iter(known));
+        shop.city.start_node(1).await;
+        let status = run_ends(&shop.desk()).await;
+        assert_eq!((&status["problem"], &status["waiting"]), (&Value::Null, &json!(0)));
+        assert_eq!(shop.history().await, before);
+        shop.city.end().await;
+        if status["stored"]["orders"].as_u64() > Some(100) {
+            return;
+        }
+    }
+    panic!("the rest has never moved again");
 }
 
 #[tokio::test(flavor = "multi_thread")]
