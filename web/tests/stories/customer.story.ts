@@ -182,3 +182,22 @@ test("restaurants are still shown after a logout", { skip }, async (t) => {
   await page.getByText("Food delivery in Marisol").waitFor();
   await page.getByText("Ramen del Puerto").first().waitFor();
 });
+
+test("closed dialog returns the focus, unless a field has taken it", { skip }, async (t) => {
+  const { open } = await openApps(t, [still()]);
+  const page = await open("/app/");
+  const filters = page.getByRole("button", { name: "Filters" });
+  const focused = page.locator(":focus");
+  await filters.click();
+  await page.getByRole("button", { name: "Show results" }).click();
+  await filters.and(focused).waitFor();
+
+  await filters.click();
+  await page.getByRole("button", { name: "Show results" }).evaluate(async (button: HTMLElement) => {
+    button.click();
+    await new Promise((resolve) => setTimeout(resolve));
+    document.querySelector<HTMLElement>("[role=search] input")?.focus();
+    await new Promise((resolve) => setTimeout(resolve, 300));
+  });
+  assert.equal(await focused.getAttribute("type"), "search");
+});

@@ -67,8 +67,12 @@ export const Sheet = (props: Sheet) => {
     const first = field && !isBelow ? field : current?.querySelector("h2");
     first?.focus();
     return () => {
+      // This runs a frame after the dialog has gone. A control that has the focus by then keeps it.
+      const { activeElement: active } = document;
+      const isTaken = active instanceof HTMLElement && active.tabIndex >= 0;
+      const next = isTaken && !current?.contains(active) ? active : opener;
       current?.close();
-      if (opener instanceof HTMLElement) opener.focus();
+      if (next instanceof HTMLElement) next.focus();
     };
   }, []);
   const closeOutside = (event: MouseEvent) => {
