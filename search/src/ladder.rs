@@ -173,7 +173,7 @@ impl<'a, 'q> Ladder<'a, 'q> {
             let is_doubtful = is_guess || is_drink && telling <= 0.0;
             let role = if is_doubtful { term.role.min(Role::Ingredient) } else { term.role };
             // A dish that nobody sells stays to the end, so that a similar one is found.
-            let counts = telling > 0.0 && !(term.role == Role::Plain && !term.is_on_menu)
+            let counts = telling > 0.0 && (term.role != Role::Plain || term.is_on_menu)
                 || term.is_known() && term.role >= Role::Dish;
             (counts, role, !is_guess, telling > 0.0, by_score.to_bits(), Reverse(place))
         };
