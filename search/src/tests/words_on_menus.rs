@@ -79,7 +79,7 @@ fn brief_search_gives_the_whole_answer_or_gives_up() {
 /// that the lists would correct.
 fn similar_word() -> impl Strategy<Value = String> {
     let titles = meaning::Concept::all().flat_map(|it| ["en", "es", "de"].map(|l| it.title(l)));
-    let words = titles.flat_map(|title| crate::text::question(title));
+    let words = titles.flat_map(crate::text::question);
     let words = Vec::from_iter(words.filter(|word| word.len() >= 4 && word.is_ascii()));
     let change = (prop::sample::select(words), any::<prop::sample::Index>(), "[a-z]?", 0..2_usize);
     let changed = change.prop_map(|(mut word, at, new, removed)| {

@@ -65,7 +65,7 @@ async fn leader_that_is_killed_after_each_step_loses_and_doubles_nothing() {
 #[tokio::test(flavor = "multi_thread")]
 async fn full_or_lying_place_stops_the_move() {
     let (bucket, setup) = Bucket::start().await;
-    let mut shop = Shop::open(setup, 1).await;
+    let shop = Shop::open(setup, 1).await;
     Crowd::gather(&shop, [1, 20, 10], 100).await.orders(&shop, 100).await;
     let before = shop.history().await;
     for (fault, words) in [
