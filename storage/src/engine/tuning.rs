@@ -5,8 +5,8 @@ use super::background;
 use crate::column::Column;
 use domain::mutant::{Mutant, is_planted};
 use rocksdb::{
-    BlockBasedIndexType, BlockBasedOptions, Cache, DBCompressionType, DBRecoveryMode, Options,
-    SliceTransform,
+    BlockBasedIndexType, BlockBasedOptions, BlockBasedTablePinningTier, Cache, DBCompressionType,
+    DBRecoveryMode, Options, SliceTransform,
 };
 use rustix::process::{Resource, getrlimit};
 
@@ -135,6 +135,8 @@ pub(crate) fn state_column(column: Column, cache: &Cache, buffer_bytes: usize) -
     // each lookup would read all of it again.
     table.set_index_type(BlockBasedIndexType::TwoLevelIndexSearch);
     table.set_partition_filters(true);
+    // Files from version 0.4 and earlier have theirs in one piece, until RocksDB rewrites them.
+    table.set_unpartitioned_pinning_tier(BlockBasedTablePinningTier::All);
     let mut o = with_text_options(column);
     o.set_write_buffer_size(buffer_bytes / MEMTABLE_PART);
     o.set_max_write_buffer_number(4);
@@ -300,6 +302,31 @@ mod tests {
             let read = counts.metric(PerfMetric::BlockReadByte);
             assert!((1..32 << 10).contains(&read), "{column:?}: {read} bytes");
         }
+    }
+
+    #[test]
+    fn lookup_in_a_large_file_of_an_older_version_does_not_read_its_whole_filter_again() {
+        let dir = tempfile::tempdir().unwrap();
+        let mut table = BlockBasedOptions::default();
+        table.set_bloom_filter(10.0, false);
+        let mut old = Options::default();
+        old.create_if_missing(true);
+        old.set_block_based_table_factory(&table);
+        let db = DB::open(&old, dir.path()).unwrap();
+        let mut batch = rocksdb::WriteBatch::default();
+        (0..100_000_u32).for_each(|number| batch.put(number.to_be_bytes(), [1]));
+        db.write(batch).unwrap();
+        db.compact_range(None::<&[u8]>, None::<&[u8]>);
+        drop(db);
+        let options = state_column(Column::Orders, &Cache::new_lru_cache(1 << 16), 64 << 20);
+        let db = DB::open(&options, dir.path()).unwrap();
+        db.get(1_u32.to_be_bytes()).unwrap();
+        set_perf_stats(PerfStatsLevel::EnableCount);
+        let mut counts = PerfContext::default();
+        counts.reset();
+        assert_eq!(db.get(54_321_u32.to_be_bytes()).unwrap(), Some(vec![1]));
+        let read = counts.metric(PerfMetric::BlockReadByte);
+        assert!((1..32 << 10).contains(&read), "{read} bytes");
     }
 
     fn newest_wal(dir: &Path) -> PathBuf {
