@@ -118,8 +118,10 @@ impl Follower {
     /// on the threads of `long_reads`.
     pub async fn run(self, aside: LongReads, stop: CancellationToken) {
         let indexing = Arc::clone(&self.indexing).run(aside.clone());
+        let preloading = Arc::clone(&self.histories).preload(aside.clone());
         tokio::select! {
             () = indexing => {}
+            () = preloading => {}
             () = self.follow(aside, stop) => {}
         }
     }

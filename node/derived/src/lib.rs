@@ -13,7 +13,7 @@
 //!
 //! # Recommending dishes
 //!
-//! `recommendations/cache.rs` reads a restaurant's newest orders at the first request; events then
+//! `recommendations/cache.rs` reads a restaurant's newest orders after the start; events then
 //! mark those that changed. `recommendations/candidates.rs` selects dishes with the filters of the
 //! search, and `recommendations/model.rs` ranks them.
 //!

@@ -1,18 +1,21 @@
-//! Keeps the order histories of the restaurants that customers look at. The first request reads a
-//! history; later ones read only the orders that events have named since. A customer's own dishes
-//! are kept until one of their orders changes.
+//! Keeps the order histories of the restaurants that customers look at. A history is read after the
+//! node's start, or by the first request that misses it; later requests read only the orders that
+//! events have named since. A customer's own dishes are kept until one of their orders changes.
 
 use super::history::{self, Evidence, History, OwnDishes};
 use domain::Event;
 use domain::ids::{AccountId, DishId, OrderId, RestaurantId};
 use node_process::clock;
 use node_process::memory::budget;
+use node_process::threads::LongReads;
 use parking_lot::{Mutex, MutexGuard};
 use quick_cache::Weighter;
 use quick_cache::unsync::Cache;
 use std::collections::BTreeSet;
+use std::hash::Hash;
 use std::sync::{Arc, OnceLock};
-use storage::{PAGE, Reader};
+use storage::{OrderCursor, PAGE, Reader};
+use tokio::sync::Notify;
 
 /// Number of a restaurant's newest orders from which additions to a basket are computed.
 pub const BASKET_DEPTH: usize = 2_000;
@@ -30,6 +33,10 @@ const EMPTY_WEIGHT: u64 = 50;
 const HISTORIES: usize = 1_000;
 /// Most customers whose own dishes are kept.
 const CUSTOMERS: usize = 5_000;
+/// Number of the city's newest orders whose restaurants and customers are read in advance.
+const PRELOADED_ORDERS: usize = 50_000;
+/// Number of those orders that one step handles, so that a node that stops waits only briefly.
+const PRELOAD_STEP: usize = 20;
 
 /// Restaurant and depth of a history.
 type HistoryKey = (RestaurantId, usize);
@@ -44,6 +51,8 @@ pub struct OrderHistories {
     caches: [Mutex<HistoryCache>; 2],
     /// An entry is made before its orders are read, so that a change meanwhile removes it.
     customers: Mutex<Cache<AccountId, Arc<OnceLock<OwnDishes>>>>,
+    /// Signals that the caches were emptied.
+    emptied: Notify,
 }
 
 #[derive(Debug, Default)]
@@ -74,7 +83,7 @@ impl OrderHistories {
         let orders = budget().scaled(CACHED_ORDERS) as u64;
         let empty = |()| Mutex::new(Cache::with_weighter(HISTORIES, orders, BySize));
         let customers = Mutex::new(Cache::new(budget().scaled(CUSTOMERS)));
-        Self { reader, caches: [(); 2].map(empty), customers }
+        Self { reader, caches: [(); 2].map(empty), customers, emptied: Notify::new() }
     }
 
     /// Returns the approximate size of all histories in memory, in bytes.
@@ -86,6 +95,46 @@ impl OrderHistories {
     pub(crate) fn clear(&self) {
         self.caches.iter().for_each(|cache| cache.lock().clear());
         self.customers.lock().clear();
+        self.emptied.notify_one();
+    }
+
+    /// Fills the caches whenever they were emptied, so that no menu page waits for old orders.
+    /// Returns when the node stops.
+    pub(crate) async fn preload(self: Arc<Self>, aside: LongReads) {
+        loop {
+            self.emptied.notified().await;
+            let mut before = None;
+            for _ in 0..budget().scaled(PRELOADED_ORDERS) / PRELOAD_STEP {
+                let this = Arc::clone(&self);
+                before = match aside.block(move || this.preload_step(before)).await {
+                    None => return,
+                    Some(Ok(None)) => break,
+                    Some(Ok(next)) => next,
+                    Some(Err(error)) => {
+                        tracing::warn!(%error, "orders for recommendations cannot be preloaded");
+                        break;
+                    }
+                };
+            }
+        }
+    }
+
+    /// Reads the histories of the restaurants and customers of a few orders, as far as the caches
+    /// have room. Returns the place of the next older orders.
+    fn preload_step(
+        &self,
+        before: Option<OrderCursor>,
+    ) -> Result<Option<OrderCursor>, storage::Error> {
+        let page = self.reader.view().orders(&[], before, PRELOAD_STEP)?;
+        for order in &page.orders {
+            if has_room(&self.caches[0].lock()) {
+                self.evidence(order.restaurant_id, &BTreeSet::new())?;
+            }
+            if has_room(&self.customers.lock()) {
+                self.own_dishes(order.customer_id)?;
+            }
+        }
+        Ok(page.next)
     }
 
     fn cache(&self, (_, depth): HistoryKey) -> MutexGuard<'_, HistoryCache> {
@@ -192,4 +241,9 @@ impl OrderHistories {
             cache.insert(key, CachedHistory { shared: Arc::clone(shared), size });
         }
     }
+}
+
+/// Whether a cache is less than nine tenths full. Preloading then pushes out nothing newer.
+fn has_room<K: Eq + Hash, V, W: Weighter<K, V>>(cache: &Cache<K, V, W>) -> bool {
+    cache.weight() < cache.capacity() / 10 * 9
 }

@@ -125,6 +125,12 @@ async fn recommendations_follow_orders_cancellations_and_erasure_at_each_node() 
     let third = diner.order(&ben, &["curry"]).await;
     city.stop_node(3).await;
     city.start_node(3).await;
+    until("the node has read the orders without a request", async || {
+        let metrics = city.at(3).get("/metrics").await.text();
+        let name = "fd_memory_bytes{part=\"recommendations\"} ";
+        metrics.lines().find_map(|line| line.strip_prefix(name)).filter(|it| *it != "0").map(drop)
+    })
+    .await;
     for node in 1..=3 {
         assert_eq!(shown(&city.at(node), &with_curry).await, "rice:goes_well tea gyoza ramen");
         assert_eq!(shown(&city.at(node), &home()).await, "curry:popular");
