@@ -92,7 +92,7 @@ fn line(coupon: &Coupon) -> [String; 8] {
     [
         coupon.coupon_id.to_string(),
         terms.code.clone(),
-        gives(terms.gives, &coupon.spent.currency),
+        gives(terms, &coupon.spent.currency),
         or_dash(terms.until.map(local)),
         format!("{}/{}", coupon.used, or_dash(terms.total)),
         amount(&coupon.spent),
@@ -117,7 +117,7 @@ fn put(file: &Path) -> anyhow::Result<(Option<CouponVersion>, CouponTerms)> {
     }
     let seen = files::shaped(file, &text)?;
     let mut members: Map<String, Value> = files::shaped(file, &text)?;
-    for counted in ["coupon_id", "version", "used", "spent", "restaurant_id", "locked"] {
+    for counted in ["coupon_id", "version", "used", "spent", "results", "restaurant_id", "locked"] {
         members.remove(counted);
     }
     let terms = api::strict_json::read_value(Value::Object(members));
@@ -129,7 +129,17 @@ fn put(file: &Path) -> anyhow::Result<(Option<CouponVersion>, CouponTerms)> {
 /// set to null, which removes them.
 fn whole(terms: &CouponTerms) -> anyhow::Result<Value> {
     let mut whole = serde_json::to_value(terms)?;
-    for limit in ["from", "until", "restaurants", "per_person", "total", "budget", "public"] {
+    let limits = ["from", "until", "restaurants", "per_person", "total", "budget", "public"];
+    let of_offers = [
+        "automatic",
+        "dishes",
+        "categories",
+        "hours",
+        "every_nth_item",
+        "off_delivery",
+        "every_nth_order",
+    ];
+    for limit in limits.into_iter().chain(of_offers) {
         if whole.get(limit).is_none() {
             whole[limit] = Value::Null;
         }
@@ -137,8 +147,8 @@ fn whole(terms: &CouponTerms) -> anyhow::Result<Value> {
     Ok(whole)
 }
 
-fn gives(gives: CouponDiscount, currency: &str) -> String {
-    match gives {
+fn gives(terms: &CouponTerms, currency: &str) -> String {
+    let discount = match terms.gives {
         CouponDiscount::Percent { millionths, .. } => {
             format!("{}.{:02} %", millionths / 10_000, millionths % 10_000 / 100)
         }
@@ -146,7 +156,16 @@ fn gives(gives: CouponDiscount, currency: &str) -> String {
             format!("{} off", Money { amount, currency: currency.to_owned() })
         }
         CouponDiscount::FreeDelivery => "delivery".to_owned(),
-    }
+    };
+    let details = [
+        terms.off_delivery.then(|| "of delivery".to_owned()),
+        terms.every_nth_item.map(|nth| format!("1 dish in {nth}")),
+        terms.every_nth_order.map(|nth| format!("1 order in {nth}")),
+        (terms.dishes.len() + terms.categories.len() > 0).then(|| "some dishes".to_owned()),
+        terms.hours.as_ref().map(|_| "some hours".to_owned()),
+        terms.automatic.then(|| "automatic".to_owned()),
+    ];
+    Vec::from_iter([Some(discount)].into_iter().chain(details).flatten()).join(", ")
 }
 
 #[cfg(test)]

@@ -173,6 +173,7 @@ impl Script {
             "books" => vec![self.show_books()],
             "keeps" => vec![self.show_belongings(words.subject)],
             "used" => vec![self.show_coupon(words.subject)],
+            "results" => vec![self.show_results(words.subject)],
             "case" => vec![self.show_case(words.subject)],
             "judged" => vec![self.show_judged(words.subject)],
             "quality" => vec![self.show_quality(&words, at)],

@@ -143,11 +143,9 @@ impl Invoice<'_> {
                 &locale.fill(words::ISSUED_BY, &[&paper.partner.replace('#', " ")]),
             );
         }
-        if !paper.tip.is_zero() {
-            xml.text(
-                "cbc:Note",
-                &format!("{}: {}", locale.word(words::TIP), locale.money(paper.tip)),
-            );
+        let others = [(words::PAID_BY_PLATFORM, paper.paid_by_platform), (words::TIP, paper.tip)];
+        for (label, amount) in others.into_iter().filter(|(_, amount)| !amount.is_zero()) {
+            xml.text("cbc:Note", &format!("{}: {}", locale.word(label), locale.money(amount)));
         }
         xml.text("cbc:DocumentCurrencyCode", paper.currency.as_str());
         if let PaperSubject::Month(month) = paper.subject {

@@ -208,6 +208,7 @@ fn coupon() -> Coupon {
         payer: Payer::Platform,
         disabled: false,
         public: false,
+        offer: Default::default(),
     };
     Coupon { id: CouponId::of(CITY, CODE), terms, used: 0, spent: Money(0), ..samples::coupon() }
 }

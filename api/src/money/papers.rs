@@ -67,6 +67,9 @@ pub struct PaperRow {
     /// Sum with tax and without the tip. Negative in the credit note of a refund.
     pub total: Money,
     pub tip: Money,
+    /// Part of `total` that the platform has paid through its coupon; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub paid_by_platform: Option<Money>,
     /// The total by rate.
     pub taxes: Vec<PaperTax>,
     /// Reason why it is no tax invoice; absent if it is one, and for statements.

@@ -75,6 +75,9 @@ pub struct Refund {
     /// Tip in `amount`; absent if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tip: Option<Money>,
+    /// Amount that went back to the order's voucher, besides `amount`; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub to_voucher: Option<Money>,
     /// True until the customer has received the refund of a cash order.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub owed: bool,

@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct VoucherRequest {
-    /// Discount on the dishes of one order, in minor units.
+    /// Amount that the voucher pays for dishes, in minor units.
     #[schema(example = 500)]
     pub amount: i64,
     /// Reason for the audit chain.
@@ -30,13 +30,18 @@ pub struct Voucher {
     /// Send it as `coupon_code`.
     #[schema(example = "GIFT-7KQ2M9XD41")]
     pub code: String,
+    /// Amount that is left.
     pub amount: Money,
+    /// True if what an order does not use stays for the next one. Vouchers from below feature level
+    /// 5 are for one order.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub keeps_rest: bool,
     /// End of its validity.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<Time>,
 }
 
-/// Unused vouchers, the oldest first.
+/// Vouchers that are not used up, the oldest first.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct Vouchers {
     pub data: Vec<Voucher>,

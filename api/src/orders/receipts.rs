@@ -66,6 +66,9 @@ pub struct UsedCoupon {
     #[schema(value_type = String)]
     pub coupon_id: CouponId,
     pub amount: Money,
+    /// True for a voucher that also pays for added dishes, and gets its share of a refund back.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub keeps_rest: bool,
 }
 
 /// A line of the receipt.

@@ -1,7 +1,8 @@
 //! Coupons, which operators and restaurants create.
 
+use super::Hours;
 use crate::wire::{Money, Time};
-use domain::ids::{CouponId, RestaurantId};
+use domain::ids::{CategoryId, CouponId, DishId, RestaurantId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use utoipa::ToSchema;
@@ -28,7 +29,8 @@ pub struct CouponTerms {
     #[serde(default)]
     #[schema(example = 1500, minimum = 0)]
     pub minimum: i64,
-    /// Whether the coupon is only for customers who were never charged for an order.
+    /// Whether the coupon is only for customers who were never charged for an order. From feature
+    /// level 5 on, a restaurant's new coupon counts only the orders at that restaurant.
     #[serde(default)]
     pub first_order: bool,
     /// Maximum number of uses by one person; unlimited if absent.
@@ -52,6 +54,35 @@ pub struct CouponTerms {
     /// True if lists and searches show the coupon with its code to everybody, as an offer.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub public: bool,
+    /// True for an offer that needs no code: everybody sees it, and an order without a code gets
+    /// the one that saves most. The platform's offers need a `budget`. This and the following
+    /// fields need feature level 5.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub automatic: bool,
+    /// Dishes that get the discount, besides those of `categories`; all if both are empty.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    #[schema(value_type = Vec<String>, example = json!([]))]
+    pub dishes: BTreeSet<DishId>,
+    /// Categories of the menu whose dishes get the discount.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    #[schema(value_type = Vec<String>, example = json!([]))]
+    pub categories: BTreeSet<CategoryId>,
+    /// Hours for which the food must be ordered: now, or for a time slot. All hours if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hours: Option<Hours>,
+    /// Gives the discount on the cheapest dish of each set of this size. With 100 %, 2 means two
+    /// for one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = 2, minimum = 2, maximum = 20)]
+    pub every_nth_item: Option<u32>,
+    /// True if the percentage or amount is taken off the delivery fee, and not off the dishes.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub off_delivery: bool,
+    /// Makes an automatic offer a stamp card: with 10, nine completed orders earn the discount on
+    /// the next one. It cannot be changed later.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = json!(null), minimum = 2, maximum = 20)]
+    pub every_nth_order: Option<u32>,
 }
 
 /// A public coupon that a restaurant accepts. Amounts are in minor units of the city's currency.
@@ -70,6 +101,51 @@ pub struct Offer {
     /// Time until which the coupon is valid; without end if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<Time>,
+    /// True if an order gets the offer without its code.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub automatic: bool,
+    /// True if the offer names dishes or categories.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub some_dishes: bool,
+    /// Hours for which the food must be ordered; all hours if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hours: Option<Hours>,
+    /// Size of a set of dishes, whose cheapest one gets the discount.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub every_nth_item: Option<u32>,
+    /// True if the discount is on the delivery fee.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub off_delivery: bool,
+    /// Number of orders on a stamp card, of which the last one gets the discount.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub every_nth_order: Option<u32>,
+}
+
+/// An offer as it applies to the caller at one restaurant.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct RestaurantOffer {
+    /// A receipt names the offer by this id.
+    #[schema(value_type = String)]
+    pub coupon_id: CouponId,
+    #[serde(flatten)]
+    pub offer: Offer,
+    /// Whether the time of the request is within the offer's hours.
+    pub in_hours: bool,
+    /// Dishes that count for the offer; all if absent. A public percentage leaves out dishes whose
+    /// price has risen in the last 30 days.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Vec<String>>)]
+    pub dish_ids: Option<Vec<DishId>>,
+    /// The caller's unused stamps. The card is full with one less than `every_nth_order`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stamps: Option<u32>,
+}
+
+/// Answer to `GET /v1/restaurants/{id}/offers`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct RestaurantOffers {
+    /// The restaurant's own offers first.
+    pub data: Vec<RestaurantOffer>,
 }
 
 /// Discount of a coupon: a percentage, a fixed amount or free delivery.
@@ -123,6 +199,9 @@ pub struct Coupon {
     pub used: u32,
     /// Total discount so far.
     pub spent: Money,
+    /// Absent for a coupon from below feature level 5.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub results: Option<CouponResults>,
     /// Increases with each change of the terms.
     pub version: u64,
     /// Restaurant that made the coupon; absent if an operator made it.
@@ -132,6 +211,15 @@ pub struct Coupon {
     /// True if an operator has ended a restaurant's coupon. The restaurant then cannot change it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub locked: bool,
+}
+
+/// Sums over the orders that have used a coupon.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct CouponResults {
+    /// Number of first orders: at the restaurant that made the coupon, or else in the city.
+    pub new_customers: u32,
+    /// Price of the dishes after the discount, before refunds.
+    pub sales: Money,
 }
 
 /// Answer to `GET /v1/restaurant/{id}/coupons`.

@@ -98,6 +98,11 @@ pub struct RestaurantSummary {
     /// searches.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub offer: Option<crate::coupons::Offer>,
+    /// Takes the place of `offer` for an offer without a code, or one with dishes, hours, sets or
+    /// stamps. The restaurant's own answer has it also outside its hours: ask
+    /// `GET /v1/restaurants/{id}/offers` for all of them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub promotion: Option<crate::coupons::Offer>,
     /// True if the restaurant brings its orders itself, without a live map.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub delivers_itself: bool,

@@ -202,6 +202,11 @@ rules! {
     ExplainedChanges since FIVE;
     /// A kitchen's own pause does not stop its callers, and staff can let a caller pay in cash.
     StaffServeCallers since FIVE;
+    /// New coupons follow the rules of offers, new vouchers keep their rest, and a menu notes when
+    /// a price rose.
+    Offers since FIVE;
+    /// A restaurant that sells owes tax on the part of a price that the platform's coupon pays.
+    TaxOnPaidCoupons since FIVE;
 }
 
 impl Level {

@@ -98,6 +98,8 @@ impl Script {
             destination.position.lat_e7 += 50_000;
             NewDoor { destination, distance_m, road: None }
         });
+        let start = words.clock("slot").map(|ms| self.midnight.plus_ms(ms));
+        let when = start.map(|start| crate::order::OrderTiming::Slot { start });
         let wish = |expected_total| match words.verb {
             "add" => {
                 let basket = basket.clone();
@@ -112,10 +114,10 @@ impl Script {
             "move" => CorrectionCommand::Change(ChangeOrder {
                 order_id,
                 key,
-                door: door.clone(),
+                door: door.clone().filter(|_| when.is_none()),
                 contact: None,
                 note: None,
-                when: None,
+                when,
                 forecast: None,
                 expected_total,
                 keep_price: words.has("keep_price"),

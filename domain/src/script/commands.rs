@@ -365,7 +365,7 @@ impl Script {
                 description: crate::menu::LocalizedText::new(),
                 price: Money(price),
                 prices: Vec::new(),
-                tax_class: None,
+                tax_class: (title == "cider").then(|| "drink".to_owned()),
                 image: None,
                 allergens: BTreeSet::new(),
                 no_allergens: false,

@@ -4,12 +4,12 @@ use super::Script;
 use super::line::ScriptLine;
 use crate::account::{ClearDebt, DebtSettlement};
 use crate::area::Polygon;
-use crate::calendar::WeeklyHours;
+use crate::calendar::{Range, WeeklyHours};
 use crate::city::{
     DeliveryFee, Fees, Peak, Policy, Rules, STANDARD, Seller, Selling, SetTerms, Taxes,
     TermsSection, Zone,
 };
-use crate::coupon::{CouponDiscount, CouponTerms, Payer, PutCoupon};
+use crate::coupon::{CouponDiscount, CouponTerms, GiveVoucher, OfferTerms, Payer, PutCoupon};
 use crate::ids::{CouponId, ZoneId};
 use crate::money::Money;
 use crate::payment::{MethodFlow, OfferedMethod};
@@ -21,6 +21,15 @@ impl Script {
     pub(super) fn prices(&mut self, words: &ScriptLine<'_>, at: Timestamp) -> Option<PriceCommand> {
         Some(match words.verb {
             "coupon" => ("op", self.coupon(words)),
+            "voucher" => {
+                let (code, owner) = (words.subject.to_owned(), words.need("to"));
+                self.come_into_being(owner, at);
+                self.remember(CouponId::of(script::NUMBER, &code).to_string(), &code);
+                let (account_id, reason) = (self.account_id(owner), "sorry".to_owned());
+                let amount = Money(words.number("amount").unwrap_or(0));
+                let wish = GiveVoucher { code, account_id, amount, reason, order_id: None };
+                ("op", Command::GiveVoucher(wish))
+            }
             "terms" => {
                 let wish = SetTerms {
                     if_version: words.number("if").and_then(|seen| seen.try_into().ok()),
@@ -43,7 +52,7 @@ impl Script {
     }
 
     /// Parses `coupon HELLO percent 10 up_to 300 only r1 minimum 1000 first each 1 total 3 budget
-    /// 900`.
+    /// 900`, and the terms of offers: `auto on ramen under all hour 17 set 2 off_way nth 10`.
     fn coupon(&mut self, words: &ScriptLine<'_>) -> Command {
         let code = words.subject.to_owned();
         let coupon_id = CouponId::of(script::NUMBER, &code);
@@ -56,7 +65,19 @@ impl Script {
         });
         let fixed =
             words.number("fixed").map(|amount| CouponDiscount::Fixed { amount: Money(amount) });
-        let terms = CouponTerms {
+        let hour = count("hour").map(|hour| hour as u16 * 60);
+        let hours = hour.map(|from| [(); 7].map(|()| vec![Range { from, to: from + 60 }]));
+        let offer = OfferTerms {
+            automatic: words.has("auto"),
+            dishes: Default::default(),
+            categories: Default::default(),
+            hours: hours.map(WeeklyHours),
+            every_nth_item: count("set"),
+            off_delivery: words.has("off_way"),
+            every_nth_order: count("nth"),
+        };
+        let mut terms = CouponTerms {
+            offer,
             code,
             gives: percent.or(fixed).unwrap_or(CouponDiscount::FreeDelivery),
             from: moment("from"),
@@ -75,6 +96,9 @@ impl Script {
             disabled: words.has("disabled"),
             public: words.has("public"),
         };
+        let dishes = words.get("on").into_iter().flat_map(|names| names.split('/'));
+        terms.offer.dishes.extend(dishes.map(|name| self.dish_id(name)));
+        terms.offer.categories.extend(words.get("under").map(|name| self.category_id(name)));
         let if_version = words.number("if").and_then(|seen| seen.try_into().ok());
         let restaurant_id = words.get("of").map(|name| self.restaurant_id(name));
         Command::PutCoupon(Box::new(PutCoupon { coupon_id, terms, if_version, restaurant_id }))
@@ -202,6 +226,14 @@ impl Script {
         self.named(id).unwrap_or(id).to_owned()
     }
 
+    /// Shows the new customers and the sales that a coupon has brought.
+    pub(super) fn show_results(&self, code: &str) -> String {
+        let coupon = self.city.coupons.get(&CouponId::of(script::NUMBER, code));
+        let results = coupon.and_then(|it| it.results);
+        results
+            .map_or("nothing".into(), |it| format!("new {}, sales {}", it.new_customers, it.sales))
+    }
+
     /// Shows how often a coupon was redeemed, and by whom.
     pub(super) fn show_coupon(&mut self, code: &str) -> String {
         let id = CouponId::of(script::NUMBER, code);
@@ -213,6 +245,9 @@ impl Script {
         for used in self.city.coupon_uses.values().filter(|used| used.coupon_id == id) {
             let name = self.tell_name(&used.account_id.to_string());
             told += &format!(", {name} {}", used.count);
+            if used.stamps > 0 {
+                told += &format!(" with {} stamps", used.stamps);
+            }
         }
         told
     }

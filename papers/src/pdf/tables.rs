@@ -206,9 +206,11 @@ fn totals(pages: &mut Pages<'_>, paper: &Paper, left: f32, locale: Locale) -> Ve
     };
     let (total, strong) = (paper.total(), Style::BOLD.sized(11.0));
     let mut amounts = vec![(total_label, total, strong)];
-    if !paper.tip.is_zero() {
-        amounts.push((words::TIP, paper.tip, Style::PLAIN));
-        amounts.push((sum_label, Money(total.0 + paper.tip.0), strong));
+    let others =
+        [(words::PAID_BY_PLATFORM, Money(-paper.paid_by_platform.0)), (words::TIP, paper.tip)];
+    amounts.extend(others.iter().filter(|it| !it.1.is_zero()).map(|it| (it.0, it.1, Style::PLAIN)));
+    if amounts.len() > 1 {
+        amounts.push((sum_label, amounts.iter().map(|it| it.1).sum(), strong));
     }
     let row = |(label, amount, style): (Phrase, Money, Style)| {
         let figure = pages.wrap(&locale.money(amount), style, f32::MAX);

@@ -193,6 +193,13 @@ pub(crate) const TIP: Phrase = &[
     "Pourboire (hors vente)",
     "Gorjeta (fora da venda)",
 ];
+pub(crate) const PAID_BY_PLATFORM: Phrase = &[
+    "Paid by the platform (coupon)",
+    "Von der Plattform bezahlt (Gutschein)",
+    "Pagado por la plataforma (cupón)",
+    "Payé par la plateforme (coupon)",
+    "Pago pela plataforma (cupão)",
+];
 pub(crate) const SUM_PAID: Phrase =
     &["Amount paid", "Bezahlt", "Importe pagado", "Montant payé", "Valor pago"];
 pub(crate) const SUM_REFUNDED: Phrase = &[

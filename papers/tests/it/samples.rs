@@ -48,6 +48,7 @@ pub(crate) fn receipt() -> Paper {
     let pizza = "Pizza Margherita (large, 2 × buffalo mozzarella, fresh basil)";
     Paper {
         lists_orders: false,
+        paid_by_platform: Money::ZERO,
         paid_with: None,
         id: PaperId::derive(CITY, &[]),
         kind: PaperKind::Receipt,

@@ -1,11 +1,15 @@
 //! Coupons and their limits.
 
+mod held;
+mod offer;
 mod owned;
 pub(crate) mod put;
 pub(crate) mod redeem;
 pub(crate) mod voucher;
 
+pub use offer::{CITY_OFFERS, OfferTerms};
 pub use put::PutCoupon;
+pub use redeem::{Shopper, Standing, standing};
 pub use voucher::{GiveVoucher, Voucher};
 
 use crate::ids::{AccountId, CouponId, RestaurantId};
@@ -34,6 +38,37 @@ pub struct Coupon {
     /// The only person who can redeem a voucher. `None` for other coupons.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub only_for: Option<AccountId>,
+    /// `None` for a coupon from below feature level 5, which keeps the rules of that time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub results: Option<CouponResults>,
+}
+
+impl Coupon {
+    /// Whether the coupon was made at feature level 5 or later.
+    pub fn follows_offer_rules(&self) -> bool {
+        self.results.is_some()
+    }
+
+    /// Describes the coupon in an order that gets this discount.
+    pub(crate) fn hold(&self, amount: Money) -> CouponHold {
+        CouponHold { coupon_id: self.id, amount, keeps_rest: self.rest().is_some() }
+    }
+
+    /// Unspent amount of a voucher that keeps its rest. `None` for all other coupons.
+    pub fn rest(&self) -> Option<Money> {
+        let is_voucher = self.only_for.is_some() && self.follows_offer_rules();
+        let budget = self.terms.budget.filter(|_| is_voucher)?;
+        Some(Money((budget.0 - self.spent.0).max(0)))
+    }
+}
+
+/// Sums over the orders that hold a coupon.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CouponResults {
+    /// Number of orders that were their customer's first one.
+    pub new_customers: u32,
+    /// Price of the dishes after the discount, before refunds.
+    pub sales: Money,
 }
 
 /// The restaurant that made a coupon. It alone accepts the coupon, and pays for it.
@@ -44,12 +79,16 @@ pub struct CouponOwner {
     pub locked: bool,
 }
 
-/// All coupons that one restaurant has made.
+/// All coupons that one restaurant has made. [`CITY_OFFERS`] names the record of the operators,
+/// which has only `automatic`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CouponsOf {
     pub restaurant_id: RestaurantId,
     /// Oldest first.
     pub ids: Vec<CouponId>,
+    /// Offers without a code that had not ended at the last change, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub automatic: Vec<CouponId>,
     pub revision: u64,
 }
 
@@ -66,7 +105,8 @@ pub struct CouponTerms {
     pub restaurants: BTreeSet<RestaurantId>,
     /// Smallest price of the dishes, before the discount.
     pub minimum: Money,
-    /// Whether the coupon is only for customers who were never charged for an order.
+    /// Whether the coupon is only for customers who were never charged for an order. A restaurant's
+    /// own coupon that follows the rules of offers counts only that restaurant's orders.
     pub first_order: bool,
     pub per_person: Option<u32>,
     pub total: Option<u32>,
@@ -78,6 +118,30 @@ pub struct CouponTerms {
     /// True if lists and searches show the coupon with its code to everybody, as an offer.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub public: bool,
+    /// From feature level 5 on.
+    #[serde(default, skip_serializing_if = "OfferTerms::is_plain")]
+    pub offer: OfferTerms,
+}
+
+impl CouponTerms {
+    /// Whether customers see the coupon without knowing its code.
+    pub fn is_shown(&self) -> bool {
+        self.public || self.offer.automatic
+    }
+
+    /// Whether the discount is on the delivery fee, and not on dishes.
+    pub fn is_for_delivery(&self) -> bool {
+        self.gives == CouponDiscount::FreeDelivery || self.offer.off_delivery
+    }
+
+    /// Whether the coupon depends on the customer's earlier orders.
+    pub(crate) fn is_personal(&self) -> bool {
+        self.first_order || self.per_person.is_some() || self.offer.every_nth_order.is_some()
+    }
+
+    fn has_ended(&self, at: Timestamp) -> bool {
+        self.disabled || self.until.is_some_and(|until| at >= until)
+    }
 }
 
 /// Kind of discount.
@@ -90,16 +154,6 @@ pub enum CouponDiscount {
     Fixed { amount: Money },
     /// Free delivery.
     FreeDelivery,
-}
-
-impl CouponDiscount {
-    /// Whether the coupon makes delivery free.
-    pub(crate) fn brings_free(&self) -> bool {
-        match self {
-            Self::FreeDelivery => true,
-            Self::Percent { .. } | Self::Fixed { .. } => false,
-        }
-    }
 }
 
 /// Party that bears the cost of a coupon's discount.
@@ -116,7 +170,14 @@ pub struct CouponUse {
     pub coupon_id: CouponId,
     pub account_id: AccountId,
     pub count: u32,
+    /// Completed orders that have earned a stamp, including stamps that were used up.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub stamps: u32,
     pub revision: u64,
+}
+
+fn is_zero(count: &u32) -> bool {
+    *count == 0
 }
 
 /// A coupon redeemed by an order.
@@ -125,6 +186,9 @@ pub struct CouponHold {
     pub coupon_id: CouponId,
     /// Discount given.
     pub amount: Money,
+    /// True for a voucher that keeps its rest.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub keeps_rest: bool,
 }
 
 /// Reason why a coupon cannot be redeemed.
@@ -149,4 +213,8 @@ pub enum CouponProblem {
     UsedUp,
     #[error("it gives nothing here")]
     Nothing,
+    #[error("it is for other hours")]
+    OtherHours,
+    #[error("the stamp card is not full")]
+    StampsMissing,
 }

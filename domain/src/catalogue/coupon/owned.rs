@@ -4,11 +4,10 @@ use super::{Coupon, CouponOwner, CouponTerms, CouponsOf, Payer};
 use crate::field;
 use crate::ids::{CouponId, RestaurantId};
 use crate::limits::{OWN_COUPON_CODES, OWN_COUPONS_RUNNING};
-use crate::outcome::{Changes, Stop, Write};
+use crate::outcome::Stop;
 use crate::rejection::Rejection;
 use crate::time::Timestamp;
 use crate::view::View;
-use std::sync::Arc;
 
 pub(super) fn code_taken() -> Rejection {
     field::invalid("/code", "another code, because this one is taken")
@@ -17,22 +16,21 @@ pub(super) fn code_taken() -> Rejection {
 /// Checks a restaurant's change of its own coupon, and adds a new one to its list.
 pub(super) fn put_by_restaurant(
     city: &impl View,
-    changes: &mut Changes,
-    restaurant_id: RestaurantId,
+    list: &mut CouponsOf,
+    at: Timestamp,
     coupon_id: CouponId,
     before: Option<&Coupon>,
     terms: &CouponTerms,
 ) -> Result<CouponOwner, Stop> {
-    let (at, revision) = (changes.stamp().at, changes.stamp().index);
+    let CouponsOf { restaurant_id, ref mut ids, .. } = *list;
     check_own_cost(restaurant_id, terms)?;
     if before.and_then(|coupon| coupon.owner).is_some_and(|owner| owner.locked) {
         return Err(Rejection::Forbidden.into());
     }
-    let mut ids = city.coupons_of(restaurant_id)?.map(|all| all.ids.clone()).unwrap_or_default();
-    if is_running(terms, at) {
+    if !terms.has_ended(at) {
         let mut others = 0;
         for id in ids.iter().filter(|id| **id != coupon_id) {
-            others += u32::from(city.coupon(*id)?.is_some_and(|it| is_running(&it.terms, at)));
+            others += u32::from(city.coupon(*id)?.is_some_and(|it| !it.terms.has_ended(at)));
         }
         if others >= OWN_COUPONS_RUNNING {
             return Err(Rejection::LimitReached { at_most: OWN_COUPONS_RUNNING }.into());
@@ -48,7 +46,6 @@ pub(super) fn put_by_restaurant(
             return Err(field::invalid("/code", rule).into());
         }
         ids.push(coupon_id);
-        changes.write(Write::CouponsOf(Arc::new(CouponsOf { restaurant_id, ids, revision })));
     }
     Ok(CouponOwner { restaurant_id, locked: false })
 }
@@ -71,8 +68,4 @@ fn check_own_cost(restaurant_id: RestaurantId, terms: &CouponTerms) -> Result<()
         Payer::Restaurant => Ok(()),
         Payer::Platform => Err(field::invalid("/payer", "the restaurant that made the coupon")),
     }
-}
-
-fn is_running(terms: &CouponTerms, at: Timestamp) -> bool {
-    !terms.disabled && terms.until.is_none_or(|until| at < until)
 }

@@ -1,6 +1,8 @@
 //! Creates and changes coupons.
 
-use super::{Coupon, CouponDiscount, CouponTerms, owned};
+use super::{CITY_OFFERS, Coupon, CouponDiscount, CouponResults, CouponTerms, CouponsOf};
+use super::{offer, owned};
+use crate::Rule;
 use crate::account::{OperatorRole, StaffRole};
 use crate::authority::{require_operator, require_staff};
 use crate::command_table::Login;
@@ -13,7 +15,7 @@ use crate::limits::{AMOUNT, CODE_LETTERS, COUPON_RESTAURANTS};
 use crate::money::Money;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
-use crate::view::View;
+use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -39,6 +41,9 @@ impl PutCoupon {
 
     /// Lowest feature level that the command needs.
     pub(crate) fn since(&self) -> Level {
+        if !self.terms.offer.is_plain() {
+            return Level::FIVE;
+        }
         if self.restaurant_id.is_some() {
             return Level::THREE;
         }
@@ -79,27 +84,34 @@ pub(crate) fn put_coupon(
     }
     let mut changes = Changes::new(stamp);
     let before = found.as_deref();
+    offer::check(city, &terms, before)?;
+    let maker = restaurant_id.or(before.and_then(|it| Some(it.owner?.restaurant_id)));
+    let old_list = list_of(city, maker.unwrap_or(CITY_OFFERS))?;
+    let mut list = old_list.clone();
     let owner = match restaurant_id {
-        Some(id) => {
-            Some(owned::put_by_restaurant(city, &mut changes, id, coupon_id, before, &terms)?)
+        Some(_) => {
+            Some(owned::put_by_restaurant(city, &mut list, stamp.at, coupon_id, before, &terms)?)
         }
         None => owned::put_by_operator(before, &terms)?,
     };
     let only_for = before.and_then(|it| it.only_for);
-    let (used, spent) = found.map_or((0, Money::ZERO), |coupon| (coupon.used, coupon.spent));
-    let (version, revision) = (version + 1, stamp.index);
-    changes.write(Write::Coupon(Arc::new(Coupon {
-        id: coupon_id,
-        terms,
-        used,
-        spent,
-        version,
-        revision,
-        owner,
-        only_for,
-    })));
+    let new_results = stamp.level.has(Rule::Offers).then(CouponResults::default);
+    let (used, spent, results) =
+        before.map_or((0, Money::ZERO, new_results), |it| (it.used, it.spent, it.results));
+    let (id, version, revision) = (coupon_id, version + 1, stamp.index);
+    let coupon = Coupon { id, terms, used, spent, version, revision, owner, only_for, results };
+    offer::relist(city, &mut list, &coupon, stamp.at)?;
+    if list != old_list {
+        changes.write(Write::CouponsOf(Arc::new(CouponsOf { revision, ..list })));
+    }
+    changes.write(Write::Coupon(Arc::new(coupon)));
     changes.event(Event::CouponPut { coupon_id, version });
     Ok(changes.yes())
+}
+
+fn list_of(city: &impl View, restaurant_id: RestaurantId) -> Result<CouponsOf, Unreadable> {
+    let empty = CouponsOf { restaurant_id, ids: Vec::new(), automatic: Vec::new(), revision: 0 };
+    Ok(city.coupons_of(restaurant_id)?.map_or(empty, Arc::unwrap_or_clone))
 }
 
 fn check(terms: &CouponTerms) -> Result<(), Rejection> {

@@ -1,6 +1,7 @@
 //! Vouchers: coupons that support gives to one person, at the platform's cost.
 
-use super::{Coupon, CouponDiscount, CouponTerms, Payer};
+use super::{Coupon, CouponDiscount, CouponResults, CouponTerms, OfferTerms, Payer};
+use crate::Rule;
 use crate::account::{OperatorRole, Tab};
 use crate::authority::{AffectedParty, is_operator, person, require_operator, require_other_judge};
 use crate::entry::{Actor, Stamp};
@@ -20,7 +21,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// Gives a voucher for one order. Allowed for support staff within a limit, and for operators.
+/// Gives a voucher. Allowed for support staff within a limit, and for operators.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GiveVoucher {
     /// Derived from the giver and the request's idempotency key.
@@ -91,35 +92,39 @@ pub(crate) fn give_voucher(
         order.explain_last_step(StepDetail { by, account_id: person(actor), parts, amount });
         changes.write(Write::Order(Arc::new(Order { revision, ..order })));
     }
-    let until = stamp.at.plus_ms(VOUCHER_MS);
-    changes.write(Write::Coupon(Arc::new(Coupon {
-        id: coupon_id,
-        terms: single_use(code, gives, until),
-        used: 0,
-        spent: Money::ZERO,
-        version: 1,
-        revision,
-        owner: None,
-        only_for: Some(account_id),
-    })));
+    changes.write(Write::Coupon(Arc::new(coupon_of(stamp, coupon_id, code, account_id, amount))));
     changes.event(Event::VoucherGiven { coupon_id, account_id, amount });
     Ok(changes.yes())
 }
 
-fn single_use(code: String, gives: CouponDiscount, until: Timestamp) -> CouponTerms {
-    CouponTerms {
+/// Makes the coupon of a voucher. Below feature level 5 it is valid for one order.
+fn coupon_of(stamp: &Stamp, id: CouponId, code: String, owner: AccountId, amount: Money) -> Coupon {
+    let keeps_rest = stamp.level.has(Rule::Offers);
+    let terms = CouponTerms {
         code,
-        gives,
+        gives: CouponDiscount::Fixed { amount },
         from: None,
-        until: Some(until),
+        until: Some(stamp.at.plus_ms(VOUCHER_MS)),
         restaurants: BTreeSet::new(),
         minimum: Money::ZERO,
         first_order: false,
         per_person: None,
-        total: Some(1),
-        budget: None,
+        total: (!keeps_rest).then_some(1),
+        budget: keeps_rest.then_some(amount),
         payer: Payer::Platform,
         disabled: false,
         public: false,
+        offer: OfferTerms::default(),
+    };
+    Coupon {
+        id,
+        terms,
+        used: 0,
+        spent: Money::ZERO,
+        version: 1,
+        revision: stamp.index,
+        owner: None,
+        only_for: Some(owner),
+        results: keeps_rest.then(CouponResults::default),
     }
 }

@@ -1,6 +1,6 @@
 //! Adds or changes single dishes of a menu.
 
-use super::put::{set_category_windows, write_menu, write_new};
+use super::put::{price_rises, set_category_windows, write_menu, write_new};
 use super::{Category, Dish, LocalizedText, Menu, OptionGroup, check};
 use crate::account::StaffRole;
 use crate::authority::require_staff;
@@ -64,6 +64,7 @@ pub(crate) fn edit_menu(
     command.dishes.iter_mut().for_each(|dish| dish.archived = false);
     command.option_groups.iter_mut().for_each(|group| group.archived = false);
 
+    let price_rises = price_rises(city, stamp, &restaurant, Some(&before), &command.dishes)?;
     let mut changes = Changes::new(stamp);
     let changed = write_new(city, &mut changes, command.dishes, command.option_groups)?;
     if !changed && menu == before {
@@ -75,7 +76,7 @@ pub(crate) fn edit_menu(
         return Err(Rejection::VersionChanged { version: restaurant.menu_version }.into());
     }
     let version = restaurant.menu_version + 1;
-    write_menu(&mut changes, restaurant, Menu { version, ..menu });
+    write_menu(&mut changes, restaurant, Menu { version, price_rises, ..menu });
     Ok(changes.yes())
 }
 
@@ -86,6 +87,7 @@ fn empty(restaurant_id: RestaurantId) -> Menu {
         categories: Vec::new(),
         dish_ids: Vec::new(),
         option_group_ids: Vec::new(),
+        price_rises: Default::default(),
     }
 }
 

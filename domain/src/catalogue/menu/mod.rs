@@ -15,8 +15,10 @@ pub use size::{DishSize, basket_size, receipt_size};
 use crate::calendar::WeeklyHours;
 use crate::ids::{CategoryId, DishId, OptionGroupId, OptionId, RestaurantId};
 use crate::image::ImageHash;
+use crate::limits::PRICE_RISE_MS;
 use crate::money::Money;
 use crate::order::Fulfilment;
+use crate::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,6 +37,16 @@ pub struct Menu {
     pub dish_ids: Vec<DishId>,
     /// Option groups on the menu, in the order of their ids.
     pub option_group_ids: Vec<OptionGroupId>,
+    /// Time of the last rise of a price, for dishes that had one lately. From feature level 5 on.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub price_rises: BTreeMap<DishId, Timestamp>,
+}
+
+impl Menu {
+    /// Whether a price of the dish has risen in the 30 days before a moment.
+    pub fn has_raised(&self, dish_id: DishId, at: Timestamp) -> bool {
+        self.price_rises.get(&dish_id).is_some_and(|rise| at.ms_since(*rise) < PRICE_RISE_MS)
+    }
 }
 
 /// A category with its dishes.

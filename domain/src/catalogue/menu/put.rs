@@ -1,6 +1,6 @@
 //! Replaces whole menus.
 
-use super::{Category, Dish, DishSize, Menu, OptionGroup, check};
+use super::{Category, ContextPrice, Dish, DishSize, Menu, OptionGroup, check};
 use crate::Rule;
 use crate::account::StaffRole;
 use crate::authority::require_staff;
@@ -16,6 +16,7 @@ use crate::limits::{MENU_CATEGORIES, MENU_DISHES, MENU_GROUPS};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::restaurant::Restaurant;
+use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -79,6 +80,7 @@ pub(crate) fn put_menu(
     let mut changes = Changes::new(stamp);
     let dish_ids: BTreeSet<DishId> = command.dishes.iter().map(|dish| dish.id).collect();
     let group_ids: BTreeSet<OptionGroupId> = command.option_groups.iter().map(|g| g.id).collect();
+    let price_rises = price_rises(city, stamp, &restaurant, before.as_deref(), &command.dishes)?;
     let mut changed = write_new(city, &mut changes, command.dishes, command.option_groups)?;
     if let Some(menu) = before.as_deref() {
         // No receipt names dishes of a restaurant that was never approved, so they can be deleted.
@@ -101,6 +103,7 @@ pub(crate) fn put_menu(
         categories: command.categories,
         dish_ids: dish_ids.into_iter().collect(),
         option_group_ids: group_ids.into_iter().collect(),
+        price_rises,
     };
     if restaurant.profile.sample
         && let Some(before) = &before
@@ -151,6 +154,38 @@ fn check(wish: &PutMenu, taxes: &Taxes) -> Result<(), Rejection> {
         Some(place) => Err(field::invalid(format!("/dishes/{place}"), "a dish of a category")),
         None => Ok(()),
     }
+}
+
+/// Returns the recent rises of a menu's prices, with those that `dishes` bring.
+pub(super) fn price_rises(
+    city: &impl View,
+    stamp: &Stamp,
+    restaurant: &Restaurant,
+    before: Option<&Menu>,
+    dishes: &[Dish],
+) -> Result<BTreeMap<DishId, Timestamp>, Unreadable> {
+    let mut rises = before.map(|it| it.price_rises.clone()).unwrap_or_default();
+    rises.retain(|id, _| before.is_some_and(|it| it.has_raised(*id, stamp.at)));
+    // Nobody could buy at the prices of the others.
+    if stamp.level.has(Rule::Offers) && restaurant.approved && !restaurant.profile.sample {
+        for dish in dishes {
+            if city.dish(dish.restaurant_id, dish.id)?.is_some_and(|old| costs_more(dish, &old)) {
+                rises.insert(dish.id, stamp.at);
+            }
+        }
+    }
+    Ok(rises)
+}
+
+/// Whether the regular price is higher than before, or one for certain hours or kinds of order.
+fn costs_more(new: &Dish, old: &Dish) -> bool {
+    let price_for = |dish: &Dish, wanted: &ContextPrice| {
+        let is_same =
+            |it: &&ContextPrice| it.fulfilment == wanted.fulfilment && it.windows == wanted.windows;
+        dish.prices.iter().find(is_same).map_or(dish.price, |it| it.price)
+    };
+    let mut contexts = new.prices.iter().chain(&old.prices);
+    new.price > old.price || contexts.any(|it| price_for(new, it) > price_for(old, it))
 }
 
 /// Writes new and changed dishes and option groups. Returns whether there were any.

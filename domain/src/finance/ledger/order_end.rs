@@ -165,7 +165,17 @@ impl OrderCase {
             worth(&order.receipt, payer, level).part(rate.unwrap_or(rules.commission_millionths));
         let pay = order.agreed_pay(rules).total();
         let courier_pay = if bill.courier_paid { pay } else { Money::ZERO };
-        Ok(Settlement { commission: commission.unwrap_or_default(), courier_pay, payer })
+        // A third party's payment belongs to the taxable amount (VAT Directive, Article 73).
+        let is_coupon_taxed = level.has(Rule::TaxOnPaidCoupons)
+            && payer == Some(Payer::Platform)
+            && order.seller() == Seller::Restaurant
+            && !order.receipt.tax_on_top;
+        Ok(Settlement {
+            commission: commission.unwrap_or_default(),
+            courier_pay,
+            payer,
+            is_coupon_taxed,
+        })
     }
 }
 
@@ -220,10 +230,20 @@ fn pay_kitchen(
     if bill.is_owed_for() {
         let coupon = Money(worth.0 - CustomerPayment::of(order, bill).dishes.0);
         draft.owe(Holder::Platform, restaurant, PostingKind::Coupon, coupon);
+        draft.pay_coupon_tax(restaurant, order.tax_in_coupon());
     } else {
         draft.owe(Holder::Platform, restaurant, PostingKind::Loss, worth);
     }
     charge_commission(draft, order, commission);
+}
+
+impl LedgerDraft {
+    /// Posts the tax in the platform's payment for a coupon, or takes it back if negative. For the
+    /// platform it is a cost of the coupon.
+    pub(super) fn pay_coupon_tax(&mut self, restaurant: Holder, tax: Money) {
+        *self.postings.entry((Holder::Platform, PostingKind::Coupon)).or_default() += tax.0;
+        *self.postings.entry((restaurant, PostingKind::Tax)).or_default() -= tax.0;
+    }
 }
 
 /// Posts the commission for an order, and the tax on it.

@@ -13,6 +13,7 @@ use crate::order::case::OrderCase;
 use crate::payment::{Purpose, TipRecipient};
 use crate::payout::UncollectedCause;
 use crate::refund::make::standing_refunds;
+use crate::refund::parts::with_parts;
 use crate::refund::{Refund, RefundSplit, RefundStatus};
 use crate::view::{Unreadable, View};
 
@@ -83,7 +84,7 @@ impl OrderCase {
         let mut draft = self.draft(what);
         if let Some(split) = &refund.split {
             self.post_split(&mut draft, refund, split, way, source);
-            draft.refunded = Some(split.parts.clone());
+            draft.refunded = Some(with_parts(&split.parts, &split.coupon_parts));
             if way == RefundDirection::Back {
                 self.cover_refund(city, &draft, (refund.amount, refund.fault))?;
             }
@@ -185,6 +186,11 @@ impl OrderCase {
                 RefundDirection::Returned => draft.owe(to, from, kind, amount),
             }
         }
+        let tax: i64 = split.coupon_parts.iter().map(|part| part.tax.0).sum();
+        draft.pay_coupon_tax(
+            restaurant,
+            Money(if way == RefundDirection::Back { -tax } else { tax }),
+        );
     }
 
     /// Returns the proportional share of the order's tax in `part`, which is a portion of the

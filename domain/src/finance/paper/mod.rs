@@ -91,6 +91,9 @@ pub struct Paper {
     /// Tip that was paid or refunded with the lines. It is no part of the sale, and has no tax.
     #[serde(default, skip_serializing_if = "Money::is_zero")]
     pub tip: Money,
+    /// Part of the lines that the platform has paid through its coupon, with the lines' sign.
+    #[serde(default, skip_serializing_if = "Money::is_zero")]
+    pub paid_by_platform: Money,
     /// Reason why the paper is no tax invoice. `None` if it is one, and for statements.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub no_invoice: Option<NoInvoice>,

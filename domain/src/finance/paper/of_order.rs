@@ -13,7 +13,7 @@ use crate::order::Order;
 use crate::order::case::OrderCase;
 use crate::payment::{Method, Purpose};
 use crate::pricing::{ReceiptLine, ReceiptOption};
-use crate::refund::parts::paid_parts;
+use crate::refund::parts::{coupon_parts, paid_parts, with_parts};
 use crate::refund::{PaidItem, PaidPart, Refund, RefundSplit};
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
@@ -23,6 +23,7 @@ struct SellerShare {
     seller: Seller,
     lines: Vec<PaperLine>,
     tip: Money,
+    paid_by_platform: Money,
 }
 
 impl OrderCase {
@@ -31,7 +32,7 @@ impl OrderCase {
         let (at, is_cash) = (self.at(), self.payment().method == Method::Cash);
         let buyer = self.order_mut().buyer.take();
         let (changes, order) = self.changes_and_order();
-        for share in shares(order, &paid_parts(order), true) {
+        for share in shares(order, &paid_parts(order), &coupon_parts(order), true) {
             let id =
                 PaperId::of_receipt(order.id, share.seller).in_edition(order.corrections.edition);
             let mut paper = begin(city, (id, PaperKind::Receipt), at, order, is_cash, share)?;
@@ -57,7 +58,7 @@ impl OrderCase {
         let (at, is_cash) = (self.at(), self.payment().method == Method::Cash);
         let is_returned = way == RefundDirection::Returned;
         let (changes, order) = self.changes_and_order();
-        for mut share in shares(order, &split.parts, false) {
+        for mut share in shares(order, &split.parts, &split.coupon_parts, false) {
             let edition = order.corrections.edition;
             let credit = |is_cancelled| {
                 PaperId::of_credit_note(refund.id, share.seller, is_cancelled).in_edition(edition)
@@ -92,7 +93,7 @@ impl OrderCase {
 /// # Errors
 /// If the state cannot be read.
 pub fn unnumbered_receipt(city: &impl View, order: &Order) -> Result<Option<Paper>, Unreadable> {
-    let Some(share) = shares(order, &paid_parts(order), true).pop() else { return Ok(None) };
+    let Some(share) = shares(order, &paid_parts(order), &[], true).pop() else { return Ok(None) };
     let is_cash = city.payment(order.payment_id)?.is_some_and(|it| it.method == Method::Cash);
     let id = PaperId::of_receipt(order.id, share.seller);
     let at = order.ended_at.unwrap_or(order.placed_at);
@@ -106,11 +107,12 @@ fn begin(
     at: Timestamp,
     order: &Order,
     is_cash: bool,
-    SellerShare { seller, lines, tip }: SellerShare,
+    SellerShare { seller, lines, tip, paid_by_platform }: SellerShare,
 ) -> Result<Paper, Unreadable> {
     let restaurant_id = order.restaurant_id;
     let subject = PaperSubject::Order { order_id: order.id, restaurant_id, is_cash };
-    let mut paper = Paper { seller, lines, tip, ..Paper::begin(city, name, at, subject)? };
+    let mut paper =
+        Paper { seller, lines, tip, paid_by_platform, ..Paper::begin(city, name, at, subject)? };
     let restaurant = Business::of_restaurant(city, order.payee_id())?;
     paper.paid_with =
         city.payment(order.payment_id)?.and_then(|it| Some(it.method.local()?.name.clone()));
@@ -129,24 +131,31 @@ fn begin(
 
 impl SellerShare {
     fn negate(&mut self) {
-        self.tip.0 = -self.tip.0;
+        (self.tip.0, self.paid_by_platform.0) = (-self.tip.0, -self.paid_by_platform.0);
         for line in &mut self.lines {
             (line.net.0, line.tax.0) = (-line.net.0, -line.tax.0);
         }
     }
 }
 
-/// Divides parts of a payment among their sellers. With `is_whole` they are all parts of the order,
-/// and the lines also get quantities and discounts.
-fn shares(order: &Order, parts: &[PaidPart], is_whole: bool) -> Vec<SellerShare> {
-    let share = |seller| SellerShare { seller, lines: Vec::new(), tip: Money::ZERO };
+/// Divides parts of a payment among their sellers, with those that the platform pays. With
+/// `is_whole` they are all parts of the order, and the lines also get quantities and discounts.
+fn shares(
+    order: &Order,
+    paid: &[PaidPart],
+    by_platform: &[PaidPart],
+    is_whole: bool,
+) -> Vec<SellerShare> {
+    let (tip, paid_by_platform) = (Money::ZERO, Money::ZERO);
+    let share = |seller| SellerShare { seller, lines: Vec::new(), tip, paid_by_platform };
     let mut all = [share(Seller::Restaurant), share(Seller::Platform)];
+    all[0].paid_by_platform = by_platform.iter().map(PaidPart::gross).sum();
     let has_fees = paid_parts(order)
         .iter()
         .any(|it| it.item.is_fee() && !order.is_restaurants(it.item) && !it.gross().is_zero());
     let of_dishes = usize::from(order.seller() == Seller::Platform);
     let mut previous = None;
-    for part in parts {
+    for part in with_parts(paid, by_platform) {
         let is_first = previous.replace(part.item) != Some(part.item) && is_whole;
         let line = |item, quantity, discount| PaperLine {
             item,
@@ -154,7 +163,7 @@ fn shares(order: &Order, parts: &[PaidPart], is_whole: bool) -> Vec<SellerShare>
             millionths: Some(part.millionths),
             net: part.net,
             tax: part.tax,
-            discount: if is_first { discount } else { Money::ZERO },
+            discount: if is_first && by_platform.is_empty() { discount } else { Money::ZERO },
         };
         match part.item {
             PaidItem::Line(place) => {

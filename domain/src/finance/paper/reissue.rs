@@ -131,6 +131,7 @@ impl OrderCase {
             let copy = Paper { supplied, issued_at, date, corrects, ..Paper::clone(&old) };
             let (id, tip) = (old.id.of_cancellation(), Money(-old.tip.0));
             let mut opposite = Paper { id, kind: PaperKind::CreditNote, tip, ..copy.clone() };
+            opposite.paid_by_platform.0 = -old.paid_by_platform.0;
             for line in &mut opposite.lines {
                 (line.net.0, line.tax.0) = (-line.net.0, -line.tax.0);
             }

@@ -116,13 +116,14 @@ pub(crate) fn reassess(
 ) -> Result<AssessedOrder, Unreadable> {
     let founded = city.city()?.ok_or_else(|| inconsistent("an order has no city"))?;
     let customer = city.account(order.customer_id)?.ok_or_else(|| inconsistent("nobody pays"))?;
+    let coupon = order.holds.coupon.map_or(Ok(None), |held| city.coupon(held.coupon_id))?;
     let asked = AssessmentRequest {
         order_id: order.id,
         customer: &customer,
         marks,
         destination: order.destination.as_ref(),
         total: order.receipt.total,
-        coupon: order.holds.coupon.is_some(),
+        coupon: coupon.is_some_and(|it| it.invites_fraud()),
         before: Some(before),
     };
     judge(city, &founded, stamp, &asked)

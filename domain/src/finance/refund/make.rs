@@ -89,9 +89,6 @@ pub(crate) fn refund_order(
             if stamp.level.has(Rule::RefundSplits) && case.refundable() >= amount {
                 // After a refund by amount, the rest must not come from fees and tip.
                 amount = amount.min(gross_of(&case.unrefunded(city)?.0, PaidItem::is_dish));
-                if amount == Money::ZERO {
-                    return Err(Rejection::OverCaptured { left: 0 }.into());
-                }
             }
             (amount, lines.clone(), RefundTarget::Lines(lines))
         }
@@ -109,7 +106,14 @@ pub(crate) fn refund_order(
         }
     };
     let is_tip = target == RefundTarget::Tip;
-    case.give(city, NewRefund { refund_id, amount, lines, target, fault, reason, request })?;
+    let gift = NewRefund { refund_id, amount, lines, target, fault, reason, request };
+    if stamp.level.has(Rule::RefundSplits)
+        && !gift.lines.is_empty()
+        && case.is_empty(city, &gift)?
+    {
+        return Err(Rejection::OverCaptured { left: 0 }.into());
+    }
+    case.give(city, gift)?;
     if !is_tip {
         case.judge_refund(city, fault)?;
     }
@@ -214,8 +218,28 @@ impl OrderCase {
         }
     }
 
+    /// Amount that a refund would return to the order's voucher.
+    pub(crate) fn voucher_share(
+        &self,
+        city: &impl View,
+        gift: &NewRefund,
+    ) -> Result<Money, Unreadable> {
+        let split = self.held_voucher(city)?.map_or(Ok(None), |_| self.split(city, gift))?;
+        Ok(split.map_or(Money::ZERO, |it| it.voucher_back))
+    }
+
+    /// Whether a refund would return neither money nor a share of a voucher.
+    pub(crate) fn is_empty(&self, city: &impl View, gift: &NewRefund) -> Result<bool, Unreadable> {
+        Ok(gift.amount.is_zero() && self.voucher_share(city, gift)?.is_zero())
+    }
+
     /// Creates a refund. The caller has checked that its id is new.
     pub(crate) fn give(&mut self, city: &impl View, gift: NewRefund) -> Result<(), Stop> {
+        if gift.amount.is_zero() && !self.is_empty(city, &gift)? {
+            field::reason(self.level(), &gift.reason, 1)?;
+            field::length("/refunds", self.order().refunds.len() + 1, 1..=ORDER_REFUNDS)?;
+            return self.store_refund(city, gift, RefundStatus::Done);
+        }
         let status = self.may_give(&gift)?;
         if !self.price_on_tab().is_zero() && !self.is_debt_alive(city)? {
             return Err(Rejection::OverCaptured { left: 0 }.into());
@@ -267,17 +291,18 @@ impl OrderCase {
             self.count(city, CounterKind::Refunds)?;
         }
         self.step(StepKind::Refunded);
+        self.refill_voucher(city, refund.split.as_ref().map_or(Money::ZERO, |it| it.voucher_back))?;
         if status != RefundStatus::Pending {
             let (before, by_hand) = (self.payment().refunded, status == RefundStatus::ByHand);
             self.book_refund(city, &refund, RefundDirection::Back, by_hand, before)?;
             self.set_off_refund(city, &mut refund)?;
             self.write(Write::Refund(Arc::new(refund)));
             self.payment_mut().refunded.0 += amount.0;
-            self.event(if by_hand {
-                Event::RefundByHand { refund_id, order_id, amount, fault }
-            } else {
-                Event::RefundDone { refund_id, order_id, amount }
-            });
+            if by_hand {
+                self.event(Event::RefundByHand { refund_id, order_id, amount, fault });
+            } else if !amount.is_zero() {
+                self.event(Event::RefundDone { refund_id, order_id, amount });
+            }
             return Ok(());
         }
         self.payment_mut().refunding.0 += amount.0;

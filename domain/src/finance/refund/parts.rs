@@ -47,6 +47,10 @@ impl PaidPart {
         Self { item: PaidItem::Tip, class: String::new(), millionths: 0, net, tax: Money::ZERO }
     }
 
+    pub(super) fn is_same_as(&self, other: &Self) -> bool {
+        self.item == other.item && self.class == other.class
+    }
+
     /// Amount with tax.
     pub fn gross(&self) -> Money {
         Money(self.net.0 + self.tax.0)
@@ -95,6 +99,40 @@ pub(crate) fn paid_parts(order: &Order) -> Vec<PaidPart> {
     parts
 }
 
+/// Parts of the restaurant's taxable price that the platform pays through its coupon.
+pub(crate) fn coupon_parts(order: &Order) -> Vec<PaidPart> {
+    let mut parts = Vec::new();
+    let is_sold = order.bill.is_some_and(|bill| bill.is_owed_for());
+    if !is_sold || !order.settlement.is_some_and(|it| it.is_coupon_taxed) {
+        return parts;
+    }
+    for (place, line) in (0..).zip(&order.receipt.lines) {
+        for (full, paid) in line.taxes_after(Money::ZERO, false).into_iter().zip(line.taxes(false))
+        {
+            let tax = Money(full.tax.0 - paid.tax.0);
+            let net = Money(full.base.0 - paid.base.0 - tax.0);
+            let TaxLine { class, millionths, .. } = full;
+            parts.push(PaidPart { item: PaidItem::Line(place), class, millionths, net, tax });
+        }
+    }
+    parts.retain(|part| !part.gross().is_zero());
+    parts
+}
+
+/// Adds amounts to the parts with the same item and class, and appends the others.
+pub(crate) fn with_parts(parts: &[PaidPart], more: &[PaidPart]) -> Vec<PaidPart> {
+    let mut parts = parts.to_vec();
+    for added in more {
+        match parts.iter_mut().find(|it| it.is_same_as(added)) {
+            Some(part) => {
+                (part.net.0, part.tax.0) = (part.net.0 + added.net.0, part.tax.0 + added.tax.0)
+            }
+            None => parts.push(added.clone()),
+        }
+    }
+    parts
+}
+
 /// Divides a refund without a split among the parts of its order, each with the same share.
 pub(crate) fn even_parts(order: &Order, amount: Money, tax: Money) -> Vec<PaidPart> {
     let mut left = Unrefunded(paid_parts(order));
@@ -114,8 +152,7 @@ pub(super) struct Unrefunded(pub(super) Vec<PaidPart>);
 impl Unrefunded {
     /// Subtracts a part of an earlier refund.
     pub(super) fn subtract(&mut self, gone: &PaidPart) {
-        let is_same = |part: &&mut PaidPart| part.item == gone.item && part.class == gone.class;
-        if let Some(part) = self.0.iter_mut().find(is_same) {
+        if let Some(part) = self.0.iter_mut().find(|part| part.is_same_as(gone)) {
             part.net.0 = (part.net.0 - gone.net.0).max(0);
             part.tax.0 = (part.tax.0 - gone.tax.0).max(0);
         }

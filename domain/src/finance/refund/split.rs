@@ -3,9 +3,12 @@
 
 use super::Refund;
 use super::make::{NewRefund, given_back, standing_refunds};
-use super::parts::{PaidItem, PaidPart, RefundTarget, Unrefunded, gross_of, paid_parts};
+use super::parts::{
+    PaidItem, PaidPart, RefundTarget, Unrefunded, coupon_parts, gross_of, paid_parts,
+};
 use crate::Rule;
 use crate::city::Policy;
+use crate::claim::ClaimLine;
 use crate::ids::RefundId;
 use crate::ledger::order_end::{by_platform, worth};
 use crate::level::Level;
@@ -14,7 +17,7 @@ use crate::order::case::OrderCase;
 use crate::order::{Fault, Order, Settlement};
 use crate::payment::Purpose;
 use crate::pricing::rounding::share;
-use crate::pricing::{TaxLine, count};
+use crate::pricing::{Receipt, TaxLine, count};
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -36,6 +39,15 @@ pub struct RefundSplit {
     pub commission_tax_back: Money,
     /// Payment for the platform's coupon that the restaurant gives back.
     pub coupon_back: Money,
+    /// That payment by tax rate, if it was part of the restaurant's taxable price.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub coupon_parts: Vec<PaidPart>,
+    /// Refunded portions that the coupon had made free. From feature level 5 on.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub free_lines: Vec<ClaimLine>,
+    /// Amount that goes back to the order's voucher.
+    #[serde(default, skip_serializing_if = "Money::is_zero")]
+    pub voucher_back: Money,
 }
 
 impl RefundSplit {
@@ -84,6 +96,28 @@ impl OrderCase {
         };
         let policy = Policy::at(city, self.at())?;
         let mut earlier = self.refunds_of_payment(city)?;
+        let has_offers = self.level().has(Rule::Offers);
+        if let (RefundTarget::Lines(lines), true) = (target, has_offers) {
+            split.free_lines =
+                lines.iter().filter(|it| is_free(&order.receipt, it)).copied().collect();
+        }
+        // If a coupon made all dishes free, a refund of the fees still leaves the sale alone.
+        let may_end_sale = |parts: &[PaidPart]| match target {
+            RefundTarget::Lines(_) => !has_offers,
+            RefundTarget::DeliveryFee | RefundTarget::Fees => {
+                parts.iter().any(|it| it.item.is_dish())
+            }
+            RefundTarget::Order | RefundTarget::Tip | RefundTarget::Unowed => true,
+        };
+        if let Some(held) = order.holds.coupon.filter(|_| bill.is_owed_for())
+            && self.held_voucher(city)?.is_some()
+        {
+            let all = RefundedDishes::of(&order.receipt, &earlier, &split, may_end_sale);
+            let lines = (0..).zip(&order.receipt.lines);
+            let back = lines.map(|(place, line)| all.share(place, line.discount)).sum();
+            // A refund that has failed leaves its share with the voucher.
+            split.voucher_back = rest(back, Money(order.receipt.discount.0 - held.amount.0));
+        }
         earlier.retain(|refund| refund.fault == gift.fault);
         match gift.fault {
             Fault::Restaurant => {
@@ -94,14 +128,9 @@ impl OrderCase {
                 }
                 let commission = settlement.commission.part(policy.commission_back_millionths);
                 let commission = commission.unwrap_or_default();
-                undo_sale(
-                    &mut split,
-                    order,
-                    &earlier,
-                    target,
-                    Settlement { commission, ..settlement },
-                    level,
-                );
+                let refunded = RefundedDishes::of(&order.receipt, &earlier, &split, may_end_sale);
+                let settlement = Settlement { commission, ..settlement };
+                undo_sale(&mut split, order, &earlier, &refunded, settlement, level);
             }
             Fault::Courier => {
                 let limit = settlement.courier_pay.part(policy.courier_loss_millionths);
@@ -146,33 +175,82 @@ impl OrderCase {
     }
 }
 
+/// Whether a portion of a line has cost the customer less than the smallest unit of money.
+fn is_free(receipt: &Receipt, wanted: &ClaimLine) -> bool {
+    let line = receipt.lines.get(wanted.line as usize);
+    line.is_some_and(|it| !it.discount.is_zero() && receipt.whole(it).0 < i64::from(it.quantity))
+}
+
+/// Contents of a new refund together with earlier ones.
+struct RefundedDishes<'a> {
+    receipt: &'a Receipt,
+    parts: Vec<PaidPart>,
+    free_lines: Vec<ClaimLine>,
+    is_everything: bool,
+}
+
+impl<'a> RefundedDishes<'a> {
+    /// `may_end_sale` says whether free lines count as refunded once all money is.
+    fn of(
+        receipt: &'a Receipt,
+        earlier: &[Arc<Refund>],
+        new: &RefundSplit,
+        may_end_sale: impl Fn(&[PaidPart]) -> bool,
+    ) -> Self {
+        let splits = earlier.iter().filter_map(|refund| refund.split.as_ref()).chain([new]);
+        let parts: Vec<PaidPart> = splits.clone().flat_map(|it| &it.parts).cloned().collect();
+        let is_everything = may_end_sale(&parts)
+            && gross_of(&parts, |item| item != PaidItem::Tip) == receipt.without_tip();
+        let free_lines = splits.flat_map(|it| &it.free_lines).copied().collect();
+        Self { receipt, parts, free_lines, is_everything }
+    }
+
+    /// Returns as much of an amount as was refunded of a line.
+    fn share(&self, place: u32, whole: Money) -> Money {
+        let Some(line) = self.receipt.lines.get(place as usize) else { return Money::ZERO };
+        let portions = self.free_lines.iter().filter(|it| it.line == place);
+        let portions: i64 = portions.map(|it| i64::from(it.quantity)).sum();
+        let back = gross_of(&self.parts, |item| item == PaidItem::Line(place));
+        if self.is_everything {
+            whole
+        } else if portions > 0 {
+            share(whole, portions.min(line.quantity.into()), line.quantity.into())
+        } else {
+            share(whole, back.0, self.receipt.whole(line).0)
+        }
+    }
+}
+
 /// Sets the commission and the coupon that go back with dishes that the restaurant bears. Both are
 /// computed for this refund and its `earlier` ones together, so that rounding does not add up.
 fn undo_sale(
     split: &mut RefundSplit,
     order: &Order,
     earlier: &[Arc<Refund>],
-    target: &RefundTarget,
+    refunded: &RefundedDishes<'_>,
     Settlement { commission, payer, .. }: Settlement,
     level: Level,
 ) {
     let receipt = &order.receipt;
     let earlier = earlier.iter().filter_map(|refund| refund.split.as_ref());
-    let parts = earlier.clone().flat_map(|it| &it.parts).chain(&split.parts);
-    let parts: Vec<PaidPart> = parts.cloned().collect();
-    // If a coupon made all dishes free, a refund of the fees still leaves the sale alone.
-    let is_only_fees =
-        target.names(PaidItem::DeliveryFee) && !parts.iter().any(|it| it.item.is_dish());
-    let is_everything =
-        !is_only_fees && gross_of(&parts, |item| item != PaidItem::Tip) == receipt.without_tip();
-    let coupons = (0..).zip(&receipt.lines).map(|(place, line)| {
-        let whole = by_platform(receipt, line, payer, level);
-        let back = gross_of(&parts, |item| item == PaidItem::Line(place));
-        // A line that the coupon made free has no amount of its own to refund.
-        if is_everything { whole } else { share(whole, back.0, receipt.whole(line).0) }
-    });
-    let coupon: Money = coupons.sum();
-    let lost = net_of(&parts, PaidItem::is_dish).0 + coupon.0;
+    let lines = (0..).zip(&receipt.lines);
+    let coupons =
+        lines.map(|(place, it)| refunded.share(place, by_platform(receipt, it, payer, level)));
+    let mut coupon: Money = coupons.sum();
+    let taxed = coupon_parts(order);
+    if !taxed.is_empty() {
+        coupon = earlier.clone().map(|it| it.coupon_back).sum();
+    }
+    for part in taxed {
+        let PaidItem::Line(place) = part.item else { continue };
+        let gone =
+            earlier.clone().flat_map(|it| &it.coupon_parts).filter(|it| it.is_same_as(&part));
+        let net = rest(refunded.share(place, part.net), gone.clone().map(|it| it.net).sum());
+        let tax = rest(refunded.share(place, part.tax), gone.map(|it| it.tax).sum());
+        coupon.0 += net.0;
+        split.coupon_parts.extend((net.0 + tax.0 > 0).then_some(PaidPart { net, tax, ..part }));
+    }
+    let lost = net_of(&refunded.parts, PaidItem::is_dish).0 + coupon.0;
     let commission = share(commission, lost, worth(receipt, payer, level).0);
     split.coupon_back = rest(coupon, earlier.clone().map(|it| it.coupon_back).sum());
     split.commission_back = rest(commission, earlier.clone().map(|it| it.commission_back).sum());

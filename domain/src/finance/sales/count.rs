@@ -15,7 +15,7 @@ use crate::order::case::OrderCase;
 use crate::order::{Fulfilment, Order, OrderStatus, OrderTiming};
 use crate::outcome::Changes;
 use crate::payment::Method;
-use crate::refund::parts::{even_parts, paid_parts};
+use crate::refund::parts::{coupon_parts, even_parts, paid_parts};
 use crate::refund::{PaidItem, PaidPart};
 use crate::shop::OrderSource;
 use crate::time::{MINUTE_MS, Timestamp};
@@ -80,6 +80,11 @@ impl DayTally {
             let cash =
                 if order.is_restaurants(part.item) { Figure::CashDishes } else { Figure::CashFees };
             sums.figures.add(cash, if is_cash { part.gross().0 } else { 0 });
+        }
+        for part in coupon_parts(order) {
+            let Some(row) = sums.row_of(order, &part) else { continue };
+            row.net.0 += part.net.0;
+            row.tax.0 += part.tax.0;
         }
         let receipt = &order.receipt;
         for line in &receipt.lines {

@@ -388,6 +388,13 @@ impl NoticePlanner {
             Event::TicketChanged { restaurant_id, .. } => {
                 return self.kitchen(restaurant_id, NoticeKind::KitchenChanged);
             }
+            // An order keeps its coupon only if a refund has returned a share to a voucher.
+            Event::CouponReturned { amount, .. }
+                if self.order.as_ref().is_some_and(|it| it.holds.coupon.is_some()) =>
+            {
+                about.amount = Some(amount);
+                (Some(NoticeKind::VoucherGiven), None)
+            }
             Event::VoucherGiven { account_id, amount, .. } => {
                 about.amount = Some(amount);
                 return self.say(

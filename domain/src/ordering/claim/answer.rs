@@ -13,6 +13,7 @@ use crate::event::Event;
 use crate::field;
 use crate::ids::{ClaimId, RefundId, RestaurantId};
 use crate::limits::TEXT_LETTERS;
+use crate::money::Money;
 use crate::order::Fault;
 use crate::order::case::OrderCase;
 use crate::outcome::{Outcome, Stop, Write};
@@ -98,6 +99,9 @@ pub(crate) fn decide_unanswered_claim(
     let mut case = OrderCase::load(city, stamp, claim.order_id)?.ok_or(Rejection::NotDue)?;
     // Counts all refunds of the order, so that many small claims do not avoid the limit.
     let given = case.gone().0 + case.payment().unreturned.0 - case.payment().unowed.0;
+    let (order, share) = (case.order(), case.voucher_share(city, &claim.conceded(claim.asked))?);
+    let held = order.receipt.coupon.zip(order.holds.coupon);
+    let given = given + share.0 + held.map_or(0, |(first, now)| first.amount.0 - now.amount.0);
     let small = given.saturating_add(claim.asked.0) <= case.rules().claim_limit.0;
     let claim = Arc::unwrap_or_clone(claim);
     let taken = refunded_lines(city, &case)?;
@@ -112,6 +116,19 @@ pub(crate) fn decide_unanswered_claim(
 }
 
 impl Claim {
+    /// Describes the refund of this claim at the restaurant's cost.
+    fn conceded(&self, amount: Money) -> NewRefund {
+        NewRefund {
+            refund_id: RefundId::of(self.id),
+            amount,
+            lines: Vec::new(),
+            target: self.target(),
+            fault: Fault::Restaurant,
+            reason: format!("claim {}", self.id),
+            request: self.request,
+        }
+    }
+
     fn is_of_former_company(&self, city: &impl View, stamp: &Stamp) -> Result<bool, Unreadable> {
         let order = hot_order(city, self.order_id)?.filter(|_| stamp.level.has(Rule::MoneyGate));
         order.map_or(Ok(false), |it| is_of_former_company(city, &it))
@@ -133,15 +150,7 @@ impl OrderCase {
             self.contest(Claim { answer: Some(claim.answer.unwrap_or_default()), ..claim });
             return Ok(());
         }
-        let gift = NewRefund {
-            refund_id: RefundId::of(claim.id),
-            amount,
-            lines: Vec::new(),
-            target: claim.target(),
-            fault: Fault::Restaurant,
-            reason: format!("claim {}", claim.id),
-            request: claim.request,
-        };
+        let gift = claim.conceded(amount);
         self.settle_claim(city, claim, gift)
     }
 

@@ -62,7 +62,7 @@ pub(crate) fn make_claim(
     let mut case =
         OrderCase::load(city, stamp, command.order_id)?.ok_or(Rejection::OrderUnknown)?;
     check(city, case.order().customer_id, &command)?;
-    can_claim(&case, command.kind)?;
+    can_claim(&case, command.kind, case.held_voucher(city)?.is_some())?;
     let before = earlier(city, &case)?;
     let asked = asked(&case, &command, &before)?;
     case.count(city, CounterKind::Claims)?;
@@ -84,7 +84,7 @@ fn check(city: &impl View, customer_id: AccountId, wish: &MakeClaim) -> Result<(
 }
 
 /// Rejects claims that the order's state does not allow.
-fn can_claim(case: &OrderCase, kind: ClaimKind) -> Result<(), Rejection> {
+fn can_claim(case: &OrderCase, kind: ClaimKind, has_voucher: bool) -> Result<(), Rejection> {
     let order = case.order();
     let state = order.status.state();
     if !state.is_terminal() {
@@ -98,7 +98,7 @@ fn can_claim(case: &OrderCase, kind: ClaimKind) -> Result<(), Rejection> {
     // that nobody came.
     let owed = order.bill.is_some_and(|bill| bill.customer_pays > Money::ZERO);
     let charged = case.charged() > Money::ZERO;
-    let heard = charged || (owed && kind == ClaimKind::NeverCame);
+    let heard = charged || has_voucher || (owed && kind == ClaimKind::NeverCame);
     if !heard {
         return Err(Rejection::ClaimClosed);
     }

@@ -91,7 +91,7 @@ impl OrderCase {
         let (claim_id, order_id) = (claim.id, claim.order_id);
         let restaurant_id = claim.restaurant_id;
         let NewRefund { refund_id, amount, fault, .. } = gift;
-        let refund_id = if amount > Money::ZERO {
+        let refund_id = if !self.is_empty(city, &gift)? {
             self.give(city, gift)?;
             Some(refund_id)
         } else {

@@ -2,6 +2,7 @@
 //! follow the code of substitutions. The request never holds the order up.
 
 use super::{RequestKey, own_or_desk};
+use crate::coupon::CouponProblem;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -12,6 +13,7 @@ use crate::order::case::OrderCase;
 use crate::order::kitchen::order_of_kitchen;
 use crate::order::{ChangedBy, Order, OrderState, Pin};
 use crate::outcome::{Outcome, Stop};
+use crate::pricing::rounding::spread;
 use crate::pricing::{BasketLine, Receipt, ReceiptLine};
 use crate::rejection::{BasketProblem, Rejection};
 use crate::stock::StockHold;
@@ -96,6 +98,9 @@ pub(super) fn add_dishes(
         field::sealed("/basket/note", &wanted.note)?;
         lines.push(case.price_line(city, wanted, case.order().when.sold_at(stamp.at))?);
     }
+    let totals: Vec<Money> = lines.iter().map(|line| line.total).collect();
+    let shares = spread(case.voucher_rest(city)?, &totals);
+    lines.iter_mut().zip(shares).for_each(|(line, share)| line.discount = share);
     if !lines.is_empty() {
         let (receipt, _) = case.with_dishes(city, &lines)?;
         if !by_desk && !case.passes_rules(city, stamp, receipt.total, case.order().marks)? {
@@ -132,6 +137,11 @@ pub(super) fn answer_addition(
         }
     }
     if accept {
+        // Another order may have used the voucher's rest since the customer agreed to the total.
+        let rest = case.held_voucher(city)?.and_then(|it| it.rest()).unwrap_or_default();
+        if seen.lines.iter().map(|line| line.discount).sum::<Money>() > rest {
+            return Err(CouponProblem::UsedUp.into());
+        }
         let before = case.order().clone();
         let (receipt, holds) = case.with_dishes(city, &seen.lines)?;
         case.agree(city, stamp, &receipt, Some(receipt.total))?;

@@ -176,12 +176,13 @@ impl OrderCase {
         self.close_claims(city, fault)?;
         self.order_mut().corrections.is_undelivered = true;
         let amount = self.refundable();
-        if fault == Fault::Customer || amount.is_zero() {
-            return Ok(());
-        }
         let refund_id = RefundId::derive(order_id.city(), &[&order_id.0, &key.id.0]);
         let (lines, target, request) = (Vec::new(), RefundTarget::Order, key.content);
-        self.give(city, NewRefund { refund_id, amount, lines, target, fault, reason, request })
+        let gift = NewRefund { refund_id, amount, lines, target, fault, reason, request };
+        if fault == Fault::Customer || self.is_empty(city, &gift)? {
+            return Ok(());
+        }
+        self.give(city, gift)
     }
 
     fn require_correctable(
@@ -240,6 +241,7 @@ impl OrderCase {
     fn cancel_end(&mut self, city: &impl View, fault: Fault) -> Result<(), Unreadable> {
         self.reverse_end(city)?;
         self.uncount_sale(city)?;
+        self.take_stamps_back(city)?;
         self.close_claims(city, fault)?;
         let receipt = self.cancel_papers(city)?.into_iter().next();
         if let Some((_, Paper { recipient: Some(crate::paper::Recipient::Person(buyer)), .. })) =

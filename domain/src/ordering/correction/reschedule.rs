@@ -49,6 +49,9 @@ impl OrderCase {
         takes_orders(&restaurant, &founded, &terms, order.fulfilment, when.sold_at(now))?;
         let plan = planned(&restaurant, &terms, &wanted, stamp)?;
         self.require_same_prices(city, when)?;
+        if !by_desk {
+            self.require_offer_at(city, when.sold_at(now), &founded.time_zone)?;
+        }
         let slot = take(city, &founded, &restaurant, &wanted, &plan, &order.receipt, stamp)?;
         // A dish that is sold out for today has no reservation in an order for tomorrow.
         let mut unreserved = portions(&order.receipt);
@@ -59,7 +62,7 @@ impl OrderCase {
         if let Some(old) = old.filter(|_| moves) {
             self.give_back_slot(city, &old)?;
         }
-        self.take(stock.stocks, slot.filter(|_| moves), None);
+        self.take(stock.stocks, slot.filter(|_| moves));
         let is_pending = self.order().status.state() == OrderState::Pending;
         if !is_pending {
             self.drop_order_deadlines();

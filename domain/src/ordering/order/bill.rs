@@ -29,6 +29,9 @@ pub struct Settlement {
     pub courier_pay: Money,
     /// Party that paid for the coupon. `None` without a coupon.
     pub payer: Option<Payer>,
+    /// Whether the platform's coupon is part of the restaurant's taxable price.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_coupon_taxed: bool,
 }
 
 /// Way in which an order ended, as far as it affects the bill.

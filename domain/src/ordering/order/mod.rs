@@ -287,7 +287,14 @@ pub struct Reservations {
     /// Whether the kitchen has started, so that portions cannot return to the stock.
     pub cooked: bool,
     pub slot: Option<SlotHold>,
+    /// Its amount leaves out what refunds have returned to a voucher.
     pub coupon: Option<CouponHold>,
+    /// Whether the coupon's results count the customer as new.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_new_customer: bool,
+    /// Cards on which the completed order has earned a stamp.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub stamps: Vec<crate::ids::CouponId>,
 }
 
 impl Order {

@@ -221,7 +221,11 @@ pub(crate) fn open_order(
         return Err(Rejection::BasketInvalid { line: 0, problem }.into());
     };
     check_tip_limit(city, stamp, &receipt, Money::ZERO, command.tip)?;
-    if command.expected_total.is_some_and(|seen| seen != receipt.total) {
+    // An app that knows no offers expects the full price. A caller has been told the exact one.
+    let may_be_less =
+        wanted.coupon_code.is_none() && sale.coupon.is_some() && kind.entered_by.is_none();
+    let is_agreed = |seen| seen == receipt.total || (may_be_less && seen > receipt.total);
+    if !command.expected_total.is_none_or(is_agreed) {
         let receipt = Box::new(receipt);
         return Err(Rejection::PriceChanged { receipt }.into());
     }
@@ -248,7 +252,8 @@ pub(crate) fn open_order(
         kind.commission_millionths =
             Agreement::of(city, wanted.restaurant_id)?.commission(kind.source, kind.own.is_some());
     }
-    let mut case = open_case(stamp, &founded, (customer_id, kind), &wanted, sale, command, held);
+    let (founded, by) = (&founded, (customer_id, kind));
+    let mut case = open_case((city, founded), stamp, by, &wanted, sale, command, held)?;
     case.order_mut().company_version = city.company()?.map(|company| company.version);
     let allergies = command.allergies.as_ref().or_else(|| quote.as_ref()?.allergies.as_ref());
     case.order_mut().allergies = allergies.filter(|it| !it.0.is_empty()).cloned();
@@ -294,7 +299,7 @@ fn look_at(
         marks: wish.marks,
         destination: wanted.destination.as_ref(),
         total: sale.receipt.total,
-        coupon: sale.coupon.is_some(),
+        coupon: sale.coupon.as_ref().is_some_and(|it| it.coupon().invites_fraud()),
         before: None,
     };
     judge(city, founded, stamp, &asked)
@@ -347,14 +352,14 @@ fn usable(
 /// Creates the records of a new order. If no payment is needed, the kitchen gets it in this log
 /// entry. Otherwise the leader asks the gateway afterwards.
 fn open_case(
+    (city, founded): (&impl View, &City),
     stamp: &Stamp,
-    founded: &City,
     (customer_id, kind): (AccountId, OrderKind),
     wanted: &OrderRequest,
     sale: Sale,
     wish: &PlaceOrder,
     held: bool,
-) -> OrderCase {
+) -> Result<OrderCase, Unreadable> {
     let Sale { restaurant, terms, receipt, plan, stock, slot, coupon, road } = sale;
     let rules = terms.rules.at(stamp.at).clone();
     let (order_id, restaurant_id) = (wish.order_id, restaurant.id);
@@ -368,9 +373,9 @@ fn open_case(
     let pins = needed_pins(wish, wanted.fulfilment, total, &rules);
     let holds = Reservations {
         stock: stock.holds,
-        cooked: false,
         slot: slot.as_ref().map(|taken| taken.held),
         coupon: coupon.as_ref().map(Redemption::hold),
+        ..Reservations::default()
     };
     let mut order = Order::new(order_id, customer_id, restaurant_id, stamp);
     order.fulfilment = wanted.fulfilment;
@@ -401,7 +406,8 @@ fn open_case(
     (order.holds, order.kind) = (holds, kind);
     let mut case = OrderCase::new(stamp, rules, order, payment, delivery);
     case.event(Event::OrderPending { order_id, restaurant_id, total });
-    case.take(stock.stocks, slot, coupon);
+    case.take(stock.stocks, slot);
+    coupon.map_or(Ok(()), |found| case.redeem(city, found))?;
     if is_unpaid {
         case.set_deadline(pay_by, Due::PayBy(order_id));
         if status == PaymentStatus::Authorizing {
@@ -410,7 +416,7 @@ fn open_case(
     } else if !held {
         case.show_to_kitchen(founded, &terms, &restaurant);
     }
-    case
+    Ok(case)
 }
 
 /// Opens the first payment attempt, and says until when the order must be paid.

@@ -4,8 +4,6 @@
 use super::bill::Bill;
 use super::case::OrderCase;
 use crate::account::Tab;
-use crate::coupon::CouponHold;
-use crate::coupon::redeem::Redemption;
 use crate::event::Event;
 use crate::ids::AccountId;
 use crate::money::Money;
@@ -18,26 +16,14 @@ use std::sync::Arc;
 
 impl OrderCase {
     /// Writes the reservations that were checked when the basket was priced.
-    pub(crate) fn take(
-        &mut self,
-        stocks: Vec<Stock>,
-        slot: Option<SlotReservation>,
-        coupon: Option<Redemption>,
-    ) {
-        let (order_id, revision) = (self.order().id, self.revision());
+    pub(crate) fn take(&mut self, stocks: Vec<Stock>, slot: Option<SlotReservation>) {
+        let revision = self.revision();
         for mut stock in stocks {
             stock.revision = revision;
             self.write(Write::Stock(Arc::new(stock)));
         }
         if let Some(taken) = slot {
             self.with_changes(|changes| taken.write(changes));
-        }
-        if let Some(redemption) = coupon {
-            let CouponHold { coupon_id, amount } = redemption.hold();
-            for write in redemption.writes(revision) {
-                self.write(write);
-            }
-            self.event(Event::CouponRedeemed { coupon_id, order_id, amount });
         }
     }
 
@@ -83,24 +69,14 @@ impl OrderCase {
                 self.order_mut().holds.slot = None;
             }
         }
+        if bill.fault.is_none() {
+            self.give_stamps(city)?;
+        }
         if bill.customer_pays > Money::ZERO {
             return self.count_charge(city);
         }
         // A coupon that paid for the whole order is used as well.
-        if bill.is_owed_for() {
-            return Ok(());
-        }
-        if let Some(held) = holds.coupon {
-            let (order_id, customer_id) = (self.order().id, self.order().customer_id);
-            for write in crate::coupon::redeem::returned(city, self.revision(), customer_id, &held)?
-            {
-                self.write(write);
-            }
-            self.order_mut().holds.coupon = None;
-            let (coupon_id, amount) = (held.coupon_id, held.amount);
-            self.event(Event::CouponReturned { coupon_id, order_id, amount });
-        }
-        Ok(())
+        if bill.is_owed_for() { Ok(()) } else { self.return_coupon(city) }
     }
 
     /// Adds the price of an unpaid cash order to the customer's debt.

@@ -6,10 +6,11 @@ use super::schedule::{OrderPlan, OrderTiming, plan};
 use super::{Destination, Fulfilment, RoadDistance};
 use crate::Rule;
 use crate::city::{City, CityTerms, Zone, ZoneFound, terms_of};
-use crate::coupon::redeem::{Redemption, find_coupon, redeem};
+use crate::coupon::redeem::{Redemption, SaleTime};
+use crate::coupon::{Coupon, Payer, Shopper};
 use crate::entry::Stamp;
 use crate::field;
-use crate::ids::AccountId;
+use crate::ids::{AccountId, CouponId};
 use crate::limits::{BASKET_LINES, CODE_LETTERS, SCHEDULED_MS, SLOT_MS};
 use crate::menu::Dish;
 use crate::outcome::Stop;
@@ -66,19 +67,23 @@ pub(crate) fn sell(
         reaches(&restaurant, (!is_own).then_some(&terms), wanted, distance_m, stamp.at)?,
         distance_m,
     );
-    let redemption = coupon(city, founded, stamp.at, customer_id, wanted)?;
-    let receipt = match promised {
-        Some(receipt) => {
-            check_still_on_menu(city, &restaurant, receipt)?;
-            receipt.clone()
-        }
-        None => priced(city, founded, &restaurant, &terms, wanted, way, stamp, &redemption)?,
+    let shopper = Shopper { account_id: customer_id, restaurant_id: restaurant.id };
+    let sold_at = promised.is_none().then_some(sold_at);
+    let time = SaleTime { now: stamp.at, sold_at, time_zone: &founded.time_zone };
+    let typed = wanted.coupon_code.as_ref().map(|code| CouponId::of(founded.number, code));
+    let typed = typed.map(|id| shopper.find(city, id, time)).transpose()?;
+    let price = |coupon: Option<&Coupon>| {
+        priced(city, founded, &restaurant, &terms, wanted, way, stamp, coupon)
     };
-    // The platform would pay a fee that the restaurant chooses.
-    let by_platform = redemption
-        .as_ref()
-        .is_some_and(|it| it.coupon().terms.payer == crate::coupon::Payer::Platform);
-    if is_own && by_platform && !receipt.delivery_discount.is_zero() {
+    let (receipt, redemption) = match (promised, typed) {
+        (Some(receipt), typed) => {
+            check_still_on_menu(city, &restaurant, receipt)?;
+            (receipt.clone(), quoted_coupon(city, (shopper, time), receipt, typed)?)
+        }
+        (None, Some(typed)) => (price(Some(typed.coupon()))?, Some(typed)),
+        (None, None) => best_offer(shopper.offers(city, time)?, is_own, price)?,
+    };
+    if is_own && redemption.as_ref().is_some_and(|it| lets_platform_pay_fee(it, &receipt)) {
         return Err(field::invalid(
             "/coupon_code",
             "not for free delivery, since this restaurant delivers itself",
@@ -91,7 +96,7 @@ pub(crate) fn sell(
     let plan = planned(&restaurant, &terms, wanted, stamp)?;
     let stock = reserve(city, restaurant.id, &portions(&receipt), plan.kitchen_at)?;
     let slot = take(city, founded, &restaurant, wanted, &plan, &receipt, stamp)?;
-    let coupon = redemption.map(|found| redeem(found, &receipt)).transpose()?;
+    let coupon = redemption.map(|found| found.of_receipt(&receipt)).transpose()?;
     Ok(Sale { restaurant, terms, receipt, plan, stock, slot, coupon, road })
 }
 
@@ -206,18 +211,49 @@ pub(crate) fn reaches<'a>(
     }
 }
 
-/// Loads the coupon if this customer can use it here.
-fn coupon(
+/// Prices the basket with the offer that gives the lowest total, or without any.
+fn best_offer(
+    offers: Vec<Redemption>,
+    delivers_itself: bool,
+    price: impl Fn(Option<&Coupon>) -> Result<Receipt, Stop>,
+) -> Result<(Receipt, Option<Redemption>), Stop> {
+    let mut best = (price(None)?, None);
+    for offer in offers {
+        let receipt = price(Some(offer.coupon()))?;
+        if receipt.total < best.0.total
+            && !(delivers_itself && lets_platform_pay_fee(&offer, &receipt))
+            && let Ok(offer) = offer.of_receipt(&receipt)
+        {
+            best = (receipt, Some(offer));
+        }
+    }
+    Ok(best)
+}
+
+/// Whether the platform would pay a part of the delivery fee. A restaurant that delivers chooses
+/// that fee itself.
+fn lets_platform_pay_fee(found: &Redemption, receipt: &Receipt) -> bool {
+    found.coupon().terms.payer == Payer::Platform && !receipt.delivery_discount.is_zero()
+}
+
+/// Finds the coupon of a quote. The quote ends if its offer has run out, or if its voucher has less
+/// left, so that the customer asks for a new one.
+fn quoted_coupon(
     city: &impl View,
-    founded: &City,
-    at: Timestamp,
-    customer_id: AccountId,
-    wanted: &OrderRequest,
+    (shopper, time): (Shopper, SaleTime<'_>),
+    receipt: &Receipt,
+    typed: Option<Redemption>,
 ) -> Result<Option<Redemption>, Stop> {
-    let Some(code) = &wanted.coupon_code else {
-        return Ok(None);
+    let Some(held) = receipt.coupon else { return Ok(typed) };
+    let found = match typed {
+        Some(typed) if typed.coupon().rest().is_none() => return Ok(Some(typed)),
+        Some(voucher) => Ok(voucher),
+        None => shopper.find(city, held.coupon_id, time),
     };
-    find_coupon(city, founded, at, customer_id, wanted.restaurant_id, code).map(Some)
+    match found.and_then(|it| Ok(it.of_receipt(receipt)?)) {
+        Ok(found) => Ok(Some(found)),
+        Err(stop) => Err(stop.rejection().map(|_| Rejection::QuoteExpired)?.into()),
+    }
 }
 
 /// Prices the basket with the current menu.
@@ -230,7 +266,7 @@ fn priced(
     wanted: &OrderRequest,
     (zone, distance_m): (Option<&Zone>, u32),
     stamp: &Stamp,
-    redemption: &Option<Redemption>,
+    coupon: Option<&Coupon>,
 ) -> Result<Receipt, Stop> {
     let at = stamp.at;
     let own_fees = restaurant.own_ride_ms().map(|_| crate::city::Fees {
@@ -251,9 +287,12 @@ fn priced(
         zone,
         fees: own_fees.as_ref().unwrap_or(terms.fees.at(at)),
         taxes: terms.taxes_for(wanted.when, at, stamp.level),
-        coupon: redemption.as_ref().map(|found| found.coupon()),
+        coupon,
     };
-    let on_sale = on_sale(city, wanted.restaurant_id, &wanted.basket)?;
+    let mut on_sale = on_sale(city, wanted.restaurant_id, &wanted.basket)?;
+    if coupon.is_some_and(Coupon::needs_menu) {
+        on_sale.menu = city.menu(wanted.restaurant_id)?;
+    }
     Ok(price(&wanted.basket, &on_sale, &with)?)
 }
 

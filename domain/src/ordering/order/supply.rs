@@ -21,6 +21,11 @@ impl Order {
         item.is_dish() || (item == PaidItem::DeliveryFee && self.kind.own.is_some())
     }
 
+    /// Tax in the platform's payment for its coupon, which a restaurant that sells owes.
+    pub fn tax_in_coupon(&self) -> Money {
+        crate::refund::parts::coupon_parts(self).iter().map(|part| part.tax).sum()
+    }
+
     /// Computes the tax on a commission for this order.
     pub(crate) fn tax_on_commission(&self, commission: Money) -> Money {
         commission

@@ -4,6 +4,7 @@
 //! All amounts are integers in minor units. Each line and fee is rounded once, half up. Discounts
 //! are spread over the lines by largest remainder, so that the sum is exact.
 
+mod discount;
 mod fees;
 mod line;
 mod partial;
@@ -20,7 +21,7 @@ use crate::city::{Fees, Taxes, Zone};
 use crate::coupon::{Coupon, CouponHold};
 use crate::ids::{DishId, OptionGroupId, OptionId, ZoneId};
 use crate::level::Level;
-use crate::menu::{Allergen, Dish, OptionGroup};
+use crate::menu::{Allergen, Dish, Menu, OptionGroup};
 use crate::money::Money;
 use crate::order::Fulfilment;
 use crate::sealed::Sealed;
@@ -203,6 +204,8 @@ pub struct OnSale {
     pub dishes: BTreeMap<DishId, Arc<Dish>>,
     /// All option groups of the basket's dishes.
     pub groups: BTreeMap<OptionGroupId, Arc<OptionGroup>>,
+    /// Only for a coupon that may leave out some dishes.
+    pub menu: Option<Arc<Menu>>,
 }
 
 /// Everything that a price depends on besides the menu.

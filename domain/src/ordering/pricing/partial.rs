@@ -29,6 +29,11 @@ impl Receipt {
         Money(self.lines.iter().map(|line| self.whole(line).0).sum())
     }
 
+    /// Price of the dishes after the coupon, without added tax.
+    pub(crate) fn dishes_after_discount(&self) -> Money {
+        Money(self.dishes.0 - self.discount.0)
+    }
+
     /// Price of the delivery after the coupon, with added tax.
     pub fn delivery_with_tax(&self) -> Money {
         let on_top = if self.tax_on_top { self.delivery_tax.0 } else { 0 };
@@ -103,14 +108,15 @@ impl Receipt {
         next.revised(taxes)
     }
 
-    /// Adds priced lines. Fees and discount stay. `None` if the total exceeds the limit.
+    /// Adds priced lines with their discounts. Fees stay. `None` if the total exceeds the limit.
     pub fn with_lines(&self, lines: &[ReceiptLine]) -> Option<Self> {
         let (mut next, mut taxes) = (self.clone(), ReceiptTaxes::of(self));
         for line in lines {
             let line =
-                ReceiptLine { tax: line.tax_after(Money::ZERO, self.tax_on_top), ..line.clone() };
+                ReceiptLine { tax: line.tax_after(line.discount, self.tax_on_top), ..line.clone() };
             taxes.count(&line, 1);
             next.dishes = next.dishes.checked_add(line.total)?;
+            next.discount.0 += line.discount.0;
             next.lines.push(line);
         }
         next.revised(taxes)

@@ -2,10 +2,10 @@
 
 use super::fees::{BasketFees, fees};
 use super::line::price_line;
-use super::rounding::{ONE, bounded, share, spread, tax};
-use super::{BasketLine, OnSale, Receipt, ReceiptLine, Terms, count};
+use super::rounding::{bounded, share, tax};
+use super::{BasketLine, OnSale, Receipt, ReceiptLine, Terms, count, discount};
 use crate::city::{STANDARD, Taxes};
-use crate::coupon::{Coupon, CouponDiscount, CouponHold};
+use crate::coupon::Coupon;
 use crate::ids::DishId;
 use crate::limits::BASKET_LINES;
 use crate::money::Money;
@@ -29,20 +29,25 @@ pub fn price(
         return Err(impossible(BASKET_LINES, BasketProblem::TooManyLines));
     }
     let (mut lines, dishes) = price_lines(basket, on_sale, terms)?;
-    let discount = terms.coupon.map_or(Money::ZERO, |coupon| off_dishes(coupon, dishes));
-    let totals: Vec<Money> = lines.iter().map(|line| line.total).collect();
-    for (line, part) in lines.iter_mut().zip(spread(discount, &totals)) {
-        line.discount = part;
+    let covers = |coupon: &Coupon, line: &ReceiptLine| {
+        on_sale.menu.as_ref().is_none_or(|menu| coupon.covers(line.dish_id, menu, terms.at))
+    };
+    let coupon = terms.coupon.filter(|coupon| lines.iter().any(|line| covers(coupon, line)));
+    if let Some(coupon) = coupon {
+        let covered: Vec<bool> = lines.iter().map(|line| covers(coupon, line)).collect();
+        let shares = discount::of_lines(coupon, &lines, &covered);
+        lines.iter_mut().zip(shares).for_each(|(line, share)| line.discount = share);
     }
+    let discount = lines.iter().map(|line| line.discount).sum();
     let mut receipt =
         Receipt { lines, dishes, discount, menu_version: terms.menu_version, ..Receipt::default() };
-    let brings_free = terms.coupon.is_some_and(|coupon| coupon.terms.gives.brings_free());
-    complete(&mut receipt, brings_free, terms)
+    let off_fee = |fee| coupon.map_or(Money::ZERO, |coupon| discount::of_delivery(coupon, fee));
+    complete(&mut receipt, off_fee, terms)
         .ok_or_else(|| impossible(0, BasketProblem::AmountTooLarge))?;
     if let Some(coupon) = terms.coupon {
         // At most one of the two is above zero.
         let amount = Money(receipt.discount.0 + receipt.delivery_discount.0);
-        receipt.coupon = Some(CouponHold { coupon_id: coupon.id, amount });
+        receipt.coupon = Some(coupon.hold(amount));
     }
     Ok(receipt)
 }
@@ -60,9 +65,9 @@ pub fn reprice(receipt: &Receipt, terms: &Terms<'_>) -> Option<Receipt> {
             }
         }
     }
-    // A coupon for free delivery still makes it free.
-    let brings_free = receipt.delivery_discount > Money::ZERO;
-    complete(&mut other, brings_free, terms)?;
+    // A coupon still pays the same share of the delivery fee.
+    let off_fee = |fee| share(fee, receipt.delivery_discount.0, receipt.delivery_fee.0);
+    complete(&mut other, off_fee, terms)?;
     if let Some(coupon) = &mut other.coupon {
         coupon.amount = Money(other.discount.0 + other.delivery_discount.0);
     }
@@ -92,11 +97,15 @@ impl Receipt {
 }
 
 /// Adds fees, taxes and the total.
-fn complete(receipt: &mut Receipt, brings_free: bool, terms: &Terms<'_>) -> Option<()> {
+fn complete(
+    receipt: &mut Receipt,
+    off_fee: impl Fn(Money) -> Money,
+    terms: &Terms<'_>,
+) -> Option<()> {
     let added = fees(receipt.dishes, receipt.discount, terms)?;
     let BasketFees { delivery, service, small_order, bag } = added;
     receipt.delivery_fee = delivery;
-    receipt.delivery_discount = if brings_free { delivery } else { Money::ZERO };
+    receipt.delivery_discount = off_fee(delivery);
     receipt.service_fee = service;
     receipt.small_order_fee = small_order;
     receipt.bag_fee = bag;
@@ -150,18 +159,6 @@ fn price_lines(
 
 fn is_hidden(dish_id: DishId, on_sale: &OnSale) -> bool {
     on_sale.dishes.get(&dish_id).is_some_and(|dish| dish.hidden)
-}
-
-/// Discount of a coupon on the dishes, at most their price.
-fn off_dishes(coupon: &Coupon, dishes: Money) -> Money {
-    match coupon.terms.gives {
-        CouponDiscount::Percent { millionths, up_to } => {
-            let part = share(dishes, millionths, ONE).min(dishes);
-            up_to.map_or(part, |up_to| part.min(up_to))
-        }
-        CouponDiscount::Fixed { amount } => amount.min(dishes),
-        CouponDiscount::FreeDelivery => Money::ZERO,
-    }
 }
 
 /// Adds the taxes of each line and fee, each rounded once.

@@ -24,7 +24,7 @@ impl ReceiptLine {
     }
 
     /// Spreads the discount over the classes of the line, and rounds the tax of each once.
-    fn taxes_after(&self, discount: Money, on_top: bool) -> Vec<TaxLine> {
+    pub(crate) fn taxes_after(&self, discount: Money, on_top: bool) -> Vec<TaxLine> {
         let others = self.other_classes.iter();
         let totals = others.clone().map(|it| Money(it.unit.0 * i64::from(self.quantity)));
         let own = Money(self.total.0 - totals.clone().sum::<Money>().0);

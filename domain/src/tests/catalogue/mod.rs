@@ -4,6 +4,8 @@ mod calendar;
 mod coupons;
 mod kitchens;
 mod menus;
+mod offers;
+mod offers_random;
 mod slots_random;
 mod stock;
 mod stock_random;

@@ -20,7 +20,12 @@ const PEOPLE: &str = "role boss support; grant carl at r1 kitchen; courier cora;
     visits vera vera";
 /// `new-#` is an account for one order.
 const CUSTOMERS: [&str; 8] = ["ann", "ann", "heir", "heir", "vera", "boss", "carl", "new-#"];
-const ORDERS: [&str; 21] = [
+const ORDERS: [&str; 24] = [
+    "coupon CITY percent 100 set 2 auto budget 90000; place # at r1 by @ cash: 2 gold; \
+        coupon CITY percent 100 set 2 auto budget 90000 disabled",
+    "coupon TWO percent 100 set 2 auto only r1 by_restaurant; place # at r1 by @: 2 gold; \
+        coupon TWO percent 100 set 2 auto only r1 by_restaurant disabled",
+    "voucher GIFT-# to @ amount 20000; place # at r1 by @ coupon GIFT-#: 1 gold",
     "place # at r1 by @ cash: 2 gold",
     "place # at r1 by @ cash: 2 gold",
     "place # at r1 by @ cash: 1 crumb",

@@ -298,6 +298,7 @@ impl PriceCase {
             on_sale: OnSale {
                 dishes: (0..3).map(|place| self.tell_dish(place)).collect(),
                 groups: (0..2).map(|place| self.tell_group(place)).collect(),
+                menu: None,
             },
             fees: Fees {
                 delivery: self.city_fee.told(),
@@ -479,11 +480,13 @@ pub(crate) fn coupon(gives: CouponDiscount) -> Coupon {
             payer: Payer::Platform,
             disabled: false,
             public: false,
+            offer: Default::default(),
         },
         used: 0,
         spent: Money::ZERO,
         version: 1,
         revision: 1,
+        results: None,
     }
 }
 

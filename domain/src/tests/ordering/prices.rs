@@ -104,6 +104,7 @@ impl PriceSetup {
         OnSale {
             dishes: self.dishes.iter().map(|dish| (dish.id, Arc::new(dish.clone()))).collect(),
             groups: BTreeMap::from([(group_id(), Arc::new(self.group.clone()))]),
+            menu: None,
         }
     }
 

@@ -356,7 +356,7 @@ impl<'a> Door<'a> {
         let Occasion { fulfilment, at, .. } = self.question;
         // The city's offers of free delivery do not apply where the restaurant delivers.
         let by = kitchen.departure(at).own_ride_ms.map_or(fulfilment, |_| Fulfilment::Pickup);
-        self.table.offers.of(kitchen.id, by, at).map(Arc::as_ref)
+        self.table.offers.of(kitchen.id, by, (at, &self.kitchens.time_zone))
     }
 
     fn to(&self, kitchen: &Kitchen) -> Trip {

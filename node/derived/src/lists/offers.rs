@@ -1,6 +1,7 @@
 //! Keeps the public coupons in memory, which lists and searches show as offers of restaurants.
 
 use api::coupons as shape;
+use api::restaurants::Hours;
 use api::wire::Time;
 use domain::coupon::{Coupon, CouponDiscount};
 use domain::ids::{CouponId, RestaurantId};
@@ -14,6 +15,9 @@ use storage::CityView;
 const SHOWN: usize = 10;
 /// Number of coupons that are read from the database at once.
 const PAGE: usize = 100;
+
+/// A time, and the IANA name of the city's time zone.
+type Moment<'a> = (Timestamp, &'a str);
 
 /// Public coupons that are neither disabled nor used up. Their periods are checked by each request.
 #[derive(Debug, Default)]
@@ -33,7 +37,8 @@ pub struct Offer {
     pub shape: shape::Offer,
     /// The field `shape` as a JSON object.
     pub json: Box<str>,
-    from: Option<Timestamp>,
+    /// Its counts may be outdated.
+    pub coupon: Arc<Coupon>,
 }
 
 impl Offers {
@@ -44,13 +49,16 @@ impl Offers {
             let page = view.coupons(after, PAGE)?;
             let Some(last) = page.last() else { return Ok(Self::from_coupons(public)) };
             after = Some(last.id);
-            public.extend(page.into_iter().filter(|coupon| coupon.terms.public));
+            public.extend(page.into_iter().filter(|coupon| coupon.terms.is_shown()));
         }
     }
 
     fn from_coupons(mut public: Vec<Arc<Coupon>>) -> Self {
         // A restaurant shows its first valid offer, so those for every customer come first.
-        public.sort_by_key(|coupon| (coupon.terms.first_order, coupon.terms.minimum, coupon.id));
+        public.sort_by_key(|coupon| {
+            let (terms, offer) = (&coupon.terms, &coupon.terms.offer);
+            (offer.every_nth_order, terms.first_order, !offer.automatic, terms.minimum, coupon.id)
+        });
         let mut offers = Self::default();
         for coupon in &public {
             offers.public.insert(coupon.id, Arc::clone(coupon));
@@ -72,7 +80,7 @@ impl Offers {
     /// Returns the offers with the present state of one coupon. `None` if they stay the same, as
     /// after most redemptions.
     pub fn with(&self, coupon: Arc<Coupon>) -> Option<Self> {
-        let is_same = self.public.get(&coupon.id).map_or(!coupon.terms.public, |before| {
+        let is_same = self.public.get(&coupon.id).map_or(!coupon.terms.is_shown(), |before| {
             before.version == coupon.version && is_available(before) == is_available(&coupon)
         });
         if is_same {
@@ -80,34 +88,40 @@ impl Offers {
         }
         let others = self.public.values().filter(|other| other.id != coupon.id);
         let mut public: Vec<_> = others.cloned().collect();
-        public.extend(coupon.terms.public.then_some(coupon));
+        public.extend(coupon.terms.is_shown().then_some(coupon));
         Some(Self::from_coupons(public))
     }
 
     /// The offer that a restaurant shows at a moment: its own one, or else one for the whole city.
-    pub fn of(
+    pub fn of(&self, restaurant: RestaurantId, by: Fulfilment, at: Moment<'_>) -> Option<&Offer> {
+        if self.all.is_empty() {
+            return None;
+        }
+        self.running(restaurant, by, at.0).find(|offer| offer.is_in_hours(at))
+    }
+
+    /// All offers of a restaurant whose period includes a moment, its own ones first.
+    pub fn running(
         &self,
         restaurant: RestaurantId,
         by: Fulfilment,
         at: Timestamp,
-    ) -> Option<&Arc<Offer>> {
-        if self.all.is_empty() {
-            return None;
-        }
+    ) -> impl Iterator<Item = &Offer> {
         let own = self.by_restaurant.get(&restaurant).into_iter().flatten();
-        own.chain(&self.everywhere).find(|offer| offer.is_valid(by, at))
+        own.chain(&self.everywhere).map(Arc::as_ref).filter(move |offer| offer.is_running(by, at))
     }
 
-    /// The offers on the page of a restaurant at a moment, its own ones first.
-    pub fn all_of(&self, restaurant: RestaurantId, at: Timestamp) -> Vec<shape::Offer> {
-        let own = self.by_restaurant.get(&restaurant).into_iter().flatten();
-        let valid = own.chain(&self.everywhere).filter(|it| it.is_valid(Fulfilment::Delivery, at));
-        valid.take(SHOWN).map(|offer| offer.shape.clone()).collect()
+    /// Fills in the offers on the page of a restaurant at a moment.
+    pub fn add_to(&self, page: &mut api::restaurants::Restaurant, at: Timestamp) {
+        let all = self.running(page.summary.restaurant_id, Fulfilment::Delivery, at);
+        let (plain, others): (Vec<_>, Vec<_>) = all.partition(|offer| offer.is_plain());
+        page.offers = plain.iter().take(SHOWN).map(|offer| offer.shape.clone()).collect();
+        page.summary.promotion = others.first().map(|offer| offer.shape.clone());
     }
 
     /// Returns whether any offer of the city is valid at a moment.
-    pub fn any(&self, by: Fulfilment, at: Timestamp) -> bool {
-        self.all.iter().any(|offer| offer.is_valid(by, at))
+    pub fn any(&self, by: Fulfilment, at: Moment<'_>) -> bool {
+        self.all.iter().any(|offer| offer.is_running(by, at.0) && offer.is_in_hours(at))
     }
 }
 
@@ -115,8 +129,10 @@ impl Offers {
 fn is_available(coupon: &Coupon) -> bool {
     let terms = &coupon.terms;
     let least = match terms.gives {
-        CouponDiscount::Fixed { amount } => amount.0,
-        CouponDiscount::Percent { .. } | CouponDiscount::FreeDelivery => 1,
+        CouponDiscount::Fixed { amount } if !terms.offer.off_delivery => amount.0,
+        CouponDiscount::Fixed { .. }
+        | CouponDiscount::Percent { .. }
+        | CouponDiscount::FreeDelivery => 1,
     };
     !terms.disabled
         && terms.total.is_none_or(|total| coupon.used < total)
@@ -124,23 +140,42 @@ fn is_available(coupon: &Coupon) -> bool {
 }
 
 impl Offer {
-    fn of(coupon: &Coupon) -> Self {
-        let terms = &coupon.terms;
+    fn of(coupon: &Arc<Coupon>) -> Self {
+        let (terms, offer) = (&coupon.terms, &coupon.terms.offer);
         let shape = shape::Offer {
             code: terms.code.clone(),
             gives: terms.gives.into(),
             minimum: terms.minimum.0,
             first_order: terms.first_order,
             until: terms.until.map(Time),
+            automatic: offer.automatic,
+            some_dishes: offer.names_dishes(),
+            hours: offer.hours.as_ref().map(Hours::of),
+            every_nth_item: offer.every_nth_item,
+            off_delivery: offer.off_delivery,
+            every_nth_order: offer.every_nth_order,
         };
-        Self { json: serde_json::json!(shape).to_string().into(), shape, from: terms.from }
+        Self {
+            json: serde_json::json!(shape).to_string().into(),
+            shape,
+            coupon: Arc::clone(coupon),
+        }
     }
 
-    fn is_valid(&self, by: Fulfilment, at: Timestamp) -> bool {
-        self.from.is_none_or(|from| from <= at)
-            && self.shape.until.is_none_or(|until| at < until.0)
-            && (by == Fulfilment::Delivery
-                || self.shape.gives != shape::CouponDiscount::FreeDelivery)
+    /// Whether programs from before feature level 5 can describe the offer correctly.
+    pub fn is_plain(&self) -> bool {
+        self.coupon.terms.offer.is_plain()
+    }
+
+    pub fn is_in_hours(&self, (at, time_zone): Moment<'_>) -> bool {
+        self.coupon.terms.offer.hours.as_ref().is_none_or(|it| it.state_at(at, time_zone).open)
+    }
+
+    fn is_running(&self, by: Fulfilment, at: Timestamp) -> bool {
+        let terms = &self.coupon.terms;
+        terms.from.is_none_or(|from| from <= at)
+            && terms.until.is_none_or(|until| at < until)
+            && (by == Fulfilment::Delivery || !terms.is_for_delivery())
     }
 }
 
@@ -169,6 +204,7 @@ mod tests {
             payer: Payer::Platform,
             disabled: false,
             public: true,
+            offer: Default::default(),
         };
         change(&mut terms);
         let id = CouponId([code.as_bytes()[0]; 16]);
@@ -181,11 +217,12 @@ mod tests {
             revision: 1,
             owner: None,
             only_for: None,
+            results: None,
         })
     }
 
     fn code(offers: &Offers, restaurant: RestaurantId, by: Fulfilment, at: i64) -> Option<&str> {
-        offers.of(restaurant, by, Timestamp(at)).map(|offer| offer.shape.code.as_str())
+        offers.of(restaurant, by, (Timestamp(at), "UTC")).map(|offer| offer.shape.code.as_str())
     }
 
     #[test]
@@ -200,14 +237,14 @@ mod tests {
         assert_eq!(shown, ["CITY", "OWN", "OWN", "CITY"].map(Some));
         assert_eq!(code(&offers, DINER, Fulfilment::Delivery, 10), Some("CITY"));
         assert_eq!(code(&offers, DINER, Fulfilment::Pickup, 10), None, "pickup has no fee");
-        assert!(!offers.any(Fulfilment::Pickup, Timestamp(20)));
+        assert!(!offers.any(Fulfilment::Pickup, (Timestamp(20), "UTC")));
     }
 
     #[test]
     fn offers_change_only_when_a_coupon_runs_out_or_gets_other_terms() {
         let first = coupon("A", |it| it.total = Some(4));
         let used = |used| Arc::new(Coupon { used, ..Coupon::clone(&first) });
-        let is_offer = |offers: &Offers| offers.any(Fulfilment::Delivery, Timestamp(0));
+        let is_offer = |offers: &Offers| offers.any(Fulfilment::Delivery, (Timestamp(0), "UTC"));
         let secret = coupon("A", |it| it.public = false);
         assert!(Offers::default().with(Arc::clone(&secret)).is_none());
         let offers = Offers::default().with(used(2)).unwrap();
@@ -228,7 +265,11 @@ mod tests {
             (coupon("E", |it| it.budget = Some(Money(1_500))), true),
         ] {
             let offers = Offers::from_coupons(vec![Arc::clone(&coupon)]);
-            assert_eq!(offers.any(Fulfilment::Delivery, Timestamp(0)), is_offer, "{coupon:?}");
+            assert_eq!(
+                offers.any(Fulfilment::Delivery, (Timestamp(0), "UTC")),
+                is_offer,
+                "{coupon:?}"
+            );
         }
     }
 }

@@ -73,6 +73,7 @@ pub fn summary(
         courier_shortage: None,
         price_level: None,
         offer: None,
+        promotion: None,
     }
 }
 
@@ -110,7 +111,7 @@ pub(crate) fn card(
 }
 
 /// Writes a complete search result entry of a restaurant. `fixed` is the constant part from
-/// [`card`], and `offer` is JSON.
+/// [`card`], and `offer` is the name of a field with its JSON.
 pub fn write_card(
     out: &mut String,
     fixed: &str,
@@ -118,7 +119,7 @@ pub fn write_card(
     state: &OpenState,
     to: &Trip,
     price_level: Option<u8>,
-    offer: Option<&str>,
+    offer: Option<(&str, &str)>,
 ) {
     out.push_str(fixed);
     write_number(out, "distance_m", to.distance_m);
@@ -140,8 +141,8 @@ pub fn write_card(
     if let Some(level) = price_level {
         write_number(out, "price_level", level);
     }
-    if let Some(offer) = offer {
-        write_name(out, "offer");
+    if let Some((name, offer)) = offer {
+        write_name(out, name);
         out.push_str(offer);
     }
     out.push('}');

@@ -6,15 +6,18 @@ use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::{self, Paging, Params, if_match};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::Log;
+use crate::http::restaurants::hours::optional_week;
 use api::codes::Code;
 use api::coupons as shape;
+use api::restaurants::Hours;
 use api::wire::{Page, Time};
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::IntoResponse;
 use domain::Command;
-use domain::coupon::{Coupon, CouponDiscount, CouponTerms, Payer, PutCoupon};
+use domain::coupon::{Coupon, CouponDiscount, CouponTerms, OfferTerms, Payer, PutCoupon};
 use domain::ids::{CityNumber, CouponId};
+use domain::limits::OWN_COUPONS_RUNNING;
 use domain::money::Money;
 use node_process::facts::CityFacts;
 use std::sync::Arc;
@@ -33,8 +36,12 @@ pub(super) async fn make(
     Json(body): Json<shape::CouponTerms>,
 ) -> ApiResult<impl IntoResponse> {
     let coupon_id = CouponId::of(city, &body.code);
-    let wish = PutCoupon { coupon_id, terms: told(body), if_version: Some(0), restaurant_id: None };
-    let done = log.propose(operator.caller.actor(), Command::PutCoupon(Box::new(wish))).await?;
+    let wish =
+        PutCoupon { coupon_id, terms: told(body)?, if_version: Some(0), restaurant_id: None };
+    let done = log
+        .propose(operator.caller.actor(), Command::PutCoupon(Box::new(wish)))
+        .await
+        .map_err(explained)?;
     let coupon = reads.after_write(done.index).await?.view.coupon(coupon_id)?;
     let coupon = coupon.ok_or_else(|| ApiError::new(Code::Internal))?;
     let tag = [(header::ETAG, params::etag(coupon.version))];
@@ -109,15 +116,27 @@ pub(super) async fn change(
     let terms = merged(&shown(&facts, &before).terms, changes)?;
     // Makes the write fail if the coupon changed since it was read.
     let if_version = Some(seen.unwrap_or(before.version));
-    let wish = PutCoupon { coupon_id, terms: told(terms), if_version, restaurant_id: None };
-    let done = log.propose(operator.caller.actor(), Command::PutCoupon(Box::new(wish))).await?;
+    let wish = PutCoupon { coupon_id, terms: told(terms)?, if_version, restaurant_id: None };
+    let done = log
+        .propose(operator.caller.actor(), Command::PutCoupon(Box::new(wish)))
+        .await
+        .map_err(explained)?;
     let coupon = reads.after_write(done.index).await?.view.coupon(coupon_id)?;
     let coupon = coupon.ok_or_else(|| ApiError::new(Code::Internal))?;
     let tag = [(header::ETAG, params::etag(coupon.version))];
     Ok((tag, done, axum::Json(shown(&facts, &coupon))))
 }
 
-/// Applies a merge patch (RFC 7396) to a coupon's terms. The field `gives` is replaced as a whole.
+/// Replaces the advice to delete something, since coupons are ended instead.
+pub(super) fn explained(error: ApiError) -> ApiError {
+    if !error.is(Code::LimitReached) {
+        return error;
+    }
+    let why = format!("{OWN_COUPONS_RUNNING} coupons are running: end one first");
+    ApiError::because(Code::LimitReached, why).with("at_most", OWN_COUPONS_RUNNING.into())
+}
+
+/// Applies a merge patch (RFC 7396) to a coupon's terms. `gives` and `hours` are replaced whole.
 pub(super) fn merged(
     before: &shape::CouponTerms,
     changes: serde_json::Map<String, serde_json::Value>,
@@ -126,7 +145,8 @@ pub(super) fn merged(
     let mut terms = serde_json::to_value(before).map_err(broken)?;
     if let Some(members) = terms.as_object_mut() {
         for (name, value) in changes {
-            if value.is_null() {
+            // Programs that know no `results` send them back with the terms.
+            if value.is_null() || name == "results" {
                 members.remove(&name);
             } else {
                 members.insert(name, value);
@@ -137,8 +157,8 @@ pub(super) fn merged(
 }
 
 /// Converts coupon terms from the API to the types of the domain.
-pub(super) fn told(terms: shape::CouponTerms) -> CouponTerms {
-    CouponTerms {
+pub(super) fn told(terms: shape::CouponTerms) -> ApiResult<CouponTerms> {
+    Ok(CouponTerms {
         code: terms.code,
         gives: match terms.gives {
             shape::CouponDiscount::Percent { millionths, up_to } => {
@@ -163,11 +183,20 @@ pub(super) fn told(terms: shape::CouponTerms) -> CouponTerms {
         },
         disabled: terms.disabled,
         public: terms.public,
-    }
+        offer: OfferTerms {
+            automatic: terms.automatic,
+            dishes: terms.dishes,
+            categories: terms.categories,
+            hours: optional_week("/hours", terms.hours.as_ref())?,
+            every_nth_item: terms.every_nth_item,
+            off_delivery: terms.off_delivery,
+            every_nth_order: terms.every_nth_order,
+        },
+    })
 }
 
 pub(super) fn shown(facts: &CityFacts, coupon: &Coupon) -> shape::Coupon {
-    let terms = &coupon.terms;
+    let (terms, offer) = (&coupon.terms, &coupon.terms.offer);
     shape::Coupon {
         coupon_id: coupon.id,
         terms: shape::CouponTerms {
@@ -187,7 +216,18 @@ pub(super) fn shown(facts: &CityFacts, coupon: &Coupon) -> shape::Coupon {
             },
             disabled: terms.disabled,
             public: terms.public,
+            automatic: offer.automatic,
+            dishes: offer.dishes.clone(),
+            categories: offer.categories.clone(),
+            hours: offer.hours.as_ref().map(Hours::of),
+            every_nth_item: offer.every_nth_item,
+            off_delivery: offer.off_delivery,
+            every_nth_order: offer.every_nth_order,
         },
+        results: coupon.results.map(|it| shape::CouponResults {
+            new_customers: it.new_customers,
+            sales: facts.money(it.sales),
+        }),
         used: coupon.used,
         spent: facts.money(coupon.spent),
         version: coupon.version,

@@ -1,6 +1,6 @@
 //! Restaurants create and change coupons at their own cost.
 
-use super::coupons::{merged, shown, told};
+use super::coupons::{explained, merged, shown, told};
 use crate::http::middleware::limits::{Limits, Origin};
 use crate::http::request::auth::Staff;
 use crate::http::request::body::{RawJson, parse};
@@ -78,7 +78,7 @@ pub(super) async fn make_own(
     }
     let coupon_id = CouponId::of(city, &terms.code);
     let restaurant_id = Some(staff.restaurant_id);
-    let wish = PutCoupon { coupon_id, terms: told(terms), if_version: Some(0), restaurant_id };
+    let wish = PutCoupon { coupon_id, terms: told(terms)?, if_version: Some(0), restaurant_id };
     let by = staff.caller.account_id();
     let made = put(facts, staff, log, reads, wish).await;
     // A refusal tells whether the code exists, so it counts as a guess.
@@ -119,7 +119,7 @@ pub(super) async fn change_own(
         let why = "an operator has ended this coupon: ask support, or create another one";
         return Err(ApiError::because(Code::Forbidden, why));
     }
-    let terms = told(merged(&before.terms, parse(&body)?)?);
+    let terms = told(merged(&before.terms, parse(&body)?)?)?;
     let if_version = Some(if_match(&headers)?.unwrap_or(before.version));
     put(facts, staff, log, reads, PutCoupon { coupon_id, terms, if_version, restaurant_id }).await
 }
@@ -138,13 +138,4 @@ async fn put(
     let coupon = coupon.ok_or_else(|| ApiError::new(Code::Internal))?;
     let tag = [(header::ETAG, params::etag(coupon.version))];
     Ok((tag, done, axum::Json(shown(&facts, &coupon))))
-}
-
-/// Replaces the advice to delete something, since coupons are ended instead.
-fn explained(error: ApiError) -> ApiError {
-    if !error.is(Code::LimitReached) {
-        return error;
-    }
-    let why = format!("{OWN_COUPONS_RUNNING} coupons are running: end one first");
-    ApiError::because(Code::LimitReached, why).with("at_most", OWN_COUPONS_RUNNING.into())
 }

@@ -124,6 +124,7 @@ pub(crate) fn render_refund(facts: &CityFacts, refund: &Refund) -> shape::Refund
         taxes: render::taxes(facts, &split.map(RefundSplit::taxes).unwrap_or_default()),
         fees: part(RefundSplit::fees),
         tip: part(RefundSplit::tip),
+        to_voucher: part(|split| split.voucher_back),
         owed: refund.is_owed,
     }
 }

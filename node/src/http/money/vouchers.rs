@@ -15,7 +15,7 @@ use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use domain::Command;
-use domain::coupon::{Coupon, CouponDiscount, GiveVoucher};
+use domain::coupon::{CouponDiscount, GiveVoucher};
 use domain::ids::AccountId;
 use domain::money::Money;
 use node_people::vault::Vault;
@@ -26,8 +26,8 @@ use storage::CityView;
 
 /// Give a person a voucher
 ///
-/// It is valid for one order within 90 days, and the person gets a message. Support staff have a
-/// limit for each person and for each day.
+/// It is valid for 90 days, and the person gets a message. From feature level 5 on it keeps what
+/// an order does not use. Support staff have a limit for each person and for each day.
 #[utoipa::path(post, path = "/account/{id}/vouchers", tag = "admin",
     params(("id" = String, Path, description = "Account id, acc_.."),
         ("Idempotency-Key" = String, Header,
@@ -61,7 +61,7 @@ pub(super) async fn give_voucher(
     Ok((StatusCode::CREATED, [(KEY, key)], done, axum::Json(Vouchers { data })))
 }
 
-/// List my unused vouchers
+/// List my vouchers that are not used up
 #[utoipa::path(get, path = "/me/vouchers", tag = "orders",
     responses((status = 200, body = Vouchers, description = "The vouchers")))]
 pub(super) async fn own_vouchers(
@@ -80,14 +80,17 @@ pub(crate) fn unused(
 ) -> ApiResult<Vec<Voucher>> {
     let (tab, mut found) = (view.tab(owner)?, Vec::new());
     for voucher in tab.iter().flat_map(|it| &it.vouchers).filter(|it| it.owner == owner) {
-        if let Some(Coupon { terms, used: 0, .. }) = view.coupon(voucher.coupon_id)?.as_deref()
-            && let CouponDiscount::Fixed { amount } = terms.gives
+        let Some(coupon) = view.coupon(voucher.coupon_id)? else { continue };
+        let (terms, rest) = (&coupon.terms, coupon.rest());
+        if let CouponDiscount::Fixed { amount } = terms.gives
+            && rest.map_or(coupon.used == 0, |rest| !rest.is_zero())
             && !terms.disabled
             && terms.until.is_none_or(|until| clock::now() < until)
         {
             found.push(Voucher {
                 code: terms.code.clone(),
-                amount: facts.money(amount),
+                amount: facts.money(rest.map_or(amount, |rest| rest.min(amount))),
+                keeps_rest: rest.is_some(),
                 until: terms.until.map(Time),
             });
         }

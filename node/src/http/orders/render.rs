@@ -155,6 +155,7 @@ pub(crate) fn receipt(facts: &CityFacts, receipt: &domain::pricing::Receipt) -> 
     let used = |held: domain::coupon::CouponHold| orders::UsedCoupon {
         coupon_id: held.coupon_id,
         amount: money(held.amount),
+        keeps_rest: held.keeps_rest,
     };
     orders::Receipt {
         lines: receipt.lines.iter().map(|line| receipt_line(facts, receipt, line)).collect(),

@@ -293,7 +293,7 @@ pub(super) fn week(at: &str, hours: &Hours) -> ApiResult<WeeklyHours> {
 }
 
 /// Converts optional weekly hours, as [`week`] does.
-pub(super) fn optional_week(at: &str, hours: Option<&Hours>) -> ApiResult<Option<WeeklyHours>> {
+pub(crate) fn optional_week(at: &str, hours: Option<&Hours>) -> ApiResult<Option<WeeklyHours>> {
     hours.map(|hours| week(at, hours)).transpose()
 }
 

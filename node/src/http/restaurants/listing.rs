@@ -15,7 +15,10 @@ pub(super) fn summary(
         crate::http::orders::render::summary(facts, seen.state, restaurant, Some(seen.to));
     summary.dish_picture = seen.kitchen.dish_picture(facts.slug_in_urls());
     summary.price_level = seen.price_level;
-    summary.offer = seen.offer.map(|offer| offer.shape.clone());
+    if let Some(offer) = seen.offer {
+        let field = if offer.is_plain() { &mut summary.offer } else { &mut summary.promotion };
+        *field = Some(offer.shape.clone());
+    }
     summary
 }
 
@@ -27,7 +30,8 @@ pub(super) fn write_listing(
     shortage: Option<CourierShortage>,
 ) {
     let Listing { kitchen, state, to, price_level, offer } = seen;
-    let offer = offer.map(|offer| &*offer.json);
+    let offer =
+        offer.map(|offer| (if offer.is_plain() { "offer" } else { "promotion" }, &*offer.json));
     write_card(out, &kitchen.card, &facts.currency, state, to, *price_level, offer);
     if let Some(shortage) = shortage {
         add_shortage(out, shortage);

@@ -5,6 +5,7 @@ mod filters;
 pub(crate) mod hours;
 pub(crate) mod imported_closings;
 mod listing;
+mod offers;
 mod recommendations;
 pub(super) mod routes;
 pub(crate) mod search;
@@ -200,7 +201,7 @@ pub(super) async fn show(
         let refuses = shortage::refuses(&read.view)?;
         answer.summary.courier_shortage = why.map(|why| shape::CourierShortage::new(why, refuses));
     }
-    answer.offers = kitchens.offers().all_of(id, now);
+    kitchens.offers().add_to(&mut answer, now);
     answer.summary.dish_picture =
         kitchens.kitchen(id).and_then(|it| it.dish_picture(facts.slug_in_urls()));
     Ok((FdIndex(read.index), axum::Json(answer)))

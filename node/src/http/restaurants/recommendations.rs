@@ -145,7 +145,7 @@ pub(super) async fn for_place(
 }
 
 /// Takes a view of the database, and waits briefly until the data in memory is as new.
-async fn snapshot(parts: &AppState, reads: &Reads) -> ApiResult<ReadSnapshot> {
+pub(super) async fn snapshot(parts: &AppState, reads: &Reads) -> ApiResult<ReadSnapshot> {
     warm(&parts.reached)?;
     let read = reads.browsing().await?;
     reach(&parts.reached, read.index).await;

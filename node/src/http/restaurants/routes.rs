@@ -1,6 +1,6 @@
 //! Lists the routes for finding restaurants, and for their profiles and hours.
 
-use super::{cuisines, hours, recommendations, search, search_index, slots, suggestions};
+use super::{cuisines, hours, offers, recommendations, search, search_index, slots, suggestions};
 use crate::http::restaurants;
 use crate::http::route_list::{RouteList, routes};
 use crate::http::subject::SubjectRoutes;
@@ -14,6 +14,7 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(search::search))
             .routes(routes!(suggestions::autocomplete))
             .routes(routes!(cuisines::count))
+            .routes(routes!(offers::list))
             .routes(routes!(recommendations::for_basket))
             .routes(routes!(recommendations::for_place))
             .routes(routes!(restaurants::create))

@@ -138,8 +138,8 @@ impl SearchRequest {
         if let Some(fulfilment) = reading.fulfilment().filter(|_| !wishes.has_fulfilment()) {
             question.fulfilment = fulfilment;
         }
-        filters.offers |=
-            reading.asks_for_offers() && kitchens.offers().any(question.fulfilment, question.at);
+        filters.offers |= reading.asks_for_offers()
+            && kitchens.offers().any(question.fulfilment, (question.at, &kitchens.time_zone));
         let (sorting, order) = match (sorting, reading.sort()) {
             (Some(_), _) => (sorting, Order::Worth),
             (None, None) => (None, Order::Fit),

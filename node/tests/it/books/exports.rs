@@ -148,7 +148,11 @@ mod counterparts {
         let (buyer, mut orders) =
             (json!({"invoice_to": {"name": "=1+1 <Zoë>", "vat_id": "B1"}}), Vec::new());
         business.set_bank(&casa.kitchen.id, "Müller", super::super::IBANS[0]).await.ok(200);
-        for _ in 0..2 {
+        for payer in ["restaurant", "platform"] {
+            // The second offer saves more, and so replaces the first.
+            let offer = json!({"code": payer, "gives": {"percent": {"millionths": 1_000_000}},
+                "automatic": true, "every_nth_item": 3 - orders.len(), "payer": payer, "budget": 9_000});
+            business.desk.post("/v1/admin/coupons", offer).await.ok(201);
             let id = business
                 .sell(&casa, &[("meal", 3), ("wine", 1), ("bread", 1)], buyer.clone())
                 .await;
@@ -224,10 +228,13 @@ mod counterparts {
                 pdf.contains(&total) && pdf.contains("33201") && listed.contains(number),
                 "{pdf}"
             );
+            let by_platform = paper["paid_by_platform"].is_object();
+            assert_eq!(pdf.contains("Paid by the platform (coupon)"), by_platform, "{pdf}");
             assert_eq!(journal.contains(number), paper["order_id"].is_string());
             assert_eq!(business.desk.get(&path).await.body, read(&format!("{name}.xml")));
             assert_eq!(business.by(&business.courier.person).get(&path).await.status, 404);
         }
+        assert_eq!(rows(&papers).iter().filter(|it| it["paid_by_platform"].is_object()).count(), 2);
         let side = |back| {
             journal
                 .lines()

@@ -17,7 +17,7 @@ pub(super) struct Sale {
     pub(super) commission_percent: i64,
     /// Price and tax in percent of each line.
     pub(super) lines: Vec<(i64, i64)>,
-    /// Discount of a coupon on the only line, and whether the platform pays for it.
+    /// Discount of a coupon on one or two lines, and whether the platform pays for it.
     pub(super) coupon: (i64, bool),
     pub(super) is_pickup: bool,
     pub(super) is_cash: bool,
@@ -54,10 +54,20 @@ fn tax_in(gross: i64, percent: i64) -> i64 {
 }
 
 impl Sale {
+    /// Share of a line in the discount.
+    fn off(&self, price: i64) -> i64 {
+        rounded(self.coupon.0 * price, self.lines.iter().map(|(price, _)| price).sum())
+    }
+
+    /// Part of a price that the platform pays to a restaurant that sells, and that is taxed.
+    fn paid_by_platform(&self, price: i64) -> i64 {
+        if self.coupon.1 && self.restaurant_sells { self.off(price) } else { 0 }
+    }
+
     /// Price of the dishes without tax, on which the commission is due.
     fn worth(&self) -> i64 {
-        let off = if self.coupon.1 { 0 } else { self.coupon.0 };
-        self.lines.iter().map(|(price, percent)| price - off - tax_in(price - off, *percent)).sum()
+        let earned = |price: i64| price - if self.coupon.1 { 0 } else { self.off(price) };
+        self.lines.iter().map(|(it, percent)| earned(*it) - tax_in(earned(*it), *percent)).sum()
     }
 
     fn commission(&self) -> i64 {
@@ -73,7 +83,7 @@ impl Sale {
     }
 
     pub(super) fn total(&self) -> i64 {
-        let dishes: i64 = self.lines.iter().map(|(price, _)| price - self.coupon.0).sum();
+        let dishes: i64 = self.lines.iter().map(|(price, _)| price - self.off(*price)).sum();
         dishes + self.fees().iter().sum::<i64>() + self.tip
     }
 }
@@ -131,7 +141,10 @@ impl Expected {
         self.add(date, "discounts", sale.coupon.0);
         let mut paid_net = 0;
         for (price, percent) in &sale.lines {
-            paid_net += self.dishes(date, sale, (price - sale.coupon.0, *percent), 1);
+            let paid = sale.paid_by_platform(*price);
+            self.add(date, "sales", paid);
+            paid_net +=
+                self.dishes(date, sale, (price - sale.off(*price) + paid, *percent), 1) - paid;
         }
         self.earn(date, sale, sale.worth());
         self.add(date, "margin", paid_net - sale.worth());
@@ -181,11 +194,13 @@ impl Expected {
         *self.payable.entry("courier".to_owned()).or_default() += tip;
     }
 
-    /// Refunds the first line of an order without a coupon.
+    /// Refunds the first line of an order. If it has a coupon, the platform has paid that to a
+    /// restaurant that sells, and the restaurant is at fault.
     pub(super) fn refund(&mut self, date: &str, sale: &Sale, by_restaurant: bool) {
         self.add(date, "refunds", sale.lines[0].0);
         let net = self.dishes(date, sale, sale.lines[0], -1);
         if by_restaurant {
+            self.add(date, "margin", sale.paid_by_platform(sale.lines[0].0));
             self.earn(date, sale, -net);
             self.charge(date, sale, rounded(sale.commission() * net, sale.worth()), -1);
         } else {

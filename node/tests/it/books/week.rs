@@ -96,6 +96,35 @@ impl Week<'_> {
         self.sold.push((id, sale));
     }
 
+    /// Sells dishes of two tax rates with the restaurant's offer on Thursday, or with the
+    /// platform's on Friday. On Friday the restaurant then refunds one of them.
+    async fn sell_two_for_one(&mut self, day: i64) {
+        let (weekday, payer) =
+            if day == 3 { ("thursday", "restaurant") } else { ("friday", "platform") };
+        self.at(day, 15, 30).await;
+        let (business, at) = (&self.business, &self.restaurants[1]);
+        let offer = json!({"code": weekday, "gives": {"percent": {"millionths": 1_000_000}},
+            "automatic": true, "every_nth_item": 2, "hours": {weekday: ["15:00-16:00"]},
+            "payer": payer, "budget": 5_000, "restaurants": [at.kitchen.id]});
+        business.desk.post("/v1/admin/coupons", offer).await.ok(201);
+        let card = json!({"payment": {"method": "card", "token": self.stripe.card(Bank::Pays)}});
+        let id = business.sell(at, &[("meal", 1), ("wine", 1)], card).await;
+        let sale = Sale {
+            restaurant: at.kitchen.id.clone(),
+            restaurant_sells: true,
+            commission_percent: 15,
+            lines: vec![(1_100, 10), (1_210, 21)],
+            coupon: (1_100, payer == "platform"),
+            ..Sale::default()
+        };
+        self.expected.sell(&self.today, &sale);
+        if payer == "platform" {
+            let lines = json!([{"line": 0, "quantity": 1}]);
+            business.refund(&id, json!({"lines": lines, "fault": "restaurant"})).await;
+            self.expected.refund(&self.today, &sale, true);
+        }
+    }
+
     /// Refunds the first line of an order.
     async fn refund(&mut self, number: usize, fault: &str) {
         let (id, sale) = &self.sold[number];
@@ -129,6 +158,9 @@ impl Week<'_> {
             for (hour, minute) in [(0, 10), (13, 0), (23, 50)] {
                 self.at(day, hour, minute).await;
                 self.sell().await;
+                if hour == 13 && (3..5).contains(&day) {
+                    Box::pin(self.sell_two_for_one(day)).await;
+                }
             }
             Box::pin(self.other_kinds(day)).await;
             match day {

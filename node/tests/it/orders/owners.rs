@@ -190,3 +190,48 @@ async fn cancellation_by_others_is_listed_until_the_kitchen_confirms_it() {
     }
     street.city.end().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn offer_is_listed_apart_from_plain_coupons_and_concurrent_orders_keep_its_budget() {
+    let street = Street::start().await;
+    let (Street { city, kitchen, desk, ana, .. }, (lat, lng)) = (&street, crate::people::DOOR);
+    let mut body = order(kitchen, 2);
+    body["payment"] = json!({"method": "cash"});
+    let wanted =
+        json!({"restaurant_id": kitchen.id, "basket": body["basket"], "address": body["address"]});
+    let full = ana.post("/v1/quotes", wanted.clone()).await.ok(201)["receipt"].take();
+    let unit = full["lines"][0]["unit"]["amount"].as_i64().unwrap();
+    let offer = json!({"code": "TWO", "gives": {"percent": {"millionths": 1_000_000}},
+        "automatic": true, "every_nth_item": 2, "budget": 3 * unit, "restaurants": [kitchen.id]});
+    let mut made = desk.post("/v1/admin/coupons", offer).await.ok(201);
+    let path = format!("/v1/admin/coupons/{}", text(&made["coupon_id"]));
+
+    let offers = format!("/v1/restaurants/{}/offers", kitchen.id);
+    assert_eq!(ana.get(&offers).await.ok(200)["data"][0]["coupon_id"], made["coupon_id"]);
+    assert_eq!(street.owner.get(&offers).await.ok(200)["data"], json!([]), "staff price callers");
+    let listed = ana.get(&format!("/v1/restaurants?lat={lat}&lng={lng}&offers=true")).await.ok(200);
+    let [row] = &listed["data"].as_array().unwrap()[..] else { panic!("{listed}") };
+    assert_eq!((&row["offer"], &row["promotion"]["every_nth_item"]), (&Value::Null, &json!(2)));
+
+    // A released program sends back all that it does not know as counted, and expects the full price.
+    let fields = made.as_object_mut().unwrap();
+    fields.retain(|name, _| !["coupon_id", "version", "used", "spent"].contains(&name.as_str()));
+    desk.patch(&path, made).await.ok(200);
+    let quote = ana.post("/v1/quotes", wanted).await.ok(201);
+    body["expected_total"] =
+        json!(full["total"]["amount"].as_i64().unwrap() + body["tip"].as_i64().unwrap_or(0));
+    let mut customers = Vec::new();
+    for _ in 0..6 {
+        customers.push(city.by(1, &city.somebody().await));
+    }
+    let placed = customers.iter().map(|it| it.post("/v1/order", body.clone()));
+    let placed = futures_util::future::join_all(placed).await.into_iter().map(|it| it.ok(201));
+    assert_eq!(placed.filter(|it| it["receipt"]["discount"]["amount"] == unit).count(), 3);
+    let late = json!({"quote_id": quote["quote_id"], "payment": {"method": "cash"}});
+    assert_eq!(ana.post("/v1/order", late).await.code(), Code::QuoteExpired);
+    let counted = desk.get(&path).await.ok(200);
+    let figures = [&counted["spent"]["amount"], &counted["results"]["sales"]["amount"]];
+    assert_eq!((figures, &counted["results"]["new_customers"]), ([&json!(3 * unit); 2], &json!(3)));
+    assert_eq!(ana.get(&offers).await.ok(200)["data"], json!([]));
+    street.city.end().await;
+}

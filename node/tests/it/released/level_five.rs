@@ -24,7 +24,35 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     money_gate(scene);
     money_guards(scene);
     callers_of_a_paused_kitchen(scene);
+    offers(scene);
     new_keys(scene);
+}
+
+fn offers(scene: &mut Scene<'_>) {
+    scene.lines(&["open r1-offer", "signup ann-offer", "terms selling restaurant"]);
+    scene.line("coupon CITY percent 50 auto only r1-offer by system", "FieldInvalid");
+    scene.line("coupon CARD fixed 500 nth 21 auto only r1-offer by_restaurant", "FieldInvalid");
+    scene.lines(&[
+        "coupon CITY percent 50 on ramen/tea auto only r1-offer budget 600 by system",
+        "coupon CARD fixed 500 nth 2 auto only r1-offer by_restaurant",
+        "coupon TWO percent 100 set 2 under all auto only r1-offer by_restaurant",
+        "coupon WAY percent 50 off_way first auto only r1-offer by_restaurant of r1-offer",
+        "edit r1-offer: tea 400",
+        "voucher GIFT-OFFER to ann-offer amount 2000 by system",
+        "quote q1-offer at r1-offer by ann-offer pickup: 1 ramen",
+    ]);
+    for (order, goods) in [("o1-offer", ": 1 ramen"), ("o2-offer", " coupon GIFT-OFFER: 2 gyoza")] {
+        scene.line(&format!("place {order} at r1-offer by ann-offer cash pickup{goods}"), YES);
+        for step in
+            ["accept # by r1-offer", "ready # by r1-offer", "hand_over # by r1-offer pin 123456"]
+        {
+            scene.line(&step.replace('#', order), YES);
+        }
+        scene.line(&format!("refund {order} as f{order} restaurant: 1 of 0"), YES);
+    }
+    scene.line("place o3-offer from q1-offer by ann-offer cash", "QuoteExpired");
+    scene.line("place o3-offer at r1-offer by ann-offer cash: 1 tea, 1 gyoza", YES);
+    scene.line("cancel o3-offer by ann-offer", YES);
 }
 
 fn callers_of_a_paused_kitchen(scene: &mut Scene<'_>) {

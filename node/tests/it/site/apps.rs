@@ -192,6 +192,30 @@ mod with_bad_news {
     }
 }
 
+mod with_offers {
+    use super::*;
+
+    /// Runs `npm run offers` in `web/` on a Tuesday, five hours before an offer begins.
+    #[tokio::test(flavor = "multi_thread")]
+    async fn people_use_the_apps() {
+        let Some(web) = web_folder().await else { return };
+        let setup = crate::city::CitySetup::default();
+        let now = jiff::Timestamp::from_millisecond(node_process::clock::now().0).unwrap();
+        let today = now.in_tz("Europe/Madrid").unwrap();
+        let tuesday = today.nth_weekday(1, jiff::civil::Weekday::Tuesday).unwrap();
+        let noon = tuesday.with().time(jiff::civil::time(12, 0, 0, 0)).build().unwrap();
+        setup.clock.forward_to(noon.timestamp().as_millisecond());
+        let city = TestCity::start_as(&setup).await;
+        let founder = city.founder().await;
+        let kitchen = city.kitchen(&founder, "Casa Marisol").await;
+        let (courier, customer) = (city.courier(&founder).await, city.somebody().await);
+        let mut stories = stories_of(&city, [&kitchen.staff, &courier.person, &customer]);
+        stories.args(["run", "offers"]).current_dir(&web).env("FD_RESTAURANT", &kitchen.id);
+        run_stories(stories).await;
+        city.end().await;
+    }
+}
+
 mod of_a_shop {
     use super::*;
 

@@ -28,6 +28,11 @@ mod tests {
             \01\01\83\adrestaurant_id\c4\10rrrrrrrrrrrrrrrr\a3ids\91\c4\10cccccccccccccccc\a8
             revision!
         "#]]
-        .assert_eq(&round_trip(&CouponsOf { restaurant_id, ids, revision: 33 }));
+        .assert_eq(&round_trip(&CouponsOf {
+            restaurant_id,
+            ids,
+            automatic: Vec::new(),
+            revision: 33,
+        }));
     }
 }

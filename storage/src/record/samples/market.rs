@@ -120,10 +120,12 @@ pub(crate) fn coupon() -> Coupon {
         payer: Payer::Restaurant,
         disabled: false,
         public: false,
+        offer: Default::default(),
     };
     let spent = holds().coupon.unwrap().amount;
     Coupon {
         only_for: None,
+        results: None,
         id: CouponId(id(b'c')),
         terms,
         used: 1,
@@ -139,6 +141,7 @@ pub(crate) fn coupon_use() -> CouponUse {
         coupon_id: CouponId(id(b'c')),
         account_id: AccountId(id(b'a')),
         count: 1,
+        stamps: 0,
         revision: 34,
     }
 }

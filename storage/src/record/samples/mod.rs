@@ -297,6 +297,7 @@ pub(crate) fn menu() -> Menu {
         }],
         dish_ids,
         option_group_ids: vec![OptionGroupId(id(b'g'))],
+        price_rises: Default::default(),
     }
 }
 
@@ -411,7 +412,7 @@ fn destination() -> Destination {
 }
 
 fn coupon_hold() -> CouponHold {
-    CouponHold { coupon_id: CouponId(id(b'c')), amount: Money(469) }
+    CouponHold { coupon_id: CouponId(id(b'c')), amount: Money(469), keeps_rest: false }
 }
 
 fn basket_line() -> BasketLine {
@@ -463,6 +464,8 @@ fn holds() -> Reservations {
         cooked: true,
         slot: Some(SlotHold { start: Timestamp(900_000), dishes: 2, money: Money(2_700) }),
         coupon: Some(coupon_hold()),
+        is_new_customer: false,
+        stamps: Vec::new(),
     }
 }
 

@@ -4,7 +4,6 @@ use super::{ItemChange, ProposalAnswer, Substitution, SubstitutionAnswer};
 use crate::Rule;
 use crate::account::OperatorRole;
 use crate::authority::{is_operator, person};
-use crate::coupon::CouponHold;
 use crate::deadline::{Deadline, Due};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
@@ -15,7 +14,7 @@ use crate::order::cancel::situation;
 use crate::order::case::OrderCase;
 use crate::order::ending::OrderEnding;
 use crate::order::{CancelReason, Fault, StepKind};
-use crate::outcome::{Outcome, Stop, Write};
+use crate::outcome::{Outcome, Stop};
 use crate::payment::PaymentStatus;
 use crate::pricing::{IfUnavailable, Receipt};
 use crate::rejection::Rejection;
@@ -24,7 +23,6 @@ use crate::stock::hold::portions;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 /// Answers a proposal. Allowed for the customer, and for an operator in their name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -156,7 +154,7 @@ impl OrderCase {
         receipt: Receipt,
     ) -> Result<(), Unreadable> {
         let total = receipt.total;
-        self.shrink_coupon(city, receipt.coupon)?;
+        self.recount_coupon(city, &receipt)?;
         let order = self.order_mut();
         let before = std::mem::replace(&mut order.receipt, receipt);
         let (order_id, is_more) = (order.id, total > before.total);
@@ -190,26 +188,6 @@ impl OrderCase {
             | PaymentStatus::Disputed
             | PaymentStatus::Lost => {}
         }
-        Ok(())
-    }
-
-    /// Returns the unused part of the discount to the coupon's budget.
-    fn shrink_coupon(
-        &mut self,
-        city: &impl View,
-        now: Option<CouponHold>,
-    ) -> Result<(), Unreadable> {
-        let (Some(before), Some(now)) = (self.order().holds.coupon, now) else { return Ok(()) };
-        if before.amount == now.amount {
-            return Ok(());
-        }
-        if let Some(coupon) = city.coupon(before.coupon_id)? {
-            let mut coupon = Arc::unwrap_or_clone(coupon);
-            coupon.spent.0 = coupon.spent.0.saturating_sub(before.amount.0 - now.amount.0);
-            coupon.revision = self.revision();
-            self.write(Write::Coupon(Arc::new(coupon)));
-        }
-        self.order_mut().holds.coupon = Some(now);
         Ok(())
     }
 

@@ -76,6 +76,7 @@ pub(super) fn graph(
         categories,
         dish_ids: dishes.iter().map(|dish| dish.id).collect(),
         option_group_ids: option_groups.iter().map(|group| group.id).collect(),
+        price_rises: Default::default(),
     };
     MenuGraph {
         menu: Arc::new(menu),

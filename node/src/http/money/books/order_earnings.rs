@@ -66,6 +66,12 @@ pub(super) async fn order_earnings(
         add_earning(&mut earned, PostingKind::DeliveryFee, order.receipt.delivery_tax.0);
         sold.0 -= order.receipt.delivery_tax.0;
     }
+    // The tax that the platform pays with its coupon belongs to that step.
+    let coupon_tax = order.tax_in_coupon();
+    if !coupon_tax.is_zero() {
+        add_earning(&mut earned, PostingKind::Coupon, coupon_tax.0);
+        sold.0 -= coupon_tax.0;
+    }
     let menu_price = if order.is_courier_request() { Money::ZERO } else { order.receipt.dishes };
     let first = steps_to_sale(&order, menu_price, sold)
         .map(|(name, amount)| (CsvChunk::word(&name), amount));

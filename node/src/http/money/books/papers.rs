@@ -473,6 +473,7 @@ pub(super) fn row(
         corrects: paper.corrects.as_ref().map(|original| original.number.clone()),
         total: facts.money(paper.total()),
         tip: facts.money(paper.tip),
+        paid_by_platform: Some(facts.money(paper.paid_by_platform)).filter(|it| it.amount != 0),
         taxes: paper.taxes().into_iter().map(tax).collect(),
         no_invoice: paper.no_invoice,
         has_xml: papers::lack_of_ubl(paper).is_none(),
