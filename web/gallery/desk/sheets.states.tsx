@@ -39,6 +39,7 @@ const states: States = {
     ),
     "for the kitchen": over(<AnswerDeed orderId="ord_1" restaurantId="res_1" />),
     ban: over(<BanDeed subject="acc_1" onDone={nothing} />),
+    offer: over(<CouponDeed isOffer onDone={nothing} />),
     coupon: over(<CouponDeed coupon={coupons[0]} onDone={nothing} />),
   },
 };

@@ -778,13 +778,20 @@ export type Counts = {
   restaurants_unapproved: number;
 };
 export type Coupon = {
+  automatic?: boolean;
   budget?: number | null;
+  categories?: string[];
   code: string;
   disabled?: boolean;
+  dishes?: string[];
+  every_nth_item?: number | null;
+  every_nth_order?: number | null;
   first_order?: boolean;
   from?: Time | null;
   gives: CouponGives;
+  hours?: Hours | null;
   minimum?: number;
+  off_delivery?: boolean;
   payer?: Payer;
   per_person?: number | null;
   public?: boolean;
@@ -795,6 +802,7 @@ export type Coupon = {
   coupon_id: string;
   locked?: boolean;
   restaurant_id?: string | null;
+  results?: CouponResults | null;
   spent: Money;
   used: number;
   version: number;
@@ -810,20 +818,37 @@ export type CouponGives = {
   };
 } | "free_delivery";
 export type CouponOffer = {
+  automatic?: boolean;
   code: string;
+  every_nth_item?: number | null;
+  every_nth_order?: number | null;
   first_order: boolean;
   gives: CouponGives;
+  hours?: Hours | null;
   minimum: number;
+  off_delivery?: boolean;
+  some_dishes?: boolean;
   until?: Time | null;
 };
+export type CouponResults = {
+  new_customers: number;
+  sales: Money;
+};
 export type CouponTerms = {
+  automatic?: boolean;
   budget?: number | null;
+  categories?: string[];
   code: string;
   disabled?: boolean;
+  dishes?: string[];
+  every_nth_item?: number | null;
+  every_nth_order?: number | null;
   first_order?: boolean;
   from?: Time | null;
   gives: CouponGives;
+  hours?: Hours | null;
   minimum?: number;
+  off_delivery?: boolean;
   payer?: Payer;
   per_person?: number | null;
   public?: boolean;
@@ -3186,6 +3211,7 @@ export type PaperRow = {
   no_invoice?: NoInvoice | null;
   number: string;
   order_id?: string | null;
+  paid_by_platform?: Money | null;
   paper_id: string;
   payout_id?: string | null;
   recipient?: string | null;
@@ -3709,6 +3735,7 @@ export type Refund = {
   state: RefundState;
   taxes?: TaxLine[];
   tip?: Money | null;
+  to_voucher?: Money | null;
 };
 export type RefundPaidRequest = {
   by_bank?: boolean;
@@ -3905,6 +3932,15 @@ export type RestaurantDemand = {
   orders: number;
   restaurant_id: string;
 };
+export type RestaurantOffer = CouponOffer & {
+  coupon_id: string;
+  dish_ids?: string[] | null;
+  in_hours: boolean;
+  stamps?: number | null;
+};
+export type RestaurantOffers = {
+  data: RestaurantOffer[];
+};
 export type RestaurantSetup = {
   capacity: Capacity;
   invitations: Invitation[];
@@ -3940,6 +3976,7 @@ export type RestaurantSummary = {
   position: Point;
   preparation_minutes: number;
   price_level?: number | null;
+  promotion?: CouponOffer | null;
   rating?: number | null;
   rating_count: number;
   restaurant_id: string;
@@ -4649,6 +4686,7 @@ export type UploadedMap = {
 export type UsedCoupon = {
   amount: Money;
   coupon_id: string;
+  keeps_rest?: boolean;
 };
 export type UsualTaxes = {
   as_of: string;
@@ -4684,6 +4722,7 @@ export type VerifyRequest = {
 export type Voucher = {
   amount: Money;
   code: string;
+  keeps_rest?: boolean;
   until?: Time | null;
 };
 export type VoucherRequest = {
@@ -7600,6 +7639,13 @@ export type Routes = {
     headers: { "If-None-Match"?: string | null };
     body: undefined;
     answer: Menu;
+  };
+  "GET /v1/restaurants/{id}/offers": {
+    path: { id: string };
+    query: { fulfilment?: Fulfilment; at?: string };
+    headers: None;
+    body: undefined;
+    answer: RestaurantOffers;
   };
   "GET /v1/restaurants/{id}/recommendations": {
     path: { id: string };

@@ -54,6 +54,13 @@ const browsePart = (days = slots()): Part => ({
   },
   "GET /v1/restaurants/{id}": ({ path }) => found(restaurantOf(path.id), "restaurant_unknown"),
   "GET /v1/restaurants/{id}/menu": ({ path }) => menuOf(path.id),
+  "GET /v1/restaurants/{id}/offers": ({ path }) => ({
+    data: (restaurantOf(path.id)?.offers ?? []).map((it) => ({
+      ...it,
+      coupon_id: it.code,
+      in_hours: true,
+    })),
+  }),
   "GET /v1/recommendations": () => ({ data: [] }),
   "GET /v1/restaurants/{id}/recommendations": () => ({ data: [] }),
   "GET /v1/restaurants/{id}/slots": ({ path }) => ({

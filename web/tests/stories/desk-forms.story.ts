@@ -47,7 +47,7 @@ test("red field stops a coupon, and only the chosen restaurant pays", { skip }, 
   await sheet.getByLabel("Budget").press("Enter");
   for (const [label, wrong, right] of [
     ["Budget", "1.000", "1,000"],
-    ["Percentage", "", "12,5 %"],
+    ["Discount (%)", "", "12,5 %"],
     ["Until", "2031-03-01", "2031-03-02"],
     ["Start date", "0031-03-02", ""],
   ] as const) {

@@ -12,8 +12,8 @@ export const DAYS = [
 export type Day = (typeof DAYS)[number];
 
 /** Name of a weekday in a language. */
-export const dayName = (day: Day, language: string): string => {
+export const dayName = (day: Day, language: string, weekday: "long" | "short" = "long"): string => {
   // 1 January 2024 was a Monday.
   const date = new Date(Date.UTC(2024, 0, 1 + DAYS.indexOf(day)));
-  return new Intl.DateTimeFormat(language, { weekday: "long", timeZone: "UTC" }).format(date);
+  return new Intl.DateTimeFormat(language, { weekday, timeZone: "UTC" }).format(date);
 };

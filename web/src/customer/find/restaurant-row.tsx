@@ -4,13 +4,13 @@ import { cuisineNames } from "../../core/food/cuisines.ts";
 import { day, distance, money, time } from "../../core/format.ts";
 import type { Restaurant, RestaurantSummary } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer/index.ts";
+import { offerWords } from "../../screens/offers/words.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Rating } from "../../ui/rating.tsx";
 import { Cover } from "../cover.tsx";
 import { lacksCourier, minutesRange } from "../order/arrival.ts";
 import { pages } from "../pages.ts";
 import { wish } from "../wish.ts";
-import { offerWords } from "./offer.ts";
 import { isOrderable } from "./sample.ts";
 
 type Listed = RestaurantSummary & Pick<Restaurant, "delivers_there">;
@@ -106,7 +106,13 @@ const RestaurantRow = ({ of, onOpen }: { of: Listed; onOpen?: () => void }) => (
         </span>
         <Facts of={of} />
       </span>
-      {of.offer && isOrderable(of) && <span class="badge deal">{offerWords(of.offer)}</span>}
+      <Deal of={of} />
     </a>
   </li>
 );
+
+const Deal = ({ of }: { of: RestaurantSummary }) => {
+  const offer = isOrderable(of) && (of.offer ?? of.promotion);
+  // A list has only offers that apply at the chosen time.
+  return offer ? <span class="badge deal">{offerWords({ ...offer, hours: null })}</span> : null;
+};

@@ -74,7 +74,7 @@ export const About = ({ restaurant: of }: { restaurant: Restaurant }) => {
       )}
       {takesOrders && !at && !state.open && <Closed of={of} state={state} />}
       {shortage && <ShortageNotice id={id} shortage={shortage} hasPickup={of.pickup.open} />}
-      {takesOrders && <Offers of={of} />}
+      {takesOrders && <Offers id={id} />}
       {sheet.value === "about" && <AboutSheet of={of} onClose={show()} />}
       {sheet.value === "where" && <Where done={t("show_menu")} onClose={show()} />}
     </section>

@@ -17,9 +17,11 @@ import { pages } from "../pages.ts";
 import { restaurantOf } from "../restaurant.ts";
 import { wantedAt, wish } from "../wish.ts";
 import { contentsOfLine } from "./fit.ts";
+import { OfferNotes, offerNotes, useOffers } from "./offers.tsx";
 import { menuOf } from "./read.ts";
 
 export const BasketBar = ({ id }: { id: string }) => {
+  useOffers(id);
   const menu = menuOf(id).value;
   const lines = linesOf(id);
   if (!menu || !isOrderable(restaurantOf(id).value)) return null;
@@ -31,6 +33,7 @@ export const BasketBar = ({ id }: { id: string }) => {
   const count = countOf(lines);
   const href = pages.to("pay", { id });
   const lack = lacking > 0 && t("lacking", { amount: money(inCurrency(lacking)) });
+  const note = lack || offerNotes(id)[0];
   return (
     <aside class={count > 0 ? "basket" : "basket bare"} aria-label={t("basket")}>
       <div class="whole card stack">
@@ -55,6 +58,7 @@ export const BasketBar = ({ id }: { id: string }) => {
           ))}
         </ul>
         {lack && <p class="small soft">{lack}</p>}
+        <OfferNotes id={id} />
         {count > 0 && (
           <ButtonLink kind="main" large wide href={href}>
             {t("to_pay", { amount: money(inCurrency(sum)) })}
@@ -66,7 +70,7 @@ export const BasketBar = ({ id }: { id: string }) => {
           <Count value={count} />
           <span class="grow">
             {t("view_basket")}
-            {lack && <span class="small detail">{lack}</span>}
+            {note && <span class="small detail">{note}</span>}
           </span>
           <span class="number">{money(inCurrency(sum))}</span>
         </a>

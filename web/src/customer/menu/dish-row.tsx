@@ -19,6 +19,7 @@ import { restaurantOf } from "../restaurant.ts";
 import { wantedAt, wish } from "../wish.ts";
 import { DishPicture } from "./dish-picture.tsx";
 import { hasRiskyOptions } from "./fit.ts";
+import { DishOffer } from "./offers.tsx";
 
 type Shown = {
   menu: Menu;
@@ -61,6 +62,7 @@ export const DishRow = ({ menu, dish, name, onOpen }: Shown) => {
               {money(inCurrency(priceOf(dish, wish().fulfilment, wantedAt())))}
             </span>
             {why && <Badge icon="clock">{t(why)}</Badge>}
+            {!why && <DishOffer id={menu.restaurant_id} dish={dish.dish_id} />}
             {!why && mark && <Badge kind="good">{t(mark)}</Badge>}
           </span>
         </span>

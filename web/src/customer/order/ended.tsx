@@ -174,14 +174,20 @@ const linesOf = ({ receipt }: Order) =>
 /** Amounts that were refunded or are being refunded. */
 const Refunds = ({ order: { refunds = [] } }: { order: Order }) => (
   <ul class="stack refunds">
-    {refunds.map(({ refund_id: id, amount, state, owed }) => (
-      <li key={id} class="side wrap refund">
-        <span>{t("refund", { amount: money(amount) })}</span>
-        <Badge kind={state === "failed" ? "bad" : owed || state === "pending" ? "warm" : "good"}>
-          {t.find(`refund_${owed ? "owed" : state}`) ?? state}
-        </Badge>
-      </li>
-    ))}
+    {refunds.map(
+      ({ refund_id: id, to_voucher: share }) =>
+        share && <li key={`${id}/voucher`}>{t("to_voucher", { amount: money(share) })}</li>,
+    )}
+    {refunds
+      .filter(({ amount }) => amount.amount > 0)
+      .map(({ refund_id: id, amount, state, owed }) => (
+        <li key={id} class="side wrap refund">
+          <span>{t("refund", { amount: money(amount) })}</span>
+          <Badge kind={state === "failed" ? "bad" : owed || state === "pending" ? "warm" : "good"}>
+            {t.find(`refund_${owed ? "owed" : state}`) ?? state}
+          </Badge>
+        </li>
+      ))}
     {refunds.some(({ owed }) => owed) && (
       <li class="stack">
         <p class="soft small">{t("refund_owed_how")}</p>

@@ -65,10 +65,12 @@ const Content = ({ order }: { order: Order }) => {
     detail: options.map((one) => one.title).join(", ") || undefined,
     amount: total,
   }));
-  const back = refundsOfReceipt(order).map(({ amount }) => ({
-    text: t("refunded"),
-    amount: { ...amount, amount: -amount.amount },
-  }));
+  const back = refundsOfReceipt(order)
+    .filter(({ amount }) => amount.amount > 0)
+    .map(({ amount }) => ({
+      text: t("refunded"),
+      amount: { ...amount, amount: -amount.amount },
+    }));
   return (
     <>
       <p class="soft small">

@@ -5,19 +5,19 @@ import { answer } from "../../core/api/nodes.ts";
 import { contentOf, useContent } from "../../core/api/store.ts";
 import { decimalsOf, inCurrency, money } from "../../core/format.ts";
 import { account } from "../../core/login/session.ts";
-import type { Order, Quote, Vouchers } from "../../core/schema.ts";
+import type { Money, Order, Quote, Vouchers } from "../../core/schema.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { amountOf } from "../../core/typed-number.ts";
+import { discountOf } from "../../screens/offers/words.ts";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field } from "../../ui/forms/field.tsx";
 import { applyCoupon, couponOf } from "../basket-changes.ts";
-import { conditionsOf, discountOf, offersOf } from "../find/offer.ts";
+import { conditionsAt, offersOf } from "../menu/offers.tsx";
 import { openOrders } from "../order/orders.ts";
 import { pages } from "../pages.ts";
-import { restaurantOf } from "../restaurant.ts";
 import type { Answer } from "./answers.ts";
 import { type Entry, entryOf } from "./entries.ts";
 import { Part } from "./part.tsx";
@@ -45,13 +45,16 @@ export const CouponPart = ({ id, quote, answer, problem }: CouponPart) => {
   const applied = couponOf(id);
   const isOurs = answer?.about === "coupon";
   const why = isOurs && answer.why ? t.find(`coupon_${answer.why}`) : undefined;
-  const used = quote?.receipt.coupon;
+  const used = applied ? quote?.receipt.coupon : undefined;
   const take = (code: string) => applyCoupon(id, code);
   const isTaken = isOurs && TAKEN.includes(answer.why ?? "");
   const holder = openOrders().find((it) => isTaken && it.state === "pending" && it.receipt.coupon);
   const vouchers = (account.value && contentOf<Vouchers>("vouchers").value?.data) || [];
   const [offer] = offersAt(id);
-  const chosen = used ? `${applied} · −${money(used.amount)}` : applied;
+  const rest = used && restWords(vouchers, applied, used.amount);
+  const chosen = used
+    ? [rest ? "" : applied, `−${money(used.amount)}`, rest].filter(Boolean).join(" · ")
+    : applied;
   const offered = vouchers[0]
     ? fix("use_voucher", { amount: money(vouchers[0].amount) })
     : offer && discountOf(offer);
@@ -103,6 +106,15 @@ export const CouponPart = ({ id, quote, answer, problem }: CouponPart) => {
   );
 };
 
+/** Says what becomes of the part of a voucher that this order does not use. */
+const restWords = (all: Vouchers["data"], code: string, used: Money): string | undefined => {
+  const voucher = all.find((it) => it.code === code.toUpperCase());
+  const rest = (voucher?.amount.amount ?? 0) - used.amount;
+  if (rest <= 0) return undefined;
+  const amount = money(inCurrency(rest));
+  return checkoutText(voucher?.keeps_rest ? "voucher_rest" : "voucher_once", { amount });
+};
+
 /** Vouchers from support, except for the applied one. */
 const OwnVouchers = ({ id }: { id: string }) => {
   const all = useContent("vouchers", () => answer("GET /v1/me/vouchers")).value?.data ?? [];
@@ -121,11 +133,8 @@ const OwnVouchers = ({ id }: { id: string }) => {
 
 /** Public coupons of the restaurant, except for the applied one. */
 const offersAt = (id: string) => {
-  const restaurant = restaurantOf(id).value;
   const applied = couponOf(id).toUpperCase();
-  return (restaurant ? offersOf(restaurant) : []).filter(
-    ({ code }) => code.toUpperCase() !== applied,
-  );
+  return offersOf(id).filter(({ code, automatic }) => !automatic && code.toUpperCase() !== applied);
 };
 
 const Offers = ({ id }: { id: string }) => {
@@ -135,7 +144,7 @@ const Offers = ({ id }: { id: string }) => {
         <div key={offer.code} class="side coupon">
           <div class="grow">
             <p class="gain strong">{discountOf(offer)}</p>
-            <p class="soft small">{[offer.code, ...conditionsOf(offer)].join(" · ")}</p>
+            <p class="soft small">{[offer.code, ...conditionsAt(id, offer)].join(" · ")}</p>
           </div>
           <Button
             label={checkoutText("apply_offer", { code: offer.code })}

@@ -5,7 +5,7 @@
 import { useSignal } from "@preact/signals";
 import type { Contents } from "../../core/food/contents.ts";
 import { inCurrency, list, money } from "../../core/format.ts";
-import type { Menu, Money, ReceiptLine } from "../../core/schema.ts";
+import type { Menu, Money, Quote, ReceiptLine } from "../../core/schema.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t as menuText } from "../../core/texts/customer-menu/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
@@ -17,6 +17,7 @@ import { Stepper } from "../../ui/forms/stepper.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { linesOf, MOST_OF_ONE, putLines, setQuantity } from "../basket-changes.ts";
 import { DishSheet } from "../menu/dish-sheet.tsx";
+import { OfferNotes } from "../menu/offers.tsx";
 import { menuOf } from "../menu/read.ts";
 import { changesAt } from "../order/ordering.ts";
 import { pages } from "../pages.ts";
@@ -30,6 +31,8 @@ type Lines = {
   id: string;
   answer: Answer | undefined;
   problem: string | undefined;
+  /** `undefined` until the server has priced this basket. */
+  quote: Quote | undefined;
   /** Lines with the prices of the server. */
   priced: ReceiptLine[] | undefined;
   /** Allergens and age of each line. */
@@ -47,7 +50,7 @@ const troubleOf = (menu: Menu, { line }: ShownLine, trouble: LineTrouble): strin
   return whyNot(menu, dish, wantedAt()) === "not_then" ? t("line_not_then") : t("line_options");
 };
 
-export const Lines = ({ id, answer, problem, priced, contents }: Lines) => {
+export const Lines = ({ id, answer, problem, quote, priced, contents }: Lines) => {
   const open = useSignal<number | undefined>();
   const isWhole = useSignal(false);
   const menu = menuOf(id).value;
@@ -110,6 +113,7 @@ export const Lines = ({ id, answer, problem, priced, contents }: Lines) => {
           {checkoutText("all_lines", { count: hidden })}
         </Button>
       )}
+      <OfferNotes id={id} quote={quote} />
       {line && dish && (
         <DishSheet
           menu={menu}

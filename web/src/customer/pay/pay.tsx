@@ -21,6 +21,7 @@ import { toast } from "../../ui/layout/toast.tsx";
 import { applyCoupon, checkoutOf, linesOf } from "../basket-changes.ts";
 import { DisruptionNotes } from "../disruptions.tsx";
 import { contentsOfLine } from "../menu/fit.ts";
+import { useOffers } from "../menu/offers.tsx";
 import { menuName, menuOf, readMenu, readRestaurant } from "../menu/read.ts";
 import { loadOrders, openOrders } from "../order/orders.ts";
 import { pages } from "../pages.ts";
@@ -75,6 +76,7 @@ const questionOf = (id: string, menu: Menu, coupon: string): QuoteRequest | unde
 
 const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
   const { coupon, tip } = checkoutOf(id);
+  useOffers(id);
   const asked = useSignal(0);
   const isTried = useSignal(false);
   const pricing = usePricing(questionOf(id, menu, coupon));
@@ -131,7 +133,12 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
         <DisruptionNotes id={id} />
         {answer?.about !== "coupon" && <UnpaidNote />}
         <Shortage id={id} shortage={shortage} answer={answer} />
-        <Lines {...part} priced={quote?.receipt.lines} contents={contents} />
+        <Lines
+          {...part}
+          quote={priced && quote}
+          priced={quote?.receipt.lines}
+          contents={contents}
+        />
         <div class="card folds">
           <DoorPart {...part} conflict={conflicts.age} asked={asked} />
           <TimePart {...part} />

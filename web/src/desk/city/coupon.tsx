@@ -6,10 +6,20 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { isRefused } from "../../core/api/call-error.ts";
-import { call } from "../../core/api/nodes.ts";
-import type { Coupon, CouponTerms } from "../../core/schema.ts";
+import { answer, call } from "../../core/api/nodes.ts";
+import type { Coupon, CouponTerms, Menu } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
+import { t as offerText } from "../../core/texts/offer-form/index.ts";
+import {
+  Discount,
+  Dishes,
+  newOffer,
+  Templates,
+  type TermFields,
+  Times,
+} from "../../screens/offers/fields.tsx";
+import { Shown } from "../../screens/shown.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { Switch } from "../../ui/forms/switch.tsx";
@@ -25,27 +35,31 @@ const LIMITS: (keyof CouponTerms)[] = ["minimum", "per_person", "total", "budget
 const NEW: CouponTerms = { code: "", gives: { percent: { millionths: 100_000 } }, per_person: 1 };
 
 const termsOf = (coupon: Coupon): CouponTerms => {
-  const { coupon_id, spent, used, version, restaurant_id, locked, ...terms } = coupon;
+  const { coupon_id, spent, used, version, restaurant_id, locked, results, ...terms } = coupon;
   return terms;
-};
-
-type Gives = "percent" | "fixed" | "free_delivery";
-const kindOf = ({ gives }: CouponTerms): Gives =>
-  gives === "free_delivery" ? gives : "fixed" in gives ? "fixed" : "percent";
-const FIRST: Record<Gives, CouponTerms["gives"]> = {
-  percent: { percent: { millionths: 100_000 } },
-  fixed: { fixed: { amount: 500 } },
-  free_delivery: "free_delivery",
 };
 
 /** True if every restaurant would pay, since none is chosen. Such a coupon can still be ended. */
 const lacksPayer = ({ payer, restaurants = [], disabled }: CouponTerms) =>
   payer === "restaurant" && restaurants.length === 0 && !disabled;
 
-export const CouponDeed = ({ coupon, onDone }: { coupon?: Coupon; onDone: () => unknown }) => {
+const lacksBudget = ({ automatic, payer, budget }: CouponTerms) =>
+  automatic === true && payer !== "restaurant" && !budget;
+
+/** `coupon` is `undefined` for a new one. With `isOffer`, that needs no code. */
+type CouponDeed = { coupon?: Coupon; isOffer?: boolean; onDone: () => unknown };
+
+export const CouponDeed = ({ coupon, isOffer, onDone }: CouponDeed) => {
   const { value: draft } = useSignal(
-    new Draft<CouponTerms>(coupon ? termsOf(coupon) : NEW, coupon?.version ?? 0),
+    new Draft<CouponTerms>(
+      coupon ? termsOf(coupon) : isOffer ? newOffer() : NEW,
+      coupon?.version ?? 0,
+    ),
   );
+  const terms = draft.value.value;
+  const fields = { terms, onChange: (members: Partial<CouponTerms>) => draft.set(members) };
+  const [only, ...others] = terms.restaurants ?? [];
+  const add = isOffer ? offerText("add") : t("add_coupon");
   const change = async (id: string, body: CouponTerms) => {
     const headers = { "If-Match": `"${draft.version}"` };
     try {
@@ -60,23 +74,32 @@ export const CouponDeed = ({ coupon, onDone }: { coupon?: Coupon; onDone: () => 
   };
   const save = async (key: string) => {
     const body = draft.value.peek();
-    if (coupon) await change(coupon.coupon_id, body);
+    // A change keeps the limits that it does not name, so those that were emptied are null.
+    const emptied = Object.entries(body).filter(([, value]) => value === undefined);
+    const removed = Object.fromEntries(emptied.map(([name]) => [name, null]));
+    if (coupon) await change(coupon.coupon_id, { ...body, ...removed });
     else await call("POST /v1/admin/coupons", { body, key });
     await onDone();
   };
   return (
     <Deed
-      title={coupon ? coupon.code : t("add_coupon")}
-      act={coupon ? t("change") : t("add_coupon")}
+      title={coupon ? coupon.code : add}
+      act={coupon ? t("change") : add}
       done={t("coupon_saved")}
       words={SETTING_WORDS}
-      waits={draft.value.value.code.length < 3 || lacksPayer(draft.value.value)}
+      waits={terms.code.length < 3 || lacksPayer(terms) || lacksBudget(terms)}
       onDo={save}
     >
       <Others of={draft.others.value} />
+      {isOffer && <Templates {...fields} />}
       <Named draft={draft} />
-      <Fields of={draft.value.value} names={LIMITS} onChange={(members) => draft.set(members)} />
+      {terms.automatic && <Times key={draft.others.value.length} {...fields} />}
+      <Fields of={terms} names={LIMITS} onChange={fields.onChange} />
+      {lacksBudget(terms) && <p class="problem">{offerText("needs_budget")}</p>}
       <Bounds draft={draft} isOld={coupon !== undefined} />
+      {terms.automatic && only && others.length === 0 && (
+        <OwnDishes key={only} id={only} {...fields} />
+      )}
     </Deed>
   );
 };
@@ -99,25 +122,17 @@ const Named = ({ draft }: Edited) => {
   const read = () => draft.set({ code: code.value.trim() });
   return (
     <>
-      <Field
-        label={t("code")}
-        value={code}
-        hint={t("code_hint")}
-        maxLength={40}
-        invalid={/[^\p{L}\p{N}_-]/u.test(code.value.trim()) ? t("code_hint") : undefined}
-        onInput={read}
-      />
-      <OneOf
-        chips
-        label={t("gives")}
-        value={kindOf(terms)}
-        options={(["percent", "fixed", "free_delivery"] as const).map((value) => ({
-          value,
-          text: say("gives", value),
-        }))}
-        onChange={(kind) => draft.set({ gives: FIRST[kind] })}
-      />
-      <Worth terms={terms} onChange={(gives) => draft.set({ gives })} />
+      {!terms.automatic && (
+        <Field
+          label={t("code")}
+          value={code}
+          hint={t("code_hint")}
+          maxLength={40}
+          invalid={/[^\p{L}\p{N}_-]/u.test(code.value.trim()) ? t("code_hint") : undefined}
+          onInput={read}
+        />
+      )}
+      <Discount terms={terms} onChange={(members) => draft.set(members)} unlimited={t("none")} />
       <Until
         value={from}
         label={t("from_day")}
@@ -135,19 +150,23 @@ const Named = ({ draft }: Edited) => {
 
 /** Fields for customers, budget and state of a coupon. */
 const Bounds = ({ draft, isOld }: Edited & { isOld: boolean }) => {
-  const { first_order: isFirst, payer, disabled: isOff } = draft.value.value;
+  const { first_order: isFirst, payer, disabled: isOff, automatic } = draft.value.value;
   return (
     <>
-      <Switch
-        label={t("first_order")}
-        on={isFirst ?? false}
-        onChange={(first_order) => draft.set({ first_order })}
-      />
-      <Switch
-        label={t("public_coupon")}
-        on={draft.value.value.public ?? false}
-        onChange={(on) => draft.set({ public: on })}
-      />
+      {!automatic && (
+        <>
+          <Switch
+            label={t("first_order")}
+            on={isFirst ?? false}
+            onChange={(first_order) => draft.set({ first_order })}
+          />
+          <Switch
+            label={t("public_coupon")}
+            on={draft.value.value.public ?? false}
+            onChange={(on) => draft.set({ public: on })}
+          />
+        </>
+      )}
       <OneOf
         chips
         label={t("payer")}
@@ -162,7 +181,9 @@ const Bounds = ({ draft, isOld }: Edited & { isOld: boolean }) => {
         chosen={draft.value.value.restaurants ?? []}
         hint={t(payer === "restaurant" ? "paying_restaurants" : "any_restaurant")}
         problem={lacksPayer(draft.value.value) ? t("paying_restaurants") : undefined}
-        onChange={(restaurants) => draft.set({ restaurants })}
+        onChange={(restaurants) =>
+          draft.set({ restaurants, ...(automatic && { dishes: [], categories: [] }) })
+        }
       />
       {isOld && (
         <Switch
@@ -175,24 +196,12 @@ const Bounds = ({ draft, isOld }: Edited & { isOld: boolean }) => {
   );
 };
 
-type Gift = { terms: CouponTerms; onChange: (gives: CouponTerms["gives"]) => void };
-
-const Worth = ({ terms: { gives }, onChange }: Gift) => {
-  if (gives === "free_delivery") return null;
-  if ("fixed" in gives) {
-    return (
-      <Fields
-        of={gives.fixed}
-        names={["amount"]}
-        onChange={({ amount = 0 }) => onChange({ fixed: { amount } })}
-      />
-    );
-  }
-  return (
-    <Fields
-      of={gives.percent}
-      names={["millionths", "up_to"]}
-      onChange={(members) => onChange({ percent: { ...gives.percent, ...members } })}
-    />
-  );
-};
+/** Dishes of the one chosen restaurant. */
+const OwnDishes = ({ id, ...fields }: TermFields & { id: string }) => (
+  <Shown<Menu>
+    name={`offer-menu/${id}`}
+    read={() => answer("GET /v1/restaurant/{id}/menu", { path: { id }, query: { or_empty: true } })}
+  >
+    {(menu) => <Dishes {...fields} menu={menu} />}
+  </Shown>
+);

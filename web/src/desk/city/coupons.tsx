@@ -1,11 +1,12 @@
 /** List of coupons with their discounts, conditions, and the number of uses. */
 
 import { call } from "../../core/api/nodes.ts";
-import { count, date, money, taxRate } from "../../core/format.ts";
+import { count, date, money } from "../../core/format.ts";
 import type { Coupon } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
-import { city } from "../../screens/city.ts";
+import { t as offerText } from "../../core/texts/offer-form/index.ts";
+import { conditionsOf, discountOf } from "../../screens/offers/words.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Tabled } from "../parts/listed.tsx";
@@ -16,17 +17,6 @@ import type { Column } from "../parts/table.tsx";
 import { nameOf, useRestaurants } from "../people/restaurants.ts";
 import { may } from "../rights.ts";
 import { CouponDeed } from "./coupon.tsx";
-
-const amount = (value: number) =>
-  money({ amount: value, currency: city().value?.currency ?? "EUR" });
-
-const givesOf = ({ gives }: Coupon): string => {
-  if (gives === "free_delivery") return t("free_delivery");
-  if ("fixed" in gives) return amount(gives.fixed.amount);
-  const { millionths, up_to: most } = gives.percent;
-  const share = taxRate(millionths);
-  return most ? t("up_to", { share, amount: amount(most) }) : share;
-};
 
 const stateOf = ({ disabled, until, from }: Coupon) => {
   const now = Date.now();
@@ -47,8 +37,15 @@ export const Coupons = () => {
   const again = () => rows.again();
   useTold({ types: ["coupon.put"] }, again);
   const columns: Column<Coupon>[] = [
-    { text: t("code"), show: ({ code }) => <b>{code}</b> },
-    { text: t("gives"), width: 1.5, show: givesOf },
+    {
+      text: t("code"),
+      show: ({ code, automatic }) => <b>{automatic ? offerText("automatic") : code}</b>,
+    },
+    {
+      text: t("gives"),
+      width: 1.5,
+      show: (it) => [discountOf(it), ...conditionsOf(it)].join(" · "),
+    },
     { text: t("restaurants"), width: 1.5, show: placesOf },
     { text: t("payer"), show: ({ payer }) => say("fault", payer ?? "platform") },
     { text: t("state"), show: stateOf },
@@ -56,6 +53,16 @@ export const Coupons = () => {
       text: t("used"),
       number: true,
       show: ({ used, total }) => (total ? `${count(used)} / ${count(total)}` : count(used)),
+    },
+    {
+      text: offerText("new_customers"),
+      number: true,
+      show: ({ results }) => results && count(results.new_customers),
+    },
+    {
+      text: offerText("sales"),
+      number: true,
+      show: ({ results }) => results && money(results.sales),
     },
     { text: t("cost"), number: true, show: ({ spent }) => money(spent) },
   ];
@@ -65,7 +72,7 @@ export const Coupons = () => {
       acts: true,
       show: (coupon) => (
         <Button
-          label={`${t("change")}: ${coupon.code}`}
+          label={`${t("change")}: ${coupon.automatic ? discountOf(coupon) : coupon.code}`}
           onPress={() => openOver(<CouponDeed coupon={coupon} onDone={again} />)}
         >
           {t("change")}
@@ -74,13 +81,18 @@ export const Coupons = () => {
     });
   }
   const add = may("operator") && (
-    <Button icon="add" onPress={() => openOver(<CouponDeed onDone={again} />)}>
-      {t("add_coupon")}
-    </Button>
+    <>
+      <Button icon="add" onPress={() => openOver(<CouponDeed isOffer onDone={again} />)}>
+        {offerText("add")}
+      </Button>
+      <Button icon="add" onPress={() => openOver(<CouponDeed onDone={again} />)}>
+        {t("add_coupon")}
+      </Button>
+    </>
   );
   return (
     <div class="stack">
-      {add && <div>{add}</div>}
+      {add && <div class="side wrap">{add}</div>}
       <Tabled
         label={t("coupons")}
         of={rows}

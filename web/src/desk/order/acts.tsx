@@ -20,7 +20,7 @@ import { canBeDirected, DirectDeed } from "./carrying.tsx";
 import { ChangeDeed, changesOf } from "./changes.tsx";
 import { DeliveredDeed } from "./corrections.tsx";
 import { RefundDeed } from "./refund.tsx";
-import { isOver, refundable, tipsLeft } from "./worth.ts";
+import { isOver, refillsVoucher, refundable, tipsLeft } from "./worth.ts";
 
 type Done = { order: Order; onDone: () => unknown };
 type Act = { text: string; sheet: ComponentChild; isMain?: boolean; isBad?: boolean };
@@ -70,7 +70,7 @@ const actsOf = (props: Done): Act[] => {
       sheet: <ChangeSheet order={order} onChange={onDone} onClose={closeOver} />,
       isMain: true,
     },
-    (refundable(order).amount > 0 || tipsLeft(order).length > 0) && {
+    (refundable(order).amount > 0 || tipsLeft(order).length > 0 || refillsVoucher(order)) && {
       text: t("refund"),
       sheet: <RefundDeed {...props} />,
       isMain: true,

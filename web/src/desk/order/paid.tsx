@@ -4,6 +4,7 @@ import { list, money, time } from "../../core/format.ts";
 import type { Order, Receipt as Priced_, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { t as orderText } from "../../core/texts/desk-order/index.ts";
+import { t as steer } from "../../core/texts/desk-steer/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -90,30 +91,42 @@ export const Paid = ({ order, onChange }: { order: Order; onChange: () => unknow
             </Button>
           </li>
         ))}
-        {refunds.map(({ refund_id: id, amount, state: how, fault, tip, made_at: at, owed }) => (
-          <li key={id}>
-            <b class="number">−{money(amount)}</b>{" "}
-            <Badge kind={owed ? "warm" : how === "failed" ? "bad" : "good"}>
-              {owed ? t("refund_is_owed") : say("refund", how)}
-            </Badge>{" "}
-            <small class="soft">
-              {time(at)} ·{" "}
-              {tip?.amount === amount.amount
-                ? t("tip")
-                : t("borne_by", { who: say("fault", fault) })}
-            </small>
-            {owed && mayJudge("support", order) && (
-              <p>
-                <Later
-                  page="OwedButton"
-                  of={{ refund_id: id, amount }}
-                  number={order.number}
-                  onDone={onChange}
-                />
-              </p>
-            )}
-          </li>
-        ))}
+        {refunds.map(
+          ({
+            refund_id: id,
+            amount,
+            state: how,
+            fault,
+            tip,
+            made_at: at,
+            owed,
+            to_voucher: share,
+          }) => (
+            <li key={id}>
+              <b class="number">−{money(amount)}</b>{" "}
+              <Badge kind={owed ? "warm" : how === "failed" ? "bad" : "good"}>
+                {owed ? t("refund_is_owed") : say("refund", how)}
+              </Badge>{" "}
+              <small class="soft">
+                {time(at)} ·{" "}
+                {tip?.amount === amount.amount
+                  ? t("tip")
+                  : t("borne_by", { who: say("fault", fault) })}
+                {share && ` · ${steer("to_voucher", { amount: money(share) })}`}
+              </small>
+              {owed && mayJudge("support", order) && (
+                <p>
+                  <Later
+                    page="OwedButton"
+                    of={{ refund_id: id, amount }}
+                    number={order.number}
+                    onDone={onChange}
+                  />
+                </p>
+              )}
+            </li>
+          ),
+        )}
       </ul>
     </section>
   );

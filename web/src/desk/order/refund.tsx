@@ -5,6 +5,7 @@ import { call } from "../../core/api/nodes.ts";
 import { money } from "../../core/format.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
+import { t as steer } from "../../core/texts/desk-steer/index.ts";
 import { amountOf } from "../../core/typed-number.ts";
 import { typedOf } from "../../screens/number.ts";
 import { OneOf } from "../../ui/forms/choice.tsx";
@@ -12,7 +13,7 @@ import { Field, useText } from "../../ui/forms/field.tsx";
 import { Stepper } from "../../ui/forms/stepper.tsx";
 import { Deed, Explanation, Reason } from "../parts/deed.tsx";
 import { FaultChoice, useFault } from "./fault.tsx";
-import { feesLeft, refundable, tipsLeft, worthOf } from "./worth.ts";
+import { feesLeft, refillsVoucher, refundable, tipsLeft, worthOf } from "./worth.ts";
 
 /** Fees and tips that can be refunded on their own, each with its part of the request. */
 const extrasOf = (order: Order) =>
@@ -47,9 +48,10 @@ export const RefundDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
     ? worthOf(receipt, lines)
     : (amountOf(typed.value, most.currency) ?? { ...most, amount: 0 });
   const isTooMuch = amount.amount > most.amount;
+  const refills = isByLines && lines.length > 0 && refillsVoucher(order);
   const who = isTip ? "customer" : fault.value;
 
-  const isCash = order.payment_state.startsWith("cash_") && !isTip;
+  const isCash = order.payment_state.startsWith("cash_") && !isTip && !(refills && !amount.amount);
 
   const give = async (key: string) => {
     const what = isByLines ? { lines } : { ...extra?.what, amount: amount.amount };
@@ -67,7 +69,7 @@ export const RefundDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
       title={t("refund_of", { number })}
       act={amount.amount > 0 ? t("refund_amount", { amount: money(amount) }) : t("refund")}
       done={t(isCash ? "refund_cash_done" : "refund_done")}
-      waits={amount.amount === 0 || isTooMuch || !who || !reason.value.trim()}
+      waits={(amount.amount === 0 && !refills) || isTooMuch || !who || !reason.value.trim()}
       what={t(isCash ? "refund_cash_what" : "refund_what", { most: money(most) })}
       onDo={give}
     >
@@ -92,6 +94,7 @@ export const RefundDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
       ) : (
         <Field label={t("amount")} value={typed} inputMode="decimal" />
       )}
+      {refills && <p>{steer("voucher_share")}</p>}
       {isTooMuch && <p class="problem">{t("at_most", { amount: money(most) })}</p>}
       {isTip ? <p>{t("tip_back")}</p> : <FaultChoice value={fault} />}
       <Reason value={reason} />

@@ -68,3 +68,10 @@ export const isLate = (order: Order, now: number): boolean => {
   const waitsAtCounter = fulfilment === "pickup" && state === "ready";
   return !isOver(order) && state !== "pending" && !waitsAtCounter && now > Date.parse(promised.to);
 };
+
+/** Whether a refund of dishes can return something to the voucher that has paid for them. */
+export const refillsVoucher = ({ receipt: { coupon }, refunds = [], bill }: Order): boolean => {
+  const back = refunds.reduce((sum, { to_voucher: share }) => sum + (share?.amount ?? 0), 0);
+  const isUsed = bill?.restaurant_paid === true && (bill.fault ?? "customer") === "customer";
+  return isUsed && coupon?.keeps_rest === true && back < coupon.amount.amount;
+};

@@ -1,28 +1,36 @@
-/** Dialog for a coupon of the restaurant: code, discount, days and limits. */
+/** Dialog for a coupon or an offer of the restaurant: discount, dishes, times and limits. */
 
 import { useSignal } from "@preact/signals";
 import { explain } from "../../core/api/problems.ts";
-import { decimalsOf, timeZone } from "../../core/format.ts";
-import type { Coupon, CouponGives, CouponTerms } from "../../core/schema.ts";
+import { timeZone } from "../../core/format.ts";
+import type { Coupon, CouponTerms } from "../../core/schema.ts";
 import { c } from "../../core/texts/kitchen-coupons/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
+import { t } from "../../core/texts/offer-form/index.ts";
 import { NumberField } from "../../screens/number-field.tsx";
+import {
+  Discount,
+  Dishes,
+  newOffer,
+  Templates,
+  type TermFields,
+  Times,
+} from "../../screens/offers/fields.tsx";
+import { discountOf } from "../../screens/offers/words.ts";
 import { Button } from "../../ui/forms/button.tsx";
-import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { Switch } from "../../ui/forms/switch.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { Problem } from "../board/problem.tsx";
-import { AMOUNT_MOST, currency } from "../manage/amount.ts";
+import { AMOUNT_MOST } from "../manage/amount.ts";
 import { lastDayFault } from "../manage/last-day.ts";
 import { boundsOfDate, dateAt } from "../manage/period.ts";
+import { menu } from "../menu/menu.ts";
 import { useTried } from "../tried.ts";
 import { saveCoupon, whyNotSaved } from "./coupons.ts";
 
 const CODE = /^[\p{L}\p{N}_-]{3,40}$/u;
-const KINDS = ["percent", "fixed", "free_delivery"] as const;
 const TEN_PERCENT = { percent: { millionths: 100_000 } };
-const WHOLE = 1_000_000;
 const POSITIVE = { least: 1, most: AMOUNT_MOST };
 const LIMITS = [
   ["per_person", "count"],
@@ -30,9 +38,14 @@ const LIMITS = [
   ["budget", "money"],
 ] as const;
 
-export const CouponSheet = ({ coupon, onClose }: { coupon?: Coupon; onClose: () => void }) => {
-  const code = useText(coupon?.code);
-  const changes = useSignal<Partial<CouponTerms>>(coupon ? {} : { per_person: 1 });
+/** `coupon` is `undefined` for a new one. With `isOffer`, that needs no code. */
+export type Opened = { coupon?: Coupon; isOffer?: boolean };
+
+export const CouponSheet = ({ coupon, isOffer, onClose }: Opened & { onClose: () => void }) => {
+  const changes = useSignal<Partial<CouponTerms>>(
+    coupon ? {} : isOffer ? newOffer() : { per_person: 1 },
+  );
+  const code = useText(coupon?.code ?? changes.value.code);
   const terms = { gives: TEN_PERCENT, ...coupon, ...changes.value, code: code.value.trim() };
   const put = (changed: Partial<CouponTerms>) => {
     changes.value = { ...changes.value, ...changed };
@@ -48,7 +61,7 @@ export const CouponSheet = ({ coupon, onClose }: { coupon?: Coupon; onClose: () 
       await saveCoupon({ ...changes.value, code: terms.code, gives, minimum }, coupon);
       onClose();
     } catch (error) {
-      if (explain(error).fields["/code"]) taken.value = terms.code;
+      if (!isOffer && explain(error).fields["/code"]) taken.value = terms.code;
       else problem.value = whyNotSaved(error);
       showFaults();
     }
@@ -57,7 +70,7 @@ export const CouponSheet = ({ coupon, onClose }: { coupon?: Coupon; onClose: () 
   return (
     <Sheet
       aside
-      title={coupon?.code ?? c("add")}
+      title={titleOf({ coupon, isOffer })}
       onClose={onClose}
       foot={
         <Button kind="main" large wide onPress={save}>
@@ -67,7 +80,8 @@ export const CouponSheet = ({ coupon, onClose }: { coupon?: Coupon; onClose: () 
     >
       <Problem text={problem.value} />
       <p class="soft">{c("own_cost")}</p>
-      {!coupon && (
+      {isOffer && <Templates terms={terms} onChange={put} />}
+      {!coupon && !isOffer && (
         <Field
           label={c("code")}
           hint={c("code_hint")}
@@ -76,74 +90,37 @@ export const CouponSheet = ({ coupon, onClose }: { coupon?: Coupon; onClose: () 
           invalid={taken.value === terms.code ? c("code_taken") : malformed}
         />
       )}
-      <Discount gives={terms.gives} onChange={(gives) => put({ gives })} />
-      <Switch
-        label={c("public")}
-        detail={c("public_hint")}
-        on={terms.public ?? false}
-        onChange={(on) => put({ public: on })}
-      />
+      <Discount terms={terms} onChange={put} unlimited={c("no_limit")} />
+      {terms.gives === "free_delivery" && <p class="soft">{c("free_hint")}</p>}
+      <Reach terms={terms} onChange={put} />
       <Limits terms={terms} onChange={put} />
       <Days terms={terms} onChange={put} />
     </Sheet>
   );
 };
 
-const Discount = (props: { gives: CouponGives; onChange: (gives: CouponGives) => void }) => {
-  const { gives, onChange } = props;
-  const percent = typeof gives === "object" && "percent" in gives && gives.percent;
-  const fixed = typeof gives === "object" && "fixed" in gives && gives.fixed;
-  const usual = {
-    percent: TEN_PERCENT,
-    fixed: { fixed: { amount: 2 * 10 ** decimalsOf(currency()) } },
-    free_delivery: "free_delivery",
-  } as const;
-  return (
-    <>
-      <div class="wrapped">
-        <OneOf
-          chips
-          label={c("kind")}
-          value={percent ? "percent" : fixed ? "fixed" : "free_delivery"}
-          options={KINDS.map((value) => ({ value, text: c(value) }))}
-          onChange={(kind) => onChange(usual[kind])}
-        />
-      </div>
-      {percent && (
-        <>
-          <NumberField
-            label={c("discount")}
-            unit="percent"
-            least={1}
-            most={WHOLE}
-            value={percent.millionths}
-            onChange={(share) => onChange({ percent: { ...percent, millionths: share ?? 0 } })}
-          />
-          <NumberField
-            {...POSITIVE}
-            label={c("up_to")}
-            unit="money"
-            empty={c("no_limit")}
-            value={percent.up_to}
-            onChange={(up_to) => onChange({ percent: { ...percent, up_to } })}
-          />
-        </>
-      )}
-      {fixed && (
-        <NumberField
-          {...POSITIVE}
-          label={c("discount")}
-          unit="money"
-          value={fixed.amount}
-          onChange={(amount) => onChange({ fixed: { amount: amount ?? 0 } })}
-        />
-      )}
-      {gives === "free_delivery" && <p class="soft">{c("free_hint")}</p>}
-    </>
-  );
+const titleOf = ({ coupon, isOffer }: Opened): string => {
+  if (coupon) return coupon.automatic ? discountOf(coupon) : coupon.code;
+  return isOffer ? t("add") : c("add");
 };
 
-type TermFields = { terms: CouponTerms; onChange: (changed: Partial<CouponTerms>) => void };
+/** Dishes and hours of an offer, or whether everybody sees a coupon's code. */
+const Reach = ({ terms, onChange }: TermFields) => {
+  const dishes = menu.content().value;
+  return terms.automatic ? (
+    <>
+      {dishes && <Dishes terms={terms} onChange={onChange} menu={dishes} />}
+      <Times terms={terms} onChange={onChange} />
+    </>
+  ) : (
+    <Switch
+      label={c("public")}
+      detail={c("public_hint")}
+      on={terms.public ?? false}
+      onChange={(on) => onChange({ public: on })}
+    />
+  );
+};
 
 const Limits = ({ terms, onChange }: TermFields) => (
   <>

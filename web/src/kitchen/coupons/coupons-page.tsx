@@ -1,13 +1,16 @@
-/** Coupons that the restaurant makes at its own cost, with their uses and cost so far. */
+/** Offers and coupons that the restaurant makes at its own cost, with what they brought. */
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { explain } from "../../core/api/problems.ts";
-import { count, date, inCurrency, money, taxRate } from "../../core/format.ts";
+import { count, date, inCurrency, money } from "../../core/format.ts";
 import type { Coupon } from "../../core/schema.ts";
 import { c } from "../../core/texts/kitchen-coupons/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
+import { t } from "../../core/texts/offer-form/index.ts";
 import { now } from "../../core/time/clock.ts";
+import { dishWords } from "../../screens/offers/fields.tsx";
+import { conditionsOf, discountOf } from "../../screens/offers/words.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -15,14 +18,15 @@ import { toast } from "../../ui/layout/toast.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Fact } from "../board/detail-sheet.tsx";
 import { into } from "../into.ts";
+import { menu } from "../menu/menu.ts";
 import { house } from "../shift/house.ts";
-import { CouponSheet } from "./coupon-sheet.tsx";
+import { CouponSheet, type Opened } from "./coupon-sheet.tsx";
 import { coupons, saveCoupon, whyNotSaved } from "./coupons.ts";
 import "../manage/cards.css";
 
 export const CouponsPage = () => {
   const { value, at, error } = coupons.content();
-  useEffect(() => void coupons.refresh(), []);
+  useEffect(() => void Promise.all([coupons.refresh(), menu.refresh()]), []);
   return (
     <Loaded
       value={value}
@@ -36,15 +40,20 @@ export const CouponsPage = () => {
 };
 
 const Coupons = ({ all }: { all: Coupon[] }) => {
-  const opened = useSignal<{ coupon?: Coupon } | undefined>();
+  const opened = useSignal<Opened | undefined>();
   const open = into(opened);
   const add =
     house.content().value?.approved === false ? (
       <p>{c("not_approved")}</p>
     ) : (
-      <Button kind="main" icon="add" onPress={() => open({})}>
-        {c("add")}
-      </Button>
+      <div class="side wrap">
+        <Button kind="main" icon="add" onPress={() => open({ isOffer: true })}>
+          {t("add")}
+        </Button>
+        <Button icon="add" onPress={() => open({})}>
+          {c("add")}
+        </Button>
+      </div>
     );
   return (
     <div class="stack">
@@ -73,14 +82,6 @@ const Coupons = ({ all }: { all: Coupon[] }) => {
 
 const amount = (value: number) => money(inCurrency(value));
 
-const discountOf = ({ gives }: Coupon): string => {
-  if (gives === "free_delivery") return c("free_delivery");
-  if ("fixed" in gives) return c("off", { amount: amount(gives.fixed.amount) });
-  const { millionths, up_to: most } = gives.percent;
-  const share = c("off", { amount: taxRate(millionths) });
-  return most ? `${share}, ${c("at_most", { amount: amount(most) })}` : share;
-};
-
 const stateOf = ({ locked, disabled, from, until, used, total, spent, budget, gives }: Coupon) => {
   if (locked) return "locked";
   if (disabled || (until && Date.parse(until) <= now())) return "ended";
@@ -90,7 +91,8 @@ const stateOf = ({ locked, disabled, from, until, used, total, spent, budget, gi
 };
 
 const CouponCard = ({ coupon, onChange }: { coupon: Coupon; onChange: () => void }) => {
-  const { code, gives, disabled, minimum, from, until, used, total, spent, budget } = coupon;
+  const { code, gives, disabled, from, until, used, total, spent, budget, results } = coupon;
+  const conditions = conditionsOf(coupon, dishWords(coupon, menu.content().value));
   const state = stateOf(coupon);
   const turn = () =>
     saveCoupon({ code, gives, disabled: !disabled }, coupon).catch((error: unknown) =>
@@ -100,17 +102,20 @@ const CouponCard = ({ coupon, onChange }: { coupon: Coupon; onChange: () => void
     <li class="card stack">
       <div class="side wrap">
         <h2>
-          <bdi>{code}</bdi>
+          <bdi>{coupon.automatic ? discountOf(coupon) : code}</bdi>
         </h2>
         <Badge kind={state === "running" ? "good" : "plain"}>{c(state)}</Badge>
       </div>
       <p>
-        <b>{discountOf(coupon)}</b>
-        {minimum ? `, ${c("from_amount", { amount: amount(minimum) })}` : ""}
+        <bdi>{[...(coupon.automatic ? [] : [discountOf(coupon)]), ...conditions].join(" · ")}</bdi>
       </p>
-      <p class="soft">{c(coupon.public ? "is_public" : "by_code")}</p>
+      <p class="soft">
+        {coupon.automatic ? t("automatic") : c(coupon.public ? "is_public" : "by_code")}
+      </p>
       <dl class="facts">
         <Fact name={c("uses")}>{total ? `${count(used)} / ${count(total)}` : count(used)}</Fact>
+        {results && <Fact name={t("new_customers")}>{count(results.new_customers)}</Fact>}
+        {results && <Fact name={t("sales")}>{money(results.sales)}</Fact>}
         <Fact name={c("cost")}>
           {budget ? `${money(spent)} / ${amount(budget)}` : money(spent)}
         </Fact>

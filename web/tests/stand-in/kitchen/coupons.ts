@@ -10,6 +10,14 @@ export const madeCoupon = (terms: CouponTerms, used = 0): Coupon => ({
   version: 1,
 });
 
+const TWO_FOR_ONE = {
+  code: "OFFER-1",
+  automatic: true,
+  gives: { percent: { millionths: 1_000_000 } },
+  every_nth_item: 2,
+  hours: { tuesday: ["17:00-19:00"] },
+};
+
 export const madeCoupons = (): OwnCoupons => ({
   running_limit: 20,
   data: [
@@ -18,5 +26,9 @@ export const madeCoupons = (): OwnCoupons => ({
       31,
     ),
     { ...madeCoupon({ code: "RAIN", gives: "free_delivery", disabled: true }, 4), locked: true },
+    {
+      ...madeCoupon(TWO_FOR_ONE, 12),
+      results: { new_customers: 5, sales: { amount: 21_400, currency: "EUR" } },
+    },
   ],
 });

@@ -48,4 +48,6 @@ export const de: Translation<typeof en> = {
   unpaid: "Eine frühere Bestellung wartet noch auf die Zahlung.",
   to_unpaid: "Zur Bestellung {number}",
   all_lines: "{count} weitere anzeigen",
+  voucher_rest: "{amount} bleiben auf Ihrem Gutschein.",
+  voucher_once: "Dieser Gutschein gilt für eine Bestellung. {amount} würden verfallen.",
 };

@@ -44,4 +44,6 @@ export const en = {
   unpaid: "An earlier order still waits for its payment.",
   to_unpaid: "Go to order {number}",
   all_lines: "Show {count} more",
+  voucher_rest: "{amount} stays on your voucher.",
+  voucher_once: "This voucher is for one order. You would lose {amount}.",
 } as const;

@@ -46,4 +46,6 @@ export const es: Translation<typeof en> = {
   unpaid: "Un pedido anterior aún espera el pago.",
   to_unpaid: "Ir al pedido {number}",
   all_lines: "Mostrar {count} más",
+  voucher_rest: "Quedan {amount} en su vale.",
+  voucher_once: "Este vale es para un solo pedido. Perdería {amount}.",
 };

@@ -48,4 +48,6 @@ export const fr: Translation<typeof en> = {
   unpaid: "Une commande précédente attend encore son paiement.",
   to_unpaid: "Voir la commande {number}",
   all_lines: "Afficher {count} de plus",
+  voucher_rest: "Il reste {amount} sur votre bon.",
+  voucher_once: "Ce bon vaut pour une seule commande. Vous perdriez {amount}.",
 };

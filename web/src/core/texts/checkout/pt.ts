@@ -45,4 +45,6 @@ export const pt: Translation<typeof en> = {
   unpaid: "Uma encomenda anterior ainda aguarda o pagamento.",
   to_unpaid: "Ir para a encomenda {number}",
   all_lines: "Mostrar mais {count}",
+  voucher_rest: "Ficam {amount} no seu vale.",
+  voucher_once: "Este vale é para uma só encomenda. Perderia {amount}.",
 };

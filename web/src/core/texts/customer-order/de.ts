@@ -261,4 +261,7 @@ export const de: Translation<typeof en> = {
   refund_owed_how:
     "Sie haben bar bezahlt. Wir geben das Geld daher persönlich oder per Überweisung zurück. Sprechen Sie das mit unserem Support ab.",
   cash_only: "Hier ist nur Barzahlung möglich.",
+  coupon_other_hours: "Dieser Gutschein gilt zu anderen Zeiten.",
+  coupon_stamps_missing: "Ihre Stempelkarte ist noch nicht voll.",
+  to_voucher: "{amount} gingen auf Ihren Gutschein zurück.",
 };

@@ -265,4 +265,7 @@ export const en = {
   refund_owed_how:
     "You paid in cash, so we return the money in person or by bank transfer. Contact our support to arrange it.",
   cash_only: "Only cash is accepted here.",
+  coupon_other_hours: "This coupon is for other hours.",
+  coupon_stamps_missing: "Your stamp card is not full yet.",
+  to_voucher: "{amount} went back to your voucher.",
 } as const;

@@ -255,4 +255,7 @@ export const es: Translation<typeof en> = {
   refund_owed_how:
     "Pagó en efectivo, así que le devolvemos el dinero en persona o por transferencia. Contacte con nuestro soporte para acordarlo.",
   cash_only: "Aquí solo se acepta efectivo.",
+  coupon_other_hours: "Este cupón es para otras horas.",
+  coupon_stamps_missing: "Su tarjeta de sellos aún no está llena.",
+  to_voucher: "Se devolvieron {amount} a su vale.",
 };

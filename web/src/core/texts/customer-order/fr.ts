@@ -259,4 +259,7 @@ export const fr: Translation<typeof en> = {
   refund_owed_how:
     "Vous avez payé en espèces\u00a0: nous rendons donc l’argent en personne ou par virement. Contactez notre assistance pour en convenir.",
   cash_only: "Seules les espèces sont acceptées ici.",
+  coupon_other_hours: "Ce coupon vaut à d’autres heures.",
+  coupon_stamps_missing: "Votre carte de fidélité n’est pas encore pleine.",
+  to_voucher: "{amount} ont été remis sur votre bon.",
 };

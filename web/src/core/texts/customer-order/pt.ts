@@ -255,4 +255,7 @@ export const pt: Translation<typeof en> = {
   refund_owed_how:
     "Pagou em dinheiro, por isso devolvemos o valor em mão ou por transferência. Contacte o nosso apoio para combinar.",
   cash_only: "Aqui só se aceita dinheiro.",
+  coupon_other_hours: "Este cupão é para outras horas.",
+  coupon_stamps_missing: "O seu cartão de carimbos ainda não está cheio.",
+  to_voucher: "{amount} voltaram para o seu vale.",
 };

@@ -61,8 +61,6 @@ export const de: Translation<typeof en> = {
   code: "Code",
   code_hint: "3 bis 40 Buchstaben und Ziffern.",
   gives: "Rabatt",
-  free_delivery: "freie Lieferung",
-  up_to: "{share}, höchstens {amount}",
   used: "Genutzt",
   cost: "Kosten",
   is_off: "Inaktiv",

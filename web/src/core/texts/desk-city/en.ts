@@ -63,8 +63,6 @@ export const en = {
   code: "Code",
   code_hint: "3 to 40 letters and digits.",
   gives: "Discount",
-  free_delivery: "free delivery",
-  up_to: "{share}, at most {amount}",
   used: "Used",
   cost: "Cost",
   is_off: "Inactive",

@@ -61,8 +61,6 @@ export const es: Translation<typeof en> = {
   code: "Código",
   code_hint: "De 3 a 40 letras y cifras.",
   gives: "Descuento",
-  free_delivery: "envío gratis",
-  up_to: "{share}, como máximo {amount}",
   used: "Usado",
   cost: "Coste",
   is_off: "Inactivo",

@@ -62,8 +62,6 @@ export const fr: Translation<typeof en> = {
   code: "Code",
   code_hint: "De 3 à 40 lettres et chiffres.",
   gives: "Réduction",
-  free_delivery: "livraison offerte",
-  up_to: "{share}, au plus {amount}",
   used: "Utilisé",
   cost: "Coût",
   is_off: "Inactif",

@@ -60,8 +60,6 @@ export const pt: Translation<typeof en> = {
   code: "Código",
   code_hint: "De 3 a 40 letras e algarismos.",
   gives: "Desconto",
-  free_delivery: "entrega grátis",
-  up_to: "{share}, no máximo {amount}",
   used: "Usado",
   cost: "Custo",
   is_off: "Inativo",

@@ -15,8 +15,6 @@ export const de: Translation<typeof en> = {
   cash_not_collected_then: "Der Kunde schuldet es, der Kurier nicht mehr.",
   bearer: "Wer trägt die Kosten?",
   voucher: "Gutschein schenken",
-  voucher_what:
-    "Nur diese Person kann ihn einlösen, für eine Bestellung in 90 Tagen. Sie wird benachrichtigt.",
   give: "{amount} schenken",
   given: "Der Gutschein wurde verschenkt.",
   adjust: "Bonus oder Abzug",
@@ -57,4 +55,8 @@ export const de: Translation<typeof en> = {
   taken: "Schon angenommene Bestellungen",
   taken_what:
     "Diese Bestellungen bleiben bestehen. Öffnen Sie eine, um dem Kunden zu schreiben, sie zu verschieben oder zu stornieren.",
+  voucher_what:
+    "Nur diese Person kann ihn einlösen, innerhalb von 90 Tagen. Sie erhält eine Nachricht.",
+  voucher_share: "Der Gutschein erhält seinen Anteil an diesen Gerichten zurück.",
+  to_voucher: "{amount} auf den Gutschein",
 };

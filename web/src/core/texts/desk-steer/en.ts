@@ -12,7 +12,6 @@ export const en = {
   cash_not_collected_then: "The customer owes it, and the courier does not.",
   bearer: "Who bears the cost?",
   voucher: "Give a voucher",
-  voucher_what: "Only this person can use it, for one order within 90 days. They get a message.",
   give: "Give {amount}",
   given: "The voucher was given.",
   adjust: "Bonus or deduction",
@@ -52,4 +51,7 @@ export const en = {
   end_now: "End now",
   taken: "Orders already taken",
   taken_what: "These orders stay. Open one to write to its customer, to move it, or to cancel it.",
+  voucher_what: "Only this person can use it, within 90 days. They get a message.",
+  voucher_share: "The voucher gets its share of these dishes back.",
+  to_voucher: "{amount} to the voucher",
 } as const;

@@ -15,7 +15,6 @@ export const es: Translation<typeof en> = {
   cash_not_collected_then: "Lo debe el cliente, no el repartidor.",
   bearer: "¿Quién asume el coste?",
   voucher: "Regalar un vale",
-  voucher_what: "Solo esta persona puede usarlo, en un pedido dentro de 90 días. Recibe un aviso.",
   give: "Regalar {amount}",
   given: "El vale se ha enviado.",
   adjust: "Bonificación o descuento",
@@ -56,4 +55,7 @@ export const es: Translation<typeof en> = {
   taken: "Pedidos ya aceptados",
   taken_what:
     "Estos pedidos se mantienen. Abra uno para escribir al cliente, moverlo o cancelarlo.",
+  voucher_what: "Solo esta persona puede usarlo, durante 90 días. Recibe un mensaje.",
+  voucher_share: "El vale recupera su parte de estos platos.",
+  to_voucher: "{amount} al vale",
 };

@@ -15,8 +15,6 @@ export const fr: Translation<typeof en> = {
   cash_not_collected_then: "Le client les doit, et non le livreur.",
   bearer: "Qui en supporte le coût ?",
   voucher: "Offrir un bon",
-  voucher_what:
-    "Seule cette personne peut l’utiliser, pour une commande sous 90 jours. Elle est prévenue.",
   give: "Offrir {amount}",
   given: "Le bon a été offert.",
   adjust: "Prime ou retenue",
@@ -57,4 +55,7 @@ export const fr: Translation<typeof en> = {
   taken: "Commandes déjà prises",
   taken_what:
     "Ces commandes restent. Ouvrez-en une pour écrire au client, la déplacer ou l’annuler.",
+  voucher_what: "Seule cette personne peut l’utiliser, pendant 90 jours. Elle reçoit un message.",
+  voucher_share: "Le bon récupère sa part de ces plats.",
+  to_voucher: "{amount} sur le bon",
 };

@@ -14,7 +14,6 @@ export const pt: Translation<typeof en> = {
   cash_not_collected_then: "Deve-o o cliente, não o estafeta.",
   bearer: "Quem suporta o custo?",
   voucher: "Oferecer um vale",
-  voucher_what: "Só esta pessoa o pode usar, numa encomenda em 90 dias. Recebe um aviso.",
   give: "Oferecer {amount}",
   given: "O vale foi oferecido.",
   adjust: "Bónus ou desconto",
@@ -55,4 +54,7 @@ export const pt: Translation<typeof en> = {
   taken: "Encomendas já aceites",
   taken_what:
     "Estas encomendas mantêm-se. Abra uma para escrever ao cliente, adiá-la ou cancelá-la.",
+  voucher_what: "Só esta pessoa o pode usar, durante 90 dias. Recebe uma mensagem.",
+  voucher_share: "O vale recupera a sua parte destes pratos.",
+  to_voucher: "{amount} para o vale",
 };

@@ -298,7 +298,7 @@ export const de: Translation<typeof en> = {
   end_shift: "Schicht beenden",
   end_shift_hint: "Danach klingelt dieses Tablet nicht mehr bei neuen Bestellungen.",
   way_past: "Frühere Bestellungen",
-  way_coupons: "Gutscheine",
+  way_coupons: "Angebote und Gutscheine",
   way_account: "Konto und Hilfe",
   category_hint: "Zum Beispiel „Vorspeisen“ oder „Getränke“",
   dish_in: "Neues Gericht in {name}",

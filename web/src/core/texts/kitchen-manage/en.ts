@@ -293,7 +293,7 @@ export const en = {
   end_shift: "End the shift",
   end_shift_hint: "After that this tablet does not ring for new orders.",
   way_past: "Past orders",
-  way_coupons: "Coupons",
+  way_coupons: "Offers and coupons",
   way_account: "Account and help",
   category_hint: "For example “Starters” or “Drinks”",
   dish_in: "New dish in {name}",

@@ -291,7 +291,7 @@ export const es: Translation<typeof en> = {
   end_shift: "Terminar el turno",
   end_shift_hint: "Después, esta tableta ya no suena con los pedidos nuevos.",
   way_past: "Pedidos anteriores",
-  way_coupons: "Cupones",
+  way_coupons: "Ofertas y cupones",
   way_account: "Cuenta y ayuda",
   category_hint: "Por ejemplo, «Entrantes» o «Bebidas»",
   dish_in: "Plato nuevo en {name}",

@@ -293,7 +293,7 @@ export const fr: Translation<typeof en> = {
   end_shift: "Terminer le service",
   end_shift_hint: "Ensuite, cette tablette ne sonne plus pour les nouvelles commandes.",
   way_past: "Commandes passées",
-  way_coupons: "Bons de réduction",
+  way_coupons: "Offres et bons",
   way_account: "Compte et aide",
   category_hint: "Par exemple « Entrées » ou « Boissons »",
   dish_in: "Nouveau plat dans {name}",

@@ -291,7 +291,7 @@ export const pt: Translation<typeof en> = {
   end_shift: "Terminar o turno",
   end_shift_hint: "Depois disso, este tablet já não toca com novos pedidos.",
   way_past: "Pedidos anteriores",
-  way_coupons: "Cupões",
+  way_coupons: "Ofertas e cupões",
   way_account: "Conta e ajuda",
   category_hint: "Por exemplo, «Entradas» ou «Bebidas»",
   dish_in: "Novo prato em {name}",

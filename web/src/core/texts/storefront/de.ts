@@ -29,4 +29,17 @@ export const de: Translation<typeof en> = {
   share: "Teilen",
   link_copied: "Link kopiert",
   link_not_copied: "Kopieren Sie den Link aus der Adresszeile Ihres Browsers.",
+  no_code: "ohne Code",
+  other_hours: "nicht zu dieser Zeit",
+  stamps: "{stamps} von {full} Stempeln",
+  lacks_dishes: {
+    one: "{offer}: Noch {count} Gericht aus diesem Angebot fehlt.",
+    other: "{offer}: Noch {count} Gerichte aus diesem Angebot fehlen.",
+  },
+  lacks_amount: "{offer}: Noch {amount} fehlen.",
+  lacks_time: "{offer}: Bestellen Sie für {hours}.",
+  at_checkout: "Das beste Angebot wird beim Bezahlen abgezogen.",
+  offer_saves: "{offer}: Sie sparen {amount}.",
+  any_offer: "Angebot",
+  code_wins: "{offer}: gilt nicht zusammen mit einem Code oder Gutschein.",
 };

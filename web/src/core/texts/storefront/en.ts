@@ -27,4 +27,17 @@ export const en = {
   share: "Share",
   link_copied: "Link copied",
   link_not_copied: "Copy the link from the address bar of your browser.",
+  no_code: "no code needed",
+  other_hours: "not at this time",
+  stamps: "{stamps} of {full} stamps",
+  lacks_dishes: {
+    one: "{offer}: add {count} more dish of this offer.",
+    other: "{offer}: add {count} more dishes of this offer.",
+  },
+  lacks_amount: "{offer}: add {amount} more.",
+  lacks_time: "{offer}: order for {hours}.",
+  at_checkout: "The best offer is taken off at checkout.",
+  offer_saves: "{offer}: you save {amount}.",
+  any_offer: "Offer",
+  code_wins: "{offer}: does not apply together with a code or voucher.",
 } as const;

@@ -28,4 +28,17 @@ export const es: Translation<typeof en> = {
   share: "Compartir",
   link_copied: "Enlace copiado",
   link_not_copied: "Copie el enlace de la barra de direcciones del navegador.",
+  no_code: "sin código",
+  other_hours: "no a esta hora",
+  stamps: "{stamps} de {full} sellos",
+  lacks_dishes: {
+    one: "{offer}: añada {count} plato más de esta oferta.",
+    other: "{offer}: añada {count} platos más de esta oferta.",
+  },
+  lacks_amount: "{offer}: añada {amount} más.",
+  lacks_time: "{offer}: pida para {hours}.",
+  at_checkout: "La mejor oferta se descuenta al pagar.",
+  offer_saves: "{offer}: ahorra {amount}.",
+  any_offer: "Oferta",
+  code_wins: "{offer}: no se aplica junto con un código o vale.",
 };

@@ -28,4 +28,17 @@ export const fr: Translation<typeof en> = {
   share: "Partager",
   link_copied: "Lien copié",
   link_not_copied: "Copiez le lien depuis la barre d’adresse du navigateur.",
+  no_code: "sans code",
+  other_hours: "pas à cette heure",
+  stamps: "{stamps} tampons sur {full}",
+  lacks_dishes: {
+    one: "{offer} : ajoutez encore {count} plat de cette offre.",
+    other: "{offer} : ajoutez encore {count} plats de cette offre.",
+  },
+  lacks_amount: "{offer} : ajoutez encore {amount}.",
+  lacks_time: "{offer} : commandez pour {hours}.",
+  at_checkout: "La meilleure offre est déduite au paiement.",
+  offer_saves: "{offer} : vous économisez {amount}.",
+  any_offer: "Offre",
+  code_wins: "{offer} : non cumulable avec un code ou un bon.",
 };

@@ -28,4 +28,17 @@ export const pt: Translation<typeof en> = {
   share: "Partilhar",
   link_copied: "Ligação copiada",
   link_not_copied: "Copie a ligação da barra de endereço do navegador.",
+  no_code: "sem código",
+  other_hours: "não a esta hora",
+  stamps: "{stamps} de {full} carimbos",
+  lacks_dishes: {
+    one: "{offer}: junte mais {count} prato desta oferta.",
+    other: "{offer}: junte mais {count} pratos desta oferta.",
+  },
+  lacks_amount: "{offer}: junte mais {amount}.",
+  lacks_time: "{offer}: encomende para {hours}.",
+  at_checkout: "A melhor oferta é descontada ao pagar.",
+  offer_saves: "{offer}: poupa {amount}.",
+  any_offer: "Oferta",
+  code_wins: "{offer}: não se aplica com um código ou vale.",
 };
