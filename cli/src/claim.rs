@@ -43,6 +43,9 @@ pub(crate) enum Command {
 pub(crate) struct Settle {
     /// Claim id, starting with clm_
     id: ClaimId,
+    /// With an amount of 0, grant a claim about dishes that a voucher has paid
+    #[arg(long)]
+    to_voucher: bool,
     /// Amount to refund, with decimals, such as 6.00; 0 refuses the claim
     #[arg(long, value_parser = crate::amount::not_negative)]
     amount: TypedAmount,
@@ -79,9 +82,9 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             global.output().value(&claim, || shown(&claim))?;
         }
         Command::Settle(settle) => {
-            let Settle { id, amount, fault, reason, explanation, key } = settle;
+            let Settle { id, amount, fault, reason, explanation, to_voucher, key } = settle;
             let amount = amount.minor(&city.currency().await?)?;
-            let body = SettleClaimRequest { amount, fault, reason, explanation };
+            let body = SettleClaimRequest { amount, fault, reason, explanation, to_voucher };
             let key = key.map_or_else(|| request_key::derived("claim settle", id, &body), Ok)?;
             let path = format!("{CLAIMS}/{id}/settle");
             let claim: Claim = city.send(ApiCall::post(&path, &body).key(key)).await?;

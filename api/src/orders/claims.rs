@@ -63,6 +63,9 @@ pub struct Claim {
     pub text: Option<String>,
     /// Requested amount, computed from the receipt.
     pub asked: Money,
+    /// Claimed share of the order's voucher, besides `asked`; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub to_voucher: Option<Money>,
     #[schema(value_type = choices::ClaimState)]
     pub state: ClaimState,
     /// Time by which the restaurant must answer an open claim. Without an answer the customer is
@@ -111,6 +114,9 @@ pub struct SettleClaimRequest {
     /// Amount to refund, in minor units (cents). 0 refuses the claim.
     #[schema(minimum = 0, example = 600)]
     pub amount: i64,
+    /// Grants a claim about dishes that a voucher has paid, with an `amount` of 0.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub to_voucher: bool,
     /// Party that pays for the refund: customer, restaurant, courier or platform.
     #[schema(value_type = choices::Fault)]
     pub fault: Fault,

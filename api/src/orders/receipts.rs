@@ -69,6 +69,10 @@ pub struct UsedCoupon {
     /// True for a voucher that also pays for added dishes, and gets its share of a refund back.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub keeps_rest: bool,
+    /// Tax in `amount` that the platform pays to a restaurant that sells, besides the receipt's
+    /// `taxes`. Only in ended orders.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tax: Option<Money>,
 }
 
 /// A line of the receipt.

@@ -200,7 +200,7 @@ commands! {
             about text(c.claim_id) => claim::make::make_claim(city, stamp, actor, *c);
         AnswerClaim(c: claim::AnswerClaim) = "answer_claim", login Any, since Level::ONE,
             about text(c.claim_id) => claim::answer::answer_claim(city, stamp, actor, c);
-        SettleClaim(c: claim::SettleClaim) = "settle_claim", login Any, since Level::ONE,
+        SettleClaim(c: claim::SettleClaim) = "settle_claim", login Any, since c.since(),
             about text(c.claim_id), because &*c.reason
             => claim::settle::settle_claim(city, stamp, actor, c);
         ReplyRating(c: rating::ReplyRating) = "reply_rating", login Any, since Level::ONE,

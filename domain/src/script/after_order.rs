@@ -108,6 +108,7 @@ impl Script {
                     fault: fault(words),
                     reason: "looked at".to_owned(),
                     refund_id: self.refund_id(words.get("as").unwrap_or("settled")),
+                    to_voucher: words.has("to_voucher"),
                 };
                 ("op", Command::SettleClaim(wish))
             }

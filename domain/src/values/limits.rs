@@ -341,12 +341,6 @@ pub const COUPON_RESTAURANTS: usize = 1_000;
 pub const OWN_COUPONS_RUNNING: u32 = 20;
 /// Maximum number of codes that a restaurant can take for its own coupons, ended ones included.
 pub const OWN_COUPON_CODES: usize = 500;
-/// Allowed number of dishes in a set of an offer, and of orders on a stamp card.
-pub const OFFER_NTH: std::ops::RangeInclusive<i64> = 2..=20;
-/// Number of a customer's newest orders that decide whether they are new to a restaurant.
-pub const NEW_CUSTOMER_ORDERS: usize = 100;
-/// Time after a rise of its price for which a dish gets no public percentage discount.
-pub const PRICE_RISE_MS: i64 = 30 * DAY_MS;
 /// Maximum number of bytes of one image in all its sizes.
 pub const IMAGE_BYTES: usize = 2 << 20;
 /// Maximum number of bytes that customers and people who wait for approval can upload in a day:

@@ -269,6 +269,12 @@ impl Follower {
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "few facts concern what is derived here")]
     fn take(&mut self, event: &Event) -> Result<(), storage::Error> {
+        if let Event::MenuChanged { restaurant_id, .. } = *event
+            && let Some(offers) =
+                self.kitchens.offers().with_menu(&self.reader.view(), restaurant_id)?
+        {
+            self.kitchens.put_offers(offers);
+        }
         match event {
             Event::MenuChanged { restaurant_id, .. }
             | Event::StockChanged { restaurant_id, .. } => {
@@ -300,8 +306,9 @@ impl Follower {
             Event::CouponPut { coupon_id, .. }
             | Event::CouponRedeemed { coupon_id, .. }
             | Event::CouponReturned { coupon_id, .. } => {
-                let coupon = self.reader.view().coupon(*coupon_id)?;
-                if let Some(offers) = coupon.and_then(|it| self.kitchens.offers().with(it)) {
+                if let Some(offers) =
+                    self.kitchens.offers().with(&self.reader.view(), *coupon_id)?
+                {
                     self.kitchens.put_offers(offers);
                 }
                 Ok(())

@@ -548,6 +548,7 @@ export type Claim = {
   revision: number;
   state: ClaimState;
   text?: string | null;
+  to_voucher?: Money | null;
 };
 export type ClaimKind = "missing" | "wrong" | "quality" | "late" | "never_came" | "allergy";
 export type ClaimRequest = {
@@ -4286,6 +4287,7 @@ export type SettleClaimRequest = {
   explanation?: string | null;
   fault: Fault;
   reason: string;
+  to_voucher?: boolean;
 };
 export type SettleDecisionRequest = {
   answer?: string | null;
@@ -4687,6 +4689,7 @@ export type UsedCoupon = {
   amount: Money;
   coupon_id: string;
   keeps_rest?: boolean;
+  tax?: Money | null;
 };
 export type UsualTaxes = {
   as_of: string;

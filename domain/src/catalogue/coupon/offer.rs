@@ -4,7 +4,7 @@ use super::{Coupon, CouponDiscount, CouponTerms, CouponsOf, Payer};
 use crate::calendar::WeeklyHours;
 use crate::field;
 use crate::ids::{CategoryId, DishId, RestaurantId};
-use crate::limits::{MENU_CATEGORIES, MENU_DISHES, OFFER_NTH, OWN_COUPONS_RUNNING};
+use crate::limits::{MENU_CATEGORIES, MENU_DISHES, OWN_COUPONS_RUNNING};
 use crate::menu::Menu;
 use crate::outcome::Stop;
 use crate::rejection::Rejection;
@@ -16,6 +16,9 @@ use std::sync::Arc;
 
 /// Key of the [`CouponsOf`] that lists the operators' offers. No restaurant has this id.
 pub const CITY_OFFERS: RestaurantId = RestaurantId([0; 16]);
+
+/// Allowed number of dishes in a set of an offer, and of orders on a stamp card.
+const OFFER_NTH: std::ops::RangeInclusive<i64> = 2..=20;
 
 /// Terms of a coupon that exist from feature level 5 on.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -121,8 +124,11 @@ pub(super) fn check(
     let is_card = offer.every_nth_order.is_some();
     let is_fixed = before.is_some_and(|it| it.only_for.is_some() || !it.follows_offer_rules());
     let is_unbounded = terms.payer == Payer::Platform && terms.budget.is_none();
+    let credit = terms.budget.map(|amount| CouponDiscount::Fixed { amount });
     let broken = if is_fixed && !offer.is_plain() {
         Some(("/code", "a new code, since a voucher or an older coupon cannot become an offer"))
+    } else if before.is_some_and(|it| it.rest().is_some()) && credit != Some(terms.gives) {
+        Some(("/budget", "the voucher's amount: change both together"))
     } else if cards.0.is_some_and(|old| old != cards.1) {
         Some(("/every_nth_order", "unchanged: end this coupon and make a new one"))
     } else if offer.automatic && is_unbounded {

@@ -4,7 +4,6 @@ use super::offer::automatic_at;
 use super::{Coupon, CouponHold, CouponProblem, CouponUse, Payer};
 use crate::cold::{ColdId, ListedStub, stub_of};
 use crate::ids::{AccountId, CouponId, RestaurantId};
-use crate::limits::NEW_CUSTOMER_ORDERS;
 use crate::money::Money;
 use crate::order::OrderState;
 use crate::order::reservations::tab_of;
@@ -14,6 +13,9 @@ use crate::rejection::Rejection;
 use crate::time::Timestamp;
 use crate::view::{OrderOwner, Unreadable, View};
 use std::sync::Arc;
+
+/// Number of a customer's newest orders that decide whether they are new to a restaurant.
+const NEW_CUSTOMER_ORDERS: usize = 100;
 
 impl From<CouponProblem> for Stop {
     fn from(problem: CouponProblem) -> Self {

@@ -15,12 +15,14 @@ pub use size::{DishSize, basket_size, receipt_size};
 use crate::calendar::WeeklyHours;
 use crate::ids::{CategoryId, DishId, OptionGroupId, OptionId, RestaurantId};
 use crate::image::ImageHash;
-use crate::limits::PRICE_RISE_MS;
 use crate::money::Money;
 use crate::order::Fulfilment;
-use crate::time::Timestamp;
+use crate::time::{DAY_MS, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+
+/// Time after a rise of its price for which a dish gets no public percentage discount.
+pub const PRICE_RISE_MS: i64 = 30 * DAY_MS;
 
 /// A text in one or more languages, by BCP 47 tag.
 pub type LocalizedText = BTreeMap<String, String>;

@@ -99,9 +99,9 @@ pub(crate) fn decide_unanswered_claim(
     let mut case = OrderCase::load(city, stamp, claim.order_id)?.ok_or(Rejection::NotDue)?;
     // Counts all refunds of the order, so that many small claims do not avoid the limit.
     let given = case.gone().0 + case.payment().unreturned.0 - case.payment().unowed.0;
-    let (order, share) = (case.order(), case.voucher_share(city, &claim.conceded(claim.asked))?);
-    let held = order.receipt.coupon.zip(order.holds.coupon);
-    let given = given + share.0 + held.map_or(0, |(first, now)| first.amount.0 - now.amount.0);
+    let held = case.order().receipt.coupon.zip(case.order().holds.coupon);
+    let given =
+        given + claim.to_voucher.0 + held.map_or(0, |(first, now)| first.amount.0 - now.amount.0);
     let small = given.saturating_add(claim.asked.0) <= case.rules().claim_limit.0;
     let claim = Arc::unwrap_or_clone(claim);
     let taken = refunded_lines(city, &case)?;
@@ -117,7 +117,7 @@ pub(crate) fn decide_unanswered_claim(
 
 impl Claim {
     /// Describes the refund of this claim at the restaurant's cost.
-    fn conceded(&self, amount: Money) -> NewRefund {
+    pub(super) fn conceded(&self, amount: Money) -> NewRefund {
         NewRefund {
             refund_id: RefundId::of(self.id),
             amount,

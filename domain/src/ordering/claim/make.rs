@@ -67,7 +67,7 @@ pub(crate) fn make_claim(
     let asked = asked(&case, &command, &before)?;
     case.count(city, CounterKind::Claims)?;
     let is_sold = stamp.level.has(Rule::MoneyGate) && is_of_former_company(city, case.order())?;
-    case.make_claim(command, asked, is_sold);
+    case.make_claim(city, command, asked, is_sold)?;
     Ok(case.yes())
 }
 
@@ -251,7 +251,13 @@ impl OrderCase {
     }
 
     /// Saves the claim, and asks the restaurant or an operator to decide.
-    fn make_claim(&mut self, wish: MakeClaim, asked: Money, is_sold: bool) {
+    fn make_claim(
+        &mut self,
+        city: &impl View,
+        wish: MakeClaim,
+        asked: Money,
+        is_sold: bool,
+    ) -> Result<(), Unreadable> {
         let MakeClaim { claim_id, order_id, kind, lines, photos, text, request } = wish;
         let restaurant_id = self.order().restaurant_id;
         let restaurants = match kind {
@@ -265,7 +271,8 @@ impl OrderCase {
         let status =
             if restaurants { ClaimStatus::Open { answer_by } } else { ClaimStatus::Contested };
         let (made_at, made_index) = (self.at(), self.revision());
-        self.write(Write::Claim(Arc::new(Claim {
+        let mut claim = Claim {
+            to_voucher: Money::ZERO,
             id: claim_id,
             order_id,
             customer_id: self.order().customer_id,
@@ -282,7 +289,9 @@ impl OrderCase {
             made_index,
             request,
             revision: made_index,
-        })));
+        };
+        claim.to_voucher = self.voucher_share(city, &claim.conceded(asked))?;
+        self.write(Write::Claim(Arc::new(claim)));
         self.order_mut().claims.push(claim_id);
         self.event(Event::ClaimMade { claim_id, order_id, restaurant_id });
         match status {
@@ -294,5 +303,6 @@ impl OrderCase {
             }
             ClaimStatus::Settled { .. } | ClaimStatus::Refused => {}
         }
+        Ok(())
     }
 }

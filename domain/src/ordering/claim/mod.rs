@@ -32,6 +32,9 @@ pub struct Claim {
     pub text: Sealed,
     /// Claimed amount, from the receipt.
     pub asked: Money,
+    /// Claimed share of a voucher, besides `asked`.
+    #[serde(default, skip_serializing_if = "Money::is_zero")]
+    pub to_voucher: Money,
     pub status: ClaimStatus,
     /// Text of the restaurant's answer.
     pub answer: Option<String>,

@@ -7,6 +7,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{ClaimId, RefundId};
+use crate::level::Level;
 use crate::money::Money;
 use crate::order::Fault;
 use crate::order::case::OrderCase;
@@ -27,6 +28,15 @@ pub struct SettleClaim {
     pub reason: String,
     /// Id of the refund that this creates, if any.
     pub refund_id: RefundId,
+    /// Grants the claimed share of a voucher, also with an amount of zero.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub to_voucher: bool,
+}
+
+impl SettleClaim {
+    pub(crate) fn since(&self) -> Level {
+        if self.to_voucher { Level::FIVE } else { Level::ONE }
+    }
 }
 
 pub(crate) fn settle_claim(
@@ -35,19 +45,24 @@ pub(crate) fn settle_claim(
     actor: &Actor,
     command: SettleClaim,
 ) -> Result<Outcome, Stop> {
-    let SettleClaim { claim_id, amount, fault, reason, refund_id } = command;
+    let SettleClaim { claim_id, amount, fault, reason, refund_id, to_voucher } = command;
     require_operator(city, actor, OperatorRole::Support)?;
     let claim = city.claim(claim_id)?.ok_or(Rejection::ClaimUnknown)?;
     let case = OrderCase::load(city, stamp, claim.order_id)?;
     let parties = case.as_ref().map(OrderCase::parties).unwrap_or_default();
     require_other_judge(city, stamp, actor, &parties)?;
     let wanted = ClaimStatus::Settled { amount, fault, refund_id: Some(refund_id) };
+    let is_granted = amount > Money::ZERO || (to_voucher && !claim.to_voucher.is_zero());
+    // An earlier refund may have left nothing to return.
+    let without_refund = ClaimStatus::Settled { amount, fault, refund_id: None };
     match claim.status {
         ClaimStatus::Open { .. } | ClaimStatus::Contested => {}
-        ClaimStatus::Settled { .. } if claim.status == wanted => {
+        ClaimStatus::Settled { .. }
+            if claim.status == wanted || (to_voucher && claim.status == without_refund) =>
+        {
             return Ok(Outcome::unchanged(claim.revision));
         }
-        ClaimStatus::Refused if amount == Money::ZERO => {
+        ClaimStatus::Refused if amount == Money::ZERO && !is_granted => {
             return Ok(Outcome::unchanged(claim.revision));
         }
         ClaimStatus::Settled { .. } | ClaimStatus::Refused => {
@@ -56,13 +71,13 @@ pub(crate) fn settle_claim(
     }
     field::reason(stamp.level, &reason, 1)?;
     field::amount("/amount", amount)?;
-    if amount > Money::ZERO && city.refund(refund_id)?.is_some() {
+    if is_granted && city.refund(refund_id)?.is_some() {
         return Err(Rejection::IdReused.into());
     }
     let mut case = case.ok_or(Rejection::ClaimUnknown)?;
     let decision = Some(reason.clone());
     let claim = Claim { decision, ..Arc::unwrap_or_clone(claim) };
-    if amount == Money::ZERO {
+    if !is_granted {
         case.refuse_claim(claim);
         return Ok(case.yes());
     }

@@ -100,7 +100,9 @@ pub(super) fn add_dishes(
     }
     let totals: Vec<Money> = lines.iter().map(|line| line.total).collect();
     let shares = spread(case.voucher_rest(city)?, &totals);
-    lines.iter_mut().zip(shares).for_each(|(line, share)| line.discount = share);
+    for (line, share) in lines.iter_mut().zip(shares).filter(|(_, share)| !share.is_zero()) {
+        (line.discount, line.tax) = (share, line.tax_after(share, case.order().receipt.tax_on_top));
+    }
     if !lines.is_empty() {
         let (receipt, _) = case.with_dishes(city, &lines)?;
         if !by_desk && !case.passes_rules(city, stamp, receipt.total, case.order().marks)? {

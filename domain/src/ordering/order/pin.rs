@@ -7,8 +7,11 @@
 
 use super::Pins;
 use super::case::OrderCase;
+use super::{Fulfilment, PlaceOrder};
+use crate::city::Rules;
 use crate::event::Event;
 use crate::limits::PIN_TRIES;
+use crate::money::Money;
 use crate::rejection::Rejection;
 use crate::sealed::Digest;
 use serde::{Deserialize, Serialize};
@@ -93,5 +96,24 @@ impl OrderCase {
         let tries_left = pins.tries_left(kind);
         self.event(Event::PinWrong { order_id, tries_left });
         Ok(PinCheck::Wrong)
+    }
+}
+
+/// Selects the PINs and codes that this order needs.
+pub(super) fn needed_pins(
+    wish: &PlaceOrder,
+    fulfilment: Fulfilment,
+    total: Money,
+    rules: &Rules,
+) -> Pins {
+    let Pins { pickup, door, handover, .. } = &wish.pins;
+    let at_door = wish.pin_at_door || rules.pin_from.is_some_and(|from| total >= from);
+    match fulfilment {
+        Fulfilment::Pickup => Pins { pickup: pickup.clone(), ..Pins::default() },
+        Fulfilment::Delivery => Pins {
+            door: door.as_ref().filter(|_| at_door).cloned(),
+            handover: handover.clone(),
+            ..Pins::default()
+        },
     }
 }

@@ -2,6 +2,7 @@
 
 use super::case::{OrderCase, inconsistent};
 use super::cash::{cash_allowed, check_cash_limit};
+use super::pin::needed_pins;
 use super::sale::{Sale, sell};
 use super::schedule::{Forecast, KitchenLoad, OrderTiming};
 use super::tip_limit::check_tip_limit;
@@ -221,14 +222,8 @@ pub(crate) fn open_order(
         return Err(Rejection::BasketInvalid { line: 0, problem }.into());
     };
     check_tip_limit(city, stamp, &receipt, Money::ZERO, command.tip)?;
-    // An app that knows no offers expects the full price. A caller has been told the exact one.
-    let may_be_less =
-        wanted.coupon_code.is_none() && sale.coupon.is_some() && kind.entered_by.is_none();
-    let is_agreed = |seen| seen == receipt.total || (may_be_less && seen > receipt.total);
-    if !command.expected_total.is_none_or(is_agreed) {
-        let receipt = Box::new(receipt);
-        return Err(Rejection::PriceChanged { receipt }.into());
-    }
+    let has_offer = wanted.coupon_code.is_none() && sale.coupon.is_some();
+    check_total(command.expected_total, &receipt, has_offer && kind.entered_by.is_none())?;
     sale.receipt = receipt;
     let mut judged = None;
     // Staff have spoken to a caller, who would look like a new account each time.
@@ -252,8 +247,8 @@ pub(crate) fn open_order(
         kind.commission_millionths =
             Agreement::of(city, wanted.restaurant_id)?.commission(kind.source, kind.own.is_some());
     }
-    let (founded, by) = (&founded, (customer_id, kind));
-    let mut case = open_case((city, founded), stamp, by, &wanted, sale, command, held)?;
+    let by = (customer_id, kind);
+    let mut case = open_case((city, &founded), stamp, by, &wanted, sale, command, held)?;
     case.order_mut().company_version = city.company()?.map(|company| company.version);
     let allergies = command.allergies.as_ref().or_else(|| quote.as_ref()?.allergies.as_ref());
     case.order_mut().allergies = allergies.filter(|it| !it.0.is_empty()).cloned();
@@ -267,6 +262,15 @@ pub(crate) fn open_order(
         case.write(Write::Quote(Arc::new(quote)));
     }
     Ok(Ok(case))
+}
+
+/// Rejects a total that the customer has not seen. It `may_be_less` through an offer, since an app
+/// that knows no offers expects the full price.
+fn check_total(seen: Option<Money>, receipt: &Receipt, may_be_less: bool) -> Result<(), Rejection> {
+    if seen.is_none_or(|seen| seen == receipt.total || (may_be_less && seen > receipt.total)) {
+        return Ok(());
+    }
+    Err(Rejection::PriceChanged { receipt: Box::new(receipt.clone()) })
 }
 
 /// Refuses a banned device or card, and a customer whose contact belongs to a banned account.
@@ -434,20 +438,6 @@ fn first_payment(
         payment.status = PaymentStatus::Failed;
     }
     (payment, stamp.at.plus_ms(rules.pay_by_ms))
-}
-
-/// Selects the PINs and codes that this order needs.
-fn needed_pins(wish: &PlaceOrder, fulfilment: Fulfilment, total: Money, rules: &Rules) -> Pins {
-    let Pins { pickup, door, handover, .. } = &wish.pins;
-    let at_door = wish.pin_at_door || rules.pin_from.is_some_and(|from| total >= from);
-    match fulfilment {
-        Fulfilment::Pickup => Pins { pickup: pickup.clone(), ..Pins::default() },
-        Fulfilment::Delivery => Pins {
-            door: door.as_ref().filter(|_| at_door).cloned(),
-            handover: handover.clone(),
-            ..Pins::default()
-        },
-    }
 }
 
 pub(crate) fn new_delivery(

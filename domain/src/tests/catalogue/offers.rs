@@ -45,6 +45,8 @@ fn offer_with_impossible_terms_is_rejected() {
         09:00 coupon CARD fixed 500 nth 2 auto only r1 by_restaurant => no  FieldInvalid /every_nth_order: unchanged: end this coupon and make a new one
         09:00 voucher GIFT to alice amount 500                       => yes VoucherGiven GIFT alice amount=500
         09:00 coupon GIFT fixed 500 auto budget 500                  => no  FieldInvalid /code: a new code, since a voucher or an older coupon cannot become an offer
+        09:00 coupon GIFT fixed 500                                  => no  FieldInvalid /budget: the voucher's amount: change both together
+        09:00 coupon GIFT fixed 900 budget 900                       => yes CouponPut GIFT version=2
     "#]]);
 }
 
@@ -218,5 +220,34 @@ fn coupons_and_vouchers_from_level_four_keep_their_rules_after_the_upgrade() {
                                                                         CouponRedeemed OLD o6 amount=130
                                                                         OrderPlaced o6 accept_by=12:05:00
         12:00 results OLD                                            => nothing
+    "#]]);
+}
+
+#[test]
+fn support_grants_a_contested_claim_about_a_dish_that_a_voucher_has_paid() {
+    let mut script = city();
+    script.run(
+        "09:00 voucher GIFT to alice amount 2000
+        12:00 place o1 at r1 by alice cash pickup coupon GIFT: 1 gyoza
+        12:00 accept o1 by r1
+        12:01 add o1 by alice: 1 tea",
+    );
+    let order = script.city.orders.values().next().unwrap();
+    assert_eq!(order.open_addition().unwrap().lines[0].tax, crate::money::Money::ZERO);
+    script.run(
+        "12:02 add_them o1
+        12:10 ready o1 by r1
+        12:11 hand_over o1 by r1 pin 123456
+        12:20 claim o1 as c1 missing by alice: 1 of 0
+        12:20 claim o1 as c2 missing by alice: 1 of 1",
+    );
+    assert_eq!(script.city.claims.values().map(|it| it.to_voucher.0).sum::<i64>(), 900);
+    script.check(expect![[r#"
+        12:30 settle c1 restaurant to_voucher => yes CouponReturned GIFT o1 amount=600
+                                                 ClaimSettled c1 o1 amount=0 fault=Restaurant
+                                                 DecisionChanged Made
+        12:30 again -                         => yes (unchanged)
+        12:31 settle c2 restaurant as other   => yes ClaimRefused c2 o1
+        12:32 used GIFT                       => version 1, used 1, spent 300, alice 1
     "#]]);
 }

@@ -154,7 +154,10 @@ fn check_sums(city: &MemoryCity) {
 
 /// Compares the restaurant's papers of an order with the tax and the coupon that it has received.
 fn check_tax(city: &MemoryCity, order: &Order) {
-    let is_own = |subject: &PaperSubject| matches!(subject, PaperSubject::Order { order_id, .. } if *order_id == order.id);
+    let is_own = |subject: &PaperSubject| match subject {
+        PaperSubject::Order { order_id, .. } => *order_id == order.id,
+        PaperSubject::Month(_) | PaperSubject::Payout { .. } => false,
+    };
     let papers =
         city.papers.values().filter(|it| it.seller == Seller::Restaurant && is_own(&it.subject));
     let lines = papers.clone().flat_map(|it| &it.lines);

@@ -5,6 +5,7 @@ use api::restaurants::Hours;
 use api::wire::Time;
 use domain::coupon::{Coupon, CouponDiscount};
 use domain::ids::{CouponId, RestaurantId};
+use domain::menu::{Menu, PRICE_RISE_MS};
 use domain::order::Fulfilment;
 use domain::time::Timestamp;
 use std::collections::HashMap;
@@ -29,6 +30,8 @@ pub struct Offers {
     all: Vec<Arc<Offer>>,
     /// All public coupons, also those that are no offers.
     public: HashMap<CouponId, Arc<Coupon>>,
+    /// Menus of the restaurants that have an offer of their own for some dishes.
+    menus: HashMap<RestaurantId, Arc<Menu>>,
 }
 
 /// A public coupon as customers see it.
@@ -39,6 +42,8 @@ pub struct Offer {
     pub json: Box<str>,
     /// Its counts may be outdated.
     pub coupon: Arc<Coupon>,
+    /// Moment from which a dish counts for the offer, after recent rises of prices.
+    has_dishes_from: Timestamp,
 }
 
 impl Offers {
@@ -47,25 +52,34 @@ impl Offers {
         let (mut public, mut after) = (Vec::new(), None);
         loop {
             let page = view.coupons(after, PAGE)?;
-            let Some(last) = page.last() else { return Ok(Self::from_coupons(public)) };
+            let Some(last) = page.last() else { return Self::with_menus(view, public) };
             after = Some(last.id);
             public.extend(page.into_iter().filter(|coupon| coupon.terms.is_shown()));
         }
     }
 
-    fn from_coupons(mut public: Vec<Arc<Coupon>>) -> Self {
+    fn with_menus(view: &CityView, public: Vec<Arc<Coupon>>) -> Result<Self, storage::Error> {
+        let mut menus = HashMap::new();
+        for id in public.iter().filter(|it| is_available(it)).filter_map(|it| menu_owner(it)) {
+            menus.extend(view.menu(id)?.map(|menu| (id, menu)));
+        }
+        Ok(Self::from_coupons(public, menus))
+    }
+
+    fn from_coupons(mut public: Vec<Arc<Coupon>>, menus: HashMap<RestaurantId, Arc<Menu>>) -> Self {
         // A restaurant shows its first valid offer, so those for every customer come first.
         public.sort_by_key(|coupon| {
             let (terms, offer) = (&coupon.terms, &coupon.terms.offer);
             (offer.every_nth_order, terms.first_order, !offer.automatic, terms.minimum, coupon.id)
         });
-        let mut offers = Self::default();
+        let mut offers = Self { menus, ..Self::default() };
         for coupon in &public {
             offers.public.insert(coupon.id, Arc::clone(coupon));
             if !is_available(coupon) {
                 continue;
             }
-            let offer = Arc::new(Offer::of(coupon));
+            let menu = menu_owner(coupon).and_then(|id| offers.menus.get(&id));
+            let offer = Arc::new(Offer::of(coupon, menu));
             if coupon.terms.restaurants.is_empty() {
                 offers.everywhere.push(Arc::clone(&offer));
             }
@@ -79,7 +93,22 @@ impl Offers {
 
     /// Returns the offers with the present state of one coupon. `None` if they stay the same, as
     /// after most redemptions.
-    pub fn with(&self, coupon: Arc<Coupon>) -> Option<Self> {
+    pub fn with(&self, view: &CityView, id: CouponId) -> Result<Option<Self>, storage::Error> {
+        let public = view.coupon(id)?.and_then(|coupon| self.coupons_with(coupon));
+        public.map(|public| Self::with_menus(view, public)).transpose()
+    }
+
+    /// Returns the offers after a change of a menu. `None` if none depends on it.
+    pub fn with_menu(
+        &self,
+        view: &CityView,
+        id: RestaurantId,
+    ) -> Result<Option<Self>, storage::Error> {
+        let public = self.menus.contains_key(&id).then(|| self.public.values().cloned().collect());
+        public.map(|public| Self::with_menus(view, public)).transpose()
+    }
+
+    fn coupons_with(&self, coupon: Arc<Coupon>) -> Option<Vec<Arc<Coupon>>> {
         let is_same = self.public.get(&coupon.id).map_or(!coupon.terms.is_shown(), |before| {
             before.version == coupon.version && is_available(before) == is_available(&coupon)
         });
@@ -89,7 +118,7 @@ impl Offers {
         let others = self.public.values().filter(|other| other.id != coupon.id);
         let mut public: Vec<_> = others.cloned().collect();
         public.extend(coupon.terms.is_shown().then_some(coupon));
-        Some(Self::from_coupons(public))
+        Some(public)
     }
 
     /// The offer that a restaurant shows at a moment: its own one, or else one for the whole city.
@@ -125,10 +154,29 @@ impl Offers {
     }
 }
 
-/// Returns whether a coupon is enabled, and has uses and budget left.
+/// The only restaurant of a coupon that may leave out some dishes.
+fn menu_owner(coupon: &Coupon) -> Option<RestaurantId> {
+    let all = &coupon.terms.restaurants;
+    all.first().copied().filter(|_| all.len() == 1 && coupon.needs_menu())
+}
+
+/// Finds the first moment at which a dish of the menu counts for a coupon.
+fn first_dish_at(coupon: &Coupon, menu: &Menu) -> Timestamp {
+    let start = |id| menu.price_rises.get(id).map_or(Timestamp(0), |at| at.plus_ms(PRICE_RISE_MS));
+    let starts = menu.dish_ids.iter().filter_map(|id| {
+        [Timestamp(0), start(id)].into_iter().find(|at| coupon.covers(*id, menu, *at))
+    });
+    starts.min().unwrap_or(Timestamp(i64::MAX))
+}
+
+/// Returns whether a coupon is enabled, and has uses and budget left. An offer without a code needs
+/// its average discount, since nobody is told that a smaller rest is refused.
 fn is_available(coupon: &Coupon) -> bool {
     let terms = &coupon.terms;
     let least = match terms.gives {
+        _ if terms.offer.automatic && coupon.used > 0 => {
+            (coupon.spent.0 / i64::from(coupon.used)).max(1)
+        }
         CouponDiscount::Fixed { amount } if !terms.offer.off_delivery => amount.0,
         CouponDiscount::Fixed { .. }
         | CouponDiscount::Percent { .. }
@@ -140,7 +188,7 @@ fn is_available(coupon: &Coupon) -> bool {
 }
 
 impl Offer {
-    fn of(coupon: &Arc<Coupon>) -> Self {
+    fn of(coupon: &Arc<Coupon>, menu: Option<&Arc<Menu>>) -> Self {
         let (terms, offer) = (&coupon.terms, &coupon.terms.offer);
         let shape = shape::Offer {
             code: terms.code.clone(),
@@ -159,6 +207,7 @@ impl Offer {
             json: serde_json::json!(shape).to_string().into(),
             shape,
             coupon: Arc::clone(coupon),
+            has_dishes_from: menu.map_or(Timestamp(i64::MIN), |menu| first_dish_at(coupon, menu)),
         }
     }
 
@@ -173,7 +222,8 @@ impl Offer {
 
     fn is_running(&self, by: Fulfilment, at: Timestamp) -> bool {
         let terms = &self.coupon.terms;
-        terms.from.is_none_or(|from| from <= at)
+        self.has_dishes_from <= at
+            && terms.from.is_none_or(|from| from <= at)
             && terms.until.is_none_or(|until| at < until)
             && (by == Fulfilment::Delivery || !terms.is_for_delivery())
     }
@@ -221,13 +271,23 @@ mod tests {
         })
     }
 
+    fn offers_of(coupons: Vec<Arc<Coupon>>) -> Offers {
+        Offers::from_coupons(coupons, HashMap::new())
+    }
+
+    impl Offers {
+        fn after(&self, coupon: Arc<Coupon>) -> Option<Self> {
+            self.coupons_with(coupon).map(offers_of)
+        }
+    }
+
     fn code(offers: &Offers, restaurant: RestaurantId, by: Fulfilment, at: i64) -> Option<&str> {
         offers.of(restaurant, by, (Timestamp(at), "UTC")).map(|offer| offer.shape.code.as_str())
     }
 
     #[test]
     fn restaurant_shows_its_own_offer_in_its_period_and_else_that_of_the_city() {
-        let offers = Offers::from_coupons(vec![
+        let offers = offers_of(vec![
             coupon("CITY", |it| {
                 (it.restaurants, it.gives) = ([].into(), CouponDiscount::FreeDelivery)
             }),
@@ -246,25 +306,31 @@ mod tests {
         let used = |used| Arc::new(Coupon { used, ..Coupon::clone(&first) });
         let is_offer = |offers: &Offers| offers.any(Fulfilment::Delivery, (Timestamp(0), "UTC"));
         let secret = coupon("A", |it| it.public = false);
-        assert!(Offers::default().with(Arc::clone(&secret)).is_none());
-        let offers = Offers::default().with(used(2)).unwrap();
-        assert!(is_offer(&offers) && offers.with(used(3)).is_none());
-        let used_up = offers.with(used(4)).unwrap();
-        assert!(!is_offer(&used_up) && is_offer(&used_up.with(used(3)).unwrap()));
+        assert!(Offers::default().after(Arc::clone(&secret)).is_none());
+        let offers = Offers::default().after(used(2)).unwrap();
+        assert!(is_offer(&offers) && offers.after(used(3)).is_none());
+        let used_up = offers.after(used(4)).unwrap();
+        assert!(!is_offer(&used_up) && is_offer(&used_up.after(used(3)).unwrap()));
         let hidden = Arc::new(Coupon { version: 2, ..Coupon::clone(&secret) });
-        assert!(!is_offer(&offers.with(hidden).unwrap()));
+        assert!(!is_offer(&offers.after(hidden).unwrap()));
     }
 
     #[test]
     fn coupon_that_is_disabled_or_used_up_is_no_offer() {
+        let half = |it: &mut CouponTerms, budget| {
+            it.gives = CouponDiscount::Percent { millionths: 500_000, up_to: None };
+            (it.offer.automatic, it.budget) = (true, Some(Money(budget)));
+        };
         for (coupon, is_offer) in [
             (coupon("A", |it| it.disabled = true), false),
             (coupon("B", |it| it.total = Some(2)), false),
             (coupon("C", |it| it.total = Some(3)), true),
             (coupon("D", |it| it.budget = Some(Money(1_499))), false),
             (coupon("E", |it| it.budget = Some(Money(1_500))), true),
+            (coupon("F", |it| half(it, 1_499)), false),
+            (coupon("G", |it| half(it, 1_500)), true),
         ] {
-            let offers = Offers::from_coupons(vec![Arc::clone(&coupon)]);
+            let offers = offers_of(vec![Arc::clone(&coupon)]);
             assert_eq!(
                 offers.any(Fulfilment::Delivery, (Timestamp(0), "UTC")),
                 is_offer,

@@ -239,9 +239,10 @@ pub(super) async fn settle(
     let account_id = operator.caller.account_id();
     let parts: [&[u8]; 3] = [&account_id.0, &claim_id.0, key.text.as_bytes()];
     let refund_id = RefundId::derive(city, &parts);
-    let shape::SettleClaimRequest { amount, fault, reason, explanation } = body;
+    let shape::SettleClaimRequest { amount, fault, reason, explanation, to_voucher } = body;
     log.explain(explanation);
-    let wish = SettleClaim { claim_id, amount: Money(amount), fault, reason, refund_id };
+    let wish =
+        SettleClaim { claim_id, amount: Money(amount), fault, reason, refund_id, to_voucher };
     let done = log.propose(operator.caller.actor(), Command::SettleClaim(wish)).await?;
     let view = reads.after_write(done.index).await?.view;
     let claim = view.claim(claim_id)?.ok_or_else(|| ApiError::new(Code::ClaimUnknown))?;
@@ -295,6 +296,7 @@ pub(crate) fn render_claim(facts: &CityFacts, vault: &Vault, claim: &Claim) -> s
         photos: claim.photos.iter().map(ToString::to_string).collect(),
         text: vault.open(claim.customer_id, &claim.text).filter(|text| !text.is_empty()),
         asked: facts.money(claim.asked),
+        to_voucher: Some(facts.money(claim.to_voucher)).filter(|it| it.amount > 0),
         state: claim.status.state(),
         answer_by,
         answer: claim.answer.clone(),

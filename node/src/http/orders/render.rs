@@ -156,6 +156,7 @@ pub(crate) fn receipt(facts: &CityFacts, receipt: &domain::pricing::Receipt) -> 
         coupon_id: held.coupon_id,
         amount: money(held.amount),
         keeps_rest: held.keeps_rest,
+        tax: None,
     };
     orders::Receipt {
         lines: receipt.lines.iter().map(|line| receipt_line(facts, receipt, line)).collect(),
@@ -418,6 +419,9 @@ fn particulars(status: OrderStatus) -> StateDetails {
 /// Converts the receipt. Adds the customer's notes for each line if the audience may see them.
 fn with_notes(facts: &CityFacts, vault: &Vault, order: &Order, sees_note: bool) -> orders::Receipt {
     let mut shown = receipt(facts, &order.receipt);
+    if let Some(coupon) = &mut shown.coupon {
+        coupon.tax = Some(facts.money(order.tax_in_coupon())).filter(|it| it.amount > 0);
+    }
     if sees_note {
         for (line, shown) in order.receipt.lines.iter().zip(&mut shown.lines) {
             let said = Some(&line.note).filter(|note| !note.0.is_empty());

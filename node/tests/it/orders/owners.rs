@@ -230,8 +230,34 @@ async fn offer_is_listed_apart_from_plain_coupons_and_concurrent_orders_keep_its
     let late = json!({"quote_id": quote["quote_id"], "payment": {"method": "cash"}});
     assert_eq!(ana.post("/v1/order", late).await.code(), Code::QuoteExpired);
     let counted = desk.get(&path).await.ok(200);
+    let sold = full["dishes"]["amount"].as_i64().unwrap() - unit;
     let figures = [&counted["spent"]["amount"], &counted["results"]["sales"]["amount"]];
-    assert_eq!((figures, &counted["results"]["new_customers"]), ([&json!(3 * unit); 2], &json!(3)));
+    assert_eq!(
+        (figures, &counted["results"]["new_customers"]),
+        ([&json!(3 * unit), &json!(3 * sold)], &json!(3))
+    );
     assert_eq!(ana.get(&offers).await.ok(200)["data"], json!([]));
+    street.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn offer_leaves_the_list_when_the_price_of_its_only_dish_rises() {
+    let street = Street::start().await;
+    let (lat, lng) = crate::people::DOOR;
+    let dish = text(&order(&street.kitchen, 1)["basket"][0]["dish_id"]);
+    let offer = json!({"code": "FIFTH", "gives": {"percent": {"millionths": 200_000}},
+        "automatic": true, "dishes": [dish]});
+    street.owner.post(&street.path("coupons"), offer).await.ok(201);
+    let count_becomes = async |count: usize| {
+        crate::city::until("the list follows", async || {
+            let path = format!("/v1/restaurants?lat={lat}&lng={lng}&offers=true");
+            (street.ana.get(&path).await.ok(200)["data"].as_array()?.len() == count).then_some(())
+        })
+        .await;
+    };
+    count_becomes(1).await;
+    let price = json!({"dishes": [{"dish_id": dish, "price": 9_000}]});
+    street.owner.post(&street.path("menu"), price).await.ok(200);
+    count_becomes(0).await;
     street.city.end().await;
 }

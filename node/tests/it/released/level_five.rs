@@ -30,15 +30,24 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
 
 fn offers(scene: &mut Scene<'_>) {
     scene.lines(&["open r1-offer", "signup ann-offer", "terms selling restaurant"]);
-    scene.line("coupon CITY percent 50 auto only r1-offer by system", "FieldInvalid");
+    scene.line("login op session op-offer token a", YES);
+    let account_id = scene.script.account_id("op");
+    let session_id = Some(scene.script.session_id("op-offer"));
+    let epoch = scene.script.city.accounts[&account_id].epoch;
+    for (line, expected) in [
+        ("coupon CITY percent 50 auto only r1-offer", "FieldInvalid"),
+        ("coupon CITY percent 50 on ramen/tea auto only r1-offer budget 600", YES),
+        ("voucher GIFT-OFFER to ann-offer amount 2000", YES),
+    ] {
+        let (_, command) = scene.script.commands(&format!("0:00 {line}")).1.remove(0);
+        scene.send_as(Actor::Account { account_id, session_id, epoch }, command, expected);
+    }
     scene.line("coupon CARD fixed 500 nth 21 auto only r1-offer by_restaurant", "FieldInvalid");
     scene.lines(&[
-        "coupon CITY percent 50 on ramen/tea auto only r1-offer budget 600 by system",
         "coupon CARD fixed 500 nth 2 auto only r1-offer by_restaurant",
         "coupon TWO percent 100 set 2 under all auto only r1-offer by_restaurant",
         "coupon WAY percent 50 off_way first auto only r1-offer by_restaurant of r1-offer",
         "edit r1-offer: tea 400",
-        "voucher GIFT-OFFER to ann-offer amount 2000 by system",
         "quote q1-offer at r1-offer by ann-offer pickup: 1 ramen",
     ]);
     for (order, goods) in [("o1-offer", ": 1 ramen"), ("o2-offer", " coupon GIFT-OFFER: 2 gyoza")] {
@@ -50,6 +59,10 @@ fn offers(scene: &mut Scene<'_>) {
         }
         scene.line(&format!("refund {order} as f{order} restaurant: 1 of 0"), YES);
     }
+    scene.lines(&[
+        "claim o2-offer as c-offer missing by ann-offer: 1 of 0",
+        "settle c-offer to_voucher as g-offer",
+    ]);
     scene.line("place o3-offer from q1-offer by ann-offer cash", "QuoteExpired");
     scene.line("place o3-offer at r1-offer by ann-offer cash: 1 tea, 1 gyoza", YES);
     scene.line("cancel o3-offer by ann-offer", YES);

@@ -169,6 +169,7 @@ pub(crate) fn claim() -> Claim {
         photos: vec![picture()],
         text: Sealed(b"text".to_vec()),
         asked: Money(1_350),
+        to_voucher: Money::ZERO,
         status: ClaimStatus::Settled {
             amount: Money(1_350),
             fault: Fault::Restaurant,

@@ -144,7 +144,13 @@ export const offerNotes = (id: string, quote?: Quote): string[] => {
       return t(one.is, { offer, amount: money(inCurrency(one.amount)) });
     return one.is === "lacks_time" ? t(one.is, { offer, hours: hoursWords(it.hours ?? {}) }) : [];
   });
-  return [...saves, ...lacks, ...(!quote && reached.length > 0 ? [t("at_checkout")] : [])];
+  const missed = quote && !used ? reached.map(({ offer }) => t("not_given", { offer })) : [];
+  return [
+    ...saves,
+    ...missed,
+    ...lacks,
+    ...(!quote && reached.length > 0 ? [t("at_checkout")] : []),
+  ];
 };
 
 export const OfferNotes = ({ id, quote }: { id: string; quote?: Quote }) => (

@@ -1,5 +1,6 @@
 /** Card with the state of a complaint. */
 
+import { claimed } from "../../core/food/refunds.ts";
 import { day, money, time } from "../../core/format.ts";
 import type { Claim, Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
@@ -8,11 +9,13 @@ import { Badge } from "../../ui/badge.tsx";
 const KINDS = { open: "warm", contested: "warm", settled: "good", refused: "bad" } as const;
 
 /** Describes the state of a complaint in one sentence. */
-const standing = ({ state, answer_by: until, asked, amount }: Claim): string => {
+const standing = (claim: Claim): string => {
+  const { state, answer_by: until, amount, to_voucher: share, refund_id } = claim;
   if (state === "open" && until) {
     const by = { day: day(until), time: time(until) };
-    return t("claim_open", { ...by, amount: money(asked) });
+    return t("claim_open", { ...by, amount: money(claimed(claim)) });
   }
+  if (share && refund_id && amount?.amount === 0) return t("to_voucher", { amount: money(share) });
   if (state === "settled" && amount) return t("claim_settled", { amount: money(amount) });
   return state === "refused" ? t("claim_refused") : t("claim_contested");
 };

@@ -28,6 +28,6 @@ export const askedFor = ({ receipt }: Pick<Order, "receipt">, lines: LineCount[]
   lines.reduce((sum, { line, quantity }) => {
     const bought = receipt.lines[line];
     if (!bought) return sum;
-    const paid = bought.total.amount - bought.discount.amount;
+    const paid = bought.total.amount - (receipt.coupon?.keeps_rest ? 0 : bought.discount.amount);
     return sum + Math.round((paid * quantity) / bought.quantity);
   }, 0);

@@ -44,13 +44,12 @@ export const belowDishes = (bill: Bill): Lines =>
   feesOf(bill).filter(({ text }) => text !== t("dishes"));
 
 /** Taxes that the prices contain, with one line such as "VAT 10 %" for each rate. */
-export const taxesOf = (bill: Bill): Lines =>
-  bill.taxes
+export const taxesOf = ({ taxes, coupon }: Bill): Lines => [
+  ...taxes
     .filter(({ tax }) => tax.amount !== 0)
-    .map(({ millionths, tax }) => ({
-      text: t("tax", { rate: taxRate(millionths) }),
-      amount: tax,
-    }));
+    .map(({ millionths, tax }) => ({ text: t("tax", { rate: taxRate(millionths) }), amount: tax })),
+  ...(coupon?.tax ? [{ text: t("coupon_tax"), amount: coupon.tax }] : []),
+];
 
 /** Amount that the customer pays for an order that has ended without its food. */
 export const costOf = (order: Order): string | undefined => {

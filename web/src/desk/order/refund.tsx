@@ -2,6 +2,7 @@
 
 import { type Signal, useSignal } from "@preact/signals";
 import { call } from "../../core/api/nodes.ts";
+import { voucherShare } from "../../core/food/refunds.ts";
 import { money } from "../../core/format.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
@@ -48,7 +49,9 @@ export const RefundDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
     ? worthOf(receipt, lines)
     : (amountOf(typed.value, most.currency) ?? { ...most, amount: 0 });
   const isTooMuch = amount.amount > most.amount;
-  const refills = isByLines && lines.length > 0 && refillsVoucher(order);
+  const isAsked = refillsVoucher(order) && !extra && (isByLines || amount.amount > 0);
+  const share = isAsked ? voucherShare(order, isByLines ? lines : amount.amount) : 0;
+  const refills = share > 0;
   const who = isTip ? "customer" : fault.value;
 
   const isCash = order.payment_state.startsWith("cash_") && !isTip && !(refills && !amount.amount);
@@ -94,7 +97,7 @@ export const RefundDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
       ) : (
         <Field label={t("amount")} value={typed} inputMode="decimal" />
       )}
-      {refills && <p>{steer("voucher_share")}</p>}
+      {refills && <p>{steer("voucher_share", { amount: money({ ...most, amount: share }) })}</p>}
       {isTooMuch && <p class="problem">{t("at_most", { amount: money(most) })}</p>}
       {isTip ? <p>{t("tip_back")}</p> : <FaultChoice value={fault} />}
       <Reason value={reason} />

@@ -2,14 +2,17 @@
 
 import { useSignal } from "@preact/signals";
 import { call } from "../../core/api/nodes.ts";
+import { claimed } from "../../core/food/refunds.ts";
 import { money, time } from "../../core/format.ts";
 import type { Claim } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
+import { t as steer } from "../../core/texts/desk-steer/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { NumberField } from "../../screens/number-field.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { useText } from "../../ui/forms/field.tsx";
+import { Switch } from "../../ui/forms/switch.tsx";
 import { FaultChoice, useFault } from "../order/fault.tsx";
 import { pageOf } from "../pages.ts";
 import { Deed, Explanation, Reason } from "../parts/deed.tsx";
@@ -28,7 +31,7 @@ export const ClaimCard = ({ claim, onDone }: One) => {
     <article class="card stack">
       <header class="side wrap">
         <h2 class="grow">
-          {say("claim", kind)} · {t("asks_for", { amount: money(claim.asked) })}
+          {say("claim", kind)} · {t("asks_for", { amount: money(claimed(claim)) })}
         </h2>
         <Badge kind={claim.state === "contested" ? "warm" : "plain"}>
           {say("claim_state", claim.state)}
@@ -85,13 +88,18 @@ export const ClaimCard = ({ claim, onDone }: One) => {
 };
 
 const SettleDeed = ({ claim, onDone }: One) => {
-  const { claim_id: id, asked } = claim;
+  const { claim_id: id, asked, to_voucher: share } = claim;
+  const refills = useSignal(true);
   const typed = useSignal(asked.amount);
   const fault = useFault();
   const [reason, explanation] = [useText(), useText()];
   const amount = { ...asked, amount: typed.value };
   const who = fault.value;
-  const losesPay = amount.amount > 0 && (who === "restaurant" || who === "courier");
+  // A voucher has paid for all of these dishes, so a yes needs no amount.
+  const refill = share && asked.amount === 0 && steer("refill_voucher", { amount: money(share) });
+  const onlyRefills = Boolean(refill) && refills.value && amount.amount === 0;
+  const isNo = amount.amount === 0 && !onlyRefills;
+  const losesPay = !isNo && (who === "restaurant" || who === "courier");
   const settle = async (key: string) => {
     const told = losesPay ? explanation.value : undefined;
     const body = {
@@ -99,30 +107,45 @@ const SettleDeed = ({ claim, onDone }: One) => {
       fault: who ?? "platform",
       reason: reason.value,
       explanation: told,
+      to_voucher: onlyRefills || undefined,
     };
     await call("POST /v1/admin/claims/{id}/settle", { path: { id }, body, key });
     await onDone();
   };
-  const isNo = amount.amount === 0;
   return (
     <Deed
       title={say("claim", claim.kind)}
-      what={isNo ? t("settle_no") : t("settle_what", { amount: money(asked) })}
-      act={!isNo ? t("refund_amount", { amount: money(amount) }) : t("refuse")}
+      what={isNo ? t("settle_no") : t("settle_what", { amount: money(claimed(claim)) })}
+      act={
+        isNo
+          ? t("refuse")
+          : (onlyRefills && refill) || t("refund_amount", { amount: money(amount) })
+      }
       bad={isNo}
       done={t("decided")}
       waits={!(who && reason.value.trim())}
       onDo={settle}
     >
-      <NumberField
-        label={t("amount")}
-        unit="money"
-        value={typed.value}
-        onChange={(value) => {
-          typed.value = value ?? 0;
-        }}
-        hint={t("zero_refuses")}
-      />
+      {refill ? (
+        <Switch
+          label={refill}
+          on={refills.value}
+          onChange={(on) => {
+            refills.value = on;
+          }}
+        />
+      ) : (
+        <NumberField
+          label={t("amount")}
+          unit="money"
+          value={typed.value}
+          onChange={(value) => {
+            typed.value = value ?? 0;
+          }}
+          hint={t("zero_refuses")}
+        />
+      )}
+      {share && !refill && <p>{steer("claimed_share", { amount: money(share) })}</p>}
       <FaultChoice value={fault} />
       <Reason value={reason} hint={t("reason_for_all")} />
       {losesPay && <Explanation value={explanation} />}

@@ -82,10 +82,12 @@ const Coupons = ({ all }: { all: Coupon[] }) => {
 
 const amount = (value: number) => money(inCurrency(value));
 
-const stateOf = ({ locked, disabled, from, until, used, total, spent, budget, gives }: Coupon) => {
+const stateOf = (coupon: Coupon) => {
+  const { locked, disabled, from, until, used, total, spent, budget, gives, automatic } = coupon;
   if (locked) return "locked";
   if (disabled || (until && Date.parse(until) <= now())) return "ended";
-  const next = typeof gives === "object" && "fixed" in gives ? gives.fixed.amount : 1;
+  const least = typeof gives === "object" && "fixed" in gives ? gives.fixed.amount : 1;
+  const next = automatic && used > 0 ? Math.floor(spent.amount / used) : least;
   if ((total && used >= total) || (budget && spent.amount + next > budget)) return "used_up";
   return from && Date.parse(from) > now() ? "planned" : "running";
 };

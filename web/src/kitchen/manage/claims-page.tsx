@@ -7,6 +7,7 @@ import { useSignal } from "@preact/signals";
 import { answer, call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
 import { contentOf, useContent } from "../../core/api/store.ts";
+import { claimed } from "../../core/food/refunds.ts";
 import { ago, date, money } from "../../core/format.ts";
 import type { Claim, Order, Page_Claim } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
@@ -91,7 +92,7 @@ const ClaimCard = ({ claim }: { claim: Claim }) => {
       {state === "open" && (
         <div class="side wrap">
           <Button kind="main" onPress={give}>
-            {m("give_back", { amount: money(claim.asked) })}
+            {m("give_back", { amount: money(claimed(claim)) })}
           </Button>
           <Button
             onPress={() => {

@@ -264,4 +264,5 @@ export const de: Translation<typeof en> = {
   coupon_other_hours: "Dieser Gutschein gilt zu anderen Zeiten.",
   coupon_stamps_missing: "Ihre Stempelkarte ist noch nicht voll.",
   to_voucher: "{amount} gingen auf Ihren Gutschein zurück.",
+  coupon_tax: "Steuer, die die Plattform mit dem Gutschein zahlt",
 };

@@ -268,4 +268,5 @@ export const en = {
   coupon_other_hours: "This coupon is for other hours.",
   coupon_stamps_missing: "Your stamp card is not full yet.",
   to_voucher: "{amount} went back to your voucher.",
+  coupon_tax: "Tax that the platform pays with the coupon",
 } as const;

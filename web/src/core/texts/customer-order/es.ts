@@ -258,4 +258,5 @@ export const es: Translation<typeof en> = {
   coupon_other_hours: "Este cupón es para otras horas.",
   coupon_stamps_missing: "Su tarjeta de sellos aún no está llena.",
   to_voucher: "Se devolvieron {amount} a su vale.",
+  coupon_tax: "Impuesto que paga la plataforma con el cupón",
 };

@@ -262,4 +262,5 @@ export const fr: Translation<typeof en> = {
   coupon_other_hours: "Ce coupon vaut à d’autres heures.",
   coupon_stamps_missing: "Votre carte de fidélité n’est pas encore pleine.",
   to_voucher: "{amount} ont été remis sur votre bon.",
+  coupon_tax: "Taxe payée par la plateforme avec le coupon",
 };

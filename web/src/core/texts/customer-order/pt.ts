@@ -258,4 +258,5 @@ export const pt: Translation<typeof en> = {
   coupon_other_hours: "Este cupão é para outras horas.",
   coupon_stamps_missing: "O seu cartão de carimbos ainda não está cheio.",
   to_voucher: "{amount} voltaram para o seu vale.",
+  coupon_tax: "Imposto que a plataforma paga com o cupão",
 };

@@ -42,4 +42,5 @@ export const de: Translation<typeof en> = {
   offer_saves: "{offer}: Sie sparen {amount}.",
   any_offer: "Angebot",
   code_wins: "{offer}: gilt nicht zusammen mit einem Code oder Gutschein.",
+  not_given: "{offer}: für diese Bestellung nicht verfügbar.",
 };

@@ -40,4 +40,5 @@ export const en = {
   offer_saves: "{offer}: you save {amount}.",
   any_offer: "Offer",
   code_wins: "{offer}: does not apply together with a code or voucher.",
+  not_given: "{offer}: not available for this order.",
 } as const;

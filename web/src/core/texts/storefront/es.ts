@@ -41,4 +41,5 @@ export const es: Translation<typeof en> = {
   offer_saves: "{offer}: ahorra {amount}.",
   any_offer: "Oferta",
   code_wins: "{offer}: no se aplica junto con un código o vale.",
+  not_given: "{offer}: no disponible para este pedido.",
 };

@@ -41,4 +41,5 @@ export const fr: Translation<typeof en> = {
   offer_saves: "{offer} : vous économisez {amount}.",
   any_offer: "Offre",
   code_wins: "{offer} : non cumulable avec un code ou un bon.",
+  not_given: "{offer} : indisponible pour cette commande.",
 };

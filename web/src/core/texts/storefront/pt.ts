@@ -41,4 +41,5 @@ export const pt: Translation<typeof en> = {
   offer_saves: "{offer}: poupa {amount}.",
   any_offer: "Oferta",
   code_wins: "{offer}: não se aplica com um código ou vale.",
+  not_given: "{offer}: indisponível para esta encomenda.",
 };
