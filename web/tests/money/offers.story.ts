@@ -151,11 +151,11 @@ describe("offers in a running city", { skip }, () => {
       .getByLabel(/^Total uses/)
       .fill("50");
     await save(desk, "Create an offer");
-    await press(desk, /^Change: −€10.00 after/);
+    await press(desk, /^Edit: −€10.00 after/);
     await sheet(desk)
       .getByLabel(/^Total uses/)
       .fill("");
-    await save(desk, "Change");
+    await save(desk, "Edit");
     const { data } = await operator.send<{ data: Coupon[] }>("GET", "/v1/admin/coupons");
     const card = data.find((it) => it.every_nth_order === 2);
     assert.deepEqual([card?.budget, card?.total], [10_000, undefined]);
@@ -178,7 +178,11 @@ describe("offers in a running city", { skip }, () => {
     await ana.reload();
     await unfold(ana, "Coupon");
     await press(ana, "Use your voucher for €20.00");
-    await shows(ana, "€9.00 stays on your voucher.", "does not apply together with a code");
+    await shows(
+      ana,
+      "You save €11.00. €9.00 stays on your voucher.",
+      "does not apply together with a code",
+    );
     const { order_id } = await collect();
     await desk.goto(new URL(`/desk/orders/${order_id}`, menu).href);
     await press(desk, "Refund");
@@ -187,7 +191,7 @@ describe("offers in a running city", { skip }, () => {
       .last()
       .click();
     await sheet(desk)
-      .getByRole("radio", { name: /^Restaurant/ })
+      .getByRole("radio", { name: /restaurant/i })
       .check();
     await sheet(desk).getByLabel("Reason").fill("burnt");
     await save(desk, "Refund");

@@ -96,7 +96,7 @@ export const CouponPart = ({ id, quote, answer, problem }: CouponPart) => {
       </form>
       {used && !isOurs && (
         <p class="gain small" role="status">
-          {t("coupon_saves", { amount: money(used.amount) })}
+          {t("coupon_saves", { amount: money(used.amount) })} {rest}
         </p>
       )}
       {applied && !quote && !isOurs && <p class="soft small">{checkoutText("coupon_later")}</p>}

@@ -5,8 +5,9 @@ import { count, date, money } from "../../core/format.ts";
 import type { Coupon } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
+import { c } from "../../core/texts/kitchen-coupons/index.ts";
 import { t as offerText } from "../../core/texts/offer-form/index.ts";
-import { conditionsOf, discountOf } from "../../screens/offers/words.ts";
+import { conditionsOf, discountOf, isUsedUp } from "../../screens/offers/words.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Tabled } from "../parts/listed.tsx";
@@ -18,10 +19,12 @@ import { nameOf, useRestaurants } from "../people/restaurants.ts";
 import { may } from "../rights.ts";
 import { CouponDeed } from "./coupon.tsx";
 
-const stateOf = ({ disabled, until, from }: Coupon) => {
+const stateOf = (coupon: Coupon) => {
+  const { disabled, until, from } = coupon;
   const now = Date.now();
   if (disabled) return <Badge>{t("is_off")}</Badge>;
   if (until && Date.parse(until) < now) return <Badge>{t("is_over")}</Badge>;
+  if (isUsedUp(coupon)) return <Badge>{c("used_up")}</Badge>;
   if (from && Date.parse(from) > now) return <Badge kind="warm">{date(from)}</Badge>;
   return <Badge kind="good">{t("is_good")}</Badge>;
 };
@@ -47,15 +50,17 @@ export const Coupons = () => {
       show: (it) => [discountOf(it), ...conditionsOf(it)].join(" · "),
     },
     { text: t("restaurants"), width: 1.5, show: placesOf },
-    { text: t("payer"), show: ({ payer }) => say("fault", payer ?? "platform") },
+    { text: t("payer"), width: 1.3, show: ({ payer }) => say("fault", payer ?? "platform") },
     { text: t("state"), show: stateOf },
     {
       text: t("used"),
+      width: 0.8,
       number: true,
       show: ({ used, total }) => (total ? `${count(used)} / ${count(total)}` : count(used)),
     },
     {
       text: offerText("new_customers"),
+      width: 1.3,
       number: true,
       show: ({ results }) => results && count(results.new_customers),
     },

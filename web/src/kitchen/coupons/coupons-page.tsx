@@ -10,7 +10,7 @@ import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { t } from "../../core/texts/offer-form/index.ts";
 import { now } from "../../core/time/clock.ts";
 import { dishWords } from "../../screens/offers/fields.tsx";
-import { conditionsOf, discountOf } from "../../screens/offers/words.ts";
+import { conditionsOf, discountOf, isUsedUp } from "../../screens/offers/words.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -83,12 +83,10 @@ const Coupons = ({ all }: { all: Coupon[] }) => {
 const amount = (value: number) => money(inCurrency(value));
 
 const stateOf = (coupon: Coupon) => {
-  const { locked, disabled, from, until, used, total, spent, budget, gives, automatic } = coupon;
+  const { locked, disabled, from, until } = coupon;
   if (locked) return "locked";
   if (disabled || (until && Date.parse(until) <= now())) return "ended";
-  const least = typeof gives === "object" && "fixed" in gives ? gives.fixed.amount : 1;
-  const next = automatic && used > 0 ? Math.floor(spent.amount / used) : least;
-  if ((total && used >= total) || (budget && spent.amount + next > budget)) return "used_up";
+  if (isUsedUp(coupon)) return "used_up";
   return from && Date.parse(from) > now() ? "planned" : "running";
 };
 

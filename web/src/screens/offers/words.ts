@@ -2,7 +2,7 @@
 
 import { inCurrency, money, taxRate } from "../../core/format.ts";
 import { language } from "../../core/language.ts";
-import type { CouponOffer, CouponTerms, Hours } from "../../core/schema.ts";
+import type { Coupon, CouponOffer, CouponTerms, Hours } from "../../core/schema.ts";
 import { t } from "../../core/texts/offers/index.ts";
 import { DAYS, dayName } from "../../core/time/week.ts";
 
@@ -26,7 +26,7 @@ const sizeOf = ({ gives, every_nth_item: all, off_delivery }: Terms): string => 
 /** Names the discount: "−20%", "2 for 1" or "−€10.00 after 9 stamps". */
 export const discountOf = (terms: Terms): string =>
   terms.every_nth_order
-    ? t("card", { discount: sizeOf(terms), stamps: terms.every_nth_order - 1 })
+    ? t("card", { discount: sizeOf(terms), count: terms.every_nth_order - 1 })
     : sizeOf(terms);
 
 /** Formats weekly hours: "Tue, Thu 17:00–19:00". */
@@ -58,4 +58,13 @@ export const offerWords = (terms: Terms, dishes?: string): string => {
   const [discount, { code, gives, automatic }] = [discountOf(terms), terms];
   const first = gives === "free_delivery" && !automatic ? t("offer", { discount, code }) : discount;
   return [first, ...conditionsOf(terms, dishes)].join(" · ");
+};
+
+/** Whether the uses or the budget of a coupon have run out, so that lists no longer show it. */
+export const isUsedUp = ({ used, total, spent, budget, gives, automatic }: Coupon): boolean => {
+  const amount = typeof gives === "object" && "fixed" in gives ? gives.fixed.amount : 1;
+  // A voucher, whose budget is its amount, can be spent to the last cent.
+  const least = amount === budget ? 1 : amount;
+  const next = automatic && used > 0 ? Math.floor(spent.amount / used) : least;
+  return Boolean((total && used >= total) || (budget && spent.amount + next > budget));
 };

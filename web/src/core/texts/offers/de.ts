@@ -10,7 +10,7 @@ export const de: Translation<typeof en> = {
   off_delivery: "{discount} auf die Lieferung",
   one_free: "{all} für {paid}",
   one_of: "{discount} auf 1 von {all} Gerichten",
-  card: "{discount} nach {stamps} Stempeln",
+  card: { one: "{discount} nach {count} Stempel", other: "{discount} nach {count} Stempeln" },
   some_dishes: "ausgewählte Gerichte",
   every_day: "täglich",
 };

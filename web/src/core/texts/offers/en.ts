@@ -9,7 +9,7 @@ export const en = {
   off_delivery: "{discount} on delivery",
   one_free: "{all} for {paid}",
   one_of: "{discount} on 1 of {all} dishes",
-  card: "{discount} after {stamps} stamps",
+  card: { one: "{discount} after {count} stamp", other: "{discount} after {count} stamps" },
   some_dishes: "selected dishes",
   every_day: "daily",
 } as const;

@@ -10,7 +10,7 @@ export const es: Translation<typeof en> = {
   off_delivery: "{discount} en la entrega",
   one_free: "{all} por {paid}",
   one_of: "{discount} en 1 de {all} platos",
-  card: "{discount} con {stamps} sellos",
+  card: { one: "{discount} con {count} sello", other: "{discount} con {count} sellos" },
   some_dishes: "platos seleccionados",
   every_day: "a diario",
 };

@@ -10,7 +10,7 @@ export const fr: Translation<typeof en> = {
   off_delivery: "{discount} sur la livraison",
   one_free: "{all} pour {paid}",
   one_of: "{discount} sur 1 plat sur {all}",
-  card: "{discount} après {stamps} tampons",
+  card: { one: "{discount} après {count} tampon", other: "{discount} après {count} tampons" },
   some_dishes: "plats sélectionnés",
   every_day: "tous les jours",
 };

@@ -10,7 +10,7 @@ export const pt: Translation<typeof en> = {
   off_delivery: "{discount} na entrega",
   one_free: "{all} por {paid}",
   one_of: "{discount} em 1 de {all} pratos",
-  card: "{discount} após {stamps} carimbos",
+  card: { one: "{discount} após {count} carimbo", other: "{discount} após {count} carimbos" },
   some_dishes: "pratos selecionados",
   every_day: "todos os dias",
 };
