@@ -25,6 +25,7 @@ const ALLOWED = [
   /^(Push|Device tried):/,
   /^Customer order declined: .* Try another card\.$/,
   /^Desk complaints and fraud: Ban the card$/,
+  /^Desk sheet offer: Stamp card$/,
   // Sentences that name the lack, and the titles above them.
   /: This city (cannot send notifications yet|takes no cards)\./,
   /^Customer me (logged in|messages): Notifications$/,
