@@ -113,6 +113,5 @@ const RestaurantRow = ({ of, onOpen }: { of: Listed; onOpen?: () => void }) => (
 
 const Deal = ({ of }: { of: RestaurantSummary }) => {
   const offer = isOrderable(of) && (of.offer ?? of.promotion);
-  // A list has only offers that apply at the chosen time.
-  return offer ? <span class="badge deal">{offerWords({ ...offer, hours: null })}</span> : null;
+  return offer ? <span class="badge deal">{offerWords(offer)}</span> : null;
 };

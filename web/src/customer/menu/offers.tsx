@@ -9,7 +9,8 @@ import type { Quote, RestaurantOffer, RestaurantOffers } from "../../core/schema
 import { t as offerText } from "../../core/texts/offers/index.ts";
 import { t } from "../../core/texts/storefront/index.ts";
 import { inWords, shownLines, sumOf } from "../../screens/dishes/menus.ts";
-import { conditionsOf, discountOf, hoursWords } from "../../screens/offers/words.ts";
+import { conditionsOf, hoursWords } from "../../screens/offers/conditions.ts";
+import { discountOf } from "../../screens/offers/words.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { applyCoupon, couponOf, linesOf } from "../basket-changes.ts";

@@ -4,7 +4,6 @@ import { list, money, time } from "../../core/format.ts";
 import type { Order, Receipt as Priced_, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { t as orderText } from "../../core/texts/desk-order/index.ts";
-import { t as steer } from "../../core/texts/desk-steer/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -112,7 +111,7 @@ export const Paid = ({ order, onChange }: { order: Order; onChange: () => unknow
                 {tip?.amount === amount.amount
                   ? t("tip")
                   : t("borne_by", { who: say("fault", fault) })}
-                {share && ` · ${steer("to_voucher", { amount: money(share) })}`}
+                {share && ` · ${t("to_voucher", { amount: money(share) })}`}
               </small>
               {owed && mayJudge("support", order) && (
                 <p>

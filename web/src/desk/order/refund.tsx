@@ -6,7 +6,6 @@ import { voucherShare } from "../../core/food/refunds.ts";
 import { money } from "../../core/format.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
-import { t as steer } from "../../core/texts/desk-steer/index.ts";
 import { amountOf } from "../../core/typed-number.ts";
 import { typedOf } from "../../screens/number.ts";
 import { OneOf } from "../../ui/forms/choice.tsx";
@@ -97,7 +96,7 @@ export const RefundDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
       ) : (
         <Field label={t("amount")} value={typed} inputMode="decimal" />
       )}
-      {refills && <p>{steer("voucher_share", { amount: money({ ...most, amount: share }) })}</p>}
+      {refills && <p>{t("voucher_share", { amount: money({ ...most, amount: share }) })}</p>}
       {isTooMuch && <p class="problem">{t("at_most", { amount: money(most) })}</p>}
       {isTip ? <p>{t("tip_back")}</p> : <FaultChoice value={fault} />}
       <Reason value={reason} />

@@ -6,7 +6,6 @@ import { claimed } from "../../core/food/refunds.ts";
 import { money, time } from "../../core/format.ts";
 import type { Claim } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
-import { t as steer } from "../../core/texts/desk-steer/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { NumberField } from "../../screens/number-field.tsx";
 import { Badge } from "../../ui/badge.tsx";
@@ -96,7 +95,7 @@ const SettleDeed = ({ claim, onDone }: One) => {
   const amount = { ...asked, amount: typed.value };
   const who = fault.value;
   // A voucher has paid for all of these dishes, so a yes needs no amount.
-  const refill = share && asked.amount === 0 && steer("refill_voucher", { amount: money(share) });
+  const refill = share && asked.amount === 0 && t("refill_voucher", { amount: money(share) });
   const onlyRefills = Boolean(refill) && refills.value && amount.amount === 0;
   const isNo = amount.amount === 0 && !onlyRefills;
   const losesPay = !isNo && (who === "restaurant" || who === "courier");
@@ -145,7 +144,7 @@ const SettleDeed = ({ claim, onDone }: One) => {
           hint={t("zero_refuses")}
         />
       )}
-      {share && !refill && <p>{steer("claimed_share", { amount: money(share) })}</p>}
+      {share && !refill && <p>{t("claimed_share", { amount: money(share) })}</p>}
       <FaultChoice value={fault} />
       <Reason value={reason} hint={t("reason_for_all")} />
       {losesPay && <Explanation value={explanation} />}

@@ -11,7 +11,8 @@ import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { inWords } from "../dishes/menus.ts";
 import { NumberField } from "../number-field.tsx";
-import { hoursWords, WHOLE } from "./words.ts";
+import { hoursWords } from "./conditions.ts";
+import { WHOLE } from "./words.ts";
 
 export type TermFields = { terms: CouponTerms; onChange: (changed: Partial<CouponTerms>) => void };
 

@@ -1,13 +1,11 @@
-/** Describes coupons and offers in words. */
+/** Describes coupons and offers in words. The customer's first page loads this file. */
 
 import { inCurrency, money, taxRate } from "../../core/format.ts";
-import { language } from "../../core/language.ts";
-import type { Coupon, CouponOffer, CouponTerms, Hours } from "../../core/schema.ts";
+import type { CouponOffer, CouponTerms } from "../../core/schema.ts";
 import { t } from "../../core/texts/offers/index.ts";
-import { DAYS, dayName } from "../../core/time/week.ts";
 
 /** Terms as their maker sees them, or as customers do. */
-type Terms = CouponTerms & Partial<Pick<CouponOffer, "some_dishes">>;
+export type Terms = CouponTerms & Partial<Pick<CouponOffer, "some_dishes">>;
 
 export const WHOLE = 1_000_000;
 
@@ -29,42 +27,17 @@ export const discountOf = (terms: Terms): string =>
     ? t("card", { discount: sizeOf(terms), count: terms.every_nth_order - 1 })
     : sizeOf(terms);
 
-/** Formats weekly hours: "Tue, Thu 17:00–19:00". */
-export const hoursWords = (hours: Hours): string => {
-  const days = new Map<string, string[]>();
-  for (const day of DAYS.filter((one) => hours[one]?.length)) {
-    const ranges = `${hours[day]?.join(", ")}`.replace("00:00-24:00", "").replaceAll("-", "–");
-    days.set(ranges, [...(days.get(ranges) ?? []), dayName(day, language.value, "short")]);
-  }
-  const words = ([ranges, names]: [string, string[]]) =>
-    `${names.length === DAYS.length ? t("every_day") : names.join(", ")} ${ranges}`.trim();
-  return [...days].map(words).join("; ");
-};
-
-/** Lists the conditions. `dishes` names the dishes that count, if the caller knows them. */
-export const conditionsOf = (terms: Terms, dishes?: string): string[] => {
-  const { minimum = 0, first_order, hours, some_dishes } = terms;
-  const isForSome = some_dishes || terms.dishes?.length || terms.categories?.length;
-  return [
-    dishes ?? (isForSome ? t("some_dishes") : ""),
-    hours ? hoursWords(hours) : "",
-    minimum > 0 ? t("offer_from", { amount: amount(minimum) }) : "",
-    first_order ? t("offer_first") : "",
-  ].filter(Boolean);
-};
+/** Lists the conditions that depend on the basket's price and on the customer. */
+export const limitsOf = ({ minimum = 0, first_order }: Terms): string[] => [
+  minimum > 0 ? t("offer_from", { amount: amount(minimum) }) : "",
+  first_order ? t("offer_first") : "",
+];
 
 /** Describes an offer: "−€5.00 · from €15.00". Free delivery names its code, unlike a fee of 0. */
-export const offerWords = (terms: Terms, dishes?: string): string => {
+export const offerWords = (terms: Terms): string => {
   const [discount, { code, gives, automatic }] = [discountOf(terms), terms];
   const first = gives === "free_delivery" && !automatic ? t("offer", { discount, code }) : discount;
-  return [first, ...conditionsOf(terms, dishes)].join(" · ");
-};
-
-/** Whether the uses or the budget of a coupon have run out, so that lists no longer show it. */
-export const isUsedUp = ({ used, total, spent, budget, gives, automatic }: Coupon): boolean => {
-  const amount = typeof gives === "object" && "fixed" in gives ? gives.fixed.amount : 1;
-  // A voucher, whose budget is its amount, can be spent to the last cent.
-  const least = amount === budget ? 1 : amount;
-  const next = automatic && used > 0 ? Math.floor(spent.amount / used) : least;
-  return Boolean((total && used >= total) || (budget && spent.amount + next > budget));
+  return [first, terms.some_dishes && t("some_dishes"), ...limitsOf(terms)]
+    .filter(Boolean)
+    .join(" · ");
 };

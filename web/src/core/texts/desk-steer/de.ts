@@ -57,8 +57,4 @@ export const de: Translation<typeof en> = {
     "Diese Bestellungen bleiben bestehen. Öffnen Sie eine, um dem Kunden zu schreiben, sie zu verschieben oder zu stornieren.",
   voucher_what:
     "Nur diese Person kann ihn einlösen, innerhalb von 90 Tagen. Sie erhält eine Nachricht.",
-  to_voucher: "{amount} auf den Gutschein",
-  voucher_share: "Außerdem gehen {amount} auf den Gutschein zurück.",
-  refill_voucher: "{amount} auf den Gutschein zurückgeben",
-  claimed_share: "Eine Erstattung gibt außerdem bis zu {amount} auf den Gutschein zurück.",
 };

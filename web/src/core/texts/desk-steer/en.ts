@@ -52,8 +52,4 @@ export const en = {
   taken: "Orders already taken",
   taken_what: "These orders stay. Open one to write to its customer, to move it, or to cancel it.",
   voucher_what: "Only this person can use it, within 90 days. They get a message.",
-  to_voucher: "{amount} to the voucher",
-  voucher_share: "{amount} also goes back to the voucher.",
-  refill_voucher: "Return {amount} to the voucher",
-  claimed_share: "A refund also returns up to {amount} to the voucher.",
 } as const;

@@ -56,8 +56,4 @@ export const es: Translation<typeof en> = {
   taken_what:
     "Estos pedidos se mantienen. Abra uno para escribir al cliente, moverlo o cancelarlo.",
   voucher_what: "Solo esta persona puede usarlo, durante 90 días. Recibe un mensaje.",
-  to_voucher: "{amount} al vale",
-  voucher_share: "Además se devuelven {amount} al vale.",
-  refill_voucher: "Devolver {amount} al vale",
-  claimed_share: "Un reembolso devuelve además hasta {amount} al vale.",
 };

@@ -56,8 +56,4 @@ export const fr: Translation<typeof en> = {
   taken_what:
     "Ces commandes restent. Ouvrez-en une pour écrire au client, la déplacer ou l’annuler.",
   voucher_what: "Seule cette personne peut l’utiliser, pendant 90 jours. Elle reçoit un message.",
-  to_voucher: "{amount} sur le bon",
-  voucher_share: "De plus, {amount} sont remis sur le bon.",
-  refill_voucher: "Remettre {amount} sur le bon",
-  claimed_share: "Un remboursement remet aussi jusqu’à {amount} sur le bon.",
 };

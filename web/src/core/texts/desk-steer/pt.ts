@@ -55,8 +55,4 @@ export const pt: Translation<typeof en> = {
   taken_what:
     "Estas encomendas mantêm-se. Abra uma para escrever ao cliente, adiá-la ou cancelá-la.",
   voucher_what: "Só esta pessoa o pode usar, durante 90 dias. Recebe uma mensagem.",
-  to_voucher: "{amount} para o vale",
-  voucher_share: "Além disso, {amount} voltam para o vale.",
-  refill_voucher: "Devolver {amount} ao vale",
-  claimed_share: "Um reembolso devolve também até {amount} ao vale.",
 };

@@ -326,4 +326,8 @@ export const de: Translation<typeof en> = {
     one: "Eine Entscheidung wartet auf Sie",
     other: "{count} Entscheidungen warten auf Sie",
   },
+  voucher_share: "Außerdem gehen {amount} auf den Gutschein zurück.",
+  to_voucher: "{amount} auf den Gutschein",
+  refill_voucher: "{amount} auf den Gutschein zurückgeben",
+  claimed_share: "Eine Erstattung gibt außerdem bis zu {amount} auf den Gutschein zurück.",
 };

@@ -322,4 +322,8 @@ export const en = {
   explanation: "Explanation for the person",
   explanation_hint: "They read this. Name no other person.",
   decisions_wait: { one: "One decision waits for you", other: "{count} decisions wait for you" },
+  voucher_share: "{amount} also goes back to the voucher.",
+  to_voucher: "{amount} to the voucher",
+  refill_voucher: "Return {amount} to the voucher",
+  claimed_share: "A refund also returns up to {amount} to the voucher.",
 } as const;

@@ -318,4 +318,8 @@ export const es: Translation<typeof en> = {
   explanation: "Explicación para la persona",
   explanation_hint: "La persona lo leerá. No nombre a nadie más.",
   decisions_wait: { one: "Una decisión le espera", other: "{count} decisiones le esperan" },
+  voucher_share: "Además se devuelven {amount} al vale.",
+  to_voucher: "{amount} al vale",
+  refill_voucher: "Devolver {amount} al vale",
+  claimed_share: "Un reembolso devuelve además hasta {amount} al vale.",
 };

@@ -323,4 +323,8 @@ export const fr: Translation<typeof en> = {
   explanation: "Explication pour la personne",
   explanation_hint: "Elle lira ce texte. Ne nommez personne d'autre.",
   decisions_wait: { one: "Une décision vous attend", other: "{count} décisions vous attendent" },
+  voucher_share: "De plus, {amount} sont remis sur le bon.",
+  to_voucher: "{amount} sur le bon",
+  refill_voucher: "Remettre {amount} sur le bon",
+  claimed_share: "Un remboursement remet aussi jusqu’à {amount} sur le bon.",
 };

@@ -320,4 +320,8 @@ export const pt: Translation<typeof en> = {
   explanation: "Explicação para a pessoa",
   explanation_hint: "A pessoa vai ler este texto. Não nomeie mais ninguém.",
   decisions_wait: { one: "Uma decisão aguarda", other: "{count} decisões aguardam" },
+  voucher_share: "Além disso, {amount} voltam para o vale.",
+  to_voucher: "{amount} para o vale",
+  refill_voucher: "Devolver {amount} ao vale",
+  claimed_share: "Um reembolso devolve também até {amount} ao vale.",
 };
