@@ -7,7 +7,7 @@ import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
 import { c } from "../../core/texts/kitchen-coupons/index.ts";
 import { t as offerText } from "../../core/texts/offer-form/index.ts";
-import { conditionsOf, isUsedUp } from "../../screens/offers/conditions.ts";
+import { conditionsOf, shortageOf } from "../../screens/offers/conditions.ts";
 import { discountOf } from "../../screens/offers/words.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -25,7 +25,8 @@ const stateOf = (coupon: Coupon) => {
   const now = Date.now();
   if (disabled) return <Badge>{t("is_off")}</Badge>;
   if (until && Date.parse(until) < now) return <Badge>{t("is_over")}</Badge>;
-  if (isUsedUp(coupon)) return <Badge>{c("used_up")}</Badge>;
+  const shortage = shortageOf(coupon);
+  if (shortage) return <Badge>{c(shortage)}</Badge>;
   if (from && Date.parse(from) > now) return <Badge kind="warm">{date(from)}</Badge>;
   return <Badge kind="good">{t("is_good")}</Badge>;
 };

@@ -9,7 +9,7 @@ import { c } from "../../core/texts/kitchen-coupons/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { t } from "../../core/texts/offer-form/index.ts";
 import { now } from "../../core/time/clock.ts";
-import { conditionsOf, isUsedUp } from "../../screens/offers/conditions.ts";
+import { conditionsOf, shortageOf } from "../../screens/offers/conditions.ts";
 import { dishWords } from "../../screens/offers/fields.tsx";
 import { discountOf } from "../../screens/offers/words.ts";
 import { Badge } from "../../ui/badge.tsx";
@@ -87,7 +87,8 @@ const stateOf = (coupon: Coupon) => {
   const { locked, disabled, from, until } = coupon;
   if (locked) return "locked";
   if (disabled || (until && Date.parse(until) <= now())) return "ended";
-  if (isUsedUp(coupon)) return "used_up";
+  const shortage = shortageOf(coupon);
+  if (shortage) return shortage;
   return from && Date.parse(from) > now() ? "planned" : "running";
 };
 

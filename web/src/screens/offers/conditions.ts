@@ -28,11 +28,17 @@ export const conditionsOf = (terms: Terms, dishes?: string): string[] => {
   ].filter(Boolean);
 };
 
-/** Whether the uses or the budget of a coupon have run out, so that lists no longer show it. */
-export const isUsedUp = ({ used, total, spent, budget, gives, automatic }: Coupon): boolean => {
+/**
+ * Says why lists no longer show a coupon. With `low_budget`, an offer has less left than its average
+ * discount, and smaller orders still get it.
+ */
+export const shortageOf = (coupon: Coupon): "used_up" | "low_budget" | undefined => {
+  const { used, total, spent, budget, gives, automatic } = coupon;
+  const left = budget ? budget - spent.amount : Number.POSITIVE_INFINITY;
+  if ((total && used >= total) || left <= 0) return "used_up";
+  if (automatic && used > 0)
+    return left < Math.floor(spent.amount / used) ? "low_budget" : undefined;
   const amount = typeof gives === "object" && "fixed" in gives ? gives.fixed.amount : 1;
   // A voucher, whose budget is its amount, can be spent to the last cent.
-  const least = amount === budget ? 1 : amount;
-  const next = automatic && used > 0 ? Math.floor(spent.amount / used) : least;
-  return Boolean((total && used >= total) || (budget && spent.amount + next > budget));
+  return left < amount && amount !== budget ? "used_up" : undefined;
 };

@@ -30,4 +30,5 @@ export const de: Translation<typeof en> = {
   change: "Ändern",
   end: "Beenden",
   resume: "Fortsetzen",
+  low_budget: "Verborgen, Budget knapp",
 };

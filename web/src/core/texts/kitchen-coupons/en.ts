@@ -29,4 +29,5 @@ export const en = {
   change: "Change",
   end: "End",
   resume: "Resume",
+  low_budget: "Hidden, low budget",
 } as const;

@@ -30,4 +30,5 @@ export const es: Translation<typeof en> = {
   change: "Cambiar",
   end: "Finalizar",
   resume: "Reactivar",
+  low_budget: "Oculta, poco presupuesto",
 };

@@ -30,4 +30,5 @@ export const fr: Translation<typeof en> = {
   change: "Modifier",
   end: "Arrêter",
   resume: "Réactiver",
+  low_budget: "Masquée, budget faible",
 };

@@ -30,4 +30,5 @@ export const pt: Translation<typeof en> = {
   change: "Alterar",
   end: "Terminar",
   resume: "Reativar",
+  low_budget: "Oculta, orçamento baixo",
 };
