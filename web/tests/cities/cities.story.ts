@@ -42,7 +42,7 @@ describe("one login in two cities", { skip }, () => {
     await devices.close();
     assert.deepEqual(devices.complaints, []);
   });
-  const story = inTurn();
+  const story = inTurn(devices);
 
   story("customer chooses a city and orders", async () => {
     customer = await devices.open(`${told("FD_NODES")}/app/`, { ...PHONE, permissions: [] });

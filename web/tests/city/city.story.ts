@@ -69,7 +69,7 @@ describe("several people use a running city", { skip }, () => {
     assert.deepEqual(devices.complaints, []);
   });
 
-  const story = inTurn();
+  const story = inTurn(devices);
 
   story("new customer orders a dish, which is cooked, delivered and rated", async () => {
     await findRamen(customer);

@@ -4,6 +4,7 @@
  */
 
 import assert from "node:assert/strict";
+import { setTimeout } from "node:timers/promises";
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
 import { findBrowser, watch } from "../browser.ts";
 import { type Engine, openEngine } from "../engines/engines.ts";
@@ -125,6 +126,20 @@ export class Devices {
     watch(page, this.complaints);
     await page.goto(address);
     return page;
+  }
+
+  /** Describes each page by its text and its last requests. */
+  describe(): Promise<string[]> {
+    const read = () => {
+      const requests = performance.getEntriesByType("resource").slice(-8);
+      const asked = requests.map((it) => `${new URL(it.name).pathname}@${it.startTime | 0}`);
+      const text = document.body.innerText.replace(/\s+/g, " ").slice(0, 400);
+      return `${document.visibilityState} at ${performance.now() | 0}: ${text} (${asked.join(" ")})`;
+    };
+    const silent = () => setTimeout(10_000, "does not answer", { ref: false });
+    const one = async (page: Page) =>
+      `${page.url()} ${await Promise.race([page.evaluate(read).catch(String), silent()])}`;
+    return Promise.all(this.#pages.map(one));
   }
 
   /** Saves a picture of each page in the folder `FD_PICTURES`, if it is set. */

@@ -25,7 +25,7 @@ const follow = (page: Page, name: string | RegExp) =>
 
 describe("allergens, ages, extras and tax classes in a running city", { skip }, () => {
   const devices = new Devices();
-  const story = inTurn();
+  const story = inTurn(devices);
   let operator: Api;
   let staff: Api;
   let menuPath: string;

@@ -98,6 +98,9 @@ export const openCourier = async (devices: Devices, node: string, who: Login): P
   await press(page, "Log in");
   await logIn(page, who);
   await page.getByText("Waiting for offers").waitFor();
+  // Firefox's imitation measures only when it is set, and the app takes no position from before a
+  // slow login.
+  await page.context().setGeolocation(KITCHEN);
   return page;
 };
 

@@ -80,7 +80,7 @@ describe(`an evening in ${engine}`, () => {
     return printouts;
   };
 
-  const story = inTurn();
+  const story = inTurn(devices);
 
   story("customer orders, and the kitchen rings, cooks and prints the ticket", async () => {
     await findRamen(customer);

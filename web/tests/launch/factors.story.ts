@@ -188,7 +188,7 @@ describe("an operator protects their login", { skip }, () => {
     await devices.close();
     assert.deepEqual(devices.complaints, []);
   });
-  const story = inTurn();
+  const story = inTurn(devices);
   story("they add a passkey, and require a second factor of everybody", enrol);
   story("the passkey logs them in, once for each signature and only on its page", usePasskey);
   story("a page without a host name says why it offers no passkey", useAddress);

@@ -32,7 +32,7 @@ const choose = (page: Page, name: string, role: "radio" | "checkbox" = "radio") 
 
 describe("offers in a running city", { skip }, () => {
   const devices = new Devices();
-  const story = inTurn();
+  const story = inTurn(devices);
   let operator: Api;
   let owner: Page;
   let ana: Page;

@@ -152,7 +152,7 @@ describe(`people on bad networks, with FD_SEED=${SEED}`, { skip }, () => {
     assert.deepEqual(devices.complaints, []);
   });
 
-  const story = inTurn();
+  const story = inTurn(devices);
 
   story("everybody logs in with one code, although the answer is lost", async () => {
     const staff = async (person: Person, { login, password }: City["kitchen"]) => {
