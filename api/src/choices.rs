@@ -22,6 +22,8 @@ mod known {
     pub(super) use crate::payouts::{PayeeFlag, PayoutStatus, PayoutWay, StepName};
     pub(super) use crate::plans::{ReasonSource, StopCommitment};
     pub(super) use crate::shifts::{DemandBasis, ShiftState};
+    pub(super) use crate::shops::lists::RowState;
+    pub(super) use crate::shops::standing::BookedOutcome;
     pub(super) use crate::waiting::LossReason;
     pub(super) use domain::account::security::FactorKind;
     pub(super) use domain::account::{CodePurpose, DebtSettlement, OperatorRole, StaffRole};
@@ -45,7 +47,7 @@ mod known {
     pub(super) use domain::rating::ReportReason;
     pub(super) use domain::refund::RefundStatus;
     pub(super) use domain::sales::SoldItem;
-    pub(super) use domain::shop::{DeliveredBy, DoorProof, OrderSource};
+    pub(super) use domain::shop::{BookingFailure, DeliveredBy, DoorProof, OrderSource};
     pub(super) use domain::stock::Supply;
     pub(super) use domain::webhook::OffReason;
 }
@@ -232,6 +234,16 @@ choices! {
     DeliveredBy = all!(DeliveredBy: City Restaurant Both), as "restaurant";
     /// Proof that a shop wants at the door.
     DoorProof = all!(DoorProof: Pin Photo Signature), as "pin";
+    /// Reason why no courier was requested for a standing delivery.
+    BookingFailure = all!(BookingFailure: Credit Paused Restricted Undeliverable Missed Refused),
+        as "credit";
+    /// Effect of a rule's change on a booked delivery.
+    BookedOutcome = all!(BookedOutcome: Changed Cancelled Kept), as "changed";
+    /// Day of the week.
+    DayOfWeek = crate::shops::standing::DayOfWeek::ALL, as "monday";
+    /// State of a row of a list. A `doubtful` one lacks its door, a `similar` one may be booked
+    /// already in another form, and a `wrong` one has mistakes.
+    RowState = all!(RowState: Ready Doubtful Similar Booked Wrong), as "ready";
     /// Kind of numbered paper.
     PaperKind = domain::paper::PaperKind::ALL, as "receipt";
     /// Reason why a paper is no tax invoice.

@@ -274,6 +274,10 @@ codes! {
         "Confirm the contact by logging in with a code, or pay by card.";
     CreditLimit "credit_limit" 409 false "The shop has used its credit for couriers"
         "Pay the balance, wait for running deliveries, or ask support for a higher limit.";
+    TariffMissing "tariff_missing" 409 false "The shop has no tariff for couriers"
+        "Ask support to set one. The city pays nothing per delivery, so there is no default.";
+    StandingUnknown "standing_delivery_unknown" 404 false "There is no such standing delivery"
+        "List the shop's standing deliveries, and check the id.";
     LinkEnded "link_ended" 410 false "The order of this link has ended, in the given `state`"
         "Ask the shop if you have a question about it.";
     SupportNeeded "support_needed" 409 false

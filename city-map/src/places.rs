@@ -132,6 +132,25 @@ impl Places {
         close.take(limit).map(|hit| self.shown(hit)).collect()
     }
 
+    /// Finds the house of a complete address. `None` if the text has a mistake, if the map lacks
+    /// the house, or if the text can mean another one as well.
+    pub fn only_house(&self, typed: &str, near: Position) -> Option<PlaceMatch> {
+        let hits = self.hits(&tokens::split(typed, &self.vocabulary), near, false);
+        let best = *hits.first().filter(|best| best.doubts == 0)?;
+        // The search also completes a number that is still being typed.
+        let digits = |text| Vec::from_iter(str::split(text, |c: char| !c.is_ascii_digit()));
+        let is_typed = |hit: &EntryHit<'_>| {
+            let number = hit.house.and_then(|it| it.0.split(|c: char| !c.is_ascii_digit()).next());
+            number.is_some_and(|number| digits(typed).contains(&number))
+        };
+        let is_rival = |hit: &EntryHit<'_>| {
+            is_typed(hit)
+                && hit.cost <= best.cost
+                && metres(hit.position, best.position) as u32 > 50
+        };
+        (is_typed(&best) && !hits.iter().any(is_rival)).then(|| self.shown(best))
+    }
+
     /// Finds up to `limit` addresses, streets and places near a position, nearest first.
     pub fn near(&self, at: Position, limit: usize) -> Vec<PlaceMatch> {
         let entries = &self.gazetteer.entries;

@@ -16,8 +16,8 @@ pub(crate) enum Cell {
     Text(String),
     /// A number of a workbook, in full precision and not as the program displayed it.
     Number(f64),
-    /// A date or a time of a workbook.
-    Date,
+    /// A date or a time of a workbook, such as `2027-01-09`, `07:30`, or both.
+    Date(String),
     /// A formula without a stored result.
     Formula,
     /// Error of a formula, for example `#REF!`.
@@ -36,7 +36,7 @@ impl Cell {
         match self {
             Self::Text(text) => printable(beginning(text, NAME_LETTERS)),
             Self::Number(number) => number.to_string(),
-            Self::Empty | Self::Date | Self::Formula | Self::Error => String::new(),
+            Self::Empty | Self::Date(_) | Self::Formula | Self::Error => String::new(),
         }
     }
 

@@ -63,7 +63,7 @@ pub(crate) fn read(kind: &ContentsColumn, cell: &Cell, given: &Corrections) -> O
         // A workbook stores the list `1,10` as 1.1, so fractions stay mistakes.
         Cell::Number(number) if is_list && number.fract() == 0.0 => number.to_string(),
         Cell::Text(_) | Cell::Number(_) | Cell::Empty => return None,
-        Cell::Date | Cell::Formula | Cell::Error => return None,
+        Cell::Date(_) | Cell::Formula | Cell::Error => return None,
     };
     let is_known = |entry: &str| {
         let is_no = ["no", "none"].iter().any(|words| list(words).has(&bare(entry)));

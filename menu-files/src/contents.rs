@@ -185,7 +185,7 @@ impl ContentsColumn {
         let text = match cell {
             Cell::Text(text) => lines(text),
             Cell::Number(number) => number.to_string(),
-            Cell::Empty | Cell::Date | Cell::Formula | Cell::Error => {
+            Cell::Empty | Cell::Date(_) | Cell::Formula | Cell::Error => {
                 return Err("this is a date or a formula without a result; write words".to_owned());
             }
         };

@@ -31,11 +31,22 @@ pub(crate) struct Delimited {
 /// # Errors
 /// If it has too many rows or columns.
 pub(crate) fn read(text: &str, currency: &Currency) -> Result<Delimited, FileError> {
+    read_by(text, |rows, delimiter| menu_score(rows, delimiter, currency))
+}
+
+/// Reads the table with the delimiter whose first rows get the highest score.
+pub(crate) fn read_by<S: Ord>(
+    text: &str,
+    score: impl Fn(&[Row], u8) -> S,
+) -> Result<Delimited, FileError> {
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
     let (sign, text) = said(&text);
     let known = |sign| DELIMITERS.into_iter().find(|(delimiter, _)| Some(*delimiter) == sign);
-    let (delimiter, name) =
-        known(sign).unwrap_or_else(|| best(beginning(text, SAMPLE_LETTERS), currency));
+    let sample = |delimiter| rows(beginning(text, SAMPLE_LETTERS), delimiter, SAMPLE);
+    // `max_by_key` returns the last of several equal values. The reversed order makes it the first
+    // one.
+    let best = || DELIMITERS.into_iter().rev().max_by_key(|it| score(&sample(it.0), it.0));
+    let (delimiter, name) = known(sign).or_else(best).unwrap_or(DELIMITERS[0]);
     let text = if text.contains(" \"") { unpadded(text, delimiter) } else { text.to_owned() };
     let text = text.as_str();
     let open = open(text, delimiter);
@@ -122,21 +133,14 @@ fn said(text: &str) -> (Option<u8>, &str) {
     }
 }
 
-/// Detects the delimiter: the one with the most known column headings, then with the most rows that
-/// look like dishes. Commas lose a tie, since they also split `Soup;4,50` into words and a number.
-fn best(text: &str, currency: &Currency) -> (u8, &'static str) {
-    let score = |delimiter| {
-        let rows = rows(text, delimiter, SAMPLE);
-        let known = headings::find(&rows, true).map_or(0, |columns| columns.known());
-        let cells: usize = rows.iter().map(|row| row.cells.len()).sum();
-        let dishes = rows.iter().filter(|row| known == 0 && guess::is_dish(row, currency)).count();
-        let is_even = dishes > 0 && rows.iter().all(|row| row.cells.len() == rows[0].cells.len());
-        (known, is_even, dishes, dishes > 0 && delimiter != b',', cells)
-    };
-    // `max_by_key` returns the last of several equal values. The reversed order makes it the first
-    // one.
-    let best = DELIMITERS.into_iter().rev().max_by_key(|(delimiter, _)| score(*delimiter));
-    best.unwrap_or(DELIMITERS[0])
+/// Scores a delimiter by the known column headings, then by the rows that look like dishes. Commas
+/// lose a tie, since they also split `Soup;4,50` into words and a number.
+fn menu_score(rows: &[Row], delimiter: u8, currency: &Currency) -> impl Ord + use<> {
+    let known = headings::find(rows, true).map_or(0, |columns| columns.known());
+    let cells: usize = rows.iter().map(|row| row.cells.len()).sum();
+    let dishes = rows.iter().filter(|row| known == 0 && guess::is_dish(row, currency)).count();
+    let is_even = dishes > 0 && rows.iter().all(|row| row.cells.len() == rows[0].cells.len());
+    (known, is_even, dishes, dishes > 0 && delimiter != b',', cells)
 }
 
 /// Reads the rows that are not empty, up to the number `most`.

@@ -10,6 +10,7 @@
 //! Columns without a known heading are guessed, and [`Corrections`] overrule the guess. Ambiguous
 //! values are reported as a [`Remark`] with their row and column. The caller compares the dishes
 //! with the existing menu. A table that [`export()`] wrote goes to [`apply_export`] instead.
+//! [`lists`] reads a shop's deliveries from the same kinds of files.
 
 mod alcohol;
 mod cells;
@@ -23,6 +24,7 @@ mod encoding;
 mod export;
 mod headings;
 mod item;
+pub mod lists;
 mod markup;
 mod price;
 mod repeats;

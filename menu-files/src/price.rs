@@ -90,7 +90,7 @@ pub(crate) fn decimal_sign<'a>(cells: impl Iterator<Item = &'a Cell>) -> Option<
 pub(crate) fn read(cell: &Cell, sign: Option<char>, currency: &Currency) -> Result<Price, String> {
     match cell {
         Cell::Empty => Err("the price is missing".to_owned()),
-        Cell::Date => Err(DATE.to_owned()),
+        Cell::Date(_) => Err(DATE.to_owned()),
         Cell::Formula => {
             let why = "the formula has no result yet; open the file in a spreadsheet program, \
                 and save it again";
@@ -500,7 +500,7 @@ mod tests {
             assert_eq!(said(&Cell::Number(number), Some(','), "EUR"), Ok(expected), "{number}");
         }
         for (cell, expected) in [
-            (Cell::Date, "made a date"),
+            (Cell::Date(String::new()), "made a date"),
             (Cell::Formula, "no result"),
             (Cell::Error, "error"),
             (Cell::Empty, "missing"),

@@ -19,6 +19,12 @@ pub(crate) fn line(text: &str) -> String {
     words.join(" ")
 }
 
+/// Joins a text to one line without invisible characters. Anything that looks like markup stays.
+pub(crate) fn literal(text: &str) -> String {
+    let text: String = text.nfc().filter(|c| !is_invisible(*c)).collect();
+    Vec::from_iter(text.split_whitespace()).join(" ")
+}
+
 /// Cleans a text that may have several lines.
 pub(crate) fn lines(text: &str) -> String {
     let plain = plain(text);

@@ -223,5 +223,23 @@ fn value(value: &impl DataType, is_formula: bool) -> Cell {
     if let Some(truth) = value.get_bool() {
         return Cell::text(if truth { "yes" } else { "no" });
     }
-    if value.is_error() { Cell::Error } else { Cell::Date }
+    if value.is_error() { Cell::Error } else { Cell::Date(moment(value).unwrap_or_default()) }
+}
+
+/// Writes a date, a time of day, or both.
+fn moment(value: &impl DataType) -> Option<String> {
+    let Some(moment) = value.get_datetime() else {
+        // OpenDocument writes `2027-01-09T07:30:00` and `PT07H30M00S`.
+        let time = value.get_duration_iso().map(|it| it.replace(['H', 'M'], ":"));
+        let time = time.map(|it| it.replace(['P', 'T', 'S'], ""));
+        return time.or(value.get_datetime_iso().map(|it| it.replace('T', " ")));
+    };
+    let minutes = (moment.as_f64().fract() * 1_440.0).round() as u32;
+    let time = format!("{:02}:{:02}", minutes / 60, minutes % 60);
+    if moment.as_f64() < 1.0 {
+        return Some(time);
+    }
+    let (year, month, day, ..) = moment.to_ymd_hms_milli();
+    let date = format!("{year}-{month:02}-{day:02}");
+    Some(if minutes == 0 { date } else { format!("{date} {time}") })
 }

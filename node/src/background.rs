@@ -82,6 +82,7 @@ pub(crate) fn follow(
     );
     spawn(tasks, admitting::run(parts.clone(), stop.clone()));
     spawn(tasks, watching::run(parts.clone(), stop.clone()));
+    spawn(tasks, crate::http::keep_booking(parts.clone(), stop.clone()));
     spawn(tasks, peers::run(parts, stop.clone()));
 }
 

@@ -72,6 +72,7 @@ pub use node_process::private::keep_private;
 pub fn parse_upload_if_child() {
     node_process::parsers::serve_if_child(&[
         http::MENU_PARSER,
+        http::LIST_PARSER,
         node_people::pictures::PARSER,
         map_upload::PARSER,
     ]);

@@ -2,7 +2,7 @@
 
 use crate::Sheet;
 use crate::pdf::locale::Locale;
-use crate::pdf::{tables, words};
+use crate::pdf::{heading, tables, words};
 use crate::xml::Xml;
 use domain::city::Seller;
 use domain::money::Money;
@@ -55,7 +55,7 @@ pub fn ubl(sheet: &Sheet<'_>, country: Option<&str>) -> Result<Vec<u8>, &'static
     invoice.heading();
     invoice.party("cac:AccountingSupplierParty", &paper.issuer, country, true);
     invoice.party("cac:AccountingCustomerParty", buyer, country, false);
-    invoice.terms();
+    invoice.terms(sheet);
     invoice.totals();
     (1..).zip(&paper.lines).for_each(|(number, line)| invoice.line(number, line));
     Ok(invoice.xml.finish())
@@ -131,6 +131,9 @@ impl Invoice<'_> {
         xml.text("cbc:CustomizationID", "urn:cen.eu:en16931:2017");
         xml.text("cbc:ID", &paper.number().unwrap_or_default())
             .text("cbc:IssueDate", &paper.date.to_string());
+        if let Some(due) = &paper.payable {
+            xml.text("cbc:DueDate", &due.by.to_string());
+        }
         if *is_credit {
             xml.text("cbc:CreditNoteTypeCode", "381");
         } else {
@@ -184,9 +187,21 @@ impl Invoice<'_> {
         xml.optional("cbc:CompanyID", national).close().close().close();
     }
 
-    fn terms(&mut self) {
+    fn terms(&mut self, sheet: &Sheet<'_>) {
         let Self { xml, paper, locale, .. } = self;
-        if paper.kind == PaperKind::CommissionInvoice {
+        if let Some(bank) = &sheet.bank {
+            // This code means a SEPA credit transfer.
+            xml.open("cac:PaymentMeans").text("cbc:PaymentMeansCode", "58");
+            xml.text("cbc:PaymentID", &paper.number().unwrap_or_default());
+            xml.open("cac:PayeeFinancialAccount").text("cbc:ID", &bank.iban);
+            xml.text("cbc:Name", &bank.holder).close().close();
+        }
+        if paper.payable.is_some() {
+            xml.text(
+                "cac:PaymentTerms/cbc:Note",
+                &heading::payment_terms(sheet, *locale).join(" "),
+            );
+        } else if paper.kind == PaperKind::CommissionInvoice {
             let terms =
                 if paper.may_be_owed { words::BOOKED_TO_BALANCE } else { words::ALREADY_DEDUCTED };
             xml.text("cac:PaymentTerms/cbc:Note", locale.word(terms));
@@ -231,7 +246,8 @@ impl Invoice<'_> {
             self.xml.close();
         }
         let total = self.paper.total().0;
-        let due = if self.paper.may_be_owed { total } else { 0 };
+        let owed = if self.paper.may_be_owed { total } else { 0 };
+        let due = self.paper.payable.as_ref().map_or(owed, |it| it.amount.0);
         self.xml.close().open("cac:LegalMonetaryTotal");
         self.amount("cbc:LineExtensionAmount", net);
         self.amount("cbc:TaxExclusiveAmount", net);

@@ -150,6 +150,8 @@ hot! {
     erased_contacts: ErasedContact, 0;
     agreements: Agreement, 0;
     page_slugs: PageSlug, 0;
+    standing_deliveries: StandingDelivery, 0;
+    standing_lists: StandingList, 0;
     decisions: DecisionRecord, 0;
     funds: OrderFunds, 0;
     setups: SetupEntry, 0;

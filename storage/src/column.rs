@@ -157,6 +157,8 @@ pub(crate) enum KeyKind {
     Agreement = 154,
     PageSlug = 155,
     Decision = 156,
+    StandingDelivery = 161,
+    StandingList = 162,
     // menus
     Restaurant = 32,
     Menu = 33,

@@ -26,6 +26,7 @@ const PYTHON: &[(&str, &[&str])] = &[
     ("duckdb", &["duckdb==2.0.1"]),
     ("twilio", &["twilio==9.14.1"]),
     ("en16931", &["factur-x==7.10", "saxonche==13.1.1", "lxml==6.2.1"]),
+    ("dateutil", &["python-dateutil==2.9.0.post0"]),
     ("extruct", &["extruct==0.18.0"]),
     ("openapi-client", &["openapi-python-client==0.29.1"]),
     ("sepaxml", &["sepaxml==2.7.0", "xmlschema==4.3.2", "elementpath==5.1.4"]),

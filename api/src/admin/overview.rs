@@ -145,6 +145,8 @@ pub enum NeedKind {
     Message,
     /// The last shift ends soon, while restaurants are open.
     LastShiftEnds,
+    /// No courier could be requested for a standing delivery.
+    StandingFailed,
     /// A node does not answer, or takes no requests.
     ServerMissing,
     /// The payment gateway keeps failing a request.
@@ -179,7 +181,7 @@ pub enum NeedKind {
 
 impl NeedKind {
     /// All reasons.
-    pub const ALL: [Self; 25] = [
+    pub const ALL: [Self; 26] = [
         Self::DeliveryFailed,
         Self::PinLocked,
         Self::CourierLeft,
@@ -190,6 +192,7 @@ impl NeedKind {
         Self::OrderLate,
         Self::Message,
         Self::LastShiftEnds,
+        Self::StandingFailed,
         Self::ServerMissing,
         Self::PaymentsStuck,
         Self::DiskFilling,
@@ -220,6 +223,7 @@ impl NeedKind {
             Self::OrderLate => "Late",
             Self::Message => "Message to answer",
             Self::LastShiftEnds => "The last shift ends soon",
+            Self::StandingFailed => "A standing delivery was not booked",
             Self::ServerMissing => "A server is missing",
             Self::PaymentsStuck => "Payments are stuck",
             Self::DiskFilling => "A disk is filling up",

@@ -95,6 +95,8 @@ decided! {
     Rejection::CashBarred { .. } => CashBarred,
     Rejection::CashLimit { .. } => CashLimit,
     Rejection::CreditLimit => CreditLimit,
+    Rejection::TariffMissing => TariffMissing,
+    Rejection::StandingUnknown => StandingUnknown,
     Rejection::SupportNeeded => SupportNeeded,
     Rejection::PaymentTooLow { .. } => PaymentTooLow,
     Rejection::NotAtDoor => NotAtDoor,

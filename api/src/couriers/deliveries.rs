@@ -152,6 +152,10 @@ pub struct AssignedDelivery {
     /// True for a shop's own sale, which has no dishes and needs no code at the pickup.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_request: bool,
+    /// Period in which the recipient expects the goods. The pickup is then refused before
+    /// `ready_at`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub arrive_between: Option<crate::orders::EtaWindow>,
 }
 
 /// The courier, as shown to the customer.

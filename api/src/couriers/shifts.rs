@@ -74,6 +74,9 @@ pub struct ComingHour {
     pub orders_expected: u32,
     /// Scheduled orders whose time slot starts in this hour, and that are not picked up yet.
     pub orders_scheduled: u32,
+    /// Number of those that shops have booked, with the standing deliveries that will be.
+    #[serde(default)]
+    pub shop_deliveries: u32,
     #[schema(value_type = choices::DemandBasis)]
     pub basis: DemandBasis,
     /// Couriers needed for the expected orders.

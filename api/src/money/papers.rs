@@ -79,6 +79,45 @@ pub struct PaperRow {
     /// True if `GET /v1/papers/{id}/xml` has it as a structured invoice.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_xml: bool,
+    /// True if `GET /v1/papers/{id}/deliveries` lists the deliveries of this invoice.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_deliveries: bool,
+    /// Request for payment, as it was at the time of issue.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub payment: Option<InvoicePayment>,
+}
+
+/// Amount that a shop must transfer for an invoice.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct InvoicePayment {
+    /// Part of the invoice that earnings and payments had not covered.
+    pub amount: Money,
+    /// Last day for the payment.
+    #[schema(value_type = String, example = "2027-01-09")]
+    pub due_on: LocalDate,
+    /// Account to pay into; absent if the city had none.
+    #[schema(example = "DE89370400440532013000")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub iban: Option<String>,
+}
+
+/// A delivery on an invoice.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct InvoicedDelivery {
+    /// Id of its order.
+    #[schema(value_type = String)]
+    pub order_id: OrderId,
+    /// Short number of the order.
+    #[schema(example = "M7ZC")]
+    pub number: String,
+    /// Day on which it was charged.
+    #[schema(value_type = String, example = "2027-01-09")]
+    pub date: LocalDate,
+    /// The shop's `reference`, or else its `external_id`. It may be empty.
+    #[schema(example = "Order 17")]
+    pub reference: String,
+    /// Fee with tax. A correction of an earlier month can make it negative.
+    pub fee: Money,
 }
 
 /// Amounts of a paper at one rate.

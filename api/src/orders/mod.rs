@@ -419,6 +419,18 @@ pub struct EtaWindow {
     pub to: Time,
 }
 
+impl From<domain::order::Window> for EtaWindow {
+    fn from(window: domain::order::Window) -> Self {
+        Self { from: Time(window.from), to: Time(window.to) }
+    }
+}
+
+impl From<&EtaWindow> for domain::order::Window {
+    fn from(window: &EtaWindow) -> Self {
+        Self { from: window.from.0, to: window.to.0 }
+    }
+}
+
 /// Request body of `PATCH /restaurant/{id}/order/{order_id}/status`.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

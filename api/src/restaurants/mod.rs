@@ -337,7 +337,8 @@ impl Hours {
     }
 }
 
-pub(crate) fn range(text: &str) -> Option<Range> {
+/// Parses a range of local times, such as `09:00-17:00`.
+pub fn range(text: &str) -> Option<Range> {
     // Word processors replace the hyphen by a dash.
     let (from, to) = text.split_once(['-', '\u{2013}', '\u{2014}'])?;
     let minute = |clock: &str| -> Option<u16> {

@@ -1,7 +1,9 @@
 //! A restaurant's own business: its settings and terms, telephone orders, and own deliveries.
 
 pub mod links;
+pub mod lists;
 pub mod requests;
+pub mod standing;
 
 use crate::choices;
 use crate::orders::{Address, OrderTiming};

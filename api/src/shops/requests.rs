@@ -3,8 +3,8 @@
 use crate::choices;
 use crate::orders::{Address, EtaWindow};
 use crate::wire::{Money, Time};
-use domain::delivery::DeliveryState;
-use domain::ids::OrderId;
+use domain::delivery::{DeliveryState, FailReason};
+use domain::ids::{OrderId, StandingId};
 use domain::order::OrderState;
 use domain::shop::DoorProof;
 use serde::{Deserialize, Serialize};
@@ -19,6 +19,9 @@ pub struct DeliveryQuoteRequest {
     /// Time at which the goods are ready, up to 6 days ahead; now if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ready_at: Option<Time>,
+    /// Period in which the goods are wanted at the door, at least 15 minutes long.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub arrive_between: Option<EtaWindow>,
     /// Size in portions, which decides the vehicle; 1 if absent.
     #[schema(example = 2)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -63,14 +66,22 @@ pub struct NewDelivery {
     /// Time at which the goods are ready; that of the quote, or now, if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ready_at: Option<Time>,
+    /// Period in which the goods are wanted at the door; that of the quote if absent. It is the
+    /// promise, and the pickup follows from it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub arrive_between: Option<EtaWindow>,
     /// Size in portions; that of the quote, or 1, if absent.
     #[schema(example = 2)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub size: Option<u32>,
-    /// The shop's own id, without personal data. It never gives a second delivery.
+    /// The shop's own id, without personal data. It gives one delivery until that has ended.
     #[schema(example = "till-1042")]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub external_id: Option<String>,
+    /// Text for the invoice, without personal data. Several deliveries may share it.
+    #[schema(example = "Order 17")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
     /// Note for the courier.
     #[schema(example = "Keep upright")]
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -93,6 +104,28 @@ pub struct NewDelivery {
     pub min_age: Option<u8>,
 }
 
+impl NewDelivery {
+    /// Creates a request that names only its door.
+    pub fn to(address: Address) -> Self {
+        Self {
+            address,
+            recipient: String::new(),
+            phone: String::new(),
+            quote_id: None,
+            ready_at: None,
+            arrive_between: None,
+            size: None,
+            external_id: None,
+            reference: None,
+            note: None,
+            cash_to_collect: None,
+            tip: None,
+            proof: None,
+            min_age: None,
+        }
+    }
+}
+
 /// Changes of a delivery before its pickup. Absent fields stay.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -111,6 +144,9 @@ pub struct DeliveryPatch {
     /// Time at which the goods are ready.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ready_at: Option<Time>,
+    /// Period in which the goods are wanted at the door. Other changes leave it as it is.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub arrive_between: Option<EtaWindow>,
     /// Note for the courier.
     #[schema(example = "Keep upright")]
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -157,9 +193,12 @@ pub struct RequestedDelivery {
     /// The recipient's page, which ends with the delivery.
     #[schema(example = "https://food.example/app/t/ord_0004hnq5w1k60vy4q8d3j2m7zc/abc")]
     pub tracking_url: String,
-    /// Time at which the goods are ready.
+    /// Time at which the goods are ready. With a window, the earliest pickup.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ready_at: Option<Time>,
+    /// Period that the shop has asked for.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub arrive_between: Option<EtaWindow>,
     /// Expected arrival at the door; absent after the end.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub arrival: Option<EtaWindow>,
@@ -182,4 +221,26 @@ pub struct RequestedDelivery {
     #[schema(example = "0815")]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub handover_code: Option<String>,
+    /// Text for the invoice.
+    #[schema(example = "Order 17")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// Standing delivery that has booked this one.
+    #[schema(value_type = Option<String>, example = "std_0004hnq5w1k60vy4q8d3j2m7zc")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub standing_id: Option<StandingId>,
+    /// Time at which the order has ended.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ended_at: Option<Time>,
+    /// Reason why the goods were not handed over.
+    #[schema(value_type = Option<choices::FailReason>)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fail_reason: Option<FailReason>,
+    /// Pictures that `GET /proof/{kind}` below this delivery has.
+    #[schema(value_type = Vec<choices::DoorProof>)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub pictures: Vec<DoorProof>,
+    /// Present if no courier is expected at the time of a later pickup.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub courier_shortage: Option<crate::restaurants::CourierShortage>,
 }

@@ -1,6 +1,8 @@
 //! `fdctl shop`: settings, terms and payments of a shop, and its couriers on request.
 
+mod list;
 mod requests;
+mod standing;
 
 use crate::amount::{TypedAmount, any, not_negative};
 use crate::connection::{CityClient, GlobalOptions};
@@ -18,6 +20,11 @@ use domain::shop::DeliveredBy;
 pub(crate) enum Command {
     #[command(flatten)]
     Requests(requests::Command),
+    /// Set up, change and end deliveries that repeat each week
+    #[command(subcommand)]
+    Standing(standing::Command),
+    /// Book the deliveries of a CSV file or spreadsheet; rows that are booked stay as they are
+    Import(list::Import),
     /// Show who delivers for a shop, its page, its credit and its debt
     Show {
         /// Id of the shop, res_..
@@ -83,6 +90,8 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
     let (city, path) = (CityClient::open(global).await?, |id| format!("/v1/restaurant/{id}/shop"));
     let shop: Shop = match command {
         Command::Requests(command) => return requests::run(command, &city, global).await,
+        Command::Standing(command) => return standing::run(command, &city, global).await,
+        Command::Import(import) => return list::run(import, &city, global).await,
         Command::Show { shop } => city.get(&path(shop), &[]).await?,
         Command::Set { shop, delivered_by, ride_minutes, hidden, sms, slug } => {
             city.send(ApiCall::patch(

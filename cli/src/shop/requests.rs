@@ -9,7 +9,7 @@ use crate::output::{amount, facts, name, or_dash, table};
 use crate::word::word;
 use anyhow::Context;
 use api::client::ApiCall;
-use api::orders::Address;
+use api::orders::{Address, EtaWindow};
 use api::shops::requests::{
     DeliveryPatch, DeliveryQuote, DeliveryQuoteRequest, NewDelivery, RequestedDelivery,
 };
@@ -44,7 +44,10 @@ pub(crate) enum Command {
         /// Size in portions; 1 if absent
         #[arg(long)]
         size: Option<u32>,
-        /// The shop's own id; a repeat with it makes no second delivery
+        /// Text for the invoice
+        #[arg(long)]
+        reference: Option<String>,
+        /// The shop's own id; a repeat with it makes no second delivery while the first runs
         #[arg(long)]
         external_id: Option<String>,
         /// Proof at the door: pin, photo or signature
@@ -93,25 +96,31 @@ pub(crate) struct RideOptions {
     /// Time at which the goods are ready, such as 2027-03-01T18:30:00Z
     #[arg(long)]
     ready_at: Option<Timestamp>,
+    /// Start of the period in which the goods are wanted at the door
+    #[arg(long, requires = "arrive_by")]
+    arrive_from: Option<Timestamp>,
+    /// End of that period
+    #[arg(long, requires = "arrive_from")]
+    arrive_by: Option<Timestamp>,
 }
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct RecipientOptions {
     /// Name of the recipient
     #[arg(long)]
-    recipient: Option<String>,
+    pub(super) recipient: Option<String>,
     /// Phone number of the recipient
     #[arg(long)]
-    phone: Option<String>,
+    pub(super) phone: Option<String>,
     /// Note for the courier
     #[arg(long)]
-    note: Option<String>,
+    pub(super) note: Option<String>,
     /// Amount that the courier collects, such as 24.50
     #[arg(long, value_parser = not_negative)]
-    cash: Option<TypedAmount>,
+    pub(super) cash: Option<TypedAmount>,
     /// Tip that the shop gives the courier
     #[arg(long, value_parser = not_negative)]
-    tip: Option<TypedAmount>,
+    pub(super) tip: Option<TypedAmount>,
 }
 
 fn required(arg: clap::Arg) -> clap::Arg {
@@ -119,6 +128,10 @@ fn required(arg: clap::Arg) -> clap::Arg {
 }
 
 impl RideOptions {
+    fn window(&self) -> Option<EtaWindow> {
+        Some(EtaWindow { from: Time(self.arrive_from?), to: Time(self.arrive_by?) })
+    }
+
     fn address(&self) -> Option<Address> {
         Some(Address {
             point: Point { lat: self.lat?, lng: self.lng? },
@@ -142,15 +155,17 @@ pub(super) async fn run(
             global.output().value(&page.data, || listed(&page.data))?;
             return Ok(Exit::Yes);
         }
-        Command::Call { ride, details, size, external_id, proof, min_age } => {
+        Command::Call { ride, details, size, reference, external_id, proof, min_age } => {
             let body = NewDelivery {
                 address: ride.address().context("give --address")?,
                 recipient: details.recipient.unwrap_or_default(),
                 phone: details.phone.unwrap_or_default(),
                 quote_id: None,
                 ready_at: ride.ready_at.map(Time),
+                arrive_between: ride.window(),
                 size,
                 external_id,
+                reference,
                 note: details.note,
                 cash_to_collect: minor(city, details.cash).await?,
                 tip: minor(city, details.tip).await?,
@@ -169,6 +184,7 @@ pub(super) async fn run(
                 recipient,
                 phone,
                 ready_at: ride.ready_at.map(Time),
+                arrive_between: ride.window(),
                 note,
                 cash_to_collect: minor(city, cash).await?,
                 tip: minor(city, tip).await?,
@@ -179,9 +195,9 @@ pub(super) async fn run(
             city.post_for(&format!("{}/{order}/cancel", path(shop)), &json!({})).await?
         }
     };
-    global
-        .output()
-        .value(&one, || format!("{}\n{}", listed(std::slice::from_ref(&one)), one.tracking_url))?;
+    let warning = one.courier_shortage.map_or("", |_| "\nNo courier has a shift at that time yet.");
+    let table = listed(std::slice::from_ref(&one));
+    global.output().value(&one, || format!("{table}\n{}{warning}", one.tracking_url))?;
     Ok(Exit::Yes)
 }
 
@@ -194,6 +210,7 @@ async fn quote(
     let body = DeliveryQuoteRequest {
         address: ride.address().context("give --address")?,
         ready_at: ride.ready_at.map(Time),
+        arrive_between: ride.window(),
         size,
     };
     let quote: DeliveryQuote =
@@ -212,7 +229,7 @@ fn listed(all: &[RequestedDelivery]) -> String {
     let rows = all.iter().map(|it| {
         [
             it.order_id.to_string(),
-            or_dash(it.external_id.as_ref()),
+            or_dash(it.external_id.as_ref().or(it.reference.as_ref())),
             or_dash(it.delivery_state.as_ref().map(name)),
             or_dash(it.ready_at.map(local)),
             amount(&it.fee),

@@ -98,6 +98,8 @@ pub enum Due {
     ProposalLapses(crate::ids::DecisionId),
     /// Deletes the messages that have outlasted an order, once support has answered them.
     MessagesEnd(OrderId),
+    /// Reminds the company with this payee id of its invoice, unless that is paid.
+    InvoiceDue(RestaurantId),
 }
 
 impl Due {
@@ -138,7 +140,7 @@ impl Due {
             | Self::GuestEnds { .. }
             | Self::ProposalLapses { .. }
             | Self::OwnDeliveryDue { .. } => Level::FOUR,
-            Self::MessagesEnd { .. } => Level::FIVE,
+            Self::MessagesEnd { .. } | Self::InvoiceDue { .. } => Level::FIVE,
         }
     }
 
@@ -160,6 +162,7 @@ impl Due {
             | Self::Alert(order_id, _) => order_id.to_string(),
             Self::AvailabilityEnds(restaurant_id)
             | Self::StockReturns(restaurant_id, _)
+            | Self::InvoiceDue(restaurant_id)
             | Self::SlotGone(restaurant_id, _) => restaurant_id.to_string(),
             Self::ClaimAnswerBy(claim_id) => claim_id.to_string(),
             Self::OfferExpires(delivery_id, _) | Self::NoProgress(delivery_id, _) => {

@@ -578,4 +578,13 @@ events! {
     CashRaised = "delivery.cash_raised" of order_id by order_id with courier_id to [courier] {
         order_id: OrderId, courier_id: CourierId, amount: Money
     }
+    /// A standing delivery was made, changed or deleted, or one of its failures was settled.
+    StandingChanged = "restaurant.standing_delivery_changed" of restaurant_id at restaurant_id
+        to [restaurant] { restaurant_id: RestaurantId, standing_id: StandingId }
+    /// No courier could be requested for a date of a standing delivery.
+    StandingFailed = "restaurant.standing_delivery_failed" of restaurant_id at restaurant_id
+        to [restaurant] { restaurant_id: RestaurantId, standing_id: StandingId }
+    /// A shop has not paid its invoice in time.
+    InvoiceOverdue = "restaurant.invoice_overdue" of restaurant_id at restaurant_id
+        to [] { restaurant_id: RestaurantId, amount: Money }
 }

@@ -172,6 +172,10 @@ pub enum Write {
     Decision(Arc<crate::decision::DecisionRecord>),
     OrderFunds(Arc<OrderFunds>),
     DropOrderFunds(OrderId),
+    StandingDelivery(Arc<crate::shop::StandingDelivery>),
+    DropStandingDelivery(crate::ids::StandingId),
+    StandingList(Arc<crate::shop::StandingList>),
+    DropStandingList(RestaurantId),
 }
 
 /// Reason to stop deciding a command. Functions return it with `?`, and `apply` turns it into an
@@ -233,6 +237,12 @@ pub struct Outcome {
 }
 
 impl Outcome {
+    /// Adds the records and events of another outcome, which must change other records.
+    pub(crate) fn append(&mut self, other: Self) {
+        self.writes.extend(other.writes);
+        self.events.extend(other.events);
+    }
+
     /// An outcome that rejects the command and writes nothing.
     pub fn rejected(why: Rejection) -> Self {
         Self { verdict: Verdict::No(why), writes: Vec::new(), events: Vec::new() }

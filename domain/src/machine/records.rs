@@ -34,7 +34,7 @@ pub use crate::role::Roster;
 pub use crate::sales::{Period, PeriodDishes, PeriodSums};
 pub use crate::sealed::Digest;
 pub use crate::setup::{SetupEntry, SetupPart};
-pub use crate::shop::{Agreement, PageSlug};
+pub use crate::shop::{Agreement, PageSlug, StandingDelivery, StandingList};
 pub use crate::slot::Slot;
 pub use crate::stock::{Stock, StockTarget};
 pub use crate::time::Timestamp;
@@ -233,6 +233,12 @@ macro_rules! records {
             /// Money and pay of an order. `None` if its `cover` says all.
             funds: order_funds(id: OrderId) -> OrderFunds = id,
                 [OrderFunds(it) = it.order_id, DropOrderFunds(id)];
+            /// A rule for a shop's regular deliveries.
+            standing_deliveries: standing_delivery(id: StandingId) -> StandingDelivery = id,
+                [StandingDelivery(it) = it.id, DropStandingDelivery(id)];
+            /// Standing deliveries of a shop. `None` if it has none.
+            standing_lists: standing_list(id: RestaurantId) -> StandingList = id,
+                [StandingList(it) = it.restaurant_id, DropStandingList(id)];
         }
     };
 }

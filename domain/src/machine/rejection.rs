@@ -374,6 +374,10 @@ pub enum Rejection {
     VoucherLimit { left: i64 },
     #[error("the shop has used its credit: pay the balance, or ask support for a higher limit")]
     CreditLimit,
+    #[error("the shop has no tariff: ask support to set one")]
+    TariffMissing,
+    #[error("there is no such standing delivery")]
+    StandingUnknown,
     #[error("there is no such decision")]
     DecisionUnknown,
     #[error("the state of this decision does not allow that")]

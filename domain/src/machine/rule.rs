@@ -207,6 +207,9 @@ rules! {
     Offers since FIVE;
     /// A restaurant that sells owes tax on the part of a price that the platform's coupon pays.
     TaxOnPaidCoupons since FIVE;
+    /// An external id is free again once its delivery has ended, no courier is hired for nothing by
+    /// default, and a shop's invoice lists its deliveries and says how to pay.
+    RegularClients since FIVE;
 }
 
 impl Level {

@@ -70,6 +70,8 @@ pub struct MemoryCity {
     pub teams: BTreeMap<RestaurantId, Arc<Team>>,
     pub erased_contacts: BTreeMap<Digest, Arc<ErasedContact>>,
     pub agreements: BTreeMap<RestaurantId, Arc<Agreement>>,
+    pub standing_deliveries: BTreeMap<StandingId, Arc<StandingDelivery>>,
+    pub standing_lists: BTreeMap<RestaurantId, Arc<StandingList>>,
     pub page_slugs: BTreeMap<Digest, Arc<PageSlug>>,
     pub decisions: BTreeMap<DecisionId, Arc<DecisionRecord>>,
     pub funds: BTreeMap<OrderId, Arc<OrderFunds>>,

@@ -248,6 +248,8 @@ ids! {
     CaseId "fcs_";
     /// Id of a decision about a person, or of a report.
     DecisionId "dec_";
+    /// Id of a standing delivery.
+    StandingId "std_";
 }
 
 impl CouponId {

@@ -245,7 +245,7 @@ impl<'a> DishTable<'a> {
         let column = self.columns.get(ColumnKind::Category);
         let own = column.and_then(|column| match row.cell(column) {
             Cell::Text(text) => Some(self.own_category(line(text))),
-            Cell::Empty | Cell::Number(_) | Cell::Date | Cell::Formula | Cell::Error => None,
+            Cell::Empty | Cell::Number(_) | Cell::Date(_) | Cell::Formula | Cell::Error => None,
         });
         match (own.as_ref().or(self.category.as_ref()), &item.category) {
             (Some(now), Some(then)) => category_key(now) == category_key(then),
@@ -314,7 +314,7 @@ impl<'a> DishTable<'a> {
         let key = match row.cell(self.columns.get(ColumnKind::Key)?) {
             Cell::Text(text) => line(text),
             Cell::Number(number) => number.to_string(),
-            Cell::Empty | Cell::Date | Cell::Formula | Cell::Error => return None,
+            Cell::Empty | Cell::Date(_) | Cell::Formula | Cell::Error => return None,
         };
         let is_rounded = key.contains("E+") && key.starts_with(|c: char| c.is_ascii_digit());
         let fits = key.chars().count() <= NAME_LETTERS && wrong(&key).is_none();
@@ -337,7 +337,7 @@ impl<'a> DishTable<'a> {
             Cell::Text(text) if has_lines => lines(text),
             Cell::Text(text) => line(text),
             Cell::Number(number) => number.to_string(),
-            Cell::Date => {
+            Cell::Date(_) => {
                 let why = "a spreadsheet program has made a date of this text; \
                     format the column as text and type it again";
                 self.problem(row, Some(column), why);

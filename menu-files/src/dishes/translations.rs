@@ -33,7 +33,7 @@ impl Translations {
                     Cell::Text(text) if *role == Role::Description => (lines(text), TEXT_LETTERS),
                     Cell::Text(text) => (line(text), NAME_LETTERS),
                     Cell::Number(number) => (number.to_string(), NAME_LETTERS),
-                    Cell::Empty | Cell::Date | Cell::Formula | Cell::Error => continue,
+                    Cell::Empty | Cell::Date(_) | Cell::Formula | Cell::Error => continue,
                 };
                 let long = || format!("the text has more than {most} letters");
                 let why = wrong(&text).or_else(|| (text.chars().count() > most).then(long));

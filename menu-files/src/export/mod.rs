@@ -226,7 +226,7 @@ fn value(
         }
         Cell::Text(text) => Ok(unguarded(text.trim_start_matches(' '), currency).trim().to_owned()),
         Cell::Number(number) => Ok(number.to_string()),
-        Cell::Date | Cell::Formula | Cell::Error => {
+        Cell::Date(_) | Cell::Formula | Cell::Error => {
             Err("this is a date or a formula without a result; type it again as text".to_owned())
         }
     }

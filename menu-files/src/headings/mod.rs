@@ -198,7 +198,7 @@ impl Columns {
             }
             Cell::Number(number) => *number != 0.0,
             Cell::Empty => false,
-            Cell::Date | Cell::Formula | Cell::Error => true,
+            Cell::Date(_) | Cell::Formula | Cell::Error => true,
         };
         let sold = self.sizes.iter().filter(is_sold);
         let sold: Vec<_> = sold.map(|(column, name)| (*column, Some(name.clone()))).collect();

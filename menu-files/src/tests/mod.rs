@@ -14,7 +14,7 @@ use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
 /// Creates the information for reading a file in this language, for a city with this currency.
-fn expected(currency: &str, language: &str) -> ReadOptions {
+pub(crate) fn expected(currency: &str, language: &str) -> ReadOptions {
     ReadOptions {
         currency: currency.to_owned(),
         file_currency: None,

@@ -119,7 +119,7 @@ impl PlanBoard {
         let estimate = self.sources.eta.ready(&order, now);
         let mut ready = ReadyTime { early: estimate.early, likely: estimate.likely };
         let cooks = matches!(order.status.state(), OrderState::Accepted | OrderState::Preparing);
-        if cooks && estimate.early == estimate.late {
+        if cooks && estimate.early == estimate.late && order.window().is_none() {
             let early_ms = MAY_BE_EARLY_MS / i64::from(self.settings.simulated_speed);
             ready.early = ready.likely.plus_ms(-early_ms);
         }

@@ -37,6 +37,7 @@ pub(crate) use request::messages::send_now;
 pub(crate) use request::upload_quota::UploadQuota;
 pub(crate) use request::writing::Log;
 pub(crate) use setup::replacing;
+pub(crate) use shops::{LIST_PARSER, keep_booking};
 pub(crate) use site::apps::Hosting;
 pub(crate) use site::city::CityDescription;
 pub(crate) use state::{AppState, NodeParts};

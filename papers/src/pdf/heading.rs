@@ -152,10 +152,29 @@ fn reason_for_no_invoice(paper: &Paper) -> Option<Phrase> {
     })
 }
 
+/// Says how much of an invoice must be paid, by when, and into which account.
+pub(crate) fn payment_terms(sheet: &Sheet<'_>, locale: Locale) -> Vec<String> {
+    let Some(due) = &sheet.paper.payable else { return Vec::new() };
+    let (amount, number) = (locale.money(due.amount), sheet.paper.number().unwrap_or_default());
+    let mut terms = vec![locale.fill(words::PLEASE_PAY, &[&amount, &locale.date(due.by), &number])];
+    if let Some(bank) = &sheet.bank {
+        let groups = Vec::from_iter(bank.iban.as_bytes().chunks(4).map(String::from_utf8_lossy));
+        let bic = bank.bic.as_ref().map(|it| format!(", BIC {it}")).unwrap_or_default();
+        terms.push(format!("{}, IBAN {}{bic}", bank.holder, groups.join(" ")));
+    }
+    if due.amount < sheet.paper.total() {
+        terms.push(locale.word(words::REST_SETTLED).to_owned());
+    } else if due.debt > due.amount {
+        terms.push(locale.fill(words::WHOLE_DEBT, &[&locale.money(due.debt)]));
+    }
+    terms
+}
+
 /// Draws the sentences below the totals.
-pub(super) fn draw_remarks(pages: &mut Pages<'_>, paper: &Paper, locale: Locale) {
+pub(super) fn draw_remarks(pages: &mut Pages<'_>, sheet: &Sheet<'_>, locale: Locale) {
+    let paper = sheet.paper;
     let of_kind = match paper.kind {
-        _ if paper.supplied.is_some() => None,
+        _ if paper.supplied.is_some() || paper.payable.is_some() => None,
         PaperKind::Receipt => paper.no_invoice.is_none().then_some(words::DATE_OF_SUPPLY),
         PaperKind::CreditNote => is_cancellation(paper).then_some(words::REFUND_RETURNED),
         PaperKind::CommissionInvoice if paper.may_be_owed => Some(words::BOOKED_TO_BALANCE),
@@ -167,8 +186,10 @@ pub(super) fn draw_remarks(pages: &mut Pages<'_>, paper: &Paper, locale: Locale)
         Seller::Restaurant => words::ISSUED_BY,
     });
     pages.skip(20.0);
-    for remark in [of_kind, of_partner].into_iter().flatten() {
-        let lines = pages.wrap(&locale.fill(remark, &[&paper.partner]), Style::PLAIN, RIGHT - LEFT);
+    let remarks = [of_kind, of_partner].into_iter().flatten();
+    let remarks = remarks.map(|remark| locale.fill(remark, &[&paper.partner]));
+    for remark in payment_terms(sheet, locale).into_iter().chain(remarks) {
+        let lines = pages.wrap(&remark, Style::PLAIN, RIGHT - LEFT);
         pages.add(&[Row { padding: 1.0, ..Row::new(vec![Cell(Edge::Left(LEFT), lines)]) }]);
     }
 }

@@ -29,16 +29,20 @@ pub struct Sheet<'a> {
     pub paper: &'a Paper,
     /// Recipient to print. The paper's own field is ignored, since it may be encrypted.
     pub recipient: Option<PaperParty>,
-    /// Orders to list at the end of a statement.
+    /// Orders to list at the end of a statement or invoice.
     pub orders: Vec<ListedOrder>,
+    /// Account into which an invoice is paid.
+    pub bank: Option<crate::BankDetails>,
 }
 
-/// Earnings from one order within a statement's period.
-#[derive(Clone, Copy, Debug)]
+/// Earnings from one order within a statement's period, or its fee within an invoice's.
+#[derive(Clone, Debug)]
 pub struct ListedOrder {
     pub order_id: OrderId,
     pub date: LocalDate,
     pub amount: Money,
+    /// The shop's own text for the order. It may be empty.
+    pub reference: String,
 }
 
 /// Draws papers into one file. Each begins a new page, and counts its own pages.
@@ -79,7 +83,7 @@ fn draw(sheet: &Sheet<'_>, fonts: &mut Fonts) -> Vec<Vec<u8>> {
     let mut pages = Pages::new(fonts, paper.transliterates);
     heading::draw(&mut pages, sheet, locale);
     tables::draw(&mut pages, paper, locale);
-    heading::draw_remarks(&mut pages, paper, locale);
+    heading::draw_remarks(&mut pages, sheet, locale);
     tables::draw_orders(&mut pages, sheet, locale);
     pages.finish(&heading::name(paper, locale), |page, count| {
         locale.fill(words::PAGE, &[&page.to_string(), &count.to_string()])

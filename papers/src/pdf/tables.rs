@@ -53,7 +53,8 @@ pub(super) fn draw(pages: &mut Pages<'_>, paper: &Paper, locale: Locale) {
     pages.add(&sums);
 }
 
-/// Draws the orders of a statement. The last row has the rest, so that the rows add up to it.
+/// Draws the orders of a statement, or the deliveries of an invoice. The last row has the rest, so
+/// that the rows add up to it.
 pub(super) fn draw_orders(pages: &mut Pages<'_>, sheet: &super::Sheet<'_>, locale: Locale) {
     if sheet.orders.is_empty() {
         return;
@@ -66,16 +67,27 @@ pub(super) fn draw_orders(pages: &mut Pages<'_>, sheet: &super::Sheet<'_>, local
     let mut entries: Vec<_> = sheet
         .orders
         .iter()
-        .map(|it| entry(format!("#{}", it.order_id.number()), locale.date(it.date), it.amount))
+        .map(|it| {
+            let label = format!("#{} {}", it.order_id.number(), it.reference);
+            entry(label.trim_end().to_owned(), locale.date(it.date), it.amount)
+        })
         .collect();
-    let rest = sheet.paper.total().0 - sheet.orders.iter().map(|it| it.amount.0).sum::<i64>();
+    let is_invoice = sheet.paper.kind == PaperKind::CommissionInvoice;
+    let is_listed =
+        |it: &&PaperLine| !is_invoice || it.item == LineItem::Earned(PostingKind::CourierFee);
+    let total: Money = sheet.paper.lines.iter().filter(is_listed).map(PaperLine::gross).sum();
+    let rest = total.0 - sheet.orders.iter().map(|it| it.amount.0).sum::<i64>();
     entries.extend(
         (rest != 0).then(|| {
             entry(locale.word(words::WITHOUT_ORDER).to_owned(), String::new(), Money(rest))
         }),
     );
-    let rows =
-        table(pages, LEFT, head(words::ORDER, &[words::DATE, words::AMOUNT], locale), entries);
+    let (title, amount) =
+        if is_invoice { (words::DELIVERY, words::GROSS) } else { (words::ORDER, words::AMOUNT) };
+    if is_invoice {
+        pages.skip(14.0);
+    }
+    let rows = table(pages, LEFT, head(title, &[words::DATE, amount], locale), entries);
     pages.add_table(&rows);
 }
 

@@ -431,3 +431,26 @@ pub(crate) const BOOKED_TO_BALANCE: Phrase = &[
 
 pub(crate) const WITHOUT_ORDER: Phrase =
     &["Other amounts", "Übrige Beträge", "Otros importes", "Autres montants", "Outros valores"];
+
+pub(crate) const DELIVERY: Phrase = &["Delivery", "Lieferung", "Entrega", "Livraison", "Entrega"];
+pub(crate) const PLEASE_PAY: Phrase = &[
+    "Please transfer {} by {}, with the reference {}.",
+    "Bitte überweisen Sie {} bis zum {} mit dem Verwendungszweck {}.",
+    "Transfiera {} hasta el {}, con el concepto {}.",
+    "Merci de virer {} au plus tard le {}, avec la référence {}.",
+    "Transfira {} até {}, com a referência {}.",
+];
+pub(crate) const REST_SETTLED: Phrase = &[
+    "Your earnings and payments have covered the rest.",
+    "Der Rest ist mit Ihren Einnahmen und Zahlungen verrechnet.",
+    "Sus ingresos y pagos han cubierto el resto.",
+    "Vos recettes et paiements ont couvert le reste.",
+    "As suas receitas e pagamentos cobriram o resto.",
+];
+pub(crate) const WHOLE_DEBT: Phrase = &[
+    "With tips and earlier invoices, you owe {} in all.",
+    "Mit Trinkgeldern und früheren Rechnungen sind insgesamt {} offen.",
+    "Con propinas y facturas anteriores, debe {} en total.",
+    "Avec les pourboires et les factures précédentes, vous devez {} en tout.",
+    "Com gorjetas e faturas anteriores, deve {} no total.",
+];

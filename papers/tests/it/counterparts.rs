@@ -176,6 +176,11 @@ fn invoices() -> Vec<(&'static str, Paper)> {
             "rounded",
             with(vec![PaperLine { tax: Money(10_400), ..dish("Many orders", 0, 100_000) }]),
         ),
+        ("payable", {
+            let (amount, by) = (Money(10_000), commission.date);
+            let due = domain::paper::PaymentDue { amount, debt: amount, by, bank: None };
+            Paper { payable: Some(due), ..commission.clone() }
+        }),
         ("owed", Paper { may_be_owed: true, ..commission.clone() }),
         ("negative", Paper { lines: commission.lines[1..2].to_vec(), ..commission }),
     ]);
@@ -189,7 +194,9 @@ fn invoices_pass_the_rules_of_en_16931_with_the_sums_of_their_pdf() {
     let buyer = samples::party("Żaneta", "Damrak 1\n1012 LG Amsterdam", "nl 8200.01.234 b01");
     for (name, paper) in &all {
         let paper = &Paper { recipient: Some(Recipient::Business(buyer.clone())), ..paper.clone() };
-        let sheet = papers::Sheet { paper, recipient: Some(buyer.clone()), orders: Vec::new() };
+        let bank = papers::BankDetails::parse("Marisol S.L.", "DE89370400440532013000", None).ok();
+        let (bank, recipient) = (bank.filter(|_| paper.payable.is_some()), Some(buyer.clone()));
+        let sheet = papers::Sheet { paper, recipient, orders: Vec::new(), bank };
         let Ok(xml) = papers::ubl(&sheet, Some("IT")) else { continue };
         let xml = String::from_utf8(xml).unwrap();
         assert_contains(&xml, &[">1012 LG<", ">NL820001234B01<"]);
@@ -211,6 +218,7 @@ fn invoices_pass_the_rules_of_en_16931_with_the_sums_of_their_pdf() {
         negative.xml CreditNote 31.20 6.55 37.75
         odd.xml Invoice 1000000059.99 100000006.00 1100000065.99
         owed.xml Invoice 1855.30 380.38 2235.68
+        payable.xml Invoice 1855.30 380.38 2235.68
         receipt.xml Invoice 38.66 4.21 42.87
         rounded.xml Invoice 1000.00 100.00 1104.00
         wrong.xml Invoice 38.66 4.22 42.87 BR-CO-15 BR-CO-14

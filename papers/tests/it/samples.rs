@@ -48,6 +48,7 @@ pub(crate) fn receipt() -> Paper {
     let pizza = "Pizza Margherita (large, 2 × buffalo mozzarella, fresh basil)";
     Paper {
         lists_orders: false,
+        payable: None,
         paid_by_platform: Money::ZERO,
         paid_with: None,
         id: PaperId::derive(CITY, &[]),
@@ -180,7 +181,7 @@ pub(crate) fn draw(papers: &[Paper]) -> Vec<u8> {
         Some(party("Żaneta Wiśniewska", "ul. Piotrkowska 104\n90-926 Łódź", "PL725001"));
     let sheets: Vec<_> = papers
         .iter()
-        .map(|paper| Sheet { orders: Vec::new(), paper, recipient: recipient.clone() })
+        .map(|paper| Sheet { orders: Vec::new(), bank: None, paper, recipient: recipient.clone() })
         .collect();
     papers::pdf(&sheets).unwrap()
 }

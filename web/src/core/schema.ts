@@ -162,6 +162,7 @@ export type Arrival = {
   waits_for?: WaitsFor | null;
 };
 export type Assigned = {
+  arrive_between?: EtaWindow | null;
   cash?: Money | null;
   conversation?: Conversation | null;
   delivery_id: string;
@@ -339,6 +340,14 @@ export type Booked = {
   booking_id: string;
   left: Money;
 };
+export type BookedChange = {
+  date: string;
+  order_id: string;
+  outcome: BookedOutcome;
+  why?: string | null;
+};
+export type BookedOutcome = "changed" | "cancelled" | "kept";
+export type BookingFailure = "credit" | "paused" | "restricted" | "undeliverable" | "missed" | "refused";
 export type BoundaryChoice = {
   area_id?: number | null;
   geojson?: string | null;
@@ -678,6 +687,7 @@ export type ComingHour = {
   from: Time;
   orders_expected: number;
   orders_scheduled: number;
+  shop_deliveries?: number;
 };
 export type ComingHours = {
   couriers: CourierShifts[];
@@ -999,6 +1009,7 @@ export type Day = {
   reason?: string | null;
   rule: Rule;
 };
+export type DayOfWeek = "monday" | "tuesday" | "wednesday" | "thursday" | "friday" | "saturday" | "sunday";
 export type DayStart = {
   begins_hour: number;
   effective_from?: Time | null;
@@ -1072,6 +1083,12 @@ export type DeliveryFee = {
   included_m?: number;
   per_100m?: number;
 };
+export type DeliveryList = {
+  columns: FileColumn[];
+  credit_left: Money;
+  rows: ListRow[];
+  sheets: string[];
+};
 export type DeliveryLoss = {
   at: Time;
   may_take: boolean;
@@ -1079,6 +1096,7 @@ export type DeliveryLoss = {
 };
 export type DeliveryPatch = {
   address?: Address | null;
+  arrive_between?: EtaWindow | null;
   cash_to_collect?: number | null;
   note?: string | null;
   phone?: string | null;
@@ -1096,6 +1114,7 @@ export type DeliveryQuote = {
 };
 export type DeliveryQuoteRequest = {
   address: Address;
+  arrive_between?: EtaWindow | null;
   ready_at?: Time | null;
   size?: number | null;
 };
@@ -1304,7 +1323,7 @@ export type Erased = {
   index: number;
   pending?: OtherCity[];
 };
-export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "second_factor_needed" | "second_factor_wrong" | "second_factor_missing" | "contact_unconfirmed" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "decision_unknown" | "decision_closed" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "map_refused" | "time_in_doubt" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "credit_limit" | "link_ended" | "support_needed" | "payment_too_low" | "not_at_door" | "voucher_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "debt_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "service_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
+export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "second_factor_needed" | "second_factor_wrong" | "second_factor_missing" | "contact_unconfirmed" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "decision_unknown" | "decision_closed" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "map_refused" | "time_in_doubt" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "credit_limit" | "tariff_missing" | "standing_delivery_unknown" | "link_ended" | "support_needed" | "payment_too_low" | "not_at_door" | "voucher_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "debt_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "service_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
 export type EtaWindow = {
   from: Time;
   to: Time;
@@ -1990,6 +2009,10 @@ export type EventData = {
   "restaurant.invitations_changed"?: {
     restaurant_id: string;
   };
+  "restaurant.invoice_overdue"?: {
+    amount: number;
+    restaurant_id: string;
+  };
   "restaurant.measured"?: {
     by_hand: boolean;
     restaurant_id: string;
@@ -2001,6 +2024,14 @@ export type EventData = {
   };
   "restaurant.rejected"?: {
     restaurant_id: string;
+  };
+  "restaurant.standing_delivery_changed"?: {
+    restaurant_id: string;
+    standing_id: string;
+  };
+  "restaurant.standing_delivery_failed"?: {
+    restaurant_id: string;
+    standing_id: string;
   };
   "restaurant.unbanned"?: {
     restaurant_id: string;
@@ -2080,7 +2111,7 @@ export type EventPage = {
   next: string;
   oldest: string;
 };
-export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.account_restricted" | "payout.tax_details_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied" | "payout.uncollected_decided" | "account.login_changed" | "order.changed" | "order.ticket_changed" | "order.addition_answered" | "order.ready_undone" | "order.corrected" | "order.message_sent" | "order.receipt_reissued" | "city.disruption_changed" | "coupon.given" | "payout.adjusted" | "payment.difference_settled" | "account.guest_entered" | "order.own_delivery_overdue" | "payout.shop_paid" | "decision.changed" | "order.change_proposed" | "order.change_dropped" | "delivery.cash_raised";
+export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.account_restricted" | "payout.tax_details_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied" | "payout.uncollected_decided" | "account.login_changed" | "order.changed" | "order.ticket_changed" | "order.addition_answered" | "order.ready_undone" | "order.corrected" | "order.message_sent" | "order.receipt_reissued" | "city.disruption_changed" | "coupon.given" | "payout.adjusted" | "payment.difference_settled" | "account.guest_entered" | "order.own_delivery_overdue" | "payout.shop_paid" | "decision.changed" | "order.change_proposed" | "order.change_dropped" | "delivery.cash_raised" | "restaurant.standing_delivery_changed" | "restaurant.standing_delivery_failed" | "restaurant.invoice_overdue";
 export type Evidence = {
   contacts: number;
   delivery_id?: string | null;
@@ -2128,6 +2159,10 @@ export type FactorSetupRequest = {
   kind: FactorKind;
 };
 export type FailReason = "customer_absent" | "wrong_address" | "refused" | "unsafe" | "damaged" | "lost" | "accident" | "vehicle";
+export type FailureDecision = {
+  date: string;
+  retry: boolean;
+};
 export type FailureRequest = {
   reason: string;
 };
@@ -2354,10 +2389,22 @@ export type InviteServerRequest = {
   address?: string | null;
   valid_s?: number | null;
 };
+export type InvoicePayment = {
+  amount: Money;
+  due_on: string;
+  iban?: string | null;
+};
 export type InvoiceTo = {
   address?: string;
   name: string;
   vat_id?: string;
+};
+export type InvoicedDelivery = {
+  date: string;
+  fee: Money;
+  number: string;
+  order_id: string;
+  reference: string;
 };
 export type Key = {
   deliveries?: boolean;
@@ -2405,6 +2452,19 @@ export type LineCount = {
 export type LinkRequest = {
   code?: string | null;
   password?: string | null;
+};
+export type ListRow = {
+  address: string;
+  courier_shortage?: CourierShortage | null;
+  delivery?: NewDelivery | null;
+  fee?: Money | null;
+  key?: string | null;
+  order_id?: string | null;
+  problems: string[];
+  recipient: string;
+  row: number;
+  state: RowState;
+  suggestions: PlaceFound[];
 };
 export type ListedFactor = {
   factor_id: number;
@@ -2714,13 +2774,14 @@ export type Need = {
   since: Time;
   title: string;
 };
-export type NeedKind = "delivery_failed" | "pin_locked" | "courier_left" | "courier_silent" | "hand_over_stuck" | "courier_missing" | "kitchen_silent" | "order_late" | "message" | "last_shift_ends" | "server_missing" | "payments_stuck" | "disk_filling" | "backup_fails" | "backup_history" | "backup_proof" | "time_in_doubt" | "mail_fails" | "sms_fails" | "certificate_ends" | "server_warning" | "payment_difference" | "fraud_case" | "claim" | "failed_notice";
+export type NeedKind = "delivery_failed" | "pin_locked" | "courier_left" | "courier_silent" | "hand_over_stuck" | "courier_missing" | "kitchen_silent" | "order_late" | "message" | "last_shift_ends" | "standing_failed" | "server_missing" | "payments_stuck" | "disk_filling" | "backup_fails" | "backup_history" | "backup_proof" | "time_in_doubt" | "mail_fails" | "sms_fails" | "certificate_ends" | "server_warning" | "payment_difference" | "fraud_case" | "claim" | "failed_notice";
 export type NewContactRequest = {
   code: string;
   contact: string;
 };
 export type NewDelivery = {
   address: Address;
+  arrive_between?: EtaWindow | null;
   cash_to_collect?: number | null;
   external_id?: string | null;
   min_age?: number | null;
@@ -2730,6 +2791,7 @@ export type NewDelivery = {
   quote_id?: string | null;
   ready_at?: Time | null;
   recipient: string;
+  reference?: string | null;
   size?: number | null;
   tip?: number | null;
 };
@@ -3138,6 +3200,11 @@ export type Page_DecisionView = {
   has_more: boolean;
   next_cursor?: string | null;
 };
+export type Page_InvoicedDelivery = {
+  data: InvoicedDelivery[];
+  has_more: boolean;
+  next_cursor?: string | null;
+};
 export type Page_LedgerRow = {
   data: LedgerRow[];
   has_more: boolean;
@@ -3198,10 +3265,16 @@ export type Page_RunView = {
   has_more: boolean;
   next_cursor?: string | null;
 };
+export type Page_StandingDelivery = {
+  data: StandingDelivery[];
+  has_more: boolean;
+  next_cursor?: string | null;
+};
 export type PaperKind = "receipt" | "credit_note" | "commission_invoice" | "statement";
 export type PaperRow = {
   corrects?: string | null;
   date: string;
+  has_deliveries?: boolean;
   has_xml?: boolean;
   issued_at: Time;
   issuer: string;
@@ -3214,6 +3287,7 @@ export type PaperRow = {
   order_id?: string | null;
   paid_by_platform?: Money | null;
   paper_id: string;
+  payment?: InvoicePayment | null;
   payout_id?: string | null;
   recipient?: string | null;
   restaurant_id?: string | null;
@@ -3856,18 +3930,25 @@ export type ReportTax = {
 export type RequestedDelivery = {
   address?: Address | null;
   arrival?: EtaWindow | null;
+  arrive_between?: EtaWindow | null;
   cancel_fee?: Money | null;
   cash_to_collect: Money;
+  courier_shortage?: CourierShortage | null;
   delivery_state?: DeliveryState | null;
+  ended_at?: Time | null;
   external_id?: string | null;
+  fail_reason?: FailReason | null;
   fee: Money;
   handover_code?: string | null;
   note?: string | null;
   number: string;
   order_id: string;
   phone?: string | null;
+  pictures?: DoorProof[];
   ready_at?: Time | null;
   recipient?: string | null;
+  reference?: string | null;
+  standing_id?: string | null;
   state: OrderState;
   tip: Money;
   tracking_url: string;
@@ -4034,6 +4115,7 @@ export type RoleRequest = {
 export type Roles = {
   data: Role[];
 };
+export type RowState = "ready" | "doubtful" | "similar" | "booked" | "wrong";
 export type Rule = "closing" | "special" | "holiday" | "week";
 export type RuleHits = {
   at_least: number;
@@ -4392,6 +4474,40 @@ export type StaffStatusPatch = {
   ready_in_minutes?: number | null;
   reason?: KitchenReason | null;
   status: StaffStatus;
+};
+export type StandingDate = {
+  date: string;
+  failure?: BookingFailure | null;
+  order_id?: string | null;
+  state?: OrderState | null;
+};
+export type StandingDelivery = {
+  booked?: BookedChange[];
+  dates: StandingDate[];
+  rule: StandingRule;
+  standing_id: string;
+  version: number;
+};
+export type StandingEnded = {
+  booked: BookedChange[];
+};
+export type StandingRule = {
+  address: Address;
+  arrive_between: string;
+  cash_to_collect?: number | null;
+  days: DayOfWeek[];
+  first_day?: string | null;
+  last_day?: string | null;
+  min_age?: number | null;
+  note?: string | null;
+  phone?: string | null;
+  proof?: DoorProof | null;
+  ready_at?: string | null;
+  recipient?: string | null;
+  reference?: string | null;
+  size?: number | null;
+  skipped?: string[];
+  tip?: number | null;
 };
 export type StateHash = {
   applied: number;
@@ -7041,6 +7157,13 @@ export type Routes = {
     body: VerifyRequest;
     answer: LoginAnswer;
   };
+  "GET /v1/papers/{id}/deliveries": {
+    path: { id: string };
+    query: { format?: string };
+    headers: None;
+    body: undefined;
+    answer: Page_InvoicedDelivery;
+  };
   "GET /v1/papers/{id}/pdf": {
     path: { id: string };
     query: None;
@@ -7292,6 +7415,20 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: RequestedDelivery;
+  };
+  "GET /v1/restaurant/{id}/deliveries/{order_id}/proof/{kind}": {
+    path: { id: string; order_id: string; kind: string };
+    query: { width?: number };
+    headers: None;
+    body: undefined;
+    answer: Blob;
+  };
+  "POST /v1/restaurant/{id}/delivery-lists": {
+    path: { id: string };
+    query: { date?: string; arrive_between?: string; ready_at?: string; columns?: string; sheet?: string; doors?: string };
+    headers: None;
+    body: Blob;
+    answer: DeliveryList;
   };
   "POST /v1/restaurant/{id}/delivery-quotes": {
     path: { id: string };
@@ -7593,6 +7730,41 @@ export type Routes = {
     headers: None;
     body: StaffRequest;
     answer: Done;
+  };
+  "GET /v1/restaurant/{id}/standing-deliveries": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Page_StandingDelivery;
+  };
+  "POST /v1/restaurant/{id}/standing-deliveries": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: StandingRule;
+    answer: StandingDelivery;
+  };
+  "PUT /v1/restaurant/{id}/standing-deliveries/{standing_id}": {
+    path: { id: string; standing_id: string };
+    query: { booked?: string };
+    headers: { "If-Match"?: string | null };
+    body: StandingRule;
+    answer: StandingDelivery;
+  };
+  "DELETE /v1/restaurant/{id}/standing-deliveries/{standing_id}": {
+    path: { id: string; standing_id: string };
+    query: { booked?: string };
+    headers: None;
+    body: undefined;
+    answer: StandingEnded;
+  };
+  "POST /v1/restaurant/{id}/standing-deliveries/{standing_id}/failures": {
+    path: { id: string; standing_id: string };
+    query: None;
+    headers: None;
+    body: FailureDecision;
+    answer: StandingDelivery;
   };
   "GET /v1/restaurant/{id}/stock": {
     path: { id: string };

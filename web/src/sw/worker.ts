@@ -115,6 +115,8 @@ const PAGES: Record<string, Record<string, string>> = {
     ...DECISIONS,
     kitchen_commission: "decisions",
     kitchen_claim: "claims",
+    standing_failed: "couriers",
+    invoice_overdue: "papers",
     kitchen_warned: "quality",
     kitchen_limited: "quality",
     kitchen_paused: "quality",

@@ -133,7 +133,7 @@ export class Devices {
     const read = () => {
       const requests = performance.getEntriesByType("resource").slice(-8);
       const asked = requests.map((it) => `${new URL(it.name).pathname}@${it.startTime | 0}`);
-      const text = document.body.innerText.replace(/\s+/g, " ").slice(0, 400);
+      const text = document.body.textContent.replace(/\s+/g, " ").slice(0, 400);
       return `${document.visibilityState} at ${performance.now() | 0}: ${text} (${asked.join(" ")})`;
     };
     const silent = () => setTimeout(10_000, "does not answer", { ref: false });

@@ -148,6 +148,21 @@ test("phone: hidden page does not repeat the courier's last position", { skip },
   await eventually(() => page.clock.runFor(1_000).then(() => page.evaluate(`sent > ${before}`)));
 });
 
+test("phone: courier is warned while the question for the location has no answer", {
+  skip,
+}, async (t) => {
+  const { page } = await openCourier(
+    t,
+    "navigator.geolocation.getCurrentPosition = navigator.geolocation.watchPosition = () => 0",
+  );
+  await page
+    .getByRole("button", { name: /^Start/ })
+    .first()
+    .click();
+  await page.clock.runFor(16_000);
+  await page.getByText("Location access is off").waitFor();
+});
+
 test("phone: courier's sound leaves music alone, and comes back after a call", {
   skip,
 }, async (t) => {

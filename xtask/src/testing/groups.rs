@@ -47,8 +47,12 @@ pub(crate) const FAULTS: &[Pattern] = &[
 ];
 pub(crate) const DEMOS_AND_BENCHMARKS: &[Pattern] = &[DEMOS, BENCHMARKS];
 pub(crate) const IN_A_BROWSER: &[Pattern] = &[BROWSER];
-pub(crate) const SOAK: &[Pattern] =
-    &[Named("node", "router_fuzz"), Named("node", "evenings"), Named("node", "years")];
+pub(crate) const SOAK: &[Pattern] = &[
+    Named("node", "router_fuzz"),
+    Named("node", "evenings"),
+    Named("node", "mornings"),
+    Named("node", "years"),
+];
 pub(crate) const WITH_PEERS: &[Pattern] = &[
     Program("archive", "s3"),
     Named("papers", "counterparts"),

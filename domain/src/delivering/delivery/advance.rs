@@ -206,9 +206,13 @@ impl OrderCase {
     }
 
     /// Allows pick-up if the food is ready, or if the courier enters the hand-over code from the
-    /// kitchen.
+    /// kitchen. Goods with a window never leave before their time.
     fn may_leave(&mut self, code: Option<Digest>) -> Result<PinCheck, Rejection> {
         let is_meeting = self.delivery().is_some_and(|delivery| delivery.meeting.is_some());
+        let state = self.delivery().map_or(DeliveryState::Waiting, |it| it.status.state());
+        if self.order().earliest_pickup().is_some_and(|at| self.at() < at) {
+            return Err(Rejection::OutOfOrder { state });
+        }
         // A shop that only hires couriers may have no tablet.
         if is_meeting
             || self.order().is_courier_request()
@@ -216,10 +220,7 @@ impl OrderCase {
         {
             return Ok(PinCheck::Right);
         }
-        let Some(code) = code else {
-            let state = self.delivery().map_or(DeliveryState::Waiting, |it| it.status.state());
-            return Err(Rejection::OutOfOrder { state });
-        };
+        let Some(code) = code else { return Err(Rejection::OutOfOrder { state }) };
         if self.order().awaits_answer() {
             return Err(Rejection::ProposalOpen);
         }

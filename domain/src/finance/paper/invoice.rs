@@ -1,24 +1,34 @@
-//! Issues the commission invoices of a month from its sums.
+//! Issues the commission invoices of a month from its sums, and reminds of those that are unpaid.
 
 use super::issue::Business;
-use super::{LineItem, NoInvoice, Paper, PaperKind, PaperLine, PaperSubject, Recipient};
+use super::{
+    LineItem, NoInvoice, Paper, PaperKind, PaperLine, PaperSubject, PaymentDue, Recipient,
+};
 use crate::authority::require_system;
 use crate::books::{Books, founded};
 use crate::calendar::LocalDate;
 use crate::city::DayStart;
+use crate::deadline::{Deadline, Due};
 use crate::entry::{Actor, Stamp};
 use crate::ids::{PaperId, RestaurantId};
 use crate::ledger::{Holder, Payee, PostingKind, balance_of};
 use crate::limits::INVOICES_AT_ONCE;
 use crate::money::Money;
 use crate::outcome::{Changes, Outcome, Stop, Write};
+use crate::payout::company::run_by;
 use crate::rejection::Rejection;
 use crate::sales::{Period, SoldItem, Sums};
+use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
-use crate::{Rule, field};
+use crate::{Event, Rule, field};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::sync::Arc;
+
+/// Days from an invoice to the last day for its payment.
+const PAYMENT_DAYS: i64 = 14;
+/// Local minute of the following day at which a shop is reminded.
+const REMINDER_MINUTE: u16 = 10 * 60;
 
 /// Issues commission invoices for a month that has ended. Proposed by the leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -48,6 +58,12 @@ pub(crate) fn issue_invoices(
     let mut is_changed = is_last;
     for restaurant_id in restaurants {
         if let Some(paper) = invoice(city, stamp, restaurant_id, month)? {
+            let zone = &founded(city)?.time_zone;
+            let overdue = paper.payable.as_ref().and_then(|it| it.by.plus_days(1));
+            if let Some(due_at) = overdue.and_then(|day| day.at_minute(REMINDER_MINUTE, zone)) {
+                let due = Due::InvoiceDue(restaurant_id);
+                changes.write(Write::Deadline(Deadline { due_at, due }));
+            }
             changes.issue(city, paper)?;
             is_changed = true;
         }
@@ -83,7 +99,58 @@ fn invoice(
     paper.may_be_owed = stamp.level.has(Rule::OrderKinds)
         && balance_of(city, Holder::Restaurant(restaurant_id))?.amount > Money::ZERO;
     paper.recipient = Some(Recipient::Business(restaurant.party));
-    Ok(Some(Paper { payee: Some(Payee::Restaurant(restaurant_id)), lines, ..paper }))
+    (paper.payee, paper.lines) = (Some(Payee::Restaurant(restaurant_id)), lines);
+    if stamp.level.has(Rule::RegularClients) {
+        let fees = LineItem::Earned(PostingKind::CourierFee);
+        paper.lists_orders = paper.lines.iter().any(|line| line.item == fees);
+        let debt = debt_before(city, restaurant_id, paper.date, stamp.at)?;
+        let (amount, by) = (debt.min(paper.total()), paper.date.plus_days(PAYMENT_DAYS));
+        let bank = city.payee(Holder::Bank)?.and_then(|it| Some(it.bank.as_ref()?.sealed.clone()));
+        let by = by.filter(|_| amount > Money::ZERO);
+        paper.payable = by.map(|by| PaymentDue { amount, debt, by, bank });
+        paper.may_be_owed = paper.payable.is_some();
+    }
+    Ok(Some(paper))
+}
+
+/// Computes what a company still owes from before the month of a day. Payments and earnings count
+/// against the oldest debt.
+fn debt_before(
+    city: &impl View,
+    payee_id: RestaurantId,
+    day: LocalDate,
+    now: Timestamp,
+) -> Result<Money, Unreadable> {
+    let mut debt = balance_of(city, Holder::Restaurant(payee_id))?.amount.0;
+    let today = LocalDate::of_entry(now, &founded(city)?.time_zone);
+    let months = std::iter::successors(Some(day.month_start()), |it| it.month_end().plus_days(1));
+    for month in months.take_while(|month| *month <= today).take(12) {
+        let Some(stored) = city.period_sums(Period::Month(month), Some(payee_id))? else {
+            continue;
+        };
+        let costs = stored.sums.earnings.iter().filter(|it| *it.0 != PostingKind::ShopPayment);
+        debt += costs.map(|(_, amount)| amount.0.min(0)).sum::<i64>();
+    }
+    Ok(Money(debt))
+}
+
+/// Reports an invoice that is overdue.
+pub(crate) fn remind(
+    city: &impl View,
+    stamp: &Stamp,
+    deadline: Deadline,
+    payee_id: RestaurantId,
+) -> Result<Outcome, Stop> {
+    let mut changes = Changes::new(stamp);
+    changes.write(Write::DropDeadline(deadline));
+    let day = LocalDate::of_entry(deadline.due_at, &founded(city)?.time_zone);
+    let issued = day.plus_days(-PAYMENT_DAYS - 1).unwrap_or(day);
+    let amount = debt_before(city, payee_id, issued, stamp.at)?;
+    // The buyer of a shop does not owe its seller's invoices.
+    if let Some(restaurant_id) = run_by(city, payee_id)?.filter(|_| amount > Money::ZERO) {
+        changes.event(Event::InvoiceOverdue { restaurant_id, amount });
+    }
+    Ok(changes.yes())
 }
 
 fn lines(sums: &Sums) -> Vec<PaperLine> {

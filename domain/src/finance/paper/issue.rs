@@ -132,6 +132,7 @@ impl Paper {
             supplied: None,
             paid_with: None,
             lists_orders: false,
+            payable: None,
             paid_by_platform: Money::ZERO,
         })
     }

@@ -110,9 +110,26 @@ pub struct Paper {
     /// Name of the local method that paid the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub paid_with: Option<String>,
-    /// True on a statement whose document lists the orders, which it takes from the ledger.
+    /// True on a statement or invoice whose document lists the orders, which it takes from the
+    /// ledger.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub lists_orders: bool,
+    /// Request for payment on a monthly invoice. `None` if nothing is owed, and below level 5.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub payable: Option<PaymentDue>,
+}
+
+/// Amount that a shop must transfer for an invoice.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PaymentDue {
+    /// Part of the invoice that earnings and payments have not covered.
+    pub amount: Money,
+    /// The shop's whole debt from past months, with tips and earlier invoices.
+    pub debt: Money,
+    /// Last day for the payment.
+    pub by: LocalDate,
+    /// The company's bank account, encrypted for the city. `None` if it had none.
+    pub bank: Option<Sealed>,
 }
 
 /// Name, address and VAT id on a paper. Each may be empty.

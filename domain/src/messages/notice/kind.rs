@@ -182,6 +182,9 @@ kinds! {
     /// Messages about a higher price, sent from feature level 5 on.
     ChangeProposed = "change_proposed": Orders Customer, Person true 30;
     CourierCash = "courier_cash": Work Courier, Apps true 30;
+    /// Messages to shops, sent from feature level 5 on.
+    StandingFailed = "standing_failed": Work Kitchen, Person false 1440;
+    InvoiceOverdue = "invoice_overdue": Work Kitchen, Person false 10080;
 }
 
 impl NoticeKind {

@@ -77,6 +77,7 @@ pub fn planned(city: &impl View, event: &Event) -> Result<Vec<PlannedNotice>, Un
     plan.of_measures(event);
     plan.of_corrections(event);
     plan.of_payouts(city, event)?;
+    plan.of_shops(city, event)?;
     plan.said.extend(crate::joining::notice::planned(city, event)?);
     Ok(plan.said)
 }
@@ -122,6 +123,19 @@ impl NoticePlanner {
 
     fn kitchen(&mut self, restaurant_id: RestaurantId, kind: NoticeKind) {
         self.say(RecipientGroup::Kitchen(restaurant_id), kind, self.about());
+    }
+
+    fn of_shops(&mut self, city: &impl View, event: &Event) -> Result<(), Unreadable> {
+        let about = |id, amount| NoticeDetails { restaurant_id: Some(id), amount, ..self.about() };
+        if let Event::InvoiceOverdue { restaurant_id: id, amount } = *event {
+            let about = about(id, Some(amount));
+            self.say(RecipientGroup::Deciders(id), NoticeKind::InvoiceOverdue, about);
+        } else if let Event::StandingFailed { restaurant_id: id, standing_id } = *event
+            && city.standing_list(id)?.is_some_and(|it| it.leads_failures(standing_id))
+        {
+            self.say(RecipientGroup::Kitchen(id), NoticeKind::StandingFailed, about(id, None));
+        }
+        Ok(())
     }
 
     fn operators(&mut self, kind: NoticeKind) {

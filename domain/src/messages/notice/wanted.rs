@@ -93,6 +93,8 @@ fn is_wanted_in(kind: NoticeKind, order: &Order, state: OrderState, waits: bool)
         | NoticeKind::DecisionAnswered
         | NoticeKind::KitchenCommission
         | NoticeKind::OperatorsDecision
+        | NoticeKind::StandingFailed
+        | NoticeKind::InvoiceOverdue
         | NoticeKind::WebhookOff
         | NoticeKind::WebhookEnded => true,
     }

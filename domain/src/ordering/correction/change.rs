@@ -205,7 +205,9 @@ impl OrderCase {
         let Window { from, to } = self.order().promised;
         let late_ms = onward_m.map_or(0, |it| self.at().plus_ms(travel_ms(it)).ms_since(to));
         let later_ms = (self.order().ride_ms() - ride_ms).max(late_ms).max(0);
-        self.set_promise(Window { from: from.plus_ms(later_ms), to: to.plus_ms(later_ms) });
+        if self.order().window().is_none() || self.order().status == OrderStatus::HandedOff {
+            self.set_promise(Window { from: from.plus_ms(later_ms), to: to.plus_ms(later_ms) });
+        }
         if state == DeliveryState::AtDoor {
             self.resume();
         }

@@ -79,6 +79,7 @@ impl OrderCase {
         self.move_order(status);
         self.event(event);
         self.end_delivery();
+        self.follow_standing(city)?;
         self.book_end(city, &bill, carrier)?;
         // A cancelled delivery forgets its courier, whose earlier unpaid trip may be reviewed.
         if let Some(id) = carrier.filter(|_| self.carrier().is_none() && !bill.callout.is_zero())

@@ -181,6 +181,7 @@ impl OrderCase {
 
     /// Sets when the food will be ready, and moves the search for a courier accordingly.
     pub(crate) fn promise(&mut self, ready_at: Timestamp) {
+        let ready_at = self.order().earliest_pickup().map_or(ready_at, |at| at.max(ready_at));
         self.order_mut().ready_at = Some(ready_at);
         self.change_delivery(|delivery| delivery.ready_at = ready_at);
         self.expect_own(ready_at);

@@ -12,6 +12,7 @@ use crate::ids::{OrderId, RestaurantId};
 use crate::ledger::{Holder, balance_of};
 use crate::limits::OPEN_HIRES;
 use crate::money::Money;
+use crate::order::Order;
 use crate::order::case::OrderCase;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::payout::uncollected::allowance;
@@ -88,14 +89,31 @@ impl Agreement {
 
     /// Forgets the hires that have ended, and sums the cost of the others.
     pub(crate) fn running_hires(&mut self, city: &impl View) -> Result<i64, Unreadable> {
-        let mut cost = 0;
-        for id in std::mem::take(&mut self.hires) {
-            if let Some(order) = hot_order(city, id)?.filter(|it| it.ended_at.is_none()) {
-                cost += order.hire_cost().0;
-                self.hires.push(id);
-            }
-        }
-        Ok(cost)
+        let running = self.running(city)?;
+        self.hires = running.iter().map(|order| order.id).collect();
+        Ok(running.iter().map(|order| order.hire_cost().0).sum())
+    }
+
+    /// Lists the orders with a hired courier that have not ended.
+    ///
+    /// # Errors
+    /// If the state cannot be read.
+    pub fn running(&self, city: &impl View) -> Result<Vec<Arc<Order>>, Unreadable> {
+        let orders = self.hires.iter().filter_map(|id| hot_order(city, *id).transpose());
+        orders.filter(|it| !it.as_ref().is_ok_and(|it| it.ended_at.is_some())).collect()
+    }
+
+    /// Finds the running courier request with an external id.
+    ///
+    /// # Errors
+    /// If the state cannot be read.
+    pub fn running_request(
+        &self,
+        city: &impl View,
+        external_id: &str,
+    ) -> Result<Option<Arc<Order>>, Unreadable> {
+        let is_it = |it: &super::Parcel| it.external_id.as_deref() == Some(external_id);
+        Ok(self.running(city)?.into_iter().find(|order| order.parcel().is_some_and(is_it)))
     }
 
     /// Computes the credit that is left.

@@ -6,7 +6,7 @@
 use super::{Agreement, OrderKind, OrderSource};
 use crate::account::erase::{erase, is_erasable};
 use crate::account::sign_up::create_account;
-use crate::account::{SignUp, StaffRole};
+use crate::account::{Account, SignUp, StaffRole};
 use crate::authority::{person, require_staff};
 use crate::deadline::{Deadline, Due};
 use crate::entry::{Actor, Stamp};
@@ -53,6 +53,23 @@ impl Guest {
     pub fn id(order_id: OrderId) -> AccountId {
         AccountId::derive(order_id.city(), &[b"guest of", &order_id.0])
     }
+
+    /// Creates the guest's account.
+    pub(super) fn account(
+        self,
+        city: &impl View,
+        stamp: &Stamp,
+        account_id: AccountId,
+        request: Digest,
+    ) -> Result<Account, Stop> {
+        let Self { key, name, contact } = self;
+        // Real logins are keyed hashes, so none leads here.
+        let login = Digest(Sha256::digest(account_id.0).into());
+        let (password, key) = (String::new(), Some(key));
+        let wish =
+            SignUp { account_id, login, contact, name, password, locale: None, request, key };
+        create_account(city, stamp, wish)
+    }
 }
 
 impl OrderKind {
@@ -97,22 +114,10 @@ impl OrderCase {
         &mut self,
         city: &impl View,
         stamp: &Stamp,
-        Guest { key, name, contact }: Guest,
+        guest: Guest,
     ) -> Result<(), Stop> {
         let (account_id, request) = (self.order().customer_id, self.order().request);
-        // Real logins are keyed hashes, so none leads here.
-        let login = Digest(Sha256::digest(account_id.0).into());
-        let wish = SignUp {
-            account_id,
-            login,
-            contact,
-            name,
-            password: String::new(),
-            locale: None,
-            request,
-            key: Some(key),
-        };
-        self.write(Write::Account(Arc::new(create_account(city, stamp, wish)?)));
+        self.write(Write::Account(Arc::new(guest.account(city, stamp, account_id, request)?)));
         self.event(Event::GuestEntered { account_id });
         self.set_deadline(stamp.at.plus_ms(GUEST_KEPT_MS), Due::GuestEnds(account_id));
         Ok(())

@@ -2,12 +2,11 @@
 
 use super::{Agreement, Parcel, Tariff};
 use crate::Rule;
-use crate::authority::person;
 use crate::books::founded;
 use crate::city::{ZoneFound, terms_of};
-use crate::entry::{Actor, Stamp};
+use crate::entry::Stamp;
 use crate::field;
-use crate::ids::CourierId;
+use crate::ids::{AccountId, CourierId};
 use crate::ledger::{Holder, LedgerDraft, PostingKind, balance_of};
 use crate::limits::{DELIVERY_RADIUS_M, SCHEDULED_MS};
 use crate::money::Money;
@@ -96,6 +95,9 @@ pub fn hire_fee(
         }
         None => {
             let pay = price(rules.courier_base, rules.courier_per_km, metres);
+            if pay.is_zero() && stamp.level.has(Rule::RegularClients) {
+                return Ok(Err(Rejection::TariffMissing));
+            }
             HireFee::of(share(pay, USUAL_PERCENT, 100), rate, true)
         }
     };
@@ -162,7 +164,7 @@ impl OrderCase {
         &mut self,
         city: &impl View,
         stamp: &Stamp,
-        actor: &Actor,
+        senders: &[AccountId],
         tip_before: Money,
     ) -> Result<(), Stop> {
         if !stamp.level.has(Rule::MoneyGate) {
@@ -172,15 +174,16 @@ impl OrderCase {
         if let Some(hire) = order.kind.hire.as_ref().filter(|_| order.shop_tip() > tip_before) {
             check_tip_for(city, stamp, hire.fee.gross(), Money::ZERO, order.shop_tip())?;
         }
-        let sender = person(actor).map(|id| city.account(id)).transpose()?.flatten();
-        let Some(id) = sender.and_then(|it| it.courier) else { return Ok(()) };
-        if self.holder() == Some(id) {
-            return Err(Rejection::OwnMatter.into());
+        for sender in senders {
+            let Some(id) = city.account(*sender)?.and_then(|it| it.courier) else { continue };
+            if self.holder() == Some(id) {
+                return Err(Rejection::OwnMatter.into());
+            }
+            if self.courier().is_some_and(|it| it.id == id) {
+                self.withdraw_offer();
+            }
+            self.change_delivery(|delivery| delivery.requested_by.extend([id]));
         }
-        if self.courier().is_some_and(|it| it.id == id) {
-            self.withdraw_offer();
-        }
-        self.change_delivery(|delivery| delivery.requested_by.extend([id]));
         Ok(())
     }
 

@@ -8,6 +8,8 @@ mod hire;
 pub(crate) mod own;
 mod request;
 mod settings;
+pub(crate) mod standing;
+mod window;
 
 use crate::command_table::{commands, text};
 use crate::correction::is_default;
@@ -26,9 +28,14 @@ pub use guest::{Guest, PlacePhoneOrder};
 pub use hire::{CourierHire, HireFee, hire_fee};
 pub use own::{AdvanceOwnDelivery, OwnRide, OwnStep, PassToCity};
 pub use request::{
-    CancelRequested, ChangeRequested, DoorProof, Parcel, RequestCourier, cancel_fee,
+    CancelRequested, ChangeRequested, ChangedGoods, DoorProof, Parcel, RequestCourier, cancel_fee,
 };
 pub use settings::{DeliveredBy, PageSlug, SetShopSettings, ShopSettings};
+pub use standing::{
+    BookStanding, BookingFailure, EndStanding, FailedDate, PutStanding, SKIPPED_DAYS,
+    STANDING_DELIVERIES, SettleStanding, StandingDelivery, StandingList, StandingSchedule,
+};
+pub use window::window_pickup;
 
 commands! {
     /// Commands of a restaurant's own business.
@@ -38,10 +45,12 @@ commands! {
             about text(c.restaurant_id) => settings::set_settings(city, stamp, actor, c);
         SetAgreement(c: SetAgreement) = "set_agreement", login FreshFromFive, since Level::FOUR,
             about text(c.restaurant_id) => agreement::set_agreement(city, stamp, actor, c);
-        RequestCourier(c: Box<RequestCourier>) = "request_courier", login Any, since Level::FOUR,
+        RequestCourier(c: Box<RequestCourier>) = "request_courier", login Any,
+            since c.parcel.since(),
             about text(c.order_id), scope Deliveries
             => request::request_courier(city, stamp, actor, *c);
-        ChangeRequested(c: Box<ChangeRequested>) = "change_requested", login Any, since Level::FOUR,
+        ChangeRequested(c: Box<ChangeRequested>) = "change_requested", login Any,
+            since if c.window.is_some() || c.goods.is_some() { Level::FIVE } else { Level::FOUR },
             about text(c.order_id), scope Deliveries
             => request::change_requested(city, stamp, actor, *c);
         CancelRequested(c: CancelRequested) = "cancel_requested", login Any, since Level::FOUR,
@@ -55,6 +64,17 @@ commands! {
             about text(c.order_id), scope Orders => own::advance(city, stamp, actor, c);
         PassToCity(c: PassToCity) = "pass_to_city", login Any, since Level::FOUR,
             about text(c.order_id), scope Deliveries => own::pass_to_city(city, stamp, actor, c);
+        PutStanding(c: Box<PutStanding>) = "put_standing", login Any, since Level::FIVE,
+            about text(c.standing_id), scope Deliveries
+            => standing::put::put_standing(city, stamp, actor, *c);
+        EndStanding(c: EndStanding) = "end_standing", login Any, since Level::FIVE,
+            about text(c.standing_id), scope Deliveries
+            => standing::put::end_standing(city, stamp, actor, c);
+        BookStanding(c: Box<BookStanding>) = "book_standing", login Any, since Level::FIVE,
+            about text(c.standing_id) => standing::book::book_standing(city, stamp, actor, *c);
+        SettleStanding(c: SettleStanding) = "settle_standing", login Any, since Level::FIVE,
+            about text(c.standing_id), scope Deliveries
+            => standing::book::settle_standing(city, stamp, actor, c);
     }
     pub fn subject(&self) -> Option<String>;
     pub fn reason(&self) -> Option<&str>;

@@ -146,7 +146,12 @@ pub(super) fn pass_to_city(
     case.take_credit(city)?;
     case.watch_own(None, false);
     case.set_delivery(Some(delivery));
-    case.guard_hire(city, stamp, actor, crate::money::Money::ZERO)?;
+    case.guard_hire(
+        city,
+        stamp,
+        crate::authority::person(actor).as_slice(),
+        crate::money::Money::ZERO,
+    )?;
     case.measure_delivery(city)?;
     case.fix_pay();
     if !case.order().kitchen_awaited {

@@ -1,16 +1,20 @@
 //! Couriers on request: creates, changes and cancels the delivery of goods that were sold
 //! elsewhere.
 
-use super::{CourierHire, Guest, OrderKind, OrderSource};
+use super::window::{pickup_in, window_pickup};
+use super::{Agreement, CourierHire, Guest, OrderKind, OrderSource};
 use crate::Rule;
+use crate::authority::person;
 use crate::books::founded;
 use crate::city::rules_at;
 use crate::correction::{NewDoor, RequestKey};
+use crate::deadline::Due;
 use crate::delivery::Delivery;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
-use crate::ids::{AccountId, OrderId, PaymentId, RestaurantId};
+use crate::ids::{AccountId, OrderId, PaymentId, RestaurantId, StandingId};
+use crate::level::Level;
 use crate::limits::{HIRE_PORTIONS, MINIMUM_AGE, NAME_LETTERS};
 use crate::money::Money;
 use crate::order::cancel::situation;
@@ -22,7 +26,7 @@ use crate::order::place::new_delivery;
 use crate::order::sale::check_destination;
 use crate::order::schedule::OrderTiming;
 use crate::order::{
-    ASAP_WINDOW_MS, CancelReason, Fault, Order, OrderState, OrderStatus, Pins, RelativeWindow,
+    ASAP_WINDOW_MS, CancelReason, Fault, Order, OrderState, OrderStatus, Pin, Pins, RelativeWindow,
     Window, late_party, travel_ms,
 };
 use crate::outcome::{Outcome, Stop, repeated};
@@ -47,7 +51,7 @@ pub enum DoorProof {
 }
 
 /// Details of goods that are on no menu.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Parcel {
     /// The shop's own id of the order.
     pub external_id: Option<String>,
@@ -55,12 +59,53 @@ pub struct Parcel {
     pub proof: Option<DoorProof>,
     /// Age that the courier checks. 0 for none.
     pub min_age: u8,
+    /// Text by which the shop finds the delivery on its invoice. It need not be unique.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// Period in which the goods are wanted at the door. It is the promise.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub window: Option<Window>,
+    /// Time at which goods with a window are ready. `None` if they were at the request.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub goods_at: Option<Timestamp>,
+    /// Standing delivery that has made the request.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub standing_id: Option<StandingId>,
+}
+
+impl Parcel {
+    pub(super) fn since(&self) -> Level {
+        let is_old = (&self.reference, self.window, self.goods_at, self.standing_id)
+            == (&None, None, None, None);
+        if is_old { Level::FOUR } else { Level::FIVE }
+    }
+
+    fn check(&self, size: u32) -> Result<(), Rejection> {
+        field::amount("/tip", self.tip)?;
+        field::number("/size", size.into(), 1..=HIRE_PORTIONS)?;
+        field::number("/min_age", self.min_age.into(), 0..=MINIMUM_AGE)?;
+        let texts = [("/external_id", &self.external_id), ("/reference", &self.reference)];
+        texts.into_iter().try_for_each(|(name, text)| {
+            text.iter().try_for_each(|text| field::letters(name, text, 1..=NAME_LETTERS))
+        })
+    }
+}
+
+/// New details of a request's goods.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChangedGoods {
+    pub size: u32,
+    pub proof: Option<DoorProof>,
+    pub min_age: u8,
+    pub reference: Option<String>,
+    /// PIN for the door, if the order needs one and has none.
+    pub pin: Option<Pin>,
 }
 
 /// Requests a courier. Allowed for staff of the shop.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RequestCourier {
-    /// Derived from the shop and the external id, or else the idempotency key.
+    /// Derived from the shop, the external id and the idempotency key.
     pub order_id: OrderId,
     pub restaurant_id: RestaurantId,
     pub guest: Guest,
@@ -95,6 +140,10 @@ pub struct ChangeRequested {
     pub ready_at: Option<Timestamp>,
     pub cash: Option<Money>,
     pub tip: Option<Money>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub window: Option<Window>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub goods: Option<ChangedGoods>,
 }
 
 /// Cancels a courier request until the pickup. Allowed for staff of the shop.
@@ -111,16 +160,38 @@ pub(super) fn request_courier(
     wish: RequestCourier,
 ) -> Result<Outcome, Stop> {
     check(&wish)?;
-    let RequestCourier { order_id, restaurant_id, door, cash, parcel, .. } = wish;
+    let RequestCourier { order_id, restaurant_id, ref parcel, .. } = wish;
     let kind = OrderKind::entered(city, actor, restaurant_id, OrderSource::CourierRequest)?;
-    if let Some(known) = city.order(order_id)? {
+    let mut known = city.order(order_id)?;
+    if let Some(id) = parcel.external_id.as_ref().filter(|_| known.is_none())
+        && stamp.level.has(Rule::RegularClients)
+    {
+        known = Agreement::of(city, restaurant_id)?.running_request(city, id)?;
+    }
+    if let Some(known) = known {
         return repeated(
             known.restaurant_id == restaurant_id && known.request == wish.request,
             known.placed_index,
         );
     }
+    open_request(city, stamp, (kind, person(actor).as_slice()), wish)
+}
+
+/// Creates the order of a request. `senders` are the people who may not carry it.
+pub(super) fn open_request(
+    city: &impl View,
+    stamp: &Stamp,
+    (kind, senders): (OrderKind, &[AccountId]),
+    wish: RequestCourier,
+) -> Result<Outcome, Stop> {
+    check(&wish)?;
+    let RequestCourier { order_id, restaurant_id, door, cash, mut parcel, .. } = wish;
     let shop = city.restaurant(restaurant_id)?.ok_or(Rejection::RestaurantUnknown)?;
-    let (guest_id, ready_at) = (Guest::id(order_id), wish.ready_at.max(stamp.at));
+    let (guest_id, mut ready_at) = (Guest::id(order_id), wish.ready_at.max(stamp.at));
+    if let Some(window) = parcel.window {
+        parcel.goods_at = Some(ready_at).filter(|at| *at > stamp.at);
+        ready_at = window_pickup(window, door.distance_m, ready_at, stamp.at)?;
+    }
     let delivery = new_delivery(stamp, guest_id, order_id, &shop, &door.destination, ready_at);
     let door_pin = wish.pins.door.filter(|_| parcel.proof == Some(DoorProof::Pin));
     let order = Order {
@@ -160,7 +231,7 @@ pub(super) fn request_courier(
     let fee = case.price_hire(city, stamp)?;
     let fee = wish.quoted.map_or(fee, |quoted| fee.with_gross(quoted));
     case.order_mut().kind.hire = Some(Box::new(CourierHire { fee, parcel: Some(parcel) }));
-    case.guard_hire(city, stamp, actor, Money::ZERO)?;
+    case.guard_hire(city, stamp, senders, Money::ZERO)?;
     case.take_credit(city)?;
     case.admit(city, stamp, wish.guest)?;
     case.fix_pay();
@@ -178,13 +249,7 @@ fn check(wish: &RequestCourier) -> Result<(), Rejection> {
     check_destination(&door.destination)?;
     field::sealed("/recipient", &wish.contact.0)?;
     field::sealed("/note", &wish.note)?;
-    field::amount("/tip", parcel.tip)?;
-    field::number("/size", wish.size.into(), 1..=HIRE_PORTIONS)?;
-    field::number("/min_age", parcel.min_age.into(), 0..=MINIMUM_AGE)?;
-    parcel
-        .external_id
-        .iter()
-        .try_for_each(|id| field::letters("/external_id", id, 1..=NAME_LETTERS))
+    parcel.check(wish.size)
 }
 
 fn cash_receipt(
@@ -242,19 +307,22 @@ pub(super) fn change_requested(
         if tip < before.shop_tip() && case.courier().is_some() {
             return Err(field::invalid("/tip", "at least what the courier was offered").into());
         }
-        let parcel = case.order_mut().kind.hire.as_mut().and_then(|it| it.parcel.as_mut());
-        parcel.into_iter().for_each(|parcel| parcel.tip = tip);
+        case.change_parcel(|parcel| parcel.tip = tip);
     }
-    if let Some(at) =
-        wish.ready_at.filter(|at| Some(stamp.at.max(*at)) != before.ready_at.max(Some(stamp.at)))
-    {
+    wish.goods.map(|goods| case.change_goods(goods)).transpose()?;
+    let window = wish.window.or(before.window());
+    let is_moved = |at: &Timestamp| Some(stamp.at.max(*at)) != before.ready_at.max(Some(stamp.at));
+    if let Some(at) = wish.ready_at.filter(|at| window.is_none() && is_moved(at)) {
         case.move_pickup(city, stamp, at.max(stamp.at))?;
     }
     if wish.door.map(|door| case.move_door(city, door, false)).transpose()? == Some(true) {
         case.reprice_hire(city, stamp)?;
     }
+    if let Some(window) = window {
+        case.follow_window(city, stamp, window, wish.ready_at)?;
+    }
     if case.order().hire_cost() > before.hire_cost() || wish.cash.or(wish.tip).is_some() {
-        case.guard_hire(city, stamp, actor, before.shop_tip())?;
+        case.guard_hire(city, stamp, person(actor).as_slice(), before.shop_tip())?;
     }
     if case.order().hire_cost() > before.hire_cost() {
         case.take_credit(city)?;
@@ -317,6 +385,65 @@ impl OrderCase {
         if is_there { Ok(()) } else { Err(self.moved_on()) }
     }
 
+    fn change_parcel(&mut self, change: impl FnOnce(&mut Parcel)) {
+        let parcel = self.order_mut().kind.hire.as_mut().and_then(|it| it.parcel.as_mut());
+        parcel.map(change);
+    }
+
+    fn change_goods(&mut self, goods: ChangedGoods) -> Result<(), Rejection> {
+        let ChangedGoods { size, proof, min_age, reference, pin } = goods;
+        let old = self.order().parcel().cloned().unwrap_or_default();
+        let old_size = self.delivery().map_or(size, |it| it.size);
+        if (old_size, old.proof, old.min_age) != (size, proof, min_age) && self.courier().is_some()
+        {
+            let rule = "the size and proof that the courier was offered: or cancel the delivery";
+            return Err(field::invalid("/size", rule));
+        }
+        let new = Parcel { proof, min_age, reference, ..old };
+        new.check(size)?;
+        self.change_parcel(|parcel| *parcel = new);
+        self.change_delivery(|delivery| delivery.size = size);
+        let pins = &mut self.order_mut().pins;
+        pins.door = pins.door.take().or(pin).filter(|_| proof == Some(DoorProof::Pin));
+        Ok(())
+    }
+
+    /// Sets the window, and moves the pickup to fit it, the door and the time of the goods.
+    fn follow_window(
+        &mut self,
+        city: &impl View,
+        stamp: &Stamp,
+        window: Window,
+        ready_at: Option<Timestamp>,
+    ) -> Result<(), Stop> {
+        let (order, now) = (self.order(), stamp.at);
+        let old = order.parcel().cloned().unwrap_or_default();
+        let was_at = if old.window.is_some() { old.goods_at } else { order.ready_at };
+        let ready_at = ready_at.or(was_at).unwrap_or_default().max(now);
+        let is_same = old.window == Some(window) && was_at.max(Some(now)) == Some(ready_at);
+        // A late delivery can still get another door or note.
+        let pickup_at = match is_same {
+            true => pickup_in(window, order.distance_m, ready_at),
+            false => window_pickup(window, order.distance_m, ready_at, now)?,
+        };
+        if is_same && order.first_ready_at.max(Some(now)) == Some(pickup_at) {
+            return Ok(());
+        }
+        let goods_at = Some(ready_at).filter(|at| *at > now);
+        self.change_parcel(|parcel| (parcel.window, parcel.goods_at) = (Some(window), goods_at));
+        self.move_pickup(city, stamp, pickup_at)
+    }
+
+    /// Erases the recipient of an ended order soon, if its standing delivery was deleted.
+    pub(crate) fn follow_standing(&mut self, city: &impl View) -> Result<(), Unreadable> {
+        if let Some(id) = self.order().parcel().and_then(|it| it.standing_id)
+            && city.standing_delivery(id)?.is_none()
+        {
+            self.set_deadline(self.at(), Due::GuestEnds(self.order().customer_id));
+        }
+        Ok(())
+    }
+
     /// Sets the promise, and the start of the search if the goods are ready much later.
     fn plan_pickup(
         &mut self,
@@ -326,10 +453,11 @@ impl OrderCase {
         let (now, from_ms) = (self.at(), travel_ms(self.order().distance_m));
         let order = self.order_mut();
         let from = ready_at.plus_ms(from_ms);
-        order.promised = arrival
-            .map_or(Ok(Window { from, to: from.plus_ms(ASAP_WINDOW_MS) }), |it| {
-                it.after(ready_at)
-            })?;
+        order.promised = match (order.window(), arrival) {
+            (Some(window), _) => window,
+            (None, Some(arrival)) => arrival.after(ready_at)?,
+            (None, None) => Window { from, to: from.plus_ms(ASAP_WINDOW_MS) },
+        };
         order.kitchen_at = ready_at.plus_ms(-SEARCH_AHEAD_MS).max(now);
         order.when = if order.kitchen_at > now {
             OrderTiming::Slot { start: order.promised.from }
@@ -351,7 +479,8 @@ impl OrderCase {
             let rule = "within 45 minutes, since a courier has accepted: or cancel the delivery";
             return Err(field::invalid("/ready_at", rule).into());
         }
-        self.order_mut().ready_at = Some(ready_at);
+        let order = self.order_mut();
+        (order.ready_at, order.first_ready_at) = (Some(ready_at), Some(ready_at));
         self.price_hire(city, stamp)?;
         self.drop_order_deadlines();
         if is_far {

@@ -137,7 +137,9 @@ pub(crate) fn erase(
         Arc::unwrap_or_clone(account),
     ))));
     changes.event(Event::AccountErased { account_id });
-    Ok(changes.yes())
+    let mut outcome = changes.yes();
+    crate::shop::standing::erase_rule_of(city, stamp, account_id, &mut outcome)?;
+    Ok(outcome)
 }
 
 /// Returns false for people with open orders, deliveries or cash, and for operators.

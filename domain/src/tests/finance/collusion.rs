@@ -50,6 +50,14 @@ const ORDERS: [&str; 24] = [
     "rules enforce if 0: account_orders_hour 1 40; place # at r1 by @: 1 gold; pay #; \
         decide # deny; rules shadow if 1: account_orders_hour 1 40",
 ];
+/// Standing deliveries that a courier has made or edited.
+const STANDING: [&str; 3] = [
+    "standing s# by carl; book # at r1 of s# tip 400; rehire # opens 0 closes 60",
+    "standing s# by boss; book # at r1 of s# collect 9000; rehire # opens 0 closes 60",
+    "standing s# by carl; standing s# hour 12; credit r1 limit 0; book # at r1 of s#; \
+        credit r1 limit 20000; settle_standing s# day 0 retry; book # at r1 of s# collect 400; \
+        rehire # opens 0 closes 60; end_standing s#",
+];
 /// Steps while the kitchen cooks.
 const CHANGES: [&str; 12] = [
     "seen # by r1",
@@ -203,7 +211,12 @@ fn pay_never_exceeds_the_money_and_each_command_is_generated_or_moves_none() {
         let order = |customer| [customer, "carl", ORDERS[0], CHANGES[0], "cancel # by @"];
         ["heir", "new-#"].map(|customer| vec![(order(customer), vec![(step, 0)])])
     });
-    for plot in after_a_debt.chain(seeded_plots().take(700)) {
+    let standing = STANDING.into_iter().flat_map(|order| ENDS.map(|end| (order, end)));
+    let standing = standing.zip(AFTERWARDS.into_iter().cycle()).flat_map(|((order, end), step)| {
+        let later = vec![(step, 0), ("run -; settle_run -", 0), ("end_standing s#", 0)];
+        ["carl", "cora"].map(|by| vec![(["ann", by, order, CHANGES[0], end], later.clone())])
+    });
+    for plot in after_a_debt.chain(standing).chain(seeded_plots().take(700)) {
         let mut town = start.clone();
         let found = play(&mut town, &plot);
         assert!(found.is_empty(), "{found:#?}");

@@ -11,4 +11,5 @@ mod oracle;
 mod pickup;
 mod prices;
 mod ratings;
+mod regulars;
 mod substitutions;

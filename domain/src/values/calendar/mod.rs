@@ -120,8 +120,21 @@ impl LocalDate {
 
     /// Start of the day in an IANA time zone. An unknown zone counts as UTC.
     pub fn begins(self, time_zone: &str) -> Option<Timestamp> {
+        self.at_minute(0, time_zone)
+    }
+
+    /// First moment at which local clocks show this minute of the day, or have passed it.
+    pub fn at_minute(self, minute: u16, time_zone: &str) -> Option<Timestamp> {
         let zone = TimeZone::get(time_zone).unwrap_or(TimeZone::UTC);
-        Days { zone: &zone, today: self.0 }.opens(0)
+        Days { zone: &zone, today: self.0 }.opens(minute.into())
+    }
+
+    /// Start and end of a range that begins on this date.
+    pub fn window(self, range: Range, time_zone: &str) -> Option<(Timestamp, Timestamp)> {
+        let zone = TimeZone::get(time_zone).unwrap_or(TimeZone::UTC);
+        let days = Days { zone: &zone, today: self.0 };
+        let to = i32::from(range.to) + if range.to <= range.from { DAY_MINUTES } else { 0 };
+        days.opens(range.from.into()).zip(days.closes(to))
     }
 }
 

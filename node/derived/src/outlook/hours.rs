@@ -2,6 +2,7 @@
 
 use super::demand::{LocalHour, SampledOrder};
 use super::past_orders::sample_hour;
+use super::staff::OPEN_ENDED_MS;
 use super::{CityOutlook, UsualDemand};
 use api::shifts::{ComingHour, ComingHours, DemandBasis, RestaurantDemand};
 use api::wire::Time;
@@ -10,6 +11,7 @@ use domain::delivery::DeliveryState;
 use domain::ids::CourierId;
 use domain::order::{OrderState, OrderTiming, StepKind};
 use domain::time::{HOUR_MS, MINUTE_MS, Timestamp};
+use std::ops::RangeInclusive;
 use storage::{CityView, Error, PAGE};
 
 /// Time of a courier for one delivery that a new city assumes.
@@ -48,7 +50,8 @@ impl CityOutlook {
         let this_hour = now.plus_ms(-minutes * MINUTE_MS - now.0.rem_euclid(MINUTE_MS));
         let staff = self.staff_at(now, this_hour, is_silent);
         let (delivery_ms, deliveries_measured) = delivery_time(&view, speed)?;
-        let slots = booked_slots(&view)?;
+        let mut slots = booked_slots(&view)?;
+        slots.extend(standing_slots(&view, this_hour.plus_ms(count * HOUR_MS), zone)?);
         let mut recent = sample_hour(&view, now.plus_ms(1 - HOUR_MS), zone)?;
         recent.retain(|order| !order.is_scheduled);
         let hour = |number: i64| {
@@ -56,13 +59,15 @@ impl CityOutlook {
             let recent: &[SampledOrder] = if number < HOURS_LIKE_THE_LAST { &recent } else { &[] };
             let (usual, is_wanted) = self.expected(from, recent);
             let span = from..from.plus_ms(HOUR_MS);
-            let scheduled = slots.iter().filter(|start| span.contains(*start)).count() as u32;
+            let booked = || slots.iter().filter(|(start, _)| span.contains(start));
+            let scheduled = booked().count() as u32;
             let expected = (usual.immediate + usual.scheduled.max(f64::from(scheduled))).round();
             let needed = (expected * delivery_ms as f64 / BUSY_MS as f64).ceil() as u32;
             ComingHour {
                 from: Time(from),
                 orders_expected: expected as u32,
                 orders_scheduled: scheduled,
+                shop_deliveries: booked().filter(|(_, of_shop)| *of_shop).count() as u32,
                 basis: usual.basis,
                 couriers_needed: needed.max(u32::from(is_wanted)),
                 couriers_there: staff.fewest_in(from),
@@ -73,6 +78,26 @@ impl CityOutlook {
         let (couriers, more_couriers) = staff.listed();
         let delivery_minutes = ((delivery_ms + MINUTE_MS / 2) / MINUTE_MS).max(1) as u32;
         Ok(ComingHours { hours, delivery_minutes, deliveries_measured, couriers, more_couriers })
+    }
+
+    /// Returns whether a courier's shift touches a later period. Where no shift is announced that
+    /// far, the city's usual orders at that hour count instead.
+    pub fn expects_courier(&self, period: RangeInclusive<Timestamp>, now: Timestamp) -> bool {
+        let (mut is_planned, staff) = (false, self.staff.lock());
+        for courier in staff.values() {
+            let until = courier.shift_until.unwrap_or(now.plus_ms(OPEN_ENDED_MS));
+            let present = courier.is_on_shift(now).then_some((now, until));
+            for (from, until) in
+                courier.coming_shifts(now).map(|it| (it.from, it.until)).chain(present)
+            {
+                if from <= *period.end() && *period.start() < until {
+                    return true;
+                }
+                is_planned |= from > *period.end();
+            }
+        }
+        let usual = self.usual(*period.start());
+        !is_planned && usual.immediate + usual.scheduled >= WORTH_A_COURIER
     }
 
     /// Corrects the usual demand of an hour by opening hours and by the orders of the last 60
@@ -105,15 +130,29 @@ impl CityOutlook {
     }
 }
 
-/// Starts of the time slots of scheduled deliveries that are not picked up yet.
-fn booked_slots(view: &CityView) -> Result<Vec<Timestamp>, Error> {
+/// Start of a delivery's time slot, and whether a shop has requested it.
+type BookedSlot = (Timestamp, bool);
+
+/// Windows of standing deliveries that will be booked, up to a time.
+fn standing_slots(view: &CityView, end: Timestamp, zone: &str) -> Result<Vec<BookedSlot>, Error> {
+    let mut slots = Vec::new();
+    for id in view.standing_lists()?.iter().flat_map(|list| &list.rules) {
+        let Some(rule) = view.standing_delivery(*id)? else { continue };
+        let starts = rule.open_dates().map(|date| rule.schedule.window_on(date, zone).from);
+        slots.extend(starts.take_while(|start| *start < end).map(|start| (start, true)));
+    }
+    Ok(slots)
+}
+
+/// Time slots of scheduled deliveries that are not picked up yet.
+fn booked_slots(view: &CityView) -> Result<Vec<BookedSlot>, Error> {
     let open = [OrderState::Placed, OrderState::Accepted, OrderState::Preparing, OrderState::Ready];
     let (mut slots, mut before) = (Vec::new(), None);
     for _ in 0..OPEN_ORDERS / PAGE {
         let page = view.orders(&open, before, PAGE)?;
         for order in page.orders.iter().filter(|it| it.delivery_id.is_some()) {
             if let OrderTiming::Slot { start } = order.when {
-                slots.push(start);
+                slots.push((start, order.is_courier_request()));
             }
         }
         before = page.next;

@@ -9,7 +9,7 @@ use domain::time::{HOUR_MS, Timestamp};
 use std::sync::Arc;
 
 /// Time from the start of the current hour for which a shift without an end counts.
-const OPEN_ENDED_MS: i64 = 3 * HOUR_MS;
+pub(super) const OPEN_ENDED_MS: i64 = 3 * HOUR_MS;
 /// Maximum number of couriers that are listed in each state.
 const LISTED: usize = 50;
 const QUARTER_MS: i64 = HOUR_MS / 4;

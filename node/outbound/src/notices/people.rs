@@ -107,8 +107,11 @@ impl People<'_> {
             let is_unasked = matches!(whom,
                 RecipientGroup::Kitchen(id) | RecipientGroup::Deciders(id)
                 if person.account.unasked.contains(&id));
-            let reaches_contact =
-                (kind.is_warning() || !is_unasked) && self.may_write_to(&person.account, &about)?;
+            // Only a shop that operators have approved can cause these.
+            let is_about_deal =
+                matches!(kind, NoticeKind::StandingFailed | NoticeKind::InvoiceOverdue);
+            let reaches_contact = (kind.is_warning() || !is_unasked)
+                && (is_about_deal || self.may_write_to(&person.account, &about)?);
             let ways = self.sure_ways(person, planned, by_order, offered)?;
             for (to, channel, at) in ways {
                 if reaches_contact || channel == Channel::Push {

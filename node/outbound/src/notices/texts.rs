@@ -554,6 +554,20 @@ texts! {
         pt "A comissão de {restaurant} muda para {rate}. Início: {time}."
         fr "La commission de {restaurant} passe à {rate}. Début : {time}."
     }
+    StandingFailed {
+        en "{restaurant}: a standing delivery was not booked. Please open the app."
+        de "{restaurant}: Eine feste Lieferung wurde nicht gebucht. Bitte App öffnen."
+        es "{restaurant}: una entrega fija no se ha reservado. Abra la app."
+        pt "{restaurant}: uma entrega fixa não foi reservada. Abra a app."
+        fr "{restaurant} : une livraison régulière n'est pas réservée. Ouvrez l'appli."
+    }
+    InvoiceOverdue {
+        en "{restaurant}: {amount} from your invoices is overdue. Please transfer it."
+        de "{restaurant}: {amount} aus Ihren Rechnungen sind überfällig. Bitte überweisen."
+        es "{restaurant}: tiene {amount} de facturas vencidas. Haga la transferencia."
+        pt "{restaurant}: tem {amount} de faturas em atraso. Faça a transferência."
+        fr "{restaurant} : {amount} de factures sont en retard. Merci de les régler."
+    }
     ChangeProposed {
         en "Support proposes to change order {number}, for {amount} in all. Please answer."
         de "Der Support möchte Bestellung {number} ändern, für {amount}. Bitte antworten."

@@ -6,6 +6,7 @@ use crate::http::cluster::warnings::{open_troubles, own_report};
 use crate::http::joining::couriers::awaits_approval;
 use crate::http::orders::render;
 use crate::http::request::auth::Operator;
+use crate::http::request::csv_table::CsvChunk;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::{Paging, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
@@ -144,6 +145,7 @@ impl OverviewSource<'_> {
             let oldest = self.view.open_differences()?.iter().map(|it| it.found_at).min();
             needs.extend(oldest.map(|since| bare(NeedKind::PaymentDifference, since)));
         }
+        needs.extend(self.standing_failures()?);
         self.orders(&mut counts, &mut needs)?;
         self.queues(&mut counts, &mut needs)?;
         needs.sort_by_key(|need| (need.kind, need.since.0));
@@ -229,6 +231,21 @@ impl OverviewSource<'_> {
             restaurant_name: restaurant.map(|restaurant| restaurant.profile.name.clone()),
             ..bare(kind, since)
         }
+    }
+
+    /// Lists one task for each shop with failed dates. Its detail is the latest cause.
+    fn standing_failures(&self) -> Result<Vec<AttentionItem>, Error> {
+        let task = |list: &Arc<domain::shop::StandingList>| {
+            let (first, last) = (list.failures.first()?, list.failures.last()?);
+            let shop = self.kitchens.get(list.restaurant_id);
+            Some(AttentionItem {
+                restaurant_id: Some(list.restaurant_id),
+                restaurant_name: shop.map(|shop| shop.profile.name.clone()),
+                detail: Some(CsvChunk::word(&last.cause)),
+                ..bare(NeedKind::StandingFailed, first.at)
+            })
+        };
+        Ok(self.view.standing_lists()?.iter().filter_map(task).collect())
     }
 
     /// Warns if the shifts that follow each other end soon, while a restaurant still delivers.

@@ -236,6 +236,7 @@ fn assigned(
         cash: terms.cash,
         min_age: order.parcel().map(|it| it.min_age).filter(|it| *it > 0),
         is_request: order.is_courier_request(),
+        arrive_between: order.window().map(Into::into),
         conversation: conversation(view, vault, &order, MessageParty::Courier)?,
         delivery_id: delivery.id,
         order_id: delivery.order_id,

@@ -105,7 +105,8 @@ pub(super) async fn proof(
 
 /// Get the photo or signature that proves a delivery
 ///
-/// For the order's customer, its courier and operators. The restaurant and auditors cannot see it.
+/// For the order's customer, its courier and operators, and for the shop that has requested the
+/// courier. Other restaurants and auditors cannot see it.
 #[utoipa::path(get, path = "/order/{order_id}/proof/{kind}", tag = "orders",
     params(("order_id" = String, Path, description = "Order id, ord_.."),
         ("kind" = String, Path,
@@ -133,6 +134,7 @@ pub(super) async fn shown(
             return Err(ApiError::because(Code::Forbidden, why));
         }
         OrderAudience::Customer | OrderAudience::Operator | OrderAudience::Courier => {}
+        OrderAudience::Kitchen if order.is_courier_request() => {}
         OrderAudience::Kitchen => {
             return Err(ApiError::because(
                 Code::Forbidden,
@@ -145,7 +147,7 @@ pub(super) async fn shown(
     images::closed(&parts, image, asked.width).await
 }
 
-fn named(kind: &str, proven: &StoredProof) -> Option<ImageHash> {
+pub(crate) fn named(kind: &str, proven: &StoredProof) -> Option<ImageHash> {
     match kind {
         "photo" => proven.photo,
         "signature" => proven.signature,

@@ -3,7 +3,7 @@
 mod batch;
 mod courier_socket;
 pub(crate) mod deliveries;
-mod doorstep;
+pub(super) mod doorstep;
 pub(crate) mod export;
 mod fleet;
 mod meeting;

@@ -136,6 +136,13 @@ impl ApiError {
         self.code == code
     }
 
+    /// Says in one English sentence what is wrong.
+    pub(crate) fn text(self) -> String {
+        let Problem { title, detail, errors, .. } = self.problem("", "");
+        let named = |it: &FieldProblem| format!("{}: {}", it.pointer.trim_matches('/'), it.detail);
+        errors.first().map(named).or(detail).unwrap_or(title)
+    }
+
     /// HTTP status of the answer.
     pub(crate) fn status(&self) -> StatusCode {
         StatusCode::from_u16(self.code.status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)

@@ -2,12 +2,18 @@
 //! links of their orders.
 
 mod links;
+mod lists;
 mod own_delivery;
 mod phone;
 mod quotes;
 mod requests;
 pub(super) mod routes;
 mod settings;
+mod standing;
+mod standing_task;
+
+pub(crate) use lists::LIST_PARSER;
+pub(crate) use standing_task::keep_booking;
 
 use crate::http::AppState;
 use crate::http::orders::contact::typed_phone;
@@ -15,7 +21,7 @@ use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::titles;
 use crate::http::request::writing::WriteResult;
 use api::codes::Code;
-use domain::ids::OrderId;
+use domain::ids::{AccountId, OrderId};
 use domain::sealed::Digest;
 use domain::shop::Guest;
 use node_people::vault::Vault;
@@ -28,10 +34,10 @@ fn required_phone(parts: &AppState, typed: &str) -> ApiResult<String> {
         .ok_or_else(|| ApiError::field(Code::FieldInvalid, "/phone", "is required"))
 }
 
-/// Stores a key for the guest of an order, and returns a vault that encrypts with it.
-async fn new_guest(parts: &AppState, order_id: OrderId, name: &str) -> ApiResult<(Guest, Vault)> {
+/// Stores a key for a guest, and returns a vault that encrypts with it.
+async fn new_guest(parts: &AppState, id: AccountId, name: &str) -> ApiResult<(Guest, Vault)> {
     titles::name("/recipient", name)?;
-    let (id, key) = (Guest::id(order_id), parts.vault.new_key(&parts.city).await?);
+    let key = parts.vault.new_key(&parts.city).await?;
     let guest = Guest { key: key.name, name: key.seal(id, name)?, contact: key.seal(id, "")? };
     Ok((guest, parts.vault.with_newcomer(id, key)))
 }

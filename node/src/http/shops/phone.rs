@@ -147,7 +147,7 @@ pub(super) async fn place_phone_order(
             let phone = required_phone(&parts, &body.phone)?;
             check_caller(&parts.vault, &reads.here(), &phone, !body.pay_by_link)?
         };
-        let (guest, vault) = new_guest(&parts, order_id, body.recipient.trim()).await?;
+        let (guest, vault) = new_guest(&parts, Guest::id(order_id), body.recipient.trim()).await?;
         let wanted = as_order(body, staff.restaurant_id);
         let mut order = placing
             .converted((&vault, Guest::id(order_id)), wanted, (order_id, request), None)

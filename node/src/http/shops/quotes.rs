@@ -18,10 +18,10 @@ use axum::response::IntoResponse;
 use domain::ids::RestaurantId;
 use domain::limits::HIRE_PORTIONS;
 use domain::money::Money;
-use domain::order::{RelativeWindow, RoadDistance, travel_ms};
+use domain::order::{RelativeWindow, RoadDistance, Window, travel_ms};
 use domain::position::Position;
-use domain::shop::{credit_left, hire_fee};
-use domain::time::{MINUTE_MS, Timestamp};
+use domain::shop::{credit_left, hire_fee, window_pickup};
+use domain::time::{HOUR_MS, MINUTE_MS, Timestamp};
 use domain::{Rejection, Stamp};
 use geo_index::haversine_m;
 use node_derived::lists::kitchens::metres;
@@ -40,6 +40,7 @@ pub(super) struct SignedQuote {
     expires_at: Timestamp,
     pub(super) size: u32,
     pub(super) ready_at: Timestamp,
+    pub(super) window: Option<Window>,
 }
 
 impl SignedQuote {
@@ -48,8 +49,9 @@ impl SignedQuote {
     }
 
     fn id(self, vault: &Vault, shop: RestaurantId, door: Position) -> String {
-        let text =
-            format!("{}.{}.{}.{}", self.fee.0, self.expires_at.0, self.size, self.ready_at.0);
+        let Self { fee, expires_at, size, ready_at, window } = self;
+        let window = window.map(|it| format!(".{}.{}", it.from.0, it.to.0)).unwrap_or_default();
+        let text = format!("{}.{}.{size}.{}{window}", fee.0, expires_at.0, ready_at.0);
         format!("{text}.{}", signature(vault, &Self::purpose(shop, door), &text))
     }
 
@@ -65,7 +67,8 @@ impl SignedQuote {
             .filter(|(text, given)| is_signed(vault, &Self::purpose(shop, door), text, given));
         let numbers =
             signed.unwrap_or_default().0.split('.').filter_map(|it| it.parse::<i64>().ok());
-        let [fee, expires_at, size, ready_at] = Vec::from_iter(numbers)[..] else {
+        let numbers = Vec::from_iter(numbers);
+        let [fee, expires_at, size, ready_at, ref window @ ..] = numbers[..] else {
             return Err(ApiError::because(
                 Code::QuoteUnknown,
                 "the quote is not for this shop and door: ask for a new one",
@@ -79,8 +82,42 @@ impl SignedQuote {
             expires_at: Timestamp(expires_at),
             size: size.try_into().unwrap_or(1),
             ready_at: Timestamp(ready_at),
+            window: window
+                .first_chunk()
+                .map(|[from, to]| Window { from: Timestamp(*from), to: Timestamp(*to) }),
         })
     }
+}
+
+/// Reads the time at which goods are ready. One of the last hour means now.
+pub(super) fn ready_time(given: Option<Time>) -> ApiResult<Option<Timestamp>> {
+    if given.is_some_and(|at| clock::now().ms_since(at.0) > HOUR_MS) {
+        let rule = "is more than an hour ago: check the day and the time zone, or leave it out";
+        return Err(ApiError::field(Code::FieldInvalid, "/ready_at", rule));
+    }
+    Ok(given.map(|at| at.0.max(clock::now())))
+}
+
+/// Measures the straight distance to a door, and the way by road.
+pub(super) fn way_to(
+    parts: &AppState,
+    shop: Position,
+    door: Position,
+) -> (u32, Option<RoadDistance>) {
+    (metres(haversine_m(shop, door)), parts.roads.delivery(shop, door))
+}
+
+/// Warns if no courier is expected for a later pickup. Shifts may still be announced, so this
+/// refuses nothing.
+pub(super) fn lack_of_shifts(
+    parts: &AppState,
+    pickup_at: Timestamp,
+    window: Option<Window>,
+) -> Option<CourierShortage> {
+    let (now, until) = (clock::now(), window.map_or(pickup_at, |it| it.to.plus_ms(-QUOTE_MS)));
+    let is_lacking =
+        pickup_at.ms_since(now) > HOUR_MS && !parts.outlook.expects_courier(pickup_at..=until, now);
+    is_lacking.then(|| CourierShortage::new(ShortageCause::Nobody, false))
 }
 
 /// Way, fee and arrival of a delivery that the city can make.
@@ -88,8 +125,10 @@ pub(super) struct PricedRide {
     pub(super) distance_m: u32,
     pub(super) road: Option<RoadDistance>,
     pub(super) arrival: RelativeWindow,
-    fee: Money,
+    pub(super) fee: Money,
+    pickup_at: Timestamp,
     shortage: Option<ShortageCause>,
+    later_shortage: Option<CourierShortage>,
 }
 
 impl PricedRide {
@@ -99,6 +138,7 @@ impl PricedRide {
         view: &CityView,
         id: RestaurantId,
         (door, ready_at, size): (Position, Timestamp, u32),
+        window: Option<Window>,
     ) -> ApiResult<Self> {
         if !(1..=HIRE_PORTIONS).contains(&size.into()) {
             return Err(ApiError::field(
@@ -108,10 +148,9 @@ impl PricedRide {
             ));
         }
         let shop = view.restaurant(id)?.ok_or(Rejection::RestaurantUnknown)?;
-        let (distance_m, road) = (
-            metres(haversine_m(shop.profile.position, door)),
-            parts.roads.delivery(shop.profile.position, door),
-        );
+        let (distance_m, road) = way_to(parts, shop.profile.position, door);
+        let pickup = window.map(|it| window_pickup(it, distance_m, ready_at, clock::now()));
+        let ready_at = pickup.transpose()?.unwrap_or(ready_at);
         let (stamp, way) =
             (Stamp::newest(0, clock::now()), (door, road.map_or(distance_m, |it| it.metres)));
         let fee = hire_fee(view, &stamp, &shop, way, ready_at).map_err(unread)??.gross();
@@ -120,7 +159,17 @@ impl PricedRide {
             Some(ShortageCause::TooFar) => "no available courier goes that far: check the address",
             Some(ShortageCause::TooLarge) => "the goods fit no available vehicle: split them",
             Some(ShortageCause::Busy | ShortageCause::Nobody) | None => {
-                return Ok(Self { distance_m, road, arrival, fee, shortage });
+                let later_shortage = lack_of_shifts(parts, ready_at, window);
+                let pickup_at = ready_at.plus_ms((arrival.from_ms - travel_ms(distance_m)).max(0));
+                return Ok(Self {
+                    distance_m,
+                    road,
+                    arrival,
+                    fee,
+                    pickup_at,
+                    shortage,
+                    later_shortage,
+                });
             }
         };
         Err(ApiError::because(Code::NoCourier, advice).with("why", json!(shortage)))
@@ -135,6 +184,11 @@ impl PricedRide {
         if credit_left(view, id, clock::now()).map_err(unread)? < self.fee {
             return Err(Rejection::CreditLimit.into());
         }
+        self.warning(view)
+    }
+
+    /// Warns of a lack of couriers, or refuses the ride if the city has chosen that.
+    pub(super) fn warning(&self, view: &CityView) -> ApiResult<Option<CourierShortage>> {
         let refuses = refuses(view)?;
         match self.shortage.map(|why| CourierShortage::new(why, refuses)) {
             Some(it) if it.refused => Err(ApiError::because(
@@ -142,7 +196,7 @@ impl PricedRide {
                 "no courier is available then: choose another time",
             )
             .with("why", json!(it.why))),
-            shortage => Ok(shortage),
+            shortage => Ok(shortage.or(self.later_shortage)),
         }
     }
 }
@@ -164,17 +218,19 @@ pub(super) async fn quote_delivery(
     let (id, door, size) =
         (staff.restaurant_id, checked("/address", &body.address)?, body.size.unwrap_or(1));
     let (read, now) = (reads.current().await?, clock::now());
-    let ready_at = body.ready_at.map_or(now, |at| at.0.max(now));
-    let ride = PricedRide::of(&parts, &read.view, id, (door, ready_at, size))?;
-    let quote = SignedQuote { fee: ride.fee, expires_at: now.plus_ms(QUOTE_MS), size, ready_at };
-    let (RelativeWindow { from_ms, to_ms }, after) =
-        (ride.arrival, |ms: i64| Time(ready_at.plus_ms(ms.max(0))));
+    let ready_at = ready_time(body.ready_at)?.unwrap_or(now);
+    let window = body.arrive_between.as_ref().map(Window::from);
+    let ride = PricedRide::of(&parts, &read.view, id, (door, ready_at, size), window)?;
+    let expires_at = now.plus_ms(QUOTE_MS);
+    let quote = SignedQuote { fee: ride.fee, expires_at, size, ready_at, window };
+    let after = |ms: i64| Time(ready_at.plus_ms(ms.max(0)));
+    let arrival = EtaWindow { from: after(ride.arrival.from_ms), to: after(ride.arrival.to_ms) };
     let answer = DeliveryQuote {
         quote_id: quote.id(&parts.vault, id, door),
         fee: parts.facts.money(quote.fee),
         expires_at: Time(quote.expires_at),
-        pickup_at: after(from_ms - travel_ms(ride.distance_m)),
-        arrival: EtaWindow { from: after(from_ms), to: after(to_ms) },
+        pickup_at: Time(ride.pickup_at),
+        arrival: body.arrive_between.unwrap_or(arrival),
         courier_shortage: ride.admit(&read.view, id)?,
     };
     Ok((FdIndex(read.index), axum::Json(answer)))

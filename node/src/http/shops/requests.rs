@@ -1,9 +1,10 @@
 //! Couriers on request: creates, reads, changes and cancels a shop's deliveries.
 
-use super::quotes::{PricedRide, SignedQuote};
+use super::quotes::{PricedRide, SignedQuote, lack_of_shifts, ready_time, way_to};
 use super::{new_guest, repeat_of, required_phone, unread};
 use crate::http::AppState;
 use crate::http::accounts::addresses::{checked, destination, note};
+use crate::http::couriers::doorstep;
 use crate::http::middleware::frame::Key;
 use crate::http::orders::correcting::request_key;
 use crate::http::orders::render::OrderAudience;
@@ -16,22 +17,26 @@ use crate::http::request::params::{Paging, Params, order_page};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::writing::{Log, WriteResult};
 use crate::http::request::{params, titles};
+use crate::http::site::images::{self, WidthQuery};
 use api::codes::Code;
 use api::orders::EtaWindow;
+use api::problem::Problem;
 use api::shops::requests::{DeliveryPatch, NewDelivery, RequestedDelivery};
 use api::wire::{Page, Time};
 use axum::extract::{FromRequestParts, Path, State};
 use axum::http::StatusCode;
-use axum::response::IntoResponse;
-use domain::Rejection;
+use axum::response::{IntoResponse, Response};
+use domain::account::OperatorRole;
 use domain::correction::NewDoor;
-use domain::ids::{AccountId, OrderId};
+use domain::ids::{AccountId, OrderId, RestaurantId};
 use domain::money::Money;
-use domain::order::{Order, PinKind};
+use domain::order::{Order, PinKind, Window};
 use domain::sealed::{Digest, Sealed};
 use domain::shop::{
-    CancelRequested, ChangeRequested, Guest, Parcel, RequestCourier, ShopCommand, cancel_fee,
+    Agreement, CancelRequested, ChangeRequested, DoorProof, Guest, Parcel, RequestCourier,
+    ShopCommand, cancel_fee,
 };
+use domain::{Rejection, Rule};
 use node_outbound::links::OrderLink;
 use node_people::contacts::OrderContact;
 use node_people::vault::Vault;
@@ -43,17 +48,18 @@ use storage::CityView;
 #[derive(FromRequestParts)]
 #[from_request(state(AppState))]
 pub(super) struct RequestContext {
-    staff: Staff<DeliveryKeys>,
-    log: Log,
-    reads: Reads,
+    pub(super) staff: Staff<DeliveryKeys>,
+    pub(super) log: Log,
+    pub(super) reads: Reads,
     #[from_request(via(State))]
-    parts: AppState,
+    pub(super) parts: AppState,
 }
 
 /// Request a courier
 ///
-/// The shop owes the fee, and is owed the cash. A repeated `external_id` returns the first
-/// delivery, or `id_reused` with its `order_id` if the content differs. For staff, and keys with
+/// The shop owes the fee, and is owed the cash. A repeated `external_id` returns the running
+/// delivery, or `id_reused` with its `order_id` if the content differs. Once that delivery has
+/// ended, only its `Idempotency-Key` makes a request a repeat. For staff, and keys with
 /// `deliveries`.
 #[utoipa::path(post, path = "/restaurant/{id}/deliveries", tag = "restaurants",
     params(("id" = String, Path, description = "Restaurant id, res_.."),
@@ -66,18 +72,47 @@ pub(super) async fn request_delivery(
     KeyedJson { body, key, .. }: KeyedJson<NewDelivery>,
 ) -> ApiResult<impl IntoResponse> {
     let RequestContext { staff, reads, parts, .. } = &context;
-    let key = Key::or_drawn(key, &parts.vault)?.text;
-    let (kind, name) =
-        body.external_id.as_ref().map_or((b"request key", &key), |id| (b"external id", id));
-    let order_id = OrderId::derive(parts.number, &[kind, &staff.restaurant_id.0, name.as_bytes()]);
+    let (key, shop) = (Key::or_drawn(key, &parts.vault)?.text, staff.restaurant_id);
     // A program may ask for a new quote before it tries again.
     let content = json!(NewDelivery { quote_id: None, ..body.clone() }).to_string();
-    let request = parts.vault.digest(content.as_bytes());
-    let done = match repeat_of(&reads.newest().await?.view, order_id, request)? {
+    let (request, external_id) = (parts.vault.digest(content.as_bytes()), body.external_id.clone());
+    let find = |view: &CityView| order_id_of(parts, view, shop, external_id.as_deref(), &key);
+    let view = reads.newest().await?.view;
+    let mut order_id = find(&view)?;
+    let done = match repeat_of(&view, order_id, request)? {
         Some(done) => done,
-        None => context.propose(context.command(body, order_id, request).await?).await?,
+        None => {
+            let done = context.propose(context.command(body, order_id, request).await?).await?;
+            if !done.changed {
+                // Another request with this external id may have come first.
+                order_id = find(&reads.newest().await?.view)?;
+            }
+            done
+        }
     };
     Ok((StatusCode::CREATED, [(KEY, key)], context.answer(done, order_id).await?))
+}
+
+/// Finds the id of the order that a request repeats, or else of the one that it makes.
+pub(super) fn order_id_of(
+    parts: &AppState,
+    view: &CityView,
+    shop: RestaurantId,
+    external_id: Option<&str>,
+    key: &str,
+) -> ApiResult<OrderId> {
+    let Some(name) = external_id else {
+        return Ok(OrderId::derive(parts.number, &[b"request key", &shop.0, key.as_bytes()]));
+    };
+    if !view.has_rule(Rule::RegularClients)? {
+        return Ok(OrderId::derive(parts.number, &[b"external id", &shop.0, name.as_bytes()]));
+    }
+    let own = OrderId::derive(parts.number, &[b"till", &shop.0, name.as_bytes(), key.as_bytes()]);
+    if view.order(own)?.is_some() {
+        return Ok(own);
+    }
+    let running = Agreement::of(view, shop).and_then(|it| it.running_request(view, name));
+    Ok(running.map_err(unread)?.map_or(own, |order| order.id))
 }
 
 /// List a shop's deliveries
@@ -120,6 +155,36 @@ pub(super) async fn show_delivery(
     Ok((FdIndex(index), axum::Json(context.shown(&view, &order)?)))
 }
 
+/// Get the photo or signature that proves a shop's delivery
+///
+/// It is erased with the recipient. For staff, and keys with `deliveries`.
+#[utoipa::path(get, path = "/restaurant/{id}/deliveries/{order_id}/proof/{kind}",
+    tag = "restaurants",
+    params(("id" = String, Path, description = "Restaurant id, res_.."),
+        ("order_id" = String, Path, description = "Order id, ord_.."),
+        ("kind" = String, Path,
+            description = "Kind of the picture: photo or signature", example = "photo"),
+        ("width" = Option<u32>, Query, description = "Maximum width in pixels; 1280 if absent")),
+    responses((status = 200, body = Vec<u8>, content_type = "image/jpeg",
+        description = "The picture"),
+        (status = "default", body = Problem, description = "Not found, or you may not see it")))]
+pub(super) async fn show_delivery_proof(
+    context: RequestContext,
+    Path(path): Path<(String, String, String)>,
+    Params(asked): Params<WidthQuery>,
+) -> ApiResult<Response> {
+    let view = context.reads.current().await?.view;
+    let order = context.order(&view, params::id(&path.1, Code::OrderUnknown)?)?;
+    let reader = view.account(context.staff.caller.account_id())?;
+    let is_auditor = reader.is_some_and(|it| it.operator == Some(OperatorRole::Auditor));
+    if is_auditor && !context.knows(&view, &[])? {
+        return Err(Rejection::Forbidden.into());
+    }
+    let hash = delivery_of(&view, &order)?.and_then(|it| doorstep::named(&path.2, &it.proven));
+    let image = hash.map(|hash| view.image(hash)).transpose()?.flatten();
+    images::closed(&context.parts, image, asked.width).await
+}
+
 /// Change a shop's delivery
 ///
 /// Possible until the pickup. For staff, and keys with `deliveries`.
@@ -138,14 +203,20 @@ pub(super) async fn change_delivery(
     let RequestContext { staff, reads, parts, .. } = &context;
     let (view, vault) = (reads.newest().await?.view, &parts.vault);
     let order = context.order(&view, params::id(&path.1, Code::OrderUnknown)?)?;
-    let (guest, ready_at) = (order.customer_id, body.ready_at.map(|at| at.0));
+    let guest = order.customer_id;
+    let ready_at = ready_time(body.ready_at.filter(|at| Some(at.0) != order.ready_at))?;
     let mut door = None;
     if let Some(address) = &body.address {
         let destination = destination(&view, vault, guest, address)?;
         let at = ready_at.or(order.ready_at).unwrap_or_default().max(clock::now());
         let size = delivery_of(&view, &order)?.map_or(1, |it| it.size);
-        let PricedRide { distance_m, road, .. } =
-            PricedRide::of(parts, &view, staff.restaurant_id, (destination.position, at, size))?;
+        let PricedRide { distance_m, road, .. } = PricedRide::of(
+            parts,
+            &view,
+            staff.restaurant_id,
+            (destination.position, at, size),
+            None,
+        )?;
         door = Some(NewDoor { destination, distance_m, road });
     }
     let old = OrderContact::of(vault, &order);
@@ -164,6 +235,8 @@ pub(super) async fn change_delivery(
         ready_at,
         cash: body.cash_to_collect.map(Money),
         tip: body.tip.map(Money),
+        window: body.arrive_between.as_ref().map(Window::from),
+        goods: None,
     };
     context
         .answer(context.propose(ShopCommand::ChangeRequested(Box::new(wish))).await?, order.id)
@@ -199,59 +272,84 @@ fn sealed_contact(
     Ok((vault.seal(guest, &contact.into_text())?, tag))
 }
 
+/// Encrypts a request for its guest, whose account has this id. It names no quote and no estimate.
+pub(super) fn sealed_request(
+    parts: &AppState,
+    view: &CityView,
+    (restaurant_id, order_id, request): (RestaurantId, OrderId, Digest),
+    (guest, vault, id): (Guest, &Vault, AccountId),
+    body: &NewDelivery,
+) -> ApiResult<RequestCourier> {
+    let shop = view.restaurant(restaurant_id)?.ok_or(Rejection::RestaurantUnknown)?;
+    let destination = destination(view, vault, id, &body.address)?;
+    let (distance_m, road) = way_to(parts, shop.profile.position, destination.position);
+    Ok(RequestCourier {
+        order_id,
+        restaurant_id,
+        guest,
+        door: NewDoor { destination, distance_m, road },
+        contact: sealed_contact(vault, id, required_phone(parts, &body.phone)?, &body.recipient)?,
+        note: vault.seal(id, note("/note", body.note.as_deref())?)?,
+        ready_at: body.ready_at.map(|at| at.0).unwrap_or_default(),
+        arrival: None,
+        size: body.size.unwrap_or(1),
+        cash: Money(body.cash_to_collect.unwrap_or(0)),
+        parcel: Parcel {
+            external_id: body.external_id.clone(),
+            tip: Money(body.tip.unwrap_or(0)),
+            proof: body.proof,
+            min_age: body.min_age.unwrap_or(0),
+            reference: body.reference.clone().filter(|it| !it.is_empty()),
+            window: body.arrive_between.as_ref().map(Window::from),
+            ..Parcel::default()
+        },
+        quoted: None,
+        pins: vault.draw_pins(order_id, id)?,
+        request,
+    })
+}
+
 impl RequestContext {
     async fn command(
         &self,
-        body: NewDelivery,
+        mut body: NewDelivery,
         order_id: OrderId,
         request: Digest,
     ) -> ApiResult<ShopCommand> {
-        let (parts, view, restaurant_id) =
-            (&self.parts, self.reads.here(), self.staff.restaurant_id);
-        let (door, phone) =
-            (checked("/address", &body.address)?, required_phone(parts, &body.phone)?);
-        let words = note("/note", body.note.as_deref())?;
-        let quote = body
-            .quote_id
-            .map(|id| SignedQuote::read(&parts.vault, restaurant_id, door, &id))
-            .transpose()?;
-        let ready_at = body
-            .ready_at
-            .map(|at| at.0)
-            .or(quote.map(|it| it.ready_at))
-            .unwrap_or_default()
-            .max(clock::now());
+        let (parts, view, shop) = (&self.parts, self.reads.here(), self.staff.restaurant_id);
+        let door = checked("/address", &body.address)?;
+        required_phone(parts, &body.phone)?;
+        note("/note", body.note.as_deref())?;
+        let quote =
+            body.quote_id.as_ref().map(|id| SignedQuote::read(&parts.vault, shop, door, id));
+        let quote = quote.transpose()?;
+        let ready_at = ready_time(body.ready_at)?.or(quote.map(|it| it.ready_at));
+        let ready_at = ready_at.unwrap_or_default().max(clock::now());
         let size = body.size.or(quote.map(|it| it.size)).unwrap_or(1);
-        let ride = PricedRide::of(parts, &view, restaurant_id, (door, ready_at, size))?;
-        ride.admit(&view, restaurant_id)?;
-        let ((guest, vault), id) =
-            (new_guest(parts, order_id, body.recipient.trim()).await?, Guest::id(order_id));
-        let destination = destination(&view, &vault, id, &body.address)?;
-        Ok(ShopCommand::RequestCourier(Box::new(RequestCourier {
-            order_id,
-            restaurant_id,
-            guest,
-            door: NewDoor { destination, distance_m: ride.distance_m, road: ride.road },
-            contact: sealed_contact(&vault, id, phone, &body.recipient)?,
-            note: vault.seal(id, words)?,
-            ready_at,
-            arrival: Some(ride.arrival),
-            size,
-            cash: Money(body.cash_to_collect.unwrap_or(0)),
-            parcel: Parcel {
-                external_id: body.external_id,
-                tip: Money(body.tip.unwrap_or(0)),
-                proof: body.proof,
-                min_age: body.min_age.unwrap_or(0),
-            },
-            quoted: quote.map(|it| it.fee),
-            pins: vault.draw_pins(order_id, id)?,
-            request,
-        })))
+        let window = body.arrive_between.as_ref().map(Window::from);
+        let window = window.or(quote.and_then(|it| it.window));
+        let ride = PricedRide::of(parts, &view, shop, (door, ready_at, size), window)?;
+        ride.admit(&view, shop)?;
+        body.arrive_between = window.map(EtaWindow::from);
+        let id = Guest::id(order_id);
+        let (guest, vault) = new_guest(parts, id, body.recipient.trim()).await?;
+        let wish =
+            sealed_request(parts, &view, (shop, order_id, request), (guest, &vault, id), &body)?;
+        let (arrival, quoted) = (Some(ride.arrival), quote.map(|it| it.fee));
+        let wish = RequestCourier { ready_at, arrival, size, quoted, ..wish };
+        Ok(ShopCommand::RequestCourier(Box::new(wish)))
     }
 
-    async fn propose(&self, command: ShopCommand) -> ApiResult<WriteResult> {
+    pub(super) async fn propose(&self, command: ShopCommand) -> ApiResult<WriteResult> {
         self.log.propose(self.staff.caller.actor(), command.into()).await
+    }
+
+    /// Returns whether the reader may see a recipient whom these people have entered. Other
+    /// operators ask for the contact on the order's page, where that is audited.
+    pub(super) fn knows(&self, view: &CityView, senders: &[AccountId]) -> ApiResult<bool> {
+        let (reader, shop) = (self.staff.caller.account_id(), self.staff.restaurant_id);
+        Ok(senders.contains(&reader)
+            || view.account(reader)?.is_some_and(|it| it.staff.contains_key(&shop)))
     }
 
     async fn answer(
@@ -273,12 +371,9 @@ impl RequestContext {
     }
 
     fn shown(&self, view: &CityView, order: &Order) -> ApiResult<RequestedDelivery> {
-        let (facts, vault, reader) =
-            (&self.parts.facts, &self.parts.vault, self.staff.caller.account_id());
+        let (facts, vault) = (&self.parts.facts, &self.parts.vault);
         let delivery = delivery_of(view, order)?;
-        // Other operators ask for the contact on the order's page, where that is audited.
-        let knows = order.kind.entered_by == Some(reader)
-            || view.account(reader)?.is_some_and(|it| it.staff.contains_key(&order.restaurant_id));
+        let knows = self.knows(view, order.kind.entered_by.as_slice())?;
         let OrderContact { phone, recipient } =
             if knows { OrderContact::of(vault, order) } else { OrderContact::default() };
         let fee = order
@@ -287,7 +382,23 @@ impl RequestContext {
         let cancel_fee =
             cancel_fee(view, order, delivery.as_deref(), clock::now()).map_err(unread)?;
         let arrival = self.parts.eta.arrival(order, delivery.as_deref());
+        let (window, proven) = (order.window(), delivery.as_ref().map(|it| &it.proven));
+        let earliest = |at: Time| Time(window.map_or(at.0, |it| it.from.max(at.0)));
+        let pictures =
+            proven.map(|it| [(DoorProof::Photo, it.photo), (DoorProof::Signature, it.signature)]);
+        let later = order.ready_at.filter(|_| order.kitchen_awaited);
         Ok(RequestedDelivery {
+            arrive_between: window.map(EtaWindow::from),
+            reference: order.parcel().and_then(|it| it.reference.clone()),
+            standing_id: order.parcel().and_then(|it| it.standing_id),
+            ended_at: order.ended_at.map(Time),
+            fail_reason: delivery.as_ref().and_then(|it| it.fail_reason),
+            pictures: pictures
+                .into_iter()
+                .flatten()
+                .filter_map(|it| it.1.and(Some(it.0)))
+                .collect(),
+            courier_shortage: later.and_then(|at| lack_of_shifts(&self.parts, at, window)),
             order_id: order.id,
             number: order.id.number(),
             external_id: order.parcel().and_then(|it| it.external_id.clone()),
@@ -299,7 +410,7 @@ impl RequestContext {
             tip: facts.money(order.shop_tip()),
             tracking_url: OrderLink::Tracking.url(facts, vault, order.id),
             ready_at: order.ready_at.map(Time),
-            arrival: arrival.map(|it| EtaWindow { from: it.from, to: it.to }),
+            arrival: arrival.map(|it| EtaWindow { from: earliest(it.from), to: earliest(it.to) }),
             address: render::address(vault, order),
             recipient,
             phone,

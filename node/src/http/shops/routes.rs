@@ -1,6 +1,7 @@
 //! Lists the routes of a restaurant's own business.
 
-use super::{links, own_delivery, phone, quotes, requests, settings};
+use super::{links, lists, own_delivery, phone, quotes, requests, settings, standing};
+use crate::http::request::body_limits::file_body;
 use crate::http::route_list::{RouteList, routes};
 use crate::http::subject::SubjectRoutes;
 
@@ -12,6 +13,11 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(requests::request_delivery, requests::list_deliveries))
             .routes(routes!(requests::show_delivery, requests::change_delivery))
             .routes(routes!(requests::cancel_delivery))
+            .routes(routes!(requests::show_delivery_proof))
+            .routes(routes!(standing::list_standing, standing::add_standing))
+            .routes(routes!(standing::change_standing, standing::end_standing))
+            .routes(routes!(standing::settle_failure))
+            .merge(RouteList::new().routes(routes!(lists::read_list)).layer(file_body()))
             .routes(routes!(phone::find_caller))
             .routes(routes!(phone::place_phone_order))
             .routes(routes!(phone::switch_to_cash))

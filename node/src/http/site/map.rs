@@ -164,17 +164,17 @@ fn most(limit: Option<usize>) -> ApiResult<usize> {
 }
 
 fn answer(found: Vec<PlaceMatch>) -> axum::Json<shape::PlacesFound> {
-    let shown = |PlaceMatch { label, detail, position, kind }| shape::PlaceFound {
-        label,
-        detail,
-        position: position.into(),
-        kind: match kind {
-            MatchKind::Address => shape::PlaceKind::Address,
-            MatchKind::Street => shape::PlaceKind::Street,
-            MatchKind::Place => shape::PlaceKind::Place,
-        },
+    axum::Json(shape::PlacesFound { data: found.into_iter().map(shown_place).collect() })
+}
+
+pub(crate) fn shown_place(found: PlaceMatch) -> shape::PlaceFound {
+    let kind = match found.kind {
+        MatchKind::Address => shape::PlaceKind::Address,
+        MatchKind::Street => shape::PlaceKind::Street,
+        MatchKind::Place => shape::PlaceKind::Place,
     };
-    axum::Json(shape::PlacesFound { data: found.into_iter().map(shown).collect() })
+    let PlaceMatch { label, detail, position, .. } = found;
+    shape::PlaceFound { label, detail, position: position.into(), kind }
 }
 
 #[cfg(test)]

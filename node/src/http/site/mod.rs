@@ -7,7 +7,7 @@ mod company;
 mod examples;
 pub(crate) mod images;
 mod legal;
-mod map;
+pub(super) mod map;
 pub(crate) mod openapi;
 mod opening;
 pub(super) mod own_page;

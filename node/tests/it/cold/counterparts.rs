@@ -115,7 +115,7 @@ async fn crash_recall_and_restore(program: S3Program) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn tables_tell_the_kinds_of_orders_apart_and_an_external_id_outlasts_the_move() {
+async fn tables_tell_the_kinds_of_orders_apart_and_the_key_of_a_request_outlasts_the_move() {
     let Some(python) = test_needs::python_program("duckdb", "python") else { return };
     let (dir, setup) = folders();
     let shop = Shop::open(setup, 1).await;
@@ -127,8 +127,8 @@ async fn tables_tell_the_kinds_of_orders_apart_and_an_external_id_outlasts_the_m
         shop.deliver(&shop.ana, &from_page.to_string(), &body).await;
     }
     let cook = shop.city.by(1, &shop.kitchen.staff);
-    let request =
-        async || cook.post(&at("deliveries"), parcel(json!({"external_id": "7"}))).await.ok(201);
+    let till = parcel(json!({"external_id": "7"}));
+    let request = async || cook.post_keyed(&at("deliveries"), "first", &till).await.ok(201);
     let id = request().await["order_id"].take();
     cook.post(&at(&format!("deliveries/{}/cancel", id.as_str().unwrap())), json!({})).await.ok(200);
     desk.patch(&at("shop"), json!({"delivered_by": "restaurant"})).await.ok(200);

@@ -261,7 +261,7 @@ async fn food_is_handed_over_with_codes_or_by_an_operator() {
     city.end().await;
 }
 
-async fn shows(
+pub(crate) async fn shows(
     city: &TestCity,
     node: usize,
     courier: &TestCourier,

@@ -10,6 +10,7 @@ use domain::limits::{CODE_MS, REFRESH_GRACE_MS, SEALED_BYTES};
 use domain::script::digest;
 use domain::sealed::Sealed;
 use domain::setup::{SetSetup, SetupPart};
+use domain::shop::{SettleStanding, ShopCommand};
 use domain::{Actor, Command, Level};
 
 pub(super) fn tell(scene: &mut Scene<'_>) {
@@ -25,7 +26,40 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     money_guards(scene);
     callers_of_a_paused_kitchen(scene);
     offers(scene);
+    regular_clients(scene);
     new_keys(scene);
+}
+
+fn regular_clients(scene: &mut Scene<'_>) {
+    scene.line("open r1-std", YES);
+    for (line, expected) in [
+        ("hire o1-std at r1-std opens 30 closes 45 till 7", YES),
+        ("hire o2-std at r1-std opens 30 closes 44", "FieldInvalid"),
+        ("hire o2-std at r1-std till 7", SAME),
+        ("rehire o1-std at r1-std opens 60 closes 120", YES),
+        ("unhire o1-std at r1-std", YES),
+        ("hire o2-std at r1-std till 7", YES),
+        ("standing s1 at r1-std last -1", "FieldInvalid"),
+        ("standing s1 at r1-std", YES),
+        ("standing s1 at r1-std", SAME),
+        ("standing s1 at r1-std skip 3", YES),
+        ("book o3-std at r1-std of s1 collect 1000000000000", YES),
+        ("settle_standing s1 at r1-std day 5", SAME),
+        ("standing s1 at r1-std skip 4", YES),
+        ("book o3-std at r1-std of s1", YES),
+        ("unhire o3-std at r1-std", YES),
+        ("unhire o2-std at r1-std", YES),
+        ("standing s2 at r1-std", YES),
+        ("book o4-std at r1-std of s2 collect 1000000000000", YES),
+    ] {
+        scene.line_now(line, expected);
+    }
+    let failed = scene.script.city.standing_lists.values().next().unwrap().failures[0];
+    let (standing_id, restaurant_id) = (failed.standing_id, scene.script.restaurant_id("r1-std"));
+    let wish = SettleStanding { standing_id, restaurant_id, date: failed.date, retry: false };
+    scene.send("r1-std", ShopCommand::SettleStanding(wish).into(), YES);
+    scene.lines(&["end_standing s1 at r1-std", "end_standing s2 at r1-std"]);
+    scene.line("standing s1 at r1-std", SAME);
 }
 
 fn offers(scene: &mut Scene<'_>) {

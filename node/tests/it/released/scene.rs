@@ -55,6 +55,16 @@ impl<'a> Scene<'a> {
         self.edited(line, expected, |_| ());
     }
 
+    /// Runs a script line whose minutes and days count from the scene's time.
+    #[track_caller]
+    pub(super) fn line_now(&mut self, line: &str, expected: &str) {
+        let minutes = self.at.ms_since(self.script.commands("0:00 logout - by op").0) / 60_000;
+        let timed = format!("{}:{:02} {line}", minutes / 60, minutes % 60);
+        let (actor, command) = self.script.commands(&timed).1.remove(0);
+        self.script.propose(self.at, actor, command);
+        self.check(line, expected);
+    }
+
     /// Runs a script line without a time, after `edit` has set what scripts cannot express.
     #[track_caller]
     pub(super) fn edited(&mut self, line: &str, expected: &str, edit: impl Fn(&mut Command)) {

@@ -135,3 +135,55 @@ async fn generated_client_quotes_creates_changes_and_cancels_and_gets_webhooks()
     }
     town.city.end().await;
 }
+
+/// Lists the windows of each rule in milliseconds. A time that the clocks skip follows the gap, and
+/// a window that they repeat lasts to its second end.
+const DATEUTIL: &str = "
+import json, sys
+from datetime import datetime, timedelta
+from dateutil import rrule, tz
+def moment(day, minute, zone, fold):
+    at = (day + timedelta(minutes=minute)).replace(tzinfo=tz.gettz(zone), fold=fold)
+    while not tz.datetime_exists(at): at += timedelta(minutes=1)
+    return int(at.timestamp()) * 1000
+def windows(zone, rule):
+    dates, day = rrule.rruleset(), datetime.fromisoformat
+    dates.rrule(rrule.rrule(rrule.WEEKLY, day(rule['first_day']), until=day(rule['last_day']),
+        byweekday=rule['weekdays']))
+    for skipped in rule['skipped']: dates.exdate(day(skipped))
+    start, end = rule['window']['from'], rule['window']['to']
+    for date in dates:
+        begins = moment(date, start, zone, 0)
+        yield [begins, max(moment(date, end + 1440 * (end <= start), zone, 1), begins + 900000)]
+print(json.dumps([list(windows(*it)) for it in json.loads(sys.argv[1])]))
+";
+
+#[tokio::test(flavor = "multi_thread")]
+async fn windows_of_standing_deliveries_equal_those_of_dateutil_for_a_year() {
+    use domain::calendar::{LocalDate, Range};
+    let Some(python) = test_needs::python_program("dateutil", "python") else { return };
+    let date = |text: &str| text.parse::<LocalDate>().unwrap();
+    let mut rules = Vec::new();
+    for zone in ["Europe/Madrid", "Europe/Lisbon", "America/Santiago", "Australia/Lord_Howe"] {
+        for (from, to) in [(420, 480), (120, 180), (90, 150), (1_410, 30), (0, 60)] {
+            for weekdays in [&[0, 1, 2, 3, 4][..], &[5, 6]] {
+                let rule = domain::shop::StandingSchedule {
+                    weekdays: weekdays.iter().copied().collect(),
+                    window: Range { from, to },
+                    ready_minute: None,
+                    first_day: Some(date("2024-01-03")),
+                    last_day: Some(date("2025-01-05")),
+                    skipped: ["2024-02-29", "2024-12-25", "2024-06-01"].map(date).into(),
+                };
+                rules.push((zone, rule));
+            }
+        }
+    }
+    let theirs = run(&python, DATEUTIL, &[&json!(rules).to_string()]).await;
+    for (place, (zone, rule)) in rules.iter().enumerate() {
+        let windows = rule.dates_from(date("2023-12-01")).map(|it| rule.window_on(it, zone));
+        let ours = Vec::from_iter(windows.map(|it| [it.from.0, it.to.0]));
+        assert!(ours.len() > 100);
+        assert_eq!(json!(ours), theirs[place], "{zone} {rule:?}");
+    }
+}

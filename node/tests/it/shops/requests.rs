@@ -207,3 +207,67 @@ fn quote_keeps_its_fee_for_its_door_and_credit_limits_requests() {
         assert!(ctl("set @ --slug casa").await.unwrap().contains("/r/casa"));
     });
 }
+
+#[test]
+fn shop_sees_proof_and_failure_and_a_till_can_use_its_numbers_again() {
+    Town::play(async |town| {
+        let (courier, path) = (town.courier("bicycle", KITCHEN).await, town.at_shop("deliveries"));
+        let body = parcel(json!({"external_id": "1", "proof": "photo"}));
+        let send = async |key| town.cook().post_keyed(&path, key, &body).await.ok(201);
+        let first = send("monday").await;
+        assert_eq!(id_of(&send("again").await), id_of(&first));
+        town.delivers_request(&courier, id_of(&first)).await;
+        let repeat = send("monday").await;
+        assert_eq!(
+            (&repeat["state"], &repeat["pictures"]),
+            (&json!("completed"), &json!(["photo"]))
+        );
+        for place in [path.as_str(), "/v1/order"] {
+            let photo = town.cook().get(&format!("{place}/{}/proof/photo", id_of(&first))).await;
+            assert_eq!(photo.header("content-type"), Some("image/jpeg"));
+        }
+        let second = send("tuesday").await;
+        assert_eq!(second["state"], "accepted");
+        town.fetches(&courier, id_of(&second)).await;
+        town.fails(&courier, id_of(&second), "refused").await;
+        assert_eq!(send("tuesday").await["fail_reason"], "refused");
+    });
+}
+
+#[test]
+fn request_is_refused_in_the_past_or_without_a_fee_and_warned_outside_the_shifts() {
+    Town::play(async |town| {
+        let courier = town.courier("bicycle", KITCHEN).await;
+        let at =
+            |hours: i64| json!(node_process::clock::now().plus_ms(hours * DAY_MS / 24).to_string());
+        let post = async |more| town.shop_posts("deliveries", parcel(more)).await;
+        assert_eq!(
+            post(json!({"ready_at": at(-21)})).await.ok(422)["errors"][0]["pointer"],
+            "/ready_at"
+        );
+        let night = post(json!({"ready_at": at(10)})).await.ok(201);
+        assert_eq!(night["courier_shortage"], json!({"why": "nobody", "refused": false}));
+        let shift = json!({"from": at(9), "until": at(12)});
+        town.by(&courier.person).put("/v1/delivery/me/shift/next", shift).await.ok(200);
+        town.step(0).await;
+        assert!(post(json!({"ready_at": at(10)})).await.ok(201)["courier_shortage"].is_null());
+
+        let (address, window) = (parcel(json!({}))["address"].take(), super::window(600, 660));
+        let quote = json!({"address": address, "arrive_between": window});
+        let quote = town.shop_posts("delivery-quotes", quote).await.ok(200);
+        let made = post(json!({"quote_id": quote["quote_id"]})).await.ok(201);
+        let far = json!({"address": {"point": point(away(0.0, 2_500.0)), "lines": "Norte 9"}});
+        let own = town.at_shop(&format!("deliveries/{}", id_of(&made)));
+        let moved = town.cook().patch(&own, far).await.ok(200);
+        assert!(moved["ready_at"].as_str() < made["ready_at"].as_str());
+        let order = town.desk().get(&format!("/v1/order/{}", id_of(&made))).await.ok(200);
+        assert_eq!([&order["promised"], &moved["arrive_between"]], [&window; 2]);
+
+        let unpaid = json!({"courier_base": 0, "courier_per_km": 0});
+        let now = town.desk().get("/v1/admin/settings").await.ok(200)["now"].take();
+        crate::orders::prices::put(&town.desk(), "settings", super::with(now, &unpaid))
+            .await
+            .ok(200);
+        assert_eq!(post(json!({})).await.code(), Code::TariffMissing);
+    });
+}

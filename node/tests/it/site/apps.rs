@@ -216,6 +216,47 @@ mod with_offers {
     }
 }
 
+mod of_a_bakery {
+    use super::*;
+    use crate::few_couriers::town::Town;
+    use domain::calendar::LocalDate;
+
+    /// Runs `npm run regulars` in `web/` on a Tuesday late in a month, and again in the next month.
+    #[tokio::test(flavor = "multi_thread")]
+    async fn people_use_the_apps() {
+        let Some(web) = web_folder().await else { return };
+        let town = Town::open(Default::default(), 1).await;
+        let today = LocalDate::of_entry(node_process::clock::now(), "Europe/Madrid");
+        let is_late = |it: &LocalDate| (19..26).contains(&it.days_since(it.month_start()));
+        let mut days = (1..).filter_map(|days| today.plus_days(days));
+        let tuesday = days.find(|it| it.weekday() == 1 && is_late(it)).unwrap();
+        town.wait_for(tuesday, 12).await;
+        town.agree(20_000).await;
+        let desk = town.by(&town.city.founder().await);
+        let account = json!({"holder": "Marisol S.L.", "iban": "DE89370400440532013000"});
+        desk.put("/v1/admin/payout-accounts/company", account).await.ok(200);
+        let tell = async |part: &str| {
+            let people = [&town.kitchen.staff, &town.customer, &town.customer];
+            let mut stories = stories_of(&town.city, people);
+            stories.args(["run", "regulars"]).current_dir(&web).env("FD_PART", part);
+            stories.env("FD_TUESDAY", tuesday.to_string()).env("FD_RESTAURANT", &town.kitchen.id);
+            run_stories(stories).await;
+        };
+        tell("booking").await;
+        town.wait_for(tuesday.plus_days(1).unwrap(), 7).await;
+        let courier = town.courier("bicycle", crate::people::KITCHEN).await;
+        let rules = format!("/v1/restaurant/{}/standing-deliveries", town.kitchen.id);
+        for rule in town.desk().get(&rules).await.ok(200)["data"].as_array().unwrap() {
+            town.set_silent(&courier, true);
+            town.step(20).await;
+            town.delivers_request(&courier, rule["dates"][0]["order_id"].as_str().unwrap()).await;
+        }
+        town.wait_for(tuesday.month_end().plus_days(1).unwrap(), 6).await;
+        tell("checking").await;
+        town.city.end().await;
+    }
+}
+
 mod of_a_shop {
     use super::*;
 

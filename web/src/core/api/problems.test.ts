@@ -44,6 +44,8 @@ const OF_SCREENS: Record<string, string> = {
   payment_too_low: "screens/orders/correction.tsx",
   payout_moved_on: "core/texts/desk/en.ts",
   run_not_released: "core/texts/desk/en.ts",
+  standing_delivery_unknown: "core/texts/shops/en.ts",
+  tariff_missing: "core/texts/shops/en.ts",
 };
 const hasOwnText = (code: string) =>
   code in OF_SCREENS &&

@@ -1,12 +1,14 @@
 /** Page for the way to the restaurant and for picking up the right bag. */
 
 import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
 import { explainProblem } from "../../core/api/problems.ts";
 import { count, money, time } from "../../core/format.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/courier/index.ts";
 import { meeting } from "../../core/texts/courier-meeting/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
+import { now } from "../../core/time/clock.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { PinPad } from "../../ui/forms/pin-pad.tsx";
@@ -29,7 +31,7 @@ const phoneAt = (task: Task) => {
 };
 
 const Readiness = ({ task }: { task: Task }) =>
-  task.order && !isCooking(task) ? (
+  task.order && !isCooking(task) && !task.delivery.arrive_between ? (
     <Badge kind="good" icon="check">
       {t("ready")}
     </Badge>
@@ -87,7 +89,20 @@ export const ToKitchen = ({ task, says }: KitchenStop) => {
   );
 };
 
+/** Returns whether goods with a window must still wait at the shop. */
+const useIsEarly = ({ delivery }: Task) => {
+  const turn = useSignal(0);
+  const left_ms = delivery.arrive_between ? Date.parse(delivery.ready_at) + 1_000 - now() : 0;
+  useEffect(() => {
+    const timer =
+      left_ms > 0 ? setTimeout(() => turn.value++, Math.min(left_ms, 5_000)) : undefined;
+    return () => clearTimeout(timer);
+  }, [turn.value, delivery.ready_at]);
+  return left_ms > 0;
+};
+
 export const AtKitchen = ({ task, says }: KitchenStop) => {
+  const isEarly = useIsEarly(task);
   const stop = kitchenOf(task);
   const [name] = signOf(stop, task.order);
   const isAsking = useSignal(false);
@@ -117,7 +132,14 @@ export const AtKitchen = ({ task, says }: KitchenStop) => {
           ]}
         />
       }
-      foot={<NextStep text={t("has_food")} icon="bag" onPress={take} />}
+      foot={
+        <NextStep
+          text={isEarly ? t("leave_at", { time: time(task.delivery.ready_at) }) : t("has_food")}
+          icon="bag"
+          disabled={isEarly}
+          onPress={take}
+        />
+      }
     >
       <div class="ask-for">
         <p class="side">

@@ -23,6 +23,8 @@ const STILL_DEGREES = 1e-4;
 /** Maximum age of a position that the phone may reuse, instead of measuring a new one. */
 const FRESH_MS = 4_000;
 const PATIENCE_MS = 4_500;
+/** Time after which an open question for the permission counts as a refusal. */
+const UNANSWERED_MS = 15_000;
 /**
  * Browsers report no positions while a phone does not move. After this time the app asks for one.
  */
@@ -94,8 +96,12 @@ const missed = ({ code, PERMISSION_DENIED, TIMEOUT }: GeolocationPositionError) 
   if (last) fix.value = { ...last, isStill: false };
 };
 
-const look = (enableHighAccuracy: boolean): Promise<void> =>
-  new Promise((resolve) => {
+const look = async (enableHighAccuracy: boolean): Promise<void> => {
+  // The browser's own timeout does not run while it waits for the user's permission.
+  const unanswered = setTimeout(() => {
+    if (!(document.hidden || fix.peek())) problem.value = "denied";
+  }, UNANSWERED_MS);
+  await new Promise((resolve) => {
     const options = { enableHighAccuracy, maximumAge: FRESH_MS, timeout: PATIENCE_MS };
     navigator.geolocation.getCurrentPosition(
       (position) => resolve(found(position)),
@@ -103,6 +109,8 @@ const look = (enableHighAccuracy: boolean): Promise<void> =>
       options,
     );
   });
+  clearTimeout(unanswered);
+};
 
 /** Asks the user for permission to read the position, before a shift begins. */
 export const askForPlace = (): Promise<void> => look(false);

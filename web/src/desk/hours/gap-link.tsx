@@ -1,4 +1,5 @@
-/** Figure of the overview: the number of coming hours in which couriers are missing. */
+/** Figure of the overview: the number of coming hours in which couriers are missing, for
+ * twelve hours, and for what shops have booked for tomorrow. */
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
@@ -13,8 +14,12 @@ export const GapLink = () => {
   const gaps = useSignal<number | undefined>();
   const load = async () => {
     // The overview itself reports a lost connection.
-    const coming = await call("GET /v1/admin/coming-hours", {}).catch(() => undefined);
-    gaps.value = coming?.hours.filter((it) => it.couriers_there < it.couriers_needed).length;
+    const coming = await call("GET /v1/admin/coming-hours", { query: { hours: 36 } }).catch(
+      () => undefined,
+    );
+    gaps.value = coming?.hours.filter(
+      (it, at) => (at < 12 || it.shop_deliveries) && it.couriers_there < it.couriers_needed,
+    ).length;
   };
   useEffect(() => void load(), []);
   useNow(LOOK_MS, load);

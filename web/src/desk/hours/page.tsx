@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import { answer } from "../../core/api/nodes.ts";
 import { contentOf } from "../../core/api/store.ts";
 import { day, minutes, time } from "../../core/format.ts";
-import type { ComingHours, CourierShifts } from "../../core/schema.ts";
+import type { ComingHour, ComingHours, CourierShifts } from "../../core/schema.ts";
 import { t as desk } from "../../core/texts/desk/index.ts";
 import { t } from "../../core/texts/desk-hours/index.ts";
 import { HOUR_MS, iso } from "../../core/time/shifts.ts";
@@ -19,7 +19,7 @@ import { Parts } from "../parts/parts.tsx";
 import { PlansPage } from "../plans/page.tsx";
 import { Chart } from "./chart.tsx";
 import { CourierCard } from "./couriers.tsx";
-import { type Gap, gapsOf } from "./gaps.ts";
+import { type Gap, gapsOf, missingIn } from "./gaps.ts";
 import "./hours.css";
 
 const LOOK_MS = 30_000;
@@ -68,6 +68,26 @@ const shiftFor = ({ from, until }: Gap) => ({
   until: iso(Math.min(Date.parse(until), Date.parse(from) + SHIFT_MS)),
 });
 
+/** Shows the deliveries that shops have booked for two days, beside the couriers on shift. */
+const BookedWork = ({ hours }: { hours: ComingHour[] }) => (
+  <>
+    {hours.length > 0 && <h2>{t("booked")}</h2>}
+    {hours.map((hour) => (
+      <p key={hour.from} class={missingIn(hour) ? "side staffing lacking" : "side staffing"}>
+        <Icon name={missingIn(hour) ? "alert" : "check"} />
+        <span>
+          <b>
+            {day(hour.from)}, {time(hour.from)}:{" "}
+            {t("booked_hour", { count: hour.shop_deliveries ?? 0 })}
+          </b>
+          {" · "}
+          {t("booked_couriers", { there: hour.couriers_there, needed: hour.couriers_needed })}
+        </span>
+      </p>
+    ))}
+  </>
+);
+
 export const HoursView = ({ of }: { of: ComingHours }) => {
   const shown = useSignal(`${PERIODS[0]}`);
   const hours = of.hours.slice(0, Number(shown.value));
@@ -76,6 +96,7 @@ export const HoursView = ({ of }: { of: ComingHours }) => {
   const pace = t(of.deliveries_measured > 0 ? "measured" : "assumed", {
     time: minutes(of.delivery_minutes),
   });
+  const suggested = gaps[0] ?? gapsOf(of.hours.filter((hour) => hour.shop_deliveries))[0];
   const isAway = ({ state }: CourierShifts) => state === "off" || state === "absent";
   const cards = (couriers: CourierShifts[], nobody: string) =>
     couriers.length === 0 ? (
@@ -85,7 +106,7 @@ export const HoursView = ({ of }: { of: ComingHours }) => {
         <CourierCard
           key={it.courier_id}
           of={it}
-          suggested={gaps[0] && shiftFor(gaps[0])}
+          suggested={suggested && shiftFor(suggested)}
           onSaved={load}
         />
       ))
@@ -118,6 +139,7 @@ export const HoursView = ({ of }: { of: ComingHours }) => {
             <b>{t("no_gap")}</b>
           </p>
         )}
+        <BookedWork hours={of.hours.filter((hour) => hour.shop_deliveries)} />
         <Chart hours={hours} />
         <p class="soft small">{[...bases, pace, t("counting")].join(" ")}</p>
       </section>

@@ -30,7 +30,14 @@ import { isUrgent, load, overview, STUCK } from "./overview.ts";
 import { Reopen } from "./reopen.tsx";
 
 /** Address of the page that shows the record with the problem. */
-export const placeOf = ({ kind, order_id, case_id, claim_id, advice }: Need): string => {
+export const placeOf = ({
+  kind,
+  order_id,
+  case_id,
+  claim_id,
+  advice,
+  restaurant_id,
+}: Need): string => {
   if (kind === "failed_notice") return pages.to("queue", { part: "messages" });
   if (kind.startsWith("payment")) return pages.to("queue", { part: "unsettled" });
   if (kind === "last_shift_ends") return pages.to("hours");
@@ -39,7 +46,7 @@ export const placeOf = ({ kind, order_id, case_id, claim_id, advice }: Need): st
   if (advice) return pages.to("part", { part: "nodes" });
   if (case_id) return pages.to("queue", { part: "fraud" });
   if (claim_id) return pages.to("queue", { part: "complaints" });
-  return pageOf(order_id ?? "") ?? pages.to("orders");
+  return pageOf(order_id ?? restaurant_id ?? "") ?? pages.to("orders");
 };
 
 /** Counts what waits for an operator without being a task of its own. */
@@ -57,7 +64,11 @@ export const Needs = ({ needs, at }: { needs: Need[]; at: number }) => (
     {needs.length > 0 && (
       <ul class="rows card" onKeyDown={step}>
         {needs.map((need) => (
-          <One key={`${need.kind}${need.order_id}${need.notice_id}`} need={need} at={at} />
+          <One
+            key={`${need.kind}${need.order_id ?? need.restaurant_id}${need.notice_id}`}
+            need={need}
+            at={at}
+          />
         ))}
       </ul>
     )}

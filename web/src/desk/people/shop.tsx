@@ -8,6 +8,7 @@ import type { ShopAgreement } from "../../core/schema.ts";
 import { t as shop } from "../../core/texts/shops/index.ts";
 import { NumberField } from "../../screens/number-field.tsx";
 import { useFields } from "../../screens/shops/parts.tsx";
+import { Regulars } from "../../screens/shops/regulars.tsx";
 import { ShopCredit, ShopSettings, useShop } from "../../screens/shops/settings.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Switch } from "../../ui/forms/switch.tsx";
@@ -38,25 +39,28 @@ export const ShopCard = ({ id }: { id: string }) => {
     </Button>
   );
   return (
-    <section class="card stack" aria-label={shop("requests")}>
-      <h2>{shop("requests")}</h2>
-      <ShopCredit of={value} />
-      {may("operator") && (
-        <div class="side wrap">
-          <Button
-            onPress={() =>
-              openOver(<AgreementDeed id={id} saved={value.agreement ?? {}} onDone={reload} />)
-            }
-          >
-            {shop("terms")}
-          </Button>
-          <Button onPress={() => openOver(<PaymentDeed id={id} onDone={reload} />)}>
-            {shop("record_payment")}
-          </Button>
-          {sheet(`${shop("own_delivery")} · ${shop("own_page")}`, <ShopSettings id={id} />)}
-        </div>
-      )}
-    </section>
+    <>
+      <section class="card stack" aria-label={shop("requests")}>
+        <h2>{shop("requests")}</h2>
+        <ShopCredit of={value} />
+        {may("operator") && (
+          <div class="side wrap">
+            <Button
+              onPress={() =>
+                openOver(<AgreementDeed id={id} saved={value.agreement ?? {}} onDone={reload} />)
+              }
+            >
+              {shop("terms")}
+            </Button>
+            <Button onPress={() => openOver(<PaymentDeed id={id} onDone={reload} />)}>
+              {shop("record_payment")}
+            </Button>
+            {sheet(`${shop("own_delivery")} · ${shop("own_page")}`, <ShopSettings id={id} />)}
+          </div>
+        )}
+      </section>
+      {may("support") && <Regulars id={id} />}
+    </>
   );
 };
 

@@ -8,6 +8,7 @@ import type { Claim } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { NumberField } from "../../screens/number-field.tsx";
+import { Photo } from "../../screens/photo.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { useText } from "../../ui/forms/field.tsx";
@@ -16,7 +17,6 @@ import { FaultChoice, useFault } from "../order/fault.tsx";
 import { pageOf } from "../pages.ts";
 import { Deed, Explanation, Reason } from "../parts/deed.tsx";
 import { openOver } from "../parts/over.ts";
-import { Photo } from "../parts/photo.tsx";
 import { shortOf } from "../parts/short.ts";
 import { may, mayJudge } from "../rights.ts";
 

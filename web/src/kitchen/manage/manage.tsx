@@ -9,6 +9,7 @@ import { OwnDecisions } from "../../screens/decisions/own.tsx";
 import { RankingRules } from "../../screens/decisions/rules.tsx";
 import { Integrations } from "../../screens/integrations/page.tsx";
 import { Lost } from "../../screens/lost.tsx";
+import { Regulars } from "../../screens/shops/regulars.tsx";
 import { Requests } from "../../screens/shops/requests.tsx";
 import { ShopSettings } from "../../screens/shops/settings.tsx";
 import type { IconName } from "../../ui/icon.tsx";
@@ -66,7 +67,12 @@ const SCREENS: Record<
 > = {
   manage: () => <Overview parts={parts()} />,
   past: PastPage,
-  couriers: () => <Requests id={here().id} />,
+  couriers: () => (
+    <div class="stack">
+      <Regulars id={here().id} />
+      <Requests id={here().id} />
+    </div>
+  ),
   shop: () => <ShopSettings id={here().id} />,
   coupons: CouponsPage,
   stock: StockPage,

@@ -12,10 +12,10 @@ import type { FileDish, FileRemark, FileSize, MenuFileTaken } from "../../core/s
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
+import { ChooseTable } from "../../ui/forms/choose-table.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { Select } from "../../ui/forms/select.tsx";
 import { Switch } from "../../ui/forms/switch.tsx";
-import { Icon } from "../../ui/icon.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { Problem } from "../board/problem.tsx";
 import { into } from "../into.ts";
@@ -27,7 +27,6 @@ import { fileLanguages, writing } from "./language.ts";
 import { menu } from "./menu.ts";
 import "./file-page.css";
 
-const TYPES = ".csv,.tsv,.txt,.xlsx,.xls,.ods";
 const BADGES = { added: "good", changed: "warm", unchanged: "plain" } as const;
 /** Number of dishes in the preview that are shown at first. */
 const SHOWN = 200;
@@ -108,7 +107,7 @@ export const FilePage = () => {
   return (
     <div class="file-page">
       <p>{m("file_hint")}</p>
-      <Choose name={file.value?.name} onChoose={choose} />
+      <ChooseTable text={file.value?.name ?? m("choose_file")} onChoose={choose} />
       <Settings reading={reading} onLook={file.value && look} />
       <Problem text={problem.value} />
       {found.value && <Guesses found={found.value} reading={reading} onLook={look} />}
@@ -183,39 +182,6 @@ const Guesses = ({ found, reading, onLook }: Settings & { found: MenuFileTaken }
 };
 
 /** Field for choosing a file. It can also be dropped there. */
-const Choose = (props: { name?: string; onChoose: (file: File) => Promise<void> }) => {
-  const input = useRef<HTMLInputElement>(null);
-  const isReading = useSignal(false);
-  const choose = async (files: FileList | null | undefined) => {
-    const [file] = files ?? [];
-    if (!file) return;
-    isReading.value = true;
-    await props.onChoose(file);
-    isReading.value = false;
-    // The field is cleared, so that the same file can be chosen again after it was corrected.
-    if (input.current) input.current.value = "";
-  };
-  return (
-    <label
-      class="choose-file"
-      onDragOver={(event) => event.preventDefault()}
-      onDrop={(event) => {
-        event.preventDefault();
-        void choose(event.dataTransfer?.files);
-      }}
-    >
-      <input
-        ref={input}
-        type="file"
-        accept={TYPES}
-        onChange={({ currentTarget }) => choose(currentTarget.files)}
-      />
-      {isReading.value ? <span class="busy" /> : <Icon name="list" />}
-      <bdi>{props.name ?? m("choose_file")}</bdi>
-    </label>
-  );
-};
-
 type Preview = { found: MenuFileTaken; isStale: boolean; onTake: () => Promise<void> };
 
 const Preview = ({ found, isStale, onTake }: Preview) => {

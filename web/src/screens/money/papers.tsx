@@ -1,10 +1,16 @@
 /** Receipts, credit notes, commission invoices and statements, each with its PDF. */
 
+import { useSignal } from "@preact/signals";
 import { call } from "../../core/api/nodes.ts";
+import { explain } from "../../core/api/problems.ts";
 import { money } from "../../core/format.ts";
-import type { PaperRow } from "../../core/schema.ts";
+import type { InvoicedDelivery, PaperRow } from "../../core/schema.ts";
 import { t } from "../../core/texts/papers/index.ts";
 import { calendar } from "../../core/time/periods.ts";
+import { Button } from "../../ui/forms/button.tsx";
+import { Sheet } from "../../ui/layout/sheet.tsx";
+import { toast } from "../../ui/layout/toast.tsx";
+import { Row, Rows } from "../../ui/row.tsx";
 import { Download } from "./download.tsx";
 import "./papers.css";
 
@@ -13,12 +19,63 @@ export const readPdf = (id: string) => () =>
 
 const titleOf = ({ kind, number }: PaperRow) => `${t.find(kind) ?? kind} ${number}`;
 
-const detailsOf = ({ date, month, corrects, no_invoice }: PaperRow) =>
+const detailsOf = ({ date, month, corrects, no_invoice, payment }: PaperRow) =>
   [
     month ? calendar(month, "month") : calendar(date),
     corrects && t("corrects", { number: corrects }),
     no_invoice && t("no_invoice"),
+    payment && t("pay_by", { amount: money(payment.amount), day: calendar(payment.due_on) }),
+    payment?.iban && `IBAN ${payment.iban.replace(/.{4}(?=.)/g, "$& ")}`,
   ].filter(Boolean);
+
+/** Opens the deliveries of an invoice, each with the shop's own reference. */
+const InvoicedDeliveries = ({ of }: { of: PaperRow }) => {
+  const all = useSignal<InvoicedDelivery[] | undefined>();
+  const read = (format?: string) =>
+    call("GET /v1/papers/{id}/deliveries", {
+      path: { id: of.paper_id },
+      query: { format },
+      slow: true,
+    });
+  const open = async () => {
+    all.value = await read().then(
+      (page) => page.data,
+      (error) => void toast({ text: explain(error).text, kind: "bad" }),
+    );
+  };
+  const close = () => {
+    all.value = undefined;
+  };
+  return (
+    <>
+      <Button kind="quiet" onPress={open}>
+        {t("deliveries")}
+      </Button>
+      {all.value && (
+        <Sheet
+          title={titleOf(of)}
+          onClose={close}
+          foot={
+            <Download name={`${of.number}.csv`} read={() => read("csv")}>
+              CSV
+            </Download>
+          }
+        >
+          <Rows>
+            {all.value.map((it) => (
+              <Row
+                key={it.order_id}
+                title={<bdi>{it.reference || it.number}</bdi>}
+                detail={`${calendar(it.date)} · ${it.number}`}
+                end={<span class="number">{money(it.fee)}</span>}
+              />
+            ))}
+          </Rows>
+        </Sheet>
+      )}
+    </>
+  );
+};
 
 type PaperList = {
   of: PaperRow[];
@@ -46,6 +103,7 @@ export const PaperList = ({ of, partyOf = ({ issuer }) => issuer }: PaperList) =
             {detailsOf(paper).join(" · ")}
           </span>
         </span>
+        {paper.has_deliveries && <InvoicedDeliveries of={paper} />}
         {paper.has_xml && (
           <Download
             kind="quiet"

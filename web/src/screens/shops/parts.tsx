@@ -16,7 +16,8 @@ const REST_MS = 300;
 
 /** Explains an error in one text, with the rules of the fields that it names. */
 export const refusalText = (error: unknown): string => {
-  if (isRefused(error, "credit_limit")) return shop("credit_limit");
+  for (const code of ["credit_limit", "standing_delivery_unknown", "tariff_missing"] as const)
+    if (isRefused(error, code)) return shop(code);
   const { text, fields } = explain(error);
   return [...new Set([text, ...Object.values(fields)])].join(" ");
 };

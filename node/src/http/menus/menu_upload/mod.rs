@@ -19,37 +19,30 @@ use crate::http::request::auth::{MenuKeys, Staff};
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::Params;
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
+use crate::http::request::table_files::{self, RawFile, shown_column, unreadable};
 use crate::http::request::writing::Log;
 use api::codes::Code;
 use api::menu_files as shape;
 use api::problem::Problem;
-use axum::body::Bytes;
-use axum::extract::{FromRequest, Request, State};
-use axum::http::{StatusCode, header};
+use axum::extract::State;
+use axum::http::header;
 use axum::response::{IntoResponse, Response};
 use domain::city::{Taxes, terms_of};
 use domain::ids::RestaurantId;
 use domain::menu::EditMenu;
 use domain::{Actor, Command, Proposal, Rejection, Stamp, Verdict};
-use menu_files::{CellPosition, Corrections, FileError, MenuFile, ReadOptions, Remark};
+use menu_files::{CellPosition, Corrections, MenuFile, ReadOptions, Remark};
 use merge::MergePlan;
 use node_process::clock;
 use node_process::facts::CityFacts;
-use node_process::parsers::{ParseError, Parser};
+use node_process::parsers::Parser;
 use serde::Deserialize;
 use std::io;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::Duration;
-use tokio::sync::Semaphore;
 
 /// Parser of menu files, which runs in a child process.
 pub(crate) const MENU_PARSER: Parser = Parser { name: "menu", seconds: 8, parse };
-/// Limits the number of files that are parsed at the same time. A workbook can need several hundred
-/// megabytes of memory.
-static TURNS: Semaphore = Semaphore::const_new(1);
-/// Longest time that a file waits to be parsed.
-const TURN_WITHIN: Duration = Duration::from_secs(4);
 
 /// Query of a menu import: dry run, whether to skip dishes with errors (`leave_out`), and the
 /// file's language, currency and sheet, and the owner's answers to a preview.
@@ -76,33 +69,6 @@ struct CancelOnDrop(Arc<AtomicBool>);
 impl Drop for CancelOnDrop {
     fn drop(&mut self) {
         self.0.store(true, Ordering::Relaxed);
-    }
-}
-
-/// Bytes of a file. The content type is ignored, since Windows reports a CSV file as an Excel file.
-#[derive(Debug)]
-pub(super) struct RawFile(Bytes);
-
-impl<S: Send + Sync> FromRequest<S> for RawFile {
-    type Rejection = ApiError;
-
-    async fn from_request(request: Request, state: &S) -> Result<Self, ApiError> {
-        let kind = request.headers().get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok());
-        if kind.is_some_and(|kind| kind.trim_start().to_lowercase().starts_with("multipart/")) {
-            let rule = "send the file itself as the body, not a form with the file in it";
-            return Err(ApiError::because(Code::MediaTypeUnsupported, rule));
-        }
-        Bytes::from_request(request, state).await.map(Self).map_err(|refused| {
-            if refused.status() == StatusCode::PAYLOAD_TOO_LARGE {
-                let rule = format!(
-                    "a menu has at most {} MiB",
-                    crate::http::request::body_limits::FILE_BYTES >> 20
-                );
-                ApiError::because(Code::TooLarge, rule)
-            } else {
-                ApiError::because(Code::BodyMalformed, "the body is incomplete")
-            }
-        })
     }
 }
 
@@ -167,7 +133,8 @@ pub(super) async fn take(
         taxes: taxes(&reads.newest().await?)?,
         cancelled: Arc::default(),
     };
-    let file = Arc::new(read(expected, corrections(&asked)?, bytes).await?);
+    let options = (expected, corrections(&asked)?);
+    let file: Arc<MenuFile> = Arc::new(table_files::read(MENU_PARSER, &options, bytes).await?);
     let marks = asked.mark_alcohol.unwrap_or(true);
     let mut last = ApiError::new(Code::VersionChanged);
     for _ in 0..MERGES {
@@ -262,58 +229,10 @@ fn taxes(now: &ReadSnapshot) -> ApiResult<Taxes> {
     Ok(terms.taxes.at(clock::now()).clone())
 }
 
-async fn read(expected: ReadOptions, given: Corrections, bytes: Bytes) -> ApiResult<MenuFile> {
-    let turn = tokio::time::timeout(TURN_WITHIN, TURNS.acquire()).await;
-    let Ok(Ok(turn)) = turn else {
-        let why = "other menus are being read";
-        return Err(ApiError::because(Code::Shedding, why).retry_after_ms(1_000));
-    };
-    let options = serde_json::to_vec(&(expected, given)).map_err(|error| failed(&error))?;
-    let input = [&options[..], b"\n", &bytes[..]].concat();
-    let result = MENU_PARSER.run(input, turn).await.map_err(|error| match error {
-        ParseError::TooCostly => ApiError::because(Code::TooLarge, error.to_string()),
-        ParseError::Damaged => unreadable(FileError::Damaged),
-        ParseError::Unavailable(_) => {
-            ApiError::because(Code::Shedding, error.to_string()).retry_after_ms(1_000)
-        }
-        ParseError::Thread(_) => failed(&error),
-    })?;
-    let decoding = tokio::task::spawn_blocking(move || {
-        let read = serde_json::from_slice::<Result<MenuFile, Problem>>(&result);
-        read.map_err(|error| failed(&error))?.map_err(ApiError::from)
-    });
-    decoding.await.map_err(|error| failed(&error))?
-}
-
-fn failed(error: &(dyn std::error::Error + 'static)) -> ApiError {
-    ApiError::internal("reading a menu", error)
-}
-
-/// Converts a line of options and the file after it to the menu or the refusal, as JSON.
 fn parse(input: &[u8]) -> io::Result<Vec<u8>> {
-    let mut parts = input.splitn(2, |byte| *byte == b'\n');
-    let (options, given): (ReadOptions, Corrections) =
-        serde_json::from_slice(parts.next().unwrap_or_default())?;
-    let read = match menu_files::read_corrected(parts.next().unwrap_or_default(), &options, &given)
-    {
-        Ok(menu) => Ok(menu),
-        Err(error) => Err(unreadable(error).problem("", "")),
-    };
-    Ok(serde_json::to_vec(&read)?)
-}
-
-fn unreadable(error: FileError) -> ApiError {
-    let why = error.to_string();
-    match error {
-        FileError::NoTable { .. } | FileError::Damaged | FileError::Locked => {
-            ApiError::because(Code::MediaTypeUnsupported, why)
-        }
-        FileError::TooLarge { .. } => ApiError::because(Code::TooLarge, why),
-        FileError::NoHeadings => ApiError::fields(Code::FieldInvalid, vec![(String::new(), why)]),
-        FileError::SheetUnknown { .. } => ApiError::field(Code::ParamInvalid, "sheet", why),
-        FileError::CurrencyUnknown => ApiError::field(Code::ParamInvalid, "currency", why),
-        FileError::Cancelled => ApiError::because(Code::Shedding, why),
-    }
+    table_files::parse(input, |bytes, (options, given): (ReadOptions, Corrections)| {
+        menu_files::read_corrected(bytes, &options, &given)
+    })
 }
 
 /// Builds an error that lists all problems of a menu file, each with its cell's address as the
@@ -333,11 +252,6 @@ fn shown(remark: &Remark) -> shape::FileRemark {
         text: remark.text.clone(),
         warning: false,
     }
-}
-
-fn shown_column(read: menu_files::FileColumn) -> shape::FileColumn {
-    let menu_files::FileColumn { column, heading, examples, meaning, language, is_guessed } = read;
-    shape::FileColumn { column, heading, examples, meaning, language, guessed: is_guessed }
 }
 
 fn shown_code(read: menu_files::FileCode) -> shape::FileCode {

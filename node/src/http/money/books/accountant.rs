@@ -245,7 +245,7 @@ impl Download {
 
     fn add_files(&mut self, paper: &Paper) -> ApiResult<()> {
         let (view, number) = (self.context.reads.here(), paper.number().unwrap_or_default());
-        let sheet = super::papers::sheet(&self.context, &view, paper)?;
+        let sheet = super::paper_forms::sheet(&self.context, &view, paper)?;
         let pdf = papers::pdf(std::slice::from_ref(&sheet))
             .map_err(|it| ApiError::internal("drawing a PDF", &it))?;
         self.add(&format!("{}/{number}.pdf", paper.series), &pdf)?;
@@ -258,7 +258,7 @@ impl Download {
     /// Adds the rows of a paper to the open table.
     fn add_rows(&mut self, paper: &Paper) -> ApiResult<()> {
         let view = self.context.reads.here();
-        let sheet = super::papers::sheet(&self.context, &view, paper)?;
+        let sheet = super::paper_forms::sheet(&self.context, &view, paper)?;
         let rows: String = match paper.subject {
             PaperSubject::Month(_) | PaperSubject::Order { .. } => {
                 self.tables.paper(&sheet).iter().map(|cells| self.row(cells)).collect()

@@ -5,6 +5,7 @@ mod accounts;
 mod cash;
 mod companies;
 mod order_earnings;
+mod paper_forms;
 pub(super) mod papers;
 mod payouts;
 mod preview;

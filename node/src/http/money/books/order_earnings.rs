@@ -79,7 +79,7 @@ pub(super) async fn order_earnings(
     let steps = first.into_iter().chain(then).filter(|(_, amount)| *amount != 0);
     let step = |(step, amount)| OrderStep { step, amount: facts.money(Money(amount)) };
     let own = papers::of_order(&view, &order)?.into_iter().filter(|it| it.payee == Some(payee));
-    let own = own.map(|paper| papers::row(facts, &context.vault, &view, &paper));
+    let own = own.map(|paper| super::paper_forms::row(facts, &context.vault, &view, &paper));
     let answer = OrderEarnings {
         order_id: order.id,
         seller: order.seller(),

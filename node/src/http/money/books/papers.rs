@@ -1,6 +1,6 @@
 //! Lists of papers, and their documents as PDF.
 
-use super::sealing::open_party;
+use super::paper_forms::{bare_sheet, listed_recipient, row, sheet};
 use super::{BooksContext, companies, day, file, page, percent, position};
 use crate::http::money::earnings::require_manager;
 use crate::http::request::auth::{Operator, Person, Staff};
@@ -10,8 +10,8 @@ use crate::http::request::params::{self, Paging, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot};
 use api::choices;
 use api::codes::Code;
-use api::papers::{PaperRow, PaperTax};
-use api::wire::{Page, Time};
+use api::papers::PaperRow;
+use api::wire::Page;
 use axum::extract::Path;
 use axum::http::HeaderMap;
 use axum::response::{IntoResponse, Response};
@@ -22,7 +22,7 @@ use domain::ids::{OrderId, PaperId, RestaurantId};
 use domain::ledger::Payee;
 use domain::money::Money;
 use domain::order::Order;
-use domain::paper::{Paper, PaperKind, PaperParty, PaperSubject, Recipient, unnumbered_receipt};
+use domain::paper::{Paper, PaperKind, PaperSubject, unnumbered_receipt};
 use node_outbound::links::OrderLink;
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
@@ -146,18 +146,14 @@ pub(super) async fn paper_xml(
 ) -> ApiResult<Response> {
     let read = context.reads.current().await?;
     let paper = own_paper(&read.view, &account, &id)?;
-    let sheet = papers::Sheet {
-        paper: &paper,
-        recipient: recipient(&context.vault, &paper)?,
-        orders: Vec::new(),
-    };
+    let sheet = bare_sheet(&context.vault, &paper)?;
     let bytes = papers::ubl(&sheet, context.contacts.country())
         .map_err(|why| ApiError::because(Code::PaperUnknown, why))?;
     let name = format!("{}.xml", paper.number().unwrap_or_default());
     Ok((FdIndex(read.index), file("application/xml", &name, bytes)).into_response())
 }
 
-fn own_paper(view: &CityView, account: &Account, id: &str) -> ApiResult<Arc<Paper>> {
+pub(super) fn own_paper(view: &CityView, account: &Account, id: &str) -> ApiResult<Arc<Paper>> {
     let unknown = || ApiError::new(Code::PaperUnknown);
     let paper = view.paper(params::id(id, Code::PaperUnknown)?)?.ok_or_else(unknown)?;
     let is_payee = match paper.payee {
@@ -418,75 +414,4 @@ async fn draw(
         Ok((FdIndex(read.index), file("application/pdf", &name, bytes)).into_response())
     };
     context.long(read, work).await
-}
-
-pub(super) fn sheet<'a>(
-    context: &BooksContext,
-    view: &CityView,
-    paper: &'a Paper,
-) -> ApiResult<papers::Sheet<'a>> {
-    let orders = super::statement_orders::of(view, &context.facts.time_zone, paper)?;
-    Ok(papers::Sheet { paper, recipient: recipient(&context.vault, paper)?, orders })
-}
-
-fn recipient(vault: &Vault, paper: &Paper) -> ApiResult<Option<PaperParty>> {
-    match &paper.recipient {
-        Some(Recipient::Business(party)) => Ok(Some(party.clone())),
-        Some(Recipient::Person(sealed)) => open_party(vault, sealed).map(Some),
-        None => Ok(None),
-    }
-}
-
-/// Returns the recipient for a list. One that cannot be decrypted must not hide the other papers.
-fn listed_recipient(vault: &Vault, paper: &Paper) -> Option<PaperParty> {
-    recipient(vault, paper).ok().flatten()
-}
-
-pub(super) fn row(
-    facts: &CityFacts,
-    vault: &Vault,
-    view: &CityView,
-    paper: &Paper,
-) -> Result<PaperRow, storage::Error> {
-    let tax = |(millionths, (net, tax))| PaperTax {
-        millionths,
-        net: facts.money(net),
-        tax: facts.money(tax),
-    };
-    let mut row = PaperRow {
-        paper_id: paper.id,
-        kind: paper.kind,
-        number: paper.number().unwrap_or_default(),
-        series: paper.series.clone(),
-        sequence: paper.sequence,
-        issued_at: Time(paper.issued_at),
-        date: paper.date,
-        seller: paper.seller,
-        issuer: paper.issuer.name.clone(),
-        issuer_address: Some(paper.issuer.address.clone()).filter(|it| !it.is_empty()),
-        issuer_vat_id: Some(paper.issuer.vat_id.clone()).filter(|it| !it.is_empty()),
-        recipient: listed_recipient(vault, paper).map(|party| party.name),
-        restaurant_id: None,
-        order_id: None,
-        payout_id: None,
-        month: None,
-        corrects: paper.corrects.as_ref().map(|original| original.number.clone()),
-        total: facts.money(paper.total()),
-        tip: facts.money(paper.tip),
-        paid_by_platform: Some(facts.money(paper.paid_by_platform)).filter(|it| it.amount != 0),
-        taxes: paper.taxes().into_iter().map(tax).collect(),
-        no_invoice: paper.no_invoice,
-        has_xml: papers::lack_of_ubl(paper).is_none(),
-    };
-    if let Some(Payee::Restaurant(id)) = paper.payee {
-        row.restaurant_id = Some(view.restaurant_of_payee(id)?);
-    }
-    match paper.subject {
-        PaperSubject::Order { order_id, restaurant_id, .. } => {
-            (row.order_id, row.restaurant_id) = (Some(order_id), Some(restaurant_id));
-        }
-        PaperSubject::Month(month) => row.month = Some(month),
-        PaperSubject::Payout { payout_id, .. } => row.payout_id = Some(payout_id),
-    }
-    Ok(row)
 }

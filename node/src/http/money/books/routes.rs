@@ -1,5 +1,6 @@
 //! Lists the routes for reports, papers, payouts and cash.
 
+use super::statement_orders;
 use super::{
     accountant, accounts, cash, companies, order_earnings, papers, payouts, preview, remedies,
     reports, runs, seller_report, tax_details, uncollected,
@@ -14,6 +15,7 @@ pub(in crate::http::money) fn of_people() -> RouteList {
         .routes(routes!(papers::linked_receipt_pdf))
         .routes(routes!(papers::paper_pdf))
         .routes(routes!(papers::paper_xml))
+        .routes(routes!(statement_orders::invoiced_deliveries))
         .routes(routes!(tax_details::seller_details, tax_details::put_seller_details))
         .routes(routes!(papers::order_papers))
         .routes(routes!(papers::restaurant_papers))

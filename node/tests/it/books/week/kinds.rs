@@ -3,8 +3,10 @@
 use super::Week;
 use crate::books::model::{COURIER_PAY, Sale};
 use crate::books::{Restaurant, cents, rows, text};
-use crate::shops::{call, parcel};
-use serde_json::json;
+use crate::shops::{call, every_day, parcel};
+use domain::time::HOUR_MS;
+use node_process::clock;
+use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// 5.00, and 1.00 a kilometre for the 428 m beyond the first 500.
@@ -128,8 +130,11 @@ impl Week<'_> {
             ("lost", [0; 3], COURIER_PAY),
             ("cancelled", [CALL_OUT, 0, 0], CALL_OUT),
         ] {
-            let made =
-                desk.post(&path, parcel(json!({"cash_to_collect": cash, "tip": 60}))).await.ok(201);
+            let goods = json!({"cash_to_collect": cash, "tip": 60});
+            let made = match end {
+                "delivered" | "cancelled" => self.standing_request(shop, goods).await,
+                _ => desk.post(&path, parcel(goods)).await.ok(201),
+            };
             let id = text(&made["order_id"]);
             match end {
                 "cancelled" => {
@@ -161,6 +166,18 @@ impl Week<'_> {
             self.expected.hire(&self.today, shop, charges);
             self.expected.pay(&self.today, "courier", pay);
         }
+    }
+
+    /// Lets a standing delivery book one courier, whose window is then moved to now.
+    async fn standing_request(&self, shop: &str, goods: Value) -> Value {
+        let (desk, now, path) = (self.town.desk(), clock::now(), format!("/v1/restaurant/{shop}"));
+        let rules = format!("{path}/standing-deliveries");
+        let rule = desk.post(&rules, every_day(goods)).await.ok(201);
+        let id = text(&rule["standing_id"]);
+        desk.delete(&format!("{rules}/{id}?booked=keep"), json!({})).await.ok(200);
+        let window = json!({"from": now.to_string(), "to": now.plus_ms(HOUR_MS).to_string()});
+        let own = format!("{path}/deliveries/{}", text(&rule["dates"][0]["order_id"]));
+        desk.patch(&own, json!({"arrive_between": window})).await.ok(200)
     }
 
     /// Checks each debt, which no run has touched, and books it with one mistake.

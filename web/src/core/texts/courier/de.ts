@@ -279,4 +279,5 @@ export const de: Translation<typeof en> = {
   keep_screen_on: "Lassen Sie den Bildschirm an, sonst verpassen Sie Angebote.",
   news_answer: "Der Support hat zu Lieferung {number} geschrieben.",
   city_paused: "Die Stadt hat Lieferungen pausiert",
+  leave_at: "Abholen ab {time}",
 };

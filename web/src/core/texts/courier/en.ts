@@ -281,4 +281,5 @@ export const en = {
   keep_screen_on: "Keep the screen on, or you miss offers.",
   news_answer: "Support has written about delivery {number}.",
   city_paused: "The city has paused deliveries",
+  leave_at: "Pick up from {time}",
 } as const;

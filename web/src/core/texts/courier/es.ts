@@ -271,4 +271,5 @@ export const es: Translation<typeof en> = {
   keep_screen_on: "Mantenga la pantalla encendida o perderá ofertas.",
   news_answer: "Soporte ha escrito sobre la entrega {number}.",
   city_paused: "La ciudad ha pausado las entregas",
+  leave_at: "Recoger desde las {time}",
 };

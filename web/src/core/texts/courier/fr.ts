@@ -277,4 +277,5 @@ export const fr: Translation<typeof en> = {
   keep_screen_on: "Gardez l’écran allumé, sinon vous manquez des offres.",
   news_answer: "L’assistance a écrit au sujet de la livraison {number}.",
   city_paused: "La ville a suspendu les livraisons",
+  leave_at: "À récupérer dès {time}",
 };

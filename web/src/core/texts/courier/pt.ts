@@ -270,4 +270,5 @@ export const pt: Translation<typeof en> = {
   keep_screen_on: "Mantenha o ecrã ligado, ou perde ofertas.",
   news_answer: "O apoio escreveu sobre a entrega {number}.",
   city_paused: "A cidade suspendeu as entregas",
+  leave_at: "Recolher a partir das {time}",
 };

@@ -239,4 +239,8 @@ export const de: Translation<typeof en> = {
   settle_decision: "Entscheidung: beantworten",
   report_content: "Inhalt: melden",
   announce_commission: "Provision: ankündigen",
+  put_standing: "Feste Lieferung: speichern",
+  end_standing: "Feste Lieferung: löschen",
+  book_standing: "Feste Lieferung: buchen",
+  settle_standing: "Feste Lieferung: Fehler erledigen",
 };

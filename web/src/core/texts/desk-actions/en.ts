@@ -236,4 +236,8 @@ export const en = {
   settle_decision: "Decision: answer",
   report_content: "Content: report",
   announce_commission: "Commission: announce",
+  put_standing: "Standing delivery: save",
+  end_standing: "Standing delivery: delete",
+  book_standing: "Standing delivery: book",
+  settle_standing: "Standing delivery: settle a failure",
 } as const;

@@ -239,4 +239,8 @@ export const es: Translation<typeof en> = {
   settle_decision: "Decisión: responder",
   report_content: "Contenido: denunciar",
   announce_commission: "Comisión: anunciar",
+  put_standing: "Entrega fija: guardar",
+  end_standing: "Entrega fija: eliminar",
+  book_standing: "Entrega fija: reservar",
+  settle_standing: "Entrega fija: resolver un fallo",
 };

@@ -239,4 +239,8 @@ export const fr: Translation<typeof en> = {
   settle_decision: "Décision : répondre",
   report_content: "Contenu : signaler",
   announce_commission: "Commission : annoncer",
+  put_standing: "Livraison régulière : enregistrer",
+  end_standing: "Livraison régulière : supprimer",
+  book_standing: "Livraison régulière : réserver",
+  settle_standing: "Livraison régulière : régler un échec",
 };

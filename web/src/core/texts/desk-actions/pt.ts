@@ -239,4 +239,8 @@ export const pt: Translation<typeof en> = {
   settle_decision: "Decisão: responder",
   report_content: "Conteúdo: denunciar",
   announce_commission: "Comissão: anunciar",
+  put_standing: "Entrega fixa: guardar",
+  end_standing: "Entrega fixa: eliminar",
+  book_standing: "Entrega fixa: reservar",
+  settle_standing: "Entrega fixa: resolver uma falha",
 };

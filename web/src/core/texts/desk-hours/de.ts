@@ -34,4 +34,7 @@ export const de: Translation<typeof en> = {
   is_coming: "Erwartet",
   is_off: "Außer Dienst",
   not_counted: "Wird in den Stunden nicht mitgezählt.",
+  booked: "Von Betrieben gebucht",
+  booked_hour: { one: "{count} Lieferung", other: "{count} Lieferungen" },
+  booked_couriers: "Kuriere im Dienst: {there} von {needed} nötigen",
 };

@@ -33,4 +33,7 @@ export const en = {
   is_coming: "Expected",
   is_off: "Off shift",
   not_counted: "Not counted in the hours.",
+  booked: "Booked by shops",
+  booked_hour: { one: "{count} delivery", other: "{count} deliveries" },
+  booked_couriers: "couriers on shift: {there} of {needed} needed",
 } as const;

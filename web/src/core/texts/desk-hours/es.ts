@@ -34,4 +34,7 @@ export const es: Translation<typeof en> = {
   is_coming: "Previsto",
   is_off: "Fuera de turno",
   not_counted: "No cuenta en las horas.",
+  booked: "Reservado por comercios",
+  booked_hour: { one: "{count} entrega", other: "{count} entregas" },
+  booked_couriers: "repartidores de turno: {there} de {needed} necesarios",
 };

@@ -38,4 +38,7 @@ export const fr: Translation<typeof en> = {
   is_coming: "Attendu",
   is_off: "Hors service",
   not_counted: "Non compté dans les heures.",
+  booked: "Réservé par les commerces",
+  booked_hour: { one: "{count} livraison", other: "{count} livraisons" },
+  booked_couriers: "coursiers en service : {there} sur {needed} nécessaires",
 };

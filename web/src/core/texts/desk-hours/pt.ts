@@ -34,4 +34,7 @@ export const pt: Translation<typeof en> = {
   is_coming: "Previsto",
   is_off: "Fora de serviço",
   not_counted: "Não conta para as horas.",
+  booked: "Reservado por lojas",
+  booked_hour: { one: "{count} entrega", other: "{count} entregas" },
+  booked_couriers: "estafetas de turno: {there} de {needed} necessários",
 };

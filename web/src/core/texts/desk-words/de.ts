@@ -219,4 +219,10 @@ export const de: Translation<typeof en> = {
   then_absent: "Der Kurier bringt das Essen zurück, und der Kunde zahlt.",
   order_voucher_given: "Gutschein gegeben",
   closed_blocked: "gesperrt oder verborgen",
+  need_standing_failed: "Eine feste Lieferung wurde nicht gebucht",
+  cause_credit: "Kreditrahmen ausgeschöpft",
+  cause_paused: "Lieferungen pausiert",
+  cause_restricted: "Betrieb gesperrt oder nicht freigegeben",
+  cause_undeliverable: "außerhalb der Zonen",
+  cause_missed: "zu spät für die Buchung",
 };

@@ -229,4 +229,10 @@ export const en = {
   then_absent: "The courier takes the food back, and the customer pays.",
   order_voucher_given: "Voucher given",
   closed_blocked: "banned or hidden",
+  need_standing_failed: "A standing delivery was not booked",
+  cause_credit: "credit used up",
+  cause_paused: "deliveries paused",
+  cause_restricted: "shop banned or not approved",
+  cause_undeliverable: "outside the zones",
+  cause_missed: "too late to book",
 } as const;

@@ -219,4 +219,10 @@ export const es: Translation<typeof en> = {
   then_absent: "El repartidor devuelve la comida y el cliente paga.",
   order_voucher_given: "Vale entregado",
   closed_blocked: "vetado u oculto",
+  need_standing_failed: "Una entrega fija no se ha reservado",
+  cause_credit: "crédito agotado",
+  cause_paused: "entregas en pausa",
+  cause_restricted: "comercio bloqueado o sin aprobar",
+  cause_undeliverable: "fuera de las zonas",
+  cause_missed: "tarde para reservar",
 };

@@ -220,4 +220,10 @@ export const fr: Translation<typeof en> = {
   then_absent: "Le livreur rapporte le repas, et le client paie.",
   order_voucher_given: "Bon offert",
   closed_blocked: "exclu ou masqué",
+  need_standing_failed: "Une livraison régulière n’est pas réservée",
+  cause_credit: "crédit épuisé",
+  cause_paused: "livraisons suspendues",
+  cause_restricted: "commerce bloqué ou non approuvé",
+  cause_undeliverable: "hors des zones",
+  cause_missed: "trop tard pour réserver",
 };

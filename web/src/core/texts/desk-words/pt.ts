@@ -219,4 +219,10 @@ export const pt: Translation<typeof en> = {
   then_absent: "O estafeta devolve a comida e o cliente paga.",
   order_voucher_given: "Vale oferecido",
   closed_blocked: "banido ou oculto",
+  need_standing_failed: "Uma entrega fixa não foi reservada",
+  cause_credit: "crédito esgotado",
+  cause_paused: "entregas suspensas",
+  cause_restricted: "loja bloqueada ou não aprovada",
+  cause_undeliverable: "fora das zonas",
+  cause_missed: "tarde para reservar",
 };

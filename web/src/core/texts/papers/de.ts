@@ -18,4 +18,6 @@ export const de: Translation<typeof en> = {
   nothing: "Keine Belege gefunden",
   nothing_more:
     "Jede Bestellung, Erstattung und Auszahlung erhält automatisch einen. Provisionsrechnungen folgen nach dem Monatsende.",
+  deliveries: "Lieferungen",
+  pay_by: "{amount} zahlbar bis {day}",
 };

@@ -15,4 +15,6 @@ export const en = {
   nothing: "No documents found",
   nothing_more:
     "Each order, refund and payout gets one by itself. Commission invoices follow after the end of a month.",
+  deliveries: "Deliveries",
+  pay_by: "{amount} payable by {day}",
 } as const;

@@ -18,4 +18,6 @@ export const es: Translation<typeof en> = {
   nothing: "No se han encontrado documentos",
   nothing_more:
     "Cada pedido, reembolso y liquidación recibe uno automáticamente. Las facturas de comisión llegan tras el fin de mes.",
+  deliveries: "Entregas",
+  pay_by: "{amount} a pagar hasta el {day}",
 };

@@ -18,4 +18,6 @@ export const fr: Translation<typeof en> = {
   nothing: "Aucun document trouvé",
   nothing_more:
     "Chaque commande, remboursement et versement en reçoit un automatiquement. Les factures de commission suivent après la fin du mois.",
+  deliveries: "Livraisons",
+  pay_by: "{amount} à payer avant le {day}",
 };

@@ -18,4 +18,6 @@ export const pt: Translation<typeof en> = {
   nothing: "Nenhum documento encontrado",
   nothing_more:
     "Cada encomenda, reembolso e pagamento recebe um automaticamente. As faturas de comissão seguem após o fim do mês.",
+  deliveries: "Entregas",
+  pay_by: "{amount} a pagar até {day}",
 };

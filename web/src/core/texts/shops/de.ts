@@ -130,4 +130,13 @@ export const de: Translation<typeof en> = {
   still_unpaid: "Bestellung {number} ist noch nicht bezahlt",
   by_own_link: "Karte, per Link, den Sie weitergeben",
   dish_open: "Ein Gericht ist noch nicht hinzugefügt. Bitte hinzufügen oder zurückgehen.",
+  between: "Ankunft zwischen",
+  window_from: "Ankunft ab",
+  window_to: "Ankunft bis",
+  reference: "Ihre Referenz für die Rechnung",
+  no_shift: "Zu dieser Zeit hat noch kein Kurier Schicht.",
+  tariff_missing: "Sie haben noch keinen Tarif für Kuriere. Bitten Sie den Support darum.",
+  older: "Ältere anzeigen",
+  why_other: "Der Kurier konnte nicht ausliefern",
+  standing_delivery_unknown: "Diese feste Lieferung wurde gelöscht.",
 };

@@ -126,4 +126,13 @@ export const en = {
   still_unpaid: "Order {number} is not paid yet",
   by_own_link: "Card, by a link that you pass on",
   dish_open: "A dish is not added yet. Add it, or go back.",
+  between: "Arrive between",
+  window_from: "Arrival from",
+  window_to: "Arrival by",
+  reference: "Your reference, for the invoice",
+  no_shift: "No courier has a shift at that time yet.",
+  tariff_missing: "You have no tariff for couriers yet. Ask support to set one.",
+  older: "Show older ones",
+  why_other: "The courier could not finish the delivery",
+  standing_delivery_unknown: "This standing delivery was deleted.",
 } as const;

@@ -128,4 +128,13 @@ export const es: Translation<typeof en> = {
   still_unpaid: "El pedido {number} aún no está pagado",
   by_own_link: "Tarjeta, con un enlace que usted envía",
   dish_open: "Falta añadir un plato. Añádalo o vuelva atrás.",
+  between: "Llegada entre",
+  window_from: "Llegada desde",
+  window_to: "Llegada hasta",
+  reference: "Su referencia para la factura",
+  no_shift: "Aún no hay repartidor de turno a esa hora.",
+  tariff_missing: "Aún no tiene tarifa de reparto. Pídala a soporte.",
+  older: "Ver anteriores",
+  why_other: "El repartidor no pudo entregar",
+  standing_delivery_unknown: "Esta entrega fija se eliminó.",
 };

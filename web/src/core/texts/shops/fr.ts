@@ -128,4 +128,13 @@ export const fr: Translation<typeof en> = {
   still_unpaid: "La commande {number} n’est pas encore payée",
   by_own_link: "Carte, par un lien que vous transmettez",
   dish_open: "Un plat n’est pas encore ajouté. Ajoutez-le ou revenez en arrière.",
+  between: "Arrivée entre",
+  window_from: "Arrivée dès",
+  window_to: "Arrivée avant",
+  reference: "Votre référence pour la facture",
+  no_shift: "Aucun coursier n’est encore prévu à cette heure.",
+  tariff_missing: "Vous n’avez pas encore de tarif. Demandez-le à l’assistance.",
+  older: "Voir les précédentes",
+  why_other: "Le coursier n’a pas pu livrer",
+  standing_delivery_unknown: "Cette livraison régulière a été supprimée.",
 };

@@ -128,4 +128,13 @@ export const pt: Translation<typeof en> = {
   still_unpaid: "A encomenda {number} ainda não está paga",
   by_own_link: "Cartão, por ligação que envia",
   dish_open: "Falta adicionar um prato. Adicione-o ou volte atrás.",
+  between: "Chegada entre",
+  window_from: "Chegada a partir das",
+  window_to: "Chegada até às",
+  reference: "A sua referência para a fatura",
+  no_shift: "Ainda não há estafeta de turno a essa hora.",
+  tariff_missing: "Ainda não tem tarifa para estafetas. Peça-a ao apoio.",
+  older: "Ver anteriores",
+  why_other: "O estafeta não conseguiu entregar",
+  standing_delivery_unknown: "Esta entrega fixa foi eliminada.",
 };

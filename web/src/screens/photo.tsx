@@ -2,6 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import "./photo.css";
 
 type Photo = { name: string; label: string; read: () => Promise<Blob> };
 
@@ -25,7 +26,7 @@ export const Photo = ({ name, label, read }: Photo) => {
   if (!url.value) return null;
   return (
     <a href={url.value} target="_blank" rel="noreferrer">
-      <img class="photo" src={url.value} alt={label} />
+      <img class="proof-photo" src={url.value} alt={label} />
     </a>
   );
 };

@@ -1,0 +1,122 @@
+//! Books a shop's deliveries from a CSV file or spreadsheet.
+
+use crate::connection::{CityClient, GlobalOptions};
+use crate::exit::Exit;
+use crate::output::{amount, name, or_dash, table};
+use anyhow::{Context, ensure};
+use api::client::ApiCall;
+use api::shops::lists::{DeliveryList, ListRow, RowState};
+use api::shops::requests::RequestedDelivery;
+use domain::calendar::LocalDate;
+use domain::ids::RestaurantId;
+use std::path::PathBuf;
+
+#[derive(Debug, clap::Args)]
+pub(crate) struct Import {
+    /// Id of the shop, res_..
+    shop: RestaurantId,
+    /// The list, with one delivery in each row
+    file: PathBuf,
+    /// Day of rows without one, such as 2027-01-09
+    #[arg(long)]
+    date: Option<LocalDate>,
+    /// Local period of the arrival for rows without one, such as 07:00-08:00
+    #[arg(long)]
+    between: Option<String>,
+    /// Local time at which the goods of rows without one are ready, such as 06:45
+    #[arg(long)]
+    ready_at: Option<String>,
+    /// Meanings of columns by letter, such as A=recipient,B=ignore
+    #[arg(long)]
+    columns: Option<String>,
+    /// Sheet of a workbook; the first if absent
+    #[arg(long)]
+    sheet: Option<String>,
+    /// Door of a doubtful row as ROW:LAT:LNG; can be repeated
+    #[arg(long)]
+    door: Vec<String>,
+    /// Also book rows whose recipient has another delivery on that day
+    #[arg(long)]
+    similar: bool,
+    /// Book the good rows, even if others have mistakes
+    #[arg(long)]
+    leave_out: bool,
+    /// Show the rows, and book nothing
+    #[arg(long)]
+    dry_run: bool,
+}
+
+pub(super) async fn run(
+    import: Import,
+    city: &CityClient,
+    global: &GlobalOptions,
+) -> anyhow::Result<Exit> {
+    let Import { shop, file, similar, .. } = import;
+    let bytes = std::fs::read(&file).with_context(|| format!("reading {}", file.display()))?;
+    let query = [
+        ("date", import.date.map(|it| it.to_string())),
+        ("arrive_between", import.between),
+        ("ready_at", import.ready_at),
+        ("columns", import.columns),
+        ("sheet", import.sheet),
+        ("doors", Some(import.door.join(","))),
+    ];
+    let query = Vec::from_iter(query.into_iter().filter_map(|(name, it)| Some((name, it?))));
+    let [lists, deliveries] =
+        ["delivery-lists", "deliveries"].map(|it| format!("/v1/restaurant/{shop}/{it}"));
+    let mut list: DeliveryList =
+        city.send(ApiCall::post_file(&lists, &bytes).query(&query)).await?;
+    let is_wanted =
+        |it: &ListRow| it.state == RowState::Ready || (similar && it.state == RowState::Similar);
+    let is_good = list.rows.iter().all(|it| is_wanted(it) || it.state == RowState::Booked);
+    if !import.dry_run && (is_good || import.leave_out) {
+        let fees = list.rows.iter().filter(|it| is_wanted(it)).filter_map(|it| it.fee.as_ref());
+        let left = &list.credit_left;
+        let needed = api::wire::Money { amount: fees.map(|it| it.amount).sum(), ..left.clone() };
+        ensure!(
+            needed.amount <= left.amount,
+            "nothing was booked: the list costs {}, and the credit has {} left; pay the balance, \
+             or ask for a higher limit",
+            amount(&needed),
+            amount(left)
+        );
+        for row in list.rows.iter_mut().filter(|it| is_wanted(it)) {
+            let Some((body, key)) = row.delivery.as_ref().zip(row.key.as_ref()) else { continue };
+            let booked = city.send(ApiCall::post(&deliveries, body).key(key)).await;
+            let context = || format!("booking row {}; send the file again for the rest", row.row);
+            let booked: RequestedDelivery = booked.with_context(context)?;
+            (row.state, row.order_id) = (RowState::Booked, Some(booked.order_id));
+        }
+    }
+    let advice = match is_good || import.leave_out {
+        true => "",
+        false => "\nNothing was booked. Correct the file, or use --door, --similar or --leave-out.",
+    };
+    global.output().value(&list, || shown(&list) + advice)?;
+    Ok(if is_good || import.leave_out { Exit::Yes } else { Exit::No })
+}
+
+fn shown(list: &DeliveryList) -> String {
+    let rows = list.rows.iter().map(|it| {
+        let door = it.suggestions.first().map(|place| {
+            let api::wire::Point { lat, lng } = place.position;
+            format!("for {}, use --door {}:{lat}:{lng}", place.label, it.row)
+        });
+        let shortage = it.courier_shortage.map(|_| "couriers are short then".to_owned());
+        let remarks = it.problems.iter().cloned().chain(door).chain(shortage);
+        let remarks = remarks.chain(it.order_id.map(|id| id.to_string()));
+        [
+            it.row.to_string(),
+            name(&it.state),
+            it.recipient.clone(),
+            it.address.clone(),
+            or_dash(it.fee.as_ref().map(amount)),
+            Vec::from_iter(remarks).join("; "),
+        ]
+    });
+    let columns = list.columns.iter().map(|it| format!("{}={}", it.column, it.meaning));
+    let sheet = list.sheets.first().filter(|_| list.sheets.len() > 1);
+    let sheet = sheet.map(|name| format!("\nOnly the sheet {name} was read.")).unwrap_or_default();
+    let table = table(["ROW", "STATE", "RECIPIENT", "ADDRESS", "FEE", "REMARK"], rows);
+    format!("{table}\nColumns: {}{sheet}", Vec::from_iter(columns).join(","))
+}

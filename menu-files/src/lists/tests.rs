@@ -1,0 +1,121 @@
+use super::*;
+use proptest::prelude::*;
+
+/// Reads a list on Tuesday, 5 January 2027.
+fn list(bytes: &[u8], corrections: &str) -> Result<ListFile, FileError> {
+    let today: LocalDate = "2027-01-05".parse().unwrap();
+    let days = (0..7).map(|it| today.plus_days(it).unwrap()).collect();
+    read(bytes, &crate::tests::expected("EUR", "es"), &ListOptions::new(days, corrections).unwrap())
+}
+
+fn rows(text: &str) -> Vec<ListedDelivery> {
+    list(text.as_bytes(), "").unwrap().rows
+}
+
+#[test]
+fn same_list_in_many_forms_gives_the_same_delivery() {
+    let plain = "Name,Address,Phone,Date,Time\nCafé Sol,\"Calle Mayor 1, 2B\",611222333,2027-01-09,14:00-15:00";
+    let utf16: Vec<u8> =
+        format!("\u{feff}{plain}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let row = |cells: &[&str]| format!("<table:table-row>{}</table:table-row>", cells.concat());
+    let text = |it| {
+        format!(
+            r#"<table:table-cell office:value-type="string"><text:p>{it}</text:p></table:table-cell>"#
+        )
+    };
+    let typed = |kind, name, value| {
+        format!(r#"<table:table-cell office:value-type="{kind}" office:{name}="{value}"/>"#)
+    };
+    let head = ["Name", "Address", "Phone", "Day", "From", "To"].map(text).concat();
+    let cells = [
+        text("Café Sol"),
+        text("Calle Mayor 1, 2B"),
+        typed("float", "value", "611222333"),
+        typed("date", "date-value", "2027-01-09"),
+        typed("time", "time-value", "PT14H00M00S"),
+        typed("time", "time-value", "PT15H00M00S"),
+    ]
+    .concat();
+    let content = format!(
+        r#"<office:document><table:table table:name="A">{}{}</table:table></office:document>"#,
+        row(&[&head]),
+        row(&[&cells])
+    );
+    let ods = crate::tests::package(&[
+        ("mimetype", "application/vnd.oasis.opendocument.spreadsheet"),
+        ("META-INF/manifest.xml", "<manifest:manifest/>"),
+        ("content.xml", &content),
+    ]);
+    let texts = [
+        "Samstag\r\n\r\nNr;Empfänger;Straße;Hausnr.;Etage;Telefon;Datum;von;bis\r\n\
+         1;Café Sol;Calle Mayor;1;2B;'611222333;9.1.27;14.00;15 Uhr\r\n;;;\r\n",
+        "Nombre\tApellidos\tDirección de entrega\tTeléfono\tDía\tFranja\n\
+         Cafe\u{301}\tSol\u{a0}\tCalle Mayor 1, 2B\t611222333\tsábado\tde 14 a 15",
+        "Customer name|Street|Mobile|Delivery date|Time slot|Email\n\
+         Café Sol|Calle Mayor 1, 2B|=\"611222333\"|1/9/2027|2-3 pm|a@b.c",
+        "Nom;Adresse;Tél.;Jour;Créneau\nCafé Sol;Calle Mayor 1, 2B;611222333;9 janvier;14h à 15h",
+        "Café Sol;Calle Mayor 1, 2B;611222333;09/01/2027;14:00 – 15:00",
+    ];
+    let latin = encoding_rs::WINDOWS_1252.encode(plain).0.into_owned();
+    let wanted = ListedDelivery {
+        recipient: "Café Sol".into(),
+        address: "Calle Mayor 1, 2B".into(),
+        phone: "611222333".into(),
+        date: "2027-01-09".parse().ok(),
+        window: Some(Range { from: 840, to: 900 }),
+        ..ListedDelivery::default()
+    };
+    for bytes in texts.map(Vec::from).into_iter().chain([plain.into(), utf16, latin, ods]) {
+        let found = list(&bytes, "").unwrap().rows;
+        let found = Vec::from_iter(found.into_iter().map(|it| ListedDelivery { row: 0, ..it }));
+        assert_eq!(found, std::slice::from_ref(&wanted), "{}", String::from_utf8_lossy(&bytes));
+    }
+}
+
+#[test]
+fn mistakes_name_their_row_and_column_and_texts_stay_text() {
+    let found = rows(
+        "name,address,phone,date,time,cash,note\n\
+         =1+1,<b>Mayor</b> 1,611,Sat,11,\"4,50\",a &amp; b\n\
+         A,Mayor 2,3.46112E+10,Sunday 9 Jan,until 12,lots,\n\
+         B,Mayor 3, 2B,611,2027-01-12,25:00,,ring\n\
+         \"C,Mayor 4\nD,Mayor 5",
+    );
+    let texts = [&found[0].recipient, &found[0].address, &found[0].note];
+    assert_eq!(texts, ["=1+1", "<b>Mayor</b> 1", "a &amp; b"]);
+    assert_eq!(
+        (found[0].window, found[0].cash),
+        (Some(Range { from: 660, to: 690 }), Some(Money(450)))
+    );
+    let starts =
+        |it: &ListedDelivery| Vec::from_iter(it.problems.iter().map(|it| &it[..8])).join("|");
+    assert_eq!(
+        Vec::from_iter(found.iter().map(|it| (it.row, starts(it)))),
+        [
+            (2, ""),
+            (3, "column C|column D|column E|column F"),
+            (4, "column D|column E|column F|has more"),
+            (5, "a quotat")
+        ]
+        .map(|(row, text)| (row, text.to_owned()))
+    );
+}
+
+#[test]
+fn corrections_overrule_headings_and_long_lists_are_refused() {
+    let text = "name;phone;what\nAna;611222333;K-17";
+    assert_eq!(list(text.as_bytes(), "c=reference").unwrap().rows[0].reference, "K-17");
+    assert!(ListOptions::new(Vec::new(), "A=colour").unwrap_err().contains("recipient"));
+    let long = |rows| format!("name;phone;address\n{}", "Ana;611222333;Mayor 1\n".repeat(rows));
+    assert_eq!(rows(&long(LIST_ROWS)).len(), LIST_ROWS);
+    assert!(matches!(list(long(LIST_ROWS + 1).as_bytes(), ""), Err(FileError::TooLarge { .. })));
+}
+
+proptest! {
+    #[test]
+    fn any_date_or_time_is_read_or_named_as_a_mistake(cell in "[0-9:.h/ apm–à٣²-]{1,12}") {
+        let row = rows(&format!("name;date;time\nA;{cell};{cell}")).remove(0);
+        let is_read = row.date.is_some() && row.window.is_some();
+        prop_assert!(is_read || !row.problems.is_empty() || cell.trim().is_empty());
+    }
+}
