@@ -1,12 +1,13 @@
 //! Books a shop's deliveries from a CSV file or spreadsheet.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{amount, name, or_dash, table};
 use anyhow::{Context, ensure};
 use api::client::ApiCall;
 use api::shops::lists::{DeliveryList, ListRow, RowState};
-use api::shops::requests::RequestedDelivery;
+use api::shops::requests::{NewDelivery, RequestedDelivery};
 use domain::calendar::LocalDate;
 use domain::ids::RestaurantId;
 use std::path::PathBuf;
@@ -96,7 +97,14 @@ pub(super) async fn run(
     Ok(if is_good || import.leave_out { Exit::Yes } else { Exit::No })
 }
 
+fn when(it: &NewDelivery) -> Option<String> {
+    let window =
+        it.arrive_between.as_ref().map(|it| format!("{} to {}", local(it.from), local(it.to)));
+    window.or(it.ready_at.map(|at| format!("ready {}", local(at))))
+}
+
 fn shown(list: &DeliveryList) -> String {
+    let money = |minor| amount(&api::wire::Money { amount: minor, ..list.credit_left.clone() });
     let rows = list.rows.iter().map(|it| {
         let door = it.suggestions.first().map(|place| {
             let api::wire::Point { lat, lng } = place.position;
@@ -110,6 +118,9 @@ fn shown(list: &DeliveryList) -> String {
             name(&it.state),
             it.recipient.clone(),
             it.address.clone(),
+            or_dash(it.delivery.as_ref().map(|it| &it.phone)),
+            or_dash(it.delivery.as_ref().and_then(when)),
+            or_dash(it.delivery.as_ref().and_then(|it| it.cash_to_collect).map(money)),
             or_dash(it.fee.as_ref().map(amount)),
             Vec::from_iter(remarks).join("; "),
         ]
@@ -117,6 +128,9 @@ fn shown(list: &DeliveryList) -> String {
     let columns = list.columns.iter().map(|it| format!("{}={}", it.column, it.meaning));
     let sheet = list.sheets.first().filter(|_| list.sheets.len() > 1);
     let sheet = sheet.map(|name| format!("\nOnly the sheet {name} was read.")).unwrap_or_default();
-    let table = table(["ROW", "STATE", "RECIPIENT", "ADDRESS", "FEE", "REMARK"], rows);
+    let table = table(
+        ["ROW", "STATE", "RECIPIENT", "ADDRESS", "PHONE", "WHEN", "CASH", "FEE", "REMARK"],
+        rows,
+    );
     format!("{table}\nColumns: {}{sheet}", Vec::from_iter(columns).join(","))
 }

@@ -58,6 +58,8 @@ pub struct ListedDelivery {
     pub row: u32,
     pub recipient: String,
     pub address: String,
+    /// The address without its floor, which a search could take for the house number.
+    pub house: String,
     pub phone: String,
     pub reference: String,
     pub note: String,
@@ -87,6 +89,7 @@ pub fn read(bytes: &[u8], file: &ReadOptions, given: &ListOptions) -> Result<Lis
         let head = sheet.rows.last();
         // Printed lists repeat their headings on each page.
         rows.retain(|row| head.is_none_or(|head| head.cells != row.cells));
+        rows.retain(|row| !columns::is_total(row));
         if rows.len() > LIST_ROWS {
             let limit = format!("a list has at most {LIST_ROWS} rows; send it in parts");
             return Err(FileError::TooLarge { limit });
@@ -172,12 +175,35 @@ struct RowReader<'a> {
     currency: &'a Currency,
 }
 
+/// Parts of a row that are put together at its end.
+#[derive(Default)]
+struct LooseParts {
+    number: String,
+    floor: String,
+    town: String,
+    from: Option<u16>,
+    until: Option<u16>,
+}
+
+/// Sets a value that another column may have set already.
+fn set<T: PartialEq>(place: &mut Option<T>, value: T) -> Result<(), String> {
+    if place.as_ref().is_some_and(|known| *known != value) {
+        return Err("differs from another column of its kind; leave one of them out".to_owned());
+    }
+    *place = Some(value);
+    Ok(())
+}
+
+fn joined(sign: &str, parts: &[&str]) -> String {
+    Vec::from_iter(parts.iter().copied().filter(|it| !it.is_empty())).join(sign)
+}
+
 impl RowReader<'_> {
     fn read(&self, row: &Row) -> ListedDelivery {
         let mut it = ListedDelivery { row: row.number, ..ListedDelivery::default() };
-        let mut ends = [None; 2];
-        for (column, cell) in row.used() {
-            if let Err(why) = self.take(&mut it, &mut ends, self.meanings[column].0, cell) {
+        let mut loose = LooseParts::default();
+        for (column, cell) in row.used().filter(|it| self.meanings[it.0].0 != Meaning::Ignore) {
+            if let Err(why) = self.take(&mut it, &mut loose, self.meanings[column].0, cell) {
                 it.problems.push(format!("column {}: {why}", letters(column)));
             }
         }
@@ -185,58 +211,76 @@ impl RowReader<'_> {
         if row.used().any(|(column, _)| column >= width) {
             it.problems.push("has more cells than headings: put quotes around texts".to_owned());
         }
-        let short = times::SINGLE_MINUTES;
-        it.window = match ends {
-            [Some(from), Some(to)] => Some(Range { from, to }),
-            [Some(from), None] => Some(Range { from, to: (from + short) % 1_440 }),
-            [None, Some(to)] => Some(Range { from: to.saturating_sub(2 * short), to }),
-            [None, None] => it.window,
-        };
+        let street = joined(" ", &[&it.address, &loose.number]);
+        it.house = joined(", ", &[&street, &loose.town]);
+        it.address = joined(", ", &[&street, &loose.floor, &loose.town]);
+        // Without a start, the window is the hour before its end.
+        let from = loose.from.or(it.window.map(|it| it.from).filter(|_| loose.until.is_some()));
+        if let Some(from) = from.or(loose.until.map(|it| it.saturating_sub(60))) {
+            match times::between(from, loose.until) {
+                Ok(window) => it.window = Some(window),
+                Err(why) => it.problems.push(why),
+            }
+        }
         it
+    }
+
+    /// Takes the date from the start of a cell, and returns the rest.
+    fn take_date<'t>(&self, it: &mut ListedDelivery, text: &'t str) -> Result<&'t str, String> {
+        let (date, rest) = times::split_date(text);
+        date.map_or(Ok(()), |date| set(&mut it.date, times::date(date, self.days)?))?;
+        Ok(rest)
     }
 
     fn take(
         &self,
         it: &mut ListedDelivery,
-        ends: &mut [Option<u16>; 2],
+        loose: &mut LooseParts,
         meaning: Meaning,
         cell: &Cell,
     ) -> Result<(), String> {
-        let join = |all: &mut String, sign: &str, text: &str| {
-            *all = if all.is_empty() { text.to_owned() } else { format!("{all}{sign}{text}") };
-        };
-        let text = if meaning == Meaning::Ignore { String::new() } else { cell_text(cell)? };
-        let mut timed = |text: &'_ str| -> Result<String, String> {
-            let (date, time) = times::split_date(text);
-            it.date = date.map(|date| times::date(date, self.days)).transpose()?.or(it.date);
-            Ok(time.to_owned())
-        };
+        let text = cell_text(cell)?;
+        let add = |all: &mut String, sign| *all = joined(sign, &[all, &text]);
         match meaning {
             Meaning::Ignore => {}
-            Meaning::Window => it.window = Some(times::window(&timed(&text)?)?),
-            Meaning::From => ends[0] = Some(times::time(&timed(&text)?)?),
-            Meaning::Until => ends[1] = Some(times::time(times::split_date(&text).1)?),
-            Meaning::Ready => it.ready_minute = Some(times::time(&timed(&text)?)?),
-            Meaning::Date => {
-                let (date, time) = times::split_date(&text);
-                it.date = Some(times::date(date.unwrap_or(&text), self.days)?);
-                let time = date.and_then(|_| times::window(time).ok());
-                it.window = it.window.or(time.filter(|time| time.from > 0));
+            Meaning::Window | Meaning::From | Meaning::Until | Meaning::Ready
+                if text.starts_with("0.") =>
+            {
+                return Err("has lost its format; format it as a time".into());
             }
+            Meaning::Window => {
+                let window = times::window(self.take_date(it, &text)?)?;
+                set(&mut it.window, window)?;
+            }
+            Meaning::From => set(&mut loose.from, times::time(self.take_date(it, &text)?)?)?,
+            Meaning::Until => set(&mut loose.until, times::time(self.take_date(it, &text)?)?)?,
+            Meaning::Ready => {
+                let minute = times::time(self.take_date(it, &text)?)?;
+                set(&mut it.ready_minute, minute)?;
+            }
+            Meaning::Date => match self.take_date(it, &text)? {
+                rest if rest == text => set(&mut it.date, times::date(rest, self.days)?)?,
+                "" | "00:00" | "00:00:00" => {}
+                rest => set(&mut it.window, times::window(rest)?)?,
+            },
             Meaning::Cash if text.chars().all(|c| "-–0".contains(c)) => {}
             Meaning::Cash => match price::read(cell, None, self.currency) {
-                Ok(price::Price::Amount(amount)) => it.cash = Some(amount),
+                Ok(price::Price::Amount(amount)) => set(&mut it.cash, amount)?,
                 Ok(_) | Err(_) => return Err("write an amount to collect, such as 24.50".into()),
             },
-            Meaning::Size => it.size = Some(text.parse().or(Err("write a number of portions"))?),
+            Meaning::Size => {
+                set(&mut it.size, text.parse().or(Err("write a number of portions"))?)?
+            }
             _ if matches!(cell, Cell::Date(_)) => {
                 return Err("the spreadsheet has made a date of this; format it as text".into());
             }
-            Meaning::Recipient => join(&mut it.recipient, " ", &text),
-            Meaning::Address => join(&mut it.address, ", ", &text),
-            Meaning::HouseNumber => join(&mut it.address, " ", &text),
-            Meaning::Reference => join(&mut it.reference, " ", &text),
-            Meaning::Note => join(&mut it.note, " · ", &text),
+            Meaning::Recipient => add(&mut it.recipient, " "),
+            Meaning::Address => add(&mut it.address, ", "),
+            Meaning::HouseNumber => add(&mut loose.number, " "),
+            Meaning::Floor => add(&mut loose.floor, " "),
+            Meaning::Town => add(&mut loose.town, " "),
+            Meaning::Reference => add(&mut it.reference, " "),
+            Meaning::Note => add(&mut it.note, " · "),
             Meaning::Phone if text.contains("E+") => {
                 return Err("the spreadsheet has rounded this number; format it as text".into());
             }

@@ -67,7 +67,11 @@ fn same_list_in_many_forms_gives_the_same_delivery() {
     };
     for bytes in texts.map(Vec::from).into_iter().chain([plain.into(), utf16, latin, ods]) {
         let found = list(&bytes, "").unwrap().rows;
-        let found = Vec::from_iter(found.into_iter().map(|it| ListedDelivery { row: 0, ..it }));
+        let found = Vec::from_iter(found.into_iter().map(|it| ListedDelivery {
+            row: 0,
+            house: String::new(),
+            ..it
+        }));
         assert_eq!(found, std::slice::from_ref(&wanted), "{}", String::from_utf8_lossy(&bytes));
     }
 }
@@ -109,6 +113,67 @@ fn corrections_overrule_headings_and_long_lists_are_refused() {
     let long = |rows| format!("name;phone;address\n{}", "Ana;611222333;Mayor 1\n".repeat(rows));
     assert_eq!(rows(&long(LIST_ROWS)).len(), LIST_ROWS);
     assert!(matches!(list(long(LIST_ROWS + 1).as_bytes(), ""), Err(FileError::TooLarge { .. })));
+}
+
+#[test]
+fn rows_without_headings_all_stay_and_a_floor_is_no_house_number() {
+    let bare = "Cliente Lopez;Calle Sol 12;\nAna;Calle Sol 27;611222341\nFirma Meier;Calle Sol 21;Tel. 611 222 111\nTotal;3";
+    assert_eq!(Vec::from_iter(rows(bare).iter().map(|it| it.row)), [1, 2, 3]);
+    let row =
+        rows("Nombre;Calle;Piso;Número;CP;Sender phone;Phone\nAna;Sol;2;27;33400;1;2").remove(0);
+    assert_eq!([row.house, row.address, row.phone], ["Sol 27, 33400", "Sol 27, 2, 33400", "2"]);
+}
+
+#[test]
+fn times_give_the_window_that_people_mean_or_a_mistake() {
+    let read = |head: &str, cells: &str| {
+        let row = rows(&format!("name;phone;{head}\nAna;611222333;{cells}")).remove(0);
+        row.problems.is_empty().then(|| row.window.map(|it| [it.from, it.to]))
+    };
+    for head in [
+        "Uhrzeit von;Uhrzeit bis",
+        "Time from;Time to",
+        "Hora inicio;Hora fin",
+        "Heure de début;Heure de fin",
+        "De;À",
+        "Das;Até",
+        "Time;Until",
+        "x;y",
+    ] {
+        assert_eq!(read(head, "09:00;12:00"), Some(Some([540, 720])), "{head}");
+    }
+    for head in ["Deliver by", "Lieferung bis", "Hora límite", "Deadline", "Entregar antes de"] {
+        assert_eq!(read(head, "12:00"), Some(Some([660, 720])), "{head}");
+    }
+    for (cell, window) in [
+        ("9 h 15", [555, 585]),
+        ("7 Uhr 15", [435, 465]),
+        ("11-1 pm", [660, 780]),
+        ("23:30-00:30", [1_410, 30]),
+        ("02:00", [120, 150]),
+    ] {
+        assert_eq!(read("time", cell), Some(Some(window)), "{cell}");
+    }
+    for cell in [
+        "11-1",
+        "9am-5",
+        "8-7",
+        "2-3",
+        "Bis: 12:00",
+        "bis12",
+        "≤ 12:00",
+        "–12:00",
+        "07:00+01:00",
+        "0.25",
+    ] {
+        assert_eq!(read("time", cell), None, "{cell}");
+    }
+    for cell in ["08.01.2027 bis 12:00", "08.01.2027 nachmittags", "8.1.2027 - 10.1.2027"] {
+        assert_eq!(read("date", cell), None, "{cell}");
+    }
+    for (head, cells) in [("Date;Wochentag", "8.1.2027;Donnerstag"), ("Cash;Collect", "20;35")] {
+        assert_eq!(read(head, cells), None, "{head}");
+    }
 }
 
 proptest! {

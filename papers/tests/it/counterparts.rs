@@ -18,11 +18,15 @@ fn output(command: &mut Command) -> Result<String, String> {
 /// Draws papers, checks the file, and returns its text with single spaces. `None` if the test is
 /// skipped.
 fn read(name: &str, papers: &[Paper]) -> Option<String> {
+    read_file(name, &draw(papers))
+}
+
+fn read_file(name: &str, pdf: &[u8]) -> Option<String> {
     let (qpdf, pdftotext) = (test_needs::program("qpdf")?, test_needs::program("pdftotext")?);
     let temporary = tempfile::tempdir().unwrap();
     let kept = std::env::var_os("FD_PAPER_SAMPLES").map(PathBuf::from);
     let file = kept.as_deref().unwrap_or(temporary.path()).join(format!("{name}.pdf"));
-    std::fs::write(&file, draw(papers)).unwrap();
+    std::fs::write(&file, pdf).unwrap();
     output(Command::new(qpdf).arg("--check").arg(&file)).unwrap();
     let text = output(Command::new(pdftotext).arg("-layout").arg(&file).arg("-")).unwrap();
     // pdftotext puts these marks around text that runs from right to left.
@@ -35,6 +39,24 @@ fn assert_contains(text: &str, parts: &[&str]) {
     for part in parts {
         assert!(text.contains(part), "{part:?} is not in {text:?}");
     }
+}
+
+#[test]
+fn invoice_of_a_shop_lists_its_deliveries_and_says_how_to_pay() {
+    use domain::paper::{LineItem, PaymentDue};
+    let (_, paper) = kinds("en").into_iter().find(|it| it.0 == "commission").unwrap();
+    let item = LineItem::Earned(domain::ledger::PostingKind::CourierFee);
+    let lines = vec![PaperLine { item, ..dish("", 0, 1_000) }];
+    let (amount, date) = (lines[0].gross(), "2026-04-15".parse().unwrap());
+    let due = PaymentDue { amount, debt: Money(2_000), by: date, bank: None };
+    let paper = &Paper { lines, payable: Some(due), ..paper };
+    let (order_id, reference) = (domain::ids::OrderId([0; 16]), "Café 17".to_owned());
+    let orders = vec![papers::ListedOrder { order_id, date, amount, reference }];
+    let bank = papers::BankDetails::parse("Marisol S.L.", "DE89370400440532013000", None).ok();
+    let pdf = papers::pdf(&[papers::Sheet { paper, recipient: None, orders, bank }]).unwrap();
+    let Some(text) = read_file("shop", &pdf) else { return };
+    let iban = "IBAN DE89 3704 0044 0532 0130 00";
+    assert_contains(&text, &["Please transfer", "11.00", iban, "20.00", "#0000 Café 17"]);
 }
 
 #[test]

@@ -4,9 +4,12 @@ import { Work } from "../../src/desk/people/work.tsx";
 import { TaskCard } from "../../src/desk/queues/decisions.tsx";
 import { loadCity } from "../../src/screens/city.ts";
 import { Entered } from "../../src/screens/shops/entered.tsx";
+import { ListSheet } from "../../src/screens/shops/list-sheet.tsx";
 import { PhoneSheet } from "../../src/screens/shops/phone-sheet.tsx";
 import { RequestSheet } from "../../src/screens/shops/request-sheet.tsx";
+import { StandingSheet } from "../../src/screens/shops/standing-sheet.tsx";
 import { waitingTasks } from "../../tests/stand-in/decisions.ts";
+import { STANDING } from "../../tests/stand-in/standing.ts";
 import { orderOf } from "../customer/made-up.ts";
 import type { States } from "../states.ts";
 import { atWork, SIZE } from "./at-work.tsx";
@@ -39,6 +42,10 @@ const states: States = {
     "phone order, unpaid": over(
       <Entered first={orderOf({ state: "pending" })} onClose={nothing} />,
     ),
+    "standing delivery": over(
+      <StandingSheet id="res_1" old={STANDING} onChanged={nothing} onClose={nothing} />,
+    ),
+    "list of deliveries": over(<ListSheet id="res_1" onChanged={nothing} onClose={nothing} />),
     "call a courier": over(<RequestSheet id="res_1" onClose={nothing} />),
   },
 };

@@ -19,6 +19,7 @@ import { couriersFor } from "./desk/rescue.ts";
 import { moderatedReviews } from "./kitchen/reviews.ts";
 import { type Part, refuse, type Stream } from "./server.ts";
 import { hoursPart } from "./shifts.ts";
+import { STANDING } from "./standing.ts";
 
 const PEOPLE = [
   "Ana Prieto",
@@ -234,6 +235,7 @@ export const deskPart = (): Part => {
         dish_count: 42,
       };
     },
+    "GET /v1/restaurant/{id}/standing-deliveries": () => ({ data: [STANDING], has_more: false }),
     "GET /v1/restaurant/{id}/shop": () => ({
       delivered_by: "city",
       ride_minutes: 20,

@@ -78,3 +78,22 @@ fn each_date_is_settled_once_and_nobody_carries_a_rule_that_they_have_edited() {
         11:04:00  due      -                     => yes AccountErased acc_0005n0ckc4ck0mcpfxb7qr1qzm
     "#]]);
 }
+
+#[test]
+fn failed_date_is_tried_again_after_an_edit_within_its_window() {
+    check(expect![[r#"
+        09:00:00  open     r1                    => yes
+        09:00:00  credit   r1 limit 0            => yes CommissionChanged r1
+        09:00:00  standing s1                    => yes GuestEntered acc_0005sv9ttp1r2vh1nwsxhtbvj0
+                                                    StandingChanged r1 s1
+        09:00:00  book     o1 at r1 of s1        => yes StandingFailed r1 s1
+        11:10:00  standing s1 skip 9             => yes StandingChanged r1 s1
+        11:10:00  credit   r1 limit 5000         => yes CommissionChanged r1
+        11:10:00  settle_standing s1 day 0 retry => yes StandingChanged r1 s1
+        11:10:00  book     o1 at r1 of s1        => yes GuestEntered acc_00045nqc3r1gp6gbvchwrwz3ph
+                                                    OrderPending o1 total=0
+                                                    OrderPlaced o1 accept_by=11:10:00
+                                                    OrderAccepted o1 ready_at=11:10:00
+                                                    DeliveryOpened o1
+    "#]]);
+}

@@ -64,9 +64,9 @@ pub(super) struct ListQuery {
 ///
 /// Send the file as the body, with up to 100 rows. This books nothing: post the `delivery` of each
 /// row that is `ready` to `/deliveries`, with its `key` as `Idempotency-Key`. Columns without a
-/// known heading are guessed. A column can mean recipient, address, house_number, phone, date,
-/// window, from, until, ready, reference, note, cash, size or ignore. For staff, and keys with
-/// `deliveries`.
+/// known heading are guessed. A column can mean recipient, address, house_number, floor, town,
+/// phone, date, window, from, until, ready, reference, note, cash, size or ignore.
+/// For staff, and keys with `deliveries`.
 #[utoipa::path(post, path = "/restaurant/{id}/delivery-lists", tag = "restaurants",
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("date" = Option<String>, Query, description = "Day of rows without one, as 2027-01-09"),
@@ -188,15 +188,16 @@ impl ListReader<'_> {
         let shop =
             self.view.restaurant(staff.restaurant_id)?.ok_or(Rejection::RestaurantUnknown)?;
         let near = shop.profile.position;
+        let house = listed.house.clone();
         let mut body = self.request(near, listed)?;
         if self.find_key(row, &body)? {
             return Ok(());
         }
         let map = parts.map.newest();
         let places = map.get().map(|map| map.places());
-        let found = || Some(places?.only_house(&row.address, near)?.position);
+        let found = || Some(places?.only_house(&house, near)?.position);
         let Some(door) = door.or_else(found) else {
-            let all = places.map(|it| it.find(&row.address, near, SUGGESTIONS)).unwrap_or_default();
+            let all = places.map(|it| it.find(&house, near, SUGGESTIONS)).unwrap_or_default();
             (row.state, row.key) = (RowState::Doubtful, None);
             row.suggestions = all.into_iter().map(shown_place).collect();
             return Ok(());

@@ -26,7 +26,6 @@ use api::wire::{Page, Time};
 use axum::extract::{FromRequestParts, Path, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
-use domain::account::OperatorRole;
 use domain::correction::NewDoor;
 use domain::ids::{AccountId, OrderId, RestaurantId};
 use domain::money::Money;
@@ -175,11 +174,6 @@ pub(super) async fn show_delivery_proof(
 ) -> ApiResult<Response> {
     let view = context.reads.current().await?.view;
     let order = context.order(&view, params::id(&path.1, Code::OrderUnknown)?)?;
-    let reader = view.account(context.staff.caller.account_id())?;
-    let is_auditor = reader.is_some_and(|it| it.operator == Some(OperatorRole::Auditor));
-    if is_auditor && !context.knows(&view, &[])? {
-        return Err(Rejection::Forbidden.into());
-    }
     let hash = delivery_of(&view, &order)?.and_then(|it| doorstep::named(&path.2, &it.proven));
     let image = hash.map(|hash| view.image(hash)).transpose()?.flatten();
     images::closed(&context.parts, image, asked.width).await

@@ -303,7 +303,7 @@ impl RequestContext {
         })
     }
 
-    /// Lets the running deliveries of a rule follow it. A repeat changes nothing more.
+    /// Lets the running deliveries of a rule follow its latest change. A repeat changes nothing.
     async fn adapt_booked(
         &self,
         view: &CityView,
@@ -315,8 +315,12 @@ impl RequestContext {
         for &(date, order_id) in &rule.booked {
             let order = view.recent().order(order_id)?.filter(|it| it.ended_at.is_none());
             let is_wanted = !is_ending && rule.schedule.has(date);
-            let order = order.filter(|it| !is_wanted || it.placed_index < rule.details_index);
-            let Some(order) = order else { continue };
+            // A delivery that an earlier change has kept stays as it is.
+            let is_affected = |it: &Arc<Order>| match is_wanted {
+                true => rule.details_index == rule.version && it.placed_index < rule.version,
+                false => is_ending || rule.dropped.contains(&date),
+            };
+            let Some(order) = order.filter(is_affected) else { continue };
             let fee = cancel_fee(view, &order, delivery_of(view, &order)?.as_deref(), clock::now());
             let cancel = CancelRequested { order_id, restaurant_id: rule.restaurant_id };
             let (mut outcome, mut why) = (BookedOutcome::Kept, None);

@@ -15,7 +15,7 @@ use domain::limits::GUEST_KEPT_MS;
 use domain::shop::{
     BookStanding, EndStanding, Guest, RequestCourier, ShopCommand, StandingDelivery,
 };
-use domain::time::Timestamp;
+use domain::time::{DAY_MS, Timestamp};
 use domain::{Actor, Rule};
 use node_process::pacer::Pacer;
 use std::time::Duration;
@@ -87,8 +87,8 @@ async fn step(parts: &AppState, standing_id: StandingId) -> ApiResult<bool> {
     Ok(log.propose(Actor::System, command.into()).await?.changed)
 }
 
-/// Returns whether a rule must be erased: its shop is sold or has lost all its staff, or its last
-/// day or a ban without an end is 30 days ago.
+/// Returns whether a rule must be erased: its shop is sold, its last member of staff is erased,
+/// or its last day or a ban without an end is 30 days ago.
 fn is_over(parts: &AppState, view: &CityView, rule: &StandingDelivery) -> ApiResult<bool> {
     let Some(shop) = view.restaurant(rule.restaurant_id)? else { return Ok(true) };
     let last_day = rule.schedule.last_day.and_then(|day| day.begins(&parts.facts.time_zone));
@@ -96,9 +96,12 @@ fn is_over(parts: &AppState, view: &CityView, rule: &StandingDelivery) -> ApiRes
     // A clock that has jumped must not erase anything.
     let now = node_process::time_check::TimeCheck::of(&parts.city).certain();
     let is_old = |at: Timestamp| now.is_some_and(|now| now.ms_since(at) > GUEST_KEPT_MS);
+    // A shop that only changes its staff keeps its rules.
+    let erased_at = view.standing_list(shop.id)?.and_then(|it| it.staff_erased_at);
+    let is_erased = erased_at.is_some_and(|at| parts.clock.now().ms_since(at) < DAY_MS);
     Ok(shop.payee_id() != rule.payee_id
         || last_day.into_iter().chain(banned_at).any(is_old)
-        || (rule.by_kitchen && view.staff_of(shop.id, 1)?.is_empty()))
+        || (is_erased && rule.by_kitchen && view.staff_of(shop.id, 1)?.is_empty()))
 }
 
 /// Decrypts the recipient, door and goods of a rule. They are stored as a request without times.

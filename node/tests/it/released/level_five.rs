@@ -59,7 +59,7 @@ fn regular_clients(scene: &mut Scene<'_>) {
     let wish = SettleStanding { standing_id, restaurant_id, date: failed.date, retry: false };
     scene.send("r1-std", ShopCommand::SettleStanding(wish).into(), YES);
     scene.lines(&["end_standing s1 at r1-std", "end_standing s2 at r1-std"]);
-    scene.line("standing s1 at r1-std", SAME);
+    scene.line("standing s1 at r1-std", "IdReused");
 }
 
 fn offers(scene: &mut Scene<'_>) {

@@ -39,6 +39,7 @@ fn list_books_each_row_once_and_names_doubtful_wrong_and_similar_rows() {
             rows(&town.cook().get(&town.at_shop("deliveries")).await.ok(200)["data"]).to_vec()
         };
         import("").await.unwrap_err();
+        assert!(import(" --dry-run --leave-out").await.unwrap().contains("12:00"));
         town.agree(1_000).await;
         let all = " --leave-out --door 4:43.556:-5.912";
         assert!(import(all).await.unwrap_err().contains("nothing was booked"));

@@ -63,6 +63,10 @@ fn edits_say_what_happens_to_tomorrow_and_a_failure_is_one_task_and_one_message(
         }
         let from = town.cook().get(&delivery).await.ok(200)["arrive_between"]["from"].take();
         assert_eq!(from, json!(api::wire::Time(day(1).at_minute(540, super::ZONE).unwrap())));
+        edit("?booked=keep", json!({"skipped": [day(1)]})).await;
+        let unrelated = edit("", json!({"skipped": [day(1), day(40)]})).await;
+        assert!(unrelated["booked"].is_null() && unrelated["dates"][0]["state"] == "accepted");
+        edit("", json!({})).await;
         let skipped = edit("", json!({"skipped": [day(1)]})).await;
         assert_eq!(skipped["booked"][0]["outcome"], "cancelled");
         let again = edit("", json!({})).await["dates"][0].take();
@@ -171,6 +175,11 @@ fn deleted_rule_and_erased_shop_leave_no_recipient_readable() {
 
         let next = town.shop_posts(RULES, every_day(json!({}))).await.ok(201);
         let own = town.at_shop(&format!("deliveries/{}", id_of(&next["dates"][0])));
+        let (staff, person) = (town.at_shop("staff"), &town.kitchen.staff.account_id);
+        town.desk().post(&staff, json!({"account_id": person, "role": null})).await.ok(200);
+        town.step(0).await;
+        town.desk().post(&staff, json!({"account_id": person, "role": "manager"})).await.ok(200);
+        assert_eq!(town.shop_lists(RULES).await.len(), 1);
         town.cook().delete("/v1/me", json!({"password": PASSWORD})).await.ok(200);
         town.step(0).await;
         assert_eq!(town.desk().get(&town.at_shop(RULES)).await.ok(200)["data"], json!([]));

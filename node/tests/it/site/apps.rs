@@ -246,9 +246,11 @@ mod of_a_bakery {
         town.wait_for(tuesday.plus_days(1).unwrap(), 7).await;
         let courier = town.courier("bicycle", crate::people::KITCHEN).await;
         let rules = format!("/v1/restaurant/{}/standing-deliveries", town.kitchen.id);
+        // Without positions, the courier gets only the desk's offers.
+        town.set_silent(&courier, true);
+        town.pass(90).await;
+        town.shift(&courier, json!({"online": true})).await.ok(200);
         for rule in town.desk().get(&rules).await.ok(200)["data"].as_array().unwrap() {
-            town.set_silent(&courier, true);
-            town.step(20).await;
             town.delivers_request(&courier, rule["dates"][0]["order_id"].as_str().unwrap()).await;
         }
         town.wait_for(tuesday.month_end().plus_days(1).unwrap(), 6).await;

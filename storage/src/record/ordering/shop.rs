@@ -106,6 +106,7 @@ mod tests {
             template: domain::sealed::Sealed(vec![b't'; 2]),
             digest: Digest([b'd'; 32]),
             details_index: 2,
+            dropped: vec![date],
             editors: vec![domain::ids::AccountId([b'a'; 16])],
             by_kitchen: true,
             since: date,
@@ -115,18 +116,23 @@ mod tests {
         };
         let failed =
             FailedDate { standing_id: id, date, cause: BookingFailure::Credit, at: Timestamp(4) };
-        let list = StandingList { restaurant_id, rules: vec![id], failures: vec![failed] };
+        let list = StandingList {
+            restaurant_id,
+            rules: vec![id],
+            failures: vec![failed],
+            staff_erased_at: Some(Timestamp(5)),
+        };
         expect_test::expect![[r#"
-            \01\01\8d\a2id\c4\10ssssssssssssssss\adrestaurant_id\c4\10rrrrrrrrrrrrrrrr\a8paye
+            \01\01\8e\a2id\c4\10ssssssssssssssss\adrestaurant_id\c4\10rrrrrrrrrrrrrrrr\a8paye
             e_id\c4\10rrrrrrrrrrrrrrrr\a8schedule\86\a8weekdays\91\04\a6window\82\a4from\05\a2
             toA\acready_minute\01\a9first_day\aa2027-01-08\a8last_day\c0\a7skipped\91\aa2027-
             01-08\a8template\c4\02tt\a6digest\c4 dddddddddddddddddddddddddddddddd\addetails_i
-            ndex\02\a7editors\91\c4\10aaaaaaaaaaaaaaaa\aaby_kitchen\c3\a5since\aa2027-01-08\a7
-            settled\91\aa2027-01-08\a6booked\91\92\aa2027-01-08\c4\10oooooooooooooooo\a7versi
-            on\03
-            \01\01\83\adrestaurant_id\c4\10rrrrrrrrrrrrrrrr\a5rules\91\c4\10ssssssssssssssss\a8
+            ndex\02\a7dropped\91\aa2027-01-08\a7editors\91\c4\10aaaaaaaaaaaaaaaa\aaby_kitchen
+            \c3\a5since\aa2027-01-08\a7settled\91\aa2027-01-08\a6booked\91\92\aa2027-01-08\c4
+            \10oooooooooooooooo\a7version\03
+            \01\01\84\adrestaurant_id\c4\10rrrrrrrrrrrrrrrr\a5rules\91\c4\10ssssssssssssssss\a8
             failures\91\84\abstanding_id\c4\10ssssssssssssssss\a4date\aa2027-01-08\a5cause\a6
-            credit\a2at\04
+            credit\a2at\04\afstaff_erased_at\05
         "#]]
         .assert_eq(&(round_trip(&rule) + &round_trip(&list)));
     }

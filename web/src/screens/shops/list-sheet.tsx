@@ -24,6 +24,8 @@ const MEANINGS = [
   "recipient",
   "address",
   "house_number",
+  "floor",
+  "town",
   "phone",
   "date",
   "window",
@@ -98,6 +100,7 @@ export const ListSheet = ({ id, onChanged, onClose }: ListSheet) => {
     }),
   );
   const rows = read.value?.rows ?? [];
+  const pins = rows.flatMap(pinOf);
   const chosen = rows.filter(
     (it) => it.state === "ready" || (it.state === "similar" && of.wanted[it.row]),
   );
@@ -154,9 +157,7 @@ export const ListSheet = ({ id, onChanged, onClose }: ListSheet) => {
         {read.value && <Columns of={of} set={set} list={read.value} />}
       </div>
       <div class="stack">
-        {rows.length > 0 && city().value?.map && (
-          <MapView label={t("doors")} pins={rows.flatMap(pinOf)} />
-        )}
+        {pins.length > 0 && city().value?.map && <MapView label={t("doors")} pins={pins} />}
         <ul class="stack shop-list">
           {rows.map((row) => (
             <ListedRow key={row.row} row={row} of={of} set={set} />

@@ -26,6 +26,9 @@ const readRequest = (id: string, order_id: string) =>
 const readRequests = (id: string) => () =>
   answer("GET /v1/restaurant/{id}/deliveries", { path: { id }, query: { limit: 50 } });
 
+const requestState = (of: RequestedDelivery) =>
+  of.delivery_state === "waiting" ? shop("booked") : stateText(of);
+
 export const reloadRequests = (id: string) => contentOf(`requests/${id}`).refresh(readRequests(id));
 
 /** Says when a delivery is wanted at the door, or else when it is ready. */
@@ -76,7 +79,7 @@ export const Requests = ({ id }: { id: string }) => {
               <bdi>{[it.number, it.recipient, it.address?.lines].filter(Boolean).join(" · ")}</bdi>
             }
             detail={[
-              stateText(it),
+              requestState(it),
               whenText(it),
               money(it.fee),
               it.courier_shortage && shortageText(it.courier_shortage),
@@ -169,7 +172,7 @@ const cancelRequest = async (
 const RequestFacts = ({ of }: { of: RequestedDelivery }) => (
   <>
     <p class="strong">
-      {stateText(of)}
+      {requestState(of)}
       {of.arrival && ` · ${shop("expected", { time: span(of.arrival.from, of.arrival.to) })}`}
       {of.ended_at && ` · ${day(of.ended_at)} ${time(of.ended_at)}`}
     </p>

@@ -135,10 +135,11 @@ pub(crate) fn settle_standing(
     list.save(&mut changes);
     if retry {
         let has_ended = rule.schedule.window_on(date, &founded(city)?.time_zone).to < stamp.at;
-        if has_ended || date < rule.since {
-            return Err(field::invalid("/date", "one whose window is open: call a courier").into());
+        if has_ended || !rule.schedule.has(date) {
+            return Err(field::invalid("/date", "a day of the rule that has not passed").into());
         }
         rule.settled.remove(&date);
+        rule.since = rule.since.min(date);
         changes.write(Write::StandingDelivery(Arc::new(rule)));
     }
     changes.event(Event::StandingChanged { restaurant_id, standing_id });

@@ -43,6 +43,8 @@ pub struct StandingDelivery {
     pub digest: Digest,
     /// Log index at which the template or the times have last changed.
     pub details_index: u64,
+    /// Booked dates that the latest change has taken out of the schedule.
+    pub dropped: Vec<LocalDate>,
     /// People who have made or changed the rule, the latest last. None of them carries it.
     pub editors: Vec<AccountId>,
     /// True if the latest of them worked at the shop.
@@ -64,6 +66,8 @@ pub struct StandingList {
     pub rules: Vec<StandingId>,
     /// Failures that nobody has dismissed, oldest first.
     pub failures: Vec<FailedDate>,
+    /// Last time at which somebody who worked at the shop was erased.
+    pub staff_erased_at: Option<Timestamp>,
 }
 
 /// A date for which no courier was requested.
@@ -131,7 +135,8 @@ impl StandingList {
     /// # Errors
     /// If the state cannot be read.
     pub fn of(city: &impl View, restaurant_id: RestaurantId) -> Result<Self, Unreadable> {
-        let none = Self { restaurant_id, rules: Vec::new(), failures: Vec::new() };
+        let none =
+            Self { restaurant_id, rules: Vec::new(), failures: Vec::new(), staff_erased_at: None };
         Ok(city.standing_list(restaurant_id)?.map_or(none, Arc::unwrap_or_clone))
     }
 
@@ -162,6 +167,19 @@ impl StandingList {
         let latest = self.failures.iter().rfind(|it| it.standing_id == id);
         latest.is_some_and(|own| self.failures.iter().find(|it| it.date == own.date) == Some(own))
     }
+}
+
+/// Notes that a member of staff is erased. If nobody is left, the leader ends the shop's rules.
+pub(crate) fn note_erased_staff(
+    city: &impl View,
+    changes: &mut Changes,
+    restaurant_id: RestaurantId,
+) -> Result<(), Unreadable> {
+    if let Some(list) = city.standing_list(restaurant_id)? {
+        let staff_erased_at = Some(changes.stamp().at);
+        StandingList { staff_erased_at, ..Arc::unwrap_or_clone(list) }.save(changes);
+    }
+    Ok(())
 }
 
 /// Deletes the rule of a guest who is erased, and erases the recipients of its past deliveries.

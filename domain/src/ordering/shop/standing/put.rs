@@ -95,6 +95,7 @@ pub(crate) fn put_standing(
             template: Sealed::default(),
             digest,
             details_index: stamp.index,
+            dropped: Vec::new(),
             editors: Vec::new(),
             by_kitchen: false,
             since,
@@ -147,6 +148,8 @@ impl StandingDelivery {
         for it in list.failures.extract_if(.., |it| it.standing_id == self.id && it.date >= since) {
             self.settled.remove(&it.date);
         }
+        let booked = self.booked.iter().map(|it| it.0);
+        self.dropped = booked.filter(|date| self.schedule.has(*date) && !next.has(*date)).collect();
         for date in Vec::from_iter(self.settled.range(since..).copied()) {
             let order = self.order_on(date).map(|id| hot_order(city, id)).transpose()?.flatten();
             let is_cancelled = order.is_some_and(|it| it.status.state() == OrderState::Cancelled);

@@ -73,4 +73,6 @@ export const de: Translation<typeof en> = {
   },
   left_out: { one: "{count} Zeile wird ausgelassen.", other: "{count} Zeilen werden ausgelassen." },
   all_booked: "Alle Zeilen sind gebucht.",
+  column_floor: "Etage",
+  column_town: "Postleitzahl oder Ort",
 };

@@ -68,4 +68,6 @@ export const en = {
   book: { one: "Book {count} delivery for {fee}", other: "Book {count} deliveries for {fee}" },
   left_out: { one: "{count} row is left out.", other: "{count} rows are left out." },
   all_booked: "All rows are booked.",
+  column_floor: "Floor",
+  column_town: "Postcode or town",
 } as const;

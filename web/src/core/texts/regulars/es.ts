@@ -69,4 +69,6 @@ export const es: Translation<typeof en> = {
   book: { one: "Reservar {count} entrega por {fee}", other: "Reservar {count} entregas por {fee}" },
   left_out: { one: "Se omite {count} fila.", other: "Se omiten {count} filas." },
   all_booked: "Todas las filas están reservadas.",
+  column_floor: "Piso",
+  column_town: "Código postal o localidad",
 };

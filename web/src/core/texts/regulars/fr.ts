@@ -76,4 +76,6 @@ export const fr: Translation<typeof en> = {
     other: "{count} lignes sont laissées de côté.",
   },
   all_booked: "Toutes les lignes sont réservées.",
+  column_floor: "Étage",
+  column_town: "Code postal ou ville",
 };

@@ -69,4 +69,6 @@ export const pt: Translation<typeof en> = {
   book: { one: "Reservar {count} entrega por {fee}", other: "Reservar {count} entregas por {fee}" },
   left_out: { one: "{count} linha fica de fora.", other: "{count} linhas ficam de fora." },
   all_booked: "Todas as linhas estão reservadas.",
+  column_floor: "Andar",
+  column_town: "Código postal ou localidade",
 };

@@ -139,4 +139,5 @@ export const de: Translation<typeof en> = {
   older: "Ältere anzeigen",
   why_other: "Der Kurier konnte nicht ausliefern",
   standing_delivery_unknown: "Diese feste Lieferung wurde gelöscht.",
+  booked: "Gebucht",
 };

@@ -135,4 +135,5 @@ export const en = {
   older: "Show older ones",
   why_other: "The courier could not finish the delivery",
   standing_delivery_unknown: "This standing delivery was deleted.",
+  booked: "Booked",
 } as const;

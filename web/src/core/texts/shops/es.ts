@@ -137,4 +137,5 @@ export const es: Translation<typeof en> = {
   older: "Ver anteriores",
   why_other: "El repartidor no pudo entregar",
   standing_delivery_unknown: "Esta entrega fija se eliminó.",
+  booked: "Reservada",
 };

@@ -137,4 +137,5 @@ export const fr: Translation<typeof en> = {
   older: "Voir les précédentes",
   why_other: "Le coursier n’a pas pu livrer",
   standing_delivery_unknown: "Cette livraison régulière a été supprimée.",
+  booked: "Réservée",
 };

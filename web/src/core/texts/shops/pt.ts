@@ -137,4 +137,5 @@ export const pt: Translation<typeof en> = {
   older: "Ver anteriores",
   why_other: "O estafeta não conseguiu entregar",
   standing_delivery_unknown: "Esta entrega fixa foi eliminada.",
+  booked: "Reservada",
 };
