@@ -108,7 +108,7 @@ fn invoice(
         let bank = city.payee(Holder::Bank)?.and_then(|it| Some(it.bank.as_ref()?.sealed.clone()));
         let by = by.filter(|_| amount > Money::ZERO);
         paper.payable = by.map(|by| PaymentDue { amount, debt, by, bank });
-        paper.may_be_owed = paper.payable.is_some();
+        paper.may_be_owed &= paper.payable.is_some();
     }
     Ok(Some(paper))
 }

@@ -55,7 +55,8 @@ async fn invoice_lists_the_references_names_the_account_and_reminds_once_of_the_
     town.wait_for(day(14), 23).await;
     assert_eq!(reminders().len(), 0);
     town.wait_for(day(1), 10).await;
-    town.within(60, "the shop is reminded", async || reminders().pop()).await;
+    town.pass(60).await;
+    until("the shop is reminded", async || reminders().pop()).await;
     town.wait_for(day(1), 10).await;
     assert!(matches!(&reminders()[..], [text] if text.contains("4.00")), "{:?}", reminders());
     town.city.end().await;

@@ -82,7 +82,8 @@ fn edits_say_what_happens_to_tomorrow_and_a_failure_is_one_task_and_one_message(
         }
         assert_eq!([&failed[0]["dates"][0]["failure"], &town.standing_task().await], ["credit"; 2]);
         let told = || relay.taken().iter().filter(|it| it.text.contains("standing")).count();
-        town.within(60, "the shop is told", async || (told() > 0).then_some(())).await;
+        town.pass(60).await;
+        until("the shop is told", async || (told() > 0).then_some(())).await;
         town.agree(5_000).await;
         for (rule, retry) in failed.iter().zip([true, false]) {
             let body = json!({"date": day(1), "retry": retry});
