@@ -155,10 +155,7 @@ test("phone: courier is warned while the question for the location has no answer
     t,
     "navigator.geolocation.getCurrentPosition = navigator.geolocation.watchPosition = () => 0",
   );
-  await page
-    .getByRole("button", { name: /^Start/ })
-    .first()
-    .click();
+  await page.getByRole("switch").click();
   await page.clock.runFor(16_000);
   await page.getByText("Location access is off").waitFor();
 });
