@@ -107,8 +107,10 @@ const Failures = ({ id, of, onChanged }: Changing & { of: StandingDelivery }) =>
       {failed.map(({ date, failure }) => (
         <div key={date} class="side wrap">
           <p class="problem grow">
-            <bdi>{nameOf(of)}</bdi>: {t("failed", { day: dateName(date) })}{" "}
-            {t.find(`why_${failure}`)}
+            <span>
+              <bdi>{nameOf(of)}</bdi>: {t("failed", { day: dateName(date) })}{" "}
+              {t.find(`why_${failure}`)}
+            </span>
           </p>
           {date >= today(0) && <Button onPress={settle(date, true)}>{t("retry")}</Button>}
           <Button kind="quiet" onPress={settle(date, false)}>
