@@ -1,7 +1,7 @@
 //! Reads a shop's list of deliveries from a spreadsheet, and prepares a request for each row.
 //!
-//! Nothing is booked here. The key of a row follows from its content, so sending it again is a
-//! repeat.
+//! The client books each row. Its idempotency key is computed from its content, so a list that is
+//! sent twice books each row once.
 
 use super::quotes::{PricedRide, ready_time};
 use super::requests::{RequestContext, order_id_of};
