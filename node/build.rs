@@ -43,7 +43,7 @@ fn pack() -> Result<(), Box<dyn Error>> {
     let out = env::var("OUT_DIR")?;
     fs::create_dir_all(Path::new(&out).join("apps"))?;
     let mut table = format!(
-        "/// Names what is in all files.\nconst BUNDLE: &str = \"{bundle}\";\n\n\
+        "/// Names what is in all files.\npub(super) const BUNDLE: &str = \"{bundle}\";\n\n\
          /// Every file of `web/dist`, by name.\nstatic FILES: &[File] = &[\n"
     );
     for (place, (name, bytes)) in files.iter().enumerate() {

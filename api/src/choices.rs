@@ -50,6 +50,7 @@ mod known {
     pub(super) use domain::shop::{BookingFailure, DeliveredBy, DoorProof, OrderSource};
     pub(super) use domain::stock::Supply;
     pub(super) use domain::webhook::OffReason;
+    pub(super) use domain::working::CheckKind;
 }
 
 /// Lists every value of an enum. A value that is missing in the list is a compile error.
@@ -237,6 +238,9 @@ choices! {
     /// Reason why no courier was requested for a standing delivery.
     BookingFailure = all!(BookingFailure: Credit Paused Restricted Undeliverable Missed Refused),
         as "credit";
+    /// Kind of document that an operator checks.
+    CheckKind = all!(CheckKind: Licence Insurance WorkPermit Vehicle Hygiene Alcohol Other),
+        as "insurance";
     /// Effect of a rule's change on a booked delivery.
     BookedOutcome = all!(BookedOutcome: Changed Cancelled Kept), as "changed";
     /// Day of the week.

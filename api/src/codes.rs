@@ -187,6 +187,9 @@ codes! {
     MapUnknown "map_unknown" 404 false
         "The city has no map with this name"
         "Read `GET /v1/city` again: it names the current map.";
+    LanguageUnknown "language_unknown" 404 false
+        "The city has no such language pack"
+        "Read `GET /v1/city` again: it lists the packs.";
     ClosingUnknown "closing_unknown" 404 false
         "Closing or special opening hours not found"
         "Read the restaurant's calendar again.";
@@ -388,6 +391,9 @@ codes! {
     LimitReached "limit_reached" 409 false
         "The limit is reached"
         "Delete one first: `at_most` is the limit.";
+    DetailsMissing "details_missing" 409 false
+        "The file would be refused, because details are missing"
+        "Enter what `why` names, and download the file again.";
     CursorExpired "cursor_expired" 410 false
         "The events after this cursor are no longer kept"
         "Read the resources in `links`, then continue from `head`; or start again at `oldest`.";

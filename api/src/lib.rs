@@ -44,4 +44,4 @@ pub use menus::{menu_files, stock};
 pub use money::{papers, payouts, reconcile, refunds, reports};
 pub use orders::{claims, quotes, ratings, receipts, substitutions, timeline};
 pub use restaurants::{coupons, hours, images, recommendations, search};
-pub use site::{apps, city, company, places, usual_taxes};
+pub use site::{apps, city, company, languages, places, usual_taxes};

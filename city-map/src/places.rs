@@ -3,6 +3,7 @@
 //! A typed address is split into `tokens`, in which the `names` of the map are found. Each name
 //! gives a `reading` of the remaining text, whose `numbers` are looked up among the `houses`.
 
+mod corners;
 mod cost;
 #[cfg(test)]
 mod every_house_tests;
@@ -18,18 +19,13 @@ mod vocabulary;
 use crate::gazetteer::{EntryKind, Gazetteer, GazetteerEntry, HouseNumber, metres};
 use crate::grid::Grid;
 use crate::word_index::WordIndex;
+use domain::country::Country;
 use domain::position::Position;
 use names::NameIndex;
 use numbers::AddressText;
 use std::collections::{BTreeMap, HashSet};
 use tokens::Token;
 use vocabulary::{Vocabulary, with_two_letters};
-
-/// Countries where the number is written before the street.
-const NUMBER_FIRST: [&str; 17] = [
-    "AU", "CA", "FR", "GB", "IE", "IN", "LU", "MA", "MC", "MY", "NZ", "PH", "SG", "TN", "US", "VN",
-    "ZA",
-];
 
 /// Notation of addresses in a city.
 #[derive(Clone, Copy, Debug)]
@@ -43,7 +39,7 @@ pub struct AddressNotation {
 impl AddressNotation {
     /// Notation of a country, by its ISO 3166 code.
     pub fn of(country: Option<&str>, normalise: fn(&str) -> String) -> Self {
-        let number_first = country.is_some_and(|country| NUMBER_FIRST.contains(&country));
+        let number_first = country.and_then(Country::of).is_some_and(|it| it.number_first);
         Self { normalise, number_first }
     }
 }
@@ -55,7 +51,7 @@ pub enum MatchKind {
     Address,
     /// A street. Its position is the middle, or near the house number in the query.
     Street,
-    /// A place such as a quarter, a station or a park.
+    /// A place such as a quarter, a station, a park or the corner of two streets.
     Place,
 }
 
@@ -123,13 +119,21 @@ impl Places {
         if hits.first().is_none_or(|best| best.doubts > 0) {
             hits = self.hits(&typed, near, true);
         }
-        let Some(best) = hits.first().copied() else { return Vec::new() };
+        let corners = self.corners(&typed, near);
+        let Some(best) = hits.first().copied() else {
+            return corners.into_iter().take(limit).collect();
+        };
         let mut listed = HashSet::new();
         let close = hits.into_iter().filter(|hit| {
             let margin = if hit.doubts > best.doubts { cost::NO_HOUSE } else { cost::TOO_FAR };
             hit.cost < best.cost + margin && listed.insert((hit.entry, hit.house.map(|it| &it.0)))
         });
-        close.take(limit).map(|hit| self.shown(hit)).collect()
+        let mut found = Vec::from_iter(close.take(limit).map(|hit| self.shown(hit)));
+        // A house is more exact than the corner next to it.
+        let houses = found.iter().take_while(|it| it.kind == MatchKind::Address).count();
+        found.splice(houses..houses, corners);
+        found.truncate(limit);
+        found
     }
 
     /// Finds the house of a complete address. `None` if the text has a mistake, if the map lacks

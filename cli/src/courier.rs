@@ -46,7 +46,7 @@ pub(crate) enum Command {
     Shift(ShiftOptions),
     /// Show the coming hours: orders expected, couriers needed, couriers there, and who works when
     Hours {
-        /// Number of hours, 1 to 48
+        /// Number of hours, 1 to 192
         #[arg(long, default_value_t = 12)]
         hours: u32,
     },

@@ -51,7 +51,7 @@ mod terminal;
 mod terms;
 mod webhook;
 
-use api::terms::{DayStart, Policy, Settings};
+use api::terms::{CountryTerms, DayStart, Policy, Settings};
 use requests::{connection, everywhere, members, request_key};
 use terminal::{amount, city_time, exit, files, listing, output, word};
 
@@ -177,6 +177,9 @@ enum Noun {
     /// Show or replace the hour at which the city's day begins in reports
     #[command(subcommand)]
     DayStart(terms::SectionCommand),
+    /// Show or replace the city's ages for alcohol, and the form of its papers
+    #[command(subcommand)]
+    Country(terms::SectionCommand),
     /// Show or replace the city's settings for deliveries, with the load and range of vehicles
     #[command(subcommand)]
     Dispatch(terms::SectionCommand),
@@ -270,6 +273,7 @@ async fn obey(noun: Noun, global: &GlobalOptions) -> anyhow::Result<Exit> {
         Noun::Policy(command) => {
             terms::section::<Policy>("/v1/admin/policy", command, global).await
         }
+        Noun::Country(it) => terms::section::<CountryTerms>("/v1/admin/country", it, global).await,
         Noun::DayStart(it) => terms::section::<DayStart>("/v1/admin/day-start", it, global).await,
         Noun::Dispatch(command) => terms::dispatch(command, global).await,
         Noun::Feed(command) => feed::run(command, global).await,

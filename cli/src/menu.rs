@@ -13,7 +13,7 @@ use api::texts::shown_lines;
 use domain::ids::RestaurantId;
 use domain::menu::Allergen;
 use domain::money::Currency;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{IsTerminal, Read, Write};
 use std::path::PathBuf;
 
@@ -77,12 +77,17 @@ pub(crate) struct Import {
     /// Number of the row with the headings, or 0 if there is none; detected if omitted
     #[arg(long)]
     heading_row: Option<u32>,
-    /// Names for several prices in one cell, such as Half/Full
+    /// Names for several prices in one cell or in columns without headings, such as Half/Full
     #[arg(long)]
     sizes: Option<String>,
-    /// Only warn of new drinks whose words suggest alcohol, and give them no minimum age
+    /// Only warn of new dishes that may be alcohol, and give them no minimum age
     #[arg(long)]
     no_mark_alcohol: bool,
+    /// Say where there is alcohol, by category or by the cell of a dish, such as Shots=yes,B7=no
+    ///
+    /// Leave out the commas of a title. --dry-run shows the guesses for each category.
+    #[arg(long, value_name = "CATEGORY=yes|no")]
+    alcohol: Vec<String>,
 }
 
 fn read_currency(text: &str) -> Result<String, String> {
@@ -145,7 +150,7 @@ impl Import {
         }
         let done: MenuFileTaken =
             city.send(ApiCall::post_file(&path, &file).query(&self.query(false))).await?;
-        global.output().value(&done, || summary(&done) + &reading(&done) + &remarks(&done))?;
+        global.output().value(&done, || details(&done))?;
         Ok(Exit::Yes)
     }
 
@@ -172,6 +177,7 @@ impl Import {
             ("codes", &list(&self.codes)),
             ("heading_row", &self.heading_row.map(|row| row.to_string())),
             ("sizes", &self.sizes),
+            ("alcohol", &list(&self.alcohol)),
             ("mark_alcohol", &self.no_mark_alcohol.then(|| false.to_string())),
         ];
         query.extend(others.into_iter().filter_map(|(name, value)| Some((name, value.clone()?))));
@@ -224,7 +230,28 @@ fn preview(taken: &MenuFileTaken) -> String {
     });
     let dishes =
         table(["cell", "is", "category", "dish", "price", "allergens", "diet", "age", "tax"], rows);
-    format!("{dishes}\n{}{}{}", summary(taken), reading(taken), remarks(taken))
+    format!("{dishes}\n{}", details(taken))
+}
+
+fn details(taken: &MenuFileTaken) -> String {
+    format!("{}{}\n{}{}", summary(taken), reading(taken), categories(taken), remarks(taken))
+}
+
+/// Shows which categories count as alcohol. Of a mixed one, it names the dishes that do not.
+fn categories(taken: &MenuFileTaken) -> String {
+    let mut all = BTreeMap::<_, Vec<&FileDish>>::new();
+    taken.dishes.iter().for_each(|dish| all.entry(&dish.category).or_default().push(dish));
+    let rows = all.into_iter().map(|(title, dishes)| {
+        let others = dishes.iter().filter(|dish| !dish.alcohol);
+        let others: Vec<_> = others.map(|dish| format!("{} ({})", dish.name, dish.cell)).collect();
+        let state = match others.len() {
+            0 => "alcohol".to_owned(),
+            count if count == dishes.len() => "no alcohol".to_owned(),
+            _ => format!("alcohol, except {}", others.join(", ")),
+        };
+        [or_dash(title.as_ref()), state]
+    });
+    table(["category", "counts as"], rows)
 }
 
 /// Shows how columns and codes are read, and the flags that correct it.
@@ -292,7 +319,10 @@ fn summary(taken: &MenuFileTaken) -> String {
     }
     if taken.marked_alcohol > 0 {
         let drinks = taken.marked_alcohol;
-        lines.push(("alcohol", format!("assumed for {drinks}, unless you add --no-mark-alcohol")));
+        lines.push((
+            "alcohol",
+            format!("assumed for {drinks}, unless you correct it with --alcohol"),
+        ));
     }
     if taken.unstated > 0 {
         let (unstated, all) = (taken.unstated, taken.dishes.len());

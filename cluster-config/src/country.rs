@@ -1,10 +1,10 @@
 //! Finds the country of a time zone, for cities whose configuration names no country.
 
+use domain::country::Country;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 const TABLE: &str = include_str!("../zones.tab");
-const CUSTOMS: &str = include_str!("../countries.tab");
 
 pub(crate) const COUNTRY: &str = "must be a country code of ISO 3166, such as ES";
 
@@ -36,12 +36,7 @@ pub struct CountryDefaults {
 
 /// Defaults of a country, by its two-letter code (ISO 3166).
 pub fn customs_of(country: &str) -> Option<CountryDefaults> {
-    let rows = CUSTOMS.lines().filter(|line| !line.starts_with('#'));
-    let mut rows = rows.map(|line| line.split(' '));
-    rows.find_map(|mut words| {
-        let is_it = words.next() == Some(country);
-        is_it.then_some(CountryDefaults { currency: words.next()?, language: words.next()? })
-    })
+    Country::of(country).map(|it| CountryDefaults { currency: it.currency, language: it.language })
 }
 
 pub(crate) fn is_country(text: &str) -> bool {

@@ -69,7 +69,7 @@ pub struct Rules {
     pub no_courier_s: u32,
     /// Service fee in minor units of the currency.
     pub service_fee: i64,
-    /// Tax that is included in all prices, in millionths.
+    /// Tax on all prices, in millionths.
     pub tax_millionths: i64,
 }
 

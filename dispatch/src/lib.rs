@@ -10,7 +10,8 @@
 //! new leader has nothing to recover.
 //!
 //! [`plan`] assigns each delivery to one courier. [`planner`] plans routes for all couriers
-//! together, and [`fleet`] connects it to the records and commands of a city.
+//! together, and [`fleet`] connects it to the records and commands of a city. [`simulation`] plays
+//! whole days through them.
 //!
 //! The crate is deterministic: it uses no clock, no randomness, no floating point and no hash
 //! order. The same snapshot gives the same plan on every machine, whatever the order of its lists.
@@ -20,6 +21,7 @@ mod distance;
 pub mod fleet;
 mod plan;
 pub mod planner;
+pub mod simulation;
 mod snapshot;
 
 pub use distance::metres_between;

@@ -42,6 +42,7 @@ fn check_and_decide(city: &&dyn View, stamp: &Stamp, proposal: Proposal) -> Resu
     let shows_pictures = may_show_pictures(&command);
     let mut outcome = crate::gate::decide(*city, stamp, &actor, command)?;
     crate::decision::complete(city, stamp, &actor, &mut outcome)?;
+    crate::working::record_hours(city, stamp, &mut outcome)?;
     if shows_pictures {
         note_shown(city, stamp, &mut outcome)?;
     }

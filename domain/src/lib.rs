@@ -93,7 +93,7 @@ mod trust;
 mod values;
 
 pub use catalogue::{coupon, image, menu, restaurant, slot, stock};
-pub use delivering::{courier, delivery, tracking};
+pub use delivering::{courier, delivery, tracking, working};
 pub use finance::{books, gate, ledger, paper, payment, payout, refund, sales};
 use machine::{
     audience, authority, command, command_table, entry, event, field, fire_deadline, outcome,
@@ -104,9 +104,9 @@ pub use messages::{notice, webhook};
 pub use ordering::{claim, correction, order, pricing, quote, rating, shop};
 use people::access;
 pub use people::{account, joining, key, role};
-pub use platform::{city, cold, company, setup};
+pub use platform::{city, cold, company, language, setup};
 pub use trust::{decision, fraud, moderation, quality};
-pub use values::{area, calendar, currency, ids, limits, money, position, sealed, time};
+pub use values::{area, calendar, country, currency, ids, limits, money, position, sealed, time};
 use values::{cursor, pieces};
 
 pub use access::AccessCommand;

@@ -110,6 +110,7 @@ impl Script {
             centre: Position { lat_e7: 411_496_000, lng_e7: -86_109_973 },
             rules: Rules::default(),
             founder,
+            start: None,
         };
         script.propose(midnight, Actor::System, Command::FoundCity(Box::new(found)));
         script

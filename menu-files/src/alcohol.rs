@@ -11,17 +11,11 @@ pub fn names_alcohol(name: &str, category: &str, description: &str) -> bool {
     let (title, section, details) = (bare(name), bare(category), bare(description));
     let is_denied = |text: &str| list("alcohol free").is_in(text);
     let share = share(name).or_else(|| share(description));
-    // "Also without alcohol" offers a second version.
-    let is_described_free = is_denied(&details) && !list("also").is_in(&details);
-    if share.is_some_and(|share| share <= ALCOHOL_FREE_PERCENT)
-        || is_denied(&title)
-        || is_described_free
-    {
+    if is_alcohol_free(name, description) {
         return false;
     }
-    let parts: Vec<String> = category.split(['&', ',', '/', '+', '|']).map(bare).collect();
-    let parts: Vec<&str> = parts.iter().flat_map(|part| split_at_and(part)).collect();
-    let is_bar = |part: &&str| {
+    let parts = parts_of(category);
+    let is_bar = |part: &String| {
         let ends_with_drink =
             part.rsplit(' ').next().is_some_and(|it| is_drink(it) && !it.starts_with("cocktail"));
         is_drink(part) && (ends_with_drink || !is_food(part)) && !is_denied(part)
@@ -38,7 +32,9 @@ pub fn names_alcohol(name: &str, category: &str, description: &str) -> bool {
         matches!(word.trim_start_matches(|c: char| c.is_ascii_digit()), "l" | "cl" | "ml")
     });
     if has_bar || (list("drinks").is_in(&section) && !is_food(&section)) {
-        let is_cocktail = list("also food").is_in(&title) && !is_food(&title);
+        let is_cocktail = list("also food").is_in(&title)
+            && !is_food(&title)
+            && !list("only named so").is_in(&title);
         return share.is_some() || is_cocktail || is_drink(&title) || is_drink(&details);
     }
     // A meal such as "Burger + beer" comes with its drink.
@@ -51,9 +47,24 @@ pub fn names_alcohol(name: &str, category: &str, description: &str) -> bool {
             && (is_meal || has_measure || !is_food(&section)))
 }
 
+/// Checks whether a dish says that it has no alcohol, or too little to need an age.
+pub(crate) fn is_alcohol_free(name: &str, description: &str) -> bool {
+    let (denials, details) = (list("alcohol free"), bare(description));
+    share(name).or_else(|| share(description)).is_some_and(|it| it <= ALCOHOL_FREE_PERCENT)
+        || denials.is_in(&bare(name))
+        // "Also without alcohol" offers a second version.
+        || (denials.is_in(&details) && !list("also").is_in(&details))
+}
+
+/// Splits a title such as `Soft drinks & beer` into the things that it names.
+pub(crate) fn parts_of(title: &str) -> Vec<String> {
+    let parts: Vec<String> = title.split(['&', ',', '/', '+', '|']).map(bare).collect();
+    parts.iter().flat_map(|part| split_at_and(part)).map(str::to_owned).collect()
+}
+
 fn split_at_and(text: &str) -> Vec<&str> {
-    let parts =
-        [" and ", " und ", " y ", " et ", " e "].iter().find_map(|and| text.split_once(and));
+    let parts = [" and ", " und ", " y ", " et ", " e ", " en ", " og ", " och ", " i ", " ja "];
+    let parts = parts.iter().find_map(|and| text.split_once(and));
     parts.map_or_else(|| vec![text], |(one, other)| vec![one, other])
 }
 
@@ -66,12 +77,12 @@ fn has(text: &str, words: &str, endings: &str) -> bool {
         })
 }
 
-fn is_drink(text: &str) -> bool {
+pub(crate) fn is_drink(text: &str) -> bool {
     let rest = list("only named so").remove_from(text);
     has(&rest.as_deref().unwrap_or(text).replace("schwein", ""), "alcoholic", "alcoholic endings")
 }
 
-fn is_food(text: &str) -> bool {
+pub(crate) fn is_food(text: &str) -> bool {
     has(text, "food", "food endings")
 }
 

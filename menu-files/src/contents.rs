@@ -268,7 +268,10 @@ pub(crate) fn read(
     for (column, kind) in columns {
         let coded = codes::read(kind, row.cell(*column), given);
         let cell = coded.as_ref().map_or(row.cell(*column), |coded| &coded.words);
-        if !is_blank(cell) {
+        let is_restricted = *kind == ContentsColumn::Age && yes_or_no(cell) == Some(true);
+        if let Some(age) = given.restricted_age.filter(|_| is_restricted) {
+            contents.min_age = contents.min_age.max(Some(age));
+        } else if !is_blank(cell) {
             problems.extend(kind.read(cell, &mut contents).err().map(|why| (*column, why)));
         }
         if let Some(coded) = coded {

@@ -1,10 +1,11 @@
 //! Meanings of columns and codes: as a preview shows them, and as the owner corrects them.
 
+use crate::FileDish;
 use crate::codes::Meaning;
 use crate::text::name_key;
 use domain::limits::LOCALE_LETTERS;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Meaning that an owner can give to a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -64,8 +65,10 @@ pub struct Corrections {
     pub(crate) codes: BTreeMap<String, Meaning>,
     /// Number of the row with the headings, or 0 if there is none. `None` if it is detected.
     pub heading_row: Option<u32>,
-    /// Names for several prices in one cell, such as `Half/Full`.
+    /// Names for several prices in one cell or in columns without headings, such as `Half/Full`.
     pub sizes: Option<String>,
+    /// Age that a yes in a column of ages stands for. `None` for 18.
+    pub restricted_age: Option<u8>,
 }
 
 impl Corrections {
@@ -100,6 +103,50 @@ impl Corrections {
             self.codes.insert(name_key(code), Meaning::read(meaning)?);
         }
         Ok(())
+    }
+}
+
+/// The owner's answers about alcohol, by the title of a category or the cell of a dish.
+#[derive(Clone, Debug, Default)]
+pub struct AlcoholAnswers(BTreeMap<String, bool>);
+
+impl AlcoholAnswers {
+    /// Reads a list such as `Shots=yes,Drinks=no,B7=yes`.
+    ///
+    /// # Errors
+    /// Explains the first entry that is not understood.
+    pub fn read(list: &str) -> Result<Self, String> {
+        let answer = |(key, answer): (&str, &str)| match answer.to_lowercase().as_str() {
+            "yes" => Ok((Self::key(key), true)),
+            "no" => Ok((Self::key(key), false)),
+            _ => Err(format!("{key:?} needs the answer yes or no")),
+        };
+        pairs(list, "Shots=yes")?.into_iter().map(answer).collect::<Result<_, _>>().map(Self)
+    }
+
+    /// Ignores commas, which separate the answers.
+    fn key(text: &str) -> String {
+        name_key(&text.replace(',', " "))
+    }
+
+    fn keys(dish: &FileDish) -> [String; 2] {
+        [&dish.place.address(), dish.category.as_deref().unwrap_or("-")].map(Self::key)
+    }
+
+    /// Answer for a dish, or else for its category. `None` if there is neither.
+    pub fn of(&self, dish: &FileDish) -> Option<bool> {
+        Self::keys(dish).iter().find_map(|key| self.0.get(key).copied())
+    }
+
+    /// Checks that every answer is about some of these dishes.
+    ///
+    /// # Errors
+    /// Names the first other answer.
+    pub fn check(&self, dishes: &[FileDish]) -> Result<(), String> {
+        let known: BTreeSet<String> = dishes.iter().flat_map(Self::keys).collect();
+        self.0.keys().find(|key| !known.contains(*key)).map_or(Ok(()), |key| {
+            Err(format!("{key:?} is no category and no cell of a dish; write it as in the preview"))
+        })
     }
 }
 

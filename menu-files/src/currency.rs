@@ -100,6 +100,14 @@ const MARKS: &[(&str, &[&str])] = &[
     ("dt", &["TND"]),
 ];
 
+/// Words for a hundredth after an amount, with the sign of their currencies.
+const CENTS: [(&[&str], &str); 4] = [
+    (&["¢", "c", "cent", "cents"], "$"),
+    (&["c", "ct", "cts", "cent", "cents"], "€"),
+    (&["p", "pence"], "£"),
+    (&["øre", "öre"], "kr"),
+];
+
 /// Currencies in which most dishes cost a thousand or more, so `2.500` means 2500. A program that
 /// writes three decimals also writes them in the other prices of the column.
 const MANY: &str = "AMD AOA ARS CDF COP CRC HUF IDR IQD IRR KHR KZT LAK LBP LKR MGA MMK MNT MWK \
@@ -166,6 +174,36 @@ impl Currency {
             None if decimals(&code).is_some() => CurrencyMatch::Other(code),
             None => CurrencyMatch::No,
         }
+    }
+
+    /// Finds another currency that a heading such as `Price (INR)` names.
+    pub(crate) fn other_in(&self, heading: &str) -> Option<String> {
+        let words = heading.split(|c: char| c.is_whitespace() || "()[]_:,/".contains(c));
+        // Many short words are also a sign or a code, such as `R` and `all`.
+        let is_sure = |word: &&str| {
+            let is_code = MARKS.iter().any(|(_, codes)| codes.contains(word)) && *word != "ALL";
+            is_code || !word.is_ascii() || word.contains('$') || word.starts_with("Rs")
+        };
+        words.filter(is_sure).find_map(|word| match self.named(word) {
+            CurrencyMatch::Other(code) => Some(code),
+            CurrencyMatch::Fits | CurrencyMatch::No => None,
+        })
+    }
+
+    /// Writes an amount of cents, such as `75¢`, with the sign of its currency: `0.75 $`. `None`
+    /// for other texts.
+    pub(crate) fn of_cents(&self, text: &str) -> Option<String> {
+        let number = text.trim().trim_end_matches(|c: char| !c.is_ascii_digit());
+        let unit = text.trim()[number.len()..].trim().trim_end_matches('.').to_lowercase();
+        let signs = CENTS.iter().filter(|(units, _)| units.contains(&unit.as_str()));
+        let own = signs.map(|(_, sign)| *sign).find(|it| self.named(it) == CurrencyMatch::Fits);
+        // `6 ct` and `2p` also count pieces and people, so only `¢` is known as a foreign sign.
+        let sign = own.or((unit == "¢").then_some("$")).filter(|_| self.decimals == 2)?;
+        // Menus write `.75¢` for 75 cents, too.
+        let after_sign = number.trim_start_matches('0').strip_prefix(['.', ',']);
+        let digits = after_sign.filter(|digits| digits.len() == 2).unwrap_or(number);
+        let cents: u16 = digits.parse().ok()?;
+        Some(format!("{}.{:02} {sign}", cents / 100, cents % 100))
     }
 
     fn takes(&self, code: &str) -> bool {

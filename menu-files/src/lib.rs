@@ -13,6 +13,7 @@
 //! [`lists`] reads a shop's deliveries from the same kinds of files.
 
 mod alcohol;
+mod bar;
 mod cells;
 mod codes;
 mod contents;
@@ -40,9 +41,10 @@ mod workbook;
 mod tests;
 
 pub use alcohol::names_alcohol;
+pub use bar::suspect_alcohol;
 pub use cells::CellPosition;
 pub use contents::{FileContents, allergen_names, diet_names};
-pub use corrections::{Corrections, FileCode, FileColumn, is_language};
+pub use corrections::{AlcoholAnswers, Corrections, FileCode, FileColumn, is_language};
 pub use export::{AppliedExport, AppliedRow, ExportTable, apply_export, export};
 pub use text::{bare, category_key, name_key};
 

@@ -111,6 +111,9 @@ fn of_text(text: &str, sign: Option<char>, currency: &Currency) -> Result<Price,
     if shown.starts_with('=') {
         return Err("this is a formula; save the file with values instead".to_owned());
     }
+    if let Some(whole) = currency.of_cents(&shown) {
+        return of_text(&whole, sign, currency);
+    }
     if let Some(number) = scientific(&shown) {
         return read(&Cell::Number(number), sign, currency);
     }
@@ -172,6 +175,7 @@ pub(crate) fn is_amount(cell: &Cell, currency: &Currency) -> bool {
     let is_number =
         parts.number.chars().all(|c| c.is_ascii_digit() || ".,".contains(c) || SPACES.contains(&c));
     scientific(text).is_some()
+        || currency.of_cents(text).is_some()
         || (is_number
             && is_sign(&parts.before)
             && is_sign(&parts.behind)
@@ -190,7 +194,21 @@ pub(crate) fn several(
     let count = prices.clone().count();
     let list = lists.iter().find(|list| count > 1 && list.split(['/', '|']).count() == count)?;
     let names = list.split(['/', '|']).map(|name| Cell::text(name).shown());
-    prices.clone().all(|price| is_amount(&price, currency)).then(|| names.zip(prices).collect())
+    // The currency of `Rs. 180/190` is written once, and holds for both.
+    let sign = text.split(['/', '|']).filter_map(split).find(PriceParts::has_sign);
+    let signed = |price: Cell| match (&sign, split(&price.shown())) {
+        (Some(sign), Some(own)) if !own.has_sign() => {
+            Cell::text(format!("{}{}{}", sign.before, own.number, sign.behind))
+        }
+        _ => price,
+    };
+    let are_prices = prices.clone().all(|price| is_amount(&price, currency));
+    are_prices.then(|| names.zip(prices.map(signed)).collect())
+}
+
+/// Checks that a cell names a currency, or has other letters beside its number.
+pub(crate) fn has_sign(cell: &Cell) -> bool {
+    split(&cell.shown()).is_some_and(|parts| parts.has_sign())
 }
 
 /// A number with the text before and after it.
@@ -199,6 +217,12 @@ struct PriceParts {
     before: String,
     number: String,
     behind: String,
+}
+
+impl PriceParts {
+    fn has_sign(&self) -> bool {
+        !self.before.trim().is_empty() || !self.behind.trim().is_empty()
+    }
 }
 
 /// Splits a text before the first and after the last digit. A minus belongs to the number.

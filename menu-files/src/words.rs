@@ -1,5 +1,5 @@
-//! Lists of words in many languages: `headings.txt` for headings, `words.txt` for cells. All
-//! comparisons are between texts that [`bare`] has normalized.
+//! Lists of words in many languages: `headings.txt` for headings, `words.txt` and `taxonomy.txt`
+//! for cells. All comparisons are between texts that [`bare`] has normalized.
 
 use crate::cells::Cell;
 use crate::text::bare;
@@ -16,8 +16,9 @@ pub(crate) struct WordList(pub(crate) BTreeMap<String, usize>);
 
 static LISTS: LazyLock<BTreeMap<&str, WordList>> = LazyLock::new(|| {
     let mut lists = BTreeMap::<_, WordList>::new();
-    let lines = include_str!("headings.txt").lines().chain(include_str!("words.txt").lines());
-    let lines = lines.filter(|line| !line.starts_with('#'));
+    let files =
+        [include_str!("headings.txt"), include_str!("words.txt"), include_str!("taxonomy.txt")];
+    let lines = files.into_iter().flat_map(str::lines).filter(|line| !line.starts_with('#'));
     for (name, words) in lines.filter_map(|line| line.split_once(": ")) {
         let list = &mut lists.entry(name).or_default().0;
         for word in words.split(", ") {
@@ -30,7 +31,7 @@ static LISTS: LazyLock<BTreeMap<&str, WordList>> = LazyLock::new(|| {
 
 /// Returns the list with this name.
 pub(crate) fn list(name: &str) -> &'static WordList {
-    LISTS.get(name).expect("the code names only lists of headings.txt and words.txt")
+    LISTS.get(name).expect("the code names only lists of these files")
 }
 
 impl WordList {
@@ -117,6 +118,8 @@ mod tests {
             ("on sale", "sold out"),
             ("with tax", "without tax"),
             ("fillers", "free from"),
+            ("alcoholic", "other drinks"),
+            ("alcoholic", "food"),
         ] {
             assert_eq!(list(one).0.keys().find(|word| list(other).has(word)), None, "{one}");
         }

@@ -3,10 +3,11 @@
 
 use cluster_config::Config;
 use domain::account::SignUp;
-use domain::city::FoundCity;
+use domain::city::{CountryStart, FoundCity};
+use domain::country::Country;
 use domain::ids::{AccountId, CityNumber};
 use domain::position::Position;
-use domain::{Actor, Command, Proposal, Rejection, Verdict};
+use domain::{Actor, Command, Level, Proposal, Rejection, Verdict};
 use node_leader::begin_at_newest;
 use node_people::contacts::Contacts;
 use node_people::passwords::Passwords;
@@ -54,8 +55,11 @@ pub(crate) async fn run(wishes: Vec<FoundCity>, city: CityHandle, stop: Cancella
 /// are rejected, returns the first rejection.
 async fn propose(wishes: &[FoundCity], city: &CityHandle) -> Result<Verdict, ProposeError> {
     let mut refused = None;
+    // A city that exists may have nodes of an older release, which do not know these values.
+    let is_old = city.levels().is_ok_and(|it| it.founded || it.city < Level::FIVE);
     for wish in wishes {
-        let command = Command::FoundCity(Box::new(wish.clone()));
+        let start = wish.start.clone().filter(|_| !is_old);
+        let command = Command::FoundCity(Box::new(FoundCity { start, ..wish.clone() }));
         let proposal =
             Proposal { actor: Actor::System, request_id: "founding".to_owned(), command };
         match city.propose(&proposal, WITHIN).await?.verdict {
@@ -131,5 +135,6 @@ fn wish(config: &Config, founder: SignUp) -> anyhow::Result<FoundCity> {
         centre: Position::from_degrees(of.centre.lat, of.centre.lng)?,
         rules: of.rules.to_domain(),
         founder,
+        start: of.country().and_then(Country::of).map(CountryStart::of),
     })
 }

@@ -44,8 +44,12 @@ pub(crate) fn describe_city(
         decimals: domain::money::decimals(currency),
         time_zone: of.time_zone.clone(),
         language: of.language.clone(),
+        packs: Vec::new(),
         languages: languages(),
         country: of.country().map(str::to_owned),
+        customs: of.country().and_then(api::city::CountryCustoms::of),
+        alcohol_age: None,
+        lower_alcohol_age: None,
         centre: of.centre.position().into(),
         bounds: CityBounds {
             west: south_west.lng(),

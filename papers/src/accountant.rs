@@ -8,7 +8,10 @@ use domain::calendar::LocalDate;
 use domain::city::Seller;
 use domain::ledger::{Holder, LedgerEntry, Posting, PostingKind};
 use domain::money::{Currency, Money};
-use domain::paper::{Paper, PaperSubject};
+use domain::order::Order;
+use domain::paper::{LineItem, Paper, PaperLine, PaperSubject};
+use std::collections::BTreeMap;
+use std::sync::Arc;
 
 const JOURNAL: Phrase = &[
     "Date;Entry;Papers;Rates;Order;Account;Account name;Party;Purpose;Debit;Credit;Currency",
@@ -40,7 +43,7 @@ pub fn percent(millionths: i64) -> String {
 
 /// Language and formats of the tables.
 #[derive(Clone, Copy, Debug)]
-pub struct Tables(Locale);
+pub struct Tables(Locale<'static>);
 
 impl Tables {
     /// Chooses the formats by a BCP 47 tag.
@@ -72,31 +75,34 @@ impl Tables {
         self.number(&Money(amount).in_units(self.0.currency()))
     }
 
-    /// Row of a posting. `papers` has the numbers and the rates of its entry's papers.
+    /// Rows of a posting, one for each rate. `papers` were issued with its entry.
     pub fn posting(
         self,
         (date, entry): (LocalDate, &LedgerEntry),
         posting: &Posting,
         party: &str,
-        papers: &(Vec<String>, Vec<i64>),
-    ) -> Vec<String> {
-        let ((account, name), amount) = (account(posting), posting.amount.0);
+        (papers, order): (&[Arc<Paper>], Option<&Order>),
+    ) -> Vec<Vec<String>> {
+        let (account, name) = account(posting);
         let side = |amount: i64| if amount > 0 { self.amount(amount) } else { String::new() };
-        let rates: Vec<_> = papers.1.iter().map(|it| self.0.rate(*it)).collect();
-        vec![
-            self.0.date(date),
-            format!("B{}-{}", entry.index, entry.number),
-            papers.0.join(" "),
-            rates.join(" "),
-            entry.order_id.map(|id| id.to_string()).unwrap_or_default(),
-            account.to_string(),
-            self.0.word(name).to_owned(),
-            party.to_owned(),
-            self.0.word(purpose(posting.kind)).to_owned(),
-            side(amount),
-            side(-amount),
-            self.0.currency().to_owned(),
-        ]
+        let numbers = Vec::from_iter(papers.iter().filter_map(|it| it.number())).join(" ");
+        let row = |(rate, amount): (Option<i64>, i64)| {
+            vec![
+                self.0.date(date),
+                format!("B{}-{}", entry.index, entry.number),
+                numbers.clone(),
+                rate.map(|it| self.0.rate(it)).unwrap_or_default(),
+                entry.order_id.map(|id| id.to_string()).unwrap_or_default(),
+                account.to_string(),
+                self.0.word(name).to_owned(),
+                party.to_owned(),
+                self.0.word(purpose(posting.kind)).to_owned(),
+                side(amount),
+                side(-amount),
+                self.0.currency().to_owned(),
+            ]
+        };
+        by_rate(posting, papers, order).into_iter().map(row).collect()
     }
 
     /// Rows of a paper, one for each rate.
@@ -144,6 +150,63 @@ impl Tables {
             paid.map(|it| self.0.date(it)).unwrap_or_default(),
         ]
     }
+}
+
+/// Returns whether a posting is a charge to a restaurant, whose rate only its order knows.
+pub fn is_charge(posting: &Posting) -> bool {
+    use PostingKind as Kind;
+    matches!(
+        posting.kind,
+        Kind::Commission | Kind::CommissionTax | Kind::CourierFee | Kind::CourierFeeTax
+    )
+}
+
+/// Divides a posting by tax rate. An amount that the papers do not explain stays whole, and has a
+/// rate only if they have just one.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other purposes have no rate")]
+fn by_rate(
+    posting: &Posting,
+    papers: &[Arc<Paper>],
+    order: Option<&Order>,
+) -> Vec<(Option<i64>, i64)> {
+    use PostingKind as Kind;
+    let whole = |rate| vec![(rate, posting.amount.0)];
+    let is_meant = |line: &&PaperLine| match posting.kind {
+        Kind::Dishes => matches!(line.item, LineItem::Dish(_)),
+        Kind::DeliveryFee => line.item == LineItem::DeliveryFee,
+        Kind::Fees => line.item == LineItem::OtherFees,
+        _ => true,
+    };
+    let sellers: &[Option<Seller>] = match (posting.kind, posting.holder) {
+        (Kind::Commission | Kind::CommissionTax, _) => {
+            return whole(order.and_then(|it| Some(it.commission_tax.as_ref()?.millionths)));
+        }
+        (Kind::CourierFee | Kind::CourierFeeTax, _) => {
+            return whole(order.and_then(|it| Some(it.kind.hire.as_ref()?.fee.millionths)));
+        }
+        (_, Holder::Tax) => &[Some(Seller::Platform)],
+        (Kind::Tax, Holder::Restaurant(_)) => &[Some(Seller::Restaurant)],
+        (Kind::Tax, _) => &[Some(Seller::Restaurant), None],
+        (Kind::Dishes | Kind::DeliveryFee | Kind::Fees | Kind::Refund, _) => &[None],
+        _ => return whole(None),
+    };
+    let is_tax = posting.kind == Kind::Tax || posting.holder == Holder::Tax;
+    let mut sums = BTreeMap::<_, i64>::new();
+    for seller in sellers {
+        sums.clear();
+        let own = papers.iter().filter(|paper| seller.is_none_or(|it| it == paper.seller));
+        for line in own.flat_map(|paper| &paper.lines).filter(is_meant) {
+            *sums.entry(line.millionths).or_default() +=
+                if is_tax { line.tax.0 } else { line.net.0 };
+        }
+        sums.retain(|_, sum| *sum != 0);
+        let total: i64 = sums.values().sum();
+        if total != 0 && total.abs() == posting.amount.0.abs() {
+            let sign = posting.amount.0 / total;
+            return sums.into_iter().map(|(rate, sum)| (rate, sum * sign)).collect();
+        }
+    }
+    whole(sums.keys().next().copied().flatten().filter(|_| sums.len() == 1))
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "the others have the words of statements")]

@@ -2,18 +2,9 @@
 
 use crate::bank_text::{self, NAME_LETTERS};
 use crate::iban;
+use domain::country::Country;
 use serde::{Deserialize, Serialize};
 use std::fmt;
-
-/// First letters of the IBANs that SEPA reaches: the European Economic Area, then the others.
-const SEPA_COUNTRIES: &[&str] = &[
-    "AT", "BE", "BG", "CY", "CZ", "DE", "DK", "EE", "ES", "FI", "FR", "GR", "HR", "HU", "IE", "IS",
-    "IT", "LI", "LT", "LU", "LV", "MT", "NL", "NO", "PL", "PT", "RO", "SE", "SI", "SK", "AD", "AL",
-    "CH", "GB", "GI", "MC", "MD", "ME", "MK", "RS", "SM", "VA",
-];
-
-/// Number of the countries of the European Economic Area among them.
-const EEA_COUNTRIES: usize = 30;
 
 /// Number of characters that a masked IBAN shows at its end.
 const SHOWN_LETTERS: usize = 4;
@@ -88,13 +79,16 @@ impl BankDetails {
 
     /// Returns whether the BIC is missing for a SEPA country outside the European Economic Area.
     pub fn lacks_bic(&self) -> bool {
-        let mut others = SEPA_COUNTRIES[EEA_COUNTRIES..].iter();
-        self.bic.is_none() && others.any(|country| self.iban.starts_with(country))
+        self.bic.is_none() && self.country().is_some_and(|it| it.is_sepa && !it.is_eea)
     }
 
     /// Returns whether the IBAN's country takes part in SEPA.
     pub fn is_sepa(&self) -> bool {
-        SEPA_COUNTRIES.iter().any(|country| self.iban.starts_with(country))
+        self.country().is_some_and(|it| it.is_sepa)
+    }
+
+    fn country(&self) -> Option<&'static Country> {
+        Country::of(self.iban.get(..2)?)
     }
 }
 

@@ -5,14 +5,20 @@
 pub mod accountant;
 mod bank;
 mod bank_text;
+pub mod dpi;
 mod iban;
+mod invoice_rules;
+mod party;
 mod pdf;
 mod sepa;
 mod ubl;
 mod xml;
 
 pub use bank::{BankDetails, BankProblem};
-pub use pdf::{ListedOrder, Sheet, pdf};
+pub use invoice_rules::{BusinessDetails, InvoiceDetails, XmlLack};
+pub use party::{is_email, vat_id};
+pub use pdf::locale::paper_texts;
+pub use pdf::{ListedOrder, Sheet, drawable, pdf};
 pub use sepa::{SepaFile, SepaTransfer, next_bank_day, sepa};
 pub use ubl::{lack_of_ubl, ubl};
 

@@ -24,27 +24,48 @@ pub struct Announcement {
 }
 
 /// Turns the steps of a route into navigation instructions in one language.
-#[derive(Clone, Copy, Debug)]
+#[derive(Debug)]
 pub struct Narrator {
-    texts: &'static Texts,
+    texts: Texts<String>,
+    /// True if the first word of each kind of road is an article.
+    has_articles: bool,
     uses_miles: bool,
 }
 
 impl Narrator {
     /// Uses the first supported language of these BCP 47 tags, or English. Distances are in feet
-    /// and miles if the speed limits of the map are.
+    /// and miles where the country uses them.
     pub fn new<'a>(times: &TravelTimes, tags: impl IntoIterator<Item = &'a str>) -> Self {
-        let texts = tags.into_iter().find_map(|tag| {
-            let language = tag.split(['-', '_']).next()?;
-            LANGUAGES.into_iter().find(|texts| texts.tag.eq_ignore_ascii_case(language))
+        let texts = built_in(tags).map(|_, text| text.to_owned());
+        let uses_miles = times.uses_miles();
+        Self { texts, has_articles: true, uses_miles }
+    }
+
+    /// Lists the built-in texts of a language, with their names in language packs.
+    pub fn texts(tag: &str) -> Vec<(String, &'static str)> {
+        let mut all = Vec::new();
+        built_in([tag]).map(|name, text| {
+            all.push((name, text));
+            String::new()
         });
-        let uses_miles = times.map().is_some_and(|map| map.uses_miles);
-        Self { texts: texts.unwrap_or(LANGUAGES[0]), uses_miles }
+        all
+    }
+
+    /// Uses the texts of a pack. `own` finds one by its name and its English version.
+    #[must_use]
+    pub fn with_pack<'a>(self, tag: &str, own: impl Fn(&str, &str) -> Option<&'a str>) -> Self {
+        let (mut english, mut has_articles) = (Self::texts("en").into_iter(), true);
+        let texts = built_in([self.language()]).map(|name, text| {
+            let own = english.next().and_then(|(_, english)| own(&name, english));
+            has_articles &= own.is_none() || !name.contains("classes");
+            own.unwrap_or(text).to_owned()
+        });
+        Self { texts: Texts { tag: tag.to_owned(), ..texts }, has_articles, ..self }
     }
 
     /// BCP 47 tag of the language.
-    pub fn language(&self) -> &'static str {
-        self.texts.tag
+    pub fn language(&self) -> &str {
+        &self.texts.tag
     }
 
     /// Name of a road, or else its number, or else its kind.
@@ -52,17 +73,18 @@ impl Narrator {
         match road.label() {
             "" => {
                 let kind = self.in_sentence(road);
-                with_first(kind.split_once([' ', '\'']).map_or(kind, |it| it.1), char::to_uppercase)
+                let words = kind.split_once([' ', '\'']).filter(|_| self.has_articles);
+                with_first(words.map_or(kind, |it| it.1), char::to_uppercase)
             }
             label => label.to_owned(),
         }
     }
 
-    fn in_sentence<'a>(&self, road: &'a RoadName) -> &'a str {
-        let [.., ramp] = self.texts.classes;
+    fn in_sentence<'a>(&'a self, road: &'a RoadName) -> &'a str {
+        let [.., ramp] = &self.texts.classes;
         match road.label() {
             "" if road.is_ramp => ramp,
-            "" => self.texts.classes[road.class as usize],
+            "" => &self.texts.classes[road.class as usize],
             label => label,
         }
     }
@@ -70,12 +92,12 @@ impl Narrator {
     /// Short text to show beside the arrow of a maneuver.
     pub fn banner(&self, step: &Step) -> String {
         let road = step.road.as_ref().filter(|_| step.maneuver != Maneuver::Arrive);
-        road.map_or_else(|| self.texts.destination.to_owned(), |road| self.name(road))
+        road.map_or_else(|| self.texts.destination.clone(), |road| self.name(road))
     }
 
     /// Sentence that says what to do at the beginning of a step.
     pub fn instruction(&self, step: &Step) -> String {
-        let texts = self.texts;
+        let texts = &self.texts;
         let modifier = step.modifier.unwrap_or(Modifier::Straight);
         let sharpness = match modifier {
             _ if matches!(step.maneuver, Maneuver::Fork | Maneuver::OffRamp) => 1,
@@ -86,8 +108,8 @@ impl Narrator {
         let compass = usize::from((step.bearing_after + 22) / 45 % 8);
         // The name comes last, so that braces in it stay as they are.
         let text = (self.template(step, modifier))
-            .replace("{side}", texts.turns[sharpness][usize::from(modifier.is_left())])
-            .replace("{compass}", texts.compass[compass])
+            .replace("{side}", &texts.turns[sharpness][usize::from(modifier.is_left())])
+            .replace("{compass}", &texts.compass[compass])
             .replace("{road}", step.road.as_ref().map_or("", |road| self.in_sentence(road)));
         match step.mode == Mode::PushingBike && step.maneuver != Maneuver::Arrive {
             true => texts.push.replace("{next}", &text),
@@ -96,36 +118,38 @@ impl Narrator {
     }
 
     fn template(&self, step: &Step, modifier: Modifier) -> String {
-        let texts = self.texts;
+        let texts = &self.texts;
         let text = match step.maneuver {
-            Maneuver::Depart if step.road.is_none() => texts.head,
-            Maneuver::Depart => texts.depart,
+            Maneuver::Depart if step.road.is_none() => &texts.head,
+            Maneuver::Depart => &texts.depart,
             Maneuver::Turn | Maneuver::Continue | Maneuver::EndOfRoad
                 if modifier == Modifier::UTurn =>
             {
-                texts.u_turn
+                &texts.u_turn
             }
-            Maneuver::Turn | Maneuver::Continue if modifier == Modifier::Straight => texts.straight,
-            Maneuver::Turn => texts.turn,
-            Maneuver::NewName => texts.straight,
-            Maneuver::Continue => texts.stay,
-            Maneuver::Merge => texts.merge,
-            Maneuver::OnRamp if modifier == Modifier::Straight => texts.on_ramp,
-            Maneuver::OnRamp => texts.turn,
-            Maneuver::OffRamp => texts.off_ramp,
-            Maneuver::Fork => texts.fork,
-            Maneuver::EndOfRoad => texts.end_of_road,
+            Maneuver::Turn | Maneuver::Continue if modifier == Modifier::Straight => {
+                &texts.straight
+            }
+            Maneuver::Turn => &texts.turn,
+            Maneuver::NewName => &texts.straight,
+            Maneuver::Continue => &texts.stay,
+            Maneuver::Merge => &texts.merge,
+            Maneuver::OnRamp if modifier == Modifier::Straight => &texts.on_ramp,
+            Maneuver::OnRamp => &texts.turn,
+            Maneuver::OffRamp => &texts.off_ramp,
+            Maneuver::Fork => &texts.fork,
+            Maneuver::EndOfRoad => &texts.end_of_road,
             Maneuver::Roundabout { exit: Some(exit) } => {
                 let later = texts.later_exit.replace("{number}", &exit.to_string());
-                let word = texts.exits.get(usize::from(exit.saturating_sub(1))).copied();
+                let word = texts.exits.get(usize::from(exit.saturating_sub(1)));
                 return texts.roundabout.replace("{exit}", word.unwrap_or(&later));
             }
-            Maneuver::Roundabout { exit: None } => texts.enter_roundabout,
-            Maneuver::ExitRoundabout => texts.exit_roundabout,
-            Maneuver::Ferry => texts.ferry,
-            Maneuver::Arrive => texts.arrive,
+            Maneuver::Roundabout { exit: None } => &texts.enter_roundabout,
+            Maneuver::ExitRoundabout => &texts.exit_roundabout,
+            Maneuver::Ferry => &texts.ferry,
+            Maneuver::Arrive => &texts.arrive,
         };
-        text.to_owned()
+        text.clone()
     }
 
     /// Sentences to speak during a step, in their order. They announce the maneuver of the next
@@ -134,7 +158,7 @@ impl Narrator {
         let (length_m, now) = (step.distance_m, self.instruction(next));
         let speed = length_m / step.duration_s.max(0.1);
         let last_m = (speed * LAST_CALL_S).clamp(LAST_CALL_M.0, LAST_CALL_M.1);
-        let soon = if next.maneuver == Maneuver::Arrive { self.texts.arrive_soon } else { &now };
+        let soon = if next.maneuver == Maneuver::Arrive { &self.texts.arrive_soon } else { &now };
         let ahead = |remaining_m| {
             let text = self.texts.ahead.replace("{distance}", &self.distance(remaining_m));
             let text = text.replace("{next}", &with_first(soon, char::to_lowercase));
@@ -171,11 +195,19 @@ impl Narrator {
         }
         let number = ((large * 10.0).round() / 10.0).to_string();
         if number == "1" {
-            return self.texts.single_units[system].to_owned();
+            return self.texts.single_units[system].clone();
         }
-        let unit = self.texts.units[2 * system + 1];
-        format!("{} {unit}", number.replace('.', self.texts.decimal_mark))
+        let unit = &self.texts.units[2 * system + 1];
+        format!("{} {unit}", number.replace('.', &self.texts.decimal_mark))
     }
+}
+
+fn built_in<'a>(tags: impl IntoIterator<Item = &'a str>) -> &'static Texts {
+    let texts = tags.into_iter().find_map(|tag| {
+        let language = tag.split(['-', '_']).next()?;
+        LANGUAGES.into_iter().find(|texts| texts.tag.eq_ignore_ascii_case(language))
+    });
+    texts.unwrap_or(LANGUAGES[0])
 }
 
 /// Changes the case of the first letter.

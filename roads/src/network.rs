@@ -5,11 +5,7 @@ use crate::graph::Graph;
 use crate::hierarchy::Hierarchy;
 use crate::map::{RoadMap, VEHICLES, Vehicles, slot};
 use crate::snap::Grid;
-
-/// Countries and territories in which traffic keeps left (ISO 3166).
-const KEEP_LEFT: &str = "AG AI AU BB BD BM BN BS BT BW CC CK CX CY DM FJ FK GB GD GG GY HK ID IE \
-    IM IN JE JM JP KE KI KN KY LC LK LS MO MS MT MU MV MW MY MZ NA NF NP NR NU NZ PG PK PN SB SC \
-    SG SH SR SZ TC TH TK TL TO TT TV TZ UG VC VG VI WS ZA ZM ZW";
+use domain::country::{Country, Distances};
 
 #[derive(Debug)]
 pub(crate) struct Network {
@@ -22,6 +18,7 @@ pub(crate) struct Network {
     /// For each arc, the direction in which it begins, in degrees clockwise from north.
     pub bearings: Vec<u16>,
     pub keeps_left: bool,
+    pub uses_miles: bool,
 }
 
 impl Network {
@@ -29,13 +26,15 @@ impl Network {
         let graph = Graph::of(&map);
         let connected = VEHICLES.map(|vehicle| graph.connected_arcs(&map, vehicle));
         let vehicles = |arc: u32| Vehicles::matching(|it| connected[slot(it)][arc as usize]);
-        let by_country = KEEP_LEFT.split(' ').any(|code| Some(code) == country);
+        let country = country.and_then(Country::of);
+        let by_country = country.is_some_and(|it| it.keeps_left);
         Self {
             hierarchy: Hierarchy::new(&graph, &map.order),
             grid: Grid::of(&map),
             connected: map.arcs().map(vehicles).collect(),
             bearings: map.arcs().map(|arc| first_bearing(map.line(arc))).collect(),
             keeps_left: map.keeps_left.unwrap_or(by_country),
+            uses_miles: country.map_or(map.uses_miles, |it| it.distances != Distances::Metres),
             graph,
             map,
         }

@@ -1,46 +1,78 @@
 //! Texts of directions in the languages of fd's messages. `{road}` is a name or a kind of road with
 //! its article, `{exit}` an ordinal number and `{next}` a whole instruction.
 
+use std::array::from_fn;
+
 /// All texts of one language.
 #[derive(Debug)]
-pub(crate) struct Texts {
+pub(crate) struct Texts<Text = &'static str> {
     /// BCP 47 tag.
-    pub tag: &'static str,
-    pub decimal_mark: &'static str,
-    pub depart: &'static str,
+    pub tag: Text,
+    pub decimal_mark: Text,
+    pub depart: Text,
     /// Instruction for the departure without a road name, for routes estimated as a straight line.
-    pub head: &'static str,
+    pub head: Text,
     /// Names of the eight compass directions, clockwise from north.
-    pub compass: [&'static str; 8],
-    pub turn: &'static str,
-    pub stay: &'static str,
-    pub end_of_road: &'static str,
+    pub compass: [Text; 8],
+    pub turn: Text,
+    pub stay: Text,
+    pub end_of_road: Text,
     /// Instructions for slight, plain and sharp turns, each to the right and to the left.
-    pub turns: [[&'static str; 2]; 3],
-    pub straight: &'static str,
-    pub u_turn: &'static str,
-    pub merge: &'static str,
-    pub on_ramp: &'static str,
-    pub off_ramp: &'static str,
-    pub fork: &'static str,
-    pub roundabout: &'static str,
-    pub enter_roundabout: &'static str,
-    pub exit_roundabout: &'static str,
+    pub turns: [[Text; 2]; 3],
+    pub straight: Text,
+    pub u_turn: Text,
+    pub merge: Text,
+    pub on_ramp: Text,
+    pub off_ramp: Text,
+    pub fork: Text,
+    pub roundabout: Text,
+    pub enter_roundabout: Text,
+    pub exit_roundabout: Text,
     /// Ordinal words for the first five exits of a roundabout. Later exits use `later_exit`.
-    pub exits: [&'static str; 5],
-    pub later_exit: &'static str,
-    pub ferry: &'static str,
-    pub push: &'static str,
-    pub arrive: &'static str,
-    pub arrive_soon: &'static str,
-    pub destination: &'static str,
-    pub ahead: &'static str,
+    pub exits: [Text; 5],
+    pub later_exit: Text,
+    pub ferry: Text,
+    pub push: Text,
+    pub arrive: Text,
+    pub arrive_soon: Text,
+    pub destination: Text,
+    pub ahead: Text,
     /// Texts for distances in metres, kilometres, feet and miles.
-    pub units: [&'static str; 4],
+    pub units: [Text; 4],
     /// Texts for distances of exactly one kilometre and one mile.
-    pub single_units: [&'static str; 2],
+    pub single_units: [Text; 2],
     /// Words for a road without a name: one for each `RoadClass` in its order, then one for a ramp.
-    pub classes: [&'static str; 11],
+    pub classes: [Text; 11],
+}
+
+impl Texts {
+    /// Converts each text but the tag, with its name in language packs.
+    pub(crate) fn map(
+        &self,
+        mut convert: impl FnMut(String, &'static str) -> String,
+    ) -> Texts<String> {
+        let mut one = |name: &str, text| convert(format!("direction.{name}"), text);
+        macro_rules! converted {
+            ($($text:ident)*; $($list:ident)*) => {
+                Texts {
+                    tag: self.tag.to_owned(),
+                    turns: from_fn(|a| {
+                        from_fn(|b| one(&format!("turns_{a}_{b}"), self.turns[a][b]))
+                    }),
+                    $($text: one(stringify!($text), self.$text),)*
+                    $($list: from_fn(|at| {
+                        one(&format!("{}_{at}", stringify!($list)), self.$list[at])
+                    }),)*
+                }
+            };
+        }
+        converted! {
+            decimal_mark depart head turn stay end_of_road straight u_turn merge on_ramp
+            off_ramp fork roundabout enter_roundabout exit_roundabout later_exit ferry push
+            arrive arrive_soon destination ahead;
+            compass exits units single_units classes
+        }
+    }
 }
 
 /// Texts of directions in all languages. The first is used if the requested language is missing.

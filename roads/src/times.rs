@@ -128,6 +128,11 @@ impl TravelTimes {
         self.0.as_ref().is_some_and(|roads| roads.network.keeps_left)
     }
 
+    /// Checks whether distances are in miles: by the country, or else by the map's speed limits.
+    pub(crate) fn uses_miles(&self) -> bool {
+        self.0.as_ref().is_some_and(|roads| roads.network.uses_miles)
+    }
+
     /// Number that rises with each change of the live speeds. Zero without a map.
     pub fn version(&self) -> u64 {
         self.0.as_ref().map_or(0, |roads| roads.version)

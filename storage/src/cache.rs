@@ -91,6 +91,9 @@ hot! {
     company: Company, 1;
     company_versions: CompanyVersion, 0;
     confirmed_steps: ConfirmedSteps, 0;
+    languages: Languages, 0;
+    stored_packs: StoredPack, 0;
+    paper_wordings: PaperWording, 0;
     accounts: Account, 110;
     sessions: Session, 70;
     visitors: Visitor, 0;
@@ -152,6 +155,8 @@ hot! {
     page_slugs: PageSlug, 0;
     standing_deliveries: StandingDelivery, 0;
     standing_lists: StandingList, 0;
+    month_hours: MonthHours, 0;
+    checks: Checks, 0;
     decisions: DecisionRecord, 0;
     funds: OrderFunds, 0;
     setups: SetupEntry, 0;

@@ -159,6 +159,10 @@ pub(crate) enum KeyKind {
     Decision = 156,
     StandingDelivery = 161,
     StandingList = 162,
+    MonthHours = 163,
+    Checks = 164,
+    Languages = 167,
+    PaperWording = 168,
     // menus
     Restaurant = 32,
     Menu = 33,
@@ -172,6 +176,7 @@ pub(crate) enum KeyKind {
     // images
     Image = 56,
     MapPiece = 57,
+    StoredPack = 58,
     // index
     OrderOfRestaurant = 64,
     OrderOfCustomer = 65,
@@ -210,6 +215,8 @@ pub(crate) enum KeyKind {
     PictureByAge = 146,
     OrderByTag = 153,
     FundsOfHolder = 160,
+    HoursToCheck = 165,
+    CheckByExpiry = 166,
     // queues
     Deadline = 80,
     Work = 81,

@@ -183,6 +183,22 @@ impl CityView {
         keys.map(|key| self.record::<T>(key)?.ok_or_else(|| missing(key))).collect()
     }
 
+    /// Returns all couriers, sorted by id.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn all_couriers(&self) -> Result<Vec<Arc<Courier>>, Error> {
+        let mut all: Vec<Arc<Courier>> = Vec::new();
+        loop {
+            let page = self.couriers(all.last().map(|courier| courier.id), crate::PAGE)?;
+            let is_last = page.len() < crate::PAGE;
+            all.extend(page);
+            if is_last {
+                return Ok(all);
+            }
+        }
+    }
+
     /// Returns up to `limit` couriers (at most [`PAGE`]) after `after`, ordered by id.
     ///
     /// # Errors

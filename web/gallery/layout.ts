@@ -159,6 +159,9 @@ const drawn = async () => {
   for (const animation of document.getAnimations()) animation.cancel();
 };
 
+/** Returns what is cut off or too wide on the page as it is. */
+export const overflows = (view: View): string[] => [...textProblems(view), ...boxProblems(view)];
+
 /** Returns one example of each problem, with its language. The window has the view's size. */
 export const layoutProblems = async (view: View): Promise<string[]> => {
   if (view.keyboard && all(`dialog :is(${TYPED})`).length === 0) return [];
@@ -167,7 +170,7 @@ export const layoutProblems = async (view: View): Promise<string[]> => {
   for (const language of view.translates ? LANGUAGES.toReversed() : LANGUAGES.slice(0, 1)) {
     chooseLanguage(language);
     await drawn();
-    const problems = [...textProblems(view), ...boxProblems(view)];
+    const problems = overflows(view);
     if (language === "en" && !view.isRtl) problems.push(...focusProblems(view));
     for (const problem of problems) {
       found.set(problem.replace(/".*"|\d+/gs, ""), `${view.name}, ${language}: ${problem}`);

@@ -18,7 +18,7 @@ const NODE_UNIT: &str = "ops/fdnode@.service";
 /// File for `sha256sum --check`, beside archive and package.
 const CHECKSUMS: &str = "SHA256SUMS";
 /// Other installed files, with their paths in the repository and on the machine.
-const FILES: [(&str, &str); 13] = [
+const FILES: [(&str, &str); 14] = [
     (NODE_UNIT, "usr/lib/systemd/system/fdnode@.service"),
     ("ops/fddirectory.service", "usr/lib/systemd/system/fddirectory.service"),
     ("ops/fd.rules.yml", "usr/share/fd/fd.rules.yml"),
@@ -29,6 +29,7 @@ const FILES: [(&str, &str); 13] = [
     ("ARCHITECTURE.md", "usr/share/doc/fd/ARCHITECTURE.md"),
     ("CONTRIBUTING.md", "usr/share/doc/fd/CONTRIBUTING.md"),
     ("docs/use/apps.png", "usr/share/doc/fd/docs/use/apps.png"),
+    ("menu-files/LICENSE-SHOPIFY", "usr/share/doc/fd/menu-files/LICENSE-SHOPIFY"),
     ("papers/LICENSE-DEJAVU", "usr/share/doc/fd/papers/LICENSE-DEJAVU"),
     ("LICENSE-MIT", "usr/share/doc/fd/copyright"),
     ("LICENSE-APACHE", "usr/share/doc/fd/LICENSE-APACHE"),

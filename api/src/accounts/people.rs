@@ -337,6 +337,15 @@ pub struct CourierWork {
     pub earnings: Vec<crate::money::EarningsRow>,
     /// Collected cash as negative amounts, and cash that was handed in.
     pub cash: Vec<crate::money::EarningsRow>,
+    /// Shifts that were worked.
+    #[serde(default)]
+    pub shifts: Vec<crate::couriers::worked::WorkedShift>,
+    /// Weekly rota and hourly costs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rota: Option<crate::couriers::rota::CourierRota>,
+    /// Documents that an operator has seen.
+    #[serde(default)]
+    pub checks: Vec<crate::couriers::rota::DocumentCheck>,
 }
 
 /// A delivery in a courier's export, without the data of its customer.

@@ -2,7 +2,9 @@
 
 use crate::choices;
 use crate::wire::Time;
-use domain::ids::{CaseId, ClaimId, CourierId, DeliveryId, NoticeId, OrderId, RestaurantId};
+use domain::ids::{
+    AccountId, CaseId, ClaimId, CourierId, DeliveryId, NoticeId, OrderId, RestaurantId,
+};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -91,10 +93,22 @@ pub struct AttentionItem {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "dlv_0004hnq5w1k60vy4q8d3j2m7zc")]
     pub delivery_id: Option<DeliveryId>,
-    /// Courier of the delivery.
+    /// Courier of the delivery, or whom the task is about.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "cou_0004hnq5w1k60vy4q8d3j2m7zc")]
     pub courier_id: Option<CourierId>,
+    /// Name of that courier, for `hours_to_check` and `check_expires`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Ana Garcia")]
+    pub courier_name: Option<String>,
+    /// Account of that courier, for the same tasks.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, example = "acc_0004hnq5w1k60vy4q8d3j2m7zc")]
+    pub account_id: Option<AccountId>,
+    /// Day of the shift to check, or last valid day of the document.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = Date, example = "2027-03-31")]
+    pub date: Option<domain::calendar::LocalDate>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "clm_0004hnq5w1k60vy4q8d3j2m7zc")]
     pub claim_id: Option<ClaimId>,
@@ -110,8 +124,8 @@ pub struct AttentionItem {
     /// More detail, such as the reason. For `courier_missing`: `nobody_on_shift`,
     /// `nobody_reachable`, `too_large`, `too_far`, `nobody_accepts`, `food_waits` or `all_busy`.
     /// For `courier_silent`: `with_food` or `before_pickup`. For `courier_left`: `shift_ended` or
-    /// `banned`. For `kitchen_silent`: `not_started` if the order is accepted. For a task with
-    /// `advice`: the findings of the nodes, in English.
+    /// `banned`. For `kitchen_silent`: `not_started` if the order is accepted. For `check_expires`:
+    /// the kind of document. For a task with `advice`: the findings of the nodes, in English.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "customer_absent")]
     pub detail: Option<String>,
@@ -177,11 +191,15 @@ pub enum NeedKind {
     Claim,
     /// A message could not be sent.
     FailedNotice,
+    /// An employee has probably forgotten to end a shift.
+    HoursToCheck,
+    /// A document of a courier or restaurant expires within 30 days, or has expired.
+    CheckExpires,
 }
 
 impl NeedKind {
     /// All reasons.
-    pub const ALL: [Self; 26] = [
+    pub const ALL: [Self; 28] = [
         Self::DeliveryFailed,
         Self::PinLocked,
         Self::CourierLeft,
@@ -208,6 +226,8 @@ impl NeedKind {
         Self::FraudCase,
         Self::Claim,
         Self::FailedNotice,
+        Self::HoursToCheck,
+        Self::CheckExpires,
     ];
 
     /// Text for operators.
@@ -239,6 +259,8 @@ impl NeedKind {
             Self::FraudCase => "Possible fraud",
             Self::Claim => "Claim to decide",
             Self::FailedNotice => "Message could not be sent",
+            Self::HoursToCheck => "A shift may not have been ended",
+            Self::CheckExpires => "A document expires",
         }
     }
 }

@@ -346,6 +346,26 @@ pub struct DayStart {
     pub effective_from: Option<Time>,
 }
 
+/// Ages for alcohol, and the form of papers. A new city starts with those of its country.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CountryTerms {
+    /// Age below which no alcohol is sold, from 16 to 25. It also applies to dishes that are on
+    /// sale already. If absent, each dish decides, and 18 is its default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = 21)]
+    pub alcohol_age: Option<u8>,
+    /// Exception for the drinks to which restaurants give this age, such as beer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = 16)]
+    pub lower_alcohol_age: Option<u8>,
+    /// True if new papers have the country's size, words and rules. Issued papers never change.
+    pub local_papers: bool,
+    /// When the change takes effect; at once if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub effective_from: Option<Time>,
+}
+
 /// Limits for late orders, refunds and tips. Shares are in millionths: 1000000 is 100 %.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

@@ -28,6 +28,9 @@ pub struct Assignments {
     /// Announced shifts after the next one.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub later_shifts: Vec<crate::shifts::NextShift>,
+    /// True if the courier is paid by the hour. The `pay` of a delivery is then only its tip.
+    #[serde(default)]
+    pub is_employed: bool,
     /// Open offers.
     pub offers: Vec<Offer>,
     /// Current deliveries of the courier.
@@ -145,7 +148,7 @@ pub struct AssignedDelivery {
     /// Amount to collect at the door; absent if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cash: Option<Money>,
-    /// Age to check for goods that are on no menu.
+    /// Highest age that the goods require; absent if they have none.
     #[schema(example = 18)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub min_age: Option<u8>,

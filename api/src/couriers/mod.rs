@@ -4,12 +4,15 @@ pub mod deliveries;
 pub mod nav;
 pub mod pings;
 pub mod plans;
+pub mod replays;
 pub mod rescue;
+pub mod rota;
 pub mod shifts;
 pub mod trackers;
 pub mod trails;
 pub mod vehicles;
 pub mod waiting;
+pub mod worked;
 
 use crate::choices;
 use crate::wire::{Point, Time};
@@ -62,6 +65,9 @@ pub struct Courier {
     /// Announced shifts after the next one.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub later_shifts: Vec<crate::shifts::NextShift>,
+    /// True if the courier is paid by the hour, and not for each delivery.
+    #[serde(default)]
+    pub is_employed: bool,
     /// Whether orders of a restaurant that the courier is going to are added without asking.
     #[serde(default)]
     pub auto_accept: bool,

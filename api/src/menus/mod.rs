@@ -297,7 +297,7 @@ pub struct DishInput {
     /// Whether the dish contains alcohol.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub alcohol: bool,
-    /// Minimum age of the customer; 0 for none, or for 18 if the dish contains alcohol.
+    /// Minimum age of the customer; 0 for none. Alcohol has at least the city's age.
     #[serde(default, skip_serializing_if = "is_zero")]
     #[schema(maximum = 99)]
     pub min_age: u8,

@@ -145,4 +145,8 @@ pub struct InvoiceTo {
     #[serde(default)]
     #[schema(example = "ESB12345674")]
     pub vat_id: String,
+    /// ISO 3166 code of the address; the VAT id's country, or else the city's, if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "ES")]
+    pub country: Option<String>,
 }

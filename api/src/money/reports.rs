@@ -102,8 +102,22 @@ pub struct PlatformFigures {
     /// Payments that were lost in disputes.
     pub disputes: Money,
     /// Profit of the platform without tax, after couriers, coupons, refunds and disputes. Negative
-    /// for a loss. The gateway's fees are not subtracted.
+    /// for a loss. The cost in `employees` is subtracted, and the gateway's fees are not.
     pub margin: Money,
+    /// Hours of employed couriers; absent if there are none, and for single restaurants.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub employees: Option<EmployeeFigures>,
+}
+
+/// Shifts of employed couriers that began in a period.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct EmployeeFigures {
+    /// Time without breaks, in seconds.
+    pub worked_s: i64,
+    /// That time at the hourly costs.
+    pub cost: Money,
+    /// Shifts whose end was probably forgotten. They count in full.
+    pub shifts_to_check: u32,
 }
 
 /// Figures of one day.

@@ -30,6 +30,26 @@ pub struct TaxDetails {
     #[schema(example = "33201")]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub postcode: Option<String>,
+    /// First name of a person. The report's XML needs it.
+    #[schema(example = "Lola")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub first_name: Option<String>,
+    /// Last name of a person. The report's XML needs it.
+    #[schema(example = "Mayor")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_name: Option<String>,
+    /// ISO 3166 code of the address; the same as `country` if absent.
+    #[schema(example = "ES")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub residence: Option<String>,
+    /// VAT id of a courier. A restaurant has its own in its profile.
+    #[schema(example = "ESX7654321Q")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub vat_id: Option<String>,
+    /// E-mail address for the invoices of a German restaurant without a VAT id.
+    #[schema(example = "lola@marisol.example")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
 }
 
 /// A seller's entry for the yearly report. In a request, absent fields stay as they are.

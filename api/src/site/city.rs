@@ -3,6 +3,7 @@
 use crate::choices;
 use crate::company::Company;
 use crate::wire::Point;
+use domain::country::{Country, Distances};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -34,10 +35,24 @@ pub struct CityInfo {
     /// Languages that messages are available in.
     #[schema(example = json!(["de", "en", "es", "fr", "pt"]))]
     pub languages: Vec<String>,
+    /// Language packs that are switched on.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub packs: Vec<crate::languages::LanguagePack>,
     /// Country, ISO 3166. It is assumed for phone numbers without a country code.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "ES")]
     pub country: Option<String>,
+    /// Units and words of the country; absent if the city has no country.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub customs: Option<CountryCustoms>,
+    /// Age from which alcohol is sold; 18 if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = 21)]
+    pub alcohol_age: Option<u8>,
+    /// Lower age that restaurants can give to drinks such as beer; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = 16)]
+    pub lower_alcohol_age: Option<u8>,
     /// Initial centre of maps.
     pub centre: Point,
     /// Area that contains the whole city.
@@ -73,6 +88,57 @@ pub struct CityInfo {
     /// Version of the node that answers.
     #[schema(example = "0.2.0")]
     pub version: String,
+}
+
+/// Units and words that apps use in the city's country. The API itself always counts in metres.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct CountryCustoms {
+    /// Units of distances: `metres`, `miles_feet` or `miles_yards`.
+    #[schema(example = "miles_feet")]
+    pub distances: String,
+    /// True if the house number stands before the street.
+    pub number_first: bool,
+    /// Example of a mobile number.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "+1 201-555-0123")]
+    pub phone_example: Option<String>,
+    /// Phone number for emergencies; absent for 112.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "911")]
+    pub emergency: Option<String>,
+    /// Name of the tax on sales; absent for VAT.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Sales tax")]
+    pub tax_name: Option<String>,
+    /// Name of a company's tax number; absent for a VAT ID.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "EIN")]
+    pub tax_number_name: Option<String>,
+    /// Cuisine that "regional" means.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "spanish")]
+    pub cuisine: Option<String>,
+}
+
+impl CountryCustoms {
+    /// Looks a country up by its code of ISO 3166.
+    pub fn of(code: &str) -> Option<Self> {
+        let country = Country::of(code)?;
+        let distances = match country.distances {
+            Distances::Metres => "metres",
+            Distances::MilesAndFeet => "miles_feet",
+            Distances::MilesAndYards => "miles_yards",
+        };
+        Some(Self {
+            distances: distances.to_owned(),
+            number_first: country.number_first,
+            phone_example: country.phone.map(str::to_owned),
+            emergency: country.emergency.map(str::to_owned),
+            tax_name: country.tax_name.map(str::to_owned),
+            tax_number_name: country.tax_number_name.map(str::to_owned),
+            cuisine: country.cuisine.map(str::to_owned),
+        })
+    }
 }
 
 /// A bounding box in degrees, WGS 84.

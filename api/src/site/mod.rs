@@ -3,5 +3,6 @@
 pub mod apps;
 pub mod city;
 pub mod company;
+pub mod languages;
 pub mod places;
 pub mod usual_taxes;

@@ -120,7 +120,9 @@ fn fit(written: &[Token], typed: &[Token], vocabulary: &Vocabulary) -> Option<Ho
         (first..=last).contains(&number) && last - first <= NUMBERS_APART && is_same_side
     });
     if first == number || is_within {
-        let is_loose = typed.get(1).is_none_or(|it| it.is_letter() && it.gap != Gap::Joined);
+        let is_loose = typed
+            .get(1)
+            .is_none_or(|it| it.is_fraction() || (it.is_letter() && it.gap != Gap::Joined));
         return Some(if is_loose { HouseFit::Shared } else { HouseFit::Similar });
     }
     // Czech houses have two numbers, such as 1234/12.

@@ -7,6 +7,9 @@ use std::ops::Range;
 const LETTERS: usize = 200;
 /// Maximum number of tokens of a text. Sets of tokens are the bits of a `u32`.
 const TOKENS: usize = 30;
+/// Fractions in house numbers, each with its sign.
+const FRACTIONS: [(char, &str); 5] =
+    [('½', "1/2"), ('⅓', "1/3"), ('⅔', "2/3"), ('¼', "1/4"), ('¾', "3/4")];
 
 /// Separator between two tokens, the weakest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,6 +33,8 @@ pub(super) struct Token {
     pub(super) gap: Gap,
     /// Whether `#` stands before it.
     pub(super) has_hash: bool,
+    /// True if the word follows a sign that can join two streets, such as `&`.
+    pub(super) is_after_and: bool,
     /// Whether a full stop follows it.
     pub(super) has_dot: bool,
     /// Whether it ends like `2º` or `2nd`.
@@ -44,6 +49,11 @@ impl Token {
 
     pub(super) fn is_letter(&self) -> bool {
         self.number.is_none() && self.text.chars().count() == 1
+    }
+
+    /// Checks for the fraction of a house number, as in `226 1/2`.
+    pub(super) fn is_fraction(&self) -> bool {
+        self.text.contains('/')
     }
 
     /// Whether the word describes a place inside a house.
@@ -82,6 +92,7 @@ fn plain(letter: char) -> char {
         '０'..='９' => digit('０'),
         '\u{660}'..='\u{669}' => digit('\u{660}'),
         '\u{6f0}'..='\u{6f9}' => digit('\u{6f0}'),
+        '\u{2044}' => '/',
         '\u{2010}'..='\u{2015}' => '-',
         '，' | '、' | '\u{60c}' | ';' | '(' | ')' | '|' | '\n' => ',',
         _ => letter,
@@ -100,7 +111,13 @@ fn gap(marks: &str) -> Gap {
 
 /// Splits the beginning of a text into tokens.
 pub(super) fn split(text: &str, vocabulary: &Vocabulary) -> Vec<Token> {
-    let letters: Vec<char> = text.chars().take(LETTERS).map(plain).collect();
+    let mut letters = Vec::new();
+    for letter in text.chars().take(LETTERS) {
+        match FRACTIONS.iter().find(|(sign, _)| *sign == letter) {
+            Some((_, spelled)) => letters.extend(format!(" {spelled} ").chars()),
+            None => letters.push(plain(letter)),
+        }
+    }
     let (mut tokens, mut marks) = (Vec::<Token>::new(), ",".to_owned());
     for run in letters.chunk_by(|one, next| class(*one) == class(*next)) {
         let text: String = run.iter().collect();
@@ -129,6 +146,16 @@ pub(super) fn split(text: &str, vocabulary: &Vocabulary) -> Vec<Token> {
 fn push(tokens: &mut Vec<Token>, word: &str, marks: &str, vocabulary: &Vocabulary) {
     let is_number = word.bytes().all(|byte| byte.is_ascii_digit());
     let (gap, roles) = (gap(marks), vocabulary.roles(word));
+    // "226 1/2" is a house with a suffix, like "12 bis".
+    if let [.., house, last] = tokens.as_mut_slice()
+        && house.number.is_some()
+        && matches!((last.gap, gap), (Gap::Space | Gap::Dash, Gap::Slash))
+        && let Some((_, whole)) =
+            FRACTIONS.iter().find(|it| it.1.split_once('/') == Some((last.text.as_str(), word)))
+    {
+        (last.text, last.number, last.roles) = ((*whole).to_owned(), None, Roles::SUFFIX);
+        return;
+    }
     if let Some(last) = tokens.last_mut() {
         if last.number.is_some() && gap == Gap::Joined && roles.has(Role::Ordinal) {
             last.is_ordinal = true;
@@ -166,6 +193,7 @@ fn push(tokens: &mut Vec<Token>, word: &str, marks: &str, vocabulary: &Vocabular
         number: is_number.then(|| word.parse().unwrap_or(u32::MAX)),
         gap,
         has_hash: marks.contains('#'),
+        is_after_and: marks.contains(['&', '/', '@', '+']),
         has_dot: false,
         is_ordinal: false,
         roles,

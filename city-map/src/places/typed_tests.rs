@@ -27,6 +27,7 @@ fn town(number_first: bool) -> Places {
     for street in STREETS.split('|') {
         add(street, "1;2;3;4;5;12;12A;12 bis;14;17;20-24;31;40;51B;162;1578", "Porto", 0);
     }
+    add("Some Avenue", "1;2;226;226 1/2;228½;230", "", 0);
     add("Rua do Sol", "1", "", 0);
     add("Rua Sol", "2", "", 0);
     add("Rua do Solar", "3", "", 0);
@@ -77,6 +78,20 @@ fn number_beside_the_street_is_the_house() {
         12bis, rue du 8 mai 1945, 3e étage, 75010 Paris => 12 bis Rue du 8 Mai 1945
         12 Ave B => 12 Avenue B";
     check(true, table);
+}
+
+#[test]
+fn fraction_belongs_to_the_house_number() {
+    let table = "
+        226 1/2 Some Ave => 226 1/2 Some Avenue | 226 Some Avenue
+        226½ Some Ave, Apt 2 => 226 1/2 Some Avenue | 226 Some Avenue
+        226-1/2 Some Ave => 226 1/2 Some Avenue | 226 Some Avenue
+        228 1/2 Some Ave => 228½ Some Avenue
+        230 1/2 Some Ave => 230 Some Avenue
+        226 Some Ave => 226 Some Avenue
+        300 1/2 Some Ave => Some Avenue";
+    check(true, table);
+    check(false, "Some Avenue 226 1/2 => Some Avenue 226 1/2 | Some Avenue 226");
 }
 
 #[test]

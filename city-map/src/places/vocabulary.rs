@@ -42,9 +42,13 @@ pub(super) enum Role {
     Side,
     /// Part of a house that has no number: "basement".
     Part,
+    /// Joins the two streets of a corner: "at".
+    And,
+    /// Announces a corner, before its streets or between them.
+    Corner,
 }
 
-const ROLES: [(&str, Role); 11] = [
+const ROLES: [(&str, Role); 13] = [
     ("street", Role::Street),
     ("title", Role::Title),
     ("name", Role::Name),
@@ -56,6 +60,8 @@ const ROLES: [(&str, Role); 11] = [
     ("floor", Role::Floor),
     ("side", Role::Side),
     ("part", Role::Part),
+    ("and", Role::And),
+    ("corner", Role::Corner),
 ];
 
 /// Set of the roles that a word can have.
@@ -63,6 +69,8 @@ const ROLES: [(&str, Role); 11] = [
 pub(super) struct Roles(u16);
 
 impl Roles {
+    pub(super) const SUFFIX: Self = Self(1 << Role::Suffix as u16);
+
     pub(super) fn has(self, role: Role) -> bool {
         self.0 & (1 << role as u16) != 0
     }

@@ -50,6 +50,21 @@ pub(crate) enum Command {
         #[arg(long)]
         year: Option<u16>,
     },
+    /// Save the yearly report on sellers (DAC7) in the OECD's XML format
+    SellersXml {
+        /// Calendar year; the last one if omitted
+        #[arg(long)]
+        year: Option<u16>,
+        /// Tax number of your company
+        #[arg(long)]
+        tax_number: String,
+        /// Leave out the sellers whose details are missing
+        #[arg(long)]
+        only_complete: bool,
+        /// New file to write
+        #[arg(long)]
+        out: PathBuf,
+    },
     /// Save all receipts of an order as one PDF
     Receipt {
         /// Id of the order, ord_..
@@ -101,6 +116,13 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             let city = city.allowing(global, 3_600);
             let query = Vec::from_iter(year.map(|it| ("year", it.to_string())));
             return super::print_table(&city, global, "/v1/admin/seller-report", query).await;
+        }
+        Command::SellersXml { year, tax_number, only_complete, out } => {
+            let mut query =
+                vec![("tax_number", tax_number), ("only_complete", only_complete.to_string())];
+            query.extend(year.map(|it| ("year", it.to_string())));
+            let call = ApiCall::get("/v1/admin/seller-report/xml").query(&query).slow();
+            return save(&city.allowing(global, 3_600), global, call, &out).await;
         }
         Command::Receipt { order, out } => (format!("/v1/order/{order}/receipt.pdf"), out),
         Command::List(ListArgs { kind, scope, csv, listing }) => {

@@ -57,7 +57,8 @@ fn totals(report: &Report) -> String {
     if let Some(own) = &total.platform {
         let amounts = [("couriers", &own.courier_pay), ("tips", &own.tips)];
         let amounts =
-            amounts.into_iter().chain([("disputes", &own.disputes), ("margin", &own.margin)]);
+            amounts.into_iter().chain(own.employees.iter().map(|it| ("employees", &it.cost)));
+        let amounts = amounts.chain([("disputes", &own.disputes), ("margin", &own.margin)]);
         known.extend(amounts.map(|(name, money)| (name, amount(money))));
         let owed = report.taxes.iter().filter(|row| row.seller == domain::city::Seller::Platform);
         let mut tax = own.margin.clone();

@@ -111,7 +111,7 @@ pub(crate) fn convert(
     if let Some(skip) = place.serves_nobody() {
         return Err(skip);
     }
-    let without_hours = closed(city, place, price_percent)?;
+    let without_hours = closed(city, place, price_percent, there.country.as_deref())?;
     if place.is_closed_on(there.today) {
         return Err(Skip::NotInUse);
     }
@@ -150,6 +150,7 @@ pub(crate) fn closed(
     city: CityNumber,
     place: &FoodPlace,
     price_percent: u32,
+    country: Option<&str>,
 ) -> Result<ConvertedPlace, Skip> {
     let name = tag(&place.tags, "name").ok_or(Skip::NoName)?;
     let position = place.position.ok_or(Skip::NoPosition)?;
@@ -157,7 +158,7 @@ pub(crate) fn closed(
     let profile = Profile {
         name: cut(name),
         position: position.into(),
-        address: address(&place.tags),
+        address: address(&place.tags, country),
         cuisines: cuisines(place),
         hours: Hours::default(),
         pickup_hours: None,
@@ -235,16 +236,19 @@ fn cuisines(place: &FoodPlace) -> Vec<String> {
     out
 }
 
-/// Formats the address in one line, in the order that most countries use. Empty if the map has
-/// none.
-fn address(tags: &Tags) -> String {
+/// Formats the address in one line, in the country's order. Empty if the map has none.
+fn address(tags: &Tags, country: Option<&str>) -> String {
     if let Some(full) = tag(tags, "addr:full") {
         return cut(full);
     }
     let joined =
         |keys: &[&str]| keys.iter().filter_map(|key| tag(tags, key)).collect::<Vec<_>>().join(" ");
     let street = if tags.contains_key("addr:street") { "addr:street" } else { "addr:place" };
-    let lines = [joined(&[street, "addr:housenumber"]), joined(&["addr:postcode", "addr:city"])];
+    let mut house = [street, "addr:housenumber"];
+    if country.and_then(domain::country::Country::of).is_some_and(|it| it.number_first) {
+        house.reverse();
+    }
+    let lines = [joined(&house), joined(&["addr:postcode", "addr:city"])];
     cut(&lines.into_iter().filter(|line| !line.is_empty()).collect::<Vec<_>>().join(", "))
 }
 

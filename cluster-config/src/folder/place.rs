@@ -7,6 +7,7 @@ use super::{BOUNDARY, FolderError, invalid, read};
 use crate::gazetteer::{Town, named, nearest};
 use crate::normalize::{key, plain};
 use crate::{Boundary, Centre, CityConfig, checks, country_of, customs_of};
+use domain::country::Country;
 use domain::money::Currency;
 use domain::position::Position;
 use serde_json::json;
@@ -229,6 +230,9 @@ impl CityOptions {
         let mut rules = CityConfig::sample().rules;
         if let Some(usual) = country.and_then(|it| usual_tax(it, &time_zone)) {
             rules.tax_millionths = usual;
+        } else if country.and_then(Country::of).is_some_and(|it| it.adds_tax) {
+            // Customers would pay a made-up rate on top. The checklist asks for the real one.
+            rules.tax_millionths = 0;
         }
         Ok(CityConfig {
             number: self.city_number.unwrap_or(1),

@@ -1,11 +1,10 @@
 //! Measures how long a new leader needs for its first plan of a large, generated city.
 
-use crate::day::name;
-use crate::forecast::moment;
 use crate::stopwatch::{summary, timed};
 use dispatch::planner::{
     Courier, JobState, PlaceId, Planner, PlannerJob, ReadyTime, Snapshot, StraightLines, Weights,
 };
+use dispatch::simulation::{moment, name};
 use domain::courier::Vehicle;
 use domain::ids::{CourierId, DeliveryId};
 use domain::position::Position;

@@ -2,32 +2,17 @@
 
 use crate::files::{InstanceFiles, Row};
 use dispatch::planner::{PlaceId, Travel};
+use dispatch::simulation::{Habits, Order, Scenario, Shift};
 use domain::courier::Vehicle;
 use domain::position::Position;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// Time from the street to the counter or door, in minutes. The way back to the street takes as
 /// long.
 pub const HALF_SERVICE: i32 = 2;
 /// Length of the equator in metres.
 const EQUATOR_M: f64 = 40_030_229.0;
-
-/// Order of a benchmark instance. All times are minutes of the day.
-#[derive(Clone, Debug)]
-pub struct Order {
-    pub id: String,
-    pub placed: i32,
-    pub restaurant: usize,
-    pub ready: i32,
-}
-
-/// Shift of a courier.
-#[derive(Clone, Debug)]
-pub struct Shift {
-    pub id: String,
-    pub on: i32,
-    pub off: i32,
-}
 
 /// One day of the benchmark. Places are numbered: first restaurants, then customers, then the start
 /// positions of couriers.
@@ -36,7 +21,9 @@ pub struct Instance {
     pub restaurants: Vec<String>,
     /// Orders, sorted by the time at which they were placed.
     pub orders: Vec<Order>,
+    pub order_ids: Vec<String>,
     pub shifts: Vec<Shift>,
+    pub courier_ids: Vec<String>,
     pub points: Vec<[f64; 2]>,
     pub metres_per_minute: f64,
     pub target: i32,
@@ -59,17 +46,18 @@ impl Instance {
             let restaurant =
                 restaurant.ok_or_else(|| row.mistake(4, "is not in restaurants.txt"))?;
             let (id, placed) = (row.cells[0].to_owned(), row.minute(3, 0)?);
-            doors.push((
-                Order { id, placed, restaurant, ready: row.minute(5, placed)? },
-                row.point()?,
-            ));
+            let ready = row.minute(5, placed)?;
+            let order = Order { placed, restaurant, ready, size: 1, stated: None };
+            doors.push((order, row.point()?, id));
         }
-        doors.sort_by_key(|(order, _)| order.placed);
-        points.extend(doors.iter().map(|(_, point)| *point));
+        doors.sort_by_key(|(order, ..)| order.placed);
+        points.extend(doors.iter().map(|(_, point, _)| *point));
         let mut shifts = Vec::new();
         for row in &couriers {
             let on = row.minute(3, 0)?;
-            shifts.push(Shift { id: row.cells[0].to_owned(), on, off: row.minute(4, on)? });
+            // The benchmark's 19 to 26 km/h in a straight line need a motor.
+            let vehicle = Vehicle::Scooter;
+            shifts.push(Shift { on, off: row.minute(4, on)?, vehicle, pace_permille: 1_000 });
             points.push(row.point()?);
         }
         let row = &parameters[0];
@@ -81,7 +69,9 @@ impl Instance {
         row.minute(4, 0)?;
         let mut instance = Self {
             restaurants: restaurants.iter().map(|row| row.cells[0].to_owned()).collect(),
-            orders: doors.into_iter().map(|(order, _)| order).collect(),
+            orders: doors.iter().map(|(order, ..)| *order).collect(),
+            order_ids: doors.into_iter().map(|(.., id)| id).collect(),
+            courier_ids: couriers.iter().map(|row| row.cells[0].to_owned()).collect(),
             shifts,
             points,
             metres_per_minute: row.number(0, 1.0..=1e5)?,
@@ -101,8 +91,15 @@ impl Instance {
         PlaceId((self.restaurants.len() + order) as u32)
     }
 
-    pub fn home(&self, courier: usize) -> PlaceId {
-        PlaceId((self.restaurants.len() + self.orders.len() + courier) as u32)
+    pub fn scenario(&self) -> Scenario {
+        let [walk_in_s, hand_over_s, door_in_s, door_out_s] = [HALF_SERVICE as u32 * 60; 4];
+        Scenario {
+            restaurants: self.restaurants.len(),
+            orders: self.orders.clone(),
+            shifts: self.shifts.clone(),
+            travel: Arc::new(self.clone()),
+            habits: Habits { walk_in_s, hand_over_s, door_in_s, door_out_s, spread_permille: 0 },
+        }
     }
 
     /// Name of a place in the solution files.
@@ -110,7 +107,7 @@ impl Instance {
         let at = place.0 as usize;
         match self.restaurants.get(at) {
             Some(id) => id,
-            None => self.orders.get(at - self.restaurants.len()).map_or("0", |order| &order.id),
+            None => self.order_ids.get(at - self.restaurants.len()).map_or("0", String::as_str),
         }
     }
 

@@ -188,7 +188,7 @@ fn play(
 ) -> Result<InstanceResult, String> {
     let files = &if world.half { files.with_half_of_the_couriers()? } else { files.clone() };
     let instance = Instance::parse(files)?;
-    let diary = day::play(&instance, world);
+    let (diary, ticks) = day::play(&instance, world);
     let solution = solution::Solution::of(&instance, &diary);
     if let Some(folder) = out.map(|out| out.join(name)) {
         solution.write(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
@@ -196,5 +196,5 @@ fn play(
     let texts = [&solution.assignments, &solution.orders, &solution.couriers];
     let checked = check::check(&files.texts, texts.map(String::as_str))
         .map_err(|error| format!("infeasible: {error}"))?;
-    Ok(InstanceResult { name: name.to_owned(), figures: Figures::of(&checked), ticks: diary.ticks })
+    Ok(InstanceResult { name: name.to_owned(), figures: Figures::of(&checked), ticks })
 }

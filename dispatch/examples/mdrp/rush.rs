@@ -1,10 +1,11 @@
 //! Plays the rush of a generated large city, and the same orders and couriers as five cities.
 
-use crate::day::{self, DayConditions, DayResults};
+use crate::day::{self, DayConditions};
 use crate::files::InstanceFiles;
 use crate::instance::Instance;
 use crate::report::quantile;
 use crate::stopwatch::{Tick, spread};
+use dispatch::simulation::DayResults;
 use rand_pcg::Pcg64;
 use rand_pcg::rand_core::{Rng, SeedableRng};
 
@@ -63,7 +64,7 @@ pub fn measure(orders_a_minute: u64, world: &DayConditions) -> Result<String, St
 /// Returns the figures of the whole city, and those of its districts as cities of their own.
 pub fn play(orders_a_minute: u64, world: &DayConditions) -> Result<[RushFigures; 2], String> {
     let orders = orders_a_minute * ORDERS_FOR / DISTRICTS;
-    let districts = Vec::from_iter((0..DISTRICTS).map(|it| district(it, orders, world.seed)));
+    let districts = Vec::from_iter((0..DISTRICTS).map(|it| district(it, orders, world.day.seed)));
     let whole = [InstanceFiles::merged(&districts)?];
     let mut both = [RushFigures::default(), RushFigures::default()];
     for (figures, cities) in both.iter_mut().zip([&whole[..], &districts]) {
@@ -77,7 +78,7 @@ pub fn play(orders_a_minute: u64, world: &DayConditions) -> Result<[RushFigures;
 }
 
 impl RushFigures {
-    fn add(&mut self, instance: &Instance, diary: DayResults) {
+    fn add(&mut self, instance: &Instance, (diary, ticks): (DayResults, Vec<Tick>)) {
         let orders = || instance.orders.iter().zip(&diary.delivered);
         for ((order, delivered), offered) in orders().zip(&diary.offered) {
             self.to_door.extend(delivered.map(|it| f64::from(it.door - order.placed)));
@@ -89,7 +90,7 @@ impl RushFigures {
             placed.filter(|(_, end)| end.is_none_or(|it| it.door > now)).count()
         };
         self.peak += (0..=ORDERS_FOR as i32).map(open_at).max().unwrap_or(0);
-        self.ticks.extend(diary.ticks);
+        self.ticks.extend(ticks);
     }
 }
 

@@ -1,9 +1,10 @@
 //! Settings of a run: the simulated conditions, and weights that can be changed without a new
 //! build.
 
-use crate::day::{CityHabits, DayConditions};
-use dispatch::fleet::{ROUND_DELIVERIES, city_weights};
+use crate::day::DayConditions;
+use dispatch::fleet::city_weights;
 use dispatch::planner::Weights;
+use dispatch::simulation::Conditions;
 use domain::city::TRIP_ORDERS;
 
 /// Planner weights that match the benchmark's objective: the time from order to delivery, plus a
@@ -30,36 +31,26 @@ fn weights() -> Weights {
 
 /// Parses `--world` and `--set`.
 pub fn world(world: &[String], settings: &[String]) -> Result<DayConditions, String> {
-    let mut result = DayConditions {
-        weights: weights(),
-        city: None,
-        half: false,
-        orders: None,
-        learns: false,
-        uncertain: false,
-        declines_permille: 0,
-        choose_at_counter: false,
-        effort: 5_000,
-        round: ROUND_DELIVERIES,
-        moves_every: 1,
-        stops_on_way: true,
-        seed: 1,
-    };
+    let day =
+        Conditions { weights: weights(), learns: false, uncertain: false, ..Conditions::default() };
+    let mut result =
+        DayConditions { day, city: false, half: false, orders: None, choose_at_counter: false };
     for word in world {
         match word.split_once('=') {
             None if word == "uncertain" => {
-                result.uncertain = true;
+                result.day.uncertain = true;
                 result.choose_at_counter = true;
             }
             None if word == "city" => {
-                result.city = Some(CityHabits { announce: true, auto_accept: false });
-                (result.weights, result.uncertain, result.learns) = (city_weights(), true, true);
+                result.city = true;
+                (result.day.weights, result.day.uncertain, result.day.learns) =
+                    (city_weights(), true, true);
             }
             None if word == "half" => result.half = true,
             Some(("decline", share)) => {
                 let valid = share.parse().ok().filter(|share| (0.0..=1.0).contains(share));
                 let share: f64 = valid.ok_or(format!("decline={share} is no share from 0 to 1"))?;
-                result.declines_permille = (share * 1_000.0).round() as u32;
+                result.day.declines_permille = (share * 1_000.0).round() as u32;
             }
             None | Some(_) => {
                 return Err(format!(
@@ -79,17 +70,17 @@ pub fn world(world: &[String], settings: &[String]) -> Result<DayConditions, Str
 
 fn set(world: &mut DayConditions, name: &str, value: i64) -> Result<(), String> {
     let short = value as i32;
-    let weights = &mut world.weights;
-    let habits = world.city.as_mut().ok_or(format!("--set {name} needs --world city"));
+    let weights = &mut world.day.weights;
+    let in_city = world.city.then_some(value).ok_or(format!("--set {name} needs --world city"));
     match name {
-        "announce" => habits?.announce = value != 0,
-        "auto_accept" => habits?.auto_accept = value != 0,
+        "announce" => world.day.announce = in_city? != 0,
+        "auto_accept" => world.day.auto_accept = in_city? != 0,
         "orders" if (1..=i64::from(TRIP_ORDERS)).contains(&value) => {
             world.orders = Some(value as u32)
         }
         "orders" => return Err(format!("--set orders needs a number from 1 to {TRIP_ORDERS}")),
-        "learns" => world.learns = value != 0,
-        "uncertain" => world.uncertain = value != 0,
+        "learns" => world.day.learns = value != 0,
+        "uncertain" => world.day.uncertain = value != 0,
         "broken_promise" => weights.broken_promise_s = value,
         "late" => weights.late_permille = value,
         "early_food" => weights.early_food_permille = value,
@@ -110,12 +101,12 @@ fn set(world: &mut DayConditions, name: &str, value: i64) -> Result<(), String> 
         "taken" => weights.taken_permille = value,
         "soon_free" => weights.soon_free_s = short,
         "approach" => weights.approach_s = short,
-        "effort" => world.effort = value as u64,
-        "round" => world.round = habits.map(|_| value as usize)?,
-        "moves_every" => world.moves_every = short,
-        "stops_on_way" => world.stops_on_way = value != 0,
+        "effort" => world.day.effort = value as u64,
+        "round" => world.day.round = in_city? as usize,
+        "moves_every" => world.day.moves_every = short,
+        "stops_on_way" => world.day.stops_on_way = value != 0,
         "choose_at_counter" => world.choose_at_counter = value != 0,
-        "seed" => world.seed = value as u64,
+        "seed" => world.day.seed = value as u64,
         _ => {
             return Err(format!(
                 "{name} cannot be set; weights: late early_food paid spare rush_work stale_food \

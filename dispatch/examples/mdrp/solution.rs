@@ -1,7 +1,7 @@
 //! Formats a day as the three files that the public checker reads.
 
-use crate::day::DayResults;
 use crate::instance::Instance;
+use dispatch::simulation::DayResults;
 use std::fmt::Write;
 use std::path::Path;
 
@@ -17,19 +17,20 @@ impl Solution {
     pub fn of(instance: &Instance, diary: &DayResults) -> Self {
         let mut assignments = "assignment_time pickup_time courier order_list\n".to_owned();
         for bundle in &diary.bundles {
-            let ids = bundle.orders.iter().map(|order| instance.orders[*order].id.as_str());
+            let ids = bundle.orders.iter().map(|order| instance.order_ids[*order].as_str());
             let ids = ids.collect::<Vec<_>>().join(" ");
-            let courier = &instance.shifts[bundle.courier].id;
+            let courier = &instance.courier_ids[bundle.courier];
             line(&mut assignments, format_args!("{0} {0} {courier} {ids}", bundle.pickup));
         }
         let mut orders = "order placement_time restaurant ready_time pickup_time dropoff_time \
                           courier\n"
             .to_owned();
-        for (order, delivered) in instance.orders.iter().zip(&diary.delivered) {
+        let named = instance.orders.iter().zip(&instance.order_ids);
+        for ((order, id), delivered) in named.zip(&diary.delivered) {
             if let Some(delivered) = delivered {
-                let (id, placed, ready) = (&order.id, order.placed, order.ready);
+                let (placed, ready) = (order.placed, order.ready);
                 let restaurant = &instance.restaurants[order.restaurant];
-                let courier = &instance.shifts[delivered.courier].id;
+                let courier = &instance.courier_ids[delivered.courier];
                 let (pickup, door) = (delivered.pickup, delivered.door);
                 let row =
                     format_args!("{id} {placed} {restaurant} {ready} {pickup} {door} {courier}");
@@ -37,10 +38,10 @@ impl Solution {
             }
         }
         let mut couriers = "courier dept_time origin destination\n".to_owned();
-        for (shift, moves) in instance.shifts.iter().zip(&diary.moves) {
+        for (id, moves) in instance.courier_ids.iter().zip(&diary.moves) {
             for (departure, from, to) in moves {
                 let [from, to] = [from, to].map(|place| instance.name(*place));
-                line(&mut couriers, format_args!("{} {departure} {from} {to}", shift.id));
+                line(&mut couriers, format_args!("{id} {departure} {from} {to}"));
             }
         }
         Self { assignments, orders, couriers }

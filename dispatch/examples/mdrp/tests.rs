@@ -42,7 +42,7 @@ fn instance(seed: u64) -> InstanceFiles {
 
 fn played(files: &InstanceFiles, world: &DayConditions) -> Solution {
     let instance = Instance::parse(files).expect("an instance");
-    Solution::of(&instance, &day::play(&instance, world))
+    Solution::of(&instance, &day::play(&instance, world).0)
 }
 
 fn texts(solution: &Solution) -> [&str; 3] {
@@ -100,7 +100,7 @@ fn city_acts_the_same_whatever_happens_later_in_the_day() {
         order.restaurant = if order.placed > NOW { 0 } else { order.restaurant };
     }
     let [one, other] = [day, other].map(|day| {
-        let moves = day::play(&day, &world("city", "seed=1")).moves.concat();
+        let moves = day::play(&day, &world("city", "seed=1")).0.moves.concat();
         moves.into_iter().filter(|(left, ..)| *left <= NOW).collect::<Vec<_>>()
     });
     assert!(one.len() > 20, "{one:?}");

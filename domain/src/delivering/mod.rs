@@ -4,3 +4,4 @@
 pub mod courier;
 pub mod delivery;
 pub mod tracking;
+pub mod working;

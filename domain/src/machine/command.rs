@@ -44,6 +44,7 @@ use crate::restaurant::HoursCommand;
 use crate::shop::ShopCommand;
 use crate::tracking::TrackingCommand;
 use crate::webhook::WebhookCommand;
+use crate::working::WorkingCommand;
 use crate::{Actor, Level, Outcome, Stamp, View};
 use crate::{account, city, claim, cold, company, coupon, courier, deadline, delivery};
 use crate::{fire_deadline, image, ledger, level, menu, order, payment, quote, rating, refund};
@@ -55,7 +56,7 @@ commands! {
     /// has the effect of sending it once.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum Command {
-        FoundCity(c: Box<city::FoundCity>) = "found_city", login Any, since Level::ONE,
+        FoundCity(c: Box<city::FoundCity>) = "found_city", login Any, since c.since(),
             while_closed true => city::founding::found_city(city, stamp, actor, *c);
         SignUp(c: account::SignUp) = "sign_up", login Any, since Level::ONE,
             about text(c.account_id) => account::sign_up::sign_up(city, stamp, c);
@@ -250,6 +251,7 @@ commands! {
         Explained(c: Box<Explained>) in Explained, since c.command.since().max(Level::FOUR),
             about c.command.subject(), because c.command.reason(), while_closed false
             => c.decide(city, stamp, actor);
+        Working(c: Box<WorkingCommand>) in WorkingCommand => c.decide(city, stamp, actor);
     }
 
     /// Id of the thing that the command changes, for the audit chain.

@@ -100,6 +100,8 @@ pub enum Due {
     MessagesEnd(OrderId),
     /// Reminds the company with this payee id of its invoice, unless that is paid.
     InvoiceDue(RestaurantId),
+    /// Announces the next day of a courier's rota.
+    RotaGoesOn(CourierId),
 }
 
 impl Due {
@@ -140,7 +142,9 @@ impl Due {
             | Self::GuestEnds { .. }
             | Self::ProposalLapses { .. }
             | Self::OwnDeliveryDue { .. } => Level::FOUR,
-            Self::MessagesEnd { .. } | Self::InvoiceDue { .. } => Level::FIVE,
+            Self::MessagesEnd { .. } | Self::InvoiceDue { .. } | Self::RotaGoesOn { .. } => {
+                Level::FIVE
+            }
         }
     }
 
@@ -175,7 +179,7 @@ impl Due {
             Self::BanEnds(subject) => subject.to_string(),
             Self::ScoreMoved(of) | Self::MeasureEnds(of) => of.to_string(),
             Self::SessionEnds(session_id) => session_id.to_string(),
-            Self::ShiftEnds(courier_id) => courier_id.to_string(),
+            Self::ShiftEnds(courier_id) | Self::RotaGoesOn(courier_id) => courier_id.to_string(),
             Self::RoleEnds(account_id) | Self::GuestEnds(account_id) => account_id.to_string(),
             Self::ErasureGoesOn(account_id, _) => account_id.to_string(),
             Self::TraceEnds(TraceKey::Account(account_id)) => account_id.to_string(),

@@ -138,7 +138,7 @@ events! {
     CourierWentOffline = "courier.went_offline" of courier_id with courier_id to [courier] {
         courier_id: CourierId
     }
-    /// The end of the current shift, or the next shift, has changed. This event exists since
+    /// A courier's shifts, rota, hours or hourly cost have changed. This event exists since
     /// feature level 3.
     CourierShiftChanged = "courier.shift_changed" of courier_id with courier_id to [courier] {
         courier_id: CourierId

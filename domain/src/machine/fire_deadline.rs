@@ -93,6 +93,7 @@ pub(crate) fn fire_deadline(
         Due::GuestEnds(id) => erase_guest(city, stamp, deadline, id),
         Due::MessagesEnd(id) => crate::correction::end_messages(city, stamp, deadline, id),
         Due::InvoiceDue(id) => crate::paper::invoice::remind(city, stamp, deadline, id),
+        Due::RotaGoesOn(id) => crate::working::renew_rota(city, stamp, deadline, id),
         Due::OwnDeliveryDue(id) => own_delivery_due(city, stamp, deadline, id),
         Due::TraceEnds(key) => forget_trace(city, stamp, deadline, key),
         Due::TrailEnds(order_id) => end_trail(city, stamp, deadline, order_id),

@@ -126,6 +126,10 @@ pub enum Write {
     Company(Arc<Company>),
     CompanyVersion(Arc<CompanyVersion>),
     ConfirmedSteps(Arc<ConfirmedSteps>),
+    Languages(Arc<Languages>),
+    StoredPack(Arc<StoredPack>),
+    DropStoredPack(Digest),
+    PaperWording(Arc<PaperWording>),
     SentToday(Arc<SentToday>),
     Certificates(Arc<Certificates>),
     Setup(Arc<SetupEntry>),
@@ -176,6 +180,9 @@ pub enum Write {
     DropStandingDelivery(crate::ids::StandingId),
     StandingList(Arc<crate::shop::StandingList>),
     DropStandingList(RestaurantId),
+    MonthHours(Arc<MonthHours>),
+    Checks(Arc<Checks>),
+    DropChecks(QualitySubject),
 }
 
 /// Reason to stop deciding a command. Functions return it with `?`, and `apply` turns it into an

@@ -4,6 +4,7 @@
 pub use crate::account::visit::{Revocation, Visitor};
 pub use crate::account::{Account, Attempts, Belongings, ErasedContact, Session, Tab, Team};
 pub use crate::books::Books;
+pub use crate::calendar::LocalDate;
 pub use crate::city::{Certificates, City, CityTerms, MapPiece, UploadedMaps};
 pub use crate::claim::Claim;
 pub use crate::cold::{ColdBatch, ColdId, ColdProgress, ColdStub, ColdWaiting};
@@ -17,6 +18,7 @@ pub use crate::gate::OrderFunds;
 pub use crate::ids::*;
 pub use crate::image::{Image, ImageHash};
 pub use crate::key::{ApiKeys, KeyOwner};
+pub use crate::language::{Languages, PaperWording, StoredPack};
 pub use crate::ledger::{Balance, Booking, Holder, LedgerEntry, Payout};
 pub use crate::level::CityLevel;
 pub use crate::menu::{Dish, Menu, OptionGroup};
@@ -40,6 +42,7 @@ pub use crate::stock::{Stock, StockTarget};
 pub use crate::time::Timestamp;
 pub use crate::tracking::Trail;
 pub use crate::webhook::{Webhook, WebhookOwner, WebhooksOf};
+pub use crate::working::{Checks, MonthHours};
 
 /// Calls the macro `$then` with all kinds of records. The caller imports the types with
 /// `use domain::records::*`. Each row has:
@@ -97,6 +100,14 @@ macro_rules! records {
                 [CompanyVersion(it) = it.version];
             /// Confirmed steps of the opening checklist. `None` if there are none.
             confirmed_steps: confirmed_steps() -> ConfirmedSteps = (), [ConfirmedSteps(it) = ()];
+            /// The language packs that are switched on. `None` if there never was one.
+            languages: languages() -> Languages = (), [Languages(it) = ()];
+            /// Texts of a language pack.
+            stored_packs: stored_pack(digest: Digest) -> StoredPack = digest,
+                [StoredPack(it) = it.digest, DropStoredPack(digest)];
+            /// Words that papers have taken from a pack.
+            paper_wordings: paper_wording(number: u64) -> PaperWording = number,
+                [PaperWording(it) = it.number];
             /// Stock of a dish or option. `None` if it is not limited.
             stocks: stock(restaurant: RestaurantId, target: StockTarget) -> Stock
                 = (restaurant, target), [Stock(it) = it.key()];
@@ -239,6 +250,11 @@ macro_rules! records {
             /// Standing deliveries of a shop. `None` if it has none.
             standing_lists: standing_list(id: RestaurantId) -> StandingList = id,
                 [StandingList(it) = it.restaurant_id, DropStandingList(id)];
+            /// Shifts of a courier in a month. `None` if there were none.
+            month_hours: month_hours(month: LocalDate, courier: CourierId) -> MonthHours
+                = (month, courier), [MonthHours(it) = (it.month, it.courier_id)];
+            /// Checked documents of a courier or restaurant. `None` if there are none.
+            checks: checks(of: QualitySubject) -> Checks = of, [Checks(it) = it.of, DropChecks(of)];
         }
     };
 }

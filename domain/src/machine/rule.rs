@@ -210,6 +210,8 @@ rules! {
     /// An external id is free again once its delivery has ended, no courier is hired for nothing by
     /// default, and a shop's invoice lists its deliveries and says how to pay.
     RegularClients since FIVE;
+    /// The hours that couriers work are recorded.
+    HoursWorked since FIVE;
 }
 
 impl Level {

@@ -3,4 +3,5 @@
 pub mod city;
 pub mod cold;
 pub mod company;
+pub mod language;
 pub mod setup;

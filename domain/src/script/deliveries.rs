@@ -13,6 +13,7 @@ use crate::image::{ImageHash, PutImage, Variant};
 use crate::order::{HandOverOrder, NoShowOrder};
 use crate::sealed::Sealed;
 use crate::tracking::*;
+use crate::working::{SetHourlyCost, WorkingCommand};
 
 impl Script {
     pub(super) fn deliveries(&mut self, words: &ScriptLine<'_>) -> Option<(&'static str, Command)> {
@@ -97,6 +98,13 @@ impl Script {
             "swap" => {
                 let first = pairing(words.subject, "to");
                 DispatchCommand::Swap([first, pairing(words.need("and"), "with")])
+            }
+            "employ" => {
+                let cost =
+                    words.get("cost").map(|it| crate::money::Money(it.parse().expect("an amount")));
+                let from = words.get("from").map(|day| day.parse().expect("a date"));
+                let wish = SetHourlyCost { courier_id: self.courier_id(words.subject), cost, from };
+                return Some(("op", WorkingCommand::SetHourlyCost(wish).into()));
             }
             "auto" => {
                 let (courier_id, auto_accept) = (self.courier_id(words.subject), words.has("on"));

@@ -168,6 +168,11 @@ impl Script {
                 uncollected_allowance: words.number("allowance").map(Money),
                 unconfirmed_cash_limit: words.number("cash_limit").map(Money),
             }),
+            "country" => TermsSection::Country(crate::city::CountryTerms {
+                alcohol_age: words.number("age").and_then(|it| it.try_into().ok()),
+                lower_alcohol_age: words.number("lower").and_then(|it| it.try_into().ok()),
+                papers: words.get("papers").map(str::to_owned),
+            }),
             "policy" => TermsSection::Policy(policy(words)),
             _ => words.wrong("section"),
         }

@@ -2,6 +2,7 @@
 
 mod catalogue;
 mod cold;
+mod countries;
 mod delivering;
 mod finance;
 mod messages;

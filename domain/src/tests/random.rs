@@ -92,6 +92,8 @@ const LINES: &[&str] = &[
     "rate {o} by bob stars 2",
     "offline {c} by {c}",
     "online {c} by {c}",
+    "employ {c} cost 1500",
+    "employ {c}",
     "due -",
     "due -",
     "due -",
@@ -446,6 +448,7 @@ fn check_bag(city: &MemoryCity, courier: &Courier) {
     assert_eq!(courier.offered, offered);
     assert!(carried.len() <= COURIER_CAPACITY as usize);
     assert!(courier.online || courier.offered.is_none());
+    assert!(courier.at_work.is_none() || courier.is_working(), "hours run on");
 }
 
 fn is_carried(delivery: &Delivery) -> Option<CourierId> {

@@ -227,7 +227,7 @@ pub const DISH_PRICES: usize = 10;
 pub const DISH_CALORIES: i64 = 50_000;
 /// Highest minimum age of a dish, in years.
 pub const MINIMUM_AGE: i64 = 99;
-/// Minimum age for a dish with alcohol that has no age of its own, in years.
+/// Minimum age for alcohol where neither the dish nor the city has one, in years.
 pub const ALCOHOL_AGE: u8 = 18;
 /// Maximum number of new images in one change of a menu. Each is read to check that it exists.
 pub const MENU_NEW_IMAGES: usize = 200;

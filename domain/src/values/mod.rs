@@ -3,6 +3,7 @@
 
 pub mod area;
 pub mod calendar;
+pub mod country;
 pub mod currency;
 pub(crate) mod cursor;
 pub mod ids;

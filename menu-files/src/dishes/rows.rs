@@ -321,7 +321,11 @@ impl<'a> DishTable<'a> {
         if self.columns.is_in_cents {
             currency.decimals = 0;
         }
+        let other = currency.other_in(self.columns.heading(column));
         match price::read(cell, self.sign, &currency) {
+            Ok(Price::Amount(_)) if other.is_some() && !price::has_sign(cell) => {
+                Ok(Price::Foreign(other.unwrap_or_default()))
+            }
             Ok(Price::Amount(amount)) if self.columns.converts_tax => {
                 tax::convert(amount, facts.tax.as_ref(), self.taxes).map(Price::Amount)
             }

@@ -140,6 +140,11 @@ fn report(
             );
             file.warnings.push(remark(Some(letters(at)), text));
         }
+        if columns.sizes.contains(&(at, letters(at))) && column.heading.is_empty() {
+            let text =
+                format!("the size in column {name} has no name: name the sizes, as in Half/Full");
+            file.warnings.push(remark(Some(letters(at)), text));
+        }
         if columns.without_language.contains(&at) {
             let text = format!(
                 "the column {name} and another one are both taken for the file's language, so \

@@ -243,6 +243,7 @@ impl<'a> MenuEditor<'a> {
         let is_free = dish.price == Money::ZERO && (at.is_none() || old.price > Money::ZERO);
         let changes = [
             (is_younger, Field::Age, "gets a lower minimum age"),
+            (old.alcohol && !dish.alcohol && !is_younger, Field::Age, "is no longer alcohol"),
             (is_free, Field::Price, "costs nothing"),
         ];
         for (_, field, text) in changes.into_iter().filter(|(applies, ..)| *applies) {

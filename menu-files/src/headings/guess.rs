@@ -1,7 +1,7 @@
 //! Guesses the meaning of columns from single words of their headings, and from their cells.
 
 use super::layout::kind_of;
-use super::{ColumnKind, Columns, WITHIN, size};
+use super::{ColumnKind, Columns, WITHIN, languages, size};
 use crate::cells::{Cell, Row};
 use crate::codes::usual_diet;
 use crate::contents::{ContentsColumn, allergen_list, diet_list};
@@ -17,11 +17,14 @@ use std::collections::BTreeSet;
 /// Number of cells of a column that are looked at.
 pub(super) const SAMPLE: usize = 200;
 /// Number of columns that are guessed at.
-const COLUMNS: usize = 60;
+pub(super) const COLUMNS: usize = 60;
 /// Average number of letters from which texts are descriptions, and neither names nor categories.
 const PROSE_LETTERS: usize = 28;
 /// Minimum length in bytes of a word that is also found at the start or end of a longer one.
 const STEM_BYTES: usize = 4;
+
+/// Number of digits from which a number that is no valid price is a phone number or a code.
+const PHONE_DIGITS: usize = 7;
 
 /// Heading and first cells of a column.
 #[derive(Debug)]
@@ -39,7 +42,7 @@ pub(super) struct ColumnSample {
 }
 
 impl ColumnSample {
-    fn mostly(&self, test: impl Fn(&str) -> bool) -> bool {
+    pub(super) fn mostly(&self, test: impl Fn(&str) -> bool) -> bool {
         2 * self.cells.iter().filter(|cell| test(cell)).count() > self.cells.len()
     }
 
@@ -116,7 +119,12 @@ fn is_words(text: &str, currency: &Currency) -> bool {
 }
 
 fn amounts<'a>(row: &'a Row, currency: &'a Currency) -> impl Iterator<Item = usize> + 'a {
-    row.used().take(COLUMNS).filter(|(_, cell)| is_amount(cell, currency)).map(|(at, _)| at)
+    let is_phone = move |cell: &Cell| {
+        cell.shown().matches(char::is_numeric).count() >= PHONE_DIGITS
+            && crate::price::read(cell, None, currency).is_err()
+    };
+    let cells = row.used().take(COLUMNS);
+    cells.filter(move |(_, cell)| is_amount(cell, currency) && !is_phone(cell)).map(|(at, _)| at)
 }
 
 /// Checks that a row has words and an amount, as a dish does.
@@ -130,7 +138,7 @@ pub(crate) fn is_dish(row: &Row, currency: &Currency) -> bool {
 pub(crate) fn heading_row(rows: &[Row], currency: &Currency) -> Option<u32> {
     let mut dishes = rows.iter().take(WITHIN).filter(|row| is_dish(row, currency));
     let first = dishes.next()?;
-    // A title with a year or a phone number looks like a dish, too.
+    // A title with a year looks like a dish, too.
     let end = dishes.take(2).last().unwrap_or(first).number;
     let above = rows.iter().take_while(|row| row.number < end);
     let above = above.filter(|row| row.used().count() > 1 && amounts(row, currency).count() == 0);
@@ -226,7 +234,11 @@ impl<'a> Guesser<'a> {
     /// Finds columns with the prices of sizes: by their names, or because they rise in each row.
     fn sizes(&mut self) {
         let price = self.columns.get(ColumnKind::Price);
-        let all = self.numbers();
+        let first_text = self.samples.iter().find(|it| it.is_text).map(|it| it.at);
+        let rows = self.samples.iter().map(|it| it.cells.len()).max().unwrap_or(0);
+        let mut all = self.numbers();
+        // Numbers before the name of a dish count the dishes.
+        all.retain(|it| !it.words.is_empty() || Some(it.at) > first_text);
         let mut sizes = all.clone();
         // The owner's choice of one size also holds for the columns that are headed like it.
         let chosen = self.samples.iter().find(|it| {
@@ -241,11 +253,17 @@ impl<'a> Guesser<'a> {
                     && !it.says("without tax")
                     && !it.says("offer price"))
         });
+        all.retain(|it| !list("measures").has(&it.words));
         let rises = |row: &Row| {
             let prices = all.iter().filter_map(|it| only_number(&row.cell(it.at).shown()));
             prices.is_sorted_by(|small, large| small <= large && *large <= 3.0 * small)
         };
-        let is_plain = all.iter().all(|it| it.hint.is_none() && !it.words.is_empty());
+        // Without headings, numbers are prices if they have cents, or fill each other's gaps.
+        let has_cents = |cell: &str| cell.rfind(['.', ',']).is_some_and(|at| cell.len() == at + 3);
+        let has_gap = |it: &&ColumnSample| it.cells.len() < rows;
+        let are_prices = all.iter().all(|it| it.mostly(has_cents)) || all.iter().all(has_gap);
+        let is_plain =
+            all.iter().all(|it| it.hint.is_none() && (are_prices || !it.words.is_empty()));
         if price.is_none() && is_plain && self.body.iter().take(SAMPLE).all(rises) {
             sizes = all;
         }
@@ -265,7 +283,8 @@ impl<'a> Guesser<'a> {
         }
         let first_text = self.samples.iter().find(|it| it.is_text).map(|it| it.at);
         let numbers = self.numbers().into_iter().filter(|it| {
-            it.hint == Some(Role::Price) || !it.counts_up() || Some(it.at) > first_text
+            let is_numbering = it.counts_up() && Some(it.at) <= first_text;
+            it.hint == Some(Role::Price) || !(is_numbering || list("measures").has(&it.words))
         });
         let best = numbers.max_by_key(|it| {
             let is_regular = !it.says("other price");
@@ -361,13 +380,26 @@ impl<'a> Guesser<'a> {
                 .free(|it| it.hint == Some(Role::Size) || it.mostly(|cell| size(cell).is_some()));
             self.take(Role::Size, sizes.first().copied());
         }
+        let translations = self.free(|it| {
+            it.words.is_empty() && it.is_text && !it.repeats() && it.letters() < PROSE_LETTERS
+        });
+        for it in translations.into_iter().filter(|it| it.at.abs_diff(names.at) == 1) {
+            let other = languages::by_script(it).filter(|_| languages::by_script(names).is_none());
+            if let Some(tag) = other {
+                self.columns.assign(it.at, Role::Name, Some(tag.to_owned()));
+                self.columns.guessed.insert(it.at);
+            }
+        }
         let top = self.body.first().filter(|row| row.used().count() == 1);
         let titles = top.and_then(|row| row.used().next()).map(|(at, _)| at);
         let categories = self.free(|it| {
             let is_left = it.at < names.at;
             let by_cells = match it.hint {
                 None if it.words.is_empty() => {
-                    is_left || (it.distinct > 1 && (it.repeats() || it.letters() < names.letters()))
+                    // A text that most dishes have for themselves is no category.
+                    let is_rare = 2 * it.cells.len() <= names.cells.len() || names.cells.len() < 3;
+                    let is_title = is_rare && it.letters() < names.letters();
+                    is_left || (it.distinct > 1 && (it.repeats() || is_title))
                 }
                 None | Some(Role::Name) => {
                     is_left && it.repeats() && it.distinct > 1 && it.is_grouped()

@@ -28,6 +28,14 @@ fn language(word: &str) -> Option<&'static str> {
     all.find(|names| names.split(' ').any(|name| name == word))?.split(' ').next()
 }
 
+/// Guesses the language of a column by its script. `None` if most cells are in Latin letters.
+pub(super) fn by_script(sample: &ColumnSample) -> Option<&'static str> {
+    let has = |range: &RangeInclusive<char>, cell: &str| cell.contains(|c| range.contains(&c));
+    let script = SCRIPTS.iter().find(|(range, _)| sample.cells.iter().any(|it| has(range, it)));
+    let is_other = sample.mostly(|cell| SCRIPTS.iter().any(|(range, _)| has(range, cell)));
+    script.filter(|_| is_other).map(|(_, tag)| *tag)
+}
+
 /// Splits a heading into its language and the other words.
 fn split(heading: &str) -> Option<(String, String)> {
     match heading.split(' ').collect::<Vec<_>>().as_slice() {

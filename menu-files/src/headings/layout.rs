@@ -7,7 +7,7 @@ use crate::contents::ContentsColumn;
 use crate::corrections::Role;
 use crate::currency::Currency;
 use crate::sale::SaleColumn;
-use crate::text::name_key;
+use crate::text::{name_key, printable};
 use crate::unread::filled;
 use crate::words::only_number;
 use crate::{Corrections, FileColumn, FileError, ReadOptions};
@@ -56,6 +56,7 @@ impl Columns {
         options: &ReadOptions,
     ) -> Result<(), FileError> {
         self.check_against(body, options)?;
+        self.skip_choices(body);
         let samples = guess::samples(self, body, currency);
         languages::find(self, &samples);
         for (key, role, language) in &given.columns {
@@ -78,6 +79,11 @@ impl Columns {
             _ => {}
         }
         self.sizes.sort();
+        let names = given.sizes.iter().flat_map(|list| list.split(['/', '|']));
+        let is_unnamed = self.sizes.iter().all(|(at, _)| self.heading(*at).is_empty());
+        if is_unnamed && names.clone().count() == self.sizes.len() {
+            self.sizes.iter_mut().zip(names).for_each(|(size, name)| size.1 = printable(name));
+        }
         options.go_on()
     }
 

@@ -1,6 +1,7 @@
 //! Finds the row with the headings of the columns, in many languages and in the formats of till
 //! systems.
 
+mod choices;
 pub(crate) mod guess;
 mod languages;
 pub(crate) mod layout;

@@ -22,6 +22,8 @@ pub const LIST_ROWS: usize = 100;
 pub struct ListOptions {
     /// The days, in their order.
     pub days: Vec<LocalDate>,
+    /// True if the house number stands before the street.
+    pub number_first: bool,
     /// Letters of columns, with the names of their meanings.
     columns: Vec<(String, String)>,
 }
@@ -37,7 +39,7 @@ impl ListOptions {
             Ok((column.trim().to_uppercase(), Meaning::named(name)?.name().to_owned()))
         };
         let columns = corrections.split(',').filter(|it| !it.trim().is_empty()).map(one);
-        Ok(Self { days, columns: columns.collect::<Result<_, String>>()? })
+        Ok(Self { days, number_first: false, columns: columns.collect::<Result<_, String>>()? })
     }
 }
 
@@ -101,7 +103,7 @@ pub fn read(bytes: &[u8], file: &ReadOptions, given: &ListOptions) -> Result<Lis
             *meaning = corrected.map_or(*meaning, |it| (it, false));
             list.columns.extend(shown(column, *meaning, head, &rows));
         }
-        let reader = RowReader { meanings, head, days: &given.days, currency: &currency };
+        let reader = RowReader { meanings, head, given, currency: &currency };
         list.rows.extend(rows.iter().map(|row| reader.read(row)));
     }
     let problem = "a quotation mark is not closed, so this row and those below cannot be read";
@@ -171,7 +173,7 @@ fn cell_text(cell: &Cell) -> Result<String, String> {
 struct RowReader<'a> {
     meanings: Vec<(Meaning, bool)>,
     head: Option<&'a Row>,
-    days: &'a [LocalDate],
+    given: &'a ListOptions,
     currency: &'a Currency,
 }
 
@@ -211,7 +213,10 @@ impl RowReader<'_> {
         if row.used().any(|(column, _)| column >= width) {
             it.problems.push("has more cells than headings: put quotes around texts".to_owned());
         }
-        let street = joined(" ", &[&it.address, &loose.number]);
+        let street = match self.given.number_first {
+            true => joined(" ", &[&loose.number, &it.address]),
+            false => joined(" ", &[&it.address, &loose.number]),
+        };
         it.house = joined(", ", &[&street, &loose.town]);
         it.address = joined(", ", &[&street, &loose.floor, &loose.town]);
         // Without a start, the window is the hour before its end.
@@ -228,7 +233,7 @@ impl RowReader<'_> {
     /// Takes the date from the start of a cell, and returns the rest.
     fn take_date<'t>(&self, it: &mut ListedDelivery, text: &'t str) -> Result<&'t str, String> {
         let (date, rest) = times::split_date(text);
-        date.map_or(Ok(()), |date| set(&mut it.date, times::date(date, self.days)?))?;
+        date.map_or(Ok(()), |date| set(&mut it.date, times::date(date, &self.given.days)?))?;
         Ok(rest)
     }
 
@@ -259,7 +264,7 @@ impl RowReader<'_> {
                 set(&mut it.ready_minute, minute)?;
             }
             Meaning::Date => match self.take_date(it, &text)? {
-                rest if rest == text => set(&mut it.date, times::date(rest, self.days)?)?,
+                rest if rest == text => set(&mut it.date, times::date(rest, &self.given.days)?)?,
                 "" | "00:00" | "00:00:00" => {}
                 rest => set(&mut it.window, times::window(rest)?)?,
             },

@@ -13,6 +13,14 @@ fn rows(text: &str) -> Vec<ListedDelivery> {
 }
 
 #[test]
+fn column_of_house_numbers_goes_where_the_country_writes_them() {
+    let given = ListOptions { number_first: true, ..ListOptions::default() };
+    let text = b"Name,Street,House number\nAna,Boston Street,2500";
+    let list = read(text, &crate::tests::expected("USD", "en"), &given).unwrap();
+    assert_eq!(list.rows[0].address, "2500 Boston Street");
+}
+
+#[test]
 fn same_list_in_many_forms_gives_the_same_delivery() {
     let plain = "Name,Address,Phone,Date,Time\nCafé Sol,\"Calle Mayor 1, 2B\",611222333,2027-01-09,14:00-15:00";
     let utf16: Vec<u8> =

@@ -1,7 +1,8 @@
 //! Tests of what is guessed: columns, languages, codes and alcohol.
 
 use super::{expected, of, shown};
-use crate::{Corrections, allergen_names, category_key, names_alcohol, read_corrected};
+use crate::{Corrections, allergen_names, category_key, names_alcohol};
+use crate::{read, read_corrected, suspect_alcohol};
 
 #[test]
 fn columns_are_guessed_from_words_and_cells() {
@@ -52,6 +53,18 @@ fn columns_are_guessed_from_words_and_cells() {
             "Hoja,-en,Plato,-en,Precio\nCena,Dinner,Sopa,Soup,5",
             "ignore ignore name:es name:en price",
         ),
+        ("Inn,,555 010 00 00,\nСтрави,,Вага,Гривні\n1,Юшка,350,85", "ignore name ignore price"),
+        ("Jídlo,g,Kolik\nGuláš,150,189\nŘízek,200,215", "name ignore price"),
+        (
+            "4,Dumplings,饺子,,5.10\n5,Tofu,豆腐,4.00,\n6,Eel,,6.00,9.00",
+            "ignore name:es name:zh size_price size_price",
+        ),
+        ("Leek pie,Tarta,6\nLentil soup,Sopa,5\nBread roll,Pan,1", "name ignore price"),
+        (
+            "Name,Price,Kind,,Category\nPie,6,Hot,,Hot\nTart,4,Cold,,Cold\nBun,2,Hot",
+            "name price category ignore",
+        ),
+        ("Name,Price,,Allergens\nPie,6,,milk\nTea,2,,", "name price allergens"),
         ("Plato,Precio compra,Precio carta\nSopa,2.00,5.00", "name ignore price"),
         ("Item No,Item,Item ES,Price\nNo one,Σούπα,Sopa,5", "ignore name:el name:es price"),
     ];
@@ -154,12 +167,16 @@ fn alcoholic_drinks_are_told_from_food_and_soft_drinks() {
     let drinks = "Whisky 4 cl; Rotwein 0,2 l; A glass of wine; Old Tom (5,2 % vol); Burger + beer; \
         Gin with tonic; Tea with rum; 生ビール; Vin rouge; Sauternes|Dessert wines; Beer|Sides; \
         Margarita|Drinks; Sunset|Drinks|Vodka and orange; Mule|Cocktails|Also without alcohol; \
-        Lager|Beer & soft drinks; Rum & ginger beer; Reserva|Vinos tintos; Pils 0,5 l|Snacks";
+        Lager|Beer & soft drinks; Rum & ginger beer; Reserva|Vinos tintos; Pils 0,5 l|Snacks; \
+        Oude|Sterke drank; Del Capo|Amari; Božkov|Lihoviny; Karhu|Oluet; Wyborowa|Wódki; \
+        Linie|Brennevin; Porfidio|Bebidas espirituosas; Eau de vie|Digestifs";
     let others = "Coq au vin; Penne alla vodka; Beer-battered cod; Steak||With red wine sauce; \
         Rotweinsoße; Wildschwein; Prawn cocktail; Rum baba; Ginger beer|Drinks; Sake|Sushi; \
         Margarita|Pizzas; Heineken 0.0|Beer; Pils alkoholfrei|Bier; Virgin mojito|Cocktails; \
         Mojito|Non-alcoholic drinks; Sprite|Beer & soft drinks; Juice 100%|Drinks; Nuts|Beer snacks; \
-        Lager|Beer|0.3% ABV; Cerveza sin alcohol; Beer without alcohol; Mussels in white wine";
+        Lager|Beer|0.3% ABV; Cerveza sin alcohol; Beer without alcohol; Mussels in white wine; \
+        Vodka sauce; Rom|Pizza; Bitter lemon|Drinks; Cioccolato amaro; Kip met bier; \
+        Birell|Pivo bez alkoholu; Cassis|Niet-alcoholische dranken; Bitterballen|Borrelhapjes";
     for (cases, expected) in [(drinks, true), (others, false)] {
         let wrong = cases.split("; ").filter(|case| {
             let part = |at| case.split('|').nth(at).unwrap_or_default();
@@ -167,4 +184,73 @@ fn alcoholic_drinks_are_told_from_food_and_soft_drinks() {
         });
         assert_eq!(wrong.collect::<Vec<_>>(), [""; 0]);
     }
+}
+
+#[test]
+fn unknown_dishes_are_suspected_of_alcohol_only_among_drinks() {
+    // A star marks the suspects.
+    for menu in [
+        "Kleine Sünden|*Opas Bester 2 cl; Essen|Maultaschen",
+        "Hauptgerichte|Labskaus; Absacker|*Küstennebel; Bier|*Astra; Alkoholfrei|Wostok",
+        "Van de tap|*Hertog Jan; Van de tap|Coca Cola 0.2 l; Van de tap|Bavaria 0.0",
+        "Drinks|Sprite; Drinks|*Lager; Drinks|*Old Hooky; Drinks|Ginger beer; Drinks|Mango lassi",
+        "Snacks & drinks|Fries; Snacks & drinks|*Old Hooky; Salad bar|Waldorf; Wine|*Sula",
+        "Cold ones|Cola; Cold ones|*Old Hooky; Wine|*Sula",
+        "Drinks|Cola; Drinks|Thums Up; Tiffin|Idli",
+        "Cans|Coke; Cans|*Jim & Coke; Cans|*Spiked apple juice; Cans|*Hard lemonade",
+        "Aperitivi|*Americano; Aperitivi|*Negroni; Caffetteria|Americano; Caffetteria|Caffè",
+        "Bevande analcoliche e birre|*Ichnusa; Bevande analcoliche e birre|Fanta; Vini|*Sula",
+        "Signatures|*Negroni; Signatures|*Mojito; Signatures|*Navy Strength & Soda",
+        "Tiffin|Idli; Mains|Thali; Wine|*Sula; Hot drinks|Kadak",
+        "Specials|Beef rendang; Specials|Gado gado; Beer|*Bintang",
+        "|Idli; |Fried rice; |Dosa; |*Lager; |*Old Monk; |Cola",
+        "Sweets|Dark chocolate 55%; Coffee|Ristretto 2 cl; Haus|*Alte Marille 40 %",
+    ] {
+        let rows = menu.split("; ").map(|row| format!("\n{}|5", row.replace('*', "")));
+        let file =
+            of(&format!("Category;Name;Price{}", rows.collect::<String>()).replace('|', ";"));
+        let expected: Vec<_> = menu.split("; ").map(|row| row.contains('*')).collect();
+        assert_eq!(suspect_alcohol(&file.dishes, &vec![None; expected.len()]), expected, "{menu}");
+    }
+}
+
+#[test]
+fn list_of_choices_beside_a_table_hides_no_dish() {
+    for text in [
+        "Name,Price,Availability,,Available\nTea,2,Available,,Sold out\nPie,6,Sold out,,",
+        "Available,,Availability,Price,Name\nSold out,,Available,2,Tea\n,,Sold out,6,Pie",
+        "Name,Price,Status,Available\nTea,2,Available,Sold out\nPie,6,Sold out,",
+        "Name,Price,Available,,Status\nTea,2,yes,,Sold out\nPie,6,no,,Active",
+    ] {
+        let hidden: Vec<_> = of(text).dishes.iter().map(|dish| dish.hidden).collect();
+        assert_eq!(hidden, [Some(false), Some(true)], "{text}");
+    }
+}
+
+#[test]
+fn currency_holds_for_every_amount_of_its_cell_or_column() {
+    for (city, heading, cell, prices) in [
+        ("EUR", "Price", "Rs. 80/90", "?"),
+        ("EUR", "Price", "8/9 USD", "?"),
+        ("INR", "Price", "Rs. 80/90", "8000, Cup 8000, Pot 9000"),
+        ("EUR", "Price (INR)", "80", "?"),
+        ("EUR", "Price in $", "8 €", "800"),
+        ("USD", "Price ($)", "75¢", "75"),
+        ("USD", "Price", ".99¢", "99"),
+        ("USD", "Price", "75/95¢", "75, Cup 75, Pot 95"),
+        ("EUR", "Price", "75¢", "?"),
+        ("EUR", "Price", "50 ct", "50"),
+        ("GBP", "Price", "80p", "80"),
+    ] {
+        let text = format!("Name,{heading}\nTea (Cup/Pot),{cell}");
+        let file = read(text.as_bytes(), &expected(city, "en")).unwrap();
+        assert_eq!(shown(&file.dishes), [format!("-: Tea (Cup/Pot) {prices}")], "{text}");
+    }
+}
+
+#[test]
+fn sizes_without_headings_get_their_names_by_one_correction() {
+    let given = Corrections { sizes: Some("Half/Whole".to_owned()), ..Corrections::default() };
+    let file = read_corrected(b"Tofu,,4.00\nDuck,8.00,14.00", &expected("EUR", "en"), &given);
+    assert_eq!(shown(&file.unwrap().dishes), ["-: Tofu 400", "-: Duck 800, Half 800, Whole 1400"]);
 }

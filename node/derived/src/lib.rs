@@ -27,7 +27,8 @@
 //! # Forecasting demand
 //!
 //! `outlook/` samples the stored orders of five weeks on every node, and compares the expected
-//! orders with the couriers' shifts. The leader gives both to the planner.
+//! orders with the couriers' shifts. The leader gives both to the planner. `replay/` plays past
+//! days again with other shifts, through `dispatch/src/simulation`.
 
 pub mod eta;
 pub mod follower;
@@ -40,4 +41,5 @@ pub mod outlook;
 mod place_tree;
 pub mod plans;
 pub mod recommendations;
+pub mod replay;
 pub mod supply;

@@ -11,6 +11,7 @@
 pub mod acme;
 pub mod cities;
 pub mod heartbeat;
+pub mod languages;
 pub mod links;
 pub mod notices;
 pub mod revocations;

@@ -23,6 +23,7 @@ mod shops;
 mod site;
 mod state;
 mod subject;
+mod working;
 
 pub(crate) use accounts::first_operator::first_link;
 pub(crate) use cluster::hashes::SavedStateHash;
@@ -61,6 +62,7 @@ fn documented_routes() -> RouteList {
         menus::routes::all(),
         orders::routes::all(),
         shops::routes::all(),
+        working::routes::all(),
         decisions::routes::all(),
         couriers::routes::all(),
         joining::routes::all(),

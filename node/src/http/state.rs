@@ -67,6 +67,8 @@ pub(crate) struct SavedReads {
     pub hash: SavedStateHash,
     pub overview: super::admin::overview::SharedOverview,
     pub unassigned: super::couriers::waiting_list::UnassignedDeliveries,
+    /// Locked while a replay runs.
+    pub replaying: Arc<tokio::sync::Mutex<()>>,
 }
 
 /// Defines [`NodeParts`], and lets handlers extract each of its fields from an [`AppState`].

@@ -42,6 +42,8 @@ pub(crate) struct CitySetup {
     /// True if the test needs passwords that take their real time. Its nodes then read the
     /// machine's clock.
     pub(crate) has_real_hashes: bool,
+    /// Country of the city, in place of that of its time zone.
+    pub(crate) country: Option<&'static str>,
 }
 
 impl CitySetup {
@@ -372,7 +374,8 @@ fn config(dir: &Path, id: usize, ports: &[u16], setup: &CitySetup) -> Config {
     };
     let members: Vec<_> = (1..=3).map(member).collect();
     let (http, raft, members) = (ports[id - 1], ports[id + 2], members.join(", "));
-    let city = cluster_config::SAMPLE_CITY;
+    let country = setup.country.map(|it| format!("\ncountry = \"{it}\"")).unwrap_or_default();
+    let city = cluster_config::SAMPLE_CITY.replace("[city]", &format!("[city]{country}"));
     // Most tests choose their places without regard to the sample's streets.
     let map = if tables.contains("[map]") { "" } else { "[map]\nstraight_lines = true" };
     let text = format!(

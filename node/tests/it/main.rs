@@ -34,6 +34,7 @@ mod restaurants;
 mod served;
 mod shops;
 mod site;
+mod working;
 
 mod released;
 

@@ -205,7 +205,7 @@ pub(crate) fn menu() -> Value {
     })
 }
 
-fn person(answer: &Value, login: &str) -> TestPerson {
+pub(crate) fn person(answer: &Value, login: &str) -> TestPerson {
     let text = |name: &str| answer[name].as_str().expect(name).to_owned();
     TestPerson {
         account_id: text("account_id"),

@@ -17,7 +17,7 @@ const LABEL_WIDTH: f32 = 76.0;
 const VALUE_WIDTH: f32 = RIGHT - LABELS - LABEL_WIDTH;
 
 /// Returns the title and the number of a paper.
-pub(super) fn name(paper: &Paper, locale: Locale) -> String {
+pub(super) fn name(paper: &Paper, locale: Locale<'_>) -> String {
     let title = locale.word(title(paper));
     paper.number().map_or_else(|| title.to_owned(), |number| format!("{title} {number}"))
 }
@@ -47,7 +47,7 @@ pub(crate) fn title(paper: &Paper) -> Phrase {
 }
 
 /// Draws everything above the lines.
-pub(super) fn draw(pages: &mut Pages<'_>, sheet: &Sheet<'_>, locale: Locale) {
+pub(super) fn draw(pages: &mut Pages<'_>, sheet: &Sheet<'_>, locale: Locale<'_>) {
     let paper = sheet.paper;
     let issuer = party(pages, &paper.issuer, Style::BOLD.sized(13.0), locale);
     let title = pages.wrap(locale.word(title(paper)), Style::BOLD.sized(17.0), RIGHT - LABELS);
@@ -87,17 +87,20 @@ pub(super) fn draw(pages: &mut Pages<'_>, sheet: &Sheet<'_>, locale: Locale) {
     }
 }
 
-fn party(pages: &mut Pages<'_>, party: &PaperParty, name: Style, locale: Locale) -> Vec<Line> {
+fn party(pages: &mut Pages<'_>, party: &PaperParty, name: Style, locale: Locale<'_>) -> Vec<Line> {
     let mut lines = pages.wrap(&party.name, name, PARTY_WIDTH);
     lines.extend(pages.wrap(&party.address, Style::PLAIN, PARTY_WIDTH));
+    if let Some(country) = &party.country {
+        lines.extend(pages.wrap(country, Style::PLAIN, PARTY_WIDTH));
+    }
     if !party.vat_id.trim().is_empty() {
-        let vat_id = locale.fill(words::VAT_ID, &[&party.vat_id]);
+        let vat_id = locale.tax_number(&party.vat_id);
         lines.extend(pages.wrap(&vat_id, Style::PLAIN, PARTY_WIDTH));
     }
     lines
 }
 
-fn facts(paper: &Paper, locale: Locale) -> Vec<(Phrase, String)> {
+fn facts(paper: &Paper, locale: Locale<'_>) -> Vec<(Phrase, String)> {
     let mut facts = vec![
         (words::NUMBER, paper.number().unwrap_or_default()),
         (words::DATE, locale.date(paper.date)),
@@ -153,7 +156,7 @@ fn reason_for_no_invoice(paper: &Paper) -> Option<Phrase> {
 }
 
 /// Says how much of an invoice must be paid, by when, and into which account.
-pub(crate) fn payment_terms(sheet: &Sheet<'_>, locale: Locale) -> Vec<String> {
+pub(crate) fn payment_terms(sheet: &Sheet<'_>, locale: Locale<'_>) -> Vec<String> {
     let Some(due) = &sheet.paper.payable else { return Vec::new() };
     let (amount, number) = (locale.money(due.amount), sheet.paper.number().unwrap_or_default());
     let mut terms = vec![locale.fill(words::PLEASE_PAY, &[&amount, &locale.date(due.by), &number])];
@@ -171,7 +174,7 @@ pub(crate) fn payment_terms(sheet: &Sheet<'_>, locale: Locale) -> Vec<String> {
 }
 
 /// Draws the sentences below the totals.
-pub(super) fn draw_remarks(pages: &mut Pages<'_>, sheet: &Sheet<'_>, locale: Locale) {
+pub(super) fn draw_remarks(pages: &mut Pages<'_>, sheet: &Sheet<'_>, locale: Locale<'_>) {
     let paper = sheet.paper;
     let of_kind = match paper.kind {
         _ if paper.supplied.is_some() || paper.payable.is_some() => None,
@@ -188,7 +191,8 @@ pub(super) fn draw_remarks(pages: &mut Pages<'_>, sheet: &Sheet<'_>, locale: Loc
     pages.skip(20.0);
     let remarks = [of_kind, of_partner].into_iter().flatten();
     let remarks = remarks.map(|remark| locale.fill(remark, &[&paper.partner]));
-    for remark in payment_terms(sheet, locale).into_iter().chain(remarks) {
+    let notes = crate::invoice_rules::legal_notes(paper).iter().map(|it| it.1.to_owned());
+    for remark in payment_terms(sheet, locale).into_iter().chain(remarks).chain(notes) {
         let lines = pages.wrap(&remark, Style::PLAIN, RIGHT - LEFT);
         pages.add(&[Row { padding: 1.0, ..Row::new(vec![Cell(Edge::Left(LEFT), lines)]) }]);
     }

@@ -1,9 +1,12 @@
 //! Chooses the words of a paper by its language, and formats its numbers and dates.
 
+use super::Sheet;
 use super::words::{self, Phrase};
 use domain::calendar::LocalDate;
+use domain::country::Country;
 use domain::money::{Currency, Money};
 use domain::paper::Paper;
+use std::collections::BTreeMap;
 
 /// Regions that write Spanish with a decimal point.
 const SPANISH_WITH_POINT: &[&str] =
@@ -23,7 +26,7 @@ enum DateForm {
 
 /// Language, formats and currency of a paper.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Locale {
+pub(crate) struct Locale<'a> {
     /// Place of the language in a [`Phrase`].
     language: usize,
     /// Separator of thousands.
@@ -32,11 +35,57 @@ pub(crate) struct Locale {
     pub(crate) point: char,
     date: DateForm,
     currency: Currency,
+    /// Texts of a language pack, by their names.
+    own: Option<&'a BTreeMap<String, String>>,
+    /// `None` for papers that use the words of the European Union.
+    country: Option<&'static Country>,
 }
 
-impl Locale {
-    pub(crate) fn of(paper: &Paper) -> Self {
-        Self::new(&paper.language, paper.currency)
+/// Lists the built-in texts of papers in a language, with their names in language packs. The
+/// places of values are numbered, so that a translation can order them.
+pub fn paper_texts(tag: &str) -> Vec<(String, String)> {
+    let language = words::LANGUAGES.iter().position(|it| *it == tag).unwrap_or(0);
+    let numbered = |phrase: Phrase| {
+        let text = phrase[language].to_owned();
+        let places = 0..text.matches("{}").count();
+        places.fold(text, |text, at| text.replacen("{}", &format!("{{{at}}}"), 1))
+    };
+    let used = words::ALL.iter().filter(|(name, phrase)| name_of(phrase) == Some(name));
+    used.map(|&(name, phrase)| (name.to_owned(), numbered(phrase))).collect()
+}
+
+/// Finds the name of a phrase in language packs. Equal phrases share the first one's.
+fn name_of(phrase: Phrase) -> Option<&'static str> {
+    words::ALL.iter().find(|it| it.1 == phrase).map(|it| it.0)
+}
+
+impl<'a> Locale<'a> {
+    pub(crate) fn of(Sheet { paper, wording, .. }: &'a Sheet<'_>) -> Self {
+        let Paper { language, currency, .. } = paper;
+        let (own, country) = (wording.as_ref().map(|it| &it.words), paper.customs());
+        let locale = Self { own, country, ..Self::new(language, *currency) };
+        let mark = |phrase| locale.own(phrase)?.parse().ok();
+        let group =
+            mark(words::THOUSANDS_MARK).map(|it| if it == ' ' { NO_BREAK_SPACE } else { it });
+        let point = mark(words::DECIMAL_MARK).unwrap_or(locale.point);
+        Self { point, group: group.unwrap_or(locale.group), ..locale }
+    }
+
+    fn own(self, phrase: Phrase) -> Option<&'a str> {
+        self.own?.get(name_of(phrase)?).map(String::as_str)
+    }
+
+    /// Returns the tag of the language in which a paper with this tag is written.
+    pub(super) fn tag(self, of_paper: &'a str) -> &'a str {
+        if self.own(words::TOTAL).is_some() { of_paper } else { words::LANGUAGES[self.language] }
+    }
+
+    /// Writes a tax number with its name.
+    pub(super) fn tax_number(self, number: &str) -> String {
+        match self.country.and_then(|it| it.tax_number_name) {
+            Some(name) => format!("{name}: {number}"),
+            None => self.fill(words::VAT_ID, &[number]),
+        }
     }
 
     /// Reads a BCP 47 tag. An unknown language becomes English.
@@ -56,19 +105,23 @@ impl Locale {
             ("en", "us") => (',', '.', DateForm::MonthFirst),
             _ => (',', '.', DateForm::DayFirst),
         };
-        let language = words::LANGUAGE.iter().position(|it| *it == name).unwrap_or(0);
-        Self { language, group, point, date, currency }
+        let language = words::LANGUAGES.iter().position(|it| *it == name).unwrap_or(0);
+        Self { language, group, point, date, currency, own: None, country: None }
     }
 
-    pub(crate) fn word(self, phrase: Phrase) -> &'static str {
-        phrase[self.language]
+    pub(crate) fn word(self, phrase: Phrase) -> &'a str {
+        let tax = self.country.filter(|_| phrase == words::TAX).and_then(|it| it.tax_name);
+        self.own(phrase).or(tax).unwrap_or(phrase[self.language])
     }
 
-    /// Puts values in the places of a phrase's `{}`. Braces in the values stay as they are.
+    /// Puts values in the places of a phrase: `{}`, or `{0}` in a pack. Braces in the values stay.
     pub(crate) fn fill(self, phrase: Phrase, values: &[&str]) -> String {
-        let mut parts = self.word(phrase).split("{}");
+        let mut parts = self.word(phrase).split('{');
         let first = parts.next().unwrap_or_default().to_owned();
-        parts.zip(values).fold(first, |text, (part, value)| text + value + part)
+        parts.enumerate().fold(first, |text, (next, part)| {
+            let (place, rest) = part.split_once('}').unwrap_or_default();
+            text + values.get(place.parse().unwrap_or(next)).unwrap_or(&"") + rest
+        })
     }
 
     pub(crate) fn currency(&self) -> &str {
@@ -112,6 +165,10 @@ impl Locale {
         let day = date.days_since(date.month_start()) + 1;
         let name = || self.word(words::MONTHS[month - 1]).chars().take(3).collect::<String>();
         match self.date {
+            _ if self.own(words::DATE_FORMAT).is_some() => {
+                let [day, month] = [format!("{day:02}"), format!("{month:02}")];
+                self.fill(words::DATE_FORMAT, &[&day, &month, &year.to_string()])
+            }
             DateForm::DayFirst => format!("{day} {} {year}", name()),
             DateForm::MonthFirst => format!("{} {day}, {year}", name()),
             DateForm::Digits(mark) => format!("{day:02}{mark}{month:02}{mark}{year}"),

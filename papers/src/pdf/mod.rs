@@ -1,4 +1,4 @@
-//! Draws papers as PDF, on A4 pages and with the used part of the font inside the file.
+//! Draws papers as PDF, on A4 or Letter pages and with the used part of the font inside the file.
 
 mod arabic;
 mod font;
@@ -13,12 +13,15 @@ pub(crate) mod words;
 use crate::Error;
 use domain::calendar::LocalDate;
 use domain::ids::OrderId;
+use domain::language::PaperWording;
 use domain::money::Money;
 use domain::paper::{Paper, PaperParty};
 use font::Fonts;
 use locale::Locale;
-use pages::{PAGE_HEIGHT, PAGE_WIDTH, Pages};
+use pages::{A4, LETTER, PAGE_WIDTH, Pages};
 use pdf_writer::{Filter, Pdf, Rect, Ref, Stream, TextStr};
+use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// Level of zlib. Higher ones take longer and save little.
 const COMPRESSION: u8 = 3;
@@ -33,6 +36,8 @@ pub struct Sheet<'a> {
     pub orders: Vec<ListedOrder>,
     /// Account into which an invoice is paid.
     pub bank: Option<crate::BankDetails>,
+    /// Words from a language pack, as they were when the paper was issued.
+    pub wording: Option<Arc<PaperWording>>,
 }
 
 /// Earnings from one order within a statement's period, or its fee within an invoice's.
@@ -50,16 +55,20 @@ pub struct ListedOrder {
 /// # Errors
 /// [`Error::Empty`], [`Error::TooManyCharacters`] or [`Error::Font`].
 pub fn pdf(sheets: &[Sheet<'_>]) -> Result<Vec<u8>, Error> {
-    let first = sheets.first().ok_or(Error::Empty)?.paper;
+    let sheet = sheets.first().ok_or(Error::Empty)?;
+    let (first, locale) = (sheet.paper, Locale::of(sheet));
     let mut fonts = Fonts::new()?;
     let mut file = PdfFile { pdf: Pdf::new(), next: Ref::new(1) };
     let [catalog, tree, info, regular, bold] = file.ids();
     let mut page_ids = Vec::new();
-    for content in sheets.iter().flat_map(|sheet| draw(sheet, &mut fonts)) {
+    let mut drawn = |it| draw(it, &mut fonts).into_iter().map(move |page| (page, size(it.paper)));
+    for (content, (width, height)) in sheets.iter().flat_map(&mut drawn) {
         let [page_id, content_id] = file.ids();
         file.stream(content_id, &content, |_| {});
         let mut page = file.pdf.page(page_id);
-        page.parent(tree).media_box(Rect::new(0.0, 0.0, PAGE_WIDTH, PAGE_HEIGHT));
+        // A wider page gets wider margins.
+        let left = (PAGE_WIDTH - width) / 2.0;
+        page.parent(tree).media_box(Rect::new(left, 0.0, left + width, height));
         page.contents(content_id);
         page.resources().fonts().pairs([(font::REGULAR, regular), (font::BOLD, bold)]);
         page_ids.push(page_id);
@@ -69,18 +78,33 @@ pub fn pdf(sheets: &[Sheet<'_>]) -> Result<Vec<u8>, Error> {
 
     let count = i32::try_from(page_ids.len()).expect("each page has an id, and ids are i32");
     file.pdf.pages(tree).kids(page_ids).count(count);
-    let locale = Locale::of(first);
-    file.pdf.catalog(catalog).pages(tree).lang(TextStr(locale.word(words::LANGUAGE)));
+    file.pdf.catalog(catalog).pages(tree).lang(TextStr(locale.tag(&first.language)));
     if sheets.len() == 1 {
         file.pdf.document_info(info).title(TextStr(&heading::name(first, locale)));
     }
     Ok(file.pdf.finish())
 }
 
+/// Removes the texts for which the font lacks a letter, so that papers use built-in words instead.
+///
+/// # Errors
+/// [`Error::Font`].
+pub fn drawable(mut texts: BTreeMap<String, String>) -> Result<BTreeMap<String, String>, Error> {
+    let mut fonts = Fonts::new()?;
+    let mut has = |letter| text::is_invisible(letter) || fonts.regular.has(letter);
+    texts.retain(|_, text| text.chars().all(&mut has));
+    Ok(texts)
+}
+
+/// Returns the width and the height of a paper's pages, in points.
+fn size(paper: &Paper) -> (f32, f32) {
+    if paper.customs().is_some_and(|it| it.has_letter_paper) { LETTER } else { A4 }
+}
+
 /// Returns the content of each page of a paper.
 fn draw(sheet: &Sheet<'_>, fonts: &mut Fonts) -> Vec<Vec<u8>> {
-    let (paper, locale) = (sheet.paper, Locale::of(sheet.paper));
-    let mut pages = Pages::new(fonts, paper.transliterates);
+    let (paper, locale) = (sheet.paper, Locale::of(sheet));
+    let mut pages = Pages::new(fonts, paper.transliterates, size(paper).1);
     heading::draw(&mut pages, sheet, locale);
     tables::draw(&mut pages, paper, locale);
     heading::draw_remarks(&mut pages, sheet, locale);

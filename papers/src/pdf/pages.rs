@@ -8,12 +8,13 @@ use super::text::{self, Line, Style};
 use pdf_writer::{Content, Str};
 
 pub(super) const PAGE_WIDTH: f32 = 595.28;
-pub(super) const PAGE_HEIGHT: f32 = 841.89;
+pub(super) const A4: (f32, f32) = (PAGE_WIDTH, 841.89);
+pub(super) const LETTER: (f32, f32) = (612.0, 792.0);
 pub(super) const LEFT: f32 = 56.0;
 pub(super) const RIGHT: f32 = PAGE_WIDTH - LEFT;
 /// Room between text and the edge of its background.
 pub(super) const INSET: f32 = 7.0;
-const TOP: f32 = PAGE_HEIGHT - 56.0;
+const TOP_MARGIN: f32 = 56.0;
 const BOTTOM: f32 = 72.0;
 const FOOTER: f32 = 56.0;
 /// Highest block that moves to the next page as a whole. Higher ones are split.
@@ -72,6 +73,8 @@ pub(super) struct Pages<'a> {
     transliterates: bool,
     full: Vec<Content>,
     page: Content,
+    /// Upper edge of the first row of a page.
+    top: f32,
     /// Upper edge of the next row.
     y: f32,
     /// Row that begins each further page.
@@ -79,13 +82,15 @@ pub(super) struct Pages<'a> {
 }
 
 impl<'a> Pages<'a> {
-    pub(super) fn new(fonts: &'a mut Fonts, transliterates: bool) -> Self {
+    pub(super) fn new(fonts: &'a mut Fonts, transliterates: bool, height: f32) -> Self {
+        let top = height - TOP_MARGIN;
         Self {
             fonts,
             transliterates,
             full: Vec::new(),
             page: Content::new(),
-            y: TOP,
+            top,
+            y: top,
             repeated: None,
         }
     }
@@ -127,7 +132,7 @@ impl<'a> Pages<'a> {
 
     fn turn_page(&mut self) {
         self.full.push(std::mem::replace(&mut self.page, Content::new()));
-        self.y = TOP;
+        self.y = self.top;
         if let Some(row) = self.repeated.clone() {
             self.draw(&row);
         }

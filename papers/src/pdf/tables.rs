@@ -31,7 +31,7 @@ struct Entry {
 }
 
 /// Draws the lines, the sums and the totals.
-pub(super) fn draw(pages: &mut Pages<'_>, paper: &Paper, locale: Locale) {
+pub(super) fn draw(pages: &mut Pages<'_>, paper: &Paper, locale: Locale<'_>) {
     let has_tax = paper.kind != PaperKind::Statement;
     let mut sums = Vec::new();
     if !paper.lines.is_empty() {
@@ -55,7 +55,7 @@ pub(super) fn draw(pages: &mut Pages<'_>, paper: &Paper, locale: Locale) {
 
 /// Draws the orders of a statement, or the deliveries of an invoice. The last row has the rest, so
 /// that the rows add up to it.
-pub(super) fn draw_orders(pages: &mut Pages<'_>, sheet: &super::Sheet<'_>, locale: Locale) {
+pub(super) fn draw_orders(pages: &mut Pages<'_>, sheet: &super::Sheet<'_>, locale: Locale<'_>) {
     if sheet.orders.is_empty() {
         return;
     }
@@ -91,12 +91,12 @@ pub(super) fn draw_orders(pages: &mut Pages<'_>, sheet: &super::Sheet<'_>, local
     pages.add_table(&rows);
 }
 
-fn head(label: Phrase, figures: &[Phrase], locale: Locale) -> Entry {
+fn head(label: Phrase, figures: &[Phrase], locale: Locale<'_>) -> Entry {
     let figures = figures.iter().map(|it| locale.fill(it, &[locale.currency()])).collect();
     Entry { label: locale.word(label).to_owned(), note: String::new(), figures }
 }
 
-fn entry(paper: &Paper, line: &PaperLine, has_tax: bool, locale: Locale) -> Entry {
+fn entry(paper: &Paper, line: &PaperLine, has_tax: bool, locale: Locale<'_>) -> Entry {
     let mut figures = Vec::new();
     if has_tax {
         let quantity = i64::from(line.quantity);
@@ -117,7 +117,7 @@ fn entry(paper: &Paper, line: &PaperLine, has_tax: bool, locale: Locale) -> Entr
     Entry { label: label(paper, line, locale).to_owned(), note, figures }
 }
 
-pub(crate) fn label<'a>(paper: &Paper, line: &'a PaperLine, locale: Locale) -> &'a str {
+pub(crate) fn label<'a>(paper: &Paper, line: &'a PaperLine, locale: Locale<'a>) -> &'a str {
     let is_courier = matches!(paper.payee, Some(Payee::Courier(_)));
     locale.word(match &line.item {
         LineItem::Dish(title) | LineItem::Adjustment(title) => return title,
@@ -163,7 +163,7 @@ pub(crate) fn earning(kind: PostingKind, is_cost: bool, is_courier: bool) -> Phr
     }
 }
 
-fn sums_by_rate(pages: &mut Pages<'_>, paper: &Paper, locale: Locale) -> Vec<Row> {
+fn sums_by_rate(pages: &mut Pages<'_>, paper: &Paper, locale: Locale<'_>) -> Vec<Row> {
     let entry = |(rate, (net, tax)): (Option<i64>, (Money, Money))| Entry {
         label: rate.map_or_else(|| locale.word(words::NO_TAX).to_owned(), |it| locale.rate(it)),
         note: String::new(),
@@ -209,7 +209,7 @@ fn table(pages: &mut Pages<'_>, left: f32, head: Entry, entries: Vec<Entry>) -> 
     [&head].into_iter().chain(&entries).enumerate().map(row).collect()
 }
 
-fn totals(pages: &mut Pages<'_>, paper: &Paper, left: f32, locale: Locale) -> Vec<Row> {
+fn totals(pages: &mut Pages<'_>, paper: &Paper, left: f32, locale: Locale<'_>) -> Vec<Row> {
     let (total_label, sum_label) = match paper.kind {
         PaperKind::Receipt | PaperKind::CommissionInvoice => (words::TOTAL, words::SUM_PAID),
         PaperKind::CreditNote if is_cancellation(paper) => (words::TOTAL, words::SUM_CANCELLED),

@@ -2,6 +2,7 @@
 //!
 //! With `FD_PAPER_SAMPLES` set to a folder, the drawn files stay there for a look at their layout.
 
+use crate::invoices::{details, in_country, xml};
 use crate::samples::{self, ODD_TEXTS, dish, draw, kinds, receipt, sepa_file, transfers};
 use domain::money::Money;
 use domain::paper::{Paper, PaperLine, Recipient};
@@ -9,7 +10,7 @@ use papers::SepaTransfer;
 use std::path::PathBuf;
 use std::process::Command;
 
-fn output(command: &mut Command) -> Result<String, String> {
+pub(crate) fn output(command: &mut Command) -> Result<String, String> {
     let output = command.output().unwrap();
     let [out, err] = [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap());
     if output.status.success() { Ok(out) } else { Err(out + &err) }
@@ -53,7 +54,8 @@ fn invoice_of_a_shop_lists_its_deliveries_and_says_how_to_pay() {
     let (order_id, reference) = (domain::ids::OrderId([0; 16]), "Café 17".to_owned());
     let orders = vec![papers::ListedOrder { order_id, date, amount, reference }];
     let bank = papers::BankDetails::parse("Marisol S.L.", "DE89370400440532013000", None).ok();
-    let pdf = papers::pdf(&[papers::Sheet { paper, recipient: None, orders, bank }]).unwrap();
+    let pdf = papers::pdf(&[papers::Sheet { paper, recipient: None, orders, bank, wording: None }])
+        .unwrap();
     let Some(text) = read_file("shop", &pdf) else { return };
     let iban = "IBAN DE89 3704 0044 0532 0130 00";
     assert_contains(&text, &["Please transfer", "11.00", iban, "20.00", "#0000 Café 17"]);
@@ -170,7 +172,7 @@ fn checker_refuses_a_wrong_sum_check_digit_element_or_character() {
 }
 
 /// Papers at the edges of EN 16931, and the usual ones.
-fn invoices() -> Vec<(&'static str, Paper)> {
+pub(crate) fn invoices() -> Vec<(&'static str, Paper)> {
     let with = |lines| Paper { lines, ..receipt() };
     let mut all = kinds("en").to_vec();
     let commission = all[4].1.clone();
@@ -218,8 +220,8 @@ fn invoices_pass_the_rules_of_en_16931_with_the_sums_of_their_pdf() {
         let paper = &Paper { recipient: Some(Recipient::Business(buyer.clone())), ..paper.clone() };
         let bank = papers::BankDetails::parse("Marisol S.L.", "DE89370400440532013000", None).ok();
         let (bank, recipient) = (bank.filter(|_| paper.payable.is_some()), Some(buyer.clone()));
-        let sheet = papers::Sheet { paper, recipient, orders: Vec::new(), bank };
-        let Ok(xml) = papers::ubl(&sheet, Some("IT")) else { continue };
+        let sheet = papers::Sheet { paper, recipient, orders: Vec::new(), bank, wording: None };
+        let Ok(xml) = papers::ubl(&sheet, Some("IT"), &Default::default()) else { continue };
         let xml = String::from_utf8(xml).unwrap();
         assert_contains(&xml, &[">1012 LG<", ">NL820001234B01<"]);
         assert!(!xml.contains(">FR<"), "{name}");
@@ -257,4 +259,44 @@ fn invoices_pass_the_rules_of_en_16931_with_the_sums_of_their_pdf() {
         let sign = if words[1] == "CreditNote" { "-" } else { "" };
         assert_contains(&pdf.replace(',', ""), &[&format!("Total {sign}{} ", words[4])]);
     }
+}
+
+#[test]
+fn invoices_pass_the_rules_of_germany_france_and_belgium() {
+    let Some(python) = test_needs::python_program("en16931", "python") else { return };
+    let folder = tempfile::tempdir().unwrap();
+    let save = |name: String, xml: String| std::fs::write(folder.path().join(name), xml).unwrap();
+    let greek = samples::party("Elia", "Ermou 1, 10563 Athina", "GR 094259216");
+    for (country, buyer, without_vat_id) in [
+        ("DE", "Torstraße 1 10119 Berlin|123 456 788", "30/123/45678"),
+        ("FR", "1 rue Neuve, 69001 Lyon|732 829 320 00074", "552 100 554"),
+        ("BE", "Meir 1, 2000 Antwerpen|0417.497.106", "0202.239.951"),
+    ] {
+        let (address, number) = buyer.split_once('|').unwrap();
+        let buyer = samples::party("Käufer & Co", address, number);
+        for (name, paper) in invoices() {
+            let mut paper = in_country(paper, country);
+            if name == "italian" {
+                paper.issuer.vat_id = without_vat_id.to_owned();
+            }
+            if papers::lack_of_ubl(&paper).is_none() && name != "yen" {
+                save(format!("{country}-{name}.xml"), xml(&paper, &buyer, &details()).unwrap());
+            }
+        }
+        let paper = in_country(receipt(), country);
+        save(format!("{country}-abroad.xml"), xml(&paper, &greek, &details()).unwrap());
+        // A paper that follows no country shows that the rules are really applied.
+        let old = Paper { country: None, ..paper };
+        save(format!("{country}-~old.xml"), xml(&old, &buyer, &details()).unwrap());
+    }
+    let script = include_str!("../check_invoices.py");
+    let lines = output(Command::new(python).args(["-c", script]).arg(folder.path())).unwrap();
+    // BR-DE-TMP-32 is only a hint: the paper of a returned refund knows no day of supply.
+    let failed = lines.lines().filter(|it| it.split(' ').count() > 5);
+    expect_test::expect![[r#"
+        BE-~old.xml Invoice 38.66 4.18 42.84 PEPPOL-EN16931-R001 PEPPOL-EN16931-R020 PEPPOL-EN16931-R010 PEPPOL-R004 PEPPOL-R007
+        DE-cancellation.xml Invoice 4.55 0.46 5.01 BR-DE-TMP-32
+        DE-~old.xml Invoice 38.66 4.18 42.84 PEPPOL-EN16931-R001 PEPPOL-EN16931-R020 PEPPOL-EN16931-R010 BR-DE-1 BR-DE-15 BR-DE-21 BR-DE-2 BR-DE-8 BR-DE-9
+        FR-~old.xml Invoice 38.66 4.18 42.84 BR-FR-05_BT-22-1 BR-FR-05_BT-22-2 BR-FR-05_BT-22-3 BR-FR-08_BT-23 BR-FR-10_BT-30 BR-FR-12_BT-49 BR-FR-13_BT-34"#]].assert_eq(&Vec::from_iter(failed).join("\n"));
+    assert_eq!(lines.lines().count(), 3 * 13);
 }

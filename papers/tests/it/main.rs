@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test that panics has done its job")]
 
 mod counterparts;
+mod invoices;
 mod pdf;
 mod samples;
 mod sepa;

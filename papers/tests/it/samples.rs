@@ -31,7 +31,7 @@ fn date(text: &str) -> LocalDate {
 }
 
 pub(crate) fn party(name: &str, address: &str, vat_id: &str) -> PaperParty {
-    PaperParty { name: name.into(), address: address.into(), vat_id: vat_id.into() }
+    PaperParty { name: name.into(), address: address.into(), vat_id: vat_id.into(), country: None }
 }
 
 fn line(item: LineItem, net: i64, millionths: Option<i64>) -> PaperLine {
@@ -48,6 +48,7 @@ pub(crate) fn receipt() -> Paper {
     let pizza = "Pizza Margherita (large, 2 × buffalo mozzarella, fresh basil)";
     Paper {
         lists_orders: false,
+        country: None,
         payable: None,
         paid_by_platform: Money::ZERO,
         paid_with: None,
@@ -75,6 +76,7 @@ pub(crate) fn receipt() -> Paper {
         tip: Money(250),
         no_invoice: None,
         transliterates: false,
+        wording: None,
         may_be_owed: false,
         supplied: None,
     }
@@ -181,7 +183,13 @@ pub(crate) fn draw(papers: &[Paper]) -> Vec<u8> {
         Some(party("Żaneta Wiśniewska", "ul. Piotrkowska 104\n90-926 Łódź", "PL725001"));
     let sheets: Vec<_> = papers
         .iter()
-        .map(|paper| Sheet { orders: Vec::new(), bank: None, paper, recipient: recipient.clone() })
+        .map(|paper| Sheet {
+            orders: Vec::new(),
+            bank: None,
+            wording: None,
+            paper,
+            recipient: recipient.clone(),
+        })
         .collect();
     papers::pdf(&sheets).unwrap()
 }

@@ -449,6 +449,7 @@ pub(crate) fn found_city() -> Proposal {
         centre: Position::from_degrees(52.5, 13.4).expect("a place"),
         rules: Rules::default(),
         founder: sign_up(0),
+        start: None,
     }));
     Proposal { actor: Actor::System, request_id: "found".into(), command }
 }

@@ -88,6 +88,8 @@ fn roundabout_is_one_step_and_its_direction_tells_whether_traffic_keeps_left() {
         TravelTimes::on(town.extract().prepare().unwrap(), Some(code)).keeps_left()
     };
     assert!(in_country(&quarter(), "JP") && !in_country(&quarter(), "PT"));
+    let on = |code| TravelTimes::on(quarter().extract().prepare().unwrap(), Some(code));
+    assert!(on("US").uses_miles() && !on("CA").uses_miles(), "whatever the speed limits are");
     assert!(!in_country(&right, "JP"), "the map knows better");
 }
 

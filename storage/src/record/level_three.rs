@@ -47,7 +47,7 @@ fn golden_bytes_of_the_fields_for_dispatch_do_not_change() {
     (delivery.assigned_at, delivery.meeting) = (Some(Timestamp(67)), Some(Box::new(meeting)));
     let (mut order, mut quote) = (samples::order(), samples::quote());
     (order.road, quote.road) = (Some(ROAD), Some(ROAD));
-    order.ride_pay = Some(RidePay { base: Money(300), way: Money(102) });
+    order.ride_pay = Some(RidePay { base: Money(300), way: Money(102), by_employee: false });
     let mut dish = samples::dish();
     dish.size = Some(DishSize::Large);
     // Also fixes the default limits of vehicles, by which cities without this section decide.

@@ -5,7 +5,7 @@ import type { States } from "../states.ts";
 import { atWork } from "./at-work.tsx";
 
 const page = (of: ComingHours) => () =>
-  atWork("operator", { title: "Plans", open: 2 }, () => <HoursView of={of} />);
+  atWork("operator", { title: "Plans", open: 2 }, () => <HoursView of={of} first="12" />);
 const empty = comingHours([]);
 const unknown = {
   basis: "nothing",

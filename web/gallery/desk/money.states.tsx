@@ -1,5 +1,6 @@
 import { untracked } from "@preact/signals";
 import type { ComponentChild } from "preact";
+import { CountryPage } from "../../src/desk/city/country.tsx";
 import { DayStartPage } from "../../src/desk/city/day-start.tsx";
 import { PayingPage } from "../../src/desk/city/paying.tsx";
 import { SellingPage } from "../../src/desk/city/selling.tsx";
@@ -51,6 +52,7 @@ export const MONEY = {
   papers: part("papers"),
   balances: part("balances"),
   "day-start": inDesk(() => <DayStartPage />),
+  country: inDesk(() => <CountryPage />),
   selling: inDesk(() => <SellingPage />),
   paying: inDesk(() => <PayingPage />),
   exports: part("exports"),

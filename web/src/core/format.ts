@@ -4,7 +4,8 @@
  */
 
 import { computed, signal } from "@preact/signals";
-import { language } from "./language.ts";
+import { builtIn, language } from "./language.ts";
+import type { CountryCustoms } from "./schema.ts";
 import { now } from "./time/clock.ts";
 import { ahead } from "./time/local.ts";
 
@@ -23,6 +24,10 @@ export const otherDecimals = new Map<string, number>();
 export const lacksRegion = signal(false);
 /** Local hour at which the day of reports and earnings begins. */
 export const dayBeginsHour = signal(0);
+
+/** Units and words of the city's country. */
+export const customs = signal<Partial<CountryCustoms>>({});
+export const inMiles = (): boolean => /^miles/.test(customs.value.distances ?? "");
 
 /** Sets the city's time zone, country, currency and its decimals, which all formats use. */
 export const setRegion = (
@@ -59,13 +64,24 @@ const tagOf = (spoken: string): string => {
     : (WITHOUT_REGION[spoken] ?? spoken);
 };
 
+/** Tag for `Intl`, with Latin digits. A language that it lacks has the formats of the built-in one. */
+export const formatTag = (spoken = language.value): string => {
+  let tag: string | undefined;
+  try {
+    [tag] = Intl.NumberFormat.supportedLocalesOf(tagOf(spoken));
+  } catch {
+    // The tag is malformed.
+  }
+  return `${new Intl.Locale(tag ?? tagOf(builtIn.value), { numberingSystem: "latn" })}`;
+};
+
 const made = new Map<string, unknown>();
 /** Caches formats, because creating one is slow and using it is fast. */
 export const once = <T>(make: (language: string) => T, ...names: string[]): T => {
-  const key = [language.value, region.value, ...names].join("|");
+  const key = [language.value, builtIn.value, region.value, ...names].join("|");
   let format = made.get(key) as T | undefined;
   if (format === undefined) {
-    format = make(tagOf(language.value));
+    format = make(formatTag());
     made.set(key, format);
   }
   return format;
@@ -181,14 +197,29 @@ const unit = (name: string, digits: number): Intl.NumberFormat => {
   return once((tag) => new Intl.NumberFormat(tag, options), name, `${digits}`);
 };
 
-/** Formats a duration: "25 min". The abbreviation is the same in every language. */
-export const minutes = (value: number): string => `${count(Math.round(value))}\u00a0min`;
+/** Formats a duration: "25 min". The abbreviation is the same in every built-in language. */
+export const minutes = (value: number): string =>
+  language.value.split("-")[0] === builtIn.value
+    ? `${count(Math.round(value))}\u00a0min`
+    : unit("minute", 0).format(value);
 
-/** Formats a distance: "600 m", "2.1 km" */
-export const distance = (metres: number): string =>
-  metres < 950
-    ? unit("meter", 0).format(Math.round(metres / 10) * 10)
-    : unit("kilometer", 1).format(metres / 1_000);
+type Length = [name: string, metres: number];
+
+/** Unit of long distances, such as those in prices. */
+export const longUnit = (): Length => (inMiles() ? ["mile", 1_609.344] : ["kilometer", 1_000]);
+
+/** Unit in which people say a distance. */
+export const unitFor = (metres: number): Length => {
+  if (metres >= (inMiles() ? 300 : 950)) return longUnit();
+  if (!inMiles()) return ["meter", 1];
+  return customs.value.distances === "miles_yards" ? ["yard", 0.9144] : ["foot", 0.3048];
+};
+
+/** Formats a distance: "600 m", "2.1 km", "500 ft", "1.3 mi" */
+export const distance = (metres: number): string => {
+  const [name, size] = unitFor(metres);
+  return unit(name, 1).format(size > 1 ? metres / size : Math.round(metres / size / 10) * 10);
+};
 
 /** Joins names to a list: "A, B and C" */
 export const list = (names: string[]): string =>

@@ -184,6 +184,7 @@ export type Assignments = {
   city_paused_until?: Time | null;
   courier_id: string;
   deliveries: Assigned[];
+  is_employed?: boolean;
   later_shifts?: NextShift[];
   next_shift?: NextShift | null;
   no_offers?: NoOffers | null;
@@ -459,22 +460,27 @@ export type ChannelStatus = {
   problem?: string | null;
   providers: NoticeProvider[];
 };
+export type CheckKind = "licence" | "insurance" | "work_permit" | "vehicle" | "hygiene" | "alcohol" | "other";
 export type ChoiceVerdict = "chosen" | "dearer" | "no_place" | "declined" | "unfit";
 export type City = {
+  alcohol_age?: number | null;
   bounds: CityBounds;
   centre: Point;
   company?: Company | null;
   country?: string | null;
   currency: string;
+  customs?: CountryCustoms | null;
   day_begins_hour?: number | null;
   decimals: number;
   lacks?: NoticeChannel[];
   language: string;
   languages: string[];
+  lower_alcohol_age?: number | null;
   map?: CityMap | null;
   name: string;
   nodes: string[];
   number: number;
+  packs?: LanguagePack[];
   payment: CityPayment;
   push_key?: string | null;
   samples_blocked?: boolean;
@@ -506,6 +512,13 @@ export type CityPayment = {
   methods?: WayToPay[];
   no_cash?: boolean;
   public_key?: string | null;
+};
+export type CityRota = {
+  couriers: CourierRota[];
+  more_couriers: number;
+};
+export type CityRotaPatch = {
+  couriers: CourierRotaRequest[];
 };
 export type CityRules = {
   answer_days: number;
@@ -772,6 +785,21 @@ export type Conversation = {
   may_write_to: MessageParty[];
   messages: OrderMessage[];
 };
+export type CountryCustoms = {
+  cuisine?: string | null;
+  distances: string;
+  emergency?: string | null;
+  number_first: boolean;
+  phone_example?: string | null;
+  tax_name?: string | null;
+  tax_number_name?: string | null;
+};
+export type CountryTerms = {
+  alcohol_age?: number | null;
+  effective_from?: Time | null;
+  local_papers: boolean;
+  lower_alcohol_age?: number | null;
+};
 export type Counts = {
   claims: number;
   couriers_free: number;
@@ -875,6 +903,7 @@ export type Courier = {
   awaits_approval?: boolean;
   carrying: string[];
   courier_id: string;
+  is_employed?: boolean;
   later_shifts?: NextShift[];
   name?: string | null;
   next_shift?: NextShift | null;
@@ -901,6 +930,14 @@ export type CourierHandOverRequest = {
   place?: Point | null;
   reason: string;
   to?: string | null;
+};
+export type CourierHours = {
+  cost?: Money | null;
+  courier_id: string;
+  employed_s: number;
+  name?: string | null;
+  shifts: WorkedShift[];
+  worked_s: number;
 };
 export type CourierLoginAnswer = Tokens & {
   account_id: string;
@@ -946,6 +983,23 @@ export type CourierReasons = {
   state: DeliveryState;
   unfit?: UnfitCourier[];
 };
+export type CourierRota = {
+  account_id: string;
+  calendar_path?: string | null;
+  courier_id: string;
+  days_off: DaysOff[];
+  hourly_costs?: HourlyCost[];
+  is_employed: boolean;
+  name?: string | null;
+  shifts: NextShift[];
+  vehicle: Vehicle;
+  version: number;
+  week: Hours;
+};
+export type CourierRotaRequest = {
+  courier_id: string;
+  rota: RotaRequest;
+};
 export type CourierRoute = {
   courier_id: string;
   directions?: Directions | null;
@@ -987,10 +1041,17 @@ export type CourierStatusPatch = {
   reason?: FailReason | null;
   status: CourierStatus;
 };
+export type CourierWeek = {
+  courier_id: string;
+  week: Hours;
+};
 export type CourierWork = {
   cash: EarningsRow[];
+  checks?: DocumentCheck[];
   deliveries: ArchivedDelivery[];
   earnings: EarningsRow[];
+  rota?: CourierRota | null;
+  shifts?: WorkedShift[];
 };
 export type CuisineCount = {
   cuisine: string;
@@ -1013,6 +1074,10 @@ export type DayOfWeek = "monday" | "tuesday" | "wednesday" | "thursday" | "frida
 export type DayStart = {
   begins_hour: number;
   effective_from?: Time | null;
+};
+export type DaysOff = {
+  from: string;
+  to: string;
 };
 export type DebtCleared = "paid" | "forgiven";
 export type DecideRequest = {
@@ -1069,6 +1134,14 @@ export type DeliveredCorrection = {
   fault?: Fault | null;
   reason: string;
   truth: DeliveryTruth;
+};
+export type DeliveryCosts = {
+  courier_minutes: number;
+  deliveries: number;
+  margin: Money;
+  margin_per_courier_hour: Money;
+  riding_minutes: number;
+  waiting_minutes: number;
 };
 export type DeliveryCouriers = {
   callout: Money;
@@ -1280,6 +1353,13 @@ export type DisruptionRequest = {
 export type Disruptions = {
   data: Disruption[];
 };
+export type DocumentCheck = {
+  kind: CheckKind;
+  valid_until: string;
+};
+export type DocumentChecks = {
+  checks: DocumentCheck[];
+};
 export type Done = {
   index: number;
 };
@@ -1312,6 +1392,11 @@ export type EarningsRow = {
   parts: Part[];
   what: LedgerWhat;
 };
+export type EmployeeFigures = {
+  cost: Money;
+  shifts_to_check: number;
+  worked_s: number;
+};
 export type EraseOwnRequest = {
   password: string;
 };
@@ -1323,7 +1408,7 @@ export type Erased = {
   index: number;
   pending?: OtherCity[];
 };
-export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "second_factor_needed" | "second_factor_wrong" | "second_factor_missing" | "contact_unconfirmed" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "decision_unknown" | "decision_closed" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "map_refused" | "time_in_doubt" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "credit_limit" | "tariff_missing" | "standing_delivery_unknown" | "link_ended" | "support_needed" | "payment_too_low" | "not_at_door" | "voucher_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "debt_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "service_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
+export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "second_factor_needed" | "second_factor_wrong" | "second_factor_missing" | "contact_unconfirmed" | "role_too_new" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "decision_unknown" | "decision_closed" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "language_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "cold_off" | "map_refused" | "time_in_doubt" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "cash_limit" | "credit_limit" | "tariff_missing" | "standing_delivery_unknown" | "link_ended" | "support_needed" | "payment_too_low" | "not_at_door" | "voucher_limit" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "debt_open" | "cash_held" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "details_missing" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "service_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "history_away" | "history_damaged" | "gateway_silent" | "no_node";
 export type EtaWindow = {
   from: Time;
   to: Time;
@@ -2353,6 +2438,22 @@ export type Holidays = {
   effective_from?: Time | null;
   holidays: string[];
 };
+export type HourCosts = {
+  costs: DeliveryCosts;
+  hour: number;
+};
+export type HourOutcome = {
+  couriers: number;
+  late: number;
+};
+export type HourlyCost = {
+  cost?: Money | null;
+  since: Time;
+};
+export type HourlyCostRequest = {
+  amount: number | null;
+  from?: string | null;
+};
 export type Hours = {
   friday?: string[];
   monday?: string[];
@@ -2361,6 +2462,16 @@ export type Hours = {
   thursday?: string[];
   tuesday?: string[];
   wednesday?: string[];
+};
+export type HoursPatch = {
+  reason: string;
+  replaces?: Time | null;
+  times?: ShiftTimes | null;
+};
+export type HoursWorked = {
+  couriers: CourierHours[];
+  from: string;
+  to: string;
 };
 export type IfUnavailable = "remove" | "substitute" | "cancel_order";
 export type Instead = "remove" | {
@@ -2396,6 +2507,7 @@ export type InvoicePayment = {
 };
 export type InvoiceTo = {
   address?: string;
+  country?: string | null;
   name: string;
   vat_id?: string;
 };
@@ -2434,6 +2546,25 @@ export type KnownCaller = {
   addresses: Address[];
   no_sms?: boolean;
   recipient?: string | null;
+};
+export type LanguageList = {
+  languages: LanguageState[];
+};
+export type LanguagePack = {
+  fallback: string;
+  right_to_left?: boolean;
+  tag: string;
+  version: string;
+};
+export type LanguageState = {
+  built_in: boolean;
+  fuzzy: number;
+  on: boolean;
+  outdated: number;
+  parts: TranslatedPart[];
+  shipped: boolean;
+  tag: string;
+  uploaded: number;
 };
 export type LedgerRow = {
   at: Time;
@@ -2759,10 +2890,13 @@ export type NearestRoads = NavFacts & {
   waypoints: NavWaypoint[];
 };
 export type Need = {
+  account_id?: string | null;
   advice?: string | null;
   case_id?: string | null;
   claim_id?: string | null;
   courier_id?: string | null;
+  courier_name?: string | null;
+  date?: string | null;
   delivery_id?: string | null;
   detail?: string | null;
   kind: NeedKind;
@@ -2774,7 +2908,7 @@ export type Need = {
   since: Time;
   title: string;
 };
-export type NeedKind = "delivery_failed" | "pin_locked" | "courier_left" | "courier_silent" | "hand_over_stuck" | "courier_missing" | "kitchen_silent" | "order_late" | "message" | "last_shift_ends" | "standing_failed" | "server_missing" | "payments_stuck" | "disk_filling" | "backup_fails" | "backup_history" | "backup_proof" | "time_in_doubt" | "mail_fails" | "sms_fails" | "certificate_ends" | "server_warning" | "payment_difference" | "fraud_case" | "claim" | "failed_notice";
+export type NeedKind = "delivery_failed" | "pin_locked" | "courier_left" | "courier_silent" | "hand_over_stuck" | "courier_missing" | "kitchen_silent" | "order_late" | "message" | "last_shift_ends" | "standing_failed" | "server_missing" | "payments_stuck" | "disk_filling" | "backup_fails" | "backup_history" | "backup_proof" | "time_in_doubt" | "mail_fails" | "sms_fails" | "certificate_ends" | "server_warning" | "payment_difference" | "fraud_case" | "claim" | "failed_notice" | "hours_to_check" | "check_expires";
 export type NewContactRequest = {
   code: string;
   contact: string;
@@ -3150,6 +3284,11 @@ export type OwnIntegrations = {
   keys: Key[];
   webhooks: Webhook[];
 };
+export type PackTexts = {
+  areas: Record<string, Record<string, string[]>>;
+  plurals: string;
+  version: string;
+};
 export type Page_AuditEntry = {
   data: AuditEntry[];
   has_more: boolean;
@@ -3510,6 +3649,7 @@ export type Plans = {
 export type PlatformFigures = {
   courier_pay: Money;
   disputes: Money;
+  employees?: EmployeeFigures | null;
   fees: Money;
   margin: Money;
   tips: Money;
@@ -3859,9 +3999,55 @@ export type ReplacedKeys = {
   left: number;
   replaced: number;
 };
+export type Replay = {
+  days: ReplayDay[];
+  days_left_out: string[];
+  matches_reality: boolean;
+  runs: number;
+  suggested?: CourierWeek[] | null;
+  total: ReplayComparison;
+};
+export type ReplayComparison = {
+  late_by_new_promises: ReplayRange;
+  orders: number;
+  real: ReplayFigures;
+  tried: ReplayFigures;
+  unchanged: ReplayFigures;
+};
+export type ReplayDay = {
+  date: string;
+  figures: ReplayComparison;
+  hours: ReplayHour[];
+};
+export type ReplayFigures = {
+  cost: Money;
+  courier_hours: number;
+  late: ReplayRange;
+  to_door_minutes?: ReplayRange | null;
+  undelivered: ReplayRange;
+};
+export type ReplayHour = {
+  from: Time;
+  orders: number;
+  real: HourOutcome;
+  tried: HourOutcome;
+  unchanged: HourOutcome;
+};
+export type ReplayRange = {
+  high: number;
+  low: number;
+  mean: number;
+};
 export type ReplayRequest = {
   after?: string | null;
   event?: string | null;
+};
+export type ReplayTrial = {
+  from?: string | null;
+  orders_per_trip?: number | null;
+  rota?: CourierWeek[];
+  suggest_for_percent?: number | null;
+  to?: string | null;
 };
 export type ReplyRequest = {
   text: string;
@@ -4006,6 +4192,17 @@ export type RestaurantCompanyRequest = {
   sold: boolean;
   vat_id: string;
 };
+export type RestaurantCost = {
+  hours: HourCosts[];
+  name: string;
+  restaurant_id: string;
+  total: DeliveryCosts;
+};
+export type RestaurantCosts = {
+  from: string;
+  restaurants: RestaurantCost[];
+  to: string;
+};
 export type RestaurantCreated = {
   restaurant_id: string;
 };
@@ -4114,6 +4311,11 @@ export type RoleRequest = {
 };
 export type Roles = {
   data: Role[];
+};
+export type RotaRequest = {
+  days_off?: DaysOff[];
+  version?: number | null;
+  week: Hours;
 };
 export type RowState = "ready" | "doubtful" | "similar" | "booked" | "wrong";
 export type Rule = "closing" | "special" | "holiday" | "week";
@@ -4376,6 +4578,16 @@ export type SettleDecisionRequest = {
   explanation?: string | null;
   state: DecisionState;
 };
+export type ShiftBreak = {
+  from: Time;
+  until: Time;
+};
+export type ShiftCorrection = {
+  at: Time;
+  by: string;
+  reason?: string | null;
+  recorded?: ShiftTimes | null;
+};
 export type ShiftEndRequest = {
   until: Time;
 };
@@ -4384,6 +4596,11 @@ export type ShiftPatch = {
   shift?: NextShift | null;
 };
 export type ShiftState = "absent" | "silent" | "working" | "coming" | "off";
+export type ShiftTimes = {
+  breaks?: ShiftBreak[];
+  from: Time;
+  until: Time;
+};
 export type Shop = {
   agreement?: ShopAgreement | null;
   credit_left: Money;
@@ -4614,10 +4831,15 @@ export type TaxDetails = {
   address: string;
   birth_date?: string | null;
   country: string;
+  email?: string | null;
+  first_name?: string | null;
+  last_name?: string | null;
   name: string;
   postcode?: string | null;
   register_number?: string | null;
+  residence?: string | null;
   tax_number: string;
+  vat_id?: string | null;
 };
 export type TaxLine = {
   base: Money;
@@ -4637,6 +4859,11 @@ export type Taxes = {
 };
 export type TermsPut = {
   dry_run?: DryRun | null;
+  version: number;
+};
+export type TermsSection_CountryTerms = {
+  next?: CountryTerms;
+  now: CountryTerms;
   version: number;
 };
 export type TermsSection_DayStart = {
@@ -4728,6 +4955,11 @@ export type TrailPoint = {
 };
 export type TransferRequest = {
   to?: number | null;
+};
+export type TranslatedPart = {
+  part: string;
+  texts: number;
+  translated: number;
 };
 export type TravelTable = NavFacts & {
   destinations: NavWaypoint[];
@@ -4944,6 +5176,17 @@ export type WordExplained = {
   weight: number;
   word: string;
 };
+export type WorkedShift = {
+  correction?: ShiftCorrection | null;
+  cost?: Money | null;
+  date: string;
+  employed_s: number;
+  is_running: boolean;
+  last_delivery_at?: Time | null;
+  needs_check: boolean;
+  times: ShiftTimes;
+  worked_s: number;
+};
 export type Workplace = {
   name: string;
   restaurant_id: string;
@@ -5119,6 +5362,20 @@ export type Routes = {
     headers: None;
     body: BulkRequest;
     answer: BulkAnswer;
+  };
+  "GET /v1/admin/checks/{id}": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: DocumentChecks;
+  };
+  "PUT /v1/admin/checks/{id}": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: DocumentChecks;
+    answer: Done;
   };
   "GET /v1/admin/claims": {
     path: None;
@@ -5323,6 +5580,20 @@ export type Routes = {
     body: CompanyChange;
     answer: CompanyWithTexts;
   };
+  "GET /v1/admin/country": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: TermsSection_CountryTerms;
+  };
+  "PUT /v1/admin/country": {
+    path: None;
+    query: { dry_run?: boolean };
+    headers: { "If-Match": string };
+    body: CountryTerms;
+    answer: TermsPut;
+  };
   "GET /v1/admin/coupons": {
     path: None;
     query: { limit?: number; cursor?: string };
@@ -5378,6 +5649,20 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: Page_Courier;
+  };
+  "PUT /v1/admin/couriers/{id}/hourly-cost": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: HourlyCostRequest;
+    answer: Done;
+  };
+  "PATCH /v1/admin/couriers/{id}/hours": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: HoursPatch;
+    answer: Done;
   };
   "DELETE /v1/admin/couriers/{id}/quarantine": {
     path: { id: string };
@@ -5567,6 +5852,55 @@ export type Routes = {
     headers: { "If-Match": string };
     body: Holidays;
     answer: TermsPut;
+  };
+  "GET /v1/admin/hours": {
+    path: None;
+    query: { from?: string; to?: string; courier_id?: string; all?: boolean; format?: string };
+    headers: None;
+    body: undefined;
+    answer: HoursWorked;
+  };
+  "GET /v1/admin/languages": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: LanguageList;
+  };
+  "GET /v1/admin/languages/template": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: string;
+  };
+  "GET /v1/admin/languages/{tag}": {
+    path: { tag: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: string;
+  };
+  "PUT /v1/admin/languages/{tag}": {
+    path: { tag: string };
+    query: None;
+    headers: None;
+    body: Blob;
+    answer: LanguageState;
+  };
+  "DELETE /v1/admin/languages/{tag}": {
+    path: { tag: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: undefined;
+  };
+  "POST /v1/admin/languages/{tag}/enable": {
+    path: { tag: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: LanguageState;
   };
   "GET /v1/admin/ledger": {
     path: None;
@@ -5988,12 +6322,26 @@ export type Routes = {
     body: RefundPaidRequest;
     answer: Refund;
   };
+  "POST /v1/admin/replays": {
+    path: None;
+    query: None;
+    headers: None;
+    body: ReplayTrial;
+    answer: Replay;
+  };
   "GET /v1/admin/report": {
     path: None;
     query: { from?: string; to?: string; restaurant_id?: string; payee?: string; format?: string; table?: string };
     headers: None;
     body: undefined;
     answer: Report;
+  };
+  "GET /v1/admin/restaurant-costs": {
+    path: None;
+    query: { from?: string; to?: string; format?: string };
+    headers: None;
+    body: undefined;
+    answer: RestaurantCosts;
   };
   "PUT /v1/admin/restaurant/{id}/agreement": {
     path: { id: string };
@@ -6072,6 +6420,20 @@ export type Routes = {
     body: RoleEnd;
     answer: Done;
   };
+  "GET /v1/admin/rota": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: CityRota;
+  };
+  "PATCH /v1/admin/rota": {
+    path: None;
+    query: None;
+    headers: None;
+    body: CityRotaPatch;
+    answer: Done;
+  };
   "GET /v1/admin/search": {
     path: None;
     query: None;
@@ -6127,6 +6489,13 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: string;
+  };
+  "GET /v1/admin/seller-report/xml": {
+    path: None;
+    query: { year?: number; tax_number?: string; only_complete?: boolean };
+    headers: None;
+    body: undefined;
+    answer: Blob;
   };
   "GET /v1/admin/selling": {
     path: None;
@@ -6232,6 +6601,13 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: Suggestions;
+  };
+  "GET /v1/calendars/{key}": {
+    path: { key: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: string;
   };
   "GET /v1/carrying/{order_id}/{secret}": {
     path: { order_id: string; secret: string };
@@ -6345,6 +6721,13 @@ export type Routes = {
     body: undefined;
     answer: Earnings;
   };
+  "GET /v1/delivery/{id}/hours": {
+    path: { id: string };
+    query: { from?: string; to?: string };
+    headers: None;
+    body: undefined;
+    answer: HoursWorked;
+  };
   "GET /v1/delivery/{id}/live": {
     path: { id: string };
     query: None;
@@ -6434,6 +6817,20 @@ export type Routes = {
     query: None;
     headers: None;
     body: CourierSignupRequest;
+    answer: Done;
+  };
+  "GET /v1/delivery/{id}/rota": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: CourierRota;
+  };
+  "PUT /v1/delivery/{id}/rota": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: RotaRequest;
     answer: Done;
   };
   "GET /v1/delivery/{id}/route": {
@@ -6617,6 +7014,13 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: Done;
+  };
+  "GET /v1/languages/{tag}/{app}": {
+    path: { tag: string; app: string };
+    query: { version?: string };
+    headers: None;
+    body: undefined;
+    answer: PackTexts;
   };
   "POST /v1/login": {
     path: None;
@@ -7530,7 +7934,7 @@ export type Routes = {
   };
   "POST /v1/restaurant/{id}/menu/file": {
     path: { id: string };
-    query: { dry_run?: boolean; leave_out?: boolean; language?: string; currency?: string; columns?: string; codes?: string; heading_row?: number; sizes?: string; mark_alcohol?: boolean; sheet?: string };
+    query: { dry_run?: boolean; leave_out?: boolean; language?: string; currency?: string; columns?: string; codes?: string; heading_row?: number; sizes?: string; mark_alcohol?: boolean; alcohol?: string; sheet?: string };
     headers: None;
     body: Blob;
     answer: MenuFileTaken;

@@ -165,6 +165,7 @@ const LiveShift = ({
       city={{ name, centre }}
       here={here.value}
       today={earned && { earned: earned.total, deliveries: earned.deliveries }}
+      isEmployed={work.value?.is_employed}
       vehicle={courier.vehicle as Vehicle}
       waitAt={place && Date.parse(place.until) > now() ? place : undefined}
       waiting={<LiveWaiting here={here.value} />}

@@ -8,12 +8,14 @@ import { t as checkText } from "../core/texts/device-check/index.ts";
 import { t as payoutText } from "../core/texts/payouts/index.ts";
 import { t as rulesText } from "../core/texts/rules/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
+import { t as shiftText } from "../core/texts/shifts/index.ts";
 import { t as trackerText } from "../core/texts/tracker/index.ts";
 import { now } from "../core/time/clock.ts";
 import { city } from "../screens/city.ts";
 import { CitySwitch } from "../screens/city-list.tsx";
 import { Guarded } from "../screens/crashed.tsx";
 import { OwnDecisions } from "../screens/decisions/own.tsx";
+import { laterPages } from "../screens/later.tsx";
 import { Lost } from "../screens/lost.tsx";
 import { startPush } from "../screens/push/device.ts";
 import { startApp } from "../screens/start.tsx";
@@ -39,10 +41,13 @@ import { watchShift } from "./shift/shift-times.tsx";
 import { TrackerPage } from "./tracker/page.tsx";
 import { watchLosses } from "./work/taking.ts";
 import { isOpen, startWork, work } from "./work/work.ts";
+import "../core/texts/country-words.ts";
 import "../ui/more-icons.ts";
 
 /** Maximum age of news that is shown at once. Older news is only listed on its own page. */
 const NEW_MS = 60_000;
+
+const Later = laterPages("courier-later", () => import("./later.ts"));
 
 const Stranger = () => {
   const isApplying = pages.now.value.name === "apply" || account.value !== undefined;
@@ -117,7 +122,19 @@ const OpenPage = () => {
     case "rules":
       return (
         <Screen title={rulesText("dispatch")} back={{ href: pages.to("me") }}>
-          <DispatchRules withChoices />
+          <DispatchRules withChoices isEmployed={work.value?.is_employed} />
+        </Screen>
+      );
+    case "rota":
+      return (
+        <Screen title={shiftText("my_rota")} back={{ href: pages.to("me") }}>
+          <Later page="OwnRota" />
+        </Screen>
+      );
+    case "hours":
+      return (
+        <Screen title={shiftText("my_hours")} back={{ href: pages.to("me") }}>
+          <Later page="OwnHours" />
         </Screen>
       );
     case "tracker":

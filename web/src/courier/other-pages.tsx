@@ -54,7 +54,12 @@ export const PayPage = () => {
       />
       <Shown<Earnings> key={name} name={name} read={read}>
         {(earnings) => (
-          <Pay earnings={earnings} lacksAccount={account && !account.way} table={table} />
+          <Pay
+            isEmployed={assigned.value?.is_employed}
+            earnings={earnings}
+            lacksAccount={account && !account.way}
+            table={table}
+          />
         )}
       </Shown>
     </>

@@ -9,6 +9,8 @@ export const pages = router("/courier/", {
   messages: "messages",
   me: "me",
   tracker: "me/tracker",
+  rota: "me/rota",
+  hours: "me/hours",
   check: "me/check",
   apply: "apply",
   decisions: "decisions",

@@ -89,7 +89,7 @@ export const Screen = ({ children, ...screen }: Screen) => {
       text: t("me"),
       href: pages.to("me"),
       icon: "person",
-      open: name === "me" || name === "tracker" || name === "check",
+      open: ["me", "tracker", "check", "rota", "hours"].includes(name),
     },
   ];
   const waiting = outbox.waiting.value.filter((entry) => entry.owner === owner.value);

@@ -7,20 +7,8 @@ import { Picture, type PictureSize } from "../ui/pictures/picture.tsx";
 import { sceneOf } from "../ui/pictures/scenes.ts";
 import { photoOf } from "./pictures.ts";
 
-/** Cuisine that "regional" means in a country. */
-const REGIONAL: Record<string, string> = {
-  AT: "austrian",
-  BR: "brazilian",
-  DE: "german",
-  ES: "spanish",
-  FR: "french",
-  IT: "italian",
-  MX: "mexican",
-  PT: "portuguese",
-};
-
 export const Cover = ({ of, size = "card" }: { of: RestaurantSummary; size?: PictureSize }) => {
-  const regional = REGIONAL[city().value?.country ?? ""];
+  const regional = city().value?.customs?.cuisine ?? undefined;
   // Many restaurants have their cuisine only in their name, such as "Pizzeria Roma".
   const keys = [...of.cuisines, ...of.name.split(" ")].map(cuisineKey);
   const cuisines = keys.map((key) => (key === "regional" && regional) || key);

@@ -8,7 +8,7 @@ import { AwaitedScript } from "../screens/crashed.tsx";
 import { pages } from "./pages.ts";
 
 export type Later = typeof import("./later.tsx");
-const later = signal<Later | undefined>();
+export const later = signal<Later | undefined>();
 const isMissing = signal(false);
 
 /** Loads the script with everything except the first page. */

@@ -3,11 +3,14 @@
  * page.
  */
 
+import "../core/texts/country-words.ts";
 import "../ui/more-icons.ts";
 import "./later.css";
 
 export { returnToCity } from "../core/login/visits.ts";
 export { LoginSheet } from "../screens/login/sheet.tsx";
+export { withNumberFirst } from "../screens/places/number-first.ts";
+export { typedRest } from "../screens/places/typed-rest.ts";
 export { startPush } from "../screens/push/device.ts";
 export { DisruptionNotes } from "./disruptions.tsx";
 export { FilterSheet } from "./find/filter-sheet.tsx";

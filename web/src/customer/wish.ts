@@ -3,8 +3,9 @@
 import { signal } from "@preact/signals";
 import { keptAs, small } from "../core/device/device.ts";
 import { onForget } from "../core/login/session.ts";
-import type { Address, Point, SavedAddress, When } from "../core/schema.ts";
+import type { Point, SavedAddress } from "../core/schema.ts";
 import { now } from "../core/time/clock.ts";
+import { later } from "./from-later.tsx";
 
 /** Address that the customer has entered. */
 export type Door = {
@@ -103,15 +104,9 @@ const remember = (door: Door) => {
 };
 
 /** Formats an address: "Calle del Faro 12, 2B" */
-export const doorLines = ({ street, unit }: Door): string =>
+export const doorLines = ({ street, unit, lacksNumber }: Door): string =>
+  (lacksNumber && unit && later.value?.withNumberFirst(street, unit.trim())) ||
   [street, unit?.trim()].filter(Boolean).join(", ");
-
-/** Converts an address to the format of an order. */
-export const addressOf = (door: Door): Address => ({
-  lines: doorLines(door),
-  point: door.point,
-  door_note: door.note?.trim() || undefined,
-});
 
 /** Converts a saved address to the format of this app. */
 export const doorOf = (saved: SavedAddress): Door => ({
@@ -121,6 +116,3 @@ export const doorOf = (saved: SavedAddress): Door => ({
   label: saved.label ?? undefined,
   address_id: saved.address_id,
 });
-
-/** Time in the format of an order. */
-export const whenOf = ({ at }: Wish): When => (at ? { slot: at } : "asap");

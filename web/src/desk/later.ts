@@ -27,6 +27,7 @@ export { DecisionQueue } from "./queues/decisions.tsx";
 export { Fraud } from "./queues/fraud.tsx";
 export { Messages } from "./queues/messages.tsx";
 export { Reviews } from "./queues/reviews.tsx";
+export { Unsettled } from "./queues/unsettled.tsx";
 export { Rescue } from "./rescue/sheet.tsx";
 export { FirstOperator } from "./setup/first-operator.tsx";
 export { RestoredNotice } from "./setup/restored.tsx";

@@ -39,6 +39,7 @@ import { shortOf } from "./parts/short.ts";
 import { personName, workName } from "./people/titles.ts";
 import { useCourierNames } from "./plans/courier-name.ts";
 import { firstWaiting, QueuesPage, useCounts, waiting } from "./queues/page.tsx";
+import "../core/texts/country-words.ts";
 import "../ui/more-icons.ts";
 import "./desk.css";
 
@@ -47,7 +48,7 @@ type Place = typeof pages.now.value;
 /** Menu entry to which an address belongs. */
 const wayOf = ({ name }: Place) => {
   if (name === "order") return "orders";
-  if (name === "hours") return "plans";
+  if (name === "hours" || name === "worked") return "plans";
   if (name === "queue") return "queues";
   if (name === "finance" || name === "run") return "money";
   if (name === "part") return "city";
@@ -94,6 +95,7 @@ const Content = ({ place }: { place: Place }) => {
       return <Later page="OrderPage" id={place.values.id} key={place.values.id} />;
     case "plans":
     case "hours":
+    case "worked":
       return <Later page="PlanTabs" open={place.name} />;
     case "queues":
       return <QueuesPage />;

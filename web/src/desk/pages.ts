@@ -10,6 +10,7 @@ export const pages = router("/desk/", {
   order: "orders/:id",
   plans: "plans",
   hours: "plans/hours",
+  worked: "plans/worked",
   queues: "queues",
   queue: "queues/:part",
   people: "people",

@@ -17,6 +17,7 @@ import { runOffShift } from "./shift/off-shift.ts";
 import { runShift } from "./shift/shift.ts";
 import { Start } from "./shift/start.tsx";
 import { here, isOnShift, recallTablet, workplace } from "./shift/tablet.ts";
+import "../core/texts/country-words.ts";
 import "../ui/more-icons.ts";
 
 const Page = () => {

@@ -1,5 +1,7 @@
 /** Converts positions to points of the Mercator projection, which all web maps use. */
 
+import { unitFor } from "../core/format.ts";
+
 export type Place = { lat: number; lng: number };
 /**
  * Point of the projection. It is 0, 0 in the north-western corner of the world, and 1, 1 in the
@@ -41,7 +43,8 @@ export const scaleOf = (
   widest = 110,
 ): { metres: number; width: number } => {
   const pixel = metresPerPixel(y, zoom);
-  const zeros = 10 ** Math.floor(Math.log10(pixel * widest));
+  const [, size] = unitFor(pixel * widest);
+  const zeros = size * 10 ** Math.floor(Math.log10((pixel * widest) / size));
   const metres = ([5, 2, 1].find((step) => step * zeros <= pixel * widest) ?? 1) * zeros;
   return { metres, width: metres / pixel };
 };

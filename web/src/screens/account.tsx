@@ -7,7 +7,8 @@ import { isRefused } from "../core/api/call-error.ts";
 import { call } from "../core/api/nodes.ts";
 import { explain } from "../core/api/problems.ts";
 import { untilAnswered } from "../core/api/until-answered.ts";
-import { chooseLanguage, LANGUAGES, type Language, language } from "../core/language.ts";
+import { small } from "../core/device/device.ts";
+import { chooseLanguage, language } from "../core/language.ts";
 import { changePassword, logOut } from "../core/login/logins.ts";
 import { sendCode } from "../core/login/send-code.ts";
 import { askForCode, guest, me } from "../core/login/session.ts";
@@ -20,8 +21,10 @@ import { OneOf } from "../ui/forms/choice.tsx";
 import { Field, useText } from "../ui/forms/field.tsx";
 import { Sheet } from "../ui/layout/sheet.tsx";
 import { toast } from "../ui/layout/toast.tsx";
+import { city, selectLanguage } from "./city.ts";
 import { CitySwitch } from "./city-list.tsx";
 import { ExportCard } from "./export.tsx";
+import { languageName, offeredLanguages } from "./languages.ts";
 import { useChannels, whyNoCode } from "./login/channels.ts";
 import { AccountForm } from "./login/form.tsx";
 import { IntegrationList } from "./own-integrations.tsx";
@@ -54,9 +57,10 @@ export const AccountSettings = ({
       <OneOf
         label={shared("language")}
         value={language.value}
-        options={LANGUAGES.map((value) => ({
+        options={offeredLanguages().map((value) => ({
           value,
-          text: <span lang={value}>{NAMES[value]}</span>,
+          // Everybody finds their language by its own name.
+          text: <bdi lang={value}>{languageName(value, value)}</bdi>,
         }))}
         onChange={speak}
       />
@@ -70,23 +74,19 @@ export const AccountSettings = ({
   </div>
 );
 
-/** Name of each language in that language, so that everybody finds their own. */
-const NAMES: Record<Language, string> = {
-  en: "English",
-  de: "Deutsch",
-  es: "Español",
-  pt: "Português",
-  fr: "Français",
-};
-
 const complain = (error: unknown) => toast({ text: explain(error).text, kind: "bad" });
 
 /** Changes the language of the page, and also that of messages. */
-const speak = (chosen: Language) => {
+const speak = (chosen: string) => {
   chooseLanguage(chosen);
+  void selectLanguage(city().value);
+  // A repeated request sends the latest choice, whose pack may still be loading.
   const save = async () =>
     isLoggedIn() &&
-    call("PATCH /v1/me", { body: { locale: language.peek() }, city: guest.value?.city });
+    call("PATCH /v1/me", {
+      body: { locale: small.read<string>("language") },
+      city: guest.value?.city,
+    });
   void untilAnswered(save).catch(complain);
 };
 

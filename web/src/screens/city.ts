@@ -4,7 +4,8 @@ import { effect } from "@preact/signals";
 import { answer, knowNodes, loadFile, pauseFor } from "../core/api/nodes.ts";
 import { Content } from "../core/api/store.ts";
 import { hasCities, openCity } from "../core/cities.ts";
-import { dayBeginsHour, lacksRegion, setRegion } from "../core/format.ts";
+import { small } from "../core/device/device.ts";
+import { customs, dayBeginsHour, lacksRegion, setRegion } from "../core/format.ts";
 import { findLanguage } from "../core/language.ts";
 import type { City, CityMap } from "../core/schema.ts";
 import { Ground, ground, type TileFile } from "../map/tiles.ts";
@@ -22,6 +23,13 @@ const read = () => answer("GET /v1/city");
 /** Loads the data of the city again, for example after an interruption. */
 export const loadCity = (): Promise<void> => city().refresh(read);
 
+/** Selects the language. The script for packs is loaded only if the city has or had some. */
+export const selectLanguage = async (of?: City): Promise<void> => {
+  const hasPacks = of?.packs ?? small.read<object>("packs");
+  const script = hasPacks && (await import("../core/texts/packs.ts").catch(() => undefined));
+  return script ? script.selectPack(of) : findLanguage(of?.language);
+};
+
 /**
  * Applies the data of the city to formats, map and requests, also after changes. Must be called
  * once.
@@ -38,8 +46,9 @@ export const followCity = (): Promise<void> => {
     const isUsable = !hasCities() || value.nodes.includes(location.origin);
     knowNodes(isUsable ? value.nodes : [], openCity.value?.slug ?? value.slug);
     setRegion(value.time_zone, value.country ?? undefined, value.currency, value.decimals);
+    customs.value = value.customs ?? {};
     dayBeginsHour.value = value.day_begins_hour ?? 0;
-    findLanguage(value.language);
+    void selectLanguage(value);
     applyBrand(value);
     follow(value.map ?? undefined);
   });

@@ -8,7 +8,7 @@ import { useLayoutEffect } from "preact/hooks";
 import { inCurrency } from "../core/format.ts";
 import { t } from "../core/texts/numbers/index.ts";
 import { Field } from "../ui/forms/field.tsx";
-import { numberOf, SIGNS, typedOf, type Unit } from "./number.ts";
+import { numberOf, signOf, typedOf, type Unit } from "./number.ts";
 
 type NumberField = {
   label: string;
@@ -41,9 +41,14 @@ export const NumberField = (props: NumberField) => {
     typed.value = shown(value);
     isEdited.value = false;
   }, [value, unit, currency]);
+  // A limit is rounded when it is shown in miles.
+  const parsed = (text: string) => {
+    const number = numberOf(text, unit, currency);
+    return [least, most].find((it) => it !== undefined && shown(it) === shown(number)) ?? number;
+  };
   const faultOf = (text: string): string | undefined => {
     if (text.trim() === "" && empty !== undefined) return undefined;
-    const number = numberOf(text, unit, currency);
+    const number = parsed(text);
     if (number === undefined) {
       return t("no_number", { example: shown(numberOf("12.5", unit, currency)) || "12" });
     }
@@ -53,10 +58,10 @@ export const NumberField = (props: NumberField) => {
   const read = (text: string) => {
     isEdited.value = true;
     if (faultOf(text)) return;
-    passed.value = numberOf(text, unit, currency) ?? null;
+    passed.value = parsed(text) ?? null;
     onChange(passed.value);
   };
-  const sign = unit === "money" ? currency : SIGNS[unit];
+  const sign = signOf(unit, currency);
   return (
     <Field
       label={sign ? `${label} (${sign})` : label}

@@ -24,6 +24,8 @@ export type Times = Pick<
 };
 
 const USUAL_MS = 4 * HOUR_MS;
+/** Number of announced shifts that are shown at first. A rota announces many. */
+const FIRST_LINES = 2;
 const AHEAD_MS = 14 * DAY_MS;
 /** Time for which the server still accepts a start that has passed. */
 const JUST_PASSED_MS = 10 * MINUTE_MS;
@@ -53,7 +55,9 @@ export const NextLines = ({
   const all = [of.next_shift ?? [], of.later_shifts ?? []]
     .flat()
     .filter((it) => Date.parse(it.until) > now());
-  const lines = onPress || all.length === 0 ? [...all, undefined] : all;
+  const isWhole = useSignal(false);
+  const shown = isWhole.value ? all : all.slice(0, FIRST_LINES);
+  const lines = onPress || all.length === 0 ? [...shown, undefined] : shown;
   return (
     <>
       {lines.map((shift, place) => (
@@ -64,6 +68,16 @@ export const NextLines = ({
           onPress={onPress && (() => onPress(shift))}
         />
       ))}
+      {shown.length < all.length && (
+        <Button
+          kind="quiet"
+          onPress={() => {
+            isWhole.value = true;
+          }}
+        >
+          {t("all_shifts", { count: all.length })}
+        </Button>
+      )}
     </>
   );
 };

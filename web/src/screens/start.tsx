@@ -2,6 +2,7 @@
 
 import { type ComponentChildren, type ComponentType, render } from "preact";
 import { connection } from "../core/api/connection.ts";
+import { atMost } from "../core/api/patience.ts";
 import { forgetOldContent } from "../core/api/store.ts";
 import { hasCities, inCity } from "../core/cities.ts";
 import { nameDevice } from "../core/device/device.ts";
@@ -9,7 +10,7 @@ import { findLanguage } from "../core/language.ts";
 import { account, guest, learnMe, me, needLogin, startSession } from "../core/login/session.ts";
 import { loadTexts } from "../core/texts/files.ts";
 import { shared } from "../core/texts/shared/index.ts";
-import { followCity, loadCity } from "./city.ts";
+import { followCity, loadCity, selectLanguage } from "./city.ts";
 import { CityList } from "./city-list.tsx";
 import { Crashed, Guarded } from "./crashed.tsx";
 import { enterCity } from "./find-city.ts";
@@ -28,6 +29,8 @@ type App = {
 
 /** Time between two attempts to reach a node while none answers. */
 const LOOK_MS = 5_000;
+/** Maximum time that the first page waits for the language pack on the device. */
+const PACK_MS = 2_000;
 
 /** Whether the browser has the newest features that the apps use: for requests, toasts and colours. */
 const isRecent = () =>
@@ -66,6 +69,7 @@ const start = async (app: App) => {
   void loadTexts(name);
   if (!isRecent()) return show(app, () => <p class="card">{shared("too_old")}</p>);
   if (!(await enterCity())) return show(app, () => <CityList />);
+  await atMost(PACK_MS, selectLanguage());
   startSession();
   if (account.peek() && !me.peek()) void learnMe();
   // Roles belong to a city, so people at work need their account there at once.

@@ -3,10 +3,15 @@
 import "./chart.css";
 
 export type Bar = { name: string; value: number };
+/** Further values for each bar, on the same scale. An earlier series is drawn paler. */
+type Series = { name: string; values: number[]; look: "bar" | "line"; isEarlier: boolean };
 type BarChart = {
   /** Description for screen readers. */
   label: string;
   bars: Bar[];
+  /** Name of the bars in the legend, which a chart with `series` has. */
+  name?: string;
+  series?: Series[];
   /** Formats a value, which is an integer. */
   show: (value: number) => string;
 };
@@ -24,8 +29,8 @@ const stepFor = (range: number): number => {
   return power * ([1, 2, 5].find((factor) => factor * power * 4 >= range) ?? 10);
 };
 
-export const BarChart = ({ label, bars, show }: BarChart) => {
-  const values = bars.map(({ value }) => value);
+export const BarChart = ({ label, bars, name, series = [], show }: BarChart) => {
+  const values = [...bars.map(({ value }) => value), ...series.flatMap((it) => it.values)];
   const [least, most] = [Math.min(0, ...values), Math.max(1, ...values)];
   const step = stepFor(most - least);
   const [low, high] = [Math.floor(least / step) * step, Math.ceil(most / step) * step];
@@ -36,8 +41,17 @@ export const BarChart = ({ label, bars, show }: BarChart) => {
   const isShort = bars.every(({ name }) => name.length <= 5);
   const every = Math.ceil(bars.length / (isShort ? SHORT_NAMES : NAMES));
   const margin = `${Math.max(...lines.map((value) => show(value).length)) + 1}ch`;
+  const classOf = (it: Series) => `series-${it.look}${it.isEarlier ? " earlier" : ""}`;
+  const mark = (of: Series, value: number, at: number) => {
+    const top = `${y(value)}%`;
+    if (of.look === "line") {
+      return <line key={at} x1={`${at * slot}%`} x2={`${(at + 1) * slot}%`} y1={top} y2={top} />;
+    }
+    const x = `${(at + 0.5) * slot - (of.isEarlier ? width / 2 : 0)}%`;
+    return <rect key={at} x={x} width={`${width / 2}%`} y={top} height={`${y(0) - y(value)}%`} />;
+  };
   return (
-    <div class="bar-chart" style={{ "--scale": margin }}>
+    <div class={name ? "bar-chart with-series" : "bar-chart"} style={{ "--scale": margin }}>
       <svg role="img" aria-label={label}>
         {lines.map((value) => (
           <g key={value}>
@@ -71,7 +85,22 @@ export const BarChart = ({ label, bars, show }: BarChart) => {
             )}
           </g>
         ))}
+        {series.map((one) => (
+          <g key={one.name} class={classOf(one)}>
+            {one.values.map((value, at) => mark(one, value, at))}
+          </g>
+        ))}
       </svg>
+      {name && (
+        <ul class="side wrap" aria-hidden="true">
+          <li>{name}</li>
+          {series.map((one) => (
+            <li key={one.name} class={classOf(one)}>
+              {one.name}
+            </li>
+          ))}
+        </ul>
+      )}
     </div>
   );
 };

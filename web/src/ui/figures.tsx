@@ -29,6 +29,10 @@ type FigureTable = {
   /** The first cell of a row names it, and the others are numbers. */
   rows: ComponentChildren[][];
   sum?: ComponentChildren[];
+  /** Column by which the rows are sorted. */
+  order?: { at: number; isRising: boolean };
+  /** Makes the heads buttons. */
+  onSort?: (column: number) => void;
 };
 
 const cellsOf = ([name, ...numbers]: ComponentChildren[], key = 0) => (
@@ -41,15 +45,27 @@ const cellsOf = ([name, ...numbers]: ComponentChildren[], key = 0) => (
 );
 
 /** Table that scrolls by itself if it is too long or too wide. */
-export const FigureTable = ({ label, heads, rows, sum }: FigureTable) => (
+export const FigureTable = ({ label, heads, rows, sum, order, onSort }: FigureTable) => (
   // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys scroll it
   <section class="figure-table" aria-label={label} tabIndex={0}>
     <table class="number">
       <thead>
         <tr>
-          {heads.map((head) => (
-            <th key={head} scope="col">
-              {head}
+          {heads.map((head, at) => (
+            <th
+              key={head}
+              scope="col"
+              aria-sort={
+                order?.at === at ? (order.isRising ? "ascending" : "descending") : undefined
+              }
+            >
+              {onSort ? (
+                <button type="button" onClick={() => onSort(at)}>
+                  {head}
+                </button>
+              ) : (
+                head
+              )}
             </th>
           ))}
         </tr>

@@ -45,7 +45,12 @@ export const icons = signal<Partial<Record<IconName, string>>>(LINES);
 
 /** Shows an icon. `filled` is for a selected heart or star. */
 export const Icon = ({ name, filled }: { name: IconName; filled?: boolean }) => (
-  <svg class={filled ? "icon filled" : "icon"} viewBox="0 0 24 24" aria-hidden="true">
+  <svg
+    class={filled ? "icon filled" : "icon"}
+    data-icon={name}
+    viewBox="0 0 24 24"
+    aria-hidden="true"
+  >
     <path d={icons.value[name]} />
   </svg>
 );

@@ -139,7 +139,7 @@ describe("allergens, ages, extras and tax classes in a running city", { skip }, 
       await box(form, "milk").uncheck();
     });
     await saved("allergens", { Glass: ["eggs", "fish", "sulphites"] });
-    await saved("min_age", { Wine: 18, Glass: 18, Cider: 16, Vodka: 18, Booster: 16 });
+    await saved("min_age", { Wine: 18, Glass: 18, Cider: 19, Vodka: 18, Booster: 16 });
     await saved("no_allergens", { Rice: true, Stew: undefined, Lime: true });
     await saved("max_quantity", { Lime: 3 });
   });
@@ -160,7 +160,7 @@ describe("allergens, ages, extras and tax classes in a running city", { skip }, 
     await shows(customer, "leave out dishes whose allergens are not stated");
     await search("cider");
     await follow(customer, /^Cider/);
-    await shows(sheet(customer), "Ages 16 and over");
+    await shows(sheet(customer), "Ages 19 and over");
     await press(customer, "Close");
 
     await shows(

@@ -255,7 +255,7 @@ describe("paying at a bank", { skip }, () => {
 
   test("operator downloads the books and the yearly report", async () => {
     await desk.goto(`${told.node}/desk/money/exports`);
-    for (const name of ["Download the books", /^20\d\d$/]) {
+    for (const name of ["Download the books", /^20\d\d CSV$/]) {
       const [file] = await Promise.all([
         desk.waitForEvent("download"),
         desk.getByRole("button", { name }).last().click(),

@@ -118,7 +118,7 @@ describe("a bakery in a running city", { skip }, () => {
 
   story("the desk sees tomorrow's work without a courier, and the bakery's rules", async () => {
     const desk = await openDesk(devices, node, city.operator);
-    await desk.goto(`${node}/desk/plans/hours`);
+    await desk.goto(`${node}/desk/plans/hours?next=48`);
     await shows(desk, "07:00: 6 deliveries", "couriers on shift: 0 of 3 needed");
     await devices.draw();
     await desk.goto(`${node}/desk/people/work/${told("FD_RESTAURANT")}`);

@@ -39,7 +39,7 @@ const CODE = "0815";
 const STATES: CourierStatus[] = ["at_store", "picked_up", "at_door", "failed", "returning"];
 const LAST: CourierStatus[] = ["delivered", "returned", "dropped"];
 
-export const courierCity = () => {
+export const courierCity = (more: Partial<Courier> = {}) => {
   const courier: Courier = {
     courier_id: "cou_1",
     account_id: "courier@marisol.example",
@@ -48,6 +48,7 @@ export const courierCity = () => {
     online: false,
     auto_accept: false,
     carrying: [],
+    ...more,
   };
   let offers: Offer[] = [];
   let deliveries: Assigned[] = [];
@@ -138,8 +139,17 @@ export const courierCity = () => {
     },
     "GET /v1/delivery/assignments": () => {
       offers = offers.filter(({ expires_at }) => Date.parse(expires_at) > Date.now());
-      const { courier_id, online, shift_until, next_shift } = courier;
-      return { courier_id, online, shift_until, next_shift, offers, deliveries, wait_at };
+      const { courier_id, online, shift_until, next_shift, is_employed } = courier;
+      return {
+        courier_id,
+        online,
+        shift_until,
+        next_shift,
+        is_employed,
+        offers,
+        deliveries,
+        wait_at,
+      };
     },
     "GET /v1/delivery/{id}/route": () => {
       const [from, stops] = [positions.at(-1)?.point ?? START, planOf(deliveries)];

@@ -2,6 +2,7 @@
 
 import type { Event, Order } from "../../src/core/schema.ts";
 import { cityTerms, page } from "./desk/city.ts";
+import { languagesPart } from "./desk/languages.ts";
 import { chance, couriers, idOf, minutesAgo, money, orders, restaurants } from "./desk/made.ts";
 import { openingPart } from "./desk/opening.ts";
 import { plans, reasonsOf } from "./desk/plans.ts";
@@ -17,8 +18,8 @@ import {
 } from "./desk/queues.ts";
 import { couriersFor } from "./desk/rescue.ts";
 import { moderatedReviews } from "./kitchen/reviews.ts";
+import { rotaPart } from "./rota.ts";
 import { type Part, refuse, type Stream } from "./server.ts";
-import { hoursPart } from "./shifts.ts";
 import { STANDING } from "./standing.ts";
 
 const PEOPLE = [
@@ -53,7 +54,8 @@ export const deskPart = (): Part => {
   return {
     ...cityTerms((version) => tell("city.terms_changed", { version })),
     ...openingPart(),
-    ...hoursPart(),
+    ...rotaPart(),
+    ...languagesPart(),
     "POST /v1/admin/people/{account_id}/contact": ({ path }) => ({
       data: [{ ...path, name: PEOPLE[0], login: "ana@example.org", verified: true }],
     }),

@@ -18,7 +18,7 @@ import { type Part, refuse } from "./server.ts";
 const pageOf = <T>(data: T[]) => ({ data, has_more: false });
 const pdf = () => new Blob(["%PDF-1.7\n"], { type: "application/pdf" });
 /** Returns a table instead of the usual answer if the request asks for one. */
-const orTable = <T>({ format }: { format?: string }, usual: T): T =>
+export const orTable = <T>({ format }: { format?: string }, usual: T): T =>
   format === "csv" ? (new Blob(["name\nŁódź\n"], { type: "text/csv" }) as T) : usual;
 const papersOf = (query: { kind?: string; format?: string }) =>
   orTable(query, pageOf(madePapers().filter(({ kind }) => kind === (query.kind ?? kind))));

@@ -17,6 +17,7 @@ const ROLES: Record<string, Partial<Me>> = {
   kitchen: { restaurants: [{ restaurant_id: "res_1", name: "Ramen del Puerto", role: "manager" }] },
   courier: { courier_id: "cou_1" },
   operator: { operator: "operator" },
+  support: { operator: "support" },
 };
 
 export const peoplePart = (): Part => {

@@ -1,7 +1,9 @@
 /** Answers of the fake server about shifts and the coming hours. */
 
 import type { ComingHours, Courier, CourierShifts } from "../../src/core/schema.ts";
+import { localOf } from "../../src/core/time/local.ts";
 import { HOUR_MS, iso } from "../../src/core/time/shifts.ts";
+import { ZONE } from "./desk/rota.ts";
 import type { Part } from "./server.ts";
 
 /** Start of the hour that lies this many after the current one. */
@@ -44,11 +46,17 @@ export const staff = (): CourierShifts[] =>
     ...it,
   }));
 
+/** Orders in the hours from 13:00, after the first day. */
+const USUAL = [2, 1, 0, 0, 0, 0, 2, 4, 5, 2];
+
 /** An evening on which one courier is missing in the third and the fourth hour. */
 export const comingHours = (couriers = staff()): ComingHours => ({
-  hours: Array.from({ length: 48 }, (_, at) => {
-    const [from, orders] = [hourAt(at), [2, 4, 6, 5, 3, 2, 1][at % 24] ?? 0];
-    const isThere = ({ state, shift_until, next_shift: next }: CourierShifts) =>
+  hours: Array.from({ length: 192 }, (_, at) => {
+    const from = hourAt(at);
+    const usual = USUAL[Number.parseInt(localOf(from, ZONE)[1], 10) - 13];
+    const orders = (at < 24 ? [2, 4, 6, 5, 3, 2, 1][at] : usual) ?? 0;
+    const isThere = ({ state, shift_until, next_shift: next, later_shifts }: CourierShifts) =>
+      later_shifts?.some((it) => it.from <= from && from < it.until) ||
       from < (shift_until ?? "") ||
       (state !== "absent" && next && next.from <= from && from < next.until);
     return {
@@ -66,14 +74,3 @@ export const comingHours = (couriers = staff()): ComingHours => ({
   couriers,
   more_couriers: 0,
 });
-
-export const hoursPart = (): Part => {
-  const couriers = staff();
-  return {
-    ...shiftsPart((id) => couriers.find(({ courier_id }) => courier_id === id)),
-    "GET /v1/admin/coming-hours": ({ query }) => {
-      const all = comingHours(couriers);
-      return { ...all, hours: all.hours.slice(0, Number(query.hours ?? 12)) };
-    },
-  };
-};

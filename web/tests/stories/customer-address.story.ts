@@ -41,3 +41,29 @@ test("typed house number is kept if the map has only the street", { skip }, asyn
   await page.getByRole("button", { name: "Save", exact: true }).click();
   await address.and(page.locator("[aria-invalid]:focus")).waitFor();
 });
+
+test("city in the United States has miles, and the house number first", { skip }, async (t) => {
+  const parts = [customerPart({ step_ms: 3_600_000 })];
+  const { open, context } = await openApps(t, parts, { serviceWorkers: "block" });
+  const customs = { distances: "miles_feet", number_first: true, tax_name: "Sales tax" };
+  await context.route(/v1\/city$/, async (route) =>
+    route.fulfill({ json: { ...(await (await route.fetch()).json()), country: "US", customs } }),
+  );
+  const position = { lat: 43.549, lng: -5.918 };
+  const data = [{ label: "Boston Street", detail: "Marisol", kind: "street", position }];
+  await context.route(/v1\/places\?/, (route) => route.fulfill({ json: { data } }));
+  const page = await open("/app/");
+  await returns(page);
+  await page.getByRole("link", { name: /2 dishes are in your basket/ }).click();
+  await unfold(page, "Delivery to");
+  await page.getByRole("button", { name: "Change", exact: true }).first().click();
+  const quote = page.waitForRequest((it) => it.postData()?.includes("2500 Boston Street") ?? false);
+  await page.getByLabel("Number and street").fill("2500 Boston St");
+  await page.getByRole("button", { name: /^Boston Street\s*Marisol/ }).click();
+  await quote;
+  await page
+    .getByText(/^\d+ ft$/)
+    .first()
+    .waitFor();
+  assert.doesNotMatch(await page.locator("main").innerText(), /VAT/);
+});

@@ -9,9 +9,9 @@ const MOST_STEPS = 150;
 const focused = (page: Page): Promise<string> =>
   page.evaluate(() => {
     const { activeElement } = document;
-    // Dialogs and the page itself are skipped, because their text includes that of all elements in
-    // them.
-    const isUsed = activeElement?.matches("a, button, input, select, textarea, [tabindex]");
+    // The page, a dialog or a part of them has the focus when its control has gone. They are
+    // skipped, because their text includes that of all elements in them.
+    const isUsed = activeElement?.matches("a, button, input, select, textarea, [tabindex='0']");
     const here = isUsed ? (activeElement as HTMLInputElement) : undefined;
     const names = [...(here?.labels ?? []), here];
     // biome-ignore lint/performance/useDomNodeTextContent: drawings have titles that nobody sees

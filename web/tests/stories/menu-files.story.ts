@@ -25,13 +25,31 @@ test("owner corrects a preview, exports the menu, and is warned of alcohol", {
   await page.getByLabel(/Language of column .?A/).selectOption("pt");
   await page.getByLabel("Allergens: X").selectOption("sesame");
   await press(page, "Confirm these meanings");
-  await page.getByText("Check the age for drinks").click();
+  const [drinks, ramen] = [page.getByLabel("Bebidas"), page.getByLabel("Ramen", { exact: true })];
+  assert.deepEqual([await drinks.inputValue(), await ramen.inputValue()], ["yes", "no"]);
+  await ramen.selectOption("yes");
+  await page.getByText("With alcohol: 4 of 4").click();
+  await page.getByRole("switch", { name: "Tantanmen" }).click();
+  await shows(page, "With alcohol: 3 of 4");
+  const isAnswered = (request: { url: () => string }) => request.url().includes("Ramen%3Dyes");
+  await Promise.all([
+    page.waitForResponse(isAnswered),
+    page.getByLabel("E · Precio terraza").selectOption("ignore"),
+  ]);
+  await Promise.all([
+    page.waitForResponse(isAnswered),
+    page.getByLabel("E · Precio terraza").selectOption("price"),
+  ]);
+  await shows(page, "With alcohol: 3 of 4");
+  const take = page.getByRole("button", { name: /valid dishes/ });
+  assert.ok(await take.isDisabled());
+  await page.getByText("Every dish with alcohol is marked").click();
   const saving = page.waitForRequest(/leave_out/);
-  await page.getByRole("button", { name: /valid dishes/ }).click();
+  await take.click();
   const sent = new URL((await saving).url()).searchParams;
   assert.deepEqual(
-    ["language", "columns", "codes", "mark_alcohol"].map((name) => sent.get(name)),
-    ["es", "E=price,A=name:pt", "allergens:X=sesame,diets:V=vegetarian", "false"],
+    ["language", "columns", "codes", "alcohol"].map((name) => sent.get(name)),
+    ["es", "A=name:pt,E=price", "allergens:X=sesame,diets:V=vegetarian", "Ramen=yes,A5=no"],
   );
 
   const download = page.waitForEvent("download");

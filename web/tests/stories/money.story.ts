@@ -11,6 +11,7 @@ import { customerPart } from "../stand-in/customer.ts";
 import { couriers } from "../stand-in/desk/made.ts";
 import { deskPart } from "../stand-in/desk.ts";
 import { madeKitchen } from "../stand-in/kitchen.ts";
+import { madePapers } from "../stand-in/money/made.ts";
 import { moneyPart } from "../stand-in/money.ts";
 import { peoplePart } from "../stand-in/people.ts";
 import { type Part, refuse } from "../stand-in/server.ts";
@@ -233,6 +234,11 @@ test("money: operator enters tax details, and is asked before a job is forgotten
   await page.goto(new URL(`/desk/people/work/${couriers[3]?.courier_id}`, page.url()).href);
   await press(page, "Enter tax details");
   await page.getByLabel("Full or legal name").fill("Carl Berg");
+  await page.getByLabel("Date of birth").fill("1980-02-29");
+  await confirm(page, "Save");
+  await shows(page, "Fill this in");
+  await page.getByLabel("First name").fill("Carl");
+  await page.getByLabel("Last name").fill("Berg");
   await confirm(page, "Save");
   await shows(page, "Change tax details");
   await page.getByRole("switch", { name: /^Employed/ }).click();
@@ -241,4 +247,58 @@ test("money: operator enters tax details, and is asked before a job is forgotten
   await confirm(page, "Was never employed");
   await page.getByRole("dialog").waitFor({ state: "hidden" });
   assert.deepEqual(sent[1], { is_employed: false });
+});
+
+test("money: tax details of a person are saved without names while an upgrade is open", {
+  skip,
+}, async (t) => {
+  const seller: Part = {
+    "GET /v1/sellers/{id}/tax-details": () => ({}),
+    "PUT /v1/sellers/{id}/tax-details": ({ body }) => {
+      if (body.details?.first_name) throw refuse(409, "feature_waits");
+      return body;
+    },
+  };
+  const page = await openDesk(t, [seller, moneyPart()]);
+  await page.goto(new URL(`/desk/people/work/${couriers[3]?.courier_id}`, page.url()).href);
+  await press(page, "Enter tax details");
+  await page.getByLabel("Date of birth").fill("1980-02-29");
+  for (const name of ["First name", "Last name"]) await page.getByLabel(name).fill("Carl");
+  await confirm(page, "Save");
+  await page.getByLabel("First name").waitFor({ state: "hidden" });
+  await confirm(page, "Save");
+  await shows(page, "Change tax details");
+});
+
+test("money: operator is told what an XML file lacks, and where to enter it", {
+  skip,
+}, async (t) => {
+  const lack = (why: string, more = {}) => refuse(409, "details_missing", { why, ...more });
+  const files: Part = {
+    "GET /v1/admin/papers": () => ({
+      data: madePapers().map((paper) => ({ ...paper, has_xml: true })),
+      has_more: false,
+    }),
+    "GET /v1/papers/{id}/xml": () => {
+      throw lack("restaurant_postcode");
+    },
+    "GET /v1/admin/seller-report/xml": ({ query }) => {
+      if (!query.tax_number) throw lack("tax_number");
+      if (!query.only_complete) throw lack("sellers", { sellers: ["Carl Berg"], count: 1 });
+      return new Blob([query.tax_number], { type: "application/xml" });
+    },
+  };
+  const page = await openDesk(t, [files, moneyPart()]);
+  await page.goto(new URL("/desk/money/papers", page.url()).href);
+  await page.getByRole("button", { name: "XML" }).first().click();
+  await shows(page, "The restaurant's postcode is missing.");
+  await page.goto(new URL("/desk/money/exports", page.url()).href);
+  const xml = page.getByRole("button", { name: /^20\d\d XML$/ }).last();
+  await xml.click();
+  await shows(page, "Enter your company's tax number first.");
+  await page.getByLabel("Your company's tax number").fill("231/100/00001");
+  await xml.click();
+  await shows(page, "tax details (1): Carl Berg.");
+  const file = await saved(page, page.getByRole("button", { name: /without them/ }).click());
+  assert.match(file, /^sellers-20\d\d.xml: 231\/100\/00001$/);
 });

@@ -52,4 +52,14 @@ test("operator refunds a part of a tip and changes terms of the city", { skip },
   );
   await sheet.getByRole("button", { name: "Apply changes" }).click();
   assert.deepEqual((await saved).request().postDataJSON(), { begins_hour: 5 });
+
+  await page.getByRole("link", { name: "Alcohol and documents" }).click();
+  await page.getByLabel("Minimum age for alcohol").fill("21");
+  await page.getByRole("switch", { name: "Documents follow the country" }).check();
+  await page.getByRole("button", { name: "Apply changes" }).click();
+  const ages = page.waitForResponse(
+    (it) => it.url().endsWith("/country") && it.request().method() === "PUT",
+  );
+  await sheet.getByRole("button", { name: "Apply changes" }).click();
+  assert.deepEqual((await ages).request().postDataJSON(), { alcohol_age: 21, local_papers: true });
 });

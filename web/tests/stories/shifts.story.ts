@@ -69,7 +69,7 @@ test("operator sees a gap, and enters the shift of a courier who fills it", { sk
   const page = await (await openApps(t, [deskPart(), withoutMap], PHONE)).open("/desk/");
   await logIn(page, "operator");
   await page.getByRole("link", { name: "2 coming hours lack couriers" }).click();
-  await page.getByText("one courier is missing").waitFor();
+  await page.getByRole("paragraph").getByText("one courier is missing").waitFor();
   await page.getByRole("row", { name: "6 (2 scheduled) 2 / 3 1 missing" }).waitFor();
   const tiago = page.getByRole("article", { name: "Tiago Sousa" });
   await tiago.getByRole("button", { name: "Next shift" }).click();

@@ -39,6 +39,7 @@ export const textFiles = (): Plugin => {
       const first = areasIn(scripts.find(({ isEntry }) => isEntry)?.moduleIds ?? []);
       for (const { fileName, isEntry, moduleIds } of scripts) {
         const areas = [...areasIn(moduleIds)].filter((area) => isEntry || !first.has(area));
+        if (areas.length === 0) continue;
         for (const language of LANGUAGES) {
           this.emitFile({
             type: "asset",

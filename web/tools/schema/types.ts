@@ -86,11 +86,12 @@ export const typesOf = (document: Document): string => {
     return union(types.map((one) => plain(one, schema)));
   };
 
-  const content = (of: Content | undefined): string[] =>
+  /** A request sends a text as a `Blob`, because a string would be sent as JSON. */
+  const content = (of: Content | undefined, text = "string"): string[] =>
     Object.entries(of ?? {}).map(([media, { schema }]) => {
       if (media.includes("json")) return schema ? type(schema) : "unknown";
       if (media === "text/event-stream") return "EventStream";
-      return media.startsWith("text/") ? "string" : "Blob";
+      return media.startsWith("text/") ? text : "Blob";
     });
 
   const parameters = (operation: Operation, where: string): string => {
@@ -111,7 +112,7 @@ export const typesOf = (document: Document): string => {
       `path: ${parameters(operation, "path")};`,
       `query: ${parameters(operation, "query")};`,
       `headers: ${parameters(operation, "header")};`,
-      `body: ${union(content(operation.requestBody?.content)) || "undefined"};`,
+      `body: ${union(content(operation.requestBody?.content, "Blob")) || "undefined"};`,
       `answer: ${indent(union(answers) || "undefined")};`,
     ];
     return `"${method.toUpperCase()} ${path}": {\n  ${lines.join("\n  ")}\n};`;

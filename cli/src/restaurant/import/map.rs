@@ -195,7 +195,8 @@ impl Import {
             match convert(city, place, self.price_percent, there) {
                 Err(skip) => {
                     summary.skip(skip.as_str());
-                    let closed = closed(city, place, self.price_percent).ok();
+                    let closed =
+                        closed(city, place, self.price_percent, there.country.as_deref()).ok();
                     gone.extend(closed.filter(|it| known.restaurants.contains(&it.id)).map(entry));
                 }
                 Ok(_) if self.is_enough(entries.len()) => summary.skip("beyond the limit"),

@@ -13,7 +13,8 @@ pub struct Contents {
     pub allergens: BTreeSet<Allergen>,
     /// Whether the allergens of every part are stated. If not, any other one may be present too.
     pub is_stated: bool,
-    /// Minimum age of the customer in years. 0 for none.
+    /// Minimum age of the customer in years. 0 for none. The city may sell alcohol from another
+    /// age: see [`CountryTerms::age_of`](crate::city::CountryTerms::age_of).
     pub min_age: u8,
 }
 

@@ -23,6 +23,7 @@ use crate::quality::{Measure, MeasureLevel};
 use crate::rating::Tally;
 use crate::time::Timestamp;
 use crate::tracking::TrackerKey;
+use crate::working::{AtWork, HourlyCost, Rota};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -88,9 +89,54 @@ pub struct Courier {
     /// Announced shifts after `next_shift`, the earliest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub later_shifts: Vec<Shift>,
+    /// Changes of the hourly cost, oldest first. Empty if the courier was never employed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub costs: Vec<HourlyCost>,
+    /// `None` while the courier is not working, and below feature level 5.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub at_work: Option<AtWork>,
+    /// Announced end of the shift that an employee, or a courier with a rota, has left early. It
+    /// applies again after a break.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub left_until: Option<Timestamp>,
+    /// `None` if the courier never had a rota.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rota: Option<Box<Rota>>,
 }
 
 impl Courier {
+    /// Creates a courier who is not approved.
+    pub fn new(id: CourierId, account_id: AccountId, vehicle: Vehicle) -> Self {
+        Self {
+            id,
+            account_id,
+            vehicle,
+            approved: false,
+            decision: None,
+            online: false,
+            shift_until: None,
+            next_shift: None,
+            later_shifts: Vec::new(),
+            costs: Vec::new(),
+            at_work: None,
+            left_until: None,
+            rota: None,
+            carrying: BTreeSet::new(),
+            other_stop_at: None,
+            offered: None,
+            rating_sum: 0,
+            rating_count: 0,
+            tallies: CourierTallies::default(),
+            ban: None,
+            measure: None,
+            auto_accept: false,
+            answers: OfferAnswers::default(),
+            quarantined: false,
+            tracker: None,
+            revision: 0,
+        }
+    }
+
     /// Returns whether the courier is approved, and not banned, paused or in quarantine.
     pub fn may_carry(&self) -> bool {
         let is_paused = self.is_held_to(MeasureLevel::Pause);

@@ -99,6 +99,9 @@ pub(crate) fn set_courier_online(
         courier.shift_until = until.or(courier.shift_until);
     });
     if !online {
+        if courier.online && (courier.rota.is_some() || courier.is_employed(stamp.at)) {
+            courier.left_until = courier.shift_until;
+        }
         let by_courier = is_courier(city, actor, courier_id)?;
         (changes, courier) = release_at_shift_end(city, changes, courier, by_courier)?;
         (changes, courier) = end_shift(city, changes, courier)?;

@@ -134,13 +134,33 @@ impl Courier {
     /// Starts a shift. If the announced one is due, this is it, and has its end.
     pub(super) fn start_shift(&mut self, now: Timestamp) {
         let due = self.next_shift.take_if(|next| next.from <= now.plus_ms(STARTS_EARLY_MS));
-        self.shift_until = due.map(|shift| shift.until).filter(|until| now < *until);
+        let ends = [due.map(|shift| shift.until), self.left_until.take()];
+        self.shift_until = ends.into_iter().flatten().find(|until| now < *until);
         self.online = true;
     }
 
     /// Deletes the announced shift of a courier who is banned or erased.
     pub(crate) fn forget_next_shift(&mut self, changes: &mut Changes) {
         self.change_shift(changes, |it| (it.next_shift, it.later_shifts) = (None, Vec::new()));
+        self.rota.iter_mut().for_each(|rota| rota.announced_until = Timestamp::default());
+    }
+
+    /// Withdraws some announced shifts, and announces those of `new` that overlap no other one.
+    pub(crate) fn replace_announced(
+        &mut self,
+        changes: &mut Changes,
+        is_dropped: impl Fn(&Shift) -> bool,
+        new: impl Iterator<Item = Shift>,
+    ) {
+        let kept = self.announced_shifts(changes.stamp().at).filter(|it| !is_dropped(it));
+        let mut shifts: Vec<Shift> = kept.collect();
+        for shift in new {
+            if shifts.iter().all(|it| it.until <= shift.from || shift.until <= it.from) {
+                shifts.push(shift);
+            }
+        }
+        shifts.sort_by_key(|it| it.from);
+        self.change_shift(changes, |it| (it.next_shift, it.later_shifts) = (None, shifts));
     }
 }
 
@@ -202,7 +222,9 @@ pub(crate) fn set_courier_shift(
                 return Err(Rejection::CourierNotReady.into());
             }
             check_next(next, stamp.at)?;
-            field::length("/shifts", shifts.len(), 1..=ANNOUNCED)?;
+            // A rota may have added more, and those must stay movable.
+            let most = ANNOUNCED.max(courier.announced_shifts(stamp.at).count());
+            field::length("/shifts", shifts.len(), 1..=most)?;
             if !shifts.is_sorted_by(|one, next| one.until <= next.from) {
                 return Err(
                     field::invalid("/from", "must not overlap another announced shift").into()

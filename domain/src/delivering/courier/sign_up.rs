@@ -10,7 +10,6 @@ use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
 use crate::rejection::Rejection;
 use crate::view::View;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Makes an account a courier, who waits for approval. If an operator signs them up, they are
@@ -46,28 +45,9 @@ pub(crate) fn sign_up_courier(
     account.courier = Some(courier_id);
     account.revision = stamp.index;
     let courier = Courier {
-        id: courier_id,
-        account_id,
-        vehicle,
         approved,
-        decision: None,
-        online: false,
-        shift_until: None,
-        next_shift: None,
-        later_shifts: Vec::new(),
-        carrying: BTreeSet::new(),
-        other_stop_at: None,
-        offered: None,
-        rating_sum: 0,
-        rating_count: 0,
-        tallies: super::CourierTallies::default(),
-        ban: None,
-        measure: None,
-        auto_accept: false,
-        answers: super::OfferAnswers::default(),
-        quarantined: false,
-        tracker: None,
         revision: stamp.index,
+        ..Courier::new(courier_id, account_id, vehicle)
     };
     let mut changes = Changes::new(stamp);
     changes.write(Write::Account(Arc::new(account)));

@@ -123,6 +123,48 @@ pub struct Delivery {
     pub requested_by: BTreeSet<CourierId>,
 }
 
+impl Delivery {
+    /// Creates the delivery of an order that the kitchen has not accepted.
+    pub fn new(
+        (order_id, restaurant_id, customer_id): (OrderId, RestaurantId, AccountId),
+        [pickup, drop]: [Position; 2],
+        ready_at: Timestamp,
+    ) -> Self {
+        Self {
+            id: DeliveryId::of(order_id),
+            order_id,
+            restaurant_id,
+            customer_id,
+            pickup,
+            drop,
+            ready_at,
+            status: DeliveryStatus::Waiting,
+            fence: 0,
+            declined_by: BTreeSet::new(),
+            last_step_at: None,
+            left_at: None,
+            fail_reason: None,
+            proven: StoredProof::default(),
+            at_door_at: None,
+            at_store_at: None,
+            contacts: Vec::new(),
+            heard: Vec::new(),
+            no_courier_at: None,
+            missing_at: None,
+            no_progress_at: None,
+            detected_at: None,
+            meeting: None,
+            size: 0,
+            passes: Vec::new(),
+            assigned_at: None,
+            choice: None,
+            revision: 0,
+            called_out: Default::default(),
+            requested_by: BTreeSet::new(),
+        }
+    }
+}
+
 fn is_zero<T: Default + PartialEq>(number: &T) -> bool {
     *number == T::default()
 }

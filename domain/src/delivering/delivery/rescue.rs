@@ -130,6 +130,7 @@ pub(super) fn rescue_delivery(
         let rule = format!("at most {RESCUES} hand-overs and new meals: end the order instead");
         return Err(field::invalid("/delivery_id", rule).into());
     }
+    let paid_by_ride = delivery.status.holder().filter(|_| !case.order().is_by_employee());
     match by {
         Rescue::Remake => case.remake(city, giver)?,
         Rescue::HandOver { place, note, to } => {
@@ -147,7 +148,7 @@ pub(super) fn rescue_delivery(
         }
     }
     if let Some(id) =
-        delivery.status.holder().filter(|id| !pay_courier && !delivery.called_out.contains_key(id))
+        paid_by_ride.filter(|id| !pay_courier && !delivery.called_out.contains_key(id))
     {
         let unpaid = DecisionRecord::of_pay(
             city,
@@ -160,7 +161,7 @@ pub(super) fn rescue_delivery(
             .0
             .add_decision(DecisionRecord { order_id: Some(delivery.order_id), ..unpaid });
     }
-    case.book_rescue(city, delivery.status.holder().filter(|_| pay_courier), is_remake)?;
+    case.book_rescue(city, paid_by_ride.filter(|_| pay_courier), is_remake)?;
     Ok(case.yes())
 }
 

@@ -114,6 +114,7 @@ impl OrderCase {
         self.change_courier(|courier| {
             courier.carrying.insert(delivery_id);
         });
+        self.note_employee();
         self.search_until(None);
         let assigned_at = (self.level().has(Rule::StrandedDeliveries)).then_some(self.at());
         self.change_delivery(|delivery| delivery.assigned_at = assigned_at);

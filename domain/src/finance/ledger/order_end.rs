@@ -139,6 +139,7 @@ impl OrderCase {
             pay_courier(&mut draft, self.order(), bill, self.rules(), courier);
             // A courier who has lost the delivery before was paid for a wasted trip then.
             let before = self.delivery().and_then(|it| it.called_out.get(&courier).copied());
+            let before = before.filter(|_| !self.order().is_by_employee());
             let twice =
                 Money(settlement.courier_pay.0 + bill.callout.0).min(before.unwrap_or_default());
             draft.owe(Holder::Courier(courier), Holder::Platform, PostingKind::CallOut, twice);
@@ -164,7 +165,8 @@ impl OrderCase {
         let commission =
             worth(&order.receipt, payer, level).part(rate.unwrap_or(rules.commission_millionths));
         let pay = order.agreed_pay(rules).total();
-        let courier_pay = if bill.courier_paid { pay } else { Money::ZERO };
+        let courier_pay =
+            if bill.courier_paid && !order.is_by_employee() { pay } else { Money::ZERO };
         // A third party's payment belongs to the taxable amount (VAT Directive, Article 73).
         let is_coupon_taxed = level.has(Rule::TaxOnPaidCoupons)
             && payer == Some(Payer::Platform)
@@ -263,7 +265,7 @@ pub(super) fn dish_tax_holder(order: &Order) -> Holder {
 }
 
 /// Posts the courier's pay, at the cost of the platform or of a restaurant that caused a wasted
-/// trip.
+/// trip. The platform keeps an employee's pay.
 fn pay_courier(
     draft: &mut LedgerDraft,
     order: &Order,
@@ -271,7 +273,7 @@ fn pay_courier(
     rules: &Rules,
     courier: CourierId,
 ) {
-    let courier = Holder::Courier(courier);
+    let courier = if order.is_by_employee() { Holder::Platform } else { Holder::Courier(courier) };
     let bearer = match bill.fault {
         // The fee of a hired courier covers this.
         _ if order.kind.hire.is_some() => Holder::Platform,

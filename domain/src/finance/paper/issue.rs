@@ -58,7 +58,7 @@ impl Business {
     fn new(brand: &str, legal_name: &str, address: String, vat_id: &str) -> Self {
         let is_complete = [legal_name, &address, vat_id].iter().all(|it| !it.trim().is_empty());
         let name = if legal_name.is_empty() { brand } else { legal_name }.to_owned();
-        let party = PaperParty { name, address, vat_id: vat_id.to_owned() };
+        let party = PaperParty { name, address, vat_id: vat_id.to_owned(), country: None };
         Self { party, brand: brand.to_owned(), is_complete }
     }
 
@@ -128,10 +128,12 @@ impl Paper {
             tip: Money::ZERO,
             no_invoice,
             transliterates: false,
+            wording: None,
             may_be_owed: false,
             supplied: None,
             paid_with: None,
             lists_orders: false,
+            country: terms.country.at(at).papers.clone(),
             payable: None,
             paid_by_platform: Money::ZERO,
         })
@@ -174,6 +176,7 @@ impl Changes {
             None => city.paper_series(id)?.map_or(0, |series| series.count),
         };
         paper.transliterates = self.stamp().level.has(Rule::ReadablePapers);
+        paper.wording = city.languages()?.map(|it| it.paper_wording).filter(|it| *it > 0);
         paper.sequence = before + 1;
         self.series.0.insert(id, paper.sequence);
         let number = paper.number();

@@ -101,6 +101,9 @@ pub struct Paper {
     /// boxes. Set from feature level 4 on.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub transliterates: bool,
+    /// Number of its [`crate::language::PaperWording`]. `None` for the built-in words.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub wording: Option<u64>,
     /// Day of the sale, on the papers by which a correction cancels and replaces others.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub supplied: Option<LocalDate>,
@@ -114,6 +117,9 @@ pub struct Paper {
     /// ledger.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub lists_orders: bool,
+    /// Country whose size of paper, words and rules apply. `None` for A4 and VAT.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
     /// Request for payment on a monthly invoice. `None` if nothing is owed, and below level 5.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub payable: Option<PaymentDue>,
@@ -139,6 +145,9 @@ pub struct PaperParty {
     /// Postal address. It may have several lines.
     pub address: String,
     pub vat_id: String,
+    /// ISO 3166 code that a buyer has entered. `None` for the VAT id's country, or else the city's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
 }
 
 /// Party that a paper is addressed to.
@@ -243,6 +252,11 @@ impl PaperLine {
 }
 
 impl Paper {
+    /// Returns the row of the paper's country. `None` if it follows no country.
+    pub fn customs(&self) -> Option<&'static crate::country::Country> {
+        crate::country::Country::of(self.country.as_deref()?)
+    }
+
     /// Number of the paper, such as `R1-2026-000123`. `None` if it has none.
     pub fn number(&self) -> Option<String> {
         (!self.series.is_empty()).then(|| format!("{}-{:06}", self.series, self.sequence))

@@ -89,7 +89,7 @@ impl OrderCase {
 
     /// Frees and pays a courier who has set out, and alerts the kitchen if it must start now.
     fn accept_again(&mut self, city: &impl View, ready_at: Timestamp) -> Result<(), Unreadable> {
-        let courier = self.holder();
+        let courier = self.holder().filter(|_| !self.order().is_by_employee());
         self.restart_delivery();
         if courier.is_some() {
             self.book_rescue(city, courier, false)?;

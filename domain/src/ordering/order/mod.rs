@@ -376,7 +376,7 @@ impl Order {
     }
 
     /// Time at which the delivery last entered this state. `None` if it never did.
-    pub(crate) fn moment_of(&self, state: crate::delivery::DeliveryState) -> Option<Timestamp> {
+    pub fn moment_of(&self, state: crate::delivery::DeliveryState) -> Option<Timestamp> {
         let step = self.timeline.iter().rfind(|step| step.what == StepKind::Delivery(state));
         step.map(|step| step.occurred_at.unwrap_or(step.at))
     }

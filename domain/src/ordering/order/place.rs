@@ -13,12 +13,12 @@ use crate::authority::person;
 use crate::city::{City, Rules};
 use crate::coupon::redeem::Redemption;
 use crate::deadline::Due;
-use crate::delivery::{Delivery, DeliveryStatus, StoredProof};
+use crate::delivery::Delivery;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::fraud::{AssessedOrder, AssessmentRequest, FraudVerdict, Marks, check_bans, judge};
-use crate::ids::{AccountId, DeliveryId, OrderId, PaymentId, QuoteId, RestaurantId};
+use crate::ids::{AccountId, OrderId, PaymentId, QuoteId, RestaurantId};
 use crate::level::Level;
 use crate::limits::TOKEN_LETTERS;
 use crate::money::Money;
@@ -34,7 +34,6 @@ use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Places an order for the customer who sends it.
@@ -448,36 +447,7 @@ pub(crate) fn new_delivery(
     destination: &Destination,
     ready_at: Timestamp,
 ) -> Delivery {
-    Delivery {
-        id: DeliveryId::of(order_id),
-        order_id,
-        restaurant_id: restaurant.id,
-        customer_id,
-        pickup: restaurant.profile.position,
-        drop: destination.position,
-        ready_at,
-        status: DeliveryStatus::Waiting,
-        fence: 0,
-        declined_by: BTreeSet::new(),
-        last_step_at: None,
-        left_at: None,
-        fail_reason: None,
-        proven: StoredProof::default(),
-        at_door_at: None,
-        at_store_at: None,
-        contacts: Vec::new(),
-        heard: Vec::new(),
-        no_courier_at: None,
-        missing_at: None,
-        no_progress_at: None,
-        detected_at: None,
-        meeting: None,
-        size: 0,
-        passes: Vec::new(),
-        assigned_at: None,
-        choice: None,
-        revision: stamp.index,
-        called_out: Default::default(),
-        requested_by: BTreeSet::new(),
-    }
+    let places = [restaurant.profile.position, destination.position];
+    let delivery = Delivery::new((order_id, restaurant.id, customer_id), places, ready_at);
+    Delivery { revision: stamp.index, ..delivery }
 }

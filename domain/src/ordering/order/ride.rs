@@ -32,6 +32,10 @@ pub struct RidePay {
     pub base: Money,
     /// Pay for the way from the kitchen to the door.
     pub way: Money,
+    /// True if an employee has the delivery. The platform then keeps this pay, and that for a
+    /// wasted trip.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub by_employee: bool,
 }
 
 impl RidePay {
@@ -54,12 +58,22 @@ impl Order {
 
     /// Pay of the courier who has the delivery or its offer: base, distance and tip.
     pub fn courier_pay(&self, rules: &Rules) -> Money {
-        Money(self.agreed_pay(rules).total().0 + self.receipt.tip.0 + self.shop_tip().0)
+        Money(self.agreed_pay(rules).total().0 + self.courier_tip().0)
+    }
+
+    /// Tip of the customer or the shop that comes with the delivery.
+    pub fn courier_tip(&self) -> Money {
+        Money(self.receipt.tip.0 + self.shop_tip().0)
+    }
+
+    /// Returns whether the last courier to accept the delivery was paid by the hour.
+    pub fn is_by_employee(&self) -> bool {
+        self.ride_pay.is_some_and(|pay| pay.by_employee)
     }
 
     /// Pay of a courier who takes the waiting delivery under these rules, with the tip.
     pub fn next_courier_pay(&self, rules: &Rules) -> Money {
-        Money(self.pay_by(rules).total().0 + self.receipt.tip.0 + self.shop_tip().0)
+        Money(self.pay_by(rules).total().0 + self.courier_tip().0)
     }
 
     /// Pay that the courier was offered. Below feature level 3, the current rules decide it.
@@ -69,7 +83,7 @@ impl Order {
 
     /// Computes the pay under these rules, rounded half up.
     fn pay_by(&self, rules: &Rules) -> RidePay {
-        RidePay { base: rules.courier_base, way: way_pay(rules, self.paid_m()) }
+        RidePay { base: rules.courier_base, way: way_pay(rules, self.paid_m()), by_employee: false }
     }
 
     /// Metres that a courier is paid for.
@@ -97,6 +111,15 @@ impl OrderCase {
         let way = order.pay_by(rules).way.max(ridden);
         self.order_mut().corrections.least_way_pay = Some(ridden);
         self.order_mut().ride_pay = Some(RidePay { way, ..agreed });
+    }
+
+    /// Notes whether the courier who gets the delivery is paid by the hour.
+    pub(crate) fn note_employee(&mut self) {
+        let by_employee = self.courier().is_some_and(|it| it.is_employed(self.at()));
+        if by_employee != self.order().is_by_employee() {
+            let agreed = self.order().agreed_pay(self.rules());
+            self.order_mut().ride_pay = Some(RidePay { by_employee, ..agreed });
+        }
     }
 
     /// Stores the pay under the current rules, so that later ones do not change an offer. A new

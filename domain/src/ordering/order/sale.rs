@@ -287,6 +287,7 @@ fn priced(
         zone,
         fees: own_fees.as_ref().unwrap_or(terms.fees.at(at)),
         taxes: terms.taxes_for(wanted.when, at, stamp.level),
+        country: terms.country.at(at),
         coupon,
     };
     let mut on_sale = on_sale(city, wanted.restaurant_id, &wanted.basket)?;

@@ -5,7 +5,6 @@ use super::{BasketLine, ClassPrice, OnSale, ReceiptLine, ReceiptOption, Terms};
 use crate::Rule;
 use crate::city::{GENERAL, STANDARD};
 use crate::ids::OptionId;
-use crate::level::Level;
 use crate::limits::{DISH_GROUPS, LINE_OPTIONS, LINE_QUANTITY};
 use crate::menu::{Contents, Dish, DishOption, LocalizedText, OptionGroup};
 use crate::money::Money;
@@ -36,7 +35,7 @@ pub(super) fn price_line(
     }
     let total =
         bounded(unit.checked_mul(wanted.quantity.into())).ok_or(BasketProblem::AmountTooLarge)?;
-    let contents = contents(&options, dish, on_sale, terms.level);
+    let contents = contents(&options, dish, on_sale, terms);
     let class = class_of(dish, terms);
     let other_classes = other_classes(&options, class, on_sale, terms);
     Ok(ReceiptLine {
@@ -95,16 +94,24 @@ fn other_classes(
 }
 
 /// Allergens and minimum age of a dish with its chosen options.
-fn contents(options: &[ReceiptOption], dish: &Dish, on_sale: &OnSale, level: Level) -> Contents {
+fn contents(
+    options: &[ReceiptOption],
+    dish: &Dish,
+    on_sale: &OnSale,
+    terms: &Terms<'_>,
+) -> Contents {
     let is_chosen = |it: &&DishOption| options.iter().any(|chosen| chosen.option_id == it.id);
     let chosen = groups(dish, on_sale).flat_map(|group| &group.options).filter(is_chosen);
-    if !level.has(Rule::StatedAllergens) {
+    if !terms.level.has(Rule::StatedAllergens) {
         let all = dish.allergens.iter().chain(chosen.flat_map(|option| &option.allergens));
         let allergens = all.copied().collect();
         return Contents { allergens, is_stated: false, min_age: dish.min_age };
     }
     let dish_of = |option: &DishOption| on_sale.dishes.get(&option.dish_id?).map(Arc::as_ref);
-    chosen.map(|option| option.contents(dish_of(option))).fold(dish.contents(), Contents::with)
+    let ages = chosen.clone().filter_map(dish_of).map(|it| terms.country.age_of(it));
+    let min_age = ages.fold(terms.country.age_of(dish), u8::max);
+    let parts = chosen.map(|option| option.contents(dish_of(option)));
+    Contents { min_age, ..parts.fold(dish.contents(), Contents::with) }
 }
 
 /// An option group with the chosen options.
@@ -198,7 +205,10 @@ impl ChosenOptions<'_> {
 }
 
 /// Option groups of a dish.
-fn groups<'a>(dish: &'a Dish, on_sale: &'a OnSale) -> impl Iterator<Item = &'a OptionGroup> {
+fn groups<'a>(
+    dish: &'a Dish,
+    on_sale: &'a OnSale,
+) -> impl Iterator<Item = &'a OptionGroup> + Clone {
     let found = dish.option_group_ids.iter().filter_map(|id| on_sale.groups.get(id));
     found.map(Arc::as_ref).filter(|group| !group.archived)
 }

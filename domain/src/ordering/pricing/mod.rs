@@ -17,7 +17,7 @@ pub use line::in_language;
 pub use price::{price, price_line_alone, reprice};
 pub(crate) use taxes::count;
 
-use crate::city::{Fees, Taxes, Zone};
+use crate::city::{CountryTerms, Fees, Taxes, Zone};
 use crate::coupon::{Coupon, CouponHold};
 use crate::ids::{DishId, OptionGroupId, OptionId, ZoneId};
 use crate::level::Level;
@@ -235,6 +235,8 @@ pub struct Terms<'a> {
     pub fees: &'a Fees,
     /// Taxes of the city.
     pub taxes: &'a Taxes,
+    /// The city's ages for alcohol.
+    pub country: &'a CountryTerms,
     /// A coupon that the caller has already found valid for this customer and restaurant. Pricing
     /// computes its discount.
     pub coupon: Option<&'a Coupon>,

@@ -102,6 +102,7 @@ pub(crate) fn erase(
         let (so_far, mut courier) = end_shift(city, changes, courier)?;
         changes = so_far;
         courier.forget_next_shift(&mut changes);
+        crate::working::end_for_erased(city, &mut changes, &mut courier)?;
         courier.approved = false;
         courier.decision = None;
         courier.tracker = None;

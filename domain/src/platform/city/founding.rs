@@ -1,6 +1,6 @@
 //! Founds the city: the first entry of every log.
 
-use super::{City, Rules};
+use super::{City, CountryStart, Rules};
 use crate::Rule;
 use crate::account::sign_up::new_account;
 use crate::account::{OperatorRole, SignUp};
@@ -11,6 +11,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::CityNumber;
+use crate::level::Level;
 use crate::limits::{NAME_LETTERS, OFFER_MS, RULE_MS};
 use crate::money::Currency;
 use crate::outcome::{Changes, Outcome, Stop, Write};
@@ -33,6 +34,15 @@ pub struct FoundCity {
     pub rules: Rules,
     /// The first operator. Their account is created in the same log entry.
     pub founder: SignUp,
+    /// Values of the country. A city that exists ignores them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub start: Option<CountryStart>,
+}
+
+impl FoundCity {
+    pub(crate) fn since(&self) -> Level {
+        if self.start.is_some() { Level::FIVE } else { Level::ONE }
+    }
 }
 
 pub(crate) fn found_city(
@@ -43,7 +53,8 @@ pub(crate) fn found_city(
 ) -> Result<Outcome, Stop> {
     require_system(actor)?;
     check(&command)?;
-    let FoundCity { number, name, currency, time_zone, language, centre, rules, founder } = command;
+    let FoundCity { number, name, currency, time_zone, language, centre, rules, founder, start } =
+        command;
     let founder_id = founder.account_id;
     let wanted = City {
         number,
@@ -56,9 +67,11 @@ pub(crate) fn found_city(
         founder: founder_id,
         restored: None,
         time: None,
+        start,
     };
     if let Some(found) = city.city()? {
-        if (City { restored: None, time: None, ..City::clone(&found) }) != wanted {
+        let start = wanted.start.clone();
+        if (City { restored: None, time: None, start, ..City::clone(&found) }) != wanted {
             return Err(Rejection::CityFounded.into());
         }
         let founded_by = city.account(founder_id)?;
@@ -86,6 +99,7 @@ fn check(wish: &FoundCity) -> Result<(), Rejection> {
         return Err(field::invalid("/time_zone", "an IANA name, as in Europe/Lisbon"));
     }
     check_rules("/rules", &wish.rules)?;
+    wish.start.as_ref().map_or(Ok(()), |start| start.terms.check())?;
     crate::account::sign_up::check(&wish.founder)
 }
 

@@ -1,6 +1,7 @@
 //! The city: its record, and the rules that operators can change.
 
 pub(crate) mod certificates;
+mod country_terms;
 pub(crate) mod day_start;
 mod dispatch;
 pub(crate) mod disruption;
@@ -21,6 +22,7 @@ pub use certificates::{
     AcmeAccount, CertificateFailure, CertificateOrder, Certificates, HostCertificate,
     IssuedCertificate,
 };
+pub use country_terms::{CountryStart, CountryTerms};
 pub use day_start::DayStart;
 pub use dispatch::{DispatchTerms, Misfit, TRIP_ORDERS, VehicleLimits};
 pub use disruption::{Disruption, Disruptions, EndDisruption};
@@ -74,6 +76,9 @@ pub struct City {
     /// Trusted time and setbacks. `None` until the first command about the time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub time: Option<TimeHistory>,
+    /// `None` if the city was founded without a country, or below level 5.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub start: Option<CountryStart>,
 }
 
 impl City {
@@ -115,7 +120,7 @@ pub struct Rules {
     pub no_courier_ms: i64,
     /// Fee added to each order for the platform.
     pub service_fee: Money,
-    /// Tax included in all prices, in millionths, until operators set tax classes.
+    /// Tax on all prices, in millionths, until operators set tax classes.
     pub tax_millionths: i64,
     /// Time in which a customer can answer a substitution proposal.
     pub substitution_ms: i64,

@@ -2,7 +2,9 @@
 
 use super::founding::check_rules;
 use super::terms::{CityTerms, DeliveryFee, Fees, STANDARD, ScheduledValue, Taxes, Zone};
-use super::{DayStart, DispatchTerms, Policy, Rules, SearchWeights, Selling, terms_of};
+use super::{
+    CountryTerms, DayStart, DispatchTerms, Policy, Rules, SearchWeights, Selling, terms_of,
+};
 use crate::account::OperatorRole;
 use crate::authority::require_operator;
 use crate::calendar::LocalDate;
@@ -54,6 +56,7 @@ pub enum TermsSection {
     Selling(Selling),
     Day(DayStart),
     Methods(Vec<OfferedMethod>),
+    Country(CountryTerms),
 }
 
 impl SetTerms {
@@ -71,6 +74,7 @@ impl SetTerms {
             | TermsSection::Holidays(_)
             | TermsSection::Rules(_) => Level::ONE,
             TermsSection::Search(_) => Level::TWO,
+            TermsSection::Country(_) => Level::FIVE,
             TermsSection::Day(_) | TermsSection::Methods(_) => Level::FOUR,
             TermsSection::Selling(ref it) if it.unconfirmed_cash_limit.is_some() => Level::FOUR,
             TermsSection::Selling(ref it) if it.uncollected_allowance.is_some() => Level::FOUR,
@@ -107,6 +111,7 @@ pub(crate) fn set_terms(
         TermsSection::Search(weights) => plan(&mut terms.search, from, weights),
         TermsSection::Policy(policy) => plan(&mut terms.policy, from, policy),
         TermsSection::Methods(all) => plan(&mut terms.methods, from, all),
+        TermsSection::Country(country) => plan(&mut terms.country, from, country),
         TermsSection::Day(day) => plan(&mut terms.day, from, day),
         TermsSection::Dispatch(dispatch) => plan(&mut terms.dispatch, from, dispatch),
         TermsSection::Selling(selling) => {
@@ -153,6 +158,7 @@ fn rolled(terms: CityTerms, at: Timestamp) -> CityTerms {
         selling: terms.selling.rolled(at),
         day: terms.day.rolled(at),
         methods: terms.methods.rolled(at),
+        country: terms.country.rolled(at),
         revision: terms.revision,
         disruptions: terms.disruptions,
     }
@@ -167,6 +173,7 @@ fn check(section: &TermsSection) -> Result<(), Rejection> {
         TermsSection::Rules(rules) => check_rules("", rules),
         TermsSection::Search(weights) => weights.check(),
         TermsSection::Policy(policy) => policy.check(),
+        TermsSection::Country(country) => country.check(),
         TermsSection::Methods(all) => OfferedMethod::check_all(all),
         TermsSection::Day(day) => {
             field::number("/begins_hour", i64::from(day.begins_hour), 0..=i64::from(DAY_START_HOUR))

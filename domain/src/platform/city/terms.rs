@@ -3,7 +3,7 @@
 //! All are one record with one version, and each receipt names the version it was priced with. Each
 //! section can have one planned successor.
 
-use super::{City, DayStart, DispatchTerms, Policy, Rules, SearchWeights, Selling};
+use super::{City, CountryTerms, DayStart, DispatchTerms, Policy, Rules, SearchWeights, Selling};
 use crate::area::Polygon;
 use crate::calendar::{LocalDate, WeeklyHours};
 use crate::ids::ZoneId;
@@ -36,6 +36,8 @@ pub struct CityTerms {
     pub day: ScheduledValue<DayStart>,
     #[serde(default, skip_serializing_if = "ScheduledValue::is_default")]
     pub methods: ScheduledValue<Vec<OfferedMethod>>,
+    #[serde(default, skip_serializing_if = "ScheduledValue::is_default")]
+    pub country: ScheduledValue<CountryTerms>,
     /// Log index of the last change.
     pub revision: u64,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -165,8 +167,9 @@ impl CityTerms {
     pub fn founding(city: &City) -> Self {
         let rules = city.rules.clone();
         let fees = Fees { service: rules.service_fee, ..Fees::default() };
+        let start = city.start.as_ref();
         let taxes = Taxes {
-            included: true,
+            included: start.is_none_or(|it| !it.adds_tax),
             classes: BTreeMap::from([(STANDARD.to_owned(), rules.tax_millionths)]),
             fees_class: STANDARD.to_owned(),
         };
@@ -183,6 +186,7 @@ impl CityTerms {
             dispatch: ScheduledValue::default(),
             selling: ScheduledValue::default(),
             day: ScheduledValue::default(),
+            country: ScheduledValue::just(start.map(|it| it.terms.clone()).unwrap_or_default()),
             revision: 0,
             disruptions: Vec::new(),
         }

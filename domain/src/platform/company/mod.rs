@@ -16,6 +16,7 @@ use crate::authority::require_operator;
 use crate::command_table::commands;
 use crate::entry::{Actor, Stamp};
 use crate::image::ImageHash;
+use crate::language::{SetLanguage, set_language};
 use crate::level::Level;
 use crate::outcome::{Outcome, Stop};
 use crate::time::Timestamp;
@@ -99,13 +100,15 @@ impl CompanyVersion {
 }
 
 commands! {
-    /// Changes the company or its opening checklist. Allowed for operators only.
+    /// Changes the company, its languages or its opening checklist. Allowed for operators only.
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
     pub enum CompanyCommand {
         Set(c: Box<SetCompany>) = "set_company", login Any, since Level::THREE
             => set::set_company(city, stamp, *c);
         Confirm(c: ConfirmOpeningStep) = "confirm_opening_step", login Any, since Level::THREE
             => confirm::confirm_step(city, stamp, c);
+        SetLanguage(c: Box<SetLanguage>) = "set_language", login Any, since Level::FIVE,
+            about Some(c.pack.tag.clone()) => set_language(city, stamp, *c);
     }
 
     pub(crate) fn subject(&self) -> Option<String>;

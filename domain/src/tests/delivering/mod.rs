@@ -5,3 +5,4 @@ mod dispatch;
 mod proofs;
 mod second_attempts;
 mod tracking;
+mod working;

@@ -59,7 +59,9 @@ const STANDING: [&str; 3] = [
         rehire # opens 0 closes 60; end_standing s#",
 ];
 /// Steps while the kitchen cooks.
-const CHANGES: [&str; 12] = [
+const CHANGES: [&str; 14] = [
+    "employ % cost 1500",
+    "employ %",
     "seen # by r1",
     "seen # by r1",
     "seen # by r1",

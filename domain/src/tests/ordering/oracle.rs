@@ -395,6 +395,8 @@ impl PriceCase {
     }
 
     fn terms<'a>(&self, told: &'a PricingInput) -> Terms<'a> {
+        static NO_COUNTRY: crate::city::CountryTerms =
+            crate::city::CountryTerms { alcohol_age: None, lower_alcohol_age: None, papers: None };
         let noon: Timestamp = "2026-03-02T12:00:00Z".parse().unwrap();
         Terms {
             level: Level::NEWEST,
@@ -409,6 +411,7 @@ impl PriceCase {
             zone: told.zone.as_ref(),
             fees: &told.fees,
             taxes: &told.taxes,
+            country: &NO_COUNTRY,
             coupon: told.coupon.as_ref(),
         }
     }

@@ -111,6 +111,7 @@ impl PriceSetup {
     fn with_terms<T>(&self, then: impl FnOnce(&Terms<'_>) -> T) -> T {
         let coupon = self.gives.map(coupon);
         then(&Terms {
+            country: &Default::default(),
             level: self.level,
             language: "pt",
             time_zone: "Europe/Lisbon",

@@ -182,6 +182,16 @@ pub fn next_local_minute(at: Timestamp, minute: u16, time_zone: &str) -> Timesta
     (0..=2).filter_map(on).find(|then| *then > at).unwrap_or(at.plus_ms(DAY_MS))
 }
 
+/// Local time with its offset, such as `2026-03-29T18:00:00+02:00`. An unknown zone counts as UTC.
+pub fn local_time(at: Timestamp, time_zone: &str) -> String {
+    let zone = TimeZone::get(time_zone).unwrap_or(TimeZone::UTC);
+    let second = at.0.div_euclid(1_000) * 1_000;
+    let moment = jiff::Timestamp::from_millisecond(second).unwrap_or_default();
+    let minutes = zone.to_offset(moment).seconds() / 60;
+    let (sign, minutes) = (if minutes < 0 { '-' } else { '+' }, minutes.abs());
+    format!("{}{sign}{:02}:{:02}", zone.to_datetime(moment), minutes / 60, minutes % 60)
+}
+
 /// Minute of the day that local clocks show, in an IANA time zone. An unknown zone counts as UTC.
 pub fn local_minute(at: Timestamp, time_zone: &str) -> u16 {
     let zone = TimeZone::get(time_zone).unwrap_or(TimeZone::UTC);

@@ -3,7 +3,8 @@
 use super::OutgoingMessage;
 use super::labels::Label;
 use super::people::People;
-use super::placeholders::{Language, written};
+use super::placeholders::written;
+use crate::languages::Wording;
 use crate::links::{OrderLink, decision_url};
 use api::apps::LEGAL;
 use api::texts::one_line;
@@ -18,19 +19,23 @@ use domain::restaurant::Restaurant;
 use std::sync::Arc;
 
 /// Lists the company's name, address, VAT id and support contact, as far as they are set.
-pub fn company_lines(details: &CompanyDetails, language: Language) -> String {
-    let labelled = |label: Label, text: &str| match text {
+pub fn company_lines(details: &CompanyDetails, language: &Wording) -> String {
+    let labelled = |label: &str, text: &str| match text {
         "" => String::new(),
-        text => format!("{}: {text}", label.text(language)),
+        text => format!("{label}: {text}"),
     };
     let name = if details.legal_name.is_empty() { &details.brand } else { &details.legal_name };
-    let vat_id = labelled(Label::VatId, &details.vat_id);
+    let vat_id =
+        labelled(language.tax_number_name.unwrap_or(Label::VatId.text(language)), &details.vat_id);
     let support = joined(&[&details.support_phone, &details.support_email], ", ");
-    joined(&[name, &details.address, &vat_id, &labelled(Label::Support, &support)], "\n")
+    joined(
+        &[name, &details.address, &vat_id, &labelled(Label::Support.text(language), &support)],
+        "\n",
+    )
 }
 
 /// Names the company that sells an order's food, as its receipt will.
-fn seller_lines(restaurant: &Restaurant, order: &Order, language: Language) -> String {
+fn seller_lines(restaurant: &Restaurant, order: &Order, language: &Wording) -> String {
     let (CompanyName { legal_name, vat_id }, address) = restaurant.company(order.payee_id());
     let (brand, address) = (one_line(&restaurant.profile.name), one_line(address));
     let details = CompanyDetails { brand, legal_name, address, vat_id, ..Default::default() };
@@ -45,12 +50,14 @@ fn joined(texts: &[&str], between: &str) -> String {
 impl OutgoingMessage {
     /// Adds the sender: the brand to the title and to a text message, the company to an e-mail.
     #[must_use]
-    pub fn signed(mut self, company: Option<&Company>, language: Language) -> Self {
+    pub fn signed(mut self, company: Option<&Company>) -> Self {
         let Some(Company { details, .. }) = company else { return self };
         let brand = one_line(&details.brand);
         self.title = joined(&[&brand, &self.title], ": ");
         self.text = match self.channel {
-            Channel::Email => joined(&[&self.text, &company_lines(details, language)], "\n\n"),
+            Channel::Email => {
+                joined(&[&self.text, &company_lines(details, &self.language)], "\n\n")
+            }
             Channel::Sms => joined(&[&self.text, &brand], "\n"),
             Channel::Push | Channel::Voice => self.text,
         };
@@ -64,7 +71,7 @@ impl People<'_> {
         &self,
         notice: &Notice,
         mut message: OutgoingMessage,
-        language: Language,
+        language: &Wording,
     ) -> Result<OutgoingMessage, storage::Error> {
         let (url, city) = (self.facts.public_url(), &self.facts.slug);
         if let (NoticeKind::OrderDelivered, Channel::Email, Some(id)) =
@@ -89,7 +96,7 @@ impl People<'_> {
             if has_brand && message.title == self.facts.slug {
                 message.title.clear();
             }
-            return Ok(message.signed(company.as_deref(), language));
+            return Ok(message.signed(company.as_deref()));
         };
         let company = self.company_of(&order)?.unwrap_or_default();
         let your_order = format!("{} {}", Label::YourOrder.text(language), order.id.number());
@@ -130,7 +137,7 @@ impl People<'_> {
     }
 }
 
-fn receipt_lines(receipt: &Receipt, currency: &str, language: Language) -> String {
+fn receipt_lines(receipt: &Receipt, currency: &str, language: &Wording) -> String {
     let money = |amount| written(amount, currency, language);
     let mut lines = Vec::new();
     for line in &receipt.lines {

@@ -68,7 +68,13 @@ mod tests {
         let letter = |number: usize| {
             let (key, to) = (NoticeId((number as u128).to_be_bytes()), "+34600000001".to_owned());
             let words = ("Casa Marisol".to_owned(), format!("{number}"));
-            OutgoingMessage::new(key, (Channel::Sms, to), words, crate::notices::Language::En, 1)
+            OutgoingMessage::new(
+                key,
+                (Channel::Sms, to),
+                words,
+                &crate::notices::Language::En.into(),
+                1,
+            )
         };
         for number in (0..KEPT + 10).chain([KEPT]) {
             embedded.take(&letter(number));

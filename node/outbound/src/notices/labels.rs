@@ -1,6 +1,6 @@
 //! Short labels in every language, for e-mails and for the pages that a node writes itself.
 
-use super::placeholders::Language;
+use crate::languages::{Language, Wording};
 use domain::company::LegalPage;
 
 macro_rules! labels {
@@ -12,8 +12,9 @@ macro_rules! labels {
         }
 
         impl Label {
-            /// Returns the label in a language.
-            pub fn text(self, language: Language) -> &'static str {
+            const ALL: &[Self] = &[$(Self::$label,)*];
+
+            fn built_in(self, language: Language) -> &'static str {
                 match self {
                     $(Self::$label => match language {
                         Language::En => $en,
@@ -121,6 +122,8 @@ labels! {
         "Falta la información sobre alérgenos." "Falta a informação sobre alergénios."
         "Allergènes non renseignés.";
     OpenNow: "Open now" "Jetzt geöffnet" "Abierto ahora" "Aberto agora" "Ouvert";
+    OpenAllDay: "Open all day" "Durchgehend geöffnet" "Abierto todo el día" "Aberto todo o dia"
+        "Ouvert toute la journée";
     ClosedNow: "Closed now" "Jetzt geschlossen" "Cerrado ahora" "Fechado agora" "Fermé";
     DeliveryFrom: "Delivery from" "Lieferung ab" "Entrega desde" "Entrega desde" "Livraison dès";
     PickupOnly: "Pickup only" "Nur Abholung" "Solo recogida" "Só levantamento"
@@ -143,9 +146,93 @@ labels! {
         "Pida comida a los restaurantes de su ciudad"
         "Encomende comida dos restaurantes da sua cidade"
         "Commandez auprès des restaurants de votre ville";
+    CodeTitle: "Your code" "Ihr Code" "Tu código" "O seu código" "Votre code";
+    CodeText: "{code} is your code. It is good for 5 minutes. Give it to nobody, not even to us."
+        "{code} ist Ihr Code. Er gilt 5 Minuten. Geben Sie ihn niemandem, auch uns nicht."
+        "{code} es tu código. Vale 5 minutos. No se lo des a nadie, tampoco a nosotros."
+        "{code} é o seu código. Vale 5 minutos. Não o dê a ninguém, nem a nós."
+        "{code} est votre code, valable 5 minutes. Ne le donnez à personne, même pas à nous.";
+    AccountExists: "You have an account already: log in, or ask for a new password."
+        "Sie haben schon ein Konto: Melden Sie sich an, oder setzen Sie das Passwort neu."
+        "Ya tienes una cuenta: entra, o pide una contraseña nueva."
+        "Já tem uma conta: entre, ou peça uma nova palavra-passe."
+        "Vous avez déjà un compte : connectez-vous, ou demandez un nouveau mot de passe.";
+    LoginChanged: "Your login has changed" "Ihre Anmeldung wurde geändert" "Tu acceso ha cambiado"
+        "O seu acesso mudou" "Votre connexion a changé";
+    ContactChanged: "The phone number or e-mail address of your account has changed."
+        "Die Telefonnummer oder E-Mail-Adresse Ihres Kontos wurde geändert."
+        "El teléfono o el correo de tu cuenta ha cambiado."
+        "O telefone ou o e-mail da sua conta mudou."
+        "Le téléphone ou l'e-mail de votre compte a changé.";
+    FactorChanged: "The second factor of your account has changed."
+        "Der zweite Faktor Ihres Kontos wurde geändert."
+        "El segundo factor de tu cuenta ha cambiado." "O segundo fator da sua conta mudou."
+        "Le second facteur de votre compte a changé.";
+    LoginRecovered: "Your password and second factor were reset on the server."
+        "Ihr Passwort und Ihr zweiter Faktor wurden am Server zurückgesetzt."
+        "Tu contraseña y tu segundo factor se han restablecido en el servidor."
+        "A sua palavra-passe e o segundo fator foram repostos no servidor."
+        "Votre mot de passe et votre second facteur ont été réinitialisés sur le serveur.";
+    LoginAdvice: "If you did not ask for this, contact support now."
+        "Wenn Sie das nicht wollten, wenden Sie sich sofort an den Support."
+        "Si no lo has pedido, avisa ya a soporte." "Se não o pediu, contacte já o apoio."
+        "Si vous ne l'avez pas demandé, contactez vite l'assistance.";
+    TestTitle: "Test" "Test" "Prueba" "Teste" "Test";
+    TestText: "This is a test. Messages reach you here."
+        "Dies ist ein Test. Nachrichten erreichen Sie hier."
+        "Esto es una prueba. Los mensajes te llegan aquí."
+        "Isto é um teste. As mensagens chegam-lhe aqui."
+        "Ceci est un test. Les messages vous parviennent ici.";
+    Invitation: "you are invited to the restaurant's account. Log in with a code:"
+        "Sie sind zum Konto des Restaurants eingeladen. Mit Code anmelden:"
+        "le invitamos a la cuenta del restaurante. Entre con un código:"
+        "tem um convite para a conta do restaurante. Entre com um código:"
+        "rejoignez le compte du restaurant. Connectez-vous avec un code :";
+    Since: "Since" "Seit" "Desde" "Desde" "Depuis le";
+    Until: "until" "bis" "hasta" "até" "jusqu'au";
+    StillOpen: "Still open:" "Noch offen:" "Sigue pendiente:" "Ainda por resolver:"
+        "Toujours en cours :";
+    Solved: "Solved:" "Behoben:" "Resuelto:" "Resolvido:" "Résolu :";
+    DecimalMark: "." "," "," "," ",";
+    ThousandsMark: "," "." "." "." " ";
+    Amount: "{currency}{amount}" "{amount} {currency}" "{amount} {currency}" "{amount} {currency}"
+        "{amount} {currency}";
 }
 
 impl Label {
+    /// Returns the label in a language.
+    pub fn text(self, language: &Wording) -> &str {
+        language.text(&format!("label.{self:?}"), |it| self.built_in(it))
+    }
+
+    /// Returns the pack's translation. `None` if the built-in label applies.
+    pub(super) fn own(self, language: &Wording) -> Option<&str> {
+        language.own(&format!("label.{self:?}"), self.built_in(Language::En))
+    }
+
+    /// Returns the items of a label that is a list.
+    pub fn items(self, language: &Wording) -> Vec<&str> {
+        let both = self.named(Language::En).into_iter().zip(self.named(language.base));
+        both.map(|((name, english), (_, base))| language.own(&name, english).unwrap_or(base))
+            .collect()
+    }
+
+    /// Names the label for packs. Each item of a list is a text of its own there.
+    fn named(self, language: Language) -> Vec<(String, &'static str)> {
+        let lists = [(Self::Weekdays, " "), (Self::Allergens, ", ")];
+        let Some((_, between)) = lists.into_iter().find(|it| it.0 == self) else {
+            return vec![(format!("label.{self:?}"), self.built_in(language))];
+        };
+        let names = self.built_in(Language::En).split(between);
+        let names = names.map(|item| format!("label.{self:?}_{item}"));
+        names.zip(self.built_in(language).split(between)).collect()
+    }
+
+    /// Lists all labels with their names in packs.
+    pub(super) fn all(language: Language) -> impl Iterator<Item = (String, &'static str)> {
+        Self::ALL.iter().flat_map(move |label| label.named(language))
+    }
+
     /// Title of a legal page.
     pub fn of_page(page: LegalPage) -> Self {
         match page {

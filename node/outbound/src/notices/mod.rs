@@ -10,7 +10,6 @@ mod codes;
 mod company;
 mod embedded;
 mod health;
-mod invitations;
 mod labels;
 mod mail;
 mod people;
@@ -25,19 +24,19 @@ mod texts;
 mod trouble_texts;
 mod twilio;
 
-pub use codes::{LoginChange, code_text, login_change_text, test_text};
+pub use crate::languages::{Language, Wording};
+pub use codes::{LoginChange, code_text, invitation_text, login_change_text, test_text};
 pub use company::company_lines;
 pub use embedded::StoredMessage;
 pub use health::{PROVES_FOR, Permit, ProviderProblem};
-pub use invitations::invitation_text;
 pub use labels::Label;
 pub use people::{People, TroubleNews, house};
-pub use placeholders::{Language, written};
+pub use placeholders::{message_texts, written};
 pub use providers::{ProviderSecrets, Providers};
 pub use push::{PushDetails, Subscription, SubscriptionError};
 pub use receipt::PushReceipt;
 pub(crate) use relay::provider_client;
-pub use trouble_texts::trouble_advice;
+pub use trouble_texts::{trouble_advice, trouble_texts};
 pub use twilio::{DeliveryReport, Twilio, TwilioId};
 
 use domain::ids::NoticeId;
@@ -58,7 +57,7 @@ pub struct OutgoingMessage {
     pub title: String,
     /// Full text of the message.
     pub text: String,
-    pub language: Language,
+    pub language: Wording,
     /// Time for which the message is still useful, in milliseconds.
     pub life_ms: i64,
     /// `None` unless the message goes to a browser by Web Push.
@@ -71,10 +70,10 @@ impl OutgoingMessage {
         key: NoticeId,
         (channel, to): (Channel, String),
         (title, text): (String, String),
-        language: Language,
+        language: &Wording,
         life_ms: i64,
     ) -> Self {
-        Self { key, channel, to, title, text, language, life_ms, web_push: None }
+        Self { key, channel, to, title, text, language: language.clone(), life_ms, web_push: None }
     }
 
     /// Returns the remaining life in whole seconds, at least 1.

@@ -10,8 +10,10 @@ use details::only_words;
 
 pub use troubles::TroubleNews;
 
-use super::placeholders::{Language, Placeholders, filled};
+use super::placeholders::{Placeholders, filled};
+use super::twilio::voice_of;
 use super::{OutgoingMessage, Providers, PushDetails, PushReceipt, test_text};
+use crate::languages::Wording;
 use api::texts::one_line;
 use domain::account::{Account, OperatorRole, StaffRole, recently_removed};
 use domain::decision::Matter;
@@ -218,6 +220,8 @@ impl People<'_> {
             None => None,
         };
         let Some((to, language, web_push)) = self.recipient(notice)? else { return Ok(None) };
+        let is_mute = notice.channel == Channel::Voice && voice_of(language.tag()).is_none();
+        let language = &if is_mute { language.base.into() } else { language };
         // The name becomes the subject of a mail, and old names may contain line breaks.
         let name = restaurant.map(|restaurant| one_line(&restaurant.profile.name));
         let name = name.map(|it| if notice.kind.has_guest_link() { only_words(&it) } else { it });
@@ -240,28 +244,30 @@ impl People<'_> {
     fn recipient(
         &self,
         notice: &Notice,
-    ) -> Result<Option<(String, Language, Option<PushDetails>)>, Unreadable> {
+    ) -> Result<Option<(String, Wording, Option<PushDetails>)>, Unreadable> {
         let order_phone = self.order_phone(notice.kind, &notice.about)?;
         let order_phone = order_phone.filter(|_| notice.channel == Channel::Sms);
         Ok(match notice.to {
             Recipient::Restaurant(id) => {
                 let phone = self.view.restaurant(id)?.and_then(|it| self.house_phone(&it));
-                let language = Language::first_of([self.facts.language.as_str()]);
+                let language = Wording::choose(self.view, self.facts, [])?;
                 phone.map(|phone| (reached_at(phone), language, None))
             }
-            Recipient::Account(id) => self.person(id)?.and_then(|person| {
+            Recipient::Account(id) => {
+                let Some(person) = self.person(id)? else { return Ok(None) };
                 let fits = |it: &String| it.contains('@') == (notice.channel == Channel::Email);
                 let contact =
-                    order_phone.or_else(|| contacts_of(self.vault, &person.account).find(fits))?;
-                Some((reached_at(contact), self.language(&person), None))
-            }),
+                    order_phone.or_else(|| contacts_of(self.vault, &person.account).find(fits));
+                let language = self.language(&person)?;
+                contact.map(|contact| (reached_at(contact), language, None))
+            }
             Recipient::Device(id, device_id) => {
                 let Some(person) = self.person(id)? else { return Ok(None) };
                 let open = person.preferences.open_devices(self.view, &person.account, self.now)?;
-                let general = self.general_push_details()?;
+                let (general, language) = (self.general_push_details()?, self.language(&person)?);
                 open.into_iter().find(|device| device.id == device_id).and_then(|device| {
                     let details = device.app.map(|_| self.push_details(notice, id, general));
-                    Some((self.vault.open(id, &device.token)?, self.language(&person), details))
+                    Some((self.vault.open(id, &device.token)?, language, details))
                 })
             }
         })
@@ -299,7 +305,7 @@ impl People<'_> {
         nonce: &[u8],
     ) -> Result<Vec<(DeviceId, OutgoingMessage)>, Unreadable> {
         let Some(person) = self.person(id)? else { return Ok(Vec::new()) };
-        let (language, company) = (self.language(&person), self.view.company()?);
+        let (language, company) = (&self.language(&person)?, self.view.company()?);
         let general = self.general_push_details()?;
         let test = |device: Device| {
             let key = NoticeId::derive(self.facts.city_number, &[nonce, &device.id.0]);
@@ -307,7 +313,7 @@ impl People<'_> {
             let details = PushDetails { kind: "test", urgent: true, ..general.clone() };
             let letter = OutgoingMessage::new(key, to, test_text(language), language, MINUTE_MS);
             let letter = OutgoingMessage { web_push: device.app.map(|_| details), ..letter };
-            Some((device.id, letter.signed(company.as_deref(), language)))
+            Some((device.id, letter.signed(company.as_deref())))
         };
         let devices = person.preferences.open_devices(self.view, &person.account, self.now)?;
         Ok(devices.into_iter().filter_map(test).collect())
@@ -464,10 +470,9 @@ impl People<'_> {
         }
     }
 
-    fn language(&self, person: &Addressee) -> Language {
-        let chosen = person.preferences.language.as_deref();
-        let tags = [chosen, person.account.locale.as_deref(), Some(self.facts.language.as_str())];
-        Language::first_of(tags.into_iter().flatten())
+    fn language(&self, person: &Addressee) -> Result<Wording, storage::Error> {
+        let tags = [&person.preferences.language, &person.account.locale];
+        Wording::choose(self.view, self.facts, tags.into_iter().flatten().map(String::as_str))
     }
 }
 

@@ -1,7 +1,9 @@
 //! Fills the placeholders in the texts of messages. Writes amounts and times as usual in each
 //! language.
 
+use super::labels::Label;
 use super::texts::text;
+use crate::languages::{Language, Wording};
 use domain::calendar::{LocalDate, local_minute};
 use domain::money::{Money, decimals};
 use domain::notice::NoticeKind;
@@ -9,42 +11,6 @@ use domain::time::Timestamp;
 
 /// Maximum length of a restaurant's name in a message.
 const NAME_LETTERS: usize = 30;
-
-/// A language of the message texts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Language {
-    En,
-    De,
-    Es,
-    Pt,
-    Fr,
-}
-
-impl Language {
-    /// All languages.
-    pub const ALL: [Self; 5] = [Self::En, Self::De, Self::Es, Self::Pt, Self::Fr];
-
-    /// BCP 47 tag of the language, such as `en`.
-    pub fn tag(self) -> &'static str {
-        match self {
-            Self::En => "en",
-            Self::De => "de",
-            Self::Es => "es",
-            Self::Pt => "pt",
-            Self::Fr => "fr",
-        }
-    }
-
-    /// Returns the first supported language of these BCP 47 tags, or English.
-    pub fn first_of<'a>(tags: impl IntoIterator<Item = &'a str>) -> Self {
-        tags.into_iter().find_map(Self::of).unwrap_or(Self::En)
-    }
-
-    fn of(tag: &str) -> Option<Self> {
-        let language = tag.split(['-', '_']).next().unwrap_or_default();
-        Self::ALL.into_iter().find(|known| known.tag().eq_ignore_ascii_case(language))
-    }
-}
 
 /// Values for the placeholders in the text of a message.
 #[derive(Clone, Debug, Default)]
@@ -63,8 +29,18 @@ pub(crate) struct Placeholders {
     pub decision: String,
 }
 
+fn name_in_packs(kind: NoticeKind) -> String {
+    format!("message.{}", kind.name())
+}
+
+/// Lists the texts of all messages and labels, with their names in packs.
+pub fn message_texts(language: Language) -> Vec<(String, &'static str)> {
+    let messages = NoticeKind::ALL.iter().map(|kind| (name_in_packs(*kind), text(*kind, language)));
+    messages.chain(Label::all(language)).collect()
+}
+
 /// Returns the text with all placeholders filled.
-pub(crate) fn filled(kind: NoticeKind, language: Language, blanks: &Placeholders) -> String {
+pub(crate) fn filled(kind: NoticeKind, language: &Wording, blanks: &Placeholders) -> String {
     let restaurant = short_name(&blanks.restaurant);
     let amount = match &blanks.amount {
         Some((money, currency)) => written(*money, currency, language),
@@ -73,11 +49,11 @@ pub(crate) fn filled(kind: NoticeKind, language: Language, blanks: &Placeholders
     let percent = |rate: &i64| {
         let number = format!("{}.{:04}", rate / 10_000, rate % 10_000);
         let number = number.trim_end_matches('0').trim_end_matches('.');
-        format!("{} %", number.replace('.', if language == Language::En { "." } else { "," }))
+        format!("{} %", number.replace('.', Label::DecimalMark.text(language)))
     };
     let rate = Vec::from_iter(blanks.rates.iter().map(percent)).join(" / ");
     let mut out = String::new();
-    let mut rest = text(kind, language);
+    let mut rest = language.text(&name_in_packs(kind), |it| text(kind, it));
     // Each placeholder is replaced once, so a name that looks like a placeholder stays unchanged.
     while let Some((before, after)) = rest.split_once('{') {
         let Some((place, after)) = after.split_once('}') else { break };
@@ -127,16 +103,12 @@ fn hour(at: Timestamp, time_zone: &str) -> String {
 }
 
 /// Formats an amount in a language.
-pub fn written(money: Money, currency: &str, language: Language) -> String {
+pub fn written(money: Money, currency: &str, language: &Wording) -> String {
     let decimals = decimals(currency);
     let sign = if money.0 < 0 { "-" } else { "" };
     let digits = format!("{:0width$}", money.0.unsigned_abs(), width = decimals + 1);
     let (whole, part) = digits.split_at(digits.len() - decimals);
-    let (point, comma) = match language {
-        Language::En => (".", ","),
-        Language::De | Language::Es | Language::Pt => (",", "."),
-        Language::Fr => (",", " "),
-    };
+    let (point, comma) = (Label::DecimalMark.text(language), Label::ThousandsMark.text(language));
     let point = if decimals == 0 { "" } else { point };
     let number = format!("{}{point}{part}", grouped(whole, comma));
     let symbol = match currency {
@@ -147,14 +119,13 @@ pub fn written(money: Money, currency: &str, language: Language) -> String {
         "JPY" => Some("¥"),
         _ => None,
     };
-    let shown = match (language, symbol) {
-        (Language::En, Some(symbol)) => format!("{symbol}{number}"),
-        (Language::En, None) => format!("{currency} {number}"),
-        (Language::Pt, Some("R$")) => format!("R$ {number}"),
-        (Language::De | Language::Es | Language::Pt | Language::Fr, symbol) => {
-            format!("{number} {}", symbol.unwrap_or(currency))
-        }
+    let pattern = match (Label::Amount.own(language), language.base, symbol) {
+        (Some(own), ..) => own,
+        (None, Language::En, None) | (None, Language::Pt, Some("R$")) => "{currency} {amount}",
+        (None, ..) => Label::Amount.text(language),
     };
+    let shown =
+        pattern.replace("{currency}", symbol.unwrap_or(currency)).replace("{amount}", &number);
     format!("{sign}{shown}")
 }
 
@@ -195,13 +166,13 @@ mod tests {
                 places.iter().map(|place| (*place).to_owned()).collect::<Vec<_>>()
             };
             for language in Language::ALL {
-                let said = filled(*kind, language, &blanks());
+                let said = filled(*kind, &language.into(), &blanks());
                 let name = kind.name();
                 assert!(!said.contains(['{', '}']), "{name} in {language:?}: {said}");
                 assert!(said.chars().count() <= 140, "{name} in {language:?}: {said}");
                 let later =
                     Placeholders { number: "K7P2 (2026-12-24 13:00)".to_owned(), ..blanks() };
-                let said = filled(*kind, language, &later);
+                let said = filled(*kind, &language.into(), &later);
                 assert!(said.chars().count() <= 160, "{name} in {language:?}: {said}");
                 for place in places(language) {
                     let known = ["amount", "decision", "number", "rate", "restaurant", "time"];
@@ -222,8 +193,11 @@ mod tests {
     #[test]
     fn placeholder_syntax_inside_a_restaurant_name_is_left_as_literal_text() {
         let restaurant = "{amount} & Sons".to_owned();
-        let said =
-            filled(NoticeKind::OrderReady, Language::En, &Placeholders { restaurant, ..blanks() });
+        let said = filled(
+            NoticeKind::OrderReady,
+            &Language::En.into(),
+            &Placeholders { restaurant, ..blanks() },
+        );
         assert_eq!(said, "Order K7P2 waits for you at {amount} & Sons.");
         assert_eq!(
             short_name("Restaurante Casa Marisol do Porto"),
@@ -234,7 +208,9 @@ mod tests {
     #[test]
     fn amounts_are_formatted_for_each_language() {
         let all = |money, currency: &str| {
-            Language::ALL.map(|language| written(Money(money), currency, language)).join(" | ")
+            Language::ALL
+                .map(|language| written(Money(money), currency, &language.into()))
+                .join(" | ")
         };
         expect_test::expect![[r#"
             €12.50 | 12,50 € | 12,50 € | 12,50 € | 12,50 €

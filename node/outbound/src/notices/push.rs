@@ -301,7 +301,8 @@ mod tests {
         for text in ["a", "🍕", "\u{1}"] {
             let (words, to) = ((text.repeat(9_000), text.repeat(9_000)), String::new());
             let key = NoticeId([1; 16]);
-            let letter = OutgoingMessage::new(key, (Channel::Push, to), words, Language::En, 1);
+            let letter =
+                OutgoingMessage::new(key, (Channel::Push, to), words, &Language::En.into(), 1);
             let payload = payload(&letter, &PushDetails::default(), "marisol");
             let read: Value = serde_json::from_slice(&payload).unwrap();
             assert!(read["text"].as_str().unwrap().starts_with(text));

@@ -5,7 +5,7 @@
 //! Each text fits into one short message and contains no personal data, because phones show
 //! messages on locked screens.
 
-use super::placeholders::Language;
+use crate::languages::Language;
 use domain::notice::NoticeKind;
 
 macro_rules! texts {

@@ -1,31 +1,30 @@
 //! Names of the city's troubles and what to do about them, in the order of [`Language::ALL`].
 
-use super::placeholders::Language;
+use crate::languages::{Language, Wording};
 use api::overview::NeedKind;
 
 type Translated = [&'static str; 5];
 
-pub(super) const SINCE: Translated = ["Since", "Seit", "Desde", "Desde", "Depuis le"];
-pub(super) const UNTIL: Translated = ["until", "bis", "hasta", "até", "jusqu'au"];
-pub(super) const STILL_OPEN: Translated = [
-    "Still open:",
-    "Noch offen:",
-    "Sigue pendiente:",
-    "Ainda por resolver:",
-    "Toujours en cours :",
-];
-pub(super) const SOLVED: Translated =
-    ["Solved:", "Behoben:", "Resuelto:", "Resolvido:", "Résolu :"];
-
 /// Returns what to do about a trouble. `None` for the other tasks of operators.
-pub fn trouble_advice(kind: NeedKind, language: Language) -> Option<&'static str> {
-    texts(kind).map(|[_, advice]| advice[language as usize])
+pub fn trouble_advice(kind: NeedKind, language: &Wording) -> Option<&str> {
+    texts(kind, language).map(|[_, advice]| advice)
 }
 
 /// Returns the name of a trouble and the advice. `None` for the other tasks of operators.
-pub(super) fn texts(kind: NeedKind) -> Option<[Translated; 2]> {
+pub(super) fn texts(kind: NeedKind, language: &Wording) -> Option<[&str; 2]> {
+    Some(named(kind)?.map(|(name, all)| language.text(&name, |it| all[it as usize])))
+}
+
+/// Lists the names of all troubles and the advice, with their names in packs.
+pub fn trouble_texts(language: Language) -> Vec<(String, &'static str)> {
+    let all = TEXTS.iter().filter_map(|row| named(row.0)).flatten();
+    all.map(|(name, all)| (name, all[language as usize])).collect()
+}
+
+fn named(kind: NeedKind) -> Option<[(String, Translated); 2]> {
     let (_, [de, es, pt, fr], advice) = *TEXTS.iter().find(|it| it.0 == kind)?;
-    Some([[kind.title(), de, es, pt, fr], advice])
+    let name = (format!("trouble.{kind:?}"), [kind.title(), de, es, pt, fr]);
+    Some([name, (format!("trouble.{kind:?}_advice"), advice)])
 }
 
 #[rustfmt::skip]

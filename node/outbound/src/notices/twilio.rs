@@ -8,6 +8,7 @@ mod reports;
 mod requests;
 
 pub use reports::DeliveryReport;
+pub(super) use requests::voice_of;
 
 use super::reasons::{ERROR_BYTES, body_start, unanswered, without_contacts};
 use super::relay::provider_client;

@@ -50,9 +50,9 @@ impl std::fmt::Debug for Contact {
 /// Reason why a text is not a valid contact.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NoContact {
-    /// The text has no `@` and is not a valid phone number.
-    #[error("enter a valid phone number with country code, such as +34 600 000 001")]
-    Phone,
+    /// The text has no `@` and is not a valid phone number. Contains an example of one.
+    #[error("enter a valid phone number with country code, such as {0}")]
+    Phone(&'static str),
     /// The text has an `@` and is not a valid mail address.
     #[error("enter a valid e-mail address, such as ana@example.org")]
     Mail,
@@ -76,6 +76,12 @@ impl Contacts {
         self.country.as_deref()
     }
 
+    /// Returns an example of a phone number in the city's country.
+    pub fn example(&self) -> &'static str {
+        let country = self.country().and_then(domain::country::Country::of);
+        country.and_then(|it| it.phone).unwrap_or("+34 600 000 001")
+    }
+
     /// Parses a phone number or a mail address.
     ///
     /// # Errors
@@ -89,7 +95,8 @@ impl Contacts {
     /// # Errors
     /// If the number is not valid in any country.
     pub fn phone(&self, typed: &str) -> Result<Contact, NoContact> {
-        let phone = phone::read(typed, self.country.as_deref()).ok_or(NoContact::Phone)?;
+        let phone =
+            phone::read(typed, self.country.as_deref()).ok_or(NoContact::Phone(self.example()))?;
         Ok(contact(phone.text, before(typed).into_iter().chain(phone.with_zero)))
     }
 
@@ -227,10 +234,12 @@ mod tests {
     #[test]
     fn invalid_phone_numbers_and_mail_addresses_have_different_errors() {
         let nowhere = Contacts::default();
-        assert_eq!(nowhere.read("ana"), Err(NoContact::Phone));
+        assert_eq!(nowhere.read("ana"), Err(NoContact::Phone(nowhere.example())));
         assert_eq!(nowhere.read("a@x.org,b@x.org"), Err(NoContact::Mail));
         // An account of the first release may have it as its login.
         assert_eq!(nowhere.login("a@x.org,b@x.org").unwrap().text, "a@x.org,b@x.org");
-        assert_eq!(nowhere.login("ana"), Err(NoContact::Phone));
+        assert_eq!(nowhere.login("ana"), Err(NoContact::Phone(nowhere.example())));
+        let advice = Contacts::of(Some("US")).phone("555").unwrap_err().to_string();
+        assert!(advice.ends_with("such as +1 201-555-0123"), "{advice}");
     }
 }

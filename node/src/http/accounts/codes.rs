@@ -22,7 +22,7 @@ use domain::limits::CODE_MS;
 use domain::notice::Channel;
 use domain::sealed::{Digest, Sealed};
 use domain::{Actor, Command, Level};
-use node_outbound::notices::{Language, OutgoingMessage, code_text};
+use node_outbound::notices::{OutgoingMessage, Wording, code_text};
 use node_people::contacts::NoContact;
 use node_process::clock;
 
@@ -107,10 +107,10 @@ pub(super) async fn is_stored(
 }
 
 /// Chooses the language of the account, or else of the request, or else of the city.
-pub(super) fn language_of(desk: &LoginContext, account: Option<&Account>) -> Language {
+pub(super) fn language_of(desk: &LoginContext, account: Option<&Account>) -> ApiResult<Wording> {
     let own = account.and_then(|account| account.locale.as_deref());
-    let tags = own.into_iter().chain(desk.languages.split(','));
-    Language::first_of(tags.chain([desk.parts.facts.language.as_str()]))
+    let tags = own.into_iter().chain(desk.languages.split([',', ';', ' ']));
+    Ok(Wording::choose(&desk.reads.here(), &desk.parts.facts, tags)?)
 }
 
 /// Returns the channel that reaches a normalized contact.
@@ -155,11 +155,12 @@ pub(super) fn send(
     if desk.is_muted {
         return Ok(());
     }
-    let (parts, log, language) = (desk.parts.clone(), desk.log.clone(), language_of(desk, account));
+    let (parts, log, language) =
+        (desk.parts.clone(), desk.log.clone(), &language_of(desk, account)?);
     let key = NoticeId::derive(desk.parts.number, &[&desk.vault.random::<16>()?]);
     let to = (channel_of(&to), to);
     let letter = OutgoingMessage::new(key, to, code_text(language, digits), language, CODE_MS);
-    let letter = letter.signed(desk.reads.here().company()?.as_deref(), language);
+    let letter = letter.signed(desk.reads.here().company()?.as_deref());
     tokio::spawn(async move {
         if let Err(error) = Box::pin(send_now(&parts, &log, &letter, None)).await {
             tracing::warn!(%error, ?letter, "a one-time code could not be sent");

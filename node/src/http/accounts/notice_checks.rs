@@ -21,7 +21,7 @@ use domain::notice::{Channel, DropDevice, NoticeCommand};
 use domain::time::MINUTE_MS;
 use futures_util::future::join_all;
 use node_outbound::notices::{
-    DeliveryReport, Language, OutgoingMessage, People, ProviderProblem, SendError, test_text,
+    DeliveryReport, OutgoingMessage, People, ProviderProblem, SendError, Wording, test_text,
 };
 use node_people::vault::PeerTopic;
 use std::time::Duration;
@@ -77,12 +77,12 @@ pub(super) async fn test(
         (Channel::Sms | Channel::Voice, to) => parts.contacts.phone(to.unwrap_or_default()),
     };
     let to = (channel, contact.map_err(|why| invalid(why.to_string()))?.text);
-    let language = Language::first_of([parts.facts.language.as_str()]);
+    let language = &Wording::choose(&reads.here(), &parts.facts, [])?;
     let drawn = parts.vault.random::<16>()?.to_vec();
     let request = idempotency_key(&headers)?.map_or(drawn, String::into_bytes);
     let key = NoticeId::derive(parts.number, &[&request, &[channel as u8], to.1.as_bytes()]);
     let letter = OutgoingMessage::new(key, to, test_text(language), language, 10 * MINUTE_MS);
-    let letter = letter.signed(reads.here().company()?.as_deref(), language);
+    let letter = letter.signed(reads.here().company()?.as_deref());
     Ok(axum::Json(shown(&parts, &letter, try_out(&parts, &log, &letter).await)))
 }
 

@@ -64,10 +64,11 @@ impl PeopleQuery {
         }
         let digits = text.chars().filter(char::is_ascii_digit).count();
         if digits >= PHONE_DIGITS && !text.contains(char::is_alphabetic) {
-            return wrong(
-                "must be a complete phone number with country code, such as +34600000001; \
-                 write the + as %2B in a URL",
-            );
+            return wrong(&format!(
+                "must be a complete phone number with country code, such as {}; write the + as \
+                 %2B in a URL",
+                contacts.example()
+            ));
         }
         Ok(LookupKind::Name(text.to_owned()))
     }

@@ -11,6 +11,7 @@ mod quality;
 mod rescue;
 mod roles;
 pub(super) mod routes;
+mod staff_tasks;
 mod stranded;
 mod table;
 mod terms;

@@ -29,7 +29,7 @@ use domain::notice::NoticeState;
 use domain::order::{Fulfilment, Order, OrderState};
 use domain::time::Timestamp;
 use node_derived::lists::kitchens::Kitchens;
-use node_outbound::notices::{Language, trouble_advice};
+use node_outbound::notices::{Wording, trouble_advice};
 use node_process::clock;
 use parking_lot::Mutex;
 use serde::Deserialize;
@@ -38,7 +38,7 @@ use std::time::{Duration, Instant};
 use storage::{CityView, Error, PAGE};
 
 /// Maximum number of problems that the operators' overview lists.
-const NEEDS: usize = 100;
+pub(super) const NEEDS: usize = 100;
 /// Time before the end of the last shift from which the overview warns.
 const LAST_SHIFT_MS: i64 = 45 * domain::time::MINUTE_MS;
 /// Number of open orders from which desks share an overview, and the time for which they do.
@@ -76,7 +76,7 @@ pub(super) async fn overview(
         Some(shared) => shared,
         None => new_overview(&parts, &reads).await?,
     };
-    let troubles = troubles(&parts, &headers);
+    let troubles = troubles(&parts, &headers)?;
     // Late orders must not hide their cause.
     overview.needs.truncate(NEEDS - troubles.len());
     overview.needs.extend(troubles);
@@ -93,7 +93,9 @@ async fn new_overview(parts: &AppState, reads: &Reads) -> ApiResult<(u64, Overvi
     let roster = ShiftRoster::new(&parts.couriers, terms, &parts.clock);
     let level = view.level()?.map_or(Level::ONE, |raised| raised.level);
     let desk = OverviewSource { view: &view, kitchens: &parts.kitchens, roster, level, now };
-    let overview = desk.look(&couriers)?;
+    let mut overview = desk.look(&couriers)?;
+    overview.needs.extend(super::staff_tasks::tasks(parts, &view, &couriers)?);
+    overview.needs.truncate(NEEDS);
     let is_large = overview.counts.open_orders >= SHARED_FROM;
     *parts.saved.overview.0.lock() = is_large.then(|| (made_at, index, overview.clone()));
     Ok((index, overview))
@@ -107,21 +109,22 @@ async fn active_couriers(
 ) -> Result<Vec<Arc<domain::courier::Courier>>, Error> {
     reach(&parts.reached, index).await;
     if *parts.reached.borrow() < index {
-        return all_couriers(view);
+        return view.all_couriers();
     }
     let ids = parts.outlook.active_couriers().into_iter();
     ids.filter_map(|id| view.courier(id).transpose()).collect()
 }
 
-fn troubles(parts: &AppState, headers: &HeaderMap) -> Vec<AttentionItem> {
+fn troubles(parts: &AppState, headers: &HeaderMap) -> ApiResult<Vec<AttentionItem>> {
     let wanted = headers.get(header::ACCEPT_LANGUAGE).and_then(|it| it.to_str().ok());
-    let language = Language::first_of(wanted.unwrap_or_default().split([',', ';', ' ']));
+    let tags = wanted.unwrap_or_default().split([',', ';', ' ']).chain(["en"]);
+    let language = &Wording::choose(&parts.reader.view(), &parts.facts, tags)?;
     let task = |(kind, trouble): (NeedKind, Trouble)| AttentionItem {
         detail: Some(trouble.detail),
         advice: trouble_advice(kind, language).map(str::to_owned),
         ..bare(kind, trouble.since)
     };
-    open_troubles(parts, &own_report(parts)).into_iter().map(task).collect()
+    Ok(open_troubles(parts, &own_report(parts)).into_iter().map(task).collect())
 }
 
 /// Data for one overview of the city.
@@ -330,7 +333,7 @@ fn is_late(order: &Order, now: Timestamp) -> bool {
     was_promised && now > order.promised.to && !waits
 }
 
-fn bare(kind: NeedKind, since: Timestamp) -> AttentionItem {
+pub(super) fn bare(kind: NeedKind, since: Timestamp) -> AttentionItem {
     AttentionItem {
         kind,
         since: Time(since),
@@ -340,6 +343,9 @@ fn bare(kind: NeedKind, since: Timestamp) -> AttentionItem {
         restaurant_name: None,
         delivery_id: None,
         courier_id: None,
+        courier_name: None,
+        account_id: None,
+        date: None,
         claim_id: None,
         case_id: None,
         notice_id: None,
@@ -386,7 +392,7 @@ pub(super) async fn couriers(
         let mut found = if working {
             active_couriers(&parts, &view, index).await?
         } else {
-            all_couriers(&view)?
+            view.all_couriers()?
         };
         found.retain(|courier| !working || courier.is_working());
         let data = found.iter().map(|courier| shown(courier)).collect::<Result<_, _>>()?;
@@ -399,16 +405,4 @@ pub(super) async fn couriers(
     let next_cursor = found.last().filter(|_| has_more).map(|courier| courier.id.to_string());
     let data = found.iter().map(|courier| shown(courier)).collect::<Result<_, _>>()?;
     Ok((FdIndex(index), axum::Json(Page { data, next_cursor, has_more })))
-}
-
-fn all_couriers(view: &CityView) -> Result<Vec<Arc<domain::courier::Courier>>, Error> {
-    let mut all: Vec<Arc<domain::courier::Courier>> = Vec::new();
-    loop {
-        let page = view.couriers(all.last().map(|courier| courier.id), PAGE)?;
-        let is_last = page.len() < PAGE;
-        all.extend(page);
-        if is_last {
-            return Ok(all);
-        }
-    }
 }

@@ -51,10 +51,15 @@ pub(super) async fn couriers_for_delivery(
     let unread = |error: Unreadable| ApiError::internal("listing couriers for a delivery", &error);
     let founded = view.city()?.ok_or_else(|| ApiError::new(Code::Internal))?;
     let rules = rules_at(&view, &founded, parts.clock.now()).map_err(unread)?;
+    let is_employed = view.order(delivery.order_id)?.is_some_and(|it| it.is_by_employee());
     let answer = DeliveryCouriers {
         state: delivery.status.state(),
         food_at: food_at.map(Into::into),
-        callout: parts.facts.money(rules.callout_fee),
+        callout: parts.facts.money(if is_employed {
+            Default::default()
+        } else {
+            rules.callout_fee
+        }),
         data: options(&parts, &view, &delivery).map_err(unread)?,
     };
     Ok((FdIndex(index), axum::Json(answer)))

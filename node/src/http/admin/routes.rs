@@ -55,6 +55,7 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(terms::holidays, terms::put_holidays))
             .routes(routes!(terms::settings, terms::put_settings))
             .routes(routes!(terms::policy, terms::put_policy))
+            .routes(routes!(terms::country, terms::put_country))
             .routes(routes!(terms::day_start, terms::put_day_start))
             .routes(routes!(terms::selling, terms::put_selling))
             .routes(routes!(terms::dispatch_terms, terms::put_dispatch_terms))

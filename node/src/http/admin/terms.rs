@@ -19,10 +19,10 @@ use axum::extract::State;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use convert::{
-    parse_day, parse_dispatch, parse_fees, parse_holidays, parse_policy, parse_selling,
-    parse_settings, parse_taxes, parse_weights, parse_zones, render_day, render_dispatch,
-    render_fees, render_holidays, render_policy, render_selling, render_selling_limits,
-    render_settings, render_taxes, render_weights, render_zones,
+    parse_country, parse_day, parse_dispatch, parse_fees, parse_holidays, parse_policy,
+    parse_selling, parse_settings, parse_taxes, parse_weights, parse_zones, render_country,
+    render_day, render_dispatch, render_fees, render_holidays, render_policy, render_selling,
+    render_selling_limits, render_settings, render_taxes, render_weights, render_zones,
 };
 use domain::city::{CityTerms, ScheduledValue, SetTerms, TermsSection, ZoneFound};
 use domain::decision::{ANNOUNCED_AT_ONCE, DecisionCommand};
@@ -33,6 +33,7 @@ use domain::time::Timestamp;
 use domain::{Actor, Command, Proposal, Rule, Stamp, Verdict, Write};
 use geo_index::Area;
 use node_derived::lists::kitchens::Kitchens;
+use node_people::contacts::Contacts;
 use node_process::clock;
 use node_process::facts::CityFacts;
 use serde::Deserialize;
@@ -48,6 +49,7 @@ const DRY_RUN_PAGE: usize = 100;
 struct TermsContext {
     facts: Arc<CityFacts>,
     area: Area,
+    contacts: Contacts,
     operator: Operator<Writes>,
     log: Log,
     reads: Reads,
@@ -117,7 +119,7 @@ macro_rules! sections {
                 responses((status = 200, body = shape::TermsPut, description = "Replaced")))]
             pub(super) async fn $put(
                 State(facts): State<Arc<CityFacts>>,
-                State(kitchens): State<Arc<Kitchens>>,
+                states: (State<Arc<Kitchens>>, State<Contacts>),
                 operator: Operator<Writes>,
                 log: Log,
                 reads: Reads,
@@ -126,9 +128,11 @@ macro_rules! sections {
                 Params(DryRun { dry_run }): Params<DryRun>,
                 Json(body): Json<shape::$shape>,
             ) -> ApiResult<Response> {
+                let (State(kitchens), State(contacts)) = states;
                 let area = kitchens.area();
-                let asked =
-                    TermsContext { facts, area, operator, log, reads, headers, dry_run, limits };
+                let asked = TermsContext {
+                    facts, area, contacts, operator, log, reads, headers, dry_run, limits,
+                };
                 let from = body.effective_from.map(|time| time.0);
                 let before = terms(&asked.reads.newest().await?.view)?;
                 let section = $parse(&asked, &before, body)?;
@@ -167,6 +171,10 @@ sections! {
     day_start
     /// Replace the hour at which the city's day begins in reports
     put_day_start "/day-start" day DayStart parse_day, render_day;
+    /// Get the city's ages for alcohol, and the form of its papers
+    country
+    /// Replace the city's ages for alcohol, and the form of its papers
+    put_country "/country" country CountryTerms parse_country, render_country;
     /// Get the seller of the food, and the ways to pay
     selling
     /// Replace the seller of the food, and the ways to pay
@@ -340,6 +348,7 @@ fn again(
         zone,
         fees: terms.fees.at(moment),
         taxes: terms.taxes.at(moment),
+        country: terms.country.at(moment),
         coupon: None,
     };
     Ok(reprice(&order.receipt, &with).map(|receipt| receipt.total))

@@ -62,7 +62,7 @@ pub(crate) fn work_of(
     let founded = view.city()?.ok_or_else(unknown)?;
     let rules = rules_at(view, &founded, clock::now())
         .map_err(|error| ApiError::internal("reading what couriers are paid", &error))?;
-    let told = |delivery: &Delivery| Terms::of(view, facts, &rules, delivery);
+    let told = |delivery: &Delivery| Terms::of(view, facts, &rules, &courier, delivery);
     let offers =
         work.offered.iter().map(|it| offer(view, it, told(it)?, plans.approach_m(&courier, it)));
     let offers: Vec<Option<shape::Offer>> = offers.collect::<ApiResult<_>>()?;
@@ -73,6 +73,7 @@ pub(crate) fn work_of(
         shift_until: courier.shift_until.map(Time),
         next_shift: courier.announced_shift(clock::now()).map(Into::into),
         later_shifts: api::shifts::NextShift::later(&courier, clock::now()),
+        is_employed: courier.is_employed(clock::now()),
         offers: offers.into_iter().flatten().collect(),
         deliveries: deliveries.collect::<ApiResult<_>>()?,
         wait_at: plans.waiting_place(view, courier_id)?,
@@ -115,12 +116,17 @@ impl Terms {
         view: &CityView,
         facts: &CityFacts,
         rules: &Rules,
+        courier: &domain::courier::Courier,
         delivery: &Delivery,
     ) -> ApiResult<Self> {
         let order =
             view.order(delivery.order_id)?.ok_or_else(|| ApiError::new(Code::OrderUnknown))?;
         let waits = delivery.status == DeliveryStatus::Unassigned;
         let pay = if waits { order.next_courier_pay(rules) } else { order.courier_pay(rules) };
+        let is_accepted = delivery.status.holder().is_some();
+        let by_hour =
+            if is_accepted { order.is_by_employee() } else { courier.is_employed(clock::now()) };
+        let pay = if by_hour { order.courier_tip() } else { pay };
         let road_m = order.road.map(|road| road.metres);
         let (pay, proof) = (facts.money(pay), order.proof_needed());
         let due = view.payment(order.payment_id)?.filter(|it| it.status == PaymentStatus::CashDue);
@@ -232,9 +238,10 @@ fn assigned(
         restaurant_id: None,
         from_courier: false,
     });
+    let ages = order.receipt.lines.iter().map(|line| line.min_age);
     Ok(shape::AssignedDelivery {
         cash: terms.cash,
-        min_age: order.parcel().map(|it| it.min_age).filter(|it| *it > 0),
+        min_age: ages.chain(order.parcel().map(|it| it.min_age)).max().filter(|it| *it > 0),
         is_request: order.is_courier_request(),
         arrive_between: order.window().map(Into::into),
         conversation: conversation(view, vault, &order, MessageParty::Courier)?,

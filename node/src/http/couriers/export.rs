@@ -1,13 +1,16 @@
-//! Collects a courier's deliveries, earnings and trails for the export of their personal data.
+//! Collects a courier's deliveries, earnings, trails and hours for the export of their data.
 
 use crate::http::money::earnings;
 use crate::http::request::error::ApiResult;
+use crate::http::working::{checks, hours, rota};
 use api::money::EarningsRow;
 use api::people::{ArchivedDelivery, CourierWork};
 use api::trails::TrailPoint;
 use api::wire::Time;
+use domain::calendar::LocalDate;
 use domain::courier::Courier;
 use domain::ledger::Holder;
+use domain::quality::QualitySubject;
 use domain::time::Timestamp;
 use node_live::tracking::decode_trail;
 use node_people::vault::Vault;
@@ -17,6 +20,8 @@ use storage::{CityView, PAGE};
 
 /// Most pages of ledger entries in one export. Enough for decades of full shifts.
 const PAGES: usize = 1_000;
+/// Days whose shifts are exported.
+const HOURS_DAYS: i64 = 50 * 366;
 
 pub(crate) fn work_of(
     facts: &CityFacts,
@@ -37,7 +42,12 @@ pub(crate) fn work_of(
         deliveries.push(ArchivedDelivery { order_id, at: row.at, trail: trail.collect() });
     }
     deliveries.sort_by_key(|it| it.at.0);
-    Ok(CourierWork { deliveries, earnings, cash })
+    let today = LocalDate::of_entry(node_process::clock::now(), &facts.time_zone);
+    let days = (today.plus_days(-HOURS_DAYS).unwrap_or(today), today);
+    let shifts = hours::shifts_of((facts, Some(vault)), view, courier, days)?;
+    let rota = Some(rota::shown((facts, vault), view, courier, true)?);
+    let checks = checks::checks_of(view, QualitySubject::Courier(courier.id))?;
+    Ok(CourierWork { deliveries, earnings, cash, shifts, rota, checks })
 }
 
 fn rows_of(facts: &CityFacts, view: &CityView, holder: Holder) -> ApiResult<Vec<EarningsRow>> {

@@ -13,6 +13,7 @@ use api::nav as shape;
 use axum::extract::{Path, State};
 use domain::courier::Vehicle;
 use domain::position::Position;
+use node_outbound::notices::Wording;
 use roads::{Narrator, Source, Stop, TravelTimes, Waypoint};
 use serde::Deserialize;
 use shapes::{LineForm, RouteWriter};
@@ -45,17 +46,22 @@ pub(crate) fn directions(
     times: &TravelTimes,
     stops: &[Position],
     vehicle: Vehicle,
-    language: &str,
+    language: &Wording,
 ) -> shape::Directions {
     let writer = RouteWriter {
         times,
-        narrator: Narrator::new(times, [language]),
+        narrator: &narrator(times, language),
         lines: LineForm::GeoJson,
         has_overview: true,
         has_steps: true,
         has_annotations: false,
     };
     writer.write(&times.route_under_way(stops, vehicle))
+}
+
+fn narrator(times: &TravelTimes, language: &Wording) -> Narrator {
+    let built_in = Narrator::new(times, [language.base.tag()]);
+    built_in.with_pack(language.tag(), |name, english| language.own(name, english))
 }
 
 /// Data that requests for directions, travel times and nearest roads have in common.
@@ -97,8 +103,9 @@ impl NavRequest {
         let points = coordinates.split(';').enumerate().map(point).collect::<ApiResult<_>>()?;
         let times = parts.roads.times();
         let own = person.account.locale.as_deref();
-        let languages = language.into_iter().chain(own).chain([parts.facts.language.as_str()]);
-        Ok(Self { narrator: Narrator::new(&times, languages), times, vehicle, points })
+        let tags = language.into_iter().chain(own);
+        let language = Wording::choose(&parts.reader.view(), &parts.facts, tags)?;
+        Ok(Self { narrator: narrator(&times, &language), times, vehicle, points })
     }
 
     fn facts(&self) -> shape::NavFacts {
@@ -152,7 +159,7 @@ pub(super) struct RouteQuery {
         ("bearings" = Option<String>, Query,
             description = "Heading at each stop in degrees, or nothing, such as `90;`"),
         ("language" = Option<String>, Query,
-            description = "en, de, es, fr or pt; that of the account or the city if absent")),
+            description = "One of the city's `languages`; the account's or the city's if absent")),
     responses((status = 200, body = shape::Directions, description = "The route")))]
 pub(super) async fn route(
     State(parts): State<AppState>,
@@ -163,7 +170,7 @@ pub(super) async fn route(
     let request = NavRequest::read(&parts, &person, &path, STOPS, asked.language.as_deref())?;
     let writer = RouteWriter {
         times: &request.times,
-        narrator: request.narrator,
+        narrator: &request.narrator,
         lines: asked.geometries,
         has_overview: match asked.overview.as_deref() {
             None | Some("full" | "simplified") => true,
@@ -242,7 +249,7 @@ pub(super) async fn table(
     request.check(&waypoints)?;
     let positions = |some: &[usize]| some.iter().map(|at| points[*at]).collect::<Vec<_>>();
     let shown = |some: &[usize]| -> Vec<_> {
-        some.iter().map(|at| shapes::waypoint(*narrator, &waypoints[*at])).collect()
+        some.iter().map(|at| shapes::waypoint(narrator, &waypoints[*at])).collect()
     };
     let seconds = times.table(&positions(&rows), &positions(&columns), *vehicle);
     Ok(axum::Json(shape::TravelTable {
@@ -298,6 +305,6 @@ pub(super) async fn nearest(
         found.push(Waypoint { position, gap_m: 0.0, road: None });
     }
     request.check(&found)?;
-    let waypoints = found.iter().map(|it| shapes::waypoint(request.narrator, it)).collect();
+    let waypoints = found.iter().map(|it| shapes::waypoint(&request.narrator, it)).collect();
     Ok(axum::Json(shape::NearestRoads { facts: request.facts(), waypoints }))
 }

@@ -27,6 +27,7 @@ use domain::delivery::{
 };
 use domain::ids::{CourierId, DeliveryId};
 use domain::time::Timestamp;
+use node_outbound::notices::Wording;
 use node_people::vault::PeerTopic;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -71,7 +72,7 @@ pub(super) async fn route(
     }
     let now = parts.clock.now();
     let work = parts.plans.work_of(&view, courier_id, now)?.ok_or_else(unknown)?;
-    let language = asked.language.unwrap_or_else(|| parts.facts.language.clone());
+    let language = Wording::choose(&view, &parts.facts, asked.language.as_deref())?;
     let (timing, times) = (parts.plans.timing(), parts.roads.times());
     let found = tokio::task::spawn_blocking(move || {
         let from = work.seen.map(|(position, _)| position.into());

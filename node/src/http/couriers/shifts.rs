@@ -22,7 +22,7 @@ use serde::Deserialize;
 /// Number of coming hours if the request names none.
 const HOURS: i64 = 12;
 /// Maximum number of coming hours.
-const HOURS_MOST: i64 = 48;
+const HOURS_MOST: i64 = 192;
 
 /// Set the end of a courier's current shift
 ///
@@ -139,7 +139,7 @@ pub(super) struct HoursQuery {
 /// Show the coming hours: orders expected, couriers needed and couriers there
 #[utoipa::path(get, path = "/coming-hours", tag = "admin",
     params(("hours" = Option<u32>, Query,
-        description = "Number of hours, 1 to 48; 12 if absent", minimum = 1, maximum = 48)),
+        description = "Number of hours, 1 to 192; 12 if absent", minimum = 1, maximum = 192)),
     responses((status = 200, body = shape::ComingHours, description = "Hours and couriers")))]
 pub(super) async fn coming_hours(
     State(parts): State<AppState>,
@@ -149,7 +149,7 @@ pub(super) async fn coming_hours(
 ) -> ApiResult<impl IntoResponse> {
     let hours = query.hours.unwrap_or(HOURS);
     if !(1..=HOURS_MOST).contains(&hours) {
-        return Err(ApiError::field(Code::ParamInvalid, "hours", "must be 1 to 48"));
+        return Err(ApiError::field(Code::ParamInvalid, "hours", "must be 1 to 192"));
     }
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     reach(&parts.reached, index).await;

@@ -112,7 +112,7 @@ pub(crate) fn waiting_for(
                 courier_id,
                 expires_at: delivery.no_courier_at.unwrap_or(taker.now),
             };
-            let terms = Terms::of(view, &parts.facts, &rules, &delivery)?;
+            let terms = Terms::of(view, &parts.facts, &rules, &taker.courier, &delivery)?;
             let offered = Delivery { status, ..Arc::unwrap_or_clone(delivery) };
             let approach_m = parts.plans.approach_m(&taker.courier, &offered);
             data.extend(offer(view, &offered, terms, approach_m)?);

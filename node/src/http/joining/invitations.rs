@@ -23,7 +23,7 @@ use domain::ids::NoticeId;
 use domain::joining::{InviteStaff, JoinCommand};
 use domain::time::DAY_MS;
 use node_derived::lists::kitchens::Kitchens;
-use node_outbound::notices::{Language, OutgoingMessage, house, invitation_text};
+use node_outbound::notices::{OutgoingMessage, Wording, house, invitation_text};
 use node_process::clock;
 use node_process::facts::CityFacts;
 use std::sync::Arc;
@@ -66,7 +66,7 @@ pub(super) async fn invite(
     let account = view.account_by_login(login)?;
     let joined = account.as_ref().is_some_and(|it| it.staff.get(&restaurant_id) >= Some(&role));
     let locale = account.as_ref().and_then(|it| it.locale.as_deref());
-    let language = Language::first_of(locale.into_iter().chain([facts.language.as_str()]));
+    let language = &Wording::choose(&view, &facts, locale)?;
     let link = facts.link(&format!("{}/kitchen/", facts.public_url()));
     let invitation = restaurant.invitations.iter().find(|it| it.login == login);
     let number = invitation.map_or(done.index, |it| it.number);
@@ -76,7 +76,7 @@ pub(super) async fn invite(
     let (text, to) =
         (invitation_text(language, &title, &link), (channel_of(&contact.text), contact.text));
     let letter = OutgoingMessage::new(key, to, (title, text), language, DAY_MS);
-    let letter = letter.signed(logins.reads.here().company()?.as_deref(), language);
+    let letter = letter.signed(logins.reads.here().company()?.as_deref());
     // Twilio knows no keys, and would send it again.
     let is_paid = logins.parts.providers().of(&letter) == Ok(NoticeProvider::Twilio);
     let sent = (done.changed || !is_paid)

@@ -38,6 +38,7 @@ pub(super) struct MenuView<'a> {
     pub(crate) reader: MenuAudience,
     pub(crate) at: Timestamp,
     pub(super) languages: &'a Languages,
+    pub(super) ages: domain::city::CountryTerms,
 }
 
 /// Preferred languages of a reader, best first. Without any, texts are returned in all languages.
@@ -201,7 +202,7 @@ impl MenuView<'_> {
             calories: dish.calories,
             size: dish.size,
             alcohol: dish.alcohol,
-            min_age: contents.min_age,
+            min_age: self.ages.age_of(dish),
             windows: dish.windows.as_ref().map(Hours::of),
             available_now: sold_now && !dish.hidden && is_there(&stock),
             stock,
@@ -227,7 +228,7 @@ impl MenuView<'_> {
             no_allergens: contents.has_no_allergens(),
             allergens_stated: contents.is_stated,
             named_allergens: &wording.named_by_option(option, dish) - &contents.allergens,
-            min_age: contents.min_age,
+            min_age: dish.map_or(0, |dish| self.ages.age_of(dish)),
             allergens: contents.allergens,
             dish_id: option.dish_id,
             stock: self.stock_of_option(option),

@@ -128,7 +128,9 @@ fn shown(
     let stocks: Stocks = stocks.into_iter().map(|stock| (stock.target, stock)).collect();
     let languages = Languages::of(headers);
     let at = clock::now();
-    let view = MenuView { facts, stocks: &stocks, reader, at, languages: &languages };
+    let ages = domain::city::CountryTerms::at(&read.view, at)
+        .map_err(|error| ApiError::internal("reading the ages for alcohol", &error))?;
+    let view = MenuView { facts, stocks: &stocks, reader, at, languages: &languages, ages };
     let body = serde_json::to_vec(&view.menu(&graph))
         .map_err(|error| ApiError::internal("writing a menu", &error))?;
     // Stock changes without a new menu version, so the ETag also contains a hash of the answer.

@@ -39,9 +39,15 @@ const DEADLINE: Duration = Duration::from_secs(10);
 const POLL_DEADLINE: Duration = Duration::from_secs(35);
 /// Route whose requests may wait for new events, which has the longer time limit.
 const POLL_ROUTE: &str = "/v1/events";
-/// Start of the routes that wait for an outside service, which have the longer time limit too.
-const TRIAL_ROUTES: [&str; 3] =
-    ["/v1/admin/services/", "/v1/admin/payments/trial", "/v1/admin/payment-methods/"];
+/// Start of the routes that wait for an outside service or read weeks of orders, which have the
+/// longer time limit too.
+const TRIAL_ROUTES: [&str; 5] = [
+    "/v1/admin/services/",
+    "/v1/admin/payments/trial",
+    "/v1/admin/payment-methods/",
+    "/v1/admin/replays",
+    "/v1/admin/restaurant-costs",
+];
 
 /// Data that the middleware needs.
 pub(crate) struct Frame {

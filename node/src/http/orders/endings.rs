@@ -137,7 +137,7 @@ impl CancelContext {
             Some(late) => late_cancellation(order, delivery, late, &rules)?,
             None => cancellation(order, delivery, fault, &rules)?,
         };
-        Ok(render_bill(&self.facts, &bill))
+        Ok(render_bill(&self.facts, order, &bill))
     }
 }
 
@@ -154,12 +154,14 @@ pub(super) fn late(
 }
 
 /// Converts a bill to its form in the API.
-pub(super) fn render_bill(facts: &CityFacts, bill: &domain::order::Bill) -> Bill {
+pub(super) fn render_bill(facts: &CityFacts, order: &Order, bill: &domain::order::Bill) -> Bill {
+    // Nobody gets or owes the pay for an employee's wasted trip, unless the restaurant caused it.
+    let is_free = order.is_by_employee() && bill.fault != Some(Fault::Restaurant);
     Bill {
         customer_pays: facts.money(bill.customer_pays),
         restaurant_paid: bill.restaurant_paid,
         courier_paid: bill.courier_paid,
-        callout: facts.money(bill.callout),
+        callout: facts.money(if is_free { Default::default() } else { bill.callout }),
         fault: bill.fault,
     }
 }

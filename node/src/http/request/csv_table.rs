@@ -42,6 +42,11 @@ pub(crate) fn wants_csv(format: Option<&str>, headers: &HeaderMap) -> ApiResult<
 pub(crate) struct CsvChunk(String);
 
 impl CsvChunk {
+    /// Writes seconds as decimal hours.
+    pub(crate) fn hours(seconds: i64) -> String {
+        format!("{:.4}", seconds as f64 / 3_600.0)
+    }
+
     pub(crate) fn new(head: &[&str]) -> Self {
         Self(head.join(",") + "\r\n")
     }
@@ -50,6 +55,11 @@ impl CsvChunk {
         let cells: Vec<_> = cells.iter().map(|cell| plain_cell(cell)).collect();
         self.0 += &cells.join(",");
         self.0 += "\r\n";
+    }
+
+    /// Adds text as it is, for a file of another format that is sent in the same way.
+    pub(crate) fn text(&mut self, text: &str) {
+        self.0 += text;
     }
 
     /// Name of an enum variant in JSON.

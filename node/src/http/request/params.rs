@@ -152,3 +152,12 @@ pub(crate) fn if_match(headers: &HeaderMap) -> Result<Option<u64>, ApiError> {
 pub(crate) fn id<T: std::str::FromStr>(text: &str, unknown: Code) -> Result<T, ApiError> {
     text.parse().map_err(|_| ApiError::new(unknown))
 }
+
+/// Parses a day in a query.
+pub(crate) fn day(
+    name: &str,
+    text: Option<&str>,
+) -> Result<Option<domain::calendar::LocalDate>, ApiError> {
+    let wrong = |_| ApiError::field(Code::ParamInvalid, name, "must be a date, such as 2026-03-29");
+    text.map(|text| text.parse().map_err(wrong)).transpose()
+}

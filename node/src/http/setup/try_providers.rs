@@ -13,7 +13,7 @@ use domain::order::OrderState;
 use domain::payment::{Payment, PaymentStatus};
 use futures_util::future::{join, join_all};
 use node_outbound::heartbeat::Heartbeat;
-use node_outbound::notices::{Language, OutgoingMessage, SendError, test_text};
+use node_outbound::notices::{OutgoingMessage, SendError, Wording, test_text};
 use node_payments::gateways::Gateway;
 use node_payments::reconcile::unsettled;
 use std::cmp::Reverse;
@@ -113,7 +113,8 @@ fn test_message(
     let to = (channel, to.map_err(|why| format!("the test's recipient: {why}"))?.text);
     let drawn = parts.vault.random::<16>().map_err(|it| it.to_string())?;
     let key = NoticeId::derive(parts.number, &[&drawn]);
-    let language = Language::first_of([parts.facts.language.as_str()]);
+    let language =
+        &Wording::choose(&parts.reader.view(), &parts.facts, []).map_err(|it| it.to_string())?;
     let letter = OutgoingMessage::new(key, to, test_text(language), language, CODE_MS);
     Ok((Some(letter), Vec::new()))
 }

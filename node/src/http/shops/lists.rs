@@ -98,7 +98,9 @@ pub(super) async fn read_list(
     let today = LocalDate::of_entry(clock::now(), &facts.time_zone);
     let days = (0..7).filter_map(|days| today.plus_days(days)).collect();
     let given = ListOptions::new(days, asked.columns.as_deref().unwrap_or_default());
-    let given = given.map_err(|why| ApiError::field(code, "columns", why))?;
+    let mut given = given.map_err(|why| ApiError::field(code, "columns", why))?;
+    let country = context.parts.contacts.country().and_then(domain::country::Country::of);
+    given.number_first = country.is_some_and(|it| it.number_first);
     let options = ReadOptions {
         currency: facts.currency.clone(),
         file_currency: None,

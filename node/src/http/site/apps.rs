@@ -22,6 +22,7 @@ use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Uri, he
 use axum::response::{IntoResponse, Response};
 use axum::routing::{any, get};
 use data_encoding::HEXLOWER;
+use node_outbound::notices::Wording;
 use node_process::facts::CityFacts;
 use sha2::{Digest as _, Sha256};
 use std::net::{IpAddr, SocketAddr};
@@ -32,7 +33,7 @@ const PERMISSIONS: HeaderName = HeaderName::from_static("permissions-policy");
 /// Text in a service worker that stands for the hash of its page's security headers.
 const POLICY_HASH: &str = "POLICY_HASH";
 /// Cache header for files whose URL contains a hash of the release.
-const FOR_EVER: &str = "public, max-age=31536000, immutable";
+pub(super) const FOR_EVER: &str = "public, max-age=31536000, immutable";
 
 /// Configuration of the web apps.
 #[derive(Clone, Debug)]
@@ -64,6 +65,11 @@ struct File {
 /// Returns the path of a file in `web/dist/assets`.
 pub(super) fn asset_path(name: &str) -> String {
     format!("/assets/{BUNDLE}/{name}")
+}
+
+/// Returns the content of a file in `web/dist/assets`.
+pub(super) fn asset_bytes(name: &str) -> Option<&'static [u8]> {
+    Some(FILES.iter().find(|file| file.name.strip_prefix("assets/") == Some(name))?.plain)
 }
 
 /// Routes of the apps and their files, and `/` for people who open the address of a node.
@@ -119,8 +125,9 @@ async fn page(State(parts): State<AppState>, request: Request) -> ApiResult<Resp
     let file = own(name).or_else(|| own("index.html"));
     let file = file.ok_or_else(|| ApiError::new(Code::RouteUnknown))?;
     let view = reader.view();
+    let language = Wording::choose(&view, facts, [])?;
     let (branding, plain) =
-        (Branding { app, view: &view, facts }, String::from_utf8_lossy(file.plain));
+        (Branding { app, view: &view, facts, language }, String::from_utf8_lossy(file.plain));
     let by_stripe = hosting.pays_by_stripe || parts.clients.now().gateway.name() == "stripe";
     let content = policy::content(app, &about.nodes.all(), by_stripe);
     let device = policy::device(app, by_stripe);

@@ -9,7 +9,7 @@ use domain::ids::RestaurantId;
 use domain::image::ImageHash;
 use domain::restaurant::Restaurant;
 use htmlescape::encode_minimal as escape;
-use node_outbound::notices::{Label, Language};
+use node_outbound::notices::{Label, Wording};
 use node_process::facts::CityFacts;
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -23,6 +23,8 @@ pub(super) struct Branding<'a> {
     pub(super) app: App,
     pub(super) view: &'a CityView,
     pub(super) facts: &'a CityFacts,
+    /// Language of the city.
+    pub(super) language: Wording,
 }
 
 impl Branding<'_> {
@@ -95,8 +97,8 @@ impl Branding<'_> {
         Ok(Some(manifest.to_string()))
     }
 
-    fn label(&self, label: Label) -> &'static str {
-        label.text(Language::first_of([self.facts.language.as_str()]))
+    fn label(&self, label: Label) -> &str {
+        label.text(&self.language)
     }
 
     /// Name of the app in the city's language, with the brand.

@@ -84,6 +84,13 @@ pub(super) async fn show(
     city.payment.methods = crate::http::money::offered_methods::offered(&reader.view(), facts)?;
     let hour = reader.view().terms()?.map(|it| it.day.at(now).begins_hour);
     city.day_begins_hour = hour.filter(|hour| *hour > 0);
+    let ages = domain::city::CountryTerms::at(&reader.view(), now)
+        .map_err(|error| ApiError::internal("reading the ages for alcohol", &error))?;
+    (city.alcohol_age, city.lower_alcohol_age) = (Some(ages.alcohol_age()), ages.lower_alcohol_age);
+    city.packs = super::languages::offered(&reader.view(), &facts.language)?;
+    city.languages.extend(city.packs.iter().map(|pack| pack.tag.clone()));
+    city.languages.sort_unstable();
+    city.languages.dedup();
     let body = serde_json::to_vec(&city)
         .map_err(|error| ApiError::internal("telling of the city", &error))?;
     let content = Sha256::digest(&body);

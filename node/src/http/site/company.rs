@@ -117,8 +117,8 @@ fn changed_details(
         text.parse().map(Some).map_err(|_| invalid("/logo", "the hash of an uploaded picture"))
     })?;
     set(&mut details.support_phone, &change.support_phone, |text| {
-        let rule = "a phone number, such as +34911000000";
-        contacts.phone(text).map(|it| it.text).map_err(|_| invalid("/support_phone", rule))
+        let rule = format!("a phone number, such as {}", contacts.example());
+        contacts.phone(text).map(|it| it.text).map_err(|_| invalid("/support_phone", &rule))
     })?;
     set(&mut details.support_email, &change.support_email, |text| {
         let rule = "an e-mail address, such as help@example.org";

@@ -14,7 +14,7 @@ use data_encoding::BASE64;
 use domain::calendar::LocalDate;
 use domain::company::{CompanyDetails, CompanyVersion, LegalPage};
 use htmlescape::encode_minimal as escape;
-use node_outbound::notices::{Label, Language, company_lines};
+use node_outbound::notices::{Label, Wording, company_lines};
 use node_process::facts::CityFacts;
 use serde::Deserialize;
 use sha2::{Digest as _, Sha256};
@@ -49,10 +49,11 @@ pub(super) async fn page(
     let found = company.legal.get(&page).and_then(|texts| {
         wanted.iter().find_map(|tag| texts.get_key_value(tag)).or(texts.first_key_value())
     });
-    let reader = Language::first_of(wanted.iter().map(String::as_str));
+    let tags = found.iter().map(|it| it.0).chain(&wanted).map(String::as_str);
+    let language = &Wording::choose(&reads.here(), &facts, tags)?;
     let (status, tag, text) = match found {
         Some((tag, text)) => (StatusCode::OK, tag.as_str(), text.as_str()),
-        None => (StatusCode::NOT_FOUND, reader.tag(), Label::NotPublished.text(reader)),
+        None => (StatusCode::NOT_FOUND, language.tag(), Label::NotPublished.text(language)),
     };
     let (style, policy) = style_and_policy(&company.details);
     let headers = [
@@ -62,8 +63,14 @@ pub(super) async fn page(
         (header::VARY, "accept-language"),
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
     ];
-    let document =
-        LegalDocument { facts: &facts, company: &company, page, tag, pinned: asked.version };
+    let document = LegalDocument {
+        facts: &facts,
+        company: &company,
+        page,
+        tag,
+        language,
+        pinned: asked.version,
+    };
     Ok((status, headers, Html(document.html(text, &style))).into_response())
 }
 
@@ -85,15 +92,16 @@ struct LegalDocument<'a> {
     company: &'a CompanyVersion,
     page: LegalPage,
     tag: &'a str,
+    /// Language of the labels around the text.
+    language: &'a Wording,
     /// Version that the reader asked for. Links keep it.
     pinned: Option<u64>,
 }
 
 impl LegalDocument<'_> {
     fn html(&self, text: &str, style: &str) -> String {
-        let Self { facts, company, page, tag, .. } = *self;
-        let language = Language::first_of([tag]);
-        let title = Label::of_page(page).text(language);
+        let Self { facts, company, page, tag, language, .. } = *self;
+        let (title, dir) = (escape(Label::of_page(page).text(language)), language.direction());
         let brand = &company.details.brand;
         let brand = escape(if brand.is_empty() { &facts.slug } else { brand });
         let languages = company.legal.get(&page).into_iter().flat_map(|texts| texts.keys());
@@ -111,7 +119,7 @@ impl LegalDocument<'_> {
         }
         let (city, text, about) = (escape(&facts.slug), paragraphs(text), paragraphs(&about));
         format!(
-            "<!doctype html>\n<html lang=\"{tag}\"><head><meta charset=\"utf-8\">\
+            "<!doctype html>\n<html lang=\"{tag}\" dir=\"{dir}\"><head><meta charset=\"utf-8\">\
              <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\
              <title>{title} · {brand}</title><style>{style}</style></head>\n\
              <body><header><a href=\"/app/?city={city}\">{brand}</a></header>\n\
@@ -123,7 +131,7 @@ impl LegalDocument<'_> {
     fn link(&self, page: LegalPage, tag: &str, label: &str) -> String {
         let version = self.pinned.map(|it| format!("&version={it}")).unwrap_or_default();
         let url = format!("{LEGAL}/{}?city={}&lang={tag}{version}", page.name(), self.facts.slug);
-        format!("<a href=\"{}\">{label}</a>", escape(&url))
+        format!("<a href=\"{}\">{}</a>", escape(&url), escape(label))
     }
 }
 

@@ -6,6 +6,7 @@ pub(crate) mod city;
 mod company;
 mod examples;
 pub(crate) mod images;
+mod languages;
 mod legal;
 pub(super) mod map;
 pub(crate) mod openapi;

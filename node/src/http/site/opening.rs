@@ -22,10 +22,13 @@ use domain::account::OperatorRole;
 use domain::city::CityTerms;
 use domain::city::GENERAL;
 use domain::company::{CompanyCommand, ConfirmOpeningStep, LegalPage};
+use domain::country::Country;
+use domain::limits::ALCOHOL_AGE;
 use domain::limits::NOTICE_PEOPLE;
 use domain::restaurant::Restaurant;
 use domain::setup::SetupPart;
 use domain::{Command, Rule, Stamp};
+use node_outbound::languages::{SHIPPED, primary};
 use node_process::clock;
 use node_process::facts::TestSetting;
 use storage::CityView;
@@ -65,13 +68,18 @@ pub(super) async fn confirm(
 
 fn checklist(parts: &AppState, view: &CityView) -> ApiResult<OpeningChecklist> {
     let mut steps = company_steps(view)?;
+    steps.extend(language_step(view, &parts.facts.language)?);
     let country = parts.contacts.country();
     let usual_taxes = country.and_then(|it| UsualTaxes::of(it, &parts.facts.time_zone));
     let [mut taxes, fees] = price_steps(view)?;
     if let Some((advice, usual)) = taxes.advice.as_mut().zip(usual_taxes.as_ref()) {
         *advice = format!("{advice}; `fdctl tax suggest` has the usual rates of {}", usual.country);
     }
+    if usual_taxes.is_none() {
+        ask_for_tax_rate(view, &mut taxes)?;
+    }
     steps.extend([taxes, seller_step(view, usual_taxes.as_ref())?]);
+    steps.extend(alcohol_age_step(view, country)?);
     steps.extend(cash_limit_step(view)?);
     steps.extend(invoices_step(view, country)?);
     steps.push(fees);
@@ -153,6 +161,30 @@ fn seller_step(view: &CityView, usual: Option<&UsualTaxes>) -> ApiResult<Opening
     Ok(step("seller", is_chosen, advice))
 }
 
+/// Asks for the shipped pack of the city's language. Papers are in English until it is on.
+fn language_step(view: &CityView, of_city: &str) -> ApiResult<Option<OpeningStep>> {
+    let Some((tag, _)) = SHIPPED.iter().find(|it| it.0 == primary(of_city)) else {
+        return Ok(None);
+    };
+    let is_on = view.languages()?.is_some_and(|it| it.packs.keys().any(|on| primary(on) == *tag));
+    let advice = "switch the city's language on in the desk, under City, Languages";
+    Ok(Some(step("city_language", is_on, advice)))
+}
+
+/// Asks for the age for alcohol in a city that has not begun with its country's higher one.
+fn alcohol_age_step(view: &CityView, country: Option<&str>) -> ApiResult<Option<OpeningStep>> {
+    let age = country.and_then(Country::of).map_or(0, |it| it.alcohol_age);
+    if age <= ALCOHOL_AGE || view.city()?.is_none_or(|city| city.start.is_some()) {
+        return Ok(None);
+    }
+    let is_set = view.terms()?.is_some_and(|it| it.country.at(clock::now()).alcohol_age.is_some());
+    let advice = format!(
+        "alcohol is sold from {ALCOHOL_AGE}, but from {age} in most of this country: set the age \
+         in the desk, or with `fdctl country put`"
+    );
+    Ok(Some(step("alcohol_age", is_set, &advice)))
+}
+
 /// The step is done once operators limit cash for unconfirmed contacts, or have chosen not to.
 fn cash_limit_step(view: &CityView) -> ApiResult<Option<OpeningStep>> {
     let name = "cash_limit";
@@ -213,6 +245,20 @@ fn price_steps(view: &CityView) -> ApiResult<[OpeningStep; 2]> {
         let advice = format!("change the defaults, or run `fdctl company confirm {name}`");
         step(name, changed || confirmed.steps.contains(name), &advice)
     }))
+}
+
+/// Keeps the step open while a new city has its made-up first rate, also after a change of
+/// something else, such as whether prices include it.
+fn ask_for_tax_rate(view: &CityView, taxes: &mut OpeningStep) -> ApiResult<()> {
+    let Some(city) = view.city()?.filter(|it| it.start.is_some()) else { return Ok(()) };
+    let first = CityTerms::founding(&city).taxes.now.classes;
+    let is_entered = view.terms()?.is_some_and(|it| it.taxes.at(clock::now()).classes != first);
+    if !is_entered && !view.confirmed_steps()?.is_some_and(|it| it.steps.contains("taxes")) {
+        let advice = "fd does not know the tax rate of this place: enter it in the desk, or with \
+            `fdctl tax put`. If `fdctl tax show` has it already, run `fdctl company confirm taxes`";
+        *taxes = OpeningStep { lacks: vec!["tax_rate".to_owned()], ..step("taxes", false, advice) };
+    }
+    Ok(())
 }
 
 /// The step is done once operators refuse deliveries without a courier, or have chosen not to.

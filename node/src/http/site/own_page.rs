@@ -14,7 +14,7 @@ use axum::routing::get;
 use domain::restaurant::Restaurant;
 use domain::shop::PageSlug;
 use htmlescape::encode_minimal as escape;
-use node_outbound::notices::{Label, Language};
+use node_outbound::notices::{Label, Wording};
 use node_process::facts::CityFacts;
 use std::sync::Arc;
 
@@ -54,7 +54,7 @@ async fn page(
         view.page_slug(PageSlug::key_of(&slug))?.map(|it| it.restaurant_id).or(slug.parse().ok());
     let restaurant = id.map(|id| view.restaurant(id)).transpose()?.flatten();
     let (company, language) =
-        (view.company()?.unwrap_or_default(), Language::first_of([facts.language.as_str()]));
+        (view.company()?.unwrap_or_default(), &Wording::choose(&view, &facts, [])?);
     // A restaurant may return to an old slug, so redirects are not kept either.
     let headers = [
         (header::CONTENT_SECURITY_POLICY, POLICY),
@@ -71,7 +71,7 @@ async fn page(
             (StatusCode::OK, page.html(&company, city.town()))
         }
         None => {
-            let text = Label::NoPage.text(language);
+            let text = escape(Label::NoPage.text(language));
             (
                 StatusCode::NOT_FOUND,
                 format!("<title>{text}</title></head><body><main><p>{text}</p></main>"),
@@ -82,11 +82,12 @@ async fn page(
     let [style, script] =
         ["own-page.css", "own-page.js"].map(|it| escape(&facts.link(&asset_path(it))));
     let html = format!(
-        "<!doctype html>\n<html lang=\"{}\"><head><meta charset=\"utf-8\">\
+        "<!doctype html>\n<html lang=\"{}\" dir=\"{}\"><head><meta charset=\"utf-8\">\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\
          <link rel=\"stylesheet\" href=\"{style}\">\
          <script type=\"module\" src=\"{script}\"></script>{content}</body></html>\n",
-        language.tag()
+        language.tag(),
+        language.direction(),
     );
     Ok((status, headers, Html(html)).into_response())
 }

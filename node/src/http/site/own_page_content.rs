@@ -16,7 +16,7 @@ use domain::pricing::{TripFee, in_language};
 use domain::restaurant::Restaurant;
 use domain::time::Timestamp;
 use htmlescape::encode_minimal as escape;
-use node_outbound::notices::{Label, Language, written};
+use node_outbound::notices::{Label, Wording, written};
 use node_process::clock;
 use node_process::facts::CityFacts;
 use serde_json::{Value, json};
@@ -31,7 +31,7 @@ const DAYS: [&str; 7] =
 pub(super) struct OwnPage<'a> {
     facts: &'a CityFacts,
     restaurant: &'a Restaurant,
-    language: Language,
+    language: &'a Wording,
     /// Title and visible dishes of each category.
     sections: Vec<(String, Vec<Arc<Dish>>)>,
     holidays: Holidays,
@@ -47,7 +47,7 @@ impl<'a> OwnPage<'a> {
         view: &CityView,
         facts: &'a CityFacts,
         restaurant: &'a Restaurant,
-        language: Language,
+        language: &'a Wording,
     ) -> ApiResult<Self> {
         let (mut sections, mut room) = (Vec::new(), PAGE_DISHES);
         for category in view.menu(restaurant.id)?.iter().flat_map(|it| &it.categories) {
@@ -89,7 +89,7 @@ impl<'a> OwnPage<'a> {
 
     /// Returns the rest of the head, and the content of the body.
     pub(super) fn html(&self, company: &Company, town: (&str, Option<&str>)) -> String {
-        let Self { facts, restaurant, language, .. } = *self;
+        let Self { facts, restaurant, .. } = *self;
         let (profile, text) =
             (&restaurant.profile, |it: Option<&str>| escape(it.unwrap_or_default()));
         let (name, about) = (escape(&profile.name), text(profile.description.as_deref()));
@@ -110,10 +110,10 @@ impl<'a> OwnPage<'a> {
         let data = self.structured(town).to_string().replace('<', "\\u003c");
         let link = |page: &LegalPage| {
             let url = escape(&facts.link(&format!("{LEGAL}/{}", page.name())));
-            format!("<a href=\"{url}\">{}</a>", Label::of_page(*page).text(language))
+            format!("<a href=\"{url}\">{}</a>", self.label(Label::of_page(*page)))
         };
         let legal: String = company.pages.iter().map(link).collect();
-        let (button, now, lists) = (Label::OrderNow.text(language), self.now(), self.lists());
+        let (button, now, lists) = (self.label(Label::OrderNow), self.now(), self.lists());
         let (id, colour) = (restaurant.id, escape(&company.details.colour));
         let cuisines = escape(&Vec::from_iter(profile.cuisines.iter().cloned()).join(","));
         let call = match phone.is_empty() {
@@ -134,13 +134,18 @@ impl<'a> OwnPage<'a> {
         )
     }
 
+    /// Returns a label as HTML. A language pack may contain any text.
+    fn label(&self, label: Label) -> String {
+        escape(label.text(self.language))
+    }
+
     fn price(&self, amount: Money) -> String {
         escape(&written(amount, &self.facts.currency, self.language)).replace(' ', "\u{a0}")
     }
 
     /// Says whether the restaurant takes orders now, and what delivery costs at least.
     fn now(&self) -> String {
-        let (now, label) = (clock::now(), |label: Label| label.text(self.language));
+        let (now, label) = (clock::now(), |label| self.label(label));
         let [delivery, pickup] = [Fulfilment::Delivery, Fulfilment::Pickup]
             .map(|by| open_state(self.facts, &self.holidays, now, self.restaurant, by));
         let (look, state) = match delivery.open || pickup.open {
@@ -149,7 +154,7 @@ impl<'a> OwnPage<'a> {
         };
         let mut facts = Vec::new();
         if delivery.reason == Some(ClosedReason::Off) || (pickup.open && !delivery.open) {
-            facts.push(label(Label::PickupOnly).to_owned());
+            facts.push(label(Label::PickupOnly));
         } else if let Some(fee) = self.lowest_fee(now) {
             facts.push(format!("{} {}", label(Label::DeliveryFrom), self.price(fee)));
         }
@@ -178,14 +183,14 @@ impl<'a> OwnPage<'a> {
 
     fn dish(&self, dish: &Dish) -> String {
         let [title, about] = self.texts(dish).map(|it| escape(&it));
-        let names = Vec::from_iter(Label::Allergens.text(self.language).split(", "));
+        let names = Label::Allergens.items(self.language);
         let contained = dish.allergens.iter().filter_map(|it| names.get(*it as usize).copied());
         let allergens = match (Vec::from_iter(contained).join(", "), dish.no_allergens) {
             (all, _) if !all.is_empty() => {
-                Label::Contains.text(self.language).replace("{allergens}", &all)
+                self.label(Label::Contains).replace("{allergens}", &escape(&all))
             }
-            (_, true) => Label::NoAllergens.text(self.language).to_owned(),
-            (_, false) => Label::AllergensUnknown.text(self.language).to_owned(),
+            (_, true) => self.label(Label::NoAllergens),
+            (_, false) => self.label(Label::AllergensUnknown),
         };
         let photo = dish.image.map(|hash| {
             let path = escape(&self.facts.link(&format!("/img/{hash}-320.jpg")));
@@ -210,14 +215,16 @@ impl<'a> OwnPage<'a> {
         };
         let day = |(name, ranges): (&str, &Vec<Range>)| {
             let ranges = ranges.iter().map(|it| match clock_time(it.to).as_str() {
+                "00:00" if it.from == 0 => label(Label::OpenAllDay).to_owned(),
                 "00:00" => format!("{}–24:00", clock_time(it.from)),
                 end => format!("{}–{end}", clock_time(it.from)),
             });
             let hours = ranges.reduce(|all, next| format!("{all}, {next}"));
             let hours = hours.as_deref().unwrap_or(label(Label::Closed));
-            format!("<tr><td>{name}</td><td>{hours}</td></tr>")
+            format!("<tr><td>{}</td><td>{}</td></tr>", escape(name), escape(hours))
         };
-        let days: String = label(Label::Weekdays).split(' ').zip(self.week()).map(day).collect();
+        let days: String =
+            Label::Weekdays.items(self.language).into_iter().zip(self.week()).map(day).collect();
         let menu = self.sections.iter().map(|(title, all)| {
             let dishes: String = all.iter().map(|it| self.dish(it)).collect();
             section(title, format!("<ul class=\"dishes\">{dishes}</ul>"))

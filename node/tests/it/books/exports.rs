@@ -39,7 +39,7 @@ impl Business {
             let cells: Vec<_> = line.split(',').collect();
             (
                 cells[0].to_owned(),
-                cells[14..].iter().map(|it| it.replace('.', "").parse().unwrap()).collect(),
+                cells[14..30].iter().map(|it| it.replace('.', "").parse().unwrap()).collect(),
             )
         };
         table.lines().skip(1).map(row).collect()
@@ -132,6 +132,144 @@ mod counterparts {
     use super::super::counterparts::output;
     use super::*;
     use std::io::Read;
+
+    /// Checks that the account for VAT has, at each rate, the tax of the platform's papers.
+    fn check_tax_rows(journal: &str, papers: &Value) {
+        let mut open = BTreeMap::<String, i64>::new();
+        for paper in rows(papers).iter().filter(|it| it["seller"] == "platform") {
+            for row in rows(&paper["taxes"]).iter().filter(|it| cents(&it["tax"]) != 0) {
+                let percent = row["millionths"].as_i64().unwrap() / 10_000;
+                *open.entry(percent.to_string()).or_default() += cents(&row["tax"]);
+            }
+        }
+        for cells in journal.lines().map(|it| Vec::from_iter(it.split(','))) {
+            assert!(cells[3].matches('%').count() <= 1, "{cells:?}");
+            if cells[5] == "1770" {
+                let [debit, credit] =
+                    [9, 10].map(|at| cells[at].replace('.', "").parse().unwrap_or(0));
+                *open.entry(cells[3].matches(char::is_numeric).collect()).or_default() +=
+                    debit - credit;
+            }
+        }
+        assert!(!open.is_empty() && open.values().all(|it| *it == 0), "{open:?} {journal}");
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn city_asks_for_missing_details_and_then_passes_its_national_rules() {
+        let Some(python) = test_needs::python_program("en16931", "python") else { return };
+        for (country, [own, of_casa, of_buyer]) in [
+            ("DE", ["DE136695976", "231/123/45678", "123456788"]),
+            ("FR", ["FR40303265045", "552 100 554", "73282932000074"]),
+            ("BE", ["BE0403019261", "0202.239.951", "0417497106"]),
+        ] {
+            let (setup, year) =
+                (CitySetup { country: Some(country), ..CitySetup::default() }, later_year());
+            let start = format!("{year}-03-31T10:00:00Z").parse::<domain::time::Timestamp>();
+            setup.clock.forward_to(start.unwrap().0);
+            let (city, business, casa) = Business::start(&setup).await;
+            let (desk, id) = (&business.desk, &casa.kitchen.id);
+            business.set_bank(id, "Müller", super::super::IBANS[0]).await.ok(200);
+            let taxes = json!({"included": true, "classes": {"standard": 200_000, "food": 100_000, "basic": 0}});
+            crate::orders::prices::put(desk, "taxes", taxes).await.ok(200);
+            let company =
+                json!({"legal_name": "Rad", "vat_id": own, "address": "Ring 2, 04109 Ort"});
+            crate::site::company::change(desk, 0, company).await.ok(200);
+            let name = json!({"legal_name": "Casa", "vat_id": of_casa, "sold": false});
+            desk.put(&format!("/v1/restaurant/{id}/company"), name).await.ok(200);
+            let buyer =
+                json!({"name": "Büro", "address": "Torstraße 1 10119 Berlin", "vat_id": of_buyer});
+            for seller in ["restaurant", "platform"] {
+                business.set_seller(seller).await;
+                let order = business
+                    .sell(&casa, &[("meal", 2), ("wine", 1)], json!({"invoice_to": buyer}))
+                    .await;
+                business.refund(&order, json!({"amount": 777, "fault": "restaurant"})).await;
+            }
+            setup.clock.forward(std::time::Duration::from_secs(24 * 3_600));
+            let papers = crate::city::until("the invoice", async || {
+                Some(business.get("/v1/admin/papers").await["data"].take())
+                    .filter(|it| it[0]["kind"] == "commission_invoice")
+            })
+            .await;
+            let books = async || desk.get("/v1/admin/accountant").await.body;
+            let read = |zip: &[u8], name: &str| {
+                let mut zip = zip::ZipArchive::new(std::io::Cursor::new(zip)).unwrap();
+                zip.by_name(name).ok().map(|it| std::io::read_to_string(it).unwrap())
+            };
+            let invoice =
+                desk.get(&format!("/v1/papers/{}/xml", text(&papers[0]["paper_id"]))).await;
+            assert_eq!(read(&books().await, "missing-xml.txt").is_some(), country == "DE");
+            if country == "DE" {
+                assert_eq!(invoice.json()["why"], "restaurant_number");
+                let support =
+                    json!({"support_phone": "+4934100000", "support_email": "a@rad.example"});
+                crate::site::company::change(desk, 1, support).await.ok(200);
+                let mut entered = details();
+                entered["email"] = json!("post@casa.example");
+                desk.put(&format!("/v1/sellers/{id}/tax-details"), json!({"details": entered}))
+                    .await
+                    .ok(200);
+            }
+            let (zip, script) =
+                (books().await, include_str!("../../../../papers/tests/check_invoices.py"));
+            let valid = output(&python, &["-c", script], &zip, &[country]);
+            let passed = valid.lines().filter(|it| it.split(' ').count() == 5);
+            assert_eq!(passed.count(), rows(&papers).len(), "{valid}");
+            check_tax_rows(&read(&zip, "journal.csv").unwrap(), &papers);
+            if country == "DE" {
+                check_seller_report(&python, (&city, &business), year).await;
+            }
+            city.end().await;
+        }
+    }
+
+    async fn check_seller_report(
+        python: &std::path::Path,
+        (city, business): (&TestCity, &Business),
+        year: i16,
+    ) {
+        let (desk, courier) = (&business.desk, &business.courier.courier_id);
+        let path = format!("/v1/admin/seller-report/xml?year={year}");
+        assert_eq!(desk.get(&path).await.json()["why"], "tax_number");
+        let path = format!("{path}&tax_number=231/100/00001");
+        let refused = desk.get(&path).await;
+        assert_eq!((refused.code(), &refused.json()["count"]), (Code::DetailsMissing, &json!(2)));
+        let script = include_str!("../../../../papers/tests/check_seller_report.py");
+        let check = |xml: &[u8]| output(python, &["-c", script], xml, &[]);
+        let none = desk.get(&format!("{path}&only_complete=true")).await;
+        assert_eq!(none.code(), Code::DetailsMissing, "it would be a false nil return");
+        let quiet = path.replace(&format!("year={year}"), "year=2020");
+        assert!(check(&desk.get(&quiet).await.body).starts_with("DPI403"));
+        let table = desk.get(&format!("/v1/admin/seller-report?year={year}")).await.text();
+        let casa = table.lines().find(|it| it.starts_with("res_")).unwrap();
+        assert!(casa.contains(",X7654321Q,,1980-02-29,") && casa.contains(",true,"), "{table}");
+        let company = json!({"name": "Casa <&> GmbH", "address": "Ring 9, 04109 Ort", "country": "DE",
+            "tax_number": "231/123/45678", "register_number": "HRB 1"});
+        let mut person = details();
+        for (field, value) in [
+            ("first_name", "Zoë"),
+            ("last_name", "Müller"),
+            ("residence", "de"),
+            ("vat_id", "DE 123456788"),
+        ] {
+            person[field] = json!(value);
+        }
+        for (id, details) in [(casa.split(',').next().unwrap(), company), (courier, person)] {
+            desk.put(&format!("/v1/sellers/{id}/tax-details"), json!({"details": details}))
+                .await
+                .ok(200);
+        }
+        let command =
+            format!("paper sellers-xml --year {year} --tax-number 231/100/00001 --out sellers.xml");
+        fdctl(city, &city.founder().await, &command).await.unwrap();
+        expect_test::expect![[r#"
+            DPI401
+            DE|231/100/00001|DE136695976|Rad|Marisol|DE|Ring 2|04109|Ort|RPONEX1|false
+            DE|231/123/45678|HRB 1|Casa <&> GmbH|DE|Ring 9|04109|Ort|DE89370400440532013000|Müller|39|0|0|0|2|0|0|0|9|0|0|0|1|0|0|0
+            DE|X7654321Q|DE123456788|Zoë|Müller|DE|Calle Quetzal 3|1980-02-29|7|0|0|0|2|0|0|0|0|0|0|0|0|0|0|0
+        "#]]
+            .assert_eq(&check(&std::fs::read(city.dir().join("sellers.xml")).unwrap()));
+    }
 
     #[tokio::test(flavor = "multi_thread")]
     async fn accountants_month_has_valid_invoices_all_papers_and_a_balanced_journal() {
@@ -243,6 +381,7 @@ mod counterparts {
                 .sum::<i64>()
         };
         assert!(side(1) == side(2) && side(1) > 0 && !journal.contains(" Apr "), "{journal}");
+        check_tax_rows(&journal, &papers);
         assert!(
             listed.contains(",'=1+1 <Zoë>,") && payouts.contains(super::super::IBANS[0]),
             "{listed}"

@@ -180,6 +180,8 @@ async fn tables_have_no_personal_data_and_an_erasure_hides_it_from_all_routes() 
     let payment = PaymentId::of(id.parse().unwrap(), 1);
     let evidence = shop.desk().get(&format!("/v1/admin/payments/{payment}/evidence")).await.ok(200);
     move_all(&shop.desk()).await;
+    let costs = shop.desk().get("/v1/admin/restaurant-costs").await.text();
+    assert!(costs.contains("in cold storage: begin on"), "{costs}");
     let tables = files_in(&places.path().join("to/tables"));
     let rows =
         tables.iter().map(|path| read_table("", std::fs::read(path).unwrap().into()).unwrap());

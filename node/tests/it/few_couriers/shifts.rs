@@ -96,7 +96,7 @@ fn shifts_are_checked_private_exported_and_erased() {
         let next = NEXT.replace("/me/", &format!("/{}/", ana.courier_id));
         other.put(&next, shift.clone()).await.ok(403);
         other.get(HOURS).await.ok(403);
-        assert_eq!(town.desk().get(&format!("{HOURS}?hours=49")).await.code(), Code::ParamInvalid);
+        assert_eq!(town.desk().get(&format!("{HOURS}?hours=193")).await.code(), Code::ParamInvalid);
         let backwards = own.put(NEXT, json!({"from": at(90), "until": at(60)})).await;
         assert_eq!(backwards.code(), Code::FieldInvalid);
         let past = town.shift(&ana, json!({"online": true, "until": at(-1)})).await;

@@ -171,6 +171,9 @@ async fn preview_shows_languages_and_codes_and_each_column_is_stored_in_its_lang
         preview["codes"],
         json!([{"among": "diets", "code": "V", "suggestion": "vegetarian"}])
     );
+    for wrong in ["alcohol=Sopas=maybe", "alcohol=Shots=yes"] {
+        post(&format!("dry_run=true&{wrong}")).await.ok(400);
+    }
     for wrong in ["", "columns=Z=name&leave_out=true", "columns=A=title", "codes=V=green"] {
         assert!(matches!(post(wrong).await.status, 400 | 422), "{wrong}");
     }

@@ -23,7 +23,7 @@ fn menu(picture: &Value) -> Value {
         "diet": ["vegetarian", "low_sugar"], "image": picture["hash"], "calories": 480,
         "prices_by": [{"fulfilment": "pickup", "price": 1100}], "option_groups": ["size", "drink"]}));
     dishes.push(json!({"ref": "ale", "title": {"en": "Ale"}, "price": 405, "alcohol": true,
-        "min_age": 16, "no_allergens": true, "hidden": true, "tax_class": "standard"}));
+        "min_age": 19, "no_allergens": true, "hidden": true, "tax_class": "standard"}));
     json!({"dishes": dishes,
         "categories": [
             {"ref": "a", "title": {"en": "Mains", "de": "Speisen"}, "dishes": ["pie", "ale"]},
@@ -74,7 +74,7 @@ async fn exported_menu_imports_again_with_only_the_edits_of_the_owner() {
     let copy = api.get(&branch).await.ok(200);
     assert_eq!(lines(&copy), lines(&before));
     let mut options = items(&copy["option_groups"]).flat_map(|group| items(&group["options"]));
-    assert!(options.any(|option| option["min_age"] == 16), "{copy}");
+    assert!(options.any(|option| option["min_age"] == 19), "{copy}");
     assert_eq!(upload(&api, &branch, "", &file).await.ok(200)["version"], copy["version"]);
 
     let edited = file.replace("12.50", "13").replace("3.33", "4").replace("gluten, milk", "gluten");
@@ -93,6 +93,9 @@ async fn exported_menu_imports_again_with_only_the_edits_of_the_owner() {
     assert_eq!(upload(&api, &path, "", new).await.ok(200)["marked_alcohol"], 1);
     assert!(lines(&api.get(&path).await.ok(200)).contains(&"Oven: Rioja 900 alcohol 18+".into()));
     assert_eq!(upload(&api, &path, "", new).await.ok(200)["unchanged"], 1);
+    let unmarked = "fd type,Category [en],Name [en],Alcohol,Minimum age\n,oven,Rioja,no,18";
+    let notes = upload(&api, &path, "", unmarked).await.ok(200)["notes"].to_string();
+    assert!(notes.contains("Rioja is no longer alcohol"), "{notes}");
     for wrong in [file.replace("12.50", ""), format!("{file}{}", sorted[1])] {
         upload(&api, &path, "", &wrong).await.ok(422);
     }

@@ -33,7 +33,7 @@ fn menu() -> Value {
         titled("Dinner", json!({"no_allergens": true, "option_groups": ["Aperitif"]})),
         titled("Wine", json!({"allergens": ["sulphites"], "min_age": 18})),
         titled("Rum", json!({"no_allergens": true, "alcohol": true})),
-        titled("Ale", json!({"allergens": ["gluten"], "alcohol": true, "min_age": 16})),
+        titled("Ale", json!({"allergens": ["gluten"], "min_age": 16})),
         titled("Rice", json!({"no_allergens": true})),
         titled("Apple", json!({"no_allergens": true})),
         titled("Rice with cashews", json!({"no_allergens": true})),
@@ -145,6 +145,8 @@ async fn option_brings_the_age_and_allergens_of_its_dish_and_alcohol_implies_an_
     let id = ready(city, &bistro.kitchen, &ana, bistro.order(&["Lunch,+Rum"])).await;
     takes(city, &courier, &id).await;
     says(city, 1, &courier, &id, json!({"status": "picked_up"})).await.ok(200);
+    let own = city.by(1, &courier.person).get("/delivery/assignments").await.ok(200);
+    assert_eq!(own["deliveries"][0]["min_age"], 18, "{own}");
     let refused = says(city, 1, &courier, &id, json!({"status": "delivered"})).await;
     assert_eq!(refused.json()["needed"], json!(["signature", "age_check"]));
     drop(rides);

@@ -5,12 +5,16 @@ use domain::account::{
     AttemptCommand, ChangeProfile, CodePurpose, LATE_SUCCESSORS, OwnCommand, SendCode,
 };
 use domain::city::Operate;
+use domain::company::CompanyCommand;
+use domain::language::*;
 use domain::level::RaiseLevel;
 use domain::limits::{CODE_MS, REFRESH_GRACE_MS, SEALED_BYTES};
 use domain::script::digest;
 use domain::sealed::Sealed;
 use domain::setup::{SetSetup, SetupPart};
 use domain::shop::{SettleStanding, ShopCommand};
+use domain::time::HOUR_MS;
+use domain::working::*;
 use domain::{Actor, Command, Level};
 
 pub(super) fn tell(scene: &mut Scene<'_>) {
@@ -27,7 +31,111 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     callers_of_a_paused_kitchen(scene);
     offers(scene);
     regular_clients(scene);
+    language_packs(scene);
+    country_terms(scene);
+    working_time(scene);
     new_keys(scene);
+}
+
+fn country_terms(scene: &mut Scene<'_>) {
+    for wrong in
+        ["age 15", "age 26", "age 18 lower 15", "age 18 lower 18", "lower 16", "papers USA"]
+    {
+        scene.line(&format!("terms country {wrong}"), "FieldInvalid");
+    }
+    scene.lines(&[
+        "terms country age 16",
+        "terms country age 25 lower 24 papers US",
+        "open r1-age",
+    ]);
+    scene.edited("menu r1-age by op: wine 900", YES, |command| {
+        let Command::PutMenu(menu) = command else { return };
+        menu.dishes.iter_mut().for_each(|dish| dish.alcohol = true);
+    });
+    scene.lines(&["place o1-age at r1-age by ana-age pickup: 1 wine", "terms country"]);
+}
+
+fn language_packs(scene: &mut Scene<'_>) {
+    let set = |tag: &str, change: &dyn Fn(&mut SetLanguage)| {
+        let mut wish = SetLanguage::default();
+        wish.pack.tag = tag.to_owned();
+        change(&mut wish);
+        Command::Company(CompanyCommand::SetLanguage(Box::new(wish)))
+    };
+    let words =
+        |bytes| set("it", &|it| it.paper_words = [(String::new(), "a".repeat(bytes))].into());
+    let texts = |bytes: usize| {
+        let text = Translation { source: 1, forms: vec!["a".repeat(bytes - 2)] };
+        set("it", &|it| it.pack.texts = [(String::new(), text.clone())].into())
+    };
+    let plurals = |bytes| set("it", &|it| it.pack.plurals = "1".repeat(bytes));
+    scene.send("r1-own", words(1), "Forbidden");
+    for (command, expected) in [
+        (set("IT", &|_| ()), "FieldInvalid"),
+        (plurals(PLURAL_RULE_BYTES + 1), "FieldInvalid"),
+        (plurals(PLURAL_RULE_BYTES), YES),
+        (texts(PACK_BYTES + 1), "FieldInvalid"),
+        (texts(PACK_BYTES), YES),
+        (words(PAPER_WORDING_BYTES + 1), "FieldInvalid"),
+        (words(PAPER_WORDING_BYTES), YES),
+        (set("it", &|it| it.removes = true), YES),
+        (set("it", &|it| it.removes = true), SAME),
+    ] {
+        scene.send("op", command, expected);
+    }
+    for (number, letter) in ('a'..='z').enumerate().take(PACKS + 1) {
+        let expected = if number < PACKS { YES } else { "FieldInvalid" };
+        scene.send("op", set(&format!("q{letter}"), &|_| ()), expected);
+    }
+    // The papers of the following orders name these words.
+    let own = set("qa", &|it| it.paper_words = [("paper.TOTAL".into(), "Sum".into())].into());
+    scene.send("op", own.clone(), YES);
+    scene.send("op", own, SAME);
+}
+
+fn working_time(scene: &mut Scene<'_>) {
+    scene.lines(&["open r1-job", "signup ann-job", "courier emma", "employ emma cost 1500"]);
+    scene.line("employ emma cost 1500", SAME);
+    scene.line("employ emma from 2020-01-01", "FieldInvalid");
+    scene.line("employ emma by emma", "Forbidden");
+    let (courier_id, began) = (scene.script.courier_id("emma"), scene.script.city.at);
+    let mut shifts = WeeklyShifts::default();
+    shifts.week.0.fill(vec![domain::calendar::Range { from: 0, to: 720 }]);
+    for (by, version, expected) in
+        [("emma", 0, "Forbidden"), ("op", 1, "VersionChanged"), ("op", 0, YES), ("op", 0, SAME)]
+    {
+        let rotas = vec![RotaChange { courier_id, shifts: shifts.clone(), version: Some(version) }];
+        scene.send(by, WorkingCommand::SetRotas(SetRotas { rotas }).into(), expected);
+    }
+    scene.lines(&[
+        "place o1-job at r1-job by ann-job: 1 ramen",
+        "pay o1-job",
+        "accept o1-job by r1-job",
+        "ready o1-job by r1-job",
+        "offer o1-job to emma",
+        "take o1-job by emma",
+        "pick_up o1-job by emma",
+        "deliver o1-job by emma",
+        "offline emma",
+        "online emma",
+    ]);
+    scene.wait(25 * HOUR_MS);
+    scene.fire_deadlines();
+    for (hours, expected) in [(25, "FieldInvalid"), (2, YES), (2, SAME)] {
+        let times =
+            ShiftTimes { from: began, until: began.plus_ms(hours * HOUR_MS), breaks: vec![] };
+        let (replaces, times, reason) = (Some(began), Some(times), Sealed::default());
+        let wish = CorrectHours { courier_id, replaces, times, reason };
+        scene.send("op", WorkingCommand::CorrectHours(wish).into(), expected);
+    }
+    let of = domain::quality::QualitySubject::Courier(courier_id);
+    for (day, expected) in
+        [("1999-12-31", "FieldInvalid"), ("2030-01-01", YES), ("2030-01-01", SAME)]
+    {
+        let valid_until = [(CheckKind::Insurance, day.parse().unwrap())].into();
+        scene.send("op", WorkingCommand::SetChecks(Checks { of, valid_until }).into(), expected);
+    }
+    scene.line("erase emma by op", YES);
 }
 
 fn regular_clients(scene: &mut Scene<'_>) {

@@ -46,7 +46,7 @@ cancel.sync(shop, made.order_id, client=client)
 print(json.dumps([only.state, only.cash_to_collect.amount, only.fee.amount]))
 ";
 
-async fn run(python: &Path, script: &str, arguments: &[&str]) -> Value {
+pub(crate) async fn run(python: &Path, script: &str, arguments: &[&str]) -> Value {
     let dir = tempfile::tempdir().unwrap();
     let ended = Command::new(python)
         .current_dir(&dir)

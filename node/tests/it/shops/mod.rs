@@ -1,7 +1,7 @@
 //! Tests a restaurant's own business over HTTP: couriers on request, telephone orders, own
 //! deliveries and its page.
 
-mod counterparts;
+pub(crate) mod counterparts;
 mod invoices;
 mod lists;
 mod mornings;

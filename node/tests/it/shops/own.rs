@@ -196,8 +196,7 @@ fn own_page_says_without_script_whether_it_is_open_and_what_delivery_costs() {
     Town::play(async |town| {
         let path = format!("/r/{}", town.kitchen.id);
         let page = town.city.at(1).get(&path).await.text();
-        for words in ["Open now", "Delivery from €2.50", "Allergens not stated", "00:00–24:00"]
-        {
+        for words in ["Open now", "Delivery from €2.50", "Allergens not stated", "Open all day"] {
             assert!(page.contains(words), "{words} in {page}");
         }
         town.cook().put(&town.at_shop("availability"), json!({"mode": "paused"})).await.ok(200);

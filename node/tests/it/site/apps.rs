@@ -259,6 +259,46 @@ mod of_a_bakery {
     }
 }
 
+mod of_a_rota {
+    use super::*;
+    use crate::few_couriers::town::{Town, away};
+    use crate::people::KITCHEN;
+    use crate::working::today;
+
+    /// Runs `npm run rota` in `web/`, at noon after an evening whose shift Ana has not ended.
+    #[tokio::test(flavor = "multi_thread")]
+    async fn people_use_the_apps() {
+        let Some(web) = web_folder().await else { return };
+        let town = Town::open(Default::default(), 1).await;
+        let mut days = (1..).filter_map(|days| today().plus_days(days));
+        let day = days.find(|it| (4..24).contains(&it.days_since(it.month_start()))).unwrap();
+        town.wait_for(day, 19).await;
+        let mut couriers = Vec::new();
+        for name in ["Ana", "Ben", "Cleo", "Dario"] {
+            let courier = town.courier("bicycle", KITCHEN).await;
+            town.by(&courier.person).patch("/v1/me", json!({"name": name})).await.ok(200);
+            town.set_silent(&courier, true);
+            couriers.push(courier);
+        }
+        town.employ(&couriers[0], 1_650).await;
+        town.step(120).await;
+        for count in [2, 3, 4, 4, 4, 3, 3, 1] {
+            let trips =
+                (0..count).map(|it| (&couriers[it], &town.kitchen, away(900.0, 300.0 * it as f64)));
+            town.deliver_in_20_minutes(trips).await;
+        }
+        for courier in &couriers[1..] {
+            town.shift(courier, json!({"online": false})).await.ok(200);
+        }
+        town.wait_for(day.plus_days(1).unwrap(), 12).await;
+        let mut stories =
+            stories_of(&town.city, [&town.kitchen.staff, &couriers[0].person, &town.customer]);
+        stories.args(["run", "rota"]).current_dir(&web).env("FD_TODAY", today().to_string());
+        run_stories(stories).await;
+        town.city.end().await;
+    }
+}
+
 mod of_a_shop {
     use super::*;
 
@@ -326,6 +366,38 @@ mod in_chromium {
     #[tokio::test(flavor = "multi_thread")]
     async fn people_use_the_apps() {
         super::evening_in("chromium", &["Xvfb"]).await;
+    }
+}
+
+/// Runs `npm run languages` in `web/`: an order in an uploaded language from right to left.
+async fn right_to_left_in(engine: &str, programs: &[&str]) {
+    let Some(web) = web_folder().await else { return };
+    if programs.iter().any(|program| test_needs::program(program).is_none()) {
+        return;
+    }
+    let city = TestCity::start().await;
+    let founder = city.founder().await;
+    let kitchen = city.kitchen(&founder, "Casa Marisol").await;
+    let (courier, customer) = (city.courier(&founder).await, city.somebody().await);
+    let mut stories = stories_of(&city, [&kitchen.staff, &courier.person, &customer]);
+    stories.args(["run", "languages"]).current_dir(&web).env("FD_ENGINE", engine);
+    run_stories(stories).await;
+    city.end().await;
+}
+
+mod right_to_left {
+    mod chromium {
+        #[tokio::test(flavor = "multi_thread")]
+        async fn people_use_the_apps() {
+            super::super::right_to_left_in("chromium", &[]).await;
+        }
+    }
+
+    mod webkit {
+        #[tokio::test(flavor = "multi_thread")]
+        async fn people_use_the_apps() {
+            super::super::right_to_left_in("webkit", &["Xvfb", "xdotool"]).await;
+        }
     }
 }
 

@@ -3,3 +3,4 @@
 pub(crate) mod courier;
 pub(crate) mod delivery;
 mod trail;
+mod working;

@@ -36,6 +36,16 @@ mod tests {
     }
 
     #[test]
+    fn golden_bytes_of_the_values_of_a_country_do_not_change() {
+        let (alcohol_age, lower_alcohol_age, papers) = (Some(65), Some(66), Some("US".to_owned()));
+        let terms = domain::city::CountryTerms { alcohol_age, lower_alcohol_age, papers };
+        let start = Some(domain::city::CountryStart { terms, adds_tax: true });
+        let bytes = round_trip(&City { start, ..samples::city() }).replace('\n', "");
+        let ages = r"\a5start\82\a5terms\83\abalcohol_ageA\b1lower_alcohol_ageB";
+        assert!(bytes.ends_with(&format!(r"{ages}\a6papers\a2US\a8adds_tax\c3")), "{bytes}");
+    }
+
+    #[test]
     fn golden_bytes_of_a_city_whose_time_was_set_back_do_not_change() {
         let [to, trusted, from] = [65, 66, 67].map(domain::time::Timestamp);
         let setbacks = vec![domain::city::TimeSetback { index: 9, from, to }];

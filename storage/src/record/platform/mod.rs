@@ -4,6 +4,7 @@ mod certificates;
 mod city;
 pub(crate) mod cold;
 mod company;
+mod language;
 mod map;
 mod setup;
 mod terms;

@@ -66,6 +66,7 @@ pub(crate) fn terms() -> CityTerms {
         disruptions: Vec::new(),
         selling: ScheduledValue::default(),
         day: ScheduledValue::default(),
+        country: ScheduledValue::default(),
         version: 2,
         zones: ScheduledValue { now: Vec::new(), next: Some((Timestamp(500), vec![zone])) },
         fees: ScheduledValue::just(fees()),

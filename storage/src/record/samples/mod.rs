@@ -176,6 +176,7 @@ pub(crate) fn city() -> City {
         founder: AccountId(id(b'a')),
         restored: None,
         time: None,
+        start: None,
     }
 }
 
@@ -190,6 +191,10 @@ pub(crate) fn courier() -> Courier {
         shift_until: None,
         next_shift: None,
         later_shifts: Vec::new(),
+        costs: Vec::new(),
+        at_work: None,
+        left_until: None,
+        rota: None,
         other_stop_at: None,
         carrying: [DeliveryId(id(b'd'))].into(),
         offered: Some(DeliveryId(id(b'e'))),

@@ -4,7 +4,7 @@
  */
 
 import { effect, signal } from "@preact/signals";
-import { type Language, language } from "../language.ts";
+import { builtIn, type Language, pack } from "../language.ts";
 import { speakWith, type Text } from "./speak.ts";
 
 /** Texts by area and name. */
@@ -17,9 +17,9 @@ const scripts = new Map<string, Promise<void>>();
 
 /** Takes the place of `speak` in a built app. The first area that has a text counts. */
 export const speakLoaded = (...names: string[]) =>
-  speakWith((key) => {
-    const all = names.map((name) => areas.value[name] ?? {});
-    return all.find((texts) => Object.hasOwn(texts, key))?.[key];
+  speakWith((key, count) => {
+    const area = names.find((name) => Object.hasOwn(areas.value[name] ?? {}, key));
+    return area && (pack.value?.(area, key, count) ?? areas.value[area]?.[key]);
   });
 
 const load = async (script: string, wanted: Language, done: () => void, attempt = 0) => {
@@ -28,7 +28,7 @@ const load = async (script: string, wanted: Language, done: () => void, attempt 
   const module: { default: Areas } | undefined = await import(/* @vite-ignore */ file).catch(
     () => undefined,
   );
-  if (wanted !== language.peek()) return;
+  if (wanted !== builtIn.peek()) return;
   if (module) {
     areas.value = { ...areas.peek(), ...module.default };
     done();
@@ -39,7 +39,7 @@ const load = async (script: string, wanted: Language, done: () => void, attempt 
 export const loadTexts = async (script: string): Promise<void> => {
   // The gallery and the server for development have the texts in their scripts.
   if (!script.startsWith(import.meta.env.MODE)) return;
-  const follow = (done: () => void) => effect(() => void load(script, language.value, done));
+  const follow = (done: () => void) => effect(() => void load(script, builtIn.value, done));
   if (!scripts.has(script)) scripts.set(script, new Promise(follow));
   await scripts.get(script);
 };

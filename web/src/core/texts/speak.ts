@@ -6,8 +6,9 @@
  * neither does a placeholder without its value.
  */
 
+import { signal } from "@preact/signals";
 import { count } from "../format.ts";
-import { type Language, language } from "../language.ts";
+import { builtIn, type Language } from "../language.ts";
 
 /** One text, or one for each grammatical number: "{count} dish", "{count} dishes". */
 export type Plural = { one?: string; many?: string; other: string };
@@ -51,40 +52,53 @@ export type Speak<English> = {
 export const speak = <English extends Record<string, Text>>(
   all: Record<Exclude<Language, "en">, Translation<English>> & { en: English },
 ): Speak<English> =>
-  speakWith((key) => (Object.hasOwn(all.en, key) ? all[language.value][key] : undefined));
+  speakWith((key) => (Object.hasOwn(all.en, key) ? all[builtIn.value][key] : undefined));
+
+type Filling = Record<string, unknown> & { count?: number };
+
+type LookUp = (key: string, count?: number) => Text | undefined;
+
+/** Adapts texts to the city's country: see `country-words.ts`. */
+export const reword = signal((lookUp: LookUp): LookUp => lookUp);
 
 /** Creates the function that fills in the texts which `lookUp` finds by their names. */
-export const speakWith = <English>(lookUp: (key: string) => Text | undefined): Speak<English> => {
-  const textOf = (key: string, values: Record<string, unknown>): string => {
+export const speakWith = <English>(lookUpAny: LookUp): Speak<English> => {
+  const lookUp: LookUp = (key, count) => reword.value(lookUpAny)(key, count);
+  const textOf = (key: string, count?: number): string => {
     // During an upgrade, a node of another version may have sent the texts.
-    const text = lookUp(key) ?? key;
+    const text = lookUp(key, count) ?? key;
     if (typeof text === "string") return text;
     // In Brazil, unlike in Portugal, zero takes the singular.
-    const tag = language.value === "pt" ? "pt-PT" : language.value;
-    const form = new Intl.PluralRules(tag).select(Number(values.count));
-    return text[form as keyof Plural] ?? text.other;
+    const tag = builtIn.value === "pt" ? "pt-PT" : builtIn.value;
+    return text[new Intl.PluralRules(tag).select(Number(count)) as keyof Plural] ?? text.other;
   };
-  const parts = (key: string, values: Record<string, unknown> = {}): unknown[] =>
+  const parts = (key: string, values: Filling = {}): unknown[] => {
+    const text = textOf(key, values.count);
+    const fill = (name: string) =>
+      Object.hasOwn(values, name) ? shown(values[name], text) : `{${name}}`;
     // After splitting, every second piece is the name of a placeholder.
-    textOf(key, values)
+    return text
       .split(/\{(\w+)\}/)
-      .map((piece, at) => (at % 2 === 0 ? piece : shown(values[piece])))
+      .map((piece, at) => (at % 2 === 0 ? piece : fill(piece)))
       .filter((piece) => piece !== "");
+  };
   const find = (name: string) => {
     const text = lookUp(name);
     return typeof text === "string" && !text.includes("{") ? text : undefined;
   };
-  const say = (key: string, values?: Record<string, unknown>) => parts(key, values).join("");
+  const say = (key: string, values?: Filling) => parts(key, values).join("");
   return Object.assign(say, { parts, find }) as unknown as Speak<English>;
 };
 
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/;
 
 /**
- * Formats a value for a placeholder: numbers in the user's language, and names so that Arabic or
- * Hebrew does not change the direction of the sentence.
+ * Formats a value for a placeholder: numbers in the user's language, and texts so that they and the
+ * sentence each keep their own direction.
  */
-const shown = (value: unknown): unknown => {
+const shown = (value: unknown, sentence: string): unknown => {
   if (typeof value === "number") return count(value);
-  return typeof value === "string" && RIGHT_TO_LEFT.test(value) ? `\u2068${value}\u2069` : value;
+  return typeof value === "string" && RIGHT_TO_LEFT.test(value + sentence)
+    ? `\u2068${value}\u2069`
+    : value;
 };

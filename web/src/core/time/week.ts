@@ -1,5 +1,7 @@
 /** Days of the week, as opening hours name them. */
 
+import { formatTag } from "../format.ts";
+
 export const DAYS = [
   "monday",
   "tuesday",
@@ -15,5 +17,5 @@ export type Day = (typeof DAYS)[number];
 export const dayName = (day: Day, language: string, weekday: "long" | "short" = "long"): string => {
   // 1 January 2024 was a Monday.
   const date = new Date(Date.UTC(2024, 0, 1 + DAYS.indexOf(day)));
-  return new Intl.DateTimeFormat(language, { weekday, timeZone: "UTC" }).format(date);
+  return new Intl.DateTimeFormat(formatTag(language), { weekday, timeZone: "UTC" }).format(date);
 };

@@ -7,6 +7,7 @@ import { useSignal } from "@preact/signals";
 import { explainProblem } from "../../core/api/problems.ts";
 import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/courier/index.ts";
+import { emergencyNumber } from "../../screens/emergency.ts";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { PinPad } from "../../ui/forms/pin-pad.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
@@ -31,8 +32,8 @@ export const Stay = ({ task, says }: BackStop) => (
   <Stage>
     <h2>{fix("stay")}</h2>
     <p>{fix("stay_detail")}</p>
-    <ButtonLink kind="bad" large icon="phone" href="tel:112">
-      {t("call_emergency")}
+    <ButtonLink kind="bad" large icon="phone" href={`tel:${emergencyNumber()}`}>
+      {t("call_emergency", { number: emergencyNumber() })}
     </ButtonLink>
     <Calls task={task} />
     <Button kind="quiet" onPress={() => says.step("returning")}>

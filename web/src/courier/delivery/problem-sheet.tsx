@@ -10,6 +10,7 @@ import { t } from "../../core/texts/courier/index.ts";
 import { w } from "../../core/texts/courier-waiting/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { SupportContact } from "../../screens/company.tsx";
+import { emergencyNumber } from "../../screens/emergency.ts";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -96,10 +97,10 @@ const Then = ({ reason, kitchen }: { reason: Reason; kitchen: string }) => {
       {reason === "unsafe" && <p>{t("then_unsafe")}</p>}
       {reason === "accident" && (
         <p class="stack">
-          <span>{t("then_accident")}</span>
-          <a class="button bad large" href="tel:112">
+          <span>{t("then_accident", { number: emergencyNumber() })}</span>
+          <a class="button bad large" href={`tel:${emergencyNumber()}`}>
             <Icon name="phone" />
-            {t("call_emergency")}
+            {t("call_emergency", { number: emergencyNumber() })}
           </a>
         </p>
       )}

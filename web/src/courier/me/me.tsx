@@ -8,6 +8,7 @@ import { t } from "../../core/texts/courier/index.ts";
 import { t as checkText } from "../../core/texts/device-check/index.ts";
 import { t as rulesText } from "../../core/texts/rules/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
+import { t as shiftText } from "../../core/texts/shifts/index.ts";
 import { t as trackerText } from "../../core/texts/tracker/index.ts";
 import { AccountSettings } from "../../screens/account.tsx";
 import { sends } from "../../screens/channels.ts";
@@ -40,6 +41,18 @@ export const Me = (props: Me) => {
   return (
     <div class="me-page">
       <AccountSettings onLogOut={() => onLogOut("here")}>
+        <Rows>
+          <Row
+            picture={<Icon name="list" />}
+            title={shiftText("my_rota")}
+            href={pages.to("rota")}
+          />
+          <Row
+            picture={<Icon name="clock" />}
+            title={shiftText("my_hours")}
+            href={pages.to("hours")}
+          />
+        </Rows>
         <OwnPhone />
         {quality && <Score of={quality} />}
         <Riding {...props} />

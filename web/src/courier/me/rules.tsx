@@ -1,15 +1,20 @@
 /** Explains offers, pay and monitoring from the settings in force, with the own figures of a courier. */
 
 import { answer } from "../../core/api/nodes.ts";
+import type { Amount } from "../../core/format.ts";
 import { count, day, distance, minutes, money, taxRate, time } from "../../core/format.ts";
 import type { CityRules, OwnChoice } from "../../core/schema.ts";
 import { t as courierText } from "../../core/texts/courier/index.ts";
 import { t } from "../../core/texts/rules/index.ts";
+import { t as shiftText } from "../../core/texts/shifts/index.ts";
 import { RuleCard, WithRules } from "../../screens/decisions/rules.tsx";
+import { perLongUnit } from "../../screens/number.ts";
 import { Shown } from "../../screens/shown.tsx";
 import { Opens } from "../../ui/layout/opens.tsx";
 import { Sheet } from "../../ui/layout/sheet.tsx";
 import { VEHICLES } from "../shift/shift.tsx";
+
+const perWay = (perKm: Amount) => money({ ...perKm, amount: perLongUnit(perKm.amount) });
 
 const vehicleLines = ({ vehicles }: CityRules) =>
   VEHICLES.map((name) => {
@@ -36,7 +41,13 @@ const Choices = () => (
   </Shown>
 );
 
-export const DispatchRules = ({ withChoices }: { withChoices?: boolean }) => (
+export const DispatchRules = ({
+  withChoices,
+  isEmployed,
+}: {
+  withChoices?: boolean;
+  isEmployed?: boolean;
+}) => (
   <WithRules>
     {(it) => (
       <>
@@ -50,15 +61,19 @@ export const DispatchRules = ({ withChoices }: { withChoices?: boolean }) => (
         />
         <RuleCard
           title={t("pay_title")}
-          texts={[
-            t("pay", {
-              base: money(it.courier_base),
-              per_km: money(it.courier_per_km),
-              callout: money(it.callout_fee),
-              loss: taxRate(it.courier_loss_millionths),
-            }),
-            t("pay_waits"),
-          ]}
+          texts={
+            isEmployed
+              ? [shiftText("by_the_hour")]
+              : [
+                  t("pay", {
+                    base: money(it.courier_base),
+                    per_km: perWay(it.courier_per_km),
+                    callout: money(it.callout_fee),
+                    loss: taxRate(it.courier_loss_millionths),
+                  }),
+                  t("pay_waits"),
+                ]
+          }
         />
         <RuleCard
           title={t("position_title")}
@@ -87,7 +102,7 @@ export const RulesInShort = () => (
     {(it) => (
       <section class="card stack">
         <p class="strong">
-          {t("short_pay", { base: money(it.courier_base), per_km: money(it.courier_per_km) })}
+          {t("short_pay", { base: money(it.courier_base), per_km: perWay(it.courier_per_km) })}
         </p>
         <p class="soft small">{t("short_system")}</p>
         <Opens kind="quiet" text={t("read_all")}>

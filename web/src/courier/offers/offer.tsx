@@ -14,6 +14,7 @@ import { Button } from "../../ui/forms/button.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { NextStep } from "../delivery/next-step.tsx";
 import { OrderSize } from "./load.tsx";
+import { payOf } from "./pay.ts";
 import "./offer.css";
 import { w } from "../../core/texts/courier-waiting/index.ts";
 import { Stage } from "../delivery/stage.tsx";
@@ -50,7 +51,8 @@ const wayToDoor = ({ pickup, drop, distance_m, road_distance_m }: Offered): numb
   road_distance_m ?? (distance_m || metresBetween(pickup.point, drop.point));
 
 export const Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }: Offer) => {
-  const { pickup, drop, expires_at, ready_at, pay } = offer;
+  const { pickup, drop, expires_at, ready_at } = offer;
+  const pay = payOf(offer);
   const [name, address] = signOf(pickup);
   const toKitchen = wayToKitchen(offer, here);
   const isReady = Date.parse(ready_at) <= now();
@@ -85,7 +87,7 @@ export const Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }: 
           <Countdown until={expires_at} urgent_s={10} onEnd={onEnd} />
         </p>
         <p class="side wrap">
-          {pay && <b class="pay number">{money(pay)}</b>}
+          {pay && <b class="pay number">{pay}</b>}
           <span class="facts">
             <b>{t("in_all", { distance: distance(wholeWay(offer, here)) })}</b>
             <span>{isReady ? t("ready") : t("ready_at", { time: time(ready_at) })}</span>

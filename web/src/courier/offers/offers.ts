@@ -4,7 +4,7 @@ import { computed, effect, type ReadonlySignal, signal, untracked } from "@preac
 import { isRefused } from "../../core/api/call-error.ts";
 import { call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
-import { distance, money } from "../../core/format.ts";
+import { distance } from "../../core/format.ts";
 import type { Offer } from "../../core/schema.ts";
 import { t } from "../../core/texts/courier/index.ts";
 import { now } from "../../core/time/clock.ts";
@@ -16,6 +16,7 @@ import { resume } from "../work/taking.ts";
 import { work } from "../work/work.ts";
 import { ring } from "./alarm.ts";
 import { wholeWay } from "./offer.tsx";
+import { payOf } from "./pay.ts";
 
 const over = signal<string[]>([]);
 /** Time after the end of an offer during which the server still accepts an answer. */
@@ -63,13 +64,9 @@ export const ringForOffers = () => {
     untracked(() => {
       const offer = offered.peek();
       if (!offer) return;
-      const { pay, expires_at } = offer;
-      const heard = {
-        pay: pay ? money(pay) : "",
-        distance: t("in_all", { distance: distance(wholeWay(offer, here.peek())) }),
-      };
-      announce(t("offer_heard", heard));
-      ring((Date.parse(expires_at) - now()) / 1_000, stop.signal);
+      const way = t("in_all", { distance: distance(wholeWay(offer, here.peek())) });
+      announce(`${t("new_delivery")}: ${[payOf(offer), way].filter(Boolean).join(", ")}`);
+      ring((Date.parse(offer.expires_at) - now()) / 1_000, stop.signal);
     });
     return () => stop.abort();
   });

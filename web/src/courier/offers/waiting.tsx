@@ -16,6 +16,7 @@ import { streamedWaiting } from "../work/assignments.ts";
 import { take } from "../work/taking.ts";
 import { OrderSize } from "./load.tsx";
 import { wholeWay } from "./offer.tsx";
+import { payOf } from "./pay.ts";
 import "./waiting.css";
 import { assigned } from "../work/work.ts";
 
@@ -64,7 +65,8 @@ export const WaitingList = ({ list, here }: { list: Offer[]; here?: Place }) =>
   );
 
 const Row = ({ offer, here }: { offer: Offer; here?: Place }) => {
-  const { order_id, pickup, ready_at, pay, cash, size } = offer;
+  const { order_id, pickup, ready_at, cash, size } = offer;
+  const pay = payOf(offer);
   const [name, address] = signOf(pickup);
   return (
     <article class="waiting-delivery" aria-label={name}>
@@ -72,7 +74,7 @@ const Row = ({ offer, here }: { offer: Offer; here?: Place }) => {
         <b class="grow">
           <bdi>{name}</bdi>
         </b>
-        {pay && <b class="number">{money(pay)}</b>}
+        {pay && <b class="number">{pay}</b>}
       </p>
       <p class="soft">
         <bdi>{address}</bdi>

@@ -4,6 +4,7 @@ import { day, money, time } from "../../core/format.ts";
 import type { Earnings, EarningsRow } from "../../core/schema.ts";
 import { t } from "../../core/texts/courier/index.ts";
 import { t as payoutText } from "../../core/texts/payouts/index.ts";
+import { t as shiftText } from "../../core/texts/shifts/index.ts";
 import { Download } from "../../screens/money/download.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -17,31 +18,49 @@ import { numberOf } from "../work/steps.ts";
 
 type Pay = {
   earnings: Earnings;
+  /** Whether the courier gets wages, which are not among the earnings. */
+  isEmployed?: boolean;
   /** Whether the courier has not entered a bank account yet. */
   lacksAccount?: boolean;
   /** File with the earnings of the whole period, for spreadsheets. */
   table: { name: string; read: () => Promise<unknown> };
 };
 
-export const Pay = ({ earnings, lacksAccount, table }: Pay) => {
+export const Pay = ({ earnings, isEmployed, lacksAccount, table }: Pay) => {
   const { total, deliveries, parts, rows } = earnedIn(earnings);
   const lines = parts.map(({ name, amount }) => ({ text: t(`part_${name}`), amount }));
   return (
     <div class="pay-page">
-      <p class="total">
-        <b class="number">{money(total)}</b>
-        <span class="number">{t("deliveries", { count: deliveries })}</span>
-      </p>
+      {isEmployed && (
+        <Rows>
+          <Row
+            picture={<Icon name="clock" />}
+            title={shiftText("my_hours")}
+            detail={shiftText("by_the_hour")}
+            href={pages.to("hours")}
+          />
+        </Rows>
+      )}
+      {(!isEmployed || total.amount !== 0) && (
+        <p class="total">
+          <b class="number">{money(total)}</b>
+          {!isEmployed && <span class="number">{t("deliveries", { count: deliveries })}</span>}
+        </p>
+      )}
       {rows.length === 0 ? (
-        <Empty icon="bike" title={t("nothing_earned")}>
-          {t("nothing_earned_detail")}
-        </Empty>
+        !isEmployed && (
+          <Empty icon="bike" title={t("nothing_earned")}>
+            {t("nothing_earned_detail")}
+          </Empty>
+        )
       ) : (
         <section class="card">
           <Receipt lines={lines} />
         </section>
       )}
-      <Next earnings={earnings} />
+      {(!isEmployed || earnings.balance.amount !== 0 || Boolean(earnings.cash?.amount)) && (
+        <Next earnings={earnings} />
+      )}
       <Rows>
         <Row
           picture={<Icon name={lacksAccount ? "alert" : "card"} />}

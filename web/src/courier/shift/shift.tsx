@@ -10,6 +10,7 @@ import type { NoOffers, WaitingPlace } from "../../core/schema.ts";
 import { t as consentText } from "../../core/texts/consent/index.ts";
 import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/courier/index.ts";
+import { t as shiftText } from "../../core/texts/shifts/index.ts";
 import { t as trackerText } from "../../core/texts/tracker/index.ts";
 import { metresBetween, type Place } from "../../map/projection.ts";
 import { sends } from "../../screens/channels.ts";
@@ -38,6 +39,8 @@ export type Shift = {
   /** End of this shift, and the next one. */
   times?: Times;
   today?: { earned: Amount; deliveries: number };
+  /** Whether the courier gets wages, which `today` does not include. */
+  isEmployed?: boolean;
   vehicle?: Vehicle;
   /** Place at which the courier will probably get an offer sooner. */
   waitAt?: WaitingPlace;
@@ -67,7 +70,7 @@ export const Shift = (shift: Shift) => {
   const { isOn, city, here, today, vehicle, payHref, trouble, onVehicle } = shift;
   const at = (isOn && here) || city.centre;
   const me = { name: "me", at, label: t("you_are_here"), icon: "bike", kind: "warm" } as const;
-  const { barred, pausedUntil } = shift;
+  const { barred, pausedUntil, isEmployed } = shift;
   const isIdle = Boolean(barred ?? pausedUntil);
   const waitAt = isOn && !isIdle ? shift.waitAt : undefined;
   const pins: Pin[] = isOn && here ? [me] : [];
@@ -99,14 +102,20 @@ export const Shift = (shift: Shift) => {
         </p>
       )}
       {isOn && !barred && shift.waiting}
-      <a class="today" href={payHref}>
-        <span class="grow">
-          <span class="soft">{t("today")}</span>
-          <b class="number">{today ? money(today.earned) : "–"}</b>
-        </span>
-        <span class="number">{today && t("deliveries", { count: today.deliveries })}</span>
-        <Icon name="next" />
-      </a>
+      {(!isEmployed || Boolean(today?.earned.amount)) && (
+        <a class="today" href={payHref}>
+          <span class="grow">
+            <span class="soft">{t("today")}</span>
+            <b class="number">{today ? money(today.earned) : "–"}</b>
+          </span>
+          <span class="number">
+            {isEmployed
+              ? shiftText("besides_wages")
+              : today && t("deliveries", { count: today.deliveries })}
+          </span>
+          <Icon name="next" />
+        </a>
+      )}
       {trouble && (
         <Hint icon="place" isBad title={t(`place_${trouble}`, { city: city.name })}>
           {t(`place_${trouble}_detail`)}

@@ -2,24 +2,27 @@
 
 import { useRef } from "preact/hooks";
 import { call } from "../../core/api/nodes.ts";
+import { atMost } from "../../core/api/patience.ts";
 import { hasCities, otherCity, startIn } from "../../core/cities.ts";
 import type { PlaceFound } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer/index.ts";
 import { city } from "../../screens/city.ts";
 import { cityAt, positionOfDevice } from "../../screens/find-city.ts";
 import { LEAST_LETTERS, PlaceRows, usePlaces } from "../../screens/places/places.tsx";
-import { typedRest } from "../../screens/places/typed-rest.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { chooseByKeys } from "../../ui/forms/suggestions.ts";
-import { FromLater } from "../from-later.tsx";
+import { FromLater, loadLater } from "../from-later.tsx";
 import type { Door } from "../wish.ts";
 
-const doorAt = (place: PlaceFound, typed: string): Door => ({
+/** Maximum wait for the second script. Without it, a typed floor is entered again before paying. */
+const SCRIPT_MS = 3_000;
+
+const doorAt = async (place: PlaceFound, typed: string): Promise<Door> => ({
   street: place.label,
   point: place.position,
   lacksNumber: place.kind === "street" || undefined,
-  unit: typedRest(typed, place) || undefined,
+  unit: (await atMost(SCRIPT_MS, loadLater()))?.typedRest(typed, place) || undefined,
 });
 
 export const PlaceSearch = ({ onChoose }: { onChoose: (door: Door) => void }) => {
@@ -66,7 +69,10 @@ export const PlaceSearch = ({ onChoose }: { onChoose: (door: Door) => void }) =>
           {places.length === 0 && <p class="soft">{t("address_unknown")}</p>}
         </div>
       )}
-      <PlaceRows places={places} onChoose={(place) => onChoose(doorAt(place, typed.current))} />
+      <PlaceRows
+        places={places}
+        onChoose={(place) => doorAt(place, typed.current).then(onChoose)}
+      />
       {!places?.length && (
         <Button icon="map" onPress={locate}>
           {t("use_position")}

@@ -8,6 +8,7 @@ import { t as companyText } from "../../core/texts/company/index.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { t as store } from "../../core/texts/storefront/index.ts";
 import { DAYS } from "../../core/time/week.ts";
+import { rangesText } from "../../screens/opening-hours.ts";
 import { Paged } from "../../screens/paged.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -24,7 +25,7 @@ const HoursTable = ({ hours }: { hours: Hours }) => (
     {DAYS.map((name, at) => (
       <div key={name}>
         <dt>{weekday(MONDAY + at * DAY_MS)}</dt>
-        <dd class="number">{(hours[name] ?? []).join(", ") || t("closed")}</dd>
+        <dd class="number">{rangesText(hours[name] ?? []) || t("closed")}</dd>
       </div>
     ))}
   </dl>

@@ -12,6 +12,7 @@ import { day, inCurrency, money, span } from "../../core/format.ts";
 import type { Claim, LineCount, Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { now } from "../../core/time/clock.ts";
+import { emergencyNumber } from "../../screens/emergency.ts";
 import { Submit } from "../../ui/forms/button.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
@@ -170,7 +171,9 @@ const Form = ({ order }: { order: Order }) => {
           problem.value = undefined;
         }}
       />
-      {chosen === "allergy" && <p class="problem">{t("allergy_hint")}</p>}
+      {chosen === "allergy" && (
+        <p class="problem">{t("allergy_hint", { number: emergencyNumber() })}</p>
+      )}
       {needsLines && <Which order={order} counts={counts} />}
       {chosen && (
         <>

@@ -17,7 +17,7 @@ export const Papers = ({ order }: { order: Order }) => {
   const content = useContent(name, read);
   const papers = content.value?.data ?? [];
   const isCharged = papers.length > 0 && order.bill?.customer_pays.amount !== 0;
-  const notes = papers.filter(({ kind, corrects }) => kind === "credit_note" || corrects);
+  const notes = papers.filter((it) => it.kind === "credit_note" || it.corrects || it.has_xml);
   return (
     <>
       {(state === "completed" || isCharged) && (

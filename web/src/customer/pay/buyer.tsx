@@ -8,15 +8,23 @@ import { checkoutOf, putCheckout } from "../basket-changes.ts";
 import { Part } from "./part.tsx";
 
 /** Maximum lengths, as the server allows them. */
-const LETTERS = { name: 200, address: 300, vat_id: 60 };
+const LETTERS = { name: 200, address: 300, vat_id: 60, country: 2 };
 
-const typed = (id: string) => ({ name: "", address: "", vat_id: "", ...checkoutOf(id).buyer });
+const typed = (id: string) => {
+  const { buyer } = checkoutOf(id);
+  return { name: "", address: "", vat_id: "", ...buyer, country: buyer?.country ?? "" };
+};
 
 /** Buyer for the order. `undefined` if the receipt names nobody. */
 export const buyerOf = (id: string): InvoiceTo | undefined => {
-  const { name, address, vat_id } = typed(id);
+  const { name, address, vat_id, country } = typed(id);
   if (!name.trim()) return undefined;
-  return { name: name.trim(), address: address.trim(), vat_id: vat_id.trim() };
+  return {
+    name: name.trim(),
+    address: address.trim(),
+    vat_id: vat_id.trim(),
+    country: country.trim() || undefined,
+  };
 };
 
 type BuyerPart = {
@@ -54,6 +62,7 @@ export const BuyerPart = ({ id, refused, onCorrect }: BuyerPart) => {
         invalid={isUsed && !buyer.name.trim() ? t("buyer_missing") : undefined}
       />
       <Field {...field("address")} optional label={t("buyer_address")} lines={2} />
+      <Field {...field("country")} optional label={t("buyer_country")} autocomplete="off" />
       <Field {...field("vat_id")} optional label={companyText("vat_id")} autocomplete="off" />
     </Part>
   );

@@ -9,7 +9,15 @@ import { explain, explainProblem } from "../../core/api/problems.ts";
 import { withRefusals } from "../../core/food/options.ts";
 import { inCurrency, money } from "../../core/format.ts";
 import { account, me, needLogin } from "../../core/login/session.ts";
-import type { CourierShortage, Menu, Quote, QuoteRequest, Restaurant } from "../../core/schema.ts";
+import type {
+  Address,
+  CourierShortage,
+  Menu,
+  Quote,
+  QuoteRequest,
+  Restaurant,
+  When,
+} from "../../core/schema.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { ConfirmContact } from "../../screens/applicant.tsx";
@@ -28,7 +36,7 @@ import { pages } from "../pages.ts";
 import { Recommended } from "../recommended/recommended.tsx";
 import { restaurantName, restaurantOf } from "../restaurant.ts";
 import { ShortageNotice } from "../shortage.tsx";
-import { addressOf, type Door, whenOf, wish } from "../wish.ts";
+import { type Door, doorLines, type Wish, wish } from "../wish.ts";
 import { AllergiesPart } from "./allergies.tsx";
 import { type Answer, answerTo } from "./answers.ts";
 import { isChecking } from "./attempt.ts";
@@ -49,6 +57,16 @@ import { dishesSum, Summary } from "./summary.tsx";
 import { TimePart } from "./time.tsx";
 import { useTipQuestion } from "./tip-question.tsx";
 import "./pay.css";
+
+/** Time in the format of an order. */
+const whenOf = ({ at }: Wish): When => (at ? { slot: at } : "asap");
+
+/** Converts an address to the format of an order. */
+const addressOf = (door: Door): Address => ({
+  lines: doorLines(door),
+  point: door.point,
+  door_note: door.note?.trim() || undefined,
+});
 
 export const PayPage = ({ id }: { id: string }) => (
   <Shown<Restaurant> key={restaurantName(id)} name={restaurantName(id)} read={readRestaurant(id)}>

@@ -6,10 +6,10 @@ import type { DeliveryFee, Fees, Peak } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
 import { NumberField } from "../../screens/number-field.tsx";
+import { Week } from "../../screens/rota/week.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Fields } from "../parts/fields.tsx";
 import { Terms } from "./terms.tsx";
-import { Week } from "./week.tsx";
 
 export const WAY: (keyof DeliveryFee)[] = ["base", "included_m", "per_100m", "free_from"];
 

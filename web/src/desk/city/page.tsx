@@ -8,11 +8,13 @@ import { pages } from "../pages.ts";
 import { Parts } from "../parts/parts.tsx";
 import { may } from "../rights.ts";
 import { Audit } from "./audit.tsx";
+import { CountryPage } from "./country.tsx";
 import { Coupons } from "./coupons.tsx";
 import { DayStartPage } from "./day-start.tsx";
 import { DispatchPage } from "./dispatch.tsx";
 import { FeesPage } from "./fees.tsx";
 import { HolidaysPage } from "./holidays.tsx";
+import { LanguagesPage } from "./languages.tsx";
 import { Nodes } from "./nodes.tsx";
 import { PayingPage } from "./paying.tsx";
 import { PolicyPage } from "./policy.tsx";
@@ -35,20 +37,31 @@ const PARTS = {
   paying: PayingPage,
   holidays: HolidaysPage,
   day_start: DayStartPage,
+  country: CountryPage,
   coupons: Coupons,
   rules: Rules,
   ranking: RankingPage,
   audit: Audit,
   integrations: () =>
     may("operator") ? <Integrations /> : <p class="note">{t("only_operators")}</p>,
+  languages: LanguagesPage,
   nodes: Nodes,
 } as const;
 type Name = keyof typeof PARTS;
 const GROUPS = {
   opening: ["opening"],
   group_delivery: ["zones", "dispatch", "settings", "policy", "holidays"],
-  group_prices: ["fees", "taxes", "selling", "paying", "coupons", "ranking", "day_start"],
-  group_system: ["nodes", "integrations", "rules", "audit"],
+  group_prices: [
+    "fees",
+    "taxes",
+    "selling",
+    "country",
+    "paying",
+    "coupons",
+    "ranking",
+    "day_start",
+  ],
+  group_system: ["nodes", "integrations", "languages", "rules", "audit"],
 } satisfies Record<string, Name[]>;
 
 export const CityPage = ({ part = "zones" }: { part?: string }) => {

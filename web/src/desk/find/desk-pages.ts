@@ -36,13 +36,13 @@ const SECTIONS = {
   list: ["people", "restaurants couriers quality bans roles", [t]],
   finance: [
     "money",
-    "reports payouts cash papers balances books exports",
+    "reports costs payouts cash papers balances books exports",
     [moneyText, payoutText, paperText, payingText, t],
   ],
   part: [
     "city",
     `opening zones dispatch settings policy holidays fees taxes selling paying coupons ranking
-    day_start nodes integrations rules audit`,
+    country day_start nodes integrations languages rules audit`,
     [t],
   ],
   step: [
@@ -60,7 +60,8 @@ export const allPages = (): DeskPage[] => [
     key,
     title: t(key),
   })),
-  { key: "hours", title: hoursText("hours"), section: t("plans") },
+  { key: "hours", title: hoursText("rota"), section: t("plans") },
+  { key: "worked", title: hoursText("worked"), section: t("plans") },
   { key: "account", title: t("my_account") },
   ...(["part", "finance", "list", "queue", "step"] as const).flatMap((name) => {
     const [section, parts, texts] = SECTIONS[name];

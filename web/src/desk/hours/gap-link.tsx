@@ -26,7 +26,7 @@ export const GapLink = () => {
   const count = gaps.value ?? 0;
   return (
     <li>
-      <a href={pages.to("hours")} class={count > 0 ? "bad" : undefined}>
+      <a href={pages.to("hours", {}, { next: "12" })} class={count > 0 ? "bad" : undefined}>
         <b class="number">{gaps.value ?? "–"}</b> {t("gaps", { count })}
       </a>
     </li>

@@ -1,14 +1,14 @@
-/** Page with the coming hours: orders expected, couriers needed and there, and whom to call. */
+/** Page with the week's rota and the next hours: couriers needed and there, and whom to call. */
 
 import { useSignal } from "@preact/signals";
 import { answer } from "../../core/api/nodes.ts";
 import { contentOf } from "../../core/api/store.ts";
 import { day, minutes, time } from "../../core/format.ts";
-import type { ComingHour, ComingHours, CourierShifts } from "../../core/schema.ts";
+import type { CityRota, ComingHour, ComingHours, CourierShifts } from "../../core/schema.ts";
 import { t as desk } from "../../core/texts/desk/index.ts";
 import { t } from "../../core/texts/desk-hours/index.ts";
+import { problem } from "../../core/texts/problems/index.ts";
 import { HOUR_MS, iso } from "../../core/time/shifts.ts";
-import { period } from "../../screens/shift-times.tsx";
 import { Shown } from "../../screens/shown.tsx";
 import { OneOf } from "../../ui/forms/choice.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -17,9 +17,14 @@ import { useNow } from "../parts/clock.ts";
 import { useTold } from "../parts/live.ts";
 import { Parts } from "../parts/parts.tsx";
 import { PlansPage } from "../plans/page.tsx";
+import { may } from "../rights.ts";
+import { WorkedPage } from "../worked/page.tsx";
 import { Chart } from "./chart.tsx";
 import { CourierCard } from "./couriers.tsx";
+import { DAYS_AHEAD } from "./draft.ts";
 import { type Gap, gapsOf, missingIn } from "./gaps.ts";
+import { Gaps } from "./grid.tsx";
+import { WeekView } from "./week.tsx";
 import "./hours.css";
 
 const LOOK_MS = 30_000;
@@ -27,40 +32,39 @@ const PERIODS = [12, 24, 48];
 /** Longest shift that is suggested for a gap. */
 const SHIFT_MS = 6 * HOUR_MS;
 const NAME = "couriers/hours";
+const ROTA = "couriers/rota";
 
-/** Tabs with the planned stops and the coming hours. */
-export const PlanTabs = ({ open }: { open: "plans" | "hours" }) => {
-  const parts = [
-    { name: "plans", text: t("stops"), href: pages.to("plans") },
-    { name: "hours", text: t("hours"), href: pages.to("hours") },
-  ];
+const TABS = { plans: "stops", hours: "rota", worked: "worked" } as const;
+
+/** Tabs with the planned stops, the rota, and the hours that were worked. */
+export const PlanTabs = ({ open }: { open: keyof typeof TABS }) => {
+  const parts = (["plans", "hours", "worked"] as const)
+    .filter((name) => name !== "worked" || may("operator"))
+    .map((name) => ({ name, text: t(TABS[name]), href: pages.to(name) }));
+  const worked = may("operator") ? <WorkedPage /> : <p>{problem("forbidden")}</p>;
   return (
     <Parts label={desk("plans")} parts={parts} open={open}>
-      {open === "hours" ? <HoursPage /> : <PlansPage />}
+      {{ plans: <PlansPage />, hours: <HoursPage />, worked }[open]}
     </Parts>
   );
 };
 
-const read = () => answer("GET /v1/admin/coming-hours", { query: { hours: Math.max(...PERIODS) } });
-const load = () => contentOf<ComingHours>(NAME).refresh(read);
+const read = () => answer("GET /v1/admin/coming-hours", { query: { hours: DAYS_AHEAD * 24 } });
+const readRota = () => answer("GET /v1/admin/rota");
+const load = () =>
+  Promise.all([
+    contentOf<ComingHours>(NAME).refresh(read),
+    contentOf<CityRota>(ROTA).refresh(readRota),
+  ]);
 
 const HoursPage = () => {
   useTold({ types: ["courier."] }, load);
   useNow(LOOK_MS, load);
   return (
     <Shown<ComingHours> name={NAME} read={read}>
-      {(coming) => <HoursView of={coming} />}
+      {(coming) => <HoursView of={coming} first={pages.now.value.query.get("next")} />}
     </Shown>
   );
-};
-
-const gapText = (gap: Gap) => {
-  const { from, until, missing } = gap;
-  const isLong = Date.parse(until) - Date.parse(from) > 12 * HOUR_MS;
-  const when = isLong
-    ? [from, until].map((at) => `${day(at)}, ${time(at)}`).join(" – ")
-    : period(gap);
-  return t("gap", { when, count: missing });
 };
 
 const shiftFor = ({ from, until }: Gap) => ({
@@ -88,15 +92,44 @@ const BookedWork = ({ hours }: { hours: ComingHour[] }) => (
   </>
 );
 
-export const HoursView = ({ of }: { of: ComingHours }) => {
-  const shown = useSignal(`${PERIODS[0]}`);
-  const hours = of.hours.slice(0, Number(shown.value));
-  const gaps = gapsOf(hours);
+/** Shows the week, or the number of next hours that `first` names. */
+export const HoursView = ({ of, first }: { of: ComingHours; first?: string | null }) => {
+  const shown = useSignal(PERIODS.find((count) => count === Number(first)) ?? 0);
+  const hours = shown.value ? of.hours.slice(0, shown.value) : of.hours;
   const bases = [...new Set(hours.map(({ basis }) => t.find(`basis_${basis}`)))];
   const pace = t(of.deliveries_measured > 0 ? "measured" : "assumed", {
     time: minutes(of.delivery_minutes),
   });
-  const suggested = gaps[0] ?? gapsOf(of.hours.filter((hour) => hour.shop_deliveries))[0];
+  return (
+    <div class="stack">
+      <OneOf
+        chips
+        bare
+        label={t("period")}
+        value={`${shown.value}`}
+        options={[0, ...PERIODS].map((count) => ({
+          value: `${count}`,
+          text: count ? t("next_hours", { count }) : t("week"),
+        }))}
+        onChange={(value) => {
+          shown.value = Number(value);
+        }}
+      />
+      {/* The week stays, so that its draft and trials do. */}
+      <div hidden={shown.value > 0}>
+        <Shown<CityRota> name={ROTA} read={readRota}>
+          {(rota) => <WeekView rota={rota} coming={of} reload={load} />}
+        </Shown>
+      </div>
+      {shown.value > 0 && <NextHours of={of} hours={hours} />}
+      <p class="soft small">{[...bases, pace, t("counting")].join(" ")}</p>
+    </div>
+  );
+};
+
+const NextHours = ({ of, hours }: { of: ComingHours; hours: ComingHour[] }) => {
+  const booked = of.hours.slice(0, Math.max(...PERIODS)).filter((hour) => hour.shop_deliveries);
+  const suggested = gapsOf(hours)[0] ?? gapsOf(booked)[0];
   const isAway = ({ state }: CourierShifts) => state === "off" || state === "absent";
   const cards = (couriers: CourierShifts[], nobody: string) =>
     couriers.length === 0 ? (
@@ -114,34 +147,9 @@ export const HoursView = ({ of }: { of: ComingHours }) => {
   return (
     <div class="coming-hours">
       <section class="stack">
-        <OneOf
-          chips
-          bare
-          label={t("period")}
-          value={shown.value}
-          options={PERIODS.map((count) => ({
-            value: `${count}`,
-            text: t("next_hours", { count }),
-          }))}
-          onChange={(value) => {
-            shown.value = value;
-          }}
-        />
-        {gaps.map((gap) => (
-          <p key={gap.from} class="side staffing lacking">
-            <Icon name="alert" />
-            <b>{gapText(gap)}</b>
-          </p>
-        ))}
-        {gaps.length === 0 && hours.some((hour) => hour.couriers_needed > 0) && (
-          <p class="side staffing">
-            <Icon name="check" />
-            <b>{t("no_gap")}</b>
-          </p>
-        )}
-        <BookedWork hours={of.hours.filter((hour) => hour.shop_deliveries)} />
+        <Gaps hours={hours} />
+        <BookedWork hours={booked} />
         <Chart hours={hours} />
-        <p class="soft small">{[...bases, pace, t("counting")].join(" ")}</p>
       </section>
       <section class="stack">
         <h2>{t("who_works")}</h2>

@@ -20,6 +20,7 @@ import { useCompanies } from "./accounts.ts";
 import { Balances } from "./balances.tsx";
 import { Books } from "./books.tsx";
 import { CashPage } from "./cash.tsx";
+import { RestaurantCosts } from "./costs.tsx";
 import { Exports } from "./exports.tsx";
 import { owedCount } from "./owed.ts";
 import { PayoutsPage } from "./payouts.tsx";
@@ -105,6 +106,7 @@ const Papers = () => {
 
 const PARTS = {
   reports: { page: Reports, text: () => t("reports") },
+  costs: { page: RestaurantCosts, text: () => t("costs") },
   payouts: { page: PayoutsPage, text: () => payoutText("payouts") },
   cash: { page: CashPage, text: () => t("cash") },
   papers: { page: Papers, text: () => paperText("papers") },

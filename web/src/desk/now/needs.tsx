@@ -2,7 +2,7 @@
 
 import type { ComponentChild } from "preact";
 import { call } from "../../core/api/nodes.ts";
-import { minutes, time } from "../../core/format.ts";
+import { date, minutes, time } from "../../core/format.ts";
 import type { Need } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
@@ -37,16 +37,19 @@ export const placeOf = ({
   claim_id,
   advice,
   restaurant_id,
+  courier_id,
+  date: day,
 }: Need): string => {
   if (kind === "failed_notice") return pages.to("queue", { part: "messages" });
   if (kind.startsWith("payment")) return pages.to("queue", { part: "unsettled" });
-  if (kind === "last_shift_ends") return pages.to("hours");
+  if (kind === "last_shift_ends") return pages.to("hours", {}, { next: "12" });
+  if (kind === "hours_to_check") return pages.to("worked", {}, { day: day ?? "" });
   if (kind.startsWith("backup_")) return openingPage("backup");
   if (kind === "mail_fails" || kind === "sms_fails") return openingPage("channels");
   if (advice) return pages.to("part", { part: "nodes" });
   if (case_id) return pages.to("queue", { part: "fraud" });
   if (claim_id) return pages.to("queue", { part: "complaints" });
-  return pageOf(order_id ?? restaurant_id ?? "") ?? pages.to("orders");
+  return pageOf(order_id ?? restaurant_id ?? courier_id ?? "") ?? pages.to("orders");
 };
 
 /** Counts what waits for an operator without being a task of its own. */
@@ -65,7 +68,7 @@ export const Needs = ({ needs, at }: { needs: Need[]; at: number }) => (
       <ul class="rows card" onKeyDown={step}>
         {needs.map((need) => (
           <One
-            key={`${need.kind}${need.order_id ?? need.restaurant_id}${need.notice_id}`}
+            key={`${need.kind}${need.order_id ?? need.restaurant_id}${need.notice_id}${need.courier_id}${need.date}${need.date && need.detail}`}
             need={need}
             at={at}
           />
@@ -90,12 +93,15 @@ export const Needs = ({ needs, at }: { needs: Need[]; at: number }) => (
 );
 
 const One = ({ need, at }: { need: Need; at: number }) => {
-  const { kind, number, restaurant_name: kitchen, detail, since, title, advice } = need;
+  const { kind, number, detail, since, title, advice } = need;
+  const name = need.restaurant_name ?? need.courier_name;
   const passed = minutesSince(since, at);
   const more =
     kind === "last_shift_ends"
       ? detail && time(detail)
-      : kind !== "failed_notice" && detail && (say.find("cause", detail) ?? say("fail", detail));
+      : kind !== "failed_notice" &&
+        detail &&
+        (say.find(need.date ? "check" : "cause", detail) ?? say("fail", detail));
   return (
     <li class="need">
       <span>
@@ -103,8 +109,8 @@ const One = ({ need, at }: { need: Need; at: number }) => {
           {say.find("need", kind) ?? title}
         </a>
         <span class="soft small detail">
-          {number && <b class="number">{number}</b>} {kitchen && <bdi>{kitchen}</bdi>}{" "}
-          {advice ?? (more && <span>({more})</span>)}
+          {number && <b class="number">{number}</b>} {name && <bdi>{name}</bdi>}{" "}
+          {need.date && date(need.date, "UTC")} {advice ?? (more && <span>({more})</span>)}
         </span>
       </span>
       <Badge kind={isUrgent(need) ? "bad" : "warm"}>

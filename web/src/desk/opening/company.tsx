@@ -1,10 +1,11 @@
 /** Steps for the company and its brand, the support contact, and the legal texts. */
 
 import { useSignal } from "@preact/signals";
-import { LANGUAGES, language } from "../../core/language.ts";
+import { language } from "../../core/language.ts";
 import { t as companyText } from "../../core/texts/company/index.ts";
 import { t } from "../../core/texts/desk-opening/index.ts";
 import { city } from "../../screens/city.ts";
+import { languageName, offeredLanguages } from "../../screens/languages.ts";
 import { LegalLinks } from "../../screens/legal.tsx";
 import { Choose } from "../parts/choose.tsx";
 import type { CompanyDraft } from "./draft.ts";
@@ -72,10 +73,9 @@ export const SupportStep = () => (
 const LegalFields = ({ draft }: { draft: CompanyDraft }) => {
   const ofCity = city().value?.language.split("-")[0] ?? language.value;
   const chosen = useSignal<string | undefined>(ofCity);
-  const names = new Intl.DisplayNames([language.value], { type: "language" });
-  const options = [...new Set([ofCity, ...LANGUAGES])].map((tag) => {
+  const options = [...new Set([ofCity, ...offeredLanguages()])].map((tag) => {
     const written = PAGES.filter((page) => draft.field(`/legal/${page}/${tag}`).value.trim());
-    return { value: tag, text: `${names.of(tag)} (${written.length}/${PAGES.length})` };
+    return { value: tag, text: `${languageName(tag)} (${written.length}/${PAGES.length})` };
   });
   return (
     <>

@@ -5,6 +5,7 @@ import { explain } from "../../core/api/problems.ts";
 import { date, inCurrency, money, taxRate } from "../../core/format.ts";
 import type { OpeningStep, Taxes, UsualTaxes } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-opening/index.ts";
+import { longSign, perLongUnit } from "../../screens/number.ts";
 import { Button, ButtonLink } from "../../ui/forms/button.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { pages } from "../pages.ts";
@@ -87,12 +88,18 @@ export const TaxesStep = ({ step }: StepProps) => (
       // The suggestion would replace the classes and plans that operators have made.
       const usual =
         !next && Object.keys(now.classes).length === 1 && checklist().value?.usual_taxes;
+      const lacksRate = step.lacks.includes("tax_rate");
       return (
         <div class="stack">
           {usual && <Suggestion of={usual} version={version} />}
+          {lacksRate && <p class="note">{t("tax_rate_unknown")}</p>}
           <Rates of={now} />
           <p>{t(now.included ? "tax_included" : "tax_added")}</p>
-          <Decide step={step} isSecond={!!usual} links={{ taxes: t("change_taxes") }} />
+          <Decide
+            step={step}
+            isSecond={!!usual || lacksRate}
+            links={{ taxes: t("change_taxes") }}
+          />
         </div>
       );
     }}
@@ -116,7 +123,7 @@ export const FeesStep = ({ step }: StepProps) => (
             [t("commission"), taxRate(rules.commission_millionths ?? 0)],
             [
               t("courier_pay"),
-              `${amount(rules.courier_base)} + ${amount(rules.courier_per_km)}/km`,
+              `${amount(rules.courier_base)} + ${amount(perLongUnit(rules.courier_per_km ?? 0))}/${longSign()}`,
             ],
           ]}
         />

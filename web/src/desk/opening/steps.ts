@@ -2,6 +2,8 @@
 
 import type { ComponentType } from "preact";
 import type { OpeningStep } from "../../core/schema.ts";
+import { CountryPage } from "../city/country.tsx";
+import { LanguagesPage } from "../city/languages.tsx";
 import { SellerStep, SellingPage } from "../city/selling.tsx";
 import { KeysStep } from "../setup/keys.tsx";
 import { MapStep } from "../setup/map/step.tsx";
@@ -21,8 +23,10 @@ export const STEPS: Record<string, ComponentType<StepProps>> = {
   company: CompanyStep,
   support: SupportStep,
   legal: LegalStep,
+  city_language: LanguagesPage,
   taxes: TaxesStep,
   seller: SellerStep,
+  alcohol_age: CountryPage,
   cash: SellingPage,
   cash_limit: CashLimitStep,
   invoices: InvoicesStep,

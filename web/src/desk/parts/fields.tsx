@@ -3,7 +3,7 @@
 import { inCurrency } from "../../core/format.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
-import { isOptional, SIGNS, typedOf, unitOf } from "../../screens/number.ts";
+import { isOptional, signOf, typedOf, unitOf } from "../../screens/number.ts";
 import { NumberField } from "../../screens/number-field.tsx";
 import type { FieldWords } from "./said.ts";
 
@@ -13,8 +13,7 @@ export const SETTING_WORDS: FieldWords = {
   number: (field, value) => {
     const { currency } = inCurrency(0);
     const unit = unitOf(field);
-    const sign = unit === "money" ? currency : (SIGNS[unit] ?? "");
-    return `${typedOf(value, unit, currency)} ${sign}`.trim();
+    return `${typedOf(value, unit, currency)} ${signOf(unit, currency)}`.trim();
   },
 };
 

@@ -12,6 +12,7 @@ import { j } from "../../core/texts/desk-join/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { r } from "../../core/texts/restaurant/index.ts";
 import { DAYS, dayName } from "../../core/time/week.ts";
+import { rangesText } from "../../screens/opening-hours.ts";
 import { NewRestaurant, ProfileEditor } from "../../screens/restaurant/editor.tsx";
 import { StaffList } from "../../screens/restaurant/staff.tsx";
 import { Shown } from "../../screens/shown.tsx";
@@ -25,6 +26,7 @@ import { Facts } from "../parts/facts.tsx";
 import { closeOver, openOver } from "../parts/over.ts";
 import { may } from "../rights.ts";
 import { PersonContact } from "./application.tsx";
+import { ChecksCard } from "./checks.tsx";
 import { restaurants } from "./restaurants.ts";
 import { ShopCard } from "./shop.tsx";
 
@@ -57,6 +59,7 @@ export const RestaurantCards = ({ place, onChange }: Shows & { onChange: () => u
       {may("support") && <StaffCard id={place.restaurant_id} />}
       {may("support") && <ShopCard id={place.restaurant_id} />}
       <HoursCard place={place} />
+      <ChecksCard id={place.restaurant_id} />
     </div>
   </div>
 );
@@ -139,7 +142,7 @@ const HoursCard = ({ place: { hours, sample_hours } }: Shows) => (
       <Facts
         of={DAYS.map((day) => [
           dayName(day, language.value),
-          hours[day]?.join(", ") || t("is_closed"),
+          rangesText(hours[day] ?? []) || t("is_closed"),
         ])}
       />
     ) : (

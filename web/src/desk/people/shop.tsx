@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { answer, call } from "../../core/api/nodes.ts";
 import { useContent } from "../../core/api/store.ts";
+import { inMiles } from "../../core/format.ts";
 import type { ShopAgreement } from "../../core/schema.ts";
 import { t as shop } from "../../core/texts/shops/index.ts";
 import { NumberField } from "../../screens/number-field.tsx";
@@ -98,7 +99,7 @@ const AgreementDeed = ({ id, saved, onDone }: Changing & { saved: ShopAgreement 
           <NumberField
             key={name}
             label={shop(name)}
-            unit={name === "per_km" ? "money" : "count"}
+            unit={name === "per_km" ? name : inMiles() ? "metres" : "count"}
             value={tariff[name]}
             onChange={(it) => set({ tariff: { ...tariff, [name]: it } })}
           />

@@ -20,6 +20,8 @@ import { DecisionsAbout, EndQuarantine } from "../queues/decisions.tsx";
 import { mayJudge } from "../rights.ts";
 import { Decide, PersonContact, readApplications } from "./application.tsx";
 import { BanState } from "./ban.tsx";
+import { ChecksCard } from "./checks.tsx";
+import { EmploymentCard } from "./employment.tsx";
 import { QualityCard } from "./quality.tsx";
 
 export const Work = ({ id }: { id: string }) =>
@@ -140,6 +142,10 @@ const CourierPage = ({ id }: { id: string }) => {
                 {courier.approved && <Later page="ShiftLines" of={courier} onSaved={again} />}
               </section>
               <Marks id={id} />
+            </div>
+            <div class="columns">
+              {courier.approved && <EmploymentCard of={courier} onDone={again} />}
+              <ChecksCard id={id} />
             </div>
             <PayeeMoney id={id} />
             <DecisionsAbout subject={id} />

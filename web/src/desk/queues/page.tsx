@@ -13,8 +13,6 @@ import { Parts } from "../parts/parts.tsx";
 import { Approvals } from "./approvals.tsx";
 import { Complaints } from "./complaints.tsx";
 
-import { Unsettled } from "./unsettled.tsx";
-
 const QUEUES = {
   complaints: { page: Complaints, count: ({ claims }: Counts) => claims },
   fraud: { page: () => <Later page="Fraud" />, count: ({ fraud_cases }: Counts) => fraud_cases },
@@ -31,7 +29,7 @@ const QUEUES = {
     page: Approvals,
     count: (of: Counts) => of.couriers_unapproved + of.restaurants_unapproved,
   },
-  unsettled: { page: Unsettled, count: () => 0 },
+  unsettled: { page: () => <Later page="Unsettled" />, count: () => 0 },
 } as const;
 type Queue = keyof typeof QUEUES;
 const NAMES = Object.keys(QUEUES) as Queue[];

@@ -2,6 +2,7 @@
 
 import type { ComponentProps, ComponentType } from "preact";
 import { inCity } from "../../core/cities.ts";
+import { customs } from "../../core/format.ts";
 import type { ServiceSettings } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-services/index.ts";
 import { OneOf } from "../../ui/forms/choice.tsx";
@@ -108,7 +109,11 @@ const TwilioFields = ({ draft, saved }: FieldsProps) => (
   <>
     <Input draft={draft} at="account" placeholder="AC…" />
     <Input draft={draft} at="token" kept={!!saved} />
-    <Input draft={draft} at="from" placeholder="+34600000000" />
+    <Input
+      draft={draft}
+      at="from"
+      placeholder={customs.value.phone_example?.replace(/[ -]/g, "")}
+    />
     <Input draft={draft} at="voice_from" type="tel" optional />
     <Input draft={draft} at="countries" placeholder="ES, PT" optional />
     <Input draft={draft} at="daily_limit" placeholder="1000" optional />

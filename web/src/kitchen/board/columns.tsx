@@ -2,7 +2,7 @@
 
 import { useComputed, useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { day, minutes, money, time } from "../../core/format.ts";
+import { count, day, minutes, money, time } from "../../core/format.ts";
 import type { Order } from "../../core/schema.ts";
 import { t as fix } from "../../core/texts/corrections/index.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
@@ -146,7 +146,7 @@ const Fresh = ({ order, place, onOpen }: Card) => {
               onPress={() => take(answer)}
             >
               <span class="answer number">
-                {answer} <small>min</small>
+                {count(answer)} <small>{minutes(answer).replace(count(answer), "").trim()}</small>
                 <small class="verb">{t("accept_short")}</small>
               </span>
             </Button>

@@ -6,6 +6,7 @@ import { explain } from "../../core/api/problems.ts";
 import { date } from "../../core/format.ts";
 import type { Closing, Day } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
+import { rangesText } from "../../screens/opening-hours.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { Switch } from "../../ui/forms/switch.tsx";
@@ -44,7 +45,7 @@ export const Closings = ({ closings, onChange }: Closings) => {
             title={datesOf(closing)}
             detail={
               <bdi>
-                {[closing.ranges.join(", ") || m("closed_all_day"), closing.reason]
+                {[rangesText(closing.ranges) || m("closed_all_day"), closing.reason]
                   .filter(Boolean)
                   .join(" · ")}
               </bdi>

@@ -3,6 +3,7 @@
 import { day } from "../../core/format.ts";
 import type { Day } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
+import { rangesText } from "../../screens/opening-hours.ts";
 
 export const NextDays = ({ days }: { days: Day[] }) => (
   <section class="card stack">
@@ -12,7 +13,7 @@ export const NextDays = ({ days }: { days: Day[] }) => (
         <div key={date}>
           <dt>{day(`${date}T12:00:00Z`)}</dt>
           <dd class={ranges.length > 0 ? "number" : "soft"}>
-            {ranges.join(", ") || m("closed_all_day")}
+            {rangesText(ranges) || m("closed_all_day")}
             {reason && <bdi class="soft"> {reason}</bdi>}
           </dd>
         </div>

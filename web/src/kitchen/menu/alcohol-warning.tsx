@@ -1,4 +1,4 @@
-/** Warns while the words in the form suggest an alcoholic drink, and the dish has no age. */
+/** Warns while the words in the form suggest an alcoholic drink that is not marked as one. */
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
@@ -6,7 +6,7 @@ import { call } from "../../core/api/nodes.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
 import { here } from "../shift/tablet.ts";
-import { ADULT, type DishForm } from "./dish-form.ts";
+import { alcoholAge, type DishForm } from "./dish-form.ts";
 
 /** Pause in typing after which the words are checked. */
 const PAUSE_MS = 300;
@@ -30,10 +30,10 @@ export const AlcoholWarning = ({ form, category }: { form: DishForm; category: s
       clearTimeout(timer);
     };
   }, [name, category, description]);
-  if (!isNamed.value || form.hasAlcohol.value || form.age.value > 0) return null;
+  if (!isNamed.value || form.hasAlcohol.value) return null;
   const mark = () => {
     form.hasAlcohol.value = true;
-    form.age.value = ADULT;
+    form.age.value = Math.max(form.age.value, alcoholAge());
   };
   return (
     <>

@@ -3,14 +3,15 @@
 import { useSignal } from "@preact/signals";
 import { call } from "../../core/api/nodes.ts";
 import type { Diet, Dish, DishInput, DishSize, Menu } from "../../core/schema.ts";
+import { city } from "../../screens/city.ts";
 import { useText } from "../../ui/forms/field.tsx";
 import { read, typed } from "../manage/amount.ts";
 import { keyOf, type Statement, writtenOf } from "./edit.ts";
 import { rewritten, written } from "./language.ts";
 import { newKey } from "./new-key.ts";
 
-/** Minimum age that is proposed for alcohol. */
-export const ADULT = 18;
+/** Returns the city's minimum age for alcohol. */
+export const alcoholAge = (): number => city().value?.alcohol_age ?? 18;
 
 /** Creates the state of the form. Each field is a signal that exists as long as the dialog. */
 export const useDishForm = (dish: Dish | undefined) => ({

@@ -7,6 +7,7 @@ import { explain } from "../../core/api/problems.ts";
 import { list, taxRate } from "../../core/format.ts";
 import type { Category, Dish, Menu } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
+import { city } from "../../screens/city.ts";
 import { AnyOf } from "../../ui/forms/any-of.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { Field } from "../../ui/forms/field.tsx";
@@ -23,7 +24,7 @@ import { useTried } from "../tried.ts";
 import { named } from "../words.ts";
 import { AlcoholWarning } from "./alcohol-warning.tsx";
 import { DIETS, diet } from "./allergens.ts";
-import { ADULT, before, type DishForm, dishOf, useDishForm } from "./dish-form.ts";
+import { alcoholAge, before, type DishForm, dishOf, useDishForm } from "./dish-form.ts";
 import { dropDish, putDish } from "./edit.ts";
 import { nameFault } from "./language.ts";
 import { change, taxes } from "./menu.ts";
@@ -33,7 +34,7 @@ import { StatementField } from "./statement-field.tsx";
 
 /** Tax class of dishes that name none. */
 const STANDARD = "standard";
-const AGES = [16, 17, ADULT, 19, 20, 21, 25];
+const AGES = [16, 17, 18, 19, 20, 21, 25];
 
 type DishProps = { menu: Menu; dish?: Dish; category?: Category; onClose: () => void };
 
@@ -202,7 +203,10 @@ const TaxClass = ({ form: { taxClass, hasAlcohol } }: Part) => {
 
 /** Fields for alcohol and the minimum age. Alcohol always has an age. */
 const Age = ({ form: { hasAlcohol, age } }: Part) => {
-  const ages = [...new Set([...(hasAlcohol.value ? [] : [0]), ...AGES, age.value])];
+  const isLegal = (years: number) =>
+    years >= alcoholAge() || years === city().value?.lower_alcohol_age;
+  const offered = hasAlcohol.value ? [alcoholAge(), ...AGES.filter(isLegal)] : [0, ...AGES];
+  const ages = [...new Set([...offered, age.value])];
   return (
     <>
       <Switch
@@ -211,7 +215,7 @@ const Age = ({ form: { hasAlcohol, age } }: Part) => {
         on={hasAlcohol.value}
         onChange={(on) => {
           hasAlcohol.value = on;
-          age.value = on ? age.value || ADULT : 0;
+          age.value = on ? (isLegal(age.value) ? age.value : alcoholAge()) : 0;
         }}
       />
       <Select

@@ -4,32 +4,28 @@
  */
 
 import { type Signal, useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
 import { useRef } from "preact/hooks";
 import { call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
-import { money } from "../../core/format.ts";
-import type { FileDish, FileRemark, FileSize, MenuFileTaken } from "../../core/schema.ts";
+import type { FileRemark, MenuFileTaken } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/forms/button.tsx";
 import { ChooseTable } from "../../ui/forms/choose-table.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { Select } from "../../ui/forms/select.tsx";
-import { Switch } from "../../ui/forms/switch.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { Problem } from "../board/problem.tsx";
 import { into } from "../into.ts";
 import { pages } from "../pages.ts";
 import { here } from "../shift/tablet.ts";
-import { allergen, diet } from "./allergens.ts";
+import { Alcohol, movedAnswers } from "./file-alcohol.tsx";
+import { Dishes } from "./file-dishes.tsx";
 import { type Answers, Codes, Columns } from "./file-reading.tsx";
 import { fileLanguages, writing } from "./language.ts";
 import { menu } from "./menu.ts";
 import "./file-page.css";
-
-const BADGES = { added: "good", changed: "warm", unchanged: "plain" } as const;
-/** Number of dishes in the preview that are shown at first. */
-const SHOWN = 200;
 
 /** Creates the owner's settings for reading a file. */
 const useReading = () => ({
@@ -39,7 +35,7 @@ const useReading = () => ({
   sizes: useText(),
   columns: useSignal<Answers>([]),
   codes: useSignal<Answers>([]),
-  marksAlcohol: useSignal(true),
+  alcohol: useSignal<Answers>([]),
 });
 type Reading = ReturnType<typeof useReading>;
 
@@ -52,7 +48,7 @@ const queryOf = (reading: Reading) => ({
   sizes: reading.sizes.value.trim() || undefined,
   columns: listed(reading.columns.value),
   codes: listed(reading.codes.value),
-  mark_alcohol: reading.marksAlcohol.value && undefined,
+  alcohol: listed(reading.alcohol.value),
 });
 type Query = ReturnType<typeof queryOf> & { dry_run?: boolean; leave_out?: boolean };
 
@@ -64,6 +60,9 @@ export const FilePage = () => {
   /** Settings of the newest preview, which the import uses too. */
   const asked = useRef(queryOf(reading));
   const isStale = useSignal(false);
+  const isConfirmed = useSignal(false);
+  /** The last answers about alcohol, and the dishes that their cells refer to. */
+  const answered = useRef<[Answers, MenuFileTaken["dishes"]]>([[], []]);
 
   const send = async (query: Query) => {
     if (!file.value) return undefined;
@@ -78,14 +77,26 @@ export const FilePage = () => {
       return undefined;
     }
   };
-  const look = async () => {
+  const preview = async () => {
     const query = queryOf(reading);
     asked.current = query;
     isStale.value = true;
-    const preview = await send({ ...query, dry_run: true });
+    const read = await send({ ...query, dry_run: true });
     if (asked.current !== query) return;
-    found.value = preview;
+    found.value = read;
+    if (read && query.alcohol) answered.current = [reading.alcohol.value, read.dishes];
+    // A confirmation holds only for what was shown.
+    isConfirmed.value = false;
     isStale.value = false;
+  };
+  // Another reading may have other categories and cells.
+  const look = async () => {
+    reading.alcohol.value = [];
+    await preview();
+    // A newer reading is under way, and moves the answers itself.
+    if (isStale.value) return;
+    reading.alcohol.value = movedAnswers(...answered.current, found.value?.dishes ?? []);
+    if (reading.alcohol.value.length > 0) await preview();
   };
   const take = async () => {
     const leaveOut = (found.value?.problems.length ?? 0) > 0;
@@ -111,7 +122,21 @@ export const FilePage = () => {
       <Settings reading={reading} onLook={file.value && look} />
       <Problem text={problem.value} />
       {found.value && <Guesses found={found.value} reading={reading} onLook={look} />}
-      {found.value && <Preview found={found.value} isStale={isStale.value} onTake={take} />}
+      {found.value && (
+        <Preview
+          found={found.value}
+          isReady={!isStale.value && (isConfirmed.value || !hasChanges(found.value))}
+          onTake={take}
+        >
+          {found.value.dishes.length > 0 && (
+            <Alcohol
+              all={found.value.dishes}
+              onAnswer={answering(reading.alcohol, preview)}
+              isConfirmed={hasChanges(found.value) ? isConfirmed : undefined}
+            />
+          )}
+        </Preview>
+      )}
     </div>
   );
 };
@@ -150,14 +175,17 @@ const Settings = ({ reading: { language, currency, headingRow, sizes }, onLook }
   </details>
 );
 
-/** Columns, codes and alcohol as they were read. Each correction updates the preview. */
+/** Returns a function that adds answers and updates the preview. An empty one is withdrawn. */
+const answering = (given: Signal<Answers>, onLook: Settings["onLook"]) => (more: Answers) => {
+  const kept = given.value.filter(([key]) => !more.some(([other]) => other === key));
+  given.value = [...kept, ...more.filter(([, meaning]) => meaning)];
+  return onLook?.();
+};
+
+/** Columns and codes as they were read. Each correction updates the preview. */
 const Guesses = ({ found, reading, onLook }: Settings & { found: MenuFileTaken }) => {
-  const { columns = [], codes = [], marked_alcohol: drinks = 0 } = found;
-  const answer = (given: Signal<Answers>) => (more: Answers) => {
-    const kept = given.value.filter(([key]) => !more.some(([other]) => other === key));
-    given.value = [...kept, ...more.filter(([, meaning]) => meaning)];
-    return onLook?.();
-  };
+  const { columns = [], codes = [] } = found;
+  const answer = (given: Signal<Answers>) => answering(given, onLook);
   const isOpen = found.dishes.length === 0 || reading.columns.value.length > 0;
   return (
     <>
@@ -167,24 +195,22 @@ const Guesses = ({ found, reading, onLook }: Settings & { found: MenuFileTaken }
       {codes.length > 0 && (
         <Codes all={codes} given={reading.codes.value} onAnswer={answer(reading.codes)} />
       )}
-      {(drinks > 0 || !reading.marksAlcohol.value) && (
-        <Switch
-          label={m("file_alcohol")}
-          on={reading.marksAlcohol.value}
-          onChange={(on) => {
-            reading.marksAlcohol.value = on;
-            void onLook?.();
-          }}
-        />
-      )}
     </>
   );
 };
 
-/** Field for choosing a file. It can also be dropped there. */
-type Preview = { found: MenuFileTaken; isStale: boolean; onTake: () => Promise<void> };
+type Preview = {
+  found: MenuFileTaken;
+  isReady: boolean;
+  onTake: () => Promise<void>;
+  /** Questions that stand before the main button. */
+  children: ComponentChildren;
+};
 
-const Preview = ({ found, isStale, onTake }: Preview) => {
+/** A changed dish can be a new one too, under a key that the till has used before. */
+const hasChanges = ({ added, changed }: Preview["found"]) => added + changed > 0;
+
+const Preview = ({ found, isReady, onTake, children }: Preview) => {
   const { added, changed, unchanged, kept, unpriced, problems, dishes } = found;
   const notes = found.notes.filter((note) => !note.warning);
   const count = added + changed;
@@ -212,10 +238,11 @@ const Preview = ({ found, isStale, onTake }: Preview) => {
           <Remarks all={notes} />
         </details>
       )}
+      {children}
       {count === 0 && !found.changed_groups ? (
         <p class="strong">{m("file_nothing")}</p>
       ) : (
-        <Button kind="main" large disabled={isStale} onPress={onTake}>
+        <Button kind="main" large disabled={!isReady} onPress={onTake}>
           {count > 0
             ? m(problems.length > 0 ? "file_take_rest" : "file_take", { count })
             : m("from_file")}
@@ -243,35 +270,6 @@ const Warnings = ({ found }: { found: MenuFileTaken }) => {
   );
 };
 
-const allergensOf = ({ allergens, no_allergens: isNone }: FileDish | FileSize): string =>
-  allergens?.map(allergen).join(", ") || (isNone ? m("file_none") : m("file_not_stated"));
-
-/** Allergens of a dish, and of each size that has others. */
-const Allergens = ({ dish }: { dish: FileDish }) => (
-  <>
-    {allergensOf(dish)}
-    {dish.sizes
-      ?.filter((size) => allergensOf(size) !== allergensOf(dish))
-      .map((size) => (
-        <p key={size.name}>
-          <bdi>{size.name}</bdi>: {allergensOf(size)}
-        </p>
-      ))}
-  </>
-);
-
-/** Diets, minimum age and tax class of a dish, and whether it is hidden. */
-const Labels = ({ dish }: { dish: FileDish }) => (
-  <p class="side wrap">
-    {dish.hidden && <Badge kind="warm">{m("file_is_hidden")}</Badge>}
-    {dish.diet?.map((name) => (
-      <Badge key={name}>{diet(name)}</Badge>
-    ))}
-    {dish.min_age && <Badge>{m("file_age", { age: dish.min_age })}</Badge>}
-    {dish.tax_class && <Badge>{m("file_tax", { name: dish.tax_class })}</Badge>}
-  </p>
-);
-
 const Remarks = ({ all }: { all: FileRemark[] }) => (
   <ul>
     {all.map(({ cell, text }, at) => (
@@ -281,48 +279,4 @@ const Remarks = ({ all }: { all: FileRemark[] }) => (
       </li>
     ))}
   </ul>
-);
-
-const Dishes = ({ all }: { all: FileDish[] }) => (
-  <div class="scrolls">
-    <table>
-      <thead>
-        <tr>
-          <th scope="col">{m("cell")}</th>
-          <th scope="col">{m("name")}</th>
-          <th scope="col">{m("category")}</th>
-          <th scope="col">{m("price")}</th>
-          <th scope="col">{m("allergens")}</th>
-          <th scope="col">{m("what_happens")}</th>
-        </tr>
-      </thead>
-      <tbody>
-        {all.slice(0, SHOWN).map((dish) => (
-          <tr key={dish.cell}>
-            <td class="soft number">{dish.cell}</td>
-            <td>
-              <bdi class="strong">{dish.name}</bdi>
-              {dish.sizes?.map(({ name, price }) => (
-                <p key={name} class="soft">
-                  <bdi>{name}</bdi> {money(price)}
-                </p>
-              ))}
-              <Labels dish={dish} />
-            </td>
-            <td>
-              <bdi>{dish.category}</bdi>
-            </td>
-            <td class="number">{dish.price ? money(dish.price) : m("no_price")}</td>
-            <td>
-              <Allergens dish={dish} />
-            </td>
-            <td>
-              <Badge kind={BADGES[dish.change]}>{m(`file_is_${dish.change}`)}</Badge>
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
-    {all.length > SHOWN && <p class="soft">{m("and_more", { count: all.length - SHOWN })}</p>}
-  </div>
 );

@@ -4,6 +4,7 @@ import { signal } from "@preact/signals";
 import { language } from "../../core/language.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { city } from "../../screens/city.ts";
+import { packTags } from "../../screens/languages.ts";
 import { type Words, wordsIn } from "../words.ts";
 
 const chosen = signal<string | undefined>();
@@ -17,7 +18,7 @@ export const write = (tag: string) => {
 /** Languages that can be chosen, with their names. */
 export const languages = (more: string[] = []): { value: string; text: string }[] => {
   const names = new Intl.DisplayNames([language.value], { type: "language" });
-  const tags = new Set([writing(), ...(city().value?.languages ?? []), ...more]);
+  const tags = new Set([writing(), ...(city().value?.languages ?? []), ...packTags(), ...more]);
   return [...tags].map((value) => ({ value, text: names.of(value) ?? value }));
 };
 

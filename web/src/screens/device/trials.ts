@@ -9,6 +9,7 @@ import { canStayAwake } from "../../core/device/awake.ts";
 import type { Bell } from "../../core/device/bells.ts";
 import { large, small } from "../../core/device/device.ts";
 import { deviceKind, isAppleApp } from "../../core/device/kind.ts";
+import { inMiles } from "../../core/format.ts";
 import { t } from "../../core/texts/device-check/index.ts";
 import { t as pushText } from "../../core/texts/push/index.ts";
 import { pushState, sendPushTest, turnPushOn } from "../push/device.ts";
@@ -96,7 +97,10 @@ const locate = async (): Promise<Outcome> => {
   const settled = new Promise<void>((resolve) => {
     const found = ({ coords: { accuracy } }: GeolocationPosition) => {
       const seconds = Math.ceil((performance.now() - began) / 1_000);
-      const text = t("location_found", { metres: Math.ceil(accuracy), seconds });
+      const text = t("location_found", {
+        metres: Math.ceil(accuracy / (inMiles() ? 0.3048 : 1)),
+        seconds,
+      });
       outcome = fails(`${text} ${outdoors}`);
       if (accuracy > EXACT_M) return;
       outcome = { state: "works", text: `${text} ${t("location_tracker")}` };

@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { CallError } from "../../core/api/call-error.ts";
 import { explain } from "../../core/api/problems.ts";
 import { t } from "../../core/texts/consent/index.ts";
@@ -22,12 +22,8 @@ export const AccountForm = ({ action, onSend, children }: AccountForm) => {
   const problems = useSignal<Problems>({});
   const isBusy = useSignal(false);
   const form = useRef<HTMLFormElement>(null);
-  // The field with the focus went away with the step before. This can run late, when the user is
-  // already typing a password into another field.
-  useEffect(() => {
-    if (form.current?.querySelector("input:focus")) return;
-    form.current?.querySelector("input")?.focus();
-  }, []);
+  // The field with the focus went away with the step before. A frame later, keys would be lost.
+  useLayoutEffect(() => form.current?.querySelector("input")?.focus(), []);
   const submit = async (event: Event) => {
     event.preventDefault();
     if (isBusy.value) return;

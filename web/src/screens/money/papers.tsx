@@ -12,6 +12,7 @@ import { Sheet } from "../../ui/layout/sheet.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { Download } from "./download.tsx";
+import { explainLack } from "./xml-lack.ts";
 import "./papers.css";
 
 export const readPdf = (id: string) => () =>
@@ -77,6 +78,36 @@ const InvoicedDeliveries = ({ of }: { of: PaperRow }) => {
   );
 };
 
+/** The remedy for a missing detail is too long for a toast. */
+const XmlDownload = ({ of }: { of: PaperRow }) => {
+  const lack = useSignal<string | undefined>();
+  return (
+    <>
+      <Download
+        kind="quiet"
+        name={`${of.number}.xml`}
+        read={() => call("GET /v1/papers/{id}/xml", { path: { id: of.paper_id } })}
+        onError={(error) => {
+          lack.value = explainLack(error);
+          return Boolean(lack.value);
+        }}
+      >
+        XML
+      </Download>
+      {lack.value && (
+        <Sheet
+          title={titleOf(of)}
+          onClose={() => {
+            lack.value = undefined;
+          }}
+        >
+          <p>{lack.value}</p>
+        </Sheet>
+      )}
+    </>
+  );
+};
+
 type PaperList = {
   of: PaperRow[];
   /** Names the party that a paper concerns. The default is its issuer. */
@@ -104,15 +135,7 @@ export const PaperList = ({ of, partyOf = ({ issuer }) => issuer }: PaperList) =
           </span>
         </span>
         {paper.has_deliveries && <InvoicedDeliveries of={paper} />}
-        {paper.has_xml && (
-          <Download
-            kind="quiet"
-            name={`${paper.number}.xml`}
-            read={() => call("GET /v1/papers/{id}/xml", { path: { id: paper.paper_id } })}
-          >
-            XML
-          </Download>
-        )}
+        {paper.has_xml && <XmlDownload of={paper} />}
         <Download
           label={t("download", { name: titleOf(paper) })}
           name={`${paper.number}.pdf`}

@@ -7,6 +7,7 @@ import type { DeliveryTimes, Report, ReportFigures, ReportTax } from "../../core
 import { t } from "../../core/texts/reports/index.ts";
 import { t as shop } from "../../core/texts/shops/index.ts";
 import { calendar } from "../../core/time/periods.ts";
+import { workTime } from "../../core/time/rota.ts";
 import { type Bar, BarChart } from "../../ui/chart.tsx";
 import { FigureTable } from "../../ui/figures.tsx";
 import { Button } from "../../ui/forms/button.tsx";
@@ -202,12 +203,14 @@ export const Ways = ({ of: { total } }: Shows) => (
 
 export const Profit = ({ of: { total } }: Shows) => {
   if (!total.platform) return null;
-  const { fees, courier_pay, disputes, tips, margin } = total.platform;
+  const { fees, courier_pay, disputes, tips, margin, employees } = total.platform;
+  const time = workTime(employees?.worked_s ?? 0);
   const known = [
     { text: t("commission_net"), amount: total.commission },
     { text: t("fees"), amount: fees },
     { text: shop("courier_fees"), amount: total.kinds?.courier_fees ?? inCurrency(0) },
     { text: t("courier_pay"), amount: negative(courier_pay) },
+    { text: t("employees", { time }), amount: negative(employees?.cost ?? inCurrency(0)) },
     { text: t("disputes"), amount: negative(disputes) },
   ];
   const rest = inCurrency(margin.amount - sumOf(known, (line) => line.amount.amount));

@@ -67,6 +67,7 @@ export const SalesReport = (props: SalesReport) => {
             </Empty>
           ) : (
             <>
+              <Doubts count={report.total.platform?.employees?.shifts_to_check ?? 0} />
               <KeyFigures of={keyFiguresOf(report.total, props)} />
               <ByDay of={report} tools={csv("days", t("by_day"))} />
               {report.restaurants.length > 0 && (
@@ -75,6 +76,11 @@ export const SalesReport = (props: SalesReport) => {
                   pageOf={pageOf}
                   tools={csv("restaurants", t("restaurants"))}
                 />
+              )}
+              {report.total.platform?.employees && (
+                <p class="soft small">
+                  {t("employees_about", { amount: money(report.total.platform.employees.cost) })}
+                </p>
               )}
               <div class="money-pair">
                 <div class="money-page">
@@ -97,6 +103,9 @@ export const SalesReport = (props: SalesReport) => {
     </Shown>
   );
 };
+
+const Doubts = ({ count }: { count: number }) =>
+  count > 0 ? <p class="money-note">{t("shifts_to_check", { count })}</p> : null;
 
 const isEmpty = ({ total, taxes }: Report) =>
   taxes.length === 0 &&
@@ -134,7 +143,7 @@ const keyFiguresOf = (total: ReportFigures, asked: SalesReport): KeyFigure[] => 
       ? {
           name: t(isLoss ? "loss" : "profit"),
           value: money(isLoss ? negative(platform.margin) : platform.margin),
-          about: t("profit_about"),
+          about: t(asked.subject === "city" ? "profit_about" : "profit_of_one"),
           isBad: isLoss,
         }
       : { name: t("earned"), value: money(total.restaurant_earnings), about: t("earned_about") },

@@ -2,6 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { isRefused } from "../../core/api/call-error.ts";
 import { call } from "../../core/api/nodes.ts";
 import { explain } from "../../core/api/problems.ts";
 import type { SellerDetails, TaxDetails } from "../../core/schema.ts";
@@ -14,8 +15,14 @@ import { Sheet } from "../../ui/layout/sheet.tsx";
 import { toast } from "../../ui/layout/toast.tsx";
 import { AccountForm } from "../login/form.tsx";
 
-const NEEDED = ["name", "address", "tax_number", "country"] as const;
-const OPTIONAL = ["birth_date", "register_number", "postcode"] as const;
+const OF_ALL = ["name", "address", "tax_number", "country", "residence", "birth_date"] as const;
+const OF_PERSON = ["first_name", "last_name"] as const;
+const OF_COURIER = ["register_number", "vat_id"] as const;
+const OF_RESTAURANT = ["register_number", "postcode", "email"] as const;
+const NEWER = [...OF_PERSON, "residence", "vat_id", "email"];
+
+const missingNames = (details: TaxDetails) =>
+  OF_PERSON.filter((field) => details.birth_date && !details[field]?.trim());
 
 type Seller = { id: string; former?: true };
 type TaxSheet = {
@@ -27,8 +34,19 @@ type TaxSheet = {
 
 const TaxSheet = ({ of, isCourier, save, onClose }: TaxSheet) => {
   const typed = useSignal<TaxDetails>(of ?? { name: "", address: "", tax_number: "", country: "" });
+  // A city that is being upgraded refuses the newer fields, so the form then leaves them out.
+  const isBasic = useSignal(false);
   const send = async () => {
-    await save({ details: { ...typed.value, birth_date: typed.value.birth_date || undefined } });
+    const missing = missingNames(typed.value).map((field) => [`/details/${field}`, field]);
+    if (missing.length > 0 && !isBasic.value) return Object.fromEntries(missing);
+    const details = { ...typed.value, birth_date: typed.value.birth_date || undefined };
+    await save({ details }).catch((error: unknown) => {
+      if (isRefused(error, "feature_waits")) {
+        isBasic.value = true;
+        typed.value = { ...typed.value, ...Object.fromEntries(NEWER.map((it) => [it, undefined])) };
+      }
+      throw error;
+    });
     toast({ text: t("saved"), kind: "good" });
     onClose();
     return undefined;
@@ -37,8 +55,12 @@ const TaxSheet = ({ of, isCourier, save, onClose }: TaxSheet) => {
     <Sheet title={sellerText("title")} onClose={onClose}>
       <AccountForm action={t("save")} onSend={send}>
         {(problems) =>
-          [...NEEDED, ...OPTIONAL]
-            .filter((field) => field !== "postcode" || !isCourier)
+          [
+            ...OF_ALL,
+            ...(typed.value.birth_date ? OF_PERSON : []),
+            ...(isCourier ? OF_COURIER : OF_RESTAURANT),
+          ]
+            .filter((field) => !(isBasic.value && NEWER.includes(field)))
             .map((field) => (
               <Field
                 key={field}
@@ -121,6 +143,9 @@ export const TaxCard = ({ id, former, isOperator }: Seller & { isOperator?: bool
         </p>
       ) : (
         <p class="soft">{sellerText("about")}</p>
+      )}
+      {of?.details && missingNames(of.details).length > 0 && (
+        <p class="problem">{sellerText("names_missing")}</p>
       )}
       {problem && <p class="problem">{problem}</p>}
       {of && (

@@ -14,11 +14,12 @@ export const InvoiceToButton = (props: Omit<Correcting, "onClose">) => (
 );
 
 const InvoiceToSheet = (props: Correcting) => {
-  const [name, address, vat] = [useText(), useText(), useText()];
+  const [name, address, vat, country] = [useText(), useText(), useText(), useText()];
   const typed = {
     name: name.value.trim(),
     address: address.value.trim(),
     vat_id: vat.value.trim(),
+    country: country.value.trim() || undefined,
   };
   const path = { order_id: props.order.order_id };
   return (
@@ -38,6 +39,7 @@ const InvoiceToSheet = (props: Correcting) => {
       </p>
       <Field label={fix("buyer")} value={name} maxLength={200} />
       <Field optional label={fix("buyer_address")} lines={2} value={address} maxLength={300} />
+      <Field optional label={fix("buyer_country")} value={country} maxLength={2} />
       <Field optional label={companyText("vat_id")} value={vat} maxLength={60} />
     </CorrectionSheet>
   );

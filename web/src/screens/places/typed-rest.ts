@@ -1,6 +1,7 @@
 /** Compares a typed address with a place of the map, and keeps what the place lacks: a floor. */
 
 import type { PlaceFound } from "../../core/schema.ts";
+import { withNumberFirst } from "./number-first.ts";
 
 const plain = (word: string) =>
   word
@@ -58,7 +59,8 @@ export const typedRest = (typed: string, place: Omit<PlaceFound, "position">): s
 export const withTypedRest = (typed: string, place: Omit<PlaceFound, "position">): string => {
   const rest = typedRest(typed, place) || typedRest(typed, { ...place, kind: "address" });
   const isNumber = place.kind === "street" && /^\d+[a-z]?($|[ ,/-])/i.test(rest);
-  return rest ? `${place.label}${isNumber ? "" : ","} ${rest}` : place.label;
+  if (isNumber) return withNumberFirst(place.label, rest) ?? `${place.label} ${rest}`;
+  return rest ? `${place.label}, ${rest}` : place.label;
 };
 
 const namesOf = (text: string) => wordsOf(text.replaceAll(",", " ")).map(plain);

@@ -39,6 +39,8 @@ type Field = {
   disabled?: boolean;
 };
 
+const OTHER_DIGITS = /[\u0660-\u0669\u06f0-\u06f9]/g;
+
 /** Lets Enter press the only main button of a dialog or card, as a form does by itself. */
 const saveOnEnter = (event: KeyboardEvent) => {
   const input = event.target as HTMLInputElement;
@@ -59,8 +61,12 @@ export const Field = (field: Field) => {
     // Text from a spreadsheet brings tabs, which nobody sees and the server refuses.
     const keepsTabs = lines || field.type === "password";
     const text = keepsTabs ? currentTarget.value : currentTarget.value.replaceAll("\t", " ");
-    value.value = text;
-    field.onInput?.(text);
+    // Arabic and Persian keyboards have their own digits, which nothing else here reads.
+    value.value =
+      field.inputMode || field.type === "tel"
+        ? text.replace(OTHER_DIGITS, (it) => `${it.charCodeAt(0) % 16}`)
+        : text;
+    field.onInput?.(value.value);
   };
   const own = {
     id,

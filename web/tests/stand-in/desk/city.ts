@@ -121,6 +121,8 @@ export const cityTerms = (onChange: (version: number) => void): Part => {
     "PUT /v1/admin/settings": (ask) => put("settings", ask),
     "GET /v1/admin/dispatch": () => ({ version, now: held.dispatch }),
     "PUT /v1/admin/dispatch": (ask) => put("dispatch", ask),
+    "GET /v1/admin/country": () => ({ version, now: held.country }),
+    "PUT /v1/admin/country": (ask) => put("country", ask),
     "GET /v1/admin/day-start": () => ({ version, now: held.day }),
     "PUT /v1/admin/day-start": (ask) => put("day", ask),
     "GET /v1/admin/policy": () => ({ version, now: held.policy }),

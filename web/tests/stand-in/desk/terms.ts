@@ -1,6 +1,7 @@
 /** Settings and coupons of the fake city. */
 
 import type {
+  CountryTerms,
   Coupon,
   DayStart,
   DispatchTerms,
@@ -25,6 +26,7 @@ export type Terms = {
   settings: Settings;
   policy: Policy;
   day: DayStart;
+  country: CountryTerms;
   selling: Selling;
   dispatch: DispatchTerms;
 };
@@ -71,6 +73,7 @@ export const terms = (): Terms => ({
   dispatch: { refuse_without_courier: false, road_fees: false, ...LIMITS },
   selling: { seller: "restaurant", cash: true },
   day: { begins_hour: 0 },
+  country: { local_papers: false },
   policy: {
     late_cancel_ms: 1_200_000,
     no_courier_cancel_ms: 0,

@@ -113,13 +113,14 @@ export const madeStaff = (): StaffMember[] => [
 ];
 
 /** Result of importing a menu file in which some cells are invalid. */
-export const madeFile = (): MenuFileTaken => {
+export const madeFile = (answers = ""): MenuFileTaken => {
   const dish = (cell: string, name: string, price: number, change: "added" | "changed") => ({
     cell,
     category: "Ramen",
     name,
     price: EUR(price),
     change,
+    alcohol: answers.includes("Ramen=yes") && !answers.includes(`${cell}=no`),
   });
   return {
     saved: false,
@@ -155,6 +156,7 @@ export const madeFile = (): MenuFileTaken => {
         category: "Bebidas",
         allergens: ["gluten"],
         diet: ["vegan"],
+        alcohol: true,
         min_age: 18,
         tax_class: "drinks",
         sizes: [

@@ -70,7 +70,7 @@ export const managePart = ({ house, menu, tell }: Known): Part => {
   return {
     "GET /v1/restaurant/{id}/staff": () => ({ data: madeStaff() }),
     "POST /v1/restaurant/{id}/menu/file": ({ query }) => ({
-      ...madeFile(),
+      ...madeFile(query.alcohol),
       saved: query.dry_run !== "true",
     }),
     "GET /v1/restaurant/{id}/menu/file": () => "fd type,Name [es],Price",

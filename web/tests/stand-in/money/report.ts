@@ -37,6 +37,15 @@ const figuresOf = (orders: number, isOwner: boolean): ReportFigures => {
 
 type Asked = { from?: string; to?: string; restaurant_id?: string };
 
+const withEmployees = (total: ReportFigures): ReportFigures => {
+  const employees = {
+    worked_s: total.orders * 180,
+    cost: money(total.orders * 80),
+    shifts_to_check: 1,
+  };
+  return { ...total, platform: total.platform && { ...total.platform, employees } };
+};
+
 export const madeReport = (asked: Asked, isOwner = false): Report => {
   const { from = "2026-03-23", to = "2026-03-29", restaurant_id } = asked;
   const isOne = isOwner || restaurant_id !== undefined;
@@ -61,7 +70,7 @@ export const madeReport = (asked: Asked, isOwner = false): Report => {
     to,
     time_zone: "Europe/Madrid",
     is_complete: true,
-    total: figuresOf(orders, isOwner),
+    total: isOne ? figuresOf(orders, isOwner) : withEmployees(figuresOf(orders, false)),
     days,
     restaurants: (isOne ? [] : best).map(({ restaurant_id, name }, at) => ({
       restaurant_id,

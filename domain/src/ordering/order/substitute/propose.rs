@@ -160,6 +160,7 @@ impl OrderCase {
             zone: None,
             fees: terms.fees.at(at),
             taxes: terms.taxes_for(order.when, at, self.level()),
+            country: terms.country.at(at),
             coupon: None,
         };
         let found = on_sale(city, order.restaurant_id, std::slice::from_ref(wanted))?;

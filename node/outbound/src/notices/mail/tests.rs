@@ -99,7 +99,7 @@ fn providers(url: &str, password: Option<&str>) -> Providers {
 fn letter(number: usize) -> OutgoingMessage {
     let (key, to) = (NoticeId((number as u128).to_be_bytes()), "ana@example.org".to_owned());
     let words = ("Your order".to_owned(), "It is on its way.".to_owned());
-    OutgoingMessage::new(key, (Channel::Email, to), words, Language::En, 1)
+    OutgoingMessage::new(key, (Channel::Email, to), words, &Language::En.into(), 1)
 }
 
 #[tokio::test]

@@ -1,8 +1,9 @@
 //! Finds the details that a message names: its figures, the words of a chat, or a decision.
 
 use super::People;
+use crate::languages::Wording;
 use crate::notices::labels::Label;
-use crate::notices::placeholders::{Language, Placeholders, day_and_time, time_of_day, written};
+use crate::notices::placeholders::{Placeholders, day_and_time, time_of_day, written};
 use api::orders::corrections::Phrase;
 use api::texts::one_line;
 use domain::correction::MessageParty;
@@ -44,7 +45,7 @@ impl People<'_> {
         &self,
         notice: &Notice,
         order: &Order,
-        language: Language,
+        language: &Wording,
     ) -> Option<String> {
         let to = [
             (NoticeKind::OrderMessage, MessageParty::Customer),
@@ -74,7 +75,7 @@ impl People<'_> {
     pub(super) fn decision_title(
         &self,
         notice: &Notice,
-        language: Language,
+        language: &Wording,
     ) -> Result<Option<String>, storage::Error> {
         let Some(decision) = self.decision(&notice.about)? else { return Ok(None) };
         let label = match decision.matter {

@@ -1,9 +1,9 @@
 //! Writes the messages about a trouble of the city to its operators.
 
 use super::{Addressee, People};
-use crate::notices::placeholders::{Language, day_and_time};
-use crate::notices::trouble_texts::{SINCE, SOLVED, STILL_OPEN, UNTIL, texts};
-use crate::notices::{OutgoingMessage, PushDetails};
+use crate::notices::placeholders::day_and_time;
+use crate::notices::trouble_texts::texts;
+use crate::notices::{Label, OutgoingMessage, PushDetails, Wording};
 use api::overview::NeedKind;
 use domain::Unreadable;
 use domain::account::OperatorRole;
@@ -53,7 +53,7 @@ impl People<'_> {
         person: &Addressee,
         news: &TroubleNews,
     ) -> Result<Vec<OutgoingMessage>, Unreadable> {
-        let (account, language) = (&person.account, self.language(person));
+        let (account, language) = (&person.account, &self.language(person)?);
         let mut ways = Vec::new();
         for (channel, is_mail) in [(Channel::Email, true), (Channel::Sms, false)] {
             let contact = contacts_of(self.vault, account).find(|it| it.contains('@') == is_mail);
@@ -81,18 +81,19 @@ impl People<'_> {
         &self,
         news: &TroubleNews,
         channel: Channel,
-        language: Language,
+        language: &Wording,
     ) -> (String, String) {
-        let (at, zone) = (language as usize, &self.facts.time_zone);
-        let [name, advice] =
-            texts(news.kind).map_or([news.kind.title(), ""], |it| it.map(|it| it[at]));
-        let since = format!("{} {}", SINCE[at], day_and_time(news.since, zone));
+        let zone = &self.facts.time_zone;
+        let [name, advice] = texts(news.kind, language).unwrap_or([news.kind.title(), ""]);
+        let since = format!("{} {}", Label::Since.text(language), day_and_time(news.since, zone));
         let (name, time) = match news.ended_at {
             Some(end) => (
-                format!("{} {name}", SOLVED[at]),
-                format!("{since} {} {}", UNTIL[at], day_and_time(end, zone)),
+                format!("{} {name}", Label::Solved.text(language)),
+                format!("{since} {} {}", Label::Until.text(language), day_and_time(end, zone)),
             ),
-            None if news.is_repeat => (format!("{} {name}", STILL_OPEN[at]), since),
+            None if news.is_repeat => {
+                (format!("{} {name}", Label::StillOpen.text(language)), since)
+            }
             None => (name.to_owned(), since),
         };
         let title = format!("{name} ({})", self.facts.slug);

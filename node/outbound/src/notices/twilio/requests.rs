@@ -1,6 +1,7 @@
 //! Writes the forms that create a message or a call.
 
-use crate::notices::{Language, OutgoingMessage};
+use crate::languages::primary;
+use crate::notices::OutgoingMessage;
 use api::texts::one_line;
 use domain::notice::Channel;
 
@@ -12,6 +13,20 @@ const SPOKEN_LETTERS: usize = 600;
 const LONGEST_VALIDITY_S: i64 = 36_000;
 /// Time for which a phone rings, in seconds.
 const RING_S: &str = "25";
+
+/// Languages and names of Twilio's voices from Amazon Polly. Its default one speaks no Portuguese.
+#[rustfmt::skip]
+const VOICES: [(&str, &str); 16] = [
+    ("en-US", "Joanna"), ("de-DE", "Marlene"), ("es-ES", "Conchita"), ("pt-PT", "Ines"),
+    ("fr-FR", "Celine"), ("da-DK", "Naja"), ("it-IT", "Carla"), ("ja-JP", "Mizuki"),
+    ("ko-KR", "Seoyeon"), ("nb-NO", "Liv"), ("nl-NL", "Lotte"), ("pl-PL", "Ewa"),
+    ("ro-RO", "Carmen"), ("ru-RU", "Tatyana"), ("sv-SE", "Astrid"), ("tr-TR", "Filiz"),
+];
+
+/// Finds the voice of a language. `None` if calls cannot be made in it.
+pub(in crate::notices) fn voice_of(tag: &str) -> Option<(&'static str, &'static str)> {
+    VOICES.into_iter().find(|(language, _)| primary(language) == primary(tag))
+}
 
 /// Writes the form for a message or a call.
 pub(super) fn form(
@@ -43,14 +58,7 @@ pub(super) fn body(letter: &OutgoingMessage) -> String {
 
 /// Writes the instructions of a call: say the text twice.
 fn twiml(letter: &OutgoingMessage) -> String {
-    // Twilio's default voice speaks no Portuguese.
-    let (language, voice) = match letter.language {
-        Language::En => ("en-US", "Polly.Joanna"),
-        Language::De => ("de-DE", "Polly.Marlene"),
-        Language::Es => ("es-ES", "Polly.Conchita"),
-        Language::Pt => ("pt-PT", "Polly.Ines"),
-        Language::Fr => ("fr-FR", "Polly.Celine"),
-    };
+    let (language, voice) = voice_of(letter.language.tag()).unwrap_or(VOICES[0]);
     let mut text = String::new();
     for letter in one_line(&letter.text).chars().take(SPOKEN_LETTERS) {
         match letter {
@@ -62,18 +70,19 @@ fn twiml(letter: &OutgoingMessage) -> String {
             letter => text.push(letter),
         }
     }
-    let say = format!(r#"<Say language="{language}" voice="{voice}" loop="2">{text}</Say>"#);
+    let say = format!(r#"<Say language="{language}" voice="Polly.{voice}" loop="2">{text}</Say>"#);
     format!("<Response>{say}</Response>")
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::notices::Language;
     use domain::ids::NoticeId;
 
     fn letter(text: &str) -> OutgoingMessage {
         let (to, words) = ((Channel::Voice, String::new()), (String::new(), text.to_owned()));
-        OutgoingMessage::new(NoticeId([1; 16]), to, words, Language::Pt, 1)
+        OutgoingMessage::new(NoticeId([1; 16]), to, words, &Language::Pt.into(), 1)
     }
 
     #[test]

@@ -23,12 +23,12 @@ pub(super) fn warn(desk: &LoginContext, before: &Account, change: LoginChange) -
     if before.verified_at.is_none() && before.operator.is_none() {
         return Ok(());
     }
-    let (language, company) = (language_of(desk, Some(before)), desk.reads.here().company()?);
+    let (language, company) = (&language_of(desk, Some(before))?, desk.reads.here().company()?);
     for to in contacts_of(&desk.vault, before).map(reached_at) {
         let key = NoticeId::derive(desk.parts.number, &[&desk.vault.random::<16>()?]);
         let text = login_change_text(language, change);
         let letter = OutgoingMessage::new(key, (channel_of(&to), to), text, language, DAY_MS);
-        let letter = letter.signed(company.as_deref(), language);
+        let letter = letter.signed(company.as_deref());
         let (parts, log) = (desk.parts.clone(), desk.log.clone());
         let stop = parts.live.stop.clone();
         tokio::spawn(stop.run_until_cancelled_owned(async move {

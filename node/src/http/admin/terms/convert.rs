@@ -9,8 +9,8 @@ use api::restaurants::Hours;
 use api::terms as shape;
 use api::wire::Time;
 use domain::city::{
-    CityTerms, DayStart, DeliveryFee, DispatchTerms, Fees, Peak, Policy, Rules, SearchWeights,
-    Selling, Taxes, TermsSection, Zone,
+    CityTerms, CountryTerms, DayStart, DeliveryFee, DispatchTerms, Fees, Peak, Policy, Rules,
+    SearchWeights, Selling, Taxes, TermsSection, Zone,
 };
 use domain::ids::ZoneId;
 use domain::money::Money;
@@ -147,6 +147,29 @@ pub(super) fn parse_day(
 
 pub(super) fn render_day(day: &DayStart, effective_from: Option<Time>) -> shape::DayStart {
     shape::DayStart { begins_hour: day.begins_hour, effective_from }
+}
+
+pub(super) fn parse_country(
+    asked: &TermsContext,
+    _: &CityTerms,
+    body: shape::CountryTerms,
+) -> ApiResult<TermsSection> {
+    let shape::CountryTerms { alcohol_age, lower_alcohol_age, local_papers, .. } = body;
+    let papers = asked.contacts.country().filter(|_| local_papers).map(str::to_owned);
+    if local_papers && papers.is_none() {
+        let rule = "must be false until city.country is set in the configuration";
+        return Err(ApiError::field(Code::FieldInvalid, "/local_papers", rule));
+    }
+    Ok(TermsSection::Country(CountryTerms { alcohol_age, lower_alcohol_age, papers }))
+}
+
+pub(super) fn render_country(it: &CountryTerms, from: Option<Time>) -> shape::CountryTerms {
+    shape::CountryTerms {
+        alcohol_age: it.alcohol_age,
+        lower_alcohol_age: it.lower_alcohol_age,
+        local_papers: it.papers.is_some(),
+        effective_from: from,
+    }
 }
 
 pub(super) fn parse_policy(

@@ -18,7 +18,7 @@ pub(super) enum LineForm {
 /// Writes routes with the parts that a client asked for.
 pub(super) struct RouteWriter<'a> {
     pub times: &'a TravelTimes,
-    pub narrator: Narrator,
+    pub narrator: &'a Narrator,
     pub lines: LineForm,
     pub has_overview: bool,
     pub has_steps: bool,
@@ -37,7 +37,7 @@ pub(super) fn facts(times: &TravelTimes, source: Source) -> shape::NavFacts {
     }
 }
 
-pub(super) fn waypoint(narrator: Narrator, waypoint: &Waypoint) -> shape::NavWaypoint {
+pub(super) fn waypoint(narrator: &Narrator, waypoint: &Waypoint) -> shape::NavWaypoint {
     shape::NavWaypoint {
         name: waypoint.road.as_ref().map(|road| narrator.name(road)).unwrap_or_default(),
         location: location(waypoint.position),

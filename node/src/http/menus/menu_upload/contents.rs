@@ -1,9 +1,8 @@
-//! Applies a file's allergens, diets, age and tax class to a dish of the menu.
+//! Applies a file's allergens, diets and tax class to a dish of the menu.
 
 use domain::city::STANDARD;
-use domain::limits::ALCOHOL_AGE;
 use domain::menu::{Allergen, Contents, Diet, Dish, DishOption, OptionGroup};
-use menu_files::{FileContents, FileDish, allergen_names, diet_names, names_alcohol};
+use menu_files::{FileContents, FileDish, allergen_names, diet_names};
 use search::allergens_against;
 use std::collections::BTreeSet;
 
@@ -130,47 +129,6 @@ pub(super) fn set_diet(dish: &mut Dish, file: &FileDish, is_partial: bool) -> Op
     let (diets, allergens) = (diet_names(&wrong), allergen_names(&present));
     (!wrong.is_empty())
         .then(|| format!("{} is not marked {diets}, because it lists {allergens}", file.name))
-}
-
-/// Sets alcohol and age. A file never lowers an age, since tills write "no" for whatever nobody has
-/// entered. Returns a warning if it denies the alcohol.
-pub(super) fn set_age(dish: &mut Dish, file: &FileDish) -> Option<String> {
-    dish.min_age = dish.min_age.max(file.contents.min_age.unwrap_or(0));
-    if file.contents.alcohol? {
-        dish.alcohol = true;
-        // Orders below feature level 3 look at the age only.
-        if dish.min_age == 0 {
-            dish.min_age = ALCOHOL_AGE;
-        }
-        return None;
-    }
-    dish.alcohol.then(|| {
-        format!(
-            "{} has no alcohol in the file, but keeps its age check: change it on the menu",
-            file.name
-        )
-    })
-}
-
-/// Warns of a dish without an age whose words suggest alcohol. Gives it the age if it `may_mark`
-/// it and the file does not deny the alcohol.
-pub(super) fn check_alcohol(dish: &mut Dish, file: &FileDish, may_mark: bool) -> Option<String> {
-    let is_named = |(language, name): (&String, &String)| {
-        let category = file.category_titles.get(language).or(file.category.as_ref());
-        let texts = [category, dish.description.get(language)];
-        let [category, description] = texts.map(|text| text.map_or("", String::as_str));
-        names_alcohol(name, category, description)
-    };
-    if dish.contents().min_age > 0 || !dish.title.iter().any(is_named) {
-        return None;
-    }
-    let result = if may_mark && file.contents.alcohol.is_none() {
-        (dish.alcohol, dish.min_age) = (true, ALCOHOL_AGE);
-        format!("so it gets the minimum age {ALCOHOL_AGE}: if it has none, change it on the menu")
-    } else {
-        "but is sold without an age check: if it has some, mark it on the menu".to_owned()
-    };
-    Some(format!("{} seems to contain alcohol, {result}", file.name))
 }
 
 /// Sets the tax class, unless the dish already has one that fits the file.

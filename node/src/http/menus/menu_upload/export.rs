@@ -1,7 +1,8 @@
 //! Exports a menu as CSV, and plans the import of such a file.
 
+use super::ages::AlcoholMarker;
 use super::merge::{MergePlan, Places, answer, told};
-use super::{contents, shown, unreadable};
+use super::{shown, unreadable};
 use crate::http::request::auth::{MenuKeys, Staff};
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::Params;
@@ -82,7 +83,7 @@ pub(super) fn plan(
     id: RestaurantId,
     file: &MenuFile,
     table: &ExportTable,
-    marks_alcohol: bool,
+    mut alcohol: AlcoholMarker,
 ) -> ApiResult<MergePlan> {
     let graph = view.menu_graph(id)?;
     let before = whole(id, graph.as_ref());
@@ -95,32 +96,37 @@ pub(super) fn plan(
     let (old_titles, titles) = (category_titles(&before), category_titles(&menu));
     let text =
         |words: &LocalizedText| words.get(&facts.language).or(words.values().next()).cloned();
-    let (mut places, mut dishes, mut drinks) = (vec![None; all.len()], Vec::new(), 0);
-    for row in rows {
-        let (old, dish) = (before.dishes.get(row.dish), &mut all[row.dish]);
-        let read = FileDish {
+    let read = rows.iter().map(|row| {
+        let dish = &all[row.dish];
+        FileDish {
+            description: text(&dish.description),
             name: text(&dish.title).unwrap_or_default(),
             category: titles.get(&dish.id).copied().and_then(text),
             price: Some(dish.price),
             place: row.place.clone(),
             ..FileDish::default()
-        };
-        if let Some(text) = contents::check_alcohol(dish, &read, marks_alcohol && old.is_none()) {
+        }
+    });
+    let read: Vec<FileDish> = read.collect();
+    alcohol.look_at(&read, rows.iter().map(|row| before.dishes.get(row.dish)))?;
+    let (mut places, mut dishes) = (vec![None; all.len()], Vec::new());
+    for (row, read) in rows.into_iter().zip(read) {
+        let (old, dish) = (before.dishes.get(row.dish), &mut all[row.dish]);
+        if let Some(text) = alcohol.mark(dish, &read, old.is_none()) {
             warnings.push(Remark { place: Some(row.place.clone()), text });
-            drinks += usize::from(dish.alcohol);
         }
         let is_same = old == Some(&*dish)
             && old_titles.get(&dish.id) == titles.get(&dish.id)
             && !dish.option_group_ids.iter().any(|id| groups.contains(id));
         let change = if is_same { FileChange::Unchanged } else { FileChange::Changed };
         let change = old.map_or(FileChange::Added, |_| change);
-        dishes.push(told(facts, &read, change, dish.clone(), &BTreeMap::new()));
+        dishes.push(told(facts, &alcohol.ages, &read, change, dish.clone(), &BTreeMap::new()));
         places[row.dish] = Some(row.place);
     }
     menu.dishes = all;
     let unstated = dishes.iter().filter(|it| it.allergens.is_empty() && !it.no_allergens).count();
     let mut answer = answer(file, graph.as_ref(), dishes, unstated);
-    (answer.marked_alcohol, answer.changed_groups) = (drinks, groups.len());
+    (answer.marked_alcohol, answer.changed_groups) = (alcohol.marked, groups.len());
     answer.problems.extend(problems.iter().map(shown));
     let warnings = file.warnings.iter().chain(&warnings);
     answer.notes = warnings.map(|it| FileRemark { warning: true, ..shown(it) }).collect();

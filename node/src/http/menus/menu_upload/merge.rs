@@ -2,11 +2,13 @@
 //! pictures, allergens, other languages and dishes that are not listed.
 
 use super::super::menu_input::MenuIds;
+use super::ages::AlcoholMarker;
 use super::matching::{is_row_number, matched, name_keys, shares_a_word};
 use super::sizes::GroupMerger;
 use super::{contents, shown};
 use crate::http::request::error::{ApiError, ApiResult};
 use api::menu_files as shape;
+use domain::city::CountryTerms;
 use domain::ids::{CategoryId, DishId, RestaurantId};
 use domain::limits::NAME_LETTERS;
 use domain::menu::{Category, Contents, Dish, EditMenu, LocalizedText, PutMenu};
@@ -72,16 +74,17 @@ pub(super) fn plan(
     id: RestaurantId,
     language: &str,
     file: &MenuFile,
-    marks_alcohol: bool,
+    alcohol: AlcoholMarker,
     cancelled: &AtomicBool,
 ) -> ApiResult<MergePlan> {
     let graph = view.menu_graph(id)?;
     let parts = MenuIds { city: facts.city_number, id };
     let mut menu = MenuMerger::new(parts, language, graph.as_ref());
-    menu.marks_alcohol = marks_alcohol;
+    menu.alcohol = alcohol;
     let level = Level::of(view).map_err(|error| ApiError::internal("comparing a menu", &error))?;
     menu.questions.allergens.is_none_unsupported = !level.has(Rule::StatedAllergens);
     let matched = matched(graph.as_ref(), &file.dishes, language);
+    menu.alcohol.look_at(&file.dishes, matched.iter().map(Option::as_deref))?;
     let (mut dishes, mut unstated) = (Vec::with_capacity(file.dishes.len()), 0);
     for (dish, before) in file.dishes.iter().zip(&matched) {
         if cancelled.load(Ordering::Relaxed) {
@@ -91,10 +94,10 @@ pub(super) fn plan(
         let sizes = menu.questions.contents(&after, dish);
         let is_stated = after.contents().is_stated && sizes.values().all(|size| size.is_stated);
         unstated += usize::from(!is_stated);
-        dishes.push(told(facts, dish, change, after, &sizes));
+        dishes.push(told(facts, &menu.alcohol.ages, dish, change, after, &sizes));
     }
     let mut answer = answer(file, graph.as_ref(), dishes, unstated);
-    (answer.notes, answer.marked_alcohol) = (menu.remarks(file), menu.marked_alcohol);
+    (answer.notes, answer.marked_alcohol) = (menu.remarks(file), menu.alcohol.marked);
     let (command, places) = menu.command(graph.as_ref(), answer.version);
     Ok(MergePlan { command, answer, places })
 }
@@ -142,6 +145,7 @@ pub(super) fn answer(
 /// Describes a dish of the file. `after` and `contents` are the merged dish and its sizes.
 pub(super) fn told(
     facts: &CityFacts,
+    ages: &CountryTerms,
     dish: &FileDish,
     change: shape::FileChange,
     after: Dish,
@@ -157,7 +161,7 @@ pub(super) fn told(
             no_allergens: stated.is_some_and(Contents::has_no_allergens),
         }
     };
-    let own = after.contents();
+    let (own, age) = (after.contents(), ages.age_of(&after));
     shape::FileDish {
         cell: dish.place.address(),
         category: dish.category.clone(),
@@ -170,7 +174,7 @@ pub(super) fn told(
         allergens: own.allergens,
         diet: after.diet,
         alcohol: after.alcohol,
-        min_age: Some(own.min_age).filter(|age| *age > 0),
+        min_age: Some(age).filter(|age| *age > 0),
         tax_class: after.tax_class.or_else(|| dish.tax_classes.first().cloned()),
     }
 }
@@ -198,10 +202,7 @@ struct MenuMerger {
     warnings: Vec<Remark>,
     /// Whether the whole menu must be written, not only single dishes.
     is_whole: bool,
-    /// True if new dishes get an age when their words suggest alcohol.
-    marks_alcohol: bool,
-    /// Number of dishes that got an age in this way.
-    marked_alcohol: usize,
+    alcohol: AlcoholMarker,
 }
 
 impl MenuMerger {
@@ -234,8 +235,7 @@ impl MenuMerger {
             notes: Vec::new(),
             warnings: Vec::new(),
             is_whole: graph.is_none(),
-            marks_alcohol: false,
-            marked_alcohol: 0,
+            alcohol: AlcoholMarker::default(),
         }
     }
 
@@ -282,11 +282,11 @@ impl MenuMerger {
         let mut warnings = self.questions.allergens.warnings(&dish, &file.name);
         let is_partial = self.questions.has_more_sizes(&dish, file);
         warnings.extend(contents::set_diet(&mut dish, file, is_partial));
-        warnings.extend(contents::set_age(&mut dish, file));
-        let drink =
-            contents::check_alcohol(&mut dish, file, self.marks_alcohol && before.is_none());
-        self.marked_alcohol += usize::from(drink.is_some() && dish.alcohol);
-        self.warn(file, warnings.into_iter().chain(drink));
+        // A till may give the key of a juice to a spirit.
+        let is_kept = |name: &String| dish.title.values().any(|it| bare(it) == bare(name));
+        let is_new = before.is_none_or(|before| !before.title.values().any(is_kept));
+        warnings.extend(self.alcohol.mark(&mut dish, file, is_new));
+        self.warn(file, warnings);
         contents::set_tax_class(&mut dish, file);
         let is_off = file.hidden == Some(true);
         dish.hidden = match (has_waited, dish.price > Money::ZERO) {

@@ -5,6 +5,7 @@
 //! not at all. Dishes that are not in the file stay. A dry run calls `apply` without writing to the
 //! log.
 
+mod ages;
 mod contents;
 pub(super) mod export;
 mod matching;
@@ -21,17 +22,18 @@ use crate::http::request::params::Params;
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use crate::http::request::table_files::{self, RawFile, shown_column, unreadable};
 use crate::http::request::writing::Log;
+use ages::AlcoholMarker;
 use api::codes::Code;
 use api::menu_files as shape;
 use api::problem::Problem;
 use axum::extract::State;
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
-use domain::city::{Taxes, terms_of};
+use domain::city::{CountryTerms, Taxes, terms_of};
 use domain::ids::RestaurantId;
 use domain::menu::EditMenu;
 use domain::{Actor, Command, Proposal, Rejection, Stamp, Verdict};
-use menu_files::{CellPosition, Corrections, MenuFile, ReadOptions, Remark};
+use menu_files::{AlcoholAnswers, CellPosition, Corrections, MenuFile, ReadOptions, Remark};
 use merge::MergePlan;
 use node_process::clock;
 use node_process::facts::CityFacts;
@@ -60,6 +62,7 @@ pub(super) struct UploadQuery {
     heading_row: Option<u32>,
     sizes: Option<String>,
     mark_alcohol: Option<bool>,
+    alcohol: Option<String>,
 }
 
 /// Stops the work on other threads when a request ends, by its deadline or a closed connection.
@@ -84,6 +87,10 @@ impl Drop for CancelOnDrop {
 /// owner, and send the corrections in the parameters of these names. A column can mean name,
 /// description, category, price, cents, size_price, size, key, allergens, diets, alcohol, age, tax,
 /// available or ignore.
+///
+/// New dishes whose words suggest alcohol get the city's age, and so do unknown ones among drinks.
+/// These guesses can miss a drink: let the owner confirm each category, and send what they change
+/// in `alcohol`.
 #[utoipa::path(post, path = "/restaurant/{id}/menu/file", tag = "restaurants",
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("dry_run" = Option<bool>, Query,
@@ -101,9 +108,12 @@ impl Drop for CancelOnDrop {
         ("heading_row" = Option<u32>, Query,
             description = "Number of the row with the headings, 0 for none; detected if absent"),
         ("sizes" = Option<String>, Query,
-            description = "Names for several prices in one cell, such as `Half/Full`"),
+            description = "Names for prices in one cell or without headings, such as `Half/Full`"),
         ("mark_alcohol" = Option<bool>, Query,
-            description = "Give new drinks an age if their words suggest alcohol; true if absent"),
+            description = "Give new dishes an age if they may be alcohol; true if absent"),
+        ("alcohol" = Option<String>, Query,
+            description = "Alcohol by category or a dish's cell, such as `Shots=yes,B7=no`. \
+                Leave out a title's commas; `-` names the dishes without a category"),
         ("sheet" = Option<String>, Query,
             description = "The sheet to read; all visible ones if absent")),
     request_body(content = Vec<u8>, content_type = "application/octet-stream"),
@@ -133,15 +143,16 @@ pub(super) async fn take(
         taxes: taxes(&reads.newest().await?)?,
         cancelled: Arc::default(),
     };
-    let options = (expected, corrections(&asked)?);
+    let marker = marker(&reads.newest().await?, &asked)?;
+    let options = (expected, corrections(&asked, &marker.ages)?);
     let file: Arc<MenuFile> = Arc::new(table_files::read(MENU_PARSER, &options, bytes).await?);
-    let marks = asked.mark_alcohol.unwrap_or(true);
     let mut last = ApiError::new(Code::VersionChanged);
     for _ in 0..MERGES {
         let now = reads.newest().await?;
         let index = now.index;
         let (facts, file, language) = (Arc::clone(&facts), Arc::clone(&file), language.clone());
         let (actor, only_try, cancelled) = (actor.clone(), asked.dry_run, Arc::clone(&request.0));
+        let marks = marker.clone();
         let planned = tokio::task::spawn_blocking(move || {
             let mut plan = match &file.export {
                 Some(table) => export::plan(&facts, &now.view, id, &file, table, marks)?,
@@ -186,13 +197,26 @@ fn language(facts: &CityFacts, asked: &UploadQuery) -> ApiResult<String> {
     Ok(language.to_owned())
 }
 
-fn corrections(asked: &UploadQuery) -> ApiResult<Corrections> {
+fn marker(now: &ReadSnapshot, asked: &UploadQuery) -> ApiResult<AlcoholMarker> {
+    let failed = |error| ApiError::internal("reading the age for alcohol", &error);
+    let answers = AlcoholAnswers::read(asked.alcohol.as_deref().unwrap_or_default());
+    Ok(AlcoholMarker {
+        ages: CountryTerms::at(&now.view, clock::now()).map_err(failed)?,
+        stores_age: domain::Level::of(&now.view).map_err(failed)? < domain::Level::THREE,
+        guesses: asked.mark_alcohol.unwrap_or(true),
+        answers: answers.map_err(|why| ApiError::field(Code::ParamInvalid, "alcohol", why))?,
+        ..AlcoholMarker::default()
+    })
+}
+
+fn corrections(asked: &UploadQuery, ages: &CountryTerms) -> ApiResult<Corrections> {
     let mut given = Corrections::default();
     let columns = given.set_columns(asked.columns.as_deref().unwrap_or_default());
     columns.map_err(|why| ApiError::field(Code::ParamInvalid, "columns", why))?;
     let codes = given.set_codes(asked.codes.as_deref().unwrap_or_default());
     codes.map_err(|why| ApiError::field(Code::ParamInvalid, "codes", why))?;
     (given.heading_row, given.sizes) = (asked.heading_row, asked.sizes.clone());
+    given.restricted_age = Some(ages.alcohol_age());
     Ok(given)
 }
 

@@ -18,7 +18,7 @@ use domain::paper::{Paper, PaperKind, PaperSubject};
 use domain::payout::{PayoutRoute, PayoutState};
 use domain::sales::{Figure, Period};
 use domain::time::{DAY_MS, Timestamp};
-use papers::accountant::Tables;
+use papers::accountant::{Tables, is_charge};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::io::{self, BufWriter, Write};
@@ -92,6 +92,7 @@ pub(super) async fn accountant_files(
             tables,
             zip,
             with_files: !asked.tables_only,
+            missing: String::new(),
         };
         if download.write().is_err() {
             // Breaks the connection before the end of the file, so that it does not look complete.
@@ -149,9 +150,8 @@ impl Write for Pieces {
     }
 }
 
-/// Numbers and tax rates of the papers that were issued with ledger entries, by the time of an
-/// entry and the id of its order.
-type EntryPapers = BTreeMap<(Timestamp, OrderId), (Vec<String>, Vec<i64>)>;
+/// Papers that were issued with ledger entries, by the time of an entry and the id of its order.
+type EntryPapers = BTreeMap<(Timestamp, OrderId), Vec<Arc<Paper>>>;
 
 type AddPaper = fn(&mut Download, &Paper) -> ApiResult<()>;
 
@@ -162,6 +162,8 @@ struct Download {
     tables: Tables,
     /// False if the download has only tables. Each may then exceed 4 GB.
     with_files: bool,
+    /// One line for each paper whose XML needs details that are missing.
+    missing: String,
     zip: ZipWriter<StreamWriter<BufWriter<Pieces>>>,
 }
 
@@ -179,6 +181,10 @@ impl Download {
             let all = [PaperKind::Receipt, PaperKind::CreditNote, PaperKind::Statement];
             self.each_paper(&all, Self::add_files)?;
             self.each_invoice(Self::add_files)?;
+        }
+        if !self.missing.is_empty() {
+            let missing = std::mem::take(&mut self.missing);
+            self.add("missing-xml.txt", missing.as_bytes())?;
         }
         self.add("papers.csv", papers.as_bytes())?;
         self.each_paper(&OF_ORDERS, Self::add_rows)?;
@@ -249,8 +255,12 @@ impl Download {
         let pdf = papers::pdf(std::slice::from_ref(&sheet))
             .map_err(|it| ApiError::internal("drawing a PDF", &it))?;
         self.add(&format!("{}/{number}.pdf", paper.series), &pdf)?;
-        if let Ok(xml) = papers::ubl(&sheet, self.context.contacts.country()) {
-            self.add(&format!("{}/{number}.xml", paper.series), &xml)?;
+        match super::paper_forms::xml(&self.context, &view, &sheet)? {
+            Ok(xml) => self.add(&format!("{}/{number}.xml", paper.series), &xml)?,
+            Err(lack) if lack.why.is_some() => {
+                self.missing += &format!("{number}: {}\r\n", lack.advice);
+            }
+            Err(_) => {}
         }
         Ok(())
     }
@@ -287,11 +297,7 @@ impl Download {
         let mut all = EntryPapers::new();
         for paper in self.papers(&OF_ORDERS, times)?.iter().rev() {
             let PaperSubject::Order { order_id, .. } = paper.subject else { continue };
-            let (numbers, rates) = all.entry((paper.issued_at, order_id)).or_default();
-            numbers.push(paper.number().unwrap_or_default());
-            rates.extend(paper.taxes().into_keys().flatten());
-            rates.sort_unstable();
-            rates.dedup();
+            all.entry((paper.issued_at, order_id)).or_default().push(Arc::clone(paper));
         }
         Ok(all)
     }
@@ -300,7 +306,7 @@ impl Download {
         let BooksContext { reads, vault, facts, .. } = self.context.clone();
         let mut entries =
             Entries { reads: reads.clone(), holder: None, since: self.times.start, after: None };
-        let (none, times) = (Default::default(), reads.here().time_history()?);
+        let times = reads.here().time_history()?;
         let (mut day, mut of_entries) = (self.times.start..self.times.start, EntryPapers::new());
         loop {
             let (page, view) = (entries.next()?, reads.here());
@@ -314,7 +320,10 @@ impl Download {
                     of_entries = self.papers_of_entries(day.clone())?;
                 }
                 let papers = entry.order_id.and_then(|id| of_entries.get(&(entry.at, id)));
-                let papers = papers.unwrap_or(&none);
+                let papers = papers.map(Vec::as_slice).unwrap_or_default();
+                let charged = entry.order_id.filter(|_| entry.postings.iter().any(is_charge));
+                let order = charged.map(|id| view.order(id)).transpose()?.flatten();
+                let dated = (LocalDate::of_entry(at, &facts.time_zone), &**entry);
                 for posting in &entry.postings {
                     let payee = if let Holder::CourierCash(id) = posting.holder {
                         Some(Payee::Courier(id))
@@ -323,13 +332,11 @@ impl Download {
                     };
                     let party =
                         payee.map(|it| name_of(&view, &vault, it)).transpose()?.unwrap_or_default();
-                    let row = self.row(&self.tables.posting(
-                        (LocalDate::of_entry(at, &facts.time_zone), entry),
-                        posting,
-                        &party,
-                        papers,
-                    ));
-                    self.zip.write_all(row.as_bytes()).map_err(gone)?;
+                    for row in
+                        self.tables.posting(dated, posting, &party, (papers, order.as_deref()))
+                    {
+                        self.zip.write_all(self.row(&row).as_bytes()).map_err(gone)?;
+                    }
                 }
             }
             if page.len() < PAGE {

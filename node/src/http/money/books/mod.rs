@@ -22,7 +22,7 @@ mod tax_details;
 mod uncollected;
 
 use crate::http::request::error::{ApiError, ApiResult};
-use crate::http::request::params::{self, Paging};
+use crate::http::request::params::{self, Paging, day};
 use crate::http::request::reading::{ReadSnapshot, Reads};
 use crate::http::request::writing::{Log, WriteResult};
 use ::papers::accountant::percent;
@@ -133,12 +133,6 @@ fn page<R, T>(found: &NewestPage<R>, render: impl Fn(&R) -> ApiResult<T>) -> Api
     let data = found.records.iter().map(|record| render(record)).collect::<ApiResult<_>>()?;
     let next_cursor = found.next.map(|next| params::after(next.at, next.id));
     Ok(Page { data, has_more: next_cursor.is_some(), next_cursor })
-}
-
-/// Parses a day in a query.
-fn day(name: &str, text: Option<&str>) -> ApiResult<Option<LocalDate>> {
-    let wrong = |_| ApiError::field(Code::ParamInvalid, name, "must be a date, such as 2026-03-29");
-    text.map(|text| text.parse().map_err(wrong)).transpose()
 }
 
 /// Answers with a file. Its name must consist of plain letters, digits and dashes.

@@ -1,7 +1,7 @@
 //! Converts a stored paper to the input of its document, and to its row in lists.
 
-use super::BooksContext;
-use super::sealing::{open_bank, open_party};
+use super::sealing::{open_bank, open_party, tax_details};
+use super::{BooksContext, companies};
 use crate::http::request::error::ApiResult;
 use api::papers::{InvoicePayment, PaperRow, PaperTax};
 use api::wire::Time;
@@ -9,6 +9,7 @@ use domain::ledger::Payee;
 use domain::paper::{Paper, PaperKind, PaperParty, PaperSubject, Recipient};
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
+use papers::{BusinessDetails, InvoiceDetails, XmlLack};
 use storage::CityView;
 
 pub(super) fn sheet<'a>(
@@ -17,14 +18,56 @@ pub(super) fn sheet<'a>(
     paper: &'a Paper,
 ) -> ApiResult<papers::Sheet<'a>> {
     let orders = super::statement_orders::of(view, &context.facts.time_zone, paper)?;
-    Ok(papers::Sheet { orders, ..bare_sheet(&context.vault, paper)? })
+    Ok(papers::Sheet { orders, ..bare_sheet(&context.vault, view, paper)? })
 }
 
 /// Decrypts a paper, without its list of orders.
-pub(super) fn bare_sheet<'a>(vault: &Vault, paper: &'a Paper) -> ApiResult<papers::Sheet<'a>> {
+pub(super) fn bare_sheet<'a>(
+    vault: &Vault,
+    view: &CityView,
+    paper: &'a Paper,
+) -> ApiResult<papers::Sheet<'a>> {
     let bank = paper.payable.as_ref().and_then(|it| it.bank.as_ref());
     let bank = bank.map(|sealed| open_bank(vault, sealed)).transpose()?;
-    Ok(papers::Sheet { paper, recipient: recipient(vault, paper)?, orders: Vec::new(), bank })
+    let wording = paper.wording.map_or(Ok(None), |number| view.paper_wording(number))?;
+    Ok(papers::Sheet {
+        paper,
+        recipient: recipient(vault, paper)?,
+        orders: Vec::new(),
+        bank,
+        wording,
+    })
+}
+
+/// Writes the structured form of a paper, with the present details of its parties.
+pub(super) fn xml(
+    context: &BooksContext,
+    view: &CityView,
+    sheet: &papers::Sheet<'_>,
+) -> ApiResult<Result<Vec<u8>, XmlLack>> {
+    if let Some(why) = papers::lack_of_ubl(sheet.paper) {
+        return Ok(Err(why.into()));
+    }
+    let own = view.company()?.unwrap_or_default().details.clone();
+    let company = BusinessDetails {
+        address: own.address,
+        numbers: vec![own.vat_id],
+        email: own.support_email,
+        phone: own.support_phone,
+    };
+    let mut restaurant = BusinessDetails::default();
+    if let Some(payee @ Payee::Restaurant(id)) = sheet.paper.payee {
+        restaurant.numbers.push(companies::restaurant_of(view, id)?.company(id).0.vat_id);
+        if let Some(it) = tax_details(&context.vault, view, payee)? {
+            let town = view.city()?.map(|city| city.name.clone()).unwrap_or_default();
+            let with_town = |postcode| format!("{}\n{postcode} {town}", it.name);
+            restaurant.address = it.postcode.map(with_town).unwrap_or_default();
+            restaurant.email = it.email.unwrap_or_default();
+            // Only in France is this number an electronic address.
+            restaurant.numbers.extend(it.register_number.filter(|_| it.country == "FR"));
+        }
+    }
+    Ok(papers::ubl(sheet, context.contacts.country(), &InvoiceDetails { company, restaurant }))
 }
 
 fn recipient(vault: &Vault, paper: &Paper) -> ApiResult<Option<PaperParty>> {

@@ -1,6 +1,6 @@
 //! Lists of papers, and their documents as PDF.
 
-use super::paper_forms::{bare_sheet, listed_recipient, row, sheet};
+use super::paper_forms::{bare_sheet, listed_recipient, row, sheet, xml};
 use super::{BooksContext, companies, day, file, page, percent, position};
 use crate::http::money::earnings::require_manager;
 use crate::http::request::auth::{Operator, Person, Staff};
@@ -132,8 +132,9 @@ pub(super) async fn paper_pdf(
 
 /// Get an invoice or credit note as XML
 ///
-/// The format is EN 16931 in UBL 2.1. For the same people as the PDF, and for papers with
-/// `has_xml`.
+/// The format is EN 16931 in UBL 2.1, with the national rules of the paper's country. For the same
+/// people as the PDF, and for papers with `has_xml`. If those rules need a detail that nobody has
+/// entered, the error is `details_missing`.
 #[utoipa::path(get, path = "/papers/{id}/xml", tag = "orders",
     params(("id" = String, Path,
             description = "Id of the paper, doc_..")),
@@ -146,9 +147,11 @@ pub(super) async fn paper_xml(
 ) -> ApiResult<Response> {
     let read = context.reads.current().await?;
     let paper = own_paper(&read.view, &account, &id)?;
-    let sheet = bare_sheet(&context.vault, &paper)?;
-    let bytes = papers::ubl(&sheet, context.contacts.country())
-        .map_err(|why| ApiError::because(Code::PaperUnknown, why))?;
+    let sheet = bare_sheet(&context.vault, &read.view, &paper)?;
+    let bytes = xml(&context, &read.view, &sheet)?.map_err(|lack| match lack.why {
+        Some(why) => ApiError::because(Code::DetailsMissing, lack.advice).with("why", why.into()),
+        None => ApiError::because(Code::PaperUnknown, lack.advice),
+    })?;
     let name = format!("{}.xml", paper.number().unwrap_or_default());
     Ok((FdIndex(read.index), file("application/xml", &name, bytes)).into_response())
 }

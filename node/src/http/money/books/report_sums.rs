@@ -1,11 +1,14 @@
 //! Makes a report from the stored sums. It reads one record for each day, and one for each
-//! restaurant and month or remaining day, however many orders there were.
+//! restaurant and month or remaining day, however many orders there were. Employees' hours are read
+//! by courier and month.
 
 use crate::http::money::earnings::part;
 use crate::http::request::error::ApiResult;
+use crate::http::working::hours::shifts_of;
+use api::couriers::worked::WorkedShift;
 use api::reports::{
-    DeliveryTimes, KindFigures, PlatformFigures, REPORT_DISHES, Report, ReportDay, ReportDish,
-    ReportFigures, ReportRestaurant, ReportTax,
+    DeliveryTimes, EmployeeFigures, KindFigures, PlatformFigures, REPORT_DISHES, Report, ReportDay,
+    ReportDish, ReportFigures, ReportRestaurant, ReportTax,
 };
 use domain::calendar::LocalDate;
 use domain::city::Seller;
@@ -39,9 +42,10 @@ impl ReportScope<'_> {
         let days = self.days()?;
         let mut total = Sums::default();
         days.iter().for_each(|(_, sums)| total.add(sums));
+        let hours = self.employed_shifts()?;
         let day = |(date, sums): &(LocalDate, Sums)| ReportDay {
             date: *date,
-            figures: self.figures(sums),
+            figures: self.figures_with(sums, hours.get(date)),
         };
         let times = |(from_minutes, deliveries): (&u16, &u64)| DeliveryTimes {
             from_minutes: *from_minutes,
@@ -54,7 +58,7 @@ impl ReportScope<'_> {
             to: self.to,
             time_zone: self.facts.time_zone.clone(),
             is_complete: self.view.books()?.is_some_and(|books| books.past == PastCursor::Done),
-            total: self.figures(&total),
+            total: self.figures_with(&total, hours.values()),
             days: days.iter().map(day).collect(),
             restaurants: if self.payees.contains(&None) { self.restaurants()? } else { Vec::new() },
             taxes: self.taxes(&total),
@@ -66,6 +70,41 @@ impl ReportScope<'_> {
             dishes: self.dishes()?,
             delivery_times: total.delivery_minutes.iter().map(times).collect(),
         })
+    }
+
+    /// Returns the shifts of employees by day. A restaurant's report has none.
+    pub(super) fn employed_shifts(&self) -> ApiResult<BTreeMap<LocalDate, Vec<WorkedShift>>> {
+        let mut days = BTreeMap::<_, Vec<_>>::new();
+        if self.payees.contains(&None) {
+            for courier in self.view.all_couriers()?.iter().filter(|it| !it.costs.is_empty()) {
+                let shifts =
+                    shifts_of((self.facts, None), self.view, courier, (self.from, self.to))?;
+                for shift in shifts.into_iter().filter(|it| it.employed_s > 0) {
+                    days.entry(shift.date).or_default().push(shift);
+                }
+            }
+        }
+        Ok(days)
+    }
+
+    /// Returns the figures of some days, with the cost of their employees' shifts.
+    pub(super) fn figures_with<'a>(
+        &self,
+        sums: &Sums,
+        days: impl IntoIterator<Item = &'a Vec<WorkedShift>>,
+    ) -> ReportFigures {
+        let (mut figures, shifts) =
+            (self.figures(sums), Vec::from_iter(days.into_iter().flatten()));
+        if let Some(platform) = figures.platform.as_mut().filter(|_| !shifts.is_empty()) {
+            let cost: i64 = shifts.iter().flat_map(|it| &it.cost).map(|it| it.amount).sum();
+            platform.margin = self.facts.money(Money(platform.margin.amount - cost));
+            platform.employees = Some(EmployeeFigures {
+                worked_s: shifts.iter().map(|it| it.employed_s).sum(),
+                cost: self.facts.money(Money(cost)),
+                shifts_to_check: shifts.iter().filter(|it| it.needs_check).count() as u32,
+            });
+        }
+        figures
     }
 
     /// Returns the sums of every day, oldest first.
@@ -187,6 +226,7 @@ impl ReportScope<'_> {
                 courier_pay: money(figure(Figure::CourierPay)),
                 disputes: money(figure(Figure::Disputes)),
                 margin: money(figure(Figure::Margin)),
+                employees: None,
             }),
         }
     }

@@ -28,6 +28,7 @@ const FIGURES: [&str; 16] = [
     "restaurant_earnings",
 ];
 const PLATFORM: [&str; 5] = ["fees", "tips", "courier_pay", "disputes", "margin"];
+const EMPLOYEES: [&str; 2] = ["employee_hours", "employee_cost"];
 
 #[derive(Clone, Copy, Debug)]
 pub(super) enum ReportTable {
@@ -58,9 +59,19 @@ impl ReportTable {
         let with_figures = |first: &[&str]| CsvChunk::new(&[first, &FIGURES, platform].concat());
         match self {
             Self::Days => {
-                let mut table = with_figures(&["date"]);
+                // Only a city with employees has their columns.
+                let hours = scope.employed_shifts()?;
+                let more = if hours.is_empty() { &[] } else { &EMPLOYEES[..] };
+                let mut table = CsvChunk::new(&[&["date"], &FIGURES[..], platform, more].concat());
                 for (date, sums) in scope.days()? {
-                    table.row(&cells(vec![date.to_string()], &scope.figures(&sums)));
+                    let figures = scope.figures_with(&sums, hours.get(&date));
+                    let mut row = cells(vec![date.to_string()], &figures);
+                    let own = figures.platform.and_then(|it| it.employees);
+                    let own = own.map(|it| [CsvChunk::hours(it.worked_s), it.cost.in_units()]);
+                    row.extend(
+                        own.unwrap_or(["0"; 2].map(String::from)).into_iter().take(more.len()),
+                    );
+                    table.row(&row);
                 }
                 Ok(table)
             }

@@ -33,6 +33,7 @@ pub(in crate::http::money) fn of_operators() -> RouteList {
         .routes(routes!(reports::report))
         .routes(routes!(accountant::accountant_files))
         .routes(routes!(seller_report::seller_report))
+        .routes(routes!(seller_report::seller_report_xml))
         .routes(routes!(papers::papers))
         .routes(routes!(accounts::payout_account, accounts::put_payout_account))
         .routes(routes!(accounts::put_commission))

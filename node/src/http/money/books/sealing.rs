@@ -6,6 +6,7 @@ use api::codes::Code;
 use api::money::sellers::TaxDetails;
 use api::papers::InvoiceTo;
 use api::payouts::BankAccountRequest;
+use domain::country::Country;
 use domain::ids::{AccountId, CourierId};
 use domain::ledger::{Holder, Payee};
 use domain::order::Order;
@@ -38,8 +39,16 @@ pub(crate) fn sealed_buyer(vault: &Vault, to: &InvoiceTo) -> ApiResult<Sealed> {
         name: text("name", &to.name, 1, 200)?,
         address: text("address", &to.address, 0, 300)?,
         vat_id: text("vat_id", &to.vat_id, 0, 60)?,
+        country: to.country.as_deref().map(|it| country("/invoice_to/country", it)).transpose()?,
     };
     seal_party(vault, &party)
+}
+
+/// Checks the code of a country, and returns it in capitals.
+pub(super) fn country(pointer: &str, typed: &str) -> ApiResult<String> {
+    let rule = "must be the two letters of a country, such as DE";
+    let known = Country::of(&typed.trim().to_ascii_uppercase()).map(|it| it.code.to_owned());
+    known.ok_or_else(|| ApiError::field(Code::FieldInvalid, pointer, rule))
 }
 
 pub(super) fn seal_party(vault: &Vault, party: &PaperParty) -> ApiResult<Sealed> {
@@ -113,11 +122,12 @@ pub(crate) fn exported_buyers(
             }
         }
         for buyer in buyers {
-            let PaperParty { name, address, vat_id } = open_party(vault, &buyer)?;
-            all.insert((name, address, vat_id));
+            let PaperParty { name, address, vat_id, country } = open_party(vault, &buyer)?;
+            all.insert((name, address, vat_id, country));
         }
     }
-    Ok(all.into_iter().map(|(name, address, vat_id)| InvoiceTo { name, address, vat_id }).collect())
+    let buyer = |(name, address, vat_id, country)| InvoiceTo { name, address, vat_id, country };
+    Ok(all.into_iter().map(buyer).collect())
 }
 
 fn json(value: &impl Serialize) -> ApiResult<String> {

@@ -15,6 +15,7 @@ use domain::books::BooksCommand;
 use domain::calendar::LocalDate;
 use domain::ledger::Payee;
 use domain::payout::{Employment, SetTaxDetails, may_see_tax_details};
+use domain::{Level, Rejection};
 use storage::CityView;
 
 /// Get a seller's details for the yearly report
@@ -57,11 +58,21 @@ pub(super) async fn put_seller_details(
     Params(asked): Params<OwnerQuery>,
     Json(body): Json<SellerDetails>,
 ) -> ApiResult<impl IntoResponse> {
-    let payee = own_seller(&context.reads.newest().await?.view, &person, &id, &asked)?;
-    let details = body
-        .details
-        .map(|it| sealing::seal_tax_details(&context.vault, &checked(&it, payee, context.today())?))
-        .transpose()?;
+    let view = context.reads.newest().await?.view;
+    let payee = own_seller(&view, &person, &id, &asked)?;
+    if body.is_employed == Some(false) && paid_by_hour(&context, &view, payee)?.is_some() {
+        let rule = "this courier has an hourly cost: end that first";
+        return Err(ApiError::field(Code::FieldInvalid, "/is_employed", rule));
+    }
+    let details = body.details.map(|it| checked(&it, payee, context.today())).transpose()?;
+    // Nodes of the release before cannot decrypt details with these fields.
+    let is_new = details.as_ref().is_some_and(|it| {
+        [&it.first_name, &it.last_name, &it.residence, &it.vat_id, &it.email] != [&None; 5]
+    });
+    if is_new && view.level()?.is_none_or(|it| it.level < Level::FIVE) {
+        return Err(Rejection::AboveLevel { needed: Level::FIVE }.into());
+    }
+    let details = details.map(|it| sealing::seal_tax_details(&context.vault, &it)).transpose()?;
     let employment = body.is_employed.map(|is_employed| Employment {
         is_employed,
         from: body.employed_from,
@@ -81,13 +92,26 @@ fn own_seller(view: &CityView, person: &Person, id: &str, asked: &OwnerQuery) ->
     refusal.map_or(Ok(payee), |why| Err(why.into()))
 }
 
+/// Returns the present employment of a courier with an hourly cost.
+fn paid_by_hour(
+    context: &BooksContext,
+    view: &CityView,
+    payee: Payee,
+) -> ApiResult<Option<Employment>> {
+    let Payee::Courier(id) = payee else { return Ok(None) };
+    let since = view.courier(id)?.and_then(|it| it.employed_since(context.clock.now()));
+    let from = since.map(|at| LocalDate::of_entry(at, &context.facts.time_zone));
+    Ok(from.map(|_| Employment { is_employed: true, from, until: None }))
+}
+
 fn shown(
     context: &BooksContext,
     view: &CityView,
     payee: Payee,
 ) -> ApiResult<axum::Json<SellerDetails>> {
+    let marked = view.payee(payee.holder())?.map(|it| it.employment).unwrap_or_default();
     let Employment { is_employed, from, until } =
-        view.payee(payee.holder())?.map(|it| it.employment).unwrap_or_default();
+        paid_by_hour(context, view, payee)?.filter(|_| !marked.is_employed).unwrap_or(marked);
     Ok(axum::Json(SellerDetails {
         details: sealing::tax_details(&context.vault, view, payee)?,
         is_employed: Some(is_employed),
@@ -115,17 +139,31 @@ fn checked(typed: &TaxDetails, payee: Payee, today: LocalDate) -> ApiResult<TaxD
             .map(|it| text(field, it, most))
             .transpose()
     };
+    let country = typed.country.trim().to_ascii_uppercase();
+    let no_vat_id = || wrong("vat_id", "must be a VAT id, such as DE123456789");
     let details = TaxDetails {
         name: text("name", &typed.name, 200)?,
         address: text("address", &typed.address, 300)?,
-        country: typed.country.trim().to_ascii_uppercase(),
+        country: country.clone(),
         tax_number: text("tax_number", &typed.tax_number, 40)?,
         birth_date: typed.birth_date,
         register_number: optional("register_number", &typed.register_number, 60)?,
         // It is stored unencrypted, which suits only a restaurant's.
         postcode: optional("postcode", &typed.postcode, 12)?
             .filter(|_| matches!(payee, Payee::Restaurant(_))),
+        first_name: optional("first_name", &typed.first_name, 200)?,
+        last_name: optional("last_name", &typed.last_name, 200)?,
+        residence: optional("residence", &typed.residence, 60)?
+            .map(|it| sealing::country("/details/residence", &it))
+            .transpose()?,
+        vat_id: optional("vat_id", &typed.vat_id, 60)?
+            .map(|it| papers::vat_id(&it, &country).ok_or_else(no_vat_id))
+            .transpose()?,
+        email: optional("email", &typed.email, 120)?,
     };
+    if details.email.as_ref().is_some_and(|it| !papers::is_email(it)) {
+        return Err(wrong("email", "must be an e-mail address"));
+    }
     if details.country.len() != 2 || !details.country.bytes().all(|it| it.is_ascii_uppercase()) {
         return Err(wrong("country", "must be two letters, such as DE"));
     }

@@ -13,7 +13,7 @@ const VEHICLES: [(&str, f64); 4] =
     [("bicycle", 11.0), ("bicycle", 11.0), ("scooter", 16.0), ("car", 14.0)];
 
 pub(super) struct UnreliableCourier {
-    own: TestCourier,
+    pub(super) own: TestCourier,
     dice: Dice,
     /// Decides only about silences, so that they do not depend on the plans.
     signal_dice: Dice,

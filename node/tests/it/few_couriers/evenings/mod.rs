@@ -4,6 +4,7 @@
 mod courier;
 mod figures;
 mod orders;
+mod replays;
 
 use super::town::{Place, Town, away};
 use crate::city::CitySetup;

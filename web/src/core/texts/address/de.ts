@@ -3,6 +3,7 @@ import type { en } from "./en.ts";
 
 export const de: Translation<typeof en> = {
   lines: "Straße, Hausnummer und Stockwerk",
+  lines_number_first: "Hausnummer, Straße und Etage",
   door: "Haustür",
   pin_hint:
     "Der Kurier fährt zu diesem Punkt. Wählen Sie einen Vorschlag oder tippen Sie auf die Karte, um ihn zu versetzen.",

@@ -1,5 +1,6 @@
 export const en = {
   lines: "Street, number and floor",
+  lines_number_first: "Number, street and floor",
   door: "Door",
   pin_hint:
     "The courier rides to this point. Choose a suggested address or tap the map to move it.",

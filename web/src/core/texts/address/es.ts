@@ -3,6 +3,7 @@ import type { en } from "./en.ts";
 
 export const es: Translation<typeof en> = {
   lines: "Calle, número y piso",
+  lines_number_first: "Número, calle y piso",
   door: "Puerta",
   pin_hint: "El repartidor va a este punto. Elija una sugerencia o toque el mapa para moverlo.",
   pin_missing: "Elija una dirección sugerida o toque la entrada en el mapa.",

@@ -3,6 +3,7 @@ import type { en } from "./en.ts";
 
 export const fr: Translation<typeof en> = {
   lines: "Rue, numéro et étage",
+  lines_number_first: "Numéro, rue et étage",
   door: "Porte",
   pin_hint:
     "Le livreur se rend à ce point. Choisissez une suggestion ou touchez la carte pour le déplacer.",

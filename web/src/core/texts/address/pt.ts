@@ -3,6 +3,7 @@ import type { en } from "./en.ts";
 
 export const pt: Translation<typeof en> = {
   lines: "Rua, número e andar",
+  lines_number_first: "Número, rua e andar",
   door: "Porta",
   pin_hint: "O estafeta vai para este ponto. Escolha uma sugestão ou toque no mapa para o mudar.",
   pin_missing: "Escolha uma morada sugerida ou toque na entrada no mapa.",

@@ -40,6 +40,7 @@ export const de: Translation<typeof en> = {
   buyer_about:
     "Zum Beispiel für Ihre Firma. Der Beleg behält diese Angaben, auch wenn Sie Ihr Konto löschen.",
   buyer_name: "Person oder Firma",
+  buyer_country: "Land, falls im Ausland, etwa CH",
   buyer_address: "Rechnungsanschrift",
   buyer_missing: "Geben Sie einen Namen ein oder leeren Sie die beiden anderen Felder.",
   with_fees: "inklusive {amount} für Lieferung und Gebühren",

@@ -36,6 +36,7 @@ export const en = {
   buyer_about:
     "For example for your business. The receipt keeps these details, even if you delete your account.",
   buyer_name: "Person or company",
+  buyer_country: "Country if abroad, such as CH",
   buyer_address: "Billing address",
   buyer_missing: "Enter a name, or empty the other two fields.",
   with_fees: "includes {amount} of delivery and fees",

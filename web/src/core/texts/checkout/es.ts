@@ -38,6 +38,7 @@ export const es: Translation<typeof en> = {
   buyer_about:
     "Por ejemplo, para su empresa. El recibo conserva estos datos aunque elimine su cuenta.",
   buyer_name: "Persona o empresa",
+  buyer_country: "País, si es extranjero, como CH",
   buyer_address: "Dirección de facturación",
   buyer_missing: "Escriba un nombre o vacíe los otros dos campos.",
   with_fees: "incluye {amount} de envío y gastos",

@@ -40,6 +40,7 @@ export const fr: Translation<typeof en> = {
   buyer_about:
     "Par exemple pour votre entreprise. Le reçu conserve ces données, même si vous supprimez votre compte.",
   buyer_name: "Personne ou entreprise",
+  buyer_country: "Pays, si à l’étranger, comme CH",
   buyer_address: "Adresse de facturation",
   buyer_missing: "Saisissez un nom, ou videz les deux autres champs.",
   with_fees: "dont {amount} de livraison et de frais",

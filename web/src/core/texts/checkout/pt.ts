@@ -37,6 +37,7 @@ export const pt: Translation<typeof en> = {
   buyer_about:
     "Por exemplo, para a sua empresa. O recibo mantém estes dados, mesmo que elimine a sua conta.",
   buyer_name: "Pessoa ou empresa",
+  buyer_country: "País, se for estrangeiro, como CH",
   buyer_address: "Morada de faturação",
   buyer_missing: "Escreva um nome ou esvazie os outros dois campos.",
   with_fees: "inclui {amount} de entrega e taxas",

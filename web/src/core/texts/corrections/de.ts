@@ -60,6 +60,7 @@ export const de: Translation<typeof en> = {
   rename_receipt: "Namen auf dem Beleg ändern",
   rename_hint: "Der Beleg wird storniert und durch einen neuen ersetzt. Es fließt kein Geld.",
   buyer: "Person oder Firma",
+  buyer_country: "Land, falls im Ausland, etwa CH",
   buyer_address: "Rechnungsadresse",
   no_deliveries: "Keine Lieferungen",
   no_orders: "Keine neuen Bestellungen",

@@ -52,6 +52,7 @@ export const en = {
   rename_receipt: "Change the name on the receipt",
   rename_hint: "A credit note cancels the receipt, and a new one replaces it. No money moves.",
   buyer: "Person or company",
+  buyer_country: "Country if abroad, such as CH",
   buyer_address: "Billing address",
   no_deliveries: "No deliveries",
   no_orders: "No new orders",

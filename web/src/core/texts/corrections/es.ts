@@ -56,6 +56,7 @@ export const es: Translation<typeof en> = {
   rename_receipt: "Cambiar el nombre del recibo",
   rename_hint: "Un abono anula el recibo y otro nuevo lo sustituye. No se mueve dinero.",
   buyer: "Persona o empresa",
+  buyer_country: "País, si es extranjero, como CH",
   buyer_address: "Dirección de facturación",
   no_deliveries: "No hay entregas",
   no_orders: "No se aceptan pedidos",

@@ -58,6 +58,7 @@ export const fr: Translation<typeof en> = {
   rename_receipt: "Changer le nom sur le reçu",
   rename_hint: "Un avoir annule le reçu, et un nouveau le remplace. Aucun paiement n’a lieu.",
   buyer: "Personne ou entreprise",
+  buyer_country: "Pays, si à l’étranger, comme CH",
   buyer_address: "Adresse de facturation",
   no_deliveries: "Pas de livraisons",
   no_orders: "Pas de nouvelles commandes",

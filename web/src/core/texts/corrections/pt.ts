@@ -57,6 +57,7 @@ export const pt: Translation<typeof en> = {
   rename_hint:
     "Uma nota de crédito anula o recibo e um novo substitui-o. Não há movimento de dinheiro.",
   buyer: "Pessoa ou empresa",
+  buyer_country: "País, se for estrangeiro, como CH",
   buyer_address: "Morada de faturação",
   no_deliveries: "Sem entregas",
   no_orders: "Sem novas encomendas",

@@ -71,7 +71,6 @@ export const de: Translation<typeof en> = {
   you_carry_some: "Sie haben schon {count} andere Lieferungen",
   take: "Annehmen",
   decline: "Ablehnen",
-  offer_heard: "Neue Lieferung: {pay}, {distance}",
   offer_gone: "Diese Lieferung ist nicht mehr verfügbar",
 
   pick_up: "Abholen",
@@ -150,9 +149,9 @@ export const de: Translation<typeof en> = {
   then_unsafe:
     "Gehen Sie zuerst an einen sicheren Ort. Ihre Fahrt wird bezahlt, und wir informieren sofort unseren Support.",
   then_accident:
-    "Ist jemand verletzt? Rufen Sie zuerst 112 an. Wir informieren sofort unseren Support.",
+    "Ist jemand verletzt? Rufen Sie zuerst {number} an. Wir informieren sofort unseren Support.",
   then_unpaid: "Wir informieren sofort unseren Support. Diese Lieferung wird Ihnen nicht bezahlt.",
-  call_emergency: "112 anrufen",
+  call_emergency: "{number} anrufen",
   give_back: "Lieferung zurückgeben",
   give_back_detail:
     "Wir suchen einen anderen Kurier. Das senkt Ihre Qualitätspunkte, außer wenn das Restaurant Sie warten lässt.",

@@ -69,7 +69,6 @@ export const en = {
   you_carry_some: "You already have {count} other deliveries",
   take: "Accept",
   decline: "Decline",
-  offer_heard: "New delivery: {pay}, {distance}",
   offer_gone: "This delivery is no longer available",
 
   // The way to the restaurant.
@@ -152,9 +151,9 @@ export const en = {
   vehicle_broken: "My vehicle has broken down",
   then_unsafe:
     "Go to a safe place first. You are paid for the trip, and we inform our support at once.",
-  then_accident: "Is anybody hurt? Call 112 first. We inform our support at once.",
+  then_accident: "Is anybody hurt? Call {number} first. We inform our support at once.",
   then_unpaid: "We inform our support at once. You are not paid for this delivery.",
-  call_emergency: "Call 112",
+  call_emergency: "Call {number}",
   give_back: "Give the delivery back",
   give_back_detail:
     "We look for another courier. This lowers your quality score, unless the restaurant keeps you waiting.",

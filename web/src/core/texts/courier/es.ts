@@ -66,7 +66,6 @@ export const es: Translation<typeof en> = {
   you_carry_some: "Ya tiene otras {count} entregas",
   take: "Aceptar",
   decline: "Rechazar",
-  offer_heard: "Nueva entrega: {pay}, {distance}",
   offer_gone: "Esta entrega ya no está disponible",
 
   pick_up: "Recoger",
@@ -145,9 +144,9 @@ export const es: Translation<typeof en> = {
   vehicle_broken: "Mi vehículo se ha averiado",
   then_unsafe:
     "Primero vaya a un lugar seguro. Le pagamos el desplazamiento y avisamos enseguida a nuestro soporte.",
-  then_accident: "¿Hay heridos? Llame primero al 112. Avisamos enseguida a nuestro soporte.",
+  then_accident: "¿Hay heridos? Llame primero al {number}. Avisamos enseguida a nuestro soporte.",
   then_unpaid: "Avisamos enseguida a nuestro soporte. Esta entrega no se le paga.",
-  call_emergency: "Llamar al 112",
+  call_emergency: "Llamar al {number}",
   give_back: "Devolver la entrega",
   give_back_detail:
     "Buscamos a otro repartidor. Esto baja su puntuación de calidad, salvo si el restaurante le hace esperar.",

@@ -68,7 +68,6 @@ export const fr: Translation<typeof en> = {
   you_carry_some: "Vous avez déjà {count} autres livraisons",
   take: "Accepter",
   decline: "Refuser",
-  offer_heard: "Nouvelle livraison : {pay}, {distance}",
   offer_gone: "Cette livraison n’est plus disponible",
 
   pick_up: "À récupérer",
@@ -150,9 +149,9 @@ export const fr: Translation<typeof en> = {
   then_unsafe:
     "Mettez-vous d’abord en sécurité. Votre déplacement est payé et notre assistance est prévenue aussitôt.",
   then_accident:
-    "Y a-t-il un blessé ? Appelez d’abord le 112. Notre assistance est prévenue aussitôt.",
+    "Y a-t-il un blessé ? Appelez d’abord le {number}. Notre assistance est prévenue aussitôt.",
   then_unpaid: "Notre assistance est prévenue aussitôt. Cette livraison ne vous est pas payée.",
-  call_emergency: "Appeler le 112",
+  call_emergency: "Appeler le {number}",
   give_back: "Rendre la livraison",
   give_back_detail:
     "Nous cherchons un autre coursier. Votre note de qualité baisse, sauf si le restaurant vous fait attendre.",

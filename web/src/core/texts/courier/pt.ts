@@ -66,7 +66,6 @@ export const pt: Translation<typeof en> = {
   you_carry_some: "Já tem outras {count} entregas",
   take: "Aceitar",
   decline: "Recusar",
-  offer_heard: "Nova entrega: {pay}, {distance}",
   offer_gone: "Esta entrega já não está disponível",
 
   pick_up: "Recolher",
@@ -144,9 +143,9 @@ export const pt: Translation<typeof en> = {
   vehicle_broken: "O meu veículo avariou",
   then_unsafe:
     "Vá primeiro para um lugar seguro. A deslocação é-lhe paga e o nosso apoio é avisado de imediato.",
-  then_accident: "Há feridos? Ligue primeiro para o 112. O nosso apoio é avisado de imediato.",
+  then_accident: "Há feridos? Ligue primeiro para o {number}. O nosso apoio é avisado de imediato.",
   then_unpaid: "O nosso apoio é avisado de imediato. Esta entrega não lhe é paga.",
-  call_emergency: "Ligar para o 112",
+  call_emergency: "Ligar para o {number}",
   give_back: "Devolver a entrega",
   give_back_detail:
     "Procuramos outro estafeta. Isto baixa a sua pontuação de qualidade, a não ser que o restaurante o faça esperar.",

@@ -20,6 +20,7 @@ export const de: Translation<typeof en> = {
   choose_address: "Adresse wählen",
   here: "Aktueller Standort",
   address: "Straße und Hausnummer",
+  address_number_first: "Hausnummer und Straße",
   address_example: "Adresse eingeben",
   address_unknown:
     "Diese Adresse finden wir nicht. Prüfen Sie die Schreibweise, oder geben Sie nur die Straße ein.",

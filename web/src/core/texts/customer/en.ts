@@ -21,6 +21,7 @@ export const en = {
   choose_address: "Choose an address",
   here: "Current location",
   address: "Street and number",
+  address_number_first: "Number and street",
   address_example: "Enter your address",
   address_unknown: "We cannot find this address. Check the spelling, or enter only the street.",
   use_position: "Use my current location",

@@ -20,6 +20,7 @@ export const es: Translation<typeof en> = {
   choose_address: "Elija una dirección",
   here: "Ubicación actual",
   address: "Calle y número",
+  address_number_first: "Número y calle",
   address_example: "Escriba su dirección",
   address_unknown:
     "No encontramos esta dirección. Revise cómo está escrita o escriba solo la calle.",

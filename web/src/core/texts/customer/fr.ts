@@ -20,6 +20,7 @@ export const fr: Translation<typeof en> = {
   choose_address: "Choisir une adresse",
   here: "Position actuelle",
   address: "Rue et numéro",
+  address_number_first: "Numéro et rue",
   address_example: "Saisissez votre adresse",
   address_unknown: "Adresse introuvable. Vérifiez l’orthographe ou saisissez seulement la rue.",
   use_position: "Utiliser ma position actuelle",

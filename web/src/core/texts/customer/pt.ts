@@ -20,6 +20,7 @@ export const pt: Translation<typeof en> = {
   choose_address: "Escolher morada",
   here: "Localização atual",
   address: "Rua e número",
+  address_number_first: "Número e rua",
   address_example: "Escreva a sua morada",
   address_unknown: "Não encontramos esta morada. Verifique como está escrita ou escreva só a rua.",
   use_position: "Usar a minha localização",

@@ -158,6 +158,7 @@ export const de: Translation<typeof en> = {
   reapply_restaurant: "Restaurant: erneut bewerben",
   reject_restaurant: "Restaurant: ablehnen",
   set_setup: "Einrichtung: ändern",
+  set_language: "Sprache: ändern",
   set_company: "Firma: ändern",
   confirm_revocation: "Andere Stadt: Änderung bestätigen",
   follow_home: "Gast: mit Heimatstadt abgleichen",
@@ -243,4 +244,8 @@ export const de: Translation<typeof en> = {
   end_standing: "Feste Lieferung: löschen",
   book_standing: "Feste Lieferung: buchen",
   settle_standing: "Feste Lieferung: Fehler erledigen",
+  set_hourly_cost: "Kurier: Stundenkosten",
+  set_rotas: "Kurier: Dienstplan",
+  correct_hours: "Kurier: Stunden korrigieren",
+  set_checks: "Dokumente: Prüfung vermerken",
 };

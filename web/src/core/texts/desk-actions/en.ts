@@ -155,6 +155,7 @@ export const en = {
   reapply_restaurant: "Restaurant: apply again",
   reject_restaurant: "Restaurant: reject",
   set_setup: "Setup: change",
+  set_language: "Language: change",
   set_company: "Company: change",
   confirm_revocation: "Other city: confirm change",
   follow_home: "Visitor: follow home city",
@@ -240,4 +241,8 @@ export const en = {
   end_standing: "Standing delivery: delete",
   book_standing: "Standing delivery: book",
   settle_standing: "Standing delivery: settle a failure",
+  set_hourly_cost: "Courier: hourly cost",
+  set_rotas: "Courier: rota",
+  correct_hours: "Courier: correct hours",
+  set_checks: "Documents: note checks",
 } as const;

@@ -158,6 +158,7 @@ export const es: Translation<typeof en> = {
   reapply_restaurant: "Restaurante: nueva solicitud",
   reject_restaurant: "Restaurante: rechazar",
   set_setup: "Configuración: cambiar",
+  set_language: "Idioma: cambiar",
   set_company: "Empresa: cambiar",
   confirm_revocation: "Otra ciudad: confirmar cambio",
   follow_home: "Visitante: actualizar desde su ciudad",
@@ -243,4 +244,8 @@ export const es: Translation<typeof en> = {
   end_standing: "Entrega fija: eliminar",
   book_standing: "Entrega fija: reservar",
   settle_standing: "Entrega fija: resolver un fallo",
+  set_hourly_cost: "Repartidor: coste por hora",
+  set_rotas: "Repartidor: cuadrante",
+  correct_hours: "Repartidor: corregir horas",
+  set_checks: "Documentos: anotar revisiones",
 };

@@ -158,6 +158,7 @@ export const fr: Translation<typeof en> = {
   reapply_restaurant: "Restaurant : nouvelle demande",
   reject_restaurant: "Restaurant : refuser",
   set_setup: "Configuration : modifier",
+  set_language: "Langue : modifier",
   set_company: "Entreprise : modifier",
   confirm_revocation: "Autre ville : confirmer la modification",
   follow_home: "Visiteur : actualiser depuis sa ville",
@@ -243,4 +244,8 @@ export const fr: Translation<typeof en> = {
   end_standing: "Livraison régulière : supprimer",
   book_standing: "Livraison régulière : réserver",
   settle_standing: "Livraison régulière : régler un échec",
+  set_hourly_cost: "Livreur : coût horaire",
+  set_rotas: "Livreur : planning",
+  correct_hours: "Livreur : corriger les heures",
+  set_checks: "Documents : noter les vérifications",
 };

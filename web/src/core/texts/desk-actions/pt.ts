@@ -158,6 +158,7 @@ export const pt: Translation<typeof en> = {
   reapply_restaurant: "Restaurante: nova candidatura",
   reject_restaurant: "Restaurante: recusar",
   set_setup: "Configuração: alterar",
+  set_language: "Idioma: alterar",
   set_company: "Empresa: alterar",
   confirm_revocation: "Outra cidade: confirmar alteração",
   follow_home: "Visitante: atualizar a partir da sua cidade",
@@ -243,4 +244,8 @@ export const pt: Translation<typeof en> = {
   end_standing: "Entrega fixa: eliminar",
   book_standing: "Entrega fixa: reservar",
   settle_standing: "Entrega fixa: resolver uma falha",
+  set_hourly_cost: "Estafeta: custo por hora",
+  set_rotas: "Estafeta: escala",
+  correct_hours: "Estafeta: corrigir horas",
+  set_checks: "Documentos: registar verificações",
 };

@@ -52,7 +52,6 @@ export const de: Translation<typeof en> = {
   platform_fee: "Plattformgebühren",
   peaks: "Stoßzeiten",
   add_peak: "Stoßzeit hinzufügen",
-  no_hours: "Geben Sie Zeiten so ein: 18:00-22:00.",
   tax_included: "Preise enthalten Steuer",
   tax_included_more: "Sonst kommt sie zur Summe dazu.",
   new_class: "Steuersatz hinzufügen",
@@ -155,8 +154,10 @@ export const de: Translation<typeof en> = {
   zones_have_fees: "Wenn Sie Gebiete haben, stellen Sie deren Liefergebühr unter „Gebiete“ ein.",
   selling: "Verkauf",
   day_start: "Tagesbeginn",
+  country: "Alkohol und Belege",
   day_start_about:
     "Verkäufe vor dieser Uhrzeit zählen in Berichten, Auszahlungen und Provisionsrechnungen zum Vortag. Frühere Verkäufe und das Datum von Belegen ändern sich nicht.",
+  languages: "Sprachen",
   group_delivery: "Betrieb",
   group_prices: "Preise und Verkauf",
   group_system: "System",

@@ -53,7 +53,6 @@ export const en = {
   platform_fee: "Platform fees",
   peaks: "Busy hours",
   add_peak: "Add busy hours",
-  no_hours: "Enter hours like this: 18:00-22:00.",
   tax_included: "Prices include tax",
   tax_included_more: "If not, it is added to the total.",
   new_class: "Add a tax rate",
@@ -159,8 +158,10 @@ export const en = {
   zones_have_fees: "If you have zones, set the delivery fee of each under Zones.",
   selling: "Selling",
   day_start: "Start of the day",
+  country: "Alcohol and documents",
   day_start_about:
     "Sales before this hour count for the day before in reports, payouts and commission invoices. Past sales and the dates of receipts do not change.",
+  languages: "Languages",
   group_delivery: "Operations",
   group_prices: "Prices and sales",
   group_system: "System",

@@ -52,7 +52,6 @@ export const es: Translation<typeof en> = {
   platform_fee: "Gastos de la plataforma",
   peaks: "Horas punta",
   add_peak: "Añadir horas punta",
-  no_hours: "Escriba las horas así: 18:00-22:00.",
   tax_included: "Los precios incluyen el impuesto",
   tax_included_more: "Si no, se añade al total.",
   new_class: "Añadir un tipo de IVA",
@@ -155,8 +154,10 @@ export const es: Translation<typeof en> = {
   zones_have_fees: "Si tiene zonas, fije el envío de cada una en Zonas.",
   selling: "Venta",
   day_start: "Inicio del día",
+  country: "Alcohol y documentos",
   day_start_about:
     "Las ventas anteriores a esta hora cuentan para el día anterior en informes, pagos y facturas de comisión. Las ventas pasadas y las fechas de los recibos no cambian.",
+  languages: "Idiomas",
   group_delivery: "Operaciones",
   group_prices: "Precios y ventas",
   group_system: "Sistema",

@@ -53,7 +53,6 @@ export const fr: Translation<typeof en> = {
   platform_fee: "Frais de la plateforme",
   peaks: "Heures de pointe",
   add_peak: "Ajouter des heures de pointe",
-  no_hours: "Saisissez les heures ainsi : 18:00-22:00.",
   tax_included: "Les prix incluent la taxe",
   tax_included_more: "Sinon, elle s’ajoute au total.",
   new_class: "Ajouter un taux",
@@ -157,8 +156,10 @@ export const fr: Translation<typeof en> = {
   zones_have_fees: "Si vous avez des zones, fixez leurs frais de livraison dans Zones.",
   selling: "Vente",
   day_start: "Début de la journée",
+  country: "Alcool et documents",
   day_start_about:
     "Les ventes avant cette heure comptent pour la veille dans les rapports, les versements et les factures de commission. Les ventes passées et les dates des reçus ne changent pas.",
+  languages: "Langues",
   group_delivery: "Exploitation",
   group_prices: "Prix et ventes",
   group_system: "Système",

@@ -51,7 +51,6 @@ export const pt: Translation<typeof en> = {
   platform_fee: "Taxas da plataforma",
   peaks: "Horas de ponta",
   add_peak: "Adicionar horas de ponta",
-  no_hours: "Escreva as horas assim: 18:00-22:00.",
   tax_included: "Os preços incluem o imposto",
   tax_included_more: "Se não, é somado ao total.",
   new_class: "Adicionar taxa de IVA",
@@ -154,8 +153,10 @@ export const pt: Translation<typeof en> = {
   zones_have_fees: "Se tiver zonas, defina a taxa de entrega de cada uma em Zonas.",
   selling: "Venda",
   day_start: "Início do dia",
+  country: "Álcool e documentos",
   day_start_about:
     "As vendas antes desta hora contam para o dia anterior nos relatórios, pagamentos e faturas de comissão. As vendas passadas e as datas dos recibos não mudam.",
+  languages: "Idiomas",
   group_delivery: "Operação",
   group_prices: "Preços e vendas",
   group_system: "Sistema",

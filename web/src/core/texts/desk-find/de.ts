@@ -37,6 +37,7 @@ export const de: Translation<typeof en> = {
   part_holidays: "Feiertag, Ruhetag, Weihnachten",
   part_fees: "Liefergebühr, Lieferkosten, Servicegebühr, Preise, Zuschlag, Stoßzeit, Mindermenge",
   part_taxes: "Mehrwertsteuer, MwSt, Umsatzsteuer, USt, Steuersatz",
+  part_country: "Mindestalter, Wein, Bier, Papierformat, Land",
   part_selling: "Verkäufer, Barzahlung, Bargeldlimit",
   part_paying: "Zahlungsarten, Zahlungsmethoden, Apple Pay, Google Pay",
   part_coupons: "Gutscheine, Rabatt, Rabattcode, Aktionen, Angebote, Coupon",
@@ -44,6 +45,7 @@ export const de: Translation<typeof en> = {
   part_day_start: "Geschäftstag, Mitternacht",
   part_nodes: "Server, Cluster, Systemstatus, Speicherplatz, Version, Update, Archiv",
   part_integrations: "API-Schlüssel, Webhooks, Schnittstelle, Kassensystem",
+  part_languages: "Übersetzung, übersetzen, Formulierung, Sprachpaket, PO-Datei",
   part_rules: "Risiko, Betrugsschutz",
   part_audit: "Protokoll, Log, Änderungen, Verlauf",
   step_company: "Logo, Marke, Farbe, Firmendaten, Firmenname, Steuernummer",
@@ -57,4 +59,6 @@ export const de: Translation<typeof en> = {
   step_second_factor: "2FA, Zwei-Faktor, Sicherheit, Passkey",
   account: "Passwort, Kennwort, Profil, Sprache, abmelden",
   pages: "Seiten und Einstellungen",
+  worked: "Zeiterfassung, Stundenzettel, Lohn, Angestellte",
+  finance_costs: "Marge, Wartezeit",
 };

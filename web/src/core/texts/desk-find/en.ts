@@ -38,6 +38,7 @@ export const en = {
   part_fees:
     "delivery fee, delivery charge, service fee, prices, pricing, surcharge, surge, peak, free delivery, small order",
   part_taxes: "VAT, tax rates, sales tax",
+  part_country: "minimum age, drinking age, wine, beer, paper size, Letter, A4, country",
   part_selling: "seller, allow cash, cash on delivery, cash limit",
   part_paying: "payment methods, iDEAL, MB WAY, Bancontact, Apple Pay, Google Pay",
   part_coupons: "coupons, vouchers, discounts, promo codes, promotions, offers, campaigns",
@@ -46,6 +47,7 @@ export const en = {
   part_nodes:
     "servers, cluster, system status, health, uptime, disk, version, update, upgrade, cold storage, archive",
   part_integrations: "API keys, webhooks, tokens, POS, till system",
+  part_languages: "translation, translate, wording, language pack, PO file",
   part_rules: "risk, fraud settings, fraud score",
   part_audit: "log, activity, history of changes, who changed",
   step_company: "logo, brand, colour, color, business name, company address, VAT number",
@@ -59,4 +61,6 @@ export const en = {
   step_second_factor: "2FA, two-factor, security, passkey",
   account: "password, change password, profile, language, log out, sign out",
   pages: "Pages and settings",
+  worked: "timesheet, working time, payroll, wages, employees",
+  finance_costs: "margin by restaurant, waiting time",
 } as const;

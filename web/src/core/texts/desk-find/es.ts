@@ -33,6 +33,7 @@ export const es: Translation<typeof en> = {
   part_holidays: "festivos, Navidad",
   part_fees: "gastos de envío, precios, recargo, hora punta",
   part_taxes: "IVA, tipos impositivos",
+  part_country: "edad mínima, vino, cerveza, tamaño de papel, país",
   part_selling: "vendedor, pago en efectivo, límite de efectivo",
   part_paying: "métodos de pago, Apple Pay, Google Pay",
   part_coupons: "cupones, vales, descuentos, promociones",
@@ -40,6 +41,7 @@ export const es: Translation<typeof en> = {
   part_day_start: "día comercial, medianoche",
   part_nodes: "servidores, clúster, estado, disco, versión, archivo",
   part_integrations: "claves de API, webhooks, TPV",
+  part_languages: "traducción, traducir, redacción, paquete de idioma, archivo PO",
   part_rules: "riesgo, antifraude",
   part_audit: "registro, actividad, cambios",
   step_company: "logotipo, marca, color, datos de la empresa, NIF",
@@ -53,4 +55,6 @@ export const es: Translation<typeof en> = {
   step_second_factor: "2FA, doble factor, seguridad",
   account: "contraseña, perfil, idioma, cerrar sesión",
   pages: "Páginas y ajustes",
+  worked: "registro de jornada, fichajes, nóminas",
+  finance_costs: "margen, tiempo de espera",
 };

@@ -34,6 +34,7 @@ export const fr: Translation<typeof en> = {
   part_holidays: "jours fériés, Noël",
   part_fees: "frais de livraison, prix, supplément, heure de pointe",
   part_taxes: "TVA, taux",
+  part_country: "âge minimum, vin, bière, format du papier, pays",
   part_selling: "vendeur, paiement en espèces, plafond",
   part_paying: "moyens de paiement, Apple Pay, Google Pay",
   part_coupons: "bons, réductions, codes promo, promotions",
@@ -41,6 +42,7 @@ export const fr: Translation<typeof en> = {
   part_day_start: "journée commerciale, minuit",
   part_nodes: "serveurs, cluster, état, disque, version, archive",
   part_integrations: "clés d’API, webhooks, logiciel de caisse",
+  part_languages: "traduction, traduire, formulation, pack de langue, fichier PO",
   part_rules: "risque, antifraude",
   part_audit: "journal, activité, modifications",
   step_company: "logo, marque, couleur, raison sociale, numéro de TVA",
@@ -54,4 +56,6 @@ export const fr: Translation<typeof en> = {
   step_second_factor: "2FA, double authentification, sécurité",
   account: "mot de passe, profil, langue, déconnexion",
   pages: "Pages et réglages",
+  worked: "feuille de temps, pointage, paie, salariés",
+  finance_costs: "marge, temps d’attente",
 };

@@ -34,6 +34,7 @@ export const pt: Translation<typeof en> = {
   part_holidays: "feriados, Natal",
   part_fees: "taxa de entrega, preços, sobretaxa, hora de ponta",
   part_taxes: "IVA, taxas de imposto",
+  part_country: "idade mínima, vinho, cerveja, tamanho do papel, país",
   part_selling: "vendedor, pagamento em dinheiro, limite",
   part_paying: "métodos de pagamento, MB WAY, Apple Pay, Google Pay",
   part_coupons: "cupões, vales, descontos, promoções",
@@ -41,6 +42,7 @@ export const pt: Translation<typeof en> = {
   part_day_start: "dia comercial, meia-noite",
   part_nodes: "servidores, cluster, estado, disco, versão, arquivo",
   part_integrations: "chaves de API, webhooks, POS",
+  part_languages: "tradução, traduzir, redação, pacote de idioma, ficheiro PO",
   part_rules: "risco, antifraude",
   part_audit: "registo, atividade, alterações",
   step_company: "logótipo, marca, cor, dados da empresa, NIF",
@@ -54,4 +56,6 @@ export const pt: Translation<typeof en> = {
   step_second_factor: "2FA, dois fatores, segurança",
   account: "palavra-passe, perfil, idioma, sair",
   pages: "Páginas e definições",
+  worked: "registo de ponto, salários",
+  finance_costs: "margem, tempo de espera",
 };

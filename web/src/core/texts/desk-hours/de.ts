@@ -37,4 +37,8 @@ export const de: Translation<typeof en> = {
   booked: "Von Betrieben gebucht",
   booked_hour: { one: "{count} Lieferung", other: "{count} Lieferungen" },
   booked_couriers: "Kuriere im Dienst: {there} von {needed} nötigen",
+  rota: "Dienstplan",
+  worked: "Arbeitszeiten",
+  week: "Woche",
+  more_gaps: { one: "Eine weitere Lücke folgt.", other: "{count} weitere Lücken folgen." },
 };

@@ -36,4 +36,8 @@ export const en = {
   booked: "Booked by shops",
   booked_hour: { one: "{count} delivery", other: "{count} deliveries" },
   booked_couriers: "couriers on shift: {there} of {needed} needed",
+  rota: "Rota",
+  worked: "Hours worked",
+  week: "Week",
+  more_gaps: { one: "One more gap follows.", other: "{count} more gaps follow." },
 } as const;

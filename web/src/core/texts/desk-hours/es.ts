@@ -37,4 +37,8 @@ export const es: Translation<typeof en> = {
   booked: "Reservado por comercios",
   booked_hour: { one: "{count} entrega", other: "{count} entregas" },
   booked_couriers: "repartidores de turno: {there} de {needed} necesarios",
+  rota: "Cuadrante",
+  worked: "Horas trabajadas",
+  week: "Semana",
+  more_gaps: { one: "Hay un hueco más.", other: "Hay {count} huecos más." },
 };

@@ -41,4 +41,8 @@ export const fr: Translation<typeof en> = {
   booked: "Réservé par les commerces",
   booked_hour: { one: "{count} livraison", other: "{count} livraisons" },
   booked_couriers: "coursiers en service : {there} sur {needed} nécessaires",
+  rota: "Planning",
+  worked: "Heures travaillées",
+  week: "Semaine",
+  more_gaps: { one: "Un autre manque suit.", other: "{count} autres manques suivent." },
 };

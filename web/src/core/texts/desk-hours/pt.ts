@@ -37,4 +37,8 @@ export const pt: Translation<typeof en> = {
   booked: "Reservado por lojas",
   booked_hour: { one: "{count} entrega", other: "{count} entregas" },
   booked_couriers: "estafetas de turno: {there} de {needed} necessários",
+  rota: "Escala",
+  worked: "Horas trabalhadas",
+  week: "Semana",
+  more_gaps: { one: "Há mais uma falha.", other: "Há mais {count} falhas." },
 };

@@ -6,6 +6,7 @@ export const de: Translation<typeof en> = {
   choose_extract: "Auszug wählen",
   in_use: "Die Karte ist fertig",
   counts: "Straßen: {streets}. Adressen: {addresses}. Wege: {km} km.",
+  counts_miles: "Straßen: {streets}. Adressen: {addresses}. Wege: {km} mi.",
   in_file:
     "Die Datei des Servers setzt {keys}. Das hat Vorrang vor dem Hochgeladenen, bis es dort entfernt wird.",
   receiving: "Der Auszug wird gesendet. Lassen Sie diesen Tab offen.",
@@ -24,7 +25,9 @@ export const de: Translation<typeof en> = {
   choose_file: "Datei wählen",
   draw_how: "Ziehen Sie die Ecken. Ein Klick auf die Karte fügt eine hinzu.",
   radius: "Radius in km",
+  radius_miles: "Radius in Meilen",
   radius_range: "Geben Sie 0,5 bis 50 ein.",
+  radius_range_miles: "Geben Sie 0,5 bis 31 ein.",
   centre: "Zentrum der Stadt",
   make: "Karte erstellen",
   leave_outside: "Außerhalb lassen",
@@ -52,6 +55,7 @@ export const de: Translation<typeof en> = {
     "Das ist keine brauchbare Grenze. Sie braucht Polygone mit höchstens 20.000 Ecken.",
   why_centre_outside: "Das Zentrum liegt außerhalb. Wählen Sie eine Grenze, die es einschließt.",
   why_too_wide: "Die Grenze reicht weiter als 100 km vom Zentrum. Wählen Sie eine engere.",
+  why_too_wide_miles: "Die Grenze reicht weiter als 62 mi vom Zentrum. Wählen Sie eine engere.",
   why_restaurants_outside:
     "Diese Restaurants liegen außerhalb und könnten ihr Profil nicht mehr speichern. Erweitern Sie die Grenze.",
 };

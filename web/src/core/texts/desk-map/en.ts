@@ -3,6 +3,7 @@ export const en = {
   choose_extract: "Choose an extract",
   in_use: "The map is ready",
   counts: "Streets: {streets}. Addresses: {addresses}. Roads: {km} km.",
+  counts_miles: "Streets: {streets}. Addresses: {addresses}. Roads: {km} mi.",
   in_file: "The server's file sets {keys}. That wins over an upload, until you remove it there.",
   receiving: "Sending the extract. Keep this tab open.",
   resume: "The extract is not complete yet. Choose the same file to continue.",
@@ -19,7 +20,9 @@ export const en = {
   choose_file: "Choose a file",
   draw_how: "Drag the corners. Press on the map to add one.",
   radius: "Radius in km",
+  radius_miles: "Radius in miles",
   radius_range: "Enter 0.5 to 50.",
+  radius_range_miles: "Enter 0.5 to 31.",
   centre: "Centre of the city",
   make: "Make the map",
   leave_outside: "Leave them outside",
@@ -42,6 +45,7 @@ export const en = {
   why_no_boundary: "This is no usable boundary. It needs polygons with at most 20,000 corners.",
   why_centre_outside: "The city's centre is outside. Choose a boundary that contains it.",
   why_too_wide: "The boundary reaches more than 100 km from the centre. Choose a smaller one.",
+  why_too_wide_miles: "The boundary reaches more than 62 mi from the centre. Choose a smaller one.",
   why_restaurants_outside:
     "These restaurants are outside, and could no longer save their profile. Enlarge the boundary.",
 } as const;

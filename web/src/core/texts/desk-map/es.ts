@@ -6,6 +6,7 @@ export const es: Translation<typeof en> = {
   choose_extract: "Elegir un extracto",
   in_use: "El mapa está listo",
   counts: "Calles: {streets}. Direcciones: {addresses}. Vías: {km} km.",
+  counts_miles: "Calles: {streets}. Direcciones: {addresses}. Vías: {km} mi.",
   in_file:
     "El archivo del servidor define {keys}. Eso prevalece sobre lo subido, hasta que se quite de allí.",
   receiving: "Enviando el extracto. Deje esta pestaña abierta.",
@@ -24,7 +25,9 @@ export const es: Translation<typeof en> = {
   choose_file: "Elegir un archivo",
   draw_how: "Arrastre las esquinas. Pulse en el mapa para añadir una.",
   radius: "Radio en km",
+  radius_miles: "Radio en millas",
   radius_range: "Escriba de 0,5 a 50.",
+  radius_range_miles: "Escriba de 0,5 a 31.",
   centre: "Centro de la ciudad",
   make: "Crear el mapa",
   leave_outside: "Dejarlos fuera",
@@ -46,6 +49,7 @@ export const es: Translation<typeof en> = {
   why_no_boundary: "Este límite no sirve. Necesita polígonos con 20.000 esquinas como máximo.",
   why_centre_outside: "El centro queda fuera. Elija un límite que lo incluya.",
   why_too_wide: "El límite llega a más de 100 km del centro. Elija uno menor.",
+  why_too_wide_miles: "El límite llega a más de 62 mi del centro. Elija uno menor.",
   why_restaurants_outside:
     "Estos restaurantes quedan fuera y ya no podrían guardar su perfil. Amplíe el límite.",
 };

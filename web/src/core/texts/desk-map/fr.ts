@@ -6,6 +6,7 @@ export const fr: Translation<typeof en> = {
   choose_extract: "Choisir un extrait",
   in_use: "La carte est prête",
   counts: "Rues : {streets}. Adresses : {addresses}. Routes : {km} km.",
+  counts_miles: "Rues : {streets}. Adresses : {addresses}. Routes : {km} mi.",
   in_file:
     "Le fichier du serveur définit {keys}. Cela prime sur un envoi, tant que ce n’est pas retiré.",
   receiving: "Envoi de l’extrait. Gardez cet onglet ouvert.",
@@ -23,7 +24,9 @@ export const fr: Translation<typeof en> = {
   choose_file: "Choisir un fichier",
   draw_how: "Déplacez les coins. Appuyez sur la carte pour en ajouter un.",
   radius: "Rayon en km",
+  radius_miles: "Rayon en miles",
   radius_range: "Saisissez de 0,5 à 50.",
+  radius_range_miles: "Saisissez de 0,5 à 31.",
   centre: "Centre de la ville",
   make: "Créer la carte",
   leave_outside: "Les laisser dehors",
@@ -47,6 +50,7 @@ export const fr: Translation<typeof en> = {
   why_no_boundary: "Cette limite est inutilisable. Il faut des polygones de 20 000 coins au plus.",
   why_centre_outside: "Le centre est en dehors. Choisissez une limite qui le contient.",
   why_too_wide: "La limite va à plus de 100 km du centre. Réduisez-la.",
+  why_too_wide_miles: "La limite va à plus de 62 mi du centre. Réduisez-la.",
   why_restaurants_outside:
     "Ces restaurants sont en dehors et ne pourraient plus enregistrer leur profil. Élargissez la limite.",
 };

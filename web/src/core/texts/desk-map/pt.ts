@@ -6,6 +6,7 @@ export const pt: Translation<typeof en> = {
   choose_extract: "Escolher um extrato",
   in_use: "O mapa está pronto",
   counts: "Ruas: {streets}. Moradas: {addresses}. Vias: {km} km.",
+  counts_miles: "Ruas: {streets}. Moradas: {addresses}. Vias: {km} mi.",
   in_file:
     "O ficheiro do servidor define {keys}. Isso prevalece sobre um envio, até ser removido de lá.",
   receiving: "A enviar o extrato. Mantenha este separador aberto.",
@@ -23,7 +24,9 @@ export const pt: Translation<typeof en> = {
   choose_file: "Escolher um ficheiro",
   draw_how: "Arraste os cantos. Toque no mapa para acrescentar um.",
   radius: "Raio em km",
+  radius_miles: "Raio em milhas",
   radius_range: "Indique de 0,5 a 50.",
+  radius_range_miles: "Indique de 0,5 a 31.",
   centre: "Centro da cidade",
   make: "Criar o mapa",
   leave_outside: "Deixá-los de fora",
@@ -46,6 +49,7 @@ export const pt: Translation<typeof en> = {
   why_no_boundary: "Este limite não serve. Precisa de polígonos com 20 000 cantos no máximo.",
   why_centre_outside: "O centro fica de fora. Escolha um limite que o inclua.",
   why_too_wide: "O limite vai a mais de 100 km do centro. Escolha um menor.",
+  why_too_wide_miles: "O limite vai a mais de 62 mi do centro. Escolha um menor.",
   why_restaurants_outside:
     "Estes restaurantes ficam de fora e deixariam de poder guardar o perfil. Alargue o limite.",
 };

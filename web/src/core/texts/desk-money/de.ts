@@ -184,4 +184,5 @@ export const de: Translation<typeof en> = {
   restricted: "Stripe hat die Auszahlungen dieses Kontos gestoppt. Der Inhaber wurde informiert.",
   account_restricted:
     "Stripe hat die Auszahlungen dieses Kontos gestoppt. Der Inhaber wurde informiert.",
+  costs: "Kosten je Restaurant",
 };

@@ -179,4 +179,5 @@ export const en = {
   flag_unconfirmed_contact: "Contact not confirmed",
   restricted: "Stripe has stopped the payouts of this account, and its owner was told.",
   account_restricted: "Stripe has stopped the payouts of this account, and its owner was told.",
+  costs: "Restaurants' costs",
 } as const;

@@ -177,4 +177,5 @@ export const es: Translation<typeof en> = {
   flag_unconfirmed_contact: "Contacto sin confirmar",
   restricted: "Stripe ha detenido los pagos de esta cuenta. Se ha avisado al propietario.",
   account_restricted: "Stripe ha detenido los pagos de esta cuenta. Se ha avisado al propietario.",
+  costs: "Coste por restaurante",
 };

@@ -184,4 +184,5 @@ export const fr: Translation<typeof en> = {
   flag_unconfirmed_contact: "Contact non confirmé",
   restricted: "Stripe a suspendu les versements de ce compte. Le propriétaire est prévenu.",
   account_restricted: "Stripe a suspendu les versements de ce compte. Le propriétaire est prévenu.",
+  costs: "Coût par restaurant",
 };

@@ -181,4 +181,5 @@ export const pt: Translation<typeof en> = {
   flag_unconfirmed_contact: "Contacto não confirmado",
   restricted: "A Stripe suspendeu os pagamentos desta conta. O proprietário foi avisado.",
   account_restricted: "A Stripe suspendeu os pagamentos desta conta. O proprietário foi avisado.",
+  costs: "Custo por restaurante",
 };

@@ -23,6 +23,11 @@ export const de: Translation<typeof en> = {
   taxes_about: "Prüfen Sie die Sätze Ihres Landes für Speisen, Getränke und Gebühren.",
   fees: "Gebühren",
   fees_about: "Prüfen Sie, was Kunden und Restaurants zahlen und Kuriere verdienen.",
+  city_language: "Sprache der Stadt",
+  city_language_about:
+    "Schalten Sie sie vor der ersten Bestellung ein. Bis dahin sind Apps und Belege englisch.",
+  alcohol_age: "Alter für Alkohol",
+  alcohol_age_about: "Alkohol wird hier ab 18 verkauft, in Ihrem Land gilt aber ein höheres Alter.",
   cash_limit: "Bargeldgrenze",
   cash_limit_about:
     "Begrenzen Sie Barbestellungen von Kunden, die ihren Kontakt nicht bestätigt haben.",
@@ -96,6 +101,9 @@ export const de: Translation<typeof en> = {
   standard_rate: "Speisen, Standard",
   general_rate: "Alkohol, Gebühren und Provision",
   usual_taxes: "Üblich in Ihrem Land",
+  tax_rate_unknown:
+    "fd kennt den Satz dieses Ortes nicht. Geben Sie ihn vor der Eröffnung ein. Der Satz unten ist nur ein Platzhalter.",
+  tax_rate: "der Steuersatz Ihrer Stadt",
   usual_taxes_about:
     "Stand: {date}. Gesetze ändern sich, fragen Sie daher Ihre Steuerberatung. Für alkoholfreie Getränke kann der höhere Satz gelten, den Restaurants in ihrer Speisekarte wählen.",
   use_usual: "Diese Sätze übernehmen",

@@ -22,6 +22,11 @@ export const en = {
   taxes_about: "Check the rates for food, drinks and fees in your country.",
   fees: "Fees",
   fees_about: "Check what customers and restaurants pay, and what couriers earn.",
+  city_language: "Language of the city",
+  city_language_about:
+    "Switch it on before the first order. Until then, apps and receipts are in English.",
+  alcohol_age: "Age for alcohol",
+  alcohol_age_about: "Alcohol is sold from 18 here, but your country has a higher age.",
   cash_limit: "Cash limit",
   cash_limit_about: "Limit the cash orders of customers who have not confirmed their contact.",
   availability: "Orders without a courier",
@@ -91,6 +96,9 @@ export const en = {
   standard_rate: "Food, standard",
   general_rate: "Alcohol, fees and commission",
   usual_taxes: "Usual in your country",
+  tax_rate_unknown:
+    "fd does not know the rate of this place. Enter it before you open. The one below is only a placeholder.",
+  tax_rate: "the tax rate of your city",
   usual_taxes_about:
     "As of {date}. Laws change, so ask your tax adviser. Soft drinks may need the higher rate, which restaurants choose in their menu.",
   use_usual: "Use these rates",

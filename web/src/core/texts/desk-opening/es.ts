@@ -23,6 +23,11 @@ export const es: Translation<typeof en> = {
   taxes_about: "Revise los tipos de su país para comida, bebidas y gastos.",
   fees: "Gastos",
   fees_about: "Revise qué pagan clientes y restaurantes, y qué ganan los repartidores.",
+  city_language: "Idioma de la ciudad",
+  city_language_about:
+    "Actívelo antes del primer pedido. Hasta entonces, las apps y los recibos están en inglés.",
+  alcohol_age: "Edad para el alcohol",
+  alcohol_age_about: "Aquí se vende alcohol desde los 18, pero en su país la edad es mayor.",
   cash_limit: "Límite de efectivo",
   cash_limit_about: "Limite los pedidos en efectivo de clientes que no han confirmado su contacto.",
   availability: "Pedidos sin repartidor",
@@ -92,6 +97,9 @@ export const es: Translation<typeof en> = {
   standard_rate: "Comida, estándar",
   general_rate: "Alcohol, gastos y comisión",
   usual_taxes: "Lo habitual en su país",
+  tax_rate_unknown:
+    "fd no conoce el tipo de este lugar. Escríbalo antes de abrir. El de abajo es solo provisional.",
+  tax_rate: "el tipo impositivo de su ciudad",
   usual_taxes_about:
     "A fecha de {date}. Las leyes cambian, así que consulte a su asesor fiscal. Los refrescos pueden llevar el tipo más alto, que los restaurantes eligen en su carta.",
   use_usual: "Usar estos tipos",

@@ -23,6 +23,12 @@ export const fr: Translation<typeof en> = {
   taxes_about: "Vérifiez les taux de votre pays pour les plats, boissons et frais.",
   fees: "Frais",
   fees_about: "Vérifiez ce que paient clients et restaurants, et ce que gagnent les livreurs.",
+  city_language: "Langue de la ville",
+  city_language_about:
+    "Activez-la avant la première commande. D’ici là, les applis et les reçus sont en anglais.",
+  alcohol_age: "Âge pour l’alcool",
+  alcohol_age_about:
+    "L’alcool est vendu ici dès 18 ans, mais l’âge est plus élevé dans votre pays.",
   cash_limit: "Plafond des espèces",
   cash_limit_about:
     "Plafonnez les commandes en espèces des clients qui n’ont pas confirmé leur contact.",
@@ -95,6 +101,9 @@ export const fr: Translation<typeof en> = {
   standard_rate: "Plats, standard",
   general_rate: "Alcool, frais et commission",
   usual_taxes: "Taux usuels dans votre pays",
+  tax_rate_unknown:
+    "fd ne connaît pas le taux de ce lieu. Saisissez-le avant d’ouvrir. Celui ci-dessous est provisoire.",
+  tax_rate: "le taux de taxe de votre ville",
   usual_taxes_about:
     "Au {date}. Les lois changent, consultez donc votre conseiller fiscal. Les boissons sans alcool peuvent relever d’un autre taux, que les restaurants choisissent dans leur menu.",
   use_usual: "Utiliser ces taux",

@@ -23,6 +23,11 @@ export const pt: Translation<typeof en> = {
   taxes_about: "Verifique o IVA do seu país para comida, bebidas e serviços.",
   fees: "Taxas",
   fees_about: "Verifique o que pagam clientes e restaurantes e o que ganham os estafetas.",
+  city_language: "Idioma da cidade",
+  city_language_about:
+    "Ative-o antes da primeira encomenda. Até lá, as apps e os recibos estão em inglês.",
+  alcohol_age: "Idade para o álcool",
+  alcohol_age_about: "Aqui vende-se álcool a partir dos 18, mas no seu país a idade é superior.",
   cash_limit: "Limite de dinheiro",
   cash_limit_about: "Limite as encomendas em dinheiro de clientes que não confirmaram o contacto.",
   availability: "Encomendas sem estafeta",
@@ -93,6 +98,9 @@ export const pt: Translation<typeof en> = {
   standard_rate: "Comida, padrão",
   general_rate: "Álcool, taxas e comissão",
   usual_taxes: "Habitual no seu país",
+  tax_rate_unknown:
+    "O fd não conhece a taxa deste local. Indique-a antes de abrir. A que está abaixo é apenas provisória.",
+  tax_rate: "a taxa de imposto da sua cidade",
   usual_taxes_about:
     "Em {date}. As leis mudam, por isso consulte o seu contabilista. Os refrigerantes podem ter a taxa mais alta, que os restaurantes escolhem no seu menu.",
   use_usual: "Usar estas taxas",

@@ -37,6 +37,10 @@ export const de: Translation<typeof en> = {
   get_month: "Bücher herunterladen",
   get_tables: "Nur die Tabellen",
   sellers: "Jahresmeldung der Anbieter (DAC7)",
+  tax_number: "Steuernummer Ihrer Firma, für die XML-Datei",
+  sellers_lack:
+    "Anbieter ohne vollständige Steuerdaten ({count}): {names}. Tragen Sie diese auf deren Seiten unter Personen ein.",
+  without_them: "{year} ohne sie herunterladen",
   sellers_about:
-    "Fällig am 31. Januar, im Formular Ihres Landes. Die Spalte details_missing zeigt, wer noch Steuerdaten eingeben muss.",
+    "Fällig am 31. Januar. Die XML-Datei folgt dem Format der OECD. In der Tabelle zeigt die Spalte details_missing, wer noch Steuerdaten eingeben muss.",
 };

@@ -34,6 +34,10 @@ export const en = {
   get_month: "Download the books",
   get_tables: "Only the tables",
   sellers: "Yearly report on sellers (DAC7)",
+  tax_number: "Your company's tax number, for the XML file",
+  sellers_lack:
+    "Sellers without complete tax details ({count}): {names}. Enter them on their pages under People.",
+  without_them: "Download {year} without them",
   sellers_about:
-    "Due on 31 January, in your country's own form. The column details_missing shows who must still enter tax details.",
+    "Due on 31 January. The XML file follows the OECD's format. In the table, the column details_missing shows who must still enter tax details.",
 } as const;

@@ -37,6 +37,10 @@ export const es: Translation<typeof en> = {
   get_month: "Descargar las cuentas",
   get_tables: "Solo las tablas",
   sellers: "Informe anual de vendedores (DAC7)",
+  tax_number: "Número fiscal de su empresa, para el archivo XML",
+  sellers_lack:
+    "Vendedores sin datos fiscales completos ({count}): {names}. Introdúzcalos en sus páginas, en Personas.",
+  without_them: "Descargar {year} sin ellos",
   sellers_about:
-    "Vence el 31 de enero, en el modelo de su país. La columna details_missing indica a quién le faltan datos fiscales.",
+    "Vence el 31 de enero. El archivo XML sigue el formato de la OCDE. En la tabla, la columna details_missing indica a quién le faltan datos fiscales.",
 };

@@ -37,6 +37,10 @@ export const fr: Translation<typeof en> = {
   get_month: "Télécharger les comptes",
   get_tables: "Seulement les tableaux",
   sellers: "Déclaration annuelle des vendeurs (DAC7)",
+  tax_number: "Numéro fiscal de votre entreprise, pour le fichier XML",
+  sellers_lack:
+    "Vendeurs sans données fiscales complètes ({count}) : {names}. Saisissez-les sur leurs pages, sous Personnes.",
+  without_them: "Télécharger {year} sans eux",
   sellers_about:
-    "À rendre le 31 janvier, au format de votre pays. La colonne details_missing montre qui doit encore saisir ses données.",
+    "À rendre le 31 janvier. Le fichier XML suit le format de l’OCDE. Dans le tableau, la colonne details_missing montre qui doit encore saisir ses données.",
 };

@@ -37,6 +37,10 @@ export const pt: Translation<typeof en> = {
   get_month: "Descarregar as contas",
   get_tables: "Só as tabelas",
   sellers: "Relatório anual de vendedores (DAC7)",
+  tax_number: "Número fiscal da sua empresa, para o ficheiro XML",
+  sellers_lack:
+    "Vendedores sem dados fiscais completos ({count}): {names}. Introduza-os nas suas páginas, em Pessoas.",
+  without_them: "Descarregar {year} sem eles",
   sellers_about:
-    "Entrega até 31 de janeiro, no modelo do seu país. A coluna details_missing mostra a quem faltam dados fiscais.",
+    "Entrega até 31 de janeiro. O ficheiro XML segue o formato da OCDE. Na tabela, a coluna details_missing mostra a quem faltam dados fiscais.",
 };

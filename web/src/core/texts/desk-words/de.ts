@@ -225,4 +225,13 @@ export const de: Translation<typeof en> = {
   cause_restricted: "Betrieb gesperrt oder nicht freigegeben",
   cause_undeliverable: "außerhalb der Zonen",
   cause_missed: "zu spät für die Buchung",
+  need_hours_to_check: "Eine Schicht wurde nicht beendet",
+  need_check_expires: "Ein Dokument läuft ab",
+  check_licence: "Lizenz oder Führerschein",
+  check_insurance: "Versicherung",
+  check_work_permit: "Arbeitserlaubnis",
+  check_vehicle: "Fahrzeug",
+  check_hygiene: "Hygiene",
+  check_alcohol: "Alkohol",
+  check_other: "Sonstiges",
 };

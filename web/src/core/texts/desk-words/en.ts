@@ -235,4 +235,13 @@ export const en = {
   cause_restricted: "shop banned or not approved",
   cause_undeliverable: "outside the zones",
   cause_missed: "too late to book",
+  need_hours_to_check: "A shift was not ended",
+  need_check_expires: "A document expires",
+  check_licence: "Licence",
+  check_insurance: "Insurance",
+  check_work_permit: "Work permit",
+  check_vehicle: "Vehicle",
+  check_hygiene: "Hygiene",
+  check_alcohol: "Alcohol",
+  check_other: "Other",
 } as const;

@@ -225,4 +225,13 @@ export const es: Translation<typeof en> = {
   cause_restricted: "comercio bloqueado o sin aprobar",
   cause_undeliverable: "fuera de las zonas",
   cause_missed: "tarde para reservar",
+  need_hours_to_check: "Un turno quedó sin terminar",
+  need_check_expires: "Un documento caduca",
+  check_licence: "Licencia o carné",
+  check_insurance: "Seguro",
+  check_work_permit: "Permiso de trabajo",
+  check_vehicle: "Vehículo",
+  check_hygiene: "Higiene",
+  check_alcohol: "Alcohol",
+  check_other: "Otro",
 };

@@ -226,4 +226,13 @@ export const fr: Translation<typeof en> = {
   cause_restricted: "commerce bloqué ou non approuvé",
   cause_undeliverable: "hors des zones",
   cause_missed: "trop tard pour réserver",
+  need_hours_to_check: "Un service n’a pas été terminé",
+  need_check_expires: "Un document expire",
+  check_licence: "Licence ou permis",
+  check_insurance: "Assurance",
+  check_work_permit: "Permis de travail",
+  check_vehicle: "Véhicule",
+  check_hygiene: "Hygiène",
+  check_alcohol: "Alcool",
+  check_other: "Autre",
 };

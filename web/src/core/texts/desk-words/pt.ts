@@ -225,4 +225,13 @@ export const pt: Translation<typeof en> = {
   cause_restricted: "loja bloqueada ou não aprovada",
   cause_undeliverable: "fora das zonas",
   cause_missed: "tarde para reservar",
+  need_hours_to_check: "Um turno ficou por terminar",
+  need_check_expires: "Um documento expira",
+  check_licence: "Licença ou carta",
+  check_insurance: "Seguro",
+  check_work_permit: "Autorização de trabalho",
+  check_vehicle: "Veículo",
+  check_hygiene: "Higiene",
+  check_alcohol: "Álcool",
+  check_other: "Outro",
 };

@@ -39,6 +39,7 @@ export const de: Translation<typeof en> = {
     "Erlauben Sie sie über das Symbol neben der Adresse und für diesen Browser in den Einstellungen des Computers.",
   location: "Standort",
   location_found: "Auf {metres} m genau, nach {seconds} s.",
+  location_found_miles: "Auf {metres} ft genau, nach {seconds} s.",
   location_tracker: "Bei ausgeschaltetem Bildschirm sendet nur eine Tracker-App Positionen.",
   location_outside: "Testen Sie dann im Freien erneut.",
   location_apple:

@@ -36,6 +36,7 @@ export const en = {
     "Allow them under the icon beside the address, and for this browser in the computer’s settings.",
   location: "Location",
   location_found: "Accurate to {metres} m, after {seconds} s.",
+  location_found_miles: "Accurate to {metres} ft, after {seconds} s.",
   location_tracker: "With the screen off, only a tracker app sends positions.",
   location_outside: "Then try again outdoors.",
   location_apple:

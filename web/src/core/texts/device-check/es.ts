@@ -38,6 +38,7 @@ export const es: Translation<typeof en> = {
     "Permítalas en el icono junto a la dirección, y para este navegador en los ajustes del ordenador.",
   location: "Ubicación",
   location_found: "Precisión de {metres} m, tras {seconds} s.",
+  location_found_miles: "Precisión de {metres} ft, tras {seconds} s.",
   location_tracker: "Con la pantalla apagada, solo un rastreador envía posiciones.",
   location_outside: "Luego pruebe de nuevo al aire libre.",
   location_apple:

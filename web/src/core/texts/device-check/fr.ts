@@ -38,6 +38,7 @@ export const fr: Translation<typeof en> = {
     "Autorisez-les via l’icône près de l’adresse, et pour ce navigateur dans les réglages de l’ordinateur.",
   location: "Position",
   location_found: "Précise à {metres} m, après {seconds} s.",
+  location_found_miles: "Précise à {metres} ft, après {seconds} s.",
   location_tracker: "Écran éteint, seul un traceur envoie la position.",
   location_outside: "Réessayez ensuite dehors.",
   location_apple:

@@ -38,6 +38,7 @@ export const pt: Translation<typeof en> = {
     "Permita-as no ícone junto ao endereço e, para este navegador, nas definições do computador.",
   location: "Localização",
   location_found: "Precisão de {metres} m, após {seconds} s.",
+  location_found_miles: "Precisão de {metres} ft, após {seconds} s.",
   location_tracker: "Com o ecrã desligado, só um localizador envia posições.",
   location_outside: "Depois teste de novo ao ar livre.",
   location_apple:

@@ -139,7 +139,15 @@ export const fr: Translation<typeof en> = {
   file_codes_hint: "Les codes varient d’une carte à l’autre. Comparez chacun à votre légende.",
   code_nothing: "Ni allergène ni régime",
   codes_confirm: "Confirmer ces significations",
-  file_alcohol: "Vérifier l’âge pour les boissons qui semblent alcoolisées",
+  file_alcohol: "Alcool",
+  file_alcohol_hint:
+    "L’âge n’est vérifié que pour les plats avec alcool. Comparez chaque rubrique à votre carte. Un import ne retire jamais la vérification d’un plat qui est déjà sur la carte.",
+  file_alcohol_yes: "Avec alcool",
+  file_alcohol_no: "Sans alcool",
+  file_alcohol_some: "En partie avec alcool",
+  file_alcohol_count: "Avec alcool : {marked} sur {all}",
+  file_alcohol_right: "Tout ce qui contient de l’alcool est marqué",
+  file_no_category: "Sans rubrique",
   alcohol_named:
     "Le texte évoque de l’alcool. Sans cette mention, personne ne vérifie l’âge du client.",
   alcohol_mark: "Marquer comme alcool",

@@ -67,4 +67,12 @@ export const de: Translation<typeof en> = {
   rest: "MwSt. auf Gebühren, Gutscheine, Erstattungen und Sonstiges",
   item_own_delivery: "Eigene Lieferungen",
   item_courier_fees: "Kuriere auf Abruf",
+  profit_of_one: "ohne MwSt., vor Kartengebühren und etwaigen Löhnen",
+  employees: "Angestellte Kuriere, {time}",
+  employees_about: "In den Zeilen der Restaurants fehlen {amount} für angestellte Kuriere.",
+  shifts_to_check: {
+    one: "Eine Schicht wurde wohl nicht beendet. Bis zur Korrektur ist der Gewinn zu niedrig.",
+    other:
+      "{count} Schichten wurden wohl nicht beendet. Bis zur Korrektur ist der Gewinn zu niedrig.",
+  },
 };

@@ -62,4 +62,12 @@ export const en = {
   rest: "VAT on fees, coupons, refunds and the rest",
   item_own_delivery: "Own deliveries",
   item_courier_fees: "Couriers on request",
+  profit_of_one: "without VAT, before card fees and any wages",
+  employees: "Employed couriers, {time}",
+  employees_about: "The restaurants' rows do not include {amount} for employed couriers.",
+  shifts_to_check: {
+    one: "One shift was probably not ended. The profit is too low until it is corrected.",
+    other:
+      "{count} shifts were probably not ended. The profit is too low until they are corrected.",
+  },
 } as const;

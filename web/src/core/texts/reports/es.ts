@@ -66,4 +66,11 @@ export const es: Translation<typeof en> = {
   rest: "IVA de los gastos, cupones, reembolsos y otros",
   item_own_delivery: "Repartos propios",
   item_courier_fees: "Repartidores a petición",
+  profit_of_one: "sin IVA, antes de gastos de tarjeta y salarios",
+  employees: "Repartidores con contrato, {time}",
+  employees_about: "Las filas de restaurantes no incluyen {amount} de repartidores con contrato.",
+  shifts_to_check: {
+    one: "Un turno parece sin terminar. El beneficio sale bajo hasta corregirlo.",
+    other: "{count} turnos parecen sin terminar. El beneficio sale bajo hasta corregirlos.",
+  },
 };

@@ -68,4 +68,12 @@ export const fr: Translation<typeof en> = {
   rest: "TVA sur les frais, codes promo, remboursements et divers",
   item_own_delivery: "Livraisons du restaurant",
   item_courier_fees: "Coursiers à la demande",
+  profit_of_one: "HT, avant frais de carte et salaires",
+  employees: "Livreurs salariés, {time}",
+  employees_about: "Les lignes des restaurants n’incluent pas {amount} de livreurs salariés.",
+  shifts_to_check: {
+    one: "Un service semble non terminé. Le bénéfice est sous-estimé d’ici sa correction.",
+    other:
+      "{count} services semblent non terminés. Le bénéfice est sous-estimé d’ici leur correction.",
+  },
 };

@@ -65,4 +65,11 @@ export const pt: Translation<typeof en> = {
   rest: "IVA das taxas, cupões, reembolsos e outros",
   item_own_delivery: "Entregas próprias",
   item_courier_fees: "Estafetas a pedido",
+  profit_of_one: "sem IVA, antes das taxas de cartão e salários",
+  employees: "Estafetas com contrato, {time}",
+  employees_about: "As linhas dos restaurantes não incluem {amount} de estafetas com contrato.",
+  shifts_to_check: {
+    one: "Um turno parece por terminar. O lucro fica baixo até ser corrigido.",
+    other: "{count} turnos parecem por terminar. O lucro fica baixo até serem corrigidos.",
+  },
 };

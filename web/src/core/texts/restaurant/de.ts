@@ -10,6 +10,7 @@ export const de: Translation<typeof en> = {
   cuisines: "Küchen",
   find_cuisine: "Andere Küche suchen",
   address: "Straße und Hausnummer",
+  address_number_first: "Hausnummer und Straße",
   outside: "Dieser Ort liegt außerhalb der Stadt. Bitte prüfen.",
   business: "Kontakt und Firma",
   business_hint: "Diese Angaben sind öffentlich.",

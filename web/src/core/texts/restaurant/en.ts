@@ -9,6 +9,7 @@ export const en = {
   cuisines: "Cuisines",
   find_cuisine: "Find another cuisine",
   address: "Street and number",
+  address_number_first: "Number and street",
   outside: "This place is outside the city. Please check it.",
   business: "Contact and business",
   business_hint: "Customers can see these details.",

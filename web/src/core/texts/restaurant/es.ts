@@ -10,6 +10,7 @@ export const es: Translation<typeof en> = {
   cuisines: "Tipos de cocina",
   find_cuisine: "Buscar otro tipo de cocina",
   address: "Calle y número",
+  address_number_first: "Número y calle",
   outside: "Este lugar está fuera de la ciudad. Compruébelo.",
   business: "Contacto y empresa",
   business_hint: "Los clientes pueden ver estos datos.",

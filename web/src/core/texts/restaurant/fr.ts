@@ -10,6 +10,7 @@ export const fr: Translation<typeof en> = {
   cuisines: "Types de cuisine",
   find_cuisine: "Chercher une autre cuisine",
   address: "Rue et numéro",
+  address_number_first: "Numéro et rue",
   outside: "Ce lieu est en dehors de la ville. Vérifiez-le.",
   business: "Contact et entreprise",
   business_hint: "Les clients peuvent voir ces informations.",

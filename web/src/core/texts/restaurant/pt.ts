@@ -10,6 +10,7 @@ export const pt: Translation<typeof en> = {
   cuisines: "Tipos de cozinha",
   find_cuisine: "Procurar outro tipo de cozinha",
   address: "Rua e número",
+  address_number_first: "Número e rua",
   outside: "Este local fica fora da cidade. Verifique-o.",
   business: "Contacto e empresa",
   business_hint: "Os clientes podem ver estes dados.",

@@ -26,6 +26,8 @@ export const de: Translation<typeof en> = {
   vehicle: "höchstens {orders} zugleich, {near} zum Restaurant und {far} zur Tür",
   pay_title: "Vergütung",
   pay: "Eine Lieferung bringt {base} und {per_km} je Kilometer, eine Leerfahrt {callout}. Für eine späte oder verlorene Bestellung wird nur etwas einbehalten, wenn ein Mensch es bestätigt. Eine von Ihnen verursachte Erstattung kostet höchstens {loss} der Vergütung dieser Lieferung.",
+  pay_miles:
+    "Eine Lieferung bringt {base} und {per_km} je Meile, eine Leerfahrt {callout}. Für eine späte oder verlorene Bestellung wird nur etwas einbehalten, wenn ein Mensch es bestätigt. Eine von Ihnen verursachte Erstattung kostet höchstens {loss} der Vergütung dieser Lieferung.",
   position_title: "Ihr Standort",
   position:
     "Wir nutzen Ihren Standort nur während der Schicht oder einer Lieferung. Dann sieht ihn unsere Zentrale, Kunde und Restaurant während ihrer Bestellung. Der Weg einer Lieferung bleibt {trail_days} Tage gespeichert. Ein Programm sucht nach Zeichen gefälschter Standorte.",
@@ -46,6 +48,7 @@ export const de: Translation<typeof en> = {
   pay_waits:
     "Vergütung, für die kein Geld eingegangen ist, kann vor der Auszahlung auf eine Prüfung warten.",
   short_pay: "Sie verdienen {base} je Lieferung und {per_km} je Kilometer.",
+  short_pay_miles: "Sie verdienen {base} je Lieferung und {per_km} je Meile.",
   short_system:
     "Software macht die Angebote, verfolgt Ihren Standort bei der Arbeit und führt eine Qualitätswertung. Entscheidungen können Sie von einem Menschen prüfen lassen.",
   read_all: "Alle Regeln lesen",

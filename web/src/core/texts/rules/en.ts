@@ -23,6 +23,8 @@ export const en = {
   vehicle: "at most {orders} at once, {near} to the restaurant and {far} to the door",
   pay_title: "Pay",
   pay: "A delivery pays {base}, and {per_km} for each kilometre. A wasted trip pays {callout}. Pay for a late or lost order is withheld only if a person confirms it. A refund that is your fault takes at most {loss} of that delivery's pay.",
+  pay_miles:
+    "A delivery pays {base}, and {per_km} for each mile. A wasted trip pays {callout}. Pay for a late or lost order is withheld only if a person confirms it. A refund that is your fault takes at most {loss} of that delivery's pay.",
   position_title: "Your position",
   position:
     "We use your position only while you are on shift or have a delivery. Our operators see it then, and the customer and the restaurant during their order. The way of a delivery is kept for {trail_days} days. A program looks for signs of faked positions.",
@@ -41,6 +43,7 @@ export const en = {
   unfit: "You were off shift, paused, or without a recent position.",
   pay_waits: "Pay for which no money came in can wait for a check before it is paid out.",
   short_pay: "You earn {base} for each delivery and {per_km} for each kilometre.",
+  short_pay_miles: "You earn {base} for each delivery and {per_km} for each mile.",
   short_system:
     "Software makes the offers, follows your position while you work, and keeps a quality score. You can ask a person to review a decision.",
   read_all: "Read all rules",

@@ -26,6 +26,8 @@ export const es: Translation<typeof en> = {
   vehicle: "como máximo {orders} a la vez, {near} al restaurante y {far} a la puerta",
   pay_title: "Pago",
   pay: "Una entrega paga {base}, y {per_km} por kilómetro. Un viaje en vano paga {callout}. El pago de un pedido tardío o perdido solo se retiene si lo confirma una persona. Un reembolso por su culpa resta como máximo el {loss} del pago de esa entrega.",
+  pay_miles:
+    "Una entrega paga {base}, y {per_km} por milla. Un viaje en vano paga {callout}. El pago de un pedido tardío o perdido solo se retiene si lo confirma una persona. Un reembolso por su culpa resta como máximo el {loss} del pago de esa entrega.",
   position_title: "Su posición",
   position:
     "Solo usamos su posición durante el turno o una entrega. La ven nuestros operadores, y el cliente y el restaurante durante su pedido. El recorrido de una entrega se guarda {trail_days} días. Un programa busca señales de posiciones falsas.",
@@ -44,6 +46,7 @@ export const es: Translation<typeof en> = {
   unfit: "Estaba fuera de turno, en pausa o sin posición reciente.",
   pay_waits: "El pago por el que no entró dinero puede esperar una comprobación antes de abonarse.",
   short_pay: "Gana {base} por entrega y {per_km} por kilómetro.",
+  short_pay_miles: "Gana {base} por entrega y {per_km} por milla.",
   short_system:
     "Un programa hace las ofertas, sigue su posición mientras trabaja y lleva una puntuación de calidad. Puede pedir que una persona revise una decisión.",
   read_all: "Leer todas las reglas",

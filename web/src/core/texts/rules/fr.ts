@@ -26,6 +26,8 @@ export const fr: Translation<typeof en> = {
   vehicle: "au plus {orders} à la fois, {near} jusqu'au restaurant et {far} jusqu'à la porte",
   pay_title: "Rémunération",
   pay: "Une livraison rapporte {base}, et {per_km} par kilomètre. Un trajet inutile rapporte {callout}. Pour une commande tardive ou perdue, rien n'est retenu sans la confirmation d'une personne. Un remboursement par votre faute retire au plus {loss} de la rémunération de cette livraison.",
+  pay_miles:
+    "Une livraison rapporte {base}, et {per_km} par mile. Un trajet inutile rapporte {callout}. Pour une commande tardive ou perdue, rien n'est retenu sans la confirmation d'une personne. Un remboursement par votre faute retire au plus {loss} de la rémunération de cette livraison.",
   position_title: "Votre position",
   position:
     "Nous n'utilisons votre position que pendant un service ou une livraison. Nos opérateurs la voient alors, ainsi que le client et le restaurant pendant leur commande. Le trajet d'une livraison est gardé {trail_days} jours. Un programme cherche les signes de fausses positions.",
@@ -45,6 +47,7 @@ export const fr: Translation<typeof en> = {
   unfit: "Vous étiez hors service, en pause ou sans position récente.",
   pay_waits: "Une rémunération sans argent encaissé peut attendre un contrôle avant son versement.",
   short_pay: "Vous gagnez {base} par livraison et {per_km} par kilomètre.",
+  short_pay_miles: "Vous gagnez {base} par livraison et {per_km} par mile.",
   short_system:
     "Un logiciel fait les offres, suit votre position pendant le travail et tient une note de qualité. Vous pouvez faire réexaminer une décision par une personne.",
   read_all: "Lire toutes les règles",

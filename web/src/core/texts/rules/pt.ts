@@ -26,6 +26,8 @@ export const pt: Translation<typeof en> = {
   vehicle: "no máximo {orders} de cada vez, {near} até ao restaurante e {far} até à porta",
   pay_title: "Pagamento",
   pay: "Uma entrega paga {base}, e {per_km} por quilómetro. Uma viagem em vão paga {callout}. O pagamento de uma encomenda atrasada ou perdida só é retido se uma pessoa o confirmar. Um reembolso por culpa sua tira no máximo {loss} do pagamento dessa entrega.",
+  pay_miles:
+    "Uma entrega paga {base}, e {per_km} por milha. Uma viagem em vão paga {callout}. O pagamento de uma encomenda atrasada ou perdida só é retido se uma pessoa o confirmar. Um reembolso por culpa sua tira no máximo {loss} do pagamento dessa entrega.",
   position_title: "A sua posição",
   position:
     "Só usamos a sua posição durante o turno ou uma entrega. Veem-na os nossos operadores, e o cliente e o restaurante durante a encomenda. O percurso de uma entrega fica guardado {trail_days} dias. Um programa procura sinais de posições falsas.",
@@ -44,6 +46,7 @@ export const pt: Translation<typeof en> = {
   pay_waits:
     "Um pagamento para o qual não entrou dinheiro pode aguardar uma verificação antes de ser feito.",
   short_pay: "Ganha {base} por entrega e {per_km} por quilómetro.",
+  short_pay_miles: "Ganha {base} por entrega e {per_km} por milha.",
   short_system:
     "Um programa faz as ofertas, segue a sua posição enquanto trabalha e mantém uma pontuação de qualidade. Pode pedir que uma pessoa reveja uma decisão.",
   read_all: "Ler todas as regras",

@@ -30,4 +30,10 @@ export const de: Translation<typeof en> = {
   add: "Ankündigen",
   overlaps:
     "Das überschneidet sich mit einer anderen Schicht. Ändern Sie diese oder wählen Sie andere Zeiten.",
+  all_shifts: "Alle {count} Schichten",
+  my_rota: "Mein Dienstplan",
+  my_hours: "Meine Stunden",
+  tip: "Trinkgeld: {amount}",
+  besides_wages: "neben Ihrem Lohn",
+  by_the_hour: "Sie werden nach Stunden bezahlt, außerhalb der App. Trinkgeld gehört Ihnen.",
 };

@@ -26,4 +26,11 @@ export const en = {
   further: "Another shift",
   add: "Announce",
   overlaps: "This overlaps another shift. Change that one, or choose other times.",
+  all_shifts: "All {count} shifts",
+  my_rota: "My rota",
+  my_hours: "My hours",
+  tip: "Tip: {amount}",
+  besides_wages: "besides your wages",
+  by_the_hour:
+    "You are paid by the hour, outside this app, and not for each delivery. Tips are yours.",
 } as const;

@@ -29,4 +29,10 @@ export const es: Translation<typeof en> = {
   further: "Otro turno",
   add: "Anunciar",
   overlaps: "Se solapa con otro turno. Cambie ese o elija otras horas.",
+  all_shifts: "Los {count} turnos",
+  my_rota: "Mi cuadrante",
+  my_hours: "Mis horas",
+  tip: "Propina: {amount}",
+  besides_wages: "además del salario",
+  by_the_hour: "Cobra por horas, fuera de esta app, y no por entrega. Las propinas son suyas.",
 };

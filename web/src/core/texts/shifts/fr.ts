@@ -29,4 +29,10 @@ export const fr: Translation<typeof en> = {
   further: "Autre service",
   add: "Annoncer",
   overlaps: "Cela chevauche un autre service. Modifiez-le ou changez les heures.",
+  all_shifts: "Les {count} services",
+  my_rota: "Mon planning",
+  my_hours: "Mes heures",
+  tip: "Pourboire : {amount}",
+  besides_wages: "en plus du salaire",
+  by_the_hour: "Vous êtes payé à l’heure, hors de cette app. Les pourboires sont pour vous.",
 };

@@ -29,4 +29,10 @@ export const pt: Translation<typeof en> = {
   further: "Outro turno",
   add: "Anunciar",
   overlaps: "Sobrepõe-se a outro turno. Altere esse ou escolha outras horas.",
+  all_shifts: "Todos os {count} turnos",
+  my_rota: "A minha escala",
+  my_hours: "As minhas horas",
+  tip: "Gorjeta: {amount}",
+  besides_wages: "além do salário",
+  by_the_hour: "Recebe à hora, fora desta app, e não por entrega. As gorjetas são suas.",
 };

@@ -4,10 +4,11 @@ import { type Signal, useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { call } from "../../../core/api/nodes.ts";
-import { count } from "../../../core/format.ts";
+import { count, longUnit } from "../../../core/format.ts";
 import type { BoundaryChoice, MapSurvey, Point } from "../../../core/schema.ts";
 import { t } from "../../../core/texts/desk-map/index.ts";
 import type { Ground } from "../../../map/tiles.ts";
+import { longSign } from "../../../screens/number.ts";
 import { Button } from "../../../ui/forms/button.tsx";
 import { OneOf } from "../../../ui/forms/choice.tsx";
 import { Field } from "../../../ui/forms/field.tsx";
@@ -39,7 +40,7 @@ const optionsOf = ({ survey, hasBoundary }: BoundaryForm) => [
   ...survey.areas.map(({ id, name, km2 }) => ({
     value: `${id}`,
     text: <bdi>{name}</bdi>,
-    end: `${count(km2, km2 < 10 ? 1 : 0)} km²`,
+    end: `${count((km2 * 1e6) / longUnit()[1] ** 2, km2 < 10 ? 1 : 0)} ${longSign()}²`,
   })),
   ...(["circle", "draw", "file"] as const).map((value) => ({ value, text: t(value) })),
 ];
@@ -48,11 +49,11 @@ export const BoundaryForm = (props: BoundaryForm) => {
   const { upload, survey, centre } = props;
   const options = optionsOf(props);
   const kind = useSignal(options[0]?.value ?? "circle");
-  const radius = useSignal(`${RADIUS_M.first / 1_000}`);
+  const radius = useSignal(`${Math.round(RADIUS_M.first / longUnit()[1])}`);
   const drawn = useSignal(circle(centre, RADIUS_M.first, 8));
   const file = useSignal<{ name: string; text: string } | undefined>(undefined);
   const ground = useMemo(() => sketchOf(survey), [upload]);
-  const metres = Math.round(Number(radius.value.replace(",", ".")) * 1_000);
+  const metres = Math.round(Number(radius.value.replace(",", ".")) * longUnit()[1]);
   const isRadius = metres >= RADIUS_M.least && metres <= RADIUS_M.most;
   const area = survey.areas.find(({ id }) => `${id}` === kind.value);
   const choices: Record<string, BoundaryChoice> = {

@@ -2,7 +2,7 @@
 
 import { useEffect } from "preact/hooks";
 import { answer } from "../../../core/api/nodes.ts";
-import { count, date, list, percent } from "../../../core/format.ts";
+import { count, date, list, longUnit, percent } from "../../../core/format.ts";
 import type { MapStatus, MapUpload, UploadedMap } from "../../../core/schema.ts";
 import { t } from "../../../core/texts/desk-map/index.ts";
 import { city, loadCity } from "../../../screens/city.ts";
@@ -38,7 +38,11 @@ const Failure = ({ of }: { of?: MapFailure | null }) =>
 
 const Current = ({ name, made_at, streets, addresses, roads_km }: UploadedMap) => {
   const centre = city().value?.centre;
-  const counts = { streets: count(streets), addresses: count(addresses), km: count(roads_km) };
+  const counts = {
+    streets: count(streets),
+    addresses: count(addresses),
+    km: count((roads_km * 1_000) / longUnit()[1]),
+  };
   return (
     <>
       <h3>{t("in_use")}</h3>

@@ -1,0 +1,9 @@
+import { speak } from "../speak.ts";
+import { de } from "./de.ts";
+import { en } from "./en.ts";
+import { es } from "./es.ts";
+import { fr } from "./fr.ts";
+import { pt } from "./pt.ts";
+
+/** Texts of the desk about the ages for alcohol and the form of papers. */
+export const t = speak({ de, en, es, fr, pt });

@@ -1,0 +1,9 @@
+import { speak } from "../speak.ts";
+import { de } from "./de.ts";
+import { en } from "./en.ts";
+import { es } from "./es.ts";
+import { fr } from "./fr.ts";
+import { pt } from "./pt.ts";
+
+/** Texts of the desk about rotas, replays, hours, documents and costs. They are loaded later. */
+export const t = speak({ de, en, es, fr, pt });

@@ -1,0 +1,3 @@
+export const en = {
+  all_day: "Open all day",
+} as const;
