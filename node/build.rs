@@ -89,7 +89,7 @@ fn read() -> Result<Files, Box<dyn Error>> {
         if !files.iter().any(|(name, _)| *name == wanted) {
             let what = format!(
                 "web/dist/{wanted} is missing: take web/dist from git, or run `cargo xtask web`, \
-                 which needs Node 20 or newer"
+                 which needs Node 26 or newer"
             );
             return Err(what.into());
         }

@@ -158,7 +158,6 @@ const check = async (page: Page, { name, size = PHONE }: GalleryPage): Promise<s
 const openTab = async (browser: Browser): Promise<Page> => {
   const page = await browser.newPage({ reducedMotion: "reduce" });
   page.setDefaultTimeout(PATIENCE_MS);
-  await page.addInitScript({ content: "globalThis.__name ??= (it) => it" });
   return page;
 };
 

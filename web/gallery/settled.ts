@@ -26,7 +26,7 @@ const isLoading = () => document.querySelector(".skeleton:not(.gallery *)") !== 
 
 /** Waits until no request is open, and nothing on the page loads or changes. */
 export const settled = async (): Promise<void> => {
-  for (let quiet = 0; quiet < QUIET_FRAMES; ) {
+  for (let quiet = 0; quiet < QUIET_FRAMES;) {
     const before = changes;
     await new Promise(requestAnimationFrame);
     quiet = requests === 0 && changes === before && !isLoading() ? quiet + 1 : 0;

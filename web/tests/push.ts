@@ -104,8 +104,6 @@ export const openPushDevice = async (look?: BrowserContextOptions, given?: Subsc
   const options = { ...launchOptions(), locale: "en-GB", ...look, permissions };
   const device = await chromium.launchPersistentContext(profile, options);
   device.setDefaultTimeout(PATIENCE_MS);
-  // The compiler `tsx` adds calls of this function to functions that a test sends to the page.
-  await device.addInitScript({ content: "globalThis.__name ??= (it) => it" });
   await fakeSubscriptions(device, given);
   const close = async () => {
     await device.close();

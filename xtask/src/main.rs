@@ -57,7 +57,7 @@ usage: cargo xtask <command>
   package           build an archive and a Debian package, with their checksums
                     `--programs DIR` packs programs that are built already
   prepare           check this machine and build RocksDB into the user's cache
-  web [--check]     lint, check, test and build the web apps; needs Node 20 or newer
+  web [--check]     lint, check, test and build the web apps; needs Node 26 or newer
                     `--check sources`, `stories`, `bundle` or `timed` runs one part of the check
   peers             set up other programs that slow tests need; starts no service
 

@@ -18,7 +18,7 @@ const FOLDER: &str = "web";
 /// Folder for the built apps, which `node/build.rs` embeds.
 const BUNDLE: &str = "web/dist";
 /// Oldest major version of Node that can build the apps.
-const NODE: u32 = 20;
+const NODE: u32 = 26;
 /// Scripts of `web/package.json` that check the sources, in this order.
 const SOURCE_CHECKS: [&str; 3] = ["lint", "types", "test"];
 /// Copy of the lock file for which the packages were installed. It is written last, so it shows
@@ -161,7 +161,7 @@ fn has_node() -> Result<()> {
     Ok(())
 }
 
-/// Whether a version such as `v20.20.2` is new enough.
+/// Whether a version such as `v26.1.0` is new enough.
 fn is_new_enough(version: &str) -> bool {
     let major = version.strip_prefix('v').and_then(|rest| rest.split('.').next()?.parse().ok());
     major.is_some_and(|major: u32| major >= NODE)
@@ -234,8 +234,8 @@ mod tests {
 
     #[test]
     fn node_version_must_be_at_least_20() {
-        assert!(is_new_enough("v20.20.2") && is_new_enough("v24.0.0"));
-        assert!(!is_new_enough("v18.19.0") && !is_new_enough("") && !is_new_enough("20"));
+        assert!(is_new_enough("v26.1.0") && is_new_enough("v28.0.0"));
+        assert!(!is_new_enough("v24.19.0") && !is_new_enough("") && !is_new_enough("26"));
     }
 
     #[test]

@@ -111,8 +111,6 @@ export class Devices {
       ...look,
     });
     device.setDefaultTimeout(PATIENCE_MS);
-    // The compiler `tsx` adds calls of this function to functions that a test sends to the page.
-    await device.addInitScript({ content: "globalThis.__name ??= (it) => it" });
     await device.addInitScript(watchMarkup);
     const nodes = told("FD_NODES").split(",");
     device.on("request", (request) => {

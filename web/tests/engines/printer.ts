@@ -33,7 +33,7 @@ export class Printer {
 
   /** Waits for `count` printouts, and returns all since the last call, with each page's text. */
   async take(count: number) {
-    for (const end = Date.now() + PATIENCE_MS; this.#files.length < count; ) {
+    for (const end = Date.now() + PATIENCE_MS; this.#files.length < count;) {
       if (Date.now() > end) throw new Error(`${this.#files.length} of ${count} were printed`);
       await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     }

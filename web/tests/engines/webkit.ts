@@ -24,7 +24,7 @@ const POLL_MS = 50;
 /** Names of the X server for the keys that Playwright names differently. */
 const KEYS: Record<string, string> = { Enter: "Return", Backspace: "BackSpace", Space: "space" };
 /** Reports the end of each click and key press, so that a test goes on after the page has it. */
-const REPORT_INPUT = `globalThis.__name ??= (it) => it;
+const REPORT_INPUT = `
   for (const type of ["pointerup", "keyup"]) addEventListener(type, ({ key }) => {
     if (!/^(Shift|Control|Alt)$/.test(key)) webkit.messageHandlers.input.postMessage(0);
   }, true);`;

@@ -20,8 +20,6 @@ export const newDevice = async (look?: BrowserContextOptions) => {
   // The headless shell of Chromium needs a third less processor time.
   opened ??= openBrowser(["chromium-headless-shell"]);
   const context = await (await opened).newContext({ locale: "en-GB", ...look });
-  // The compiler `tsx` adds calls of this function to functions that a test sends to the page.
-  await context.addInitScript({ content: "globalThis.__name ??= (it) => it" });
   context.setDefaultTimeout(PATIENCE_MS);
   return context;
 };

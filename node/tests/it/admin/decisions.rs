@@ -315,7 +315,7 @@ async fn people_use_the_apps() {
         "operator": {"login": FOUNDER, "password": FOUNDER_PASSWORD}});
     let mut stories = Command::new("node");
     stories
-        .args(["--import", "tsx", "--test-reporter=spec", "tests/mistakes/decisions.story.ts"])
+        .args(["--test-reporter=spec", "tests/mistakes/decisions.story.ts"])
         .current_dir(&web)
         .envs([("FD_NODES", node.to_owned()), ("FD_CITY", told.to_string())]);
     run_stories(stories).await;

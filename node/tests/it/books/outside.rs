@@ -302,7 +302,7 @@ mod counterparts {
         std::fs::write(&requests, stripe.shapes()).unwrap();
         let mut check = tokio::process::Command::new("node");
         check
-            .args(["--import", "tsx", "tests/money/stripe-types.ts"])
+            .args(["tests/money/stripe-types.ts"])
             .args([packages, requests])
             .current_dir(web);
         let ended = check.output().await.unwrap();

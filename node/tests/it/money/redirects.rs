@@ -27,7 +27,7 @@ async fn people_use_the_apps() {
         "operator": {"login": FOUNDER, "password": FOUNDER_PASSWORD}});
     let mut stories = Command::new("node");
     stories
-        .args(["--import", "tsx", "--test-reporter=spec", "tests/money/redirects.story.ts"])
+        .args(["--test-reporter=spec", "tests/money/redirects.story.ts"])
         .current_dir(&web)
         .envs([("FD_NODES", format!("{node},{}", sandbox.url)), ("FD_CITY", told.to_string())]);
     run_stories(stories).await;

@@ -50,7 +50,7 @@ async fn people_use_the_apps() {
     let nodes: Vec<_> = cities.iter().map(|paying| paying.city.url(1)).collect();
     let mut stories = Command::new("node");
     stories
-        .args(["--import", "tsx", "--test-reporter=spec", "tests/money/money.story.ts"])
+        .args(["--test-reporter=spec", "tests/money/money.story.ts"])
         .current_dir(&web)
         .envs([("FD_NODES", nodes.join(",")), ("FD_CITIES", told.to_string())]);
     run_stories(stories).await;

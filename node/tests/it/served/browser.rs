@@ -38,7 +38,7 @@ async fn people_use_the_apps() {
     });
     let mut stories = Command::new("node");
     stories
-        .args(["--import", "tsx", "--test-reporter=spec", "tests/launch/served.story.ts"])
+        .args(["--test-reporter=spec", "tests/launch/served.story.ts"])
         .current_dir(web)
         .envs([("FD_SERVED", told.to_string()), ("FD_PLACES", json!(places).to_string())])
         .envs([("FD_OPERATOR", FOUNDER), ("FD_OPERATOR_PASSWORD", FOUNDER_PASSWORD)])

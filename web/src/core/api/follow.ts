@@ -81,7 +81,7 @@ export const follow = async <R extends StreamRoute, State>(
   const { path, query, signal } = asked;
   const address = pathOf(route, path as Record<string, string>, query as Record<string, string>);
   let after: string | undefined;
-  for (let misses = 0; !signal.aborted; ) {
+  for (let misses = 0; !signal.aborted;) {
     while (pauses.size > 0) await Promise.all(pauses);
     const open = AbortSignal.any([signal, pausing.signal]);
     const isOver = await readOnce(address, after, open, listener, (id) => {

@@ -152,7 +152,7 @@ export class Queue<Work> {
       const count = typeof most === "number" ? most : most(entries);
       await this.#send(entries.slice(0, Math.max(count, 1)), signal);
     };
-    for (let pause = PAUSE_FIRST_MS; !signal.aborted && mine().length > 0; ) {
+    for (let pause = PAUSE_FIRST_MS; !signal.aborted && mine().length > 0;) {
       try {
         await alone(keptAs(`queue.${name}.${lane}`), sendNext);
         pause = PAUSE_FIRST_MS;

@@ -46,7 +46,7 @@ const linkOf = (id: string, team: Role[]) => {
 
 /** Finds the id of the newest order with a number that was placed before `to`. */
 const orderCalled = async (number: string, to?: string): Promise<string | undefined> => {
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     const page = await call("GET /v1/admin/orders", { query: { number, to, cursor, limit: 1 } });
     if (page.data[0] || !page.next_cursor) return page.data[0]?.order_id;
     cursor = page.next_cursor;

@@ -27,7 +27,7 @@ export const payeeOf = (holder: string): string => holder.replace(CASH, "");
 /** Reads all balances of a kind. Those of customers are not offered, because they grow without end. */
 export const readBalances = async (kind: "own" | "restaurants" | "couriers" | "cash") => {
   const rows: BalanceRow[] = [];
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     const page = await call("GET /v1/admin/balances", { query: { kind, cursor, limit: PAGE } });
     rows.push(...page.data);
     if (!page.next_cursor) return rows;

@@ -148,7 +148,7 @@ export const AppealDeed = ({ subject, onDone }: Banned) => {
 
 /** Finds the current ban of a person or object. */
 const find = async (subject: string): Promise<Ban | undefined> => {
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     const query = { kind: kindOf(subject) as Ban["kind"], limit: 100, cursor };
     const { data, next_cursor: next } = await call("GET /v1/admin/bans", { query });
     const found = data.find((ban) => ban.subject === subject);

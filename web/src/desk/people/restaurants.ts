@@ -19,7 +19,7 @@ const kept = (): Content<RestaurantSummary[]> => contentOf("restaurants");
 
 const readAll = async (): Promise<RestaurantSummary[]> => {
   const all: RestaurantSummary[] = [];
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     const query = { limit: PAGE, cursor };
     const { data, next_cursor: next } = await call("GET /v1/admin/restaurants", { query });
     all.push(...data);
