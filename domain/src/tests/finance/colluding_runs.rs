@@ -50,16 +50,18 @@ const ENDS: [&str; 9] = [
         pick_up # by cora; deliver # by cora",
     "ready # by r1; FETCH; pick_up # by carl; remake #; cancel # by @",
 ];
+const GOODWILL: &str = "pay #; GOODWILL; pay #";
+const ERASE: &str = "erase @ password argon2";
 const AFTERWARDS: [&str; 11] = [
     "calls # event e1# capture_failed",
     "pay #; calls # event e2# disputed d1 amount 9000",
     "calls # event e3# lost d1",
     "calls # event e4# won d1",
     "pay #; claim # as c# by @ missing: 1 of 0; concede c# by boss; pay #",
-    "pay #; GOODWILL; pay #",
+    GOODWILL,
     "tip # as t# by @ amount 400; pay # of t#; pay # of t#; \
         calls # of t# event e5# disputed d2 amount 400",
-    "erase @ password argon2",
+    ERASE,
     "erase cora password argon2",
     "RUN",
     "RUN; RUN",
@@ -188,8 +190,18 @@ proptest! {
 
     #[test]
     fn runs_pay_colluding_people_no_more_than_was_collected_plus_the_allowances(plot in plots()) {
-        prop_assert_eq!([Level::FOUR, Level::NEWEST].map(|it| overpaid(&plot, it, None)), [0, 0]);
+        prop_assert_eq!(overpaid(&plot, Level::NEWEST, None), 0);
+        // Level 4 is closed, with the fault of the next test.
+        let has_erased_owner = plot.iter().any(|it| it.0.0 == "boss" && it.2.contains(&ERASE));
+        let has_goodwill = plot.iter().any(|it| it.0.0 == "boss" && it.2.contains(&GOODWILL));
+        prop_assert!(has_erased_owner && has_goodwill || overpaid(&plot, Level::FOUR, None) == 0);
     }
+}
+
+#[test]
+fn goodwill_for_an_erased_owner_is_overpaid_only_at_level_four() {
+    let plot = vec![(ORDERS[6], ENDS[0], vec![ERASE, GOODWILL])];
+    assert_eq!([Level::FOUR, Level::NEWEST].map(|it| overpaid(&plot, it, None)), [1_000, 0]);
 }
 
 #[test]

@@ -7,7 +7,7 @@ mod gate;
 mod guards;
 mod ledger;
 mod money;
-mod money_random;
+pub(super) mod money_random;
 mod own_count;
 mod payment_table;
 mod rare_steps;

@@ -351,3 +351,21 @@ fn only_declines_by_the_bank_count_in_the_fraud_history() {
         assert_eq!(judged.contains("declines_hour=1"), counts, "{level} {reason}: {judged}");
     }
 }
+
+#[test]
+fn short_capture_leaves_a_debt_and_a_larger_refund_that_the_gateway_refuses_moves_nothing() {
+    let mut script = Script::new();
+    script.run(START);
+    script.run("12:00 place o1 at r1 by alice: 1 ramen\n12:00 pay o1");
+    script.run(DELIVERED);
+    script.check(expect![[r#"
+        13:00 refund o1 as ref1 amount 300 => yes RefundPending ref1 o1 amount=300 fault=Platform
+        13:00 pay    o1 amount 1           => yes DifferenceFound gateway_ref="ch_1" pay_00040gky52rdcj341ch3bc1ezh kind=Captured
+                                              PaymentCaptured o1 amount=1
+                                              DebtAdded alice o1 amount=1597
+        13:00 books  -                     => gateway +1, platform -208, tax -145, alice +1597, r1 -873, carl -372
+        13:01 pay    o1 declined           => yes RefundFailed ref1 o1
+                                              DifferenceFound gateway_ref="ref_00063f2vx7a1nnjtpfqv5j20b1" pay_00040gky52rdcj341ch3bc1ezh kind=Refused
+        13:01 books  -                     => gateway +1, platform -208, tax -145, alice +1597, r1 -873, carl -372
+    "#]]);
+}

@@ -154,6 +154,19 @@ fn check(city: &MemoryCity) {
     }
 }
 
+/// Returns the most that can be refunded. It includes the debt for cash that nobody has collected,
+/// and for a capture that fell short.
+pub(crate) fn charged(order: &crate::order::Order, payment: &Payment) -> Money {
+    let is_cash_debt =
+        payment.method == crate::payment::Method::Cash && payment.status == PaymentStatus::None;
+    let may_be_short = order.payment_id == payment.id && payment.gateway_ref.is_some();
+    match order.bill {
+        Some(bill) if is_cash_debt => bill.customer_pays,
+        Some(bill) if may_be_short => bill.customer_pays.max(payment.to_capture),
+        Some(_) | None => payment.to_capture,
+    }
+}
+
 fn check_payment(city: &MemoryCity, payment: &Payment) {
     let open: Vec<&Work> = city
         .works
@@ -180,10 +193,7 @@ fn check_payment(city: &MemoryCity, payment: &Payment) {
     assert_eq!(open, awaited.iter().collect::<Vec<_>>(), "{payment:?}");
     assert_eq!(payment.work.is_some(), awaited.is_some(), "{payment:?}");
     let order = &city.orders[&payment.order_id];
-    // Cash that nobody has collected is charged as a debt.
-    let is_debt =
-        payment.method == crate::payment::Method::Cash && payment.status == PaymentStatus::None;
-    let charged = order.bill.filter(|_| is_debt).map_or(payment.to_capture, |it| it.customer_pays);
+    let charged = charged(order, payment);
     assert!(payment.refunded.0 + payment.refunding.0 <= charged.0, "{payment:?}");
     let current = order.payment_id == payment.id;
     if payment.status == PaymentStatus::Authorized {

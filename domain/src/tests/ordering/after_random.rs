@@ -205,7 +205,7 @@ fn check_refunds(city: &MemoryCity, order: &Order, payment: &Payment) {
         }
     }
     assert_eq!((payment.refunding.0, payment.refunded.0), (going, gone));
-    assert!(going + gone <= payment.to_capture.0);
+    assert!(going + gone <= crate::tests::finance::money_random::charged(order, payment).0);
     assert!(order.refunds.len() <= ORDER_REFUNDS);
     let open = city.works.values().filter(|work| work.payment_id() == payment.id);
     let open: Vec<&Work> =
